@@ -8,7 +8,7 @@ const stateOf = (node: NodeView | undefined) => (node?.state ?? null) as Program
 /** An invariant that checks only the node on which the last event ran. */
 function atNode(
   about: Pick<Invariant, 'id' | 'title' | 'source'>,
-  judge: (state: ProgramState, id: string, event: number) => Finding | null,
+  check: (state: ProgramState, id: string, event: number) => Finding | null,
 ): Invariant {
   return {
     ...about,
@@ -16,7 +16,7 @@ function atNode(
       afterEvent({ nodes, eventIndex }, node) {
         const one = nodes[node];
         const state = stateOf(one);
-        return one === undefined || state === null ? null : judge(state, one.id, eventIndex);
+        return one === undefined || state === null ? null : check(state, one.id, eventIndex);
       },
       fork() {
         return this;
@@ -26,7 +26,7 @@ function atNode(
 }
 
 /** An uncaught error ends a simulated process, as it ends a real one. */
-export const endsWell = atNode(
+export const noUncaughtError = atNode(
   {
     id: 'programs/no-uncaught-error',
     title: 'no program ends by an error, unless a supervisor starts it again',
@@ -47,7 +47,7 @@ export const endsWell = atNode(
 /**
  * A stand-in sets `misuse` in its observed state when a client sends what the real service rejects.
  */
-export const misusesNothing = atNode(
+export const noMisuse = atNode(
   {
     id: 'programs/no-misuse',
     title: 'no simulated service is asked for what it does not understand',
@@ -86,9 +86,9 @@ class CrashLoops implements Monitor {
     const restartUs = 1000 * (stateOf(nodes[node])?.restartMs ?? Infinity);
     // Events that arrive before the supervisor restarts the program see the same failure again.
     if (before !== undefined && now - before.lastAt < Math.max(restartUs, 1)) return null;
-    const goesOn = before !== undefined && before.lastAt >= lastFaultAt;
-    const count = goesOn ? before.count + 1 : 1;
-    const longestUs = goesOn ? Math.max(before.longestUs, now - before.lastAt) : 0;
+    const isSameLoop = before !== undefined && before.lastAt >= lastFaultAt;
+    const count = isSameLoop ? before.count + 1 : 1;
+    const longestUs = isSameLoop ? Math.max(before.longestUs, now - before.lastAt) : 0;
     this.failures = new Map(this.failures).set(node, { count, last, lastAt: now, longestUs });
     return null;
   }

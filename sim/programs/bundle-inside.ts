@@ -31,8 +31,8 @@ const pathOf = (name: string) =>
 const own: Plugin = {
   name: 'own',
   setup({ onResolve }) {
-    onResolve({ filter: /\/runtime\.[jt]s$/ }, ({ path, resolveDir }) =>
-      resolve(resolveDir, path) === pathOf('../runtime')
+    onResolve({ filter: /^(?:\.\.\/)+runtime\.[jt]s$/ }, ({ importer }) =>
+      /[\\/]sim[\\/]programs[\\/](?!.*node_modules)/.test(importer)
         ? { path: 'schism:runtime', external: true }
         : null,
     );

@@ -5,7 +5,7 @@
 import { isDeepStrictEqual } from 'node:util';
 import type { NodeId } from '../engine/index.ts';
 import type { Act, Outputs, Input } from './history.ts';
-import type { Retold } from './incarnation.ts';
+import type { Divergence } from './incarnation.ts';
 import type { ProgramState } from './protocol.ts';
 
 interface ProgramNode {
@@ -18,19 +18,19 @@ interface ProgramNode {
  */
 export function differenceIn(nodes: readonly ProgramNode[]): string | null {
   for (const { id, state } of nodes) {
-    const retold = (state as ProgramState | null)?.life.retell() ?? null;
-    if (retold !== null) return `${id}, ${tell(retold)}`;
+    const divergence = (state as ProgramState | null)?.life.findDivergence() ?? null;
+    if (divergence !== null) return `${id}, ${describe(divergence)}`;
   }
   return null;
 }
 
-function tell({ entry, outputs }: Retold): string {
+function describe({ entry, outputs }: Divergence): string {
   const [was, is] = firstDifference(entry.outputs, outputs);
-  const when = `at ${Math.round(entry.moment.steady)} ms, ${occasion(entry.input)}`;
+  const when = `at ${Math.round(entry.moment.steady)} ms, ${describeInput(entry.input)}`;
   return `${when}: the first time it ${was}, the second time it ${is}`;
 }
 
-function occasion(input: Input): string {
+function describeInput(input: Input): string {
   switch (input.kind) {
     case 'start':
       return 'when it starts';
@@ -58,7 +58,7 @@ function firstDifference(first: Outputs, second: Outputs): readonly [string, str
   const most = Math.max(first.said.length, second.said.length);
   for (let i = 0; i < most; i++) {
     const texts = [first.said[i], second.said[i]] as const;
-    if (texts[0] !== texts[1]) return inWords(texts, 'printed', 'printed nothing');
+    if (texts[0] !== texts[1]) return quoteBoth(texts, 'printed', 'printed nothing');
   }
   const acts = Math.max(first.acts.length, second.acts.length);
   for (let i = 0; i < acts; i++) {
@@ -67,15 +67,15 @@ function firstDifference(first: Outputs, second: Outputs): readonly [string, str
   }
   if (!isDeepStrictEqual(first.shown, second.shown)) {
     const shown = [first, second].map((one) => JSON.stringify(one.shown)) as [string, string];
-    return inWords(shown, 'showed', 'showed nothing');
+    return quoteBoth(shown, 'showed', 'showed nothing');
   }
   if (!isDeepStrictEqual(first.notes, second.notes)) {
     const notes = [first, second].map((one) => JSON.stringify(one.notes)) as [string, string];
-    return inWords(notes, 'saw as a client', 'saw nothing');
+    return quoteBoth(notes, 'saw as a client', 'saw nothing');
   }
   if (!isDeepStrictEqual(first.end, second.end)) {
     const ends = [first, second].map(({ end }) => end?.error ?? end?.code.toString());
-    return inWords([ends[0], ends[1]], 'ended with', 'went on');
+    return quoteBoth([ends[0], ends[1]], 'ended with', 'went on');
   }
   if (first.diskDigest !== second.diskDigest) return ['wrote to its disk', 'wrote something else'];
   const waits = ({ wakeAt }: Outputs) =>
@@ -90,7 +90,7 @@ function differentActs([first, second]: readonly [Act | undefined, Act | undefin
   const sent = [textOf(first), textOf(second)] as const;
   const to = [first, second].find((act) => act !== undefined && act.kind !== 'disk');
   if (sent[0] !== sent[1] && to !== undefined && 'to' in to) {
-    return inWords(sent, `sent ${to.to}`, 'sent nothing');
+    return quoteBoth(sent, `sent ${to.to}`, 'sent nothing');
   }
   return [actName(first), actName(second)];
 }
@@ -114,7 +114,7 @@ function actName(act: Act | undefined): string {
 type Pair = readonly [string | undefined, string | undefined];
 
 /** Quotes both texts, starting shortly before their first difference. */
-function inWords(texts: Pair, did: string, didNot: string): readonly [string, string] {
+function quoteBoth(texts: Pair, did: string, didNot: string): readonly [string, string] {
   const [first = '', second = ''] = texts;
   let place = 0;
   while (place < first.length && first[place] === second[place]) place++;

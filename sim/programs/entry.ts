@@ -10,10 +10,10 @@ import { schemaPathOf, setupProgram } from '../scenario/index.ts';
 import type { ProtocolEntry, SetupProgram } from '../scenario/index.ts';
 import type { Resolved } from '../compose/index.ts';
 import { operationsEnd, stopsInTime } from './hangs.ts';
-import { commandReady, makeReady, type Ready } from './host.ts';
+import { compileCommand, compileProgram, type CompiledProgram } from './host.ts';
 import { always, eventually, sometimes, type TimedRules } from './invariants.ts';
 import { collectObstacles, nothingRefused } from './not-simulated.ts';
-import { comesBack, endsWell, misusesNothing } from './built-in-invariants.ts';
+import { comesBack, noUncaughtError, noMisuse } from './built-in-invariants.ts';
 import type { Finally } from './phases/call-finally.ts';
 import { FinalCheck } from './phases/final-check.ts';
 import { hostsFor, hostsOf } from './network/hosts.ts';
@@ -109,14 +109,15 @@ async function resolved(cluster: Cluster, setup: SetupProgram | undefined): Prom
   }
 }
 
-const services = new Map<string, Promise<Ready>>();
+const services = new Map<string, Promise<CompiledProgram>>();
 
 /**
  * Each stand-in is loaded once per process, because it never changes and may take seconds to load.
  */
-function standInReady(file: string): Promise<Ready> {
+function compileStandIn(file: string): Promise<CompiledProgram> {
   const ready =
-    services.get(file) ?? makeReady(file).then((made): Ready => ({ ...made, isStandIn: true }));
+    services.get(file) ??
+    compileProgram(file).then((made): CompiledProgram => ({ ...made, isStandIn: true }));
   services.set(file, ready);
   return ready;
 }
@@ -148,20 +149,22 @@ export async function programsEntry(cluster: Cluster): Promise<ProtocolEntry> {
     );
     const command = steps.get(program);
     if (engine !== undefined) engines.add(engine);
-    const versions: Ready[] = [];
+    const versions: CompiledProgram[] = [];
     for (const version of [file, ...config.next.map((one) => resolve(folder, one))]) {
       const settings = { env: config.env, args };
       const last = command?.at(-1);
-      if (config.run === CLIENT) versions.push(asClient(await makeReady(version)));
+      if (config.run === CLIENT) versions.push(asClient(await compileProgram(version)));
       else if (command !== undefined && last !== undefined) {
         // A later version replaces the command's last file.
         const later = { ...last, file: version };
         versions.push(
-          await commandReady(version === file ? command : [...command.slice(0, -1), later]),
+          await compileCommand(version === file ? command : [...command.slice(0, -1), later]),
         );
       } else {
         versions.push(
-          await (isFilePath(config.run) ? makeReady(version, settings) : standInReady(version)),
+          await (isFilePath(config.run)
+            ? compileProgram(version, settings)
+            : compileStandIn(version)),
         );
       }
     }
@@ -179,7 +182,7 @@ export async function programsEntry(cluster: Cluster): Promise<ProtocolEntry> {
     seats.push(...arranged.map((seat) => ({ ...seat, hosts })));
   }
   const protocol = Object.assign(programsProtocol(seats), { engines: [...engines] });
-  const isJudged = seats.flatMap(({ versions }) => versions).some(({ isClient }) => isClient);
+  const hasOperations = seats.flatMap(({ versions }) => versions).some(({ isClient }) => isClient);
   const last = cluster.finally && new FinalCheck(cluster.finally, programs);
   const raft = raftInvariants(
     seats.some(({ versions }) => versions.some(({ mayBeRaft }) => mayBeRaft)),
@@ -203,11 +206,11 @@ export async function programsEntry(cluster: Cluster): Promise<ProtocolEntry> {
       ...sometimes(cluster.sometimes ?? {}, names),
       ...raft.invariants,
       ...serviceChecks(cluster.checks ?? []),
-      endsWell,
-      misusesNothing,
+      noUncaughtError,
+      noMisuse,
       comesBack,
       stopsInTime,
-      ...(isJudged ? [cluster.histories, operationsEnd] : []),
+      ...(hasOperations ? [cluster.histories, operationsEnd] : []),
       ...(last ? [last.invariant] : []),
     ],
     unpromised: raft.unpromised,

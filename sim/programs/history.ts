@@ -157,11 +157,11 @@ export function entryOf(
 }
 
 /** The cached entry for this input at this moment, or null. */
-export function known({ next }: Entry, input: Input, moment: Moment): Entry | null {
+export function findCached({ next }: Entry, input: Input, moment: Moment): Entry | null {
   for (const entry of next) {
     const { wall, steady, diskError, dns } = entry.moment;
-    const isThen = steady === moment.steady && wall === moment.wall && isSame(dns, moment.dns);
-    if (isThen && diskError === moment.diskError && isSame(entry.input, input)) return entry;
+    const isSameTime = steady === moment.steady && wall === moment.wall && isSame(dns, moment.dns);
+    if (isSameTime && diskError === moment.diskError && isSame(entry.input, input)) return entry;
   }
   return null;
 }
@@ -185,7 +185,7 @@ const MOST_ENTRIES = 50_000;
 /**
  * The number of idle instances that are kept, because a later run may continue from their state.
  */
-const SPARE_PROGRAMS = 200;
+const SPARE_INSTANCES = 200;
 
 interface Root {
   readonly startOptions: StartOptions;
@@ -193,34 +193,34 @@ interface Root {
 }
 
 /** The histories of one cluster's programs, over all of its runs. */
-export class Memory {
+export class TickCache {
   private readonly roots = new Map<string, Root[]>();
   private entries = 0;
-  private readonly standing = new Set<Entry>();
-  private readonly mostPrograms: number;
+  private readonly parked = new Set<Entry>();
+  private readonly maxInstances: number;
   /** Describes the tick in progress, if it times out. */
-  underWay: (() => string) | null = null;
+  explainTimeout: (() => string) | null = null;
   readonly heap = new HeapWatch();
   /** The programs that have read the stack of an error in any run. */
   readonly stackReaders = new Set<StartOptions['program']>();
 
   constructor(nodes: number) {
-    this.mostPrograms = 2 * nodes + SPARE_PROGRAMS;
+    this.maxInstances = 2 * nodes + SPARE_INSTANCES;
   }
 
   /** The root entry of an incarnation. Incarnations with the same start options share it. */
   begin(startOptions: StartOptions): Root {
     const { id, incarnation, seed, harsh } = startOptions;
     const key = `${id} ${incarnation} ${seed} ${JSON.stringify(harsh)}`;
-    const alike = this.roots.get(key) ?? [];
-    const found = alike.find(
+    const candidates = this.roots.get(key) ?? [];
+    const found = candidates.find(
       (root) =>
         root.startOptions.program === startOptions.program &&
         isSameDisk(root.startOptions.disk, startOptions.disk),
     );
     if (found !== undefined) return found;
     const root = { startOptions, entry: entryOf(null, { kind: 'start' }, NEVER, new Outputs()) };
-    this.roots.set(key, [...alike, root]);
+    this.roots.set(key, [...candidates, root]);
     return root;
   }
 
@@ -237,19 +237,19 @@ export class Memory {
   /**
    * Parks an instance at an entry. If there are too many, the least recently used is disposed of.
    */
-  leave(it: Instance, at: Entry): void {
+  park(it: Instance, at: Entry): void {
     at.it = it;
-    this.standing.add(at);
-    if (this.standing.size <= this.mostPrograms) return;
-    const [oldest] = this.standing as Iterable<Entry> as [Entry];
-    this.pickUp(oldest)?.dispose();
+    this.parked.add(at);
+    if (this.parked.size <= this.maxInstances) return;
+    const [oldest] = this.parked as Iterable<Entry> as [Entry];
+    this.unpark(oldest)?.dispose();
   }
   /** Takes the instance that is parked at an entry; null if there is none. */
-  pickUp(at: Entry): Instance | null {
+  unpark(at: Entry): Instance | null {
     const { it } = at;
     if (it === null) return null;
     at.it = null;
-    this.standing.delete(at);
+    this.parked.delete(at);
     return it;
   }
 }

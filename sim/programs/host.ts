@@ -8,13 +8,13 @@ import { silentWorld, Realm } from './realm.ts';
 import { alonePackages, EVERY_PACKAGE, noteShared, STATEFUL } from './sharing.ts';
 
 let realm: Promise<Realm> | null = null;
-export function theRealm(): Promise<Realm> {
+export function getRealm(): Promise<Realm> {
   realm ??= bundleInside().then((inside) => new Realm(inside));
   return realm;
 }
 
 /** A program that can be started on any node. */
-export interface Ready extends Pick<
+export interface CompiledProgram extends Pick<
   StartOptions,
   'program' | 'shared' | 'file' | 'folders' | 'isStandIn' | 'cwd'
 > {
@@ -22,7 +22,7 @@ export interface Ready extends Pick<
   /** The variables and arguments from its command, which replace those of its seat. */
   readonly given?: Pick<StartOptions, 'env' | 'args'>;
   /** The processes that its command runs before it, as in `migrate && start`. */
-  readonly before?: readonly (Ready & { readonly onFailure: number | undefined })[];
+  readonly before?: readonly (CompiledProgram & { readonly onFailure: number | undefined })[];
   /** Whether it records operations as a client. */
   readonly isClient: boolean;
   /** Whether it may observe the state of a Raft server. */
@@ -32,12 +32,12 @@ export interface Ready extends Pick<
 }
 
 /** Compiles a file. Evaluates the packages that its incarnations share, using `settings`. */
-export async function makeReady(
+export async function compileProgram(
   path: string,
   settings: Partial<Pick<StartOptions, 'env' | 'args'>> = {},
   command?: Command,
-): Promise<Ready> {
-  const host = await theRealm();
+): Promise<CompiledProgram> {
+  const host = await getRealm();
   const code = await codeOf(path, host, command);
   noteOpened(code, { settings, command });
   const { main, folders, isClient, mayBeRaft, obstacles } = code;
@@ -52,23 +52,23 @@ export async function makeReady(
     return next();
   };
   const cwd = command && { cwd: cwdIn(command, folders) };
-  const born = { program: () => program(), shared, file: main.place, folders, ...cwd };
-  shared.keeper = host.createKeeper({ ...born, ...settings });
+  const common = { program: () => program(), shared, file: main.place, folders, ...cwd };
+  shared.keeper = host.createKeeper({ ...common, ...settings });
   for (const name of share(host, code, shared)) shared.packages.add(name);
   noteShared(shared.packages);
-  return { ...born, realm: host, isClient, mayBeRaft, obstacles };
+  return { ...common, realm: host, isClient, mayBeRaft, obstacles };
 }
 
 /** The last process of a command, with those before it. */
-export async function commandReady(steps: readonly Step[]): Promise<Ready> {
+export async function compileCommand(steps: readonly Step[]): Promise<CompiledProgram> {
   const all = [];
   for (const { file, env, args, onFailure, ...command } of steps) {
     const given = { env, args };
-    all.push({ ...(await makeReady(file, given, command)), given, onFailure });
+    all.push({ ...(await compileProgram(file, given, command)), given, onFailure });
   }
   const isClient = all.some((one) => one.isClient);
   const obstacles = all.flatMap((one) => one.obstacles);
-  return { ...(all.pop() as Ready), before: all, isClient, obstacles };
+  return { ...(all.pop() as CompiledProgram), before: all, isClient, obstacles };
 }
 
 /** Loads a program's imports, and returns the packages that can be shared, dependents first. */

@@ -8,7 +8,7 @@ import { EndlessError, finish, hashPlain, mix, mixNumber } from '../engine/index
 import type { Forkable, OpenStream, Plain } from '../engine/index.ts';
 import type { Disk } from './disk/disk.ts';
 import { placeOfLoop } from './endless.ts';
-import { Outputs, entryOf, known, type Entry, type Input, type Memory } from './history.ts';
+import { Outputs, entryOf, findCached, type Entry, type Input, type TickCache } from './history.ts';
 import type { Moment } from './history.ts';
 import type { HostPlan } from './inside/harsh.ts';
 import type { Instance } from './inside/instance.ts';
@@ -26,7 +26,7 @@ const EPOCH = Date.UTC(2026, 0, 1);
 /** What all forks of an incarnation share. */
 interface Origin {
   readonly realm: Realm;
-  readonly memory: Memory;
+  readonly cache: TickCache;
   readonly startOptions: StartOptions;
   finalTick?: Outputs;
 }
@@ -39,9 +39,9 @@ export class Incarnation implements Forkable {
     this.origin = origin;
     this.last = last;
   }
-  static begin(realm: Realm, memory: Memory, born: StartOptions): Incarnation {
-    const { startOptions, entry } = memory.begin(born);
-    return new Incarnation({ realm, memory, startOptions }, entry);
+  static begin(realm: Realm, cache: TickCache, options: StartOptions): Incarnation {
+    const { startOptions, entry } = cache.begin(options);
+    return new Incarnation({ realm, cache, startOptions }, entry);
   }
   get version(): number {
     return this.last.number;
@@ -56,7 +56,7 @@ export class Incarnation implements Forkable {
     const { seed } = this.origin.startOptions;
     let lanes = entry?.lanes ?? ([mix(seed, 1), mix(seed, 2)] as const);
     for (const one of unknown.reverse()) {
-      lanes = one.lanes = [stir(lanes[0], one), stir(lanes[1], one)];
+      lanes = one.lanes = [hashEntry(lanes[0], one), hashEntry(lanes[1], one)];
     }
     return lanes[lane === 0 ? 0 : 1];
   }
@@ -77,28 +77,28 @@ export class Incarnation implements Forkable {
 
   /** Gives the program an input, and returns its outputs. */
   take(input: Input, moment: Moment): Outputs {
-    const found = runtime.isInspected ? null : known(this.last, input, moment);
+    const found = runtime.isInspected ? null : findCached(this.last, input, moment);
     if (found !== null) {
       if (found.outputs.endless !== null) throw new EndlessError(found.outputs.endless);
       this.last = found;
       if (found.outputs.end !== null) this.origin.finalTick = found.outputs;
       return found.outputs;
     }
-    const { memory } = this.origin;
-    const it = this.goOn();
-    memory.underWay = () => this.explainLoop(input, moment);
-    const outputs = tryPlay(this.origin, it, input, moment);
-    memory.underWay = null;
+    const { cache } = this.origin;
+    const it = this.currentInstance();
+    cache.explainTimeout = () => this.explainLoop(input, moment);
+    const outputs = tryTick(this.origin, it, input, moment);
+    cache.explainTimeout = null;
     if (outputs === null) {
       // The program read a stack that was not captured. Repeat the tick with stacks.
-      memory.stackReaders.add(this.origin.startOptions.program);
+      cache.stackReaders.add(this.origin.startOptions.program);
       it.dispose();
       return this.take(input, moment);
     }
     this.last = entryOf(this.last, input, moment, outputs);
     if (outputs.end !== null) this.origin.finalTick = outputs;
-    memory.add(this.last);
-    memory.leave(it, this.last);
+    cache.add(this.last);
+    cache.park(it, this.last);
     return outputs;
   }
 
@@ -107,34 +107,31 @@ export class Incarnation implements Forkable {
     const { disk } = this.origin.startOptions;
     // Avoid `withInstance` if possible, because it may have to replay the program.
     const isUnchanged = (this.last.outputs.diskDigest ?? disk.digest) === disk.digest;
-    return isUnchanged ? disk : this.look((it) => ({ ...it.disk }));
+    return isUnchanged ? disk : this.withInstance((it) => ({ ...it.disk }));
   }
 
   /** Its listening servers, by address and port. */
   servers(): ReadonlyMap<string, unknown> {
-    return this.look(({ servers }) => servers);
+    return this.withInstance(({ servers }) => servers);
   }
 
   /** The connections that it has open. */
   streams(): OpenStream[] {
     // Loopback connections are not on the simulated network.
-    return this.look(({ id, sockets }) =>
+    return this.withInstance(({ id, sockets }) =>
       [...sockets.values()]
         .filter(({ link }) => link.peer !== id)
         .map(({ link }) => link.toStream()),
     );
   }
 
-  /**
-   * Replays all inputs on a new instance. Returns the first tick whose outputs differ from the
-   * recorded ones, or null if there is none.
-   */
-  retell(): Retold | null {
+  /** Replays all inputs on a new instance. Returns the first tick whose outputs differ, or null. */
+  findDivergence(): Divergence | null {
     const it = this.create();
     try {
       return isolated(() => {
         for (const entry of since(null, this.last)) {
-          const outputs = play(this.origin, it, entry.input, entry.moment);
+          const outputs = runTick(this.origin, it, entry.input, entry.moment);
           if (!isDeepStrictEqual(outputs, entry.outputs)) return { entry, outputs };
         }
         return null;
@@ -170,7 +167,7 @@ export class Incarnation implements Forkable {
       isolated(() => {
         for (const { input, moment } of since(null, this.last)) {
           beforeInput(moment);
-          play(this.origin, it, input, moment);
+          runTick(this.origin, it, input, moment);
         }
       });
     } finally {
@@ -180,37 +177,38 @@ export class Incarnation implements Forkable {
 
   /** Locates the infinite loop of a tick, and caches the message. */
   private explainLoop(input: Input, moment: Moment): string {
-    const { memory, startOptions, realm } = this.origin;
+    const { cache, startOptions, realm } = this.origin;
     let place: string | null = null;
     // Retry, because the profiler misses code that V8 optimized inside a loop before profiling
     // began.
     for (let tries = 0; place === null && tries < 3; tries++) {
       const it = realm.create(startOptions, silentWorld);
-      for (const entry of since(null, this.last)) play(this.origin, it, entry.input, entry.moment);
-      place = placeOfLoop(() => play(this.origin, it, input, moment));
+      for (const entry of since(null, this.last))
+        runTick(this.origin, it, entry.input, entry.moment);
+      place = placeOfLoop(() => runTick(this.origin, it, input, moment));
     }
     const outputs = new Outputs();
     const where = place === null ? '' : `${place}: `;
     outputs.endless =
       `${where}${startOptions.id} does not come to an end at ${Math.round(moment.steady)} ms: ` +
       'is there a loop without an end?';
-    memory.add(entryOf(this.last, input, moment, outputs));
+    cache.add(entryOf(this.last, input, moment, outputs));
     return outputs.endless;
   }
 
-  private look<Result>(see: (it: Instance) => Result): Result {
-    const it = this.goOn();
-    this.origin.memory.leave(it, this.last);
-    return see(it);
+  private withInstance<Result>(read: (it: Instance) => Result): Result {
+    const it = this.currentInstance();
+    this.origin.cache.park(it, this.last);
+    return read(it);
   }
 
   /** Capturing a stack for each error is expensive, and most programs never read one. */
   private get needsStacks(): boolean {
-    const { memory, startOptions } = this.origin;
+    const { cache, startOptions } = this.origin;
     return (
       runtime.isInspected ||
       startOptions.isStandIn === true ||
-      memory.stackReaders.has(startOptions.program)
+      cache.stackReaders.has(startOptions.program)
     );
   }
   private create(): Instance {
@@ -219,28 +217,28 @@ export class Incarnation implements Forkable {
     return it;
   }
 
-  /**
-   * The instance at this incarnation's last entry. Replays the inputs since the nearest parked one.
-   */
-  private goOn(): Instance {
-    const { memory } = this.origin;
+  /** The instance at the last entry. Replays the inputs since the nearest parked instance. */
+  private currentInstance(): Instance {
+    const { cache } = this.origin;
     let at: Entry | null = this.last;
     while (at !== null && at.it === null) at = at.before;
     if (at?.it?.stacks === 'skipped' && this.needsStacks) {
-      memory.pickUp(at)?.dispose();
-      return this.goOn();
+      cache.unpark(at)?.dispose();
+      return this.currentInstance();
     }
-    const it = (at === null ? null : memory.pickUp(at)) ?? this.create();
+    const it = (at === null ? null : cache.unpark(at)) ?? this.create();
     const missed = since(at, this.last);
     if (missed.length > 0) {
-      isolated(() => missed.forEach(({ input, moment }) => play(this.origin, it, input, moment)));
+      isolated(() =>
+        missed.forEach(({ input, moment }) => runTick(this.origin, it, input, moment)),
+      );
     }
     return it;
   }
 }
 
 /** A tick whose outputs differed in a replay. */
-export interface Retold {
+export interface Divergence {
   readonly entry: Entry;
   readonly outputs: Outputs;
 }
@@ -255,12 +253,10 @@ function since(from: Entry | null, to: Entry): Entry[] {
   return entries.reverse();
 }
 
-/**
- * Returns null if the program read a stack that was not captured. The tick's result is then void.
- */
-function tryPlay(origin: Origin, it: Instance, input: Input, moment: Moment): Outputs | null {
+/** Returns null if the program read a stack that was not captured, which voids the tick. */
+function tryTick(origin: Origin, it: Instance, input: Input, moment: Moment): Outputs | null {
   try {
-    const outputs = play(origin, it, input, moment);
+    const outputs = runTick(origin, it, input, moment);
     return it.stacks === 'missed' ? null : outputs;
   } catch (error) {
     if (it.stacks === 'missed') return null;
@@ -268,16 +264,16 @@ function tryPlay(origin: Origin, it: Instance, input: Input, moment: Moment): Ou
   }
 }
 
-function play({ realm, memory }: Origin, it: Instance, input: Input, moment: Moment): Outputs {
+function runTick({ realm, cache }: Origin, it: Instance, input: Input, moment: Moment): Outputs {
   const outputs = new Outputs();
   it.world = outputs;
   it.diskError = moment.diskError;
   it.dns = moment.dns;
   beginTick();
   if (input.kind === 'wake') it.woke();
-  else realm.run(it, EPOCH + moment.wall, moment.steady, () => give(realm, it, input));
+  else realm.run(it, EPOCH + moment.wall, moment.steady, () => deliver(realm, it, input));
   // Whatever the order of events, Node handles at most one read before an overdue timer.
-  if (input.kind === 'wake' || it.timers.next < moment.steady - 1) fire(realm, it, moment);
+  if (input.kind === 'wake' || it.timers.next < moment.steady - 1) fireTimers(realm, it, moment);
   endTick();
   it.plan();
   outputs.diskDigest = it.disk.digest;
@@ -289,14 +285,14 @@ function play({ realm, memory }: Origin, it: Instance, input: Input, moment: Mom
   outputs.refused = it.own.refusedInUse;
   const excess =
     it.excess === null
-      ? memory.heap.afterTick(it.id)
-      : `${it.id} ${it.excess}, the limit for a program: look for a loop, or shorten the duration`;
+      ? cache.heap.afterTick(it.id)
+      : `${it.id} ${it.excess}, the limit for a program: withInstance for a loop, or shorten the duration`;
   if (excess === null) return outputs;
   it.dispose();
   throw new EndlessError(`at ${Math.round(moment.steady)} ms ${excess}`);
 }
 
-function give({ inside }: Realm, it: Instance, input: Input): void {
+function deliver({ inside }: Realm, it: Instance, input: Input): void {
   if (input.kind === 'part') inside.receive(input.from, input.part);
   else if (input.kind === 'datagram') inside.receiveDatagram(input.from, input.datagram);
   else if (input.kind === 'stdin') (it.own.process['stdin'] as Readable).push(input.text);
@@ -309,7 +305,7 @@ function give({ inside }: Realm, it: Instance, input: Input): void {
 }
 
 /** Fires all due timers in order, each followed by its microtasks. */
-function fire(realm: Realm, it: Instance, { wall, steady }: Moment): void {
+function fireTimers(realm: Realm, it: Instance, { wall, steady }: Moment): void {
   // The engine counts in microseconds, and rounds.
   const now = steady + 0.002;
   for (let timer = it.timers.take(now); timer !== null; timer = it.timers.take(now)) {
@@ -318,6 +314,6 @@ function fire(realm: Realm, it: Instance, { wall, steady }: Moment): void {
   }
 }
 
-function stir(hash: number, { input, moment }: Entry): number {
+function hashEntry(hash: number, { input, moment }: Entry): number {
   return finish(hashPlain(mixNumber(mixNumber(mix(hash, 7), moment.wall), moment.steady), input));
 }

@@ -9,7 +9,7 @@ const LOOPBACK = '127.0.0.1';
 const PORT = 9229;
 
 /** The global function in the realm that is the condition of every breakpoint. */
-const QUESTION = '__schismStops';
+const CONDITION = '__schismStops';
 
 export interface Inspection {
   /** Pauses this node's program at the next line of its own code. */
@@ -44,7 +44,7 @@ export function inspectPrograms(port = PORT): Inspection {
         isArmed = false;
         return true;
       };
-      Object.defineProperty(runtime.context, QUESTION, { value: stops, configurable: true });
+      Object.defineProperty(runtime.context, CONDITION, { value: stops, configurable: true });
       for (const scriptId of own) breakEverywhere(session, scriptId);
     },
     end() {
@@ -62,7 +62,7 @@ function breakEverywhere(session: inspector.Session, scriptId: string): void {
     if (error !== null) throw new Error(error.message);
     for (const { lineNumber, columnNumber = 0 } of found.locations) {
       const location = { scriptId, lineNumber, columnNumber };
-      session.post('Debugger.setBreakpoint', { location, condition: `${QUESTION}()` });
+      session.post('Debugger.setBreakpoint', { location, condition: `${CONDITION}()` });
     }
   });
 }

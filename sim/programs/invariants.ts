@@ -28,18 +28,18 @@ export type TimedRules = Readonly<Record<string, TimedRule>>;
 const SOURCE = 'the rules of the scenario';
 
 /** Evaluates a rule. Any result but a boolean or a string is a bug in the rule, not a violation. */
-function ask(
+function evaluate(
   rule: TimedRule,
   world: WorldView,
   names: readonly string[],
   time: RuleTime,
 ): boolean | string {
-  let said: unknown;
+  let result: unknown;
   try {
-    said = rule(seen(world, names), time);
+    result = rule(observedBy(world, names), time);
   } catch (error) {
     const down = world.nodes.filter((node) => !isRunning(stateOf(node))).map(({ id }) => id);
-    const [unknown] = programsMissed((watched) => rule(watched, time), seen(world, names));
+    const [unknown] = programsMissed((watched) => rule(watched, time), observedBy(world, names));
     if (types.isNativeError(error) && unknown !== undefined) {
       error.message += `. No program is called ${unknown}; there are ${names.join(', ')}`;
     } else if (types.isNativeError(error) && down.length > 0) {
@@ -47,7 +47,7 @@ function ask(
     }
     throw error;
   }
-  if (typeof said === 'boolean' || typeof said === 'string') return said;
+  if (typeof result === 'boolean' || typeof result === 'string') return result;
   throw new TypeError('it returned neither true, false nor a sentence that says why not');
 }
 
@@ -56,7 +56,7 @@ const stateOf = ({ state }: NodeView) => state as ProgramState | null;
 const isRunning = (state: ProgramState | null): state is ProgramState =>
   state !== null && (state.ended === null || state.ended.code === 0);
 
-function seen(world: WorldView, names: readonly string[]): Programs {
+function observedBy(world: WorldView, names: readonly string[]): Programs {
   const programs = new Map<string, Shown[]>(names.map((name) => [name, []]));
   for (const node of world.nodes) {
     const state = stateOf(node);
@@ -67,7 +67,7 @@ function seen(world: WorldView, names: readonly string[]): Programs {
 }
 
 /** Tracks each node's observed state and the event that set it, for the facts of a violation. */
-class Memory {
+class ObservedStates {
   private shown: readonly unknown[] = [];
   private since: readonly number[] = [];
   /** The time at which the rule last read the clock; null if its result does not depend on it. */
@@ -95,7 +95,7 @@ class Memory {
     return this.clockReadAt !== null && this.clockReadAt !== now;
   }
   /** Updates the observed states. Returns whether the rule must be evaluated again. */
-  look(world: WorldView): boolean {
+  update(world: WorldView): boolean {
     const shown = world.nodes.map((node) => {
       const state = stateOf(node);
       return isRunning(state) ? state.shown : undefined;
@@ -121,8 +121,8 @@ class Memory {
    * those.
    */
   tallied(rule: TimedRule, programs: Programs, time: RuleTime): string[] {
-    const asked = (watched: Programs) => rule(watched, time);
-    const names = [...programsMissed(asked, programs), ...valuesMissed(asked, programs)];
+    const call = (watched: Programs) => rule(watched, time);
+    const names = [...programsMissed(call, programs), ...valuesMissed(call, programs)];
     const missed = names.map((name) => `read ${name}`);
     return [...missed, ...[...this.fields].map((name) => `shown ${name}`)];
   }
@@ -148,8 +148,8 @@ class Memory {
       return [{ text, node: id, ...(event < 0 ? {} : { event }) }];
     });
   }
-  fork(): Memory {
-    const copy = new Memory();
+  fork(): ObservedStates {
+    const copy = new ObservedStates();
     copy.shown = this.shown;
     copy.since = this.since;
     copy.clockReadAt = this.clockReadAt;
@@ -172,21 +172,34 @@ abstract class RuleMonitor {
   protected readonly title: string;
   protected readonly rule: TimedRule;
   protected readonly names: readonly string[];
-  protected readonly memory: Memory;
+  protected readonly states: ObservedStates;
 
-  constructor(title: string, rule: TimedRule, names: readonly string[], memory = new Memory()) {
+  constructor(
+    title: string,
+    rule: TimedRule,
+    names: readonly string[],
+    states = new ObservedStates(),
+  ) {
     this.title = title;
     this.rule = rule;
     this.names = names;
-    this.memory = memory;
+    this.states = states;
   }
   tallied(world: WorldView): string[] {
-    return this.memory.tallied(this.rule, seen(world, this.names), new Memory().time(world));
+    return this.states.tallied(
+      this.rule,
+      observedBy(world, this.names),
+      new ObservedStates().time(world),
+    );
   }
   protected finding(message: string, world: WorldView): Finding {
-    const { memory, rule, names } = this;
-    const hint = memory.spellingHint(rule, seen(world, names), new Memory().time(world));
-    return { message: message + hint, facts: memory.facts(world) };
+    const { states, rule, names } = this;
+    const hint = states.spellingHint(
+      rule,
+      observedBy(world, names),
+      new ObservedStates().time(world),
+    );
+    return { message: message + hint, facts: states.facts(world) };
   }
 }
 
@@ -199,15 +212,15 @@ class Sometimes extends RuleMonitor implements Monitor {
     return this.reached > 0;
   }
   afterEvent(world: WorldView): null {
-    if (!this.memory.look(world)) return null;
+    if (!this.states.update(world)) return null;
     const rule = nonVacuous(this.rule, () => true);
-    const isTrue = ask(rule, world, this.names, this.memory.time(world)) === true;
+    const isTrue = evaluate(rule, world, this.names, this.states.time(world)) === true;
     if (isTrue && !this.isTrue) this.reached++;
     this.isTrue = isTrue;
     return null;
   }
   fork(): Sometimes {
-    const copy = new Sometimes(this.title, this.rule, this.names, this.memory.fork());
+    const copy = new Sometimes(this.title, this.rule, this.names, this.states.fork());
     copy.reached = this.reached;
     copy.isTrue = this.isTrue;
     return copy;
@@ -216,21 +229,21 @@ class Sometimes extends RuleMonitor implements Monitor {
 
 class Always extends RuleMonitor implements Monitor {
   afterEvent(world: WorldView): Finding | null {
-    if (!this.memory.look(world)) return null;
-    const said = ask(this.rule, world, this.names, this.memory.time(world));
-    if (said === true) return null;
-    const message = typeof said === 'string' ? said : `it does not hold: ${this.title}`;
+    if (!this.states.update(world)) return null;
+    const result = evaluate(this.rule, world, this.names, this.states.time(world));
+    if (result === true) return null;
+    const message = typeof result === 'string' ? result : `it does not hold: ${this.title}`;
     return this.finding(message, world);
   }
   /** A program that hangs causes no more events. */
   atStop(world: WorldView): Finding | null {
-    return this.memory.isClockStale(world) ? this.afterEvent(world) : null;
+    return this.states.isClockStale(world) ? this.afterEvent(world) : null;
   }
   fork(): Always {
-    return new Always(this.title, this.rule, this.names, this.memory.fork());
+    return new Always(this.title, this.rule, this.names, this.states.fork());
   }
   hash(): number {
-    return this.memory.hash();
+    return this.states.hash();
   }
 }
 
@@ -242,22 +255,22 @@ class Eventually extends RuleMonitor implements Monitor {
   judged = false;
   /** The last time at which the rule held. */
   private heldUntil = -1;
-  private said: boolean | string = false;
+  private result: boolean | string = false;
 
   afterEvent(world: WorldView): null {
-    if (!this.memory.look(world)) return null;
-    if (this.said === true) this.heldUntil = world.now;
+    if (!this.states.update(world)) return null;
+    if (this.result === true) this.heldUntil = world.now;
     // Skip a program that a fault keeps down, but not one that has failed by itself.
     const rule = nonVacuous(this.rule, (program) =>
       world.nodes.some((node) => stateOf(node)?.program === program),
     );
-    this.said = ask(rule, world, this.names, this.memory.time(world));
+    this.result = evaluate(rule, world, this.names, this.states.time(world));
     return null;
   }
   atEnd(world: WorldView): Finding | null {
-    if (this.memory.isClockStale(world)) this.afterEvent(world);
+    if (this.states.isClockStale(world)) this.afterEvent(world);
     const { now, lastFaultAt, faultsPending } = world;
-    const holds = this.said === true || this.heldUntil > (lastFaultAt + now) / 2;
+    const holds = this.result === true || this.heldUntil > (lastFaultAt + now) / 2;
     this.judged = holds || (faultsPending === 0 && now >= lastFaultAt + PATIENCE_US);
     if (holds || !this.judged) return null;
     const ms = (us: number) => `${Math.round(us / 1000)} ms`;
@@ -266,14 +279,14 @@ class Eventually extends RuleMonitor implements Monitor {
       this.heldUntil > lastFaultAt
         ? `has not been true since ${ms(this.heldUntil)}`
         : `never came true in ${calm}`;
-    const why = typeof this.said === 'string' ? `: ${this.said}` : '';
+    const why = typeof this.result === 'string' ? `: ${this.result}` : '';
     return this.finding(`"${this.title}" ${what}${why}`, world);
   }
   fork(): Eventually {
-    const copy = new Eventually(this.title, this.rule, this.names, this.memory.fork());
+    const copy = new Eventually(this.title, this.rule, this.names, this.states.fork());
     copy.judged = this.judged;
     copy.heldUntil = this.heldUntil;
-    copy.said = this.said;
+    copy.result = this.result;
     return copy;
   }
 }
@@ -288,7 +301,10 @@ const slug = (title: string) =>
     .replace(/^-|-$/g, '');
 
 /** Titles that differ only in punctuation, such as `a < b` and `a > b`, get numbered ids. */
-function invariantsOf(kind: string, Judge: typeof Always | typeof Eventually | typeof Sometimes) {
+function invariantsOf(
+  kind: string,
+  RuleKind: typeof Always | typeof Eventually | typeof Sometimes,
+) {
   return (rules: TimedRules, names: readonly string[]): Invariant[] => {
     const taken = new Set<string>();
     return Object.entries(rules).map(([title, rule]) => {
@@ -296,7 +312,7 @@ function invariantsOf(kind: string, Judge: typeof Always | typeof Eventually | t
       let id = first;
       for (let n = 2; taken.has(id); n++) id = `${first}-${n}`;
       taken.add(id);
-      return { id, title, source: SOURCE, create: () => new Judge(title, rule, names) };
+      return { id, title, source: SOURCE, create: () => new RuleKind(title, rule, names) };
     });
   };
 }

@@ -1,6 +1,6 @@
 /** Ends a run that has reached a limit of Schism, before any invariant can blame a program. */
 import { ModuleError, NotSimulatedError, type Invariant } from '../engine/index.ts';
-import type { Ready } from './host.ts';
+import type { CompiledProgram } from './host.ts';
 import type { End } from './inside/part.ts';
 import type { Incarnation } from './incarnation.ts';
 
@@ -17,7 +17,7 @@ const obstacles = new WeakMap<object, readonly string[]>();
 
 /** Returns the imports that cannot run in a simulation, and keeps them for later error messages. */
 export function collectObstacles(
-  seats: readonly { readonly program: string; readonly versions: readonly Ready[] }[],
+  seats: readonly { readonly program: string; readonly versions: readonly CompiledProgram[] }[],
 ): string[] {
   const lines = seats.flatMap(({ program, versions }) =>
     versions.flatMap((one) => one.obstacles.map((line) => `${program}, ${line}`)),

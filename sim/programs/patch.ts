@@ -65,11 +65,11 @@ function patchTicks(OwnPromise: typeof Promise, hostPromise: symbol): void {
   };
   const hold = (call: () => void) => held.push(AsyncResource.bind(call));
   // The caller's `nextTick` callbacks run after its own code and before its promises.
-  const goOn = () => {
+  const flush = () => {
     if (!runtime.settling) for (const call of held.splice(0)) nextTick.call(process, call);
   };
   runtime.settled = () => {
-    if (held.length > 0) nextTick.call(process, goOn);
+    if (held.length > 0) nextTick.call(process, flush);
   };
   const ours = function (call: (...given: unknown[]) => void, ...given: unknown[]) {
     const { current } = runtime;
@@ -94,7 +94,7 @@ function patchTicks(OwnPromise: typeof Promise, hostPromise: symbol): void {
   // `instanceof` would also match the promises of the host.
   const isOwn = (promise: unknown) =>
     Object.prototype.isPrototypeOf.call(OwnPromise.prototype, promise as object);
-  const tell = (it: Running | null, event: string, value: unknown) => {
+  const emitIn = (it: Running | null, event: string, value: unknown) => {
     it?.nextTick(() => it.own.events.emit(event, value), []);
     return true;
   };
@@ -114,11 +114,11 @@ function patchTicks(OwnPromise: typeof Promise, hostPromise: symbol): void {
       }
     }
     if (event === 'rejectionHandled' && late.delete(reason)) return true;
-    if (event === 'rejectionHandled' && isOwn(reason)) return tell(runtime.last, event, reason);
+    if (event === 'rejectionHandled' && isOwn(reason)) return emitIn(runtime.last, event, reason);
     if (event === 'warning' && runtime.current !== null) {
       // Node emits most other warnings once per process, so they would be nondeterministic.
       const { name } = reason as Error;
-      return name !== 'MaxListenersExceededWarning' || tell(runtime.current, event, reason);
+      return name !== 'MaxListenersExceededWarning' || emitIn(runtime.current, event, reason);
     }
     return emitAny.call(this, event, ...given);
   } as typeof process.emit;
@@ -250,19 +250,19 @@ function blockRealIo(): void {
     }
     return guard;
   };
-  const shut = (owner: object, names: readonly string[]) => {
+  const block = (owner: object, names: readonly string[]) => {
     const table = owner as Table;
     for (const name of names) {
       const open = table[name];
       if (typeof open === 'function') table[name] = guarded(open, name);
     }
   };
-  shut(net.Socket.prototype, ['connect']);
-  shut(net.Server.prototype, ['listen']);
-  const questions = ['lookup', 'resolve', 'resolve4', 'resolve6'];
-  shut(dns, questions);
-  shut(dns.promises, questions);
-  shut(dgram.Socket.prototype, ['bind', 'send', 'connect']);
+  block(net.Socket.prototype, ['connect']);
+  block(net.Server.prototype, ['listen']);
+  const lookups = ['lookup', 'resolve', 'resolve4', 'resolve6'];
+  block(dns, lookups);
+  block(dns.promises, lookups);
+  block(dgram.Socket.prototype, ['bind', 'send', 'connect']);
   const processes = ['spawn', 'exec', 'execFile', 'fork', 'spawnSync', 'execSync', 'execFileSync'];
-  shut(childProcess, processes);
+  block(childProcess, processes);
 }

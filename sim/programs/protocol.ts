@@ -7,11 +7,11 @@ import { StoredDisk } from './disk/stored.ts';
 import { describePart } from './decoders/parts.ts';
 import { takeStepsInTime } from './endless.ts';
 import { isolated } from './patches/isolation.ts';
-import type { Ready } from './host.ts';
+import type { CompiledProgram } from './host.ts';
 import { planFor } from './inside/harsh.ts';
 import type { Hosts } from './inside/running.ts';
 import { needsReset, type Datagram, type End, type Part } from './inside/part.ts';
-import { Memory, momentOf, type Input } from './history.ts';
+import { TickCache, momentOf, type Input } from './history.ts';
 import type { Incarnation } from './incarnation.ts';
 import { kernel, timeoutOf } from './network/kernel.ts';
 import { checkSimulated } from './not-simulated.ts';
@@ -28,7 +28,7 @@ export interface Seat {
   /** The name of the program. Several nodes may run the same program. */
   readonly program: string;
   /** Its versions, oldest first: an update starts the next one. */
-  readonly versions: readonly Ready[];
+  readonly versions: readonly CompiledProgram[];
   /** The delay after which a supervisor restarts it; null if it has no supervisor. */
   readonly restartMs: number | null;
   readonly env: Readonly<Record<string, string>>;
@@ -83,7 +83,7 @@ const NOTHING = Object.freeze({});
 
 export function programsProtocol(seats: readonly Seat[]): AnyProtocol {
   const byId = new Map(seats.map((seat) => [seat.id, seat]));
-  const memory = new Memory(seats.length);
+  const cache = new TickCache(seats.length);
   const protocol = {
     name: 'programs',
     paper: 'programs as they are',
@@ -96,7 +96,7 @@ export function programsProtocol(seats: readonly Seat[]): AnyProtocol {
       const seat = byId.get(effects.self) as Seat;
       const disk = durable?.disk ?? seat.role?.prepared?.disk?.fork() ?? new StoredDisk();
       const state: ProgramState = {
-        life: begin({ seat, memory, step: 0 }, disk.disk, planFor(machine, seat.id), effects),
+        life: begin({ seat, cache, step: 0 }, disk.disk, planFor(machine, seat.id), effects),
         program: seat.program,
         restartMs: seat.restartMs,
         disk,
@@ -166,7 +166,7 @@ export function programsProtocol(seats: readonly Seat[]): AnyProtocol {
       isolated(() =>
         takeStepsInTime(
           step,
-          () => memory.underWay?.() ?? 'a step of this run does not come to an end',
+          () => cache.explainTimeout?.() ?? 'a step of this run does not come to an end',
         ),
       ),
     streams: ({ life }: ProgramState) => life.streams(),
@@ -176,8 +176,8 @@ export function programsProtocol(seats: readonly Seat[]): AnyProtocol {
 
 /** Starts a process of the node's command in place of the one that has ended. */
 function replace(state: ProgramState, step: number, effects: Actions): void {
-  const { seat, memory } = placeOf(state.life);
-  state.life = begin({ seat, memory, step }, state.life.written(), state.life.harsh, effects);
+  const { seat, cache } = placeOf(state.life);
+  state.life = begin({ seat, cache, step }, state.life.written(), state.life.harsh, effects);
   Object.assign(state, { ended: null, blocked: [], losses: [], shown: NOTHING });
   launch(state, seat as Seat, effects);
 }

@@ -42,8 +42,8 @@ export function nonVacuous<Programs extends Lists, Time>(
       if (list.length > 0 || !isNeeded(program)) continue;
       Object.defineProperty(list, 'every', { value: () => absent.push(program) > 0 });
     }
-    const said = rule(programs, time);
-    return said === true && absent.length > 0 ? `${absent[0]} is not running` : said;
+    const result = rule(programs, time);
+    return result === true && absent.length > 0 ? `${absent[0]} is not running` : result;
   };
 }
 

@@ -46,7 +46,7 @@ export async function failureError(
     causeText(saved, style),
     shrinkText(saved),
     saved.shrunk?.isMinimal === false ? `  The shrink did not finish. ${MORE_TIME}\n` : '',
-    `\n${againText(String(runSeed))}\n`,
+    `\n${reproduceText(String(runSeed))}\n`,
     saved.paths === null ? notes.join('') : keptText(saved.paths, style),
   ];
   const faults = saved.faults?.after ?? 0;
@@ -57,7 +57,7 @@ export async function failureError(
   });
 }
 
-export function againText(seed: string): string {
+export function reproduceText(seed: string): string {
   const how = `SCHISM_SEED=${seed} in the environment of the test, or seed: ${seed} in its options`;
   return table([['Again', how]]).trimEnd();
 }

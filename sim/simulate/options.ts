@@ -214,8 +214,8 @@ export function readOptions(options: unknown, folder: string): CheckedOptions {
   const { programs: asWritten, faults } = options as SimulateOptions;
   return {
     ...rest,
-    written: eachProgram(asWritten, withWord) as CheckedOptions['written'],
-    programs: eachProgram(read.data.programs, withWord),
+    written: eachProgram(asWritten, withStandInName) as CheckedOptions['written'],
+    programs: eachProgram(read.data.programs, withStandInName),
     hasOwnFaults: faults !== undefined,
     timeMs: time === undefined ? null : time / 1000,
     durationUs: durationUs ?? defaultDurationUs(rest.faults),
@@ -259,7 +259,7 @@ function eachProgram<From, To>(all: Readonly<Record<string, From>>, change: (one
 type StandInName = keyof typeof standIns;
 
 /** Converts a stand-in to the syntax of a scenario: its name, and its non-default options. */
-function withWord<Program extends { readonly run: string | StandIn }>(program: Program) {
+function withStandInName<Program extends { readonly run: string | StandIn }>(program: Program) {
   const { run } = program;
   if (typeof run === 'string') return { ...program, run };
   const known = Object.hasOwn(standIns, run.standIn) ? standIns[run.standIn as StandInName] : null;

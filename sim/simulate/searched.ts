@@ -69,8 +69,8 @@ export async function searched(file: string, options: SearchOptions): Promise<Se
   const saved = shortest && save(shortest, subject, place, style);
   if (saved === null) {
     signal?.throwIfAborted();
-    const doubts = inconclusiveSearchReasons(target, ledger).join('\n');
-    if (doubts !== '') throw new SimulationError(`inconclusive: ${file}: ${doubts}`);
+    const reasons = inconclusiveSearchReasons(target, ledger).join('\n');
+    if (reasons !== '') throw new SimulationError(`inconclusive: ${file}: ${reasons}`);
   } else if (!saved.isExpected) {
     const { invariant, message } = saved.violation;
     const files = saved.paths === null ? notes.join('') : keptText(saved.paths, style);

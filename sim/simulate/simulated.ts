@@ -25,7 +25,7 @@ import { count } from '../story/index.ts';
 import { formatDuration } from '../values/index.ts';
 import { withServices } from './compose.ts';
 import { SimulationError } from './error.ts';
-import { againText, failureError, fileNameOf, MORE_TIME, type Reported } from './failure.ts';
+import { reproduceText, failureError, fileNameOf, MORE_TIME, type Reported } from './failure.ts';
 import { mistakes, readOptions, type CheckedOptions } from './options.ts';
 import { misspeltNotes, phasesOf, withLateServers } from './phases.ts';
 
@@ -72,8 +72,8 @@ export async function simulated(
   const { runs, strategy, signal } = options;
   const seed = options.seed ?? seedOf(SCHISM_SEED);
   const asWritten = await scenarioOf(options, folder, caller);
-  const patient = withLateServers(options, asWritten);
-  const subject = patient === null ? asWritten : await scenarioOf(patient, folder, caller);
+  const withReady = withLateServers(options, asWritten);
+  const subject = withReady === null ? asWritten : await scenarioOf(withReady, folder, caller);
   // Run the setup now at the latest, so that it does not count as search time.
   subject.prepare(String(seed));
   const warning = obstacleWarning(subject);
@@ -104,10 +104,10 @@ export async function simulated(
   // The test did not ask for the default faults, so an unused one does not make it inconclusive.
   const { allowed_faults: _, ...unasked } = subject.scenario;
   const asked = options.hasOwnFaults ? subject : { ...subject, scenario: unasked };
-  const doubts = inconclusiveSearchReasons({ ...target, subject: asked }, ledger);
-  doubts.push(...misspeltNotes(subject.scenario, ledger.tally));
-  if (ledger.runs === 1 && runs > 1) doubts.push(`there was time for one run only. ${MORE_TIME}`);
-  if (doubts.length > 0) throw new SimulationError(`inconclusive: ${doubts.join('\n')}`);
+  const reasons = inconclusiveSearchReasons({ ...target, subject: asked }, ledger);
+  reasons.push(...misspeltNotes(subject.scenario, ledger.tally));
+  if (ledger.runs === 1 && runs > 1) reasons.push(`there was time for one run only. ${MORE_TIME}`);
+  if (reasons.length > 0) throw new SimulationError(`inconclusive: ${reasons.join('\n')}`);
   if (ledger.runs < Math.min(FEW_RUNS, runs)) {
     watcher.warn(`simulate had time for ${count(ledger.runs, 'run')} only. ${MORE_TIME}`);
   }
@@ -132,7 +132,7 @@ function withSeed(error: unknown, target: Target, caller: string | null): never 
   const place = { name: fileNameOf(caller, Number(seed)), out: undefined };
   const trace = saveLimit(error, target, place, plainStyle([]));
   const kept = trace === null ? '' : `\ntrace: ${trace}`;
-  const failed = `${prefix}${cause.message}${kept}\n\n${againText(seed)}`;
+  const failed = `${prefix}${cause.message}${kept}\n\n${reproduceText(seed)}`;
   throw new SimulationError(failed, { cause: cause.cause });
 }
 

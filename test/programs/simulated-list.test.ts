@@ -1,7 +1,7 @@
 /** The list of what is simulated is current: UPDATE_GOLDEN=1 writes it anew. */
 import { readFileSync, writeFileSync } from 'node:fs';
 import { expect, test } from 'vitest';
-import { theRealm } from '../../sim/programs/host.ts';
+import { getRealm } from '../../sim/programs/host.ts';
 import { refusals } from '../../sim/programs/inside/modules/refusals.ts';
 
 const file = new URL('../../docs/simulated.md', import.meta.url);
@@ -15,7 +15,7 @@ function fill(page: string, section: string, text: string): string {
 }
 
 test('docs/simulated.md names every module that is simulated or refused', async () => {
-  const { inside } = await theRealm();
+  const { inside } = await getRealm();
   const refused = Object.entries(refusals);
   const names = inside.simulatedNames.filter((name) => !(name in refusals));
   const sorted = names.toSorted((a, b) => (a < b ? -1 : 1)).map((name) => `\`${name}\``);

@@ -75,7 +75,7 @@ async function bundle(folders: Folders, options: BuildOptions): Promise<Bundled>
   return { code: withInterop(text('.js')), map: text('.map'), inputs };
 }
 
-const ASKS = /\b__(?:dir|file)name\b|\bimport\.meta\b/;
+const USES_OWN_PATH = /\b__(?:dir|file)name\b|\bimport\.meta\b/;
 /** Leading comments and directives, which must stay at the start of a file. */
 const HEAD = /^(?:#!.*|\s+|\/\/.*|\/\*[^]*?\*\/|'use \w+'(?:;|(?=\s))|"use \w+"(?:;|(?=\s)))*/;
 
@@ -89,7 +89,7 @@ function located(folders: Folders): Plugin {
       onLoad({ filter: /\.[cm]?[jt]sx?$|[\\/][^.\\/]+$/, namespace: 'file' }, ({ path }) => {
         const written = readFileSync(path, 'utf8');
         const text = withMetadata(path, written) ?? written;
-        if (text === written && !ASKS.test(text)) return null;
+        if (text === written && !USES_OWN_PATH.test(text)) return null;
         const place = JSON.stringify(placeOf(path, folders));
         const contents = text.replace(
           HEAD,

@@ -60,7 +60,7 @@ export class Code implements Sources {
   private readonly texts = new Map<string, Text>();
   private readonly sources = new Map<string, Source>();
   private readonly paths = new Map<string, string>();
-  private readonly answers = new Map<string, Map<string, Source | null>>();
+  private readonly resolved = new Map<string, Map<string, Source | null>>();
   private readonly changed = new Map<string, number | undefined>();
 
   constructor(file: string, realm: Realm, command?: Command) {
@@ -174,8 +174,8 @@ export class Code implements Sources {
   }
 
   resolve(name: string, from: string): Source | null {
-    let known = this.answers.get(from);
-    if (known === undefined) this.answers.set(from, (known = new Map()));
+    let known = this.resolved.get(from);
+    if (known === undefined) this.resolved.set(from, (known = new Map()));
     let source = known.get(name);
     if (source === undefined) {
       const path = asHost(() => this.lookUp(name, from));

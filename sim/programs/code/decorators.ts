@@ -15,14 +15,14 @@ interface Compiler {
 const OPTION = /(?:^|[{,])\s*"emitDecoratorMetadata"\s*:\s*(true|false)/m;
 
 /** Whether a tsconfig, or the one that it extends, sets `emitDecoratorMetadata`. */
-function asks(config: string): boolean {
+function emitsMetadata(config: string): boolean {
   const text = readFileSync(config, 'utf8');
-  const said = OPTION.exec(text)?.[1];
-  if (said !== undefined) return said === 'true';
+  const value = OPTION.exec(text)?.[1];
+  if (value !== undefined) return value === 'true';
   const extended = /(?:^|[{,])\s*"extends"\s*:\s*"([^"]+)"/m.exec(text)?.[1];
   if (extended === undefined) return false;
   try {
-    return asks(createRequire(config).resolve(extended));
+    return emitsMetadata(createRequire(config).resolve(extended));
   } catch {
     // The bundler reports a missing tsconfig.
     return false;
@@ -33,7 +33,7 @@ function asks(config: string): boolean {
 export function withMetadata(path: string, text: string): string | null {
   if (!/\.[cm]?tsx?$/.test(path) || !/^\s*@\w/m.test(text)) return null;
   const [folder] = foldersWith('tsconfig.json', path);
-  if (folder === undefined || !asks(join(folder, 'tsconfig.json'))) return null;
+  if (folder === undefined || !emitsMetadata(join(folder, 'tsconfig.json'))) return null;
   const compilerOptions = {
     target: 'es2022',
     module: 'esnext',
@@ -57,7 +57,7 @@ function compilerFor(path: string): Compiler {
   }
   if (compiler.transpileModule !== undefined) return compiler;
   throw new BundleError(
-    `${path}: tsconfig.json asks for emitDecoratorMetadata, which takes the package ` +
+    `${path}: tsconfig.json emitsMetadata for emitDecoratorMetadata, which takes the package ` +
       'typescript in version 5 or 6 beside this file: npm install --save-dev typescript@5',
   );
 }

@@ -31,7 +31,7 @@ export const readMqtt: Reader = (data, up, most) => {
   while (place < data.length) {
     const packet = packetAt(data, place, up);
     if (packet === null) return null;
-    if (all.length < most) all.push(packet.saying);
+    if (all.length < most) all.push(packet.message);
     place = packet.next;
   }
   return all.length === 0 ? null : all;
@@ -46,8 +46,8 @@ function packetAt(data: string, place: number, up: boolean) {
   if ((up ? fromServers : fromClients).includes(name)) return null;
   if (name !== 'PUBLISH' && flags !== (flagged.includes(name) ? 2 : 0)) return null;
   const next = size.next + size.value;
-  const saying = decodeOne(name, data.slice(size.next, next), flags);
-  return saying === null ? null : { saying, next };
+  const message = decodeOne(name, data.slice(size.next, next), flags);
+  return message === null ? null : { message, next };
 }
 
 /** Reads a variable-length integer: seven bits in each byte, least significant first. */
@@ -62,7 +62,11 @@ function lengthAt(data: string, place: number): { value: number; next: number } 
 }
 
 function decodeOne(name: string, body: string, flags: number): DecodedMessage | null {
-  const say = (part: DecodedMessage['part'], words: string, isRoutine = false): DecodedMessage => ({
+  const decoded = (
+    part: DecodedMessage['part'],
+    words: string,
+    isRoutine = false,
+  ): DecodedMessage => ({
     name,
     words,
     text: () => joined(name, words, detailOf(name, body, flags)),
@@ -72,33 +76,33 @@ function decodeOne(name: string, body: string, flags: number): DecodedMessage | 
   switch (name) {
     case 'CONNECT':
       return ['\0\u0004MQTT', '\0\u0006MQIsdp'].some((name) => body.startsWith(name))
-        ? say('ask', '')
+        ? decoded('ask', '')
         : null;
     case 'CONNACK': {
       const code = body.charCodeAt(1);
       if (body.length < 2) return null;
       return code === 0
-        ? say('answer', '')
-        : { ...say('answer', `refused: ${code}`), isError: true };
+        ? decoded('answer', '')
+        : { ...decoded('answer', `refused: ${code}`), isError: true };
     }
     case 'PUBLISH': {
       const topic = stringAt(body, 0);
-      return topic === null || flags >> 1 === 3 ? null : say('notice', topic);
+      return topic === null || flags >> 1 === 3 ? null : decoded('notice', topic);
     }
     case 'SUBSCRIBE':
     case 'UNSUBSCRIBE': {
       const topics = topicsOf(body, name === 'SUBSCRIBE' ? 1 : 0);
-      return topics === null ? null : say('ask', topics.join(' '));
+      return topics === null ? null : decoded('ask', topics.join(' '));
     }
     case 'SUBACK':
     case 'UNSUBACK':
-      return body.length < 2 ? null : say('answer', '');
+      return body.length < 2 ? null : decoded('answer', '');
     case 'PINGREQ':
     case 'PINGRESP':
-      return body === '' ? say('notice', '', true) : null;
+      return body === '' ? decoded('notice', '', true) : null;
     default:
       // Acknowledgements are short, so a long one is other data that only looks like MQTT.
-      return body.length > 4 ? null : say('notice', '', name === 'AUTH');
+      return body.length > 4 ? null : decoded('notice', '', name === 'AUTH');
   }
 }
 

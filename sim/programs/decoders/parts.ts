@@ -6,10 +6,10 @@ import { decodeMessages, unknownMessage } from './read.ts';
 
 export type { Item };
 
-type Said = Pick<Part, 'items' | 'up' | 'reset'> & { readonly got?: number };
+type Chunk = Pick<Part, 'items' | 'up' | 'reset'> & { readonly got?: number };
 
 /** The name of the event: the command or method, so that it stays the same from run to run. */
-export function nameOfPart({ items, up, reset, got }: Said): string {
+export function nameOfPart({ items, up, reset, got }: Chunk): string {
   if (reset === true) return 'Reset';
   const data = items.findLast((item) => typeof item === 'string');
   if (data !== undefined)
@@ -21,14 +21,14 @@ export function nameOfPart({ items, up, reset, got }: Said): string {
 }
 
 /** Describes a chunk, without repeating the name of its event. */
-export function describePart(part: Said): string {
+export function describePart(part: Chunk): string {
   const name = nameOfPart(part);
   const decoded = part.items.flatMap((item) => decodeAll(item, part.up));
   const [first] = decoded;
   if (decoded.length === 1 && first?.name === name) return first.words;
   // Omit Connect, Accept and End if the chunk also has data.
-  const told = decoded.filter((one) => one.name === name || !handshakes.includes(one.name));
-  const texts = told.map((one, i) =>
+  const shown = decoded.filter((one) => one.name === name || !handshakes.includes(one.name));
+  const texts = shown.map((one, i) =>
     i === 0 && one.name === name ? one.words : `${one.name} ${one.words}`.trimEnd(),
   );
   return texts.filter((text) => text !== '').join(' | ');

@@ -46,12 +46,12 @@ export class PostgresStream {
   private replies(bytes: Buffer): DecodedMessage[] {
     this.statements.fromServer(bytes);
     const decoded: DecodedMessage[] = [];
-    const told = new Set<string>();
+    const reported = new Set<string>();
     for (const [number, results] of this.results) {
       if (this.statements.isOpen(number)) break;
       this.results.delete(number);
       const error = results.at(-1)?.error;
-      if (error !== undefined) told.add(error.code);
+      if (error !== undefined) reported.add(error.code);
       const text = () =>
         shortened(results.map(({ outcome }) => outcome)).join(', ') || 'skipped after an error';
       decoded.push({ name: 'Result', words: '', text, part: 'answer', isError: !!error });
@@ -70,7 +70,7 @@ export class PostgresStream {
         const payload = cut(textAt(body, channel.end).text, LONGEST_BODY);
         const text = () => joined('notification', channel.text, payload).replaceAll(/\p{C}/gu, ' ');
         decoded.push({ name: 'Notification', words: '', text, part: 'notice' });
-      } else if (type === 'E' && !told.has(errorField(body, 'C'))) {
+      } else if (type === 'E' && !reported.has(errorField(body, 'C'))) {
         // An error outside any statement: a refused login, a timeout, a failure to prepare.
         const error = { code: errorField(body, 'C'), message: errorField(body, 'M') };
         const text = () => resultText({ error, rows: [] });

@@ -16,7 +16,7 @@ interface Message {
 }
 
 export const readPostgres: Reader = (data, up) => {
-  if (up) return greeting(data) ?? question(messages(data, fromClients));
+  if (up) return greeting(data) ?? request(messages(data, fromClients));
   return answer(messages(data, fromServers));
 };
 
@@ -42,7 +42,7 @@ function greeting(data: string): DecodedMessage[] | null {
   return [{ name, words: '', text: () => name, part: 'ask', isRoutine: code !== CANCEL }];
 }
 
-function question(all: readonly Message[] | null): DecodedMessage[] | null {
+function request(all: readonly Message[] | null): DecodedMessage[] | null {
   if (all === null) return null;
   const queries = all.flatMap(({ tag, body }) => {
     if (tag === 'Q') return [queryText(body)];
@@ -62,8 +62,8 @@ function question(all: readonly Message[] | null): DecodedMessage[] | null {
     return [{ name, words: '', text: () => name, part, isRoutine: true }];
   }
   const words = [queries.join('; ') || 'the same query', ...values.filter((text) => text !== '')];
-  const told = words.join(' ');
-  return [{ name: 'Query', words: told, text: () => told, part: 'ask' }];
+  const line = words.join(' ');
+  return [{ name: 'Query', words: line, text: () => line, part: 'ask' }];
 }
 
 function queryText(body: string): string {

@@ -16,10 +16,10 @@ export class S3Stream {
   /** Data that starts no message is the rest of a body, and gets no line of its own. */
   read(sent: string, up: boolean): readonly DecodedMessage[] {
     const data = sent.replace(/^HTTP\/1\.1 100 [^]*?\r\n\r\n/, '');
-    const [saying] = readHttp(data, up, 1) ?? [];
-    if (saying === undefined) return [];
-    const text = up ? this.request(data) : this.response(saying, data);
-    return [{ ...saying, text: () => text }];
+    const [message] = readHttp(data, up, 1) ?? [];
+    if (message === undefined) return [];
+    const text = up ? this.request(data) : this.response(message, data);
+    return [{ ...message, text: () => text }];
   }
 
   private request(data: string): string {

@@ -15,7 +15,7 @@ const { heap_size_limit: whole } = getHeapStatistics();
 /** The limit in bytes, including buffers. */
 export const heap = { most: Math.max(whole / 2, 0.8 * (whole - YOUNG)) };
 
-let lookedAt = 0;
+let checkedAt = 0;
 let usedThen = 0;
 /** The live bytes after the last collection that got below the limit. */
 let alive = 0;
@@ -43,8 +43,8 @@ export class HeapWatch {
   /** Call this after each tick. Returns an error message if the heap is nearly full, else null. */
   afterTick(id: string): string | null {
     const now = performance.now();
-    if (now - lookedAt < PAUSE) return null;
-    lookedAt = now;
+    if (now - checkedAt < PAUSE) return null;
+    checkedAt = now;
     const bytes = used();
     const growth = usedThen === 0 ? 0 : Math.max(0, bytes - usedThen);
     this.grown.set(id, (this.grown.get(id) ?? 0) + growth);
@@ -54,10 +54,10 @@ export class HeapWatch {
     usedThen = usedAfterCollecting();
     alive = usedThen <= heap.most ? usedThen : 0;
     if (usedThen <= heap.most) return null;
-    const [greediest] = [...this.grown].reduce((a, b) => (b[1] > a[1] ? b : a));
+    const [largest] = [...this.grown].reduce((a, b) => (b[1] > a[1] ? b : a));
     return (
       `the run needs more than ${Math.round(heap.most / MB)} MB of memory, the limit in this ` +
-      `process, and ${greediest} has allocated most: look for a leak, shorten the duration, or ` +
+      `process, and ${largest} has allocated most: look for a leak, shorten the duration, or ` +
       'raise the limit with NODE_OPTIONS=--max-old-space-size=<MB>'
     );
   }

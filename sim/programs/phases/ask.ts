@@ -11,7 +11,7 @@ export class QuestionError extends Error {}
 
 const PATIENCE_MS = 30_000;
 
-export class Asked {
+export class StandInFork {
   readonly life: Incarnation;
   private readonly id: string;
   private moment: Moment;

@@ -6,7 +6,7 @@ import { inspect, stripVTControlCharacters } from 'node:util';
 import { NotSimulatedError, type Fact, type Finding, type World } from '../../engine/index.ts';
 import { hostNames, type ProgramsConfig } from '../../scenario/index.ts';
 import type { ProgramState } from '../protocol.ts';
-import { Asked, QuestionError } from './ask.ts';
+import { StandInFork, QuestionError } from './ask.ts';
 import { hasView, viewOf, type StandInView } from './views.ts';
 
 /** TypeScript cannot know the names in a Compose file. These need no check for `undefined`. */
@@ -56,9 +56,9 @@ export async function callFinally(
     },
   );
   try {
-    const said = await check(tools as FinalTools);
-    const fails = said === false || typeof said === 'string';
-    const message = `finally returned ${JSON.stringify(fails && said)}`;
+    const result = await check(tools as FinalTools);
+    const fails = result === false || typeof result === 'string';
+    const message = `finally returned ${JSON.stringify(fails && result)}`;
     return { finding: fails ? { message, facts: [] } : null, unnoted: [...unnoted] };
   } catch (error) {
     const isMistake = error instanceof QuestionError || nameOf(error) === 'ReferenceError';
@@ -70,7 +70,7 @@ export async function callFinally(
 function viewsIn(world: World, programs: ProgramsConfig): Record<string, object> {
   const views = Object.entries(programs).flatMap(([name, config]) =>
     (hasView(config.run) ? hostNames({ [name]: config }) : []).map((host) => {
-      const asked = new Asked(world, world.nodeIds.indexOf(host));
+      const asked = new StandInFork(world, world.nodeIds.indexOf(host));
       return [host, viewOf(config.run, host, (...question) => asked.ask(...question))] as const;
     }),
   );

@@ -68,7 +68,7 @@ export async function clientFile(source: string, folder: string): Promise<string
   const name = `client-${createHash('sha256').update(code).digest('hex').slice(0, 16)}.cjs`;
   const path = join(foldersOf(join(folder, name))[0], 'node_modules/.cache/schism', name);
   try {
-    if (!existsSync(path)) writeAtOnce(path, code);
+    if (!existsSync(path)) writeAtomically(path, code);
     return path;
   } catch {
     return [`it cannot be written to ${dirname(path)}: ${USE_A_FILE}`];
@@ -76,7 +76,7 @@ export async function clientFile(source: string, folder: string): Promise<string
 }
 
 /** Other test files may write the same module at the same time. */
-function writeAtOnce(path: string, code: string): void {
+function writeAtomically(path: string, code: string): void {
   const unfinished = `${path}.${randomUUID()}`;
   mkdirSync(dirname(path), { recursive: true });
   writeFileSync(unfinished, code);

@@ -44,9 +44,9 @@ export class FinalCheck {
 
   private outcomeOf(world: World): Outcome | undefined {
     const { config, now } = world;
-    const lives = statesOf(world).map(({ life }) => [life.hash(0), life.hash(1)]);
+    const hashes = statesOf(world).map(({ life }) => [life.hash(0), life.hash(1)]);
     const disks = statesOf(world).map(({ life }) => life.diskAtStart.digest);
-    const key = JSON.stringify([config.seed, config.options, now, lives, disks]);
+    const key = JSON.stringify([config.seed, config.options, now, hashes, disks]);
     if (!this.outcomes.has(key)) this.queued.set(key, world.fork());
     return this.outcomes.get(key);
   }

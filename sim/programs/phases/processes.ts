@@ -2,8 +2,8 @@
 import type { AnyMessage, Effects } from '../../engine/index.ts';
 import type { Disk } from '../disk/disk.ts';
 import { diskAtStart, withoutDiskBehaviours } from '../disk/machine.ts';
-import type { Memory } from '../history.ts';
-import type { Ready } from '../host.ts';
+import type { TickCache } from '../history.ts';
+import type { CompiledProgram } from '../host.ts';
 import type { HostPlan } from '../inside/harsh.ts';
 import type { End } from '../inside/part.ts';
 import type { StartOptions } from '../inside/running.ts';
@@ -12,20 +12,23 @@ import { readyPortOf, type Role } from './state.ts';
 
 /** The fields of a seat that determine what starts. */
 interface Seat extends Pick<StartOptions, 'id' | 'env' | 'args' | 'hosts'> {
-  readonly versions: readonly Ready[];
+  readonly versions: readonly CompiledProgram[];
   readonly role?: Role;
   readonly pipe?: unknown;
 }
 
 interface Place {
   readonly seat: Seat;
-  readonly memory: Memory;
+  readonly cache: TickCache;
   /** The index of the process in its command. */
   readonly step: number;
 }
 
 /** Keyed by the id of an incarnation, because a node's state may hold only data. */
-const places = new WeakMap<object, Place & { readonly before: NonNullable<Ready['before']> }>();
+const places = new WeakMap<
+  object,
+  Place & { readonly before: NonNullable<CompiledProgram['before']> }
+>();
 
 export const placeOf = (life: Incarnation): Place => places.get(life.id) as Place;
 
@@ -37,7 +40,7 @@ export function begin(
 ): Incarnation {
   const { id, versions, env, hosts, pipe, role } = place.seat;
   const args = role?.prepared?.args ?? place.seat.args;
-  const last = versions[Math.min(effects.version ?? 0, versions.length - 1)] as Ready;
+  const last = versions[Math.min(effects.version ?? 0, versions.length - 1)] as CompiledProgram;
   const { before = [] } = last;
   const { realm, given, ...ready } = before[place.step] ?? last;
   const seed = effects.choose(0x1_0000_0000);
@@ -54,7 +57,7 @@ export function begin(
   };
   const { incarnation = 0 } = effects;
   const more = { ...given, incarnation, isPiped: pipe !== undefined, ...readyPortOf(role) };
-  const life = Incarnation.begin(realm, place.memory, { ...startOptions, ...more });
+  const life = Incarnation.begin(realm, place.cache, { ...startOptions, ...more });
   places.set(life.id, { ...place, before });
   return life;
 }

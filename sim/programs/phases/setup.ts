@@ -10,7 +10,7 @@ import { syncAll } from '../disk/sync.ts';
 import { nothingRefused } from '../not-simulated.ts';
 import { programsProtocol, type ProgramState, type Seat } from '../protocol.ts';
 import { afterSteps } from '../servers/after-setup.ts';
-import { Asked } from './ask.ts';
+import { StandInFork } from './ask.ts';
 import { neverListening, Startup } from './startup.ts';
 import type { Prepared, Role } from './state.ts';
 
@@ -41,7 +41,7 @@ export function runSetup(
   const started = new Set(early);
   for (;;) {
     try {
-      const cast = castOf(seats, setup, started);
+      const cast = setupSeats(seats, setup, started);
       return resultOf(cast, worldAfter(cast, plain), started, setup);
     } catch (error) {
       if (!(error instanceof Needed)) throw error;
@@ -50,7 +50,7 @@ export function runSetup(
   }
 }
 
-function castOf(seats: readonly Seat[], setup: Seat | undefined, started: ReadonlySet<string>) {
+function setupSeats(seats: readonly Seat[], setup: Seat | undefined, started: ReadonlySet<string>) {
   const cast = seats.map((seat): Seat => {
     // As a client it waits until all others are ready. This world ends then, so it never starts.
     if (!started.has(seat.program)) return { ...seat, role: { ready: 'client', after: [] } };
@@ -94,7 +94,7 @@ function resultOf(
   const setupMs = Math.ceil(world.now / 1000);
   const kept = cast.map((seat, index) => {
     if (seat.role?.ready === 'client') return undefined;
-    const copy = new Asked(world, index);
+    const copy = new StandInFork(world, index);
     const hasEnded = (world.nodes[index]?.state as ProgramState | undefined)?.ended !== null;
     const steps = isStandIn(seat) && !hasEnded ? (copy.ask('keep') as string[] | null) : null;
     const disk = { ...copy.life.written() };

@@ -85,15 +85,15 @@ function hasFailed(state: ProgramState | undefined): boolean {
 /** False if a program has failed, a limit was reached, or nothing is left to happen. */
 function runWhileStarting(world: World, { untilUs, events }: typeof LIMITS): boolean {
   const isOver = () => !world.isStarting || world.violation !== null;
-  const goesOn = () =>
+  const canContinue = () =>
     !isOver() &&
     world.nextTime() <= untilUs &&
     world.counters.events < events &&
     !world.nodes.some((_, i) => hasFailed(stateAt(world, i)));
-  if (goesOn()) {
+  if (canContinue()) {
     takeSteps(world.protocol, () => {
       world.perform(world.next() as PendingEvent);
-      return goesOn();
+      return canContinue();
     });
   }
   return isOver();
@@ -113,12 +113,12 @@ export function neverListening(seats: readonly Seat[], plain: WorldConfig): Set<
     );
 
     for (let round = 0; round <= 2 * seats.length; round++) {
-      const before = world.nodes.map((_, i) => runningLife(stateAt(world, i)));
+      const before = world.nodes.map((_, i) => runningProcess(stateAt(world, i)));
       const untilUs = world.now + PATIENCE_US;
       if (runWhileStarting(world, { untilUs, events: world.counters.events + MOST_TRIAL_EVENTS }))
         break;
       for (const i of startup.unready(world)) {
-        const life = runningLife(stateAt(world, i));
+        const life = runningProcess(stateAt(world, i));
         const seat = seats[i] as Seat;
         // Keep waiting for a program that keeps failing, so that a run reports its error.
         if (isUndecided(seat) && life !== null && life === before[i]) excused.add(seat.program);
@@ -132,7 +132,7 @@ export function neverListening(seats: readonly Seat[], plain: WorldConfig): Set<
   return excused;
 }
 
-function runningLife(state: ProgramState | undefined): object | null {
+function runningProcess(state: ProgramState | undefined): object | null {
   return state?.phase === 'starting' && state.ended === null ? state.life.id : null;
 }
 

@@ -31,14 +31,14 @@ export class Recovery extends ServiceMonitor {
   /** Replaced, never changed: forks share them. */
   private routes: ReadonlyMap<string, Route> = new Map();
   /** For each node that has ever listened: when it stopped listening, or null while it listens. */
-  private deafSince: ReadonlyMap<number, number | null> = new Map();
+  private closedSince: ReadonlyMap<number, number | null> = new Map();
 
   protected afterTick({ now }: World, node: NodeView, requests: readonly Seen[]): null {
     const { index } = node;
     const listens = stateOf(node)?.life.lastTick.hasServer === true;
-    const since = this.deafSince.get(index);
+    const since = this.closedSince.get(index);
     if (listens ? since !== null : since === null) {
-      this.deafSince = new Map(this.deafSince).set(index, listens ? null : now);
+      this.closedSince = new Map(this.closedSince).set(index, listens ? null : now);
     }
     for (const request of requests) {
       const { text, outcome } = request;
@@ -65,12 +65,12 @@ export class Recovery extends ServiceMonitor {
       .filter(({ failures }) => failures.length > 0);
   }
 
-  private deaf(): number[] {
-    return [...this.deafSince].flatMap(([node, since]) => (since === null ? [] : [node]));
+  private notListening(): number[] {
+    return [...this.closedSince].flatMap(([node, since]) => (since === null ? [] : [node]));
   }
 
   private isInDoubt(world: World): boolean {
-    return world.lastFaultAt > 0 && this.failing(world).length + this.deaf().length > 0;
+    return world.lastFaultAt > 0 && this.failing(world).length + this.notListening().length > 0;
   }
 
   overtimeUntil(world: World): number {
@@ -88,8 +88,10 @@ export class Recovery extends ServiceMonitor {
       const message = `${node} does not recover: ${when}, ${text}`;
       return { message, facts: [], witness: { node } };
     };
-    const deaf = this.deaf().find((node) => now - (this.deafSince.get(node) ?? now) >= LATE_US);
-    if (deaf !== undefined) return finding(deaf, 'it does not listen');
+    const notListening = this.notListening().find(
+      (node) => now - (this.closedSince.get(node) ?? now) >= LATE_US,
+    );
+    if (notListening !== undefined) return finding(notListening, 'it does not listen');
     for (const { node, text, status, failures } of this.failing(world)) {
       const { at, outcome } = failures.at(-1) as Seen;
       if (failures.length < LEAST_FAILURES || at - lastFaultAt < LATE_US) continue;

@@ -3,7 +3,7 @@
  */
 import { execFileSync } from 'node:child_process';
 import { expect, test } from 'vitest';
-import { theRealm } from '../../../sim/programs/host.ts';
+import { getRealm } from '../../../sim/programs/host.ts';
 import { runPrograms } from '../run-programs.ts';
 
 /** Objects whose methods are compared, beside the exports of the modules. */
@@ -48,7 +48,7 @@ const walk = (subjects: readonly string[]) => `
 
 test('no member of a module is absent', async ({ skip }) => {
   if (!process.versions.node.startsWith('20.')) skip('programs see the API of Node 20');
-  const { inside } = await theRealm();
+  const { inside } = await getRealm();
   const text = walk([...inside.simulatedNames.map((name) => `require('${name}')`), ...SAMPLES]);
   const flags = ['--no-warnings', '-e', `const IS_SIMULATED = false; ${text}`];
   const real = execFileSync(process.execPath, flags, { encoding: 'utf8' }).trim().split('\n');

@@ -6,7 +6,7 @@ import { expect, test, vi } from 'vitest';
 import { simulate } from '../../../sim/index.ts';
 import { noteOpened, takeCheck } from '../../../sim/programs/code/checked.ts';
 import { codeOf } from '../../../sim/programs/code/index.ts';
-import { theRealm } from '../../../sim/programs/host.ts';
+import { getRealm } from '../../../sim/programs/host.ts';
 import { temporaryFolder } from '../../cli/harness.ts';
 import { runFile } from '../run-programs.ts';
 
@@ -101,7 +101,7 @@ test('a cached check is dropped when a file that was loaded at run time changes'
   const programs = { one: { run: './late/main.cjs', env: { FILE: './routes/a.cjs' } } };
   const scenario = JSON.stringify({ name: 'late', programs, duration: '1s' });
   await runFile(scenario, join(folder, 'test.yaml'), '1');
-  const code = await codeOf(join(folder, 'late/main.cjs'), await theRealm());
+  const code = await codeOf(join(folder, 'late/main.cjs'), await getRealm());
   const open = (settings = {}) => {
     noteOpened(code, settings);
     return takeCheck(scenario);
