@@ -29,7 +29,7 @@ function atNode(
 export const noUncaughtError = atNode(
   {
     id: 'programs/no-uncaught-error',
-    title: 'no program ends by an error, unless a supervisor starts it again',
+    title: 'no program exits with an error, unless a supervisor restarts it',
     source: 'Node.js: an uncaught error or rejection ends the process',
   },
   ({ ended, restartMs }, node, event) => {
@@ -38,8 +38,8 @@ export const noUncaughtError = atNode(
     const [first = ''] = (error ?? '').split('\n');
     const message =
       error === undefined
-        ? `${node} ended with the exit code ${code}`
-        : `${node} ended by an error that nobody caught: ${first}`;
+        ? `${node} exited with code ${code}`
+        : `${node} exited with an uncaught error: ${first}`;
     return { message, facts: [{ text: error ?? `exit code ${code}`, node, event }] };
   },
 );
@@ -50,12 +50,15 @@ export const noUncaughtError = atNode(
 export const noMisuse = atNode(
   {
     id: 'programs/no-misuse',
-    title: 'no simulated service is asked for what it does not understand',
+    title: 'no simulated service receives an invalid request',
     source: 'the protocols of the services',
   },
   ({ shown: { misuse } }, node, event) => {
     if (typeof misuse !== 'string') return null;
-    return { message: `${node} was misused: ${misuse}`, facts: [{ text: misuse, node, event }] };
+    return {
+      message: `${node} received an invalid request: ${misuse}`,
+      facts: [{ text: misuse, node, event }],
+    };
   },
 );
 
@@ -103,7 +106,7 @@ class CrashLoops implements Monitor {
       const when = lastFaultAt > 0 ? ' since the last fault' : '';
       this.judged = true;
       return {
-        message: `${id} does not come back: it has failed ${count} times${when}`,
+        message: `${id} is in a crash loop: it has failed ${count} times${when}`,
         facts: [{ text: last.error ?? `exit code ${last.code}`, node: id }],
       };
     }
@@ -118,7 +121,7 @@ class CrashLoops implements Monitor {
 /** Checked at the end of a run: a program must not be in a crash loop. */
 export const comesBack: Invariant = {
   id: 'programs/comes-back',
-  title: 'a program that a supervisor starts again runs when faults are over',
+  title: 'a program that a supervisor restarts stays up once faults are over',
   source: 'the rules of supervisors',
   create: () => new CrashLoops(),
 };

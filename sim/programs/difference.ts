@@ -42,7 +42,7 @@ function describeInput(input: Input): string {
     case 'stdin':
       return 'when it reads its input';
     case 'synced':
-      return 'when its disk has written';
+      return 'when a sync completes';
     case 'signal':
       return `when it gets ${input.name}`;
     case 'health':
@@ -67,15 +67,15 @@ function firstDifference(first: Outputs, second: Outputs): readonly [string, str
   }
   if (!isDeepStrictEqual(first.shown, second.shown)) {
     const shown = [first, second].map((one) => JSON.stringify(one.shown)) as [string, string];
-    return quoteBoth(shown, 'showed', 'showed nothing');
+    return quoteBoth(shown, 'observed', 'observed nothing');
   }
   if (!isDeepStrictEqual(first.notes, second.notes)) {
     const notes = [first, second].map((one) => JSON.stringify(one.notes)) as [string, string];
-    return quoteBoth(notes, 'saw as a client', 'saw nothing');
+    return quoteBoth(notes, 'recorded the operations', 'recorded no operation');
   }
   if (!isDeepStrictEqual(first.end, second.end)) {
     const ends = [first, second].map(({ end }) => end?.error ?? end?.code.toString());
-    return quoteBoth([ends[0], ends[1]], 'ended with', 'went on');
+    return quoteBoth([ends[0], ends[1]], 'exited with', 'kept running');
   }
   if (first.diskDigest !== second.diskDigest) return ['wrote to its disk', 'wrote something else'];
   const waits = ({ wakeAt }: Outputs) =>

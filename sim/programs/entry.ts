@@ -74,7 +74,7 @@ function runnable(
   if (schema === undefined) {
     const known = Object.keys(standIns).join(', ');
     throw new BundleError(
-      `there is no stand-in "${run}": a file begins with ./, and there are ${known}`,
+      `there is no stand-in "${run}": use one of ${known}, or a path that starts with ./`,
     );
   }
   const checked = schema.safeParse(options);
@@ -190,7 +190,7 @@ export async function programsEntry(cluster: Cluster): Promise<ProtocolEntry> {
   );
   return {
     name: PROGRAMS,
-    description: 'ordinary programs, each on a machine of its own',
+    description: 'ordinary programs, each on its own machine',
     create: () => protocol,
     optionsSchema: z.strictObject({}),
     options: () => ({}),

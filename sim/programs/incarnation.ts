@@ -190,8 +190,8 @@ export class Incarnation implements Forkable {
     const outputs = new Outputs();
     const where = place === null ? '' : `${place}: `;
     outputs.endless =
-      `${where}${startOptions.id} does not come to an end at ${Math.round(moment.steady)} ms: ` +
-      'is there a loop without an end?';
+      `${where}${startOptions.id} does not return to its event loop at ${Math.round(moment.steady)} ms: ` +
+      'is there an infinite loop?';
     cache.add(entryOf(this.last, input, moment, outputs));
     return outputs.endless;
   }
@@ -286,7 +286,7 @@ function runTick({ realm, cache }: Origin, it: Instance, input: Input, moment: M
   const excess =
     it.excess === null
       ? cache.heap.afterTick(it.id)
-      : `${it.id} ${it.excess}, the limit for a program: withInstance for a loop, or shorten the duration`;
+      : `${it.id} ${it.excess}, the limit for a program: look for a loop, or shorten the duration`;
   if (excess === null) return outputs;
   it.dispose();
   throw new EndlessError(`at ${Math.round(moment.steady)} ms ${excess}`);

@@ -41,14 +41,14 @@ function evaluate(
     const down = world.nodes.filter((node) => !isRunning(stateOf(node))).map(({ id }) => id);
     const [unknown] = programsMissed((watched) => rule(watched, time), observedBy(world, names));
     if (types.isNativeError(error) && unknown !== undefined) {
-      error.message += `. No program is called ${unknown}; there are ${names.join(', ')}`;
+      error.message += `. No program is called ${unknown}; the programs are ${names.join(', ')}`;
     } else if (types.isNativeError(error) && down.length > 0) {
-      error.message += `. Down at that time, and so absent from the lists: ${down.join(', ')}`;
+      error.message += `. These nodes were down, so the rule did not get them: ${down.join(', ')}`;
     }
     throw error;
   }
   if (typeof result === 'boolean' || typeof result === 'string') return result;
-  throw new TypeError('it returned neither true, false nor a sentence that says why not');
+  throw new TypeError('it must return true, false, or a string that describes the violation');
 }
 
 const stateOf = ({ state }: NodeView) => state as ProgramState | null;
@@ -134,7 +134,7 @@ class ObservedStates {
       const fields = known.map((one) => one.slice(dot));
       const meant = known.includes(name) ? null : nearest(name.slice(dot), fields);
       if (meant === null) return [];
-      return ` (it reads ${name}, which was never shown; did you mean ${meant}?)`;
+      return ` (it reads ${name}, which was never observed; did you mean ${meant}?)`;
     });
     return hints.join('');
   }
@@ -144,7 +144,7 @@ class ObservedStates {
       if (typeof shown !== 'object' || shown === null || Object.keys(shown).length === 0) return [];
       if (Object.keys(shown).join() === 'engine' && !stateOf(node)?.life.isUserCode) return [];
       const event = this.since[i] ?? -1;
-      const text = `${id} shows ${describe(shown)}`;
+      const text = `${id} has observed ${describe(shown)}`;
       return [{ text, node: id, ...(event < 0 ? {} : { event }) }];
     });
   }
@@ -232,7 +232,7 @@ class Always extends RuleMonitor implements Monitor {
     if (!this.states.update(world)) return null;
     const result = evaluate(this.rule, world, this.names, this.states.time(world));
     if (result === true) return null;
-    const message = typeof result === 'string' ? result : `it does not hold: ${this.title}`;
+    const message = typeof result === 'string' ? result : `the rule "${this.title}" returned false`;
     return this.finding(message, world);
   }
   /** A program that hangs causes no more events. */
@@ -278,7 +278,7 @@ class Eventually extends RuleMonitor implements Monitor {
     const what =
       this.heldUntil > lastFaultAt
         ? `has not been true since ${ms(this.heldUntil)}`
-        : `never came true in ${calm}`;
+        : `never became true in ${calm}`;
     const why = typeof this.result === 'string' ? `: ${this.result}` : '';
     return this.finding(`"${this.title}" ${what}${why}`, world);
   }

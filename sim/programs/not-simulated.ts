@@ -56,7 +56,7 @@ export function checkSimulated({ life, shown }: Process, end: End | null, node: 
   const [bug] = BUG.exec(end?.error ?? '') ?? [];
   if (bug === undefined) return;
   throw new NotSimulatedError(
-    `the stand-in ${node} crashed (${bug}); this is a bug of Schism, please report it`,
+    `the stand-in ${node} crashed (${bug}); this is a bug in Schism, please report it`,
   );
 }
 

@@ -166,7 +166,7 @@ export function programsProtocol(seats: readonly Seat[]): AnyProtocol {
       isolated(() =>
         takeStepsInTime(
           step,
-          () => cache.explainTimeout?.() ?? 'a step of this run does not come to an end',
+          () => cache.explainTimeout?.() ?? 'a step of this run does not finish',
         ),
       ),
     streams: ({ life }: ProgramState) => life.streams(),

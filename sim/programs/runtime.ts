@@ -62,7 +62,7 @@ export const runtime: Runtime = {
 /** The program that is running. Only code of programs calls this. */
 export function running(): Running {
   const { current } = runtime;
-  if (current === null) throw new Error('no program runs at this moment');
+  if (current === null) throw new Error('no program is running');
   return current;
 }
 

@@ -59,7 +59,7 @@ export async function failureError(
 
 export function reproduceText(seed: string): string {
   const how = `SCHISM_SEED=${seed} in the environment of the test, or seed: ${seed} in its options`;
-  return table([['Again', how]]).trimEnd();
+  return table([['Reproduce', how]]).trimEnd();
 }
 
 /**

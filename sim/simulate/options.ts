@@ -247,8 +247,8 @@ function faultProblems(options: unknown): Located[] {
 }
 
 export function mistakes(problems: readonly string[]): SimulationError {
-  const count = problems.length === 1 ? 'a mistake' : `${problems.length} mistakes`;
-  return new SimulationError(`simulate was given ${count}:\n  ${problems.join('\n  ')}`);
+  const count = problems.length === 1 ? 'a problem' : `${problems.length} problems`;
+  return new SimulationError(`the options of simulate have ${count}:\n  ${problems.join('\n  ')}`);
 }
 
 function eachProgram<From, To>(all: Readonly<Record<string, From>>, change: (one: From) => To) {
@@ -293,10 +293,11 @@ function whyMissing(run: string, folder: string): string | null {
   const isFile = isFilePath(run);
   if (isCommand(run) || Object.hasOwn(standIns, run)) return null;
   const path = resolve(folder, run);
-  if (existsSync(path)) return isFile ? null : `"${run}": a file begins with ./: ./${run}`;
+  if (existsSync(path))
+    return isFile ? null : `the path of a file must start with ./; did you mean ./${run}?`;
   if (!isFile) {
     const known = Object.keys(standIns).join(', ');
-    return `there is no stand-in "${run}": there are ${known}, and a file begins with ./`;
+    return `there is no stand-in "${run}": use one of ${known}, or a path that starts with ./`;
   }
   const beside = existsSync(dirname(path)) ? readdirSync(dirname(path)) : [];
   const near = nearest(basename(path), beside);

@@ -45,7 +45,10 @@ export function misspeltNotes({ client }: Scenario, tally: Readonly<Tally>): str
   const source = client === undefined || empty.length === 0 ? '' : readFileSync(client, 'utf8');
   return empty
     .filter(([name]) => !['"', "'", '`'].some((quote) => source.includes(quote + name + quote)))
-    .map(([name]) => `finally reads noted('${name}'), which no client notes; check the spelling`);
+    .map(
+      ([name]) =>
+        `finally reads noted('${name}'), but no client calls note() with that name; check the spelling`,
+    );
 }
 
 /**

@@ -106,17 +106,17 @@ export async function simulated(
   const asked = options.hasOwnFaults ? subject : { ...subject, scenario: unasked };
   const reasons = inconclusiveSearchReasons({ ...target, subject: asked }, ledger);
   reasons.push(...misspeltNotes(subject.scenario, ledger.tally));
-  if (ledger.runs === 1 && runs > 1) reasons.push(`there was time for one run only. ${MORE_TIME}`);
+  if (ledger.runs === 1 && runs > 1) reasons.push(`there was time for only one run. ${MORE_TIME}`);
   if (reasons.length > 0) throw new SimulationError(`inconclusive: ${reasons.join('\n')}`);
   if (ledger.runs < Math.min(FEW_RUNS, runs)) {
-    watcher.warn(`simulate had time for ${count(ledger.runs, 'run')} only. ${MORE_TIME}`);
+    watcher.warn(`simulate had time for only ${count(ledger.runs, 'run')}. ${MORE_TIME}`);
   }
   return { runs: ledger.runs, seed, covered: coveredIn(target, ledger) };
 }
 
 /**
- * Vitest ends a test after 5 s. The default leaves room for the loading, unless that took so long
- * that the test must have a longer timeout.
+ * Vitest ends a test after 5 s. The default leaves room for the loading, unless that was slow
+ * enough to show that the test has a longer timeout.
  */
 function defaultTimeMs(loadingMs: number): number {
   return loadingMs < 3500 ? Math.min(4000, 4500 - loadingMs) : 4000;

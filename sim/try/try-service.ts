@@ -177,12 +177,14 @@ function doubtIn(error: unknown): string {
   if (error instanceof SimulationError && text.startsWith('inconclusive: ')) {
     return text
       .slice('inconclusive: '.length)
-      .replace(/\n+ *Again .*/, '')
+      .replace(/\n+ *Reproduce .*/, '')
       .replace(/For more, set time: .*/, 'Raise --time');
   }
   if (![ComposeError, SimulationError, UsageError].some((type) => error instanceof type))
     throw error;
-  throw new UsageError(text.replace(/^simulate was given .*\n/, '').replaceAll(/^ {2}/gm, ''));
+  throw new UsageError(
+    text.replace(/^the options of simulate have .*\n/, '').replaceAll(/^ {2}/gm, ''),
+  );
 }
 
 function freePath(runner: TestRunner, service: string): string {

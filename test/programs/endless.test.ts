@@ -17,7 +17,9 @@ test.for([
 ] as const)('%s without an end is told by its line, and the next run is as usual', async (one) => {
   const [, line, text] = one;
   const endless = runPrograms({ calm, endless: text });
-  await expect(endless).rejects.toThrow(`endless.ts:${line}: endless does not come to an end at`);
+  await expect(endless).rejects.toThrow(
+    `endless.ts:${line}: endless does not return to its event loop at`,
+  );
   await expect(endless).rejects.toMatchObject({ name: 'EndlessError' });
   expect((await runPrograms({ calm })).said).toHaveLength(5);
 });

@@ -10,7 +10,7 @@ const supervised = { programs: { one: { run: './one.ts', restart: '100ms' } } };
 test('a crash loop is found even if the run ends between two failures', async () => {
   const one = "setTimeout(() => { throw new Error('again'); }, 800);";
   const { violation } = await runPrograms({ one }, supervised);
-  expect(violation).toBe('one does not come back: it has failed 5 times');
+  expect(violation).toBe('one is in a crash loop: it has failed 5 times');
 });
 
 test.each([
@@ -30,7 +30,7 @@ test.each([
 ])('the stand-in for %s reports its misuse', async (run, options, call, words) => {
   const programs = { service: { run, options }, one: { run: './one.ts' } };
   const { violation } = await runPrograms({ one: `import net from 'net'; ${call}` }, { programs });
-  expect(violation).toMatch(/^service was misused: /);
+  expect(violation).toMatch(/^service received an invalid request: /);
   expect(violation).toContain(words);
 });
 

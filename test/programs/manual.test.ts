@@ -13,7 +13,7 @@ test('the scenario breaks the rule of the page (seed 7)', async () => {
   writeFileSync(`${folder}/rules.ts`, rules);
   const text = scenario.replace('./worker.ts', resolve('scenarios/programs/lock/worker.ts'));
   const { violation } = await runFile(text, `${folder}/lock.yaml`, '7');
-  expect(violation).toBe('it does not hold: one holder');
+  expect(violation).toBe('the rule "one holder" returned false');
 });
 
 test('the operations find a store that keeps nothing', async () => {

@@ -33,10 +33,10 @@ test('a rule that forgets to return is a mistake in its module, and accuses nobo
   );
 });
 
-test('what never came true where nothing ever happened is seen at the end', async () => {
+test('what never became true where nothing ever happened is seen at the end', async () => {
   const rules = "export const eventually = { 'it is done': ({ idle }) => idle[0].done === true };";
   const { code, said } = await runWith('late', rules, 'eventually: ./late.mjs\nduration: 3s');
   expect(code).toBe(1);
   expect(said).toContain('eventually/it-is-done violated at the end, 3000 ms');
-  expect(said).toContain('"it is done" never came true in 3000 ms');
+  expect(said).toContain('"it is done" never became true in 3000 ms');
 });

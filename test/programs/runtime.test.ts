@@ -84,7 +84,7 @@ test('an error that nobody caught ends the program, and is told by its file and 
       const first = (given: any) => given.missing.field;
       setTimeout(async () => first({}), 10);`,
   });
-  expect(violation).toMatch(/^one ended by an error that nobody caught: TypeError/);
+  expect(violation).toMatch(/^one exited with an uncaught error: TypeError/);
 });
 
 test('time zone, language and chance are the same on every machine', async () => {
@@ -120,7 +120,7 @@ test('a supervisor starts a program again, which finds what it has written', asy
     console.log('life', lives);
     setTimeout(() => { if (lives < 2) throw new Error('not yet'); }, 10);`;
   const ended = await runPrograms({ one: text });
-  expect(ended.violation).toBe('one ended by an error that nobody caught: Error: not yet');
+  expect(ended.violation).toBe('one exited with an uncaught error: Error: not yet');
   const programs = { one: { run: './one.ts', restart: '1s' } };
   const { said, violation } = await runPrograms({ one: text }, { programs });
   expect(said).toEqual(['one: life 0', 'one: life 1', 'one: life 2']);

@@ -123,7 +123,7 @@ test('a torn write breaks a file that is replaced in place, and none that is ren
   };
   const message = await messageOf(store('careless', '/data/a'));
   leftBy(message);
-  expect(message).toMatch(/^store ended by an error that nobody caught: SyntaxError/);
+  expect(message).toMatch(/^store exited with an uncaught error: SyntaxError/);
   expect(message).toContain('careless.ts:3:');
   expect(await store('safe', '/data/b')).toMatchObject({ runs: 20, seed: 1 });
 });

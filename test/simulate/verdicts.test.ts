@@ -122,13 +122,13 @@ test('a rule does not come true because its program is down', async () => {
     'sometimes/ready was true in no run',
   );
   await expect(simulate({ ...test, faults: [], eventually: rules })).rejects.toThrow(
-    '"ready" never came true in 10000 ms',
+    '"ready" never became true in 10000 ms',
   );
   await expect(
     simulate({ ...test, faults: [], eventually: rules, duration: '6500ms' }),
   ).rejects.toThrow('one is not running');
   await expect(simulate({ ...test, faults: ['kill'], eventually: rules })).rejects.toThrow(
-    '"ready" never came true',
+    '"ready" never became true',
   );
 });
 
@@ -147,7 +147,7 @@ test('a violation says when its rule reads a misspelt name', async () => {
   for (const kind of ['always', 'eventually']) {
     await expect(
       simulate({ programs: { till: { run } }, faults: [], runs: 2, seed: 1, [kind]: rules }),
-    ).rejects.toThrow('it reads till.chargs, which was never shown; did you mean charges?');
+    ).rejects.toThrow('it reads till.chargs, which was never observed; did you mean charges?');
   }
 });
 
@@ -186,12 +186,12 @@ test('a pass says whether the programs still showed new states', async () => {
 test('a misspelt program in a rule, and an unknown id in skip, are named', async () => {
   const throws = ({ won }: Programs) => (won as []).length > 0;
   await expect(simulate({ ...options(), always: { throws } })).rejects.toThrow(
-    'No program is called won; there are one',
+    'No program is called won; the programs are one',
   );
   const holds = ({ won }: Programs) => (won ?? []).length < 2;
   await expect(simulate({ ...options(), always: { holds } })).rejects.toThrow('rules read won,');
   await expect(simulate({ ...options(), skip: ['programs/comes-bak'] })).rejects.toThrow(
-    /^simulate was given a mistake:\n.*did you mean .*programs\/comes-back/,
+    /^the options of simulate have a problem:\n.*did you mean .*programs\/comes-back/,
   );
 });
 

@@ -250,7 +250,7 @@ export class Code implements Sources {
     if (this.isPlain(path) && this.listed.get(path)?.isModern !== true && !mayImport.test(code))
       return { code };
     const [root] = this.folders;
-    let failure = `${place} has await at its top: import it by a name that is written out`;
+    let failure = `${place} has a top-level await, so it must be imported with a string literal`;
     try {
       if (!isListed) this.discover(path);
     } catch (error) {

@@ -57,7 +57,7 @@ function compilerFor(path: string): Compiler {
   }
   if (compiler.transpileModule !== undefined) return compiler;
   throw new BundleError(
-    `${path}: tsconfig.json emitsMetadata for emitDecoratorMetadata, which takes the package ` +
-      'typescript in version 5 or 6 beside this file: npm install --save-dev typescript@5',
+    `${path}: tsconfig.json sets emitDecoratorMetadata, which needs the package ` +
+      'typescript 5 or 6 in this project: npm install --save-dev typescript@5',
   );
 }

@@ -51,7 +51,7 @@ export async function callFinally(
     {
       get(all, name) {
         if (name in all || typeof name === 'symbol') return all[name];
-        throw new QuestionError(`it has no ${name}; it gets ${Object.keys(all).join(', ')}`);
+        throw new QuestionError(`its argument has no ${name}, only ${Object.keys(all).join(', ')}`);
       },
     },
   );

@@ -152,7 +152,7 @@ function whyNotReady({ id, role }: Seat, state: ProgramState, world: World): str
   }
   const waited = formatDuration(1000 * Math.round(world.now / 1000));
   const isFinal = hasFailed(state) || world.next() === null;
-  const never = ready === 'exit' ? 'does not succeed' : 'never gets ready';
+  const never = ready === 'exit' ? 'does not succeed' : 'never becomes ready';
   const when = isFinal ? never : `is not ready after ${waited}`;
   return `${id} ${when}: ${why}${lastLine === undefined ? '' : `. It last printed: ${lastLine}`}`;
 }

@@ -68,7 +68,9 @@ function primaryOf(
   const primary = primaries.get(replica.replica_of ?? '');
   if (primary === undefined) {
     const known = [...primaries.keys()].join(', ') || 'none';
-    throw refusal(`replica_of: "${replica.replica_of}" is no Postgres primary; there is ${known}`);
+    throw refusal(
+      `replica_of: "${replica.replica_of}" is not a Postgres primary; the primaries: ${known}`,
+    );
   }
   const differs = INHERITED.find(
     (name) => Boolean(replica[name]) && !isDeepStrictEqual(replica[name], primary[name]),

@@ -159,7 +159,7 @@ export class PostgresServer implements Server {
       if (error !== undefined) throw new ServerError(`${failure}: ${explain(error.body, sql)}`);
       if (reply.outputs.some(({ kind }) => kind === 'closed')) return;
       if (reply.wakeAt === 0 || wakes === MOST_WAKES) {
-        throw new ServerError(`${failure}: it does not come to an end`);
+        throw new ServerError(`${failure}: it does not finish`);
       }
       this.elapsed = reply.wakeAt;
       reply = this.control({ kind: 'wake' });

@@ -127,7 +127,7 @@ describe.skipIf(!hasServer)('the real server', () => {
     [{ settings: { archive_command: 'true' } }, 'not a setting that can be changed here'],
     [{ bin: folder }, `no server is in ${folder}: install Postgres 15 to 18`],
     [{ engine: 'pglite', databases: ['a'] }, 'databases needs the real server'],
-    [{ replica_of: 'app' }, '"app" is no Postgres primary'],
+    [{ replica_of: 'app' }, '"app" is not a Postgres primary'],
   ])('refuses %o before any run', async (options, message) => {
     await expect(runClient('', options)).rejects.toThrow(message);
   });

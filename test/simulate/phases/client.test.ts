@@ -63,7 +63,7 @@ test('variables and imports of the test are mistakes, each by its name', async (
   const url = 'http://api:3000/';
   const client = async () => expect(await fetch(basename(url))).toBeDefined();
   const message = await failureOf(simulate({ programs: { api }, client }));
-  expect(message).toContain('simulate was given 3 mistakes');
+  expect(message).toContain('the options of simulate have 3 problems');
   for (const name of ['url', 'basename', 'expect']) {
     expect(message).toContain(`client: it uses ${name} of the test`);
   }

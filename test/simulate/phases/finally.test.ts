@@ -72,7 +72,7 @@ type Check = NonNullable<Parameters<typeof simulate<'cache' | 'api'>>[0]['finall
 
 test.each<[string, Check]>([
   [
-    'finally failed: it has no postgres; it gets cache, noted',
+    'finally failed: its argument has no postgres, only cache, noted',
     (tools) => Reflect.get(tools, 'postgres'),
   ],
   ['finally failed: cache: WRONGTYPE', ({ cache }) => cache.get('paths')],

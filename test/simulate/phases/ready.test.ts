@@ -54,7 +54,7 @@ test('the times of a scenario file count from readiness', async () => {
 test.each([
   [
     { run: slow, ready: { port: 80 } },
-    'api never gets ready: it does not listen on port 80, but on 3000',
+    'api never becomes ready: it does not listen on port 80, but on 3000',
   ],
   [
     { run: file('sick.mjs', server(0, '() => 500')), ready: { url: 'http://localhost:3000/up' } },
@@ -68,7 +68,7 @@ test.each([
     },
     'it exited with code 4. It last printed: no DATABASE_URL',
   ],
-])('a program that never gets ready is inconclusive, with the cause', async (api, cause) => {
+])('a program that never becomes ready is inconclusive, with the cause', async (api, cause) => {
   const message = await failureOf(simulate({ ...few, programs: { api } }));
   expect(message).toMatch(/^inconclusive: api /);
   expect(message).toContain(cause);

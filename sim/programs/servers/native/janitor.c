@@ -6,8 +6,8 @@
 #include <sys/prctl.h>
 #include <sys/wait.h>
 
-/* Postgres refuses to run as root. The same number is in ../supervisor.ts. */
-enum { NOBODY = 65534 };
+/* Postgres refuses to run as root. The same user id is in ../supervisor.ts. */
+enum { GUEST = 65534 };
 
 /* Returns in the supervisor, which leads a process group of its own and is not root. */
 void leave_janitor(void) {
@@ -17,7 +17,7 @@ void leave_janitor(void) {
   pid_t supervisor = fork();
   if (supervisor == 0) {
     if (setpgid(0, 0)) _exit(1);
-    if (getuid() == 0 && (setgroups(0, NULL) || setgid(NOBODY) || setuid(NOBODY))) _exit(1);
+    if (getuid() == 0 && (setgroups(0, NULL) || setgid(GUEST) || setuid(GUEST))) _exit(1);
     return;
   }
   signal(SIGTERM, SIG_IGN);
