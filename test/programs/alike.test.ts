@@ -1,4 +1,4 @@
-/** Small programs see the same in the simulation and in a real Node on the loopback address. */
+/** Small programs behave the same in the simulation as in real Node on the loopback address. */
 import { build } from 'esbuild';
 import { execFile } from 'node:child_process';
 import { mkdtemp, rm } from 'node:fs/promises';
@@ -13,7 +13,7 @@ import { runFile } from './run-programs.ts';
 const main = fileURLToPath(new URL('./alike/main.ts', import.meta.url));
 type Lines = ReadonlyMap<string, readonly string[]>;
 
-/** What each case said, by its name. */
+/** The output of each case, by its name. */
 function byCase(lines: readonly string[]): Lines {
   const cases = new Map<string, string[]>();
   for (const line of lines) {

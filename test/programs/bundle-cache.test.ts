@@ -13,7 +13,7 @@ let [folder, cache, builds] = ['', '', 0];
 beforeEach(() => {
   folder = mkdtempSync(join(tmpdir(), 'cached-'));
   [cache, builds] = [join(folder, '.cache'), 0];
-  // Nothing is cached of a file that was changed in this very millisecond.
+  // A file that was changed in the current millisecond is not cached.
   vi.spyOn(Date, 'now').mockReturnValue(Number.MAX_SAFE_INTEGER);
 });
 afterEach(() => {
@@ -60,7 +60,7 @@ test('a folder in place of an entry is ignored, and nothing is left beside it', 
 
 test('a read-only cache is still read, and nothing is added', async () => {
   await ask();
-  // File modes do not bind root, as which tests may run.
+  // Tests may run as root, which ignores file modes.
   for (const call of ['writeFileSync', 'rmSync'] as const) {
     vi.spyOn(fs, call).mockImplementation(() => {
       throw new Error('EROFS');

@@ -1,4 +1,4 @@
-/** Code is loaded as Node loads it: the same files say the same in Node and in a simulation. */
+/** Code is loaded as Node loads it: the same files print the same in Node and in a simulation. */
 import { execFileSync } from 'node:child_process';
 import { mkdirSync, mkdtempSync, rmSync, symlinkSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
@@ -19,7 +19,7 @@ function write(files: Readonly<Record<string, string>>): void {
   }
 }
 
-/** What a file says in a simulation. */
+/** What a file prints in a simulation. */
 async function simulated(file: string): Promise<readonly string[]> {
   const programs = { one: { run: `./${file}` } };
   const scenario = { name: 'one program of a test', programs, duration: '1s' };
@@ -77,7 +77,7 @@ test.each(['plain', 'transpiled', 'dual'])('CommonJS requires a %s package', asy
   expect(await simulated('main.cjs')).toEqual(inNode('main.cjs'));
 });
 
-test('files have a place, whatever they call their own variables', async () => {
+test('files get their own __dirname, whatever variables they declare', async () => {
   write({
     'node_modules/shadow/package.json': manifest('./index.mjs', 'module'),
     'node_modules/shadow/index.mjs': `
@@ -108,7 +108,7 @@ test('files have a place, whatever they call their own variables', async () => {
   expect(await simulated('main.mjs')).toEqual(real);
 });
 
-test('a package may put names on the global object, and lack what is optional', async () => {
+test('a package may define globals and lack optional dependencies', async () => {
   write({
     'node_modules/polyfill/package.json': manifest('./index.js'),
     'node_modules/polyfill/index.js': `
@@ -123,7 +123,7 @@ test('a package may put names on the global object, and lack what is optional', 
   expect(await simulated('main.mjs')).toEqual(inNode('main.mjs'));
 });
 
-test('metadata of decorators needs a compiler, which is named when it is not there', async () => {
+test('decorator metadata needs TypeScript, and the error names it if it is missing', async () => {
   write({
     'tsconfig.json': `{
       "compilerOptions": {
@@ -140,7 +140,7 @@ test('metadata of decorators needs a compiler, which is named when it is not the
   await expect(simulated('main.ts')).rejects.toThrow(/npm install --save-dev typescript@5/);
 });
 
-test('a tsconfig names paths', async () => {
+test('the paths of a tsconfig are resolved', async () => {
   write({
     'tsconfig.json': JSON.stringify({ compilerOptions: { paths: { '@lib/*': ['./lib/*'] } } }),
     'lib/greeting.ts': `export const greeting: string = 'hello';`,
@@ -149,7 +149,7 @@ test('a tsconfig names paths', async () => {
   expect(await simulated('main.ts')).toEqual(['hello']);
 });
 
-test('a file that is named while the program runs is the same module as for others', async () => {
+test('a file that is resolved at run time is the same module as in static imports', async () => {
   write({
     ...packages,
     'package.json': '{}',
@@ -219,7 +219,7 @@ test('packages of a workspace and of pnpm find their dependencies and their file
   expect(await simulated('api/main.js')).toEqual(['stored linked']);
 });
 
-test('a name that cannot be resolved brings no path of this machine into the run', async () => {
+test('an unresolved import leaks no real path into the run', async () => {
   write({
     'main.mjs': `
       import { createRequire } from 'node:module';
@@ -231,7 +231,7 @@ test('a name that cannot be resolved brings no path of this machine into the run
   );
 });
 
-test('stacks of two programs name their own lines, in files that are named alike', async () => {
+test('stacks of two programs show their own lines, even if their files have the same name', async () => {
   for (const [name, space] of Object.entries({ a: '', b: '\n\n' })) {
     write({
       [`${name}/node_modules/p/index.js`]: `${space}export const here = () => new Error().stack;`,
@@ -247,7 +247,7 @@ test('stacks of two programs name their own lines, in files that are named alike
   ]);
 });
 
-test('what does not compile is told by file and line, and so is a missing package', async () => {
+test('a syntax error and a missing package are reported with file and line', async () => {
   write({
     'src/wrong.ts': `\nconst a = ;`,
     'src/missing.ts': `import 'no-such-package';`,

@@ -1,4 +1,4 @@
-/** What goes over connections is read as people read it, whatever arrives. */
+/** The data on connections is decoded to readable text, whatever arrives. */
 import * as fc from 'fast-check';
 import { generate } from 'mqtt-packet';
 import { serialize } from 'pg-protocol';
@@ -8,7 +8,7 @@ import { describePart, nameOfPart } from '../../sim/programs/decoders/parts.ts';
 
 const latin = (bytes: Uint8Array | string) => Buffer.from(bytes).toString('latin1');
 
-/** The name of the event and what stands behind it. */
+/** The name and the description of the event. */
 function label(data: Uint8Array | string, up: boolean): string {
   const part = { items: [latin(data)], up };
   return `${nameOfPart(part)} ${describePart(part)}`.trimEnd();
@@ -20,7 +20,7 @@ const command = (...words: string[]) =>
   `*${words.length}\r\n` +
   words.map((word) => `$${Buffer.byteLength(word)}\r\n${word}\r\n`).join('');
 
-test('Redis is told by its commands and the values of its answers', () => {
+test('Redis is shown as commands and the values of replies', () => {
   expect(asked(command('set', 'city', 'Köln'))).toBe('SET city Köln');
   expect(asked(command('eval', 'return redis.call("get", KEYS[1])', '1', 'x'))).toBe('EVAL … 1 x');
   expect(asked(command('evalsha', 'e5a3'.padEnd(40, '0'), '0'))).toBe('EVALSHA e5a3 0');
@@ -35,14 +35,14 @@ test('Redis is told by its commands and the values of its answers', () => {
   expect(answered(Buffer.from('$3\r\n\xff\x00\x01\r\n', 'latin1'))).toBe('Reply 3 bytes');
 });
 
-test('HTTP is told by method, path and status', () => {
+test('HTTP is shown as method, path and status', () => {
   expect(asked('GET /orders?of=7 HTTP/1.1\r\nhost: shop\r\n\r\n')).toBe('GET /orders?of=7');
   const posted = 'POST /orders HTTP/1.1\r\nHost: shop\r\nContent-Length: 8\r\n\r\n{"id":7}';
   expect(asked(posted)).toBe('POST /orders (8 bytes)');
   expect(answered('HTTP/1.1 503 Service Unavailable\r\n\r\n')).toBe('503 Service Unavailable');
 });
 
-test('MQTT is told by packet and topic, in both of its versions', () => {
+test('MQTT is shown as packet and topic, in both of its versions', () => {
   for (const protocolVersion of [4, 5] as const) {
     const bytes = (packet: Parameters<typeof generate>[0]) => generate(packet, { protocolVersion });
     const publish = { cmd: 'publish', topic: 'home/1', payload: 'warm' } as const;
@@ -61,7 +61,7 @@ test('MQTT is told by packet and topic, in both of its versions', () => {
   }
 });
 
-test('Postgres is told by its queries and what they did', () => {
+test('Postgres is shown as queries and their results', () => {
   expect(asked(serialize.startup({ user: 'ada' }))).toBe('Startup');
   expect(asked(serialize.query('select *\n  from orders'))).toBe('Query select * from orders');
   const bound = Buffer.concat([
@@ -82,7 +82,7 @@ test('Postgres is told by its queries and what they did', () => {
   expect(answered(Buffer.from(refused, 'latin1'))).toBe('Result ERROR duplicate key');
 });
 
-test('WebSocket is told by opcode and length, masked or not', () => {
+test('WebSocket is shown as opcode and length, masked or not', () => {
   const long = Buffer.alloc(70_010);
   long.set([0x82, 127, 0, 0, 0, 0, 0, 1, 0x11, 0x70]);
   expect(asked(Buffer.from([0x81, 0x85, 1, 2, 3, 4, 105, 103, 111, 104, 110]))).toBe(
@@ -92,7 +92,7 @@ test('WebSocket is told by opcode and length, masked or not', () => {
   expect(answered(Buffer.from([0x89, 0]))).toBe('ping 0 bytes');
 });
 
-test('other texts are told by their first line, and binary data by its length', () => {
+test('other text is shown as its first line, and binary data as its length', () => {
   expect(asked('hello there\nsecond line')).toBe('Data hello there');
   expect(answered(Buffer.from([0, 255, 3]))).toBe('Data 3 bytes');
 });
@@ -140,7 +140,7 @@ test('a story shows the rows of Postgres and the payloads of MQTT', () => {
   }
 });
 
-test('whatever arrives has a name of one word and a short line of text (seed 5)', () => {
+test('any data gets a one-word name and a short line of text (seed 5)', () => {
   const samples = [
     command('set', 'a', '1'),
     '*2\r\n$3\r\nfoo\r\n*1\r\n:1\r\n',
@@ -166,7 +166,7 @@ test('whatever arrives has a name of one word and a short line of text (seed 5)'
   );
 });
 
-test('a TLS handshake is left out of a story, also when it arrives in pieces', () => {
+test('a story omits a TLS handshake, also when it arrives in pieces', () => {
   const decoder = new StreamDecoder();
   const pieces = ['\x16TLS{"versions":', '[]}\n', '\x16TLS{}\nGET /a HTTP/1.1\r\n\r\n'];
   expect(pieces.map((piece) => decoder.read(piece, true).length)).toEqual([0, 0, 1]);

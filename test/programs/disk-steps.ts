@@ -1,4 +1,4 @@
-/** Sequences of calls of node:fs, and what each answers: in the simulation and on a real disk. */
+/** Sequences of node:fs calls and their results, in the simulation and on a real disk. */
 import type fs from 'node:fs';
 
 type Fs = Pick<typeof fs, 'openSync' | 'closeSync' | 'readSync' | 'writeSync' | 'readFileSync'>;

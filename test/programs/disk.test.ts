@@ -1,4 +1,4 @@
-/** The simulated disk answers as the file system of Linux does. */
+/** The simulated disk behaves like a Linux file system. */
 import * as fc from 'fast-check';
 import fs from 'node:fs';
 import { tmpdir } from 'node:os';
@@ -48,7 +48,7 @@ const step = fc.oneof(
   call('accessSync', path),
 );
 
-test('sequences of calls answer as on a real disk', async () => {
+test('sequences of calls give the same results as on a real disk', async () => {
   const all = fc.sample(fc.array(step, { minLength: 5, maxLength: 30 }), { numRuns: 300, seed: 7 });
   const steps = fileURLToPath(new URL('./disk-steps.ts', import.meta.url));
   const { said } = await runPrograms({

@@ -1,4 +1,4 @@
-/** What a program finds on its disk after a fault, and what the disk answers during one. */
+/** What a program finds on its disk after a fault, and how the disk behaves during one. */
 import { expect, test } from 'vitest';
 import { runPrograms } from './run-programs.ts';
 
@@ -140,7 +140,7 @@ test('files of the project stay changed and deleted after a restart', async () =
   expect(said).toEqual(['one: one.ts,three.ts,two.ts //', 'one: one.ts,two.ts //+']);
 });
 
-test('a life that does not touch the disk passes on what the one before has written', async () => {
+test('an incarnation that does not touch the disk preserves the writes of the previous one', async () => {
   const one = `
     import fs from 'node:fs';
     const second = new Date().getSeconds();
@@ -154,8 +154,10 @@ test('a life that does not touch the disk passes on what the one before has writ
 test.each([
   ['full', 'ENOSPC ENOSPC ok'],
   ['failing', 'EIO EIO EIO'],
-])('a %s disk answers write, sync and read with %s, until it is well', async (problem, codes) => {
-  const one = `
+])(
+  'a %s disk answers write, sync and read with %s, until the fault ends',
+  async (problem, codes) => {
+    const one = `
     import fs from 'node:fs';
     import { promisify } from 'node:util';
     const file = fs.openSync('/data/a', 'w');
@@ -166,11 +168,12 @@ test.each([
       const written = [await ask('write', file, 'x'), await ask('fsync', file)];
       console.log(...written, await ask('readFile', '/data/a'));
     }`;
-  const { said } = await runPrograms({ one }, { faults: [disk(problem)] });
-  expect(said).toEqual([`one: ${codes}`, 'one: ok ok ok']);
-});
+    const { said } = await runPrograms({ one }, { faults: [disk(problem)] });
+    expect(said).toEqual([`one: ${codes}`, 'one: ok ok ok']);
+  },
+);
 
-test('output by its number, opendir and promisified calls answer as in Node', async () => {
+test('writes to a descriptor, opendir and promisified calls behave as in Node', async () => {
   const one = `
     import fs from 'node:fs';
     import { promisify } from 'node:util';

@@ -1,4 +1,4 @@
-/** A program that never comes to an end makes its run inconclusive, by file and line. */
+/** An infinite loop makes a run inconclusive, and is reported with file and line. */
 import { AsyncLocalStorage } from 'node:async_hooks';
 import { afterAll, beforeAll, expect, test } from 'vitest';
 import { limits } from '../../sim/programs/endless.ts';
@@ -24,7 +24,7 @@ test.for([
   expect((await runPrograms({ calm })).said).toHaveLength(5);
 });
 
-test('a loop that is cut off inside an async context leaves the process alive', async () => {
+test('interrupting a loop inside an async context does not abort the process', async () => {
   const storage = new AsyncLocalStorage<number>();
   const endless = storage.run(1, () => runPrograms({ endless: 'await null;\nfor (;;);' }));
   await expect(endless).rejects.toMatchObject({ name: 'EndlessError' });

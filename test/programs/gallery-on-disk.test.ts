@@ -1,4 +1,4 @@
-/** What the gallery says of Redis servers that have every write on disk before they answer. */
+/** Checks what the gallery claims about Redis servers that sync every write before they reply. */
 import { expect, test } from 'vitest';
 import { cli } from '../cli/harness.ts';
 

@@ -1,7 +1,4 @@
-/**
- * The gallery of real faults: its stories are what the scenarios print, and all kinds of faults are
- * tried.
- */
+/** The gallery's stories match what its scenarios print, and every kind of fault is injected. */
 import { readFileSync, writeFileSync } from 'node:fs';
 import { expect, test } from 'vitest';
 import { GeneratedScenario } from '../../sim/property/index.ts';

@@ -1,4 +1,4 @@
-/** What packages and ordinary programs are used to doing to Node. */
+/** Common ways in which packages and programs use and modify Node. */
 import { expect, test } from 'vitest';
 import { runPrograms } from './run-programs.ts';
 
@@ -7,7 +7,7 @@ const head = modules.map((name) => `import ${name} from 'node:${name}';`).join('
 
 test.each([
   [
-    'nothing is heard after an exit that is caught',
+    'no code has an effect after a process.exit that is caught',
     `process.on('exit', (code) => console.log(code));
      try { process.exit(0); } catch { console.log('alive'); }`,
     '0',
@@ -24,7 +24,7 @@ test.each([
     /^child_process.spawn cannot run in a simulation: .* make that a program/,
   ],
   [
-    'a promise of Node itself is refused, and does not stand still',
+    'a promise from Node itself is refused instead of hanging',
     `try { await new (require('stream').Readable)()[Symbol.asyncDispose](); } catch {}`,
     /^Node itself made this promise/,
   ],
@@ -89,14 +89,14 @@ test.each([
     'true true 200',
   ],
   [
-    'a program writes its stacks itself, from its own frames',
+    'a program formats its own stacks from its own frames',
     `const before = new Error().stack.split('\\n')[0];
      Error.prepareStackTrace = (error, frames) => frames.length;
      console.log(before, new Error().stack);`,
     'Error 1',
   ],
   [
-    'a channel of diagnostics has no subscribers of other lives',
+    'a diagnostics channel has no subscribers from other incarnations',
     `const { subscribe, channel } = require('diagnostics_channel');
      subscribe('a', (word) => console.log(word));
      setTimeout(() => channel('a').publish('once'));
@@ -111,7 +111,7 @@ test.each([
     'exit function string',
   ],
   [
-    'a server turns a connection to TLS on its way',
+    'a server upgrades a connection to TLS',
     `net.createServer((socket) => new (require('tls').TLSSocket)(socket, { isServer: true })
        .on('secure', () => console.log('secure'))).listen(25, () =>
          require('tls').connect({ socket: net.connect(25) }));`,
@@ -149,10 +149,10 @@ test('what a program puts on console, modules and the global object stays its ow
 });
 
 test.each([
-  ['nothing of a machine that lives', [], []],
-  ['of a machine that came back', [{ at: '1s', crash: 'server', for: '1s' }], ['ECONNRESET 3']],
-  ['of a machine that stays away', [{ at: '1s', crash: 'server', for: '15s' }], ['ETIMEDOUT 13']],
-])('keep-alive tells a silent connection %s', async (_name, faults, errors) => {
+  ['no error for a machine that is up', [], []],
+  ['a machine that restarted', [{ at: '1s', crash: 'server', for: '1s' }], ['ECONNRESET 3']],
+  ['a machine that stays down', [{ at: '1s', crash: 'server', for: '15s' }], ['ETIMEDOUT 13']],
+])('keep-alive on an idle connection reports %s', async (_name, faults, errors) => {
   const server = `${head} net.createServer().listen(80);`;
   const client = `${head}
     net.connect(80, 'server').setKeepAlive(true, 3000)

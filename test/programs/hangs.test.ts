@@ -1,4 +1,4 @@
-/** Hangs have verdicts of their own, and limits of Schism have none. */
+/** A hang is a violation. Reaching a limit of Schism is inconclusive. */
 import { writeFileSync } from 'node:fs';
 import { expect, test } from 'vitest';
 import { always } from '../../sim/programs/invariants.ts';
@@ -25,7 +25,7 @@ test.each([
   ['may block', calling('dequeue', 1e6), {}],
   ['had a late fault', calling('read', 1e6), { faults: [{ at: '24s', pause: 'one', for: '1s' }] }],
   ['is skipped', calling('read', 1e6), { skip: ['programs/operations-end'] }],
-])('an operation that %s is no hang', async (_why, one, rest) => {
+])('an operation that %s is not a hang', async (_why, one, rest) => {
   expect((await runPrograms({ one }, { ...long, ...rest })).violation).toBe(null);
 });
 
@@ -43,14 +43,14 @@ function searched(name: string, text: string, more = {}) {
   });
 }
 
-test('a search lets a short run go on until an open operation has had its time', async () => {
+test('a search extends a short run until an open operation has had enough time', async () => {
   await expect(searched('never', calling('read', 1e6))).rejects.toThrow('is still open after');
   const slow = `${calling('read', 60_000)}
     await operation({ type: 'write', key: 'x', value: 1 }, async () => {});`;
   expect((await searched('slow', slow)).covered.operations).toEqual({ ok: 4 });
 });
 
-test('a search lets a run go on until a grace period is over', async () => {
+test('a search extends a run until a grace period is over', async () => {
   const deaf = `setInterval(() => {}, 1000); process.on('SIGTERM', () => {});`;
   await expect(
     searched('deaf', deaf, { faults: ['stop'], duration: '3s', runs: 10 }),
@@ -74,7 +74,7 @@ test.each([
   expect((await runPrograms({ one }, { faults })).violation).toBe(violation);
 });
 
-test('a rule that reads the clock is asked again though no state has changed', () => {
+test('a rule that reads the clock is evaluated again although no state has changed', () => {
   const at = (now: number) =>
     ({ nodes: [], now, lastFaultAt: 1000, faultsPending: 0 }) as unknown as WorldView;
   const [rule] = always({ soon: (_, { sinceFaultMs }) => sinceFaultMs < 5 || 'late' }, []);

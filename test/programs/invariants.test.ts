@@ -1,6 +1,4 @@
-/**
- * What is asked of programs without a line of the user's: each question has a run that fails it.
- */
+/** The built-in invariants of programs. Each has a run that violates it. */
 import { expect, test } from 'vitest';
 import { always } from '../../sim/programs/invariants.ts';
 import { runPrograms } from './run-programs.ts';
@@ -19,7 +17,7 @@ test.each([
     'in its first second only',
     'if (new Date().getSeconds() < 1) throw 1; setInterval(() => {}, 99);',
   ],
-])('a program that fails %s is in no crash loop', async (_when, one) => {
+])('a program that fails %s is not in a crash loop', async (_when, one) => {
   expect((await runPrograms({ one }, supervised)).violation).toBe(null);
 });
 
@@ -37,7 +35,7 @@ test.each([
 test.each([
   ['ends in time', 50, ['start', 'done', 'start']],
   ['is still there when it is to start again', 3000, ['start', 'start']],
-])('a program that is asked to end and %s is started once more', async (_how, ms, lines) => {
+])('a program that receives SIGTERM and %s is started once more', async (_how, ms, lines) => {
   const one = `
     console.log('start');
     setInterval(() => {}, 1000);
@@ -55,7 +53,7 @@ test('random faults crash a program that has no peers', async () => {
   expect(said.length).toBeGreaterThan(1);
 });
 
-test('rules have ids of their own, in any script', () => {
+test('rules get unique ids, in any alphabet', () => {
   const titles = ['a < b', 'a > b', '一人だけ', '?'];
   const rules = Object.fromEntries(titles.map((title) => [title, () => true]));
   const ids = always(rules, []).map(({ id }) => id.slice('always/'.length));

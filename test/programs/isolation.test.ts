@@ -1,8 +1,8 @@
-/** Programs see the simulated world, whole and nothing else. */
+/** Programs see only the simulated world. */
 import { expect, test } from 'vitest';
 import { runPrograms } from './run-programs.ts';
 
-/** What a program tries, and what it gets; `refused` stands for an error that says what to do. */
+/** What a program tries, and what it gets. `refused` stands for an error with a remedy. */
 const ways: readonly (readonly [code: string, gets: string])[] = [
   // The clock of the node begins in 2026, and process.pid is 1.
   ['new Date().getFullYear()', '2026'],
@@ -48,7 +48,7 @@ const ways: readonly (readonly [code: string, gets: string])[] = [
   ["process.chdir('/etc')", 'refused'],
 ];
 
-test.sequential('every known way out of the realm leads back, or is refused', async () => {
+test.sequential('every known escape from the realm is simulated or refused', async () => {
   const tries = ways.map(([code]) => `tell(() => (${code}));`);
   const timeZone = process.env['TZ'];
   const { said } = await runPrograms(
@@ -86,7 +86,7 @@ const settling = `
   await new Promise((resolve) => setTimeout(resolve, 5));
   process.nextTick(() => console.log('tick', packed.length));`;
 
-test('a run settles wherever it is called from, and leaves its caller its ticks', async () => {
+test('a run settles wherever it is called from, and still runs the nextTick callbacks of its caller', async () => {
   const { catalogue } = await import('../../sim/registry/index.ts');
   const { openScenario } = await import('../../sim/run/open.ts');
   const { runScenario } = await import('../../sim/trace/run-scenario.ts');
@@ -132,7 +132,7 @@ test('a program that waits by a loop of immediates sees time pass', async () => 
   expect([said, violation]).toEqual([['one: 50'], null]);
 });
 
-test('a host that caches its directory, as graceful-fs does, keeps it to itself', async () => {
+test('a directory that the host caches, as graceful-fs does, does not reach programs', async () => {
   const one = `import { resolve } from 'node:path'; console.log(resolve('x'));`;
   await runPrograms({ one });
   const [real, folder] = [process.cwd.bind(process), process.cwd()];

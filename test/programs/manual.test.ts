@@ -1,4 +1,4 @@
-/** The examples of docs/programs.md, as the page has them. */
+/** Runs the examples of docs/programs.md as they are written there. */
 import { readFileSync, writeFileSync } from 'node:fs';
 import { resolve } from 'node:path';
 import { expect, test } from 'vitest';

@@ -1,8 +1,8 @@
-/** What programs saw as clients of others is judged by the checkers of histories. */
+/** History checkers check the operations that programs record as clients. */
 import { expect, test } from 'vitest';
 import { runPrograms } from './run-programs.ts';
 
-/** Two stores of one value; the second hears of writes late, or at once. */
+/** Two stores of one value. Writes reach the second one late, or at once. */
 const store = (delay: number) => `
   import http from 'node:http';
   let value = null;
@@ -41,7 +41,7 @@ test('a copy that is made before the answer is linearizable', async () => {
 const alone = (text: string, rest = {}) =>
   runPrograms({ one: `import { operation } from 'schism/observe'; ${text}` }, rest);
 
-test('an answer that is no data is a mistake of a read, and not of a write', async () => {
+test('a result that is not plain data is an error for a read, but not for a write', async () => {
   const write = "await operation('write', 'x', 1, () => ({ method() {} })).catch(() => {});";
   expect((await alone(`${write} operation('read', 'x', () => null)`)).violation).toContain(
     'read x',
@@ -59,7 +59,7 @@ test.each([
   expect((await alone(`${write} operation('read', 'x', () => ${answer})`)).violation).toBe(null);
 });
 
-test('an operation that syncs has not ended when a crash meets its sync', async () => {
+test('an operation has not completed if a crash interrupts its sync', async () => {
   const text = `
     import fs from 'node:fs';
     await operation('read', 'x', () => (fs.existsSync('/data/x') ? 1 : null));

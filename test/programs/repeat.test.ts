@@ -1,4 +1,4 @@
-/** One seed is one run: what a program or its packages keep beyond a run is found and named. */
+/** The determinism check reports state that a program or its packages keep across runs. */
 import { mkdirSync, mkdtempSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { dirname, join } from 'node:path';
@@ -15,7 +15,7 @@ afterAll(() => {
   for (const folder of folders) rmSync(folder, { recursive: true });
 });
 
-/** Writes files into a folder of their own, and answers the path of a scenario beside them. */
+/** Writes files into a new folder, and returns the path of a scenario in it. */
 function folderWith(files: Readonly<Record<string, string>>): string {
   const folder = mkdtempSync(join(tmpdir(), 'repeat-'));
   folders.push(folder);
@@ -80,7 +80,7 @@ test('a program that counts its starts on a built-in function is refused', async
   );
 });
 
-test('a program started again from its history does the same after each event', async () => {
+test('a program that is replayed from its inputs has the same outputs after each event', async () => {
   const file = folderWith({
     'server.ts': `
       import http from 'node:http';
@@ -118,7 +118,7 @@ test('a program started again from its history does the same after each event', 
   expect(world.counters.events).toBe(40);
 });
 
-test('what one node leaves in a package no other finds, and that package is named', async () => {
+test('state in a package does not leak between nodes, and that package is named', async () => {
   const file = folderWith({
     ...packaged('front', `module.exports = require('store');`),
     ...packaged('store', `require('harmless'); module.exports = new Set();`),
@@ -141,13 +141,13 @@ test('what one node leaves in a package no other finds, and that package is name
   ]);
 });
 
-test('a package is loaded with the environment, name, chance and timers of its node', async () => {
+test('a package is loaded with the environment, name, randomness and timers of its node', async () => {
   const file = folderWith({
     ...packaged('mode', `module.exports = process.env.MODE;`),
     ...packaged('host', `module.exports = require('os').hostname();`),
     ...packaged('lot', `module.exports = Math.random();`),
     ...packaged('clock', `setTimeout(() => (exports.rang = true), 5);`),
-    // It speaks only after the events that are played twice.
+    // It prints only after the events that the determinism check repeats.
     'one.ts': `
       const [mode, host] = [require('mode'), require('host')];
       const [lot, clock] = [require('lot'), require('clock')];

@@ -1,4 +1,4 @@
-/** What a user's rules about programs say, and what they do not. */
+/** The results and errors of the rules that users write for programs. */
 import { writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect, test } from 'vitest';
@@ -6,7 +6,7 @@ import { cli, temporaryFolder } from '../cli/harness.ts';
 
 const folder = temporaryFolder();
 
-/** Runs a program that shows that it is ready, and does no more. */
+/** Runs a program that only observes that it is ready. */
 async function runWith(
   name: string,
   rules: string,
@@ -24,7 +24,7 @@ async function runWith(
   return { code, said: `${out}${err}` };
 }
 
-test('a rule that forgets to return is a mistake in its module, and accuses nobody', async () => {
+test('a rule that returns nothing is an error in its module, not a violation', async () => {
   const rules = "export const always = { 'it is ready': ({ idle }) => { idle[0].ready; } };";
   const { code, said } = await runWith('silent', rules, 'always: ./silent.mjs\nduration: 1s');
   expect(code).toBe(2);
@@ -33,7 +33,7 @@ test('a rule that forgets to return is a mistake in its module, and accuses nobo
   );
 });
 
-test('what never became true where nothing ever happened is seen at the end', async () => {
+test('an eventually rule fails at the end of a run in which nothing happens', async () => {
   const rules = "export const eventually = { 'it is done': ({ idle }) => idle[0].done === true };";
   const { code, said } = await runWith('late', rules, 'eventually: ./late.mjs\nduration: 3s');
   expect(code).toBe(1);

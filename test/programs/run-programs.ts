@@ -1,4 +1,4 @@
-/** Runs small programs, written as texts, in one cluster, and tells what they said. */
+/** Runs small programs from source text in one cluster, and returns what they printed. */
 import { mkdtempSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';

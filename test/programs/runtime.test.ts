@@ -1,4 +1,4 @@
-/** Ordinary programs live in a simulated world: its time, chance, network, disk and errors. */
+/** Ordinary programs run with simulated time, randomness, network and disk. */
 import { expect, test } from 'vitest';
 import { runPrograms } from './run-programs.ts';
 
@@ -36,14 +36,14 @@ test('a client fetches from a server by the name of its host', async () => {
   ]);
 });
 
-test('who does not listen refuses, and who has no name is not found', async () => {
+test('a closed port refuses a connection, and an unknown host is not found', async () => {
   const client = `
     import net from 'node:net';
     net.connect(81, 'server').on('error', (error) => console.log(error.code));
-    net.connect(80, 'nobody').on('error', (error) => console.log(error.message));`;
+    net.connect(80, 'missing').on('error', (error) => console.log(error.message));`;
   const { said } = await runPrograms({ server, client });
-  expect(said[0]).toContain('no host of this cluster is called nobody: add a program');
-  expect(said.slice(1)).toEqual(['client: getaddrinfo ENOTFOUND nobody', 'client: ECONNREFUSED']);
+  expect(said[0]).toContain('no host of this cluster is called missing: add a program');
+  expect(said.slice(1)).toEqual(['client: getaddrinfo ENOTFOUND missing', 'client: ECONNREFUSED']);
 });
 
 test('on a mild machine, what was synced survives a power cut, and nothing else does', async () => {
@@ -78,7 +78,7 @@ test('a killed process loses nothing that it has written', async () => {
   expect(said).toEqual(['one: none', 'one: kept']);
 });
 
-test('an error that nobody caught ends the program, and is told by its file and line', async () => {
+test('an uncaught error ends the program, and is reported with its file and line', async () => {
   const { violation } = await runPrograms({
     one: `
       const first = (given: any) => given.missing.field;
@@ -87,7 +87,7 @@ test('an error that nobody caught ends the program, and is told by its file and 
   expect(violation).toMatch(/^one exited with an uncaught error: TypeError/);
 });
 
-test('time zone, language and chance are the same on every machine', async () => {
+test('time zone, locale and randomness are the same on every machine', async () => {
   const text = `
     console.log(String(new Date(2026, 0, 1, 12)), new Date().toLocaleDateString());
     console.log((1234.5).toLocaleString(), Math.random(), crypto.randomUUID());`;
@@ -100,7 +100,7 @@ test('time zone, language and chance are the same on every machine', async () =>
   expect((await runPrograms({ one: text }, {}, '2')).said[1]).not.toBe(said[1]);
 });
 
-test('one seed is one run', async () => {
+test('the same seed gives the same run', async () => {
   const client = `
     for (;;) {
       await fetch('http://server/').then((r) => r.text(), () => 0);

@@ -1,4 +1,4 @@
-/** The list of what is simulated is current: UPDATE_GOLDEN=1 writes it anew. */
+/** The list of simulated modules is up to date. UPDATE_GOLDEN=1 rewrites it. */
 import { readFileSync, writeFileSync } from 'node:fs';
 import { expect, test } from 'vitest';
 import { getRealm } from '../../sim/programs/host.ts';

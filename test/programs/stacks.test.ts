@@ -1,8 +1,8 @@
-/** Stacks are captured only for programs that read one, and no program can tell. */
+/** Stacks are captured only for programs that read one, and programs cannot detect that. */
 import { expect, test } from 'vitest';
 import { runPrograms } from './run-programs.ts';
 
-/** The error is made in one turn and read in a later one, after output that must not repeat. */
+/** The error is created in one tick and read in a later one, after output that must not repeat. */
 const late = (read: string) => `
   function make() { return new Error('old'); }
   const error = make();

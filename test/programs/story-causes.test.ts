@@ -215,7 +215,7 @@ describe('source places', () => {
     ]);
   });
 
-  test('telling a story changes neither its run nor the next', async () => {
+  test('building a story changes neither its run nor the next', async () => {
     const client = `
       fs.writeFileSync('/data/a', 'x');
       await fetch('http://server/never');`;
@@ -251,7 +251,7 @@ describe('values', () => {
     ]);
   });
 
-  test('of a long state the new part is shown, and at the end the other fields', async () => {
+  test('a long state shows only its new part, and the other fields at the end', async () => {
     const app = `
       const jobs = Array.from({ length: 40 }, (_, i) => i);
       observe({ jobs, owner: 'a' });

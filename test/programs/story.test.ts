@@ -1,4 +1,4 @@
-/** A run of ordinary programs is told as people tell it. */
+/** The story of a run of programs. */
 import { writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect, test } from 'vitest';
@@ -6,7 +6,7 @@ import { cli, temporaryFolder } from '../cli/harness.ts';
 
 const folder = temporaryFolder();
 
-/** The story alone: what stands between the head and the verdicts. */
+/** Only the story: the text between the header and the verdicts. */
 async function story(
   programs: Readonly<Record<string, string>>,
   rest: Readonly<Record<string, unknown>> = {},
@@ -38,7 +38,7 @@ http.createServer(({ url }, response) => {
   response.end('x');
 }).listen(80);`;
 
-test('requests with their answers, output, what is shown, faults and ends are told', async () => {
+test('a story has requests with replies, output, observed state, faults and exits', async () => {
   const client = `
     import { observe } from 'schism/observe';
     await fetch('http://server/a');
@@ -56,7 +56,7 @@ test('requests with their answers, output, what is shown, faults and ends are to
   await expect(told.join('\n')).toMatchFileSnapshot('../golden/program-story.txt');
 });
 
-test('HTTP/2 is told by method, path and status', async () => {
+test('HTTP/2 is shown as method, path and status', async () => {
   const told = await story(
     {
       server: "require('http2').createServer((_, answer) => answer.end('x')).listen(80);",
@@ -69,7 +69,7 @@ test('HTTP/2 is told by method, path and status', async () => {
   expect(told[3]).toContain('server → client DATA x (stream 1)');
 });
 
-test('what cannot be had of programs, or of protocols alone, is said in a sentence', async () => {
+test('options that apply only to programs or only to protocols get a clear error', async () => {
   const raft = await cli(['replay', '--inspect', 'traces/raft/ack-before-fsync.msgpack']);
   expect(raft.err).toBe(
     '--inspect: works only with programs; this trace is of the protocol raft\n',

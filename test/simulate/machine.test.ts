@@ -1,4 +1,6 @@
-/** The `machine` option: harsh behaviours are drawn, shrunk, named, saved and can be turned off. */
+/**
+ * The `machine` option: harsh behaviours are chosen at random, shrunk, named, saved and disabled.
+ */
 import { readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { afterAll, expect, test } from 'vitest';
 import { simulate, type SimulateOptions } from '../../sim/index.ts';

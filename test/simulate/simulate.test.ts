@@ -1,4 +1,4 @@
-/** `simulate`: what a test that fails says, and that what it leaves behind can be used. */
+/** `simulate`: the report of a failing test, and the files that it saves. */
 import { mkdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { join, resolve } from 'node:path';
 import { pathToFileURL } from 'node:url';
@@ -15,7 +15,7 @@ const messageOf = (promise: Promise<unknown>) =>
     (error: unknown) => (error as Error).message,
   );
 
-/** What stands behind a heading's first block of output. */
+/** The first block of output after a heading. */
 const printed = /(?<=It prints:\n\n```text\n)[\s\S]*?(?=```)/;
 
 /** Removes what a failed test has left, and returns its replay command. */
@@ -34,7 +34,7 @@ afterAll(() => {
   }
 });
 
-/** With so much time nothing depends on how fast this machine is. */
+/** With this much time, no result depends on the speed of the machine. */
 async function patiently(seed: string, run: () => Promise<unknown>): Promise<string> {
   process.env['SCHISM_SEED'] = seed;
   process.env['SCHISM_TIME'] = '100s';
@@ -71,7 +71,7 @@ test('the README shows an example and what it prints, and its run replays', asyn
 });
 
 test('the test that init --programs writes finds the double charge, and it replays', async () => {
-  // Here the test is asked for its function, for it is to fail.
+  // Capture the test's function and call it here, because it is expected to fail.
   const held: (() => Promise<unknown>)[] = [];
   Object.assign(globalThis, { held });
   const folder = resolve('out/guide');
@@ -90,7 +90,7 @@ test('the test that init --programs writes finds the double charge, and it repla
   expect((await cli(replay.split(' '))).code).toBe(0);
 });
 
-test('all mistakes in the options are told at once, each with its place', async () => {
+test('all problems in the options are reported at once, each with its place', async () => {
   const wrong = {
     programs: { worker: { run: './simulate.tst.ts', count: 0 }, 'an other': { run: 'rediss' } },
     faults: ['crsh'],
@@ -101,7 +101,7 @@ test('all mistakes in the options are told at once, each with its place', async 
   await expect(message).toMatchFileSnapshot('../golden/simulate-mistakes.txt');
 });
 
-/** A program of this text; the tests give so much time that only `runs` ends them. */
+/** A program with this source. The tests allow enough time that only `runs` ends them. */
 function program(name: string, text: string): string {
   mkdirSync('out/guide', { recursive: true });
   writeFileSync(`out/guide/${name}.ts`, `import { observe } from 'schism/observe'; ${text}`);
@@ -154,7 +154,7 @@ test('a test that could not fail does not pass', async () => {
   );
 });
 
-test('operations of which none was answered show nothing', async () => {
+test('a test is inconclusive if no operation got a reply', async () => {
   const text = `
     import { operation } from 'schism/observe';
     await operation('write', 'x', 1, () => fetch('http://mistyped')).catch(() => {});`;
@@ -162,7 +162,7 @@ test('operations of which none was answered show nothing', async () => {
   await expect(simulate({ ...patient, programs })).rejects.toThrow('inconclusive: no run recorded');
 });
 
-test('what was true for a moment only has not come true', async () => {
+test('an eventually rule that was true only briefly is violated', async () => {
   const run = program('brief', 'observe({ up: true }); setTimeout(observe, 200, { up: false });');
   const message = await messageOf(
     simulate({

@@ -132,7 +132,7 @@ test('a rule does not come true because its program is down', async () => {
   );
 });
 
-test('a rule that reads what nobody shows is inconclusive', async () => {
+test('a rule that reads a field that no program observes is inconclusive', async () => {
   await expect(
     simulate({ ...options(), always: { same: ({ one }) => one.every(({ m }) => m !== 0) } }),
   ).rejects.toThrow('rules read one.m, which no program ever showed');
@@ -177,7 +177,7 @@ test('each kind of fault that a test names has to strike', async () => {
   expect((await simulate({ ...options(), faults, runs: 30 })).covered.runs).toBe(30);
 });
 
-test('a pass says whether the programs still showed new states', async () => {
+test('a pass says whether the programs still reached new states', async () => {
   const always = { counts: ({ one }: Programs) => one?.length !== 2 };
   const { covered } = await simulate({ ...options(), always, faults: [] });
   expect(covered.newStates).toBe(false);

@@ -1,4 +1,4 @@
-/** `client` is load that a test writes. */
+/** `client` is the workload that a test defines. */
 import { basename } from 'node:path';
 import { createRequire } from 'node:module';
 import { expect, test } from 'vitest';
@@ -11,7 +11,7 @@ const file = project();
 const few = { seed: 1, runs: 3, time: '60s', duration: '3s' } as const;
 const api = { run: file('api.mjs', server(5000, "({ url }) => (url === '/a' ? 201 : 409)")) };
 
-test('failed requests during faults are no violation, and a pass counts by status', async () => {
+test('failed requests during faults are not a violation, and a pass counts them by status', async () => {
   const { covered } = await simulate({
     ...few,
     programs: { api },
@@ -59,7 +59,7 @@ test('what a client throws is a violation that shrinks and replays', async () =>
   expect((await cli(['run', scenario, '--no-trace', '--no-html'])).out).toContain('created twice');
 });
 
-test('variables and imports of the test are mistakes, each by its name', async () => {
+test('each variable or import of the test that a client uses is reported by name', async () => {
   const url = 'http://api:3000/';
   const client = async () => expect(await fetch(basename(url))).toBeDefined();
   const message = await failureOf(simulate({ programs: { api }, client }));

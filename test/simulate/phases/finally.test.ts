@@ -1,4 +1,4 @@
-/** `finally` judges the end of each run in the test. */
+/** `finally` checks the end state of each run, in the test. */
 import { expect, test } from 'vitest';
 import { simulate } from '../../../sim/index.ts';
 import { redis } from '../../../sim/programs/stand-ins/index.ts';
@@ -64,7 +64,7 @@ test('a service that stores before it confirms passes', async () => {
   expect(await keepsAll(-1, { runs: 5, faults: { kill: ['api'] } })).toMatchObject({ runs: 5 });
 });
 
-test('work that ends a minute after the last request is not held against a service', async () => {
+test('work that ends a minute after the last request is not a violation', async () => {
   expect(await keepsAll(60_000, { faults: [] })).toMatchObject({ runs: 2 });
 });
 
