@@ -190,8 +190,8 @@ export class Incarnation implements Forkable {
     const outputs = new Outputs();
     const where = place === null ? '' : `${place}: `;
     outputs.endless =
-      `${where}${startOptions.id} does not return to its event loop at ${Math.round(moment.steady)} ms: ` +
-      'is there an infinite loop?';
+      `${where}${startOptions.id} does not return to its event loop at ` +
+      `${Math.round(moment.steady)} ms: is there an infinite loop?`;
     cache.add(entryOf(this.last, input, moment, outputs));
     return outputs.endless;
   }

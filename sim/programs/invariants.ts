@@ -116,10 +116,7 @@ class ObservedStates {
     this.shown = shown;
     return true;
   }
-  /**
-   * The fields that were observed, and the missing ones that the rule read. Another run may have
-   * those.
-   */
+  /** The observed fields, and the missing ones that the rule read: another run may have those. */
   tallied(rule: TimedRule, programs: Programs, time: RuleTime): string[] {
     const call = (watched: Programs) => rule(watched, time);
     const names = [...programsMissed(call, programs), ...valuesMissed(call, programs)];

@@ -45,10 +45,7 @@ export function misspeltNotes({ client }: Scenario, tally: Readonly<Tally>): str
   const source = client === undefined || empty.length === 0 ? '' : readFileSync(client, 'utf8');
   return empty
     .filter(([name]) => !['"', "'", '`'].some((quote) => source.includes(quote + name + quote)))
-    .map(
-      ([name]) =>
-        `finally reads noted('${name}'), but no client calls note() with that name; check the spelling`,
-    );
+    .map(([name]) => `finally reads noted('${name}'), but no client notes it; check the spelling`);
 }
 
 /**

@@ -231,7 +231,7 @@ test('an unresolved import leaks no real path into the run', async () => {
   );
 });
 
-test('stacks of two programs show their own lines, even if their files have the same name', async () => {
+test('stacks of two programs show their own lines, even with the same file name', async () => {
   for (const [name, space] of Object.entries({ a: '', b: '\n\n' })) {
     write({
       [`${name}/node_modules/p/index.js`]: `${space}export const here = () => new Error().stack;`,

@@ -140,7 +140,7 @@ test('files of the project stay changed and deleted after a restart', async () =
   expect(said).toEqual(['one: one.ts,three.ts,two.ts //', 'one: one.ts,two.ts //+']);
 });
 
-test('an incarnation that does not touch the disk preserves the writes of the previous one', async () => {
+test('an incarnation that does not touch the disk preserves earlier writes', async () => {
   const one = `
     import fs from 'node:fs';
     const second = new Date().getSeconds();

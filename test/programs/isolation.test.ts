@@ -86,7 +86,7 @@ const settling = `
   await new Promise((resolve) => setTimeout(resolve, 5));
   process.nextTick(() => console.log('tick', packed.length));`;
 
-test('a run settles wherever it is called from, and still runs the nextTick callbacks of its caller', async () => {
+test('a run settles wherever it is called from, and nextTick works for its caller', async () => {
   const { catalogue } = await import('../../sim/registry/index.ts');
   const { openScenario } = await import('../../sim/run/open.ts');
   const { runScenario } = await import('../../sim/trace/run-scenario.ts');

@@ -80,7 +80,7 @@ test('a program that counts its starts on a built-in function is refused', async
   );
 });
 
-test('a program that is replayed from its inputs has the same outputs after each event', async () => {
+test('a replayed program has the same outputs after each event', async () => {
   const file = folderWith({
     'server.ts': `
       import http from 'node:http';
@@ -141,7 +141,7 @@ test('state in a package does not leak between nodes, and that package is named'
   ]);
 });
 
-test('a package is loaded with the environment, name, randomness and timers of its node', async () => {
+test('a package loads with the environment, name, randomness and timers of its node', async () => {
   const file = folderWith({
     ...packaged('mode', `module.exports = process.env.MODE;`),
     ...packaged('host', `module.exports = require('os').hostname();`),

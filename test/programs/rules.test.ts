@@ -29,7 +29,7 @@ test('a rule that returns nothing is an error in its module, not a violation', a
   const { code, said } = await runWith('silent', rules, 'always: ./silent.mjs\nduration: 1s');
   expect(code).toBe(2);
   expect(said).toContain(
-    './silent.mjs: the invariant always/it-is-ready failed: it returned neither',
+    './silent.mjs: the invariant always/it-is-ready failed: it must return true, false',
   );
 });
 

@@ -35,7 +35,7 @@ export function clusterTemplate({ bin, version }: Installation, folder: string):
     const remedy =
       serverUser === null
         ? 'reinstall Postgres'
-        : `under root it runs as the user 'nobody', which needs access to ${bin} and ${dirname(folder)}`;
+        : `under root it runs as 'nobody', which needs access to ${bin} and ${dirname(folder)}`;
     throw new ServerError(`${join(bin, program)} failed: ${complaint}; ${remedy}`);
   };
   return cachedPath(`postgres-${version}-${hash([bin, size, mtimeMs, INITDB, ROLES])}`, (path) => {

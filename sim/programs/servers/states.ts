@@ -107,8 +107,8 @@ function bringTo({ server, at }: Live, target: Known | null): void {
   for (const { step, outcome } of way.toReversed()) {
     if (isDeepStrictEqual(play(server, step), outcome)) continue;
     throw new Error(
-      'the real server gave different replies to the same requests, so this run is not reproducible; ' +
-        'look for an extension or a function that reads the state of the real machine',
+      'the real server gave different replies to the same requests, so this run is not ' +
+        'reproducible; look for an extension or a function that reads the real machine',
     );
   }
 }

@@ -11,7 +11,7 @@ const file = project();
 const few = { seed: 1, runs: 3, time: '60s', duration: '3s' } as const;
 const api = { run: file('api.mjs', server(5000, "({ url }) => (url === '/a' ? 201 : 409)")) };
 
-test('failed requests during faults are not a violation, and a pass counts them by status', async () => {
+test('requests may fail during faults, and a pass counts them by status', async () => {
   const { covered } = await simulate({
     ...few,
     programs: { api },
