@@ -27,11 +27,14 @@ export const order: Cases = {
     await pause(30);
   },
   async 'timers fire in order of due time, then of creation'(say) {
-    for (const ms of [20, 10, 20, 10, 40]) setTimeout(() => say(ms), ms);
+    for (const ms of [20, 10, 20, 10, 22]) setTimeout(() => say(ms), ms);
     const never = setTimeout(() => say('never'), 15);
     clearTimeout(never);
+    const beforeRefresh = pause(18);
     const refreshed = setTimeout(() => say('refreshed'), 25);
-    await pause(18);
+    // The same delay, because a busy Node may reorder a refreshed timer with those of other delays.
+    setTimeout(() => say('overtakes the refreshed one'), 25);
+    await beforeRefresh;
     refreshed.refresh();
     await pause(70);
     say(typeof Number(never), refreshed.hasRef(), refreshed.unref().hasRef());

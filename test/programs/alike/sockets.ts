@@ -117,16 +117,8 @@ export const sockets: Cases = {
   },
   async 'a reader that does not read makes the writer wait'(say) {
     const big = Buffer.alloc(8_000_000, 'x');
-    const server = net.createServer({ pauseOnConnect: true }, (socket) => {
-      setTimeout(() => {
-        let size = 0;
-        socket.on('data', (data) => {
-          size += data.length;
-        });
-        socket.on('end', () => say('server has', size));
-        socket.resume();
-      }, 20);
-    });
+    const server = net.createServer({ pauseOnConnect: true });
+    const accepted = nextEvent(server, 'connection') as Promise<Socket>;
     const port = await listening(server);
     const client = net.connect(port, '127.0.0.1');
     client.resume();
@@ -134,6 +126,13 @@ export const sockets: Cases = {
     say(client.write(big));
     await pause(20);
     say('still waits', client.writableNeedDrain);
+    const socket = await accepted;
+    let size = 0;
+    socket.on('data', (data) => {
+      size += data.length;
+    });
+    socket.on('end', () => say('server has', size));
+    socket.resume();
     await nextEvent(client, 'drain');
     say('drained', client.writableLength);
     client.end();
