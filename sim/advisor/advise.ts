@@ -1,4 +1,4 @@
-/** From a context to a recommendation, in the specification's output schema. */
+/** Turns the user's requirements (a context) into a recommendation. */
 import { choose } from './choose.ts';
 import { configure, type Configuration } from './configure.ts';
 import type { Context } from './context.ts';
@@ -12,7 +12,7 @@ import type { FailureScenario } from './trial.ts';
 
 export interface Advice {
   readonly situation: Situation;
-  /** The same for those nodes that take part. */
+  /** The situation, restricted to the nodes that take part in the protocol. */
   readonly acting: Acting;
   readonly protocol: ProtocolName;
   readonly configuration: Configuration;
@@ -20,7 +20,7 @@ export interface Advice {
   readonly rationale: readonly Reason[];
 }
 
-/** The specification's output schema, and the reasons under one more key. */
+/** The output of `advise --json`. */
 export interface AdviceOutput {
   readonly protocol: {
     readonly name: string;
@@ -36,13 +36,13 @@ export interface AdviceOutput {
   readonly rationale: readonly Reason[];
 }
 
-/** What to take, how to configure it, what may go wrong, and why so. Pure. */
+/** Recommends a protocol and a configuration, with failure scenarios and reasons. Pure. */
 export function advise(context: Context): Advice {
   const { situation, reasons } = situationOf(context);
   return adviceFor(situation, reasons);
 }
 
-/** The same for a situation in which nothing is open; `reasons`: why it is taken for that. */
+/** `reasons` explains the defaults that were filled in to get `situation`. */
 function adviceFor(situation: Situation, reasons: readonly Reason[] = []): Advice {
   const chosen = choose(situation);
   const { protocol } = chosen;

@@ -1,4 +1,4 @@
-/** Which protocol: the first rule that applies decides. */
+/** Chooses the protocol. The first rule that applies wins. */
 import { groupCount, nodesOfAKey } from './groups.ts';
 import type { ProtocolName } from './protocols.ts';
 import type { Reason } from './reason.ts';
@@ -10,7 +10,7 @@ interface ChoiceRule {
   readonly protocol: ProtocolName;
   applies(situation: Situation): boolean;
   because(situation: Situation): string;
-  /** What else was considered, and when it would be right. */
+  /** An alternative, and when it is the better choice. */
   readonly instead?: { readonly rule: string; readonly because: string; readonly source: string };
 }
 
@@ -24,8 +24,8 @@ const rules: readonly ChoiceRule[] = [
     protocol: 'pbft',
     applies: ({ byzantine }) => byzantine,
     because: ({ problem }) =>
-      "nodes may lie, so no single node's word counts: " +
-      `${whatIsAgreed[problem]} is agreed by nodes that check each other`,
+      'nodes may be Byzantine, so no single node can be trusted; a quorum must agree on ' +
+      `${whatIsAgreed[problem]}`,
   },
   {
     rule: 'crashes-need-a-majority',
@@ -33,12 +33,13 @@ const rules: readonly ChoiceRule[] = [
     protocol: 'raft',
     applies: ({ problem }) => problem === 'consensus',
     because: () =>
-      'nodes may crash but do not lie: a majority that remembers is enough, and one leader orders',
+      'nodes may crash but are not Byzantine, so a majority with durable storage is enough; one ' +
+      'leader orders all operations',
     instead: {
       rule: 'multi-paxos-instead',
       because:
-        'Multi-Paxos promises the same; any node may lead there, not only one with a complete ' +
-        'log, but a new leader has to learn the log first',
+        'Multi-Paxos gives the same guarantees. It lets any node become leader, even one with ' +
+        'an incomplete log, but a new leader must first fetch the missing entries',
       source: 'Howard and Mortier, PaPoC 2020',
     },
   },
@@ -49,61 +50,62 @@ const rules: readonly ChoiceRule[] = [
     applies: ({ problem, consistency, failures }) =>
       problem === 'replication' && consistency === 'linearizable' && failures > 0,
     because: ({ failures }) =>
-      `writes have to go on while ${failures} may be down, so they cannot wait for all replicas; ` +
-      'any two majorities meet',
+      `writes must continue with up to ${failures} of the nodes down, so they cannot wait for all ` +
+      'replicas; majorities are enough because any two intersect',
     instead: {
       rule: 'compare-and-swap-needs-consensus',
-      because: 'if clients compare and swap, registers are not enough: take a log (raft)',
+      because:
+        'if clients need compare-and-swap, registers are not enough; use a replicated log (raft)',
       source: 'Herlihy, TOPLAS 1991',
     },
   },
   {
     rule: 'all-replicas-have-it',
-    source: 'specification, Replication Strategies; Alsberg and Day, ICSE 1976',
+    source: 'Alsberg and Day, ICSE 1976',
     protocol: 'synchronous-replication',
     applies: ({ problem, consistency }) =>
       problem === 'replication' && consistency === 'linearizable',
     because: () =>
-      'no failure has to be survived, so a write may wait until every replica has it: it is ' +
-      'neither lost nor missed by whoever takes over, and costs the latency of the slowest',
+      'no failure must be tolerated, so a write can wait for every replica. A failover then ' +
+      'loses nothing, but every write is as slow as the slowest replica',
     instead: {
       rule: 'chain-instead',
-      because: 'chain replication promises the same with less work for the primary',
+      because: 'chain replication gives the same guarantees with less load on the primary',
       source: 'van Renesse and Schneider, OSDI 2004',
     },
   },
   {
     rule: 'one-order-and-a-copy',
-    source: 'specification, Replication Strategies; MySQL manual, Semisynchronous Replication',
+    source: 'MySQL manual, Semisynchronous Replication',
     protocol: 'semi-synchronous-replication',
     applies: ({ problem, consistency }) => problem === 'replication' && consistency !== 'eventual',
     because: ({ consistency }) =>
-      `${consistency} needs one order (the primary's) and that nothing acknowledged disappears; ` +
-      'it does not need every replica to be up to date',
+      `${consistency} consistency needs one order of writes, which the primary provides, and ` +
+      'acknowledged writes must survive; replicas may lag',
   },
   {
     rule: 'eventual-need-not-wait',
-    source: 'specification, Replication Strategies; Vogels, ACM Queue 2008',
+    source: 'Vogels, ACM Queue 2008',
     protocol: 'asynchronous-replication',
     applies: ({ problem }) => problem === 'replication',
-    because: () => 'replicas may lag, so no write has to wait for one',
+    because: () => 'eventual consistency lets replicas lag, so writes need not wait for them',
     instead: {
       rule: 'semi-synchronous-for-durability',
-      because: 'if no acknowledged write may be lost, wait for one replica (semi-synchronous)',
-      source: 'specification, Replication Strategies',
+      because: 'if acknowledged writes must never be lost, wait for one replica (semi-synchronous)',
+      source: 'MySQL manual, Semisynchronous Replication',
     },
   },
   {
     rule: 'nothing-to-partition',
-    source: 'Schneider, ACM Computing Surveys 1990; specification, validation rules (2f+1)',
+    source: 'Schneider, ACM Computing Surveys 1990',
     protocol: 'raft',
     applies: (situation) =>
       situation.problem === 'partitioning' &&
       situation.consistency !== 'eventual' &&
       situation.nodes <= nodesOfAKey(situation),
     because: (situation) =>
-      `${everyKey(situation)}: there is nothing to partition, and one log orders everything; ` +
-      `partitions begin with ${nodesOfAKey(situation) + 1} nodes`,
+      `${everyKey(situation)}, so there is nothing to partition and one log can order ` +
+      `everything; partitioning needs at least ${nodesOfAKey(situation) + 1} nodes`,
   },
   {
     rule: 'one-owner-per-epoch',
@@ -111,13 +113,13 @@ const rules: readonly ChoiceRule[] = [
     protocol: 'replicated-directory',
     applies: ({ problem, consistency }) => problem === 'partitioning' && consistency !== 'eventual',
     because: ({ consistency }) =>
-      `${consistency} allows nobody to read behind what he has seen, so a key has one owner at a ` +
-      'time: who owns what is itself agreed upon, and a replicated directory is no single point ' +
-      'of failure',
+      `${consistency} consistency forbids a client to read older data than it has already seen, ` +
+      'so each key needs one owner at a time. A directory records the owners, and is replicated ' +
+      'so that it is not a single point of failure',
     instead: {
       rule: 'ranges-for-scans',
-      because: 'where keys are scanned in order, let it hold ranges and split hot ones',
-      source: 'specification, Partitioning Schemes',
+      because: 'if clients scan keys in order, assign key ranges and split the hot ones',
+      source: 'Chang et al., OSDI 2006 (Bigtable)',
     },
   },
   {
@@ -126,12 +128,14 @@ const rules: readonly ChoiceRule[] = [
     protocol: 'consistent-hashing',
     applies: ({ problem }) => problem === 'partitioning',
     because: () =>
-      'two nodes may think for a while that they own a key: everybody can compute the owner, ' +
-      'nobody has to be asked, and a change moves few keys',
+      'eventual consistency allows a key to have two owners for a short time. Every node can ' +
+      'therefore compute the owner without a directory, and a membership change moves few keys',
     instead: {
       rule: 'ranges-for-scans',
-      because: 'where keys are scanned in order, take ranges: hashing scatters neighbours',
-      source: 'specification, Partitioning Schemes',
+      because:
+        'if clients scan keys in order, use range partitioning, because hashing scatters ' +
+        'adjacent keys',
+      source: 'Chang et al., OSDI 2006 (Bigtable)',
     },
   },
   {
@@ -143,8 +147,8 @@ const rules: readonly ChoiceRule[] = [
       situation.consistency !== 'eventual' &&
       groupCount(situation) < 2,
     because: (situation) =>
-      `${everyKey(situation)}: one log orders all transactions, and there is nobody to commit ` +
-      `with; two-phase commit is for two groups, which take ${2 * nodesOfAKey(situation)} nodes`,
+      `${everyKey(situation)}, so one log can order all transactions; two-phase commit is only ` +
+      `useful with two or more groups, which need ${2 * nodesOfAKey(situation)} nodes`,
   },
   {
     rule: 'snapshots-need-no-read-locks',
@@ -153,8 +157,8 @@ const rules: readonly ChoiceRule[] = [
     applies: ({ problem, consistency, failures }) =>
       problem === 'transaction' && consistency === 'causal' && failures === 0,
     because: () =>
-      'a snapshot contains whatever caused what it shows, and readers wait for nobody; write ' +
-      'skew must be acceptable',
+      'a snapshot includes the causes of every write in it, and reads take no locks; the ' +
+      'application must tolerate write skew',
   },
   {
     rule: 'all-or-nothing-in-one-order',
@@ -162,13 +166,13 @@ const rules: readonly ChoiceRule[] = [
     protocol: 'two-phase-commit',
     applies: ({ problem, consistency }) => problem === 'transaction' && consistency !== 'eventual',
     because: ({ consistency }) =>
-      `${consistency} transactions over several groups need one fate and one order; votes and ` +
-      'decision are replicated, so the loss of a coordinator does not leave others blocked',
+      `${consistency} transactions across groups need an atomic commit and one order. The votes ` +
+      'and the decision are replicated, so a coordinator crash does not block the participants',
     instead: {
       rule: 'snapshots-if-nothing-fails',
       because:
-        'snapshot isolation keeps readers from waiting and is enough for causal, but one node ' +
-        'gives all its timestamps: while that is down nothing begins or commits',
+        'snapshot isolation does not block readers and is enough for causal consistency, but ' +
+        'one node issues all timestamps; while it is down, no transaction begins or commits',
       source: 'Peng and Dabek, OSDI 2010 (Percolator), §2.3',
     },
   },
@@ -178,8 +182,8 @@ const rules: readonly ChoiceRule[] = [
     protocol: 'saga',
     applies: ({ problem }) => problem === 'transaction',
     because: () =>
-      'others may see what lies between, so no locks are held across nodes: a step that fails is ' +
-      'compensated',
+      'intermediate states may be visible, so no locks are held across nodes; if a step fails, ' +
+      'the earlier steps are compensated',
   },
   {
     rule: 'one-order-has-no-conflicts',
@@ -187,8 +191,8 @@ const rules: readonly ChoiceRule[] = [
     protocol: 'raft',
     applies: isStrong,
     because: ({ consistency }) =>
-      `${consistency} has one order of all writes, so there is no conflict left to resolve: ` +
-      'agree on the order beforehand',
+      `${consistency} consistency requires one order of all writes; once the nodes agree on it, ` +
+      'there are no conflicts to resolve',
   },
   {
     rule: 'keep-what-is-concurrent',
@@ -196,40 +200,40 @@ const rules: readonly ChoiceRule[] = [
     protocol: 'version-vectors',
     applies: ({ consistency }) => consistency === 'causal',
     because: () =>
-      'a version must replace exactly those that its writer had seen; clocks cannot tell which',
+      'a write must replace exactly the versions that its writer had seen, which timestamps ' +
+      'cannot express',
   },
   {
     rule: 'merge-instead-of-choosing',
     source: 'Shapiro et al., SSS 2011',
     protocol: 'crdt',
     applies: () => true,
-    because: () => 'concurrent updates are merged, so none is lost and no clock is trusted',
+    because: () => 'concurrent updates are merged, so none is lost and clock skew does not matter',
     instead: {
       rule: 'last-writer-wins-instead',
-      because:
-        'the last writer may win where lost updates do no harm; its clocks must not be far apart',
-      source: 'specification, Logging examples (strategy LWW); Thomas, TODS 1979',
+      because: 'last-writer-wins is enough if lost updates are acceptable and clock skew is small',
+      source: 'Thomas, TODS 1979',
     },
   },
 ];
 
-/** What is so where the cluster is one group. */
+/** Explains why the cluster is a single replication group. */
 function everyKey(situation: Situation): string {
   const { nodes, failures } = situation;
-  if (nodes === 1) return 'the only node has every key';
-  if (nodes > nodesOfAKey(situation)) return `all ${nodes} nodes can have every key`;
-  return `to survive ${failures}, each of the ${nodes} nodes has every key`;
+  if (nodes === 1) return 'the only node stores every key';
+  if (nodes > nodesOfAKey(situation)) return `all ${nodes} nodes can store every key`;
+  return `with f = ${failures}, each of the ${nodes} nodes stores every key`;
 }
 
 const whatIsAgreed: Readonly<Record<Situation['problem'], string>> = {
-  consensus: 'the order',
+  consensus: 'the order of operations',
   replication: 'every write',
-  partitioning: 'who owns a key',
+  partitioning: 'the owner of each key',
   transaction: 'every commit',
-  conflict_resolution: 'which write comes first, so that none conflict',
+  conflict_resolution: 'the order of writes, which leaves no conflicts',
 };
 
-/** The protocol for a situation, with the rule that chose it and what else was considered. */
+/** Returns the protocol for a situation, with the rule that chose it and any alternative. */
 export function choose(situation: Situation): {
   readonly protocol: ProtocolName;
   readonly reasons: readonly Reason[];

@@ -1,26 +1,26 @@
-/** The specification's arithmetic of clusters. */
+/** Quorum sizes and cluster size checks, as exported by the library. */
 import { brokenRules } from '../scenario/index.ts';
 
-/** floor(n/2) + 1: any two sets of so many nodes share one (specification, "Debug Checklist"). */
+/** Returns floor(n/2) + 1, the smallest size at which any two quorums intersect. */
 export function calculateQuorum(nodes: number): number {
   return Math.floor(nodes / 2) + 1;
 }
 
 export interface ClusterQuestion {
   readonly nodes: number;
-  /** f: how many nodes may fail at a time. */
+  /** f, the number of nodes that may fail at the same time. */
   readonly failureTolerance: number;
-  /** Whether nodes may lie. Default: no. */
+  /** Whether nodes may be Byzantine. Default: false. */
   readonly byzantine?: boolean;
 }
 
 export interface ClusterAnswer {
   readonly valid: boolean;
-  /** Present when it is not: the specification's messages of all rules that are broken. */
+  /** Present if the cluster is invalid: the messages of all violated rules. */
   readonly error?: string;
 }
 
-/** Whether so many nodes can tolerate so many failures, by the specification's two rules. */
+/** Checks that there are at least 2f+1 nodes, or 3f+1 if they may be Byzantine. */
 export function validateCluster(question: ClusterQuestion): ClusterAnswer {
   const { nodes, failureTolerance: failures, byzantine = false } = question;
   const broken = brokenRules({ nodes, failures, byzantine });

@@ -1,4 +1,4 @@
-/** How to configure it: each value by a rule. */
+/** Computes the recommended configuration, with one rule per value. */
 import { apply } from './value-rule.ts';
 import type { Reason } from './reason.ts';
 import type { Acting } from './groups.ts';
@@ -6,7 +6,7 @@ import type { ProtocolName } from './protocols.ts';
 import { quorumRule } from './quorums.ts';
 import { timingOf } from './timeouts.ts';
 
-/** The configuration in the specification's output schema. */
+/** The `configuration` field of `advise --json`. */
 export interface Configuration {
   readonly quorum_size: number;
   readonly timeout_ms: number;

@@ -1,4 +1,4 @@
-/** What the advisor is asked: the specification's `distributed_context`, read and checked. */
+/** Parses and validates the advisor's input, a `distributed_context`. */
 import { z } from 'zod';
 import {
   brokenRules,
@@ -16,7 +16,7 @@ import { show } from '../values/index.ts';
 
 const network = networkAssumptions.shape;
 
-/** The bounds and defaults are the specification's; what it does not require may be left out. */
+/** Only `problem_type` is required. */
 export const contextSchema = z
   .strictObject({
     problem_type: problemType,
@@ -36,7 +36,7 @@ export const contextSchema = z
       })
       .prefault({}),
   })
-  .describe("The specification's distributed_context.");
+  .describe('The requirements for schism advise.');
 
 export type Context = z.output<typeof contextSchema>;
 
@@ -44,12 +44,12 @@ export type LoadedContext =
   | { readonly ok: true; readonly context: Context }
   | { readonly ok: false; readonly problems: readonly Problem[] };
 
-/** The key that may stand around a context. */
+/** The optional top-level key that wraps a context. */
 const WRAPPER = 'distributed_context';
 
 /**
- * Reads a context from YAML (or JSON, which is YAML), with or without the key `distributed_context`
- * around it. All problems at once, each with its place. Never throws, whatever the text.
+ * Parses a context from YAML or JSON, with or without the `distributed_context` wrapper. Returns
+ * all problems with their locations, and never throws.
  */
 export function loadContext(text: string, file: string): LoadedContext {
   const source = readSource(text, file);
@@ -72,7 +72,7 @@ function problemsOf(data: unknown, text: string): Located[] {
   const beside = root.length === 0 ? [] : Object.keys(data).filter((key) => key !== WRAPPER);
   return [
     ...beside.map((key): Located => {
-      const message = `unknown key "${key}" beside ${WRAPPER}: a context belongs inside of it`;
+      const message = `unknown key "${key}" next to ${WRAPPER}: all fields belong under ${WRAPPER}`;
       return { path: [key], at: 'key', message };
     }),
     ...shapeProblems(contextSchema, value, root),
@@ -80,7 +80,7 @@ function problemsOf(data: unknown, text: string): Located[] {
   ];
 }
 
-/** What the specification's rules say, as soon as the numbers themselves are right. */
+/** Checks the 2f+1 and 3f+1 rules, provided that both numbers are valid. */
 function sizeProblems(value: unknown, root: Path): Located[] {
   if (!isMapping(value)) return [];
   const { cluster_config: cluster, network_assumptions: links } = value;
@@ -92,9 +92,9 @@ function sizeProblems(value: unknown, root: Path): Located[] {
   const broken = brokenRules({ nodes: nodes.data, failures: failures.data, byzantine });
   const factor = byzantine ? 3 : 2;
   const most = Math.floor((nodes.data - 1) / factor);
-  const nearest = `with ${nodes.data} nodes f is ${most} at most, and ${failures.data} takes ${
-    factor * failures.data + 1
-  }`;
+  const nearest =
+    `${nodes.data} nodes allow at most f = ${most}, and f = ${failures.data} needs ` +
+    `${factor * failures.data + 1} nodes`;
   return broken.map(({ sentence }) => ({
     path: [...root, 'cluster_config', 'failure_tolerance'],
     at: 'value',

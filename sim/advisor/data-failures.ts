@@ -1,4 +1,4 @@
-/** What may go wrong with protocols that place, commit or merge data. */
+/** Failure scenarios of the partitioning, transaction and conflict resolution protocols. */
 import type { Configuration } from './configure.ts';
 import { directoryFailures } from './directory-failures.ts';
 import type { ProtocolName } from './protocols.ts';
@@ -23,17 +23,17 @@ const told: Readonly<Partial<Record<ProtocolName, Teller>>> = {
       : [
           {
             scenario: lostNodes(situation.failures),
-            behavior: `${quorum} nodes had its acknowledged writes, so a copy is left`,
+            behavior: `each acknowledged write is on ${quorum} nodes, so a copy survives`,
             recovery:
-              'who comes back is sent what it lacks; if it does not, take it out of the ring: ' +
-              'the next nodes take over, and about k/n of the keys move',
+              'a restarted node receives the writes that it missed. If a node stays down, ' +
+              'remove it from the ring: its successors take over, and about k/n of the keys move',
             trial: tried('goes on', { crash: firstNodes(situation.failures) }),
           },
         ]),
     {
-      scenario: 'more nodes of a key are lost than may fail',
-      behavior: 'keys without a quorum of their nodes are neither read nor written',
-      recovery: 'restart nodes from their disks',
+      scenario: 'more than f replicas of a key crash',
+      behavior: 'keys without a quorum of replicas cannot be read or written',
+      recovery: 'restart the nodes with their disks intact',
       trial: tried('stops', { crash: allBut(situation, situation.failures) }),
     },
     ...(situation.nodes < 2
@@ -41,9 +41,12 @@ const told: Readonly<Partial<Record<ProtocolName, Teller>>> = {
       : [
           {
             scenario: 'a node leaves the ring while clients write',
-            behavior: 'views of the ring differ for a while; old and new owners take writes',
+            behavior:
+              'nodes disagree about the ring for a while, and both old and new owners accept ' +
+              'writes',
             recovery:
-              'the old owner keeps its keys until all new ones have them; the last writer wins',
+              'the old owner keeps its keys until all new owners have them; conflicts are ' +
+              'resolved by last-writer-wins',
             trial: tried('goes on', {
               request: { node: `n${situation.nodes}`, type: 'leave-ring' },
             }),
@@ -57,25 +60,26 @@ const told: Readonly<Partial<Record<ProtocolName, Teller>>> = {
       : [
           {
             scenario: 'the coordinator crashes between the votes and the decision',
-            behavior: 'participants keep their locks: they cannot know what was decided',
+            behavior: 'participants keep their locks, because they do not know the decision',
             recovery:
-              `votes and decision are on ${quorum} nodes each, so whoever meets such a lock ends ` +
-              'the transaction in its record: without a decision it is aborted',
+              `the votes and the decision are each stored on ${quorum} nodes. A transaction ` +
+              "that finds such a lock looks up the decision, and aborts the lock's owner if " +
+              'there is none',
             trial: tried('goes on', { crash: `n${situation.nodes}` }),
           },
         ]),
     {
-      scenario: 'more nodes of the shards are down than may fail',
-      behavior: 'no vote is taken and nothing is decided; nothing decided is lost',
+      scenario: 'more than f nodes of the shards are down',
+      behavior: 'no transaction can prepare or commit; earlier decisions are not lost',
       recovery:
-        `as soon as ${quorum} nodes of each shard are up one of them is elected, after ` +
-        `${timeout} to ${2 * timeout} ms, and transactions go on`,
+        `once ${quorum} nodes of each shard are up, they elect a leader after ${timeout} to ` +
+        `${2 * timeout} ms, and transactions resume`,
       trial: tried('stops', { crash: allBut(situation, situation.failures) }),
     },
     {
-      scenario: 'two transactions want locks of each other (deadlock)',
-      behavior: 'neither would go on if it waited',
-      recovery: 'one gives its locks back, and tries again after a pause that doubles',
+      scenario: "two transactions need each other's locks (deadlock)",
+      behavior: 'if both waited, neither would make progress',
+      recovery: 'one releases its locks and retries with exponential backoff',
       trial: tried('goes on'),
     },
   ],
@@ -85,37 +89,43 @@ const told: Readonly<Partial<Record<ProtocolName, Teller>>> = {
       : [
           {
             scenario: 'a client crashes in the middle of its commit',
-            behavior: 'its locks stay; whoever meets one looks at its primary lock',
+            behavior: 'its locks remain; a transaction that finds one checks the primary lock',
             recovery:
-              'primary committed: roll forward; else, when it is older than ' +
-              `${timeout} ms: roll back`,
+              'roll forward if the primary lock was committed; otherwise roll back once the ' +
+              `lock is older than ${timeout} ms`,
             trial: tried('goes on', { crash: `n${nodes}` }),
           },
         ]),
     {
       scenario: 'the timestamp oracle crashes',
-      behavior: 'no transaction begins or commits; none is half visible',
-      recovery: 'back from its disk, it begins above all timestamps that it may have handed out',
+      behavior: 'no transaction begins or commits; none is partly visible',
+      recovery:
+        'after a restart, the oracle continues above every timestamp that it may have issued',
       trial: tried('stops', { crash: 'n1' }),
     },
     {
-      scenario: 'two transactions read what the other one writes (write skew)',
+      scenario: 'two transactions each read what the other writes (write skew)',
       behavior: 'both commit, although no serial order gives this result',
-      recovery: 'lock what is read (select for update), or ask for sequential consistency',
+      recovery:
+        'lock the rows that are read (SELECT FOR UPDATE), or require sequential consistency',
       trial: tried('goes on'),
     },
   ],
   saga: ({ nodes }, { timeout_ms: timeout }) => [
     {
       scenario: 'a step fails',
-      behavior: 'the steps before it have taken effect, and others have seen them',
-      recovery: 'their compensations run in reverse order; they are idempotent and cannot fail',
+      behavior: 'the earlier steps have taken effect and are visible to other clients',
+      recovery:
+        'their compensations run in reverse order; compensations must be idempotent and must ' +
+        'not fail',
       trial: tried('goes on'),
     },
     {
       scenario: 'the coordinator crashes',
-      behavior: 'the saga stands still between two steps; nothing is locked',
-      recovery: `it reads its log and goes on; what is open after ${timeout} ms is sent again`,
+      behavior: 'the saga stalls between two steps; nothing is locked',
+      recovery:
+        'the restarted coordinator resumes from its log, and resends steps that are unanswered ' +
+        `after ${timeout} ms`,
       trial: tried(nodes === 1 ? 'stops' : partLost(nodes, 1), { crash: `n${nodes}` }),
     },
   ],
@@ -123,20 +133,23 @@ const told: Readonly<Partial<Record<ProtocolName, Teller>>> = {
     {
       scenario: 'two clients write one key at the same time',
       behavior: 'both versions are kept as siblings',
-      recovery: 'the next client that reads merges them; its write replaces both',
+      recovery:
+        'the next client that reads the key merges the siblings, and its write replaces both',
       trial: tried('goes on'),
     },
     ...apart(situation, staying),
   ],
   crdt: (situation, { heartbeat_ms: gossip }) => [
     {
-      scenario: 'two replicas take updates at the same time',
-      behavior: 'they differ until they have exchanged states',
-      recovery: `gossip every ${gossip} ms; merging gives the same result in any order`,
+      scenario: 'two replicas accept updates at the same time',
+      behavior: 'the replicas diverge until they exchange their states',
+      recovery: `replicas gossip every ${gossip} ms; merging gives the same result in any order`,
       trial: tried('goes on'),
     },
     ...apart(situation, {
-      behavior: 'clients turn to others, who lack what it had acknowledged and not yet passed on',
+      behavior:
+        'clients switch to other replicas, which lack the updates that it had acknowledged but ' +
+        'not yet gossiped',
       promise: partLost(situation.nodes, 1),
     }),
   ],
@@ -145,19 +158,19 @@ const told: Readonly<Partial<Record<ProtocolName, Teller>>> = {
 function alone(): FailureScenario {
   return {
     scenario: 'the only node is down',
-    behavior: 'nothing is served, and nothing is lost',
-    recovery: 'restart it from its disk',
+    behavior: 'the service is unavailable, but no data is lost',
+    recovery: 'restart the node with its disk intact',
     trial: tried('stops', { crash: 'n1' }),
   };
 }
 
-/** Who turned to another replica might see less than before. */
+/** Causal sessions are sticky, because another replica might return older data. */
 const staying = {
-  behavior: 'its clients wait for it; those of other replicas notice nothing',
+  behavior: 'its clients wait for it; clients of other replicas are unaffected',
   promise: 'comes back',
 } as const;
 
-/** Replicas that need nobody: a partition, and a crash, and what clients do then. */
+/** A partition and a crash, for replicas that accept writes without coordination. */
 function apart(
   { nodes }: Situation,
   { behavior, promise }: { readonly behavior: string; readonly promise: Trial['promise'] },
@@ -166,26 +179,26 @@ function apart(
   return [
     {
       scenario: 'the network is partitioned',
-      behavior: 'every side takes reads and writes; they grow apart',
-      recovery: 'when it heals, replicas exchange what the others lack and agree again',
+      behavior: 'every side accepts reads and writes, and the sides diverge',
+      recovery: 'when the partition heals, the replicas exchange the missing updates and converge',
       trial: tried('goes on', { isolate: 'n1' }),
     },
     {
       scenario: 'a replica crashes',
       behavior,
       recovery:
-        'back from its disk it passes that on; if its disk is lost, too, a new replica copies ' +
-        'another one, and that is lost',
+        'after a restart, the replica gossips its remaining updates. If its disk is lost, so ' +
+        'are those updates, and a new replica copies the state of another',
       trial: tried(promise, { crash: 'n1' }),
     },
   ];
 }
 
-/** All nodes but the last `left` ones. */
+/** All nodes except the last `left`. */
 function allBut({ nodes }: Situation, left: number): string[] {
   return firstNodes(nodes - left);
 }
 
 function lostNodes(count: number): string {
-  return count === 1 ? 'a node of a key is lost' : `${count} nodes of a key are lost`;
+  return count === 1 ? 'a replica of a key crashes' : `${count} replicas of a key crash`;
 }

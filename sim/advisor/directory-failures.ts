@@ -1,4 +1,4 @@
-/** What may go wrong with ranges of keys under a replicated directory. */
+/** Failure scenarios of range partitioning with a replicated directory. */
 import type { Configuration } from './configure.ts';
 import { nodesOfAKey } from './groups.ts';
 import type { Situation } from './situation.ts';
@@ -10,31 +10,36 @@ export function directoryFailures(
 ): readonly FailureScenario[] {
   const { nodes, failures } = situation;
   const { quorum_size: quorum, timeout_ms: timeout } = configuration;
-  const elected = `${quorum} of its nodes elect another one after ${timeout} to ${2 * timeout} ms`;
+  const elected = `${quorum} of the group's nodes elect a new leader after ${timeout} to ${2 * timeout} ms`;
   return [
     {
       scenario: 'a range moves, and clients have a stale route',
-      behavior: 'the former owner refuses: the epoch of the route is older than its own',
-      recovery: 'the client asks the directory again and repeats the request',
+      behavior: 'the former owner rejects the request, because the route has an old epoch',
+      recovery: 'the client fetches the route from the directory again and retries',
       trial: tried('goes on', {
         request: { node: 'n2', type: 'move-range', key: 'k1', to: nodes > 2 ? 'n3' : 'n1' },
       }),
     },
     {
       scenario: "the directory's leader crashes",
-      behavior: 'clients go on with the routes that they know; ranges do not move',
-      recovery: failures === 0 ? 'restart it from its disk: it was the only one' : elected,
+      behavior: 'clients keep using their cached routes; ranges cannot move',
+      recovery:
+        failures === 0
+          ? 'restart the node with its disk intact; the directory has no other replica'
+          : elected,
       trial: tried('goes on', { crash: 'n1' }),
     },
     ...(failures === 0 ? [ownerLost] : nodesOfARangeLost(situation, elected)),
   ];
 }
 
-/** With a tolerance of 0 a range is on one node. */
+/** With f = 0, each range is stored on one node. */
 const ownerLost: FailureScenario = {
   scenario: 'the owner of a range crashes',
-  behavior: 'its keys are not served: nobody else has them',
-  recovery: 'restart it from its disk; a tolerance of 1 or more keeps copies of each range',
+  behavior: 'its keys are unavailable, because they have no other replica',
+  recovery:
+    'restart the node with its disk intact; a failure_tolerance of 1 or more replicates each ' +
+    'range',
   trial: tried('comes back', { crash: 'n2' }),
 };
 
@@ -45,14 +50,16 @@ function nodesOfARangeLost(situation: Situation, elected: string): FailureScenar
   return [
     {
       scenario: `${failures} of the ${size} nodes of a range crash`,
-      behavior: 'nothing acknowledged is lost; if its leader is among them, the range waits',
-      recovery: `${elected}; who comes back is sent what it lacks`,
+      behavior:
+        'no acknowledged write is lost; if the leader crashed, the range is unavailable until ' +
+        'an election',
+      recovery: `${elected}; restarted nodes catch up`,
       trial: { ...tried('goes on', { crash: firstNodes(failures) }), where },
     },
     {
       scenario: `${failures + 1} of the ${size} nodes of a range crash`,
-      behavior: 'its keys are not served; other ranges are',
-      recovery: 'restart nodes from their disks: nothing acknowledged is lost',
+      behavior: 'the range is unavailable; other ranges are unaffected',
+      recovery: 'restart the nodes with their disks intact; no acknowledged write is lost',
       trial: { ...tried('comes back', { crash: firstNodes(failures + 1) }), where },
     },
   ];

@@ -1,4 +1,4 @@
-/** What may go wrong with a recommended protocol, what happens then, and what mends it. */
+/** The failure scenarios of each recommended protocol, with their effect and recovery. */
 import type { Configuration } from './configure.ts';
 import { dataFailures } from './data-failures.ts';
 import type { Acting } from './groups.ts';
@@ -8,7 +8,6 @@ import { replicationFailures } from './replication-failures.ts';
 import type { Situation } from './situation.ts';
 import { firstNodes, type FailureScenario } from './trial.ts';
 
-/** The failure scenarios of a protocol among those that take part. */
 export function failureScenarios(
   protocol: ProtocolName,
   acting: Acting,
@@ -40,46 +39,47 @@ function ownFailures(
   }
 }
 
-/** Raft: the leader, a minority, a partition, a majority. */
+/** Raft: a leader crash, a minority crash, a partition, and the loss of the quorum. */
 function ledByMajority(situation: Situation, quorum: number, timeout: number): FailureScenario[] {
   const { nodes, failures } = situation;
   const scenarios: FailureScenario[] = [];
   const elected =
-    `a follower misses heartbeats for ${timeout} to ${2 * timeout} ms, stands for election and ` +
-    `is elected by ${quorum} of ${nodes}; clients find it by its hint or by trying`;
+    `after ${timeout} to ${2 * timeout} ms without a heartbeat, a follower starts an election ` +
+    `and wins with ${quorum} of ${nodes} votes; clients find the new leader through redirects ` +
+    'or retries';
   if (nodes - 1 >= quorum) {
     scenarios.push({
       scenario: 'the leader crashes',
-      behavior: 'nothing is committed until there is a new leader; nothing committed is lost',
+      behavior: 'nothing commits until a new leader is elected; no committed entry is lost',
       recovery: elected,
       trial: { faults: [{ crash: '{leader}' }], promise: 'goes on' },
     });
   }
   if (failures > 1) {
     scenarios.push({
-      scenario: 'as many nodes crash as leave a majority, the leader among them',
-      behavior: `the ${quorum} nodes that are left elect a leader and go on`,
-      recovery: `${elected}; who comes back is sent what it lacks`,
+      scenario: 'the largest possible minority crashes, including the leader',
+      behavior: `the remaining ${quorum} nodes elect a leader and continue`,
+      recovery: `${elected}; restarted nodes catch up`,
       trial: { faults: [{ crash: '{minority}' }], promise: 'goes on' },
     });
   }
   if (nodes > 2) {
     scenarios.push({
-      scenario: 'the network cuts the leader off, with a minority',
+      scenario: 'a partition isolates the leader and a minority',
       behavior:
-        'the old leader cannot commit; the majority elects another one in a later term (two ' +
-        'leaders for a while, in different terms)',
+        'the old leader cannot commit, and the majority elects a new one; for a while there are ' +
+        'two leaders, in different terms',
       recovery:
-        'when the network heals, the old leader sees the later term, steps down and replaces ' +
-        'what it could not commit',
+        'when the partition heals, the old leader sees the higher term and steps down; its ' +
+        'uncommitted entries are overwritten',
       trial: { faults: [{ partition: [['{minority}'], ['{majority}']] }], promise: 'goes on' },
     });
   }
-  scenarios.push(majorityLost(situation, quorum, 'a leader is elected among them'));
+  scenarios.push(majorityLost(situation, quorum, 'they elect a leader'));
   return scenarios;
 }
 
-/** ABD: replicas, a partition, a majority. */
+/** ABD: replica crashes, a partition, and the loss of the quorum. */
 function withoutLeader(situation: Situation, quorum: number, timeout: number): FailureScenario[] {
   const { nodes, failures } = situation;
   const scenarios: FailureScenario[] = [];
@@ -87,27 +87,28 @@ function withoutLeader(situation: Situation, quorum: number, timeout: number): F
     scenarios.push(
       {
         scenario: failures === 1 ? 'a replica crashes' : `${failures} replicas crash`,
-        behavior: `operations go on at once with ${quorum} of those that are left: no failover`,
+        behavior: `operations continue without a failover, using ${quorum} of the remaining replicas`,
         recovery:
-          `a client whose coordinator is down turns to another after its timeout; who comes back ` +
-          'learns the newest versions from the next operations',
+          'a client whose coordinator is down times out and switches to another; later ' +
+          'operations bring restarted replicas up to date',
         trial: { faults: [{ crash: firstNodes(failures) }], promise: 'goes on' },
       },
       {
-        scenario: 'the network cuts a minority off',
+        scenario: 'a partition isolates a minority',
         behavior:
-          `coordinators in the minority ask again every ${timeout} ms, then answer ` +
-          'QUORUM_UNREACHABLE; the majority serves its clients',
-        recovery: 'clients turn to the majority; when the network heals, all coordinators serve',
+          `coordinators in the minority retry every ${timeout} ms, then return ` +
+          'QUORUM_UNREACHABLE; the majority keeps serving its clients',
+        recovery:
+          'clients switch to the majority; when the partition heals, all coordinators work again',
         trial: { faults: [{ partition: [['{minority}'], ['{majority}']] }], promise: 'goes on' },
       },
     );
   }
-  scenarios.push(majorityLost(situation, quorum, 'operations go on at once'));
+  scenarios.push(majorityLost(situation, quorum, 'operations resume immediately'));
   return scenarios;
 }
 
-/** PBFT: the primary, f that lie, more than f that are down. */
+/** PBFT: a faulty primary, f Byzantine backups, and more than f crashes. */
 function withByzantineStrategies(
   situation: Situation,
   quorum: number,
@@ -118,25 +119,26 @@ function withByzantineStrategies(
   const scenarios: FailureScenario[] = [];
   if (failures > 0) {
     const change =
-      `backups that wait longer than ${timeout} ms for a request change the view: the next ` +
-      `primary begins with what ${quorum} nodes report`;
+      `backups start a view change when a request has waited for ${timeout} ms; the new primary ` +
+      `starts from the reports of ${quorum} nodes`;
     scenarios.push(
       {
-        scenario: 'the primary falls silent',
-        behavior: 'no order is proposed; nothing that was executed changes',
+        scenario: 'the primary stops responding',
+        behavior: 'no new request is ordered; executed requests are unaffected',
         recovery: change,
         trial: { faults: [{ crash: '{leader}' }], promise: 'goes on' },
       },
       {
-        scenario: 'the primary lies: it proposes two orders, or none to some',
-        behavior: 'at most one of the orders gets 2f+1 confirmations in this view',
+        scenario:
+          'the primary is Byzantine: it proposes conflicting orders, or ignores some backups',
+        behavior: 'at most one order gets 2f+1 confirmations in this view',
         recovery: change,
         trial: { faults: [{ byzantine: '{leader}' }], promise: 'goes on', lies: true },
       },
       {
-        scenario: failures === 1 ? 'a backup lies' : `${failures} backups lie`,
-        behavior: `${quorum} honest nodes agree without them; clients need f+1 equal answers`,
-        recovery: 'none is needed; a node that missed something fetches a stable checkpoint',
+        scenario: failures === 1 ? 'a backup is Byzantine' : `${failures} backups are Byzantine`,
+        behavior: `${quorum} correct nodes still agree; clients wait for f+1 matching replies`,
+        recovery: 'none is needed; a node that falls behind fetches a stable checkpoint',
         trial: {
           faults: [{ byzantine: lastNodes(group, failures) }],
           promise: 'goes on',
@@ -148,8 +150,8 @@ function withByzantineStrategies(
   const silent = group - quorum + 1;
   scenarios.push({
     scenario: group === 1 ? 'the only node is down' : `${silent} of ${group} nodes are down`,
-    behavior: `fewer than ${quorum} are left, so nothing is agreed; nothing agreed is lost`,
-    recovery: `as soon as ${quorum} are up again they go on, in a later view if need be`,
+    behavior: `fewer than ${quorum} nodes remain, so nothing commits; no committed request is lost`,
+    recovery: `once ${quorum} nodes are up, they resume, after a view change if necessary`,
     trial: { faults: [{ crash: lastNodes(group, silent) }], promise: 'stops' },
   });
   return scenarios;
@@ -160,8 +162,10 @@ function majorityLost({ nodes }: Situation, quorum: number, next: string): Failu
   const who = nodes === 1 ? 'the only node is down' : `${lost} of ${nodes} nodes are down at once`;
   return {
     scenario: who,
-    behavior: `fewer than ${quorum} are left: operations wait or fail, nothing wrong is answered`,
-    recovery: `restart nodes from their disks: as soon as ${quorum} are up, ${next}`,
+    behavior:
+      `fewer than ${quorum} nodes remain, so operations block or fail; none returns a wrong ` +
+      'result',
+    recovery: `restart the nodes with their disks intact; once ${quorum} are up, ${next}`,
     trial: { faults: [{ crash: firstNodes(lost) }], promise: 'stops' },
   };
 }

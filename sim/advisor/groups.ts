@@ -1,21 +1,21 @@
-/** Who decides together: the nodes that elect one another, and those that have one key. */
+/** Determines which nodes form a group: the voters, or the replicas of one key. */
 import { familyOf, type ProtocolName } from './protocols.ts';
 import type { Situation } from './situation.ts';
 import { MOST_VOTERS } from './tolerance.ts';
 
-/** 2f+1: so many nodes have a key where keys are spread over the cluster. */
+/** The number of replicas of each key when keys are partitioned: 2f+1. */
 export function nodesOfAKey({ failures }: Situation): number {
   return 2 * failures + 1;
 }
 
-/** How many groups there are of which none shares a node with another. */
+/** The number of disjoint replica groups that fit in the cluster. */
 export function groupCount(situation: Situation): number {
   return Math.floor(situation.nodes / nodesOfAKey(situation));
 }
 
 /**
- * Who takes part: lies are outvoted by 3f+1 nodes, and of a large cluster only as many vote as its
- * tolerance takes. The others learn what was decided.
+ * Restricts a situation to the nodes that take part. PBFT uses exactly 3f+1. In a large cluster
+ * only 2f+1 nodes vote, and the others are learners.
  */
 export function takingPart(protocol: ProtocolName, situation: Situation): Acting {
   const { nodes, failures, regions } = situation;
@@ -41,8 +41,8 @@ export function takingPart(protocol: ProtocolName, situation: Situation): Acting
   }
 }
 
-/** A situation as a protocol sees it: `nodes` are those that take part. */
+/** A situation in which `nodes` counts only the nodes that take part in the protocol. */
 export interface Acting extends Situation {
-  /** How many of them elect one another, or have one key. */
+  /** The number of voters, or of replicas per key. */
   readonly group: number;
 }

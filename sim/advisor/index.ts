@@ -1,4 +1,4 @@
-/** The public face of the advisor: a context in, a recommendation out. */
+/** The advisor's interface: recommendations, their simulation, and the doctor. */
 export { advise, outputOf, type Advice, type AdviceOutput } from './advise.ts';
 export { calculateQuorum, validateCluster } from './cluster.ts';
 export type { ClusterAnswer, ClusterQuestion } from './cluster.ts';

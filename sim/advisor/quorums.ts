@@ -1,4 +1,7 @@
-/** How many nodes have a write before it is acknowledged, the first included. */
+/**
+ * Rules for `quorum_size`: how many nodes, including the first, store a write before it is
+ * acknowledged.
+ */
 import { calculateQuorum } from './cluster.ts';
 import type { ValueRule } from './value-rule.ts';
 import type { Reason } from './reason.ts';
@@ -28,12 +31,12 @@ export function quorumRule(protocol: ProtocolName): ValueRule {
 
 const majority: ValueRule = {
   rule: 'majority',
-  source: 'specification, Debug Checklist (n/2 + 1); Gifford, SOSP 1979',
+  source: 'Gifford, SOSP 1979 (n/2 + 1)',
   value: ({ nodes }) => calculateQuorum(nodes),
   because: ({ nodes }) =>
     nodes === 1
       ? 'the only node is its own majority'
-      : `any two sets of ${calculateQuorum(nodes)} of ${nodes} nodes share one that remembers`,
+      : `any two quorums of ${calculateQuorum(nodes)} out of ${nodes} nodes intersect`,
 };
 
 const byzantineQuorum: ValueRule = {
@@ -41,78 +44,80 @@ const byzantineQuorum: ValueRule = {
   source: 'Castro and Liskov, OSDI 1999, §4 (2f+1 of 3f+1)',
   value: ({ failures }) => 2 * failures + 1,
   because: ({ failures: f }) =>
-    `any two sets of ${2 * f + 1} of ${3 * f + 1} nodes share ${f + 1}, one more than may lie`,
+    `any two quorums of ${2 * f + 1} out of ${3 * f + 1} nodes share at least ${f + 1}, so at ` +
+    'least one shared node is correct',
 };
 
 const copies: ValueRule = {
   rule: 'one-copy-more-than-failures',
-  source: 'specification, validation rules (f of 2f+1); Dynamo §4.5 (W of N)',
+  source: 'DeCandia et al., SOSP 2007 (Dynamo), §4.5 (W of N)',
   value: ({ failures }) => failures + 1,
   because: ({ failures, group }) =>
     failures === 0
-      ? 'no failure has to be survived, so a key is on 1 node'
-      : `a key is on ${group} nodes; a write that ${failures + 1} of them have survives the loss ` +
-        `of ${failures}`,
+      ? 'no failure must be tolerated, so each key is stored on 1 node'
+      : `each key has ${group} replicas; a write that is stored on ${failures + 1} of them ` +
+        `survives the loss of ${failures}`,
 };
 
 const primary: Readonly<Partial<Record<ProtocolName, ValueRule>>> = {
   'synchronous-replication': {
     rule: 'wait-for-all',
-    source: 'specification, Replication Strategies (write waits for all replicas)',
+    source: 'the definition of synchronous replication',
     value: ({ nodes }) => nodes,
     because: ({ nodes }) =>
       nodes === 1
-        ? 'the only node has every write'
-        : `a write waits until all ${nodes} nodes have it, the primary included`,
+        ? 'the only node stores every write'
+        : `a write waits until all ${nodes} nodes, including the primary, have stored it`,
   },
   'semi-synchronous-replication': {
     rule: 'wait-for-f-replicas',
-    source: 'specification, Replication Strategies (at least one replica)',
+    source: 'MySQL manual, Semisynchronous Replication',
     value: ({ nodes, failures }) => Math.min(nodes, Math.max(1, failures) + 1),
     because: ({ nodes, failures }) =>
       nodes === 1
-        ? 'the only node has every write'
-        : `the primary and ${Math.max(1, failures)} more have a write when it is acknowledged`,
+        ? 'the only node stores every write'
+        : `a write is acknowledged once the primary and ${Math.max(1, failures)} of the ` +
+          'replicas have stored it',
   },
 };
 
 const oneNode: ValueRule = {
   rule: 'answer-at-once',
-  source: 'specification, Replication Strategies (write returns after primary)',
+  source: "the protocol's definition",
   value: () => 1,
-  because: () => 'the node that takes a write answers without waiting for another one',
+  because: () => 'the node that receives a write replies without waiting for other nodes',
 };
 
-/** Why not all nodes take part; none: they do. */
+/** Explains why only some nodes take part. Returns nothing if all do. */
 export function spareNodes({ nodes }: Situation, acting: Acting): Reason[] {
   const { nodes: voters, failures, byzantine } = acting;
   if (nodes === voters) return [];
   const decides = 'quorum_size';
   if (!byzantine) {
     const because =
-      `${voters} of the ${nodes} nodes vote, as many as it takes to survive ` +
-      `${Math.max(1, failures)}; the others learn what was decided, and slow nothing down`;
+      `${voters} of the ${nodes} nodes vote, which is enough for f = ${Math.max(1, failures)}; ` +
+      'the others are learners and do not slow down commits';
     return [{ rule: 'few-voters', decides, because, source: learners }];
   }
   const most = Math.floor((nodes - 1) / 3);
-  const more = most > failures ? `, or tolerate ${most}` : '';
+  const more = most > failures ? `, or raise failure_tolerance to ${most}` : '';
   const because =
-    `run it on ${voters} of the ${nodes} nodes${more}: with more of them sets of 2f+1 need not ` +
-    'share an honest node';
+    `run the protocol on ${voters} of the ${nodes} nodes${more}: with more than 3f+1 nodes, two ` +
+    'quorums of 2f+1 may not share a correct node';
   const source = 'Castro and Liskov, OSDI 1999, §3';
   return [{ rule: 'no-more-than-3f+1', decides, because, source }];
 }
 
-/** With more voters every commit costs more messages; five to nine are what people run. */
+/** Each voter adds messages to every commit. Production clusters usually have five to nine. */
 const MANY = 9;
 
-/** What else could be done where more vote than people usually let. */
+/** Suggests fewer voters if there are unusually many. */
 export function manyVoters(protocol: ProtocolName, { nodes: voters, failures }: Acting): Reason[] {
   if (voters <= MANY || !['leader', 'quorum'].includes(familyOf(protocol))) return [];
   const few = Math.min(MANY, 2 * Math.max(1, failures) + 1);
   const because =
-    `${voters} nodes that vote make every commit dear: ${few} of them survive ` +
-    `${Math.floor((few - 1) / 2)}, and the others can learn`;
+    `${voters} voters make every commit expensive; ${few} are enough for f = ` +
+    `${Math.floor((few - 1) / 2)}, and the other nodes can be learners`;
   return [{ rule: 'fewer-voters', decides: 'alternative', because, source: learners }];
 }
 

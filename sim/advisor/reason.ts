@@ -1,16 +1,18 @@
-/** Why something is recommended: the rule, what it decides, and its source. */
+/** The rationale of a recommendation. */
 
-/** What a reason decides; `alternative`: what was considered and not taken. */
+/**
+ * The part of the advice that a reason explains. `alternative` is an option that was not chosen.
+ */
 export type Decides =
   'situation' | 'protocol' | 'quorum_size' | 'timeout_ms' | 'heartbeat_ms' | 'alternative';
 
-/** One line of the rationale. */
+/** One entry of the rationale. */
 export interface Reason {
-  /** The name of the rule. */
+  /** The rule's id. */
   readonly rule: string;
   readonly decides: Decides;
-  /** A sentence. */
+  /** The explanation, in prose. */
   readonly because: string;
-  /** Paper and section, or the manual. */
+  /** A paper and section, or a manual. */
   readonly source: string;
 }

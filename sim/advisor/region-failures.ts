@@ -1,4 +1,4 @@
-/** What becomes of a cluster over several regions when one of them is lost. */
+/** The failure scenario in which a multi-region cluster loses a region. */
 import type { Configuration } from './configure.ts';
 import type { Acting } from './groups.ts';
 import { familyOf, type ProtocolName } from './protocols.ts';
@@ -12,7 +12,7 @@ interface Loss {
   readonly recovery: string;
 }
 
-/** The loss of the region that has the most nodes; none: all nodes are in one place. */
+/** The loss of the region with the most nodes. Returns nothing for a single region. */
 export function regionLost(
   protocol: ProtocolName,
   acting: Acting,
@@ -57,15 +57,17 @@ function lossOf(
     case 'snapshots':
       return {
         promise: 'stops',
-        behavior: 'it has the timestamp oracle, so no transaction begins or commits',
-        recovery: 'wait until it is back: a tolerance of 0 has no other node for that',
+        behavior: 'the region hosts the timestamp oracle, so no transaction begins or commits',
+        recovery: 'wait for the region to return; with f = 0 the oracle has no replica',
       };
     case 'saga':
     case 'everywhere':
       return {
         promise: protocol === 'version-vectors' ? 'comes back' : partLost(acting.nodes, lost),
-        behavior: 'the other regions serve whoever asks them; what only it had waits there',
-        recovery: 'when the region is back, its nodes pass that on and learn what they missed',
+        behavior:
+          'the other regions keep serving their clients; data stored only in the lost region is ' +
+          'unavailable',
+        recovery: 'when the region returns, its nodes send their pending updates and catch up',
       };
   }
 }
@@ -76,56 +78,60 @@ function ofVoters({ nodes }: Acting, needed: number, lost: number): Loss {
   if (left >= needed) {
     return {
       promise: 'goes on',
-      behavior: `${have}, ${needed} are enough, and they go on`,
-      recovery: 'when the region is back, its nodes are sent what they lack',
+      behavior: `${have} and ${needed} are needed, so the service continues`,
+      recovery: 'when the region returns, its nodes catch up',
     };
   }
   return {
     promise: 'stops',
-    behavior: `${have}, and it takes ${needed}: operations wait or fail`,
-    recovery: 'wait until it is back; spread over more regions, each has less to lose',
+    behavior: `${have} but ${needed} are needed, so operations block or fail`,
+    recovery:
+      'wait for the region to return; with more regions, losing one would take down fewer nodes',
   };
 }
 
-/** Nodes are dealt out to regions in turn, and neighbours make a group. */
+/** Nodes are assigned to regions round-robin, and consecutive nodes form a group. */
 function ofGroups({ group, failures, regions }: Acting): Loss {
   const most = Math.ceil(group / regions.length);
   if (most <= failures) {
     return {
       promise: 'goes on',
       behavior:
-        `each group of ${group} loses ${most} at most if its nodes are in as many regions as can ` +
-        'be, and goes on with the others',
-      recovery: 'when the region is back, its nodes are sent what they lack',
+        `if its nodes are spread evenly over the regions, each group of ${group} loses at most ` +
+        `${most} and stays available`,
+      recovery: 'when the region returns, its nodes catch up',
     };
   }
   return {
     promise: 'comes back',
     behavior:
-      `a group of ${group} may have ${most} of its nodes there and survives the loss of ` +
-      `${failures}: its keys are not served`,
-    recovery: `wait until it is back; ${elsewhere(group, failures)}`,
+      `a group of ${group} may have ${most} of its nodes in the region but tolerates the loss ` +
+      `of ${failures}, so its keys are unavailable`,
+    recovery: `wait for the region to return; ${elsewhere(group, failures)}`,
   };
 }
 
 function elsewhere(group: number, failures: number): string {
-  if (failures === 0) return 'a tolerance of 1 has copies of each key in other regions';
-  return `in ${Math.ceil(group / failures)} regions no group has more there than may fail`;
+  if (failures === 0) return 'a failure_tolerance of 1 would replicate each key to other regions';
+  return (
+    `with ${Math.ceil(group / failures)} regions, no group would have more than f nodes in one ` +
+    'region'
+  );
 }
 
 function ofKeys({ group, failures }: Acting, lost: number): Loss {
   if (lost <= failures) {
     return {
       promise: 'goes on',
-      behavior: `a key is on ${group} nodes and loses ${lost} at most: all keys are served`,
-      recovery: 'when the region is back, its nodes are sent what they lack',
+      behavior: `each key has ${group} replicas and loses at most ${lost}, so all keys stay available`,
+      recovery: 'when the region returns, its nodes catch up',
     };
   }
   return {
     promise: 'comes back',
-    behavior: `keys that have more than ${failures} of their ${group} nodes there are not served`,
+    behavior: `keys with more than ${failures} of their ${group} replicas in the region are unavailable`,
     recovery:
-      'wait until it is back; a ring that takes the next nodes of other regions loses fewer ' +
-      'copies of a key',
+      'wait for the region to return; region-aware replica placement would lose fewer replicas ' +
+      'of each key',
   };
 }

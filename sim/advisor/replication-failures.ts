@@ -1,4 +1,4 @@
-/** What may go wrong with a primary and its replicas. */
+/** Failure scenarios of primary-backup replication. */
 import type { Configuration } from './configure.ts';
 import type { ProtocolName } from './protocols.ts';
 import type { Situation } from './situation.ts';
@@ -17,12 +17,16 @@ export function replicationFailures(
       return [
         ...backupsLost(situation, 1, {
           scenario: 'a replica is down or unreachable',
-          behavior: 'writes wait, for all includes it; so do reads that go through the log',
+          behavior:
+            'writes block, because they wait for every replica; so do reads that go through the ' +
+            'log',
           recovery:
-            'bring it back; or remove it from the set, and let it join again with a full copy',
+            'restart the replica, or remove it from the replica set and let it rejoin with a ' +
+            'full copy',
         }),
         promoted(
-          'nothing acknowledged is lost, for every replica has it; writes wait until all are back',
+          'no acknowledged write is lost, because every replica has it; writes block until all ' +
+            'nodes are back',
           situation,
           configuration,
         ),
@@ -31,13 +35,16 @@ export function replicationFailures(
     case 'semi-synchronous-replication':
       return [
         ...backupsLost(situation, nodes - quorum + 1, {
-          scenario: quorum > 2 ? `fewer than ${quorum - 1} replicas answer` : 'no replica answers',
-          behavior: 'writes wait (PostgreSQL) or, if so configured, become asynchronous (MySQL)',
-          recovery: 'restart a replica; decide beforehand whether to wait or to fall back',
+          scenario:
+            quorum > 2 ? `fewer than ${quorum - 1} replicas respond` : 'no replica responds',
+          behavior: 'writes block (PostgreSQL) or, if so configured, become asynchronous (MySQL)',
+          recovery:
+            'restart a replica; decide in advance whether to block or to fall back to ' +
+            'asynchronous replication',
         }),
         promoted(
-          'one of the replicas has every acknowledged write, if at most ' +
-            `${Math.max(1, failures)} fail`,
+          'some replica has every acknowledged write, provided that at most ' +
+            `${Math.max(1, failures)} of the nodes fail`,
           situation,
           configuration,
         ),
@@ -47,7 +54,7 @@ export function replicationFailures(
     default:
       return [
         promoted(
-          'writes that it had acknowledged and not yet shipped are lost (RPO > 0)',
+          'acknowledged writes that were not yet replicated are lost (RPO > 0)',
           situation,
           configuration,
         ),
@@ -57,7 +64,7 @@ export function replicationFailures(
   }
 }
 
-/** Backups that are lost, and are too many; the first primary is n1. None: nothing to lose. */
+/** Crashes `count` backups, enough to block writes. The first primary is n1. */
 function backupsLost(
   { nodes }: Situation,
   count: number,
@@ -67,7 +74,7 @@ function backupsLost(
   return backups.length === 0 ? [] : [{ ...text, trial: tried('stops', { crash: backups }) }];
 }
 
-/** Whether the others elect a primary, and have as many replicas as it waits for. */
+/** Whether the remaining nodes can elect a primary and acknowledge writes. */
 function withoutOne(situation: Situation, configuration: Configuration) {
   return situation.nodes > replicasNeeded(situation, configuration) ? 'goes on' : 'stops';
 }
@@ -80,23 +87,23 @@ function promoted(
   const { timeout_ms: timeout } = configuration;
   return {
     scenario: 'the primary crashes',
-    behavior: `nobody takes writes; ${what}`,
+    behavior: `no node accepts writes; ${what}`,
     recovery:
-      `after ${timeout} to ${2 * timeout} ms the replica that is farthest is promoted, with a ` +
-      'fencing token greater than any before',
+      `after ${timeout} to ${2 * timeout} ms, the most up-to-date replica is promoted and gets ` +
+      'a higher fencing token',
     trial: tried(withoutOne(situation, configuration), { crash: '{leader}' }),
   };
 }
 
 function fenced(situation: Situation, configuration: Configuration): FailureScenario[] {
   if (situation.nodes === 1) return [];
-  // Who waits for nobody serves its clients alone, until it hears of the other one.
+  // A primary that waits for no replica keeps serving its clients until it learns of its successor.
   const isAlone = configuration.quorum_size === 1;
   return [
     {
-      scenario: 'the old primary comes back and believes that it still is (split-brain)',
-      behavior: 'replicas and storage refuse its token, which is too small',
-      recovery: 'it becomes a replica and drops what nobody else has',
+      scenario: 'the old primary returns and still acts as primary (split-brain)',
+      behavior: 'replicas and storage reject its stale fencing token',
+      recovery: 'the old primary becomes a replica and discards its unreplicated writes',
       trial: tried(isAlone ? 'goes on' : withoutOne(situation, configuration), {
         isolate: '{leader}',
       }),
@@ -108,13 +115,13 @@ function lagging(situation: Situation, configuration: Configuration): FailureSce
   const { nodes, latencyMs } = situation;
   if (nodes < 2) return [];
   const delay = { median: `${10 * latencyMs}ms`, between: [`n${nodes}`] };
-  // Where every replica is waited for, one that lags may be given up for a while.
+  // If writes need every replica, one that lags may block them for a while.
   const isNeeded = withoutOne(situation, configuration) === 'stops';
   return [
     {
       scenario: 'a replica lags behind',
       behavior: 'reads at the replica are stale',
-      recovery: 'route reads that must be fresh to the primary, or repair what is read',
+      recovery: 'route reads that must be fresh to the primary, or use read repair',
       trial: tried(isNeeded ? 'comes back' : 'goes on', { delay }),
     },
   ];

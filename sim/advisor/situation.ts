@@ -1,4 +1,4 @@
-/** A context with everything filled in that it leaves open, and why so. */
+/** Fills in the defaults of a context. */
 import { diskConfig, networkAssumptions } from '../scenario/index.ts';
 import type { Context } from './context.ts';
 import type { Reason } from './reason.ts';
@@ -8,26 +8,26 @@ export interface Situation {
   readonly problem: Context['problem_type'];
   readonly consistency: Context['consistency_requirement'];
   readonly nodes: number;
-  /** f: how many nodes may fail at a time; of those that have one key, where keys are spread. */
+  /** f, the number of nodes that may fail at once. If keys are partitioned, it applies per key. */
   readonly failures: number;
-  /** Each once; empty: one place. */
+  /** Distinct region names. Empty for a single location. */
   readonly regions: readonly string[];
-  /** The median one-way latency; with several regions, between the farthest of them. */
+  /** The median one-way latency. With several regions, that of the slowest link. */
   readonly latencyMs: number;
-  /** How long a disk takes to sync; the specification has no word for it. */
+  /** The duration of a disk sync. A context cannot set it. */
   readonly syncMs: number;
-  /** The probability, per second, that a partition begins. */
+  /** The probability per second that a partition starts. */
   readonly partitionProbability: number;
   readonly byzantine: boolean;
 }
 
-/** What a scenario assumes that says nothing: the advisor assumes the same. */
+/** The advisor uses the same defaults as scenarios. */
 const usual = {
   latencyMs: networkAssumptions.parse({}).latency_ms,
   syncMs: diskConfig.parse({}).sync_ms,
 };
 
-/** Fills in what a context leaves open; each guess is a reason. */
+/** Fills in the defaults, and returns a reason for each assumption. */
 export function situationOf(context: Context): {
   readonly situation: Situation;
   readonly reasons: readonly Reason[];
@@ -35,7 +35,7 @@ export function situationOf(context: Context): {
   const { problem_type: problem, cluster_config: cluster, network_assumptions: network } = context;
   const { latency_ms: latencyMs = usual.latencyMs, partition_probability = 0 } = network;
   const { nodes, failures, reasons } = toleranceOf(context);
-  // Nodes are dealt out in turn: more regions than nodes stay empty.
+  // Nodes are assigned to regions round-robin, so surplus regions would be empty.
   const named = (cluster?.regions ?? []).filter((region) => region.trim() !== '');
   const regions = [...new Set(named)].slice(0, nodes);
   const situation: Situation = {
@@ -53,13 +53,13 @@ export function situationOf(context: Context): {
   const assumed: Reason = {
     rule: 'usual-latency',
     decides: 'situation',
-    because: `no latency is given: a message is taken to travel ${latencyMs} ms one way`,
-    source: "a scenario's own default (schema, network_assumptions)",
+    because: `latency_ms is not set, so a one-way latency of ${latencyMs} ms is assumed`,
+    source: 'the default of network_assumptions in scenarios',
   };
   return { situation, reasons: [...reasons, assumed] };
 }
 
-/** A message there, a message back, and both disks. */
+/** A request and a reply, each with a disk sync. */
 export function roundTripMs({ latencyMs, syncMs }: Situation): number {
   return 2 * (latencyMs + syncMs);
 }
@@ -68,7 +68,7 @@ export function isWide({ regions }: Situation): boolean {
   return regions.length > 1;
 }
 
-/** Of so many nodes, dealt out to regions in turn: the first region has the most. */
+/** Nodes are assigned to regions round-robin, so the first region has the most. */
 export function nodesOfFirstRegion({ nodes, regions }: Situation): number {
   return Math.ceil(nodes / Math.max(1, regions.length));
 }

@@ -1,4 +1,4 @@
-/** How long to wait for whom: timeouts and heartbeats, each by a rule. */
+/** Rules for `timeout_ms` and `heartbeat_ms`. */
 import type { ValueRule } from './value-rule.ts';
 import type { Acting } from './groups.ts';
 import { familyOf, type ProtocolName } from './protocols.ts';
@@ -31,13 +31,13 @@ export function timingOf(protocol: ProtocolName): Timing {
   }
 }
 
-/** The least that the specification and Raft's paper recommend for an election timeout. */
+/** The shortest election timeout that the Raft paper recommends. */
 const LEAST_TIMEOUT_MS = 150;
 
-/** Round trips within the timeout of whoever waits for a leader. */
+/** The number of round trips in a failure detector's timeout. */
 const TRIPS = 10;
 
-/** So much time for each voter that two seldom stand for election within one round trip. */
+/** Grows the timeout with the number of voters, so that split votes stay rare. */
 function splitMs(acting: Acting): number {
   return (TRIPS * roundTripMs(acting) * acting.group) / MOST_VOTERS;
 }
@@ -50,22 +50,25 @@ const detector: ValueRule = {
     Math.max(LEAST_TIMEOUT_MS, Math.ceil(TRIPS * roundTripMs(acting)), Math.ceil(splitMs(acting))),
   because: (acting) => {
     const least = detector.value(acting);
-    const drawn = `drawn from ${least} to ${2 * least} ms`;
+    const drawn = `chosen at random between ${least} and ${2 * least} ms`;
     const trips = `${TRIPS} round trips of ${roundTripMs(acting)} ms`;
     if (acting.group > MOST_VOTERS) {
-      const voters = `of ${acting.group} voters seldom two stand at once`;
-      return `${drawn}: more than ${trips}, so that ${voters}`;
+      const voters = `two of the ${acting.group} voters rarely start an election at once`;
+      return `${drawn}; the minimum is more than ${trips}, so that ${voters}`;
     }
     const isLeast = TRIPS * roundTripMs(acting) < LEAST_TIMEOUT_MS;
-    return isLeast ? `${drawn}: ${trips} would be less than is usual` : `${drawn}: ${trips}`;
+    return isLeast
+      ? `${drawn}, the usual range; ${trips} would be shorter`
+      : `${drawn}; the minimum is ${trips}`;
   },
 };
 
 const third: ValueRule = {
   rule: 'two-heartbeats-may-be-lost',
-  source: 'Ongaro and Ousterhout 2014, §5.2; specification (150-300 ms)',
+  source: 'Ongaro and Ousterhout 2014, §5.2',
   value: (acting) => Math.max(1, Math.floor(detector.value(acting) / 3)),
-  because: () => 'a third of the least timeout: two may be lost in a row before anybody is missed',
+  because: () =>
+    'a third of the minimum timeout, so that a lost heartbeat does not trigger a failover',
 };
 
 const viewChange: ValueRule = {
@@ -73,18 +76,20 @@ const viewChange: ValueRule = {
   source: 'Castro and Liskov, OSDI 1999, §4.4 and §4.5.2 (each change in a row doubles it)',
   value: (acting) => Math.max(LEAST_TIMEOUT_MS, Math.ceil(TRIPS * roundTripMs(acting))),
   because: (acting) =>
-    'a request takes five message delays until it is executed; a backup that has waited ' +
-    `${viewChange.value(acting)} ms for one gives the primary up`,
+    'executing a request takes five message delays; a backup starts a view change after waiting ' +
+    `${viewChange.value(acting)} ms`,
 };
 
 const status: ValueRule = {
   rule: 'say-what-is-missing',
   source: "Castro's thesis, §5.2 (status messages)",
   value: (acting) => Math.max(1, Math.floor(viewChange.value(acting) / 3)),
-  because: () => 'a node that misses something says so thrice before anybody gives the primary up',
+  because: () =>
+    'a third of the timeout, so that a node can request missing messages before a view change ' +
+    'starts',
 };
 
-/** Round trips that whoever asks waits for an answer; between regions they vary more. */
+/** A request timeout, in round trips. Latency varies more between regions. */
 function answerTrips(acting: Acting): number {
   return isWide(acting) ? 6 : 3;
 }
@@ -97,8 +102,8 @@ const request: ValueRule = {
   value: (acting) =>
     Math.max(LEAST_REQUEST_MS, Math.ceil(answerTrips(acting) * roundTripMs(acting))),
   because: (acting) =>
-    `who has not answered within ${request.value(acting)} ms is asked again: ` +
-    `${answerTrips(acting)} round trips of ${roundTripMs(acting)} ms, at least ` +
+    `a request is resent after ${request.value(acting)} ms without a reply: ` +
+    `${answerTrips(acting)} round trips of ${roundTripMs(acting)} ms, but at least ` +
     `${LEAST_REQUEST_MS} ms`,
 };
 
@@ -107,29 +112,29 @@ const lockAge: ValueRule = {
   source: 'Peng and Dabek, OSDI 2010 (Percolator), §2.2',
   value: (acting) => viewChange.value(acting),
   because: (acting) =>
-    `a commit takes four round trips of ${roundTripMs(acting)} ms; a lock that is older than ` +
-    `${lockAge.value(acting)} ms belongs to somebody who has crashed`,
+    `a commit takes four round trips of ${roundTripMs(acting)} ms; the owner of a lock older ` +
+    `than ${lockAge.value(acting)} ms is presumed to have crashed`,
 };
 
 const askAgain: ValueRule = {
   rule: 'ask-again-before-that',
   source: 'Jacobson, SIGCOMM 1988 (a timeout well above the round trip)',
   value: (acting) => status.value(acting),
-  because: () => 'who has not answered is asked twice more before a lock counts as left behind',
+  because: () => 'an unanswered request is resent twice before its locks expire',
 };
 
 const noHeartbeat: ValueRule = {
   rule: 'nobody-leads',
   source: 'Attiya, Bar-Noy and Dolev, JACM 1995',
   value: () => 0,
-  because: () => 'nobody leads, so nobody is missed: there are no heartbeats',
+  because: () => 'the protocol has no leader, so it needs no heartbeats',
 };
 
 const noDetector: ValueRule = {
   rule: 'a-late-step-is-tried-again',
   source: 'Garcia-Molina and Salem, SIGMOD 1987, §5',
   value: () => 0,
-  because: () => 'a step that does not answer is tried again or compensated: no heartbeats',
+  because: () => 'an unanswered step is retried or compensated, so no heartbeats are needed',
 };
 
 const gossip: ValueRule = {
@@ -137,10 +142,11 @@ const gossip: ValueRule = {
   source: 'Demers et al., PODC 1987',
   value: (acting) => Math.ceil(roundTripMs(acting)),
   because: ({ group }) =>
-    `what one of ${group} nodes knows reaches the others in about ${rounds(group)} such rounds`,
+    `the gossip interval is one round trip; an update reaches all ${group} nodes in about ` +
+    `${rounds(group)} rounds`,
 };
 
-/** How often a number that is known doubles until all know it. */
+/** The number of gossip rounds, if the set of informed nodes doubles in each. */
 function rounds(nodes: number): number {
   return Math.max(1, Math.ceil(Math.log2(Math.max(2, nodes))));
 }

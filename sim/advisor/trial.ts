@@ -1,21 +1,25 @@
-/** A failure in words, and how a rehearsal tries it. */
+/** A failure scenario's description, and how to simulate it. */
 import type { ScenarioInput } from '../scenario/index.ts';
 
-/** A fault as a scenario writes it, without its time. */
+/** A fault in scenario syntax, without its timing. */
 export type Fault = Omit<NonNullable<ScenarioInput['faults']>[number], 'at' | 'when' | 'for'>;
 
 /**
- * How a rehearsal tries it. `goes on`: clients are served again while it lasts. `stops`: nobody is
- * served while it lasts, and clients are again when it is over. `comes back`: only part of the
- * service is lost, and what clients have of the rest is open; when it is over all is served again.
+ * The faults to inject, and the predicted effect (`promise`, whose values appear in `--json`).
+ * - `goes on`: clients are served while the fault lasts.
+ * - `stops`: no client is served during the fault, and service resumes afterwards.
+ * - `comes back`: service may be partial during the fault, and is complete afterwards.
  */
 export interface Trial {
-  /** None: what happens has no need of a fault, only of clients. */
+  /** Empty if the clients' workload alone produces the scenario. */
   readonly faults: readonly Fault[];
   readonly promise: 'goes on' | 'stops' | 'comes back';
-  /** Nodes lie; left out: they do not, whatever is assumed, so that no more fails than this. */
+  /**
+   * Enables Byzantine nodes. Off by default, whatever the context says, to test one fault at a
+   * time.
+   */
   readonly lies?: boolean;
-  /** `groups`: among replicated groups, where the protocol's own stage has none: see `Stage`. */
+  /** `groups`: simulate with replicated groups, which the protocol's default `Stage` lacks. */
   readonly where?: 'groups';
 }
 
@@ -26,7 +30,7 @@ export interface FailureScenario {
   readonly trial: Trial;
 }
 
-/** With one fault, or with none: a short way to write most trials. */
+/** Shorthand for a trial. */
 export function tried(promise: Trial['promise'], ...faults: readonly Fault[]): Trial {
   return { faults, promise };
 }

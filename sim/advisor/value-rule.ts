@@ -1,8 +1,7 @@
-/** Rules that give a number, with their reason. */
+/** Rules that compute a configuration value and explain it. */
 import type { Acting } from './groups.ts';
 import type { Decides, Reason } from './reason.ts';
 
-/** A rule that gives a value of a situation, with its reason. */
 export interface ValueRule {
   readonly rule: string;
   readonly source: string;
@@ -10,7 +9,7 @@ export interface ValueRule {
   because(situation: Acting): string;
 }
 
-/** What a rule decides here, and why. */
+/** Evaluates a rule, and returns its value and its reason. */
 export function apply(
   rule: ValueRule,
   decides: Decides,

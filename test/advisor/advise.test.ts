@@ -1,4 +1,4 @@
-/** What is recommended for which situation, and that every recommendation has its reasons. */
+/** Which protocol and configuration are recommended, and that each has a reason. */
 import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { advise, contextSchema, outputOf, type AdviceOutput } from '../../sim/advisor/index.ts';
@@ -29,7 +29,7 @@ test.each([
   ],
   ['transaction', ['two-phase-commit', 'two-phase-commit', 'two-phase-commit', 'saga']],
   ['conflict_resolution', ['raft', 'raft', 'version-vectors', 'crdt']],
-])('%s: what is recommended depends on the consistency', (problem_type, names) => {
+])('%s: the protocol depends on the consistency level', (problem_type, names) => {
   const found = levels.map(
     (consistency_requirement) => ask({ problem_type, consistency_requirement }).protocol.name,
   );
@@ -40,18 +40,15 @@ test.each([
   [7, 2, 'quorum-register', 4],
   [4, 1, 'quorum-register', 3],
   [4, 0, 'synchronous-replication', 4],
-])(
-  'of %i linearizable replicas of which %i may fail, %s waits for %i',
-  (nodes, f, name, quorum) => {
-    const { protocol, configuration } = ask({
-      problem_type: 'replication',
-      cluster_config: { nodes, failure_tolerance: f },
-      consistency_requirement: 'linearizable',
-    });
-    expect(protocol.name).toBe(name);
-    expect(configuration.quorum_size).toBe(quorum);
-  },
-);
+])('with %i linearizable replicas and f = %i, %s waits for %i', (nodes, f, name, quorum) => {
+  const { protocol, configuration } = ask({
+    problem_type: 'replication',
+    cluster_config: { nodes, failure_tolerance: f },
+    consistency_requirement: 'linearizable',
+  });
+  expect(protocol.name).toBe(name);
+  expect(configuration.quorum_size).toBe(quorum);
+});
 
 test.each([
   ['partitioning', 'eventual', 500, 2],
@@ -60,7 +57,7 @@ test.each([
   ['consensus', 'linearizable', 11, 6],
   ['consensus', 'linearizable', 300, 5],
 ] as const)(
-  'without a tolerance %s (%s) of %i nodes makes a write wait for %i',
+  'with the default f, %s (%s) on %i nodes has a quorum of %i',
   (problem_type, consistency_requirement, nodes, quorum) => {
     const asked = { problem_type, consistency_requirement, cluster_config: { nodes } };
     expect(ask(asked).configuration.quorum_size).toBe(quorum);
@@ -73,7 +70,7 @@ test.each([
   ['partitioning', 3, 'raft'],
   ['partitioning', 4, 'replicated-directory'],
 ] as const)(
-  '%s over %i nodes of which one may fail takes %s: one group needs nobody else',
+  '%s on %i nodes with f = 1 uses %s, depending on the number of groups',
   (problem_type, nodes, name) => {
     const { protocol } = ask({
       problem_type,
@@ -84,7 +81,7 @@ test.each([
   },
 );
 
-test('of nodes that may lie 2f+1 confirm, and no more than 3f+1 take part', () => {
+test('with Byzantine nodes the quorum is 2f+1, and only 3f+1 nodes take part', () => {
   const { protocol, configuration, rationale } = ask({
     problem_type: 'transaction',
     cluster_config: { nodes: 9, failure_tolerance: 1 },
@@ -93,10 +90,10 @@ test('of nodes that may lie 2f+1 confirm, and no more than 3f+1 take part', () =
   expect(protocol.name).toBe('pbft');
   expect(configuration.quorum_size).toBe(3);
   const spare = rationale.find(({ rule }) => rule === 'no-more-than-3f+1');
-  expect(spare?.because).toContain('run it on 4 of the 9 nodes, or tolerate 2');
+  expect(spare?.because).toContain('on 4 of the 9 nodes, or raise failure_tolerance to 2');
 });
 
-test('a cluster without a tolerance has the greatest one that it allows', () => {
+test('f defaults to the maximum that the cluster allows', () => {
   const told = (nodes: number, byzantine: boolean) =>
     advise(
       contextSchema.parse({
@@ -113,7 +110,7 @@ test.each([
   [1, undefined],
   [2, 0],
   [3, undefined],
-])('%i nodes that may lie, tolerance %j: the advice is for four, and says why', (nodes, f) => {
+])('%i Byzantine nodes with f = %j get advice for four nodes, with a reason', (nodes, f) => {
   const cluster = f === undefined ? { nodes } : { nodes, failure_tolerance: f };
   const { configuration, rationale } = ask({
     problem_type: 'replication',
@@ -122,7 +119,7 @@ test.each([
   });
   expect(configuration.quorum_size).toBe(3);
   const told = rationale.find(({ rule }) => rule === 'a-liar-takes-four');
-  expect(told?.because).toContain('it takes 4 nodes to survive one');
+  expect(told?.because).toContain('The minimum is 4 nodes');
 });
 
 test.each([
@@ -139,31 +136,33 @@ test.each([
   expect(configuration).toMatchObject({ timeout_ms: timeout, heartbeat_ms: beat });
 });
 
-test('only voters make an election slower: 200 are too many for ten round trips', () => {
+test('the timeout grows beyond ten round trips only with many voters', () => {
   const timeout = (failure_tolerance: number) =>
     ask({ problem_type: 'consensus', cluster_config: { nodes: 500, failure_tolerance } })
       .configuration.timeout_ms;
   expect([1, 19, 99].map(timeout)).toEqual([210, 210, 1045]);
 });
 
-test('the loss of a region that has a majority is told as it is', () => {
+test('losing a region stops the service only if no majority remains', () => {
   const region = (regions: string[]) =>
     ask({
       problem_type: 'consensus',
       cluster_config: { nodes: 5, regions },
     }).failure_scenarios.find(({ scenario }) => scenario.includes('region'));
   expect(region(['eu'])).toBeUndefined();
-  expect(region(['eu', 'us'])?.behavior).toContain('2 nodes, and it takes 3');
-  expect(region(['eu', 'us', 'asia'])?.behavior).toContain('3 nodes, 3 are enough');
+  expect(region(['eu', 'us'])?.behavior).toContain('2 nodes but 3 are needed');
+  expect(region(['eu', 'us', 'asia'])?.behavior).toContain(
+    '3 nodes and 3 are needed, so the service continues',
+  );
 });
 
-test('every context gets a whole answer: a protocol, a reason for each value, a failure', () => {
+test('every context gets a protocol, a reason for each value, and a failure scenario', () => {
   fc.assert(
     fc.property(contexts, (context) => {
       const { protocol, configuration, failure_scenarios: failures, rationale } = ask(context);
       expect(Object.keys(configuration)).toEqual(['quorum_size', 'timeout_ms', 'heartbeat_ms']);
       for (const value of Object.values(configuration)) expect(Number.isInteger(value)).toBe(true);
-      // Of nodes that may lie the advice is for four at least.
+      // With Byzantine nodes, the advice is for at least four nodes.
       const least = context.network_assumptions?.byzantine === true ? 4 : 1;
       const nodes = Math.max(least, context.cluster_config?.nodes ?? 1000);
       expect(configuration.quorum_size).toBeGreaterThan(0);

@@ -1,16 +1,16 @@
-/** What the advisor accepts, and what it says to what it does not. */
+/** Which contexts the advisor accepts, and its errors for the others. */
 import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { loadContext } from '../../sim/advisor/index.ts';
 
-/** `line:column message` of everything that is wrong. */
+/** Returns each problem as `line:column message`. */
 function problems(text: string): string[] {
   const loaded = loadContext(text, 'context.yaml');
   if (loaded.ok) return [];
   return loaded.problems.map(({ line, column, message }) => `${line}:${column} ${message}`);
 }
 
-test('only the kind of problem is required; the defaults are those of the specification', () => {
+test('only problem_type is required, and the other fields have defaults', () => {
   expect(loadContext('problem_type: transaction', 'x')).toEqual({
     ok: true,
     context: {
@@ -34,7 +34,7 @@ test('a context reads the same with and without its wrapper, as YAML and as JSON
 });
 
 test.each(['consensus', 'replication', 'partitioning', 'transaction', 'conflict_resolution'])(
-  '%s is a kind of problem',
+  '%s is a valid problem_type',
   (type) => {
     expect(loadContext(`problem_type: ${type}`, 'x').ok).toBe(true);
   },
@@ -64,7 +64,7 @@ test.each([
   ]);
 });
 
-test('all problems are told at once, both rules of the specification among them', () => {
+test('all problems are reported at once, including both cluster size rules', () => {
   const text = `distributed_context:
   problem_type: consensu
   cluster_config:
@@ -78,11 +78,12 @@ colour: red
     '2:17 expected one of consensus, replication, partitioning, transaction, ' +
       'conflict_resolution, found "consensu"; did you mean consensus?',
     '5:24 Byzantine tolerance requires 3f+1 nodes (byzantine_nodes: nodes is 4, f is 2): ' +
-      'with 4 nodes f is 1 at most, and 2 takes 7',
+      '4 nodes allow at most f = 1, and f = 2 needs 7 nodes',
     '5:24 Cannot tolerate f failures with fewer than 2f+1 nodes ' +
-      '(quorum_possible: nodes is 4, f is 2): with 4 nodes f is 1 at most, and 2 takes 7',
+      '(quorum_possible: nodes is 4, f is 2): 4 nodes allow at most f = 1, and f = 2 needs 7 nodes',
     '6:5 unknown key "region"; did you mean regions?',
-    '8:1 unknown key "colour" beside distributed_context: a context belongs inside of it',
+    '8:1 unknown key "colour" next to distributed_context: all fields belong under ' +
+      'distributed_context',
   ]);
 });
 
@@ -92,13 +93,13 @@ test.each([
   ['distributed_context: 5', 'expected a mapping (key: value), found 5'],
   ['problem_type: consensus\nproblem_type: consensus', 'a key may stand only once'],
   ['problem_type: [', 'not valid YAML'],
-])('the text %j is refused with its place', (text, message) => {
+])('the text %j is rejected with a location', (text, message) => {
   const found = problems(text);
   expect(found.join('\n')).toContain(message);
   for (const problem of found) expect(problem).toMatch(/^\d+:\d+ /);
 });
 
-test('whatever the text, reading it throws nothing', () => {
+test('loading never throws, whatever the text', () => {
   fc.assert(
     fc.property(fc.oneof(fc.string(), fc.json()), (text) => {
       const loaded = loadContext(text, 'x');

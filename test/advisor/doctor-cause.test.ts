@@ -1,4 +1,4 @@
-/** Whoever examines a violated run is told its cause, and nothing else is blamed. */
+/** The doctor names the cause of a violation, and blames nothing else. */
 import { readFileSync } from 'node:fs';
 import { describe, expect, test } from 'vitest';
 import { ImpossibleStep, type Finding } from '../../sim/advisor/index.ts';
@@ -9,7 +9,7 @@ import { ask, scenarioOf } from '../helpers/doctor.ts';
 
 const changes = ({ remedies }: Finding) => remedies.map(({ change }) => change);
 
-test('two leaders of one epoch in its own run are told apart by nothing', () => {
+test('two leaders in one epoch of the original run fail the fencing check', () => {
   const split = scenarioOf(`name: both halves of a split cluster have a primary
 protocol: replication
 options: { acknowledgement: asynchronous }
@@ -21,13 +21,15 @@ faults: [{ at: 400ms, partition: [[n1, n2], [n3, n4], [n5, n6]], for: 1s }]
 invariants: [replication/one-primary-an-epoch]`);
   const { answer, evidence } = ask('fencing', split);
   expect(answer).toBe('no');
-  expect(evidence[0]?.text).toMatch(/^in its own run n\d and n\d led one epoch, 2/);
+  expect(evidence[0]?.text).toMatch(
+    /^in the original run, n\d and n\d were both leader in epoch 2/,
+  );
 });
 
-test('where one error hides another, both are named', () => {
+test('if one bug hides another, both are named', () => {
   const { remedies } = ask(
     'cause',
-    scenarioOf(`name: acknowledged by one, and promoted by nobody
+    scenarioOf(`name: asynchronous writes and an uncoordinated promotion
 protocol: replication
 options: { acknowledgement: asynchronous }
 cluster_config: { nodes: 5 }
@@ -44,7 +46,7 @@ faults: [{ at: 400ms, partition: [[n1], [n2, n3], [n4, n5]], for: 1s }]`),
 });
 
 test('a violation that needs no skew is not blamed on clocks', () => {
-  const flood = scenarioOf(`name: everybody tells everybody else
+  const flood = scenarioOf(`name: every node forwards to every other
 protocol: broadcast
 options: { spread: flood, order: fifo }
 cluster_config: { nodes: 4 }
@@ -55,14 +57,14 @@ schedule: [request n3 post text=hello]`);
   expect(answer).toBe('yes');
   expect(evidence.map(({ text }) => text).slice(-2)).toEqual([
     expect.stringMatching(/: the only invariant held$/),
-    'not counted, for violated with right clocks as well: broadcast/frugal',
+    'ignored because also violated with exact clocks: broadcast/frugal',
   ]);
   expect(changes(ask('cause', flood))).toContain('set options.spread to direct, not flood');
 });
 
-test('a clock that its schedule sets back is a cause when the run holds without it', () => {
+test('a scheduled backward clock jump is the cause if the run passes without it', () => {
   const schedule = (more: string) =>
-    scenarioOf(`name: a server is told that it is earlier
+    scenarioOf(`name: a server's clock jumps backwards
 protocol: unique-ids
 cluster_config: { nodes: 3 }
 disk: { sync_ms: 0 }
@@ -80,26 +82,26 @@ after_schedule: stop`);
   expect(ill.evidence[0]?.text).toContain('and 1 jump');
   expect(changes(ill)).toEqual([
     expect.stringContaining('the mutant id-clock-back'),
-    'keep the clocks right',
+    'keep the clocks synchronized',
   ]);
   expect(ask('clocks', schedule('')).answer).toBe('yes');
 });
 
-test('yes is said on the ground of invariants that were put to the test', () => {
-  const late = scenarioOf(`name: nobody compares what the replicas have
+test('a check passes only if invariants were exercised', () => {
+  const late = scenarioOf(`name: the replicas are never compared
 protocol: quorum-register
 cluster_config: { nodes: 3 }
 options: { settle_ms: 3600000 }
 duration: 1s
 invariants: [quorum-register/liveness]`);
-  // The variants turn to what the protocol promises; its own run has nothing to say.
+  // The variants fall back on the protocol's invariants. The original run exercises none.
   const clocks = ask('clocks', late);
   expect(clocks.answer).toBe('yes');
   expect(clocks.evidence.at(-1)?.text).toMatch(/: all [1-9]\d* invariants held$/);
   expect(ask('quorum', late).answer).toBe('unknown');
 });
 
-test('a schedule that cannot be performed is no ground for any answer', () => {
+test('an impossible schedule gives no answers', () => {
   const impossible = scenarioOf(`name: an answer is delivered before the question
 protocol: multi-paxos
 cluster_config: { nodes: 3 }
@@ -110,15 +112,15 @@ schedule:
   expect(() => ask('quorum', impossible)).toThrow(/is not pending/);
 });
 
-/** One of each sort of cause; `npm run soak -- doctor` asks about all scenarios that are here. */
+/** One scenario per kind of cause. `npm run soak -- doctor` covers all shipped scenarios. */
 const shipped: readonly (readonly [id: string, change: RegExp])[] = [
   ['broadcast/answer-before-question', /^set options.order to causal, not fifo$/],
   ['paxos/flexible-quorum-miss', /^set options.prepare_quorum to 3: /],
-  ['pbft/two-of-four-lie', /^run 7 nodes, not 4: 2 may lie/],
+  ['pbft/two-of-four-lie', /^run 7 nodes, not 4: 2 may be Byzantine/],
   ['quorum-register/missed-writes', /^set options.anti_entropy_ms to /],
   ['transactions/three-phase-commit-partition', /^use the protocol two-phase-commit/],
-  ['paxos/acceptor-amnesia', /^never let n2 come back without the disk/],
-  ['byzantine/corrupt-message-without-checksum', /^authenticate and check messages/],
+  ['paxos/acceptor-amnesia', /^never restart n2 with an empty disk/],
+  ['byzantine/corrupt-message-without-checksum', /^authenticate and validate messages/],
 ];
 
 describe('the cause of a violation is named, with a change that helps', () => {
@@ -129,7 +131,7 @@ describe('the cause of a violation is named, with a change that helps', () => {
     expect(cause.remedies[0]?.outcome).toMatch(/invariants? held$/);
   });
 
-  test('every deliberate error that has a script is the cause of what its script shows', () => {
+  test("every mutant with a script is named as the cause of the script's violation", () => {
     const missed = mutants().flatMap((mutant) => {
       const script = scriptScenario(mutant);
       if (script === null) return [];

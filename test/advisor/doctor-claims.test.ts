@@ -11,7 +11,7 @@ import { ask, scenarioOf } from '../helpers/doctor.ts';
 const folder = temporaryFolder();
 const head = 'name: examined\nseed: 1\nduration: 1s\ncluster_config: { nodes: 3 }\n';
 
-test('a run that ends before its faults tells nothing of partitions or of recovery', () => {
+test('a run that ends before its faults leaves partitions and recovery unknown', () => {
   const scenario = scenarioOf(`${head}protocol: raft\ndescription: Wait.\nmax_events: 20
 faults: [{ at: 800ms, isolate: n1, for: 100ms }]`);
   expect(ask('partition', scenario).answer).toBe('unknown');
@@ -25,12 +25,10 @@ test('effects that cannot be counted do not show idempotency', () => {
 test('a run of another protocol is no evidence for the quorums of this one', () => {
   const scenario = scenarioOf(`${head}protocol: conflict-resolution\nworkload: { clients: 3 }
 consistency_requirement: linearizable`);
-  expect(ask('quorum', scenario).evidence.at(-1)?.text).toContain(
-    'apart from history/linearizable',
-  );
+  expect(ask('quorum', scenario).evidence.at(-1)?.text).toContain('ignoring history/linearizable');
 });
 
-test('where a handler always throws nothing is said to hold', async () => {
+test('no check passes if a handler always throws', async () => {
   writeFileSync(
     join(folder, 'throws.cjs'),
     `exports.protocol = { name: 'throws', onMessage: {}, onRequest() {},
@@ -40,7 +38,7 @@ test('where a handler always throws nothing is said to hold', async () => {
   writeFileSync(join(folder, 'throws.yaml'), `${head}protocol: ./throws.cjs`);
   const { out } = await cli(['doctor', join(folder, 'throws.yaml')]);
   expect(out).not.toMatch(/\? +yes|other\s+seed/);
-  expect(out).toMatch(/What to change\s+mend the code/);
+  expect(out).toMatch(/What to change\s+fix the code/);
 });
 
 async function ofPrograms(more: string) {

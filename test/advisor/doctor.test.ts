@@ -1,4 +1,4 @@
-/** The six questions of the debug checklist: sound scenarios pass, each kind of fault is found. */
+/** The doctor's six checks: correct scenarios pass, and each kind of defect is found. */
 import { readFileSync } from 'node:fs';
 import { describe, expect, test } from 'vitest';
 import { examine, type Finding } from '../../sim/advisor/index.ts';
@@ -24,7 +24,7 @@ describe('a sound scenario', () => {
     '1',
   );
 
-  test('gets six times yes', () => {
+  test('passes all six checks', () => {
     expect(findings.map(({ name, answer }) => `${name} ${answer}`)).toEqual([
       'quorum yes',
       'clocks yes',
@@ -41,37 +41,37 @@ describe('a sound scenario', () => {
       expect(found.evidence.map(({ by }) => by)).toContain('run');
       expect(found.remedies).toEqual([]);
     }
-    expect(quorum).toContain('in the logs of at least 3 of 5 nodes');
-    expect(partition).toMatch(/cuts? lost \d+ messages/);
-    expect(fencing).toMatch(/believed to lead epoch 1 when n\d began to/);
+    expect(quorum).toContain('on at least 3 of 5 nodes');
+    expect(partition).toMatch(/partitions? dropped \d+ messages/);
+    expect(fencing).toMatch(/still acted as leader of epoch 1 when n\d took over/);
     expect(idempotency).toContain('all');
   });
 });
 
-test('a quorum that is one short is counted, and the same without the error is not', () => {
+test('a quorum that is one node short is detected, and removing the mutant fixes it', () => {
   const text = scenario('protocol: raft\nmutants: [commit-even-off-by-one]');
   const quorum = ask('quorum', scenarioOf(text.replace('nodes: 3', 'nodes: 4')));
   expect(quorum.answer).toBe('no');
-  expect(evidence(quorum)).toContain('in the logs of at least 2 of 4 nodes');
+  expect(evidence(quorum)).toContain('on at least 2 of 4 nodes');
   expect(remedies(quorum)).toMatch(
-    /^leave out the mutant commit-even-off-by-one .*-> all 23 invariants held$/,
+    /^remove the mutant commit-even-off-by-one .*-> all 23 invariants held$/,
   );
 });
 
-test('quorums that need not meet are found by their sizes', () => {
+test('quorums that may not intersect are found by their sizes', () => {
   const options = 'options: { read_quorum: 1, write_quorum: 2 }';
   const quorum = ask('quorum', scenarioOf(scenario(`protocol: quorum-register\n${options}`)));
   expect(quorum.answer).toBe('no');
-  expect(evidence(quorum)).toContain('of 3 need not meet');
+  expect(evidence(quorum)).toContain('of 3 may not intersect');
   expect(remedies(quorum)).toContain('set options.read_quorum to 2');
 });
 
-describe('quorums are compared with those who decide, not with the cluster', () => {
+describe('quorums are compared with the deciding group, not with the cluster', () => {
   const cases = [
-    // Five copies of a key: 3 + 3 meet, 2 + 3 need not.
+    // With five replicas of a key, quorums of 3 and 3 intersect, but 2 and 3 may not.
     ['consistent-hashing', 'copies: 5, read_quorum: 3, write_quorum: 3', 8, 'yes'],
     ['consistent-hashing', 'copies: 5, read_quorum: 2, write_quorum: 3', 8, 'no'],
-    // The quorums in effect are 2 and 2, though only the copies are written.
+    // The effective quorums are 2 and 2, although only `copies` is set.
     ['consistent-hashing', 'copies: 4', 6, 'no'],
     ['multi-paxos', 'acceptors: [n1, n2, n3], prepare_quorum: 3, accept_quorum: 1', 5, 'yes'],
   ] as const;
@@ -82,7 +82,7 @@ describe('quorums are compared with those who decide, not with the cluster', () 
   });
 });
 
-test('a cluster beyond its tolerance breaks a rule of the specification', () => {
+test('a cluster beyond its tolerance violates the 2f+1 rule', () => {
   const text = scenario('protocol: raft\nbeyond_tolerance: true').replace(
     'nodes: 3',
     'nodes: 3, failure_tolerance: 2',
@@ -103,7 +103,7 @@ test('a directory on one node does not survive the failure of one', () => {
   expect(remedies(quorum)).toMatch(/^set options.directory to \["n1","n2","n3"\]: .* held$/);
 });
 
-test('three liars among seven are more than a written tolerance of two', () => {
+test('three Byzantine nodes out of seven exceed a declared tolerance of two', () => {
   const quorum = ask(
     'quorum',
     scenarioOf(`name: three of seven replicas tell two stories
@@ -120,12 +120,12 @@ faults: [{ at: 50ms, byzantine: [n1, n2, n3], behaviours: [equivocate, collude] 
   expect(evidence(quorum)).toContain('nodes is 7, f is 3');
 });
 
-test('timestamps by clocks are no good when clocks are skewed', () => {
+test('wall-clock timestamps fail the clock check', () => {
   const text = scenario('protocol: quorum-register\noptions: { timestamps: clock }');
   const clocks = ask('clocks', scenarioOf(text));
   expect(clocks.answer).toBe('no');
-  expect(evidence(clocks)).toContain('run: with clocks that drift');
-  expect(evidence(clocks)).toMatch(/run: with right clocks: all \d+ invariants held/);
+  expect(evidence(clocks)).toContain('run: with a clock drift');
+  expect(evidence(clocks)).toMatch(/run: with exact clocks: all \d+ invariants held/);
   expect(remedies(clocks)).toContain('set options.timestamps to logical');
 });
 
@@ -133,7 +133,7 @@ test('leases of Raft are examined within the drift that they allow for', () => {
   const clocks = ask('clocks', scenarioOf(scenario('protocol: raft\noptions: { reads: lease }')));
   expect(clocks.answer).toBe('yes');
   expect(evidence(clocks)).toContain('each clock drifts by at most 100000 ppm');
-  expect(evidence(clocks)).toContain('drift by 90000 ppm both ways: all');
+  expect(evidence(clocks)).toContain('drift of ±90000 ppm: all');
 });
 
 test('transactions are counted by what they append', () => {
@@ -144,17 +144,17 @@ test('transactions are counted by what they append', () => {
   expect(ask('fencing', commit).answer).toBe('does not apply');
 });
 
-test('a scenario without a partition and without a description is told so', () => {
+test('a scenario without a partition or a description fails those checks', () => {
   const plain = scenarioOf(scenario('protocol: raft'));
   const partition = ask('partition', plain);
   expect(partition.answer).toBe('no');
-  expect(evidence(partition)).toContain('with the leader and a minority cut off: all');
+  expect(evidence(partition)).toContain('with the leader and a minority isolated: all');
   expect(remedies(partition)).toContain('add to faults { at: ');
   expect(ask('recovery', plain).answer).toBe('no');
   expect(ask('fencing', plain).answer).toBe('yes');
 });
 
-test('reads by a leader that was deposed are a lack of fencing', () => {
+test('reads from a deposed leader fail the fencing check', () => {
   const text = scenario('protocol: raft\noptions: { reads: local }');
   const fencing = ask('fencing', scenarioOf(text));
   expect(fencing.answer).toBe('no');

@@ -1,4 +1,4 @@
-/** Rehearsals: what is promised happens, and what does not happen is found out. */
+/** Simulating advice: correct predictions pass, and wrong ones are detected. */
 import * as fc from 'fast-check';
 import { beforeAll, describe, expect, test } from 'vitest';
 import { advise, contextSchema, rehearse, verdictOf } from '../../sim/advisor/index.ts';
@@ -30,7 +30,7 @@ describe('raft with 5 nodes', () => {
     rehearsal = once(advice);
   });
 
-  test('keeps every promise, linearizability among them', () => {
+  test('keeps every guarantee, including linearizability', () => {
     expect(verdictOf(rehearsal)).toBe('passed');
     expect(rehearsal.steady.consistency).toMatchObject({ promised: 'linearizable', held: true });
     expect(rehearsal.failures.map(({ promise }) => promise)).toEqual([
@@ -55,7 +55,7 @@ describe('raft with 5 nodes', () => {
     expect(crash?.failoverMs).toBeLessThan(6 * timeout);
   });
 
-  test('is there for less of the time where failures last', () => {
+  test('has lower availability when the quorum is lost', () => {
     const [crash] = rehearsal.failures;
     const lost = rehearsal.failures.find(({ promise }) => promise === 'stops');
     expect(lost?.availability).toBeLessThan(0.8);
@@ -67,7 +67,7 @@ describe('raft with 5 nodes', () => {
   });
 });
 
-test('a promise that is not kept is an error', () => {
+test('an outage that was not predicted fails the simulation', () => {
   const advice = adviceOn({ problem_type: 'consensus', cluster_config: { nodes: 3 } });
   const faults = [{ crash: '{majority}' }];
   const failures = advice.failures.map((failure) =>
@@ -77,17 +77,19 @@ test('a promise that is not kept is an error', () => {
   );
   const rehearsal = once({ ...advice, failures });
   expect(rehearsal.failures[0]).toMatchObject({ recovered: false, failoverMs: null });
-  expect(rehearsal.failures[0]?.problem).toContain('nobody was served in the last third');
+  expect(rehearsal.failures[0]?.problem).toContain('no operation succeeded in the last third');
   expect(verdictOf(rehearsal)).toBe('failed');
 });
 
-test('service where none should be is an error, too', () => {
+test('service during a predicted outage fails the simulation', () => {
   const advice = adviceOn({ problem_type: 'consensus', cluster_config: { nodes: 3 } });
   const faults = [{ crash: '{followers}' }];
   const trial = { faults: [{ crash: 'n1' }], promise: 'stops' as const };
   const told = { scenario: 'one of three crashes', behavior: '', recovery: '' };
   const rehearsal = once({ ...advice, failures: [{ ...told, trial }] });
-  expect(rehearsal.failures[0]?.problem).toContain('while nobody should have been able to');
+  expect(rehearsal.failures[0]?.problem).toContain(
+    'while the service should have been unavailable',
+  );
   const kept = once({
     ...advice,
     failures: [{ ...told, trial: { faults, promise: 'stops' } }],
@@ -96,20 +98,26 @@ test('service where none should be is an error, too', () => {
 });
 
 test.each([
-  ['replication', 'the old primary comes back and believes that it still is (split-brain)'],
+  ['replication', 'the old primary returns and still acts as primary (split-brain)'],
   ['conflict_resolution', 'a replica crashes'],
-] as const)('two nodes for %s promise no more than they keep when %s', (problem, scenario) => {
+] as const)('the prediction for %s on two nodes holds when %s', (problem, scenario) => {
   const advice = adviceOn({ problem_type: problem, cluster_config: { nodes: 2 } });
   const failures = advice.failures.filter((failure) => failure.scenario === scenario);
   const rehearsal = rehearse({ ...advice, failures }, { seed: '1', runs: 3 });
   expect(rehearsal.failures).toMatchObject([{ scenario, recovered: true }]);
 });
 
-test.each(['s23', 's198'])('of three nodes one may keep all clients waiting (seed %s)', (seed) => {
-  const advice = adviceOn({ problem_type: 'transaction', cluster_config: { nodes: 3 } });
-  const { failures } = rehearse(advice, { seed, runs: 1 });
-  expect(failures).toMatchObject([{ recovered: true }, { promise: 'comes back', recovered: true }]);
-});
+test.each(['s23', 's198'])(
+  'one crash among three nodes may block all clients (seed %s)',
+  (seed) => {
+    const advice = adviceOn({ problem_type: 'transaction', cluster_config: { nodes: 3 } });
+    const { failures } = rehearse(advice, { seed, runs: 1 });
+    expect(failures).toMatchObject([
+      { recovered: true },
+      { promise: 'comes back', recovered: true },
+    ]);
+  },
+);
 
 test('a fault lasts long enough for transactions to be served in it, among nine nodes, too', () => {
   const advice = adviceOn({
@@ -133,7 +141,7 @@ test.each([
   ['replication', 'linearizable', 3, 'quorum-register'],
   ['conflict_resolution', 'causal', 3, 'conflict-resolution'],
 ] as const)(
-  '%s that has to be %s, on %i nodes, is rehearsed with %s',
+  '%s that has to be %s, on %i nodes, is simulated with %s',
   (problem, level, nodes, name) => {
     const advice = adviceOn({
       problem_type: problem,
@@ -144,7 +152,7 @@ test.each([
   },
 );
 
-test('a range that loses a node goes on, and one that loses two of three comes back', () => {
+test('a range survives one crash, and recovers after two of its three nodes crash', () => {
   const advice = adviceOn({
     problem_type: 'partitioning',
     consistency_requirement: 'causal',
@@ -159,19 +167,19 @@ test('a range that loses a node goes on, and one that loses two of three comes b
   expect(rehearsal.remarks).toEqual([expect.stringContaining('with fixed routes')]);
 });
 
-test('of a thousand nodes a few are rehearsed, and that is said', () => {
+test('a thousand nodes are scaled down, with a remark', () => {
   const advice = adviceOn({ problem_type: 'partitioning', cluster_config: { nodes: 1000 } });
   const { nodes, remarks } = once({ ...advice, failures: [] });
   expect(nodes).toBe(9);
-  expect(remarks).toEqual(['9 nodes stand for 1000, which would take too long']);
+  expect(remarks).toEqual(['scaled down to 9 nodes, because simulating 1000 would take too long']);
 });
 
-test('where another configuration stands for the recommended one nothing is called passed', () => {
+test('a scaled-down configuration is inconclusive at best', () => {
   const slow = adviceOn({ problem_type: 'consensus', network_assumptions: { latency_ms: 4000 } });
   const slowly = once({ ...slow, failures: [] });
   expect(slowly.remarks).toEqual([
-    '1500 ms of latency stand for 4000, which would take too long',
-    '30010 ms of timeout stand for 80010, which would take too long',
+    'scaled down to 1500 ms of latency, because simulating 4000 would take too long',
+    'scaled down to 30010 ms of timeout, because simulating 80010 would take too long',
   ]);
   expect(verdictOf(slowly)).toBe('inconclusive');
   const large = adviceOn({
@@ -182,13 +190,13 @@ test('where another configuration stands for the recommended one nothing is call
   const { advice, isExact, remarks } = rehearsable(large);
   expect(isExact).toBe(false);
   expect(remarks).toEqual([
-    '13 nodes stand for 37, which would take too long',
-    '9 nodes in a quorum stand for 25, which would take too long',
+    'scaled down to 13 nodes, because simulating 37 would take too long',
+    'scaled down to 9 nodes per quorum, because simulating 25 would take too long',
   ]);
   expect(advice.configuration.timeout_ms).toBe(large.configuration.timeout_ms);
 });
 
-test('each scenario of a rehearsal can be run, however slow the network (seed 5)', () => {
+test('every generated scenario is valid, however slow the network (seed 5)', () => {
   fc.assert(
     fc.property(contexts, (context) => {
       const { advice } = rehearsable(adviceOn(context));

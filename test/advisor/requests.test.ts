@@ -1,4 +1,4 @@
-/** The advice for each combination of kinds, and a drawn few of them in the simulator. */
+/** Checks the advice for every combination of requirements, and simulates a random sample. */
 import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { advise, rehearse, verdictOf, type Advice } from '../../sim/advisor/index.ts';
@@ -7,7 +7,7 @@ import { ownStage } from '../../sim/advisor/rehearsal/stages.ts';
 import { consistencyOf } from '../../sim/advisor/rehearsal/summary.ts';
 import { requests } from '../helpers/requests.ts';
 
-/** For each request, what is wrong with its advice; null: nothing. */
+/** Applies `problemOf` to the advice for every request, and returns the problems. */
 function wrong(problemOf: (advice: Advice) => string | null): string[] {
   return requests.flatMap((request) => {
     const advice = advise(request);
@@ -16,7 +16,7 @@ function wrong(problemOf: (advice: Advice) => string | null): string[] {
   });
 }
 
-test('a quorum waits for no more nodes than are left when as many fail as may', () => {
+test('a quorum is still available after f failures', () => {
   const found = wrong(({ acting, configuration: { quorum_size: quorum } }) => {
     const left = acting.group - acting.failures;
     return quorum <= left ? null : `${quorum} of ${acting.group}, of which ${left} may be left`;
@@ -27,7 +27,7 @@ test('a quorum waits for no more nodes than are left when as many fail as may', 
 const votes = ['raft', 'quorum-register', 'pbft'];
 const waits = ['replicated-directory', 'two-phase-commit', 'consistent-hashing'];
 
-test('quorums share a node that does not lie; of the nodes of a key they are the least', () => {
+test("quorums intersect in a correct node, and a key's quorum is f+1", () => {
   const found = wrong(({ protocol, acting, configuration: { quorum_size: quorum } }) => {
     const { group, failures, byzantine } = acting;
     const shared = 2 * quorum - group;
@@ -38,7 +38,7 @@ test('quorums share a node that does not lie; of the nodes of a key they are the
   expect(found.slice(0, 5)).toEqual([]);
 });
 
-test('what is promised is at least what is asked for', () => {
+test('the guarantee is at least as strong as the requirement', () => {
   const levels = ['eventual', 'causal', 'sequential', 'linearizable'];
   const found = wrong((advice) => {
     const { promised } = consistencyOf([], ownStage(advice));
@@ -49,7 +49,7 @@ test('what is promised is at least what is asked for', () => {
   expect(found.slice(0, 5)).toEqual([]);
 });
 
-test('where there are several regions the loss of one is among the failures', () => {
+test('with several regions, the loss of one is a failure scenario', () => {
   const found = wrong(({ acting, failures }) => {
     const told = failures.filter(({ scenario }) => scenario.startsWith('the region eu is lost'));
     return told.length === (acting.regions.length > 1 ? 1 : 0) ? null : `${told.length} regions`;
@@ -57,7 +57,7 @@ test('where there are several regions the loss of one is among the failures', ()
   expect(found.slice(0, 5)).toEqual([]);
 });
 
-test('the rehearsal has the configuration that is printed, all of its numbers', () => {
+test('the simulation uses exactly the printed configuration', () => {
   const found = wrong((advice) => {
     const { isExact, advice: played } = rehearsable(advice);
     const numbers = JSON.stringify(played.configuration);
@@ -66,7 +66,7 @@ test('the rehearsal has the configuration that is printed, all of its numbers', 
   expect(found.slice(0, 5)).toEqual([]);
 });
 
-test('a number in a text is one that was computed', () => {
+test('every number in a failure scenario follows from the configuration', () => {
   const found = wrong(({ situation, acting, configuration, failures }) => {
     const { quorum_size: quorum, timeout_ms: timeout, heartbeat_ms: heartbeat } = configuration;
     const { nodes, group, failures: f } = acting;
@@ -81,7 +81,7 @@ test('a number in a text is one that was computed', () => {
       behavior,
       recovery,
     ]);
-    // Formulas such as 2f+1 stay as they are.
+    // Ignore formulas such as 2f+1.
     const numbers = texts.flatMap((text) => text.match(/(?<![\w+])\d+(?!\w)/g) ?? []);
     const strange = numbers.filter((number) => ![...known, ...times].includes(Number(number)));
     return strange.length === 0 ? null : strange.join(', ');
@@ -89,7 +89,7 @@ test('a number in a text is one that was computed', () => {
   expect(found.slice(0, 5)).toEqual([]);
 });
 
-test('a drawn few of the small clusters keep their promises in the simulator (seed 1)', () => {
+test('a sample of small clusters passes the simulation (seed 1)', () => {
   const small = requests.filter(({ cluster_config: cluster }) => (cluster?.nodes ?? 0) <= 5);
   const drawn = fc.sample(fc.constantFrom(...small), { seed: 1, numRuns: 5 });
   const failed = drawn.flatMap((request) => {

@@ -1,4 +1,4 @@
-/** What `schism advise` prints, and how it ends. */
+/** The output and exit codes of `schism advise`. */
 import { existsSync, readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import * as fc from 'fast-check';
@@ -17,14 +17,14 @@ const context = `distributed_context:
   network_assumptions: { latency_ms: 40, partition_probability: 0.05 }
 `;
 
-test('advice is told in words, with its reasons', async () => {
+test('advice is printed with its reasons', async () => {
   const { code, out, err } = await cli(['advise', '-'], { input: context });
   expectGolden('cli/advise.txt', out);
   expect(err).toBe('');
   expect(code).toBe(0);
 });
 
-/** The specification's output schema: all of it, and nothing else but `rationale`. */
+/** The specification's output schema, plus `rationale`. */
 const outputSchema = z.strictObject({
   protocol: z.strictObject({
     name: z.string(),
@@ -61,14 +61,14 @@ test('--json prints the output schema of the specification and one more key', as
   );
 });
 
-test('--json tells the configuration in numbers', async () => {
+test('--json has the configuration values', async () => {
   const { out } = await cli(['advise', '-', '--json'], { input: context });
   const { protocol, configuration } = outputSchema.parse(JSON.parse(out));
   expect(protocol.name).toBe('raft');
   expect(configuration).toEqual({ quorum_size: 3, timeout_ms: 810, heartbeat_ms: 270 });
 });
 
-test('a context that cannot be used ends with 2, all its problems with their places', async () => {
+test('an invalid context exits with 2 and lists all problems with their locations', async () => {
   const file = join(folder, 'wrong.yaml');
   const text = `problem_type: consensus
 cluster_config: { nodes: 4, failure_tolerance: 2 }
@@ -95,13 +95,13 @@ network_assumptions: { byzantine: true, latency_ms: 0 }
   expect(code).toBe(2);
 });
 
-test('a context without its problem_type misses a key', async () => {
+test('a missing problem_type is reported', async () => {
   const { code, err } = await cli(['advise', '-'], { input: 'cluster_config: { nodes: 3 }\n' });
   expect(err).toContain('missing key "problem_type": expected one of consensus, replication');
   expect(code).toBe(2);
 });
 
-test('a file that is not there is named, with the nearest that is', async () => {
+test('a missing file is reported', async () => {
   const { code, err } = await cli(['advise', join(folder, 'wrogn.yaml')]);
   expect(err).toContain('there is no file');
   expect(code).toBe(2);
@@ -109,7 +109,7 @@ test('a file that is not there is named, with the nearest that is', async () => 
 
 const small = 'problem_type: consensus\ncluster_config: { nodes: 3 }\n';
 
-test('a rehearsal is told behind the advice; 0 says that all promises were kept', async () => {
+test('the simulation is printed after the advice, and exits with 0 if it passes', async () => {
   const args = ['advise', '-', '--simulate', '--runs', '1', '--seed', '3'];
   const { code, out } = await cli(args, { input: small });
   const told = out.slice(out.indexOf('Simulation'));
@@ -135,20 +135,20 @@ test('--simulate --json adds what was measured', async () => {
   });
 });
 
-test('in what a rehearsal is simpler than the advice is said', async () => {
+test('the output says when the simulation is scaled down', async () => {
   const { code, out } = await cli(['advise', '-', '--simulate', '--runs', '1'], {
     input: '{ problem_type: partitioning, cluster_config: { nodes: 80 } }',
   });
   expect(out).toContain('consistent-hashing on 9 nodes, 1 run of each scenario');
-  expect(out).toContain('9 nodes stand for 80, which would take too long');
+  expect(out).toContain('scaled down to 9 nodes, because simulating 80 would take too long');
   expect(code).toBe(0);
 });
 
-test('a promise that is broken ends with 1: with half of the nodes for a quorum', async () => {
+test('a violated guarantee exits with 1 (mutant quorum-half)', async () => {
   const args = ['advise', '-', '--simulate', '--runs', '1', '--mutants', 'quorum-half'];
   const { code, out } = await cli(args, { input: small });
-  expect(out).toContain('the protocol has the errors quorum-half');
-  expect(out).toMatch(/\d+ operations were served while nobody should have been able to/);
+  expect(out).toContain('injected bugs: quorum-half');
+  expect(out).toMatch(/\d+ operations succeeded while the service should have been unavailable/);
   expect(out).toContain('✗ failed: a guarantee was violated');
   expect(code).toBe(1);
   const json = await cli([...args, '--json'], { input: small });
@@ -164,7 +164,7 @@ test('a promise that is broken ends with 1: with half of the nodes for a quorum'
   expect(json.code).toBe(1);
 });
 
-test('errors that the protocol cannot have are mistakes, all at once', async () => {
+test('all invalid mutants are reported at once', async () => {
   const mutants = ['--mutants', 'quorum-haf,commit-even-off-by-one'];
   const { code, err } = await cli(['advise', '-', '--simulate', ...mutants], { input: small });
   expect(err).toContain('raft has no mutant "quorum-haf"; did you mean quorum-half?');
@@ -175,13 +175,13 @@ test('errors that the protocol cannot have are mistakes, all at once', async () 
   expect(alone.code).toBe(2);
 });
 
-test('runs that are no number are a mistake', async () => {
+test('--runs must be a number', async () => {
   const { code, err } = await cli(['advise', '-', '--runs', 'many'], { input: small });
   expect(err).toContain('--runs: expected a whole number from 1');
   expect(code).toBe(2);
 });
 
-test('--report writes a page, and pictures, that need nothing from elsewhere', async () => {
+test('--report writes self-contained HTML and SVG', async () => {
   const page = join(folder, 'advice.html');
   const picture = join(folder, 'advice.svg');
   const args = ['advise', '-', '--simulate', '--runs', '1', '--report'];
@@ -190,7 +190,7 @@ test('--report writes a page, and pictures, that need nothing from elsewhere', a
   await cli([...args, picture], { input });
   const html = readFileSync(page, 'utf8');
   const svg = readFileSync(picture, 'utf8');
-  expect(html).toContain('<h2>Rehearsal: passed</h2>');
+  expect(html).toContain('<h2>Simulation: passed</h2>');
   expect(html).toContain('&lt;eu&gt;');
   expect(svg).toMatch(/^<svg xmlns="http:\/\/www.w3.org\/2000\/svg" width="\d+" height="\d+">/);
   for (const text of [html, svg]) {
@@ -203,7 +203,7 @@ test('--report writes a page, and pictures, that need nothing from elsewhere', a
 test.each([
   ['advice.pdf', ['--simulate'], 'expected a name that ends in .html or .svg'],
   ['advice.svg', [], 'an .svg report shows the results of a simulation; add --simulate'],
-])('a report %s with %j is a mistake', async (name, flags, sentence) => {
+])('a report %s with %j is rejected', async (name, flags, sentence) => {
   const args = ['advise', '-', ...flags, '--report', join(folder, 'none', name)];
   const { code, out, err } = await cli(args, { input: small });
   expect(err).toContain(sentence);

@@ -1,4 +1,4 @@
-/** What `schism doctor` prints, and how it ends. */
+/** The output and exit codes of `schism doctor`. */
 import { writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect, test } from 'vitest';
@@ -7,14 +7,14 @@ import { cli, temporaryFolder, tinyScenario } from './harness.ts';
 
 const folder = temporaryFolder();
 
-test('answers are told with their evidence; 0 says that none is no', async () => {
+test('findings are printed with their evidence, and the exit code is 0 if all pass', async () => {
   const { code, out, err } = await cli(['doctor', 'scenarios/split-brain.yaml']);
   expectGolden('cli/doctor.txt', out.replaceAll(/\d+/g, '#'));
   expect(err).toBe('');
   expect(code).toBe(0);
 });
 
-test('--json prints the findings, and 1 says that an answer is no', async () => {
+test('--json prints the findings, and the exit code is 1 if a check fails', async () => {
   const file = join(folder, 'tiny.yaml');
   writeFileSync(file, tinyScenario());
   const { code, out } = await cli(['doctor', file, '--json', '--seed', '4']);
@@ -36,7 +36,7 @@ test('--json prints the findings, and 1 says that an answer is no', async () => 
   expect(code).toBe(1);
 });
 
-test('a scenario that cannot be used ends with 2, with all its problems', async () => {
+test('an invalid scenario exits with 2 and lists all problems', async () => {
   const file = join(folder, 'wrong.yaml');
   writeFileSync(file, tinyScenario('foo: 1\nbar: 2'));
   const { code, out, err } = await cli(['doctor', file]);

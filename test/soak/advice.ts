@@ -5,7 +5,7 @@ import { requests } from '../helpers/requests.ts';
 import type { Soak } from './soak.ts';
 
 export const rehearsedAdvice: Soak = {
-  what: 'requests for advice, which is rehearsed',
+  what: 'requests for advice, each simulated',
   amount: 500,
   parts: (amount) => amount,
   run(i) {

@@ -1,10 +1,10 @@
-/** What a comparison of runs with and without a fault says: evidence, and what would help. */
+/** Turns a comparison of runs with and without a fault into evidence and remedies. */
 import type { Comparison } from './comparison.ts';
 import { curesOf, remedyOf } from './cures.ts';
 import { seen, type Evidence, type Remedy } from './finding.ts';
 import { outcomeOf, type Patient } from './patient.ts';
 
-/** `how`: with which fault it was run; `control`: with what instead. */
+/** `how` describes the run with the fault, and `instead` describes the control run. */
 export function evidenceOf(
   { run, result, control, anyway }: Comparison,
   how: string,
@@ -13,11 +13,11 @@ export function evidenceOf(
   const evidence = [seen(`${how}: ${outcomeOf(run)}`)];
   if (run.violated !== null && control !== null) {
     const isLuck = result !== 'harmful' && control.violated === null;
-    const luck = isLuck ? '; but with another seed the fault does no harm' : '';
+    const luck = isLuck ? '; however, the fault is harmless with another seed' : '';
     evidence.push(seen(`${instead}: ${outcomeOf(control)}${luck}`));
   }
   if (anyway.length > 0) {
-    evidence.push(seen(`not counted, for violated ${instead} as well: ${anyway.join(', ')}`));
+    evidence.push(seen(`ignored because also violated ${instead}: ${anyway.join(', ')}`));
   }
   return evidence;
 }

@@ -1,4 +1,4 @@
-/** Why the scenario's own run is violated: what has to go, or to be otherwise, for it to hold. */
+/** Finds the cause of a violation in the original run: a change with which the run passes. */
 import { type Family } from '../../faults/index.ts';
 import { curesOf, remedyOf, wellRun, type Cure } from './cures.ts';
 import { hasFaults, without } from './families.ts';
@@ -6,24 +6,32 @@ import { finding, seen, type Finding } from './finding.ts';
 import { mends } from './mends.ts';
 import { outcomeOf, type Examined, type Patient } from './patient.ts';
 
-/** Where no setting helps: what the run would have to be spared, and how. */
+/** For each fault family: its name as a cause, and the advice if no setting helps. */
 const families: readonly (readonly [Family, culprit: string, change: string])[] = [
-  ['liars', 'a node that lies', 'authenticate and check messages: it believes what it is told'],
-  ['clocks', 'clocks that are wrong', 'keep the clocks right: it does not survive their skew'],
-  ['partitions', 'a cut of the network', 'let nobody be cut off: it does not survive a partition'],
-  ['nodes', 'a node that fails', 'let no node fail: it does not survive that'],
-  ['disks', 'a disk that fails', 'use disks that keep what they have confirmed'],
+  [
+    'liars',
+    'a Byzantine node',
+    'authenticate and validate messages: the protocol trusts whatever it receives',
+  ],
+  ['clocks', 'clock skew', 'keep the clocks synchronized: the protocol does not tolerate skew'],
+  [
+    'partitions',
+    'a network partition',
+    'prevent network partitions: the protocol does not tolerate them',
+  ],
+  ['nodes', 'a node failure', 'prevent node failures: the protocol does not tolerate them'],
+  ['disks', 'a disk fault', 'use disks that do not lose or corrupt synced writes'],
   [
     'messages',
-    'messages that are lost, late or doubled, or a broken connection',
-    'see to it that every message arrives, and once',
+    'lost, delayed or duplicated messages, or a broken connection',
+    'use a transport that delivers every message exactly once',
   ],
 ];
 
-/** One error may hide another, and that one a third. */
+/** One bug may hide another. This limits the length of that chain. */
 const MOST_ERRORS = 3;
 
-/** What experiments on the scenario's own run have shown: nothing, where it holds. */
+/** The results of experiments on the original run. Empty if that run has no violation. */
 export class Cause {
   private readonly patient: Patient;
   private found: readonly Cure[] | null = null;
@@ -34,8 +42,8 @@ export class Cause {
   }
 
   /**
-   * Changes with which the same run holds: of its settings; if none does, of what happens. Where
-   * one error has hidden another, the changes for both: the last one makes it hold.
+   * Changes with which the original run passes: changes of settings or, if none helps, of faults.
+   * If one bug hides another, the list has the changes for both, and the run passes with the last.
    */
   get cures(): readonly Cure[] {
     if (this.found !== null) return this.found;
@@ -53,7 +61,7 @@ export class Cause {
     return this.found;
   }
 
-  /** The change with which nothing is violated any more. */
+  /** The fix after which no invariant is violated. */
   get well(): Cure | null {
     return this.cures.findLast(({ run }) => run.violated === null) ?? null;
   }
@@ -75,14 +83,14 @@ export class Cause {
     if (spared.length > 0 || patient.scenario.schedule.length === 0) return spared;
     const free = { ...patient.scenario, schedule: [], after_schedule: 'continue' as const };
     const run = wellRun(patient, free, own);
-    const text = 'mend the code: it relies on usual timing, and holds without the schedule';
-    const culprit = 'the order and timing of events in its schedule';
+    const text = 'fix the code: it depends on typical timing, and passes only without the schedule';
+    const culprit = 'the order and timing of events in the schedule';
     return run === null
       ? []
       : [{ change: { text, culprit, about: 'faults', scenario: free }, run }];
   }
 
-  /** The same run without the faults of a family, if it holds then; else null. */
+  /** Returns the original run without a family of faults if that run passes, and null otherwise. */
   runWithout(family: Family): Examined | null {
     const known = this.spared.get(family);
     if (known !== undefined) return known;
@@ -94,19 +102,21 @@ export class Cause {
   }
 }
 
-/** Asked only where the scenario's own run is violated. */
+/** Called only if the original run has a violation. */
 export function causeOf({ own }: Patient, { cures }: Cause): Finding {
   const evidence = [
-    seen(`it ends at ${outcomeOf(own)}`),
+    seen(`the original run violates ${outcomeOf(own)}`),
     ...cures.map(({ change, run }) =>
-      seen(`it is due to ${change.culprit}; the same run with that changed: ${outcomeOf(run)}`),
+      seen(`caused by ${change.culprit}; with that changed: ${outcomeOf(run)}`),
     ),
   ];
   const remedies = cures.map(remedyOf);
   if (cures.length === 0) {
-    const change = `mend the code that breaks ${own.violated}: run it, then shrink its trace`;
+    const change =
+      `fix the code that violates ${own.violated}; start with schism run, then schism shrink on ` +
+      'the trace';
     remedies.push({ change, outcome: null });
-    evidence.push(seen('no change of one thing that was tried makes the same run hold'));
+    evidence.push(seen('none of the changes that were tried makes the run pass'));
   }
-  return finding('cause', 'Does its own run hold?', 'no', evidence, remedies);
+  return finding('cause', 'Does the original run pass?', 'no', evidence, remedies);
 }

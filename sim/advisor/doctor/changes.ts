@@ -1,19 +1,19 @@
-/** What could be changed in the settings of a scenario. */
+/** Candidate changes to the settings of a scenario. */
 import { z } from 'zod';
 import { factsOf, type ProtocolEntry, type Scenario } from '../../scenario/index.ts';
 import { groupOf, meetingQuorums, optionsOf } from './groups.ts';
 import type { Watch } from './watch.ts';
 
 export interface Change {
-  /** As an order: "leave out the mutant quorum-half". */
+  /** The change as an instruction: "remove the mutant quorum-half". */
   readonly text: string;
-  /** What it changes, as a cause: "the mutant quorum-half". */
+  /** The changed setting, named as a cause: "the mutant quorum-half". */
   readonly culprit: string;
   readonly about: 'mutant' | 'retry' | 'size' | 'quorum' | 'option' | 'protocol' | 'faults';
   readonly scenario: Scenario;
 }
 
-/** A scenario with its protocol, and what was seen in a run of it. */
+/** A scenario, its protocol, and the observations from one run of it. */
 export interface Watched {
   readonly scenario: Scenario;
   readonly entry: ProtocolEntry;
@@ -22,11 +22,11 @@ export interface Watched {
 
 type Options = Readonly<Record<string, unknown>>;
 
-/** Without one of its deliberate errors; without all, for two may do the same harm. */
+/** Removes each mutant in turn, then all of them, because two may cause the same violation. */
 export function withoutMutants({ scenario, entry }: Watched): Change[] {
   const { mutants } = scenario;
   const change = (ids: readonly string[], culprit: string, does: string): Change => ({
-    text: `leave out ${culprit}${does}`,
+    text: `remove ${culprit}${does}`,
     culprit,
     about: 'mutant',
     scenario: { ...scenario, mutants: mutants.filter((id) => !ids.includes(id)) },
@@ -45,7 +45,7 @@ export function withKeys({ scenario }: Watched): Change[] {
   const idempotency = { ...retry.idempotency, required: true };
   return [
     {
-      text: 'set retry.idempotency.required to true: a retry carries the key of the first try',
+      text: 'set retry.idempotency.required to true, so that retries reuse the idempotency key',
       culprit: 'retry.idempotency.required: false',
       about: 'retry',
       scenario: { ...scenario, retry: { ...retry, idempotency } },
@@ -53,7 +53,7 @@ export function withKeys({ scenario }: Watched): Change[] {
   ];
 }
 
-/** As many nodes as it takes to survive those that lie or are down at a time. */
+/** Grows the cluster to tolerate the nodes that were Byzantine or down at the same time. */
 export function withMoreNodes({ scenario, watch }: Watched): Change[] {
   const { cluster_config: cluster } = scenario;
   const { failureTolerance, byzantine } = factsOf(scenario);
@@ -61,16 +61,16 @@ export function withMoreNodes({ scenario, watch }: Watched): Change[] {
   const failures = Math.max(byzantine ? watch.liars.size : watch.mostDown, failureTolerance);
   const nodes = factor * failures + 1;
   if (nodes <= cluster.nodes) return [];
-  const fail = byzantine ? 'lie' : 'fail at a time';
+  const fail = byzantine ? 'be Byzantine' : 'fail at once';
   const text =
-    `run ${nodes} nodes, not ${cluster.nodes}: ${failures} may ${fail}, and to survive f takes ` +
-    `${factor}f + 1`;
+    `run ${nodes} nodes, not ${cluster.nodes}: ${failures} may ${fail}, and tolerating f faults ` +
+    `needs ${factor}f + 1 nodes`;
   const grown = { ...cluster, nodes, failure_tolerance: failures };
-  const culprit = `a cluster of ${cluster.nodes} of which ${failures} may ${fail}`;
+  const culprit = `a cluster of ${cluster.nodes} nodes, of which ${failures} may ${fail}`;
   return [{ text, culprit, about: 'size', scenario: { ...scenario, cluster_config: grown } }];
 }
 
-/** As many of those who decide as it takes, where there are nodes enough. */
+/** Grows the deciding group to tolerate f failures, if the cluster has enough nodes. */
 export function withMoreMembers({ scenario, entry }: Watched): Change[] {
   const { option, members, what } = groupOf(entry, scenario);
   const { failureTolerance, byzantine, nodes } = factsOf(scenario);
@@ -83,7 +83,7 @@ export function withMoreMembers({ scenario, entry }: Watched): Change[] {
   return optionChange({ scenario, entry }, options, text, `${members} ${what}`);
 }
 
-/** Quorums that meet, when those that are in effect need not. */
+/** Enlarges quorums that do not necessarily intersect. */
 export function withQuorums({ scenario, entry }: Watched): Change[] {
   const options = meetingQuorums(entry, scenario);
   if (options === null) return [];
@@ -93,15 +93,15 @@ export function withQuorums({ scenario, entry }: Watched): Change[] {
   const { members, what } = groupOf(entry, scenario);
   return [
     {
-      text: `set ${sizes.join(' and ')}: two quorums of ${members} ${what} have to meet`,
-      culprit: 'quorums that need not meet',
+      text: `set ${sizes.join(' and ')}: two quorums of ${members} ${what} must intersect`,
+      culprit: 'quorums that may not intersect',
       about: 'quorum',
       scenario: { ...scenario, options },
     },
   ];
 }
 
-/** One option as its protocol would have it. */
+/** Resets each option to its default, one at a time. */
 export function withDefaults({ scenario, entry }: Watched): Change[] {
   return Object.keys(scenario.options).flatMap((name) => {
     const { [name]: written, ...options } = scenario.options;
@@ -109,12 +109,12 @@ export function withDefaults({ scenario, entry }: Watched): Change[] {
     const text =
       isPlain(fallback) && isPlain(written)
         ? `set options.${name} to ${String(fallback)}, not ${String(written)}`
-        : `leave out options.${name} (${JSON.stringify(written)})`;
+        : `remove options.${name} (${JSON.stringify(written)})`;
     return optionChange({ scenario, entry }, options, text, writtenText(name, written));
   });
 }
 
-/** Some options as the protocol would have them. */
+/** Resets the named options to their defaults. */
 export function withoutOptions(
   subject: Pick<Watched, 'scenario' | 'entry'>,
   names: readonly string[],
@@ -123,20 +123,17 @@ export function withoutOptions(
   const kept = options.filter(([name]) => !names.includes(name));
   const gone = options.filter(([name]) => names.includes(name));
   const culprit = gone.map(([name, value]) => writtenText(name, value)).join(' with ');
-  const text = `leave out ${names.map((name) => `options.${name}`).join(' and ')}`;
+  const text = `remove ${names.map((name) => `options.${name}`).join(' and ')}`;
   return optionChange(subject, Object.fromEntries(kept), text, culprit);
 }
 
-/** Other words and switches, for the options that are written or for those that are not. */
-export function withOtherWords(
-  { scenario, entry }: Watched,
-  which: 'written' | 'left out',
-): Change[] {
+/** Tries other enum and boolean values, for the options that are set or for those that are not. */
+export function withOtherWords({ scenario, entry }: Watched, which: 'set' | 'unset'): Change[] {
   const shape = z.toJSONSchema(entry.optionsSchema, { io: 'input', unrepresentable: 'any' });
   const current = optionsOf(entry, scenario);
   return Object.entries(shape.properties ?? {}).flatMap(([name, schema]) => {
     const written = scenario.options[name];
-    if ((written !== undefined) !== (which === 'written') || typeof schema !== 'object') return [];
+    if ((written !== undefined) !== (which === 'set') || typeof schema !== 'object') return [];
     return valuesOf(name, schema, current[name], scenario)
       .filter((value) => value !== written && value !== current[name])
       .flatMap((value) => {
@@ -149,7 +146,7 @@ export function withOtherWords(
   });
 }
 
-/** Words and switches have few values; what happens never is made to happen now and then. */
+/** Returns all values of an enum or boolean. A numeric option that is off is switched on. */
 function valuesOf(
   name: string,
   { type, enum: words }: { readonly type?: unknown; readonly enum?: readonly unknown[] },
@@ -163,7 +160,7 @@ function valuesOf(
   return [name.endsWith('_ms') ? 10 * factsOf(scenario).latencyMs : 1];
 }
 
-/** A change that makes a difference, and that the protocol accepts. */
+/** Returns the change only if the protocol accepts it and the effective options differ. */
 function optionChange(
   { scenario, entry }: Pick<Watched, 'scenario' | 'entry'>,
   options: Options,
@@ -180,7 +177,7 @@ function optionChange(
 
 function writtenText(name: string, value: unknown): string {
   return value === undefined || value === null
-    ? `options.${name}, which is left out`
+    ? `options.${name}, which is not set`
     : `options.${name}: ${plainText(value)}`;
 }
 

@@ -1,4 +1,4 @@
-/** Clock skew within bounds? By the skew that the scenario has, and by a run with more of it. */
+/** The clock check: looks at the scenario's own skew, and runs a variant with more skew. */
 import type { Fault } from '../trial.ts';
 import { evidenceOf, remediesOf } from './blame.ts';
 import type { Cause } from './cause.ts';
@@ -14,39 +14,39 @@ export function clocks(patient: Patient, cause: Cause): Finding {
   const { scenario, own } = patient;
   const skew = skewOf(patient);
   const bound = scenario.options['reads'] === 'lease' ? leaseDriftPpm(patient) : null;
-  const jumps = `${plural(skew.jumps, 'jump')}${skew.byChance ? ', and more by chance' : ''}`;
+  const jumps = `${plural(skew.jumps, 'jump')}${skew.byChance ? ', plus random clock faults' : ''}`;
   const evidence: Evidence[] = [
     ...(bound === null
       ? []
       : [read(`leases are safe while each clock drifts by at most ${bound} ppm`)]),
-    read(`the scenario has drifts of up to ${skew.driftPpm} ppm and ${jumps}`),
+    read(`the scenario has clock drift of up to ${skew.driftPpm} ppm and ${jumps}`),
   ];
   const isSkewed = skew.byChance || skew.jumps > 0 || skew.driftPpm > 0;
   const spared = cause.runWithout('clocks');
-  if (isSkewed) evidence.push(seen(`its own run, with that skew: ${endOf(own)}`));
+  if (isSkewed) evidence.push(seen(`original run, with that skew: ${endOf(own)}`));
   if (spared !== null) {
-    evidence.push(seen(`the same run with right clocks: ${outcomeOf(spared)}`));
-    const change = 'keep the clocks right';
+    evidence.push(seen(`the same run with exact clocks: ${outcomeOf(spared)}`));
+    const change = 'keep the clocks synchronized';
     const remedies = [...cause.cures.map(remedyOf), { change, outcome: outcomeOf(spared) }];
     return finding('clocks', QUESTION, 'no', evidence, remedies);
   }
   const late: Fault = { pause: own.watch.nodeIds.slice(0, 1) };
-  // Whoever is late for another reason tells whether it takes a clock to do the harm.
+  // The control with a paused node shows whether any delay causes the violation, or only skew.
   const controls = [patient.variant([]), patient.variant([late])];
   const comparison = compare(patient, patient.variant(moreSkew(patient, bound)), controls);
   const isBeyond = bound !== null && skew.driftPpm > bound;
   const isBad = isBeyond || comparison.result === 'harmful';
-  evidence.push(...evidenceOf(comparison, howSkewed(bound), 'with right clocks'));
+  evidence.push(...evidenceOf(comparison, howSkewed(bound), 'with exact clocks'));
   const answer = isBad ? 'no' : comparison.result === 'harmless' ? 'yes' : 'unknown';
   const remedies = remediesOf(patient, comparison);
   if (isBeyond && comparison.result === 'harmless') {
-    const change = `let no clock drift by more than ${driftOf(bound)} ppm`;
+    const change = `limit clock drift to ${driftOf(bound)} ppm`;
     remedies.push({ change, outcome: outcomeOf(comparison.run) });
   }
   return finding('clocks', QUESTION, answer, evidence, remedies);
 }
 
-/** The drifts and jumps of the scenario, in its timeline, its schedule, and by chance. */
+/** The scenario's clock drifts and jumps, from its timeline, schedule and random faults. */
 function skewOf({ scenario }: Patient) {
   const { written, byChance } = faultsOf(scenario, 'clocks');
   const drifts = written.map((fault) => (fault.kind === 'clock-drift' ? Math.abs(fault.ppm) : 0));
@@ -55,9 +55,9 @@ function skewOf({ scenario }: Patient) {
 }
 
 /**
- * By how much each clock may run fast or slow while leases are safe. Multi-Paxos says that itself;
- * Raft says how far two clocks may drift apart within the least election timeout, by default a
- * fifth of it.
+ * The largest drift per clock at which leases are safe. Multi-Paxos has an option for it. Raft
+ * instead bounds how far two clocks drift apart within the minimum election timeout, by default a
+ * fifth of that timeout.
  */
 function leaseDriftPpm({ entry, scenario: { options } }: Patient): number {
   if (entry.name !== 'raft') return Number(options['clock_drift_ppm'] ?? 200_000);
@@ -74,8 +74,8 @@ function driftOf(bound: number | null): number {
 }
 
 function howSkewed(bound: number | null): string {
-  const jump = bound === null ? ', one that jumps by 5 s and one that is set back' : '';
-  return `with clocks that drift by ${driftOf(bound)} ppm both ways${jump}`;
+  const jump = bound === null ? ', a jump forwards by 5 s and a jump backwards' : '';
+  return `with a clock drift of ±${driftOf(bound)} ppm${jump}`;
 }
 
 function moreSkew({ own, course }: Patient, bound: number | null): Fault[] {
@@ -85,9 +85,9 @@ function moreSkew({ own, course }: Patient, bound: number | null): Fault[] {
   if (ids.length > 1) {
     skew.push({ 'clock-drift': { nodes: ids.slice(1, 2), ppm: -ppm } });
   }
-  // A jump is no drift: leases do not claim to survive it.
+  // Leases tolerate bounded drift but not jumps, so jumps would prove nothing.
   if (bound !== null) return skew;
-  // One that is set back shows times that it has shown before.
+  // A clock that jumps backwards repeats timestamps.
   const back = { nodes: ids.slice(-1), by: `-${Math.ceil(course.from / 2)}ms` };
   skew.push({ 'clock-step': back });
   if (ids.length > 1) skew.push({ 'clock-step': { nodes: ids.slice(0, 1), by: '5s' } });

@@ -1,6 +1,7 @@
 /**
- * With and without: a fault has done what happens with it and does not happen without it. Whatever
- * is violated in both runs is left out, and the rest is compared.
+ * Compares runs with and without a fault. The fault is blamed only for violations that the control
+ * run does not have. Invariants that both runs violate are excluded, and the comparison is repeated
+ * with the rest.
  */
 import type { Scenario } from '../../scenario/index.ts';
 import { asFarAs, heldTo, type Examined, type Patient } from './patient.ts';
@@ -8,23 +9,23 @@ import { asFarAs, heldTo, type Examined, type Patient } from './patient.ts';
 export interface Comparison {
   /** The last run with the fault. */
   readonly run: Examined;
-  /** `untested`: no invariant is left that would say anything. */
+  /** `untested`: no remaining invariant was exercised. */
   readonly result: 'harmless' | 'harmful' | 'untested';
-  /** The last run without it; null: there was nothing to compare. */
+  /** The last control run, or null if none was needed. */
   readonly control: Examined | null;
-  /** Violated without the fault as well. */
+  /** Invariants that a control run violates too. */
   readonly anyway: readonly string[];
 }
 
-/** So many invariants may be left out before the rest says nothing any more. */
+/** The maximum number of times that the comparison is repeated. */
 const MOST_ROUNDS = 4;
 
-/** An examination that has cost so many events compares nothing any more. */
+/** Comparisons stop once the whole diagnosis has simulated this many events. */
 const MOST_EVENTS = 500_000;
 
 /**
- * `controls`: the same run without the fault, and with others that are not to blame for what this
- * one is asked for. Each is tried with another seed as well, for luck is no control.
+ * `controls` are the same scenario without the fault, or with a harmless fault in its place. Each
+ * control runs with two seeds, because it might pass with one by coincidence.
  */
 export function compare(
   patient: Patient,
@@ -38,7 +39,7 @@ export function compare(
   for (let round = 0; ; round++) {
     const run = patient.run(heldTo(tried, asked));
     const isOver = round === MOST_ROUNDS || patient.spent > MOST_EVENTS;
-    // Of a run that ended before the fault did nothing is known.
+    // A run that ended before the fault was over proves nothing.
     const isTested = run.held > 0 && (run.isComplete || run.measured.endMs > patient.course.to);
     if (run.violated === null && isTested) return { run, result: 'harmless', control, anyway };
     if (run.violated !== null && !isOver) {
@@ -48,27 +49,27 @@ export function compare(
         return { run, result, control, anyway };
       }
       anyway.push(control.violated);
-      // A handler that throws ends a run whatever it is held to.
+      // An exception in a handler ends the run whichever invariants are checked.
       if (!asked.includes(control.violated)) return { run, result: 'untested', control, anyway };
     }
     const { consistency_requirement: _, invariants: _chosen, ...free } = withFault;
     const left = asked.filter((id) => !anyway.includes(id));
-    // What the scenario does not ask for can tell as well, when what it asks for cannot.
+    // If the scenario's invariants are not exercised, fall back on the protocol's defaults.
     const others = patient.invariantsOf(free).filter((id) => !anyway.includes(id));
     const next = run.violated !== null && left.length > 0 ? left : others;
     const isStuck = next.length === 0 || (run.violated === null && isSame(next, asked));
     if (isOver || (isStuck && (tried !== withFault || run.held > 0))) {
       return { run, result: 'untested', control, anyway };
     }
-    // Some need more time to say something, such as those that count from the last fault.
+    // Some invariants need a longer run, such as those whose deadline starts at the last fault.
     if (isStuck) tried = { ...withFault, duration: 3 * withFault.duration };
     else asked = next;
   }
 }
 
 /**
- * An error that the scenario's own run has shown may show here by chance as well; what it has not
- * shown is the fault's doing.
+ * If the original run has a violation, the same bug may appear here regardless of the fault. The
+ * fault is then blamed only if two more seeds fail too.
  */
 function isRepeated(patient: Patient, ill: Examined): boolean {
   if (patient.own.violated === null) return true;
@@ -78,7 +79,7 @@ function isRepeated(patient: Patient, ill: Examined): boolean {
   });
 }
 
-/** The first of them that is violated as well, or one that is not. */
+/** Returns the first control run with a violation, or else a passing one. */
 function violatedControl(patient: Patient, ill: Examined, controls: readonly Scenario[]): Examined {
   const asked = patient.invariantsOf(ill.scenario);
   let run: Examined | null = null;

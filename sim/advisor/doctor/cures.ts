@@ -1,4 +1,4 @@
-/** Looks for the change that makes a violated run hold: one experiment after the other. */
+/** Searches for a change with which a failing run passes, one experiment at a time. */
 import type { Scenario } from '../../scenario/index.ts';
 import {
   withDefaults,
@@ -17,16 +17,16 @@ import { asFarAs, heldTo, outcomeOf, type Examined, type Patient } from './patie
 
 export interface Cure {
   readonly change: Change;
-  /** The run that was violated, with the change. */
+  /** The failing run, repeated with the change. */
   readonly run: Examined;
 }
 
-/** Events that a search for cures may cost: no new experiment begins when they are spent. */
+/** The event budget of one search for fixes. No experiment starts after it is spent. */
 const MOST_EVENTS = 300_000;
 
 /**
- * The changes that help, of the first kind of which one does: a deliberate error goes before a
- * setting, what is written before what is left out. `ill` is a run that was violated.
+ * Returns the fixes from the first category that has any. Mutants are tried before settings, and
+ * options that the scenario sets before those that it does not.
  */
 export function curesOf(patient: Patient, ill: Examined): readonly Cure[] {
   const { scenario, watch, violated } = ill;
@@ -38,7 +38,7 @@ export function curesOf(patient: Patient, ill: Examined): readonly Cure[] {
     () => withMoreNodes(subject),
     () => withQuorums(subject),
     () => withDefaults(subject),
-    () => withOtherWords(subject, 'written'),
+    () => withOtherWords(subject, 'set'),
   ];
   for (const changes of single) {
     const cures = trial.of(changes());
@@ -47,7 +47,7 @@ export function curesOf(patient: Patient, ill: Examined): readonly Cure[] {
   const together = fewestOptions(subject, trial);
   if (together !== null) return [together];
   const others = trial.of(withOtherProtocols(patient, subject, violated ?? ''), 1);
-  return others.length > 0 ? others : trial.of(withOtherWords(subject, 'left out'));
+  return others.length > 0 ? others : trial.of(withOtherWords(subject, 'unset'));
 }
 
 export function remedyOf({ change, run }: Cure): Remedy {
@@ -55,8 +55,8 @@ export function remedyOf({ change, run }: Cure): Remedy {
 }
 
 /**
- * A run of this scenario, if what was violated in another one is put to the test in it, and holds.
- * Something else may be violated in it: that has a cause of its own.
+ * Runs `scenario`, and returns the run if the invariant that `ill` violated is exercised and holds.
+ * The run may violate another invariant, which then has a separate cause.
  */
 export function wellRun(patient: Patient, scenario: Scenario, ill: Examined): Examined | null {
   const run = patient.run(scenario, ill.seed);
@@ -67,12 +67,13 @@ export function wellRun(patient: Patient, scenario: Scenario, ill: Examined): Ex
       : run;
   if (judged.violated !== null || !judged.isComplete) return null;
   const verdict = judged.measured.verdicts.find(({ id }) => id === ill.violated);
-  // Another protocol does not know it; and that a handler throws has a verdict only when it does.
+  // There is no verdict if the protocol lacks the invariant, or if the violation was an exception
+  // that no longer occurs.
   const isAsked = ill.violated !== null && patient.invariantsOf(scenario).includes(ill.violated);
   return verdict?.outcome === 'holds' || (verdict === undefined && !isAsked) ? run : null;
 }
 
-/** When no single option makes the difference: as few of them as do together. */
+/** Finds a minimal set of options to reset, for when no single option is enough. */
 function fewestOptions(subject: Watched, trial: Trial): Cure | null {
   const options = Object.keys(subject.scenario.options);
   let [best] = options.length < 2 ? [] : trial.of(withoutOptions(subject, options));
@@ -88,7 +89,7 @@ function fewestOptions(subject: Watched, trial: Trial): Cure | null {
   return best ?? null;
 }
 
-/** Tries changes on a run that was violated, and on the same with other seeds. */
+/** Tries changes on a failing run, and confirms them with other seeds. */
 class Trial {
   private readonly patient: Patient;
   private readonly ill: Examined;
@@ -101,7 +102,7 @@ class Trial {
     this.limit = patient.spent + MOST_EVENTS;
   }
 
-  /** Those that help, the first few. */
+  /** Returns up to `most` changes that fix the run. */
   of(changes: readonly Change[], most = 3): Cure[] {
     const { patient } = this;
     const cures: Cure[] = [];
@@ -115,7 +116,7 @@ class Trial {
     return cures;
   }
 
-  /** It helps with another seed, and a longer time has not only put off what would happen. */
+  /** Whether the fix works with another seed, and does not merely postpone the violation. */
   private lasts({ scenario, about, culprit }: Change): boolean {
     const { patient, ill } = this;
     const { violated } = ill;
@@ -128,9 +129,11 @@ class Trial {
     );
   }
 
-  /** It has done what the violated one had done: no lie is missing, and clients were served. */
+  /**
+   * Whether the run is comparable: its schedule ran, clients were served, and no lie is missing.
+   */
   private isSameCourse({ missed, watch, measured }: Examined, { about }: Change): boolean {
-    // Without a deliberate error the steps that lead to it may lead nowhere.
+    // Without the mutant, the steps that trigger it may be impossible.
     if (about === 'mutant') return true;
     const isServed = this.ill.measured.served.length === 0 || measured.served.length > 0;
     const isPerformed = missed.length === 0 || this.maySpoil.includes(about);
@@ -138,15 +141,18 @@ class Trial {
   }
 
   /**
-   * A greater quorum is not reached by the same steps, and another protocol has others; an option
-   * after which they cannot be performed may only have spoilt them.
+   * Kinds of change that may legitimately make schedule steps impossible: a larger quorum or
+   * another protocol needs different steps. An option that does so may only be hiding the bug.
    */
   private get maySpoil(): readonly Change['about'][] {
     const isMadeForLiars = this.patient.entry.lies !== undefined;
     return isMadeForLiars ? ['quorum', 'protocol', 'size'] : ['quorum', 'protocol'];
   }
 
-  /** Another seed with which the same goes wrong: a change that moves chance alone fails there. */
+  /**
+   * A run with another seed and the same violation. It exposes changes that only shift the
+   * randomness.
+   */
   private get otherRuns(): readonly Examined[] {
     if (this.others !== null) return this.others;
     const { patient, ill } = this;

@@ -1,4 +1,4 @@
-/** Answers the specification's debug checklist about a scenario, by reading and by running it. */
+/** Runs the checks of `schism doctor` on a scenario. */
 import type { Catalogue, Scenario } from '../../scenario/index.ts';
 import { Cause, causeOf } from './cause.ts';
 import { clocks } from './clocks.ts';
@@ -12,7 +12,7 @@ import { recovery } from './recovery.ts';
 
 export interface Diagnosis {
   readonly seed: string;
-  /** In the order of the specification; then the cause, where the scenario's run is violated. */
+  /** The six checks in a fixed order, then the cause if the original run has a violation. */
   readonly findings: readonly Finding[];
 }
 
@@ -22,8 +22,8 @@ export function examine(scenario: Scenario, catalogue: Catalogue, seed: string):
 }
 
 /**
- * One answer after the other, for who may not wait for all. Throws an `ImpossibleStep` when the
- * scenario's schedule cannot be performed.
+ * Yields the findings one at a time, so that the caller can stop early. Throws `ImpossibleStep` if
+ * the scenario's schedule cannot be performed.
  */
 export function* findings(
   scenario: Scenario,

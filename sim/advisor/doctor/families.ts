@@ -1,10 +1,10 @@
-/** The faults of one family in a scenario, and the scenario without them. */
+/** Finds and removes the faults of one family in a scenario. */
 import { faultOf, hostNames, parseStep, type Scenario } from '../../scenario/index.ts';
 import { familyOf, kindsWith, type Family } from '../../faults/index.ts';
 
 type Fault = ReturnType<typeof faultOf>;
 
-/** The same words in `random_faults.kinds`. */
+/** The names of each family in `random_faults.kinds`. */
 const drawnOf: Readonly<Record<Family, readonly string[]>> = {
   clocks: ['clocks'],
   partitions: ['partitions'],
@@ -16,7 +16,9 @@ const drawnOf: Readonly<Record<Family, readonly string[]>> = {
 
 export const cuts: readonly string[] = kindsWith(({ family }) => family === 'partitions');
 
-/** What the scenario does to one family, by its timeline, its schedule, and by chance. */
+/**
+ * Returns a family's explicit faults (timeline and schedule), and whether it also has random ones.
+ */
 export function faultsOf(scenario: Scenario, family: Family) {
   const { faults, schedule, random_faults: random } = scenario;
   const isDrawn = random?.kinds.some((kind) => drawnOf[family].includes(kind)) === true;
@@ -37,7 +39,7 @@ export function hasFaults(scenario: Scenario, family: Family): boolean {
   return byChance || written.length > 0;
 }
 
-/** The same scenario, in which nothing of this family goes wrong. */
+/** Returns the scenario without any fault of this family. */
 export function without(scenario: Scenario, family: Family): Scenario {
   const { faults, schedule, random_faults: random, ...rest } = scenario;
   const { network_assumptions: network } = rest;
@@ -63,7 +65,7 @@ const calm: Readonly<Record<Family, Partial<Scenario['network_assumptions']>>> =
   messages: { loss: 0, duplicate: 0 },
   nodes: {},
   disks: {},
-  // Nodes may lie, and none does: what is derived from that stays as it is.
+  // An empty list keeps the settings derived from `byzantine`, but makes no node Byzantine.
   liars: { byzantine: [] },
 };
 
@@ -73,7 +75,7 @@ function isAssumed({ network_assumptions: network }: Scenario, family: Family): 
   return family === 'liars' && network.byzantine === true;
 }
 
-/** A step that drops, doubles or holds a message does what a link fault does. */
+/** Schedule steps that drop or duplicate a message count as message faults. */
 function faultIn(step: Scenario['schedule'][number], scenario: Scenario): Fault | null {
   if (typeof step !== 'string') return faultOf(step);
   const { cluster_config: cluster, workload } = scenario;

@@ -1,4 +1,4 @@
-/** Fencing mechanism in place? By leaders that are paused or cut off until another one leads. */
+/** The fencing check: pauses or isolates the leader until another one is elected. */
 import { workloadConfig } from '../../scenario/index.ts';
 import { evidenceOf, remediesOf } from './blame.ts';
 import type { Cause } from './cause.ts';
@@ -11,7 +11,7 @@ import type { Overlap } from './watch.ts';
 
 const QUESTION = 'Fencing mechanism in place?';
 
-/** Some of them are still with the old leader when others have written at the new one. */
+/** Enough readers that some still use the old leader after others have written to the new one. */
 const manyReaders = workloadConfig.parse({
   clients: 10,
   operations: { kind: 'register', reads: 0.97 },
@@ -21,24 +21,29 @@ export function fencing(patient: Patient, { cures }: Cause): Finding {
   const { own } = patient;
   const ownTwins = own.watch.liars.size === 0 ? own.watch.sameEpoch : null;
   if (ownTwins !== null) {
-    const evidence = [seen(`in its own run ${twinText(ownTwins)}`), ...without(cures)];
+    const evidence = [seen(`in the original run, ${twinText(ownTwins)}`), ...without(cures)];
     return finding('fencing', QUESTION, 'no', evidence, cures.map(remedyOf));
   }
   const paused = deposed(patient, 'pause');
   if (!paused.run.watch.isLed && !own.watch.isLed) {
     const why =
       patient.scenario.programs === undefined
-        ? 'nobody ever leads, so nobody has to be fenced off'
-        : 'no program tells the simulator that it leads, so only a rule can judge that';
+        ? 'no node ever becomes leader, so there is nothing to fence'
+        : 'the simulator cannot see which program is the leader, so write a rule to check ' +
+          'fencing';
     const text = `${why}: ${outcomeOf(paused.run)}`;
     return finding('fencing', QUESTION, 'does not apply', [seen(text)]);
   }
   const trials = [
-    { how: 'paused', comparison: paused },
-    { how: 'cut off', comparison: deposed(patient, 'isolate') },
+    { how: 'leader paused', comparison: paused },
+    { how: 'leader isolated', comparison: deposed(patient, 'isolate') },
   ];
   const evidence = trials.flatMap(({ how, comparison }) =>
-    evidenceOf(comparison, `${how}, ${overlapText(comparison)}`, 'with one that never comes back'),
+    evidenceOf(
+      comparison,
+      `${how}; ${overlapText(comparison)}`,
+      'with a leader that never returns',
+    ),
   );
   const twins = trials.flatMap(({ comparison }) => comparison.run.watch.sameEpoch ?? []);
   evidence.push(...twins.map((overlap) => seen(twinText(overlap))));
@@ -47,7 +52,7 @@ export function fencing(patient: Patient, { cures }: Cause): Finding {
     const remedies = harmful.flatMap(({ comparison }) => remediesOf(patient, comparison));
     return finding('fencing', QUESTION, 'no', evidence, distinct(remedies));
   }
-  // Only a leader that met its successor, in a run that says something, was fenced off.
+  // Fencing is shown only if two leaders overlapped and an invariant was exercised.
   const isShown = trials.some(
     ({ comparison: { run, result } }) => result === 'harmless' && run.watch.overlaps.length > 0,
   );
@@ -55,8 +60,8 @@ export function fencing(patient: Patient, { cures }: Cause): Finding {
 }
 
 /**
- * In the controls it is replaced as well, but there is nobody whom it could harm: it never goes on,
- * or neither nodes nor clients hear of it again.
+ * In the second control the leader is replaced too, but can do no harm: it never resumes, or it
+ * stays unreachable for both nodes and clients.
  */
 function deposed(patient: Patient, kind: 'pause' | 'isolate'): Comparison {
   const { retry } = patient.scenario;
@@ -81,18 +86,23 @@ function without(cures: Cause['cures']): Evidence[] {
 }
 
 function twinText({ old, fresh, freshEpoch }: Overlap): string {
-  return `${old} and ${fresh} led one epoch, ${freshEpoch}: nothing tells them apart`;
+  return (
+    `${old} and ${fresh} were both leader in epoch ${freshEpoch}, so the epoch cannot fence ` +
+    'either'
+  );
 }
 
 function overlapText({ run }: Comparison): string {
   const [overlap] = run.watch.overlaps;
-  if (overlap === undefined) return 'the leader met no successor';
+  if (overlap === undefined) return 'there were never two leaders at once';
   const { old, oldEpoch, fresh, freshEpoch, endedAfterMs } = overlap;
   const end =
-    endedAfterMs === null ? 'never noticed' : `noticed ${Math.round(endedAfterMs)} ms later`;
+    endedAfterMs === null
+      ? 'never stepped down'
+      : `stepped down ${Math.round(endedAfterMs)} ms later`;
   return (
-    `${old} believed to lead epoch ${oldEpoch} when ${fresh} began to lead epoch ${freshEpoch}, ` +
-    `and ${end}`
+    `${old} still acted as leader of epoch ${oldEpoch} when ${fresh} took over in epoch ` +
+    `${freshEpoch}, and ${end}`
   );
 }
 

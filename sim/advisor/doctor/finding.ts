@@ -1,30 +1,30 @@
-/** What the doctor says about one question of the specification's debug checklist. */
+/** The result of one check of `schism doctor`. */
 
 export interface Evidence {
-  /** Whether it was read in the scenario or seen in a run. */
+  /** Whether the evidence comes from reading the scenario or from running it. */
   readonly by: 'analysis' | 'run';
   readonly text: string;
 }
 
-/** `does not apply`: there is nothing of that kind in this scenario. */
+/** `does not apply`: the scenario has nothing that this check examines. */
 export type Answer = 'yes' | 'no' | 'unknown' | 'does not apply';
 
-/** What to change, and what became of the run that had failed when it was changed. */
+/** A suggested change, and the result of repeating the failing run with it. */
 export interface Remedy {
   readonly change: string;
-  /** Null: nothing that a run could show. */
+  /** Null if a run cannot test the change. */
   readonly outcome: string | null;
 }
 
 export interface Finding {
-  /** The six of the specification; `cause` only where the scenario's own run is violated. */
+  /** `cause` appears only if the original run has a violation. */
   readonly name:
     'quorum' | 'clocks' | 'partition' | 'fencing' | 'idempotency' | 'recovery' | 'cause';
-  /** In the words of the specification. */
+  /** The check's heading in the output. */
   readonly question: string;
   readonly answer: Answer;
   readonly evidence: readonly Evidence[];
-  /** Where the answer is no: each of them helps. */
+  /** Suggested changes, if the answer is no. */
   readonly remedies: readonly Remedy[];
 }
 

@@ -1,19 +1,19 @@
-/** Who decides together, and by quorums of what size: seldom all nodes of a cluster. */
+/** Finds the group of nodes that decides, which is often not the whole cluster, and its quorums. */
 import { factsOf, type ProtocolEntry, type Scenario } from '../../scenario/index.ts';
 import { calculateQuorum } from '../cluster.ts';
 
 export interface Group {
   readonly members: number;
-  /** "nodes", "copies of a key": of what there are so many. */
+  /** What `members` counts: "nodes", "replicas of a key". */
   readonly what: string;
-  /** The option that says so; null: all nodes decide. */
+  /** The option that defines the group, or null if all nodes decide. */
   readonly option: string | null;
 }
 
 type Options = Readonly<Record<string, unknown>>;
 
-/** Options that name who decides, where not all nodes do. */
-const lists = { acceptors: 'acceptors', members: 'members', directory: 'nodes of the directory' };
+/** Options that list the deciding nodes, with the noun for their members. */
+const lists = { acceptors: 'acceptors', members: 'members', directory: 'directory nodes' };
 
 /** The smallest group on which the data depends. */
 export function groupOf(entry: ProtocolEntry, scenario: Scenario): Group {
@@ -23,7 +23,7 @@ export function groupOf(entry: ProtocolEntry, scenario: Scenario): Group {
   if (typeof copies === 'number') {
     const { members } = chosen;
     const ring = Array.isArray(members) ? members.length : nodes;
-    return { members: Math.min(copies, ring), what: 'copies of a key', option: 'copies' };
+    return { members: Math.min(copies, ring), what: 'replicas of a key', option: 'copies' };
   }
   if (Array.isArray(groups)) {
     const sizes = groups.map((group: Options) => lengthOf(group['members'])).filter((n) => n > 0);
@@ -41,7 +41,7 @@ function lengthOf(list: unknown): number {
   return Array.isArray(list) ? list.length : 0;
 }
 
-/** Options whose quorums have to meet. */
+/** Pairs of options whose quorums must intersect. */
 const pairs = [
   ['read_quorum', 'write_quorum'],
   ['prepare_quorum', 'accept_quorum'],
@@ -53,7 +53,7 @@ export interface Quorums {
   readonly meet: boolean;
 }
 
-/** The two sorts of quorums that have to meet; null: the protocol has no such options. */
+/** Returns the two quorums that must intersect, or null if the protocol has no such options. */
 export function quorumsOf(entry: ProtocolEntry, scenario: Scenario): Quorums | null {
   const names = pairs.find((pair) => pair.every((name) => name in entry.optionsSchema.shape));
   if (names === undefined) return null;
@@ -65,7 +65,7 @@ export function quorumsOf(entry: ProtocolEntry, scenario: Scenario): Quorums | n
   return { names, sizes, meet: sizes[0] + sizes[1] > members };
 }
 
-/** Options with which they meet, changed as little as that takes; null: they do already. */
+/** Returns minimally changed options whose quorums intersect, or null if they already do. */
 export function meetingQuorums(entry: ProtocolEntry, scenario: Scenario): Options | null {
   const quorums = quorumsOf(entry, scenario);
   if (quorums === null || quorums.meet) return null;
@@ -80,7 +80,7 @@ export function meetingQuorums(entry: ProtocolEntry, scenario: Scenario): Option
   return { ...scenario.options, [one]: majority, [other]: majority };
 }
 
-/** All options in effect, under the names that a scenario has for them. */
+/** Returns the effective options, including defaults, under their snake_case names. */
 export function optionsOf(entry: ProtocolEntry, scenario: Scenario): Options {
   const chosen = entry.options(scenario.options, factsOf(scenario), scenario.mutants) as Options;
   const written = (name: string) =>

@@ -1,4 +1,4 @@
-/** Idempotency guaranteed? By counting effects where requests come twice and leaders crash. */
+/** The idempotency check: counts effects while messages are duplicated and the leader crashes. */
 import { PROGRAMS, workloadConfig } from '../../scenario/index.ts';
 import type { operationKinds, Scenario } from '../../scenario/index.ts';
 import { evidenceOf, remediesOf } from './blame.ts';
@@ -15,7 +15,7 @@ export function idempotency(patient: Patient): Finding {
   if (!patient.hasClients || scenario.protocol === PROGRAMS) {
     const text =
       scenario.protocol === PROGRAMS
-        ? 'the clients are programs of your own: a rule about what they show can say it'
+        ? 'the clients are your own programs, so write a rule to check idempotency'
         : `${scenario.protocol} has no clients`;
     return finding('idempotency', QUESTION, 'does not apply', [read(text)]);
   }
@@ -24,10 +24,10 @@ export function idempotency(patient: Patient): Finding {
   const evidence: Evidence[] = [
     read(
       required
-        ? `a retry carries its key, ${format}, remembered for ${window} s`
-        : 'idempotency.required is false: a retry is a new request',
+        ? `retries reuse the idempotency key ${format}, which is kept for ${window} s`
+        : 'idempotency.required is false, so each retry is a new request',
     ),
-    read(`a client may go on trying for ${longest} s`),
+    read(`a client may retry for up to ${longest} s`),
   ];
   const { operations } = patient.entry;
   const kind = operations === 'list-append' ? operations : 'counter';
@@ -38,8 +38,8 @@ export function idempotency(patient: Patient): Finding {
   evidence.push(
     ...evidenceOf(
       comparison,
-      `${isCounted ? kind : plain} operations, one message in ten twice, one in twenty lost, ` +
-        (comparison.run.watch.isLed ? 'and a crash of the leader' : 'and no leader to crash'),
+      `${isCounted ? kind : plain} operations with duplicated and lost messages ` +
+        (comparison.run.watch.isLed ? 'and a leader crash' : '(no leader to crash)'),
       'with every request sent once',
     ),
   );
@@ -50,13 +50,13 @@ export function idempotency(patient: Patient): Finding {
     return finding('idempotency', QUESTION, 'no', evidence, remedies);
   }
   const once = run.measured.verdicts.find(({ id }) => id === EXACTLY_ONCE);
-  // Of a register no effect can be counted; its checker sees a value that comes back.
+  // A register's effects cannot be counted, but its checker notices an old value that reappears.
   const isTested =
     result === 'harmless' && run.measured.updates > 0 && (!isCounted || once?.outcome === 'holds');
   return finding('idempotency', QUESTION, isTested ? 'yes' : 'unknown', evidence);
 }
 
-/** With doubled messages and retries; its control has the same losses and the same crash. */
+/** Runs with duplicates and retries. The control has the same message loss and the same crash. */
 function doubled(patient: Patient, kind: (typeof operationKinds)[number]): Comparison {
   const { scenario, entry } = patient;
   const clients = Math.max(2, Math.min(5, scenario.workload?.clients ?? 3));
@@ -82,13 +82,13 @@ function doubled(patient: Patient, kind: (typeof operationKinds)[number]): Compa
   ]);
 }
 
-/** Keys, or a longer memory for them, where no run has shown what their lack does. */
+/** Suggests idempotency keys or a longer deduplication window, if no run found another fix. */
 function rememberedLonger(patient: Patient, { run }: Comparison, longest: number) {
   const { retry } = run.scenario;
   const window = Math.max(longest, retry.idempotency.dedup_window_seconds);
   const idempotency = { ...retry.idempotency, dedup_window_seconds: window };
   const longer = {
-    text: `set retry.idempotency.dedup_window_seconds to ${window}: as long as a client may try`,
+    text: `set retry.idempotency.dedup_window_seconds to ${window}, to cover all retries`,
     scenario: { ...run.scenario, retry: { ...retry, idempotency } },
   };
   const { entry } = patient;
@@ -99,7 +99,7 @@ function rememberedLonger(patient: Patient, { run }: Comparison, longest: number
   }));
 }
 
-/** All attempts of an operation, their delays at their longest. */
+/** The worst-case duration of all attempts of one operation. */
 function longestRetrySeconds({ retry }: Scenario): number {
   const { max_attempts: attempts, initial_delay_ms: first, max_delay_ms: most } = retry;
   const { multiplier, jitter_factor: jitter, attempt_timeout_ms: timeout = 1000 } = retry;

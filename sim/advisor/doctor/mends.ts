@@ -1,9 +1,9 @@
-/** What somebody could have done about nodes that fail, as changes of a scenario. */
+/** Recovery actions for failed nodes, as changes to a scenario. */
 import { timelineEntry, type Scenario } from '../../scenario/index.ts';
 import type { Change } from './changes.ts';
 import type { Patient } from './patient.ts';
 
-/** Nodes that stay down are started again; nodes that lost their disks had not lost them. */
+/** Restarts the nodes that stay down, and lets wiped nodes keep their disks. */
 export function mends({ scenario, own, course }: Patient): Change[] {
   const { stayedDown, lastFaultMs, wiped } = own.watch;
   const found: Change[] = [];
@@ -11,7 +11,7 @@ export function mends({ scenario, own, course }: Patient): Change[] {
     const at = `${Math.ceil(lastFaultMs + course.from / 6)}ms`;
     const nodes = stayedDown.join(' and ');
     found.push({
-      text: `start ${nodes} again: add { at: ${at}, heal: nodes } to faults`,
+      text: `restart ${nodes}: add { at: ${at}, heal: nodes } to faults`,
       culprit: `${nodes} staying down`,
       about: 'faults',
       scenario: {
@@ -23,7 +23,7 @@ export function mends({ scenario, own, course }: Patient): Change[] {
   if (wiped.size > 0) {
     const nodes = [...wiped].join(' and ');
     found.push({
-      text: `never let ${nodes} come back without the disk: let a new node take that place`,
+      text: `never restart ${nodes} with an empty disk; add a new node instead`,
       culprit: `the loss of the disk of ${nodes}`,
       about: 'faults',
       scenario: withDisks(scenario),
@@ -32,7 +32,7 @@ export function mends({ scenario, own, course }: Patient): Change[] {
   return found;
 }
 
-/** The same crashes, after which the disks are as they were. */
+/** Replaces every wipe with a plain crash. */
 function withDisks(scenario: Scenario): Scenario {
   return {
     ...scenario,

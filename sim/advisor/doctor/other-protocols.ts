@@ -1,15 +1,16 @@
-/** Other protocols for the same cluster, clients and faults, when one cannot keep a promise. */
+/** Suggests other protocols for the same cluster, clients and faults. */
 import type { ProtocolEntry, Scenario } from '../../scenario/index.ts';
 import type { Change, Watched } from './changes.ts';
 import type { Patient } from './patient.ts';
 
-/** Those that promise what was violated, or that are made for nodes that lie. */
+/** Tries the protocols that guarantee the violated invariant, or that tolerate Byzantine nodes. */
 export function withOtherProtocols(
   { catalogue }: Patient,
   { scenario, entry, watch }: Watched,
   violated: string,
 ): Change[] {
-  const lacks = watch.liars.size > 0 ? 'believes liars' : 'does not promise it';
+  const lacks =
+    watch.liars.size > 0 ? 'does not tolerate Byzantine nodes' : 'does not guarantee the invariant';
   const change = (other: ProtocolEntry, why: string): Change => ({
     text: `use the protocol ${other.name}, not ${entry.name}: ${why}`,
     culprit: `the protocol ${entry.name}, which ${lacks}`,
@@ -18,16 +19,16 @@ export function withOtherProtocols(
   });
   const others = [...catalogue.protocols.values()].filter(({ name }) => name !== entry.name);
   if (watch.liars.size > 0) {
-    // What a protocol's liars can say of its certificates is known where there are any.
+    // Only Byzantine fault-tolerant protocols define `lies`.
     const made = others.filter(({ lies }) => lies !== undefined && entry.lies === undefined);
-    return made.map((other) => change(other, 'it is made for nodes that lie'));
+    return made.map((other) => change(other, 'it tolerates Byzantine nodes'));
   }
   return others
     .filter((other) => other.operations === entry.operations && promises(other, violated))
-    .map((other) => change(other, `it promises ${violated}`));
+    .map((other) => change(other, `it guarantees ${violated}`));
 }
 
-/** What is at least as strong as a level of what clients see. */
+/** For each consistency level, the levels that are at least as strong. */
 const stronger: Readonly<Record<string, readonly string[]>> = {
   linearizable: ['linearizable'],
   serializable: ['linearizable'],
@@ -42,7 +43,7 @@ function promises(entry: ProtocolEntry, violated: string): boolean {
   return group === 'history' && stronger[level]?.includes(entry.consistency) === true;
 }
 
-/** The same, as far as the other one knows of it. */
+/** Ports the scenario to another protocol, and keeps the options that it accepts. */
 function movedTo(entry: ProtocolEntry, scenario: Scenario, violated: string): Scenario {
   const {
     initial: _initial,

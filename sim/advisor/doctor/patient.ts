@@ -1,4 +1,4 @@
-/** The scenario under examination, and the runs that are made of it. */
+/** Runs the scenario under diagnosis, and variants of it. */
 import { assert, type PrefixFailure } from '../../engine/index.ts';
 import {
   chosenIds,
@@ -19,25 +19,25 @@ export interface Examined {
   readonly watch: Watch;
   /** Steps of the schedule that could not be performed. */
   readonly missed: readonly PrefixFailure[];
-  /** The invariant that is violated; null: none is. */
+  /** The id of the violated invariant, or null. */
   readonly violated: string | null;
-  /** How many invariants were put to the test and held. */
+  /** The number of invariants that were exercised and held. */
   readonly held: number;
-  /** It came to its end: what did not happen in it does not happen. */
+  /** False if the event limit ended the run early. */
   readonly isComplete: boolean;
 }
 
-/** When a fault that is added begins and ends, and the run ends; milliseconds. */
+/** When an added fault starts and ends, and when the run ends, in milliseconds. */
 export interface Course {
   readonly from: number;
   readonly to: number;
   readonly end: number;
 }
 
-/** Some errors make a cluster talk without end; what so many events do not show is unknown. */
+/** Limits each variant, because some bugs make a cluster send messages forever. */
 const MOST_EVENTS = 40_000;
 
-/** The schedule of the scenario asks for something that cannot be done: nothing can be examined. */
+/** A step of the scenario's schedule cannot be performed, so no check can run. */
 export class ImpossibleStep extends Error {
   readonly step: number;
 
@@ -53,13 +53,13 @@ export class Patient {
   readonly catalogue: Catalogue;
   readonly seed: string;
   readonly course: Course;
-  /** Events of all runs so far: what an examination has cost, the same on every machine. */
+  /** The number of events in all runs so far. Budgets use it because it is deterministic. */
   spent = 0;
   private ownRun: Examined | null = null;
 
   constructor(scenario: Scenario, catalogue: Catalogue, seed: string) {
     const entry = catalogue.protocols.get(scenario.protocol);
-    assert(entry !== undefined, 'a scenario that can be used names a protocol that there is');
+    assert(entry !== undefined, 'a valid scenario names a known protocol');
     this.scenario = scenario;
     this.entry = entry;
     this.catalogue = catalogue;
@@ -68,7 +68,7 @@ export class Patient {
     this.course = { from: 6 * unit, to: 14 * unit, end: 24 * unit };
   }
 
-  /** The scenario as it is. Throws when its schedule cannot be performed. */
+  /** The run of the unchanged scenario. Throws if its schedule cannot be performed. */
   get own(): Examined {
     if (this.ownRun !== null) return this.ownRun;
     const own = this.perform(this.scenario, this.seed, true);
@@ -78,19 +78,18 @@ export class Patient {
     return own;
   }
 
-  /** The scenario's network without partitions by chance and without liars. */
+  /** The scenario's network without random partitions and Byzantine nodes. */
   get calmNetwork(): Scenario['network_assumptions'] {
     return { ...this.scenario.network_assumptions, partition_probability: 0, byzantine: false };
   }
 
-  /** Whether this protocol has clients, so that somebody can be served. */
   get hasClients(): boolean {
     return this.entry.create([]).client !== undefined || this.catalogue.defaultClient !== null;
   }
 
   /**
-   * The same protocol, cluster, options and mutants, with other faults: each begins at `from` and
-   * ends at `to`. Neither the scenario's script nor its own faults happen.
+   * Returns the scenario with `faults` in place of its own faults, schedule and initial state. Each
+   * fault lasts from `course.from` to `course.to`.
    */
   variant(
     faults: readonly (Fault & { readonly for?: string })[],
@@ -114,13 +113,13 @@ export class Patient {
     };
   }
 
-  /** What a run of this scenario is held to. */
+  /** The ids of the invariants that a run of `scenario` checks. */
   invariantsOf(scenario: Scenario): readonly string[] {
     const entry = this.catalogue.protocols.get(scenario.protocol) ?? this.entry;
     return chosenIds(scenario, entry, this.catalogue);
   }
 
-  /** Runs another scenario. A step that has become impossible is left out. */
+  /** Runs a variant. Schedule steps that have become impossible are skipped. */
   run(scenario: Scenario, seed = this.seed): Examined {
     const own = 2 * (this.ownRun?.measured.events ?? 0);
     const most = Math.min(scenario.max_events, Math.max(MOST_EVENTS, own));
@@ -140,7 +139,7 @@ export class Patient {
   }
 }
 
-/** The same script; it notes what cannot be performed, and goes on unless it is strict. */
+/** Records impossible schedule steps in `missed`. They end the run only if `isStrict`. */
 function noting(prepared: Prepared, missed: PrefixFailure[], isStrict: boolean): Prepared {
   const prefix = prepared.prefix.map((perform, step): Prepared['prefix'][number] => (world) => {
     const reason = perform(world);
@@ -152,12 +151,12 @@ function noting(prepared: Prepared, missed: PrefixFailure[], isStrict: boolean):
 
 const someClients = workloadConfig.parse({});
 
-/** So many that one of them is with whoever should not serve any more. */
+/** Enough clients that one is likely to be connected to a stale leader. */
 function clientCount({ clients }: { readonly clients: number }): number {
   return Math.max(5, clients);
 }
 
-/** A time in which the protocol notices a failure: from its options, else from the latency. */
+/** Estimates the failure detection time from the protocol's timeouts and the latency. */
 function unitMs(scenario: Scenario): number {
   const { latencyMs, syncMs } = factsOf(scenario);
   const written = Object.entries(scenario.options)
@@ -167,26 +166,26 @@ function unitMs(scenario: Scenario): number {
   return Math.ceil(Math.max(150, 10 * (latencyMs + syncMs), ...written));
 }
 
-/** The same, with no more events than it takes to see whether it goes as far as this one did. */
+/** Limits the events to about twice those of an earlier run, enough to reproduce its violation. */
 export function asFarAs(scenario: Scenario, { measured }: Examined): Scenario {
   return { ...scenario, max_events: Math.min(scenario.max_events, 2 * measured.events + 1000) };
 }
 
-/** The same scenario, held to these invariants and to no others. */
+/** Returns the scenario with only these invariants. */
 export function heldTo(scenario: Scenario, invariants: readonly string[]): Scenario {
   const { consistency_requirement: _, ...rest } = scenario;
   return { ...rest, invariants: [...invariants] };
 }
 
-/** How a run went, in words. */
+/** Describes the result of a run. */
 export function outcomeOf({ measured, held, isComplete }: Examined): string {
   if (measured.violation !== null) return measured.violation;
-  if (held === 0) return 'no invariant was put to the test';
-  const end = isComplete ? '' : `, as far as ${measured.events} events show`;
+  if (held === 0) return 'no invariant was exercised';
+  const end = isComplete ? '' : `, but the run was stopped after ${measured.events} events`;
   return held === 1 ? `the only invariant held${end}` : `all ${held} invariants held${end}`;
 }
 
-/** The same without the sentence of the violation, where another answer has it. */
+/** Like `outcomeOf`, but omits the violation's message, which another finding prints. */
 export function endOf(run: Examined): string {
   return run.violated === null ? outcomeOf(run) : `${run.violated} is violated`;
 }

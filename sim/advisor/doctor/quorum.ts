@@ -1,4 +1,4 @@
-/** Quorum size correct? By the rules, by the options, and by counting copies of what is decided. */
+/** The quorum check: cluster size against f, quorum sizes, and the copies of committed entries. */
 import { brokenRules, factsOf, PROGRAMS } from '../../scenario/index.ts';
 import { calculateQuorum } from '../cluster.ts';
 import type { Cause } from './cause.ts';
@@ -29,7 +29,7 @@ export function quorum(patient: Patient, { cures, well }: Cause): Finding {
   const { own, scenario, entry } = patient;
   if (scenario.protocol === PROGRAMS) {
     const text =
-      'programs agree, if at all, in ways of their own: rules can judge what comes of it';
+      'the simulator cannot see the quorums of programs, so write a rule to check their results';
     return finding('quorum', QUESTION, 'does not apply', [read(text)]);
   }
   const subject = { scenario, entry, watch: own.watch };
@@ -39,7 +39,7 @@ export function quorum(patient: Patient, { cures, well }: Cause): Finding {
   const evidence: Evidence[] = [...size.evidence];
   if (quorums !== null) {
     const [one, other] = quorums.names.map((name, i) => `${name} ${quorums.sizes[i]}`);
-    const meet = quorums.meet ? 'always meet' : 'need not meet';
+    const meet = quorums.meet ? 'always intersect' : 'may not intersect';
     const group = what === 'nodes' ? members : `${members} ${what}`;
     evidence.push(read(`${one} and ${other} of ${group} ${meet}`));
   }
@@ -65,21 +65,23 @@ export function quorum(patient: Patient, { cures, well }: Cause): Finding {
 
 const QUESTION = 'Quorum size correct (n/2 + 1)?';
 
-/** A run with the same quorums and without the error. Another protocol has other quorums. */
+/**
+ * Picks a run with the same quorums but without the bug. Another protocol would have other quorums.
+ */
 function controlOf(patient: Patient, well: Cause['well']): { how: string; run: Examined } {
   const { own, scenario } = patient;
-  if (well === null) return { how: 'its own run', run: own };
+  if (well === null) return { how: 'original run', run: own };
   if (well.change.about !== 'protocol') {
-    return { how: `its own run with ${well.change.culprit} changed`, run: well.run };
+    return { how: `original run with ${well.change.culprit} changed`, run: well.run };
   }
   const rest = patient.invariantsOf(scenario).filter((id) => id !== own.violated);
   return {
-    how: `its own run, apart from ${own.violated}`,
+    how: `original run, ignoring ${own.violated}`,
     run: patient.run(heldTo(scenario, rest)),
   };
 }
 
-/** Whether so many nodes survive what is written down, and what the scenario does to them. */
+/** Checks the group size against the declared f and the Byzantine nodes seen in the run. */
 function sizeOf({ scenario, entry, own }: Patient) {
   const { failureTolerance, byzantine } = factsOf(scenario);
   const { members, what } = groupOf(entry, scenario);
@@ -94,13 +96,15 @@ function sizeOf({ scenario, entry, own }: Patient) {
     return { isWrong: false, evidence: [read(text)] };
   }
   const evidence: Evidence[] = broken.map(({ sentence }) => read(sentence));
-  if (what !== 'nodes')
-    evidence.push(read(`there are ${members} ${what}: the others do not count`));
-  if (liars > 0) evidence.push(seen(`${[...own.watch.liars].join(' and ')} lied in its own run`));
+  if (what !== 'nodes') evidence.push(read(`only the ${members} ${what} count towards a quorum`));
+  if (liars > 0)
+    evidence.push(
+      seen(`${[...own.watch.liars].join(' and ')} sent Byzantine messages in the original run`),
+    );
   return { isWrong: true, evidence };
 }
 
-/** On how many nodes decisions were, where a majority has to have them. */
+/** Reports how many nodes held each entry when it was committed, and whether that is too few. */
 function copiesOf({ scenario, entry }: Patient, { watch }: Examined) {
   const { fewestCopies, decided, hasElectorates } = watch;
   if (decided === 0 || fewestCopies === Infinity || hasElectorates) return null;
@@ -109,17 +113,17 @@ function copiesOf({ scenario, entry }: Patient, { watch }: Examined) {
   const areFew =
     byMajority.includes(entry.name) && isFlexible !== true && fewestCopies < calculateQuorum(nodes);
   const text =
-    `what was decided (${plural(decided, 'position')}) was in the logs of at least ` +
-    `${fewestCopies} of ${nodes} nodes when a node first knew of it`;
+    `every committed entry (${plural(decided, 'log position')}) was on at least ${fewestCopies} ` +
+    `of ${nodes} nodes when it was committed`;
   return { areFew, text };
 }
 
-/** Each change with a run of the scenario that has it; one that still fails is no remedy. */
+/** Tries each change, and drops those whose run still fails. */
 function remediesOf(patient: Patient, changes: readonly Change[]): Remedy[] {
   return changes.flatMap(({ text, scenario }) => {
     const run = patient.run(scenario);
     const copies = copiesOf(patient, run);
-    // Where a liar's message is not even sent any more, nothing is shown about liars.
+    // If the change makes a Byzantine step impossible, the run proves nothing about tolerating it.
     const isSpoilt = run.missed.length > 0 && patient.own.watch.liars.size > 0;
     if (run.violated !== null || copies?.areFew === true || isSpoilt) return [];
     return [{ change: text, outcome: outcomeOf(run) }];

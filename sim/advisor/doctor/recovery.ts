@@ -1,4 +1,4 @@
-/** Recovery procedure documented? By what the scenario says, and by who is served afterwards. */
+/** The recovery check: is there a description, and are clients served after the last fault? */
 import type { Cause } from './cause.ts';
 import {
   finding,
@@ -22,38 +22,39 @@ export function recovery(patient: Patient, { well }: Cause): Finding {
   const evidence: Evidence[] = [
     read(
       isDocumented
-        ? `its description has ${words} words${lesson === undefined ? '' : ', and it has a lesson'}`
-        : 'it has no description: say what helps, and who does it',
+        ? `the scenario has a description of ${words} ` +
+            `words${lesson === undefined ? '' : ', and a lesson'}`
+        : 'the scenario has no description',
     ),
   ];
   const remedies: Remedy[] = [];
   if (!isDocumented) {
-    const change = 'add a description that says what helps after these faults, and who does it';
+    const change = 'add a description that explains how to recover from these faults';
     remedies.push({ change, outcome: null });
   }
   if (own.watch.stayedDown.length > 0) {
     const nodes = own.watch.stayedDown.join(' and ');
     const isWhole = own.violated === null && own.isComplete;
-    const why = isWhole ? ': nothing starts them again' : ' of its own run';
+    const why = isWhole ? ', because nothing restarts them' : ' of the original run';
     evidence.push(seen(`${nodes} stayed down until the end${why}`));
   }
-  // What a violation has cut short shows nothing; what cures it goes on.
+  // A violation ends the run early, so use the run with the fix instead.
   const shown = own.violated === null ? own : well?.run;
-  if (own.violated !== null) evidence.push(seen(`its own run: ${endOf(own)}`));
-  if (own.watch.faults.size === 0) evidence.push(seen('its own run met no fault'));
+  if (own.violated !== null) evidence.push(seen(`original run: ${endOf(own)}`));
+  if (own.watch.faults.size === 0) evidence.push(seen('the original run had no faults'));
   else if (shown !== undefined && shown.measured.served.length + shown.measured.unserved > 0) {
     evidence.push(seen(servedText(shown, shown !== own)));
   }
   const isServed = shown === undefined || isRecovered(patient, shown);
   if (!isServed) {
-    for (const { text, scenario: mended } of mends(patient)) {
-      const run = patient.run(mended);
+    for (const { text, scenario: changed } of mends(patient)) {
+      const run = patient.run(changed);
       if (isRecovered(patient, run))
         remedies.push({ change: text, outcome: servedText(run, false) });
     }
   }
   if (isDocumented && !own.isComplete) {
-    evidence.push(seen('max_events ended its own run early'));
+    evidence.push(seen('max_events ended the original run early'));
     return finding('recovery', QUESTION, 'unknown', evidence);
   }
   const isGood = isDocumented && isServed;
@@ -70,8 +71,8 @@ function isRecovered({ hasClients, scenario }: Patient, run: Examined): boolean 
 }
 
 function servedText(run: Examined, isCured: boolean): string {
-  const cured = isCured ? 'without the error, ' : '';
+  const cured = isCured ? 'with the fix, ' : '';
   const since = Math.round(run.watch.lastFaultMs);
   const served = plural(servedAfter(run), 'operation');
-  return `${cured}after the last fault (${since} ms) ${served} were served`;
+  return `${cured}${served} succeeded after the last fault (at ${since} ms)`;
 }

@@ -1,39 +1,43 @@
-/** Watches a run: who leads, on how many nodes decisions are, what the network drops. */
+/** Observes a run: leaders, copies of committed entries, faults and dropped messages. */
 import type { EventRecord, FaultAction, Observation } from '../../engine/index.ts';
 import type { SendRecord, World, WorldView } from '../../engine/index.ts';
 import type { RunObserver } from '../../trace/index.ts';
 import { familyOf } from '../../faults/index.ts';
 import { cuts } from './families.ts';
 
-/** Two nodes that believed to lead at one time. */
+/** Two nodes that acted as leader at the same time. */
 export interface Overlap {
   readonly old: string;
   readonly oldEpoch: number;
   readonly fresh: string;
   readonly freshEpoch: number;
-  /** How long it took until the old one no longer did, in milliseconds; null: it never ceased. */
+  /** The time until the old leader stepped down, in milliseconds, or null if it never did. */
   endedAfterMs: number | null;
   readonly sinceMs: number;
 }
 
 export class Watch implements RunObserver {
   readonly overlaps: Overlap[] = [];
-  /** Two nodes led one epoch. */
+  /** Two leaders in the same epoch. */
   sameEpoch: Overlap | null = null;
-  /** Whether anybody ever led. */
+  /** Whether any node ever became leader. */
   isLed = false;
-  /** The fewest nodes that had a position in their log when somebody first knew it decided. */
+  /**
+   * The smallest number of nodes that held a log position when it was first known to be decided.
+   */
   fewestCopies = Infinity;
   decided = 0;
-  /** Voters are not all nodes, so that copies say nothing about quorums of all. */
+  /**
+   * True if only some nodes vote. `fewestCopies` then cannot be compared with a majority of all.
+   */
   hasElectorates = false;
   readonly faults = new Map<string, number>();
-  /** Messages that cuts dropped. */
+  /** The number of messages that partitions dropped. */
   cutMessages = 0;
   lastFaultMs = 0;
-  /** Nodes that have lied. */
+  /** Nodes that have been Byzantine. */
   readonly liars = new Set<string>();
-  /** The most nodes that were down or paused at a time. */
+  /** The largest number of nodes that were down or paused at once. */
   mostDown = 0;
   /** Nodes that lost their disks. */
   readonly wiped = new Set<string>();
@@ -58,7 +62,7 @@ export class Watch implements RunObserver {
   onFault(done: FaultAction): void {
     const { kind, nodes, message } = done;
     this.faults.set(kind, (this.faults.get(kind) ?? 0) + 1);
-    // Who lies does so until it is stopped: each lie is not another fault.
+    // A node stays Byzantine until it is healed, so a single lie is not a new fault.
     if (kind !== 'lie') this.lastFaultMs = (this.world?.now ?? 0) / 1000;
     const stopped = this.world?.nodes.filter(({ status }) => status !== 'up').length ?? 0;
     this.mostDown = Math.max(this.mostDown, stopped);
@@ -71,7 +75,7 @@ export class Watch implements RunObserver {
     }
   }
 
-  /** How many cuts of the network there were. */
+  /** The number of partitions. */
   get cutCount(): number {
     return cuts.reduce((sum, kind) => sum + (this.faults.get(kind) ?? 0), 0);
   }
@@ -82,7 +86,7 @@ export class Watch implements RunObserver {
     return nodes.flatMap(({ status }, node) => (status === 'down' ? [nodeIds[node] ?? ''] : []));
   }
 
-  /** Programs have names of their own. */
+  /** The nodes' ids. Programs are not named n1, n2, … */
   get nodeIds(): readonly string[] {
     return this.world?.nodeIds ?? [];
   }
@@ -126,7 +130,10 @@ export class Watch implements RunObserver {
     this.leading.set(node, epoch);
   }
 
-  /** A node counts with the longest log that it ever had: to lose entries is another error. */
+  /**
+   * Counts each node with the longest log that it ever had, because losing entries is a different
+   * bug.
+   */
   private lookAtLog(node: number, { log, decided, electorates }: Observation): void {
     const all = this.world?.nodes.length ?? 0;
     if (electorates !== undefined) {

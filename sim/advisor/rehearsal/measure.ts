@@ -1,34 +1,34 @@
-/** One run of a rehearsal, measured: what its clients had of it. */
+/** Measures one simulated run from the clients' point of view. */
 import type { Command, Observer, SendRecord } from '../../engine/index.ts';
 import { Recorder, type ClientHistory } from '../../history/index.ts';
 import type { Prepared } from '../../scenario/index.ts';
 import { runScenario, type RunObserver } from '../../trace/index.ts';
 
-/** A success: when its client first asked, and when it had the answer, in milliseconds. */
+/** A successful operation: the times of its first attempt and of its reply, in milliseconds. */
 interface Served {
   readonly invokedMs: number;
   readonly answeredMs: number;
 }
 
 export interface Measured {
-  /** In the order of their answers. */
+  /** Sorted by reply time. */
   readonly served: readonly Served[];
-  /** Successes that did more than read. */
+  /** The number of successful operations that were not reads. */
   readonly updates: number;
-  /** Operations that ended without success, or had not ended. */
+  /** The number of operations that failed or were still in flight. */
   readonly unserved: number;
-  /** Messages between nodes. */
+  /** The number of messages between nodes. */
   readonly messages: number;
-  /** Faults that found somebody to happen to. */
+  /** The number of faults that had a target and were injected. */
   readonly faults: number;
   readonly endMs: number;
   readonly events: number;
   readonly verdicts: readonly { readonly id: string; readonly outcome: string }[];
-  /** What the violated invariant says; null: none is violated. */
+  /** The violated invariant and its message, or null. */
   readonly violation: string | null;
 }
 
-/** Runs to the end; it must be freshly prepared, with a recorder. */
+/** Runs `prepared` to its end. It must not have started yet, and must record a history. */
 export function measure(prepared: Prepared, more: readonly RunObserver[] = []): Measured {
   const { nodes } = prepared.world;
   let messages = 0;
@@ -80,19 +80,19 @@ function servedOf(history: ClientHistory): Served[] {
     .toSorted((a, b) => a.answeredMs - b.answeredMs);
 }
 
-/** The smallest value that at least this share of them does not exceed; null for none. */
+/** The nearest-rank percentile for a `share` between 0 and 1, or null if there are no values. */
 export function percentile(values: readonly number[], share: number): number | null {
   const sorted = values.toSorted((a, b) => a - b);
   return sorted[Math.max(0, Math.ceil(share * sorted.length) - 1)] ?? null;
 }
 
-/** A time in which nobody had an answer, in milliseconds. */
+/** An interval without a successful reply, in milliseconds. */
 interface Gap {
   readonly from: number;
   readonly to: number;
 }
 
-/** The pauses between one success and the next, and from the last one to the end. */
+/** The gaps between consecutive successes, and from the last success to the end of the run. */
 function gapsOf({ served, endMs }: Measured): Gap[] {
   return served.map(({ answeredMs }, i) => ({
     from: answeredMs,
@@ -101,8 +101,8 @@ function gapsOf({ served, endMs }: Measured): Gap[] {
 }
 
 /**
- * The share of the time, from the first success on, in which the service was not interrupted: no
- * pause longer than `patienceMs`. 0 when there was no success.
+ * The share of time after the first success that lies outside gaps longer than `patienceMs`.
+ * Returns 0 if nothing succeeded.
  */
 export function availability(measured: Measured, patienceMs: number): number {
   const gaps = gapsOf(measured);
@@ -116,8 +116,8 @@ export function availability(measured: Measured, patienceMs: number): number {
 }
 
 /**
- * The longest pause that touches a time; 0: there was none. An operation that was in flight when
- * the time began ends no pause: its answer may have been sent before the fault.
+ * The longest gap that overlaps an interval, or 0. An operation that was in flight at `from` does
+ * not end a gap, because its reply may have been sent before the fault.
  */
 export function longestPause(measured: Measured, from: number, to: number): number {
   const served = measured.served.filter((one) => one.answeredMs <= from || one.invokedMs >= from);
@@ -125,7 +125,7 @@ export function longestPause(measured: Measured, from: number, to: number): numb
   return Math.max(0, ...touching.map((gap) => gap.to - gap.from));
 }
 
-/** Operations that began and succeeded within a time. */
+/** Counts the operations that started and succeeded within an interval. */
 export function servedWithin({ served }: Measured, from: number, to: number): number {
   return served.filter(({ invokedMs, answeredMs }) => invokedMs >= from && answeredMs <= to).length;
 }

@@ -1,4 +1,4 @@
-/** Puts a recommendation to the test in the simulator, and each of its failure scenarios. */
+/** Simulates a recommendation, in normal operation and in each of its failure scenarios. */
 import { catalogue } from '../../registry/index.ts';
 import { assert } from '../../engine/index.ts';
 import { loadScenario, prepare, type Scenario, type ScenarioInput } from '../../scenario/index.ts';
@@ -11,23 +11,23 @@ import { ownStage, stageOf, type Stage } from './stages.ts';
 import { consistencyOf, figuresOf, recoveryOf } from './summary.ts';
 import type { Consistency, Figures, Recovery } from './summary.ts';
 
-/** What became of one failure scenario. */
+/** The result of one failure scenario. */
 interface Rehearsed extends Figures, Recovery {
   readonly scenario: string;
   readonly promise: Trial['promise'];
   readonly consistency: Consistency;
-  /** For pictures: of the first run; `times` null: it takes no fault. */
+  /** The first run, for charts. `times` is null if the scenario injects no fault. */
   readonly sample: { readonly measured: Measured; readonly times: Times | null };
 }
 
 export interface Rehearsal {
-  /** Its name in the registry. */
+  /** The protocol's name in the registry. */
   readonly protocol: string;
-  /** How many nodes took part: of a large cluster a smaller one is rehearsed. */
+  /** The number of simulated nodes. A large cluster is scaled down. */
   readonly nodes: number;
-  /** Whether they had the configuration that is recommended, all of its numbers. */
+  /** Whether the simulation used exactly the recommended configuration. */
   readonly isExact: boolean;
-  /** In what the rehearsal is simpler than the advice, as sentences. */
+  /** The ways in which the simulation differs from the advice. */
   readonly remarks: readonly string[];
   readonly runs: number;
   readonly seed: string;
@@ -40,19 +40,19 @@ export interface Rehearsal {
 
 export interface RehearsalOptions {
   readonly seed: string;
-  /** Runs of each scenario: seeds are `<seed>-1`, `<seed>-2`, … */
+  /** The number of runs per scenario. Their seeds are `<seed>-1`, `<seed>-2`, … */
   readonly runs: number;
-  /** Documented errors that the protocol is given: what would an implementation with them do? */
+  /** Known bugs to inject into the protocol. */
   readonly mutants?: readonly string[];
 }
 
-/** How many runs are over. */
+/** The number of finished runs, and the total. */
 export interface RehearsalProgress {
   readonly done: number;
   readonly of: number;
 }
 
-/** Why the protocol cannot be given these errors here, as sentences; none: it can. */
+/** Returns the reasons why these mutants cannot be injected, if any. */
 export function mutantProblems(asked: Advice, mutants: readonly string[]): readonly string[] {
   const { advice } = rehearsable(asked);
   const loaded = load({
@@ -62,7 +62,7 @@ export function mutantProblems(asked: Advice, mutants: readonly string[]): reado
   return loaded.ok ? [] : loaded.problems.map(({ message }) => message);
 }
 
-/** Runs to the end; the same advice and options give the same result. */
+/** Runs the whole simulation. The same advice and options give the same result. */
 export function rehearse(advice: Advice, options: RehearsalOptions): Rehearsal {
   const runs = rehearsing(advice, options);
   let step = runs.next();
@@ -70,7 +70,7 @@ export function rehearse(advice: Advice, options: RehearsalOptions): Rehearsal {
   return step.value;
 }
 
-/** The same, with a pause before each run. */
+/** Yields before each run, so that the caller can show progress or stop. */
 export function* rehearsing(
   asked: Advice,
   { runs, seed, mutants = [] }: RehearsalOptions,
@@ -78,7 +78,7 @@ export function* rehearsing(
   const { advice, isExact, remarks } = rehearsable(asked);
   const { failures, acting } = advice;
   const own = ownStage(advice);
-  // Where the loss of nodes is tried among replicated groups, operations are measured there, too.
+  // If failures are simulated with replicated groups, normal operation is measured with them too.
   const usual = stageOf(own, failures.find(({ trial }) => trial.where !== undefined)?.trial ?? {});
   let done = 0;
   function* play(stage: Stage, input: ScenarioInput): Generator<RehearsalProgress, Measured[]> {
@@ -115,7 +115,7 @@ export function* rehearsing(
     remarks: [
       ...remarks,
       ...(usual === own ? [] : [inTwoParts(own, usual)]),
-      ...(mutants.length === 0 ? [] : [`the protocol has the errors ${mutants.join(', ')}`]),
+      ...(mutants.length === 0 ? [] : [`injected bugs: ${mutants.join(', ')}`]),
     ],
     runs,
     seed,
@@ -129,8 +129,8 @@ export function* rehearsing(
 }
 
 /**
- * `passed`: every promise was kept. `failed`: one was not. `inconclusive`: a fault found nobody, an
- * invariant was not put to the test, or the recommended configuration was too large for it.
+ * `passed`: every guarantee held. `failed`: one was violated. `inconclusive`: a fault had no
+ * target, an invariant was not exercised, or the configuration had to be scaled down.
  */
 export function verdictOf(rehearsal: Rehearsal): 'passed' | 'failed' | 'inconclusive' {
   const { steady, failures, isExact } = rehearsal;
@@ -142,11 +142,11 @@ export function verdictOf(rehearsal: Rehearsal): 'passed' | 'failed' | 'inconclu
   return isTested ? 'passed' : 'inconclusive';
 }
 
-/** A scenario that we made ourselves has to be right. */
+/** Loads a generated scenario. A problem in it is an internal error. */
 function opened(input: ScenarioInput): Scenario {
   const loaded = load(input);
   const problems = loaded.ok ? '' : loaded.problems.map(({ message }) => message).join('; ');
-  assert(loaded.ok, `the scenario of a rehearsal can be used ${problems}`);
+  assert(loaded.ok, `the generated scenario is valid ${problems}`);
   return loaded.scenario;
 }
 
@@ -156,7 +156,7 @@ function load(input: ScenarioInput) {
 
 function inTwoParts(own: Stage, usual: Stage): string {
   return (
-    `the routing is that of ${own.protocol}, with each range on one node; the replicated ranges ` +
-    `are those of ${usual.protocol}, with fixed routes`
+    `routing is simulated with ${own.protocol}, with each range on one node; replicated ranges ` +
+    `are simulated with ${usual.protocol}, with fixed routes`
   );
 }

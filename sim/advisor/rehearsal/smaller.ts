@@ -1,4 +1,4 @@
-/** What is too large or too slow to rehearse is rehearsed by something smaller of the same kind. */
+/** Scales down advice whose cluster is too large, or whose network is too slow, to simulate. */
 import type { Advice } from '../advise.ts';
 import { configure } from '../configure.ts';
 import { failureScenarios } from '../failure-scenarios.ts';
@@ -8,23 +8,26 @@ import type { Situation } from '../situation.ts';
 
 export interface Rehearsable {
   readonly advice: Advice;
-  /** Whether it has the configuration that is recommended, all of its numbers. */
+  /** Whether the configuration is exactly the recommended one. */
   readonly isExact: boolean;
-  /** In what it is smaller, as sentences. */
+  /** What was scaled down. */
   readonly remarks: readonly string[];
 }
 
-/** So many failures are rehearsed at most: of liars, each talks to all others. */
+/** The largest f that is simulated. It is lower for PBFT, whose message count is quadratic. */
 const MOST_FAILURES = { crashes: 19, lies: 4 };
 
-/** So many nodes at most where the configuration does not depend on their number, or two groups. */
+/**
+ * The node limit if the configuration does not depend on the cluster size. Two groups always fit.
+ */
 const ENOUGH_NODES = 9;
 
-/** A slower network shows the same, later than a run may last; so does a longer timeout. */
+/**
+ * Higher latencies and timeouts behave the same, but would exceed the maximum duration of a run.
+ */
 const SLOWEST_MS = 1500;
 const LONGEST_TIMEOUT_MS = 80_000;
 
-/** The same advice for a cluster and a network that can be rehearsed. */
 export function rehearsable(asked: Advice): Rehearsable {
   const { protocol, acting } = asked;
   const smaller = takingPart(protocol, smallerOf(asked));
@@ -34,7 +37,7 @@ export function rehearsable(asked: Advice): Rehearsable {
   const remarks = remarksOn(asked, advice);
   if (smaller.nodes === acting.nodes) return { advice, isExact, remarks };
   const trials = failureScenarios(protocol, smaller, configuration);
-  // What is told and promised is the advice's own, what happens fits the smaller cluster.
+  // Keep the original descriptions and expectations, but use faults that fit the smaller cluster.
   const failures = asked.failures.map((failure, i) => {
     const faults = trials[i]?.trial.faults ?? failure.trial.faults;
     return { ...failure, trial: { ...failure.trial, faults } };
@@ -65,7 +68,7 @@ function smallerOf({ protocol, situation }: Advice): Situation {
   }
 }
 
-/** Of fewer voters fewer make a quorum, but they wait as long as was recommended, if they can. */
+/** Scales the quorum down, but keeps the recommended timeouts if possible. */
 function configurationOf({ protocol, acting, configuration }: Advice, smaller: Acting) {
   const own = configure(protocol, smaller).configuration;
   const isAsSlow = smaller.latencyMs === acting.latencyMs;
@@ -75,12 +78,15 @@ function configurationOf({ protocol, acting, configuration }: Advice, smaller: A
 
 function remarksOn(asked: Advice, played: Advice): string[] {
   const told: readonly (readonly [played: number, asked: number, text: string])[] = [
-    [played.acting.nodes, asked.acting.nodes, 'nodes stand'],
-    [played.acting.latencyMs, asked.acting.latencyMs, 'ms of latency stand'],
-    [played.configuration.quorum_size, asked.configuration.quorum_size, 'nodes in a quorum stand'],
-    [played.configuration.timeout_ms, asked.configuration.timeout_ms, 'ms of timeout stand'],
+    [played.acting.nodes, asked.acting.nodes, 'nodes'],
+    [played.acting.latencyMs, asked.acting.latencyMs, 'ms of latency'],
+    [played.configuration.quorum_size, asked.configuration.quorum_size, 'nodes per quorum'],
+    [played.configuration.timeout_ms, asked.configuration.timeout_ms, 'ms of timeout'],
   ];
   return told
     .filter(([one, other]) => one !== other)
-    .map(([one, other, text]) => `${one} ${text} for ${other}, which would take too long`);
+    .map(
+      ([one, other, text]) =>
+        `scaled down to ${one} ${text}, because simulating ${other} would take too long`,
+    );
 }

@@ -1,4 +1,4 @@
-/** Scenarios made of a recommendation: one without faults, and one for each failure. */
+/** Builds scenarios from a recommendation: one for normal operation, and one for each failure. */
 import { catalogue } from '../../registry/index.ts';
 import type { ScenarioInput } from '../../scenario/index.ts';
 import type { Advice } from '../advise.ts';
@@ -6,29 +6,29 @@ import type { Trial } from '../trial.ts';
 import { roundTripMs } from '../situation.ts';
 import type { Stage } from './stages.ts';
 
-/** When things happen, in milliseconds of virtual time. */
+/** Points in virtual time, in milliseconds. */
 export interface Times {
-  /** The fault begins … */
+  /** The start of the fault. */
   readonly from: number;
-  /** … and ends. */
+  /** The end of the fault. */
   readonly to: number;
   readonly end: number;
 }
 
 const CLIENTS = 5;
 
-/** From when on a client, and whoever watches the service, calls it interrupted. */
+/** The client timeout. A longer gap between successes counts as an outage. */
 export function patienceMs({ acting, configuration }: Advice): number {
   return Math.max(configuration.timeout_ms, Math.ceil(10 * roundTripMs(acting)));
 }
 
-/** No fault but those that the network is assumed to have. */
+/** A scenario with only the faults in the network assumptions. */
 export function steadyScenario(advice: Advice, stage: Stage): ScenarioInput {
   const { partitionProbability } = advice.acting;
   const input = baseScenario(advice, stage, 40 * unitMs(advice, stage));
   return {
     ...input,
-    name: 'the recommended protocol under the assumptions about the network',
+    name: 'the recommended protocol on the assumed network',
     network_assumptions: {
       ...input.network_assumptions,
       partition_probability: partitionProbability,
@@ -36,14 +36,14 @@ export function steadyScenario(advice: Advice, stage: Stage): ScenarioInput {
   };
 }
 
-/** The faults of a trial, and no others. */
+/** A scenario with only the faults of one trial. */
 export function faultyScenario(
   advice: Advice,
   stage: Stage,
   { faults, lies = false }: Trial,
 ): { readonly input: ScenarioInput; readonly times: Times } {
   const unit = unitMs(advice, stage);
-  // A client that asks one silent node after the other has to reach one that is up in time.
+  // A client that tries one crashed node after another needs time to reach a live one.
   const lasting = Math.max(12, 5 + advice.acting.nodes);
   const times = { from: 8 * unit, to: (8 + lasting) * unit, end: (24 + lasting) * unit };
   const entries = faults.map((fault) => ({
@@ -56,7 +56,7 @@ export function faultyScenario(
   return { input: { ...base, network_assumptions: network, faults: entries }, times };
 }
 
-/** A request happens, and is over. */
+/** Whether a fault has a duration. A request is instantaneous. */
 export function lasts(fault: Trial['faults'][number]): boolean {
   return fault.request === undefined;
 }
@@ -66,7 +66,7 @@ function invariantsOf({ protocol, without = [], more = [] }: Stage): string[] {
   return [...all.map(({ id }) => id).filter((id) => !without.includes(id)), ...more];
 }
 
-/** Times are multiples of the timeout, and of what the specification takes for one. */
+/** The unit of all durations: the recommended timeout, but at least 150 ms. */
 function unitMs({ configuration }: Advice, { slower = 1 }: Stage): number {
   return slower * Math.max(150, configuration.timeout_ms);
 }
@@ -97,9 +97,9 @@ function baseScenario(advice: Advice, stage: Stage, durationMs: number): Scenari
     },
     retry: {
       attempt_timeout_ms: (stage.waits ?? 1) * patienceMs(advice),
-      // Who doubles his pauses for long sleeps through the recovery that is to be measured.
+      // A long backoff would delay the client beyond the recovery that is being measured.
       max_delay_ms: Math.ceil(unit / 3),
-      // A new operation would begin again with the leader that was cut off.
+      // A new operation would start again at the isolated leader.
       max_attempts: stage.attempts ?? Math.max(10, 2 + nodes),
     },
     duration: `${durationMs}ms`,

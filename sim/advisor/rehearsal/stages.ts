@@ -1,4 +1,4 @@
-/** On which stage a recommendation is rehearsed: how the registry's protocols are told of it. */
+/** Maps each recommendation to a registered protocol, with its options and workload. */
 import type { ScenarioInput } from '../../scenario/index.ts';
 import type { Advice } from '../advise.ts';
 import type { ProtocolName } from '../protocols.ts';
@@ -6,41 +6,44 @@ import { firstNodes, type Trial } from '../trial.ts';
 
 type Workload = NonNullable<ScenarioInput['workload']>;
 
-/** How a protocol of the registry is told what was recommended. */
+/** How to simulate one recommended protocol. */
 export interface Stage {
-  /** Its name in the registry. */
+  /** The protocol's name in the registry. */
   readonly protocol: string;
   options(advice: Advice): Readonly<Record<string, unknown>>;
-  /** What clients do; left out: they read, write, compare and swap one register. */
+  /** The clients' workload. Default: reads, writes and compare-and-swap on one register. */
   readonly operations?: Workload['operations'];
-  /** What clients are promised here, where that is less than the protocol's best. */
+  /** The guaranteed consistency level, if it is weaker than the protocol's strongest. */
   readonly level?: NonNullable<ScenarioInput['consistency_requirement']>;
-  /** The same in words, where no level has a name for it. */
+  /** The guarantee in words, if it is not a named level. */
   readonly promised?: string;
-  /** Invariants that this configuration promises and the protocol does not always. */
+  /** Extra invariants that hold in this configuration. */
   readonly more?: readonly string[];
-  /** Invariants of the protocol that this configuration does not promise. */
+  /** Invariants of the protocol that do not hold in this configuration. */
   readonly without?: readonly string[];
-  /** What shows that the promise was put to the test; left out: the checker of the level. */
+  /**
+   * Invariants that must be exercised for the guarantee to count as tested. Default: the level's
+   * checker.
+   */
   readonly proof?: readonly string[];
-  /** Attempts of a client before it gives an operation up; left out: ten, or one a node. */
+  /** A client's attempts per operation. Default: 10, or more in a large cluster. */
   readonly attempts?: number;
   /**
-   * So many times longer than usual clients wait for an answer: whoever asks elsewhere while his
-   * transaction is still under way makes two coordinators fight for it.
+   * Multiplies the client timeout. A client that retries elsewhere while its transaction is in
+   * flight makes two coordinators compete for it.
    */
   readonly waits?: number;
-  /** So many times longer than usual everything lasts, for an operation takes many round trips. */
+  /** Multiplies all durations, for protocols whose operations take many round trips. */
   readonly slower?: number;
 }
 
 /**
- * A protocol that keeps what it was asked where it was asked: its clients have to give up, and a
- * crash has to last until several of them have done so.
+ * For protocols in which a request stays with the node that received it. Clients must give up on
+ * that node, and a crash must last until several of them have.
  */
 const keepsRequests = { attempts: 2, slower: 2 };
 
-/** Shards or ranges of which each is a Raft group. */
+/** Shards or ranges that are each a Raft group. */
 const replicatedGroups: Stage = {
   protocol: 'commit-over-raft',
   options: (advice) => ({ groups: groupsOf(advice), raft: electionOf(advice) }),
@@ -48,13 +51,13 @@ const replicatedGroups: Stage = {
   slower: 2,
 };
 
-/** Operations on single keys there: ranges have no transactions. */
+/** The same groups with single-key operations, because ranges have no transactions. */
 const replicatedRanges: Stage = {
   ...replicatedGroups,
   operations: { kind: 'list-append', keys: 30, max_steps: 1 },
 };
 
-/** The stage of the protocol itself; a log takes transactions, too. */
+/** The protocol's default setup. Raft gets a transactional workload for a transaction problem. */
 export function ownStage({ protocol, acting: { problem } }: Advice): Stage {
   const stage = stages[protocol];
   return protocol === 'raft' && problem === 'transaction'
@@ -62,7 +65,7 @@ export function ownStage({ protocol, acting: { problem } }: Advice): Stage {
     : stage;
 }
 
-/** Where a failure is tried. */
+/** The setup in which a failure is simulated. */
 export function stageOf(own: Stage, { where }: Pick<Trial, 'where'>): Stage {
   return where === 'groups' ? replicatedRanges : own;
 }
@@ -93,9 +96,9 @@ const stages: Readonly<Record<ProtocolName, Stage>> = {
     protocol: 'replication',
     options: (advice) => ({ acknowledgement: 'asynchronous', ...failoverOf(advice) }),
     level: 'eventual',
-    // RPO > 0: a crash of the primary may lose what it had acknowledged.
+    // RPO > 0: a primary crash may lose acknowledged writes.
     without: ['replication/acknowledged-survives'],
-    // Clients go on writing, so there are no last reads to compare; the logs are.
+    // Clients keep writing, so there are no final reads to compare. Compare the logs instead.
     proof: ['replication/same-log'],
   },
   'quorum-register': {
@@ -146,7 +149,7 @@ const stages: Readonly<Record<ProtocolName, Stage>> = {
   },
   saga: {
     protocol: 'saga',
-    // Lists are full after a few elements, so that steps fail.
+    // The small capacity fills the lists quickly, which makes steps fail.
     options: (advice) => ({
       shards: shardsOf(advice),
       capacity: 10,
@@ -160,7 +163,7 @@ const stages: Readonly<Record<ProtocolName, Stage>> = {
   'version-vectors': {
     protocol: 'conflict-resolution',
     options: (advice) => ({ type: 'mv-register', sessions: 'causal', ...gossipOf(advice) }),
-    // The checker of histories knows no lists of siblings.
+    // The history checker does not support siblings.
     without: ['history/eventual'],
     more: ['conflict-resolution/causal'],
     promised: 'causal',
@@ -195,7 +198,7 @@ function directoryOf({ acting: { group } }: Advice): string[] {
   return firstNodes(group);
 }
 
-/** Neighbours make a group; of the nodes that are left over the last ones are in the last group. */
+/** Consecutive nodes form a group. The last group always consists of the last nodes. */
 function groupsOf({ acting: { nodes, group } }: Advice): Readonly<Record<string, string[]>> {
   const all = firstNodes(nodes);
   const count = Math.max(2, Math.floor(nodes / group));
@@ -206,13 +209,13 @@ function groupsOf({ acting: { nodes, group } }: Advice): Readonly<Record<string,
   return Object.fromEntries(groups);
 }
 
-/** n1 leads the directory and owns nothing, so that either can be lost without the other. */
+/** n1 leads the directory and owns no range, so that the two roles can fail separately. */
 function ownersOf({ acting: { nodes } }: Advice): string[] {
   const all = firstNodes(nodes);
   return nodes === 1 ? all : all.slice(1);
 }
 
-/** The last node has no keys, and only coordinates: it can be lost without them. */
+/** The last node only coordinates, so that it can crash without taking keys with it. */
 function shardsOf({ acting: { nodes } }: Advice): string[] {
   return firstNodes(Math.max(1, nodes - 1));
 }

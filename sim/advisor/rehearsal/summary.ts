@@ -1,4 +1,4 @@
-/** Several runs of one scenario, summed up: figures, recovery, consistency. */
+/** Summarizes the runs of one scenario: performance, recovery and consistency. */
 import { catalogue } from '../../registry/index.ts';
 import type { Advice } from '../advise.ts';
 import type { Trial } from '../trial.ts';
@@ -7,14 +7,14 @@ import { lasts, patienceMs, type Times } from './stage.ts';
 import type { Stage } from './stages.ts';
 
 export interface Figures {
-  /** Successes. */
+  /** The number of successful operations. */
   readonly operations: number;
   readonly unserved: number;
-  /** From a client's first try to its answer; null: no operation succeeded. */
+  /** The time from a client's first attempt to the reply, or null if nothing succeeded. */
   readonly commitLatencyMs: { readonly p50: number | null; readonly p99: number | null };
-  /** See `availability`; the mean of the runs. */
+  /** The mean of `availability` over the runs. */
   readonly availability: number;
-  /** Messages between nodes for each success, heartbeats included; null: there was none. */
+  /** Messages between nodes per success, including heartbeats, or null if nothing succeeded. */
   readonly messagesPerOperation: number | null;
 }
 
@@ -36,26 +36,26 @@ export function figuresOf(runs: readonly Measured[], advice: Advice): Figures {
 }
 
 export interface Recovery {
-  /** Whether in every run it went as promised; null: in one of them the fault met nobody. */
+  /** Whether every run behaved as predicted, or null if the fault had no target in some run. */
   readonly recovered: boolean | null;
   /**
-   * The longest pause of the service that touches the fault or, where the promise is that it stops,
-   * from the end of the fault to the first operation served after it. The longest of all runs;
-   * null: it did not recover.
+   * The longest gap in service that overlaps the fault. If the service is expected to stop, it is
+   * the time from the end of the fault to the next success. This is the maximum over all runs, or
+   * null if the service did not recover.
    */
   readonly failoverMs: number | null;
-  /** What went otherwise; null: nothing. */
+  /** How a run differed from the prediction, or null. */
   readonly problem: string | null;
 }
 
 export function recoveryOf(runs: readonly Measured[], trial: Trial, times: Times): Recovery {
   const failed = (problem: string) => ({ recovered: false, failoverMs: null, problem });
-  // A violation ends its run, maybe before the fault.
+  // A violation ends its run, possibly before the fault.
   const violation = runs.find((run) => run.violation !== null)?.violation ?? null;
   if (violation !== null) return failed(violation);
   const expected = trial.faults.reduce((sum, fault) => sum + (lasts(fault) ? 2 : 1), 0);
   if (runs.some((run) => run.faults < expected)) {
-    const why = 'the fault found nobody to happen to: there was no leader yet';
+    const why = 'the fault had no target, because no leader had been elected yet';
     return { recovered: null, failoverMs: null, problem: why };
   }
   const problem = runs.map((run) => problemOf(run, trial, times)).find((text) => text !== null);
@@ -67,7 +67,7 @@ export function recoveryOf(runs: readonly Measured[], trial: Trial, times: Times
   };
 }
 
-/** In the last third of a time whoever has recovered serves. */
+/** The start of an interval's last third, by which the service must have recovered. */
 function lastThird(from: number, to: number): number {
   return to - (to - from) / 3;
 }
@@ -75,13 +75,13 @@ function lastThird(from: number, to: number): number {
 function problemOf(run: Measured, { promise }: Trial, { from, to, end }: Times): string | null {
   const during = servedWithin(run, from, to);
   if (promise === 'stops' && during > 0) {
-    return `${during} operations were served while nobody should have been able to`;
+    return `${during} operations succeeded while the service should have been unavailable`;
   }
   if (promise === 'goes on' && servedWithin(run, lastThird(from, to), to) === 0) {
-    return 'nobody was served in the last third of the time in which the fault lasted';
+    return 'no operation succeeded in the last third of the fault';
   }
   if (servedWithin(run, lastThird(to, end), end) === 0) {
-    return 'nobody was served any more after the fault';
+    return 'the service did not recover after the fault';
   }
   return null;
 }
@@ -93,13 +93,13 @@ function failover(run: Measured, { promise }: Trial, { from, to }: Times): numbe
 }
 
 export interface Consistency {
-  /** What the protocol promises to its clients. */
+  /** The consistency level that the protocol guarantees. */
   readonly promised: string;
-  /** Whether that, and every other invariant, held in all runs; null: it was not tested. */
+  /** Whether that level and all other invariants held in all runs, or null if it was not tested. */
   readonly held: boolean | null;
-  /** What the first violated invariant says; null: none is violated. */
+  /** The first violated invariant and its message, or null. */
   readonly violation: string | null;
-  /** How many invariants held in all runs. */
+  /** The number of invariants that held in all runs. */
   readonly invariants: number;
 }
 
@@ -128,10 +128,14 @@ function sum(values: readonly number[]): number {
   return values.reduce((total, value) => total + value, 0);
 }
 
-/** How a failure went, in a sentence. */
+/** Describes the result of a failure scenario. */
 export function outcomeText({ problem, failoverMs }: Recovery, promise: Trial['promise']): string {
   if (failoverMs === null) return problem ?? '';
-  if (promise === 'stops') return `stopped, and went on ${failoverMs} ms at most after its end`;
-  const what = promise === 'goes on' ? 'went on' : 'all was served again,';
-  return `${what} after a pause of ${failoverMs} ms at most`;
+  if (promise === 'stops')
+    return `unavailable during the fault; resumed within ${failoverMs} ms of its end`;
+  const what =
+    promise === 'goes on'
+      ? 'service continued during the fault'
+      : 'fully recovered after the fault';
+  return `${what}; longest pause ${failoverMs} ms`;
 }

@@ -1,4 +1,4 @@
-/** A recommendation and its rehearsal as one self-contained page, or as one picture. */
+/** Renders a recommendation and its simulation as a self-contained HTML report or as an SVG. */
 import { escapeHtml } from '../../engine/index.ts';
 import { outputOf, type Advice } from '../advise.ts';
 import type { Measured } from '../rehearsal/measure.ts';
@@ -17,7 +17,7 @@ interface Row {
   readonly times: Times | null;
 }
 
-/** HTML without scripts and without anything from elsewhere; null: nothing was rehearsed. */
+/** Returns HTML without scripts or external resources. `rehearsal` is null without --simulate. */
 export function reportPage(advice: Advice, rehearsal: Rehearsal | null): string {
   const { protocol, configuration, failure_scenarios: failures, rationale } = outputOf(advice);
   const { situation } = advice;
@@ -25,10 +25,10 @@ export function reportPage(advice: Advice, rehearsal: Rehearsal | null): string 
   const about = [
     `${situation.nodes} nodes`,
     ...(situation.regions.length > 1 ? [situation.regions.join(', ')] : []),
-    `${situation.failures} may ${situation.byzantine ? 'lie' : 'fail'}`,
+    `${situation.failures} may ${situation.byzantine ? 'be Byzantine' : 'fail'}`,
     situation.consistency,
     `${situation.latencyMs} ms one way`,
-    `partitions ${situation.partitionProbability} a second`,
+    `partition probability ${situation.partitionProbability} per second`,
   ].join(' · ');
   const body = [
     `<h1>${escapeHtml(title)}</h1><p class="dim">${escapeHtml(about)}</p>`,
@@ -59,7 +59,7 @@ export function reportPage(advice: Advice, rehearsal: Rehearsal | null): string 
   );
 }
 
-/** The pictures of a rehearsal, one below the other, as one SVG. */
+/** Stacks the charts of a simulation in one SVG. */
 export function reportSvg(rehearsal: Rehearsal): string {
   const { width, height } = stripSize;
   const step = height + 46;
@@ -88,19 +88,19 @@ function rehearsalPart(rehearsal: Rehearsal): string {
   const rows = rowsOf(rehearsal).map((row) => {
     const { title, outcome, good, figures, consistency, measured, times } = row;
     const { held, promised, violation, invariants } = consistency;
-    const kept = violation ?? `${promised}, as promised; ${invariants} invariants held`;
+    const kept = violation ?? `${promised}, as guaranteed; ${invariants} invariants held`;
     return (
       `<h3>${sign(good)} ${escapeHtml(title)}</h3><p>${escapeHtml(outcome)}</p>` +
       `<svg viewBox="0 0 ${width} ${height}" role="img">` +
-      `<title>${escapeHtml(`operations served over time: ${title}`)}</title>` +
+      `<title>${escapeHtml(`successful operations over time: ${title}`)}</title>` +
       `${strip(measured, times)}</svg>` +
       `<p class="dim">${escapeHtml(figuresText(figures))}<br>${sign(held)} ${escapeHtml(kept)}</p>`
     );
   });
   return [
-    `<h2>Rehearsal: ${verdictOf(rehearsal)}</h2>`,
+    `<h2>Simulation: ${verdictOf(rehearsal)}</h2>`,
     `<p class="dim">${escapeHtml(protocol)} on ${nodes} nodes, ${runs} runs of each scenario, ` +
-      `seed ${escapeHtml(seed)}; the pictures show the operations served in the first run of ` +
+      `seed ${escapeHtml(seed)}; the charts show the successful operations in the first run of ` +
       'each</p>',
     ...remarks.map((remark) => `<p class="dim">${escapeHtml(remark)}</p>`),
     ...rows,
@@ -109,8 +109,8 @@ function rehearsalPart(rehearsal: Rehearsal): string {
 
 function rowsOf({ steady, failures }: Rehearsal): Row[] {
   const first: Row = {
-    title: 'under the assumptions about the network',
-    outcome: `${steady.operations} operations were served`,
+    title: 'normal operation on the assumed network',
+    outcome: `${steady.operations} operations succeeded`,
     good: steady.operations > 0,
     figures: steady,
     consistency: steady.consistency,
@@ -132,7 +132,7 @@ function figuresText({ commitLatencyMs, availability, messagesPerOperation }: Fi
     `p50 ${commitLatencyMs.p50 ?? '-'} ms`,
     `p99 ${commitLatencyMs.p99 ?? '-'} ms`,
     `available ${Number((100 * availability).toFixed(3))} %`,
-    `${messagesPerOperation?.toFixed(1) ?? '-'} messages an operation`,
+    `${messagesPerOperation?.toFixed(1) ?? '-'} messages per operation`,
   ].join(' · ');
 }
 

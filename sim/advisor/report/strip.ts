@@ -1,14 +1,14 @@
-/** A picture of one run: how many operations were served when, and when the fault was. */
+/** A chart of one run: successful operations over time, and the interval of the fault. */
 import type { Measured } from '../rehearsal/measure.ts';
 import type { Times } from '../rehearsal/stage.ts';
 
-/** How wide and high a picture is, in user units. */
+/** The size of a chart, in SVG user units. */
 export const stripSize = { width: 720, height: 56 } as const;
 
 const BINS = 120;
 const AXIS = 14;
 
-/** The inside of an SVG of `stripSize`; colours are classes. `times` null: nothing failed. */
+/** Returns the contents of an SVG of `stripSize`. `times` is null if there was no fault. */
 export function strip(measured: Measured, times: Times | null): string {
   const { served, endMs } = measured;
   const { width, height } = stripSize;
@@ -33,8 +33,8 @@ export function strip(measured: Measured, times: Times | null): string {
       : [
           `<rect class="fault" x="${x(times.from)}" y="0" width="${x(times.to - times.from)}" ` +
             `height="${floor}"/>`,
-          label(x(times.from), 'start', `fault, ${seconds(times.from)}`),
-          label(x(times.to), 'start', `over, ${seconds(times.to)}`),
+          label(x(times.from), 'start', `fault at ${seconds(times.from)}`),
+          label(x(times.to), 'start', `ends at ${seconds(times.to)}`),
         ];
   return [
     ...fault,
@@ -45,7 +45,7 @@ export function strip(measured: Measured, times: Times | null): string {
   ].join('');
 }
 
-/** The colours of the classes, on light and on dark ground. */
+/** The chart's colours, for light and dark themes. */
 export const stripStyle =
   '.served{fill:#2a7f62}.fault{fill:#e8b4a8}.axis{stroke:#777}' +
   '.tick{font:10px system-ui,sans-serif;fill:#666}' +
