@@ -18,12 +18,12 @@ export async function comment(name: string, report: string, isFailure: boolean):
   if (pull === undefined) return;
   const mark = `<!-- schism: ${name} -->`;
   const body = `${mark}\n${report}`;
-  const earlier = await marked(pull.number, mark);
+  const earlier = await findComment(pull.number, mark);
   if (earlier !== undefined) await request('PATCH', `comments/${earlier.id}`, body);
   else if (isFailure) await request('POST', `${pull.number}/comments`, body);
 }
 
-async function marked(pull: number, mark: string): Promise<Comment | undefined> {
+async function findComment(pull: number, mark: string): Promise<Comment | undefined> {
   for (let page = 1; ; page++) {
     const all = (await request(
       'GET',

@@ -1,20 +1,22 @@
-/** Where the jobs of a campaign are done: on this machine, or wherever a queue reaches. */
+/** The interface for running a campaign's jobs, locally or through a queue. */
 import type { Job, JobResult } from './records.ts';
 
 export interface Backend {
-  /** Processes that take jobs at the moment. */
+  /** The number of worker processes that currently accept jobs. */
   readonly workers: number;
-  /** The listener hears of it once, however often it is submitted or done in the meantime. */
+  /**
+   * The listener gets one result, even if the job is submitted or executed again in the meantime.
+   */
   submit(job: Job, isUrgent: boolean): void;
-  /** The listener hears no more of it, and it is not begun if that can still be helped. */
+  /** Cancels a job if it has not started. The listener gets no result for it either way. */
   withdraw(job: Job): void;
-  /** Ends what is under way. */
+  /** Aborts the jobs in progress. */
   close(): Promise<void>;
 }
 
 export interface Listener {
   onOutcome(job: Job, outcome: JobResult): void;
-  /** Nothing more can be done. */
+  /** Reports a fatal error. */
   onError(error: unknown): void;
 }
 

@@ -1,4 +1,4 @@
-/** Fingerprints of code: a seed means the same run only where the code is the same. */
+/** Code fingerprints. A seed reproduces a run only with the same code. */
 import { existsSync, readdirSync, readFileSync } from 'node:fs';
 import { extname, join, resolve } from 'node:path';
 import { fileURLToPath } from 'node:url';
@@ -8,7 +8,7 @@ import { CampaignError, digest, type Manifest } from './records.ts';
 
 let own: string | undefined;
 
-/** Of Schism's files, not of its version number: a checkout changes and keeps its number. */
+/** Hashes Schism's files, because a checkout can change while its version number stays the same. */
 export function engineCode(): string {
   const self = fileURLToPath(import.meta.url);
   const filesOf = (name: string) => {
@@ -19,43 +19,46 @@ export function engineCode(): string {
   return (own ??= fingerprint(['sim', 'protocols', 'invariants'].flatMap(filesOf)));
 }
 
-/** Of a scenario, the files that it names, all that those import, and their packages' versions. */
+/**
+ * Hashes a scenario, the files that it names, their imports, and the versions of imported packages.
+ */
 export async function scenarioCode(file: string): Promise<string> {
   const files = new Set([resolve(file)]);
   const entryPoints = await codeNamedIn(readFileSync(file, 'utf8'), file);
   if (entryPoints.length > 0) {
     const { build } = await import('esbuild');
     const output = { bundle: true, write: false, outdir: '.', entryNames: '[hash]' };
-    const plugins = [noting(files)];
+    const plugins = [recordFiles(files)];
     const how = { platform: 'node', format: 'esm', logLevel: 'silent' } as const;
-    // What does not compile is told when the scenario is opened; its files have been noted.
+    // Compile errors are reported when the scenario is opened. Its files are already recorded.
     await build({ ...output, ...how, entryPoints, plugins }).catch(() => {});
   }
   return fingerprint([...files]);
 }
 
-/** Throws unless the code in this folder is that with which the campaign began. */
+/** Throws if the code in this folder differs from the code that the campaign started with. */
 export async function checkCode(manifest: Manifest, targets = manifest.targets): Promise<void> {
-  const problems = engineCode() === manifest.engine ? [] : ['Schism itself is another version'];
+  const problems = engineCode() === manifest.engine ? [] : ['the version of Schism differs'];
   for (const { file, code } of targets) {
-    if (!existsSync(file)) problems.push(`there is no ${file}, seen from this folder`);
+    if (!existsSync(file)) problems.push(`${file} does not exist, relative to this folder`);
     else if ((await scenarioCode(file)) !== code) {
-      problems.push(`${file}, or code that it names, is another version`);
+      problems.push(`${file}, or code that it uses, has changed`);
     }
   }
   if (problems.length === 0) return;
   const { id, commit } = manifest;
-  const which = commit?.isClean === true ? `commit ${commit.hash.slice(0, 10)}` : 'that code';
+  const which =
+    commit?.isClean === true ? `commit ${commit.hash.slice(0, 10)}` : 'the original code';
   throw new CampaignError(
-    `campaign ${id} began with other code:\n  ${problems.join('\n  ')}\n` +
+    `campaign ${id} was started with different code:\n  ${problems.join('\n  ')}\n` +
       `Check out ${which}, or start a new campaign.`,
   );
 }
 
-/** Notes the files that are loaded. An installed package counts by its package.json alone. */
-function noting(files: Set<string>): Plugin {
+/** Records the loaded files. An installed package is represented by its package.json. */
+function recordFiles(files: Set<string>): Plugin {
   return {
-    name: 'noting',
+    name: 'recordFiles',
     setup(build) {
       build.onResolve({ filter: /^schism(\/|$)/ }, () => ({ external: true }));
       build.onLoad({ filter: /./, namespace: 'file' }, ({ path }) => {
@@ -68,9 +71,9 @@ function noting(files: Set<string>): Plugin {
   };
 }
 
-/** Neither the place of a checkout counts, nor the line ends that it has given its files. */
+/** The fingerprint ignores file paths and line endings. */
 function fingerprint(files: readonly string[]): string {
-  // Byte by byte: a compiled core is no UTF-8.
+  // latin1 preserves every byte. A WebAssembly module is not valid UTF-8.
   const digests = files.map((file) =>
     digest(readFileSync(file, 'latin1').replaceAll('\r\n', '\n')),
   );

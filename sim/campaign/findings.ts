@@ -1,36 +1,36 @@
-/** From failing runs to findings, and which of those are new. */
+/** Groups failing runs into findings, and compares them with earlier campaigns. */
 import { digest, idOf, shrinkJob, type Failure, type Job, type Shrunk } from './records.ts';
 
-/** Failures of one scenario that violate the same, and shrink to the same shape. */
+/** Failing runs with the same scenario, the same violation, and the same shape after shrinking. */
 export interface Finding {
-  /** The same in every campaign that finds it. */
+  /** Stable across campaigns. */
   readonly id: string;
-  /** Shared by findings that differ in their shape only. */
+  /** Shared by findings that differ only in their shape. */
   readonly violation: string;
   readonly invariant: string;
   /** See `Failure`. */
   readonly kind: string;
   readonly isExpected: boolean;
   readonly message: string;
-  /** Runs with this violation, in any shape: most of them are never shrunk. */
+  /** The number of runs with this violation in any shape, because most runs are never shrunk. */
   readonly failures: number;
-  /** What shrinks its run. */
+  /** The job that shrinks the example run. */
   readonly job: Job;
-  /** The shortest run; null while none is shrunk. */
+  /** The shortest shrunk run, or null if there is none yet. */
   readonly shrunk: Shrunk | null;
 }
 
-/** `variant`: the violation was known, its shape was not. */
+/** `variant`: a known violation with a new shape. */
 export type Novelty = 'new' | 'variant' | 'known';
 
 type Example = Omit<Finding, 'failures'>;
 
-/** Gives the same findings in whatever order it is told of runs. */
+/** The result does not depend on the order in which runs are added. */
 export class Findings {
   private readonly counts = new Map<string, number>();
   private readonly examples = new Map<string, Example>();
 
-  /** Unexpected ones first. */
+  /** Unexpected findings come first. */
   get all(): Finding[] {
     const examples = [...this.examples.values()];
     const shaped = new Set(examples.flatMap(({ shrunk, violation }) => (shrunk ? violation : [])));
@@ -51,8 +51,8 @@ export class Findings {
     this.offer(job, shrunk, shrunk);
   }
 
-  private offer(job: Job, said: Failure | Shrunk, shrunk: Shrunk | null): string {
-    const { invariant, isExpected, message } = said;
+  private offer(job: Job, run: Failure | Shrunk, shrunk: Shrunk | null): string {
+    const { invariant, isExpected, message } = run;
     const kind = job.shrink?.kind ?? invariant;
     const violation = `${job.file}\n${kind}`;
     const id = digest(`${violation}\n${shrunk?.shape}`).slice(0, 8);
@@ -63,7 +63,7 @@ export class Findings {
   }
 }
 
-/** A run with a trace before one without, then the shorter. */
+/** Prefers a run that has a trace, then the shorter run. */
 function isBetter(one: Example, other: Example): boolean {
   const length = ({ shrunk }: Example) => (shrunk?.kept ? shrunk.events : Infinity);
   if (length(one) !== length(other)) return length(one) < length(other);
@@ -78,8 +78,8 @@ export function noveltyOf(finding: Finding, before: readonly Finding[]): Novelty
 }
 
 /**
- * Earlier findings whose violation no run has shown, though their scenario was searched. That a
- * shape did not come again says nothing, for only some runs are shrunk.
+ * Returns earlier findings whose scenario was searched but whose violation did not recur. A missing
+ * shape does not count, because only some runs are shrunk.
  */
 export function goneOf(
   now: readonly Finding[],

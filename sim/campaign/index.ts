@@ -1,4 +1,4 @@
-/** Campaigns: searches of many scenarios that outlive a process, on one machine or on many. */
+/** Campaigns: resumable searches of many scenarios, on one machine or many. */
 export type { Backend, Listener, OpenBackend } from './backend.ts';
 export { checkCode, engineCode, scenarioCode } from './code.ts';
 export { goneOf, noveltyOf, type Finding, type Novelty } from './findings.ts';

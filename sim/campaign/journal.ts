@@ -1,4 +1,4 @@
-/** The append-only file of a campaign: one entry a line, as JSON, each with its checksum. */
+/** A campaign's append-only journal: one JSON entry per line, each with a checksum. */
 import { appendFileSync, closeSync, existsSync, fdatasyncSync, fstatSync } from 'node:fs';
 import { ftruncateSync, openSync, readSync } from 'node:fs';
 import { digest, entrySchema, parsed, type Entry } from './records.ts';
@@ -10,7 +10,7 @@ const LINE = /^\{"sum":"(\w{16})","entry":(.*)\}\r?$/s;
 export class Journal {
   private readonly descriptor: number;
 
-  /** A last line without its end was never reported; it goes, or it would spoil the next one. */
+  /** Truncates an incomplete last line. It was never reported, and would corrupt the next entry. */
   constructor(path: string) {
     this.descriptor = openSync(path, 'a+');
     const { size } = fstatSync(this.descriptor);
@@ -18,13 +18,13 @@ export class Journal {
     if (whole < size) ftruncateSync(this.descriptor, whole);
   }
 
-  /** From now on the entry outlives the process. */
+  /** After this call, the entry survives a process crash. */
   append(entry: Entry): void {
     const json = JSON.stringify(entry);
     appendFileSync(this.descriptor, `{"sum":"${digest(json)}","entry":${json}}\n`);
   }
 
-  /** From now on all entries outlive the machine. */
+  /** After this call, all entries survive a power failure. */
   sync(): void {
     fdatasyncSync(this.descriptor);
   }
@@ -34,7 +34,7 @@ export class Journal {
   }
 }
 
-/** The entries that are whole, one by one; `onDamage` hears of the rest. */
+/** Yields the intact entries, and reports the others to `onDamage`. */
 export function* readJournal(
   path: string,
   onDamage: (what: string) => void = () => {},
@@ -46,11 +46,11 @@ export function* readJournal(
     const [, sum, json = ''] = LINE.exec(line ?? '') ?? [];
     const entry = sum === digest(json) ? parsed(entrySchema, json) : null;
     if (entry !== null) yield entry;
-    else onDamage(`${path}:${number} is ${line === null ? 'cut off' : 'damaged'}`);
+    else onDamage(`${path}:${number} is ${line === null ? 'truncated' : 'damaged'}`);
   }
 }
 
-/** Null for a last line that has no end. */
+/** Yields null for a last line without a newline. */
 function* linesOf(path: string): Generator<string | null> {
   const descriptor = openSync(path, 'r');
   try {

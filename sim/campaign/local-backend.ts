@@ -1,4 +1,4 @@
-/** The back end without a server: jobs go straight to the processes of this machine. */
+/** The backend without a server: jobs go directly to worker processes on this machine. */
 import type { Backend, Listener } from './backend.ts';
 import { Pool, type PoolOptions } from './pool.ts';
 import { idOf, type Job, type Manifest } from './records.ts';

@@ -1,10 +1,10 @@
-/** One process at a time writes a campaign; one that was killed keeps nobody out. */
+/** Lets only one process write a campaign at a time. The lock of a killed process is ignored. */
 import { existsSync, readFileSync, rmSync, statSync, utimesSync, writeFileSync } from 'node:fs';
 import { hostname } from 'node:os';
 import { join } from 'node:path';
 import { CampaignError } from './records.ts';
 
-/** A process of another host cannot be asked whether it lives: it has to renew its lock. */
+/** We cannot check whether a process on another host is alive, so it must renew its lock. */
 const STALE_MS = 30_000;
 
 const self = `process ${process.pid} on ${hostname()}`;
@@ -19,7 +19,7 @@ export class Lock {
     writeFileSync(this.path, self);
   }
 
-  /** Throws when another process has taken over, as it may while this one is suspended. */
+  /** Throws if another process has taken the lock, which can happen while this one is suspended. */
   renew(): void {
     if (!this.isHeld()) throw new CampaignError(`${this.path} is no longer held by this process`);
     utimesSync(this.path, new Date(), new Date());
@@ -34,13 +34,13 @@ export class Lock {
   }
 }
 
-/** `process 12 on host`; null: no other process runs this campaign. */
+/** Returns the holder, such as `process 12 on host`, or null if no other process holds the lock. */
 export function holderOf(folder: string): string | null {
   const path = join(folder, 'lock');
   const stats = statSync(path, { throwIfNoEntry: false });
   if (stats === undefined || Date.now() - stats.mtimeMs > STALE_MS) return null;
   const [holder, pid, host] = /^process (\d+) on (.*)$/.exec(readFileSync(path, 'utf8')) ?? [];
-  // In a container that starts again a process has the number that it had before.
+  // After a container restart, this process may have the same pid as the previous holder.
   if (holder === undefined || holder === self) return null;
   return host !== hostname() || isAlive(Number(pid)) ? holder : null;
 }

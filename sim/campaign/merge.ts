@@ -1,11 +1,11 @@
-/** Joins campaigns of the same code, such as the shards of one, to a new campaign. */
+/** Merges campaigns of the same code, usually shards, into a new campaign. */
 import { readJournal } from './journal.ts';
 import { CampaignError, idOf, type Entry, type Manifest } from './records.ts';
 import { freshIdentity, journalOf, summaryOf, type Campaign } from './store.ts';
 
 type Work = Extract<Entry, { type: 'result' | 'retired' }>;
 
-/** Throws when they are not of one version of the code. */
+/** Throws if the campaigns were run with different code. */
 export function mergedManifest(first: Campaign, others: readonly Campaign[]): Manifest {
   const all = [first, ...others];
   const problems = all.flatMap((one, index) => {
@@ -33,8 +33,8 @@ export function mergedManifest(first: Campaign, others: readonly Campaign[]): Ma
 }
 
 /**
- * As if they had run side by side; a job that several have done counts once. The whole is finished
- * only if each part is finished and could be read.
+ * Interleaves the journals by time, and drops duplicate jobs. The merged campaign is finished only
+ * if every part is finished and undamaged.
  */
 export function* mergedEntries(
   all: readonly Campaign[],
@@ -88,6 +88,6 @@ function missingShards(manifests: readonly Manifest[]): string[] {
   );
   const earlier = manifests.flatMap(({ merged }) => merged?.missingShards ?? []);
   const there = new Set(shards.map(({ index, count }) => `${index}/${count}`));
-  // A merged campaign that lacks some shards has all the others.
+  // An input that was itself merged contains every shard that it does not list as missing.
   return [...new Set(earlier.length > 0 ? earlier : wanted)].filter((name) => !there.has(name));
 }

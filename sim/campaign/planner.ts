@@ -1,14 +1,14 @@
 /**
- * Which jobs a campaign consists of: a function of its manifest and of the outcomes of its batches,
- * which count in the order of their numbers however they arrive. Round r + 2 is planned when round
- * r is complete, so workers have round r + 1 to play while they wait for the slowest.
+ * Decides a campaign's jobs. The plan depends only on the manifest and on the batch results, which
+ * are applied in batch order regardless of when they arrive. Round r + 2 is planned when round r
+ * completes, so workers can run round r + 1 while the slowest batch of round r finishes.
  */
 import { idOf, shrinkJob } from './records.ts';
 import type { Job, Manifest, JobResult, Played, Target } from './records.ts';
 import { Share } from './shares.ts';
 import { StateSample } from './state-sample.ts';
 
-/** What the planner wants done. */
+/** An instruction from the planner to the coordinator. */
 export type Order =
   | { readonly type: 'submit'; readonly job: Job; readonly isUrgent: boolean }
   | { readonly type: 'retire'; readonly file: string };
@@ -26,7 +26,7 @@ interface TargetPlan {
   readonly arms: readonly ArmPlan[];
   readonly states: StateSample;
   readonly probes: Set<string>;
-  /** By kind of failure: in how many batches it was seen. */
+  /** For each kind of failure, the number of batches in which it occurred. */
   readonly kinds: Map<string, number>;
   batches: number;
   lostInRow: number;
@@ -39,18 +39,20 @@ interface Batch {
   outcome: JobResult | null;
 }
 
-/** To begin and to judge a run costs about so many events, however short it is. */
+/**
+ * Starting and checking a run costs about as much as this many events, even if the run is empty.
+ */
 const LEAST_RUN_EVENTS = 50;
-/** However few runs there are, each scenario has about so many batches: enough for all its arms. */
+/** Even with few runs, each scenario gets about this many batches, enough to try every strategy. */
 const LEAST_BATCHES = 16;
-/** A scenario of which so many batches in a row are given up gets no more. */
+/** A scenario is dropped after this many consecutive batches are abandoned. */
 const MOST_LOST = 3;
 
 export class Planner {
   private readonly manifest: Manifest;
   private readonly plans: readonly TargetPlan[];
   private readonly batchRunsMax: number;
-  /** Batches that have not counted yet, in their order, by their ids. */
+  /** Batches whose results have not been applied yet, by id, in batch order. */
   private readonly open = new Map<string, Batch>();
   private runsLeft: number;
   private counted = 0;
@@ -66,7 +68,7 @@ export class Planner {
     return [...this.round(), ...this.round()];
   }
 
-  /** What follows from an outcome; nothing when it was not waited for. */
+  /** Returns the actions that follow from a result. An unexpected result is ignored. */
   take(job: Job, outcome: JobResult): Order[] {
     const waiting = this.open.get(idOf(job));
     if (waiting === undefined) return [];
@@ -131,9 +133,9 @@ function lose({ plan, job }: Batch): Order[] {
 }
 
 /**
- * To shrink a run costs as much as thousands of runs. So of the batches that fail in one way the
- * 1st, 2nd, 4th, 8th … have one shrunk: a common failure cannot use up the night. Of what a
- * scenario expects, one example is enough.
+ * Shrinking one run costs as much as thousands of runs. So only the 1st, 2nd, 4th, 8th… batch with
+ * a given failure has a run shrunk, and a common failure cannot use up the campaign's time. An
+ * expected failure is shrunk only once.
  */
 function learn({ job, plan, arm }: Batch, played: Played): Order[] {
   const { kinds, probes, states } = plan;

@@ -1,16 +1,16 @@
 /**
- * The workers of one machine. They are processes, where a search has threads: a thread that runs
- * out of memory may take its process along, and so does the watchdog over a user's functions.
+ * The workers of one machine. They are processes, unlike the threads of a search, because an
+ * out-of-memory error or the watchdog for user functions can kill the whole process.
  */
 import { fork, type ChildProcess } from 'node:child_process';
 import { CampaignError, type Job, type Manifest, type JobResult } from './records.ts';
 
 export interface PoolOptions {
-  /** The program of a worker, and the options of Node for it. */
+  /** The worker's entry point, and the Node options to start it with. */
   readonly entry: URL;
   readonly nodeOptions: readonly string[];
   readonly size: number;
-  /** For how long one run may go on. */
+  /** The wall-clock limit of one run. */
   readonly runTimeoutMs: number;
 }
 
@@ -18,10 +18,10 @@ export interface PoolOptions {
 export type WorkerReply =
   JobResult | { readonly type: 'alive' } | { readonly type: 'refused'; readonly why: string };
 
-/** To load a scenario may take this much longer than a run: programs are bundled. */
+/** Extra time for loading a scenario, which may include bundling programs. */
 const LOADING_MS = 120_000;
-/** So much is kept of what a worker writes to its error stream. */
-const LAST_WORDS = 8192;
+/** The number of characters kept from the end of a worker's stderr. */
+const STDERR_TAIL = 8192;
 
 export class Pool {
   private readonly manifest: Manifest;
@@ -36,12 +36,12 @@ export class Pool {
   }
 
   /**
-   * A job over which a worker dies goes to a fresh one, and is lost if that dies too. Rejects when
-   * the code has changed, and when the pool is closed meanwhile.
+   * If the worker dies, the job is retried once in a new worker and then reported as lost. Rejects
+   * if the code has changed or the pool is closed.
    */
   async perform(job: Job): Promise<JobResult> {
-    const first = await this.attempt(this.idle.pop() ?? this.hire(), job);
-    const last = typeof first === 'string' ? await this.attempt(this.hire(), job) : first;
+    const first = await this.attempt(this.idle.pop() ?? this.spawn(), job);
+    const last = typeof first === 'string' ? await this.attempt(this.spawn(), job) : first;
     return typeof last === 'string' ? { type: 'lost', why: last, isOurs: false } : last;
   }
 
@@ -53,7 +53,7 @@ export class Pool {
   private async attempt(worker: WorkerProcess, job: Job): Promise<JobResult | string> {
     const answer = await worker.ask(job, this.options.runTimeoutMs);
     if (typeof answer === 'string' || answer.type === 'lost') {
-      // What was thrown in the middle of a run may have left anything behind.
+      // An exception in the middle of a run may have corrupted the worker's state.
       await worker.kill();
       this.all.delete(worker);
     } else this.idle.push(worker);
@@ -61,7 +61,7 @@ export class Pool {
     return answer;
   }
 
-  private hire(): WorkerProcess {
+  private spawn(): WorkerProcess {
     this.checkOpen();
     const worker = new WorkerProcess(this.manifest, this.options);
     this.all.add(worker);
@@ -69,7 +69,7 @@ export class Pool {
   }
 
   private checkOpen(): void {
-    if (this.isClosed) throw new Error('the worker has left');
+    if (this.isClosed) throw new Error('the worker pool is closed');
   }
 }
 
@@ -78,21 +78,21 @@ class WorkerProcess {
   private readonly ended: Promise<void>;
   private death: string | null = null;
   private onDeath: (why: string) => void = () => {};
-  private words = '';
+  private stderrTail = '';
 
   constructor(manifest: Manifest, { entry, nodeOptions }: PoolOptions) {
     this.child = fork(entry, [String(process.pid)], {
       execArgv: [...nodeOptions],
       stdio: ['ignore', 'ignore', 'pipe', 'ipc'],
-      // Ctrl-C is for whoever started the worker; on Windows this would open a console.
+      // Only the parent should receive Ctrl-C. On Windows, detaching would open a console.
       detached: process.platform !== 'win32',
     });
     this.child.stderr?.on('data', (chunk: Buffer) => {
-      this.words = (this.words + chunk.toString()).slice(-LAST_WORDS);
+      this.stderrTail = (this.stderrTail + chunk.toString()).slice(-STDERR_TAIL);
     });
     this.ended = new Promise((resolve) => {
       const end = (how: string) => {
-        this.death ??= causeOf(this.words, how);
+        this.death ??= causeOf(this.stderrTail, how);
         this.onDeath(this.death);
         resolve();
       };
@@ -102,7 +102,7 @@ class WorkerProcess {
     this.send(manifest);
   }
 
-  /** The outcome, or why there is none. */
+  /** Resolves to the job's result, or to the reason why there is none. */
   ask(job: Job, runTimeoutMs: number): Promise<JobResult | string> {
     if (this.death !== null) return Promise.resolve(this.death);
     let timer: NodeJS.Timeout | undefined;
@@ -111,7 +111,7 @@ class WorkerProcess {
         clearTimeout(timer);
         timer = setTimeout(resolve, ms, `a run did not end within ${ms / 1000} s (--run-timeout)`);
       };
-      this.words = '';
+      this.stderrTail = '';
       this.onDeath = resolve;
       this.child.on('message', (reply: WorkerReply) => {
         if (reply.type === 'alive') wait(runTimeoutMs);
@@ -132,14 +132,14 @@ class WorkerProcess {
   }
 
   private send(message: Manifest | Job): void {
-    // A message that does not arrive is told of by the end of the process.
+    // A send fails only if the process has exited, which the `close` event reports.
     this.child.send(message, () => {});
   }
 }
 
-function causeOf(words: string, how: string): string {
-  if (/out of memory|\bOOM\b/.test(words)) return 'the worker ran out of memory (--memory)';
-  const lines = words.trim().split('\n');
-  const said = lines.find((line) => /^\w*Error\b/.test(line)) ?? lines.at(-1) ?? '';
-  return `the worker ended with ${how}${said === '' ? '' : `: ${said.slice(0, 300)}`}`;
+function causeOf(stderrTail: string, how: string): string {
+  if (/out of memory|\bOOM\b/.test(stderrTail)) return 'the worker ran out of memory (--memory)';
+  const lines = stderrTail.trim().split('\n');
+  const last = lines.find((line) => /^\w*Error\b/.test(line)) ?? lines.at(-1) ?? '';
+  return `the worker exited with ${how}${last === '' ? '' : `: ${last.slice(0, 300)}`}`;
 }

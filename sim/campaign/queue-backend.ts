@@ -1,7 +1,7 @@
 /**
- * The back end over BullMQ. Redis holds nothing that cannot be made again: a job is removed only
- * when its outcome has been heard, and all open jobs are added again and again, which BullMQ
- * ignores for the ids that it has. So the server may come back empty.
+ * The BullMQ backend. Redis holds no state that cannot be rebuilt, so it may restart empty. A job
+ * is removed only after its result has been received. All open jobs are added again periodically,
+ * and BullMQ ignores the ids that it already has.
  */
 import { setTimeout as sleep } from 'node:timers/promises';
 import type { Job as QueueJob, Queue } from 'bullmq';
@@ -33,13 +33,13 @@ export class QueueBackend implements Backend {
   private repeatAt = 0;
   private isClosed = false;
 
-  /** This machine works as well, unless its pool has the size 0. */
+  /** This machine runs jobs too, unless its pool size is 0. */
   constructor(server: Server, manifest: Manifest, options: PoolOptions, listener: Listener) {
     this.server = server;
     this.manifest = manifest;
     this.listener = listener;
     this.queue = new server.bullmq.Queue(manifest.id, { connection: server.redis, prefix: PREFIX });
-    // The connection says itself when it is away.
+    // `connect` already reports connection errors.
     this.queue.on('error', () => {});
     this.leave =
       options.size === 0
@@ -71,16 +71,17 @@ export class QueueBackend implements Backend {
   }
 
   private async poll(): Promise<void> {
-    let complaint = '';
+    let lastError = '';
     while (!this.isClosed) {
       try {
         await this.collect();
         await this.send();
       } catch (error) {
-        // It is full, or loads its data, or has become a replica: all of that may pass.
+        // Redis may be full, loading its data, or demoted to a replica. All of these can be
+        // temporary.
         const [what = ''] = (error as Error).message.split(/\.| script:/);
-        if (what !== complaint && !this.isClosed) this.server.note(`Redis: ${what}; trying again`);
-        complaint = what;
+        if (what !== lastError && !this.isClosed) this.server.note(`Redis: ${what}; trying again`);
+        lastError = what;
       }
       await sleep(POLL_MS);
     }
@@ -116,10 +117,10 @@ export class QueueBackend implements Backend {
   }
 }
 
-/** Null: its worker has handed it back. */
+/** Returns null if the worker gave the job back. */
 function outcomeOf({ returnvalue, failedReason }: QueueJob): JobResult | null {
   if (/\bstalled\b/.test(failedReason ?? '')) {
-    return { type: 'lost', why: 'one machine after the other died over it', isOurs: false };
+    return { type: 'lost', why: 'several machines died while running this job', isOurs: false };
   }
   return outcomeSchema.safeParse(returnvalue).data ?? null;
 }

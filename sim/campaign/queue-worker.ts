@@ -1,4 +1,4 @@
-/** A machine that takes jobs from the queues of campaigns. */
+/** A worker machine, which takes jobs from the campaigns' queues. */
 import { setTimeout as sleep } from 'node:timers/promises';
 import type { Queue } from 'bullmq';
 import { checkCode } from './code.ts';
@@ -8,20 +8,22 @@ import { announced, briefly, noticeOf, PREFIX, type Server } from './redis.ts';
 
 export interface Service {
   readonly pool: PoolOptions;
-  /** It ends with the first campaign that does, and when only campaigns of other code run. */
+  /** Exit when the first campaign ends, or when all running campaigns have different code. */
   readonly isOnce: boolean;
-  /** The files that a campaign will load; throws a `CampaignError` to refuse it. */
+  /** Returns the files that a campaign will load, or throws a `CampaignError` to refuse it. */
   readonly admit: (manifest: Manifest) => Promise<readonly string[]>;
   readonly signal: AbortSignal;
 }
 
-/** The jobs of a machine that died go to others after about so long. */
+/** The jobs of a dead machine are reassigned after about this long. */
 const LOCK_MS = 10_000;
-/** Machines die for reasons of their own: only after so many is the job to blame. */
+/** Machines also die for unrelated reasons, so a job is blamed only after this many deaths. */
 const MOST_STALLS = 10;
-const LOOK_MS = 1000;
+const POLL_MS = 1000;
 
-/** Works for one campaign; returns what leaves it, and hands back the jobs that are under way. */
+/**
+ * Starts working for a campaign. The returned function stops, and gives back the jobs in progress.
+ */
 export function joinQueue(
   { bullmq, redis }: Server,
   manifest: Manifest,
@@ -42,38 +44,38 @@ export function joinQueue(
     lockDuration: LOCK_MS,
     stalledInterval: LOCK_MS / 5,
     maxStalledCount: MOST_STALLS,
-    runRetryDelay: LOOK_MS,
+    runRetryDelay: POLL_MS,
   });
-  // A lost lock means that a job is done twice, which does no harm.
+  // A lost lock only means that a job runs twice, which is harmless.
   worker.on('error', () => {});
   return async () => {
-    // A graceful close would wait for a server that is away, and could not be forced any more.
+    // A graceful close would wait for an unreachable server, and could not be forced afterwards.
     await worker.pause(true);
     await pool.close();
     await sleep(0);
-    // Its answer comes after those to the jobs that have just failed.
+    // Redis replies in order, so the ping returns after the aborted jobs are marked as failed.
     await briefly(redis.ping());
     await briefly(worker.close(true));
   };
 }
 
-/** Each machine has the size of its pool in the name of its connection. */
+/** Each machine puts its pool size in the name of its connection. */
 export async function workersOf(queue: Queue): Promise<number> {
   const machines = await queue.getWorkers();
   const sizes = machines.map(({ rawname = '' }) => Number(/size-(\d+)$/.exec(rawname)?.[1] ?? 0));
   return sizes.reduce((sum, size) => sum + size, 0);
 }
 
-/** Works for the oldest campaign whose code is the code of this folder, then for the next. */
+/** Works for the oldest campaign whose code matches this folder, then for the next. */
 export async function serve(server: Server, service: Service): Promise<void> {
   const refusals = new Map<string, CampaignError>();
   while (!service.signal.aborted) {
-    const running = (await asked(announced(server), service)) ?? [];
+    const running = (await orNull(announced(server), service)) ?? [];
     const manifest = running.find(({ id }) => !refusals.has(id));
     if (manifest === undefined) {
       const refusal = refusals.get(running[0]?.id ?? '');
       if (service.isOnce && refusal !== undefined) throw refusal;
-      await sleep(LOOK_MS);
+      await sleep(POLL_MS);
       continue;
     }
     try {
@@ -86,7 +88,7 @@ export async function serve(server: Server, service: Service): Promise<void> {
   }
 }
 
-/** Whether the campaign has come to an end. */
+/** Returns whether the campaign has ended. */
 async function serveOne(server: Server, manifest: Manifest, service: Service): Promise<boolean> {
   const files = await service.admit(manifest);
   await checkCode(manifest);
@@ -96,9 +98,9 @@ async function serveOne(server: Server, manifest: Manifest, service: Service): P
   for (const file of files) server.note(`loading ${file}`);
   try {
     while (!service.signal.aborted) {
-      const notice = (await asked(noticeOf(server, manifest.id), service)) ?? 'running';
+      const notice = (await orNull(noticeOf(server, manifest.id), service)) ?? 'running';
       if (notice !== 'running') return notice === 'over';
-      await asked(sleep(LOOK_MS), refusal);
+      await orNull(sleep(POLL_MS), refusal);
       refusal.signal.throwIfAborted();
     }
     return false;
@@ -108,8 +110,8 @@ async function serveOne(server: Server, manifest: Manifest, service: Service): P
   }
 }
 
-/** Null when the server cannot say now, or nobody waits for the answer any longer. */
-function asked<Answer>(answer: Promise<Answer>, { signal }: Pick<Service, 'signal'>) {
+/** Resolves to null if the request fails or the signal aborts. */
+function orNull<Answer>(answer: Promise<Answer>, { signal }: Pick<Service, 'signal'>) {
   return new Promise<Answer | null>((resolve) => {
     const giveUp = () => resolve(null);
     signal.addEventListener('abort', giveUp);

@@ -1,4 +1,7 @@
-/** What a campaign writes down and sends to other machines: its manifest, jobs and outcomes. */
+/**
+ * The records that a campaign stores and sends to other machines: manifest, jobs and results. Their
+ * field names and values are part of the journal format.
+ */
 import { createHash } from 'node:crypto';
 import { z } from 'zod';
 import type { Scenario } from '../scenario/index.ts';
@@ -14,20 +17,20 @@ const whole = z.int().min(0);
 const text = z.string();
 
 const target = z.object({
-  /** Seen from the folder in which the campaign runs. */
+  /** Relative to the folder in which the campaign runs. */
   file: text,
   name: text,
-  /** The fingerprint of the scenario and of the code that it names. */
+  /** The fingerprint of the scenario and of the code that it uses. */
   code: text,
   expectsViolation: z.boolean(),
-  /** The size of a batch. In events, not in seconds: it has to be the same on every machine. */
+  /** The batch size. It is measured in events so that it is the same on every machine. */
   batchEvents: whole,
-  /** `runEvents` is a guess, until runs have been counted. */
+  /** The search strategies. `runEvents` is an estimate until runs have been measured. */
   arms: z.array(z.object({ name: text, weight: whole, runEvents: whole })),
   probes: z.array(z.object({ id: text, title: text })),
-  /** How far a run goes, in words. */
+  /** A description of the limits of a run. */
   bounds: text,
-  /** As it was read, for the verdict: its file may be gone by then. Older campaigns have none. */
+  /** The parsed scenario, because its file may be gone at report time. Older campaigns lack it. */
   scenario: z.custom<Scenario>((value) => scenarioParts.safeParse(value).success).optional(),
 });
 
@@ -43,13 +46,13 @@ export const manifestSchema = z.object({
   /** The text of `--faults`, which replaces the fault models of the scenarios. */
   faults: text.exactOptional(),
   shard: z.object({ index: whole, count: whole }).nullable(),
-  /** Of all scenarios together; null: no limit. */
+  /** The run limit for all scenarios together, or null. */
   runs: whole.nullable(),
   timeMs: z.number().nullable(),
   roundBatches: whole,
   targets: z.array(target),
   skipped: z.array(z.object({ file: text, why: text })),
-  /** Null unless other campaigns were joined to this one. */
+  /** Null unless this campaign is the result of a merge. */
   merged: z.object({ ids: z.array(text), missingShards: z.array(text) }).nullable(),
 });
 
@@ -58,20 +61,20 @@ export const jobSchema = z.object({
   arm: text,
   seed: text,
   runs: whole,
-  /** Which end states are to be told: see `StateSample`. */
+  /** Selects the end states to report: see `StateSample`. */
   level: whole,
-  /** With it, the job is to shrink this run of the batch; without, to play the batch. */
+  /** If present, the job shrinks this run of the batch. Otherwise it runs the batch. */
   shrink: z.object({ run: whole, kind: text }).optional(),
 });
 
-/** The runs of a batch that fail alike. */
+/** The runs of a batch that fail in the same way. */
 const failure = z.object({
-  /** The invariant, and the word of its witness: `raft/leader-completeness (missing)`. */
+  /** The invariant and its witness: `raft/leader-completeness (missing)`. */
   kind: text,
   invariant: text,
   isExpected: z.boolean(),
   count: whole,
-  /** The first of them, and what it said. */
+  /** The first of these runs. `message` is its violation. */
   run: whole,
   message: text,
 });
@@ -88,13 +91,13 @@ const played = z.object({
 
 const moment = z.object({ at: z.number(), text, details: z.array(text).readonly() });
 
-/** All that the files of a finding are made from, for its code may be gone by then. */
+/** Everything needed to write a finding's files, because the code may have changed by then. */
 const kept = z.object({
   text,
   hasSchedule: z.boolean(),
   /** In base64. */
   trace: text,
-  /** The tale and the causes, as text. */
+  /** The story and the causes, as text. */
   story: text,
   tale: z
     .object({
@@ -115,7 +118,7 @@ const shrunk = z.object({
   before: whole,
   events: whole,
   isMinimal: z.boolean(),
-  /** Null when no scenario leads there. */
+  /** Null if no scenario reproduces the shrunk run. */
   kept: kept.nullable(),
 });
 
@@ -125,12 +128,12 @@ export const outcomeSchema = z.discriminatedUnion('type', [played, shrunk, lost]
 
 const ending = z.enum(['done', 'time', 'interrupted']);
 
-/** `atMs`: for how long the campaign had run by then, over all of its sittings. */
+/** `atMs` is the campaign's total running time so far, including the time before any resume. */
 export const entrySchema = z.discriminatedUnion('type', [
   manifestSchema,
   z.object({ type: z.literal('result'), atMs: whole, job: jobSchema, outcome: outcomeSchema }),
   z.object({ type: z.literal('retired'), atMs: whole, file: text }),
-  // The work of damaged lines above this one is open again.
+  // The damaged lines before this entry have been handled: their jobs are queued again.
   z.object({ type: z.literal('mended'), atMs: whole }),
   z.object({ type: z.literal('end'), atMs: whole, why: ending }),
 ]);
@@ -146,10 +149,10 @@ export type JobResult = z.infer<typeof outcomeSchema>;
 export type Ending = z.infer<typeof ending>;
 export type Entry = z.infer<typeof entrySchema>;
 
-/** The campaign cannot go on, for a reason that its user can mend. */
+/** The campaign cannot continue, for a reason that the user can fix. */
 export class CampaignError extends Error {}
 
-/** Equal jobs have equal ids. BullMQ takes none that has a colon or is a number. */
+/** Equal jobs have equal ids. BullMQ rejects ids that are numbers or contain a colon. */
 export function idOf({ file, arm, seed, runs, shrink }: Job): string {
   return `job-${digest(JSON.stringify([file, arm, seed, runs, shrink?.run]))}`;
 }
@@ -163,7 +166,7 @@ export function digest(content: string): string {
   return createHash('sha256').update(content).digest('hex').slice(0, 16);
 }
 
-/** Null when the text is no JSON of this shape. */
+/** Returns null unless the text is JSON that matches the schema. */
 export function parsed<Value>(schema: z.ZodType<Value>, json: string): Value | null {
   try {
     return schema.parse(JSON.parse(json));

@@ -1,4 +1,4 @@
-/** The connection to Redis, and the board on which campaigns ask for workers. */
+/** The Redis connection, and the list on which campaigns announce themselves to workers. */
 import { setTimeout as sleep } from 'node:timers/promises';
 import type * as BullMq from 'bullmq';
 import type { Redis } from 'ioredis';
@@ -7,21 +7,21 @@ import { CampaignError, manifestSchema, parsed, type Manifest } from './records.
 export interface Server {
   readonly bullmq: typeof BullMq;
   readonly redis: Redis;
-  /** Tells the user of trouble that passes. */
+  /** Reports a temporary problem to the user. */
   readonly note: (text: string) => void;
 }
 
-/** All keys begin with it. */
+/** The prefix of all keys. */
 export const PREFIX = 'schism';
 const BOARD = `${PREFIX}:campaigns`;
 const OVER = 'over';
-/** A campaign that was killed is off the board after so long. */
+/** The announcement of a killed campaign expires after this long. */
 const NOTICE_SECONDS = 60;
 const RECONNECT_MS = 1000;
 const CONNECT_MS = 15_000;
-const FAREWELL_MS = 5000;
+const CLEANUP_MS = 5000;
 
-/** A server that is not there at first is a mistake; later it is waited for, however long. */
+/** Throws if the server is unreachable at first. After that, it reconnects indefinitely. */
 export async function connect(url: string, note: Server['note']): Promise<Server> {
   const [bullmq, { Redis }] = await Promise.all([import('bullmq'), import('ioredis')]).catch(
     (error: NodeJS.ErrnoException) => {
@@ -29,7 +29,7 @@ export async function connect(url: string, note: Server['note']): Promise<Server
       throw new CampaignError('--queue needs two more packages: npm install bullmq ioredis');
     },
   );
-  // Never the whole address: it may have a password.
+  // Never print the whole URL, which may contain a password.
   const name = `Redis at ${new URL(url).host}`;
   const redis = new Redis(url, { maxRetriesPerRequest: null, retryStrategy: () => RECONNECT_MS });
   const problem = await new Promise<string | null>((resolve) => {
@@ -38,15 +38,16 @@ export async function connect(url: string, note: Server['note']): Promise<Server
     };
     redis.on('error', refuse);
     redis.info('memory').then((info) => resolve(evictionProblem(info)), refuse);
-    setTimeout(resolve, CONNECT_MS, 'does not answer').unref();
+    setTimeout(resolve, CONNECT_MS, 'does not respond').unref();
   });
   if (problem !== null) {
     redis.disconnect();
     throw new CampaignError(`--queue: ${name} ${problem}`);
   }
-  const watch = () => redis.once('reconnecting', () => note(`${name} is away; waiting for it`));
+  const watch = () =>
+    redis.once('reconnecting', () => note(`${name} is unreachable; reconnecting`));
   watch().on('ready', () => {
-    note(`${name} is back`);
+    note(`${name} is reachable again`);
     watch();
   });
   return { bullmq, redis, note };
@@ -58,7 +59,7 @@ function evictionProblem(info: string): string | null {
   return `may drop jobs (maxmemory-policy ${policy}): set it to noeviction`;
 }
 
-/** Has to be repeated while the campaign runs. */
+/** Must be repeated while the campaign runs, because the announcement expires. */
 export async function announce({ redis }: Server, manifest: Manifest): Promise<void> {
   await redis.set(`${BOARD}:${manifest.id}`, JSON.stringify(manifest), 'EX', NOTICE_SECONDS);
   await redis.sadd(BOARD, manifest.id);
@@ -69,13 +70,13 @@ export async function announceEnd({ redis }: Server, id: string): Promise<void> 
   await redis.srem(BOARD, id);
 }
 
-/** `silent`: it was killed, or the server has forgotten it and will be told again. */
+/** `silent`: the campaign was killed, or Redis lost its data and it will be announced again. */
 export async function noticeOf({ redis }: Server, id: string) {
   const start = await redis.getrange(`${BOARD}:${id}`, 0, OVER.length);
   return start === OVER ? OVER : start === '' ? 'silent' : 'running';
 }
 
-/** The campaigns that run, the oldest first. */
+/** Returns the running campaigns, oldest first. */
 export async function announced({ redis }: Server): Promise<Manifest[]> {
   const manifests: Manifest[] = [];
   for (const id of (await redis.smembers(BOARD)).toSorted()) {
@@ -87,7 +88,7 @@ export async function announced({ redis }: Server): Promise<Manifest[]> {
   return manifests;
 }
 
-/** For tidying up, which must not keep anybody from leaving while the server is away. */
+/** Waits for cleanup with a timeout, so that an unreachable server cannot block the exit. */
 export async function briefly(work: Promise<unknown>): Promise<void> {
-  await Promise.race([work.catch(() => {}), sleep(FAREWELL_MS, null, { ref: false })]);
+  await Promise.race([work.catch(() => {}), sleep(CLEANUP_MS, null, { ref: false })]);
 }

@@ -1,9 +1,9 @@
-/** Who is next: stride scheduling, in which what lately brought news takes shorter steps. */
+/** Stride scheduling, in which a holder that recently found something new gets more turns. */
 
-/** The most rewarded get so many times the turns of those who bring nothing. */
-const MOST_FAVOUR = 4;
-/** What is left of a reward after each further batch. */
-const MEMORY = 0.875;
+/** The largest factor by which a reward can increase a share. */
+const MAX_BOOST = 4;
+/** The factor by which a reward decays with each batch. */
+const DECAY = 0.875;
 
 export class Share {
   private readonly weight: number;
@@ -14,16 +14,16 @@ export class Share {
     this.weight = weight;
   }
 
-  /** Gives a turn to the one that has had least for its weight; of equals, to the first. */
+  /** Picks the holder with the fewest turns relative to its weight. The first one wins ties. */
   static next<Holder extends { readonly share: Share }>(all: readonly Holder[]): Holder {
     const next = all.reduce((best, one) => (one.share.pass < best.share.pass ? one : best));
     const { share } = next;
-    share.pass += 1 / (share.weight * (1 + (MOST_FAVOUR - 1) * share.heat));
+    share.pass += 1 / (share.weight * (1 + (MAX_BOOST - 1) * share.heat));
     return next;
   }
 
-  /** `novelty`: 0 to 1. */
+  /** `novelty` is between 0 and 1. */
   reward(novelty: number): void {
-    this.heat = Math.max(novelty, this.heat * MEMORY);
+    this.heat = Math.max(novelty, this.heat * DECAY);
   }
 }

@@ -1,6 +1,6 @@
 /**
- * One sitting of a campaign, the first or a later one. Each begins at the beginning of the plan and
- * takes from the journal what is there: so to resume and to mend a damaged journal are one thing.
+ * Runs a campaign, whether new or resumed. It always replays the plan from the start and reuses the
+ * results in the journal, so resuming and repairing a damaged journal are the same operation.
  */
 import type { Backend, OpenBackend } from './backend.ts';
 import { Journal, readJournal } from './journal.ts';
@@ -12,9 +12,9 @@ import type { Summary } from './summary.ts';
 
 export interface SittingOptions {
   readonly backend: OpenBackend;
-  /** How long to search; null: for what is left of the campaign's own time. */
+  /** How long to search, or null for the rest of the campaign's own time limit. */
   readonly timeMs: number | null;
-  /** Called when the entry is in the journal, and in the summary. */
+  /** Called after the entry has been added to the journal and the summary. */
   readonly onEntry: (entry: Entry) => void;
   readonly onTick: () => void;
 }
@@ -27,23 +27,23 @@ interface Open {
 
 const TICK_MS = 250;
 const SYNC_MS = 2000;
-/** When the time is over, violations that have no trace yet are shrunk, for at most so long. */
+/** After the time limit, violations that have no trace yet are shrunk for at most this long. */
 const OVERTIME_MS = 60_000;
 
 export class Sitting {
   readonly summary: Summary;
-  /** What could not be read of the journal. */
-  readonly mended: readonly string[];
+  /** The parts of the journal that were unreadable. */
+  readonly repaired: readonly string[];
   private readonly options: SittingOptions;
   private readonly lock: Lock;
   private readonly journal: Journal;
   private readonly planner: Planner;
-  /** By their ids, the oldest first. */
+  /** The open jobs by id, oldest first. */
   private readonly open = new Map<string, Open>();
-  /** Outcomes in the journal that the plan has not come to. */
+  /** Results in the journal that the plan has not reached yet. */
   private readonly known = new Map<string, JobResult>();
   private readonly retired = new Set<string>();
-  /** When the campaign would have begun had it never stopped. */
+  /** When the campaign would have started if it had never been stopped. */
   private readonly origin: number;
   private readonly untilMs: number;
   private backend: Backend | null = null;
@@ -57,14 +57,14 @@ export class Sitting {
     this.options = options;
     this.lock = new Lock(folder);
     this.summary = summaryOf(campaign);
-    this.mended = [...this.summary.damage];
+    this.repaired = [...this.summary.damage];
     this.journal = new Journal(journalOf(folder));
     this.planner = new Planner(manifest);
-    this.obey(this.planner.begin());
+    this.apply(this.planner.begin());
     for (const entry of readJournal(journalOf(folder))) {
       if (entry.type !== 'result') continue;
       const { job, outcome } = entry;
-      if (this.open.delete(idOf(job))) this.obey(this.planner.take(job, outcome));
+      if (this.open.delete(idOf(job))) this.apply(this.planner.take(job, outcome));
       else this.known.set(idOf(job), outcome);
     }
     const { atMs } = this.summary;
@@ -72,7 +72,7 @@ export class Sitting {
     this.untilMs = options.timeMs === null ? (manifest.timeMs ?? Infinity) : atMs + options.timeMs;
   }
 
-  /** `lagMs`: for how long the oldest open job has been waited for. */
+  /** `lagMs` is the age of the oldest open job. */
   get load() {
     const [oldest] = this.open.values();
     const lagMs = oldest === undefined ? 0 : performance.now() - oldest.since;
@@ -103,13 +103,13 @@ export class Sitting {
     }
   }
 
-  /** Ends `run` now; the jobs that are under way are left to the next sitting. */
+  /** Ends `run` now. The jobs in progress are repeated on resume. */
   interrupt(): void {
     this.step(() => this.end('interrupted'));
   }
 
   private begin(): void {
-    if (this.mended.length > 0) this.write({ type: 'mended', atMs: this.atMs });
+    if (this.repaired.length > 0) this.write({ type: 'mended', atMs: this.atMs });
     this.backend = this.options.backend({
       onOutcome: (job, outcome) => this.step(() => this.take(job, outcome)),
       onError: this.reject,
@@ -118,7 +118,7 @@ export class Sitting {
     for (const { job, isUrgent } of this.open.values()) this.backend.submit(job, isUrgent);
   }
 
-  /** Whatever happens goes through here: nothing is written after the end, or after an error. */
+  /** Wraps every state change, so that nothing is written after the end or after an error. */
   private step(act: () => void): void {
     if (this.phase === 'over') return;
     try {
@@ -134,12 +134,12 @@ export class Sitting {
   private take(job: Job, outcome: JobResult): void {
     if (!this.open.delete(idOf(job))) return;
     this.write({ type: 'result', atMs: this.atMs, job, outcome });
-    this.obey(this.planner.take(job, outcome));
+    this.apply(this.planner.take(job, outcome));
     this.noteRetired();
   }
 
-  private obey(orders: Order[]): void {
-    // The list grows while it is read.
+  private apply(orders: Order[]): void {
+    // The loop appends to the list that it iterates over.
     for (const order of orders) {
       if (order.type === 'retire') {
         this.retired.add(order.file);
@@ -180,14 +180,14 @@ export class Sitting {
 
   private beginOvertime(): void {
     this.phase = 'overtime';
-    // Urgent is the first run of a violation.
+    // The first shrink of each violation is urgent, and is kept.
     this.withdraw(({ isUrgent }) => !isUrgent);
     const tried = [...this.open.values(), ...this.summary.lost].map(({ job }) => job);
     for (const { job, shrunk } of this.summary.findings.all) {
       const isAlike = ({ file, shrink }: Job) =>
         file === job.file && shrink?.kind === job.shrink?.kind;
       if (shrunk !== null || tried.some(isAlike)) continue;
-      this.obey([{ type: 'submit', job, isUrgent: true }]);
+      this.apply([{ type: 'submit', job, isUrgent: true }]);
     }
   }
 
@@ -197,7 +197,9 @@ export class Sitting {
     this.resolve(why);
   }
 
-  /** What is reported is on the disk first; a batch that a power cut takes is played again. */
+  /**
+   * Findings are synced before they are reported. A batch lost in a power failure just runs again.
+   */
   private write(entry: Entry): void {
     this.journal.append(entry);
     const isBatch = entry.type === 'result' && entry.outcome.type === 'played';

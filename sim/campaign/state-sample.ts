@@ -1,10 +1,10 @@
 /**
- * Counts distinct states in bounded memory, for a night has hundreds of millions: only hashes that
- * begin with `level` zeros are kept, and the level rises when they are too many (Wegman's adaptive
- * sampling). The count does not depend on the order in which states come.
+ * Counts distinct states in bounded memory, because a long campaign sees hundreds of millions. Only
+ * hashes with `level` leading zeros are kept, and the level rises when there are too many (Wegman's
+ * adaptive sampling). The count does not depend on the order of the states.
  */
 
-/** Up to here the count is exact; beyond it the standard error is about 2 %. */
+/** The count is exact up to this size. Beyond it, the standard error is about 2 %. */
 const MOST = 4096;
 
 export class StateSample {
@@ -15,7 +15,7 @@ export class StateSample {
     return this.kept.size * 2 ** this.level;
   }
 
-  /** Takes states that were sampled at `level`; returns the part of them that was new, 0 to 1. */
+  /** Adds states that were sampled at `level`. Returns the fraction of them that was new. */
   take(states: readonly number[], level: number): number {
     while (this.level < level) this.halve();
     const before = this.kept.size;

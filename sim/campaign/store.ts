@@ -1,4 +1,4 @@
-/** The store: a folder with a folder for each campaign. */
+/** The store: a folder with one subfolder per campaign. */
 import { randomBytes } from 'node:crypto';
 import { existsSync, mkdirSync, readdirSync, statSync } from 'node:fs';
 import { join } from 'node:path';
@@ -13,17 +13,17 @@ export interface Campaign {
 
 export const journalOf = (folder: string): string => join(folder, 'journal.jsonl');
 
-/** Without the manifest no other entry means anything, so it is written twice. */
+/** The journal is useless without the manifest, so the manifest is written twice. */
 const copiesIn = (folder: string) => [join(folder, 'manifest.json'), journalOf(folder)];
 
-/** `20260131-020000-9f3a`: ids sort by time, and shards that start together differ. */
+/** Ids such as `20260131-020000-9f3a` sort by time, and differ for shards that start together. */
 export function freshIdentity(): Pick<Manifest, 'id' | 'started'> {
   const started = new Date().toISOString();
   const stamp = started.slice(0, 19).replaceAll(/[-:]/g, '').replace('T', '-');
   return { id: `${stamp}-${randomBytes(2).toString('hex')}`, started };
 }
 
-/** In a store that exists. `entries`: what its journal has from the beginning. */
+/** `store` must exist. `entries` are the initial journal entries. */
 export function createCampaign(
   store: string,
   manifest: Manifest,
@@ -41,7 +41,7 @@ export function createCampaign(
   return { folder, manifest };
 }
 
-/** The campaigns of a store, the oldest first; or the one whose own folder it is. */
+/** Returns a store's campaigns, oldest first. `store` may also be a single campaign's folder. */
 export function campaignsIn(store: string, onDamage: (what: string) => void): Campaign[] {
   if (!existsSync(store) || !statSync(store).isDirectory()) return [];
   return [store, ...readdirSync(store).map((name) => join(store, name))]
@@ -51,7 +51,7 @@ export function campaignsIn(store: string, onDamage: (what: string) => void): Ca
         const [first] = readJournal(path, onDamage);
         if (first?.type === 'campaign') return [{ folder, manifest: first }];
       }
-      onDamage(`${folder} is left out: it has no manifest that this version can read`);
+      onDamage(`${folder} is skipped: it has no manifest that this version can read`);
       return [];
     })
     .toSorted((a, b) => (a.manifest.started < b.manifest.started ? -1 : 1));

@@ -1,4 +1,4 @@
-/** What the entries of a journal add up to. */
+/** Aggregates the entries of a journal. */
 import { Findings } from './findings.ts';
 import type { Ending, Entry, Job, Lost, Manifest, Played, Target } from './records.ts';
 import { StateSample } from './state-sample.ts';
@@ -10,43 +10,43 @@ export interface Tally {
   cpuMs: number;
 }
 
-/** What was done with one scenario. */
+/** The totals of one scenario. */
 export interface Coverage extends Tally {
   readonly target: Target;
   readonly arms: Map<string, Tally>;
   readonly states: StateSample;
-  /** Those that held at the end of some run: of how many. */
+  /** For each probe that was reached, the number of runs that reached it. */
   readonly probes: Map<string, number>;
-  /** What happened in its runs; see `inconclusiveReasons`. */
+  /** Counts of what happened in the runs: see `inconclusiveReasons`. */
   readonly happened: Record<string, number>;
   isRetired: boolean;
 }
 
-/** How far the campaign had come at some time. */
+/** The campaign's progress at one time. */
 export interface Point {
   readonly atMs: number;
   readonly runs: number;
   readonly states: number;
   readonly probes: number;
-  /** Runs, by arm. */
+  /** The number of runs per strategy. */
   readonly arms: Readonly<Record<string, number>>;
 }
 
-/** Beyond so many points every other one goes. */
+/** Beyond this many points, every second one is dropped. */
 const MOST_POINTS = 200;
 
 export class Summary {
   readonly manifest: Manifest;
-  readonly total = nothing();
+  readonly total = emptyTally();
   readonly arms = new Map<string, Tally>();
-  /** By file. */
+  /** Keyed by scenario file. */
   readonly scenarios = new Map<string, Coverage>();
   readonly findings = new Findings();
   readonly lost: (Lost & { readonly job: Job })[] = [];
-  /** What could not be read. */
+  /** The parts of the journal that were unreadable. */
   readonly damage: string[] = [];
   atMs = 0;
-  /** Null while it runs, and when it was killed. */
+  /** Null while the campaign runs, or if it was killed. */
   ending: Ending | null = null;
   private points: Point[] = [];
   private batches = 0;
@@ -56,7 +56,7 @@ export class Summary {
     this.manifest = manifest;
     for (const target of manifest.targets) {
       const sets = { arms: new Map(), states: new StateSample(), probes: new Map(), happened: {} };
-      this.scenarios.set(target.file, { ...nothing(), ...sets, target, isRetired: false });
+      this.scenarios.set(target.file, { ...emptyTally(), ...sets, target, isRetired: false });
     }
   }
 
@@ -64,7 +64,7 @@ export class Summary {
     return this.ending === 'done' || this.ending === 'time';
   }
 
-  /** Without a limit, Ctrl-C is how a campaign is meant to end. */
+  /** A campaign without limits is meant to end with Ctrl-C, so that does not count as cut short. */
   get isCutShort(): boolean {
     const { runs, timeMs } = this.manifest;
     return runs === null && timeMs === null ? this.ending === null : !this.isFinished;
@@ -101,7 +101,7 @@ export class Summary {
 
   private count(coverage: Coverage, job: Job, played: Played): void {
     const ofArm = [this.arms, coverage.arms].map((arms) => {
-      const tally = arms.get(job.arm) ?? nothing();
+      const tally = arms.get(job.arm) ?? emptyTally();
       arms.set(job.arm, tally);
       return tally;
     });
@@ -127,6 +127,6 @@ export class Summary {
   }
 }
 
-function nothing(): Tally {
+function emptyTally(): Tally {
   return { runs: 0, events: 0, failures: 0, cpuMs: 0 };
 }

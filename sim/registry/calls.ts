@@ -1,13 +1,12 @@
-/** Calls of functions that a user wrote, so that another thread can see one that is stuck. */
+/** Counts calls of user functions, so that the watchdog thread can detect one that hangs. */
 
-/** Odd while such a function runs; grows with each call and each return. */
+/** Incremented on each call and each return, so it is odd while a user function runs. */
 export const calls: { counter: Int32Array } = { counter: new Int32Array(1) };
 
-/** Calls it, and counts. */
 export function counted<Result>(call: () => Result): Result {
   const { counter } = calls;
   const before = counter[0] as number;
-  // A function that is called by another one is part of its call.
+  // A nested call counts as part of the outer one.
   if (before % 2 !== 0) return call();
   counter[0] = before + 1;
   try {

@@ -1,4 +1,4 @@
-/** The protocols that come with Schism, their invariants and their mutants. */
+/** The built-in protocols, with their invariants and mutants. */
 import { historyInvariants } from '../../invariants/history/index.ts';
 import { defaultClient } from '../../protocols/common/index.ts';
 import type { Invariant } from '../engine/index.ts';
@@ -6,7 +6,7 @@ import { coreMakesProgress } from '../faults/index.ts';
 import type { Catalogue, MutantEntry, ProtocolEntry } from '../scenario/index.ts';
 import { entryModules } from '../../protocols/entries.generated.ts';
 
-/** Lists begin with these; any other protocol follows in the order of the folders. */
+/** These protocols are listed first. The others follow in folder order. */
 const first = `raft two-phase-commit three-phase-commit commit-over-raft percolator saga
   range-partitioning consistent-hashing multi-paxos pbft quorum-register replication
   chain-replication conflict-resolution broadcast consistent-cut two-generals`.split(/\s+/);
@@ -24,7 +24,7 @@ export const catalogue: Catalogue = {
   historyInvariants,
 };
 
-/** Every invariant once, with the protocols that are held to it. */
+/** Returns each invariant once, with the protocols that it applies to. */
 export function invariants(): { readonly invariant: Invariant; readonly protocols: string[] }[] {
   const found = new Map<string, { readonly invariant: Invariant; readonly protocols: string[] }>();
   for (const { name, invariants, unpromised = [] } of entries) {
@@ -39,7 +39,6 @@ export function invariants(): { readonly invariant: Invariant; readonly protocol
   return [...found.values(), ...common.map((invariant) => ({ invariant, protocols: all }))];
 }
 
-/** The mutants of all protocols. */
 export function mutants(): readonly MutantEntry[] {
   return entries.flatMap((entry) => entry.mutants);
 }

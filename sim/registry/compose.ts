@@ -5,7 +5,9 @@ import { composeIn, editScenario, isCommand, isWritten, programsIn } from '../sc
 import { schemaPathOf, setupProgram } from '../scenario/index.ts';
 import type { Problem, ProgramsSection } from '../scenario/index.ts';
 
-/** The text with an entry for each service, or the problems of the project's files. */
+/**
+ * Returns the scenario text with a program for each service, or the problems in the Compose files.
+ */
 export async function withServices(text: string, file: string): Promise<string | Problem[]> {
   const section = composeIn(text, file);
   if (section === null) return text;
@@ -29,7 +31,9 @@ export async function withServices(text: string, file: string): Promise<string |
   }
 }
 
-/** Where a scenario names Compose files and working directories, relative to itself. */
+/**
+ * The paths in a scenario that are relative to it: Compose files, working directories and schemas.
+ */
 export function projectPathsIn({ compose, programs }: ProgramsSection) {
   const folders = Object.entries(programs).map(([name, { run, cwd }]) => ({
     path: ['programs', name, 'cwd'],
@@ -57,7 +61,7 @@ export function movedSetup(section: ProgramsSection | null, moved: (path: string
   const { setup = '', programs = {}, compose } = section ?? {};
   if (!isCommand(setup) || compose !== undefined) return [];
   const { like = '', config } = setupProgram(programs, setup);
-  // A program with a command gets a `cwd` when it is moved, and the setup takes that.
+  // Moving a scenario gives each command program a `cwd`, which the setup then inherits.
   if (config.cwd !== undefined || isCommand(programs[like]?.run ?? '')) return [];
   const [, folder = '.', command = setup] = /^cd '([^']*)' && ([^]*)/.exec(setup) ?? [];
   const value = moved(folder) === './' ? command : `cd '${moved(folder)}' && ${command}`;
@@ -65,8 +69,8 @@ export function movedSetup(section: ProgramsSection | null, moved: (path: string
 }
 
 /**
- * The files that the commands of a scenario would run. Reading them runs no code, and makes the
- * values of their env files known to the masking.
+ * The files that a scenario's commands would run. Finding them runs no code, and registers the
+ * values of their env files for masking.
  */
 export async function commandFilesIn(text: string, file: string): Promise<string[]> {
   const filled = await withServices(text, file);

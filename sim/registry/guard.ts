@@ -1,6 +1,7 @@
 /**
- * What a user's module gives beside its handlers must not throw, nor return what it should not:
- * whose fault it is is said then. (A handler that throws is a violation, the engine's business.)
+ * Wraps the functions of a user's module, so that an exception or an invalid return value is
+ * reported as an error in that module. An exception in a handler is different: the engine reports
+ * it as a violation.
  */
 import { readRaftState } from '../../invariants/index.ts';
 import { ModuleError, NotSimulatedError, oddityIn } from '../engine/index.ts';
@@ -10,7 +11,7 @@ import type { ProtocolEntry } from '../scenario/index.ts';
 import { counted } from './calls.ts';
 import { observesRaft } from './own-raft.ts';
 
-/** The same protocol; what it has beside its handlers says who it is when it fails. */
+/** Wraps a protocol so that errors name the module and the function. */
 export function guardedProtocol(module: string, protocol: AnyProtocol): AnyProtocol {
   const own: Partial<AnyProtocol> = {
     durable: protocol.durable ?? [],
@@ -29,7 +30,7 @@ export function guardedProtocol(module: string, protocol: AnyProtocol): AnyProto
       const state = attempt(module, 'start', () => {
         const made: unknown = protocol.start(durable, options, effects);
         if (typeof made === 'object' && made !== null) return made;
-        throw new Error('its state is no object');
+        throw new Error('the returned state is not an object');
       });
       expectPlain(module, `start at ${effects.self}`, state, 'its state');
       return state;
@@ -47,7 +48,7 @@ export function guardedProtocol(module: string, protocol: AnyProtocol): AnyProto
   }
   return { ...protocol, ...own };
 
-  /** Calls a handler; what it leaves in the state must be data, even where it throws. */
+  /** Calls a handler, then checks that the state is plain data, even if the handler threw. */
   function checked<Result>(state: object, self: string, name: string, call: () => Result): Result {
     try {
       return counted(call);
@@ -57,13 +58,13 @@ export function guardedProtocol(module: string, protocol: AnyProtocol): AnyProto
   }
 }
 
-/** A state is cloned, hashed and written down: what is no data would be lost on the way. */
+/** States are cloned, hashed and serialized, so anything that is not plain data would be lost. */
 function expectPlain(module: string, what: string, value: unknown, place: string): void {
   const odd = oddityIn(value, place);
   if (odd !== null) throw new ModuleError(module, what, new Error(odd));
 }
 
-/** What else a protocol may say of itself, each with what it has to return. */
+/** Wraps the protocol's optional functions, and checks their return values. */
 function projections(module: string, protocol: AnyProtocol): Partial<AnyProtocol> {
   const own: Partial<AnyProtocol> = {};
   const ask = <Result>(what: string, isRight: (it: unknown) => boolean, action: () => Result) =>
@@ -76,9 +77,9 @@ function projections(module: string, protocol: AnyProtocol): Partial<AnyProtocol
     own.describe = (message) => ask('describe', isText, () => protocol.describe?.(message) ?? '');
   }
   if (protocol.summary !== undefined) {
-    // A state of which there is nothing to say may go without.
-    const isSaid = (it: unknown) => it === undefined || isText(it);
-    own.summary = (state) => ask('summary', isSaid, () => protocol.summary?.(state) as string);
+    // `summary` may return undefined.
+    const isSummary = (it: unknown) => it === undefined || isText(it);
+    own.summary = (state) => ask('summary', isSummary, () => protocol.summary?.(state) as string);
   }
   if (protocol.settlesMs !== undefined) {
     own.settlesMs = (options) =>
@@ -98,7 +99,7 @@ function projections(module: string, protocol: AnyProtocol): Partial<AnyProtocol
 const isText = (it: unknown) => typeof it === 'string';
 const isAmount = (it: unknown) => typeof it === 'number' && it >= 0;
 
-/** An `Observation`; what it leaves out is nothing, but whether there is a log has to be said. */
+/** Validates an `Observation` and fills in defaults. `log` is required, but may be null. */
 function observationOf(module: string, found: unknown): Observation {
   if (typeof found !== 'object' || found === null) {
     throw new Error(`it returned ${shown(found)}, not an Observation`);
@@ -111,8 +112,8 @@ function observationOf(module: string, found: unknown): Observation {
     if (typeof server === 'string') throw new Error(server);
     return server;
   }
-  const nobody = { role: 'node', epoch: 0, leads: false, leader: null, decided: 0, applied: 0 };
-  const seen = { ...nobody, ...found } as Partial<Observation>;
+  const defaults = { role: 'node', epoch: 0, leads: false, leader: null, decided: 0, applied: 0 };
+  const seen = { ...defaults, ...found } as Partial<Observation>;
   const { log } = seen;
   const numbers = ['epoch', 'decided', 'applied'] as const;
   const odd = numbers.find((field) => !Number.isFinite(seen[field]));
@@ -128,7 +129,7 @@ function observationOf(module: string, found: unknown): Observation {
   const isLog = typeof log === 'object' && typeof log.termAt === 'function';
   if (isLog && Number.isFinite(log.firstIndex) && Number.isFinite(log.lastIndex)) {
     const termAt = (index: number) => attempt(module, 'log.termAt', () => log.termAt(index));
-    // A log may have more than a view needs, for those who know the protocol.
+    // Keep the log's other properties, which protocol-specific invariants may read.
     const guarded: unknown = Object.create(log, {
       firstIndex: { value: log.firstIndex },
       lastIndex: { value: log.lastIndex },
@@ -144,7 +145,7 @@ function shown(value: unknown): string {
   return typeof value === 'string' ? `"${value}"` : String(value);
 }
 
-/** The same table with another function in the place of each. */
+/** Wraps every handler in a table. */
 function tableOf<Handler>(
   handlers: Readonly<Record<string, Handler>>,
   wrap: (name: string, handle: Handler) => Handler,
@@ -153,7 +154,7 @@ function tableOf<Handler>(
   return Object.fromEntries(entries) as Readonly<Record<string, Handler>>;
 }
 
-/** The same entry; each of its functions says who it is when it fails. */
+/** Wraps an entry so that errors name the module and the function. */
 export function guardedEntry(module: string, entry: ProtocolEntry): ProtocolEntry {
   const functions = Object.entries(entry).flatMap(([name, value]: [string, unknown]) => {
     if (typeof value !== 'function') return [];
@@ -175,12 +176,12 @@ export function guardedEntry(module: string, entry: ProtocolEntry): ProtocolEntr
   };
 }
 
-/** The same invariants, with monitors that say whose they are when they throw. */
+/** Wraps invariants so that errors in their monitors name the module and the invariant. */
 export function guardedInvariants(
   module: string,
   invariants: readonly Invariant[],
 ): readonly Invariant[] {
-  // Invariants that share a monitor are known by sharing the function that makes it.
+  // The engine recognizes a shared monitor by the identity of `together`, so preserve it.
   const shared = new Map<Together, Together>();
   return invariants.map((invariant) => {
     const { id, together } = invariant;
@@ -196,7 +197,7 @@ export function guardedInvariants(
 
 type Together = NonNullable<Invariant['together']>;
 
-/** Methods that a monitor does not have are not made up: the engine asks only those that have. */
+/** Wraps only the methods that exist, because the engine skips monitors that lack a method. */
 function guardedMonitor(module: string, what: string, monitor: Monitor): Monitor {
   const safely = <Result>(action: () => Result) => attempt(module, what, action);
   const guarded: Monitor = {
@@ -235,11 +236,11 @@ function guardedMonitor(module: string, what: string, monitor: Monitor): Monitor
   return guarded;
 }
 
-/** A finding as a trace keeps it: without whatever else the module has put into it. */
+/** Validates a finding, and drops the properties that a trace does not store. */
 function verdictOf(found: Finding | null): Finding | null {
   if (found === null) return null;
   if (typeof found?.message !== 'string' || !Array.isArray(found.facts)) {
-    throw new Error('it returned neither null nor { message, facts }');
+    throw new Error('expected it to return null or { message, facts }');
   }
   const { invariant, message, witness } = found;
   const facts = (found.facts as readonly Partial<Fact>[]).map(({ text, node, event }) => {

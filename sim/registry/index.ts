@@ -1,4 +1,4 @@
-/** What scenarios can name: the protocols in `protocols/`, and users' own modules. */
+/** Resolves what scenarios name: the protocols in `protocols/`, and users' own modules. */
 
 export { catalogue, invariants, mutants } from './catalogue.ts';
 export { faults } from './faults.ts';

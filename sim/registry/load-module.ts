@@ -1,11 +1,11 @@
-/** Imports a module of the user's. */
+/** Imports a user's module. */
 import { existsSync } from 'node:fs';
 import { pathToFileURL } from 'node:url';
 import type * as Tsx from 'tsx/esm/api';
 
 export type Module = Readonly<Record<string, unknown>>;
 
-/** Its exports, or a sentence that says why it cannot be loaded. */
+/** Returns the module's exports, or an error message. */
 export async function loadModule(name: string, path: string): Promise<Module | string> {
   try {
     return await importModule(path);
@@ -14,24 +14,24 @@ export async function loadModule(name: string, path: string): Promise<Module | s
   }
 }
 
-/** Node reads TypeScript by itself from 22.18 on; before, tsx does. */
+/** Node runs TypeScript natively from 22.18. Older versions need tsx. */
 async function importModule(path: string): Promise<Module> {
   const { href } = pathToFileURL(path);
   try {
     return (await import(href)) as Module;
   } catch (error) {
     if (codeOf(error) !== TYPESCRIPT) throw error;
-    // By a name that is computed, so that the page is bundled without it.
+    // A computed name keeps tsx out of the viewer's bundle.
     const tsx = ['tsx', 'esm', 'api'].join('/');
     const { tsImport } = (await import(tsx)) as typeof Tsx;
     return tsImport(href, import.meta.url);
   }
 }
 
-/** What Node says of a file whose kind it does not know. */
+/** Node's error code for an unknown file type. */
 const TYPESCRIPT = 'ERR_UNKNOWN_FILE_EXTENSION';
 
-/** The first line of what was thrown; of a syntax error the second says what and where. */
+/** Returns the error's first line. For a syntax error, the second line has the details. */
 function adviceFor(error: unknown, path: string): string {
   if (!existsSync(path)) return 'there is no such file beside the scenario';
   const text = error instanceof Error ? error.message : String(error);
@@ -43,7 +43,7 @@ function codeOf(error: unknown): unknown {
   return (error as { readonly code?: unknown } | null)?.code;
 }
 
-/** Where a module threw while it was loaded; nothing when it was the loader that threw. */
+/** The location at which the module threw while loading, or '' if the loader itself threw. */
 function lineOf(error: unknown): string {
   const stack = error instanceof Error ? (error.stack ?? '') : '';
   const calls = stack.split('\n').filter((line) => /^ +at .*:\d+\)?$/.test(line));

@@ -1,12 +1,12 @@
-/** The mutants as scenarios: each in a small world that has what its error needs. */
+/** Builds a small scenario for each mutant, with just what its bug needs. */
 import type { MutantEntry, ProtocolEntry, ScenarioInput } from '../scenario/index.ts';
 
-/** Clients that show an error which only clients can notice; more where its script has more. */
+/** The number of clients for bugs that only clients can observe. A script may ask for more. */
 const CLIENTS = 2;
-const LAST = 5;
+const OPERATION_LIMIT = 5;
 
-/** Errors of time show only to whoever asks, several times, before it has passed. */
-const hasty = (workload: object) => ({
+/** Clock bugs show only within a short window, so use many fast clients. */
+const fastClients = (workload: object) => ({
   network_assumptions: { latency_ms: 1 },
   workload: {
     ...workload,
@@ -16,8 +16,9 @@ const hasty = (workload: object) => ({
 });
 
 /**
- * The scenario in which a mutant is searched: as few nodes as it needs, disks at once unless it is
- * about disks, clients only where states alone do not show it. `nodes` makes it larger.
+ * The scenario in which a mutant is searched. It has as few nodes as possible, unless `nodes` is
+ * given. Disks sync instantly unless the bug involves them, and there are clients only if the bug
+ * needs them.
  */
 export function mutantScenario(
   mutant: MutantEntry,
@@ -31,8 +32,8 @@ export function mutantScenario(
   const workload = {
     clients: Math.max(CLIENTS, script?.clients ?? 0),
     operations: entry.operations ?? operationsNeeded(needs) ?? operationsFor(violates),
-    // What replicas owe each other in the end is owed when clients have ended.
-    ...(isWeakness ? { limit: LAST } : {}),
+    // Convergence is checked only after the clients have finished.
+    ...(isWeakness ? { limit: OPERATION_LIMIT } : {}),
   };
   return {
     name: `a search for ${id}: ${description}`,
@@ -41,32 +42,37 @@ export function mutantScenario(
     cluster_config: { nodes },
     disk: { sync_ms: needs.includes('disk') ? 0.5 : 0 },
     ...(needsClients ? { workload } : {}),
-    ...(needs.includes('clocks') ? hasty(workload) : {}),
-    ...(needs.includes('liar') ? { network_assumptions: { byzantine: [liarFor(needs)] } } : {}),
+    ...(needs.includes('clocks') ? fastClients(workload) : {}),
+    ...(needs.includes('liar')
+      ? { network_assumptions: { byzantine: [byzantineNodeFor(needs)] } }
+      : {}),
     mutants: [id],
-    // What a protocol does not always promise is checked only when it is asked for.
+    // Invariants that the protocol does not always guarantee must be requested explicitly.
     ...(isWeakness ? { invariants: [...violates] } : {}),
     expect: mutant.control ? 'holds' : 'violates',
   };
 }
 
-/** The first primary, for nobody could do more harm; unless it takes a `backup`: the next one. */
-function liarFor(needs: readonly string[]): string {
+/**
+ * The Byzantine node is the first primary, which can do the most harm, unless the bug needs a
+ * backup.
+ */
+function byzantineNodeFor(needs: readonly string[]): string {
   return needs.includes('backup') ? 'n2' : 'n1';
 }
 
-/** Clients of a register neither add nor delete. */
+/** The default register workload has no increments or deletes. */
 function operationsNeeded(needs: readonly string[]) {
   if (needs.includes('counter')) return 'counter' as const;
   return needs.includes('deletes') ? ({ kind: 'map', keys: 2, deletes: 0.2 } as const) : undefined;
 }
 
-/** What is counted has to be countable. */
+/** Exactly-once needs operations whose effects can be counted. */
 function operationsFor(violates: readonly string[]): 'append' | 'register' {
   return violates.includes('history/exactly-once') ? 'append' : 'register';
 }
 
-/** The scenario that performs a mutant's script and stops; null when it has none. */
+/** The scenario that runs a mutant's script and stops, or null if it has no script. */
 export function scriptScenario({
   id,
   script,
@@ -97,16 +103,16 @@ export function scriptScenario({
   };
 }
 
-/** Three nodes, or five when the error needs more than three to show; one where others hide it. */
+/** Three nodes by default, five if the bug needs more, and one if other nodes would hide it. */
 function nodesFor({ minNodes, needs }: MutantEntry, { lies }: ProtocolEntry): number {
   if (needs.includes('alone')) return 1;
-  // A protocol for liars is made for 3f + 1 nodes: one more makes its quorums overlap by more.
+  // BFT protocols are designed for exactly 3f + 1 nodes. An extra node enlarges the quorum overlap.
   if (lies !== undefined) return minNodes;
   return minNodes <= 3 ? 3 : Math.max(5, minNodes);
 }
 
-/** A script is about one invariant: others may see its error earlier. */
+/** A script targets one invariant. Others might detect the bug earlier and end the run. */
 function watched([first]: readonly string[]): Partial<ScenarioInput> {
-  // That handlers throw is no invariant that could be chosen.
+  // `protocol/…` violations, such as exceptions, are always checked and cannot be selected.
   return first === undefined || first.startsWith('protocol/') ? {} : { invariants: [first] };
 }

@@ -1,17 +1,19 @@
-/** The files of code that a scenario names, and whether they belong to the user's project. */
+/** Finds the code files that a scenario names, and checks whether they are inside the project. */
 import { createHash } from 'node:crypto';
 import { existsSync, mkdirSync, realpathSync, writeFileSync } from 'node:fs';
 import { dirname, isAbsolute, join, relative, resolve, sep } from 'node:path';
 import { filesNamedIn } from '../scenario/index.ts';
 import { commandFilesIn } from './compose.ts';
 
-/** The absolute paths of its protocol, programs and rules; `file` is where the scenario lies. */
+/**
+ * The absolute paths of a scenario's protocol, programs and rules. `file` is the scenario's path.
+ */
 export async function codeNamedIn(text: string, file: string): Promise<string[]> {
   const named = filesNamedIn(text).map((name) => resolve(dirname(file), name));
   return [...new Set([...named, ...(await commandFilesIn(text, file))])];
 }
 
-/** Those of the paths that lead out of the project, by `..` or by a link. */
+/** Returns the paths that leave the project, through `..` or a symlink. */
 export function outsideProject(paths: readonly string[]): string[] {
   const root = projectFolder();
   return paths.filter((path) => {
@@ -20,7 +22,7 @@ export function outsideProject(paths: readonly string[]): string[] {
   });
 }
 
-/** Notes outside files that the user runs on purpose, so that their own traces open as before. */
+/** Records outside files that the user ran explicitly, so that their traces open without a flag. */
 export function rememberChosen(paths: readonly string[]): void {
   try {
     for (const mark of outsideProject(paths).map(markOf)) {
@@ -28,11 +30,11 @@ export function rememberChosen(paths: readonly string[]): void {
       writeFileSync(mark, '');
     }
   } catch {
-    // Without a note the trace still opens with --allow-outside.
+    // Without the record, the trace still opens with --allow-outside.
   }
 }
 
-/** Those of the paths that are outside the project, and that the user has never run from it. */
+/** Returns the paths that are outside the project and that the user has never run from it. */
 export function foreignFiles(paths: readonly string[]): string[] {
   return outsideProject(paths).filter((path) => !existsSync(markOf(path)));
 }

@@ -1,15 +1,15 @@
-/** A user's protocol module may be a Raft. */
+/** Detects that a user's protocol is a Raft implementation, and adds Raft's invariants. */
 import { anyRaft } from '../../invariants/index.ts';
 import type { AnyProtocol, Invariant } from '../engine/index.ts';
 import type { ProtocolEntry } from '../scenario/index.ts';
 
-/** By its text, because invariants are chosen before there is a state to observe. */
+/** Inspects the source text, because invariants are chosen before any state can be observed. */
 export function observesRaft(protocol: Pick<AnyProtocol, 'observe'>): boolean {
   const text = String(Reflect.get(protocol, 'observe'));
   return /\bcommitIndex\b/.test(text) && /\bterm\b/.test(text) && !/\bdecided\b/.test(text);
 }
 
-/** With the invariants of Raft, but for those whose ids the module has taken. */
+/** Adds Raft's invariants, except those whose ids the module already defines. */
 export function withRaft(entry: ProtocolEntry, isDefault: boolean): ProtocolEntry {
   const { invariants, unpromised = [] } = entry;
   const taken = new Set([...invariants, ...unpromised].map(({ id }) => id));

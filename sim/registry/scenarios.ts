@@ -1,16 +1,16 @@
-/** The scenarios that come with Schism: files in `scenarios/`, by their path without extension. */
+/** Lists scenario files, such as those in `scenarios/`. An id is the path without its extension. */
 import { readdirSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 
 export interface ScenarioFile {
   /** `raft/figure-8` */
   readonly id: string;
-  /** Where it is, from the folder that was asked. */
+  /** Relative to the listed folder. */
   readonly path: string;
   readonly text: string;
 }
 
-/** All `.yaml` files below a folder, in the order of their ids. */
+/** All `.yaml` files under a folder, sorted by path. */
 export function scenarioFiles(folder: string): ScenarioFile[] {
   return readdirSync(folder, { recursive: true, encoding: 'utf8' })
     .map((path) => path.replaceAll('\\', '/'))

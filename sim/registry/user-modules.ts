@@ -1,4 +1,4 @@
-/** A user's own protocol: a module that a scenario names by its path. */
+/** Loads a user's protocol from the module that a scenario names. */
 import { dirname, relative, resolve, sep } from 'node:path';
 import { z } from 'zod';
 import { coreEntry, isCore, loadCore } from '../compiled/index.ts';
@@ -16,10 +16,9 @@ import { withStateMachine } from './state-machine/entry.ts';
 import { watchCalls } from './watchdog.ts';
 
 /**
- * The catalogue for one scenario: the given one and, when the text names a module as its protocol
- * (relative to `file`), what that module exports: `entry`, a `ProtocolEntry`; or `protocol`, a
- * `Protocol`, and beside it, if there are any, `invariants` and `defaultOptions`. What is wrong
- * with the module becomes a problem of the scenario.
+ * Extends the catalogue with the module that the scenario names, relative to `file`. The module
+ * exports either `entry` (a `ProtocolEntry`), or `protocol` (a `Protocol`) with optional
+ * `invariants` and `defaultOptions`. An invalid module is reported as a problem of the scenario.
  */
 export async function catalogueFor(
   text: string,
@@ -43,7 +42,9 @@ async function loadStateMachine(name: string | null, folder: string, catalogue: 
   return withStateMachine(catalogue, name, module);
 }
 
-/** With a protocol of a user's own: when an invariant can make nothing of it, that is said. */
+/**
+ * Adds a user's protocol. If a history invariant throws on its data, the error names the module.
+ */
 export function withEntry(catalogue: Catalogue, entry: ProtocolEntry): Catalogue {
   return {
     ...catalogue,
@@ -52,7 +53,7 @@ export function withEntry(catalogue: Catalogue, entry: ProtocolEntry): Catalogue
   };
 }
 
-/** Programs are bundled, and the rules about them loaded; the runtime is loaded only then. */
+/** Bundles the programs and loads their rules. The program runtime is imported only when needed. */
 async function withPrograms(
   section: ProgramsSection,
   folder: string,
@@ -97,8 +98,8 @@ async function withPrograms(
 }
 
 /**
- * With programs and the rules about them, which `rules` names; what is wrong with a program is a
- * `BundleError`.
+ * Adds programs and their rules to the catalogue. `rules` names the rules' modules in errors.
+ * Throws a `BundleError` for an invalid program.
  */
 export async function withCluster(
   cluster: Cluster,
@@ -110,7 +111,7 @@ export async function withCluster(
   const entry = await (maelstrom === undefined
     ? programsEntry(cluster)
     : (await import('../maelstrom/entry.ts')).maelstromEntry(maelstrom, cluster));
-  // Those of Raft name the program whose observation is wrong; the rules have no part in that.
+  // These invariants report errors against the program themselves, so do not blame the rules.
   const invariants = entry.invariants.flatMap((one) =>
     /^(?:raft|finally)\//.test(one.id) ? [one] : guardedInvariants(rules, [one]),
   );
@@ -118,17 +119,17 @@ export async function withCluster(
   return { ...catalogue, protocols: new Map([...catalogue.protocols, [PROGRAMS, guarded]]) };
 }
 
-/** What a module says must hold: its export of that name, else all functions that it exports. */
+/** Loads a module's rules: the export called `name`, or else all exported functions. */
 async function loadRules(name: string, module: string, path: string): Promise<TimedRules | string> {
   const exported = await loadModule(module, path);
   if (typeof exported === 'string') return exported;
   const rules = isObject(exported[name]) ? exported[name] : exported;
   const found = Object.entries(rules).filter(([, rule]) => typeof rule === 'function');
   if (found.length > 0) return Object.fromEntries(found) as TimedRules;
-  return `the module ${module} exports no function that says what must hold`;
+  return `the module ${module} exports no rule: export at least one function`;
 }
 
-/** A scenario's text for another folder: its modules and programs are named from there. */
+/** Rewrites the relative paths in a scenario so that it can be saved in another folder. */
 export function movedText(text: string, from: string, to: string): string {
   const moved = (path: string) => {
     const seen = relative(to, resolve(from, path)).replaceAll('\\', '/');
@@ -142,7 +143,7 @@ export function movedText(text: string, from: string, to: string): string {
   return edits.length === 0 ? text : editScenario(text, edits);
 }
 
-/** Where a text names files of the user's, relative to itself. */
+/** The fields of a scenario that name user files, with their relative paths. */
 function filesIn(text: string): { path: string[]; value: string | string[] }[] {
   const protocol = moduleNamedIn(text);
   if (protocol !== null) return [{ path: ['protocol'], value: protocol }];
@@ -177,10 +178,10 @@ async function loadEntry(
   return entryOf(name, module, known);
 }
 
-/** What a module exports as an entry of the catalogue; a sentence when it exports none. */
+/** Converts a module's exports to a catalogue entry, or returns an error message. */
 export function entryOf(name: string, module: Module, known: Catalogue): ProtocolEntry | string {
   const { entry, protocol, wasm } = module;
-  // A page has no files: it brings the bytes of a core along.
+  // The viewer has no file system, so it passes the bytes of a WebAssembly module.
   if (isCore(name)) return wasm instanceof ArrayBuffer ? coreEntry(name, wasm) : loadCore(name);
   if (isObject(entry) && 'create' in entry && 'options' in entry) {
     const missing = lacking(entry, entryParts);
@@ -192,8 +193,7 @@ export function entryOf(name: string, module: Module, known: Catalogue): Protoco
     if (missing !== null) return `the "protocol" of the module ${name} has no ${missing}`;
     const { invariants = [] } = module;
     const isWrong = !Array.isArray(invariants) || invariants.some((one) => !isInvariant(one));
-    if (isWrong)
-      return `the module ${name}: "invariants" has to be a list of { id, title, create }`;
+    if (isWrong) return `the module ${name}: "invariants" must be a list of { id, title, create }`;
     const own = wrap(name, protocol as unknown as AnyProtocol, invariants as Invariant[], module);
     const whole = 'defaultOptions' in module ? own : inheriting(own, known);
     return withRaft(whole, observesRaft(protocol as unknown as AnyProtocol));
@@ -201,7 +201,7 @@ export function entryOf(name: string, module: Module, known: Catalogue): Protoco
   return `the module ${name} exports neither "protocol" (a Protocol) nor "entry" (a ProtocolEntry)`;
 }
 
-/** What nothing can be done without, and how to tell. */
+/** The required fields of an export, each with its check. */
 type Parts = Readonly<Record<string, (part: unknown) => boolean>>;
 
 const isFunction = (part: unknown) => typeof part === 'function';
@@ -234,8 +234,8 @@ function isInvariant(value: unknown): boolean {
 }
 
 /**
- * A bare protocol: its options are what its scenario says over its defaults, each of the kind of
- * its default (an "entry" brings a schema of its own).
+ * Builds an entry for a bare protocol. The scenario's options override `defaultOptions`, and each
+ * must have the type of its default. An `entry` export has its own schema instead.
  */
 function wrap(
   name: string,
@@ -259,8 +259,9 @@ function wrap(
 }
 
 /**
- * One of our protocols with other rules keeps its options, clients and invariants. Not its mutants,
- * which are made of the paper's rules, nor what exhaustive search may assume of those.
+ * A modified built-in protocol inherits the original's options, clients and invariants. It does not
+ * inherit the mutants or the assumptions of exhaustive search, which depend on the original's
+ * rules.
  */
 function inheriting(own: ProtocolEntry, known: Catalogue): ProtocolEntry {
   const protocol = own.create([]);
@@ -273,7 +274,9 @@ function inheriting(own: ProtocolEntry, known: Catalogue): ProtocolEntry {
   return entry;
 }
 
-/** What may stand for a default: another of its kind; anything for a list, an object or null. */
+/**
+ * The schema of an option: the type of its default, or any value if that is a list, object or null.
+ */
 function like(value: unknown): z.ZodType {
   if (typeof value === 'number') return z.number().optional();
   if (typeof value === 'boolean') return z.boolean().optional();

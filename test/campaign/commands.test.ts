@@ -1,4 +1,6 @@
-/** The commands of campaigns, as far as they need no workers: mistakes, comparisons, formats. */
+/**
+ * The parts of the campaign commands that need no workers: usage errors, comparisons and formats.
+ */
 import { existsSync, mkdirSync, mkdtempSync, readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect, test } from 'vitest';
@@ -19,7 +21,7 @@ const shrunkWith =
   (changes: object) =>
   (job: Job): JobResult => ({ ...outcomeOf(job), ...(job.shrink && changes) });
 
-test('all mistakes of a start are told at once, and nothing is written', async () => {
+test('start reports all usage errors at once, and writes nothing', async () => {
   const store = join(root, 'never');
   const flags = '--runs=0 --time=8 --shard=0/2 --jobs=x --memory=1 --queue=host --since=none'.split(
     ' ',
@@ -57,7 +59,7 @@ test('a finding is new, then known, then has a variant, then is gone', async () 
   expect(out.match(/finished · 100 runs/g)).toHaveLength(5);
 });
 
-test('a campaign that was cut short or played nothing makes no finding new again', async () => {
+test('an interrupted or empty campaign does not make a finding new again', async () => {
   const store = fresh();
   await sit(pretended(store, { runs: 100, started: '2001-01-01' }));
   await sit(pretended(store, { started: '2001-01-02' }), { answer: quiet, interruptAfter: 1 });
@@ -67,7 +69,7 @@ test('a campaign that was cut short or played nothing makes no finding new again
   expect((await resultOf(store, 'status')).findings).toMatchObject([{ novelty: 'known' }]);
 });
 
-test('merge counts a shard once, names one that is missing, and refuses other code', async () => {
+test('merge counts a shard once, names one that is missing, and refuses different code', async () => {
   const shard = async (index: number, changes: Partial<Manifest> = {}) => {
     const part = pretended(fresh(), { runs: 100, shard: { index, count: 2 }, ...changes });
     await sit(part, { answer: quiet });
@@ -81,7 +83,7 @@ test('merge counts a shard once, names one that is missing, and refuses other co
   expect([code, err]).toEqual([2, expect.stringContaining('different versions of Schism')]);
 });
 
-test("a user's message stays text in the page, JUnit, SARIF and annotations", async () => {
+test("a user's message is escaped in HTML, JUnit, SARIF and annotations", async () => {
   const campaign = pretended(fresh(), { runs: 100 });
   const at = (name: string) => join(campaign.folder, name);
   await sit(campaign, { answer: shrunkWith({ message: '<img> [a]\n::notice::b' }) });
@@ -98,7 +100,7 @@ test("a user's message stays text in the page, JUnit, SARIF and annotations", as
   expect((out + err).match(/^::[^,]*/gm)).toEqual(['::error file=faulty.yaml']);
 });
 
-test('a fingerprint follows imports and package versions, not places or line ends', async () => {
+test('a fingerprint follows imports and package versions, not paths or line endings', async () => {
   const codeWith = (helper: string, version: string) => {
     const folder = fresh();
     mkdirSync(join(folder, 'node_modules/library'), { recursive: true });

@@ -1,4 +1,4 @@
-/** Campaigns whose outcomes are made up from their seeds, and arrive in a seeded order. */
+/** Fake campaigns: results are derived from job seeds, and arrive in a seeded order. */
 import { createCampaign, freshIdentity, Sitting } from '../../sim/campaign/index.ts';
 import type { Campaign, Job, Manifest, OpenBackend, JobResult } from '../../sim/campaign/index.ts';
 import { digest, idOf, type Played } from '../../sim/campaign/records.ts';
@@ -20,7 +20,7 @@ export function quiet({ runs }: Job): Played {
   return { type: 'played', events: 100 * runs, states: [1], probes: {}, failures: [], cpuMs: 1 };
 }
 
-/** Only the lucky arm of the faulty scenario reaches new states, and fails. */
+/** Only the strategy `lucky` of the faulty scenario reaches new states and fails. */
 export function outcomeOf(job: Job): JobResult {
   const draw = Number.parseInt(digest(job.seed).slice(0, 8), 16);
   const about = { invariant: 'rule', message: 'it is broken', isExpected: false };
@@ -34,14 +34,14 @@ export function outcomeOf(job: Job): JobResult {
 }
 
 interface Pretence {
-  /** The seed of the order in which jobs end. */
+  /** Seeds the order in which jobs finish. */
   readonly order?: number;
   readonly answer?: (job: Job) => JobResult;
   readonly interruptAfter?: number;
   readonly timeMs?: number;
 }
 
-/** One sitting. Each outcome arrives twice, as it may over a queue. */
+/** Runs the coordinator once. Each result arrives twice, as it may over a queue. */
 export async function sit(campaign: Campaign, pretence: Pretence = {}) {
   const { order = 1, answer = outcomeOf, interruptAfter, timeMs = null } = pretence;
   const rng = new Rng(order);

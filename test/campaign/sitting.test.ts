@@ -1,4 +1,4 @@
-/** The plan of a campaign and its journal: who gets time, and what outlives a stop or damage. */
+/** A campaign's plan and journal: how time is shared, and what survives a stop or damage. */
 import { readFileSync, rmSync, utimesSync, writeFileSync } from 'node:fs';
 import { hostname } from 'node:os';
 import { join } from 'node:path';
@@ -24,7 +24,7 @@ test.each([2, 3, 4])('jobs and findings are the same when jobs end in order %i',
   expect(summary.total.runs).toBe(1000);
 });
 
-test('what reaches new states gets more runs, and nothing starves', () => {
+test('scenarios and strategies that reach new states get more runs, and none starves', () => {
   const [faulty, sound] = whole.summary.scenarios.values();
   const pairs = [
     [faulty, sound],
@@ -53,7 +53,7 @@ test('many failures are one finding, with the shortest of the few that are shrun
   expect(done.filter(({ shrink }) => shrink)).toHaveLength(1 + Math.floor(Math.log2(failures)));
 });
 
-test('a campaign that is interrupted again and again does each job once', async () => {
+test('a campaign that is interrupted repeatedly runs each job once', async () => {
   const other = pretended(store);
   const all: string[] = [];
   for (let order = 1; !summaryOf(other).isFinished; order++) {
@@ -62,7 +62,7 @@ test('a campaign that is interrupted again and again does each job once', async 
   expect(all.toSorted()).toEqual(whole.ids);
 });
 
-test('a journal that is cut off and damaged anywhere is resumed to the same result', async () => {
+test('a journal that is truncated and damaged anywhere resumes to the same result', async () => {
   const place = fc.noBias(fc.nat(journal.length - 1));
   const property = fc.asyncProperty(
     place,
@@ -95,10 +95,10 @@ test('either copy of the manifest is enough, and a campaign without any is named
   expect(campaignsIn(folder, (what) => said.push(what))).toEqual([{ folder, manifest }]);
   rmSync(journalOf(folder));
   expect(campaignsIn(folder, (what) => said.push(what))).toEqual([]);
-  expect(said.at(-1)).toContain(`${folder} is left out`);
+  expect(said.at(-1)).toContain(`${folder} is skipped`);
 });
 
-test('a scenario whose batches are all given up is retired, and the others go on', async () => {
+test('a scenario whose batches are all abandoned is dropped, and the others continue', async () => {
   const lost = { type: 'lost', why: 'it hangs', isOurs: false } as const;
   const answer = (job: Job) => (job.file === 'sound.yaml' ? lost : outcomeOf(job));
   const other = pretended(store);
@@ -109,7 +109,7 @@ test('a scenario whose batches are all given up is retired, and the others go on
   expect((await sit(other, { answer })).done).toEqual([]);
 });
 
-test('when the time is over, a violation without a shrunk run still gets one', async () => {
+test('after the time limit, a violation without a shrunk run still gets one', async () => {
   const other = pretended(store);
   while (summaryOf(other).total.failures === 0) await sit(other, { interruptAfter: 1 });
   const { ending, done, summary } = await sit(other, { timeMs: 0 });

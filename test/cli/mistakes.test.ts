@@ -217,7 +217,7 @@ test.each([
     '',
     `export const invariants = [{ id: 'own/calm', title: 'nothing happens', source: 'here',
        create: () => ({ fork() { return this; }, afterEvent: () => 5 }) }];`,
-    'the invariant own/calm failed: it returned neither null nor { message, facts }',
+    'the invariant own/calm failed: expected it to return null or { message, facts }',
   ],
 ])(
   "%s of a user's module that breaks the contract is the module's fault",

@@ -159,6 +159,6 @@ test('a function that does not return ends the process, for it hears no signal',
     'export const protocol = { ...lock, onTimer: { ...lock.onTimer, want: () => { for (;;); } } };';
   const args = [...main, locked('loop', change), '--no-trace'];
   const { stderr, signal } = spawnSync(process.execPath, args, { encoding: 'utf8' });
-  expect(stderr).toContain('loop.ts: a function does not return: is there a loop without an end?');
+  expect(stderr).toContain('loop.ts: a function does not return: check for an infinite loop');
   expect(signal).toBe('SIGKILL');
 });

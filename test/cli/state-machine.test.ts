@@ -40,7 +40,7 @@ test.each([
   ['pure', '): boolean {', '): boolean { state = structuredClone(state);', 3, 'in place'],
   ['map', 'state.sold++;', 'state.sold = new Map();', 2, 'the state.sold is'],
   ['nan', 'state.sold++;', 'state.sold += undefined;', 2, 'NaN at "sold"'],
-  ['nameless', 'export function operation', 'function operation', 2, 'has to export "operation'],
+  ['nameless', 'export function operation', 'function operation', 2, 'must export "operation'],
   ['untyped', 'return { type:', 'return { kind:', 2, 'whose type is a word'],
 ])('the variant %s', async (name, from, to, exit, text) => {
   const { code, out, err } = await run(variant(name, from, to, 'duration: 1s\n'));

@@ -12,14 +12,14 @@ import { withSources } from './sandbox.ts';
 type Exports = Readonly<Record<string, unknown>>;
 type Generate = (random: (bound: number) => number, client: string) => unknown;
 
-/** Protocols take these for requests of an administrator. */
+/** Protocols treat these command types as administrative requests. */
 const reservedTypes: readonly unknown[] = ['change-membership', 'transfer-leadership'];
 
-/** What is wrong with the module becomes a problem of the scenario. */
+/** An invalid module is reported as a problem of the scenario. */
 export function withStateMachine(catalogue: Catalogue, name: string, module: Exports): Catalogue {
   const failed = (why: string) => ({ ...catalogue, failures: new Map([[name, why]]) });
   const missing = missingExports(module);
-  if (missing.length > 0) return failed(`the module ${name} has to export ${missing.join('; ')}`);
+  if (missing.length > 0) return failed(`the module ${name} must export ${missing.join('; ')}`);
   try {
     const machine = new OwnMachine(name, module as unknown as Definition);
     const { specification: other, invariants = {}, operation } = module;
@@ -66,7 +66,7 @@ function missingExports({ initial, apply, operation, invariants = {}, specificat
     !isFunction(apply) && '"apply(state, command)", which changes the state and returns a result',
     !isFunction(operation) && '"operation(random)", which returns a command: { type: \'add\' }',
     !(isObject(invariants) && Object.values(invariants).every(isFunction)) &&
-      '"invariants", if any, as functions of the state by their titles',
+      '"invariants", if any, as an object that maps titles to functions of the state',
     !isSpecified && '"specification", if any, as { initial, apply }',
   ].filter((sentence) => sentence !== false);
 }
@@ -94,13 +94,17 @@ function commandsOf(name: string, machine: OwnMachine, operation: Generate): Nex
       );
     }
     if (reservedTypes.includes(type)) {
-      throw new ModuleError(name, 'operation', `the type ${type} is the protocol's: rename it`);
+      throw new ModuleError(
+        name,
+        'operation',
+        `the type ${type} is reserved by the protocol: rename it`,
+      );
     }
     return machine.checked(made, 'operation', 'the command').data as Command;
   };
 }
 
-/** The scenario's workload still says when clients act, and how often. */
+/** The scenario's workload still decides when and how often clients send commands. */
 function withCommands(world: WorldConfig, generate: NextCommand): WorldConfig {
   const own = (pace: Workload): Workload => ({
     next: (client, sequence, choose) =>

@@ -1,4 +1,4 @@
-/** The history of clients, held against a user's state machine or its specification. */
+/** Checks client histories against a user's state machine or its specification. */
 import { checkLinearizable, checkSequential } from '../../../invariants/history/index.ts';
 import { canonical, describeOperation, type Model } from '../../../invariants/history/index.ts';
 import type { Command, Finding, Invariant, Monitor, Plain, WorldView } from '../../engine/index.ts';
@@ -12,7 +12,7 @@ const checkers = {
   'history/sequential': checkSequential,
 } as const;
 
-/** Those of `shipped` that need to know nothing of the operations but their model. */
+/** Adapts the built-in history invariants that work with any model. */
 export function historyInvariantsOf(
   shipped: readonly Invariant[],
   machine: OwnMachine,
@@ -21,13 +21,13 @@ export function historyInvariantsOf(
   const model = modelOf(specification);
   return shipped.flatMap((invariant) => {
     const check = checkers[invariant.id as keyof typeof checkers] as Check | undefined;
-    return check ? [{ ...invariant, create: () => new Judge(check, model, machine) }] : [];
+    return check ? [{ ...invariant, create: () => new HistoryMonitor(check, model, machine) }] : [];
   });
 }
 
 type Check = typeof checkLinearizable;
 
-/** Null: `apply` throws. An order in which it does is not the one that the replicas had. */
+/** Returns null if `apply` throws, which rules out the order of commands being tried. */
 function tryStep(machine: OwnMachine, state: Value, command: Command): Transition | null {
   try {
     return machine.step(state, command, 'model', 0);
@@ -53,22 +53,24 @@ function modelOf(machine: OwnMachine): Model<Value, Command, Plain> {
 }
 
 /**
- * A history is checked at each of this many replies, and then whenever their number has doubled, so
- * that a run stops soon after it broke.
+ * The history is checked after each of the first `WINDOW` replies, and then whenever the number of
+ * replies doubles. A run therefore stops soon after a violation.
  */
 const WINDOW = 40;
 
-/** Beyond this a check ends without a verdict. */
+/** A check that needs more steps is inconclusive. */
 const MAX_STEPS_PER_OPERATION = 200;
 const COUNTEREXAMPLE_STEPS = 1000;
 
-class Judge implements Monitor {
+class HistoryMonitor implements Monitor {
   judged = false;
   private readonly check: Check;
   private readonly model: Model;
   private readonly machine: OwnMachine;
   private answers = 0;
-  /** An `apply` that is not deterministic is no model: the comparison of replicas reports it. */
+  /**
+   * A nondeterministic `apply` cannot serve as a model. `state-machine/deterministic` reports it.
+   */
   private isErratic = false;
 
   constructor(check: Check, model: Model, machine: OwnMachine) {
@@ -95,7 +97,7 @@ class Judge implements Monitor {
 
   atStop(world: WorldView): Finding | null {
     const history = historyOf(world);
-    const result = this.isErratic || history.length === 0 ? null : this.judge(history);
+    const result = this.isErratic || history.length === 0 ? null : this.checkHistory(history);
     this.judged = result !== null && result.verdict !== 'unknown';
     if (result?.verdict !== 'invalid') return null;
     const { because = [], positions = [] } = result.counterexample ?? {};
@@ -108,8 +110,8 @@ class Judge implements Monitor {
     return { message: because.join(' ') || 'no order explains what the clients saw', facts };
   }
 
-  /** Each step of a check runs the user's `apply`, which is slow, so the steps are counted. */
-  private judge(history: History): ReturnType<Check> {
+  /** Each step calls the user's `apply`, which is slow, so the number of steps is limited. */
+  private checkHistory(history: History): ReturnType<Check> {
     let left = MAX_STEPS_PER_OPERATION * Math.max(history.length, WINDOW);
     const step: Model['step'] = (...given) => {
       left--;
@@ -120,12 +122,12 @@ class Judge implements Monitor {
     const budget = left;
     const result = this.check(history, model, { mayContinue, counterexample: false });
     if (result.verdict !== 'invalid') return result;
-    // A shrink checks thousands of invalid histories, so the counterexample gets few more steps.
+    // Shrinking checks thousands of invalid histories, so limit the work on the counterexample too.
     left = budget - left + COUNTEREXAMPLE_STEPS;
     return this.check(history, model, { mayContinue });
   }
 
-  fork(): Judge {
-    return Object.assign(new Judge(this.check, this.model, this.machine), this);
+  fork(): HistoryMonitor {
+    return Object.assign(new HistoryMonitor(this.check, this.model, this.machine), this);
   }
 }

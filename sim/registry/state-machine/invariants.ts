@@ -1,4 +1,4 @@
-/** What is asked of a user's state machine: determinism, and the user's own invariants. */
+/** The invariants of a user's state machine: determinism, and the user's own rules. */
 import { Positions } from '../../../invariants/index.ts';
 import { describeCommand, type Finding, type Invariant } from '../../engine/index.ts';
 import type { Command, Monitor, Plain, WorldView } from '../../engine/index.ts';
@@ -9,7 +9,7 @@ interface Seen extends Applied {
   readonly event: number;
 }
 
-/** Replicas that lag behind by more commands are not compared. */
+/** A replica that lags by more commands than this is not compared. */
 const REMEMBERED = 2048;
 
 const shortened = (text: string) => (text.length > 120 ? `${text.slice(0, 120)}…` : text);
@@ -42,7 +42,8 @@ class Determinism implements Monitor {
       const own = { ...applied, node: nodeIds[index] as string, event: eventIndex };
       const other = this.first.get(own.position);
       this.hasChanged ||= own.after.text !== own.before.text;
-      // Replicas that differ before the call are the protocol's fault, or a tentative execution.
+      // Different states before the call mean a protocol bug or a tentative execution, not a bad
+      // `apply`.
       if (other === undefined || !isSameCall(own, other)) {
         this.first.set(own.position, own);
         if (own.position % REMEMBERED === 0) this.first.forget(own.position - REMEMBERED);
@@ -109,10 +110,10 @@ function firstDifference(a: Part, b: Part, path: string): { path: string; values
   return { path, values: [a, b] };
 }
 
-/** True, false, or a sentence that says what is wrong. */
+/** Returns true, false, or a message that describes the violation. */
 export type Rule = (state: Plain) => unknown;
 
-/** A rule of the user's, asked of the first state and after every command at every replica. */
+/** Checks a user's rule on the initial state, and after every command on every replica. */
 export function ruleInvariant(title: string, rule: Rule, initial: Plain): Invariant {
   const verdicts = new WeakMap<object, string | null>();
   const problemWith = (state: Plain): string | null => {

@@ -3,7 +3,7 @@ import { deepFreeze, finish, mix, mixString, ModuleError, oddityIn } from '../..
 import { valueOf, type Command, type Plain } from '../../engine/index.ts';
 import { withSources } from './sandbox.ts';
 
-/** Frozen data, with its JSON: equal texts are equal states. */
+/** Frozen data and its JSON. States with equal `text` are equal. */
 export interface Value {
   readonly data: Plain;
   readonly text: string;
@@ -15,7 +15,7 @@ export interface Transition {
   readonly command: Command;
   readonly after: Value;
   readonly result: Value;
-  /** The clocks and the sources of randomness that it read. */
+  /** The clocks and sources of randomness that the call read. */
   readonly sources: readonly string[];
 }
 
@@ -24,12 +24,12 @@ export interface Definition {
   readonly apply: (state: unknown, command: Command) => unknown;
 }
 
-/** Characters of states that are remembered; then the memory starts afresh. */
+/** The cache is cleared when its states exceed this many characters. */
 const MOST_REMEMBERED = 20_000_000;
 
 const values = new WeakMap<object, Value>();
 
-/** For data that is frozen already, such as a state out of a snapshot. */
+/** For data that is already frozen, such as a state from a snapshot. */
 export function valueFor(data: Plain): Value {
   const known = values.get(data as object);
   if (known !== undefined) return known;
@@ -43,8 +43,8 @@ export class OwnMachine {
   private readonly module: string;
   private readonly definition: Definition;
   /**
-   * What each replica made of a state and a command. An `apply` with a variable outside its state
-   * would otherwise give another run each time, and no failure could be shrunk.
+   * Caches each replica's result for a state and a command. Otherwise an `apply` that uses a
+   * variable outside its state would make runs irreproducible, and failures could not be shrunk.
    */
   private readonly remembered = new Map<string, Transition>();
   private size = 0;
@@ -83,7 +83,7 @@ export class OwnMachine {
     return transition;
   }
 
-  /** A copy that survives JSON, which is how Raft sends a snapshot. */
+  /** Returns a frozen copy, and throws unless it survives JSON, in which Raft sends snapshots. */
   checked(given: unknown, what: string, place: string): Value {
     const odd = oddityIn(given, place);
     if (odd !== null) throw new ModuleError(this.module, what, odd);
@@ -92,7 +92,11 @@ export class OwnMachine {
       JSON.stringify(given, (name, part: unknown) => {
         if (typeof part !== 'number' || Number.isFinite(part)) return part;
         const where = name === '' ? '' : ` at "${name}"`;
-        throw new ModuleError(this.module, what, `${place} has ${part}${where}, which JSON lacks`);
+        throw new ModuleError(
+          this.module,
+          what,
+          `${place} has ${part}${where}, which JSON cannot represent`,
+        );
       });
     }
     const value = { data: deepFreeze(JSON.parse(text) as Plain), text };

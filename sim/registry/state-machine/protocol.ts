@@ -5,22 +5,25 @@ import type { AnyMessage, AnyProtocol, Command, Effects, Plain } from '../../eng
 import { probe } from '../../faults/index.ts';
 import { valueFor, type OwnMachine, type Transition } from './machine.ts';
 
-/** `position`: how many commands the replica has applied with this one. */
+/** `position` is the number of commands that the replica has applied, including this one. */
 export type Applied = Transition & { readonly position: number };
 
 const latest = new WeakMap<object, readonly Applied[]>();
 
-/** What a replica applied in the last event that happened to it. */
+/** The commands that a replica applied during its most recent event. */
 export const appliedBy = (state: object | null): readonly Applied[] =>
   (state && latest.get(state)) ?? [];
 
-/** The check for progress sends it, whatever the state machine is. */
+/** The liveness check sends this command to every state machine. */
 const isProbe = ({ type, key, value }: Command) =>
   type === 'put' && key === probe(1).command['key'] && typeof value === 'number';
 
 type Actions = Effects<AnyMessage, string>;
 
-/** The state lives under one key of the store, so snapshots and sessions need not know of it. */
+/**
+ * The state is stored under one key of the key-value store, so snapshots and sessions work
+ * unchanged.
+ */
 export function withMachine(protocol: AnyProtocol, machine: OwnMachine): AnyProtocol {
   function handle<Result>(state: object | null, effects: Actions, call: () => Result): Result {
     const applied: Applied[] = [];
@@ -74,7 +77,7 @@ export function withMachine(protocol: AnyProtocol, machine: OwnMachine): AnyProt
       onPersisted(state: object, token: number, effects: Actions) {
         const before = appliedBy(state);
         handle(state, effects, () => protocol.onPersisted?.(state, token, effects));
-        // It may follow another handler within one event.
+        // `onPersisted` may run after another handler in the same event.
         latest.set(state, [...before, ...appliedBy(state)]);
       },
     }),

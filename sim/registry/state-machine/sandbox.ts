@@ -1,6 +1,6 @@
 /**
- * While a user's function runs, clocks and randomness are those of its replica. So a function that
- * reads them differs between replicas, as in production, and the run still repeats from its seed.
+ * Gives a user's function the clock and randomness of its replica. A function that reads them then
+ * differs between replicas, as in production, but the run still reproduces from its seed.
  */
 import { counted } from '../calls.ts';
 

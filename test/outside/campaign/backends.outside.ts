@@ -1,4 +1,4 @@
-/** Conformance: both back ends keep the same promises, on good days and on bad ones. */
+/** Conformance: both backends give the same guarantees, with and without failures. */
 import { appendFileSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { setTimeout as sleep } from 'node:timers/promises';
@@ -44,7 +44,7 @@ describe.each(backends)('on %s', (_name, backend) => {
     expect(answerOf(await schism(folder, resume).result())).toEqual(expected);
   });
 
-  test('it serves metrics and keeps others out; Ctrl-C ends it with a report', async () => {
+  test('it serves metrics and locks out other processes; Ctrl-C ends it with a report', async () => {
     const [folder, port] = [project(), await freePort()];
     const campaign = schism(folder, `${start} --runs 1000000000 --metrics ${port}`, 'export NAP=2');
     await until(() => campaign.lines('progress').some((one) => one.runs > 0 && one.workers > 0));
@@ -59,7 +59,7 @@ describe.each(backends)('on %s', (_name, backend) => {
     expect(readFileSync(join(folder, report), 'utf8')).toContain('is not finished');
   });
 
-  test('a disk that takes no more stops it, and it goes on when there is room', async () => {
+  test('a full disk stops the campaign, and it resumes when there is space', async () => {
     const folder = project();
     const full = schism(folder, start, 'ulimit -f 12');
     expect(await full.code).toBe(2);
@@ -67,7 +67,7 @@ describe.each(backends)('on %s', (_name, backend) => {
     expect(answerOf(await schism(folder, resume).result())).toEqual(expected);
   });
 
-  test('damage to the store is named and mended, and changed code is refused', async () => {
+  test('damage to the store is reported and repaired, and changed code is refused', async () => {
     const folder = project();
     const own = join(folder, (await schism(folder, start).result()).folder);
     const journal = join(own, 'journal.jsonl');
@@ -78,26 +78,29 @@ describe.each(backends)('on %s', (_name, backend) => {
     expect(await schism(folder, `replay ${findings[0]?.files?.trace}`).code).toBe(0);
     expect(await schism(folder, `run ${findings[0]?.files?.scenario}`).code).toBe(0);
     expect(answerOf(await schism(folder, resume).result())).toEqual(expected);
-    appendFileSync(join(folder, 'lock.mjs'), '// Mended.\n');
+    appendFileSync(join(folder, 'lock.mjs'), '// Changed.\n');
     const changed = schism(folder, resume);
     expect(await changed.code).toBe(2);
-    expect(changed.said.out).toContain('sound.yaml, or code that it names, is another version');
+    expect(changed.said.out).toContain('sound.yaml, or code that it uses, has changed');
   });
 
   test.each([
     ['runs out of memory', 'leak.yaml --memory 128', /ran out of memory/],
     ['never returns', 'loop.yaml --run-timeout 3s', /did not end within 3 s/],
-  ])('a protocol that %s is given up and named, and the rest goes on', async (_how, args, why) => {
-    const both = start.replace('scenarios', `scenarios/sound.yaml ${args}`);
-    const campaign = schism(project(), `${both} --jobs 3 --runs 320`);
-    const { doubts, runs } = await campaign.result();
-    expect(await campaign.code).toBe(3);
-    expect(doubts[0]?.text).toMatch(why);
-    expect(doubts.at(-1)?.text).toContain('no longer searched');
-    expect(runs).toBeGreaterThan(200);
-  });
+  ])(
+    'a protocol that %s is abandoned and reported, and the rest continues',
+    async (_how, args, why) => {
+      const both = start.replace('scenarios', `scenarios/sound.yaml ${args}`);
+      const campaign = schism(project(), `${both} --jobs 3 --runs 320`);
+      const { doubts, runs } = await campaign.result();
+      expect(await campaign.code).toBe(3);
+      expect(doubts[0]?.text).toMatch(why);
+      expect(doubts.at(-1)?.text).toContain('no longer searched');
+      expect(runs).toBeGreaterThan(200);
+    },
+  );
 
-  test('--time ends it, and says that it promises less', async () => {
+  test('--time ends the campaign, and warns that results depend on machine speed', async () => {
     const campaign = schism(project(), `${start} --time 1s`, SLOW);
     const { state, runs } = await campaign.result();
     expect([state, runs < 1000]).toEqual(['finished', true]);

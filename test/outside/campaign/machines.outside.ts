@@ -1,4 +1,4 @@
-/** Several machines, each a process in a checkout of its own: over a real Redis, and as shards. */
+/** Several machines, each a process with its own checkout: over a real Redis, and as shards. */
 import { appendFileSync, existsSync } from 'node:fs';
 import { join } from 'node:path';
 import { setTimeout as sleep } from 'node:timers/promises';
@@ -28,7 +28,7 @@ const machine = (url: string, before?: string, folder = project()) =>
   schism(folder, `campaign work --once --jobs 1 --queue ${url}`, before);
 
 describe.skipIf(!isInstalled)('over a queue', () => {
-  test('one machine is killed, one leaves, one comes late: the answer is the same', async () => {
+  test('one machine is killed, one leaves, one joins late: the result is the same', async () => {
     const { url } = await redisFor();
     const client = clientOf(url);
     const [killed, leaving] = [machine(url, 'export NAP=2000'), machine(url, 'export NAP=2000')];
@@ -44,29 +44,29 @@ describe.skipIf(!isInstalled)('over a queue', () => {
     expect(await client.keys('*job*')).toEqual([]);
   });
 
-  test('Redis is away for a minute and comes back empty: the answer is the same', async () => {
+  test('Redis is down for a minute and restarts empty: the result is the same', async () => {
     const { url, port, kill } = await redisFor();
     const [worker, leaving] = [machine(url, SLOW), machine(url, SLOW)];
     await Promise.all([worker.hasSaid('ready'), leaving.hasSaid('ready')]);
     const campaign = schism(project(), `${START} --jobs 0 --queue ${url}`);
     await campaign.hasPlayed();
     await kill();
-    await leaving.hasSaid('is away');
+    await leaving.hasSaid('is unreachable');
     leaving.child.kill('SIGINT');
     await sleep(60_000);
     expect(await leaving.code).toBe(130);
     await redisFor([], port);
     expect(answerOf(await campaign.result())).toEqual(expected);
-    expect(campaign.said.err).toMatch(/is away.*is back/s);
+    expect(campaign.said.err).toMatch(/is unreachable.*is reachable again/s);
     expect(await worker.code).toBe(0);
   });
 
-  test('Ctrl-C ends a campaign while Redis is away, and it goes on without a queue', async () => {
+  test('Ctrl-C ends a campaign while Redis is down, and it resumes without a queue', async () => {
     const [{ url, kill }, folder] = [await redisFor(), project()];
     const campaign = schism(folder, `${START} --jobs 1 --queue ${url}`, SLOW);
     await campaign.hasPlayed();
     await kill();
-    await campaign.hasSaid('is away');
+    await campaign.hasSaid('is unreachable');
     campaign.child.kill('SIGINT');
     expect(await campaign.code).toBe(130);
     expect(answerOf(await schism(folder, 'campaign resume -j2 --json').result())).toEqual(expected);
@@ -80,13 +80,13 @@ describe.skipIf(!isInstalled)('over a queue', () => {
     expect(answerOf(await campaign.result())).toEqual(expected);
   });
 
-  test('a machine with other code is refused, and plays nothing', async () => {
+  test('a machine with different code is refused, and runs nothing', async () => {
     const [{ url }, other] = [await redisFor(), project()];
-    appendFileSync(join(other, 'lock.mjs'), '// Mended.\n');
+    appendFileSync(join(other, 'lock.mjs'), '// Changed.\n');
     const campaign = schism(project(), `${START} --jobs 0 --queue ${url}`);
     const worker = machine(url, undefined, other);
     expect(await worker.code).toBe(2);
-    expect(worker.said.err).toContain('began with other code');
+    expect(worker.said.err).toContain('was started with different code');
     campaign.child.kill('SIGINT');
     expect((await campaign.result()).runs).toBe(0);
   });
@@ -110,7 +110,7 @@ test('a search with the strategy and seed of a finding fails in the same run', a
   expect(JSON.parse(search.said.out)).toMatchObject({ found: { run } });
 });
 
-test('shards share the runs, and what they found replays where it is merged', async () => {
+test('shards divide the runs, and their findings replay after a merge', async () => {
   const [folder, shards] = [project(), [project(), project(), project()]];
   const parts = await Promise.all(
     shards.map((one, index) => schism(one, `${START} --jobs 1 --shard ${index + 1}/3`).result()),

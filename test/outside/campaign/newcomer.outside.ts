@@ -44,7 +44,7 @@ test('two commands lead to findings in a protocol and in programs, and each repl
   for (const replay of replays) expect(shell(replay, 0)).toContain('violated');
 });
 
-test('a search of programs tells their story, and says nothing of leaders and epochs', () => {
+test('a search of programs prints their story, without leaders or epochs', () => {
   const said = shell('npx --no schism search scenarios/counter.yaml --seed 1 --coverage', 1);
   expect(said).toMatch(/Violation of always\/together.*Why/s);
   expect(said).not.toMatch(/a node is leader|epoch|abstract states/);
@@ -55,7 +55,7 @@ test('--queue says which packages it needs', async () => {
   expect(shell(work, 2)).toContain('npm install bullmq ioredis');
 });
 
-test.skipIf(chromiumPath === null)('the page tells stories, and holds the traces', async () => {
+test.skipIf(chromiumPath === null)('the report has stories and traces', async () => {
   const browser = await launch();
   onTestFinished(() => browser.close());
   const { page, complaints } = await openPage(browser, pathToFileURL(`${folder}/page.html`).href);

@@ -1,4 +1,4 @@
-/** A real Redis on a free port of the loopback, which can be killed and started again. */
+/** A real Redis on a free loopback port, which can be killed and restarted. */
 import { spawn } from 'node:child_process';
 import { once } from 'node:events';
 import { mkdtempSync, rmSync } from 'node:fs';
@@ -6,7 +6,7 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { freePort } from '../free-port.ts';
 
-/** Resolves when it answers. It keeps nothing: on the same port it comes back empty. */
+/** Resolves when the server is ready. It has no persistence, so it restarts empty. */
 export async function ownRedis(options: readonly string[] = [], given?: number) {
   const port = given ?? (await freePort());
   const cwd = mkdtempSync(join(tmpdir(), 'schism-queue-'));

@@ -16,14 +16,14 @@ const children: ChildProcess[] = [];
 
 vi.setConfig({ testTimeout: 400_000 });
 afterEach(() => children.splice(0).forEach((child) => child.kill('SIGKILL')));
-// What is built starts several times as fast as the sources, and is what users run.
+// The build starts several times faster than the sources, and is what users run.
 execFileSync('npx', ['--no', '--', 'tsc', '-p', 'tsconfig.build.json', '--declaration', 'false'], {
   cwd: root,
 });
 
 const lock = transformSync(readFileSync(join(root, 'test/examples/lock.ts')), { loader: 'ts' });
 
-/** NAP makes a run last on the fastest machine, and changes nothing of what happens in it. */
+/** NAP slows runs down even on the fastest machine, without changing their events. */
 const own = `import * as lock from './lock.mjs';
 const cell = new Int32Array(new SharedArrayBuffer(4));
 const nap = () => Atomics.wait(cell, 0, 0, +(process.env.NAP ?? 0));
@@ -51,7 +51,9 @@ export const protocol = {
 let calls = 0;
 `;
 
-/** A checkout: scenarios/ has a sound lock and a faulty one; loop.yaml and leak.yaml are worse. */
+/**
+ * A project: scenarios/ has a correct lock and a faulty one; loop.yaml hangs, and leak.yaml leaks.
+ */
 export function project(): string {
   const folder = mkdtempSync(join(folders, 'a project '));
   const scenario = (module: string, options: string) =>
@@ -69,7 +71,7 @@ export function project(): string {
   return folder;
 }
 
-/** `before`: what the shell does first. */
+/** `before` is a shell command to run first. */
 export function schism(cwd: string, args: string, before = 'true') {
   const command = [process.execPath, join(root, 'dist/sim/cli/main.js')];
   const child = spawn('bash', ['-c', `${before}; exec "$0" "$1" ${args}`, ...command], { cwd });
@@ -104,7 +106,7 @@ export const until = (isSo: () => unknown) => vi.waitUntil(isSo, { timeout: 200_
 export const START = 'campaign start scenarios --runs 1000 --round 4 --seed 1 --json';
 export const SLOW = 'export NAP=30';
 
-/** All of a result that must not depend on workers, machines and accidents. */
+/** The parts of a result that must not depend on workers, machines or failures. */
 export function answerOf({ runs, events, scenarios, findings, doubts }: Result) {
   const found = findings.map((finding) => ({ ...finding, files: null, replay: null }));
   return { runs, events, scenarios, found, doubts };
