@@ -3,7 +3,7 @@ import { choose } from './choose.ts';
 import { configure, type Configuration } from './configure.ts';
 import type { Context } from './context.ts';
 import { failureScenarios } from './failure-scenarios.ts';
-import { takingPart, type Acting } from './groups.ts';
+import { participantsOf, type Participants } from './groups.ts';
 import type { Reason } from './reason.ts';
 import { recommendable, type ProtocolName } from './protocols.ts';
 import { manyVoters, spareNodes } from './quorums.ts';
@@ -13,7 +13,7 @@ import type { FailureScenario } from './trial.ts';
 export interface Advice {
   readonly situation: Situation;
   /** The situation, restricted to the nodes that take part in the protocol. */
-  readonly acting: Acting;
+  readonly participants: Participants;
   readonly protocol: ProtocolName;
   readonly configuration: Configuration;
   readonly failures: readonly FailureScenario[];
@@ -46,21 +46,21 @@ export function advise(context: Context): Advice {
 function adviceFor(situation: Situation, reasons: readonly Reason[] = []): Advice {
   const chosen = choose(situation);
   const { protocol } = chosen;
-  const acting = takingPart(protocol, situation);
-  const configured = configure(protocol, acting);
+  const participants = participantsOf(protocol, situation);
+  const configured = configure(protocol, participants);
   const { configuration } = configured;
   return {
     situation,
-    acting,
+    participants,
     protocol,
     configuration,
-    failures: failureScenarios(protocol, acting, configuration),
+    failures: failureScenarios(protocol, participants, configuration),
     rationale: [
       ...reasons,
       ...chosen.reasons,
-      ...spareNodes(situation, acting),
+      ...spareNodes(situation, participants),
       ...configured.reasons,
-      ...manyVoters(protocol, acting),
+      ...manyVoters(protocol, participants),
     ],
   };
 }

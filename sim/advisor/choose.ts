@@ -1,5 +1,5 @@
 /** Chooses the protocol. The first rule that applies wins. */
-import { groupCount, nodesOfAKey } from './groups.ts';
+import { groupCount, replicasPerKey } from './groups.ts';
 import type { ProtocolName } from './protocols.ts';
 import type { Reason } from './reason.ts';
 import type { Situation } from './situation.ts';
@@ -24,8 +24,8 @@ const rules: readonly ChoiceRule[] = [
     protocol: 'pbft',
     applies: ({ byzantine }) => byzantine,
     because: ({ problem }) =>
-      'nodes may be Byzantine, so no single node can be trusted; a quorum must agree on ' +
-      `${whatIsAgreed[problem]}`,
+      'nodes may be Byzantine, so no single node can be trusted; a quorum must agree ' +
+      `on ${whatIsAgreed[problem]}`,
   },
   {
     rule: 'crashes-need-a-majority',
@@ -102,10 +102,10 @@ const rules: readonly ChoiceRule[] = [
     applies: (situation) =>
       situation.problem === 'partitioning' &&
       situation.consistency !== 'eventual' &&
-      situation.nodes <= nodesOfAKey(situation),
+      situation.nodes <= replicasPerKey(situation),
     because: (situation) =>
       `${everyKey(situation)}, so there is nothing to partition and one log can order ` +
-      `everything; partitioning needs at least ${nodesOfAKey(situation) + 1} nodes`,
+      `everything; partitioning needs at least ${replicasPerKey(situation) + 1} nodes`,
   },
   {
     rule: 'one-owner-per-epoch',
@@ -148,7 +148,7 @@ const rules: readonly ChoiceRule[] = [
       groupCount(situation) < 2,
     because: (situation) =>
       `${everyKey(situation)}, so one log can order all transactions; two-phase commit is only ` +
-      `useful with two or more groups, which need ${2 * nodesOfAKey(situation)} nodes`,
+      `useful with two or more groups, which need ${2 * replicasPerKey(situation)} nodes`,
   },
   {
     rule: 'snapshots-need-no-read-locks',
@@ -221,7 +221,7 @@ const rules: readonly ChoiceRule[] = [
 function everyKey(situation: Situation): string {
   const { nodes, failures } = situation;
   if (nodes === 1) return 'the only node stores every key';
-  if (nodes > nodesOfAKey(situation)) return `all ${nodes} nodes can store every key`;
+  if (nodes > replicasPerKey(situation)) return `all ${nodes} nodes can store every key`;
   return `with f = ${failures}, each of the ${nodes} nodes stores every key`;
 }
 

@@ -1,7 +1,7 @@
 /** Computes the recommended configuration, with one rule per value. */
 import { apply } from './value-rule.ts';
 import type { Reason } from './reason.ts';
-import type { Acting } from './groups.ts';
+import type { Participants } from './groups.ts';
 import type { ProtocolName } from './protocols.ts';
 import { quorumRule } from './quorums.ts';
 import { timingOf } from './timeouts.ts';
@@ -15,12 +15,12 @@ export interface Configuration {
 
 export function configure(
   protocol: ProtocolName,
-  acting: Acting,
+  participants: Participants,
 ): { readonly configuration: Configuration; readonly reasons: readonly Reason[] } {
   const timing = timingOf(protocol);
-  const quorum = apply(quorumRule(protocol), 'quorum_size', acting);
-  const timeout = apply(timing.timeout, 'timeout_ms', acting);
-  const heartbeat = apply(timing.heartbeat, 'heartbeat_ms', acting);
+  const quorum = apply(quorumRule(protocol), 'quorum_size', participants);
+  const timeout = apply(timing.timeout, 'timeout_ms', participants);
+  const heartbeat = apply(timing.heartbeat, 'heartbeat_ms', participants);
   return {
     configuration: {
       quorum_size: quorum.value,

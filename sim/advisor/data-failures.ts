@@ -3,20 +3,23 @@ import type { Configuration } from './configure.ts';
 import { directoryFailures } from './directory-failures.ts';
 import type { ProtocolName } from './protocols.ts';
 import type { Situation } from './situation.ts';
-import { partLost } from './survivors.ts';
-import { firstNodes, tried, type FailureScenario, type Trial } from './trial.ts';
+import { partialLossEffect } from './survivors.ts';
+import { firstNodes, trialOf, type FailureScenario, type Trial } from './trial.ts';
 
-type Teller = (situation: Situation, configuration: Configuration) => readonly FailureScenario[];
+type FailureList = (
+  situation: Situation,
+  configuration: Configuration,
+) => readonly FailureScenario[];
 
 export function dataFailures(
   protocol: ProtocolName,
   situation: Situation,
   configuration: Configuration,
 ): readonly FailureScenario[] {
-  return told[protocol]?.(situation, configuration) ?? [];
+  return byProtocol[protocol]?.(situation, configuration) ?? [];
 }
 
-const told: Readonly<Partial<Record<ProtocolName, Teller>>> = {
+const byProtocol: Readonly<Partial<Record<ProtocolName, FailureList>>> = {
   'consistent-hashing': (situation, { quorum_size: quorum }) => [
     ...(situation.failures === 0
       ? []
@@ -27,14 +30,14 @@ const told: Readonly<Partial<Record<ProtocolName, Teller>>> = {
             recovery:
               'a restarted node receives the writes that it missed. If a node stays down, ' +
               'remove it from the ring: its successors take over, and about k/n of the keys move',
-            trial: tried('goes on', { crash: firstNodes(situation.failures) }),
+            trial: trialOf('goes on', { crash: firstNodes(situation.failures) }),
           },
         ]),
     {
       scenario: 'more than f replicas of a key crash',
       behavior: 'keys without a quorum of replicas cannot be read or written',
       recovery: 'restart the nodes with their disks intact',
-      trial: tried('stops', { crash: allBut(situation, situation.failures) }),
+      trial: trialOf('stops', { crash: allBut(situation, situation.failures) }),
     },
     ...(situation.nodes < 2
       ? []
@@ -47,7 +50,7 @@ const told: Readonly<Partial<Record<ProtocolName, Teller>>> = {
             recovery:
               'the old owner keeps its keys until all new owners have them; conflicts are ' +
               'resolved by last-writer-wins',
-            trial: tried('goes on', {
+            trial: trialOf('goes on', {
               request: { node: `n${situation.nodes}`, type: 'leave-ring' },
             }),
           },
@@ -65,7 +68,7 @@ const told: Readonly<Partial<Record<ProtocolName, Teller>>> = {
               `the votes and the decision are each stored on ${quorum} nodes. A transaction ` +
               "that finds such a lock looks up the decision, and aborts the lock's owner if " +
               'there is none',
-            trial: tried('goes on', { crash: `n${situation.nodes}` }),
+            trial: trialOf('goes on', { crash: `n${situation.nodes}` }),
           },
         ]),
     {
@@ -74,13 +77,13 @@ const told: Readonly<Partial<Record<ProtocolName, Teller>>> = {
       recovery:
         `once ${quorum} nodes of each shard are up, they elect a leader after ${timeout} to ` +
         `${2 * timeout} ms, and transactions resume`,
-      trial: tried('stops', { crash: allBut(situation, situation.failures) }),
+      trial: trialOf('stops', { crash: allBut(situation, situation.failures) }),
     },
     {
       scenario: "two transactions need each other's locks (deadlock)",
       behavior: 'if both waited, neither would make progress',
       recovery: 'one releases its locks and retries with exponential backoff',
-      trial: tried('goes on'),
+      trial: trialOf('goes on'),
     },
   ],
   'snapshot-isolation': ({ nodes }, { timeout_ms: timeout }) => [
@@ -93,7 +96,7 @@ const told: Readonly<Partial<Record<ProtocolName, Teller>>> = {
             recovery:
               'roll forward if the primary lock was committed; otherwise roll back once the ' +
               `lock is older than ${timeout} ms`,
-            trial: tried('goes on', { crash: `n${nodes}` }),
+            trial: trialOf('goes on', { crash: `n${nodes}` }),
           },
         ]),
     {
@@ -101,14 +104,14 @@ const told: Readonly<Partial<Record<ProtocolName, Teller>>> = {
       behavior: 'no transaction begins or commits; none is partly visible',
       recovery:
         'after a restart, the oracle continues above every timestamp that it may have issued',
-      trial: tried('stops', { crash: 'n1' }),
+      trial: trialOf('stops', { crash: 'n1' }),
     },
     {
       scenario: 'two transactions each read what the other writes (write skew)',
       behavior: 'both commit, although no serial order gives this result',
       recovery:
         'lock the rows that are read (SELECT FOR UPDATE), or require sequential consistency',
-      trial: tried('goes on'),
+      trial: trialOf('goes on'),
     },
   ],
   saga: ({ nodes }, { timeout_ms: timeout }) => [
@@ -118,7 +121,7 @@ const told: Readonly<Partial<Record<ProtocolName, Teller>>> = {
       recovery:
         'their compensations run in reverse order; compensations must be idempotent and must ' +
         'not fail',
-      trial: tried('goes on'),
+      trial: trialOf('goes on'),
     },
     {
       scenario: 'the coordinator crashes',
@@ -126,7 +129,7 @@ const told: Readonly<Partial<Record<ProtocolName, Teller>>> = {
       recovery:
         'the restarted coordinator resumes from its log, and resends steps that are unanswered ' +
         `after ${timeout} ms`,
-      trial: tried(nodes === 1 ? 'stops' : partLost(nodes, 1), { crash: `n${nodes}` }),
+      trial: trialOf(nodes === 1 ? 'stops' : partialLossEffect(nodes, 1), { crash: `n${nodes}` }),
     },
   ],
   'version-vectors': (situation) => [
@@ -135,53 +138,53 @@ const told: Readonly<Partial<Record<ProtocolName, Teller>>> = {
       behavior: 'both versions are kept as siblings',
       recovery:
         'the next client that reads the key merges the siblings, and its write replaces both',
-      trial: tried('goes on'),
+      trial: trialOf('goes on'),
     },
-    ...apart(situation, staying),
+    ...leaderlessFailures(situation, stickySessions),
   ],
   crdt: (situation, { heartbeat_ms: gossip }) => [
     {
       scenario: 'two replicas accept updates at the same time',
       behavior: 'the replicas diverge until they exchange their states',
       recovery: `replicas gossip every ${gossip} ms; merging gives the same result in any order`,
-      trial: tried('goes on'),
+      trial: trialOf('goes on'),
     },
-    ...apart(situation, {
+    ...leaderlessFailures(situation, {
       behavior:
         'clients switch to other replicas, which lack the updates that it had acknowledged but ' +
         'not yet gossiped',
-      promise: partLost(situation.nodes, 1),
+      promise: partialLossEffect(situation.nodes, 1),
     }),
   ],
 };
 
-function alone(): FailureScenario {
+function onlyNodeDown(): FailureScenario {
   return {
     scenario: 'the only node is down',
     behavior: 'the service is unavailable, but no data is lost',
     recovery: 'restart the node with its disk intact',
-    trial: tried('stops', { crash: 'n1' }),
+    trial: trialOf('stops', { crash: 'n1' }),
   };
 }
 
 /** Causal sessions are sticky, because another replica might return older data. */
-const staying = {
+const stickySessions = {
   behavior: 'its clients wait for it; clients of other replicas are unaffected',
   promise: 'comes back',
 } as const;
 
 /** A partition and a crash, for replicas that accept writes without coordination. */
-function apart(
+function leaderlessFailures(
   { nodes }: Situation,
   { behavior, promise }: { readonly behavior: string; readonly promise: Trial['promise'] },
 ): FailureScenario[] {
-  if (nodes === 1) return [alone()];
+  if (nodes === 1) return [onlyNodeDown()];
   return [
     {
       scenario: 'the network is partitioned',
       behavior: 'every side accepts reads and writes, and the sides diverge',
       recovery: 'when the partition heals, the replicas exchange the missing updates and converge',
-      trial: tried('goes on', { isolate: 'n1' }),
+      trial: trialOf('goes on', { isolate: 'n1' }),
     },
     {
       scenario: 'a replica crashes',
@@ -189,7 +192,7 @@ function apart(
       recovery:
         'after a restart, the replica gossips its remaining updates. If its disk is lost, so ' +
         'are those updates, and a new replica copies the state of another',
-      trial: tried(promise, { crash: 'n1' }),
+      trial: trialOf(promise, { crash: 'n1' }),
     },
   ];
 }

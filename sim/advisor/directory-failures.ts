@@ -1,8 +1,8 @@
 /** Failure scenarios of range partitioning with a replicated directory. */
 import type { Configuration } from './configure.ts';
-import { nodesOfAKey } from './groups.ts';
+import { replicasPerKey } from './groups.ts';
 import type { Situation } from './situation.ts';
-import { firstNodes, tried, type FailureScenario } from './trial.ts';
+import { firstNodes, trialOf, type FailureScenario } from './trial.ts';
 
 export function directoryFailures(
   situation: Situation,
@@ -16,7 +16,7 @@ export function directoryFailures(
       scenario: 'a range moves, and clients have a stale route',
       behavior: 'the former owner rejects the request, because the route has an old epoch',
       recovery: 'the client fetches the route from the directory again and retries',
-      trial: tried('goes on', {
+      trial: trialOf('goes on', {
         request: { node: 'n2', type: 'move-range', key: 'k1', to: nodes > 2 ? 'n3' : 'n1' },
       }),
     },
@@ -27,7 +27,7 @@ export function directoryFailures(
         failures === 0
           ? 'restart the node with its disk intact; the directory has no other replica'
           : elected,
-      trial: tried('goes on', { crash: 'n1' }),
+      trial: trialOf('goes on', { crash: 'n1' }),
     },
     ...(failures === 0 ? [ownerLost] : nodesOfARangeLost(situation, elected)),
   ];
@@ -40,12 +40,12 @@ const ownerLost: FailureScenario = {
   recovery:
     'restart the node with its disk intact; a failure_tolerance of 1 or more replicates each ' +
     'range',
-  trial: tried('comes back', { crash: 'n2' }),
+  trial: trialOf('comes back', { crash: 'n2' }),
 };
 
 function nodesOfARangeLost(situation: Situation, elected: string): FailureScenario[] {
   const { failures } = situation;
-  const size = nodesOfAKey(situation);
+  const size = replicasPerKey(situation);
   const where = 'groups';
   return [
     {
@@ -54,13 +54,13 @@ function nodesOfARangeLost(situation: Situation, elected: string): FailureScenar
         'no acknowledged write is lost; if the leader crashed, the range is unavailable until ' +
         'an election',
       recovery: `${elected}; restarted nodes catch up`,
-      trial: { ...tried('goes on', { crash: firstNodes(failures) }), where },
+      trial: { ...trialOf('goes on', { crash: firstNodes(failures) }), where },
     },
     {
       scenario: `${failures + 1} of the ${size} nodes of a range crash`,
       behavior: 'the range is unavailable; other ranges are unaffected',
       recovery: 'restart the nodes with their disks intact; no acknowledged write is lost',
-      trial: { ...tried('comes back', { crash: firstNodes(failures + 1) }), where },
+      trial: { ...trialOf('comes back', { crash: firstNodes(failures + 1) }), where },
     },
   ];
 }

@@ -1,7 +1,7 @@
 /** The failure scenarios of each recommended protocol, with their effect and recovery. */
 import type { Configuration } from './configure.ts';
 import { dataFailures } from './data-failures.ts';
-import type { Acting } from './groups.ts';
+import type { Participants } from './groups.ts';
 import { familyOf, type ProtocolName } from './protocols.ts';
 import { regionLost } from './region-failures.ts';
 import { replicationFailures } from './replication-failures.ts';
@@ -10,12 +10,12 @@ import { firstNodes, type FailureScenario } from './trial.ts';
 
 export function failureScenarios(
   protocol: ProtocolName,
-  acting: Acting,
+  participants: Participants,
   configuration: Configuration,
 ): readonly FailureScenario[] {
   return [
-    ...ownFailures(protocol, acting, configuration),
-    ...regionLost(protocol, acting, configuration),
+    ...ownFailures(protocol, participants, configuration),
+    ...regionLost(protocol, participants, configuration),
   ];
 }
 

@@ -5,8 +5,13 @@ export type { ClusterAnswer, ClusterQuestion } from './cluster.ts';
 export { contextSchema, loadContext, type Context } from './context.ts';
 export { examine, findings, type Diagnosis } from './doctor/examine.ts';
 export type { Finding } from './doctor/finding.ts';
-export { ImpossibleStep } from './doctor/patient.ts';
-export { mutantProblems, rehearse, rehearsing, verdictOf } from './rehearsal/rehearse.ts';
-export type { Rehearsal, RehearsalOptions } from './rehearsal/rehearse.ts';
-export { outcomeText, type Consistency, type Figures } from './rehearsal/summary.ts';
+export { ImpossibleStep } from './doctor/variant-runner.ts';
+export {
+  mutantProblems,
+  simulateAdvice,
+  simulationSteps,
+  verdictOf,
+} from './simulation/simulate.ts';
+export type { AdviceSimulation, SimulationOptions } from './simulation/simulate.ts';
+export { outcomeText, type Consistency, type Figures } from './simulation/summary.ts';
 export { reportPage, reportSvg } from './report/page.ts';

@@ -5,7 +5,7 @@
 import { calculateQuorum } from './cluster.ts';
 import type { ValueRule } from './value-rule.ts';
 import type { Reason } from './reason.ts';
-import type { Acting } from './groups.ts';
+import type { Participants } from './groups.ts';
 import { familyOf, type ProtocolName } from './protocols.ts';
 import type { Situation } from './situation.ts';
 
@@ -89,8 +89,8 @@ const oneNode: ValueRule = {
 };
 
 /** Explains why only some nodes take part. Returns nothing if all do. */
-export function spareNodes({ nodes }: Situation, acting: Acting): Reason[] {
-  const { nodes: voters, failures, byzantine } = acting;
+export function spareNodes({ nodes }: Situation, participants: Participants): Reason[] {
+  const { nodes: voters, failures, byzantine } = participants;
   if (nodes === voters) return [];
   const decides = 'quorum_size';
   if (!byzantine) {
@@ -112,7 +112,10 @@ export function spareNodes({ nodes }: Situation, acting: Acting): Reason[] {
 const MANY = 9;
 
 /** Suggests fewer voters if there are unusually many. */
-export function manyVoters(protocol: ProtocolName, { nodes: voters, failures }: Acting): Reason[] {
+export function manyVoters(
+  protocol: ProtocolName,
+  { nodes: voters, failures }: Participants,
+): Reason[] {
   if (voters <= MANY || !['leader', 'quorum'].includes(familyOf(protocol))) return [];
   const few = Math.min(MANY, 2 * Math.max(1, failures) + 1);
   const because =

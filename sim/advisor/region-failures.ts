@@ -1,10 +1,10 @@
 /** The failure scenario in which a multi-region cluster loses a region. */
 import type { Configuration } from './configure.ts';
-import type { Acting } from './groups.ts';
+import type { Participants } from './groups.ts';
 import { familyOf, type ProtocolName } from './protocols.ts';
-import { partLost, replicasNeeded } from './survivors.ts';
-import { isWide, nodesOfFirstRegion } from './situation.ts';
-import { tried, type FailureScenario } from './trial.ts';
+import { partialLossEffect, replicasNeeded } from './survivors.ts';
+import { isMultiRegion, nodesOfFirstRegion } from './situation.ts';
+import { trialOf, type FailureScenario } from './trial.ts';
 
 interface Loss {
   readonly promise: FailureScenario['trial']['promise'];
@@ -15,22 +15,24 @@ interface Loss {
 /** The loss of the region with the most nodes. Returns nothing for a single region. */
 export function regionLost(
   protocol: ProtocolName,
-  acting: Acting,
+  participants: Participants,
   configuration: Configuration,
 ): readonly FailureScenario[] {
-  if (!isWide(acting)) return [];
-  const [region = ''] = acting.regions;
-  const lost = nodesOfFirstRegion(acting);
-  const { promise, behavior, recovery } = lossOf(protocol, acting, configuration, lost);
+  if (!isMultiRegion(participants)) return [];
+  const [region = ''] = participants.regions;
+  const lost = nodesOfFirstRegion(participants);
+  const { promise, behavior, recovery } = lossOf(protocol, participants, configuration, lost);
   const fault = { crash: `{region:${region}}` };
   return [
     {
-      scenario: `the region ${region} is lost (${lost} of ${acting.nodes} nodes)`,
+      scenario: `the region ${region} is lost (${lost} of ${participants.nodes} nodes)`,
       behavior,
       recovery,
       trial: {
-        ...tried(promise, fault),
-        ...(acting.failures > 0 && familyOf(protocol) === 'directory' ? { where: 'groups' } : {}),
+        ...trialOf(promise, fault),
+        ...(participants.failures > 0 && familyOf(protocol) === 'directory'
+          ? { where: 'groups' }
+          : {}),
       },
     },
   ];
@@ -38,7 +40,7 @@ export function regionLost(
 
 function lossOf(
   protocol: ProtocolName,
-  acting: Acting,
+  participants: Participants,
   configuration: Configuration,
   lost: number,
 ): Loss {
@@ -46,14 +48,14 @@ function lossOf(
     case 'leader':
     case 'quorum':
     case 'liars':
-      return ofVoters(acting, configuration.quorum_size, lost);
+      return ofVoters(participants, configuration.quorum_size, lost);
     case 'primary':
-      return ofVoters(acting, replicasNeeded(acting, configuration), lost);
+      return ofVoters(participants, replicasNeeded(participants, configuration), lost);
     case 'directory':
     case 'shards':
-      return ofGroups(acting);
+      return ofGroups(participants);
     case 'ring':
-      return ofKeys(acting, lost);
+      return ofKeys(participants, lost);
     case 'snapshots':
       return {
         promise: 'stops',
@@ -63,7 +65,10 @@ function lossOf(
     case 'saga':
     case 'everywhere':
       return {
-        promise: protocol === 'version-vectors' ? 'comes back' : partLost(acting.nodes, lost),
+        promise:
+          protocol === 'version-vectors'
+            ? 'comes back'
+            : partialLossEffect(participants.nodes, lost),
         behavior:
           'the other regions keep serving their clients; data stored only in the lost region is ' +
           'unavailable',
@@ -72,7 +77,7 @@ function lossOf(
   }
 }
 
-function ofVoters({ nodes }: Acting, needed: number, lost: number): Loss {
+function ofVoters({ nodes }: Participants, needed: number, lost: number): Loss {
   const left = nodes - lost;
   const have = `the other regions have ${left === 1 ? '1 node' : `${left} nodes`}`;
   if (left >= needed) {
@@ -91,7 +96,7 @@ function ofVoters({ nodes }: Acting, needed: number, lost: number): Loss {
 }
 
 /** Nodes are assigned to regions round-robin, and consecutive nodes form a group. */
-function ofGroups({ group, failures, regions }: Acting): Loss {
+function ofGroups({ group, failures, regions }: Participants): Loss {
   const most = Math.ceil(group / regions.length);
   if (most <= failures) {
     return {
@@ -119,7 +124,7 @@ function elsewhere(group: number, failures: number): string {
   );
 }
 
-function ofKeys({ group, failures }: Acting, lost: number): Loss {
+function ofKeys({ group, failures }: Participants, lost: number): Loss {
   if (lost <= failures) {
     return {
       promise: 'goes on',

@@ -3,7 +3,7 @@ import type { Configuration } from './configure.ts';
 import type { ProtocolName } from './protocols.ts';
 import type { Situation } from './situation.ts';
 import { replicasNeeded } from './survivors.ts';
-import { firstNodes, tried, type FailureScenario } from './trial.ts';
+import { firstNodes, trialOf, type FailureScenario } from './trial.ts';
 
 export function replicationFailures(
   protocol: ProtocolName,
@@ -71,7 +71,7 @@ function backupsLost(
   text: Omit<FailureScenario, 'trial'>,
 ): FailureScenario[] {
   const backups = firstNodes(Math.min(nodes, count + 1)).slice(1);
-  return backups.length === 0 ? [] : [{ ...text, trial: tried('stops', { crash: backups }) }];
+  return backups.length === 0 ? [] : [{ ...text, trial: trialOf('stops', { crash: backups }) }];
 }
 
 /** Whether the remaining nodes can elect a primary and acknowledge writes. */
@@ -91,7 +91,7 @@ function promoted(
     recovery:
       `after ${timeout} to ${2 * timeout} ms, the most up-to-date replica is promoted and gets ` +
       'a higher fencing token',
-    trial: tried(withoutOne(situation, configuration), { crash: '{leader}' }),
+    trial: trialOf(withoutOne(situation, configuration), { crash: '{leader}' }),
   };
 }
 
@@ -104,7 +104,7 @@ function fenced(situation: Situation, configuration: Configuration): FailureScen
       scenario: 'the old primary returns and still acts as primary (split-brain)',
       behavior: 'replicas and storage reject its stale fencing token',
       recovery: 'the old primary becomes a replica and discards its unreplicated writes',
-      trial: tried(isAlone ? 'goes on' : withoutOne(situation, configuration), {
+      trial: trialOf(isAlone ? 'goes on' : withoutOne(situation, configuration), {
         isolate: '{leader}',
       }),
     },
@@ -122,7 +122,7 @@ function lagging(situation: Situation, configuration: Configuration): FailureSce
       scenario: 'a replica lags behind',
       behavior: 'reads at the replica are stale',
       recovery: 'route reads that must be fresh to the primary, or use read repair',
-      trial: tried(isNeeded ? 'comes back' : 'goes on', { delay }),
+      trial: trialOf(isNeeded ? 'comes back' : 'goes on', { delay }),
     },
   ];
 }

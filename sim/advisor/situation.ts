@@ -64,7 +64,7 @@ export function roundTripMs({ latencyMs, syncMs }: Situation): number {
   return 2 * (latencyMs + syncMs);
 }
 
-export function isWide({ regions }: Situation): boolean {
+export function isMultiRegion({ regions }: Situation): boolean {
   return regions.length > 1;
 }
 

@@ -17,6 +17,6 @@ export function replicasNeeded({ nodes }: Situation, { quorum_size: quorum }: Co
  * A client that has sent a write waits for that node. If many nodes are lost, all clients may
  * block.
  */
-export function partLost(nodes: number, lost: number): Trial['promise'] {
+export function partialLossEffect(nodes: number, lost: number): Trial['promise'] {
   return 3 * lost >= nodes ? 'comes back' : 'goes on';
 }

@@ -1,9 +1,9 @@
 /** Rules for `timeout_ms` and `heartbeat_ms`. */
 import type { ValueRule } from './value-rule.ts';
-import type { Acting } from './groups.ts';
+import type { Participants } from './groups.ts';
 import { familyOf, type ProtocolName } from './protocols.ts';
-import { isWide, roundTripMs } from './situation.ts';
-import { MOST_VOTERS } from './tolerance.ts';
+import { isMultiRegion, roundTripMs } from './situation.ts';
+import { MAX_VOTERS } from './tolerance.ts';
 
 interface Timing {
   readonly timeout: ValueRule;
@@ -32,31 +32,35 @@ export function timingOf(protocol: ProtocolName): Timing {
 }
 
 /** The shortest election timeout that the Raft paper recommends. */
-const LEAST_TIMEOUT_MS = 150;
+const MIN_TIMEOUT_MS = 150;
 
 /** The number of round trips in a failure detector's timeout. */
 const TRIPS = 10;
 
 /** Grows the timeout with the number of voters, so that split votes stay rare. */
-function splitMs(acting: Acting): number {
-  return (TRIPS * roundTripMs(acting) * acting.group) / MOST_VOTERS;
+function splitMs(participants: Participants): number {
+  return (TRIPS * roundTripMs(participants) * participants.group) / MAX_VOTERS;
 }
 
 const detector: ValueRule = {
   rule: 'order-of-magnitude-above-broadcast',
   source:
     'Ongaro and Ousterhout 2014, §5.6 and §9.3; etcd manual, Tuning (10 round trips, for variance)',
-  value: (acting) =>
-    Math.max(LEAST_TIMEOUT_MS, Math.ceil(TRIPS * roundTripMs(acting)), Math.ceil(splitMs(acting))),
-  because: (acting) => {
-    const least = detector.value(acting);
+  value: (participants) =>
+    Math.max(
+      MIN_TIMEOUT_MS,
+      Math.ceil(TRIPS * roundTripMs(participants)),
+      Math.ceil(splitMs(participants)),
+    ),
+  because: (participants) => {
+    const least = detector.value(participants);
     const drawn = `chosen at random between ${least} and ${2 * least} ms`;
-    const trips = `${TRIPS} round trips of ${roundTripMs(acting)} ms`;
-    if (acting.group > MOST_VOTERS) {
-      const voters = `two of the ${acting.group} voters rarely start an election at once`;
+    const trips = `${TRIPS} round trips of ${roundTripMs(participants)} ms`;
+    if (participants.group > MAX_VOTERS) {
+      const voters = `two of the ${participants.group} voters rarely start an election at once`;
       return `${drawn}; the minimum is more than ${trips}, so that ${voters}`;
     }
-    const isLeast = TRIPS * roundTripMs(acting) < LEAST_TIMEOUT_MS;
+    const isLeast = TRIPS * roundTripMs(participants) < MIN_TIMEOUT_MS;
     return isLeast
       ? `${drawn}, the usual range; ${trips} would be shorter`
       : `${drawn}; the minimum is ${trips}`;
@@ -66,7 +70,7 @@ const detector: ValueRule = {
 const third: ValueRule = {
   rule: 'two-heartbeats-may-be-lost',
   source: 'Ongaro and Ousterhout 2014, §5.2',
-  value: (acting) => Math.max(1, Math.floor(detector.value(acting) / 3)),
+  value: (participants) => Math.max(1, Math.floor(detector.value(participants) / 3)),
   because: () =>
     'a third of the minimum timeout, so that a lost heartbeat does not trigger a failover',
 };
@@ -74,52 +78,52 @@ const third: ValueRule = {
 const viewChange: ValueRule = {
   rule: 'wait-for-a-request-and-more',
   source: 'Castro and Liskov, OSDI 1999, §4.4 and §4.5.2 (each change in a row doubles it)',
-  value: (acting) => Math.max(LEAST_TIMEOUT_MS, Math.ceil(TRIPS * roundTripMs(acting))),
-  because: (acting) =>
+  value: (participants) => Math.max(MIN_TIMEOUT_MS, Math.ceil(TRIPS * roundTripMs(participants))),
+  because: (participants) =>
     'executing a request takes five message delays; a backup starts a view change after waiting ' +
-    `${viewChange.value(acting)} ms`,
+    `${viewChange.value(participants)} ms`,
 };
 
 const status: ValueRule = {
   rule: 'say-what-is-missing',
   source: "Castro's thesis, §5.2 (status messages)",
-  value: (acting) => Math.max(1, Math.floor(viewChange.value(acting) / 3)),
+  value: (participants) => Math.max(1, Math.floor(viewChange.value(participants) / 3)),
   because: () =>
     'a third of the timeout, so that a node can request missing messages before a view change ' +
     'starts',
 };
 
 /** A request timeout, in round trips. Latency varies more between regions. */
-function answerTrips(acting: Acting): number {
-  return isWide(acting) ? 6 : 3;
+function answerTrips(participants: Participants): number {
+  return isMultiRegion(participants) ? 6 : 3;
 }
 
-const LEAST_REQUEST_MS = 50;
+const MIN_REQUEST_MS = 50;
 
 const request: ValueRule = {
   rule: 'ask-again',
   source: 'Jacobson, SIGCOMM 1988 (a timeout well above the round trip)',
-  value: (acting) =>
-    Math.max(LEAST_REQUEST_MS, Math.ceil(answerTrips(acting) * roundTripMs(acting))),
-  because: (acting) =>
-    `a request is resent after ${request.value(acting)} ms without a reply: ` +
-    `${answerTrips(acting)} round trips of ${roundTripMs(acting)} ms, but at least ` +
-    `${LEAST_REQUEST_MS} ms`,
+  value: (participants) =>
+    Math.max(MIN_REQUEST_MS, Math.ceil(answerTrips(participants) * roundTripMs(participants))),
+  because: (participants) =>
+    `a request is resent after ${request.value(participants)} ms without a reply: ` +
+    `${answerTrips(participants)} round trips of ${roundTripMs(participants)} ms, but at least ` +
+    `${MIN_REQUEST_MS} ms`,
 };
 
 const lockAge: ValueRule = {
   rule: 'old-locks-are-left-behind',
   source: 'Peng and Dabek, OSDI 2010 (Percolator), §2.2',
-  value: (acting) => viewChange.value(acting),
-  because: (acting) =>
-    `a commit takes four round trips of ${roundTripMs(acting)} ms; the owner of a lock older ` +
-    `than ${lockAge.value(acting)} ms is presumed to have crashed`,
+  value: (participants) => viewChange.value(participants),
+  because: (participants) =>
+    `a commit takes four round trips of ${roundTripMs(participants)} ms; the owner of a lock older ` +
+    `than ${lockAge.value(participants)} ms is presumed to have crashed`,
 };
 
 const askAgain: ValueRule = {
   rule: 'ask-again-before-that',
   source: 'Jacobson, SIGCOMM 1988 (a timeout well above the round trip)',
-  value: (acting) => status.value(acting),
+  value: (participants) => status.value(participants),
   because: () => 'an unanswered request is resent twice before its locks expire',
 };
 
@@ -140,7 +144,7 @@ const noDetector: ValueRule = {
 const gossip: ValueRule = {
   rule: 'gossip-once-a-round-trip',
   source: 'Demers et al., PODC 1987',
-  value: (acting) => Math.ceil(roundTripMs(acting)),
+  value: (participants) => Math.ceil(roundTripMs(participants)),
   because: ({ group }) =>
     `the gossip interval is one round trip; an update reaches all ${group} nodes in about ` +
     `${rounds(group)} rounds`,

@@ -12,10 +12,10 @@ export interface Tolerance {
  * The largest cluster in which all nodes vote. Beyond it, the number of voters rather than the
  * latency determines the election time: see `detector` in timeouts.ts.
  */
-export const MOST_VOTERS = 40;
+export const MAX_VOTERS = 40;
 
 /** The default f for large clusters, which gives nine voters, or ten with PBFT. */
-const USUAL_MOST = { crashes: 4, lies: 3 };
+const DEFAULT_MAX_FAILURES = { crashes: 4, lies: 3 };
 
 const source = {
   crashes: 'majority quorums need 2f+1 nodes to tolerate f crashes',
@@ -55,7 +55,7 @@ function withByzantineStrategies({ cluster_config: cluster }: Context): Toleranc
     return { nodes, failures: 1, reasons: [assumed('one-liar-at-least', because, source.lies)] };
   }
   if (asked !== undefined) return { nodes, failures: asked, reasons: [] };
-  return { nodes, ...usualMost(nodes, most, USUAL_MOST.lies, source.lies) };
+  return { nodes, ...usualMost(nodes, most, DEFAULT_MAX_FAILURES.lies, source.lies) };
 }
 
 /** With partitioned keys, f applies to the 2f+1 replicas of each key, whatever the cluster size. */
@@ -85,7 +85,7 @@ function ofAll({ cluster_config: cluster }: Context): Tolerance {
   const { nodes, failure_tolerance: asked } = cluster;
   if (asked !== undefined) return { nodes, failures: asked, reasons: [] };
   const most = Math.floor((nodes - 1) / 2);
-  const usual = nodes > MOST_VOTERS ? USUAL_MOST.crashes : most;
+  const usual = nodes > MAX_VOTERS ? DEFAULT_MAX_FAILURES.crashes : most;
   return { nodes, ...usualMost(nodes, most, usual, source.crashes) };
 }
 

@@ -19,7 +19,7 @@ export interface Trial {
    * time.
    */
   readonly lies?: boolean;
-  /** `groups`: simulate with replicated groups, which the protocol's default `Stage` lacks. */
+  /** `groups`: simulate with replicated groups, which the protocol's default `Setup` lacks. */
   readonly where?: 'groups';
 }
 
@@ -31,7 +31,7 @@ export interface FailureScenario {
 }
 
 /** Shorthand for a trial. */
-export function tried(promise: Trial['promise'], ...faults: readonly Fault[]): Trial {
+export function trialOf(promise: Trial['promise'], ...faults: readonly Fault[]): Trial {
   return { faults, promise };
 }
 

@@ -1,19 +1,19 @@
 /** Rules that compute a configuration value and explain it. */
-import type { Acting } from './groups.ts';
+import type { Participants } from './groups.ts';
 import type { Decides, Reason } from './reason.ts';
 
 export interface ValueRule {
   readonly rule: string;
   readonly source: string;
-  value(situation: Acting): number;
-  because(situation: Acting): string;
+  value(situation: Participants): number;
+  because(situation: Participants): string;
 }
 
 /** Evaluates a rule, and returns its value and its reason. */
 export function apply(
   rule: ValueRule,
   decides: Decides,
-  situation: Acting,
+  situation: Participants,
 ): { readonly value: number; readonly reason: Reason } {
   const because = rule.because(situation);
   const reason = { rule: rule.rule, decides, because, source: rule.source };

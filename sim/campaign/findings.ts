@@ -81,7 +81,7 @@ export function noveltyOf(finding: Finding, before: readonly Finding[]): Novelty
  * Returns earlier findings whose scenario was searched but whose violation did not recur. A missing
  * shape does not count, because only some runs are shrunk.
  */
-export function goneOf(
+export function goneFindings(
   now: readonly Finding[],
   before: readonly Finding[],
   isSearched: (file: string) => boolean,

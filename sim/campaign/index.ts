@@ -1,17 +1,17 @@
 /** Campaigns: resumable searches of many scenarios, on one machine or many. */
 export type { Backend, Listener, OpenBackend } from './backend.ts';
 export { checkCode, engineCode, scenarioCode } from './code.ts';
-export { goneOf, noveltyOf, type Finding, type Novelty } from './findings.ts';
+export { goneFindings, noveltyOf, type Finding, type Novelty } from './findings.ts';
 export { LocalBackend } from './local-backend.ts';
-export { holderOf } from './lock.ts';
+export { lockHolder } from './lock.ts';
 export { mergedEntries, mergedManifest } from './merge.ts';
 export type { PoolOptions, WorkerReply } from './pool.ts';
 export { QueueBackend } from './queue-backend.ts';
 export { serve } from './queue-worker.ts';
 export { CampaignError } from './records.ts';
-export type { Entry, Failure, Job, JobResult, Manifest, Played, Target } from './records.ts';
+export type { Entry, Failure, Job, JobResult, Manifest, BatchResult, Target } from './records.ts';
 export { connect, type Server } from './redis.ts';
-export { Sitting } from './sitting.ts';
+export { Coordinator } from './coordinator.ts';
 export { sampled } from './state-sample.ts';
 export { campaignsIn, createCampaign, freshIdentity, summaryOf, type Campaign } from './store.ts';
 export { Summary, type Coverage, type Point, type Tally } from './summary.ts';

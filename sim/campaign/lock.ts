@@ -14,7 +14,7 @@ export class Lock {
 
   constructor(folder: string) {
     this.path = join(folder, 'lock');
-    const holder = holderOf(folder);
+    const holder = lockHolder(folder);
     if (holder !== null) throw new CampaignError(`${folder} is in use by ${holder}: stop it first`);
     writeFileSync(this.path, self);
   }
@@ -35,7 +35,7 @@ export class Lock {
 }
 
 /** Returns the holder, such as `process 12 on host`, or null if no other process holds the lock. */
-export function holderOf(folder: string): string | null {
+export function lockHolder(folder: string): string | null {
   const path = join(folder, 'lock');
   const stats = statSync(path, { throwIfNoEntry: false });
   if (stats === undefined || Date.now() - stats.mtimeMs > STALE_MS) return null;

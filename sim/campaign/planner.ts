@@ -4,16 +4,16 @@
  * completes, so workers can run round r + 1 while the slowest batch of round r finishes.
  */
 import { idOf, shrinkJob } from './records.ts';
-import type { Job, Manifest, JobResult, Played, Target } from './records.ts';
+import type { Job, Manifest, JobResult, BatchResult, Target } from './records.ts';
 import { Share } from './shares.ts';
 import { StateSample } from './state-sample.ts';
 
 /** An instruction from the planner to the coordinator. */
-export type Order =
+export type Action =
   | { readonly type: 'submit'; readonly job: Job; readonly isUrgent: boolean }
   | { readonly type: 'retire'; readonly file: string };
 
-interface ArmPlan {
+interface StrategyPlan {
   readonly name: string;
   readonly share: Share;
   runs: number;
@@ -23,7 +23,7 @@ interface ArmPlan {
 interface TargetPlan {
   readonly target: Target;
   readonly share: Share;
-  readonly arms: readonly ArmPlan[];
+  readonly arms: readonly StrategyPlan[];
   readonly states: StateSample;
   readonly probes: Set<string>;
   /** For each kind of failure, the number of batches in which it occurred. */
@@ -35,18 +35,18 @@ interface TargetPlan {
 interface Batch {
   readonly job: Job;
   readonly plan: TargetPlan;
-  readonly arm: ArmPlan;
+  readonly arm: StrategyPlan;
   outcome: JobResult | null;
 }
 
 /**
  * Starting and checking a run costs about as much as this many events, even if the run is empty.
  */
-const LEAST_RUN_EVENTS = 50;
+const MIN_RUN_EVENTS = 50;
 /** Even with few runs, each scenario gets about this many batches, enough to try every strategy. */
-const LEAST_BATCHES = 16;
+const MIN_BATCHES = 16;
 /** A scenario is dropped after this many consecutive batches are abandoned. */
-const MOST_LOST = 3;
+const MAX_LOST = 3;
 
 export class Planner {
   private readonly manifest: Manifest;
@@ -61,50 +61,50 @@ export class Planner {
     this.manifest = manifest;
     this.plans = manifest.targets.map(planOf);
     this.runsLeft = manifest.runs ?? Infinity;
-    this.batchRunsMax = Math.ceil(this.runsLeft / (LEAST_BATCHES * this.plans.length));
+    this.batchRunsMax = Math.ceil(this.runsLeft / (MIN_BATCHES * this.plans.length));
   }
 
-  begin(): Order[] {
+  begin(): Action[] {
     return [...this.round(), ...this.round()];
   }
 
   /** Returns the actions that follow from a result. An unexpected result is ignored. */
-  take(job: Job, outcome: JobResult): Order[] {
+  take(job: Job, outcome: JobResult): Action[] {
     const waiting = this.open.get(idOf(job));
     if (waiting === undefined) return [];
     waiting.outcome ??= outcome;
-    const orders: Order[] = [];
+    const actions: Action[] = [];
     for (const [id, batch] of this.open) {
       if (!isRetired(batch.plan)) {
         if (batch.outcome === null) break;
-        orders.push(
+        actions.push(
           ...(batch.outcome.type === 'played' ? learn(batch, batch.outcome) : lose(batch)),
         );
       }
       this.open.delete(id);
-      if (++this.counted % this.manifest.roundBatches === 0) orders.push(...this.round());
+      if (++this.counted % this.manifest.roundBatches === 0) actions.push(...this.round());
     }
-    return orders;
+    return actions;
   }
 
-  private round(): Order[] {
+  private round(): Action[] {
     const { roundBatches, seed, shard } = this.manifest;
     const stem = shard === null ? seed : `${seed}-${shard.index}of${shard.count}`;
     const plans = this.plans.filter((plan) => !isRetired(plan));
-    const orders: Order[] = [];
-    while (orders.length < roundBatches && this.runsLeft > 0 && plans.length > 0) {
+    const actions: Action[] = [];
+    while (actions.length < roundBatches && this.runsLeft > 0 && plans.length > 0) {
       const plan = Share.next(plans);
       const arm = Share.next(plan.arms);
       const { file, batchEvents } = plan.target;
-      const fitting = Math.ceil(batchEvents / Math.max(LEAST_RUN_EVENTS, arm.events / arm.runs));
+      const fitting = Math.ceil(batchEvents / Math.max(MIN_RUN_EVENTS, arm.events / arm.runs));
       const runs = Math.min(fitting, this.batchRunsMax, this.runsLeft);
       const { level } = plan.states;
       const job = { file, arm: arm.name, seed: `${stem}-${plan.batches++}`, runs, level };
       this.runsLeft -= runs;
       this.open.set(idOf(job), { job, plan, arm, outcome: null });
-      orders.push({ type: 'submit', job, isUrgent: false });
+      actions.push({ type: 'submit', job, isUrgent: false });
     }
-    return orders;
+    return actions;
   }
 }
 
@@ -124,10 +124,10 @@ function planOf(target: Target): TargetPlan {
 }
 
 function isRetired({ lostInRow }: TargetPlan): boolean {
-  return lostInRow >= MOST_LOST;
+  return lostInRow >= MAX_LOST;
 }
 
-function lose({ plan, job }: Batch): Order[] {
+function lose({ plan, job }: Batch): Action[] {
   plan.lostInRow++;
   return isRetired(plan) ? [{ type: 'retire', file: job.file }] : [];
 }
@@ -137,14 +137,14 @@ function lose({ plan, job }: Batch): Order[] {
  * a given failure has a run shrunk, and a common failure cannot use up the campaign's time. An
  * expected failure is shrunk only once.
  */
-function learn({ job, plan, arm }: Batch, played: Played): Order[] {
+function learn({ job, plan, arm }: Batch, played: BatchResult): Action[] {
   const { kinds, probes, states } = plan;
   const known = kinds.size + probes.size;
   plan.lostInRow = 0;
   arm.runs += job.runs;
   arm.events += played.events;
   for (const id of Object.keys(played.probes)) probes.add(id);
-  const orders = played.failures.flatMap((failure): Order[] => {
+  const actions = played.failures.flatMap((failure): Action[] => {
     const seen = (kinds.get(failure.kind) ?? 0) + 1;
     kinds.set(failure.kind, seen);
     if (failure.isExpected ? seen > 1 : (seen & (seen - 1)) !== 0) return [];
@@ -154,5 +154,5 @@ function learn({ job, plan, arm }: Batch, played: Played): Order[] {
   const novelty = kinds.size + probes.size > known ? 1 : ofStates;
   plan.share.reward(novelty);
   arm.share.reward(novelty);
-  return orders;
+  return actions;
 }

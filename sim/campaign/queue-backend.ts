@@ -9,7 +9,7 @@ import type { Backend, Listener } from './backend.ts';
 import type { PoolOptions } from './pool.ts';
 import { joinQueue, workersOf } from './queue-worker.ts';
 import { idOf, outcomeSchema, type Job, type Manifest, type JobResult } from './records.ts';
-import { announce, announceEnd, briefly, PREFIX, type Server } from './redis.ts';
+import { announce, announceEnd, withCleanupTimeout, PREFIX, type Server } from './redis.ts';
 
 interface Wanted {
   readonly job: Job;
@@ -60,7 +60,7 @@ export class QueueBackend implements Backend {
     this.isClosed = true;
     this.wanted.clear();
     await this.leave?.();
-    await briefly(this.tidy());
+    await withCleanupTimeout(this.tidy());
   }
 
   private async tidy(): Promise<void> {

@@ -4,7 +4,7 @@ import type { Queue } from 'bullmq';
 import { checkCode } from './code.ts';
 import { Pool, type PoolOptions } from './pool.ts';
 import { CampaignError, jobSchema, type Manifest } from './records.ts';
-import { announced, briefly, noticeOf, PREFIX, type Server } from './redis.ts';
+import { announced, withCleanupTimeout, announcementStatus, PREFIX, type Server } from './redis.ts';
 
 export interface Service {
   readonly pool: PoolOptions;
@@ -18,7 +18,7 @@ export interface Service {
 /** The jobs of a dead machine are reassigned after about this long. */
 const LOCK_MS = 10_000;
 /** Machines also die for unrelated reasons, so a job is blamed only after this many deaths. */
-const MOST_STALLS = 10;
+const MAX_STALLS = 10;
 const POLL_MS = 1000;
 
 /**
@@ -43,7 +43,7 @@ export function joinQueue(
     concurrency: options.size,
     lockDuration: LOCK_MS,
     stalledInterval: LOCK_MS / 5,
-    maxStalledCount: MOST_STALLS,
+    maxStalledCount: MAX_STALLS,
     runRetryDelay: POLL_MS,
   });
   // A lost lock only means that a job runs twice, which is harmless.
@@ -54,8 +54,8 @@ export function joinQueue(
     await pool.close();
     await sleep(0);
     // Redis replies in order, so the ping returns after the aborted jobs are marked as failed.
-    await briefly(redis.ping());
-    await briefly(worker.close(true));
+    await withCleanupTimeout(redis.ping());
+    await withCleanupTimeout(worker.close(true));
   };
 }
 
@@ -98,7 +98,7 @@ async function serveOne(server: Server, manifest: Manifest, service: Service): P
   for (const file of files) server.note(`loading ${file}`);
   try {
     while (!service.signal.aborted) {
-      const notice = (await orNull(noticeOf(server, manifest.id), service)) ?? 'running';
+      const notice = (await orNull(announcementStatus(server, manifest.id), service)) ?? 'running';
       if (notice !== 'running') return notice === 'over';
       await orNull(sleep(POLL_MS), refusal);
       refusal.signal.throwIfAborted();

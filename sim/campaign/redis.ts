@@ -13,10 +13,10 @@ export interface Server {
 
 /** The prefix of all keys. */
 export const PREFIX = 'schism';
-const BOARD = `${PREFIX}:campaigns`;
+const CAMPAIGNS_KEY = `${PREFIX}:campaigns`;
 const OVER = 'over';
 /** The announcement of a killed campaign expires after this long. */
-const NOTICE_SECONDS = 60;
+const ANNOUNCEMENT_SECONDS = 60;
 const RECONNECT_MS = 1000;
 const CONNECT_MS = 15_000;
 const CLEANUP_MS = 5000;
@@ -61,27 +61,32 @@ function evictionProblem(info: string): string | null {
 
 /** Must be repeated while the campaign runs, because the announcement expires. */
 export async function announce({ redis }: Server, manifest: Manifest): Promise<void> {
-  await redis.set(`${BOARD}:${manifest.id}`, JSON.stringify(manifest), 'EX', NOTICE_SECONDS);
-  await redis.sadd(BOARD, manifest.id);
+  await redis.set(
+    `${CAMPAIGNS_KEY}:${manifest.id}`,
+    JSON.stringify(manifest),
+    'EX',
+    ANNOUNCEMENT_SECONDS,
+  );
+  await redis.sadd(CAMPAIGNS_KEY, manifest.id);
 }
 
 export async function announceEnd({ redis }: Server, id: string): Promise<void> {
-  await redis.set(`${BOARD}:${id}`, OVER, 'EX', NOTICE_SECONDS);
-  await redis.srem(BOARD, id);
+  await redis.set(`${CAMPAIGNS_KEY}:${id}`, OVER, 'EX', ANNOUNCEMENT_SECONDS);
+  await redis.srem(CAMPAIGNS_KEY, id);
 }
 
 /** `silent`: the campaign was killed, or Redis lost its data and it will be announced again. */
-export async function noticeOf({ redis }: Server, id: string) {
-  const start = await redis.getrange(`${BOARD}:${id}`, 0, OVER.length);
+export async function announcementStatus({ redis }: Server, id: string) {
+  const start = await redis.getrange(`${CAMPAIGNS_KEY}:${id}`, 0, OVER.length);
   return start === OVER ? OVER : start === '' ? 'silent' : 'running';
 }
 
 /** Returns the running campaigns, oldest first. */
 export async function announced({ redis }: Server): Promise<Manifest[]> {
   const manifests: Manifest[] = [];
-  for (const id of (await redis.smembers(BOARD)).toSorted()) {
-    const notice = await redis.get(`${BOARD}:${id}`);
-    if (notice === null) await redis.srem(BOARD, id);
+  for (const id of (await redis.smembers(CAMPAIGNS_KEY)).toSorted()) {
+    const notice = await redis.get(`${CAMPAIGNS_KEY}:${id}`);
+    if (notice === null) await redis.srem(CAMPAIGNS_KEY, id);
     const manifest = parsed(manifestSchema, notice ?? '');
     if (manifest !== null) manifests.push(manifest);
   }
@@ -89,6 +94,6 @@ export async function announced({ redis }: Server): Promise<Manifest[]> {
 }
 
 /** Waits for cleanup with a timeout, so that an unreachable server cannot block the exit. */
-export async function briefly(work: Promise<unknown>): Promise<void> {
+export async function withCleanupTimeout(work: Promise<unknown>): Promise<void> {
   await Promise.race([work.catch(() => {}), sleep(CLEANUP_MS, null, { ref: false })]);
 }

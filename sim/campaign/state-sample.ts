@@ -5,7 +5,7 @@
  */
 
 /** The count is exact up to this size. Beyond it, the standard error is about 2 %. */
-const MOST = 4096;
+const MAX_STATES = 4096;
 
 export class StateSample {
   level = 0;
@@ -22,7 +22,7 @@ export class StateSample {
     const seen = sampled(states, this.level);
     for (const state of seen) this.kept.add(state);
     const novelty = (this.kept.size - before) / Math.max(1, seen.length);
-    while (this.kept.size > MOST) this.halve();
+    while (this.kept.size > MAX_STATES) this.halve();
     return novelty;
   }
 

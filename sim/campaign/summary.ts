@@ -1,6 +1,6 @@
 /** Aggregates the entries of a journal. */
 import { Findings } from './findings.ts';
-import type { Ending, Entry, Job, Lost, Manifest, Played, Target } from './records.ts';
+import type { Ending, Entry, Job, Lost, Manifest, BatchResult, Target } from './records.ts';
 import { StateSample } from './state-sample.ts';
 
 export interface Tally {
@@ -33,7 +33,7 @@ export interface Point {
 }
 
 /** Beyond this many points, every second one is dropped. */
-const MOST_POINTS = 200;
+const MAX_POINTS = 200;
 
 export class Summary {
   readonly manifest: Manifest;
@@ -99,7 +99,7 @@ export class Summary {
     else this.lost.push({ ...entry.outcome, job: entry.job });
   }
 
-  private count(coverage: Coverage, job: Job, played: Played): void {
+  private count(coverage: Coverage, job: Job, played: BatchResult): void {
     const ofArm = [this.arms, coverage.arms].map((arms) => {
       const tally = arms.get(job.arm) ?? emptyTally();
       arms.set(job.arm, tally);
@@ -120,7 +120,7 @@ export class Summary {
     }
     for (const failure of played.failures) this.findings.takeFailure(job, failure);
     if (this.batches++ % this.batchesPerPoint === 0) this.points.push(this.now);
-    if (this.points.length > MOST_POINTS) {
+    if (this.points.length > MAX_POINTS) {
       this.points = this.points.filter((_, index) => index % 2 === 0);
       this.batchesPerPoint *= 2;
     }

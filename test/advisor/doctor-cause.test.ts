@@ -77,10 +77,10 @@ schedule:
   - clock-step: { nodes: n3, by: -12ms }
   - request n3 id
 after_schedule: stop`);
-  const ill = ask('clocks', schedule('mutants: [id-clock-back]'));
-  expect(ill.answer).toBe('no');
-  expect(ill.evidence[0]?.text).toContain('and 1 jump');
-  expect(changes(ill)).toEqual([
+  const failing = ask('clocks', schedule('mutants: [id-clock-back]'));
+  expect(failing.answer).toBe('no');
+  expect(failing.evidence[0]?.text).toContain('and 1 jump');
+  expect(changes(failing)).toEqual([
     expect.stringContaining('the mutant id-clock-back'),
     'keep the clocks synchronized',
   ]);

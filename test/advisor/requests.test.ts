@@ -1,10 +1,10 @@
 /** Checks the advice for every combination of requirements, and simulates a random sample. */
 import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
-import { advise, rehearse, verdictOf, type Advice } from '../../sim/advisor/index.ts';
-import { rehearsable } from '../../sim/advisor/rehearsal/smaller.ts';
-import { ownStage } from '../../sim/advisor/rehearsal/stages.ts';
-import { consistencyOf } from '../../sim/advisor/rehearsal/summary.ts';
+import { advise, simulateAdvice, verdictOf, type Advice } from '../../sim/advisor/index.ts';
+import { scaleDown } from '../../sim/advisor/simulation/scale-down.ts';
+import { defaultSetup } from '../../sim/advisor/simulation/setups.ts';
+import { consistencyOf } from '../../sim/advisor/simulation/summary.ts';
 import { requests } from '../helpers/requests.ts';
 
 /** Applies `problemOf` to the advice for every request, and returns the problems. */
@@ -17,9 +17,11 @@ function wrong(problemOf: (advice: Advice) => string | null): string[] {
 }
 
 test('a quorum is still available after f failures', () => {
-  const found = wrong(({ acting, configuration: { quorum_size: quorum } }) => {
-    const left = acting.group - acting.failures;
-    return quorum <= left ? null : `${quorum} of ${acting.group}, of which ${left} may be left`;
+  const found = wrong(({ participants, configuration: { quorum_size: quorum } }) => {
+    const left = participants.group - participants.failures;
+    return quorum <= left
+      ? null
+      : `${quorum} of ${participants.group}, of which ${left} may be left`;
   });
   expect(found.slice(0, 5)).toEqual([]);
 });
@@ -28,8 +30,8 @@ const votes = ['raft', 'quorum-register', 'pbft'];
 const waits = ['replicated-directory', 'two-phase-commit', 'consistent-hashing'];
 
 test("quorums intersect in a correct node, and a key's quorum is f+1", () => {
-  const found = wrong(({ protocol, acting, configuration: { quorum_size: quorum } }) => {
-    const { group, failures, byzantine } = acting;
+  const found = wrong(({ protocol, participants, configuration: { quorum_size: quorum } }) => {
+    const { group, failures, byzantine } = participants;
     const shared = 2 * quorum - group;
     const liars = byzantine ? failures : 0;
     if (votes.includes(protocol) && shared <= liars) return `${shared} shared`;
@@ -41,7 +43,7 @@ test("quorums intersect in a correct node, and a key's quorum is f+1", () => {
 test('the guarantee is at least as strong as the requirement', () => {
   const levels = ['eventual', 'causal', 'sequential', 'linearizable'];
   const found = wrong((advice) => {
-    const { promised } = consistencyOf([], ownStage(advice));
+    const { promised } = consistencyOf([], defaultSetup(advice));
     const asked = advice.situation.consistency;
     if (asked === 'eventual' || promised === 'strong-snapshot-isolation') return null;
     return levels.indexOf(promised) >= levels.indexOf(asked) ? null : `${promised} for ${asked}`;
@@ -50,28 +52,30 @@ test('the guarantee is at least as strong as the requirement', () => {
 });
 
 test('with several regions, the loss of one is a failure scenario', () => {
-  const found = wrong(({ acting, failures }) => {
+  const found = wrong(({ participants, failures }) => {
     const told = failures.filter(({ scenario }) => scenario.startsWith('the region eu is lost'));
-    return told.length === (acting.regions.length > 1 ? 1 : 0) ? null : `${told.length} regions`;
+    return told.length === (participants.regions.length > 1 ? 1 : 0)
+      ? null
+      : `${told.length} regions`;
   });
   expect(found.slice(0, 5)).toEqual([]);
 });
 
 test('the simulation uses exactly the printed configuration', () => {
   const found = wrong((advice) => {
-    const { isExact, advice: played } = rehearsable(advice);
-    const numbers = JSON.stringify(played.configuration);
+    const { isExact, advice: simulated } = scaleDown(advice);
+    const numbers = JSON.stringify(simulated.configuration);
     return isExact && numbers === JSON.stringify(advice.configuration) ? null : numbers;
   });
   expect(found.slice(0, 5)).toEqual([]);
 });
 
 test('every number in a failure scenario follows from the configuration', () => {
-  const found = wrong(({ situation, acting, configuration, failures }) => {
+  const found = wrong(({ situation, participants, configuration, failures }) => {
     const { quorum_size: quorum, timeout_ms: timeout, heartbeat_ms: heartbeat } = configuration;
-    const { nodes, group, failures: f } = acting;
-    const lost = Math.ceil(nodes / Math.max(1, acting.regions.length));
-    const ofAGroup = Math.ceil(group / Math.max(1, acting.regions.length));
+    const { nodes, group, failures: f } = participants;
+    const lost = Math.ceil(nodes / Math.max(1, participants.regions.length));
+    const ofAGroup = Math.ceil(group / Math.max(1, participants.regions.length));
     const majority = Math.floor(nodes / 2) + 1;
     const counts = [situation.nodes, nodes, group, quorum, f, lost, ofAGroup, majority];
     const known = [...counts, nodes - lost, nodes - quorum + 1, quorum - 1, f + 1];
@@ -93,8 +97,8 @@ test('a sample of small clusters passes the simulation (seed 1)', () => {
   const small = requests.filter(({ cluster_config: cluster }) => (cluster?.nodes ?? 0) <= 5);
   const drawn = fc.sample(fc.constantFrom(...small), { seed: 1, numRuns: 5 });
   const failed = drawn.flatMap((request) => {
-    const rehearsal = rehearse(advise(request), { seed: '1', runs: 1 });
-    const verdict = verdictOf(rehearsal);
+    const simulation = simulateAdvice(advise(request), { seed: '1', runs: 1 });
+    const verdict = verdictOf(simulation);
     return verdict === 'passed' ? [] : [`${JSON.stringify(request)}: ${verdict}`];
   });
   expect(failed).toEqual([]);

@@ -7,7 +7,7 @@ import { mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { loadavg, tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { connect, createCampaign, freshIdentity } from '../../sim/campaign/index.ts';
-import { LocalBackend, QueueBackend, Sitting } from '../../sim/campaign/index.ts';
+import { LocalBackend, QueueBackend, Coordinator } from '../../sim/campaign/index.ts';
 import type { Backend, Job, Listener, Manifest, OpenBackend } from '../../sim/campaign/index.ts';
 import type { Tally } from '../../sim/campaign/index.ts';
 import { manifestOf } from '../../sim/cli/campaign/running.ts';
@@ -105,10 +105,15 @@ class SetUp {
       return { workers: 0, submit, withdraw() {}, close: () => Promise.resolve() };
     };
     let left = batches;
-    const onEntry = () => --left === 0 && sitting.interrupt();
-    const sitting: Sitting = new Sitting(campaign, { backend, timeMs: null, onEntry, onTick() {} });
-    await sitting.run();
-    return sitting.summary.total;
+    const onEntry = () => --left === 0 && coordinator.interrupt();
+    const coordinator: Coordinator = new Coordinator(campaign, {
+      backend,
+      timeMs: null,
+      onEntry,
+      onTick() {},
+    });
+    await coordinator.run();
+    return coordinator.summary.total;
   }
 }
 

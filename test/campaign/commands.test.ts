@@ -7,7 +7,7 @@ import { expect, test } from 'vitest';
 import { scenarioCode, type Job, type Manifest, type JobResult } from '../../sim/campaign/index.ts';
 import type { reviewJson } from '../../sim/cli/campaign/formats.ts';
 import { cli, temporaryFolder } from '../cli/harness.ts';
-import { outcomeOf, pretended, quiet, sit } from './pretend.ts';
+import { outcomeOf, fakeCampaign, quiet, runFake } from './fake-campaign.ts';
 
 const root = temporaryFolder();
 const fresh = () => mkdtempSync(join(root, 'store-'));
@@ -46,7 +46,9 @@ test('a finding is new, then known, then has a variant, then is gone', async () 
   const store = fresh();
   const night = async (day: number, answer: (job: Job) => JobResult, ...args: string[]) => {
     const commit = { hash: String(day).repeat(40), isClean: true };
-    await sit(pretended(store, { runs: 100, started: `2001-01-0${day}`, commit }), { answer });
+    await runFake(fakeCampaign(store, { runs: 100, started: `2001-01-0${day}`, commit }), {
+      answer,
+    });
     const { code, findings, gone } = await resultOf(store, 'report', ...args);
     return [code, ...findings.map(({ novelty }) => novelty), ...gone.map(() => 'gone')];
   };
@@ -61,18 +63,21 @@ test('a finding is new, then known, then has a variant, then is gone', async () 
 
 test('an interrupted or empty campaign does not make a finding new again', async () => {
   const store = fresh();
-  await sit(pretended(store, { runs: 100, started: '2001-01-01' }));
-  await sit(pretended(store, { started: '2001-01-02' }), { answer: quiet, interruptAfter: 1 });
+  await runFake(fakeCampaign(store, { runs: 100, started: '2001-01-01' }));
+  await runFake(fakeCampaign(store, { started: '2001-01-02' }), {
+    answer: quiet,
+    interruptAfter: 1,
+  });
   const answer = (): JobResult => ({ type: 'lost', why: 'it hangs', isOurs: false });
-  await sit(pretended(store, { started: '2001-01-03' }), { answer });
-  await sit(pretended(store, { runs: 100, started: '2001-01-04' }));
+  await runFake(fakeCampaign(store, { started: '2001-01-03' }), { answer });
+  await runFake(fakeCampaign(store, { runs: 100, started: '2001-01-04' }));
   expect((await resultOf(store, 'status')).findings).toMatchObject([{ novelty: 'known' }]);
 });
 
 test('merge counts a shard once, names one that is missing, and refuses different code', async () => {
   const shard = async (index: number, changes: Partial<Manifest> = {}) => {
-    const part = pretended(fresh(), { runs: 100, shard: { index, count: 2 }, ...changes });
-    await sit(part, { answer: quiet });
+    const part = fakeCampaign(fresh(), { runs: 100, shard: { index, count: 2 }, ...changes });
+    await runFake(part, { answer: quiet });
     return part.folder;
   };
   const [one, two, other] = [await shard(1), await shard(2), await shard(2, { engine: 'other' })];
@@ -84,9 +89,9 @@ test('merge counts a shard once, names one that is missing, and refuses differen
 });
 
 test("a user's message is escaped in HTML, JUnit, SARIF and annotations", async () => {
-  const campaign = pretended(fresh(), { runs: 100 });
+  const campaign = fakeCampaign(fresh(), { runs: 100 });
   const at = (name: string) => join(campaign.folder, name);
-  await sit(campaign, { answer: shrunkWith({ message: '<img> [a]\n::notice::b' }) });
+  await runFake(campaign, { answer: shrunkWith({ message: '<img> [a]\n::notice::b' }) });
   const files = ['--store', at('.'), '--junit', at('junit'), '--sarif', at('sarif')];
   const { out, err } = await cli(['campaign', 'report', ...files], {
     env: { GITHUB_ACTIONS: 'true' },

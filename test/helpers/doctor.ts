@@ -5,7 +5,7 @@ import { fencing } from '../../sim/advisor/doctor/fencing.ts';
 import type { Finding } from '../../sim/advisor/doctor/finding.ts';
 import { idempotency } from '../../sim/advisor/doctor/idempotency.ts';
 import { partition } from '../../sim/advisor/doctor/partition.ts';
-import { Patient } from '../../sim/advisor/doctor/patient.ts';
+import { VariantRunner } from '../../sim/advisor/doctor/variant-runner.ts';
 import { quorum } from '../../sim/advisor/doctor/quorum.ts';
 import { recovery } from '../../sim/advisor/doctor/recovery.ts';
 import { catalogue } from '../../sim/registry/catalogue.ts';
@@ -22,6 +22,6 @@ export function scenarioOf(text: string): Scenario {
 
 /** The same seed as `schism doctor` takes. */
 export function ask(question: Finding['name'], scenario: Scenario, known = catalogue): Finding {
-  const patient = new Patient(scenario, known, String(scenario.seed ?? 1));
-  return questions[question](patient, new Cause(patient));
+  const runner = new VariantRunner(scenario, known, String(scenario.seed ?? 1));
+  return questions[question](runner, new Cause(runner));
 }

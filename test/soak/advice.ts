@@ -1,10 +1,10 @@
 /** Advice for drawn requests of every kind, each put to the test in the simulator. */
 import * as fc from 'fast-check';
-import { advise, rehearse, verdictOf } from '../../sim/advisor/index.ts';
+import { advise, simulateAdvice, verdictOf } from '../../sim/advisor/index.ts';
 import { requests } from '../helpers/requests.ts';
 import type { Soak } from './soak.ts';
 
-export const rehearsedAdvice: Soak = {
+export const simulatedAdvice: Soak = {
   what: 'requests for advice, each simulated',
   amount: 500,
   parts: (amount) => amount,
@@ -13,9 +13,9 @@ export const rehearsedAdvice: Soak = {
     const request = drawn[i] as (typeof drawn)[number];
     const broken: string[] = [];
     const advice = advise(request);
-    const rehearsal = rehearse(advice, { seed: `soak-${i}`, runs: 1 });
-    if (verdictOf(rehearsal) !== 'passed') {
-      const { steady, failures } = rehearsal;
+    const simulation = simulateAdvice(advice, { seed: `soak-${i}`, runs: 1 });
+    if (verdictOf(simulation) !== 'passed') {
+      const { steady, failures } = simulation;
       const problems = failures.flatMap(({ scenario, problem, consistency }) =>
         problem !== null || consistency.held !== true
           ? [`${scenario}: ${problem ?? consistency.violation ?? 'not put to the test'}`]

@@ -1,6 +1,6 @@
 /** The soaks by their names. */
 import type { Task } from '../../sim/threads/index.ts';
-import { rehearsedAdvice } from './advice.ts';
+import { simulatedAdvice } from './advice.ts';
 import { checkers } from './checkers.ts';
 import { clean } from './clean.ts';
 import { doctor } from './doctor.ts';
@@ -14,7 +14,7 @@ import type { Part, Soak } from './soak.ts';
 import { stories } from './stories.ts';
 
 export const soaks: Readonly<Record<string, Soak>> = {
-  advice: rehearsedAdvice,
+  advice: simulatedAdvice,
   checkers,
   clean,
   mutants: everyMutant,

@@ -1,27 +1,27 @@
 /** Turns a comparison of runs with and without a fault into evidence and remedies. */
 import type { Comparison } from './comparison.ts';
-import { curesOf, remedyOf } from './cures.ts';
+import { findFixes, remedyOf } from './fixes.ts';
 import { seen, type Evidence, type Remedy } from './finding.ts';
-import { outcomeOf, type Patient } from './patient.ts';
+import { describeOutcome, type VariantRunner } from './variant-runner.ts';
 
 /** `how` describes the run with the fault, and `instead` describes the control run. */
 export function evidenceOf(
-  { run, result, control, anyway }: Comparison,
+  { run, result, control, alsoInControl }: Comparison,
   how: string,
   instead: string,
 ): Evidence[] {
-  const evidence = [seen(`${how}: ${outcomeOf(run)}`)];
+  const evidence = [seen(`${how}: ${describeOutcome(run)}`)];
   if (run.violated !== null && control !== null) {
-    const isLuck = result !== 'harmful' && control.violated === null;
-    const luck = isLuck ? '; however, the fault is harmless with another seed' : '';
-    evidence.push(seen(`${instead}: ${outcomeOf(control)}${luck}`));
+    const isSeedDependent = result !== 'harmful' && control.violated === null;
+    const caveat = isSeedDependent ? '; however, the fault is harmless with another seed' : '';
+    evidence.push(seen(`${instead}: ${describeOutcome(control)}${caveat}`));
   }
-  if (anyway.length > 0) {
-    evidence.push(seen(`ignored because also violated ${instead}: ${anyway.join(', ')}`));
+  if (alsoInControl.length > 0) {
+    evidence.push(seen(`ignored because also violated ${instead}: ${alsoInControl.join(', ')}`));
   }
   return evidence;
 }
 
-export function remediesOf(patient: Patient, { run, result }: Comparison): Remedy[] {
-  return result === 'harmful' ? curesOf(patient, run).map(remedyOf) : [];
+export function remediesOf(runner: VariantRunner, { run, result }: Comparison): Remedy[] {
+  return result === 'harmful' ? findFixes(runner, run).map(remedyOf) : [];
 }

@@ -1,10 +1,10 @@
 /** Finds the cause of a violation in the original run: a change with which the run passes. */
 import { type Family } from '../../faults/index.ts';
-import { curesOf, remedyOf, wellRun, type Cure } from './cures.ts';
+import { findFixes, remedyOf, runIfFixed, type Fix } from './fixes.ts';
 import { hasFaults, without } from './families.ts';
 import { finding, seen, type Finding } from './finding.ts';
-import { mends } from './mends.ts';
-import { outcomeOf, type Examined, type Patient } from './patient.ts';
+import { recoveryActions } from './recovery-actions.ts';
+import { describeOutcome, type VariantRun, type VariantRunner } from './variant-runner.ts';
 
 /** For each fault family: its name as a cause, and the advice if no setting helps. */
 const families: readonly (readonly [Family, culprit: string, change: string])[] = [
@@ -29,60 +29,60 @@ const families: readonly (readonly [Family, culprit: string, change: string])[] 
 ];
 
 /** One bug may hide another. This limits the length of that chain. */
-const MOST_ERRORS = 3;
+const MAX_BUGS = 3;
 
 /** The results of experiments on the original run. Empty if that run has no violation. */
 export class Cause {
-  private readonly patient: Patient;
-  private found: readonly Cure[] | null = null;
-  private readonly spared = new Map<Family, Examined | null>();
+  private readonly runner: VariantRunner;
+  private found: readonly Fix[] | null = null;
+  private readonly spared = new Map<Family, VariantRun | null>();
 
-  constructor(patient: Patient) {
-    this.patient = patient;
+  constructor(runner: VariantRunner) {
+    this.runner = runner;
   }
 
   /**
    * Changes with which the original run passes: changes of settings or, if none helps, of faults.
    * If one bug hides another, the list has the changes for both, and the run passes with the last.
    */
-  get cures(): readonly Cure[] {
+  get fixes(): readonly Fix[] {
     if (this.found !== null) return this.found;
-    const { patient } = this;
-    const cures: Cure[] = [];
-    let ill = patient.own;
-    for (let errors = 0; ill.violated !== null && errors < MOST_ERRORS; errors++) {
-      const next = curesOf(patient, ill);
-      cures.push(...next);
+    const { runner } = this;
+    const fixes: Fix[] = [];
+    let failing = runner.original;
+    for (let bugs = 0; failing.violated !== null && bugs < MAX_BUGS; bugs++) {
+      const next = findFixes(runner, failing);
+      fixes.push(...next);
       const [first] = next;
       if (first === undefined) break;
-      ill = first.run;
+      failing = first.run;
     }
-    this.found = cures.length > 0 ? cures : this.withoutFaults();
+    this.found = fixes.length > 0 ? fixes : this.withoutFaults();
     return this.found;
   }
 
   /** The fix after which no invariant is violated. */
-  get well(): Cure | null {
-    return this.cures.findLast(({ run }) => run.violated === null) ?? null;
+  get finalFix(): Fix | null {
+    return this.fixes.findLast(({ run }) => run.violated === null) ?? null;
   }
 
-  private withoutFaults(): Cure[] {
-    const { patient } = this;
-    const { own } = patient;
-    if (own.violated === null) return [];
-    const mended = mends(patient).flatMap((change): Cure[] => {
-      const run = wellRun(patient, change.scenario, own);
+  private withoutFaults(): Fix[] {
+    const { runner } = this;
+    const { original } = runner;
+    if (original.violated === null) return [];
+    const recovered = recoveryActions(runner).flatMap((change): Fix[] => {
+      const run = runIfFixed(runner, change.scenario, original);
       return run === null ? [] : [{ change, run }];
     });
-    if (mended.length > 0) return mended;
-    const spared = families.flatMap(([family, culprit, text]): Cure[] => {
+    if (recovered.length > 0) return recovered;
+    const spared = families.flatMap(([family, culprit, text]): Fix[] => {
       const run = this.runWithout(family);
       if (run === null) return [];
       return [{ change: { text, culprit, about: 'faults', scenario: run.scenario }, run }];
     });
-    if (spared.length > 0 || patient.scenario.schedule.length === 0) return spared;
-    const free = { ...patient.scenario, schedule: [], after_schedule: 'continue' as const };
-    const run = wellRun(patient, free, own);
+    if (spared.length > 0 || runner.scenario.schedule.length === 0) return spared;
+    const free = { ...runner.scenario, schedule: [], after_schedule: 'continue' as const };
+    const run = runIfFixed(runner, free, original);
     const text = 'fix the code: it depends on typical timing, and passes only without the schedule';
     const culprit = 'the order and timing of events in the schedule';
     return run === null
@@ -91,30 +91,30 @@ export class Cause {
   }
 
   /** Returns the original run without a family of faults if that run passes, and null otherwise. */
-  runWithout(family: Family): Examined | null {
+  runWithout(family: Family): VariantRun | null {
     const known = this.spared.get(family);
     if (known !== undefined) return known;
-    const { own, scenario } = this.patient;
-    const isSuspect = own.violated !== null && hasFaults(scenario, family);
-    const result = isSuspect ? wellRun(this.patient, without(scenario, family), own) : null;
+    const { original, scenario } = this.runner;
+    const isSuspect = original.violated !== null && hasFaults(scenario, family);
+    const result = isSuspect ? runIfFixed(this.runner, without(scenario, family), original) : null;
     this.spared.set(family, result);
     return result;
   }
 }
 
 /** Called only if the original run has a violation. */
-export function causeOf({ own }: Patient, { cures }: Cause): Finding {
+export function causeOf({ original }: VariantRunner, { fixes }: Cause): Finding {
   const evidence = [
-    seen(`the original run violates ${outcomeOf(own)}`),
-    ...cures.map(({ change, run }) =>
-      seen(`caused by ${change.culprit}; with that changed: ${outcomeOf(run)}`),
+    seen(`the original run violates ${describeOutcome(original)}`),
+    ...fixes.map(({ change, run }) =>
+      seen(`caused by ${change.culprit}; with that changed: ${describeOutcome(run)}`),
     ),
   ];
-  const remedies = cures.map(remedyOf);
-  if (cures.length === 0) {
+  const remedies = fixes.map(remedyOf);
+  if (fixes.length === 0) {
     const change =
-      `fix the code that violates ${own.violated}; start with schism run, then schism shrink on ` +
-      'the trace';
+      `fix the code that violates ${original.violated}; start with schism run, then schism ` +
+      'shrink on the trace';
     remedies.push({ change, outcome: null });
     evidence.push(seen('none of the changes that were tried makes the run pass'));
   }

@@ -1,8 +1,8 @@
 /** Candidate changes to the settings of a scenario. */
 import { z } from 'zod';
 import { factsOf, type ProtocolEntry, type Scenario } from '../../scenario/index.ts';
-import { groupOf, meetingQuorums, optionsOf } from './groups.ts';
-import type { Watch } from './watch.ts';
+import { groupOf, intersectingQuorums, optionsOf } from './groups.ts';
+import type { RunMonitor } from './run-monitor.ts';
 
 export interface Change {
   /** The change as an instruction: "remove the mutant quorum-half". */
@@ -14,16 +14,16 @@ export interface Change {
 }
 
 /** A scenario, its protocol, and the observations from one run of it. */
-export interface Watched {
+export interface ObservedScenario {
   readonly scenario: Scenario;
   readonly entry: ProtocolEntry;
-  readonly watch: Watch;
+  readonly monitor: RunMonitor;
 }
 
 type Options = Readonly<Record<string, unknown>>;
 
 /** Removes each mutant in turn, then all of them, because two may cause the same violation. */
-export function withoutMutants({ scenario, entry }: Watched): Change[] {
+export function withoutMutants({ scenario, entry }: ObservedScenario): Change[] {
   const { mutants } = scenario;
   const change = (ids: readonly string[], culprit: string, does: string): Change => ({
     text: `remove ${culprit}${does}`,
@@ -39,7 +39,7 @@ export function withoutMutants({ scenario, entry }: Watched): Change[] {
   return mutants.length > 1 ? [...each, all] : each;
 }
 
-export function withKeys({ scenario }: Watched): Change[] {
+export function withKeys({ scenario }: ObservedScenario): Change[] {
   const { retry } = scenario;
   if (retry.idempotency.required) return [];
   const idempotency = { ...retry.idempotency, required: true };
@@ -54,11 +54,11 @@ export function withKeys({ scenario }: Watched): Change[] {
 }
 
 /** Grows the cluster to tolerate the nodes that were Byzantine or down at the same time. */
-export function withMoreNodes({ scenario, watch }: Watched): Change[] {
+export function withMoreNodes({ scenario, monitor }: ObservedScenario): Change[] {
   const { cluster_config: cluster } = scenario;
   const { failureTolerance, byzantine } = factsOf(scenario);
   const factor = byzantine ? 3 : 2;
-  const failures = Math.max(byzantine ? watch.liars.size : watch.mostDown, failureTolerance);
+  const failures = Math.max(byzantine ? monitor.liars.size : monitor.mostDown, failureTolerance);
   const nodes = factor * failures + 1;
   if (nodes <= cluster.nodes) return [];
   const fail = byzantine ? 'be Byzantine' : 'fail at once';
@@ -71,7 +71,7 @@ export function withMoreNodes({ scenario, watch }: Watched): Change[] {
 }
 
 /** Grows the deciding group to tolerate f failures, if the cluster has enough nodes. */
-export function withMoreMembers({ scenario, entry }: Watched): Change[] {
+export function withMoreMembers({ scenario, entry }: ObservedScenario): Change[] {
   const { option, members, what } = groupOf(entry, scenario);
   const { failureTolerance, byzantine, nodes } = factsOf(scenario);
   const needed = (byzantine ? 3 : 2) * failureTolerance + 1;
@@ -84,8 +84,8 @@ export function withMoreMembers({ scenario, entry }: Watched): Change[] {
 }
 
 /** Enlarges quorums that do not necessarily intersect. */
-export function withQuorums({ scenario, entry }: Watched): Change[] {
-  const options = meetingQuorums(entry, scenario);
+export function withQuorums({ scenario, entry }: ObservedScenario): Change[] {
+  const options = intersectingQuorums(entry, scenario);
   if (options === null) return [];
   const sizes = Object.entries(options)
     .filter(([name, size]) => scenario.options[name] !== size)
@@ -102,7 +102,7 @@ export function withQuorums({ scenario, entry }: Watched): Change[] {
 }
 
 /** Resets each option to its default, one at a time. */
-export function withDefaults({ scenario, entry }: Watched): Change[] {
+export function withDefaults({ scenario, entry }: ObservedScenario): Change[] {
   return Object.keys(scenario.options).flatMap((name) => {
     const { [name]: written, ...options } = scenario.options;
     const fallback = optionsOf(entry, { ...scenario, options })[name];
@@ -116,7 +116,7 @@ export function withDefaults({ scenario, entry }: Watched): Change[] {
 
 /** Resets the named options to their defaults. */
 export function withoutOptions(
-  subject: Pick<Watched, 'scenario' | 'entry'>,
+  subject: Pick<ObservedScenario, 'scenario' | 'entry'>,
   names: readonly string[],
 ): Change[] {
   const options = Object.entries(subject.scenario.options);
@@ -128,7 +128,10 @@ export function withoutOptions(
 }
 
 /** Tries other enum and boolean values, for the options that are set or for those that are not. */
-export function withOtherWords({ scenario, entry }: Watched, which: 'set' | 'unset'): Change[] {
+export function withOtherValues(
+  { scenario, entry }: ObservedScenario,
+  which: 'set' | 'unset',
+): Change[] {
   const shape = z.toJSONSchema(entry.optionsSchema, { io: 'input', unrepresentable: 'any' });
   const current = optionsOf(entry, scenario);
   return Object.entries(shape.properties ?? {}).flatMap(([name, schema]) => {
@@ -162,7 +165,7 @@ function valuesOf(
 
 /** Returns the change only if the protocol accepts it and the effective options differ. */
 function optionChange(
-  { scenario, entry }: Pick<Watched, 'scenario' | 'entry'>,
+  { scenario, entry }: Pick<ObservedScenario, 'scenario' | 'entry'>,
   options: Options,
   text: string,
   culprit: string,

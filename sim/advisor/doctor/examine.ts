@@ -6,7 +6,7 @@ import { fencing } from './fencing.ts';
 import type { Finding } from './finding.ts';
 import { idempotency } from './idempotency.ts';
 import { partition } from './partition.ts';
-import { Patient } from './patient.ts';
+import { VariantRunner } from './variant-runner.ts';
 import { quorum } from './quorum.ts';
 import { recovery } from './recovery.ts';
 
@@ -30,9 +30,9 @@ export function* findings(
   catalogue: Catalogue,
   seed: string,
 ): Generator<Finding, void> {
-  const patient = new Patient(scenario, catalogue, seed);
-  const cause = new Cause(patient);
+  const runner = new VariantRunner(scenario, catalogue, seed);
+  const cause = new Cause(runner);
   const questions = [quorum, clocks, partition, fencing, idempotency, recovery];
-  for (const question of questions) yield question(patient, cause);
-  if (patient.own.violated !== null) yield causeOf(patient, cause);
+  for (const question of questions) yield question(runner, cause);
+  if (runner.original.violated !== null) yield causeOf(runner, cause);
 }

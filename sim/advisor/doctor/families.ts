@@ -5,7 +5,7 @@ import { familyOf, kindsWith, type Family } from '../../faults/index.ts';
 type Fault = ReturnType<typeof faultOf>;
 
 /** The names of each family in `random_faults.kinds`. */
-const drawnOf: Readonly<Record<Family, readonly string[]>> = {
+const randomKindsOf: Readonly<Record<Family, readonly string[]>> = {
   clocks: ['clocks'],
   partitions: ['partitions'],
   messages: ['messages', 'connections'],
@@ -14,14 +14,14 @@ const drawnOf: Readonly<Record<Family, readonly string[]>> = {
   liars: ['liars'],
 };
 
-export const cuts: readonly string[] = kindsWith(({ family }) => family === 'partitions');
+export const partitionKinds: readonly string[] = kindsWith(({ family }) => family === 'partitions');
 
 /**
  * Returns a family's explicit faults (timeline and schedule), and whether it also has random ones.
  */
 export function faultsOf(scenario: Scenario, family: Family) {
   const { faults, schedule, random_faults: random } = scenario;
-  const isDrawn = random?.kinds.some((kind) => drawnOf[family].includes(kind)) === true;
+  const isRandom = random?.kinds.some((kind) => randomKindsOf[family].includes(kind)) === true;
   return {
     written: [
       ...faults.filter((entry) => familyOf(faultOf(entry).kind) === family).map(faultOf),
@@ -30,20 +30,20 @@ export function faultsOf(scenario: Scenario, family: Family) {
         return fault !== null && familyOf(fault.kind) === family ? [fault] : [];
       }),
     ],
-    byChance: isDrawn || isAssumed(scenario, family),
+    hasRandom: isRandom || isAssumed(scenario, family),
   };
 }
 
 export function hasFaults(scenario: Scenario, family: Family): boolean {
-  const { written, byChance } = faultsOf(scenario, family);
-  return byChance || written.length > 0;
+  const { written, hasRandom } = faultsOf(scenario, family);
+  return hasRandom || written.length > 0;
 }
 
 /** Returns the scenario without any fault of this family. */
 export function without(scenario: Scenario, family: Family): Scenario {
   const { faults, schedule, random_faults: random, ...rest } = scenario;
   const { network_assumptions: network } = rest;
-  const left = random?.kinds.filter((kind) => !drawnOf[family].includes(kind)) ?? [];
+  const left = random?.kinds.filter((kind) => !randomKindsOf[family].includes(kind)) ?? [];
   const isCalm = family === 'liars' && network.byzantine === false;
   return {
     ...rest,

@@ -3,11 +3,11 @@ import { workloadConfig } from '../../scenario/index.ts';
 import { evidenceOf, remediesOf } from './blame.ts';
 import type { Cause } from './cause.ts';
 import { compare, type Comparison } from './comparison.ts';
-import { remedyOf } from './cures.ts';
+import { remedyOf } from './fixes.ts';
 import { finding, seen, type Evidence, type Finding, type Remedy } from './finding.ts';
-import { outcomeOf, type Patient } from './patient.ts';
+import { describeOutcome, type VariantRunner } from './variant-runner.ts';
 import type { Fault } from '../trial.ts';
-import type { Overlap } from './watch.ts';
+import type { Overlap } from './run-monitor.ts';
 
 const QUESTION = 'Fencing mechanism in place?';
 
@@ -17,26 +17,26 @@ const manyReaders = workloadConfig.parse({
   operations: { kind: 'register', reads: 0.97 },
 });
 
-export function fencing(patient: Patient, { cures }: Cause): Finding {
-  const { own } = patient;
-  const ownTwins = own.watch.liars.size === 0 ? own.watch.sameEpoch : null;
-  if (ownTwins !== null) {
-    const evidence = [seen(`in the original run, ${twinText(ownTwins)}`), ...without(cures)];
-    return finding('fencing', QUESTION, 'no', evidence, cures.map(remedyOf));
+export function fencing(runner: VariantRunner, { fixes }: Cause): Finding {
+  const { original } = runner;
+  const ownOverlap = original.monitor.liars.size === 0 ? original.monitor.sameEpoch : null;
+  if (ownOverlap !== null) {
+    const evidence = [seen(`in the original run, ${sameEpochText(ownOverlap)}`), ...without(fixes)];
+    return finding('fencing', QUESTION, 'no', evidence, fixes.map(remedyOf));
   }
-  const paused = deposed(patient, 'pause');
-  if (!paused.run.watch.isLed && !own.watch.isLed) {
+  const paused = deposed(runner, 'pause');
+  if (!paused.run.monitor.hadLeader && !original.monitor.hadLeader) {
     const why =
-      patient.scenario.programs === undefined
+      runner.scenario.programs === undefined
         ? 'no node ever becomes leader, so there is nothing to fence'
         : 'the simulator cannot see which program is the leader, so write a rule to check ' +
           'fencing';
-    const text = `${why}: ${outcomeOf(paused.run)}`;
+    const text = `${why}: ${describeOutcome(paused.run)}`;
     return finding('fencing', QUESTION, 'does not apply', [seen(text)]);
   }
   const trials = [
     { how: 'leader paused', comparison: paused },
-    { how: 'leader isolated', comparison: deposed(patient, 'isolate') },
+    { how: 'leader isolated', comparison: deposed(runner, 'isolate') },
   ];
   const evidence = trials.flatMap(({ how, comparison }) =>
     evidenceOf(
@@ -45,16 +45,18 @@ export function fencing(patient: Patient, { cures }: Cause): Finding {
       'with a leader that never returns',
     ),
   );
-  const twins = trials.flatMap(({ comparison }) => comparison.run.watch.sameEpoch ?? []);
-  evidence.push(...twins.map((overlap) => seen(twinText(overlap))));
+  const sameEpochOverlaps = trials.flatMap(
+    ({ comparison }) => comparison.run.monitor.sameEpoch ?? [],
+  );
+  evidence.push(...sameEpochOverlaps.map((overlap) => seen(sameEpochText(overlap))));
   const harmful = trials.filter(({ comparison }) => comparison.result === 'harmful');
-  if (harmful.length > 0 || twins.length > 0) {
-    const remedies = harmful.flatMap(({ comparison }) => remediesOf(patient, comparison));
+  if (harmful.length > 0 || sameEpochOverlaps.length > 0) {
+    const remedies = harmful.flatMap(({ comparison }) => remediesOf(runner, comparison));
     return finding('fencing', QUESTION, 'no', evidence, distinct(remedies));
   }
   // Fencing is shown only if two leaders overlapped and an invariant was exercised.
   const isShown = trials.some(
-    ({ comparison: { run, result } }) => result === 'harmless' && run.watch.overlaps.length > 0,
+    ({ comparison: { run, result } }) => result === 'harmless' && run.monitor.overlaps.length > 0,
   );
   return finding('fencing', QUESTION, isShown ? 'yes' : 'unknown', evidence);
 }
@@ -63,29 +65,29 @@ export function fencing(patient: Patient, { cures }: Cause): Finding {
  * In the second control the leader is replaced too, but can do no harm: it never resumes, or it
  * stays unreachable for both nodes and clients.
  */
-function deposed(patient: Patient, kind: 'pause' | 'isolate'): Comparison {
-  const { retry } = patient.scenario;
-  const forGood = `${2 * patient.course.end}ms`;
+function deposed(runner: VariantRunner, kind: 'pause' | 'isolate'): Comparison {
+  const { retry } = runner.scenario;
+  const forGood = `${2 * runner.faultWindow.end}ms`;
   const clients = Array.from({ length: manyReaders.clients }, (_, i) => `c${i + 1}`);
   const change = {
     workload: manyReaders,
-    retry: { ...retry, attempt_timeout_ms: Math.ceil(patient.course.from / 3) },
+    retry: { ...retry, attempt_timeout_ms: Math.ceil(runner.faultWindow.from / 3) },
   };
   const harmless: Fault =
     kind === 'pause'
       ? { pause: ['{leader}'] }
       : { partition: [['{leader}'], ['{followers}', ...clients]] };
-  return compare(patient, patient.variant([{ [kind]: ['{leader}'] }], change), [
-    patient.variant([], change),
-    patient.variant([{ ...harmless, for: forGood }], change),
+  return compare(runner, runner.variant([{ [kind]: ['{leader}'] }], change), [
+    runner.variant([], change),
+    runner.variant([{ ...harmless, for: forGood }], change),
   ]);
 }
 
-function without(cures: Cause['cures']): Evidence[] {
-  return cures.map(({ change, run }) => seen(`without ${change.culprit}: ${outcomeOf(run)}`));
+function without(fixes: Cause['fixes']): Evidence[] {
+  return fixes.map(({ change, run }) => seen(`without ${change.culprit}: ${describeOutcome(run)}`));
 }
 
-function twinText({ old, fresh, freshEpoch }: Overlap): string {
+function sameEpochText({ old, fresh, freshEpoch }: Overlap): string {
   return (
     `${old} and ${fresh} were both leader in epoch ${freshEpoch}, so the epoch cannot fence ` +
     'either'
@@ -93,7 +95,7 @@ function twinText({ old, fresh, freshEpoch }: Overlap): string {
 }
 
 function overlapText({ run }: Comparison): string {
-  const [overlap] = run.watch.overlaps;
+  const [overlap] = run.monitor.overlaps;
   if (overlap === undefined) return 'there were never two leaders at once';
   const { old, oldEpoch, fresh, freshEpoch, endedAfterMs } = overlap;
   const end =

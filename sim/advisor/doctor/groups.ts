@@ -50,7 +50,7 @@ const pairs = [
 export interface Quorums {
   readonly names: readonly [string, string];
   readonly sizes: readonly [number, number];
-  readonly meet: boolean;
+  readonly intersect: boolean;
 }
 
 /** Returns the two quorums that must intersect, or null if the protocol has no such options. */
@@ -62,13 +62,13 @@ export function quorumsOf(entry: ProtocolEntry, scenario: Scenario): Quorums | n
   const sizeOf = (name: string) =>
     Number(chosen[name] ?? scenario.options[name] ?? calculateQuorum(members));
   const sizes = [sizeOf(names[0]), sizeOf(names[1])] as const;
-  return { names, sizes, meet: sizes[0] + sizes[1] > members };
+  return { names, sizes, intersect: sizes[0] + sizes[1] > members };
 }
 
 /** Returns minimally changed options whose quorums intersect, or null if they already do. */
-export function meetingQuorums(entry: ProtocolEntry, scenario: Scenario): Options | null {
+export function intersectingQuorums(entry: ProtocolEntry, scenario: Scenario): Options | null {
   const quorums = quorumsOf(entry, scenario);
-  if (quorums === null || quorums.meet) return null;
+  if (quorums === null || quorums.intersect) return null;
   const { members } = groupOf(entry, scenario);
   const majority = calculateQuorum(members);
   const {

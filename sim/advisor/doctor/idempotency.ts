@@ -5,14 +5,14 @@ import { evidenceOf, remediesOf } from './blame.ts';
 import { withKeys } from './changes.ts';
 import { compare, type Comparison } from './comparison.ts';
 import { finding, read, type Evidence, type Finding } from './finding.ts';
-import { outcomeOf, type Patient } from './patient.ts';
+import { describeOutcome, type VariantRunner } from './variant-runner.ts';
 
 const QUESTION = 'Idempotency guaranteed?';
 const EXACTLY_ONCE = 'history/exactly-once';
 
-export function idempotency(patient: Patient): Finding {
-  const { scenario } = patient;
-  if (!patient.hasClients || scenario.protocol === PROGRAMS) {
+export function idempotency(runner: VariantRunner): Finding {
+  const { scenario } = runner;
+  if (!runner.hasClients || scenario.protocol === PROGRAMS) {
     const text =
       scenario.protocol === PROGRAMS
         ? 'the clients are your own programs, so write a rule to check idempotency'
@@ -29,24 +29,24 @@ export function idempotency(patient: Patient): Finding {
     ),
     read(`a client may retry for up to ${longest} s`),
   ];
-  const { operations } = patient.entry;
+  const { operations } = runner.entry;
   const kind = operations === 'list-append' ? operations : 'counter';
   const plain = operations === 'map' ? operations : 'register';
-  const counted = doubled(patient, kind);
+  const counted = withDuplicates(runner, kind);
   const isCounted = counted.run.measured.updates > 0;
-  const comparison = isCounted ? counted : doubled(patient, plain);
+  const comparison = isCounted ? counted : withDuplicates(runner, plain);
   evidence.push(
     ...evidenceOf(
       comparison,
       `${isCounted ? kind : plain} operations with duplicated and lost messages ` +
-        (comparison.run.watch.isLed ? 'and a leader crash' : '(no leader to crash)'),
+        (comparison.run.monitor.hadLeader ? 'and a leader crash' : '(no leader to crash)'),
       'with every request sent once',
     ),
   );
   const { run, result } = comparison;
   if (result === 'harmful' || !required || longest > window) {
-    const remedies = remediesOf(patient, comparison);
-    if (remedies.length === 0) remedies.push(...rememberedLonger(patient, comparison, longest));
+    const remedies = remediesOf(runner, comparison);
+    if (remedies.length === 0) remedies.push(...deduplicationRemedies(runner, comparison, longest));
     return finding('idempotency', QUESTION, 'no', evidence, remedies);
   }
   const once = run.measured.verdicts.find(({ id }) => id === EXACTLY_ONCE);
@@ -57,12 +57,12 @@ export function idempotency(patient: Patient): Finding {
 }
 
 /** Runs with duplicates and retries. The control has the same message loss and the same crash. */
-function doubled(patient: Patient, kind: (typeof operationKinds)[number]): Comparison {
-  const { scenario, entry } = patient;
+function withDuplicates(runner: VariantRunner, kind: (typeof operationKinds)[number]): Comparison {
+  const { scenario, entry } = runner;
   const clients = Math.max(2, Math.min(5, scenario.workload?.clients ?? 3));
   const own = scenario.invariants ?? entry.invariants.map(({ id }) => id);
   const { duplicate, loss } = scenario.network_assumptions;
-  const network = { ...patient.calmNetwork, loss: Math.max(loss, 0.05) };
+  const network = { ...runner.faultFreeNetwork, loss: Math.max(loss, 0.05) };
   const change = {
     workload: workloadConfig.parse({ clients, operations: kind }),
     ...(kind === 'counter' || kind === 'list-append'
@@ -77,13 +77,11 @@ function doubled(patient: Patient, kind: (typeof operationKinds)[number]): Compa
     retry: { ...scenario.retry, max_attempts: 1 },
   };
   const crash = [{ crash: ['{leader}'] }];
-  return compare(patient, patient.variant(crash, withFault), [
-    patient.variant(crash, withoutFault),
-  ]);
+  return compare(runner, runner.variant(crash, withFault), [runner.variant(crash, withoutFault)]);
 }
 
 /** Suggests idempotency keys or a longer deduplication window, if no run found another fix. */
-function rememberedLonger(patient: Patient, { run }: Comparison, longest: number) {
+function deduplicationRemedies(runner: VariantRunner, { run }: Comparison, longest: number) {
   const { retry } = run.scenario;
   const window = Math.max(longest, retry.idempotency.dedup_window_seconds);
   const idempotency = { ...retry.idempotency, dedup_window_seconds: window };
@@ -91,11 +89,11 @@ function rememberedLonger(patient: Patient, { run }: Comparison, longest: number
     text: `set retry.idempotency.dedup_window_seconds to ${window}, to cover all retries`,
     scenario: { ...run.scenario, retry: { ...retry, idempotency } },
   };
-  const { entry } = patient;
-  const keyed = withKeys({ scenario: run.scenario, entry, watch: run.watch });
+  const { entry } = runner;
+  const keyed = withKeys({ scenario: run.scenario, entry, monitor: run.monitor });
   return (keyed.length > 0 ? keyed : [longer]).map(({ text, scenario }) => ({
     change: text,
-    outcome: outcomeOf(patient.run(scenario)),
+    outcome: describeOutcome(runner.run(scenario)),
   }));
 }
 

@@ -1,16 +1,18 @@
 /** Suggests other protocols for the same cluster, clients and faults. */
 import type { ProtocolEntry, Scenario } from '../../scenario/index.ts';
-import type { Change, Watched } from './changes.ts';
-import type { Patient } from './patient.ts';
+import type { Change, ObservedScenario } from './changes.ts';
+import type { VariantRunner } from './variant-runner.ts';
 
 /** Tries the protocols that guarantee the violated invariant, or that tolerate Byzantine nodes. */
 export function withOtherProtocols(
-  { catalogue }: Patient,
-  { scenario, entry, watch }: Watched,
+  { catalogue }: VariantRunner,
+  { scenario, entry, monitor }: ObservedScenario,
   violated: string,
 ): Change[] {
   const lacks =
-    watch.liars.size > 0 ? 'does not tolerate Byzantine nodes' : 'does not guarantee the invariant';
+    monitor.liars.size > 0
+      ? 'does not tolerate Byzantine nodes'
+      : 'does not guarantee the invariant';
   const change = (other: ProtocolEntry, why: string): Change => ({
     text: `use the protocol ${other.name}, not ${entry.name}: ${why}`,
     culprit: `the protocol ${entry.name}, which ${lacks}`,
@@ -18,7 +20,7 @@ export function withOtherProtocols(
     scenario: movedTo(other, scenario, violated),
   });
   const others = [...catalogue.protocols.values()].filter(({ name }) => name !== entry.name);
-  if (watch.liars.size > 0) {
+  if (monitor.liars.size > 0) {
     // Only Byzantine fault-tolerant protocols define `lies`.
     const made = others.filter(({ lies }) => lies !== undefined && entry.lies === undefined);
     return made.map((other) => change(other, 'it tolerates Byzantine nodes'));

@@ -9,7 +9,7 @@ import {
   withQuorums,
   type Change,
 } from './changes.ts';
-import { remedyOf } from './cures.ts';
+import { remedyOf } from './fixes.ts';
 import {
   finding,
   plural,
@@ -20,46 +20,55 @@ import {
   type Remedy,
 } from './finding.ts';
 import { groupOf, quorumsOf } from './groups.ts';
-import { endOf, heldTo, outcomeOf, type Examined, type Patient } from './patient.ts';
+import {
+  summarizeOutcome,
+  withInvariants,
+  describeOutcome,
+  type VariantRun,
+  type VariantRunner,
+} from './variant-runner.ts';
 
 /** Protocols that decide by a majority of their nodes. */
 const byMajority = ['raft', 'multi-paxos'];
 
-export function quorum(patient: Patient, { cures, well }: Cause): Finding {
-  const { own, scenario, entry } = patient;
+export function quorum(runner: VariantRunner, { fixes, finalFix }: Cause): Finding {
+  const { original, scenario, entry } = runner;
   if (scenario.protocol === PROGRAMS) {
     const text =
       'the simulator cannot see the quorums of programs, so write a rule to check their results';
     return finding('quorum', QUESTION, 'does not apply', [read(text)]);
   }
-  const subject = { scenario, entry, watch: own.watch };
-  const size = sizeOf(patient);
+  const subject = { scenario, entry, monitor: original.monitor };
+  const size = sizeOf(runner);
   const quorums = quorumsOf(entry, scenario);
   const { members, what } = groupOf(entry, scenario);
   const evidence: Evidence[] = [...size.evidence];
   if (quorums !== null) {
     const [one, other] = quorums.names.map((name, i) => `${name} ${quorums.sizes[i]}`);
-    const meet = quorums.meet ? 'always intersect' : 'may not intersect';
+    const intersect = quorums.intersect ? 'always intersect' : 'may not intersect';
     const group = what === 'nodes' ? members : `${members} ${what}`;
-    evidence.push(read(`${one} and ${other} of ${group} ${meet}`));
+    evidence.push(read(`${one} and ${other} of ${group} ${intersect}`));
   }
-  const copies = copiesOf(patient, own);
+  const copies = copiesOf(runner, original);
   if (copies !== null) evidence.push(seen(copies.text));
   const changes: Change[] = [
     ...(size.isWrong ? [...withMoreNodes(subject), ...withMoreMembers(subject)] : []),
     ...withQuorums(subject),
     ...(copies?.areFew === true ? withoutMutants(subject) : []),
   ];
-  const cured = cures.filter(({ change }) => ['size', 'quorum'].includes(change.about));
+  const quorumFixes = fixes.filter(({ change }) => ['size', 'quorum'].includes(change.about));
   const isWrong =
-    size.isWrong || quorums?.meet === false || copies?.areFew === true || cured.length > 0;
+    size.isWrong ||
+    quorums?.intersect === false ||
+    copies?.areFew === true ||
+    quorumFixes.length > 0;
   if (!isWrong) {
-    const { how, run } = controlOf(patient, well);
-    evidence.push(seen(`${how}: ${endOf(run)}`));
+    const { how, run } = controlOf(runner, finalFix);
+    evidence.push(seen(`${how}: ${summarizeOutcome(run)}`));
     const isShown = run.held > 0 && run.violated === null;
     return finding('quorum', QUESTION, isShown ? 'yes' : 'unknown', evidence);
   }
-  const remedies = cured.length > 0 ? cured.map(remedyOf) : remediesOf(patient, changes);
+  const remedies = quorumFixes.length > 0 ? quorumFixes.map(remedyOf) : remediesOf(runner, changes);
   return finding('quorum', QUESTION, 'no', evidence, remedies);
 }
 
@@ -68,26 +77,29 @@ const QUESTION = 'Quorum size correct (n/2 + 1)?';
 /**
  * Picks a run with the same quorums but without the bug. Another protocol would have other quorums.
  */
-function controlOf(patient: Patient, well: Cause['well']): { how: string; run: Examined } {
-  const { own, scenario } = patient;
-  if (well === null) return { how: 'original run', run: own };
-  if (well.change.about !== 'protocol') {
-    return { how: `original run with ${well.change.culprit} changed`, run: well.run };
+function controlOf(
+  runner: VariantRunner,
+  finalFix: Cause['finalFix'],
+): { how: string; run: VariantRun } {
+  const { original, scenario } = runner;
+  if (finalFix === null) return { how: 'original run', run: original };
+  if (finalFix.change.about !== 'protocol') {
+    return { how: `original run with ${finalFix.change.culprit} changed`, run: finalFix.run };
   }
-  const rest = patient.invariantsOf(scenario).filter((id) => id !== own.violated);
+  const rest = runner.invariantsOf(scenario).filter((id) => id !== original.violated);
   return {
-    how: `original run, ignoring ${own.violated}`,
-    run: patient.run(heldTo(scenario, rest)),
+    how: `original run, ignoring ${original.violated}`,
+    run: runner.run(withInvariants(scenario, rest)),
   };
 }
 
 /** Checks the group size against the declared f and the Byzantine nodes seen in the run. */
-function sizeOf({ scenario, entry, own }: Patient) {
+function sizeOf({ scenario, entry, original }: VariantRunner) {
   const { failureTolerance, byzantine } = factsOf(scenario);
   const { members, what } = groupOf(entry, scenario);
   const written = scenario.cluster_config.failure_tolerance;
   const most = Math.floor((members - 1) / (byzantine ? 3 : 2));
-  const liars = own.watch.liars.size;
+  const liars = original.monitor.liars.size;
   const failures = Math.max(written ?? Math.min(most, failureTolerance), liars);
   const broken = brokenRules({ nodes: members, failures, byzantine });
   if (broken.length === 0) {
@@ -99,14 +111,16 @@ function sizeOf({ scenario, entry, own }: Patient) {
   if (what !== 'nodes') evidence.push(read(`only the ${members} ${what} count towards a quorum`));
   if (liars > 0)
     evidence.push(
-      seen(`${[...own.watch.liars].join(' and ')} sent Byzantine messages in the original run`),
+      seen(
+        `${[...original.monitor.liars].join(' and ')} sent Byzantine messages in the original run`,
+      ),
     );
   return { isWrong: true, evidence };
 }
 
 /** Reports how many nodes held each entry when it was committed, and whether that is too few. */
-function copiesOf({ scenario, entry }: Patient, { watch }: Examined) {
-  const { fewestCopies, decided, hasElectorates } = watch;
+function copiesOf({ scenario, entry }: VariantRunner, { monitor }: VariantRun) {
+  const { fewestCopies, decided, hasElectorates } = monitor;
   if (decided === 0 || fewestCopies === Infinity || hasElectorates) return null;
   const { nodes } = scenario.cluster_config;
   const isFlexible = quorumsOf(entry, scenario)?.names.some((name) => name in scenario.options);
@@ -119,13 +133,13 @@ function copiesOf({ scenario, entry }: Patient, { watch }: Examined) {
 }
 
 /** Tries each change, and drops those whose run still fails. */
-function remediesOf(patient: Patient, changes: readonly Change[]): Remedy[] {
+function remediesOf(runner: VariantRunner, changes: readonly Change[]): Remedy[] {
   return changes.flatMap(({ text, scenario }) => {
-    const run = patient.run(scenario);
-    const copies = copiesOf(patient, run);
+    const run = runner.run(scenario);
+    const copies = copiesOf(runner, run);
     // If the change makes a Byzantine step impossible, the run proves nothing about tolerating it.
-    const isSpoilt = run.missed.length > 0 && patient.own.watch.liars.size > 0;
-    if (run.violated !== null || copies?.areFew === true || isSpoilt) return [];
-    return [{ change: text, outcome: outcomeOf(run) }];
+    const isScheduleBroken = run.missed.length > 0 && runner.original.monitor.liars.size > 0;
+    if (run.violated !== null || copies?.areFew === true || isScheduleBroken) return [];
+    return [{ change: text, outcome: describeOutcome(run) }];
   });
 }

@@ -9,13 +9,13 @@ import {
   type Finding,
   type Remedy,
 } from './finding.ts';
-import { mends } from './mends.ts';
-import { endOf, type Examined, type Patient } from './patient.ts';
+import { recoveryActions } from './recovery-actions.ts';
+import { summarizeOutcome, type VariantRun, type VariantRunner } from './variant-runner.ts';
 
 const QUESTION = 'Recovery procedure documented?';
 
-export function recovery(patient: Patient, { well }: Cause): Finding {
-  const { scenario, own } = patient;
+export function recovery(runner: VariantRunner, { finalFix }: Cause): Finding {
+  const { scenario, original } = runner;
   const { description, lesson } = scenario;
   const isDocumented = description !== undefined || lesson !== undefined;
   const words = description?.split(/\s+/).length ?? 0;
@@ -32,28 +32,29 @@ export function recovery(patient: Patient, { well }: Cause): Finding {
     const change = 'add a description that explains how to recover from these faults';
     remedies.push({ change, outcome: null });
   }
-  if (own.watch.stayedDown.length > 0) {
-    const nodes = own.watch.stayedDown.join(' and ');
-    const isWhole = own.violated === null && own.isComplete;
+  if (original.monitor.stayedDown.length > 0) {
+    const nodes = original.monitor.stayedDown.join(' and ');
+    const isWhole = original.violated === null && original.isComplete;
     const why = isWhole ? ', because nothing restarts them' : ' of the original run';
     evidence.push(seen(`${nodes} stayed down until the end${why}`));
   }
   // A violation ends the run early, so use the run with the fix instead.
-  const shown = own.violated === null ? own : well?.run;
-  if (own.violated !== null) evidence.push(seen(`original run: ${endOf(own)}`));
-  if (own.watch.faults.size === 0) evidence.push(seen('the original run had no faults'));
+  const shown = original.violated === null ? original : finalFix?.run;
+  if (original.violated !== null)
+    evidence.push(seen(`original run: ${summarizeOutcome(original)}`));
+  if (original.monitor.faults.size === 0) evidence.push(seen('the original run had no faults'));
   else if (shown !== undefined && shown.measured.served.length + shown.measured.unserved > 0) {
-    evidence.push(seen(servedText(shown, shown !== own)));
+    evidence.push(seen(servedText(shown, shown !== original)));
   }
-  const isServed = shown === undefined || isRecovered(patient, shown);
+  const isServed = shown === undefined || isRecovered(runner, shown);
   if (!isServed) {
-    for (const { text, scenario: changed } of mends(patient)) {
-      const run = patient.run(changed);
-      if (isRecovered(patient, run))
+    for (const { text, scenario: changed } of recoveryActions(runner)) {
+      const run = runner.run(changed);
+      if (isRecovered(runner, run))
         remedies.push({ change: text, outcome: servedText(run, false) });
     }
   }
-  if (isDocumented && !own.isComplete) {
+  if (isDocumented && !original.isComplete) {
     evidence.push(seen('max_events ended the original run early'));
     return finding('recovery', QUESTION, 'unknown', evidence);
   }
@@ -61,18 +62,18 @@ export function recovery(patient: Patient, { well }: Cause): Finding {
   return finding('recovery', QUESTION, isGood ? 'yes' : 'no', evidence, isGood ? [] : remedies);
 }
 
-function servedAfter({ measured, watch }: Examined): number {
-  return measured.served.filter(({ answeredMs }) => answeredMs > watch.lastFaultMs).length;
+function servedAfter({ measured, monitor }: VariantRun): number {
+  return measured.served.filter(({ answeredMs }) => answeredMs > monitor.lastFaultMs).length;
 }
 
-function isRecovered({ hasClients, scenario }: Patient, run: Examined): boolean {
+function isRecovered({ hasClients, scenario }: VariantRunner, run: VariantRun): boolean {
   const isAsked = hasClients && scenario.workload !== undefined && run.measured.unserved > 0;
   return !isAsked || servedAfter(run) > 0;
 }
 
-function servedText(run: Examined, isCured: boolean): string {
-  const cured = isCured ? 'with the fix, ' : '';
-  const since = Math.round(run.watch.lastFaultMs);
+function servedText(run: VariantRun, isFixed: boolean): string {
+  const prefix = isFixed ? 'with the fix, ' : '';
+  const since = Math.round(run.monitor.lastFaultMs);
   const served = plural(servedAfter(run), 'operation');
-  return `${cured}${served} succeeded after the last fault (at ${since} ms)`;
+  return `${prefix}${served} succeeded after the last fault (at ${since} ms)`;
 }

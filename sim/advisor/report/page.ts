@@ -1,11 +1,11 @@
 /** Renders a recommendation and its simulation as a self-contained HTML report or as an SVG. */
 import { escapeHtml } from '../../engine/index.ts';
 import { outputOf, type Advice } from '../advise.ts';
-import type { Measured } from '../rehearsal/measure.ts';
-import { verdictOf, type Rehearsal } from '../rehearsal/rehearse.ts';
-import type { Times } from '../rehearsal/stage.ts';
-import { outcomeText, type Consistency, type Figures } from '../rehearsal/summary.ts';
-import { strip, stripSize, stripStyle } from './strip.ts';
+import type { Measured } from '../simulation/measure.ts';
+import { verdictOf, type AdviceSimulation } from '../simulation/simulate.ts';
+import type { Times } from '../simulation/scenarios.ts';
+import { outcomeText, type Consistency, type Figures } from '../simulation/summary.ts';
+import { chart, chartSize, chartStyle } from './chart.ts';
 
 interface Row {
   readonly title: string;
@@ -17,8 +17,8 @@ interface Row {
   readonly times: Times | null;
 }
 
-/** Returns HTML without scripts or external resources. `rehearsal` is null without --simulate. */
-export function reportPage(advice: Advice, rehearsal: Rehearsal | null): string {
+/** Returns HTML without scripts or external resources. `simulation` is null without --simulate. */
+export function reportPage(advice: Advice, simulation: AdviceSimulation | null): string {
   const { protocol, configuration, failure_scenarios: failures, rationale } = outputOf(advice);
   const { situation } = advice;
   const title = `${protocol.name} for ${situation.problem.replace('_', ' ')}`;
@@ -39,7 +39,7 @@ export function reportPage(advice: Advice, rehearsal: Rehearsal | null): string 
       [],
       Object.entries(configuration).map(([name, value]) => [name, String(value)]),
     ),
-    rehearsal === null ? '' : rehearsalPart(rehearsal),
+    simulation === null ? '' : simulationSection(simulation),
     '<h2>Failure scenarios</h2>',
     table(
       ['scenario', 'behavior', 'recovery'],
@@ -54,38 +54,38 @@ export function reportPage(advice: Advice, rehearsal: Rehearsal | null): string 
   return (
     '<!doctype html><html lang="en"><head><meta charset="utf-8">' +
     '<meta name="viewport" content="width=device-width">' +
-    `<title>${escapeHtml(title)}</title><style>${pageStyle}${stripStyle}</style></head>` +
+    `<title>${escapeHtml(title)}</title><style>${pageStyle}${chartStyle}</style></head>` +
     `<body>${body.join('\n')}</body></html>\n`
   );
 }
 
 /** Stacks the charts of a simulation in one SVG. */
-export function reportSvg(rehearsal: Rehearsal): string {
-  const { width, height } = stripSize;
+export function reportSvg(simulation: AdviceSimulation): string {
+  const { width, height } = chartSize;
   const step = height + 46;
-  const rows = rowsOf(rehearsal);
+  const rows = rowsOf(simulation);
   const parts = rows.map(({ title, outcome, good, figures, measured, times }, i) => {
     const y = 10 + i * step;
     return (
       `<g transform="translate(10,${y})"><text class="title" y="12">` +
       `${sign(good)} ${escapeHtml(title)}</text><text class="tick" y="28">` +
       `${escapeHtml(`${outcome} · ${figuresText(figures)}`)}</text>` +
-      `<g transform="translate(0,34)">${strip(measured, times)}</g></g>`
+      `<g transform="translate(0,34)">${chart(measured, times)}</g></g>`
     );
   });
   const size = `width="${width + 20}" height="${10 + rows.length * step}"`;
   return (
-    `<svg xmlns="http://www.w3.org/2000/svg" ${size}><style>${stripStyle}` +
+    `<svg xmlns="http://www.w3.org/2000/svg" ${size}><style>${chartStyle}` +
     '.title{font:bold 12px system-ui,sans-serif;fill:#333}' +
     '@media(prefers-color-scheme:dark){.title{fill:#ddd}}' +
     `</style>${parts.join('')}</svg>\n`
   );
 }
 
-function rehearsalPart(rehearsal: Rehearsal): string {
-  const { protocol, nodes, remarks, runs, seed } = rehearsal;
-  const { width, height } = stripSize;
-  const rows = rowsOf(rehearsal).map((row) => {
+function simulationSection(simulation: AdviceSimulation): string {
+  const { protocol, nodes, remarks, runs, seed } = simulation;
+  const { width, height } = chartSize;
+  const rows = rowsOf(simulation).map((row) => {
     const { title, outcome, good, figures, consistency, measured, times } = row;
     const { held, promised, violation, invariants } = consistency;
     const kept = violation ?? `${promised}, as guaranteed; ${invariants} invariants held`;
@@ -93,12 +93,12 @@ function rehearsalPart(rehearsal: Rehearsal): string {
       `<h3>${sign(good)} ${escapeHtml(title)}</h3><p>${escapeHtml(outcome)}</p>` +
       `<svg viewBox="0 0 ${width} ${height}" role="img">` +
       `<title>${escapeHtml(`successful operations over time: ${title}`)}</title>` +
-      `${strip(measured, times)}</svg>` +
+      `${chart(measured, times)}</svg>` +
       `<p class="dim">${escapeHtml(figuresText(figures))}<br>${sign(held)} ${escapeHtml(kept)}</p>`
     );
   });
   return [
-    `<h2>Simulation: ${verdictOf(rehearsal)}</h2>`,
+    `<h2>Simulation: ${verdictOf(simulation)}</h2>`,
     `<p class="dim">${escapeHtml(protocol)} on ${nodes} nodes, ${runs} runs of each scenario, ` +
       `seed ${escapeHtml(seed)}; the charts show the successful operations in the first run of ` +
       'each</p>',
@@ -107,7 +107,7 @@ function rehearsalPart(rehearsal: Rehearsal): string {
   ].join('\n');
 }
 
-function rowsOf({ steady, failures }: Rehearsal): Row[] {
+function rowsOf({ steady, failures }: AdviceSimulation): Row[] {
   const first: Row = {
     title: 'normal operation on the assumed network',
     outcome: `${steady.operations} operations succeeded`,

@@ -5,13 +5,13 @@ import {
   loadContext,
   mutantProblems,
   outputOf,
-  rehearsing,
+  simulationSteps,
   reportPage,
   reportSvg,
   verdictOf,
   type Advice,
-  type Rehearsal,
-  type RehearsalOptions,
+  type AdviceSimulation,
+  type SimulationOptions,
 } from '../../advisor/index.ts';
 import type { AdviseFlags } from './flags.ts';
 import { adviceText } from './text.ts';
@@ -28,8 +28,8 @@ import {
   type Session,
 } from '../terminal/index.ts';
 import { InputError, wholeNumber } from '../input/index.ts';
-import { rehearsalJson } from './simulation-json.ts';
-import { rehearsalText } from './simulation-text.ts';
+import { simulationJson } from './simulation-json.ts';
+import { simulationText } from './simulation-text.ts';
 
 export async function adviseCommand(
   file: string,
@@ -45,22 +45,23 @@ export async function adviseCommand(
   const problems = mutantProblems(advice, options.mutants);
   if (problems.length > 0) throw new InputError([], problems);
   if (flags.json !== true) io.print(adviceText(file, advice, session));
-  const rehearsal = flags.simulate === true ? await rehearsed(advice, options, session) : null;
-  if (rehearsal === 'interrupted') {
+  const simulation =
+    flags.simulate === true ? await simulateWithProgress(advice, options, session) : null;
+  if (simulation === 'interrupted') {
     const more = { rehearsal: { outcome: 'interrupted' } };
     if (flags.json === true) io.print(`${JSON.stringify({ ...outputOf(advice), ...more })}\n`);
     return ExitCode.interrupted;
   }
-  if (flags.report !== undefined) report(flags.report, file, advice, rehearsal);
+  if (flags.report !== undefined) report(flags.report, file, advice, simulation);
   if (flags.json === true) {
-    const more = rehearsal === null ? {} : { rehearsal: rehearsalJson(rehearsal) };
+    const more = simulation === null ? {} : { rehearsal: simulationJson(simulation) };
     io.print(`${JSON.stringify({ ...outputOf(advice), ...more })}\n`);
-  } else if (rehearsal !== null) io.print(`\n${rehearsalText(rehearsal, session)}`);
-  return rehearsal === null ? ExitCode.ok : codes[verdictOf(rehearsal)];
+  } else if (simulation !== null) io.print(`\n${simulationText(simulation, session)}`);
+  return simulation === null ? ExitCode.ok : codes[verdictOf(simulation)];
 }
 
 /** Validates the flags. Throws one UsageError that lists all problems. */
-function checked(flags: AdviseFlags): Required<RehearsalOptions> {
+function checked(flags: AdviseFlags): Required<SimulationOptions> {
   const problems: string[] = [];
   const attempt = attempts(problems);
   const seed = attempt(() => parseSeed(flags.seed ?? '1'));
@@ -77,12 +78,12 @@ function checked(flags: AdviseFlags): Required<RehearsalOptions> {
 }
 
 /** Rejects a --report whose file extension does not fit the other flags. */
-function checkReport({ report: path, simulate: isRehearsed }: AdviseFlags): void {
+function checkReport({ report: path, simulate: isSimulated }: AdviseFlags): void {
   if (path === undefined || /\.html?$/i.test(path)) return;
   if (!isPicture(path)) {
     throw new UsageError(`--report ${path}: expected a name that ends in .html or .svg`);
   }
-  if (isRehearsed === true) return;
+  if (isSimulated === true) return;
   throw new UsageError(
     `--report ${path}: an .svg report shows the results of a simulation; add --simulate`,
   );
@@ -92,9 +93,14 @@ function isPicture(path: string): boolean {
   return /\.svg$/i.test(path);
 }
 
-function report(path: string, file: string, advice: Advice, rehearsal: Rehearsal | null): void {
-  if (!isPicture(path)) writeWhole(path, reportPage(advice, rehearsal), [file]);
-  else if (rehearsal !== null) writeWhole(path, reportSvg(rehearsal), [file]);
+function report(
+  path: string,
+  file: string,
+  advice: Advice,
+  simulation: AdviceSimulation | null,
+): void {
+  if (!isPicture(path)) writeWhole(path, reportPage(advice, simulation), [file]);
+  else if (simulation !== null) writeWhole(path, reportSvg(simulation), [file]);
 }
 
 const codes = {
@@ -104,25 +110,25 @@ const codes = {
 } as const;
 
 /** Runs the simulation, with a progress line on a terminal. */
-async function rehearsed(
+async function simulateWithProgress(
   advice: Advice,
-  options: RehearsalOptions,
+  options: SimulationOptions,
   { io }: Session,
-): Promise<Rehearsal | 'interrupted'> {
+): Promise<AdviceSimulation | 'interrupted'> {
   const interruption = new Interruption(
     io,
     'the recommendation is complete, but was not simulated',
   );
   const line = new LiveLine(io, false);
-  const rehearsal = rehearsing(advice, options);
-  let step = rehearsal.next();
+  const simulation = simulationSteps(advice, options);
+  let step = simulation.next();
   while (step.done !== true) {
     const { done, of } = step.value;
     line.show(() => `simulating: run ${done + 1} of ${of}`);
     // Node delivers signals only between ticks of the event loop.
     await setImmediate();
     if (interruption.isOn) break;
-    step = rehearsal.next();
+    step = simulation.next();
   }
   line.clear();
   interruption.ignore();

@@ -1,14 +1,14 @@
 /** The results of `advise --simulate` as JSON. */
-import { verdictOf, type Figures, type Rehearsal } from '../../advisor/index.ts';
+import { verdictOf, type Figures, type AdviceSimulation } from '../../advisor/index.ts';
 
 /** The format is documented in docs/commands.md. */
-export function rehearsalJson(rehearsal: Rehearsal): object {
-  const { protocol, nodes, remarks, runs, seed, steady, failures } = rehearsal;
+export function simulationJson(simulation: AdviceSimulation): object {
+  const { protocol, nodes, remarks, runs, seed, steady, failures } = simulation;
   return {
     protocol,
     nodes,
     remarks,
-    outcome: verdictOf(rehearsal),
+    outcome: verdictOf(simulation),
     runs,
     seed,
     steady: { ...figures(steady), consistency: steady.consistency },

@@ -4,15 +4,15 @@ import {
   verdictOf,
   type Consistency,
   type Figures,
-  type Rehearsal,
+  type AdviceSimulation,
 } from '../../advisor/index.ts';
 import { wrapper, type Session } from '../terminal/index.ts';
 import { count } from '../../story/index.ts';
 
-export function rehearsalText(rehearsal: Rehearsal, session: Session): string {
+export function simulationText(simulation: AdviceSimulation, session: Session): string {
   const { paint } = session;
   const wrap = wrapper(session);
-  const { protocol, nodes, remarks, runs, seed, steady, failures } = rehearsal;
+  const { protocol, nodes, remarks, runs, seed, steady, failures } = simulation;
   const where = `${protocol} on ${count(nodes, 'node')}`;
   const head = `  ${where}, ${count(runs, 'run')} of each scenario, seed ${seed}\n`;
   const rows = failures.flatMap((failure) => {
@@ -31,7 +31,7 @@ export function rehearsalText(rehearsal: Rehearsal, session: Session): string {
     wrap('      ', paint.dim(figuresText(steady))),
     consistencyText(steady.consistency, session),
     ...rows,
-    `\n${verdictText(rehearsal, session)}`,
+    `\n${verdictText(simulation, session)}`,
   ].join('');
 }
 
@@ -62,8 +62,8 @@ function consistencyText(consistency: Consistency, session: Session): string {
   return wrapper(session)(`      ${sign(held, session)} `, text);
 }
 
-function verdictText(rehearsal: Rehearsal, { paint }: Session): string {
-  switch (verdictOf(rehearsal)) {
+function verdictText(simulation: AdviceSimulation, { paint }: Session): string {
+  switch (verdictOf(simulation)) {
     case 'passed':
       return `${paint.good(`${paint.yes} passed`)}: every guarantee held\n`;
     case 'failed':

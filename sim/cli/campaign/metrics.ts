@@ -1,7 +1,7 @@
 /** Publishes a running campaign's Prometheus metrics, over HTTP or in a file. */
 import { once } from 'node:events';
 import { createServer } from 'node:http';
-import type { Sitting } from '../../campaign/index.ts';
+import type { Coordinator } from '../../campaign/index.ts';
 import { exposition, type Family } from '../../observe/index.ts';
 import { codeOf, discard, openOutput, UsageError, writeWhole } from '../terminal/index.ts';
 import { wholeNumber } from '../input/index.ts';
@@ -35,7 +35,7 @@ export async function openMetrics(
   };
 }
 
-export function metricsText({ summary, load }: Sitting, rate: number, fresh: number): string {
+export function metricsText({ summary, load }: Coordinator, rate: number, fresh: number): string {
   const { total, findings, lost, now, manifest } = summary;
   const unexpected = findings.all.filter(({ isExpected }) => !isExpected);
   const rows = [

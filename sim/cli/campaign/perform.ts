@@ -2,7 +2,7 @@
  * Performs one job: either runs a batch, or shrinks one of its failing runs and writes the story.
  */
 import { sampled } from '../../campaign/index.ts';
-import type { Failure, Job, JobResult, Played, Target } from '../../campaign/index.ts';
+import type { Failure, Job, JobResult, BatchResult, Target } from '../../campaign/index.ts';
 import { plainStyle } from '../../io/index.ts';
 import { describe, find, hasPrograms, lengthOf, search } from '../../pipeline/index.ts';
 import { causeText } from '../../report/index.ts';
@@ -59,7 +59,7 @@ export async function perform(
   };
 }
 
-async function runBatch(job: Job, subject: Subject, onRun: () => void): Promise<Played> {
+async function runBatch(job: Job, subject: Subject, onRun: () => void): Promise<BatchResult> {
   const since = process.cpuUsage();
   const { expectation } = subject.prepare(job.seed);
   const failures = new Map<string, Failure>();

@@ -1,7 +1,7 @@
 /** The data behind every campaign report: findings compared with earlier ones, and the verdict. */
 import { existsSync, readFileSync } from 'node:fs';
 import { basename, join } from 'node:path';
-import { goneOf, holderOf, noveltyOf } from '../../campaign/index.ts';
+import { goneFindings, lockHolder, noveltyOf } from '../../campaign/index.ts';
 import type { Coverage, Finding, Job, Novelty, Summary } from '../../campaign/index.ts';
 import { ExitCode, quoted, type Session } from '../terminal/index.ts';
 import { writeArtifacts } from '../../pipeline/index.ts';
@@ -62,11 +62,11 @@ export class Review {
 
   get gone(): Finding[] {
     const { findings, scenarios } = this.summary;
-    return goneOf(findings.all, this.before, (file) => (scenarios.get(file)?.runs ?? 0) > 0);
+    return goneFindings(findings.all, this.before, (file) => (scenarios.get(file)?.runs ?? 0) > 0);
   }
 
   get state(): 'running' | 'finished' | 'stopped' {
-    if (holderOf(this.folder) !== null) return 'running';
+    if (lockHolder(this.folder) !== null) return 'running';
     return this.summary.isFinished ? 'finished' : 'stopped';
   }
 

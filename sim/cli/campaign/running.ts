@@ -1,6 +1,12 @@
 /** The campaign commands that run searches: start, resume and work. */
 import { checkCode, connect, createCampaign, engineCode } from '../../campaign/index.ts';
-import { freshIdentity, LocalBackend, QueueBackend, serve, Sitting } from '../../campaign/index.ts';
+import {
+  freshIdentity,
+  LocalBackend,
+  QueueBackend,
+  serve,
+  Coordinator,
+} from '../../campaign/index.ts';
 import type { Campaign, Manifest, Server } from '../../campaign/index.ts';
 import type { Problem } from '../../scenario/index.ts';
 import {
@@ -137,7 +143,7 @@ async function runCampaign(
       server = await connect(queueAddress(flags.queue, session.io), note);
     const campaign = order.open();
     const { folder } = campaign;
-    const sitting = new Sitting(campaign, {
+    const coordinator = new Coordinator(campaign, {
       backend: (listener) =>
         server === null
           ? new LocalBackend(manifest, pool, listener)
@@ -146,13 +152,13 @@ async function runCampaign(
       onEntry: (entry) => watch.onEntry(entry),
       onTick: () => watch.onTick(),
     });
-    const review = new Review(folder, sitting.summary, order.baseline, session);
-    const watch: Watch = new Watch({ sitting, review, line, metrics, isJson }, session);
+    const review = new Review(folder, coordinator.summary, order.baseline, session);
+    const watch: Watch = new Watch({ coordinator, review, line, metrics, isJson }, session);
     printHead(manifest, flags, session);
     if (isJson) printLine('started', { id: manifest.id, seed: manifest.seed, folder }, session);
-    remarksOn(sitting, order).forEach(note);
-    const running = sitting.run().finally(() => line.clear());
-    interruption.passOn(() => sitting.interrupt());
+    remarksOn(coordinator, order).forEach(note);
+    const running = coordinator.run().finally(() => line.clear());
+    interruption.passOn(() => coordinator.interrupt());
     const ending = await running.catch((error: NodeJS.ErrnoException) => {
       if (error.syscall === undefined) throw error;
       const call = resumeCall(manifest, flags, session);
@@ -169,12 +175,15 @@ async function runCampaign(
   }
 }
 
-function remarksOn({ summary, mended }: Sitting, { manifest, timeMs, pool }: RunOptions): string[] {
+function remarksOn(
+  { summary, repaired }: Coordinator,
+  { manifest, timeMs, pool }: RunOptions,
+): string[] {
   const skipped = manifest.skipped.map(({ file }) => file);
   const isTimed = (timeMs ?? manifest.timeMs) !== null;
   const isUsedUp = timeMs === null && summary.atMs >= (manifest.timeMs ?? Infinity);
   const remarks = [
-    mended.length > 0 && `${some(mended)}: that work will be repeated`,
+    repaired.length > 0 && `${some(repaired)}: that work will be repeated`,
     skipped.length > 0 && `skipped ${some(skipped)}: the report gives the reasons`,
     isUsedUp && 'the time limit has been reached; pass --time to extend it',
     isTimed &&

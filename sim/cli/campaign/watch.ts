@@ -1,5 +1,5 @@
 /** Live output of a running campaign: new findings, the progress line and metrics. */
-import type { Entry, Sitting } from '../../campaign/index.ts';
+import type { Entry, Coordinator } from '../../campaign/index.ts';
 import { number, type LiveLine, type Session } from '../terminal/index.ts';
 import { findingJson, printLine } from './formats.ts';
 import { metricsText, type MetricsOutlet } from './metrics.ts';
@@ -7,7 +7,7 @@ import { lostText, type Review } from './review.ts';
 import { labelOf, many, runsText, timeText } from './text.ts';
 
 export interface Watched {
-  readonly sitting: Sitting;
+  readonly coordinator: Coordinator;
   readonly review: Review;
   readonly line: LiveLine;
   readonly metrics: MetricsOutlet | null;
@@ -27,7 +27,7 @@ export class Watch {
   private publishAtMs = 0;
 
   constructor(watched: Watched, session: Session) {
-    const { all } = watched.sitting.summary.findings;
+    const { all } = watched.coordinator.summary.findings;
     this.watched = watched;
     this.session = session;
     this.printed = new Set(all.map(({ id }) => id));
@@ -55,7 +55,7 @@ export class Watch {
   }
 
   onTick(): void {
-    const { atMs, summary } = this.watched.sitting;
+    const { atMs, summary } = this.watched.coordinator;
     this.marks = this.marks.filter((mark) => mark.atMs >= atMs - RATE_MS);
     this.marks.push({ atMs, runs: summary.total.runs });
     // A line that wraps cannot be overwritten.
@@ -64,11 +64,11 @@ export class Watch {
   }
 
   publish(): void {
-    const { sitting, review, metrics, isJson } = this.watched;
-    const { summary, atMs, load } = sitting;
+    const { coordinator, review, metrics, isJson } = this.watched;
+    const { summary, atMs, load } = coordinator;
     const { rate } = this;
     this.publishAtMs = atMs + PUBLISH_MS;
-    metrics?.publish(metricsText(sitting, rate, review.newCount));
+    metrics?.publish(metricsText(coordinator, rate, review.newCount));
     if (!isJson) return;
     const { runs, states } = summary.now;
     const counts = { runs, rate, states, findings: summary.findings.all.length };
@@ -76,14 +76,14 @@ export class Watch {
   }
 
   private get rate(): number {
-    const { atMs, summary } = this.watched.sitting;
+    const { atMs, summary } = this.watched.coordinator;
     const [first] = this.marks;
     if (first === undefined || first.atMs === atMs) return 0;
     return Math.round((1000 * (summary.total.runs - first.runs)) / (atMs - first.atMs));
   }
 
   private progressText(): string {
-    const { summary, load, isInOvertime } = this.watched.sitting;
+    const { summary, load, isInOvertime } = this.watched.coordinator;
     if (isInOvertime) return `time limit reached; shrinking ${many(load.openJobs, 'last run')}`;
     const { states } = summary.now;
     const newest = this.newest === undefined ? '' : `, last ${this.newest}`;
@@ -96,8 +96,8 @@ export class Watch {
   }
 
   private report(type: string, fields: object, text: string): void {
-    const { isJson, sitting } = this.watched;
+    const { isJson, coordinator } = this.watched;
     if (isJson) printLine(type, fields, this.session);
-    else this.session.io.note(`  ${timeText(sitting.atMs).padStart(9)} ${text}\n`);
+    else this.session.io.note(`  ${timeText(coordinator.atMs).padStart(9)} ${text}\n`);
   }
 }

@@ -2,11 +2,11 @@
 import type { Advice } from '../advise.ts';
 import { configure } from '../configure.ts';
 import { failureScenarios } from '../failure-scenarios.ts';
-import { nodesOfAKey, takingPart, type Acting } from '../groups.ts';
+import { replicasPerKey, participantsOf, type Participants } from '../groups.ts';
 import { familyOf } from '../protocols.ts';
 import type { Situation } from '../situation.ts';
 
-export interface Rehearsable {
+export interface ScaledAdvice {
   readonly advice: Advice;
   /** Whether the configuration is exactly the recommended one. */
   readonly isExact: boolean;
@@ -15,7 +15,7 @@ export interface Rehearsable {
 }
 
 /** The largest f that is simulated. It is lower for PBFT, whose message count is quadratic. */
-const MOST_FAILURES = { crashes: 19, lies: 4 };
+const MAX_FAILURES = { crashes: 19, lies: 4 };
 
 /**
  * The node limit if the configuration does not depend on the cluster size. Two groups always fit.
@@ -28,14 +28,14 @@ const ENOUGH_NODES = 9;
 const SLOWEST_MS = 1500;
 const LONGEST_TIMEOUT_MS = 80_000;
 
-export function rehearsable(asked: Advice): Rehearsable {
-  const { protocol, acting } = asked;
-  const smaller = takingPart(protocol, smallerOf(asked));
+export function scaleDown(asked: Advice): ScaledAdvice {
+  const { protocol, participants } = asked;
+  const smaller = participantsOf(protocol, smallerOf(asked));
   const configuration = configurationOf(asked, smaller);
-  const advice = { ...asked, acting: smaller, configuration };
+  const advice = { ...asked, participants: smaller, configuration };
   const isExact = JSON.stringify(configuration) === JSON.stringify(asked.configuration);
   const remarks = remarksOn(asked, advice);
-  if (smaller.nodes === acting.nodes) return { advice, isExact, remarks };
+  if (smaller.nodes === participants.nodes) return { advice, isExact, remarks };
   const trials = failureScenarios(protocol, smaller, configuration);
   // Keep the original descriptions and expectations, but use faults that fit the smaller cluster.
   const failures = asked.failures.map((failure, i) => {
@@ -46,7 +46,7 @@ export function rehearsable(asked: Advice): Rehearsable {
 }
 
 function smallerOf({ protocol, situation }: Advice): Situation {
-  const most = situation.byzantine ? MOST_FAILURES.lies : MOST_FAILURES.crashes;
+  const most = situation.byzantine ? MAX_FAILURES.lies : MAX_FAILURES.crashes;
   const failures = Math.min(situation.failures, most);
   const smaller = { ...situation, failures, latencyMs: Math.min(situation.latencyMs, SLOWEST_MS) };
   switch (familyOf(protocol)) {
@@ -58,7 +58,7 @@ function smallerOf({ protocol, situation }: Advice): Situation {
     case 'ring':
     case 'directory':
     case 'shards': {
-      const enough = Math.max(ENOUGH_NODES, 2 * nodesOfAKey(smaller));
+      const enough = Math.max(ENOUGH_NODES, 2 * replicasPerKey(smaller));
       return { ...smaller, nodes: Math.min(situation.nodes, enough) };
     }
     default: {
@@ -69,21 +69,21 @@ function smallerOf({ protocol, situation }: Advice): Situation {
 }
 
 /** Scales the quorum down, but keeps the recommended timeouts if possible. */
-function configurationOf({ protocol, acting, configuration }: Advice, smaller: Acting) {
+function configurationOf({ protocol, participants, configuration }: Advice, smaller: Participants) {
   const own = configure(protocol, smaller).configuration;
-  const isAsSlow = smaller.latencyMs === acting.latencyMs;
+  const isAsSlow = smaller.latencyMs === participants.latencyMs;
   if (!isAsSlow || configuration.timeout_ms > LONGEST_TIMEOUT_MS) return own;
   return { ...configuration, quorum_size: own.quorum_size };
 }
 
-function remarksOn(asked: Advice, played: Advice): string[] {
-  const told: readonly (readonly [played: number, asked: number, text: string])[] = [
-    [played.acting.nodes, asked.acting.nodes, 'nodes'],
-    [played.acting.latencyMs, asked.acting.latencyMs, 'ms of latency'],
-    [played.configuration.quorum_size, asked.configuration.quorum_size, 'nodes per quorum'],
-    [played.configuration.timeout_ms, asked.configuration.timeout_ms, 'ms of timeout'],
+function remarksOn(asked: Advice, simulated: Advice): string[] {
+  const scaled: readonly (readonly [simulated: number, asked: number, text: string])[] = [
+    [simulated.participants.nodes, asked.participants.nodes, 'nodes'],
+    [simulated.participants.latencyMs, asked.participants.latencyMs, 'ms of latency'],
+    [simulated.configuration.quorum_size, asked.configuration.quorum_size, 'nodes per quorum'],
+    [simulated.configuration.timeout_ms, asked.configuration.timeout_ms, 'ms of timeout'],
   ];
-  return told
+  return scaled
     .filter(([one, other]) => one !== other)
     .map(
       ([one, other, text]) =>

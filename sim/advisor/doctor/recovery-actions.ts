@@ -1,14 +1,14 @@
 /** Recovery actions for failed nodes, as changes to a scenario. */
 import { timelineEntry, type Scenario } from '../../scenario/index.ts';
 import type { Change } from './changes.ts';
-import type { Patient } from './patient.ts';
+import type { VariantRunner } from './variant-runner.ts';
 
 /** Restarts the nodes that stay down, and lets wiped nodes keep their disks. */
-export function mends({ scenario, own, course }: Patient): Change[] {
-  const { stayedDown, lastFaultMs, wiped } = own.watch;
+export function recoveryActions({ scenario, original, faultWindow }: VariantRunner): Change[] {
+  const { stayedDown, lastFaultMs, wiped } = original.monitor;
   const found: Change[] = [];
   if (stayedDown.length > 0) {
-    const at = `${Math.ceil(lastFaultMs + course.from / 6)}ms`;
+    const at = `${Math.ceil(lastFaultMs + faultWindow.from / 6)}ms`;
     const nodes = stayedDown.join(' and ');
     found.push({
       text: `restart ${nodes}: add { at: ${at}, heal: nodes } to faults`,

@@ -3,7 +3,7 @@ import type { EventRecord, FaultAction, Observation } from '../../engine/index.t
 import type { SendRecord, World, WorldView } from '../../engine/index.ts';
 import type { RunObserver } from '../../trace/index.ts';
 import { familyOf } from '../../faults/index.ts';
-import { cuts } from './families.ts';
+import { partitionKinds } from './families.ts';
 
 /** Two nodes that acted as leader at the same time. */
 export interface Overlap {
@@ -16,12 +16,12 @@ export interface Overlap {
   readonly sinceMs: number;
 }
 
-export class Watch implements RunObserver {
+export class RunMonitor implements RunObserver {
   readonly overlaps: Overlap[] = [];
   /** Two leaders in the same epoch. */
   sameEpoch: Overlap | null = null;
   /** Whether any node ever became leader. */
-  isLed = false;
+  hadLeader = false;
   /**
    * The smallest number of nodes that held a log position when it was first known to be decided.
    */
@@ -33,7 +33,7 @@ export class Watch implements RunObserver {
   hasElectorates = false;
   readonly faults = new Map<string, number>();
   /** The number of messages that partitions dropped. */
-  cutMessages = 0;
+  partitionDrops = 0;
   lastFaultMs = 0;
   /** Nodes that have been Byzantine. */
   readonly liars = new Set<string>();
@@ -56,7 +56,7 @@ export class Watch implements RunObserver {
   }
 
   onSend({ dropped }: SendRecord): void {
-    if (dropped?.startsWith('cut: ') === true) this.cutMessages++;
+    if (dropped?.startsWith('cut: ') === true) this.partitionDrops++;
   }
 
   onFault(done: FaultAction): void {
@@ -76,8 +76,8 @@ export class Watch implements RunObserver {
   }
 
   /** The number of partitions. */
-  get cutCount(): number {
-    return cuts.reduce((sum, kind) => sum + (this.faults.get(kind) ?? 0), 0);
+  get partitionCount(): number {
+    return partitionKinds.reduce((sum, kind) => sum + (this.faults.get(kind) ?? 0), 0);
   }
 
   /** Nodes that were down when the run ended. */
@@ -110,7 +110,7 @@ export class Watch implements RunObserver {
     }
     this.leading.delete(node);
     if (epoch === null) return;
-    this.isLed = true;
+    this.hadLeader = true;
     for (const [other, otherEpoch] of this.leading) {
       const old = world.nodeIds[other] as string;
       const isOlder = otherEpoch <= epoch;

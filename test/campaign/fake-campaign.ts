@@ -1,10 +1,10 @@
 /** Fake campaigns: results are derived from job seeds, and arrive in a seeded order. */
-import { createCampaign, freshIdentity, Sitting } from '../../sim/campaign/index.ts';
+import { createCampaign, freshIdentity, Coordinator } from '../../sim/campaign/index.ts';
 import type { Campaign, Job, Manifest, OpenBackend, JobResult } from '../../sim/campaign/index.ts';
-import { digest, idOf, type Played } from '../../sim/campaign/records.ts';
+import { digest, idOf, type BatchResult } from '../../sim/campaign/records.ts';
 import { Rng } from '../../sim/search/index.ts';
 
-export function pretended(store: string, changes: Partial<Manifest> = {}): Campaign {
+export function fakeCampaign(store: string, changes: Partial<Manifest> = {}): Campaign {
   const arms = ['dull', 'lucky'].map((name) => ({ name, weight: 1, runEvents: 100 }));
   const targets = ['faulty.yaml', 'sound.yaml'].map((file) => {
     const about = { file, name: file, code: 'code', expectsViolation: false, bounds: 'none' };
@@ -16,7 +16,7 @@ export function pretended(store: string, changes: Partial<Manifest> = {}): Campa
   return createCampaign(store, { ...identity, ...none, ...plan, ...changes });
 }
 
-export function quiet({ runs }: Job): Played {
+export function quiet({ runs }: Job): BatchResult {
   return { type: 'played', events: 100 * runs, states: [1], probes: {}, failures: [], cpuMs: 1 };
 }
 
@@ -33,7 +33,7 @@ export function outcomeOf(job: Job): JobResult {
   return { ...quiet(job), events: (80 + (draw % 40)) * job.runs, states: [draw], failures };
 }
 
-interface Pretence {
+interface FakeOptions {
   /** Seeds the order in which jobs finish. */
   readonly order?: number;
   readonly answer?: (job: Job) => JobResult;
@@ -42,8 +42,8 @@ interface Pretence {
 }
 
 /** Runs the coordinator once. Each result arrives twice, as it may over a queue. */
-export async function sit(campaign: Campaign, pretence: Pretence = {}) {
-  const { order = 1, answer = outcomeOf, interruptAfter, timeMs = null } = pretence;
+export async function runFake(campaign: Campaign, options: FakeOptions = {}) {
+  const { order = 1, answer = outcomeOf, interruptAfter, timeMs = null } = options;
   const rng = new Rng(order);
   const waiting = new Map<string, Job>();
   const done: Job[] = [];
@@ -58,13 +58,13 @@ export async function sit(campaign: Campaign, pretence: Pretence = {}) {
         done.push(job);
         listener.onOutcome(job, answer(job));
         listener.onOutcome(job, answer(job));
-        if (done.length === interruptAfter) sitting.interrupt();
+        if (done.length === interruptAfter) coordinator.interrupt();
       });
     },
     withdraw: (job) => void waiting.delete(idOf(job)),
     close: () => Promise.resolve(waiting.clear()),
   });
-  const sitting = new Sitting(campaign, { backend, timeMs, onEntry() {}, onTick() {} });
-  const ending = await sitting.run();
-  return { ending, done, ids: done.map(idOf).toSorted(), summary: sitting.summary };
+  const coordinator = new Coordinator(campaign, { backend, timeMs, onEntry() {}, onTick() {} });
+  const ending = await coordinator.run();
+  return { ending, done, ids: done.map(idOf).toSorted(), summary: coordinator.summary };
 }

@@ -1,17 +1,17 @@
 /** A chart of one run: successful operations over time, and the interval of the fault. */
-import type { Measured } from '../rehearsal/measure.ts';
-import type { Times } from '../rehearsal/stage.ts';
+import type { Measured } from '../simulation/measure.ts';
+import type { Times } from '../simulation/scenarios.ts';
 
 /** The size of a chart, in SVG user units. */
-export const stripSize = { width: 720, height: 56 } as const;
+export const chartSize = { width: 720, height: 56 } as const;
 
 const BINS = 120;
 const AXIS = 14;
 
-/** Returns the contents of an SVG of `stripSize`. `times` is null if there was no fault. */
-export function strip(measured: Measured, times: Times | null): string {
+/** Returns the contents of an SVG of `chartSize`. `times` is null if there was no fault. */
+export function chart(measured: Measured, times: Times | null): string {
   const { served, endMs } = measured;
-  const { width, height } = stripSize;
+  const { width, height } = chartSize;
   const floor = height - AXIS;
   const counts = Array.from({ length: BINS }, () => 0);
   for (const { answeredMs } of served) {
@@ -46,14 +46,14 @@ export function strip(measured: Measured, times: Times | null): string {
 }
 
 /** The chart's colours, for light and dark themes. */
-export const stripStyle =
+export const chartStyle =
   '.served{fill:#2a7f62}.fault{fill:#e8b4a8}.axis{stroke:#777}' +
   '.tick{font:10px system-ui,sans-serif;fill:#666}' +
   '@media(prefers-color-scheme:dark){.served{fill:#5fc29d}.fault{fill:#6b3a30}.tick{fill:#aaa}}';
 
 function label(x: string, anchor: 'start' | 'end', text: string): string {
   return (
-    `<text class="tick" x="${x}" y="${stripSize.height - 3}" ` +
+    `<text class="tick" x="${x}" y="${chartSize.height - 3}" ` +
     `text-anchor="${anchor}">${text}</text>`
   );
 }

@@ -8,15 +8,15 @@ import {
   workloadConfig,
 } from '../../scenario/index.ts';
 import type { Catalogue, Prepared, ProtocolEntry, Scenario } from '../../scenario/index.ts';
-import { measure, type Measured } from '../rehearsal/measure.ts';
+import { measure, type Measured } from '../simulation/measure.ts';
 import type { Fault } from '../trial.ts';
-import { Watch } from './watch.ts';
+import { RunMonitor } from './run-monitor.ts';
 
-export interface Examined {
+export interface VariantRun {
   readonly scenario: Scenario;
   readonly seed: string;
   readonly measured: Measured;
-  readonly watch: Watch;
+  readonly monitor: RunMonitor;
   /** Steps of the schedule that could not be performed. */
   readonly missed: readonly PrefixFailure[];
   /** The id of the violated invariant, or null. */
@@ -28,14 +28,14 @@ export interface Examined {
 }
 
 /** When an added fault starts and ends, and when the run ends, in milliseconds. */
-export interface Course {
+export interface FaultWindow {
   readonly from: number;
   readonly to: number;
   readonly end: number;
 }
 
 /** Limits each variant, because some bugs make a cluster send messages forever. */
-const MOST_EVENTS = 40_000;
+const MAX_EVENTS = 40_000;
 
 /** A step of the scenario's schedule cannot be performed, so no check can run. */
 export class ImpossibleStep extends Error {
@@ -47,15 +47,15 @@ export class ImpossibleStep extends Error {
   }
 }
 
-export class Patient {
+export class VariantRunner {
   readonly scenario: Scenario;
   readonly entry: ProtocolEntry;
   readonly catalogue: Catalogue;
   readonly seed: string;
-  readonly course: Course;
+  readonly faultWindow: FaultWindow;
   /** The number of events in all runs so far. Budgets use it because it is deterministic. */
   spent = 0;
-  private ownRun: Examined | null = null;
+  private originalRun: VariantRun | null = null;
 
   constructor(scenario: Scenario, catalogue: Catalogue, seed: string) {
     const entry = catalogue.protocols.get(scenario.protocol);
@@ -65,21 +65,21 @@ export class Patient {
     this.catalogue = catalogue;
     this.seed = seed;
     const unit = unitMs(scenario);
-    this.course = { from: 6 * unit, to: 14 * unit, end: 24 * unit };
+    this.faultWindow = { from: 6 * unit, to: 14 * unit, end: 24 * unit };
   }
 
   /** The run of the unchanged scenario. Throws if its schedule cannot be performed. */
-  get own(): Examined {
-    if (this.ownRun !== null) return this.ownRun;
-    const own = this.perform(this.scenario, this.seed, true);
-    const [first] = own.missed;
+  get original(): VariantRun {
+    if (this.originalRun !== null) return this.originalRun;
+    const original = this.perform(this.scenario, this.seed, true);
+    const [first] = original.missed;
     if (first !== undefined) throw new ImpossibleStep(first);
-    this.ownRun = own;
-    return own;
+    this.originalRun = original;
+    return original;
   }
 
   /** The scenario's network without random partitions and Byzantine nodes. */
-  get calmNetwork(): Scenario['network_assumptions'] {
+  get faultFreeNetwork(): Scenario['network_assumptions'] {
     return { ...this.scenario.network_assumptions, partition_probability: 0, byzantine: false };
   }
 
@@ -89,23 +89,23 @@ export class Patient {
 
   /**
    * Returns the scenario with `faults` in place of its own faults, schedule and initial state. Each
-   * fault lasts from `course.from` to `course.to`.
+   * fault lasts from `faultWindow.from` to `faultWindow.to`.
    */
   variant(
     faults: readonly (Fault & { readonly for?: string })[],
     change: Partial<Scenario> = {},
   ): Scenario {
     const { initial: _initial, random_faults: _random, ...rest } = this.scenario;
-    const { from, to, end } = this.course;
+    const { from, to, end } = this.faultWindow;
     const clients = this.hasClients ? (rest.workload ?? someClients) : rest.workload;
     return {
       ...rest,
       ...(clients === undefined ? {} : { workload: { ...clients, clients: clientCount(clients) } }),
-      network_assumptions: this.calmNetwork,
+      network_assumptions: this.faultFreeNetwork,
       schedule: [],
       after_schedule: 'continue',
       duration: 1000 * end,
-      max_events: MOST_EVENTS,
+      max_events: MAX_EVENTS,
       faults: faults.map((fault) =>
         timelineEntry.parse({ at: `${from}ms`, for: `${to - from}ms`, ...fault }),
       ),
@@ -120,27 +120,31 @@ export class Patient {
   }
 
   /** Runs a variant. Schedule steps that have become impossible are skipped. */
-  run(scenario: Scenario, seed = this.seed): Examined {
-    const own = 2 * (this.ownRun?.measured.events ?? 0);
-    const most = Math.min(scenario.max_events, Math.max(MOST_EVENTS, own));
+  run(scenario: Scenario, seed = this.seed): VariantRun {
+    const original = 2 * (this.originalRun?.measured.events ?? 0);
+    const most = Math.min(scenario.max_events, Math.max(MAX_EVENTS, original));
     return this.perform({ ...scenario, max_events: most }, seed, false);
   }
 
-  private perform(scenario: Scenario, seed: string, isStrict: boolean): Examined {
-    const watch = new Watch();
+  private perform(scenario: Scenario, seed: string, isStrict: boolean): VariantRun {
+    const monitor = new RunMonitor();
     const missed: PrefixFailure[] = [];
     const prepared = prepare(scenario, { seed, catalogue: this.catalogue });
-    const measured = measure(noting(prepared, missed, isStrict), [watch]);
+    const measured = measure(recordingMissedSteps(prepared, missed, isStrict), [monitor]);
     this.spent += measured.events;
     const violated = measured.verdicts.find(({ outcome }) => outcome === 'violated')?.id ?? null;
     const held = measured.verdicts.filter(({ outcome }) => outcome === 'holds').length;
     const isComplete = measured.events < scenario.max_events;
-    return { scenario, seed, measured, watch, missed, violated, held, isComplete };
+    return { scenario, seed, measured, monitor, missed, violated, held, isComplete };
   }
 }
 
 /** Records impossible schedule steps in `missed`. They end the run only if `isStrict`. */
-function noting(prepared: Prepared, missed: PrefixFailure[], isStrict: boolean): Prepared {
+function recordingMissedSteps(
+  prepared: Prepared,
+  missed: PrefixFailure[],
+  isStrict: boolean,
+): Prepared {
   const prefix = prepared.prefix.map((perform, step): Prepared['prefix'][number] => (world) => {
     const reason = perform(world);
     if (reason !== null) missed.push({ step, reason });
@@ -167,25 +171,25 @@ function unitMs(scenario: Scenario): number {
 }
 
 /** Limits the events to about twice those of an earlier run, enough to reproduce its violation. */
-export function asFarAs(scenario: Scenario, { measured }: Examined): Scenario {
+export function withEventLimitOf(scenario: Scenario, { measured }: VariantRun): Scenario {
   return { ...scenario, max_events: Math.min(scenario.max_events, 2 * measured.events + 1000) };
 }
 
 /** Returns the scenario with only these invariants. */
-export function heldTo(scenario: Scenario, invariants: readonly string[]): Scenario {
+export function withInvariants(scenario: Scenario, invariants: readonly string[]): Scenario {
   const { consistency_requirement: _, ...rest } = scenario;
   return { ...rest, invariants: [...invariants] };
 }
 
 /** Describes the result of a run. */
-export function outcomeOf({ measured, held, isComplete }: Examined): string {
+export function describeOutcome({ measured, held, isComplete }: VariantRun): string {
   if (measured.violation !== null) return measured.violation;
   if (held === 0) return 'no invariant was exercised';
   const end = isComplete ? '' : `, but the run was stopped after ${measured.events} events`;
   return held === 1 ? `the only invariant held${end}` : `all ${held} invariants held${end}`;
 }
 
-/** Like `outcomeOf`, but omits the violation's message, which another finding prints. */
-export function endOf(run: Examined): string {
-  return run.violated === null ? outcomeOf(run) : `${run.violated} is violated`;
+/** Like `describeOutcome`, but omits the violation's message, which another finding prints. */
+export function summarizeOutcome(run: VariantRun): string {
+  return run.violated === null ? describeOutcome(run) : `${run.violated} is violated`;
 }

@@ -7,7 +7,7 @@ import { firstNodes, type Trial } from '../trial.ts';
 type Workload = NonNullable<ScenarioInput['workload']>;
 
 /** How to simulate one recommended protocol. */
-export interface Stage {
+export interface Setup {
   /** The protocol's name in the registry. */
   readonly protocol: string;
   options(advice: Advice): Readonly<Record<string, unknown>>;
@@ -32,45 +32,45 @@ export interface Stage {
    * Multiplies the client timeout. A client that retries elsewhere while its transaction is in
    * flight makes two coordinators compete for it.
    */
-  readonly waits?: number;
+  readonly timeoutFactor?: number;
   /** Multiplies all durations, for protocols whose operations take many round trips. */
-  readonly slower?: number;
+  readonly durationFactor?: number;
 }
 
 /**
  * For protocols in which a request stays with the node that received it. Clients must give up on
  * that node, and a crash must last until several of them have.
  */
-const keepsRequests = { attempts: 2, slower: 2 };
+const stickyRequests = { attempts: 2, durationFactor: 2 };
 
 /** Shards or ranges that are each a Raft group. */
-const replicatedGroups: Stage = {
+const replicatedGroups: Setup = {
   protocol: 'commit-over-raft',
   options: (advice) => ({ groups: groupsOf(advice), raft: electionOf(advice) }),
-  waits: 5,
-  slower: 2,
+  timeoutFactor: 5,
+  durationFactor: 2,
 };
 
 /** The same groups with single-key operations, because ranges have no transactions. */
-const replicatedRanges: Stage = {
+const replicatedRanges: Setup = {
   ...replicatedGroups,
   operations: { kind: 'list-append', keys: 30, max_steps: 1 },
 };
 
 /** The protocol's default setup. Raft gets a transactional workload for a transaction problem. */
-export function ownStage({ protocol, acting: { problem } }: Advice): Stage {
-  const stage = stages[protocol];
+export function defaultSetup({ protocol, participants: { problem } }: Advice): Setup {
+  const setup = setups[protocol];
   return protocol === 'raft' && problem === 'transaction'
-    ? { ...stage, operations: 'list-append' }
-    : stage;
+    ? { ...setup, operations: 'list-append' }
+    : setup;
 }
 
 /** The setup in which a failure is simulated. */
-export function stageOf(own: Stage, { where }: Pick<Trial, 'where'>): Stage {
+export function setupFor(own: Setup, { where }: Pick<Trial, 'where'>): Setup {
   return where === 'groups' ? replicatedRanges : own;
 }
 
-const stages: Readonly<Record<ProtocolName, Stage>> = {
+const setups: Readonly<Record<ProtocolName, Setup>> = {
   raft: { protocol: 'raft', options: electionOf },
   pbft: {
     protocol: 'pbft',
@@ -108,12 +108,12 @@ const stages: Readonly<Record<ProtocolName, Stage>> = {
       write_quorum: quorum,
       resend_ms: timeout,
     }),
-    ...keepsRequests,
+    ...stickyRequests,
   },
   'consistent-hashing': {
     protocol: 'consistent-hashing',
-    options: ({ configuration, acting }) => ({
-      copies: acting.group,
+    options: ({ configuration, participants }) => ({
+      copies: participants.group,
       write_quorum: configuration.quorum_size,
       read_quorum: configuration.quorum_size,
       resend_ms: configuration.timeout_ms,
@@ -121,7 +121,7 @@ const stages: Readonly<Record<ProtocolName, Stage>> = {
     }),
     operations: { kind: 'map', cas: 0 },
     proof: ['consistent-hashing/acknowledged-is-stored'],
-    ...keepsRequests,
+    ...stickyRequests,
   },
   'replicated-directory': {
     protocol: 'range-partitioning',
@@ -145,7 +145,7 @@ const stages: Readonly<Record<ProtocolName, Stage>> = {
       resend_ms: advice.configuration.heartbeat_ms,
     }),
     operations: 'list-append',
-    ...keepsRequests,
+    ...stickyRequests,
   },
   saga: {
     protocol: 'saga',
@@ -158,7 +158,7 @@ const stages: Readonly<Record<ProtocolName, Stage>> = {
     operations: 'list-append',
     promised: 'all steps or, in the end, none',
     proof: ['saga/nothing-left-behind', 'saga/taken-back-in-reverse'],
-    ...keepsRequests,
+    ...stickyRequests,
   },
   'version-vectors': {
     protocol: 'conflict-resolution',
@@ -168,7 +168,7 @@ const stages: Readonly<Record<ProtocolName, Stage>> = {
     more: ['conflict-resolution/causal'],
     promised: 'causal',
     proof: ['conflict-resolution/causal', 'conflict-resolution/unseen-stays'],
-    ...keepsRequests,
+    ...stickyRequests,
   },
   crdt: {
     protocol: 'conflict-resolution',
@@ -176,7 +176,7 @@ const stages: Readonly<Record<ProtocolName, Stage>> = {
     operations: 'counter',
     promised: 'strong eventual convergence',
     proof: ['conflict-resolution/strong-convergence'],
-    ...keepsRequests,
+    ...stickyRequests,
   },
 };
 
@@ -194,12 +194,12 @@ function gossipOf({ configuration }: Advice) {
   return { gossip: 'delta', gossip_ms: configuration.heartbeat_ms };
 }
 
-function directoryOf({ acting: { group } }: Advice): string[] {
+function directoryOf({ participants: { group } }: Advice): string[] {
   return firstNodes(group);
 }
 
 /** Consecutive nodes form a group. The last group always consists of the last nodes. */
-function groupsOf({ acting: { nodes, group } }: Advice): Readonly<Record<string, string[]>> {
+function groupsOf({ participants: { nodes, group } }: Advice): Readonly<Record<string, string[]>> {
   const all = firstNodes(nodes);
   const count = Math.max(2, Math.floor(nodes / group));
   const groups = Array.from({ length: count }, (_, i) => {
@@ -210,12 +210,12 @@ function groupsOf({ acting: { nodes, group } }: Advice): Readonly<Record<string,
 }
 
 /** n1 leads the directory and owns no range, so that the two roles can fail separately. */
-function ownersOf({ acting: { nodes } }: Advice): string[] {
+function ownersOf({ participants: { nodes } }: Advice): string[] {
   const all = firstNodes(nodes);
   return nodes === 1 ? all : all.slice(1);
 }
 
 /** The last node only coordinates, so that it can crash without taking keys with it. */
-function shardsOf({ acting: { nodes } }: Advice): string[] {
+function shardsOf({ participants: { nodes } }: Advice): string[] {
   return firstNodes(Math.max(1, nodes - 1));
 }

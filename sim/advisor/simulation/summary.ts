@@ -3,8 +3,8 @@ import { catalogue } from '../../registry/index.ts';
 import type { Advice } from '../advise.ts';
 import type { Trial } from '../trial.ts';
 import { availability, longestPause, percentile, servedWithin, type Measured } from './measure.ts';
-import { lasts, patienceMs, type Times } from './stage.ts';
-import type { Stage } from './stages.ts';
+import { lasts, clientTimeoutMs, type Times } from './scenarios.ts';
+import type { Setup } from './setups.ts';
 
 export interface Figures {
   /** The number of successful operations. */
@@ -22,7 +22,7 @@ export function figuresOf(runs: readonly Measured[], advice: Advice): Figures {
   const served = runs.flatMap((run) => run.served);
   const latencies = served.map(({ invokedMs, answeredMs }) => answeredMs - invokedMs);
   const messages = sum(runs.map((run) => run.messages));
-  const patience = patienceMs(advice);
+  const timeoutMs = clientTimeoutMs(advice);
   return {
     operations: served.length,
     unserved: sum(runs.map((run) => run.unserved)),
@@ -30,7 +30,7 @@ export function figuresOf(runs: readonly Measured[], advice: Advice): Figures {
       p50: rounded(percentile(latencies, 0.5)),
       p99: rounded(percentile(latencies, 0.99)),
     },
-    availability: sum(runs.map((run) => availability(run, patience))) / runs.length,
+    availability: sum(runs.map((run) => availability(run, timeoutMs))) / runs.length,
     messagesPerOperation: served.length === 0 ? null : messages / served.length,
   };
 }
@@ -103,9 +103,9 @@ export interface Consistency {
   readonly invariants: number;
 }
 
-export function consistencyOf(runs: readonly Measured[], stage: Stage): Consistency {
-  const level = stage.level ?? catalogue.protocols.get(stage.protocol)?.consistency ?? 'eventual';
-  const { proof = [`history/${level}`], promised = level } = stage;
+export function consistencyOf(runs: readonly Measured[], setup: Setup): Consistency {
+  const level = setup.level ?? catalogue.protocols.get(setup.protocol)?.consistency ?? 'eventual';
+  const { proof = [`history/${level}`], promised = level } = setup;
   const violation = runs.find((run) => run.violation !== null)?.violation ?? null;
   const verdicts = runs.map((run) => run.verdicts);
   const holds = (id: string) =>

@@ -5,12 +5,12 @@
 import type { Backend, OpenBackend } from './backend.ts';
 import { Journal, readJournal } from './journal.ts';
 import { Lock } from './lock.ts';
-import { Planner, type Order } from './planner.ts';
+import { Planner, type Action } from './planner.ts';
 import { idOf, type Ending, type Entry, type Job, type JobResult } from './records.ts';
 import { journalOf, summaryOf, type Campaign } from './store.ts';
 import type { Summary } from './summary.ts';
 
-export interface SittingOptions {
+export interface CoordinatorOptions {
   readonly backend: OpenBackend;
   /** How long to search, or null for the rest of the campaign's own time limit. */
   readonly timeMs: number | null;
@@ -30,11 +30,11 @@ const SYNC_MS = 2000;
 /** After the time limit, violations that have no trace yet are shrunk for at most this long. */
 const OVERTIME_MS = 60_000;
 
-export class Sitting {
+export class Coordinator {
   readonly summary: Summary;
   /** The parts of the journal that were unreadable. */
   readonly repaired: readonly string[];
-  private readonly options: SittingOptions;
+  private readonly options: CoordinatorOptions;
   private readonly lock: Lock;
   private readonly journal: Journal;
   private readonly planner: Planner;
@@ -52,7 +52,7 @@ export class Sitting {
   private resolve: (why: Ending) => void = () => {};
   private reject: (error: unknown) => void = () => {};
 
-  constructor(campaign: Campaign, options: SittingOptions) {
+  constructor(campaign: Campaign, options: CoordinatorOptions) {
     const { folder, manifest } = campaign;
     this.options = options;
     this.lock = new Lock(folder);
@@ -138,19 +138,19 @@ export class Sitting {
     this.noteRetired();
   }
 
-  private apply(orders: Order[]): void {
+  private apply(actions: Action[]): void {
     // The loop appends to the list that it iterates over.
-    for (const order of orders) {
-      if (order.type === 'retire') {
-        this.retired.add(order.file);
-        this.withdraw(({ job }) => job.file === order.file && job.shrink === undefined);
+    for (const action of actions) {
+      if (action.type === 'retire') {
+        this.retired.add(action.file);
+        this.withdraw(({ job }) => job.file === action.file && job.shrink === undefined);
         continue;
       }
-      const { job, isUrgent } = order;
+      const { job, isUrgent } = action;
       const id = idOf(job);
       const outcome = this.known.get(id);
       this.known.delete(id);
-      if (outcome !== undefined) orders.push(...this.planner.take(job, outcome));
+      if (outcome !== undefined) actions.push(...this.planner.take(job, outcome));
       else {
         this.open.set(id, { job, isUrgent, since: performance.now() });
         this.backend?.submit(job, isUrgent);

@@ -9,15 +9,15 @@ import { StateSample } from '../../sim/campaign/state-sample.ts';
 import { journalOf } from '../../sim/campaign/store.ts';
 import { finish } from '../../sim/engine/index.ts';
 import { temporaryFolder } from '../cli/harness.ts';
-import { outcomeOf, pretended, sit } from './pretend.ts';
+import { outcomeOf, fakeCampaign, runFake } from './fake-campaign.ts';
 
 const store = temporaryFolder();
-const campaign = pretended(store);
-const whole = await sit(campaign);
+const campaign = fakeCampaign(store);
+const whole = await runFake(campaign);
 const journal = readFileSync(journalOf(campaign.folder));
 
 test.each([2, 3, 4])('jobs and findings are the same when jobs end in order %i', async (order) => {
-  const { ids, done, summary } = await sit(pretended(store), { order });
+  const { ids, done, summary } = await runFake(fakeCampaign(store), { order });
   expect(done).not.toEqual(whole.done);
   expect(ids).toEqual(whole.ids);
   expect(summary.findings.all).toEqual(whole.summary.findings.all);
@@ -45,7 +45,7 @@ test('many failures are one finding, with the shortest of the few that are shrun
     lengths.push(outcome.events);
     return { ...outcome, kept: { text: '', hasSchedule: true, trace: '', story: '' } };
   };
-  const { summary, done } = await sit(pretended(store), { answer });
+  const { summary, done } = await runFake(fakeCampaign(store), { answer });
   const { failures } = summary.total;
   expect(summary.findings.all).toMatchObject([
     { failures, shrunk: { events: Math.min(...lengths) } },
@@ -54,10 +54,10 @@ test('many failures are one finding, with the shortest of the few that are shrun
 });
 
 test('a campaign that is interrupted repeatedly runs each job once', async () => {
-  const other = pretended(store);
+  const other = fakeCampaign(store);
   const all: string[] = [];
   for (let order = 1; !summaryOf(other).isFinished; order++) {
-    all.push(...(await sit(other, { order, interruptAfter: 13 })).ids);
+    all.push(...(await runFake(other, { order, interruptAfter: 13 })).ids);
   }
   expect(all.toSorted()).toEqual(whole.ids);
 });
@@ -75,7 +75,7 @@ test('a journal that is truncated and damaged anywhere resumes to the same resul
       if (flips.some((at) => at < cut)) expect(summaryOf(campaign).damage).not.toEqual([]);
       const lines = new Set(left.toString().split('\n').slice(0, -1));
       const results = journal.toString().split('\n').slice(1, -2);
-      const { done } = await sit(campaign);
+      const { done } = await runFake(campaign);
       expect(done).toHaveLength(results.filter((line) => !lines.has(line)).length);
       const { findings, total, damage } = summaryOf(campaign);
       expect([findings.all, total, damage]).toEqual([
@@ -89,7 +89,7 @@ test('a journal that is truncated and damaged anywhere resumes to the same resul
 });
 
 test('either copy of the manifest is enough, and a campaign without any is named', () => {
-  const { folder, manifest } = pretended(store);
+  const { folder, manifest } = fakeCampaign(store);
   const said: string[] = [];
   writeFileSync(join(folder, 'manifest.json'), '{}\n');
   expect(campaignsIn(folder, (what) => said.push(what))).toEqual([{ folder, manifest }]);
@@ -101,29 +101,29 @@ test('either copy of the manifest is enough, and a campaign without any is named
 test('a scenario whose batches are all abandoned is dropped, and the others continue', async () => {
   const lost = { type: 'lost', why: 'it hangs', isOurs: false } as const;
   const answer = (job: Job) => (job.file === 'sound.yaml' ? lost : outcomeOf(job));
-  const other = pretended(store);
-  const { summary } = await sit(other, { answer });
+  const other = fakeCampaign(store);
+  const { summary } = await runFake(other, { answer });
   expect(summary.scenarios.get('sound.yaml')?.isRetired).toBe(true);
   expect(summary.lost.length).toBeLessThanOrEqual(6);
   expect(summary.total.runs).toBeGreaterThan(900);
-  expect((await sit(other, { answer })).done).toEqual([]);
+  expect((await runFake(other, { answer })).done).toEqual([]);
 });
 
 test('after the time limit, a violation without a shrunk run still gets one', async () => {
-  const other = pretended(store);
-  while (summaryOf(other).total.failures === 0) await sit(other, { interruptAfter: 1 });
-  const { ending, done, summary } = await sit(other, { timeMs: 0 });
+  const other = fakeCampaign(store);
+  while (summaryOf(other).total.failures === 0) await runFake(other, { interruptAfter: 1 });
+  const { ending, done, summary } = await runFake(other, { timeMs: 0 });
   expect([ending, done.length]).toEqual(['time', 1]);
   expect(summary.findings.all).toMatchObject([{ shrunk: { type: 'shrunk' } }]);
 });
 
 test('a campaign that another process runs is refused, until its lock is stale', async () => {
-  const other = pretended(store, { runs: 10 });
+  const other = fakeCampaign(store, { runs: 10 });
   const lock = join(other.folder, 'lock');
   writeFileSync(lock, `process ${process.ppid} on ${hostname()}`);
-  await expect(sit(other)).rejects.toThrow(`in use by process ${process.ppid}`);
+  await expect(runFake(other)).rejects.toThrow(`in use by process ${process.ppid}`);
   utimesSync(lock, 1, 1);
-  expect((await sit(other)).ending).toBe('done');
+  expect((await runFake(other)).ending).toBe('done');
 });
 
 test('few states are counted exactly, and many within 5 % in any order', () => {

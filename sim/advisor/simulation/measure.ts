@@ -101,16 +101,16 @@ function gapsOf({ served, endMs }: Measured): Gap[] {
 }
 
 /**
- * The share of time after the first success that lies outside gaps longer than `patienceMs`.
+ * The share of time after the first success that lies outside gaps longer than `clientTimeoutMs`.
  * Returns 0 if nothing succeeded.
  */
-export function availability(measured: Measured, patienceMs: number): number {
+export function availability(measured: Measured, clientTimeoutMs: number): number {
   const gaps = gapsOf(measured);
   const total = gaps.reduce((sum, { from, to }) => sum + to - from, 0);
   if (total <= 0) return 0;
   const lost = gaps
     .map(({ from, to }) => to - from)
-    .filter((length) => length > patienceMs)
+    .filter((length) => length > clientTimeoutMs)
     .reduce((sum, length) => sum + length, 0);
   return 1 - lost / total;
 }

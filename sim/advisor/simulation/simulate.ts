@@ -5,14 +5,14 @@ import { loadScenario, prepare, type Scenario, type ScenarioInput } from '../../
 import type { Advice } from '../advise.ts';
 import type { Trial } from '../trial.ts';
 import { measure, type Measured } from './measure.ts';
-import { rehearsable } from './smaller.ts';
-import { faultyScenario, steadyScenario, type Times } from './stage.ts';
-import { ownStage, stageOf, type Stage } from './stages.ts';
+import { scaleDown } from './scale-down.ts';
+import { faultyScenario, steadyScenario, type Times } from './scenarios.ts';
+import { defaultSetup, setupFor, type Setup } from './setups.ts';
 import { consistencyOf, figuresOf, recoveryOf } from './summary.ts';
 import type { Consistency, Figures, Recovery } from './summary.ts';
 
 /** The result of one failure scenario. */
-interface Rehearsed extends Figures, Recovery {
+interface FailureResult extends Figures, Recovery {
   readonly scenario: string;
   readonly promise: Trial['promise'];
   readonly consistency: Consistency;
@@ -20,7 +20,7 @@ interface Rehearsed extends Figures, Recovery {
   readonly sample: { readonly measured: Measured; readonly times: Times | null };
 }
 
-export interface Rehearsal {
+export interface AdviceSimulation {
   /** The protocol's name in the registry. */
   readonly protocol: string;
   /** The number of simulated nodes. A large cluster is scaled down. */
@@ -35,10 +35,10 @@ export interface Rehearsal {
     readonly consistency: Consistency;
     readonly sample: { readonly measured: Measured };
   };
-  readonly failures: readonly Rehearsed[];
+  readonly failures: readonly FailureResult[];
 }
 
-export interface RehearsalOptions {
+export interface SimulationOptions {
   readonly seed: string;
   /** The number of runs per scenario. Their seeds are `<seed>-1`, `<seed>-2`, … */
   readonly runs: number;
@@ -47,42 +47,42 @@ export interface RehearsalOptions {
 }
 
 /** The number of finished runs, and the total. */
-export interface RehearsalProgress {
+export interface SimulationProgress {
   readonly done: number;
   readonly of: number;
 }
 
 /** Returns the reasons why these mutants cannot be injected, if any. */
 export function mutantProblems(asked: Advice, mutants: readonly string[]): readonly string[] {
-  const { advice } = rehearsable(asked);
+  const { advice } = scaleDown(asked);
   const loaded = load({
-    ...steadyScenario(advice, ownStage(advice)),
+    ...steadyScenario(advice, defaultSetup(advice)),
     mutants: [...mutants],
   });
   return loaded.ok ? [] : loaded.problems.map(({ message }) => message);
 }
 
 /** Runs the whole simulation. The same advice and options give the same result. */
-export function rehearse(advice: Advice, options: RehearsalOptions): Rehearsal {
-  const runs = rehearsing(advice, options);
+export function simulateAdvice(advice: Advice, options: SimulationOptions): AdviceSimulation {
+  const runs = simulationSteps(advice, options);
   let step = runs.next();
   while (step.done !== true) step = runs.next();
   return step.value;
 }
 
 /** Yields before each run, so that the caller can show progress or stop. */
-export function* rehearsing(
+export function* simulationSteps(
   asked: Advice,
-  { runs, seed, mutants = [] }: RehearsalOptions,
-): Generator<RehearsalProgress, Rehearsal> {
-  const { advice, isExact, remarks } = rehearsable(asked);
-  const { failures, acting } = advice;
-  const own = ownStage(advice);
+  { runs, seed, mutants = [] }: SimulationOptions,
+): Generator<SimulationProgress, AdviceSimulation> {
+  const { advice, isExact, remarks } = scaleDown(asked);
+  const { failures, participants } = advice;
+  const own = defaultSetup(advice);
   // If failures are simulated with replicated groups, normal operation is measured with them too.
-  const usual = stageOf(own, failures.find(({ trial }) => trial.where !== undefined)?.trial ?? {});
+  const usual = setupFor(own, failures.find(({ trial }) => trial.where !== undefined)?.trial ?? {});
   let done = 0;
-  function* play(stage: Stage, input: ScenarioInput): Generator<RehearsalProgress, Measured[]> {
-    const scenario = opened({ ...input, mutants: stage === own ? [...mutants] : [] });
+  function* runAll(setup: Setup, input: ScenarioInput): Generator<SimulationProgress, Measured[]> {
+    const scenario = opened({ ...input, mutants: setup === own ? [...mutants] : [] });
     const measured: Measured[] = [];
     for (let i = 1; i <= runs; i++) {
       yield { done: done++, of: runs * (1 + failures.length) };
@@ -90,18 +90,18 @@ export function* rehearsing(
     }
     return measured;
   }
-  const steady = yield* play(usual, steadyScenario(advice, usual));
-  const rehearsed: Rehearsed[] = [];
+  const steady = yield* runAll(usual, steadyScenario(advice, usual));
+  const results: FailureResult[] = [];
   for (const { scenario, trial } of failures) {
-    const stage = stageOf(own, trial);
-    const { input, times } = faultyScenario(advice, stage, trial);
-    const measured = yield* play(stage, input);
-    rehearsed.push({
+    const setup = setupFor(own, trial);
+    const { input, times } = faultyScenario(advice, setup, trial);
+    const measured = yield* runAll(setup, input);
+    results.push({
       scenario,
       promise: trial.promise,
       ...recoveryOf(measured, trial, times),
       ...figuresOf(measured, advice),
-      consistency: consistencyOf(measured, stage),
+      consistency: consistencyOf(measured, setup),
       sample: {
         measured: measured[0] as Measured,
         times: trial.faults.length === 0 ? null : times,
@@ -110,7 +110,7 @@ export function* rehearsing(
   }
   return {
     protocol: own.protocol,
-    nodes: acting.nodes,
+    nodes: participants.nodes,
     isExact,
     remarks: [
       ...remarks,
@@ -124,7 +124,7 @@ export function* rehearsing(
       consistency: consistencyOf(steady, usual),
       sample: { measured: steady[0] as Measured },
     },
-    failures: rehearsed,
+    failures: results,
   };
 }
 
@@ -132,8 +132,8 @@ export function* rehearsing(
  * `passed`: every guarantee held. `failed`: one was violated. `inconclusive`: a fault had no
  * target, an invariant was not exercised, or the configuration had to be scaled down.
  */
-export function verdictOf(rehearsal: Rehearsal): 'passed' | 'failed' | 'inconclusive' {
-  const { steady, failures, isExact } = rehearsal;
+export function verdictOf(simulation: AdviceSimulation): 'passed' | 'failed' | 'inconclusive' {
+  const { steady, failures, isExact } = simulation;
   const held = [steady, ...failures].map(({ consistency }) => consistency.held);
   const recovered = failures.map((failure) => failure.recovered);
   const isServed = steady.operations > 0;
@@ -151,10 +151,10 @@ function opened(input: ScenarioInput): Scenario {
 }
 
 function load(input: ScenarioInput) {
-  return loadScenario(JSON.stringify(input), { file: 'rehearsal', catalogue });
+  return loadScenario(JSON.stringify(input), { file: 'simulation', catalogue });
 }
 
-function inTwoParts(own: Stage, usual: Stage): string {
+function inTwoParts(own: Setup, usual: Setup): string {
   return (
     `routing is simulated with ${own.protocol}, with each range on one node; replicated ranges ` +
     `are simulated with ${usual.protocol}, with fixed routes`

@@ -1,11 +1,11 @@
 /** Simulating advice: correct predictions pass, and wrong ones are detected. */
 import * as fc from 'fast-check';
 import { beforeAll, describe, expect, test } from 'vitest';
-import { advise, contextSchema, rehearse, verdictOf } from '../../sim/advisor/index.ts';
-import type { Advice, Rehearsal } from '../../sim/advisor/index.ts';
-import { rehearsable } from '../../sim/advisor/rehearsal/smaller.ts';
-import { faultyScenario, steadyScenario } from '../../sim/advisor/rehearsal/stage.ts';
-import { ownStage, stageOf } from '../../sim/advisor/rehearsal/stages.ts';
+import { advise, contextSchema, simulateAdvice, verdictOf } from '../../sim/advisor/index.ts';
+import type { Advice, AdviceSimulation } from '../../sim/advisor/index.ts';
+import { scaleDown } from '../../sim/advisor/simulation/scale-down.ts';
+import { faultyScenario, steadyScenario } from '../../sim/advisor/simulation/scenarios.ts';
+import { defaultSetup, setupFor } from '../../sim/advisor/simulation/setups.ts';
 import { catalogue } from '../../sim/registry/catalogue.ts';
 import { loadScenario } from '../../sim/scenario/index.ts';
 import { contexts } from '../helpers/contexts.ts';
@@ -14,8 +14,8 @@ function adviceOn(context: Parameters<typeof contextSchema.parse>[0]): Advice {
   return advise(contextSchema.parse(context));
 }
 
-function once(advice: Advice): Rehearsal {
-  return rehearse(advice, { seed: '7', runs: 1 });
+function once(advice: Advice): AdviceSimulation {
+  return simulateAdvice(advice, { seed: '7', runs: 1 });
 }
 
 describe('raft with 5 nodes', () => {
@@ -25,15 +25,15 @@ describe('raft with 5 nodes', () => {
     consistency_requirement: 'linearizable',
     network_assumptions: { latency_ms: 10, partition_probability: 0.1 },
   });
-  let rehearsal: Rehearsal;
+  let simulation: AdviceSimulation;
   beforeAll(() => {
-    rehearsal = once(advice);
+    simulation = once(advice);
   });
 
   test('keeps every guarantee, including linearizability', () => {
-    expect(verdictOf(rehearsal)).toBe('passed');
-    expect(rehearsal.steady.consistency).toMatchObject({ promised: 'linearizable', held: true });
-    expect(rehearsal.failures.map(({ promise }) => promise)).toEqual([
+    expect(verdictOf(simulation)).toBe('passed');
+    expect(simulation.steady.consistency).toMatchObject({ promised: 'linearizable', held: true });
+    expect(simulation.failures.map(({ promise }) => promise)).toEqual([
       'goes on',
       'goes on',
       'goes on',
@@ -43,27 +43,27 @@ describe('raft with 5 nodes', () => {
   });
 
   test('commits in about four one-way latencies: to the leader, to a majority, and back', () => {
-    const { p50 } = rehearsal.steady.commitLatencyMs;
+    const { p50 } = simulation.steady.commitLatencyMs;
     expect(p50).toBeGreaterThan(30);
     expect(p50).toBeLessThan(60);
   });
 
   test('elects a new leader no sooner than its timeout, and soon after', () => {
     const { timeout_ms: timeout } = advice.configuration;
-    const crash = rehearsal.failures.find(({ scenario }) => scenario === 'the leader crashes');
+    const crash = simulation.failures.find(({ scenario }) => scenario === 'the leader crashes');
     expect(crash?.failoverMs).toBeGreaterThan(timeout / 2);
     expect(crash?.failoverMs).toBeLessThan(6 * timeout);
   });
 
   test('has lower availability when the quorum is lost', () => {
-    const [crash] = rehearsal.failures;
-    const lost = rehearsal.failures.find(({ promise }) => promise === 'stops');
+    const [crash] = simulation.failures;
+    const lost = simulation.failures.find(({ promise }) => promise === 'stops');
     expect(lost?.availability).toBeLessThan(0.8);
     expect(crash?.availability).toBeGreaterThan(0.9);
   });
 
   test('gives the same figures again', () => {
-    expect(rehearse(advice, { seed: '7', runs: 1 })).toEqual(rehearsal);
+    expect(simulateAdvice(advice, { seed: '7', runs: 1 })).toEqual(simulation);
   });
 });
 
@@ -75,10 +75,10 @@ test('an outage that was not predicted fails the simulation', () => {
       ? { ...failure, trial: { ...failure.trial, faults } }
       : failure,
   );
-  const rehearsal = once({ ...advice, failures });
-  expect(rehearsal.failures[0]).toMatchObject({ recovered: false, failoverMs: null });
-  expect(rehearsal.failures[0]?.problem).toContain('no operation succeeded in the last third');
-  expect(verdictOf(rehearsal)).toBe('failed');
+  const simulation = once({ ...advice, failures });
+  expect(simulation.failures[0]).toMatchObject({ recovered: false, failoverMs: null });
+  expect(simulation.failures[0]?.problem).toContain('no operation succeeded in the last third');
+  expect(verdictOf(simulation)).toBe('failed');
 });
 
 test('service during a predicted outage fails the simulation', () => {
@@ -86,8 +86,8 @@ test('service during a predicted outage fails the simulation', () => {
   const faults = [{ crash: '{followers}' }];
   const trial = { faults: [{ crash: 'n1' }], promise: 'stops' as const };
   const told = { scenario: 'one of three crashes', behavior: '', recovery: '' };
-  const rehearsal = once({ ...advice, failures: [{ ...told, trial }] });
-  expect(rehearsal.failures[0]?.problem).toContain(
+  const simulation = once({ ...advice, failures: [{ ...told, trial }] });
+  expect(simulation.failures[0]?.problem).toContain(
     'while the service should have been unavailable',
   );
   const kept = once({
@@ -103,15 +103,15 @@ test.each([
 ] as const)('the prediction for %s on two nodes holds when %s', (problem, scenario) => {
   const advice = adviceOn({ problem_type: problem, cluster_config: { nodes: 2 } });
   const failures = advice.failures.filter((failure) => failure.scenario === scenario);
-  const rehearsal = rehearse({ ...advice, failures }, { seed: '1', runs: 3 });
-  expect(rehearsal.failures).toMatchObject([{ scenario, recovered: true }]);
+  const simulation = simulateAdvice({ ...advice, failures }, { seed: '1', runs: 3 });
+  expect(simulation.failures).toMatchObject([{ scenario, recovered: true }]);
 });
 
 test.each(['s23', 's198'])(
   'one crash among three nodes may block all clients (seed %s)',
   (seed) => {
     const advice = adviceOn({ problem_type: 'transaction', cluster_config: { nodes: 3 } });
-    const { failures } = rehearse(advice, { seed, runs: 1 });
+    const { failures } = simulateAdvice(advice, { seed, runs: 1 });
     expect(failures).toMatchObject([
       { recovered: true },
       { promise: 'comes back', recovered: true },
@@ -127,8 +127,8 @@ test('a fault lasts long enough for transactions to be served in it, among nine 
     network_assumptions: { latency_ms: 20 },
   });
   const failures = advice.failures.slice(0, 1);
-  const rehearsal = rehearse({ ...advice, failures }, { seed: '11x120', runs: 1 });
-  expect(rehearsal.failures).toMatchObject([{ promise: 'goes on', recovered: true }]);
+  const simulation = simulateAdvice({ ...advice, failures }, { seed: '11x120', runs: 1 });
+  expect(simulation.failures).toMatchObject([{ promise: 'goes on', recovered: true }]);
 });
 
 test.each([
@@ -148,7 +148,7 @@ test.each([
       consistency_requirement: level,
       cluster_config: { nodes },
     });
-    expect(ownStage(advice).protocol).toBe(name);
+    expect(defaultSetup(advice).protocol).toBe(name);
   },
 );
 
@@ -159,12 +159,12 @@ test('a range survives one crash, and recovers after two of its three nodes cras
     cluster_config: { nodes: 7, failure_tolerance: 1 },
   });
   const failures = advice.failures.filter(({ scenario }) => scenario.includes('of a range crash'));
-  const rehearsal = once({ ...advice, failures });
-  expect(rehearsal.failures).toMatchObject([
+  const simulation = once({ ...advice, failures });
+  expect(simulation.failures).toMatchObject([
     { scenario: '1 of the 3 nodes of a range crash', promise: 'goes on', recovered: true },
     { scenario: '2 of the 3 nodes of a range crash', promise: 'comes back', recovered: true },
   ]);
-  expect(rehearsal.remarks).toEqual([expect.stringContaining('with fixed routes')]);
+  expect(simulation.remarks).toEqual([expect.stringContaining('with fixed routes')]);
 });
 
 test('a thousand nodes are scaled down, with a remark', () => {
@@ -187,7 +187,7 @@ test('a scaled-down configuration is inconclusive at best', () => {
     cluster_config: { nodes: 50, failure_tolerance: 12 },
     network_assumptions: { byzantine: true },
   });
-  const { advice, isExact, remarks } = rehearsable(large);
+  const { advice, isExact, remarks } = scaleDown(large);
   expect(isExact).toBe(false);
   expect(remarks).toEqual([
     'scaled down to 13 nodes, because simulating 37 would take too long',
@@ -199,13 +199,13 @@ test('a scaled-down configuration is inconclusive at best', () => {
 test('every generated scenario is valid, however slow the network (seed 5)', () => {
   fc.assert(
     fc.property(contexts, (context) => {
-      const { advice } = rehearsable(adviceOn(context));
-      const own = ownStage(advice);
+      const { advice } = scaleDown(adviceOn(context));
+      const own = defaultSetup(advice);
       const faulty = advice.failures.map(
-        ({ trial }) => faultyScenario(advice, stageOf(own, trial), trial).input,
+        ({ trial }) => faultyScenario(advice, setupFor(own, trial), trial).input,
       );
       for (const input of [steadyScenario(advice, own), ...faulty]) {
-        const loaded = loadScenario(JSON.stringify(input), { file: 'rehearsal', catalogue });
+        const loaded = loadScenario(JSON.stringify(input), { file: 'simulation', catalogue });
         expect(loaded.ok ? [] : loaded.problems).toEqual([]);
       }
     }),
