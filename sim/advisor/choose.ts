@@ -50,8 +50,8 @@ const rules: readonly ChoiceRule[] = [
     applies: ({ problem, consistency, failures }) =>
       problem === 'replication' && consistency === 'linearizable' && failures > 0,
     because: ({ failures }) =>
-      `writes must continue with up to ${failures} of the nodes down, so they cannot wait for all ` +
-      'replicas; majorities are enough because any two intersect',
+      `writes must continue with up to ${failures} of the nodes down, so they cannot wait for ` +
+      'all replicas; majorities are enough because any two intersect',
     instead: {
       rule: 'compare-and-swap-needs-consensus',
       because:

@@ -10,7 +10,8 @@ export function directoryFailures(
 ): readonly FailureScenario[] {
   const { nodes, failures } = situation;
   const { quorum_size: quorum, timeout_ms: timeout } = configuration;
-  const elected = `${quorum} of the group's nodes elect a new leader after ${timeout} to ${2 * timeout} ms`;
+  const delay = `${timeout} to ${2 * timeout} ms`;
+  const elected = `${quorum} of the group's nodes elect a new leader after ${delay}`;
   return [
     {
       scenario: 'a range moves, and clients have a stale route',
@@ -49,7 +50,7 @@ function nodesOfARangeLost(situation: Situation, elected: string): FailureScenar
   const where = 'groups';
   return [
     {
-      scenario: `${failures} of the ${size} nodes of a range crash`,
+      scenario: `a range loses ${failures} of its ${size} nodes`,
       behavior:
         'no acknowledged write is lost; if the leader crashed, the range is unavailable until ' +
         'an election',
@@ -57,7 +58,7 @@ function nodesOfARangeLost(situation: Situation, elected: string): FailureScenar
       trial: { ...trialOf('goes on', { crash: firstNodes(failures) }), where },
     },
     {
-      scenario: `${failures + 1} of the ${size} nodes of a range crash`,
+      scenario: `a range loses ${failures + 1} of its ${size} nodes`,
       behavior: 'the range is unavailable; other ranges are unaffected',
       recovery: 'restart the nodes with their disks intact; no acknowledged write is lost',
       trial: { ...trialOf('comes back', { crash: firstNodes(failures + 1) }), where },

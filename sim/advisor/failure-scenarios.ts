@@ -87,7 +87,7 @@ function withoutLeader(situation: Situation, quorum: number, timeout: number): F
     scenarios.push(
       {
         scenario: failures === 1 ? 'a replica crashes' : `${failures} replicas crash`,
-        behavior: `operations continue without a failover, using ${quorum} of the remaining replicas`,
+        behavior: `operations continue without a failover on ${quorum} of the remaining replicas`,
         recovery:
           'a client whose coordinator is down times out and switches to another; later ' +
           'operations bring restarted replicas up to date',

@@ -128,13 +128,15 @@ function ofKeys({ group, failures }: Participants, lost: number): Loss {
   if (lost <= failures) {
     return {
       promise: 'goes on',
-      behavior: `each key has ${group} replicas and loses at most ${lost}, so all keys stay available`,
+      behavior: `each key loses at most ${lost} of its ${group} replicas and stays available`,
       recovery: 'when the region returns, its nodes catch up',
     };
   }
   return {
     promise: 'comes back',
-    behavior: `keys with more than ${failures} of their ${group} replicas in the region are unavailable`,
+    behavior:
+      `keys with more than ${failures} of their ${group} replicas in the region ` +
+      'are unavailable',
     recovery:
       'wait for the region to return; region-aware replica placement would lose fewer replicas ' +
       'of each key',

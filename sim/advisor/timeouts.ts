@@ -116,8 +116,8 @@ const lockAge: ValueRule = {
   source: 'Peng and Dabek, OSDI 2010 (Percolator), §2.2',
   value: (participants) => viewChange.value(participants),
   because: (participants) =>
-    `a commit takes four round trips of ${roundTripMs(participants)} ms; the owner of a lock older ` +
-    `than ${lockAge.value(participants)} ms is presumed to have crashed`,
+    `a commit takes four round trips of ${roundTripMs(participants)} ms; the owner of a lock ` +
+    `older than ${lockAge.value(participants)} ms is presumed to have crashed`,
 };
 
 const askAgain: ValueRule = {

@@ -44,7 +44,7 @@ function withByzantineStrategies({ cluster_config: cluster }: Context): Toleranc
   if (most === 0) {
     const have = nodes === 1 ? '1 node' : `${nodes} nodes`;
     const because =
-      `no protocol tolerates a Byzantine node with ${have}. The minimum is 4 nodes, so this ` +
+      `a cluster of ${have} cannot tolerate a Byzantine node. The minimum is 4 nodes, so this ` +
       'advice is for 4; if nodes can only crash, set byzantine: false';
     return { nodes: 4, failures: 1, reasons: [assumed('a-liar-takes-four', because, source.lies)] };
   }

@@ -158,11 +158,11 @@ test('a range survives one crash, and recovers after two of its three nodes cras
     consistency_requirement: 'causal',
     cluster_config: { nodes: 7, failure_tolerance: 1 },
   });
-  const failures = advice.failures.filter(({ scenario }) => scenario.includes('of a range crash'));
+  const failures = advice.failures.filter(({ scenario }) => scenario.includes('a range loses'));
   const simulation = once({ ...advice, failures });
   expect(simulation.failures).toMatchObject([
-    { scenario: '1 of the 3 nodes of a range crash', promise: 'goes on', recovered: true },
-    { scenario: '2 of the 3 nodes of a range crash', promise: 'comes back', recovered: true },
+    { scenario: 'a range loses 1 of its 3 nodes', promise: 'goes on', recovered: true },
+    { scenario: 'a range loses 2 of its 3 nodes', promise: 'comes back', recovered: true },
   ]);
   expect(simulation.remarks).toEqual([expect.stringContaining('with fixed routes')]);
 });

@@ -74,7 +74,7 @@ test('an interrupted or empty campaign does not make a finding new again', async
   expect((await resultOf(store, 'status')).findings).toMatchObject([{ novelty: 'known' }]);
 });
 
-test('merge counts a shard once, names one that is missing, and refuses different code', async () => {
+test('merge counts a shard once, names a missing one, and refuses different code', async () => {
   const shard = async (index: number, changes: Partial<Manifest> = {}) => {
     const part = fakeCampaign(fresh(), { runs: 100, shard: { index, count: 2 }, ...changes });
     await runFake(part, { answer: quiet });

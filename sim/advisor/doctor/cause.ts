@@ -107,7 +107,7 @@ export function causeOf({ original }: VariantRunner, { fixes }: Cause): Finding 
   const evidence = [
     seen(`the original run violates ${describeOutcome(original)}`),
     ...fixes.map(({ change, run }) =>
-      seen(`caused by ${change.culprit}; with that changed: ${describeOutcome(run)}`),
+      seen(`caused by ${change.culprit}; with the suggested fix: ${describeOutcome(run)}`),
     ),
   ];
   const remedies = fixes.map(remedyOf);

@@ -14,15 +14,19 @@ export function clocks(runner: VariantRunner, cause: Cause): Finding {
   const { scenario, original } = runner;
   const skew = skewOf(runner);
   const bound = scenario.options['reads'] === 'lease' ? leaseDriftPpm(runner) : null;
+  const isSkewed = skew.hasRandom || skew.jumps > 0 || skew.driftPpm > 0;
   const random = skew.hasRandom ? ', plus random clock faults' : '';
   const jumps = `${plural(skew.jumps, 'jump')}${random}`;
   const evidence: Evidence[] = [
     ...(bound === null
       ? []
       : [read(`leases are safe while each clock drifts by at most ${bound} ppm`)]),
-    read(`the scenario has clock drift of up to ${skew.driftPpm} ppm and ${jumps}`),
+    read(
+      isSkewed
+        ? `the scenario has clock drift of up to ${skew.driftPpm} ppm and ${jumps}`
+        : 'the scenario has no clock skew',
+    ),
   ];
-  const isSkewed = skew.hasRandom || skew.jumps > 0 || skew.driftPpm > 0;
   const spared = cause.runWithout('clocks');
   if (isSkewed) evidence.push(seen(`original run, with that skew: ${summarizeOutcome(original)}`));
   if (spared !== null) {

@@ -61,8 +61,8 @@ export function remedyOf({ change, run }: Fix): Remedy {
 }
 
 /**
- * Runs `scenario`, and returns the run if the invariant that `failing` violated is exercised and holds.
- * The run may violate another invariant, which then has a separate cause.
+ * Runs `scenario`, and returns the run if the invariant that `failing` violated is exercised and
+ * holds. The run may violate another invariant, which then has a separate cause.
  */
 export function runIfFixed(
   runner: VariantRunner,

@@ -18,7 +18,8 @@ export function partition(runner: VariantRunner, cause: Cause): Finding {
   const drawn = hasRandom ? ', plus random ones' : '';
   const evidence = [read(`the scenario has ${plural(written.length, 'partition')}${drawn}`)];
   if (partitionDrops > 0) {
-    const lost = `${plural(partitionCount, 'partition')} dropped ${plural(partitionDrops, 'message')}`;
+    const messages = plural(partitionDrops, 'message');
+    const lost = `${plural(partitionCount, 'partition')} dropped ${messages}`;
     evidence.push(seen(`${lost}: ${summarizeOutcome(original)}`));
     const spared = cause.runWithout('partitions');
     if (spared !== null) evidence.push(seen(`without partitions: ${describeOutcome(spared)}`));
@@ -28,7 +29,8 @@ export function partition(runner: VariantRunner, cause: Cause): Finding {
   if (written.length > 0 && (original.violated !== null || !original.isComplete)) {
     evidence.push(
       seen(
-        `the original run ended before a partition dropped a message: ${summarizeOutcome(original)}`,
+        'the original run ended before a partition dropped a message: ' +
+          summarizeOutcome(original),
       ),
     );
     return finding('partition', QUESTION, 'unknown', evidence);

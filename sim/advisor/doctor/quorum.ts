@@ -84,7 +84,7 @@ function controlOf(
   const { original, scenario } = runner;
   if (finalFix === null) return { how: 'original run', run: original };
   if (finalFix.change.about !== 'protocol') {
-    return { how: `original run with ${finalFix.change.culprit} changed`, run: finalFix.run };
+    return { how: 'original run with the suggested fix', run: finalFix.run };
   }
   const rest = runner.invariantsOf(scenario).filter((id) => id !== original.violated);
   return {

@@ -44,7 +44,7 @@ describe.each(backends)('on %s', (_name, backend) => {
     expect(answerOf(await schism(folder, resume).result())).toEqual(expected);
   });
 
-  test('it serves metrics and locks out other processes; Ctrl-C ends it with a report', async () => {
+  test('it serves metrics and holds its lock; Ctrl-C ends it with a report', async () => {
     const [folder, port] = [project(), await freePort()];
     const campaign = schism(folder, `${start} --runs 1000000000 --metrics ${port}`, 'export NAP=2');
     await until(() => campaign.lines('progress').some((one) => one.runs > 0 && one.workers > 0));
