@@ -221,7 +221,7 @@ export class Connection {
       const [client, server] = this.notice.nodes.map((node) => this.timeline.name(node));
       this.notice.text = `${client} learns that its connection to ${server} is reset`;
     }
-    // It is routine that a client leaves Postgres outside a transaction.
+    // A client that disconnects from Postgres outside a transaction is routine.
     const isDone = exchanges.at(-1)?.saying.statement?.keepsOpen === false;
     if (isDone && !isHang && closing?.nodes[0] === this.client.node) closing.text = '';
     // HTTP opens and closes connections all the time. That matters if it cuts off a request, or a

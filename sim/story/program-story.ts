@@ -259,7 +259,7 @@ export class ProgramStory implements RunObserver {
 
 const isRunning = ({ process, ended }: Seen = DOWN): boolean => process !== null && ended === null;
 
-/** A job that has run in the setup has ended without having had an input. */
+/** A job that ran during the setup has ended without receiving any input. */
 const startsAtOnce = ({ life }: ProgramState): boolean => life.version > 0;
 
 /** A client that has made its last call, or a job of the setup. */

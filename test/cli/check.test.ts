@@ -1,4 +1,6 @@
-/** `schism check`, in this process: verdicts, exit codes, JSON, the page, and mistakes. */
+/**
+ * `schism check`, in this process: verdicts, exit codes, JSON, the HTML report, and usage errors.
+ */
 import { readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect, test } from 'vitest';
@@ -32,7 +34,7 @@ function twice(): string {
     .join('');
 }
 
-test('a valid history ends with 0, an invalid one with 1, an unknown one with 3', async () => {
+test('a valid history exits with 0, an invalid one with 1, an unknown one with 3', async () => {
   const good = await cli(['check', path('good.log')]);
   expect(good.out).toMatch(/^✓ valid .*cas-register linearizable \(2 operations/);
   expect(good.code).toBe(0);
@@ -73,13 +75,13 @@ test('the counterexample of --json is a history that can be checked again', asyn
   expect(weaker.code).toBe(0);
 });
 
-test('--initial says what was there before', async () => {
+test('--initial sets the initial value', async () => {
   const input = log(...read('7'));
   expect((await cli(['check', '-'], { input })).code).toBe(1);
   expect((await cli(['check', '-', '--initial', '7'], { input })).code).toBe(0);
 });
 
-test('the page needs no other file and shows text as text', async () => {
+test('the HTML report is self-contained and escapes text', async () => {
   const input = [
     { client: '<b>', input: { type: 'write', value: '</div>' }, invokedAt: 1, completedAt: 2 },
     { client: 'c2', input: { type: 'read' }, invokedAt: 3, completedAt: 4 },
@@ -97,7 +99,7 @@ test('the page needs no other file and shows text as text', async () => {
   expect(page).toContain('prefers-color-scheme:dark');
 });
 
-test('all problems of all files are told, and the readable ones are judged', async () => {
+test('the problems of all files are reported, and the readable files are checked', async () => {
   const { code, out, err } = await cli(['check', path('good.log'), path('bad.log')]);
   expect(code).toBe(2);
   expect(out).toMatch(/^✓ valid .*good\.log.*\n$/);
@@ -110,7 +112,7 @@ test.each([
   [['--format', 'ednn'], 'did you mean edn?'],
   [['--consistency', 'linearisable'], 'expected one of linearizable, sequential'],
   [['--configurations', '0'], 'Expected a whole number above 0.'],
-])('a wrong option is answered with what was expected: %j', async (args, expected) => {
+])('an invalid option says what was expected: %j', async (args, expected) => {
   const { code, err } = await cli(['check', path('good.log'), ...args]);
   expect(err).toContain(expected);
   expect(code).toBe(2);

@@ -1,4 +1,4 @@
-/** The commands beside `run`, in this process. */
+/** The commands other than `run`, in this process. */
 import { spawnSync } from 'node:child_process';
 import { existsSync, mkdirSync, readdirSync, readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
@@ -6,7 +6,7 @@ import { beforeAll, describe, expect, test } from 'vitest';
 import { callName } from '../../sim/cli/terminal/call.ts';
 import { cli, temporaryFolder, tinyScenario } from './harness.ts';
 
-/** What runs only what is installed. */
+/** `--no` makes npx run only installed packages. */
 const npx = 'npx --no schism';
 const folder = temporaryFolder();
 const path = (name: string) => join(folder, name);
@@ -29,15 +29,15 @@ describe('replay', () => {
     expect(code).toBe(0);
   });
 
-  test('uses what is left of a truncated trace, says where it broke, and ends with 2', async () => {
+  test('replays the intact part of a truncated trace, warns, and exits with 2', async () => {
     const { code, out, err } = await cli(['replay', path('cut.msgpack')]);
     expect(err).toMatch(/truncated at byte \d+: .*events can be used/);
     expect(out).toContain('the intact part is the same run');
     expect(code).toBe(2);
   });
 
-  test('names the first event that another version does in another way', async () => {
-    // The same scenario without its mutant: honest bytes, another protocol.
+  test('names the first event at which the run diverges', async () => {
+    // The same scenario without its mutant: an intact trace, but a different protocol.
     const text = readFileSync('scenarios/raft/figure-8.yaml', 'utf8');
     const { readTrace, writeTrace, textHash } = await import('../../sim/trace/index.ts');
     const read = readTrace(readFileSync(path('figure-8.msgpack'))).trace;
@@ -53,7 +53,7 @@ describe('replay', () => {
     expect(JSON.parse(json.out)).toMatchObject({ outcome: 'diverged' });
   });
 
-  test('leniently, tells whether the violation is still there', async () => {
+  test('--lenient reports whether the violation still occurs', async () => {
     const same = await cli(['replay', path('figure-8.msgpack'), '--lenient']);
     expect(same.out).toContain('raft/leader-completeness violated');
     expect(same.code).toBe(1);
@@ -74,11 +74,11 @@ describe('trace', () => {
     expect(code).toBe(0);
   });
 
-  test('info of a truncated trace ends with 2', async () => {
+  test('info of a truncated trace exits with 2', async () => {
     expect((await cli(['trace', 'info', path('cut.msgpack')])).code).toBe(2);
   });
 
-  test('diff ends with 0 for the same and with 1 for another run', async () => {
+  test('diff exits with 0 for identical runs and with 1 otherwise', async () => {
     expect((await cli(['trace', 'diff', trace, trace])).code).toBe(0);
     const other = await cli(['trace', 'diff', trace, path('other.msgpack')]);
     expect(other.out).toContain('seed: "1" | "2"');
@@ -104,7 +104,7 @@ test('explain shows the chain of a violation, or that there is none', async () =
   expect((await cli(['explain', trace, '--json'])).out).toBe('null\n');
 });
 
-test('validate accepts good scenarios, and tells all that is wrong with others', async () => {
+test('validate accepts good scenarios, and lists all problems of invalid ones', async () => {
   const good = await cli(['validate', 'scenarios/split-brain.yaml', path('tiny.yaml')]);
   expect(good.code).toBe(0);
   writeFileSync(path('wrong.yaml'), tinyScenario('foo: 1\nbar: 2'));
@@ -175,7 +175,7 @@ test('init --programs writes programs and their test, and init alone mentions it
   expect((await cli(['init', path('plain')])).out).toContain('init --programs');
 });
 
-test('what init writes and prints takes nothing of our name from a registry', async () => {
+test('no command that init writes or prints can download a package named schism', async () => {
   const where = path('no registry');
   const { out } = await cli(['init', where, '--protocol']);
   const files = readdirSync(where, { recursive: true, encoding: 'utf8' })
@@ -197,7 +197,7 @@ test.each([
   ['npx', '/home/me/node_modules/schism/dist/sim/cli/main.js', { npm_command: 'exec' }, npx],
   ['a script of the project', '/home/me/node_modules/.bin/schism', {}, npx],
   ['a global installation', '/usr/bin/schism', {}, 'schism'],
-])('from %s commands to copy run this program', (_from, script, env, call) => {
+])('started from %s, printed commands run this installation', (_from, script, env, call) => {
   expect(callName({ env }, script)).toBe(call);
 });
 
@@ -210,7 +210,7 @@ test.each(['bash', 'zsh', 'fish'])(
 );
 
 if (!existsSync('/bin/bash')) console.log('NOTICE: no bash: its completion is not tested');
-test.runIf(existsSync('/bin/bash'))('bash completes a name with blanks as one word', async () => {
+test.runIf(existsSync('/bin/bash'))('bash completes a name with spaces as one word', async () => {
   const { out } = await cli(['completion', 'bash']);
   const where = path('blanks');
   mkdirSync(where, { recursive: true });

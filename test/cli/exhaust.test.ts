@@ -1,4 +1,6 @@
-/** `schism search --strategy exhaustive`: what it explores, finds, keeps, says, and how it ends. */
+/**
+ * `schism search --strategy exhaustive`: its exploration, findings, files, output and exit codes.
+ */
 import { writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { describe, expect, test } from 'vitest';
@@ -45,7 +47,7 @@ async function json(file: string, bounds: string): Promise<Result> {
 }
 
 describe('exit codes', () => {
-  test('0 when all was explored and nothing is violated, which is called no proof', async () => {
+  test('0 when all states are explored without a violation; no proof is claimed', async () => {
     const { code, out } = await exhaust(clean, 'requests=0');
     expect(code).toBe(0);
     expect(out).toContain('no violation within these bounds');
@@ -76,7 +78,7 @@ describe('exit codes', () => {
     expect(out).toContain('inconclusive: no violation within these bounds');
   });
 
-  test('3 when there are more states than are wanted', async () => {
+  test('3 when there are more states than the limit', async () => {
     const { code, out } = await exhaust(clean, 'states=500');
     expect(code).toBe(3);
     expect(out).toContain('500 distinct states');
@@ -91,7 +93,7 @@ describe('exit codes', () => {
   });
 });
 
-test('a claim of inertness that is false for a mutant is noticed, and given up', async () => {
+test('an inertness claim that a mutant falsifies is detected and dropped', async () => {
   const stale = scenario('stale.yaml', 'mutants: [stale-vote-reply]');
   const two = await json(stale, 'requests=0');
   expect(two.falseClaim).toMatch(/RequestVoteReply .* still has an effect/);
@@ -105,7 +107,7 @@ test('equal bounds explore equally many states', async () => {
   expect(one).toEqual(other);
 });
 
-test('3 where nothing can happen: PBFT takes no request without a signature', async () => {
+test('3 where nothing can happen: PBFT accepts only signed requests', async () => {
   const { code, out } = await exhaust(
     'scenarios/byzantine/equivocating-primary.yaml',
     'requests=1',
@@ -115,7 +117,7 @@ test('3 where nothing can happen: PBFT takes no request without a signature', as
   expect(code).toBe(3);
 });
 
-test('all mistakes are reported at once, with what was meant', async () => {
+test('all usage errors are reported at once, with suggestions', async () => {
   const scripted = scenario('scripted.yaml', 'schedule: [fire n1 election]');
   const flags = ['--runs', '3', '--jobs', '2'];
   const { code, err } = await exhaust(scripted, 'requsts=1,crashes=1=2,states=0', ...flags);
@@ -128,7 +130,7 @@ test('all mistakes are reported at once, with what was meant', async () => {
   expect(err).toContain('remove `schedule`');
 });
 
-test('--bounds means nothing to a search by chance, nor exhaustive to mutants', async () => {
+test('a random search rejects --bounds, and mutants rejects exhaustive', async () => {
   const search = await cli(['search', clean, '--bounds', 'epochs=2']);
   expect([search.code, search.err]).toEqual([2, expect.stringContaining('--strategy exhaustive')]);
   const mutants = await cli(['mutants', '--strategy', 'exhaustive']);

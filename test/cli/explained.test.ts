@@ -1,4 +1,4 @@
-/** What is said of a trace afterwards adds up: why it came so, and how it goes once more. */
+/** `explain` and `replay` give consistent results for a trace. */
 import { readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect, test } from 'vitest';
@@ -19,7 +19,7 @@ cluster_config: { nodes: 4 }\n`;
   return trace;
 }
 
-test('what led to a violation is a part of what came before it, across cuts as well', async () => {
+test('the chain of a violation is part of its causal past, even across partitions', async () => {
   const trace = await traceOf(
     'halves',
     `mutants: [quorum-half]

@@ -15,16 +15,16 @@ export interface World {
   readonly env?: Readonly<Record<string, string>>;
   readonly isTty?: boolean;
   readonly input?: string;
-  /** Called between slices of a run, as if somebody pressed Ctrl-C at the first one. */
+  /** Simulates Ctrl-C as soon as the command listens for it. */
   readonly interrupt?: boolean;
   readonly clock?: () => number;
-  /** Leaves out `--allow-outside`, which code in a temporary folder needs. */
+  /** Omits `--allow-outside`, which code in a temporary folder needs. */
   readonly isWary?: boolean;
 }
 
 const RUNS_CODE = /^(replay|shrink|view|trace export|trace refresh) .*\.msgpack/;
 
-/** Text without the folder of this test, so that it is the same everywhere. */
+/** Runs a command line, and returns its exit code and output. */
 export async function cli(args: readonly string[], world: World = {}): Promise<Result> {
   let out = '';
   let err = '';
@@ -47,14 +47,14 @@ export async function cli(args: readonly string[], world: World = {}): Promise<R
   return { code, out, err };
 }
 
-/** A folder of this test file's own. */
+/** A temporary folder that is removed after the test file. */
 export function temporaryFolder(): string {
   const folder = mkdtempSync(join(tmpdir(), 'schism-cli-'));
   afterAll(() => rmSync(folder, { recursive: true, force: true }));
   return folder;
 }
 
-/** A scenario that takes no time; `more` is appended. */
+/** A scenario that runs quickly. `more` is appended. */
 export function tinyScenario(more = ''): string {
   return `name: three nodes elect a leader and serve a client
 protocol: raft

@@ -1,4 +1,4 @@
-/** What the command line says to mistakes: in a sentence, on the error stream, with exit code 2. */
+/** Usage errors: one sentence on standard error, and exit code 2. */
 import { existsSync, mkdirSync, readFileSync, symlinkSync, writeFileSync } from 'node:fs';
 import { basename, dirname, join } from 'node:path';
 import { expect, test } from 'vitest';
@@ -24,30 +24,34 @@ const cases: readonly (readonly [string, readonly string[], string])[] = [
   ['a misspelt option', [tiny, '--sed', '1'], 'Did you mean --seed?'],
   ['a misspelt command', ['replya', 'x'], 'did you mean the command replay?'],
   ['a misspelt file', [join(folder, 'tinny.yaml')], `did you mean ${tiny}?`],
-  ['a file without its ending', [join(folder, 'tiny')], `did you mean ${tiny}?`],
+  ['a file without its extension', [join(folder, 'tiny')], `did you mean ${tiny}?`],
   ['a folder', [join(folder, 'full')], `is a folder: name a file in it, such as ${full}`],
   ['a folder without scenarios', [join(folder, 'inside')], 'is a folder: name a file in it'],
   ['an empty file', [file('empty.yaml', '')], 'found an empty file'],
   ['a binary file', [file('b.yaml', Uint8Array.of(0, 1, 2))], 'is this a YAML file?'],
-  ['a list of the unknown', ['list', 'protocol'], 'Allowed choices are protocols'],
+  ['an unknown list', ['list', 'protocol'], 'Allowed choices are protocols'],
   ['a format that does not exist', ['trace', 'export', 'x', '-f', 'pdf'], 'text, jsonl, mermaid'],
   ['a command of trace that does not exist', ['trace', 'inof'], 'Did you mean info?'],
   ['a scenario where a trace should be', ['replay', tiny], 'to run a scenario: schism'],
-  ['a limit that is no number', ['explain', 'x', '-n', 'many'], 'expected a whole number from 1'],
+  ['a non-numeric limit', ['explain', 'x', '-n', 'many'], 'expected a whole number from 1'],
   ['a link to itself', [loop], 'its symbolic links form a loop'],
   ['a trace inside of a file', [tiny, '-o', join(tiny, 'x')], 'is a file, not a folder'],
   ['a file inside of a file', ['advise', join(tiny, 'x')], 'is a file, not a folder'],
   ['a lesson misspelt', ['view', '--lessons', 'split-brian'], 'did you mean split-brain?'],
   ['a trace beside a lesson', ['view', '--lessons', 'x', 'y'], 'a lesson has its own trace'],
-  ['a page of no lesson', ['view', '--lessons', '--html', 'x'], 'name the lesson to write'],
-  ['a trace where the page goes', ['view', '--html', 'x.msgpack'], '--html x.html x.msgpack'],
+  ['--html without a lesson', ['view', '--lessons', '--html', 'x'], 'name the lesson to write'],
+  ['a trace as the argument of --html', ['view', '--html', 'x.msgpack'], '--html x.html x.msgpack'],
   [
-    'a port for no server',
+    '--port with --html',
     ['view', 'x', '--html', 'y', '--port', '1'],
     'cannot be combined with --html',
   ],
   ['a trace from a pipe', ['view', '-'], 'the viewer cannot read standard input'],
-  ['--out without folder for two', ['run', tiny, tiny, '-o', 'x'], 'name a folder, such as x/'],
+  [
+    '--out with one file for two scenarios',
+    ['run', tiny, tiny, '-o', 'x'],
+    'name a folder, such as x/',
+  ],
 ];
 
 test.each(cases)('%s is explained', async (_name, args, sentence) => {
@@ -60,7 +64,7 @@ test.each(cases)('%s is explained', async (_name, args, sentence) => {
 test.each([
   ['run', [tiny, '--out', join(folder, 'inside', '..', 'tiny.yaml')], tiny],
   ['check', ['check', history, '--html', history], history],
-])('%s does not write over what it reads', async (_name, args, path) => {
+])('%s does not overwrite its input', async (_name, args, path) => {
   const before = readFileSync(path);
   const { code, err } = await cli(args);
   expect(err).toContain('the command reads it; name another file');
@@ -68,7 +72,7 @@ test.each([
   expect(readFileSync(path).equals(before)).toBe(true);
 });
 
-test('an export does not write over its trace', async () => {
+test('an export does not overwrite its trace', async () => {
   const trace = join(folder, 'kept.msgpack');
   await cli([tiny, '-q', '--out', trace]);
   const before = readFileSync(trace);
@@ -78,7 +82,7 @@ test('an export does not write over its trace', async () => {
   expect(readFileSync(trace).equals(before)).toBe(true);
 });
 
-test('of several files all problems are told, those that cannot be read too', async () => {
+test('the problems of all files are reported, including unreadable files', async () => {
   const bad = file('bad.yaml', tinyScenario('wrong: 1'));
   const missing = join(folder, 'nothing-like-it.txt');
   for (const command of ['run', 'validate']) {
@@ -104,13 +108,13 @@ test.each([
     ['advise', tiny, '--runs', '0', '--seed', '', '--report', 'x.pdf'],
     ['--runs: expected', '--seed: expected', 'ends in .html or .svg'],
   ],
-])('of several flags all mistakes are told: %s', async (args, sentences) => {
+])('all invalid flags are reported: %s', async (args, sentences) => {
   const { code, err } = await cli(args);
   for (const sentence of sentences) expect(err).toContain(sentence);
   expect(code).toBe(2);
 });
 
-test('who misspells a name is sent to the list that has it', async () => {
+test('a misspelt name points to the list of names', async () => {
   const { err } = await cli(['mutants', '--protocol', 'nonsense']);
   expect(err).toContain('list protocols shows all names');
   const { err: strategies } = await cli(['mutants', '--strategy', 'nonsense']);
@@ -119,8 +123,8 @@ test('who misspells a name is sent to the list that has it', async () => {
 
 if (!existsSync('/proc/self')) console.log('NOTICE: some tests here need Linux: skipped');
 
-// The file system of the kernel takes no folders, and says so in its own way.
-test.runIf(existsSync('/proc/self'))('a folder that nobody can make is given up', async () => {
+// procfs rejects new folders with an unusual error code.
+test.runIf(existsSync('/proc/self'))('a folder that cannot be created is reported', async () => {
   for (const args of [
     ['init', '/proc/nowhere'],
     [tiny, '-o', '/proc/nowhere/x'],
@@ -131,7 +135,7 @@ test.runIf(existsSync('/proc/self'))('a folder that nobody can make is given up'
   }
 });
 
-test('help that is asked for goes to the output and ends with 0', async () => {
+test('requested help goes to standard output, and exits with 0', async () => {
   for (const args of [['--help'], ['run', '--help'], ['help', 'trace'], ['trace', '--help']]) {
     const { code, out, err } = await cli(args);
     expect(out).toContain('Usage: schism');
@@ -164,8 +168,8 @@ test('the version is that of the package and of the trace format', async () => {
   expect(out).toMatch(/^schism \d+\.\d+\.\d+ \(trace format \d+\)\n$/);
 });
 
-test('a fault of ours is said to be ours, with its stack only for --debug', async () => {
-  // It breaks when the run is under way.
+test('an internal error is labelled as such, with its stack only under --debug', async () => {
+  // The clock throws in the middle of the run.
   const broken = () => {
     let looks = 0;
     const clock = () => {
@@ -245,7 +249,7 @@ duration: 1s
   },
 );
 
-test('who asks for JSON gets mistakes as JSON, whatever the command', async () => {
+test('with --json, every command reports usage errors as JSON', async () => {
   const wrong = file('wrong.yaml', tinyScenario('wrong: 1\n'));
   for (const command of ['run', 'search', 'doctor', 'advise']) {
     const { code, out, err } = await cli([command, wrong, '--json']);
@@ -259,7 +263,7 @@ test('who asks for JSON gets mistakes as JSON, whatever the command', async () =
   });
 });
 
-test('doctor and advise answer Ctrl-C with what they know, as JSON when asked', async () => {
+test('doctor and advise print partial results on Ctrl-C, also as JSON', async () => {
   const text = 'problem_type: consensus\ncluster_config: { nodes: 3 }\n';
   const context = file('context.yaml', text);
   const interrupt = { interrupt: true };
@@ -270,7 +274,7 @@ test('doctor and advise answer Ctrl-C with what they know, as JSON when asked', 
   expect([doctor.code, advise.code]).toEqual([130, 130]);
 });
 
-test('on GitHub mistakes and violations stand beside the lines of a scenario', async () => {
+test('on GitHub, errors and violations annotate the lines of a scenario', async () => {
   const env = { GITHUB_ACTIONS: 'true' };
   const wrong = file('annotated.yaml', tinyScenario('wrong: 1\n'));
   const { err } = await cli([wrong], { env });
@@ -285,7 +289,7 @@ test('on GitHub mistakes and violations stand beside the lines of a scenario', a
   expect((await cli([wrong], { env: there })).err).toContain(`::error file=${name},line=6`);
 });
 
-test('GitHub drops errors beyond the tenth: the last that it shows counts the others', async () => {
+test('GitHub shows only ten errors, so the tenth counts the rest', async () => {
   const env = { GITHUB_ACTIONS: 'true' };
   const keys = Array.from({ length: 14 }, (_, i) => `wrong${i}: 1\n`).join('');
   const { err } = await cli(['validate', file('many.yaml', tinyScenario(keys))], { env });
@@ -294,7 +298,7 @@ test('GitHub drops errors beyond the tenth: the last that it shows counts the ot
   expect(errors[9]).toContain('(and 4 more');
 });
 
-test('what a scenario says is no command to GitHub', async () => {
+test('text in a scenario cannot become a GitHub workflow command', async () => {
   const env = { GITHUB_ACTIONS: 'true' };
   const name = 'a name of two lines\n  ::warning::forged ##[error]forged';
   const text = tinyScenario().replace(/^name: .*/, `name: ${JSON.stringify(name)}`);

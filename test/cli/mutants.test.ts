@@ -2,9 +2,9 @@
 import { expect, test } from 'vitest';
 import { cli } from './harness.ts';
 
-test('where a stricter invariant speaks first, that of the record is asked alone', async () => {
-  const orders = ['--only', 'paxos-amnesia-rejoin', '--seeds', '1', '--budget', '20s'];
-  const { out, code } = await cli(['mutants', ...orders, '--json']);
+test('if a stricter invariant fails first, the documented one is searched separately', async () => {
+  const flags = ['--only', 'paxos-amnesia-rejoin', '--seeds', '1', '--budget', '20s'];
+  const { out, code } = await cli(['mutants', ...flags, '--json']);
   expect(JSON.parse(out)).toMatchObject({
     mutants: [
       {

@@ -1,4 +1,4 @@
-/** What a command writes: never half of it, never over what is needed, and to be found again. */
+/** Output files are written atomically, never overwrite inputs, and can be used from any folder. */
 import {
   existsSync,
   mkdirSync,
@@ -26,7 +26,7 @@ const violating = file(
   tinyScenario('mutants: [quorum-half]\nseed: 1\nexpect: holds\n'),
 );
 
-test('what a mistaken command would have replaced stays, and all is told', async () => {
+test('an invalid command leaves existing files intact, and reports all problems', async () => {
   const old = file('old.msgpack', 'precious');
   const report = join(folder, 'tiny.yaml', 'report.xml');
   const { code, err } = await cli(['run', tiny, '--out', old, '--log', old, '--junit', report]);
@@ -36,7 +36,7 @@ test('what a mistaken command would have replaced stays, and all is told', async
   expect(readFileSync(old, 'utf8')).toBe('precious');
 });
 
-test('a search and a shrink do not write over what they read', async () => {
+test('a search and a shrink do not overwrite their inputs', async () => {
   const kept = join(folder, 'kept');
   await cli(['search', violating, '--out', kept]);
   const text = readFileSync(violating, 'utf8');
@@ -55,7 +55,7 @@ test('a search and a shrink do not write over what they read', async () => {
 if (!existsSync('/dev/full')) console.log('NOTICE: a test here needs Linux: skipped');
 
 test.runIf(existsSync('/dev/full'))(
-  'what a search finds is told when the disk is full',
+  'a search prints its finding even if the disk is full',
   async () => {
     symlinkSync('/dev/full', join(folder, 'full.msgpack'));
     const { code, out, err } = await cli(['search', violating, '--out', join(folder, 'full')]);
@@ -65,7 +65,7 @@ test.runIf(existsSync('/dev/full'))(
   },
 );
 
-test("a run of one's own protocol is found again, whatever its folders", async () => {
+test("a run of a user's protocol replays from another folder", async () => {
   for (const name of ['scenarios', 'results']) mkdirSync(join(folder, name));
   file('lock.ts', `export * from '${process.cwd()}/test/examples/lock.ts';\n`);
   const own = 'name: a lock with a lease\nprotocol: ../lock.ts\ncluster_config: { nodes: 3 }\n';
@@ -79,13 +79,13 @@ test("a run of one's own protocol is found again, whatever its folders", async (
   expect(readdirSync(results).filter((name) => name.endsWith('.new'))).toEqual([]);
 });
 
-test('a link that leads nowhere is not offered in place of itself', async () => {
+test('a broken symlink is not suggested as its own correction', async () => {
   symlinkSync('nowhere', join(folder, 'link.yaml'));
   const { err } = await cli([join(folder, 'link.yaml')]);
   expect(err).toBe(`cannot read ${join(folder, 'link.yaml')}: it is a broken symbolic link\n`);
 });
 
-test('what lies behind a link stays until there is something whole to take its place', async () => {
+test("a symlink's target is replaced only by a complete file", async () => {
   const behind = file('behind.msgpack', 'precious');
   const link = join(folder, 'link.msgpack');
   symlinkSync(behind, link);

@@ -1,4 +1,4 @@
-/** Mistakes in a protocol and in histories of one's own, and more mistakes than anybody reads. */
+/** Errors in a user's protocol or histories, and inputs with very many errors. */
 import { spawnSync } from 'node:child_process';
 import { writeFileSync } from 'node:fs';
 import { join } from 'node:path';
@@ -14,7 +14,7 @@ function file(name: string, text: string): string {
   return path;
 }
 
-/** The lock of the examples, changed; returns its scenario, to which `more` is appended. */
+/** Writes a modified copy of the example lock. Returns its scenario, with `more` appended. */
 function locked(name: string, change: string, more = ''): string {
   const lock = `import { protocol as lock } from '${process.cwd()}/test/examples/lock.ts';\n`;
   file(`${name}.ts`, `${lock}${change}`);
@@ -22,7 +22,7 @@ function locked(name: string, change: string, more = ''): string {
   return file(`${name}.yaml`, `name: a lock with a mistake\n${scenario}${more}`);
 }
 
-/** The lock, whose timer `want` has a handler of its own. */
+/** The lock with a custom handler for the timer `want`. */
 function wanting(handler: string): string {
   return `export const protocol = { ...lock, onTimer: { ...lock.onTimer, ${handler} } };`;
 }
@@ -34,21 +34,21 @@ test.each([
     'timer want: expected at most 2 hours, minimum first; found NaN to NaN ms',
   ],
   [
-    'a timer from more to less',
+    'a timer with a reversed range',
     "want: (_state, effects) => effects.setTimer('want', 20, 10)",
     'timer want: expected at most 2 hours, minimum first; found 20 to 10 ms',
   ],
   [
-    'a timer that nobody handles',
+    'a timer without a handler',
     "want: (_state, effects) => effects.setTimer('wnat', 1, 1)",
     'no handler for the timer wnat',
   ],
   [
-    'a message to nobody',
+    'a message to an unknown node',
     "want: (_state, effects) => effects.send('n9', { type: 'Acquire' })",
     'there is no node n9; the nodes are n1 to n3',
   ],
-  ['a handler that waits', 'async want() {}', 'a handler must not be async'],
+  ['an async handler', 'async want() {}', 'a handler must not be async'],
 ])('%s is an error of its handler, not of the simulator', async (name, handler, sentence) => {
   const scenario = locked(name.replaceAll(' ', '-'), wanting(handler));
   const { code, out } = await cli([scenario, '--no-trace']);
@@ -57,7 +57,7 @@ test.each([
   expect(code).toBe(1);
 });
 
-test('what follows a write must not wait either', async () => {
+test('onPersisted must not be async either', async () => {
   const want = 'want: (_state, effects) => void effects.persist()';
   const own = `{ ...lock, onTimer: { ...lock.onTimer, ${want} }, async onPersisted() {} }`;
   const { code, out } = await cli([
@@ -68,13 +68,13 @@ test('what follows a write must not wait either', async () => {
   expect(code).toBe(1);
 });
 
-test('the line at which a handler threw is told', async () => {
+test('the line at which a handler threw is reported', async () => {
   const scenario = locked('throwing', `\n\n${wanting('want() { null.x; }')}`);
   const { out } = await cli([scenario, '--no-trace']);
   expect(out).toMatch(/thrown at .*throwing\.ts:4:\d+/);
 });
 
-test('a protocol that cannot start again is told apart from one that cannot start', async () => {
+test('an exception on restart is a violation, unlike one on the first start', async () => {
   const start = `start(durable, options, effects) {
     if (durable !== null) throw new Error('no way back');
     effects.persist();
@@ -88,14 +88,14 @@ test('a protocol that cannot start again is told apart from one that cannot star
   expect(code).toBe(1);
 });
 
-test('a file that tsx has inlined is told by its name', () => {
+test('a file that tsx has inlined is reported by its name', () => {
   const error = new Error('no');
   const url = 'data:text/javascript,__filename%3D%22%2Fhome%2Flock.ts%22%3B(()%3D%3E1:9:5';
   error.stack = `Error: no\n    at Object.want (${url})\n`;
   expect(thrownText(error)).toBe('\n  thrown at Object.want (/home/lock.ts)\n');
 });
 
-test('a mistake has its line also in a folder that is named like one of ours', () => {
+test("an error has its line even in a folder named like one of Schism's", () => {
   const error = new Error('no');
   error.stack = 'Error: no\n    at fail (node:internal/assert:1:1)\n    at f (/my/sim/a.js:9:5)';
   expect(new UserModuleError(error, 'no').problems).toMatchObject([
@@ -103,21 +103,21 @@ test('a mistake has its line also in a folder that is named like one of ours', (
   ]);
 });
 
-test('an option is of the kind of its default', async () => {
+test('an option must have the type of its default', async () => {
   const change = 'export const defaultOptions = { lease: false };\nexport const protocol = lock;';
   const { code, err } = await cli([locked('option', change, 'options: { lease: soon }\n')]);
   expect(err).toContain('expected true or false, found "soon"');
   expect(code).toBe(2);
 });
 
-test('a module that lacks a file of its own is not called missing', async () => {
+test('a module with a missing import is not itself reported as missing', async () => {
   const { code, err } = await cli([locked('lacking', "import './nowhere.ts';")]);
   expect(err).toContain('nowhere.ts');
   expect(err).not.toContain('no such file beside the scenario');
   expect(code).toBe(2);
 });
 
-test('a replay that parts says that a protocol may have read what no seed decides', async () => {
+test('a diverging replay suggests that a handler is not deterministic', async () => {
   const count = "want: (_state, effects) => effects.send('n1', { type: 'Release', loan: calls++ })";
   const trace = join(folder, 'calls.msgpack');
   await cli([locked('calls', `let calls = 0;\n${wanting(count)}`), '--out', trace]);
@@ -126,7 +126,7 @@ test('a replay that parts says that a protocol may have read what no seed decide
   expect(code).toBe(4);
 });
 
-test('of many problems the first hundred are shown, and all are counted', async () => {
+test('only the first hundred problems are shown, but all are counted', async () => {
   const faults = '  - { at: 1ms, crsh: n1 }\n'.repeat(120);
   const { err } = await cli([file('many.yaml', tinyScenario(`faults:\n${faults}`))]);
   expect(err.match(/unknown key "crsh"/g)).toHaveLength(100);
@@ -141,7 +141,7 @@ test('a history that cannot be read does not hide what is wrong with the others'
   expect(code).toBe(2);
 });
 
-test('who debugs a protocol may stand still in it', () => {
+test('the watchdog is off under a debugger', () => {
   const look = `
     import { calls } from './sim/registry/calls.ts';
     import { watchCalls } from './sim/registry/watchdog.ts';
@@ -154,7 +154,7 @@ test('who debugs a protocol may stand still in it', () => {
   expect([watches(), watches('--inspect=0')]).toEqual(['true\n', 'false\n']);
 });
 
-test('a function that does not return ends the process, for it hears no signal', () => {
+test('a function that never returns kills the process, because signals cannot be handled', () => {
   const change =
     'export const protocol = { ...lock, onTimer: { ...lock.onTimer, want: () => { for (;;); } } };';
   const args = [...main, locked('loop', change), '--no-trace'];

@@ -1,4 +1,4 @@
-/** Mistakes beside the handlers of a module of somebody's own: named, and never taken for ours. */
+/** Errors outside the handlers of a user's module are attributed to it, never to Schism. */
 import { writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import * as fc from 'fast-check';
@@ -73,7 +73,7 @@ cluster_config: { nodes: 2 }\n`;
 
 const kinds = ['register', 'map', 'append', 'counter', 'list-append', 'bank'];
 
-/** A protocol that answers whatever `value` is. */
+/** A protocol that answers every request with `value`. */
 function answering(value: unknown) {
   const protocol = {
     name: 'parrot',
@@ -98,7 +98,7 @@ function answering(value: unknown) {
   return { protocol };
 }
 
-test('no answer of whatever shape makes an invariant of ours fail (seed 81)', () => {
+test('no reply of any shape makes a built-in invariant throw (seed 81)', () => {
   const answer = fc.jsonValue({ maxDepth: 3 });
   const property = fc.property(fc.constantFrom(...kinds), answer, (kind, value) => {
     const input = {
@@ -124,7 +124,7 @@ test('an answer that no checker can read is a violation, which says what was exp
   expect(violation?.message).toMatch(/was answered with rich, not (a balance|\{ transferred)/);
 });
 
-test('a search of crashes goes on where nothing is left to happen', () => {
+test('a search with crashes continues when no events are pending', () => {
   const { protocol } = answering(null);
   const module = { protocol: { ...protocol, assumesSynchrony: true } };
   const input = { protocol: './parrot.ts', cluster_config: { nodes: 2 } };

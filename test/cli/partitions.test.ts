@@ -1,4 +1,4 @@
-/** Cuts of the network that come while there is one, as the story tells them. */
+/** Overlapping partitions in the story. */
 import { writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect, test } from 'vitest';
@@ -6,7 +6,7 @@ import { cli, temporaryFolder } from './harness.ts';
 
 const folder = temporaryFolder();
 
-test('a cut where there is one already does not split the network again', async () => {
+test('a second identical partition does not split the network again', async () => {
   const file = join(folder, 'cuts.yaml');
   const cut = 'partition: [[n1], [n2, n3]]';
   writeFileSync(

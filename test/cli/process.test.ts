@@ -1,4 +1,4 @@
-/** The real process: what only pipes, signals and exit codes can show. */
+/** Tests that need a real process: pipes, signals and exit codes. */
 import { spawn, spawnSync, type StdioOptions } from 'node:child_process';
 import { closeSync, existsSync, openSync, readdirSync } from 'node:fs';
 import { readFileSync, writeFileSync } from 'node:fs';
@@ -39,7 +39,7 @@ test('two processes write the same bytes for one seed', () => {
   expect(a?.equals(b ?? Buffer.alloc(0))).toBe(true);
 });
 
-test('a reader that has seen enough ends it quietly, and that is no success', () => {
+test('a closed pipe ends the command quietly, with exit code 141', () => {
   const command = `{ ${line} list --json; echo $? >&3; } | head -c 10`;
   const stdio: StdioOptions = ['ignore', 'pipe', 'pipe', 'pipe'];
   const { output } = spawnSync('sh', ['-c', command], { encoding: 'utf8', env, stdio });
@@ -49,13 +49,13 @@ test('a reader that has seen enough ends it quietly, and that is no success', ()
   expect(status).toBe('141\n');
 });
 
-test.runIf(existsSync('/bin/bash'))('a reader that reads nothing ends it quietly', () => {
+test.runIf(existsSync('/bin/bash'))('a reader that reads nothing ends the command quietly', () => {
   const run = `${line} list --json`;
   const into = ['-o', 'pipefail', '-c', `${run} > >(exit 0); exit $?`];
   expect(spawnSync('/bin/bash', into, { encoding: 'utf8', env }).stderr).toBe('');
 });
 
-test("an error in a timer of a user's module is his mistake, not a violation", () => {
+test("an error in a timer of a user's module is a usage error, not a violation", () => {
   const lock = readFileSync('test/examples/lock.ts', 'utf8')
     .replaceAll("'../../", `'${process.cwd()}/`)
     .concat("\nsetTimeout(() => { throw new Error('a late surprise'); }, 1);\n");
@@ -68,7 +68,7 @@ test("an error in a timer of a user's module is his mistake, not a violation", (
   expect(status).toBe(2);
 });
 
-test('a folder as standard input is a mistake of the caller', () => {
+test('a folder as standard input is a usage error', () => {
   const stdin = openSync(folder, 'r');
   const { stderr, status } = spawnSync(process.execPath, [...main, 'validate', '-'], {
     encoding: 'utf8',
@@ -82,19 +82,22 @@ test('a folder as standard input is a mistake of the caller', () => {
 
 if (!existsSync('/dev/full')) console.log('NOTICE: some tests here need Linux: skipped');
 
-test.runIf(existsSync('/dev/full'))('an output that is full is named, without a stack', () => {
-  const stdout = openSync('/dev/full', 'w');
-  const { stderr, status } = spawnSync(process.execPath, [...main, 'list'], {
-    encoding: 'utf8',
-    env,
-    stdio: ['ignore', stdout, 'pipe'],
-  });
-  closeSync(stdout);
-  expect(stderr).toBe('cannot write standard output: no space is left on the device\n');
-  expect(status).toBe(2);
-});
+test.runIf(existsSync('/dev/full'))(
+  'a full output device is reported without a stack trace',
+  () => {
+    const stdout = openSync('/dev/full', 'w');
+    const { stderr, status } = spawnSync(process.execPath, [...main, 'list'], {
+      encoding: 'utf8',
+      env,
+      stdio: ['ignore', stdout, 'pipe'],
+    });
+    closeSync(stdout);
+    expect(stderr).toBe('cannot write standard output: no space is left on the device\n');
+    expect(status).toBe(2);
+  },
+);
 
-test.runIf(existsSync('/bin/sh'))('a trace that goes into a pipe is explained all the same', () => {
+test.runIf(existsSync('/bin/sh'))('a trace that goes into a pipe is still explained', () => {
   const pipe = join(folder, 'pipe');
   const figure = 'scenarios/raft/figure-8.yaml';
   const run = `${line} ${figure} --out "${pipe}"`;
@@ -106,7 +109,7 @@ test.runIf(existsSync('/bin/sh'))('a trace that goes into a pipe is explained al
 
 test.each([
   ['Ctrl-C', 'SIGINT', 130],
-  ['an order to end', 'SIGTERM', 143],
+  ['SIGTERM', 'SIGTERM', 143],
 ] as const)('%s ends the run and leaves a trace that replays', async (_what, signal, wanted) => {
   const scenario = join(folder, 'long.yaml');
   const text = readFileSync('scenarios/split-brain.yaml', 'utf8');

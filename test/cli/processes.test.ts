@@ -1,4 +1,6 @@
-/** A protocol over connections from the command line: its faults as words, its errors found. */
+/**
+ * A connection-based protocol from the command line: its faults in the story, and its bug found.
+ */
 import { readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect, test } from 'vitest';
@@ -16,7 +18,7 @@ function scenario(name: string, more: string): string {
   return path;
 }
 
-test('the story tells of processes that end and of connections that break', async () => {
+test('the story shows kills, SIGTERM and restarts', async () => {
   const file = scenario(
     'faults.yaml',
     `duration: 2s
@@ -36,7 +38,7 @@ faults:
   expect(out).toMatch(/700 ms {2}n3 restarts/);
 });
 
-test('a search finds who forgets, and what it writes replays and runs', async () => {
+test('a search finds the lost lock, and its trace and scenario reproduce it', async () => {
   const found = join(folder, 'found');
   const { code, out } = await cli(['search', scenario('search.yaml', ''), '--out', found]);
   expect(out).toContain('lockd/one-holder violated');

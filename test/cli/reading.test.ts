@@ -16,22 +16,22 @@ const text = ['invoke', 'ok']
 const little = Buffer.from(`\uFEFF${text}`, 'utf16le');
 
 test.each([
-  ['UTF-8 with a mark', Buffer.from(`\uFEFF${text}`)],
-  ['UTF-16, little end first', little],
-  ['UTF-16, big end first', Buffer.from(little).swap16()],
-  ['UTF-16 without a mark', little.subarray(2)],
+  ['UTF-8 with a BOM', Buffer.from(`\uFEFF${text}`)],
+  ['UTF-16LE', little],
+  ['UTF-16BE', Buffer.from(little).swap16()],
+  ['UTF-16 without a BOM', little.subarray(2)],
 ])('a history in %s is read', async (name, bytes) => {
   writeFileSync(path(`${name}.edn`), bytes);
   expect(await cli(['check', path(`${name}.edn`)])).toMatchObject({ code: 0, err: '' });
 });
 
-test('bytes that are no text are refused, for two different ones could look alike', async () => {
+test('invalid UTF-8 is rejected, because different values could decode alike', async () => {
   writeFileSync(path('latin.edn'), Buffer.from(text, 'latin1'));
   const { code, err } = await cli(['check', path('latin.edn')]);
   expect([code, err]).toEqual([2, expect.stringContaining('expected a history in UTF-8')]);
 });
 
-test('a history beyond the limit is refused by it, without being read', async () => {
+test('a history over the size limit is rejected without being read', async () => {
   writeFileSync(path('large.edn'), '');
   truncateSync(path('large.edn'), 3_000_000_000);
   const { code, err } = await cli(['check', path('large.edn')]);
@@ -40,24 +40,21 @@ test('a history beyond the limit is refused by it, without being read', async ()
 
 const hasPipes = process.platform !== 'win32';
 if (!hasPipes) console.log('skipped: there are no named pipes here');
-test.skipIf(!hasPipes)(
-  'a pipe that does not block is waited for, and read no further than asked',
-  () => {
-    execFileSync('sh', ['-c', 'mkfifo "$0"', path('pipe')]);
-    // Whoever may write, too, need not wait for a writer.
-    const pipe = openSync(path('pipe'), constants.O_RDWR | constants.O_NONBLOCK);
-    spawn('sh', ['-c', 'sleep 0.1; printf history > "$0"', path('pipe')]);
-    expect(Buffer.from(readOpen(pipe, 3)).toString()).toBe('history');
-    closeSync(pipe);
-  },
-);
+test.skipIf(!hasPipes)('a non-blocking pipe is waited for, and read no further than needed', () => {
+  execFileSync('sh', ['-c', 'mkfifo "$0"', path('pipe')]);
+  // Opening a FIFO for reading and writing does not wait for a writer.
+  const pipe = openSync(path('pipe'), constants.O_RDWR | constants.O_NONBLOCK);
+  spawn('sh', ['-c', 'sleep 0.1; printf history > "$0"', path('pipe')]);
+  expect(Buffer.from(readOpen(pipe, 3)).toString()).toBe('history');
+  closeSync(pipe);
+});
 
 test.each([
   ['validate', 'is too large: expected at most 12 MB', 'name: a'],
   ['validate', 'is a trace, not a scenario', magic],
   ['replay', 'is too large: expected at most 2000 MB', magic],
   ['shrink', 'not a trace (at byte 0)', 'name: a'],
-])('%s says of a file of 3 GB: %s', async (command, why, start) => {
+])('%s rejects a file of 3 GB: %s', async (command, why, start) => {
   writeFileSync(path('sparse'), start);
   truncateSync(path('sparse'), 3e9);
   const { code, out, err } = await cli([command, path('sparse')]);

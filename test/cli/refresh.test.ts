@@ -1,4 +1,4 @@
-/** `trace refresh`, after a protocol of somebody's own has changed. */
+/** `trace refresh` after a user's protocol has changed. */
 import { mkdirSync, readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { afterAll, expect, test } from 'vitest';
@@ -16,8 +16,8 @@ options: { lease: true }
 `;
 
 /**
- * Goes to a folder whose lock asks with this message. A process loads a path only once, and a trace
- * names its module as it was seen from the folder of the run.
+ * Changes to a new folder whose lock sends `acquire`. Each version needs its own folder, because a
+ * process loads a path only once. A trace names its module relative to the working directory.
  */
 function enter(version: string, acquire: string): void {
   mkdirSync(join(folder, version));

@@ -1,4 +1,4 @@
-/** What `schism run` says and how it ends, in this process. */
+/** The output and exit codes of `schism run`, in this process. */
 import { existsSync, mkdirSync, readdirSync, readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { describe, expect, test } from 'vitest';
@@ -17,19 +17,19 @@ const tiny = scenario('tiny.yaml', tinyScenario('seed: 1'));
 const figure8 = 'scenarios/raft/figure-8.yaml';
 
 describe('exit codes', () => {
-  test('a run in which everything holds ends with 0', async () => {
+  test('a run in which everything holds exits with 0', async () => {
     const { code, out } = await cli([tiny, '--no-trace']);
     expect(out).toMatch(/passed: all \d+ invariants hold/);
     expect(code).toBe(0);
   });
 
-  test('an expected violation ends with 0 and is called expected', async () => {
+  test('an expected violation exits with 0 and is called expected', async () => {
     const { code, out } = await cli([figure8, '--no-trace']);
     expect(out).toContain('passed: raft/leader-completeness is violated, as the scenario expects');
     expect(code).toBe(0);
   });
 
-  test('an unexpected violation ends with 1, and shows facts and causes', async () => {
+  test('an unexpected violation exits with 1, and shows facts and causes', async () => {
     const text = readFileSync(figure8, 'utf8').replace(/^expect:.*$(\n {2}.*)*/m, 'expect: holds');
     const { code, out } = await cli([scenario('bad.yaml', text), '--no-trace']);
     expect(code).toBe(1);
@@ -39,7 +39,7 @@ describe('exit codes', () => {
     expect(out).toMatch(/← fact 1/);
   });
 
-  test('a violation that is expected and does not occur ends with 1', async () => {
+  test('a violation that is expected and does not occur exits with 1', async () => {
     const { code, out } = await cli([
       scenario('x.yaml', tinyScenario('expect: violates')),
       '-q',
@@ -49,7 +49,7 @@ describe('exit codes', () => {
     expect(out).toContain('the scenario expects an invariant to be violated, but it is not');
   });
 
-  test('a run out of events before its goal could be tested ends with 3', async () => {
+  test('a run that hits max_events before its goal is tested exits with 3', async () => {
     const file = scenario('short.yaml', tinyScenario('seed: 1\nmax_events: 5'));
     const { code, out } = await cli([file, '--no-trace']);
     expect(code).toBe(3);
@@ -57,7 +57,7 @@ describe('exit codes', () => {
     expect(out).toContain('untested  raft/liveness');
   });
 
-  test('a schedule that cannot be performed ends with 2 and names the step', async () => {
+  test('a schedule that cannot be performed exits with 2 and names the step', async () => {
     const file = scenario('script.yaml', tinyScenario('schedule: [n1 election, n9<-n1 Vote]'));
     const wrong = await cli([file, '--no-trace']);
     expect(wrong.code).toBe(2);
@@ -67,7 +67,7 @@ describe('exit codes', () => {
     expect(err).toContain('step 1 of the schedule ("n2<-n1 RequestVote") cannot be performed');
   });
 
-  test('an interrupted run prints what it has and ends with 130', async () => {
+  test('an interrupted run prints what it has and exits with 130', async () => {
     const trace = join(folder, 'interrupted.msgpack');
     const { code, out } = await cli([tiny, '--out', trace], { interrupt: true });
     expect(code).toBe(130);
@@ -76,7 +76,7 @@ describe('exit codes', () => {
     expect(replay.out).toContain('the same run');
   });
 
-  test('of several scenarios the gravest outcome decides, and a summary counts them', async () => {
+  test('with several scenarios the worst outcome decides, and a summary counts them', async () => {
     const short = scenario('short.yaml', tinyScenario('seed: 1\nmax_events: 5'));
     const { code, out } = await cli(['run', tiny, short, '-q', '--no-trace']);
     expect(code).toBe(3);
@@ -99,7 +99,7 @@ describe('the seed', () => {
     expect(decimal.out).toContain('seed 42');
   });
 
-  test('comes from the flag, the scenario, SCHISM_SEED, or chance, in this order', async () => {
+  test('comes from the flag, the scenario, SCHISM_SEED, or is random, in this order', async () => {
     const free = scenario('free.yaml', tinyScenario());
     const env = { SCHISM_SEED: '7' };
     const seedOf = async (args: string[], given = {}) =>
@@ -110,7 +110,7 @@ describe('the seed', () => {
     expect(await seedOf([free])).toMatch(/^\d+$/);
   });
 
-  test('that is empty or endless is refused', async () => {
+  test('is rejected if it is empty or too long', async () => {
     for (const seed of ['', 'x'.repeat(101)]) {
       const { code, err } = await cli([tiny, '--no-trace', '--seed', seed]);
       expect(code).toBe(2);
@@ -164,7 +164,7 @@ describe('the trace', () => {
     expect(out).toBe('');
   });
 
-  test('is not begun when one of the scenarios is wrong', async () => {
+  test('is not written if one of the scenarios is invalid', async () => {
     const wrong = scenario('wrong.yaml', tinyScenario('protokol: raft'));
     const made = join(folder, 'not-made');
     const { code, err } = await cli(['run', tiny, wrong, '--out', `${made}/`]);
@@ -173,7 +173,7 @@ describe('the trace', () => {
     expect(existsSync(made)).toBe(false);
   });
 
-  test('of two scenarios with one name have the names of their folders', async () => {
+  test('includes the folder in its name if two scenarios have the same name', async () => {
     mkdirSync(join(folder, 'a'));
     mkdirSync(join(folder, 'b'));
     const files = ['a', 'b'].map((name) => scenario(`${name}/same.yaml`, tinyScenario('seed: 1')));
@@ -182,7 +182,7 @@ describe('the trace', () => {
     expect(existsSync(join(folder, 'b-same-1.msgpack'))).toBe(true);
   });
 
-  test('of scenarios whose folders have one name too do not replace one another', async () => {
+  test('gets a number if the folders have the same name too', async () => {
     const files = ['a', 'b'].map((name) => {
       mkdirSync(join(folder, name, 'deep'), { recursive: true });
       return scenario(`${name}/deep/same.yaml`, tinyScenario('seed: 1'));
@@ -194,7 +194,7 @@ describe('the trace', () => {
     }
   });
 
-  test('keep the letters of their scenario, whatever its alphabet', async () => {
+  test('keeps non-ASCII letters in its name', async () => {
     const file = scenario('分裂 мир.yaml', tinyScenario('seed: 1'));
     await cli([file, '-q', '--out', `${folder}/`]);
     expect(existsSync(join(folder, '分裂-мир-1.msgpack'))).toBe(true);
@@ -208,7 +208,7 @@ describe('what is shown', () => {
     const events = Number(/· (\d+) events/.exec(plain.out)?.[1]);
     const verbose = await cli([tiny, '--out', path, '-v']);
     expect(verbose.out.match(/^ *\d+ +[\d.]+ms /gm)).toHaveLength(events);
-    // Of many invariants that hold, the lesser ones are told by name only.
+    // If many invariants hold, the less important ones are listed by name only.
     expect(plain.out).toMatch(/✓ \d+ more hold \(-v describes them\): monotonic-term, /);
     expect(verbose.out).toMatch(/✓ holds +raft\/monotonic-term +a server's currentTerm /);
     const more = await cli([tiny, '--no-trace', '-vv']);
@@ -223,7 +223,7 @@ describe('what is shown', () => {
     expect(await isColored([], { isTty: true })).toBe(true);
     expect(await isColored([], { isTty: true, env: { NO_COLOR: '1' } })).toBe(false);
     expect(await isColored([], { env: { FORCE_COLOR: '1' } })).toBe(true);
-    // As in Node, whose documentation of getColorDepth() has the order and the words.
+    // The precedence and the values are those of Node's getColorDepth().
     expect(await isColored([], { env: { FORCE_COLOR: '1', NO_COLOR: '1' } })).toBe(true);
     expect(await isColored([], { env: { FORCE_COLOR: '' } })).toBe(true);
     expect(await isColored([], { isTty: true, env: { FORCE_COLOR: '0' } })).toBe(false);
@@ -250,7 +250,7 @@ describe('logs and metrics', () => {
     expect(readFileSync(metrics, 'utf8')).toContain('leader_elections_total{result="success"} 1');
   });
 
-  test('of several scenarios go into a folder, under the name of each', async () => {
+  test('go into a folder if there are several scenarios, one file each', async () => {
     const out = join(folder, 'logs');
     const refused = await cli([tiny, tiny, '--no-trace', '-q', '--log', out]);
     expect(refused.code).toBe(2);
@@ -263,7 +263,7 @@ describe('logs and metrics', () => {
   });
 });
 
-test('results go into a file that servers for CI read, with what is wrong', async () => {
+test('--junit writes the results with their failure messages', async () => {
   const report = join(folder, 'results.xml');
   const wrong = scenario('v1.2 & up.yaml', tinyScenario('expect: violates'));
   let now = 0;
@@ -272,7 +272,7 @@ test('results go into a file that servers for CI read, with what is wrong', asyn
   expect(code).toBe(1);
   const text = readFileSync(report, 'utf8');
   expect(text).toMatch(/<testsuite name="schism" tests="2" failures="1" errors="0" skipped="0"/);
-  // Of a class name readers take what follows the last dot.
+  // JUnit readers show only the part of a class name after the last dot.
   expect(text).toMatch(/ classname="[^"]*\.v1_2 &amp; up" name="/);
   expect(text).toContain(` file="${wrong.replace('&', '&amp;')}" time="`);
   expect(text).not.toContain('time="0.000"');
@@ -280,7 +280,7 @@ test('results go into a file that servers for CI read, with what is wrong', asyn
   expect(text).toContain(`<failure message="${what}">${what}\nseed `);
 });
 
-test('a scenario that cannot be used is in the report, and what did not run for it', async () => {
+test('the JUnit report lists invalid scenarios as errors, and the others as skipped', async () => {
   const report = join(folder, 'unusable.xml');
   const bad = scenario('bad.yaml', tinyScenario('wrong: 1'));
   const { code } = await cli([tiny, bad, join(folder, 'none.yaml'), '--junit', report]);
@@ -294,21 +294,21 @@ test('a scenario that cannot be used is in the report, and what did not run for 
 describe('with many seeds', () => {
   const unreliable = 'scenarios/raft/figure-8-unreliable.yaml';
 
-  test('it is told how often what is violated, and which seed shows it', async () => {
+  test('the violations of each invariant are counted, with their seeds', async () => {
     const { code, out } = await cli([unreliable, '--runs', '12']);
     expect(out).toContain('raft/leader-completeness is violated in 2 runs: seeds 50, 56');
     expect(out).toContain(`${unreliable} --seed 50`);
     expect(code).toBe(0);
   });
 
-  test('an expected violation that none of them shows ends with 3', async () => {
+  test('an expected violation that none of them shows exits with 3', async () => {
     const { code, out } = await cli([unreliable, '--runs', '2', '--seed', '60', '--json']);
     const wanted = { scenario: unreliable, runs: 2, seed: '60', violations: [] };
     expect(JSON.parse(out)).toMatchObject(wanted);
     expect(code).toBe(3);
   });
 
-  test('flags that are for one run are refused, all at once', async () => {
+  test('flags that apply to a single run are rejected, all at once', async () => {
     const { code, err } = await cli([tiny, '--runs', '0', '--log', 'x', '-v']);
     expect(code).toBe(2);
     expect(err.trimEnd().split('\n')).toHaveLength(3);

@@ -1,4 +1,4 @@
-/** `schism search`: what it finds, keeps, says, and how it ends. */
+/** `schism search`: its findings, files, output and exit codes. */
 import { existsSync, readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { describe, expect, test } from 'vitest';
@@ -15,7 +15,7 @@ function file(name: string, text: string): string {
   return path;
 }
 
-/** Raft with a mutant or without; small, so that a search is short. */
+/** A small Raft scenario, so that searches are short. */
 function scenario(name: string, more: string): string {
   const text = `name: a search in a small world
 protocol: raft
@@ -41,7 +41,7 @@ interface Result {
 }
 
 describe('exit codes', () => {
-  test('0 when nothing is violated, which is called no proof', async () => {
+  test('0 when nothing is violated, which is not called a proof', async () => {
     const { code, out } = await cli(['search', clean, '--runs', '300']);
     expect(code).toBe(0);
     expect(out).toContain('no violation within these bounds');
@@ -69,7 +69,7 @@ describe('exit codes', () => {
     expect(out).toContain('no violation within these bounds, but the scenario expects one');
   });
 
-  test('130 when it is interrupted, with what there is', async () => {
+  test('130 when it is interrupted, with partial results', async () => {
     const { code, out } = await cli(['search', clean, '--until-fail'], { interrupt: true });
     expect(code).toBe(130);
     expect(out).toContain('interrupted: no violation within these bounds');
@@ -78,7 +78,7 @@ describe('exit codes', () => {
 });
 
 describe('what is found', () => {
-  test('is shrunk, and kept as a trace that replays and a scenario that does it', async () => {
+  test('is shrunk, and saved as a trace and a scenario that both reproduce it', async () => {
     const out = `${folder}/kept/`;
     const found = await cli(['search', broken, '--out', out, '--coverage']);
     const [, before, after] = /Shrunk (\d+) → (\d+) events/.exec(found.out) ?? [];
@@ -94,7 +94,7 @@ describe('what is found', () => {
     expect(run.out).toContain('leader-completeness is violated, as the scenario expects');
   });
 
-  test('may need options that the scenario leaves open: only those are written', async () => {
+  test('may need options that the scenario does not set: only those are written', async () => {
     const text = `name: whatever Raft does by itself
 protocol: raft
 cluster_config: { nodes: 3 }
@@ -116,18 +116,18 @@ mutants: [commit-old-term]
     const one = await search('1');
     expect(await search('3')).toEqual(one);
     expect(one.found?.run).toBe(one.runs - 1);
-    // It lies in a worker's block, not in the first.
+    // The failing run is in a worker's block, not in the first one.
     expect(one.found?.run).toBe(1024 + Number(one.fastCheck.path));
   });
 
   test('gets shorter or stays as it is when several are shrunk', async () => {
-    const search = async (polish: string) => {
+    const search = async (attempts: string) => {
       const args = [
         'search',
         broken,
         '--json',
         '--shrink-attempts',
-        polish,
+        attempts,
         '--out',
         `${folder}/polish/`,
       ];
@@ -136,7 +136,7 @@ mutants: [commit-old-term]
     expect(await search('4')).toBeLessThanOrEqual(await search('1'));
   });
 
-  test('begins behind the schedule of the scenario', async () => {
+  test('starts after the schedule of the scenario', async () => {
     const schedule = 'schedule: [fire n2 election, deliver n1<-n2 RequestVote]';
     const text = scenario('scripted.yaml', `mutants: [quorum-half]\n${schedule}`);
     const { out } = await cli(['search', text, '--json', '--out', `${folder}/scripted/`]);
@@ -166,7 +166,7 @@ test('a restart counts as unreached only in a search in which a node went down',
   expect(unreachedProbes(probes, new Map(), { 'fault kill': 1 })).toEqual(probes);
 });
 
-test('a standstill is kept with the request that is on its way when faults end', async () => {
+test('a liveness violation is saved with the request in flight when faults end', async () => {
   const text = `name: no backup watches the primary
 protocol: pbft
 mutants: [pbft-backup-timer-not-started]
@@ -180,7 +180,7 @@ seed: 12
 });
 
 describe('mistakes', () => {
-  test('in the budget and the strategy are told all at once', async () => {
+  test('in the budget and the strategy are reported all at once', async () => {
     const args = [
       '--runs',
       '0',
@@ -211,7 +211,7 @@ describe('mistakes', () => {
     expect(err).toContain(words);
   });
 
-  test('a scenario in which nothing is left to chance cannot be searched', async () => {
+  test('a fully scripted scenario cannot be searched', async () => {
     const stops = scenario('stops.yaml', 'schedule: [fire n1 election]\nafter_schedule: stop');
     const { code, err } = await cli(['search', stops]);
     expect(code).toBe(2);
@@ -238,7 +238,7 @@ describe('mistakes', () => {
 });
 
 test('a worker that dies is reported with its seed, and nothing is lost', async () => {
-  // The first worker that loads it leaves a note and ends; so does not who finds the note.
+  // The first worker that loads it writes a marker file and exits. Later workers see the marker.
   file(
     'mortal.ts',
     `import { existsSync, writeFileSync } from 'node:fs';
@@ -268,7 +268,7 @@ cluster_config: { nodes: 3 }
 seed: 5
 `,
   );
-  // The second block is the worker's.
+  // The worker runs the second block.
   const args = ['search', mortal, '--runs=1030', '--strategy=pos', '--json', '--out', folder];
   const result = await cli([...args, '--jobs', '2']);
   expect(existsSync(join(folder, 'died'))).toBe(true);
@@ -279,17 +279,17 @@ seed: 5
   expect(JSON.parse(again.out)).toEqual(JSON.parse(result.out));
 });
 
-test('the line of progress says how fast it is and how much is left', () => {
-  const ledger = new SearchTotals();
-  ledger.runs = 5000;
-  ledger.events = 500_000;
-  expect(progressText({ runs: 20_000, timeMs: Infinity }, ledger, 1000)).toBe(
+test('the progress line shows the speed and the remaining time', () => {
+  const totals = new SearchTotals();
+  totals.runs = 5000;
+  totals.events = 500_000;
+  expect(progressText({ runs: 20_000, timeMs: Infinity }, totals, 1000)).toBe(
     '5,000 of 20,000 runs  5,000 runs/s  0.50 M events/s  0 states  no violation  3 s left',
   );
-  expect(progressText({ runs: Infinity, timeMs: 60_000 }, ledger, 1000)).toContain('59 s left');
+  expect(progressText({ runs: Infinity, timeMs: 60_000 }, totals, 1000)).toContain('59 s left');
 });
 
-test('a standstill is kept as a scenario that comes to it when it is run', async () => {
+test('a liveness violation is saved as a scenario that reproduces it', async () => {
   const text = `name: a follower that never learns of the newer term
 protocol: raft
 options: { pre_vote: true }
@@ -298,8 +298,8 @@ mutants: [higher-term-reply-ignored]
 invariants: [raft/liveness]
 `;
   const stuck = file('stuck.yaml', text);
-  const orders = ['--strategy', 'liveness', '--seed', '6', '--runs', '100', '--out', `${folder}/`];
-  const search = await cli(['search', stuck, ...orders, '--json']);
+  const flags = ['--strategy', 'liveness', '--seed', '6', '--runs', '100', '--out', `${folder}/`];
+  const search = await cli(['search', stuck, ...flags, '--json']);
   expect(search.code).toBe(1);
   const { found } = JSON.parse(search.out) as { found: { scenario: string; shrunkEvents: number } };
   expect(found.shrunkEvents).toBeLessThan(20);

@@ -1,4 +1,4 @@
-/** `schism shrink` and `schism mutants`: results, mistakes, interruptions. */
+/** `schism shrink` and `schism mutants`: results, usage errors and interruptions. */
 import { readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { beforeAll, describe, expect, test } from 'vitest';
@@ -20,7 +20,7 @@ interface Shrunk {
 }
 
 describe('schism shrink', () => {
-  test('tells each step that is left, and why it is needed', async () => {
+  test('lists each remaining step, and why it is needed', async () => {
     const { code, out } = await cli(['shrink', figure8, '--out', `${folder}/`]);
     expect(code).toBe(0);
     const [, before, after] = /Shrunk (\d+) → (\d+) events/.exec(out) ?? [];
@@ -44,7 +44,7 @@ describe('schism shrink', () => {
     expect(result.steps.every(({ needed }) => needed !== '')).toBe(true);
   });
 
-  test('has nothing to do where nothing is violated', async () => {
+  test('rejects a trace without a violation', async () => {
     const scenario = join(folder, 'tiny.yaml');
     writeFileSync(scenario, tinyScenario('seed: 1'));
     const trace = join(folder, 'tiny.msgpack');
@@ -54,7 +54,7 @@ describe('schism shrink', () => {
     expect(err).toContain('no invariant is violated in this trace, so there is nothing to shrink');
   });
 
-  test('says what is no trace, and what is no number', async () => {
+  test('rejects a file that is not a trace, and a non-numeric flag', async () => {
     const wrong = await cli(['shrink', 'scenarios/raft/figure-8.yaml']);
     expect(wrong.code).toBe(2);
     const { code, err } = await cli(['shrink', figure8, '--shrink-attempts', 'many']);
@@ -75,7 +75,7 @@ describe('schism shrink', () => {
 });
 
 describe('schism mutants', () => {
-  test('prints its measurements as JSON in the form that was agreed', async () => {
+  test('prints its measurements as JSON in the documented format', async () => {
     const only = 'no-prev-check,vote-cleared-checkquorum';
     const args = ['mutants', '--only', only, '--budget', '200ms', '--seeds', '2', '--json'];
     const { code, out } = await cli([...args, '--strategy', 'quorums']);
@@ -116,7 +116,7 @@ describe('schism mutants', () => {
     });
   });
 
-  test('tells people the lengths, the best known one as well', async () => {
+  test('prints the trace lengths, including the best known one', async () => {
     const args = ['mutants', '--only', 'startup-split-brain', '--budget', '5s', '--seeds', '1'];
     const { code, out } = await cli([...args, '--strategy', 'random-walk']);
     expect(code).toBe(0);
@@ -125,7 +125,7 @@ describe('schism mutants', () => {
     expect(out).toContain('1 of 1 bugs caught');
   });
 
-  test('searches each of the cluster sizes that are large enough for an error', async () => {
+  test('searches each of the cluster sizes that are large enough for a bug', async () => {
     const only = 'quorum-half,quorum-third';
     const args = ['mutants', '--only', only, '--nodes', '3,5', '--budget', '5s', '--seeds', '1'];
     const { code, out } = await cli([...args, '--json']);
@@ -138,7 +138,7 @@ describe('schism mutants', () => {
     ]);
   });
 
-  test('ends with 3 when an error is not caught within its budget', async () => {
+  test('exits with 3 when a bug is not caught within its budget', async () => {
     const args = [
       '--only',
       'proxy-crosswire',

@@ -47,7 +47,7 @@ test.each([
   expect([code, out + err]).toEqual([exit, expect.stringContaining(text)]);
 });
 
-test('what does not go with a state machine is refused at once', async () => {
+test('settings that conflict with a state machine are rejected all at once', async () => {
   const more = 'options: { reads: lease }\nconsistency_requirement: causal\n';
   const { code, err } = await run(variant('lease', '', '', more));
   expect([code, err]).toEqual([2, expect.stringMatching(/through the log[^]*or sequential/)]);
@@ -85,15 +85,18 @@ function runWith(
   return runScenario(subject(scenario, module).prepare('1'));
 }
 
-test.each(protocols)('%s brings a replica up to date by a snapshot of it', (...row) => {
-  const { violation, world } = runWith(row, tickets);
-  expect(violation).toBeNull();
-  expect(world.unjudged).not.toContain('history/linearizable');
-  const { machine } = (world.nodes[2]?.state ?? {}) as {
-    machine: { read(key: string): typeof tickets.initial };
-  };
-  expect(machine.read('state').issued).toBeGreaterThan(20);
-});
+test.each(protocols)(
+  '%s brings a replica up to date with a snapshot of the state machine',
+  (...row) => {
+    const { violation, world } = runWith(row, tickets);
+    expect(violation).toBeNull();
+    expect(world.unjudged).not.toContain('history/linearizable');
+    const { machine } = (world.nodes[2]?.state ?? {}) as {
+      machine: { read(key: string): typeof tickets.initial };
+    };
+    expect(machine.read('state').issued).toBeGreaterThan(20);
+  },
+);
 
 test.each(protocols)('%s compares its replicas', (...row) => {
   let calls = 0;
@@ -117,7 +120,7 @@ test('without sessions, or against another specification, the history is not lin
   expect(violation?.message).toContain('take → 6');
 });
 
-test('properties take it as their module', () => {
+test('properties accept a state machine as their module', () => {
   const invariants = { 'at most two': ({ issued }: typeof tickets.initial) => issued <= 2 };
   const scenario = { ...base, protocol: 'multi-paxos', cluster_config: { nodes: 3 } };
   const fails = (arbitrary: fc.Arbitrary<{ holds(): boolean }>, numRuns: number) => {

@@ -1,4 +1,4 @@
-/** What is printed and stored is true, and data does not run code unannounced. */
+/** Printed and stored values are exact, and data files do not run code without consent. */
 import { readFileSync, writeFileSync, renameSync, symlinkSync } from 'node:fs';
 import { join, resolve } from 'node:path';
 import { expect, test } from 'vitest';
@@ -60,7 +60,7 @@ test('a scenario without a name has that of its file', () => {
   expect(loaded).toMatchObject({ scenario: { name: 'lost-vote' } });
 });
 
-test('check judges the readable files, and names a failed transaction that appended', async () => {
+test('check tests the readable files, and names a failed transaction that appended', async () => {
   const append = `{:process 0, :type :invoke, :f :txn, :value [[:append :x 7]]}
 {:process 0, :type :fail, :f :txn, :value [[:append :x 7]]}\n`;
   const read = `{:process 1, :type :invoke, :f :txn, :value [[:r :x nil]]}
@@ -91,7 +91,7 @@ test('the log has the first start; a trace runs code outside only when allowed',
   await cli(['run', scenario, '--out', trace, '--log', log]);
   expect(readFileSync(log, 'utf8')).toContain('first words');
   expect((await cli(['replay', trace], { isWary: true })).code).toBe(0);
-  // Now the trace names a file that nobody has chosen to run.
+  // Now the trace names a file that the user has never chosen to run.
   renameSync(join(folder, 'app.mjs'), join(folder, 'other.mjs'));
   symlinkSync('other.mjs', join(folder, 'app.mjs'));
   for (const command of ['replay', 'shrink', 'trace refresh', 'trace export -f vitest']) {

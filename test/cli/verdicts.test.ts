@@ -1,4 +1,4 @@
-/** Verdicts of runs of somebody's own protocol: what is judged, when, and who is named. */
+/** Verdicts for a user's protocol: what is checked, when, and which node is named. */
 import { writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { describe, expect, test } from 'vitest';
@@ -12,17 +12,19 @@ function file(name: string, text: string): string {
   return path;
 }
 
-const nobody = `{ role: 'guest', epoch: 0, leads: false, leader: null,
+const observation = `{ role: 'guest', epoch: 0, leads: false, leader: null,
   decided: 0, applied: 0, log: null }`;
 
-/** Guests with a seat each; `parts` are the protocol's, `monitor` that of its one invariant. */
+/**
+ * A protocol of guests with a seat each. `parts` extends it, and `monitor` defines its invariant.
+ */
 function guests(name: string, parts: string, monitor: string, more = ''): string {
   file(
     `${name}.mjs`,
     `export const protocol = {
   name: 'guests', paper: 'an example', durable: ['seat'],
   onMessage: {}, onTimer: {}, onRequest() {},
-  observe: () => (${nobody}), ${parts} };
+  observe: () => (${observation}), ${parts} };
 export const invariants = [{ id: 'guests/rule', title: 'a rule', source: 'an example',
   create: () => ({ afterEvent: () => null, fork() { return this; }, ${monitor} }) }];`,
   );
@@ -57,7 +59,7 @@ describe('an invariant that is false in the first state', () => {
     }`;
   const scenario = guests('crowded', oneSeat, crowded, 'duration: 1s\n');
 
-  test('is violated there, though the first events mend it', async () => {
+  test('is violated there, although the first events restore it', async () => {
     const trace = join(folder, 'crowded.msgpack');
     const result = await ran([scenario, '--out', trace]);
     expect(result).toMatchObject({ outcome: 'failed', code: 1, events: 0 });
@@ -67,7 +69,7 @@ describe('an invariant that is false in the first state', () => {
     expect((await cli(['replay', trace])).code).toBe(0);
   });
 
-  test('is found by a search, and only then no event is needed', async () => {
+  test('is found by a search, with no events', async () => {
     const args = ['search', scenario, '--runs', '3', '--out', `${folder}/`, '--json'];
     const { code, out } = await cli(args);
     expect(code).toBe(1);
@@ -96,12 +98,12 @@ describe('what must hold in the end', () => {
 cluster_config: { nodes: 3 }\nduration: 1s\nseed: 1\n`,
   );
 
-  test('is judged by a run that had its time', async () => {
+  test('is checked in a run that reaches its duration', async () => {
     expect(await ran([scenario, '--no-trace'])).toMatchObject({ outcome: 'passed', code: 0 });
     expect(await ran([hungry, '--no-trace'])).toMatchObject({ outcome: 'failed', code: 1 });
   });
 
-  test('is open in a run that was cut short, which says so', async () => {
+  test('is reported as untested in a run that was cut short', async () => {
     const short = guests('short', eating, fed, 'duration: 1s\nmax_events: 30\n');
     writeFileSync(join(folder, 'short.mjs'), options, { flag: 'a' });
     const { code, out } = await cli(['run', short, '--no-trace', '--quiet']);
@@ -112,7 +114,7 @@ cluster_config: { nodes: 3 }\nduration: 1s\nseed: 1\n`,
     expect(many.out).toContain('2 runs ended without a verdict: seed 1 and seed 2');
   });
 
-  test('is not asked of runs that a search breaks off', async () => {
+  test('is not checked in runs that a search cuts short', async () => {
     const { code, out } = await cli(['search', scenario, '--runs', '20', '--no-color']);
     expect(out).toContain('Unchecked guests/rule (in runs that these bounds cut short)');
     expect(code).toBe(0);
@@ -142,14 +144,14 @@ describe('after a fault', () => {
   });
 });
 
-test('what is expected and has not happened yet is named', async () => {
+test('an expected violation that has not happened yet is named', async () => {
   const more = 'seed: 1\nmax_events: 30\nexpect: { raft/log-matching: violates }\n';
   const { code, out } = await cli([file('yet.yaml', tinyScenario(more)), '--no-trace', '--quiet']);
   expect(out).toContain('after 30 events (max_events) raft/log-matching is still untested');
   expect(code).toBe(3);
 });
 
-test('a run is not passed by an invariant that it never put to the test', async () => {
+test('a run does not pass on an invariant that it never exercised', async () => {
   const more = 'seed: 1\ninvariants: [raft/liveness]\nduration: 50ms\n';
   const text = tinyScenario(more)
     .replace('duration: 5s\n', '')

@@ -130,7 +130,9 @@ function ownFastCheck(): string {
   return `fast-check@${(manifest as { version: string }).version}`;
 }
 
-/** Schism by its path: the public registry may have another package of this name. */
+/**
+ * Installs Schism by its path, because the public registry may have another package with this name.
+ */
 function ownPath(isNpm: boolean): string {
   const place = resolve(fileURLToPath(packageRoot()));
   return isNpm ? `--install-links ${quoted(place)}` : quoted(`file:${place}`);
