@@ -14,7 +14,7 @@ test.for([
   ['a loop', 4, 'setTimeout(spin, 20);\nfunction spin() {\n  let n = 0;\n  for (;;) n++;\n}'],
   ['promises', 3, 'const later = async () => {\n  for (;;)\n    await null;\n};\nvoid later();'],
   ['ticks', 2, 'const again = () => {\n  process.nextTick(again);\n};\nagain();'],
-] as const)('%s without an end is told by its line, and the next run is as usual', async (one) => {
+] as const)('an infinite loop (%s) is reported by line; the next run works', async (one) => {
   const [, line, text] = one;
   const endless = runPrograms({ calm, endless: text });
   await expect(endless).rejects.toThrow(
