@@ -83,15 +83,15 @@ export class Connection {
     const [sender, receiver] = this.sides(stream.up);
     const sent: InFlight = { chunk, messages: [], answered: [] };
     sender.inFlight.push(sent);
-    for (const saying of (items ?? []).flatMap((item) => this.decode(item, stream.up))) {
+    for (const decoded of (items ?? []).flatMap((item) => this.decode(item, stream.up))) {
       sender.activeAt = this.timeline.now;
-      const request = saying.part === 'answer' ? this.unanswered.shift() : undefined;
+      const request = decoded.part === 'answer' ? this.unanswered.shift() : undefined;
       if (request !== undefined) {
-        request.reply = saying;
+        request.reply = decoded;
         sent.answered.push(request);
         continue;
       }
-      const exchange = new Exchange(this.timeline, sender.node, receiver.node, saying);
+      const exchange = new Exchange(this.timeline, sender.node, receiver.node, decoded);
       this.exchanges.push(exchange);
       sent.messages.push(exchange);
       if (exchange.isRequest) this.unanswered.push(exchange);
@@ -222,7 +222,7 @@ export class Connection {
       this.notice.text = `${client} learns that its connection to ${server} is reset`;
     }
     // A client that disconnects from Postgres outside a transaction is routine.
-    const isDone = exchanges.at(-1)?.saying.statement?.keepsOpen === false;
+    const isDone = exchanges.at(-1)?.decoded.statement?.keepsOpen === false;
     if (isDone && !isHang && closing?.nodes[0] === this.client.node) closing.text = '';
     // HTTP opens and closes connections all the time. That matters if it cuts off a request, or a
     // response that comes in pieces.

@@ -14,7 +14,7 @@ export class Exchange {
   readonly from: number;
   readonly to: number;
   readonly line: Line;
-  readonly saying: DecodedMessage;
+  readonly decoded: DecodedMessage;
   readonly sentAt: number;
   /** What the server replied, whether or not the client got it. */
   reply: DecodedMessage | null = null;
@@ -28,19 +28,19 @@ export class Exchange {
   private answeredAt: number | null = null;
   private failure: string | null = null;
 
-  constructor(timeline: Timeline, from: number, to: number, saying: DecodedMessage) {
+  constructor(timeline: Timeline, from: number, to: number, decoded: DecodedMessage) {
     this.timeline = timeline;
     this.from = from;
     this.to = to;
-    this.saying = saying;
-    this.text = saying.text();
+    this.decoded = decoded;
+    this.text = decoded.text();
     this.sentAt = timeline.now;
     this.events = { sent: timeline.event };
-    this.line = timeline.add('message', [from, to], saying.isRoutine === true ? '' : this.text);
+    this.line = timeline.add('message', [from, to], decoded.isRoutine === true ? '' : this.text);
   }
 
   get isRequest(): boolean {
-    return this.saying.part === 'ask';
+    return this.decoded.part === 'ask';
   }
   /** Whether the sender has neither a reply nor an error. */
   get isOpen(): boolean {
@@ -56,9 +56,9 @@ export class Exchange {
   arrive(): void {
     const { timeline, from, to } = this;
     this.hasArrived = true;
-    if (this.saying.isRoutine === true) return;
+    if (this.decoded.isRoutine === true) return;
     // What an SQL statement sees depends on when the server gets it.
-    if (this.saying.statement !== undefined) timeline.move(this.line);
+    if (this.decoded.statement !== undefined) timeline.move(this.line);
     else if (timeline.now - this.sentAt >= LATE_US || this.failure !== null) {
       this.arrival = timeline.add('message', [to, from], this.text);
     } else timeline.receive(this.line, to);
@@ -81,10 +81,10 @@ export class Exchange {
     const isLost = this.isRequest ? this.answeredAt === null : !this.hasArrived;
     const isLate = (this.answeredAt ?? sentAt) - sentAt >= LATE_US;
     // Redis clients expect these errors: they ignore one, and send the script after the other.
-    const isExpected = this.saying.name === 'CLIENT' || reply?.text().startsWith('NOSCRIPT ');
+    const isExpected = this.decoded.name === 'CLIENT' || reply?.text().startsWith('NOSCRIPT ');
     const isRefused = this.hasFailed && (isLost || isExpected !== true);
     line.isTrouble = isRefused || isLate || (isLost && !line.isUnfinished);
-    if (!line.isTrouble && (this.saying.isRoutine === true || (isExpected === true && !isLost))) {
+    if (!line.isTrouble && (this.decoded.isRoutine === true || (isExpected === true && !isLost))) {
       line.text = '';
       return;
     }
@@ -114,7 +114,7 @@ export class Exchange {
       return reply === undefined ? ': no reply yet' : `: ${reply} (reply in flight)`;
     }
     const seen = `: ${failure ?? `no reply in ${ms(this.timeline.now - sentAt)}`}`;
-    if (this.arrival !== null || this.saying.name === 'Connect') return seen;
+    if (this.arrival !== null || this.decoded.name === 'Connect') return seen;
     if (!this.hasArrived) return `${seen} (${server} did not receive it)`;
     if (reply === undefined) return `${seen} (${server} received it and did not reply)`;
     return `${seen} (${server} handled it, but the reply was not received: ${reply})`;

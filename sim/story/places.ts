@@ -59,7 +59,7 @@ export function waitTexts(
       const halfOpen = connection.halfOpenText();
       if (halfOpen !== null) return [`${halfOpen}${used}`];
       if (request === undefined || place === undefined) return [];
-      return [`${id} has no reply to ${request.saying.text()} on its connection${used}`];
+      return [`${id} has no reply to ${request.decoded.text()} on its connection${used}`];
     });
     return [...awaits.slice(0, MOST_WAITS), ...stuck.slice(0, MOST_WAITS)];
   });

@@ -14,7 +14,7 @@ export function tallyLines(
   exchanges: readonly Exchange[],
   { errorExits, restarts }: Tally,
 ): string[] {
-  const sent = exchanges.filter(({ saying }) => saying.isRoutine !== true);
+  const sent = exchanges.filter(({ decoded }) => decoded.isRoutine !== true);
   const failed = exchanges.filter((one) => one.isRequest && one.hasFailed && one.line.text !== '');
   return [...new Set(programs)].map((program) => {
     const part = (nodes: readonly number[], text: (n: number) => string) => {

@@ -24,8 +24,8 @@ export class Traffic {
     const { stream, datagram } = payload as Message;
     if (datagram !== undefined) {
       const text = () => `UDP :${datagram.port} ${shortText(datagram.data, 100)}`;
-      const saying = { name: 'Datagram', words: '', text, part: 'notice' } as const;
-      this.datagrams.set(payload as Message, new Exchange(this.timeline, from, to, saying));
+      const decoded = { name: 'Datagram', words: '', text, part: 'notice' } as const;
+      this.datagrams.set(payload as Message, new Exchange(this.timeline, from, to, decoded));
     }
     if (stream === undefined) return;
     if (stream.up && !this.connections.has(stream.key)) {

@@ -52,7 +52,7 @@ export class Issuers {
     const uses = groupBy([...found], ([, callers]) => callers[0]);
     for (const same of uses.values()) {
       // A line that issues several statements for several callers is a helper.
-      const texts = new Set(same.map(([{ saying }]) => saying.statement?.text));
+      const texts = new Set(same.map(([{ decoded }]) => decoded.statement?.text));
       const outer = new Set(same.flatMap(([, callers]) => callers[1] ?? []));
       const isHelper = texts.size > 1 && outer.size > 1;
       for (const [{ line }, [place = '', caller = place]] of same) {

@@ -16,7 +16,7 @@ interface Run {
 }
 
 export const statementsOf = ({ exchanges }: Connection): Exchange[] =>
-  exchanges.filter(({ saying }) => saying.statement !== undefined);
+  exchanges.filter(({ decoded }) => decoded.statement !== undefined);
 
 /** A read sees the database as of its start. Locks are taken, and commits seen, at the end. */
 const actsAtItsEnd = ({ summary, keepsOpen }: Statement): boolean =>
@@ -42,7 +42,7 @@ export class SqlLines {
     if (found) this.connections.set(key, found);
     const exchange = this.connections
       .get(key)
-      ?.exchanges.findLast(({ saying }) => saying.statement?.statement === logged.statement);
+      ?.exchanges.findLast(({ decoded }) => decoded.statement?.statement === logged.statement);
     if (exchange === undefined) return;
     const { line, from, to } = exchange;
     const run = this.runs.get(exchange) ?? { holders: new Set(), waitsSince: null, end: null };
@@ -70,9 +70,9 @@ export class SqlLines {
     for (const connection of labels.keys()) {
       let open: Transaction | null = null;
       for (const exchange of statementsOf(connection)) {
-        const { line, saying, reply, to: server } = exchange;
+        const { line, decoded, reply, to: server } = exchange;
         const end = this.runs.get(exchange)?.end ?? line;
-        const keepsOpen = saying.statement?.keepsOpen === true;
+        const keepsOpen = decoded.statement?.keepsOpen === true;
         const isOverlapped = (nextOrder.get(line.order) ?? Infinity) < end.order;
         this.reword(exchange, connection, labels, open === null && !keepsOpen && isOverlapped);
         if (open === null) {
@@ -85,7 +85,7 @@ export class SqlLines {
         }
         open.to = keepsOpen && connection.endedAt === Infinity ? Infinity : end.order;
         open.writes ||= /\b(?:insert|update|delete|merge|create|alter|drop)\b/i.test(
-          `${saying.text()} ${reply?.text()}`,
+          `${decoded.text()} ${reply?.text()}`,
         );
         if (!keepsOpen) open = null;
       }
@@ -120,13 +120,13 @@ export class SqlLines {
     labels: ReadonlyMap<Connection, string>,
     isOverlapped: boolean,
   ): void {
-    const { line, saying, to } = exchange;
+    const { line, decoded, to } = exchange;
     const { holders, waitsSince = null, end = null } = this.runs.get(exchange) ?? {};
     const [label, server] = [labels.get(connection), this.timeline.name(to)];
-    const head = `${label} → ${server} ${saying.text()}`;
+    const head = `${label} → ${server} ${decoded.text()}`;
     let outcome = exchange.outcome(server);
     if (waitsSince === null) {
-      const echo = `: ${saying.text().split(/[ ;]/, 1)[0]?.toUpperCase()}`;
+      const echo = `: ${decoded.text().split(/[ ;]/, 1)[0]?.toUpperCase()}`;
       if (outcome === echo) outcome = '';
       const until = isOverlapped && end !== null ? ` (runs until ${ms(end.at)})` : '';
       line.text = `${head}${outcome}${until}`;
