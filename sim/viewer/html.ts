@@ -1,4 +1,4 @@
-/** Writes pages: the built viewer with traces put into it. */
+/** Writes HTML reports: the built viewer with traces embedded. */
 import { existsSync, readFileSync } from 'node:fs';
 import { basename } from 'node:path';
 import { fileURLToPath } from 'node:url';
@@ -18,7 +18,7 @@ export const isBuilt = (): boolean => existsSync(bundlePath());
 
 const EMPTY = /(<script id="schism-source" type="application\/json">)\s*null\s*(<\/script>)/;
 
-/** The page with something to show. Throws when it was not built. */
+/** Embeds `source` in the viewer. Throws if the viewer has not been built. */
 export function pageOf(source: PageSource): string {
   const page = readFileSync(bundlePath(), 'utf8');
   const masked = source.story ? { ...source, story: maskedValue(source.story) } : source;
@@ -27,11 +27,11 @@ export function pageOf(source: PageSource): string {
   return page.replace(EMPTY, (_all, open: string, close: string) => `${open}${json}${close}`);
 }
 
-/** A trace as it is put into a page: what can be used of it, packed, then gzip, then base64. */
+/** Prepares a trace for embedding: takes its usable part, packs it, and applies gzip and base64. */
 export function embedded(path: string, bytes: Uint8Array, opened = openStore(bytes)): PageTrace {
   const { store, problem } = opened;
   const held = store === null ? bytes : packTrace(maskedTrace(lastEvents(store.bytes)));
-  // Loaded only now: most starts do without it.
+  // Loaded lazily, because most commands do not need it.
   const { gzipSync } = process.getBuiltinModule('node:zlib');
   const data = gzipSync(held, { level: 9 }).toString('base64');
   return { name: basename(path), data, isChecked: store !== null, ...(problem && { problem }) };

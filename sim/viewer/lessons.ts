@@ -1,4 +1,4 @@
-/** Lessons: scenarios that teach. Their moments are bound to events by running them. */
+/** Lessons are scenarios that teach. Running one finds the event of each of its beats. */
 import type { World, WorldView } from '../engine/index.ts';
 import { awaitCondition, holds, type Condition, type Wait } from '../faults/index.ts';
 import { catalogue, scenarioFiles } from '../registry/index.ts';
@@ -11,7 +11,7 @@ import type { PlayedLesson } from './model/lesson.ts';
 type Lesson = NonNullable<Scenario['lesson']>;
 
 export interface LessonEntry {
-  /** The scenario's: `raft/figure-8`. */
+  /** The scenario's id, such as `raft/figure-8`. */
   readonly id: string;
   readonly text: string;
   readonly name: string;
@@ -29,7 +29,7 @@ export interface Played {
 
 const levels = ['intro', 'core', 'deep'] as const;
 
-/** All lessons below a folder, from intro to deep, each behind those that it needs. */
+/** All lessons in a folder, from intro to deep, each after its prerequisites. */
 export async function lessonsIn(folder: string): Promise<LessonEntry[]> {
   const found: LessonEntry[] = [];
   for (const { id, text } of scenarioFiles(folder)) {
@@ -42,7 +42,7 @@ export async function lessonsIn(folder: string): Promise<LessonEntry[]> {
   return levels.flatMap((level) => inOrder(found.filter(({ lesson }) => lesson.level === level)));
 }
 
-/** Those that go on from others come first, then those that begin with something new. */
+/** Lessons with prerequisites come first, then those that start a new topic. */
 function inOrder(lessons: readonly LessonEntry[]): LessonEntry[] {
   const ordered = new Set<LessonEntry>();
   const begins = ({ lesson }: LessonEntry) => lesson.needs.length === 0;
@@ -56,7 +56,7 @@ function inOrder(lessons: readonly LessonEntry[]): LessonEntry[] {
   return [...ordered];
 }
 
-/** Runs a lesson's scenario with its own seed, and finds the events of its moments. */
+/** Runs a lesson's scenario with its own seed, and finds the event of each beat. */
 export async function play(entry: LessonEntry): Promise<Played> {
   const { id, text, lesson } = entry;
   const file = `${id.replace(/^.*\//, '')}.yaml`;
@@ -95,7 +95,7 @@ export async function play(entry: LessonEntry): Promise<Played> {
   return { entry, lesson: played, bytes: joinParts(parts), events: run.events };
 }
 
-/** Waits for one condition after the other, each from the moment at which the one before held. */
+/** Waits for the conditions in order, each from the event at which the previous one held. */
 class Binding implements RunObserver {
   readonly events: number[] = [];
   private readonly conditions: readonly Condition[];
@@ -110,7 +110,7 @@ class Binding implements RunObserver {
   }
 
   afterEvent(view: WorldView, { event, index }: Parameters<RunObserver['afterEvent']>[1]): void {
-    // The engine hands out the world itself.
+    // The view that the engine passes is the world itself.
     const world = view as World;
     for (;;) {
       const condition = this.conditions[this.events.length];
@@ -118,7 +118,7 @@ class Binding implements RunObserver {
       if (!holds(world, condition, this.wait, event.actor)) return;
       this.events.push(index);
       this.await(world);
-      // Two moments may fall together, but a new leader is only new once.
+      // Two beats may share an event, but one election satisfies only one `leader-elected`.
       if (this.conditions[this.events.length]?.type === 'leader-elected') return;
     }
   }
@@ -131,7 +131,7 @@ class Binding implements RunObserver {
 
 function conditionOf(text: string): Condition {
   const parsed = parseCondition(text);
-  // The scenario has passed its checks.
+  // Unreachable: the scenario has been validated.
   if (typeof parsed === 'string') throw new Error(parsed);
   return parsed;
 }

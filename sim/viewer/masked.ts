@@ -3,7 +3,7 @@ import { mayHaveSecrets, secretMask } from '../io/index.ts';
 import { frame, frameHead, joinParts, magic, traceDecoder, traceEncoder } from '../trace/index.ts';
 import { walkFrames } from './model/frames.ts';
 
-/** The value with each of its texts masked; the same object if none of them changes. */
+/** Masks every string in a value. Returns the same object if nothing changes. */
 export function maskedValue<T>(value: T, mask = secretMask()): T {
   if (typeof value === 'string') return mask(value) as T;
   if (typeof value !== 'object' || value === null || ArrayBuffer.isView(value)) return value;
@@ -13,7 +13,7 @@ export function maskedValue<T>(value: T, mask = secretMask()): T {
   return (Array.isArray(value) ? masked.map(([, one]) => one) : Object.fromEntries(masked)) as T;
 }
 
-/** A sound trace. Frames without a secret keep their bytes. */
+/** The trace must be valid. Frames without a secret keep their bytes. */
 export function maskedTrace(bytes: Uint8Array): Uint8Array {
   const mask = secretMask();
   const parts = walkFrames(bytes).frames.map(({ type, start, end }) => {

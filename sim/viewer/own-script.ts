@@ -1,24 +1,26 @@
-/** A user's own protocol as a script for a page: so that its runs can be forked there, too. */
+/** Bundles a user's own protocol into a script, so that the page can fork its runs. */
 import { createRequire } from 'node:module';
 import { resolve } from 'node:path';
 import { pathToFileURL } from 'node:url';
 import { isCore } from '../compiled/index.ts';
 
-/** What of esbuild is used: Schism does not depend on it, projects in TypeScript mostly have it. */
+/**
+ * The part of esbuild that is used. Schism does not depend on it, but most TypeScript projects do.
+ */
 interface Bundler {
   build(options: object): Promise<{ readonly outputFiles: readonly { readonly text: string }[] }>;
 }
 
 export interface OwnScript {
-  /** Null when the page has to do without. */
+  /** Null if the protocol could not be bundled. */
   readonly script: string | null;
-  /** Why; '' when there is nothing to say. */
+  /** Why `script` is null; otherwise empty. */
   readonly note: string;
 }
 
 /**
- * The module `name` (a scenario's `protocol: ./lock.ts`, from the present folder) in one script
- * that hands it to page and worker (`model/own-module.ts`).
+ * Bundles the module `name` (a scenario's `protocol: ./lock.ts`, relative to the working directory)
+ * into one script that exposes it to the page and the worker (`model/own-module.ts`).
  */
 export async function ownScript(name: string): Promise<OwnScript> {
   const path = resolve(name);
@@ -52,10 +54,10 @@ export async function ownScript(name: string): Promise<OwnScript> {
 }
 
 function without(why: string): OwnScript {
-  return { script: null, note: `${why}: the page shows its runs, but cannot fork them` };
+  return { script: null, note: `${why}: the viewer shows its runs, but cannot fork them` };
 }
 
-/** That of the user's project, else of the packages beside Schism. */
+/** Looks for esbuild in the user's project, then beside Schism. */
 async function findBundler(path: string): Promise<Bundler | null> {
   for (const from of [path, import.meta.filename]) {
     try {

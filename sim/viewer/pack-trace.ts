@@ -12,12 +12,12 @@ import {
 import { packedEvents, walkFrames } from './model/frames.ts';
 import { packBlock, unpackBlock, type PackedBlock } from './model/packed/pack.ts';
 
-/** One snapshot in so many is kept; the page makes the others when it has come that far. */
+/** One snapshot in this many is kept. The page recomputes the others while it scans. */
 const APART = 40;
 
 /**
- * A sound trace in a fifth to a tenth of its bytes. One whose events would not come back
- * byte for byte, such as one with its fields in another order than ours, stays as it is.
+ * Packs a valid trace into a fifth to a tenth of its size. Returns the trace unchanged if its
+ * events would not unpack byte for byte, for example because their fields are in another order.
  */
 export function packTrace(bytes: Uint8Array): Uint8Array {
   const { frames } = walkFrames(bytes);
@@ -35,7 +35,7 @@ export function packTrace(bytes: Uint8Array): Uint8Array {
   }
   return joinParts(parts);
 
-  // The last one, because a page opens at the violation, and that is the end.
+  // Keep the last snapshot, because a page opens at the violation, which is at the end.
   function isKept(number: number, i: number): boolean {
     return number % APART === 0 || i === lastSnapshot;
   }

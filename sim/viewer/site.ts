@@ -1,4 +1,4 @@
-/** The site of all lessons: pages that any web server can serve, or that are opened from a disk. */
+/** The static site of all lessons. It works from any web server and from disk. */
 import { escapeHtml } from '../engine/index.ts';
 import { embedded, pageOf } from './html.ts';
 import type { Played } from './lessons.ts';
@@ -7,12 +7,12 @@ import { openStore } from './model/store.ts';
 import { thumbnail } from './thumbnail.ts';
 
 export interface SiteFile {
-  /** From the site's folder. */
+  /** Relative to the site's folder. */
   readonly path: string;
   readonly text: string;
 }
 
-/** The page of one lesson; `around`: the list that it is in, and the lesson behind it. */
+/** The page of one lesson. `around` links to the list of lessons and to the next lesson. */
 export function lessonPage(
   { entry, lesson, bytes }: Played,
   around: Pick<PageSource, 'index' | 'next'> = {},
@@ -37,9 +37,9 @@ function pathOf({ entry }: Played): string {
 }
 
 const LEVELS = {
-  intro: ['First steps', 'No knowledge needed but that messages take time and machines fail.'],
-  core: ['How protocols break', 'One rule is left out each time, and you see what it was for.'],
-  deep: ['For those who build one', 'Errors that were found years after the paper.'],
+  intro: ['First steps', 'You only need to know that messages take time and machines fail.'],
+  core: ['How protocols break', 'Each lesson removes one rule and shows why it is needed.'],
+  deep: ['For implementers', 'Bugs that were found years after the paper.'],
 } as const;
 
 function indexPage(all: readonly Played[]): string {
@@ -66,13 +66,13 @@ function indexPage(all: readonly Played[]): string {
 <header>
 <h1>Watch protocols break</h1>
 <p class="lead">${all.length} short runs of distributed protocols. You guess what will happen; then
-you follow every message, and see what every machine knows; then you change a rule, and watch
+you follow every message, and see the state of every node; then you change a rule, and watch
 another outcome.</p>
-${first === undefined ? '' : `<a class="begin" href="${pathOf(first)}">Begin with the first →</a>`}
+${first === undefined ? '' : `<a class="begin" href="${pathOf(first)}">Start with the first lesson →</a>`}
 </header>
 ${sections.join('\n')}
 <footer>
-<p>Made with Schism, a deterministic simulator: the same seed is the same run, everywhere. Each
+<p>Made with Schism, a deterministic simulator: the same seed gives the same run everywhere. Each
 page runs by itself: no account, no server.</p>
 </footer>
 </main>
@@ -82,7 +82,7 @@ page runs by itself: no account, no server.</p>
 `;
 }
 
-/** Nothing here tells how a lesson ends. */
+/** A card must not reveal how its lesson ends. */
 function card(played: Played, number: number): string {
   const { entry, lesson } = played;
   const minutes = lesson.minutes === null ? '' : ` · ${lesson.minutes} min`;
@@ -96,7 +96,7 @@ ${store === null ? '' : thumbnail(store)}
 </a></li>`;
 }
 
-/** The pages of lessons remember who has come to their end (`page/lesson-state.ts`). */
+/** Marks finished lessons, which `page/lesson-state.ts` records in local storage. */
 const MARK_DONE = `
 function mark() {
   for (const link of document.querySelectorAll('[data-lesson]')) {

@@ -9,8 +9,8 @@ const HEIGHT = 84;
 const EDGE = 8;
 
 /**
- * SVG in the colours of the page around it (`--line`, `--ink`, `--bad`); for few events. What the
- * run comes to is not in it.
+ * An SVG for a short run, in the surrounding page's colours (`--line`, `--ink`, `--bad`). It does
+ * not reveal the outcome.
  */
 export function thumbnail(store: Store): string {
   const { columns, count, first, header, gathered } = store;

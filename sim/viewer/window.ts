@@ -1,13 +1,13 @@
-/** Cuts the end out of a long trace: what a page holds when the whole would be too large. */
+/** Keeps only the end of a trace that is too long to embed in a page. */
 import { frameHead, FrameType, joinParts, magic } from '../trace/index.ts';
 import { walkFrames } from './model/frames.ts';
 
-/** So many events are put into a page; of longer runs the last ones. */
+/** The maximum number of embedded events. */
 const EMBEDDED = 300_000;
 
 /**
- * The last `most` events of a trace (in whole blocks of 500), with the snapshot before them; the
- * trace itself when it is short enough. The bytes are those of a store.
+ * The last `most` events of a trace (in whole blocks of 500), with the snapshot before them. A
+ * shorter trace is returned unchanged. The bytes must come from a `Store`.
  */
 export function lastEvents(bytes: Uint8Array, most = EMBEDDED): Uint8Array {
   const { frames } = walkFrames(bytes);

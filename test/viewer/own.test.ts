@@ -61,7 +61,7 @@ test('with its module a page forks the run of a user, and shows it by its own pa
 test('a module that is not there is said, and the page does without', async () => {
   const { script, note } = await ownScript('./no-such-protocol.ts');
   expect(script).toBeNull();
-  expect(note).toMatch(/no-such-protocol\.ts cannot be bundled: .*the page shows its runs, but/);
+  expect(note).toMatch(/no-such-protocol\.ts cannot be bundled: .*the viewer shows its runs, but/);
 });
 
 if (chromiumPath === null) console.log(missing);

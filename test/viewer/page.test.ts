@@ -112,7 +112,7 @@ describe.skipIf(chromiumPath === null)('the page', () => {
     const told = (await page.textContent('#panel')) ?? '';
     expect(told).toMatch(/270\.595ms at n2, 6\.534ms after it was sent in 0 n1 election/);
     expect(told).toMatch(/Sent together with it2 n3 ← n1 RequestVote/);
-    expect(told).toMatch(/What it carries, \d+ bytes/);
+    expect(told).toMatch(/Payload, \d+ bytes/);
     expect(complaints).toEqual([]);
     await page.close();
   });
@@ -130,7 +130,7 @@ describe.skipIf(chromiumPath === null)('the page', () => {
 
   test('plays to the end and stops there', async () => {
     const { page } = await open(written('play', [violated]));
-    await page.selectOption('[aria-label="how fast it plays"]', '20');
+    await page.selectOption('[aria-label="playback speed"]', '20');
     await page.focus('[role=grid]');
     await page.keyboard.press('Home');
     await page.keyboard.press('p');
@@ -190,7 +190,7 @@ describe.skipIf(chromiumPath === null)('the page', () => {
     expect(await step(page)).toBe(at);
     await page.fill('#until', 'n1.role = emperor');
     await page.keyboard.press('Enter');
-    expect(await page.textContent('.notice')).toContain('does not come true');
+    expect(await page.textContent('.notice')).toContain('does not become true');
     await page.close();
   });
 
@@ -204,7 +204,7 @@ describe.skipIf(chromiumPath === null)('the page', () => {
     const text = await page.textContent('#forked');
     expect(text).toContain('✓ no invariant is violated');
     expect(await page.locator('[role=grid]').count()).toBe(2);
-    expect(await page.textContent('.banner >> nth=0')).toContain('The runs part at step');
+    expect(await page.textContent('.banner >> nth=0')).toContain('The runs diverge at step');
     const hash = /hash ([0-9a-f]{16})/.exec(text ?? '')?.[1];
     const files = { trace: join(folder, 'fork.msgpack'), yaml: join(folder, 'fork.yaml') };
     for (const [name, path] of Object.entries(files)) {
@@ -226,7 +226,9 @@ describe.skipIf(chromiumPath === null)('the page', () => {
     expect(await page.textContent('.banner >> nth=0')).toContain('step 35');
     expect(await page.getAttribute('#rows-1 [aria-selected=true]', 'id')).toBe('row-1-34');
     await page.click('#tab-state');
-    expect(await page.textContent('#panel')).toContain('All nodes know the same in both runs.');
+    expect(await page.textContent('#panel')).toContain(
+      'All nodes have the same state in both runs.',
+    );
     await page.focus('#rows-0');
     await page.keyboard.press('Home');
     await page.keyboard.press('j');
@@ -237,7 +239,7 @@ describe.skipIf(chromiumPath === null)('the page', () => {
     const alone = await page.locator('#rows-1 [aria-selected=true]').getAttribute('aria-label');
     expect(alone).toContain('only in this trace');
     expect(await page.textContent('#panel')).toMatch(
-      /Other than in two-0.msgpack.*n5 commitIndex/s,
+      /Differences from two-0.msgpack.*n5 commitIndex/s,
     );
     expect(complaints).toEqual([]);
     await page.close();

@@ -1,26 +1,26 @@
-/** What somebody changes at a step before the run goes on: edits as plain data. */
+/** The changes that the user makes at a step before the run continues, as plain data. */
 
 export type Edit =
-  /** A message on its way, by its identity. */
+  /** `event` is the identity of a message in flight. */
   | { readonly type: 'drop' | 'duplicate' | 'deliver'; readonly event: string }
-  /** So many microseconds later than it is due. */
+  /** Delivers the message `byUs` microseconds later than it is due. */
   | { readonly type: 'delay'; readonly event: string; readonly byUs: number }
   | { readonly type: 'crash' | 'restart' | 'pause' | 'resume'; readonly node: string }
-  /** Groups of nodes that do not hear one another. */
+  /** A partition: nodes on different sides cannot reach each other. */
   | { readonly type: 'cut'; readonly sides: readonly (readonly string[])[] }
   /** Ends all faults, or only the partitions. */
   | { readonly type: 'heal'; readonly what?: 'partitions' }
   /** A client's command, written as in a schedule: `put x 1`. */
   | { readonly type: 'request'; readonly node: string; readonly command: string };
 
-/** How the run goes on behind the edits. */
+/** How the run continues after the edits. */
 export type Onward =
-  /** In the order of virtual time, with the seed's own draws, to the scenario's end. */
+  /** In virtual-time order, with the seed's random values, until the scenario ends. */
   | 'run'
-  /** By the names of the events that came next, as far as they still can happen; then it ends. */
+  /** With the original run's next events, matched by name, as far as they are still possible. */
   | 'follow';
 
-/** For people: `drop n2<-n1 AppendEntries`. */
+/** For example `drop n2<-n1 AppendEntries`. */
 export function editText(edit: Edit): string {
   switch (edit.type) {
     case 'drop':
@@ -30,7 +30,7 @@ export function editText(edit: Edit): string {
     case 'delay':
       return `delay ${withoutHash(edit.event)} by ${edit.byUs / 1000} ms`;
     case 'cut':
-      return `cut ${edit.sides.map((side) => side.join(' ')).join(' | ')}`;
+      return `partition ${edit.sides.map((side) => side.join(' ')).join(' | ')}`;
     case 'heal':
       return `heal ${edit.what ?? 'all'}`;
     case 'request':

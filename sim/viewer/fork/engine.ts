@@ -1,4 +1,4 @@
-/** Opens scenarios in the page: with the protocols that the page was built with. */
+/** Loads scenarios in the browser, using the protocols that are bundled into the page. */
 import { assert, valueOf, type DrawKey, type Strategy } from '../../engine/index.ts';
 import type { RequestFault } from '../../faults/index.ts';
 import { catalogue, entryOf, withStateMachine } from '../../registry/index.ts';
@@ -13,7 +13,7 @@ import { prepare, type Catalogue, type Prepared } from '../../scenario/index.ts'
 import type { TraceHeader } from '../../trace/index.ts';
 import { ownModuleOf } from '../model/own-module.ts';
 
-/** A scenario that is ready to run, or a sentence why it cannot. */
+/** Returns a scenario that is ready to run, or an error message. */
 export function prepareText(text: string, file: string, seed: string): Prepared | string {
   const known = catalogueIn(text);
   if (typeof known === 'string') return known;
@@ -22,7 +22,7 @@ export function prepareText(text: string, file: string, seed: string): Prepared 
   return prepare(loaded.scenario, { seed, catalogue: known });
 }
 
-/** With the user's own protocol, if the page was built with it. */
+/** The catalogue, including the user's own protocol if the page was built with it. */
 function catalogueIn(text: string): Catalogue | string {
   const machine = stateMachineIn(text);
   const name = moduleNamedIn(text) ?? machine;
@@ -30,8 +30,8 @@ function catalogueIn(text: string): Catalogue | string {
   const module = ownModuleOf(name);
   if (module === null) {
     return (
-      `this page was built without the module ${name}: its runs can be looked at here, but not ` +
-      'changed. "schism view", where the module is, builds a page with it if esbuild is installed'
+      `this page was built without the module ${name}: you can view its runs here, but not ` +
+      'change them. To include the module, install esbuild and run "schism view" in its project'
     );
   }
   if (name === machine) return withStateMachine(catalogue, name, module.exported);
@@ -40,7 +40,7 @@ function catalogueIn(text: string): Catalogue | string {
   return { ...catalogue, protocols: new Map([...catalogue.protocols, [name, entry]]) };
 }
 
-/** The fault for `put x 1` at a node, checked like a step of a schedule; or what is wrong. */
+/** Builds the fault for a request such as `put x 1`, or returns an error message. */
 export function parseRequest(
   header: TraceHeader,
   node: string,
@@ -57,7 +57,7 @@ export function parseRequest(
   return step.fault;
 }
 
-/** The scenario's text with other values at its top. */
+/** Replaces top-level fields in the scenario's text. */
 export function rewritten(text: string, fields: Readonly<Record<string, unknown>>): string {
   return editScenario(
     text,
@@ -65,7 +65,7 @@ export function rewritten(text: string, fields: Readonly<Record<string, unknown>
   );
 }
 
-/** Gives the draws that a trace knows, and the seed's own for all others. */
+/** A strategy that returns the random values recorded in a trace, and the seed's for all others. */
 export function knownDraws(
   order: Strategy['order'],
   known: ReadonlyMap<DrawKey, number>,

@@ -1,4 +1,6 @@
-/** "Fork from here": the run up to a step, some edits, and the same seed from there on. */
+/**
+ * "Fork from here": replays a run up to a step, applies edits, and continues with the same seed.
+ */
 import { findPending, World } from '../../engine/index.ts';
 import type { EndReason, FaultAction, PendingEvent, Violation } from '../../engine/index.ts';
 import type { Prepared } from '../../scenario/index.ts';
@@ -19,7 +21,7 @@ import { knownDraws, parseRequest, prepareText, rewritten } from './engine.ts';
 import type { ForkDone, ForkRequest, RunRequest, WorkerAnswer, WorkerRequest } from './request.ts';
 import { ScriptNotes } from './script.ts';
 
-/** Does what the page asks. `version`: of the engine in this page. Never throws. */
+/** Handles a request from the page. `version` is that of the bundled engine. Never throws. */
 export function answer(request: WorkerRequest, version: string): WorkerAnswer {
   try {
     return request.type === 'run' ? rerun(request, version) : fork(request, version);
@@ -38,7 +40,7 @@ function rerun({ text, file, seed }: RunRequest, version: string): WorkerAnswer 
   const run = runScenario(prepared, { record: { about, sink } });
   const { hash, events, violation, script } = run;
   const reason = script === null ? '' : `step ${script.step + 1} of the schedule: ${script.reason}`;
-  // An edit may take away what the schedule waits for: the run is shown as far as it came.
+  // An edit may remove an event that the schedule waits for. Show the run up to that point.
   if (script !== null && events === 0) return failed(reason);
   const notes = script === null ? [] : [`The run ends at ${reason}`];
   const bytes = joinParts(parts);
@@ -79,19 +81,19 @@ function fork(request: ForkRequest, version: string): WorkerAnswer {
 }
 
 const steered =
-  'a search chose durations in this run that its seed does not explain: it cannot be written as ' +
-  'a scenario, only as a trace';
+  'a search chose durations in this run that do not follow from its seed, so it can be saved ' +
+  'only as a trace, not as a scenario';
 
 function versionsDiffer(event: string, made: string, here: string): string {
   const reason = made === here ? '' : ` (it was made by version ${made}, this page is ${here})`;
-  return `the run cannot be repeated here: ${event} is not pending${reason}`;
+  return `the run cannot be replayed here: ${event} is not pending${reason}`;
 }
 
 const WORKLOAD_KEY = /\bk\d+\b/;
 
 type RequestEdit = Extract<Edit, { type: 'request' }>;
 
-/** A world that is led along the old run, and then away from it. */
+/** A world that first replays the original run and then diverges from it. */
 class Branch {
   readonly script = new ScriptNotes();
   private readonly world: World;
@@ -101,7 +103,7 @@ class Branch {
     this.world = world;
   }
 
-  /** Performs the events of the old run by their names; the first that is not there, or null. */
+  /** Replays the original events by name. Returns the first that is not pending, or null. */
   repeat(events: readonly TraceEvent[]): string | null {
     const { world } = this;
     for (const event of events) {
@@ -115,7 +117,7 @@ class Branch {
     return null;
   }
 
-  /** A sentence when an edit cannot be made. */
+  /** Returns an error message if an edit cannot be applied. */
   edit(edits: readonly Edit[], header: TraceHeader): string | null {
     for (const edit of edits) {
       if (this.world.violation !== null) return 'the run has ended at its violation';
@@ -125,7 +127,7 @@ class Branch {
     return null;
   }
 
-  /** Follows names as far as they lead, as a lenient replay does. */
+  /** Replays events by name and skips those that are not pending, like a lenient replay. */
   follow(events: readonly TraceEvent[]): void {
     const { world } = this;
     for (const event of events) {
@@ -140,7 +142,7 @@ class Branch {
     this.script.need();
   }
 
-  /** Goes on in the order of virtual time. */
+  /** Continues in virtual-time order. */
   runOn({ limits }: Prepared): EndReason {
     const { world } = this;
     const last = world.counters.events + limits.maxEvents;
@@ -170,7 +172,8 @@ class Branch {
   private request({ node, command }: RequestEdit, header: TraceHeader): string | null {
     const fault = parseRequest(header, node, command);
     if (typeof fault === 'string') return fault;
-    // No history records this request: a client that read its value would seem to be lied to.
+    // This request is in no history, so a client that read its value would report a false
+    // violation.
     if (header.clients.length > 0 && WORKLOAD_KEY.test(command)) {
       return "the workload's clients check the keys k1, k2, …: use another key, such as x";
     }
@@ -185,7 +188,7 @@ class Branch {
     switch (edit.type) {
       case 'drop':
       case 'duplicate': {
-        if (this.pending(edit.event) === null) return 'it is not on its way at this step';
+        if (this.pending(edit.event) === null) return 'it is not in flight at this step';
         const kind = edit.type === 'drop' ? 'lose' : 'repeat';
         this.fault({ kind, message: edit.event }, world.now);
         return null;
@@ -216,8 +219,8 @@ class Branch {
   }
 
   /**
-   * Delivers what was held back long enough. A trace has no clock of its own between its events,
-   * so a message that is delayed arrives with the first event at or behind its new time.
+   * Delivers delayed messages that are due. A trace has no time between events, so a delayed
+   * message arrives with the first event at or after its new time.
    */
   private release(): void {
     const due = this.delayed.findIndex(({ until }) => until <= this.world.now);
@@ -232,7 +235,7 @@ class Branch {
     if (first !== undefined) this.performHeld(first.event);
   }
 
-  /** Holding moved it to another slot: it is found again by its number. */
+  /** Holding the event moved it to another slot, so look it up by its id. */
   private performHeld({ id }: PendingEvent): void {
     let held: PendingEvent | null = null;
     this.world.schedule.each((event) => {
@@ -269,7 +272,7 @@ class Branch {
   }
 }
 
-/** What a run has not put to the test is unknown. */
+/** An invariant that the run did not test is reported as unknown. */
 function verdicts(world: World) {
   const open = new Set(world.unjudged);
   return verdictsOf(world).map((verdict) =>
@@ -279,7 +282,7 @@ function verdicts(world: World) {
   );
 }
 
-/** The same run as a scenario: its schedule says what the seed alone would not bring about. */
+/** The fork as a scenario. Its schedule lists the events that the seed alone would not produce. */
 function yamlOf(request: ForkRequest, { scenario }: Prepared, script: ScriptNotes): string {
   const { header, onward } = request;
   const isFree = onward === 'run';

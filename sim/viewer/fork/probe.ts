@@ -27,7 +27,7 @@ class Probe {
     this.saved = [this.world.fork()];
   }
 
-  /** Throws when the run does not repeat. */
+  /** Throws if the replay diverges from the trace. */
   read({ events, step }: ProbeRequest): Probed {
     for (const event of events) {
       this.events[event.index] = event;
@@ -51,7 +51,8 @@ class Probe {
     if (pending === null && event.kind === 'fault') {
       pending = world.scheduleFault(Math.max(world.now, event.at), event.payload as FaultAction);
     }
-    if (pending === null) throw new Error(`the run does not repeat at ${identityOf(event)}`);
+    if (pending === null)
+      throw new Error(`the replay diverges from the trace at ${identityOf(event)}`);
     // A schedule may let time pass while it holds an event back.
     world.now = Math.max(world.now, event.at);
     world.perform(pending);

@@ -1,4 +1,4 @@
-/** What the page asks of its worker, and what it is answered: plain data that can be posted. */
+/** The messages between the page and its worker: plain data that can be posted. */
 import type { TraceEvent, TraceHeader, TraceStart } from '../../trace/index.ts';
 import type { Edit, Onward } from './edit.ts';
 
@@ -10,11 +10,11 @@ export interface ForkRequest {
   readonly before: readonly TraceEvent[];
   readonly edits: readonly Edit[];
   readonly onward: Onward;
-  /** What came next; needed to follow it. */
+  /** The original events after the fork. Needed for `follow`. */
   readonly after: readonly TraceEvent[];
 }
 
-/** Runs a scenario as somebody has written it. */
+/** Runs a scenario that the user has edited. */
 export interface RunRequest {
   readonly type: 'run';
   readonly text: string;
@@ -28,11 +28,11 @@ export interface ForkDone {
   readonly bytes: Uint8Array;
   readonly hash: string;
   readonly events: number;
-  /** The violated invariant and what it says; null: none is violated. */
+  /** Null if no invariant is violated. */
   readonly violation: { readonly invariant: string; readonly message: string } | null;
-  /** The same run as a scenario; null where it cannot be written so. */
+  /** The same run as a scenario; null if a scenario cannot express it. */
   readonly yaml: string | null;
-  /** What should be known about it. */
+  /** Notes to show to the user. */
   readonly notes: readonly string[];
 }
 

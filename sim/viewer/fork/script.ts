@@ -1,17 +1,17 @@
-/** Writes down a run as the schedule of a scenario while it is made. */
+/** Records a run, while it executes, as the schedule of a scenario. */
 import { eventIdentity, EventKind } from '../../engine/index.ts';
 import type { FaultAction, PendingEvent, World } from '../../engine/index.ts';
 import { writeFault, type Fault, type WrittenStep } from '../../faults/index.ts';
 
 export class ScriptNotes {
   readonly steps: WrittenStep[] = [];
-  /** Steps from here on happen by themselves when the run goes on freely. */
+  /** Steps from this index on need no schedule: they happen anyway when the run continues. */
   needed = 0;
   private isRequestOpen = false;
 
-  /** An event is about to happen; `isOwn`: nothing would bring it about without the script. */
+  /** Called before each event. `isOwn` means that it happens only because of the script. */
   event(world: World, event: PendingEvent, isOwn: boolean): void {
-    // A step that makes a request also puts it into the node's hands.
+    // A `request` step also delivers the request, so the delivery needs no step of its own.
     const isAnswered = this.isRequestOpen && event.kind === EventKind.request && event.from < 0;
     this.isRequestOpen = false;
     if (isAnswered) return;
@@ -20,7 +20,7 @@ export class ScriptNotes {
     if (isOwn) this.need();
   }
 
-  /** Everything so far has to stand in the script. */
+  /** Marks all steps so far as required in the schedule. */
   need(): void {
     this.needed = this.steps.length;
   }

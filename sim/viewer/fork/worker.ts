@@ -1,9 +1,9 @@
-/** The worker of the page: the engine beside the user interface, so that neither waits. */
+/** The page's web worker. It runs the engine, so that the user interface never blocks. */
 import { answer } from './fork.ts';
 import { probe } from './probe.ts';
 import type { ProbeRequest, WorkerRequest } from './request.ts';
 
-/** As vite's configuration defines it (scripts/build-viewer.mjs). */
+/** Defined by scripts/build-viewer.mjs. */
 declare const SCHISM_VERSION: string;
 
 interface Question {

@@ -1,15 +1,15 @@
-/** Two runs beside one another: which event of one is which event of the other. */
+/** Aligns two runs: matches each event of one with the same event of the other. */
 import type { Store } from './store.ts';
 
 export interface Alignment {
   /** The first index at which they differ; the shorter length when one continues the other. */
   readonly divergence: number;
-  /** By event of the left run: the same one in the right run, or -1. */
+  /** For each event of the left run, the index of its match in the right run, or -1. */
   readonly toRight: Int32Array;
   readonly toLeft: Int32Array;
 }
 
-/** Events are the same when stem and content are, the n-th of one to the n-th of the other. */
+/** Events match if stem and content are equal. The n-th occurrence matches the n-th. */
 export function align(left: Store, right: Store): Alignment {
   const toRight = new Int32Array(left.count).fill(-1);
   const toLeft = new Int32Array(right.count).fill(-1);
@@ -36,7 +36,9 @@ export function align(left: Store, right: Store): Alignment {
   return { divergence, toRight, toLeft };
 }
 
-/** Where the other cursor belongs: at the same event, else at the last one before it that is. */
+/**
+ * The other run's cursor position: the match of this event, or of the last one that has a match.
+ */
 export function follow(map: Int32Array, index: number): number {
   for (let i = Math.min(index, map.length - 1); i >= 0; i--) {
     const match = map[i] as number;

@@ -3,12 +3,12 @@ import { Flag } from './packed/columns.ts';
 import type { Operation } from './gathered.ts';
 import type { Store } from './store.ts';
 
-/** Events that are looked through behind the call. */
+/** How many events after the invocation are searched. */
 const REACH = 3000;
 
 /**
- * The first event that put the answer into a node's table of sessions, whose keys begin with
- * client and number (`c1-7:put`, protocols/common/state-machine.ts); null: there is none.
+ * The first event that stored the result in a node's session table, or null. The table's keys start
+ * with client and sequence number (`c1-7:put`; see protocols/common/state-machine.ts).
  */
 export function appliedAt(store: Store, operation: Operation): number | null {
   const { columns, scanned, header } = store;

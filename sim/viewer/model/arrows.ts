@@ -12,19 +12,19 @@ export interface Arrow {
   readonly from: number;
   readonly to: number;
   readonly type: string;
-  /** `lost`: it arrived at a node that was down. `open`: it was on its way when the run ended. */
+  /** `lost`: it arrived at a node that was down. `open`: it was in flight when the run ended. */
   readonly fate: 'arrived' | 'dropped' | 'lost' | 'open';
-  /** `twin`: it arrived once more. `forged`: a byzantine node put it in another one's place. */
+  /** `twin`: a duplicate. `forged`: a Byzantine node sent it in place of another message. */
   readonly sort: 'plain' | 'twin' | 'forged';
 }
 
 const isMessage = (kind: number) =>
   kind === EventKind.message || kind === EventKind.request || kind === EventKind.response;
 
-/** How far behind the window senders are looked for that reach past it. */
+/** How many events after the window are searched for arrows that cross the whole window. */
 const REACH = 4000;
 
-/** All arrows that touch events of [from, to); `limit` at most. */
+/** The arrows that touch events in [from, to), at most `limit`. */
 export function arrowsIn(
   store: Store,
   effects: Effects,
@@ -44,7 +44,7 @@ export function arrowsIn(
     }
     arrows.push(...sentBy(store, effects, i));
   }
-  // What passes the whole window without touching it.
+  // Arrows that start before the window and end after it.
   const end = Math.min(scanned, last + REACH);
   for (let i = last; i < end && arrows.length < limit; i++) {
     const sender = columns.cause[i] as number;
@@ -82,7 +82,7 @@ export function sentBy(store: Store, effects: Effects, index: number): Arrow[] {
       arrows.push(arrival(store, index, found, 'plain'));
     }
   }
-  // A network that duplicates delivers what was sent once a second time.
+  // The remaining arrivals are duplicates or forgeries.
   const sort = sortOf(store, index) === 'forged' ? 'forged' : 'twin';
   for (const child of arrivals) {
     if (taken.has(child)) continue;
@@ -90,7 +90,7 @@ export function sentBy(store: Store, effects: Effects, index: number): Arrow[] {
   }
   return arrows;
 
-  /** Whether a lie made of this event's message is what arrived there. */
+  /** Whether a forged version of this event's message arrived in its place. */
   function isReplaced(from: number, to: number): boolean {
     return [...effects.of(index)].some(
       (lie) =>
@@ -102,7 +102,7 @@ export function sentBy(store: Store, effects: Effects, index: number): Arrow[] {
   }
 }
 
-/** What a fault sends is a lie, or the request of a script, which comes from no lane. */
+/** A message sent by a fault is forged, or is a script's request, which has no lane. */
 function sortOf({ columns }: Store, sender: number): Arrow['sort'] {
   return columns.kind[sender] === EventKind.fault ? 'forged' : 'plain';
 }

@@ -1,15 +1,15 @@
-/** Who made whom: what an event goes back to, and what follows from it. */
+/** Causality: the events that led to an event, and those that follow from it. */
 import type { TracedViolation } from '../../trace/index.ts';
 import type { Store } from './store.ts';
 
 export interface Why {
   /** Every event that happened before (Lamport, 1978), the roots included; in order. */
   readonly causes: readonly number[];
-  /** The line of messages, timers and faults that leads to the roots, and the faults before. */
+  /** The chain of messages, timers and faults that leads to the roots, plus all earlier faults. */
   readonly chain: readonly number[];
 }
 
-/** Why a violation happened: as `explain` of sim/trace, over columns. */
+/** The causes of a violation: like `explain` in sim/trace, but computed from the columns. */
 export function whyViolated(store: Store, violation: TracedViolation): Why {
   const facts = violation.facts.flatMap(({ event }) => (event === undefined ? [] : [event]));
   return why(store, [violation.event, ...facts]);
@@ -46,8 +46,8 @@ function slice(
 }
 
 /**
- * What every event made, as far as the trace has been looked through, as lists in one array:
- * children of e lie in [start[e], start[e + 1]).
+ * The direct effects of every event scanned so far, as lists in one array. The children of e are in
+ * [start[e], start[e + 1]).
  */
 export class Effects {
   private readonly start: Int32Array;
@@ -75,7 +75,7 @@ export class Effects {
     }
   }
 
-  /** The events that `index` made, in order. */
+  /** The events that `index` caused, in order. */
   of(index: number): Int32Array {
     if (index < 0 || index >= this.count) return this.list.subarray(0, 0);
     return this.list.subarray(this.start[index], this.start[index + 1]);

@@ -9,7 +9,7 @@ type Test = (store: Store, index: number) => boolean;
 
 export interface Filter {
   readonly test: Test;
-  /** Parts that could not be understood, each a sentence; they filter nothing. */
+  /** An error message for each invalid term. Invalid terms are ignored. */
   readonly problems: readonly string[];
 }
 
@@ -17,7 +17,7 @@ export const filterHelp =
   'node:n3  from:n1  type:AppendEntries  kind:timer|fault|drop|lost|violation  step:10..40  ' +
   'at>1200  term>2  "text"  /regular expression/  -not';
 
-/** Reads a filter; the empty text lets everything through. */
+/** The empty filter matches every event. */
 export function parseFilter(text: string): Filter {
   const problems: string[] = [];
   const tests: Test[] = [];
@@ -30,13 +30,13 @@ export function parseFilter(text: string): Filter {
   return { test: (store, index) => tests.every((test) => test(store, index)), problems };
 }
 
-/** The same filter for this part of the run only. */
+/** Restricts a filter to a range of steps. */
 export function inSteps(text: string, from: number, to: number): string {
   const others = text.replace(/(?:^|\s+)step:\S+/g, '').trim();
   return `${others} step:${from}..${to}`.trim();
 }
 
-/** The events that a filter lets through; null: all of them. */
+/** The events that match a filter; null means all. */
 export function filterRows(store: Store, text: string): Int32Array | null {
   if (text.trim() === '') return null;
   const { test } = parseFilter(text);
@@ -54,7 +54,7 @@ function parsePart(part: string): Test | string {
       const expression = new RegExp(pattern[1] as string, 'i');
       return (store, index) => expression.test(textOf(store, index));
     } catch (error) {
-      return `${part} is no regular expression (${(error as Error).message})`;
+      return `${part} is not a valid regular expression (${(error as Error).message})`;
     }
   }
   const field = /^([a-z][\w.]*)(:|>=|<=|=|>|<)(.+)$/i.exec(part);
@@ -82,7 +82,7 @@ function parseWord(name: string, value: string): Test | string {
       return (_store, index) => index >= from && index <= to;
     }
     default:
-      return `there is no "${name}:"; known are node, from, type, kind and step`;
+      return `unknown filter "${name}:"; use node, from, type, kind or step`;
   }
 }
 
@@ -96,12 +96,12 @@ function kindTest(value: string): Test | string {
   });
   const known = tests.filter((test) => test !== null);
   if (known.length < tests.length) {
-    return `kind:${value}: known are ${kindNames.join(', ')}, drop, lost, log and violation`;
+    return `kind:${value}: expected ${kindNames.join(', ')}, drop, lost, log or violation`;
   }
   return (store, index) => known.some((test) => test(store, index));
 }
 
-/** `term>2` looks at the event's time, number, and the fields of what it carries. */
+/** A comparison such as `term>2` reads the event's time, its index, or a field of its payload. */
 function parseComparison(name: string, operator: string, value: string): Test | string {
   const wanted = /^-?\d+(?:\.\d+)?$/.test(value) ? Number(value) : null;
   if (wanted === null && operator !== '=') return `${name}${operator}${value}: expected a number`;

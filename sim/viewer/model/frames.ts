@@ -1,7 +1,7 @@
-/** Walks the frames of a trace file without decoding them: where the blocks of events lie. */
+/** Finds the frames of a trace file without decoding them. */
 import { checksum, frameHead, frameNames, FrameType, magic } from '../../trace/index.ts';
 
-/** The type of a frame that only pages have: a block of events as `pack.ts` writes it. */
+/** A frame type that only embedded traces have: a block of events as `pack.ts` writes it. */
 export const packedEvents = 16;
 
 /** One frame: its payload lies in [start, end) of the file. */
@@ -13,11 +13,11 @@ export interface Frame {
 
 export interface Walk {
   readonly frames: readonly Frame[];
-  /** Whether the file ends with a footer and every length in it is honest. */
+  /** Whether the file ends with a footer and every frame length is valid. */
   readonly isWhole: boolean;
 }
 
-/** The frames of a file as far as their lengths lead; checksums are not looked at. */
+/** Follows the frame lengths as far as they are valid. Does not verify checksums. */
 export function walkFrames(bytes: Uint8Array): Walk {
   const frames: Frame[] = [];
   const view = new DataView(bytes.buffer, bytes.byteOffset, bytes.byteLength);
@@ -36,7 +36,7 @@ export function walkFrames(bytes: Uint8Array): Walk {
   return { frames, isWhole };
 }
 
-/** Whether a frame's checksum fits its bytes. */
+/** Whether a frame's checksum matches its bytes. */
 export function isSound(bytes: Uint8Array, { start, end }: Frame): boolean {
   const view = new DataView(bytes.buffer, bytes.byteOffset, bytes.byteLength);
   return view.getUint32(start - 4, true) === checksum(bytes, start - frameHead, end);

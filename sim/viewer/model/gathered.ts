@@ -1,27 +1,27 @@
-/** What one pass over the events leaves behind for the overview: roles, cuts, marks, operations. */
+/** Data for the overview, collected in one pass: roles, partitions, marks and operations. */
 import type { Panel } from '../../engine/index.ts';
 import { stateAfter } from '../../trace/index.ts';
 import type { Snapshot, TracedNode, TraceEvent, TraceHeader } from '../../trace/index.ts';
 import { projectionOf, type Projection } from './project.ts';
 import { SqlLog } from './sql.ts';
 
-/** A node is so from this event on, until its next span begins. */
+/** A node's role and status from this event until its next span begins. */
 export interface Span extends Projection {
   readonly index: number;
   readonly at: number;
 }
 
-/** A cut in the network; `to` is null while nothing has ended it. */
+/** A network partition; `to` is null until it is healed. */
 export interface Cut {
   readonly index: number;
   readonly at: number;
   to: { readonly index: number; readonly at: number } | null;
   readonly text: string;
-  /** Names of nodes, side by side; empty when the cut has no sides. */
+  /** The node names on each side; empty if the partition has no sides. */
   readonly sides: readonly (readonly string[])[];
 }
 
-/** A single moment worth a mark: a clock that jumps, a disk that lies, a request of a script. */
+/** An instant to mark in the overview, such as a clock jump, a disk fault or a script's request. */
 export interface Mark {
   readonly index: number;
   readonly at: number;
@@ -29,7 +29,7 @@ export interface Mark {
   readonly nodes: readonly string[];
 }
 
-/** What a client asked, and how it ended; `end` is null when it never did. */
+/** A client's operation and its result; `end` is null if it never completed. */
 export interface Operation {
   readonly client: number;
   readonly sequence: number;
@@ -64,9 +64,9 @@ export class Gathered {
   readonly faults: number[] = [];
   readonly operations: Operation[] = [];
   readonly sql = new SqlLog();
-  /** By name: the event from which on a node may lie. */
+  /** For each Byzantine node, by name, the event from which it may lie. */
   readonly liars = new Map<string, number>();
-  /** Events in which somebody began to lead. */
+  /** Events in which a node became leader. */
   readonly elections: number[] = [];
   private readonly header: TraceHeader;
   private readonly panel: Panel;
@@ -103,7 +103,7 @@ export class Gathered {
       (this.panel.leadFields?.includes(String(path[1])) ?? true);
     const touched = event.changes?.filter(({ patches }) => patches.some(isProjected)) ?? [];
     if (touched.length === 0) return;
-    // Only what the projection reads is kept up to date: the patches of those fields.
+    // Apply only the patches to fields that the projection reads.
     const changes = touched.map((change) => ({
       ...change,
       patches: change.patches.filter(isProjected),
@@ -139,7 +139,7 @@ export class Gathered {
     const isHeal = kind === 'heal' && (ends === 'all' || ends === 'partitions');
     if (isHeal || (kind === 'end' && CUTS.has(ends))) {
       const open = this.cuts.filter(({ to }) => to === null);
-      // An end names the one fault that it ends; the latest of that kind is taken for it.
+      // An `end` fault ends one fault. Assume that it is the latest of its kind.
       const ended = isHeal ? open : open.filter(({ text }) => text.startsWith(ends)).slice(-1);
       for (const cut of ended) cut.to = { index, at };
       return;
@@ -149,7 +149,7 @@ export class Gathered {
       const names = kind === 'lie' ? namesIn(/<-(\S+)/.exec(String(fault['message']))?.[1]) : nodes;
       for (const name of names) if (!this.liars.has(name)) this.liars.set(name, index);
     }
-    // Each lie is a fault of its own; one mark says enough.
+    // Each lie is a separate fault, and a mark for each would clutter the overview.
     if (kind === 'lie') return;
     this.marks.push({ index, at, kind, nodes });
   }

@@ -1,19 +1,19 @@
-/** What all nodes know as one table: a row per node, a column per position, transaction or key. */
+/** The state of all nodes as a table: a row per node, a column per position, transaction or key. */
 import type { Panel, PanelCell, PanelRow } from '../../engine/index.ts';
 import type { TracedNode } from '../../trace/index.ts';
 import { isFields, projectionOf, type Projection } from './project.ts';
 
 export interface GridCell extends PanelCell {
-  /** Another node has something else there. */
+  /** Another node has a different value in this column. */
   readonly conflicts: boolean;
 }
 
 export interface GridRow extends Projection {
   readonly node: string;
-  /** By column that is shown. Empty ones up to the last one that the node knows are gaps. */
+  /** By visible column. An empty position up to `last` is a hole in the log. */
   readonly cells: ReadonlyMap<number | string, GridCell>;
   readonly folded: number;
-  /** The highest position of which the node knows. */
+  /** The highest position that the node has. */
   readonly last: number;
   /** By column: the node's own marks, such as `commit`. */
   readonly marks: ReadonlyMap<number, readonly string[]>;
@@ -29,22 +29,24 @@ export interface Progress {
 }
 
 export interface Grid {
-  /** `gap` stands where some are left out. */
+  /** `gap` stands for omitted columns. */
   readonly columns: readonly (number | string)[];
   readonly rows: readonly GridRow[];
   readonly progress: readonly Progress[];
 }
 
-/** In the place of columns that are left out. */
+/** The placeholder for omitted columns. */
 export const gap = '⋯';
 
-/** Columns that are shown at most, the last ones; and how many need no leaving out. */
+/**
+ * At most the last `WHOLE` columns are shown. Tables of up to `SHORT` columns are never shortened.
+ */
 const WHOLE = 200;
 const SHORT = 7;
 
 /**
- * Null when no node has anything for the table; a sentence when the panel fails on a state.
- * Unless it is to be whole, a long log shows the ends of all logs, and where they part first.
+ * Returns null if no node has a row, and an error message if the panel throws. Unless `isWhole` is
+ * set, long logs are shortened to the end of each log and the first position at which they differ.
  */
 export function gridOf(
   panel: Panel,
@@ -56,7 +58,7 @@ export function gridOf(
   try {
     read = cluster.map(({ state }) => rowOf(panel, state));
   } catch (error) {
-    // The trace may come from another version, or the panel from a user: the rest is still shown.
+    // The trace may be from another version, or the panel may be a user's. Still show the rest.
     return `the panel cannot show this state: ${error instanceof Error ? error.message : ''}`;
   }
   if (read.every((row) => row === null)) return null;
@@ -85,7 +87,7 @@ export function gridOf(
   return { columns, rows, progress };
 }
 
-/** A step changes one node, mostly: the rows of the others are remembered. */
+/** Rows are cached by state, because a step usually changes only one node. */
 const known = new WeakMap<object, PanelRow | null>();
 
 function rowOf(panel: Panel, state: unknown): PanelRow | null {
@@ -98,7 +100,7 @@ function rowOf(panel: Panel, state: unknown): PanelRow | null {
   return row;
 }
 
-/** Names in order; positions without gaps, of which a long log shows what matters. */
+/** Sorted names, or consecutive log positions, shortened if the log is long. */
 function columnsOf(
   rows: readonly (PanelRow | null)[],
   parted: ReadonlySet<number | string>,
@@ -119,7 +121,7 @@ function columnsOf(
   return shown.flatMap((at, i) => (at === (shown[i - 1] ?? from - 1) + 1 ? [at] : [gap, at]));
 }
 
-/** Of many transactions those that are over need no room, but for the last ones. */
+/** If there are many transactions, hides the decided ones, except for the last three. */
 function namesOf(
   names: string[],
   rows: readonly (PanelRow | null)[],
@@ -136,12 +138,12 @@ function namesOf(
 const min = (list: readonly unknown[]) => Math.min(...(list as number[]));
 const max = (list: readonly unknown[]) => Math.max(0, ...(list as number[]));
 
-/** `n1.1.10` behind `n1.1.9`. */
+/** Sorts `n1.1.10` after `n1.1.9`. */
 function inOrder(a: string, b: string): number {
   return a.localeCompare(b, 'en', { numeric: true });
 }
 
-/** The columns in which nodes have different things. */
+/** The columns in which the nodes disagree. */
 function partedOf(rows: readonly (PanelRow | null)[]): ReadonlySet<number | string> {
   const first = new Map<number | string, string>();
   const parted = new Set<number | string>();

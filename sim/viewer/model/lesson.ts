@@ -1,4 +1,4 @@
-/** A lesson as the page plays it: its moments are bound to events of the run beforehand. */
+/** A lesson as the page plays it, with the event of each beat already resolved. */
 
 interface PlayedBeat {
   /** The event at which its condition first holds; null: it never does. */
@@ -8,13 +8,13 @@ interface PlayedBeat {
   readonly pause: boolean;
 }
 
-/** Something to change in the scenario. */
+/** A change to the scenario that the learner can try. */
 export interface Attempt {
   readonly say: string;
-  /** The words that are replaced; null: the learner does it by hand. */
+  /** The text to replace; null if the learner edits the scenario by hand. */
   readonly replace: string | null;
   readonly by: string;
-  /** Said when it has run. */
+  /** Shown after the changed scenario has run. */
   readonly shows: string | null;
 }
 
@@ -25,7 +25,7 @@ export interface PlayedLesson {
   readonly minutes: number | null;
   readonly question: string | null;
   readonly choices: readonly string[];
-  /** From 1; 0: there is nothing to choose. */
+  /** The correct choice, from 1; 0 if there are no choices. */
   readonly answer: number;
   readonly hint: string | null;
   readonly beats: readonly PlayedBeat[];
@@ -33,19 +33,19 @@ export interface PlayedLesson {
   readonly source: readonly string[];
 }
 
-/** The scenario as a learner edits it: without the lesson, which says how it ends. */
+/** The scenario for the learner to edit, without the lesson, which would reveal the outcome. */
 export function scenarioAlone(text: string): string {
   return text.replace(/^# yaml-language-server.*\n/, '').replace(/^lesson:\n(?:[ #].*\n|\n)*/m, '');
 }
 
-/** The scenario with the change made; null when it has no such words. */
+/** Applies the change. Returns null if the scenario does not contain the text to replace. */
 export function attempted(text: string, { replace, by }: Attempt): string | null {
   const alone = scenarioAlone(text);
   if (replace === null || !alone.includes(replace)) return null;
   return alone.replace(replace, () => by);
 }
 
-/** The last beat whose moment has come at a step; 0 before the first. */
+/** The last beat at or before a step; 0 before the first. */
 export function beatAt({ beats }: PlayedLesson, step: number): number {
   return Math.max(
     0,
@@ -53,7 +53,7 @@ export function beatAt({ beats }: PlayedLesson, step: number): number {
   );
 }
 
-/** The step that a beat shows: its event, or the beat before it when it never comes. */
+/** The step that a beat shows: its event, or that of an earlier beat if it has none. */
 export function stepOf({ beats }: PlayedLesson, beat: number): number {
   for (let i = Math.min(beat, beats.length - 1); i >= 0; i--) {
     const event = beats[i]?.event ?? null;

@@ -8,7 +8,7 @@ export interface OwnModule {
 
 /** Null in a page that was built without one, and for protocols of another name. */
 export function ownModuleOf(name: string): OwnModule | null {
-  // A script that stands before all others sets it (sim/viewer/own-script.ts).
+  // Set by a script that runs before all others (sim/viewer/own-script.ts).
   const { schismOwn } = globalThis as { readonly schismOwn?: OwnModule };
   return schismOwn?.name === name ? schismOwn : null;
 }

@@ -1,4 +1,4 @@
-/** What could happen next at a step, as far as the trace tells: it happens later, or never. */
+/** The events that are pending at a step, as far as the trace shows. */
 import { identityOf, nameOf } from '../../trace/index.ts';
 import { hex32, kindNames } from '../../engine/index.ts';
 import type { Effects } from './causes.ts';
@@ -6,17 +6,17 @@ import { sentBy } from './arrows.ts';
 import type { Store } from './store.ts';
 
 export interface PendingItem {
-  /** What it is called: `n2<-n1 Vote#1a2b3c4d`, `n1 election`. */
+  /** For example `n2<-n1 Vote#1a2b3c4d` or `n1 election`. */
   readonly identity: string;
   readonly kind: string;
   readonly actor: number;
-  /** The event that made it; -1: the beginning. */
+  /** The event that caused it; -1 for the start of the run. */
   readonly cause: number;
-  /** When it happens in this run; null: it does not. */
+  /** The step at which it happens; null if it never does. */
   readonly happens: number | null;
 }
 
-/** Events that are looked through before and after the step. */
+/** How many events before and after the step are searched. */
 const REACH = 5000;
 
 /** What is pending after event `index`, in the order in which it will happen. */

@@ -1,9 +1,9 @@
-/** Where somebody looks, as the hash of the page's address: `#step=61&node=n1&slice=1&q=…`. */
+/** The view's position, stored in the URL fragment: `#step=61&node=n1&slice=1&q=…`. */
 
 export interface Place {
   readonly step?: number;
   readonly node?: string;
-  /** 1: all but the causes of the violation is dim; 2: it is hidden. */
+  /** Events that did not cause the violation are dimmed (1) or hidden (2). */
   readonly slice?: 0 | 1 | 2;
   readonly filter?: string;
   readonly tab?: string;

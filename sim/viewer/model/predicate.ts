@@ -8,17 +8,17 @@ import type { Store } from './store.ts';
 export const predicateHelp =
   'n3.role = leader · commitIndex >= 5 · n1.log.entries.length > 2 · leader · fault · violation';
 
-/** Whether the moment has come at an event, given the states after it. */
+/** Whether the condition holds after an event. */
 type Moment = (store: Store, states: States, index: number) => boolean;
 
-/** The moment that the words mean, or a sentence that says what is wrong with them. */
+/** Returns the condition, or an error message. */
 function parsePredicate(text: string): Moment | string {
   const words = text.trim();
   if (words === 'violation') return ({ violation }, _states, index) => violation?.event === index;
   if (words === 'fault') return ({ gathered }, _states, index) => gathered.faults.includes(index);
   if (words === 'leader') return ({ gathered }, _s, index) => gathered.elections.includes(index);
   const found = /^(?:(n\d+)\.)?([\w.]+)\s*(>=|<=|!=|=|>|<)\s*(.+)$/.exec(words);
-  if (found === null) return `not understood; write ${predicateHelp}`;
+  if (found === null) return `invalid condition; examples: ${predicateHelp}`;
   const [, node, path, operator, raw] = found as unknown as [string, string?, ...string[]];
   const value = (raw ?? '').replaceAll(/^"|"$/g, '');
   return (store, states, index) => {
@@ -30,7 +30,10 @@ function parsePredicate(text: string): Moment | string {
   };
 }
 
-/** The first event behind `index` at which it holds; null: none, a sentence: not understood. */
+/**
+ * The first event after `index` at which the condition becomes true; null if there is none; an
+ * error message if `text` is invalid.
+ */
 export function runUntil(
   store: Store,
   states: States,
@@ -39,7 +42,7 @@ export function runUntil(
 ): number | string | null {
   const moment = parsePredicate(text);
   if (typeof moment === 'string') return moment;
-  // What holds already must first cease to hold, or a run would never get away from it.
+  // A condition that already holds must first become false, or the cursor would never skip ahead.
   let held = index >= store.first && moment(store, states, index);
   for (let i = index + 1; i < store.scanned; i++) {
     const holds = moment(store, states, i);

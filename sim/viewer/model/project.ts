@@ -1,4 +1,4 @@
-/** A node's plain state in the words that its protocol's panel has for it. */
+/** A node's status, role and epoch, as its protocol's panel reads them from its state. */
 import type { Panel } from '../../engine/index.ts';
 import type { TracedNode } from '../../trace/index.ts';
 

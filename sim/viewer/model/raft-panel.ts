@@ -1,4 +1,4 @@
-/** The log panel of a Raft that is not ours, drawn from what its servers observe. */
+/** The log panel for a user's Raft implementation, drawn from the state that its servers expose. */
 import { commandOf, isRaftState, readRaftState } from '../../../invariants/index.ts';
 import { logPanel, requestText } from '../../../protocols/common/index.ts';
 import type { Observation, Panel, PanelCell } from '../../engine/index.ts';

@@ -17,7 +17,7 @@ export interface SqlRow {
   readonly lane: Lane;
   /** The event, connection and number of the statement; a story has the same. */
   readonly id: string;
-  /** Null in the row of an end. */
+  /** Null in a row that shows a statement's end. */
   readonly summary: string | null;
   /** The connections whose locks it waits for; null: it does not wait. */
   holders: readonly Lane[] | null;

@@ -7,7 +7,7 @@ import type { Store } from './store.ts';
 
 export interface FieldChange {
   readonly node: string;
-  /** From the node: begins with `state`, `status` or `incarnation`. */
+  /** Starts with `state`, `status` or `incarnation`. */
   readonly path: readonly (string | number)[];
   readonly text: string;
   readonly kind: 'added' | 'removed' | 'replaced';
@@ -21,7 +21,7 @@ export function changesOf(store: Store, states: States, index: number): FieldCha
   return between(store.header.nodes, states.at(index - 1), states.at(index));
 }
 
-/** How the states of nodes with these names differ: of one run before and after, or of two runs. */
+/** The differences between two cluster states: before and after a step, or in two runs. */
 export function between(
   names: readonly string[],
   before: ClusterState,
@@ -50,7 +50,7 @@ export interface TreeLine {
 /** Values no longer than this are written on one line. */
 const WIDTH = 48;
 
-/** A state as lines; `changed`: paths (as text) that are marked, and what holds them. */
+/** A state as tree lines. The paths in `changed`, and their ancestors, are marked. */
 export function treeOf(value: unknown, changed: ReadonlySet<string>): TreeLine[] {
   const lines: TreeLine[] = [];
   walk(value, ['state'], 0);

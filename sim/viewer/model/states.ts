@@ -1,10 +1,10 @@
-/** The states of all nodes at any event: from the nearest snapshot, then patches, remembered. */
+/** The states of all nodes at any event, computed from the nearest snapshot and cached. */
 import { stateAfter, type ClusterState } from '../../trace/index.ts';
 import type { Store } from './store.ts';
 
-/** States that are remembered: walking back then costs nothing. */
+/** How many states are cached, so that stepping back is free. */
 const KEPT = 600;
-/** So many events are gone through from a state that is remembered, before a snapshot is read. */
+/** A cached state is used if it is at most this many events back; otherwise a snapshot is read. */
 const REACH = 100;
 
 export class States {
@@ -15,7 +15,7 @@ export class States {
     this.store = store;
   }
 
-  /** The states after event `index`; before the first one held: those of the first snapshot. */
+  /** The states after event `index`. Before the first stored event, those of the first snapshot. */
   at(index: number): ClusterState {
     const { store, known } = this;
     let from = index;

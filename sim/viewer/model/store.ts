@@ -1,6 +1,6 @@
 /**
- * A trace as the page holds it: the file's bytes, columns of all events, and blocks of 500 events
- * that are decoded when somebody looks at them. A million events fit; their objects would not.
+ * A trace in the page's memory: the file's bytes, columns for all events, and blocks of 500 events
+ * that are decoded on demand. A million events fit this way; as objects they would not.
  */
 import type { Panel } from '../../engine/index.ts';
 import {
@@ -24,7 +24,7 @@ import { Gathered } from './gathered.ts';
 import { unpackBlock, type PackedBlock } from './packed/pack.ts';
 import { panelFor } from './panel.ts';
 
-/** Blocks that stay decoded. */
+/** How many decoded blocks are cached. */
 const KEPT = 48;
 
 interface Block {
@@ -39,7 +39,7 @@ export class Store {
   /** How the protocol's states are shown. */
   readonly panel: Panel;
   readonly footer: TraceFooter | null;
-  /** The file; of a damaged one its usable beginning. */
+  /** The file, or the usable prefix of a damaged file. */
   readonly bytes: Uint8Array;
   /** Events before this one are not in the file: it is a window of a longer run. */
   readonly first: number;
@@ -47,21 +47,21 @@ export class Store {
   readonly count: number;
   readonly columns: Columns;
   readonly stems = new Stems();
-  /** What was collected on the way: spans of roles, faults, operations. */
+  /** Collected during the scan: spans of roles, faults, operations. */
   readonly gathered: Gathered;
   /** Microseconds: when the last event happens. */
   readonly endAt: number;
-  /** Events before this one have been looked at; the rest follows in slices (`scan`). */
+  /** Events before this one have been scanned. `scan` processes the rest in time slices. */
   scanned: number;
   private readonly blocks: readonly Block[];
-  /** In the order of the run. `first`: the event behind the snapshot. */
+  /** In run order. `first` is the event after the snapshot. */
   private readonly snapshots: readonly Block[];
-  /** Of a page, which has few snapshots: the states before each block that was looked at. */
+  /** The states before each scanned block. Only for embedded traces, which have few snapshots. */
   private readonly made: ClusterState[] = [];
   private readonly decoded = new Map<number, readonly TraceEvent[]>();
   private readonly decoder = traceDecoder();
 
-  /** The bytes must be those of a sound trace or a part of one (`openStore` sees to it). */
+  /** The bytes must be a valid trace or a prefix of one. `openStore` ensures that. */
   constructor(bytes: Uint8Array, frames: readonly Frame[]) {
     this.bytes = bytes;
     const [header, start] = frames as [Frame, Frame];
@@ -92,7 +92,7 @@ export class Store {
     this.gathered = new Gathered(this.header, this.panel, this.snapshotAt(this.first - 1));
   }
 
-  /** Looks at further blocks until `isEnough` says so; true when all have been looked at. */
+  /** Scans blocks until `isEnough` returns true. Returns whether the whole trace is scanned. */
   scan(isEnough: () => boolean = () => false): boolean {
     while (this.scanned < this.count) {
       const events = this.blockOf(this.scanned);
@@ -117,7 +117,7 @@ export class Store {
     return Array.from({ length: Math.max(0, to - from) }, (_, i) => this.event(from + i));
   }
 
-  /** The last snapshot at hand that includes no event behind `index`. */
+  /** The last available snapshot that includes no event after `index`. */
   snapshotAt(index: number): Snapshot {
     const block = Math.max(0, Math.floor((index + 1 - this.first) / BLOCK));
     const made = Math.min(block, this.made.length - 1);
@@ -129,7 +129,7 @@ export class Store {
     return this.decode(frame) as Snapshot;
   }
 
-  /** Of the event in which it was seen, or of the end of the run; null: none. */
+  /** The violation found in an event or at the end of the run, or null. */
   get violation(): TracedViolation | null {
     if (this.footer !== null) return this.footer.violation;
     return this.count > this.first ? (this.event(this.count - 1).violation ?? null) : null;
@@ -157,7 +157,7 @@ export class Store {
     return unpackBlock(value as PackedBlock);
   }
 
-  /** Keeps the states behind a block whose events were just looked at. */
+  /** Saves the states after a block that was just scanned. */
   private makeSnapshot(events: readonly TraceEvent[]): void {
     if (this.made.length === 0) this.made.push(this.snapshotAt(this.first - 1).nodes);
     let state = this.made.at(-1) as ClusterState;
@@ -173,18 +173,18 @@ export class Store {
 /** Events in a block: `snapshotEvery` of the format. */
 const BLOCK = 500;
 
-/** Frames from which on a damaged file is trusted as far as its checksums fit, like a whole one. */
+/** A damaged file with at least this many valid frames is trusted as far as its checksums match. */
 const LONG = 40;
 
 export interface OpenedStore {
   readonly store: Store | null;
-  /** A sentence; null when all is well. */
+  /** An error message, or null. */
   readonly problem: string | null;
 }
 
 /**
- * Opens a file of whatever content; a damaged one up to where it broke. Never throws.
- * `isChecked`: its checksums were right when it was put into the page, and gzip has its own.
+ * Opens any file, and a damaged one up to the damage. Never throws. `isChecked` skips the
+ * checksums: they were verified when the trace was embedded, and gzip has its own.
  */
 export function openStore(bytes: Uint8Array, isChecked = false): OpenedStore {
   const { frames, isWhole } = walkFrames(bytes);
@@ -210,12 +210,12 @@ function isEvents({ type }: Frame): boolean {
   return type === FrameType.events || type === packedEvents;
 }
 
-/** The order that `Store` leans on; whoever made the file, sums that fit do not promise it. */
+/** Checks the frame order that `Store` relies on. Valid checksums do not guarantee it. */
 function hasOrder(frames: readonly Frame[], isChecked: boolean): boolean {
   const { header, start, snapshot, events } = FrameType;
   const types = frames.map(({ type }) => type);
   if (types[0] !== header || types[1] !== start || types[2] !== snapshot) return false;
-  // Only we write packed blocks, and each snapshot among them stands before the block it begins.
+  // Only `packTrace` writes packed blocks, and it puts each snapshot before its block.
   if (types.includes(packedEvents)) return isChecked;
   return types.slice(3, -1).every((type, i) => type === (i % 2 === 0 ? events : snapshot));
 }

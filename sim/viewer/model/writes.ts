@@ -1,4 +1,4 @@
-/** The last and the next event that wrote a field of a node's state. */
+/** Finds the previous or next event that wrote a field of a node's state. */
 import { EventKind } from '../../engine/index.ts';
 import { Flag } from './packed/columns.ts';
 import type { Store } from './store.ts';
@@ -6,8 +6,8 @@ import type { Store } from './store.ts';
 type Path = readonly (string | number)[];
 
 /**
- * The nearest event before (`-1`) or behind (`1`) `index` whose patches touched the field of this
- * node, `path` counted from the node (`['state', 'log']`); null when there is none.
+ * The nearest event before (`-1`) or after (`1`) `index` that wrote a field of this node, or null.
+ * `path` starts at the node: `['state', 'log']`.
  */
 export function writeOf(
   store: Store,
@@ -19,14 +19,14 @@ export function writeOf(
   const { columns, first, scanned } = store;
   for (let i = index + direction; i >= first && i < scanned; i += direction) {
     if (((columns.flags[i] as number) & Flag.changes) === 0) continue;
-    // Only a fault changes other nodes than the one to which it happens.
+    // Only a fault can change a node other than its actor.
     if (columns.actor[i] !== node && columns.kind[i] !== EventKind.fault) continue;
     if (touches(store, i, node, path)) return i;
   }
   return null;
 }
 
-/** Whether an event's patches changed the field, a part of it, or something that holds it. */
+/** Whether an event changed the field, one of its descendants or one of its ancestors. */
 function touches(store: Store, index: number, node: number, path: Path): boolean {
   return (store.event(index).changes ?? []).some(
     (change) => change.node === node && change.patches.some((patch) => isAlong(patch.path, path)),

@@ -1,4 +1,4 @@
-/** What is on the page: one trace or two, what is looked at, and the ways to change it. */
+/** The page's state: one or two traces, the selection, and the actions that change them. */
 import { batch, computed, effect, signal, untracked, type Signal } from '@preact/signals';
 import { align, follow, type Alignment } from '../model/align.ts';
 import type { PlayedLesson } from '../model/lesson.ts';
@@ -12,22 +12,22 @@ export const tabs = ['step', 'state', 'why', 'pending', 'clients', 'fork', 'scen
 export type Tab = (typeof tabs)[number];
 
 export const sides: Signal<readonly Side[]> = signal([]);
-/** Which of the two traces the keys and the inspector are about. */
+/** The index of the trace that the keys and the inspector apply to. */
 export const active = signal(0);
 export const tab = signal<Tab>('step');
-/** The node that the inspector shows; '': the one of the event. */
+/** The node that the inspector shows; empty to follow the current event. */
 export const node = signal('');
 export const isHelpOpen = signal(false);
 export const problem: Signal<string | null> = signal(null);
-/** Read aloud, and shown for a moment. */
+/** A status message, shown briefly and announced to screen readers. */
 export const notice = signal('');
 export const isPlaying = signal(false);
-/** Events a second while it plays. */
+/** Playback speeds in events per second. */
 export const speeds = [1, 2, 5, 20] as const;
 export const speed: Signal<number> = signal(isCalm.matches ? 1 : 2);
 export const lesson: Signal<PlayedLesson | null> = signal(null);
 export const source: Signal<PageSource> = signal({ traces: [] });
-/** Rows are this high: zooming changes it. */
+/** In pixels. Zooming changes it. */
 export const rowHeight = signal(24);
 
 export const side = computed((): Side | null => sides.value[active.value] ?? null);
@@ -48,7 +48,7 @@ export const divergence = computed(() => {
   return isSame ? null : found.divergence;
 });
 
-/** Opens bytes as a trace; shows why when it cannot. */
+/** Opens a trace, or shows an error if it cannot be read. */
 export function openSide(name: string, bytes: Uint8Array, known?: PageTrace): Side | null {
   const { store, problem: sentence } = openStore(bytes, known?.isChecked);
   if (store !== null) {
@@ -60,17 +60,17 @@ export function openSide(name: string, bytes: Uint8Array, known?: PageTrace): Si
   return null;
 }
 
-/** Looks through the rest of a long trace without keeping anybody waiting. */
+/** Scans the rest of a long trace in time slices, so that the page stays responsive. */
 function scanOn(opened: Side, told = 0): void {
   const now = performance.now();
   const isDone = opened.store.scan(() => performance.now() > now + 24);
-  // Drawing anew after every slice would take longer than the slices.
+  // Redrawing after every slice would take longer than the scan.
   const isTime = isDone || now - told > 300;
   if (isTime) opened.scanned.value = opened.store.scanned;
   if (!isDone) setTimeout(() => scanOn(opened, isTime ? now : told), 0);
 }
 
-/** Shows these traces; the cursor of the first stays where it was when `keeps`. */
+/** Shows these traces and activates the one at index `shown`. */
 export function show(list: readonly Side[], shown = 0): void {
   batch(() => {
     sides.value = list;
@@ -78,13 +78,13 @@ export function show(list: readonly Side[], shown = 0): void {
   });
 }
 
-/** Shows a second trace beside the first, at its own end of the common part. */
+/** Shows a second trace beside the first, and activates it. */
 export function showBeside(second: Side): void {
   const [first] = sides.value;
   if (first !== undefined) show([first, second], 1);
 }
 
-/** Marks what only one of two traces has. */
+/** Marks the events that only one of two traces has. */
 effect(() => {
   const found = alignment.value;
   const [left, right] = sides.value;
@@ -97,7 +97,7 @@ effect(() => {
   right.alone.value = (index) => (found.toLeft[index] ?? -1) < 0;
 });
 
-/** Two runs are looked at in the same place from the beginning. */
+/** Synchronises the cursors as soon as two runs are aligned. */
 effect(() => {
   if (alignment.value !== null) untracked(() => go(side.value?.step.value ?? 0));
 });
@@ -116,11 +116,11 @@ export function go(index: number): void {
   });
 }
 
-/** Moves by rows that are shown. */
+/** Moves the cursor by a number of visible rows. */
 export function goRows(rows: number): void {
   const own = side.value;
   if (own === null) return;
-  // Behind the horizon of a lesson is one more row to go to.
+  // In a lesson, the cursor may move one row past the horizon.
   const last = own.rowCount.value - (own.isCovered.value ? 0 : 1);
   if (last < 0) return;
   const row = own.rowOf(own.step.value);
@@ -135,7 +135,7 @@ export function say(text: string): void {
   notice.value = text;
 }
 
-/** Takes the place that the address names. */
+/** Restores the view from the URL fragment. */
 export function readAddress(): void {
   const place = parseHash(location.hash);
   batch(() => {
@@ -148,10 +148,10 @@ export function readAddress(): void {
   });
 }
 
-/** Browsers take milliseconds to change an address, and refuse when it is done too often. */
+/** Debounces URL updates: they take milliseconds, and browsers rate-limit them. */
 const ADDRESS_PAUSE = 200;
 
-/** Keeps the address up to date, so that a copy of it leads back. */
+/** Keeps the URL up to date, so that it is a link to the current view. */
 export function writeAddress(): void {
   let timer = 0;
   effect(() => {

@@ -67,7 +67,7 @@ export function App() {
   );
 }
 
-/** Goes from step to step while it plays, and stops where a lesson wants a thought. */
+/** Advances the cursor during playback, and stops at a lesson's pauses. */
 function usePlaying(): void {
   const step = side.value?.step.value ?? 0;
   const begun = useRef<number | null>(null);
@@ -121,7 +121,7 @@ function Runs({ side: own }: { side: Side }) {
   );
 }
 
-/** What is read aloud: the step, and what the page has to say. */
+/** Live regions for screen readers: the current step and the status message. */
 function Spoken({ side: own }: { side: Side }) {
   const { event } = own;
   return (

@@ -1,4 +1,4 @@
-/** What is wrong: the violation with its facts side by side, and what a file lacks. */
+/** Banners for the violation and its facts, and for a damaged or partial trace. */
 import { milliseconds } from '../../trace/index.ts';
 import { divergence, go, problem, sides } from './app-state.ts';
 import { isTelling } from './lesson-state.ts';
@@ -29,14 +29,14 @@ export function Banners({ side }: { side: Side }) {
       {sides.value.length > 1 && (
         <p class="banner">
           {parted === null ? (
-            'Both runs have the same events. How the nodes differ after them is under "state".'
+            'Both runs have the same events. The "state" tab shows how the nodes differ.'
           ) : (
             <>
-              The runs part at step{' '}
+              The runs diverge at step{' '}
               <button type="button" class="link" onClick={() => go(parted)}>
                 {parted}
               </button>
-              . A + marks what only one of them has.
+              . A + marks an event that only one of them has.
             </>
           )}
         </p>
@@ -64,7 +64,7 @@ function Violation({ side }: { side: Side }) {
       <p>
         {message}
         {mutants.length > 0 && !isTelling.value && (
-          <span class="quiet"> (the protocol ran with the error {mutants.join(', ')})</span>
+          <span class="quiet"> (the protocol ran with the bug {mutants.join(', ')})</span>
         )}
       </p>
       <ol class="facts" hidden={isSaid || isTelling.value}>

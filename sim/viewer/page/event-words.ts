@@ -1,4 +1,4 @@
-/** An event in words: a glyph and a line for the list, a sentence for those who listen. */
+/** Describes an event: a symbol and a line for the list, and a sentence for screen readers. */
 import type { FaultAction } from '../../engine/index.ts';
 import { faultText, withForgedFields } from '../../faults/index.ts';
 import { consequences, milliseconds, resolvedLabel, type TraceEvent } from '../../trace/index.ts';
@@ -44,7 +44,7 @@ function faultIn({ store }: Side, { fault, logs = [] }: TraceEvent): string | nu
   return faultText(withForgedFields(fault as FaultAction, logged), store.header.nodes.length);
 }
 
-/** For a message that a lie made: `forged: digest is "c0ffee" instead of "9a41"`; else null. */
+/** For a forged message, `forged: digest is "c0ffee" instead of "9a41"`; otherwise null. */
 export function forgeryOf({ store }: Side, cause: number | undefined): string | null {
   if (cause === undefined || cause < store.first) return null;
   const { fault, logs = [] } = store.event(cause);
@@ -62,7 +62,7 @@ function labelIn(side: Side, event: TraceEvent): string {
   return `⚑ ${event.stem} (${forgery}) ${event.words ?? ''}`.trimEnd();
 }
 
-/** `n2 ← n1 Vote`, without the hash that tells equal messages apart. */
+/** `n2 ← n1 Vote`, without the content hash. */
 export function arrowed(label: string): string {
   return label.replace('<-', ' ← ').replace(/#[0-9a-f]{8}\b/, '');
 }

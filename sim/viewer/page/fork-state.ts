@@ -1,4 +1,4 @@
-/** The edits that somebody collects for a fork, and what became of it. */
+/** The edits that the user collects for a fork, and the fork's result. */
 import { signal, type Signal } from '@preact/signals';
 import type { Edit, Onward } from '../fork/edit.ts';
 import type { ForkDone, WorkerAnswer } from '../fork/request.ts';
@@ -16,10 +16,10 @@ export const forkProblem: Signal<string | null> = signal(null);
 /** The last fork: it can be saved. */
 export const forked: Signal<{ readonly done: ForkDone; readonly at: number } | null> = signal(null);
 
-/** The scenario as somebody has edited it; null: nobody has. */
+/** The scenario as the user has edited it; null if it is unchanged. */
 export const draft: Signal<string | null> = signal(null);
 
-/** What to do behind the edits when nobody has chosen: a script has an end of its own. */
+/** The default way to continue. Scripted and untimed runs follow their original events. */
 export function usualOnward({ store }: Side): Onward {
   const isScript = /^schedule:/m.test(store.header.scenario.text);
   return isScript || store.header.order === 'untimed' ? 'follow' : 'run';
@@ -32,7 +32,7 @@ export function addEdit(edit: Edit, at: number): void {
   tab.value = 'fork';
 }
 
-/** Instead of the message that arrives at the cursor: the run forks before its arrival. */
+/** Drops the message that arrives at the cursor. The run forks just before its arrival. */
 export function dropThis(side: Side): void {
   const { event } = side;
   if (event === null) return;
@@ -63,7 +63,7 @@ export async function runFork(side: Side): Promise<void> {
   take(answer, `fork at ${at}`, at, true);
 }
 
-/** The seed for an edited scenario: its own where somebody has changed it, else that of the run. */
+/** The seed for an edited scenario: the scenario's if the user changed it, otherwise the run's. */
 export function seedFor({ store: { header } }: Side, text: string): string {
   const own = seedIn(text);
   return own === null || own === seedIn(header.scenario.text) ? header.seed : own;
@@ -101,7 +101,7 @@ function take(answer: WorkerAnswer, name: string, at: number, stays: boolean): v
   const { violation, events, notes } = answer;
   const end =
     violation === null ? 'no invariant is violated' : `${violation.invariant} is violated`;
-  // The first clause of a note says enough here; the fork's panel has the rest.
+  // Show only the first clause of each note. The fork panel has the rest.
   say([`${name}: ${events} events, ${end}`, ...notes.map(firstClause)].join('. '));
 }
 

@@ -29,8 +29,8 @@ export function Help() {
       </dl>
       <h2>Shapes</h2>
       <p>
-        ● a message · ◇ a timer · ◆ a client begins · ▬ a disk · ■ a fault · ★ begins to lead · ▲ a
-        violation · ✕ lost · a thick lane leads, a dotted one is down, a dashed one is paused
+        ● a message · ◇ a timer · ◆ a client operation · ▬ a disk · ■ a fault · ★ a new leader · ▲ a
+        violation · ✕ lost · a thick lane is a leader, a dotted one is down, a dashed one is paused
       </p>
       <h2>Filter</h2>
       <p>

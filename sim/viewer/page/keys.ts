@@ -1,4 +1,4 @@
-/** The keyboard: every key with what it does, for the help and for the page. */
+/** The keyboard shortcuts, with the descriptions that the help dialog shows. */
 import { active, go, goRows, isHelpOpen, isPlaying, node, rowHeight } from './app-state.ts';
 import { say, side, sides, tab } from './app-state.ts';
 import { isClusterOpen, toggleCluster } from './cluster/cluster-state.ts';
@@ -15,35 +15,35 @@ interface Key {
 export const keys: readonly Key[] = [
   { keys: ['j', 'ArrowDown'], what: 'next event', run: () => goRows(1) },
   { keys: ['k', 'ArrowUp'], what: 'previous event', run: () => goRows(-1) },
-  { keys: ['PageDown'], what: 'a page on', run: () => goRows(20) },
-  { keys: ['PageUp'], what: 'a page back', run: () => goRows(-20) },
+  { keys: ['PageDown'], what: 'next page', run: () => goRows(20) },
+  { keys: ['PageUp'], what: 'previous page', run: () => goRows(-20) },
   { keys: ['Home'], what: 'first event', run: () => goRows(-1e9) },
   { keys: ['End'], what: 'last event', run: () => goRows(1e9) },
   { keys: ['['], what: 'previous event of this node', run: () => sameActor(-1) },
   { keys: [']'], what: 'next event of this node', run: () => sameActor(1) },
-  { keys: ['s'], what: 'from a message to where it was sent, and back', run: otherEnd },
-  { keys: ['v'], what: 'the violation', run: toViolation },
-  { keys: ['n'], what: 'next event that led to it', run: () => alongChain(1) },
-  { keys: ['N'], what: 'previous event that led to it', run: () => alongChain(-1) },
-  { keys: ['w'], what: 'why: all events, the others dim, only the causes', run: cycleSlice },
+  { keys: ['s'], what: 'jump between the send and the delivery of a message', run: otherEnd },
+  { keys: ['v'], what: 'go to the violation', run: toViolation },
+  { keys: ['n'], what: 'next event that led to the violation', run: () => alongChain(1) },
+  { keys: ['N'], what: 'previous event that led to the violation', run: () => alongChain(-1) },
+  { keys: ['w'], what: 'causes of the violation: off, highlight, show only', run: cycleSlice },
   { keys: ['/'], what: 'filter', run: () => focusOn('filter') },
   { keys: ['g'], what: 'go to a step', run: () => focusOn('step') },
   { keys: ['u'], what: 'run until', run: () => focusOn('until') },
   { keys: ['f'], what: 'fork from here', run: () => openTab('fork') },
-  { keys: ['r'], what: 'the ring of nodes', run: toCluster },
+  { keys: ['r'], what: 'cluster view', run: toCluster },
   { keys: ['i'], what: 'what this event did', run: () => openTab('step') },
   { keys: ['t'], what: 'state of the node', run: () => openTab('state') },
-  { keys: ['c'], what: 'to the other trace', run: otherTrace },
+  { keys: ['c'], what: 'switch to the other trace', run: otherTrace },
   { keys: ['p', ' '], what: 'play, pause', run: () => void (isPlaying.value = !isPlaying.value) },
-  { keys: ['+'], what: 'higher rows', run: () => zoom(4) },
-  { keys: ['-'], what: 'lower rows', run: () => zoom(-4) },
-  { keys: ['?'], what: 'these keys', run: () => void (isHelpOpen.value = !isHelpOpen.value) },
+  { keys: ['+'], what: 'taller rows', run: () => zoom(4) },
+  { keys: ['-'], what: 'shorter rows', run: () => zoom(-4) },
+  { keys: ['?'], what: 'this help', run: () => void (isHelpOpen.value = !isHelpOpen.value) },
   { keys: ['Escape'], what: 'close, clear the filter', run: escape },
 ];
 
 const table = new Map(keys.flatMap((entry) => entry.keys.map((key) => [key, entry] as const)));
 
-/** Listens at the whole page, except where somebody writes. */
+/** Handles keys anywhere on the page, except in text fields. */
 export function onKey(event: KeyboardEvent): void {
   if (event.ctrlKey || event.metaKey || event.altKey) return;
   const target = event.target as HTMLElement | null;
@@ -56,13 +56,13 @@ export function onKey(event: KeyboardEvent): void {
     }
     return;
   }
-  // A button is pressed by the blank, a range is moved by its own keys.
+  // Space activates a button, and arrow keys move a slider: leave those to the browser.
   if (event.key === ' ' && target?.matches('button, summary, input, a') === true) return;
   const isArrow = event.key.startsWith('Arrow') || event.key === 'Home' || event.key === 'End';
   const ownsArrows = target?.matches('[role=tab], input[type=range], input[type=radio]') === true;
   if (isArrow && ownsArrows) return;
   const found = table.get(event.key);
-  // A question is answered before anything is shown.
+  // A lesson's question must be answered before the run is shown.
   if (found === undefined || (isAsking.value && !isAlways(found))) return;
   event.preventDefault();
   found.run();
@@ -91,13 +91,16 @@ function cycleSlice(): void {
   if ((side.value?.why.value ?? null) === null) return say('there is no violation to explain');
   slice.value = slice.value === 2 ? 0 : slice.value === 1 ? 2 : 1;
   say(
-    ['all events', 'what did not lead to the violation is dim', 'only its causes'][slice.value] ??
-      '',
+    [
+      'all events',
+      'events that did not lead to the violation are dimmed',
+      'only the causes of the violation',
+    ][slice.value] ?? '',
   );
 }
 
 function otherTrace(): void {
-  if (sides.value.length < 2) return say('there is one trace: fork it, or open a second one');
+  if (sides.value.length < 2) return say('there is only one trace: fork it, or open a second one');
   active.value = 1 - active.value;
   focusOn('rows');
   // Beside the cluster view, the other run's list appears only with the next render.

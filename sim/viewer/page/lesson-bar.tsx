@@ -1,4 +1,4 @@
-/** A lesson: a question first, then its moments one by one, at last something to change. */
+/** A lesson: a question, then its beats one by one, then changes to try. */
 import { signal } from '@preact/signals';
 import { attempted, type Attempt, type PlayedLesson } from '../model/lesson.ts';
 import { lesson, sides, source } from './app-state.ts';
@@ -49,13 +49,13 @@ export function LessonBar() {
   );
 }
 
-/** The first answer moves this bar above the run, a new one: the keyboard stays at its button. */
+/** Answering the question re-creates this bar above the run, so restore the keyboard focus. */
 function onward(playing: PlayedLesson, to: number): void {
   toBeat(playing, to);
   requestAnimationFrame(() => focusOn('lesson-next'));
 }
 
-/** Ask before showing: where there are choices, one has to be taken. */
+/** If the question has choices, the learner must pick one before seeing the run. */
 function mustAnswer({ choices }: PlayedLesson): boolean {
   return choices.length > 0 && guess.value === null;
 }
@@ -92,7 +92,7 @@ function Question({ playing }: { playing: PlayedLesson }) {
   );
 }
 
-/** What happens at this moment; with the last one the question is answered. */
+/** The text of a beat. The last beat also answers the question. */
 function Told({ playing, at }: { playing: PlayedLesson; at: number }) {
   const { beats } = playing;
   return (
@@ -115,7 +115,7 @@ function Answer({ playing }: { playing: PlayedLesson }) {
       ) : (
         <>
           <b>Your guess: </b>
-          {choices[(guess.value ?? 0) - 1]}. <b class="good">The run says: </b>
+          {choices[(guess.value ?? 0) - 1]}. <b class="good">The run shows: </b>
         </>
       )}
       {right}.

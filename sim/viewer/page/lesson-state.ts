@@ -1,28 +1,28 @@
-/** Where a lesson stands: what it says, and how much of the run the learner has seen. */
+/** The state of a lesson: the current beat, and how much of the run is revealed. */
 import { batch, computed, effect, signal } from '@preact/signals';
 import { beatAt, stepOf, type Attempt, type PlayedLesson } from '../model/lesson.ts';
 import { go, lesson, sides } from './app-state.ts';
 
 /** -1: the question; the number of beats: the end. */
 export const beat = signal(-1);
-/** The choice that was taken, from 1. */
+/** The learner's choice, from 1. */
 export const guess = signal<number | null>(null);
-/** What the learner has changed and run: what is to be seen is said then. */
+/** The change that the learner last ran. Its explanation is then shown. */
 export const tried = signal<Attempt | null>(null);
 
-/** While a lesson tells its story the page shows that alone, and no more of the run than that. */
+/** During the beats, the page hides most controls and the rest of the run. */
 export const isTelling = computed(
   () => lesson.value !== null && beat.value < lesson.value.beats.length,
 );
 export const isAsking = computed(() => lesson.value !== null && beat.value < 0);
 
-/** The nodes that the lesson speaks of. */
+/** The nodes that the current beat highlights. */
 export const focused = computed((): ReadonlySet<string> => {
   const told = isTelling.value ? lesson.value?.beats[beat.value]?.focus : undefined;
   return new Set(told);
 });
 
-/** Begins a lesson: the run is covered until the question is answered. */
+/** Starts a lesson. The run stays hidden until the question is answered. */
 export function begin(playing: PlayedLesson): void {
   const [run] = sides.value;
   if (run === undefined) return;
@@ -33,7 +33,7 @@ export function begin(playing: PlayedLesson): void {
   });
 }
 
-/** Goes to a beat, back to the question, or on to the end, where all of the run is open. */
+/** Goes to a beat, back to the question, or to the end, where the whole run is visible. */
 export function toBeat(playing: PlayedLesson, to: number): void {
   const [run] = sides.value;
   if (run === undefined) return;
@@ -46,18 +46,18 @@ export function toBeat(playing: PlayedLesson, to: number): void {
   });
 }
 
-/** The list of lessons marks those whose end was reached (`sim/viewer/site.ts`). */
+/** Records a finished lesson for the list of lessons (`sim/viewer/site.ts`). */
 effect(() => {
   const playing = lesson.value;
   if (playing === null || isTelling.value) return;
   try {
     localStorage.setItem(`schism done ${playing.id}`, '1');
   } catch {
-    // A browser may keep nothing for this page: then nothing is marked.
+    // Local storage may be unavailable. The lesson is then not marked.
   }
 });
 
-/** Whoever steps through the run by hand hears what belongs to the step. */
+/** When the learner steps through the run manually, show the beat of that step. */
 effect(() => {
   const step = sides.value[0]?.step.value;
   const playing = lesson.value;
@@ -66,7 +66,7 @@ effect(() => {
   if (stepOf(playing, at) !== step) beat.value = beatAt(playing, step);
 });
 
-/** While it plays: the time to read what a step brings; null: it stops there for a thought. */
+/** The reading time for a step during playback; null if playback should stop there. */
 export function readingMs(step: number): number | null {
   const told = isTelling.value ? lesson.value?.beats[beat.value] : undefined;
   if (told === undefined || told.event !== step) return 0;

@@ -1,4 +1,4 @@
-/** The entry of the page: takes the traces out of it, or asks the server for them. */
+/** The page's entry point. Loads the embedded traces, or fetches them from the server. */
 import { render } from 'preact';
 import type { PageSource, PageTrace } from '../model/source.ts';
 import { App } from './app.tsx';
@@ -25,7 +25,7 @@ async function bytesOf({ data, url }: PageTrace): Promise<Uint8Array> {
 }
 
 function unpacked(base64: string): Uint8Array<ArrayBuffer> {
-  // Newer browsers do it at once; the loop takes a second for a long trace.
+  // Newer browsers decode base64 natively. The fallback takes a second for a long trace.
   const native = Uint8Array as { fromBase64?: (text: string) => Uint8Array<ArrayBuffer> };
   if (native.fromBase64 !== undefined) return native.fromBase64(base64);
   const text = atob(base64);
@@ -34,7 +34,7 @@ function unpacked(base64: string): Uint8Array<ArrayBuffer> {
   return bytes;
 }
 
-/** Hands a user's own module to the page: its panel is needed before the first state. */
+/** Loads the user's own module. Its panel is needed before the first state is shown. */
 function run(script: string): void {
   const element = document.createElement('script');
   element.textContent = script;
@@ -50,14 +50,14 @@ async function load(given: PageSource): Promise<void> {
   const [before] = sides.value;
   show(opened);
   const [first] = opened;
-  // A run that was made again is looked at where the old one was.
+  // Keep the cursor position when the trace is reloaded.
   if (before !== undefined && first !== undefined) first.go(before.step.value);
   if (first === undefined) return;
   document.title = `${first.name} · Schism`;
   void tell(first, given);
 }
 
-/** A server has to replay the trace for its story: the page does not wait for that. */
+/** The server must replay the trace to build its story, so the page loads it in the background. */
 async function tell(side: Side, given: PageSource): Promise<void> {
   const answer = given.events === undefined ? null : await fetch('story', { cache: 'no-store' });
   const lines = answer === null ? given.story : ((await answer.json()) as PageSource['story']);
@@ -69,7 +69,7 @@ source.value = given;
 if (given.own !== undefined) run(given.own);
 watchSystem();
 await load(given);
-// A lesson begins with its question, whatever the address says.
+// A lesson always starts with its question, regardless of the URL.
 if (given.lesson === undefined) readAddress();
 else begin(given.lesson);
 writeAddress();

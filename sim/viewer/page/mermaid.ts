@@ -1,4 +1,4 @@
-/** The rows around the cursor as a sequence diagram in Mermaid's words, for a report or a wiki. */
+/** Exports the rows around the cursor as a Mermaid sequence diagram. */
 import { resolvedLabel } from '../../trace/index.ts';
 import { side } from './app-state.ts';
 import { copy } from './moves.ts';

@@ -3,7 +3,7 @@ import { runUntil } from '../model/predicate.ts';
 import { sentBy } from '../model/arrows.ts';
 import { go, say, side } from './app-state.ts';
 
-/** The event before (-1) or behind (1) at the same actor. */
+/** Goes to the previous (-1) or next (1) event of the same actor. */
 export function sameActor(direction: -1 | 1): void {
   const own = side.value;
   if (own === null) return;
@@ -40,7 +40,7 @@ export function toViolation(): void {
 export function alongChain(direction: -1 | 1): void {
   const own = side.value;
   const chain = own?.why.value?.chain ?? [];
-  if (own === null || chain.length === 0) return say('there is no violation to lead to');
+  if (own === null || chain.length === 0) return say('there is no violation to explain');
   const from = own.step.value;
   const next = direction > 0 ? chain.find((i) => i > from) : chain.findLast((i) => i < from);
   if (next === undefined) say('the chain of causes ends here');
@@ -52,22 +52,22 @@ export function until(text: string): void {
   if (own === null) return;
   const found = runUntil(own.store, own.states, own.step.value, text);
   if (typeof found === 'string') say(found);
-  else if (found === null) say(`"${text}" does not come true behind step ${own.step.value}`);
+  else if (found === null) say(`"${text}" does not become true after step ${own.step.value}`);
   else go(found);
 }
 
-/** Puts a text where it can be pasted from. */
+/** Copies text to the clipboard. */
 export async function copy(text: string, what: string): Promise<void> {
   try {
     await navigator.clipboard.writeText(text);
     say(`copied: ${what}`);
   } catch {
-    // A page from file:// may be refused the clipboard: the text is shown to be copied by hand.
+    // A page from file:// may have no clipboard access. Show the text so that the user can copy it.
     say(`${what}: ${text}`);
   }
 }
 
-/** Hands somebody a file. */
+/** Downloads a file. */
 export function save(name: string, content: Uint8Array | string): void {
   const type = typeof content === 'string' ? 'text/yaml' : 'application/octet-stream';
   const url = URL.createObjectURL(new Blob([content as BlobPart], { type }));

@@ -6,25 +6,25 @@ import { filterRows } from '../model/filter.ts';
 import { States } from '../model/states.ts';
 import type { Store } from '../model/store.ts';
 
-/** What both sides share: the filter's text, and what is done about causes. */
+/** The filter and `slice` apply to both traces. */
 export const filterText = signal('');
-/** 0: nothing; 1: what did not lead to the violation is dim; 2: it is hidden. */
+/** Events that did not lead to the violation are shown (0), dimmed (1) or hidden (2). */
 export const slice = signal<0 | 1 | 2>(0);
 
 export class Side {
   readonly name: string;
   readonly store: Store;
   readonly states: States;
-  /** The sentence of a damaged or shortened file. */
+  /** The warning for a damaged or truncated file. */
   readonly problem: string | null;
   /** The event at the cursor; one less than the first: before it. */
   readonly step: Signal<number>;
-  /** The last event that may be seen: a lesson uncovers the run as it tells of it. */
+  /** The last visible event. A lesson reveals the run beat by beat. */
   readonly horizon = signal(Infinity);
-  /** How many events have been looked at so far. */
+  /** How many events have been scanned. */
   readonly scanned: Signal<number>;
   readonly isRead = computed(() => this.scanned.value >= this.store.count);
-  /** What events made, as far as has been looked. */
+  /** The effects of the events scanned so far. */
   readonly effects = computed((): Effects => {
     void this.scanned.value;
     return new Effects(this.store);
@@ -36,12 +36,12 @@ export class Side {
   readonly top = signal(0);
   readonly visible = signal(20);
 
-  /** Whether there are events behind the horizon. */
+  /** Whether there are events after the horizon. */
   readonly isCovered = computed(() => this.horizon.value < this.store.count - 1);
 
   private readonly filtered = computed(() => {
     const text = filterText.value;
-    // A number that grows in slices: rows that come later join then.
+    // Reading `scanned` makes the filter run again as the scan advances.
     return this.scanned.value >= 0 && text.trim() !== '' ? filterRows(this.store, text) : null;
   });
 
@@ -103,7 +103,7 @@ export class Side {
     return low - 1;
   }
 
-  /** When the cursor leaves the window, it goes on with more room ahead than behind. */
+  /** When the cursor leaves the window, scrolls to leave more room in the direction of travel. */
   private keepInSight(): void {
     const row = this.rowOf(this.step.value);
     const room = this.visible.value;
@@ -118,7 +118,7 @@ export class Side {
     return nameOf(this.store.header, actor);
   }
 
-  /** Moves the cursor to an event that the file holds; one step at a time over the horizon. */
+  /** Moves the cursor to a stored event. It can pass the horizon only one step at a time. */
   go(index: number): void {
     const { first, count } = this.store;
     const last = Math.min(count - 1, this.horizon.peek() + 1);

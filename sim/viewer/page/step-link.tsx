@@ -1,4 +1,4 @@
-/** A step as something to press. */
+/** A link to a step. */
 import { go } from './app-state.ts';
 import { wordsOf } from './event-words.ts';
 import type { Side } from './side.ts';

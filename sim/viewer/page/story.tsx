@@ -1,11 +1,11 @@
-/** What happened, in the terminal's words: each sentence leads to its moment. */
+/** The story that the terminal prints. Each line links to its event. */
 import { signal } from '@preact/signals';
 import type { StoryLine } from '../model/source.ts';
 import type { Store } from '../model/store.ts';
 import { go, sides } from './app-state.ts';
 import type { Side } from './side.ts';
 
-/** With the run that it is about: a fork has another story. */
+/** Includes the run that it describes, because it does not apply to a fork. */
 export const story = signal<{ side: Side; lines: readonly StoryLine[] } | null>(null);
 
 export function Story({ side }: { side: Side }) {

@@ -1,9 +1,9 @@
-/** Light or dark, the window's size, and whether things may move: what the canvases depend on. */
+/** The settings that the canvases depend on: theme, window size and reduced motion. */
 import { signal } from '@preact/signals';
 
 /** `auto` follows the system. */
 export const theme = signal<'auto' | 'light' | 'dark'>('auto');
-/** Grows when the system changes its mind, so that canvases are drawn anew. */
+/** Incremented when the colour scheme changes, so that canvases are redrawn. */
 export const repaint = signal(0);
 export const windowSize = signal({ width: innerWidth, height: innerHeight });
 export const isCalm = matchMedia('(prefers-reduced-motion: reduce)');

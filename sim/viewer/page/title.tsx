@@ -1,4 +1,4 @@
-/** What is shown: the scenario's own sentence and its verdict; of a lesson only its title. */
+/** The scenario's name and verdict. During a lesson, only the lesson's title. */
 import { lesson, source } from './app-state.ts';
 import { isTelling } from './lesson-state.ts';
 import type { Side } from './side.ts';
@@ -8,7 +8,7 @@ export function Title({ side }: { side: Side }) {
   const { file, text } = header.scenario;
   const [, sentence = file] = /^name: *(?![>|])(['"]?)(.+)\1 *$/m.exec(text)?.slice(1) ?? [];
   const verdict =
-    violation === null ? (footer === null ? '… cut off' : '✓ holds') : `✗ ${violation.invariant}`;
+    violation === null ? (footer === null ? '… truncated' : '✓ holds') : `✗ ${violation.invariant}`;
   const playing = lesson.value;
   const minutes = playing?.minutes ?? null;
   return (

@@ -1,4 +1,4 @@
-/** The bar at the top: what is shown, moving through it, filtering it. */
+/** The toolbar: title, playback controls and filter. */
 import { signal } from '@preact/signals';
 import { filterHelp, parseFilter } from '../model/filter.ts';
 import { predicateHelp } from '../model/predicate.ts';
@@ -51,8 +51,8 @@ function Steps() {
         </button>
       </span>
       <select
-        aria-label="how fast it plays"
-        title="how fast it plays"
+        aria-label="playback speed"
+        title="playback speed"
         value={speed.value}
         onChange={(event) => (speed.value = Number(event.currentTarget.value))}
       >
@@ -66,7 +66,7 @@ function Steps() {
   );
 }
 
-/** Ways to a step: by its number, by what it is, by what comes true. */
+/** The inputs for step number, filter and "run until". */
 function Finding({ side, isWrong }: { side: Side; isWrong: boolean }) {
   return (
     <>
@@ -174,7 +174,7 @@ function Icon({ path }: { path: string }) {
 
 const NEXT = { auto: 'light', light: 'dark', dark: 'auto' } as const;
 
-/** What is shown of what there is: nothing is left out silently. */
+/** How many events are shown, and out of how many if some are hidden. */
 function countText({ store, rowCount, scanned }: Side): string {
   const all = store.count - store.first;
   const read = scanned.value - store.first;

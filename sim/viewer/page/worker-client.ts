@@ -1,4 +1,6 @@
-/** Asks the worker: it is made of a text in this page, so that it works from file://, too. */
+/**
+ * Sends requests to the worker. Its script is inlined in the page, so that it works from file://.
+ */
 import { source } from './app-state.ts';
 import type { ProbeAnswer, ProbeRequest, WorkerAnswer, WorkerRequest } from '../fork/request.ts';
 

@@ -3,17 +3,17 @@ import type { Change, Patch } from '../../../trace/index.ts';
 
 export type Path = Patch['path'];
 
-/** How it is written, number of the path, then the value and what was there before, if need be. */
+/** The encoding flags, the path's id, then the value and the previous value where needed. */
 type PackedPatch = readonly [number, number, ...unknown[]];
 export type PackedChange = readonly [number, readonly PackedPatch[]];
 
 const ops = ['add', 'remove', 'replace'] as const;
-/** Added to the number of an operation that writes the milliseconds at which its event happens. */
+/** Added to the operation's code if the value equals the event's time in milliseconds. */
 const NOW = ops.length;
-/** Added where the value before is not the one that the block wrote there last: it is given. */
+/** Added if the previous value is stored, because it is not the one that the block last wrote. */
 const GIVEN = 2 * NOW;
 
-/** Every different path of a block once. */
+/** The distinct paths of a block. */
 export class Paths {
   readonly list: Path[] = [];
   private readonly known = new Map<string, number>();
@@ -29,11 +29,11 @@ export class Paths {
   }
 }
 
-/** What the patches of a block have written last, by node and path. */
+/** The last value that the block's patches wrote, by node and path. */
 export class Written {
   private readonly nodes: Map<number, Patch['before']>[] = [];
 
-  /** Notes the patch and returns what the one before it left there, as `before` would say it. */
+  /** Records the patch. Returns the previous value at its path, in the form of `Patch.before`. */
   replace(node: number, id: number, { op, value }: Pick<Patch, 'op' | 'value'>): Patch['before'] {
     const values = (this.nodes[node] ??= new Map());
     const before = op === 'add' ? undefined : values.get(id);
@@ -43,7 +43,7 @@ export class Written {
   }
 }
 
-/** `at`: microseconds of its event. */
+/** `at` is the event's time in microseconds. */
 export function packChange(
   { node, patches }: Change,
   at: number,
@@ -57,7 +57,7 @@ export function packChange(
     const isGiven = written.replace(node, id, patch) !== before;
     const how = ops.indexOf(op) + (isNow ? NOW : 0) + (isGiven ? GIVEN : 0);
     const values = value === undefined || isNow ? [] : [value];
-    // A list around it, for there may have been nothing.
+    // The previous value is wrapped in a list, because it may be undefined.
     return isGiven
       ? [how, id, ...values, before === undefined ? [] : [before]]
       : [how, id, ...values];

@@ -1,4 +1,6 @@
-/** What the page must know of every event at once, as typed arrays; the rest is decoded later. */
+/**
+ * The fields that the page needs for all events, as typed arrays. The rest is decoded on demand.
+ */
 import type { TraceEvent } from '../../../trace/index.ts';
 import { kindNames } from '../../../engine/index.ts';
 
@@ -18,9 +20,9 @@ export interface Columns {
   /** Index into `kindNames`. */
   readonly kind: Uint8Array;
   readonly actor: Int32Array;
-  /** -1: nobody sent it. */
+  /** The sender; -1 if there is none. */
   readonly from: Int32Array;
-  /** The event that made it; -1: none. */
+  /** The event that caused it; -1 if there is none. */
   readonly cause: Int32Array;
   /** The event before it at the same actor; -1: none. */
   readonly previous: Int32Array;
@@ -43,7 +45,7 @@ export function emptyColumns(count: number): Columns {
   };
 }
 
-/** Every different stem once: there are few, however long the run is. */
+/** The distinct stems. There are few, however long the run is. */
 export class Stems {
   readonly texts: string[] = [];
   private readonly known = new Map<string, number>();

@@ -1,4 +1,6 @@
-/** A column of a packed block: every different value once, and who has which. */
+/**
+ * A dictionary-encoded column of a packed block: the distinct values, and a reference per event.
+ */
 import { exactText } from '../../../engine/index.ts';
 
 /** `refs` has one number per event: see `Dictionary.add`. */
@@ -12,14 +14,17 @@ export class Dictionary {
   readonly refs: number[] = [];
   private readonly known = new Map<string, number>();
 
-  /** The next event's value: 0 for none, 1 for a new one, else how far back it stands, plus 1. */
+  /**
+   * Appends a reference: 0 for no value, 1 for a new one, otherwise its distance from the end plus
+   * 1.
+   */
   add(value: unknown): void {
     if (value === undefined) this.refs.push(0);
     else this.refs.push(this.refOf(value));
   }
 
   private refOf(value: unknown): number {
-    // Numbers counted from the end stay small, and a compressor likes that.
+    // Distances from the end stay small, so they compress well.
     const key = exactText(value);
     const id = this.known.get(key);
     if (id !== undefined) return this.values.length - id + 1;
@@ -29,7 +34,7 @@ export class Dictionary {
   }
 }
 
-/** The values of all events in order; undefined: it has none. Equal ones are one object. */
+/** The value of each event, or undefined if it has none. Equal values share one object. */
 export function valuesOf({ values, refs }: Column): unknown[] {
   let next = 0;
   return refs.map((ref) => {

@@ -1,6 +1,6 @@
 /**
- * Blocks of events as columns, the way a page holds them: what repeats stands once, what follows
- * from the rest is left out. Nothing is lost: `unpackBlock` gives the same events again.
+ * The columnar encoding of event blocks in a page. Repeated values are stored once and derivable
+ * values are omitted. The encoding is lossless: `unpackBlock` returns the same events.
  */
 import type { Change, TracedSend, TraceEvent } from '../../../trace/index.ts';
 import { Dictionary, valuesOf, type Column } from './dictionary.ts';
@@ -10,11 +10,11 @@ import type { PackedChange, Path } from './change.ts';
 export interface PackedBlock {
   /** The index of its first event. */
   readonly first: number;
-  /** Microseconds: of the first event, then from each to the next. */
+  /** In microseconds: the time of the first event, then the deltas. */
   readonly at: readonly number[];
   /** Paths of patches. */
   readonly paths: readonly Path[];
-  /** Those of `fields` that some event has. */
+  /** Only the `fields` that occur in the block. */
   readonly columns: Readonly<Record<string, Column>>;
 }
 
@@ -37,7 +37,7 @@ export function packBlock(events: readonly TraceEvent[]): PackedBlock {
     const values: Values = {
       ...event,
       cause: cause === undefined ? undefined : index - cause,
-      // How far back; 0: it has none, though one was to be expected.
+      // The distance to the previous event; 0 if it has none although one was expected.
       previous: isExpected ? undefined : index - (previous ?? index),
       sends: sends?.map(packSend),
       changes: changes?.map((change) => packChange(change, event.at, paths, written)),
@@ -51,7 +51,7 @@ export function packBlock(events: readonly TraceEvent[]): PackedBlock {
   return { first, at, paths: paths.list, columns: Object.fromEntries(columns) };
 }
 
-/** Equal parts of different events may be the same object: nobody may change them. */
+/** Events may share equal sub-objects, so callers must not mutate them. */
 export function unpackBlock({ first, at, paths, columns }: PackedBlock): TraceEvent[] {
   const lists = fields.map((field) => {
     const { values, refs } = columns[field] ?? { values: [], refs: [] };

@@ -86,7 +86,7 @@ interface ActionsProps {
   readonly fork: (edit: Edit) => void;
 }
 
-/** Requests, and the keyboard's way to the links. */
+/** Controls to send a request, and to cut a link with the keyboard. */
 function Actions({ side, world, fork }: ActionsProps) {
   const { nodes } = side.store.header;
   const pick = (name: keyof typeof chosen.value, among: readonly string[], label: string) => {
@@ -152,7 +152,7 @@ function Actions({ side, world, fork }: ActionsProps) {
   );
 }
 
-/** The drawing in words. */
+/** A text version of the drawing. */
 function Details({ side, world: { cuts, messages } }: { side: Side; world: Probed }) {
   const links = cuts.flatMap(({ from, to, flaps }) => {
     const isBothWays = cuts.some((cut) => cut.from === to && cut.to === from);
@@ -161,7 +161,7 @@ function Details({ side, world: { cuts, messages } }: { side: Side; world: Probe
   });
   return (
     <>
-      {links.length > 0 && <p class="bad cuts">Cut: {links.join(', ')}</p>}
+      {links.length > 0 && <p class="bad cuts">Partitioned: {links.join(', ')}</p>}
       <details>
         <summary>messages in flight: {messages.length}</summary>
         <ul>

@@ -11,7 +11,7 @@ import { isByzantine } from './cluster-state.ts';
 
 /** The drawing is 100 units wide and high. */
 const RING = 37;
-/** Drawn at most: more would cover the links. */
+/** More messages than this would hide the links. */
 const MOST_MESSAGES = 120;
 /** The timers after which a node tries to replace its leader. */
 const ELECTION_TIMERS = new Set(['election', 'view-change', 'failover']);

@@ -1,4 +1,4 @@
-/** Colours of the canvases, as the style sheet has them now. */
+/** The canvas colours, read from the current style sheet. */
 import { repaint } from '../theme.ts';
 
 export interface Colours {
@@ -14,7 +14,7 @@ export interface Colours {
   readonly cut: readonly string[];
 }
 
-/** Asking for a style makes the browser work it out: once until the theme changes. */
+/** Cached until the theme changes, because `getComputedStyle` forces a style recalculation. */
 let known: { readonly repaint: number; readonly colours: Colours } | null = null;
 
 export function coloursOf(element: Element): Colours {

@@ -6,7 +6,7 @@ import type { Colours } from './colours.ts';
 import { drawLanes, spanAt, stroke, type Geometry, type Window } from './draw-lanes.ts';
 import type { Side } from '../side.ts';
 
-/** Of these every event is drawn dim; null: none is. */
+/** Selects the events to dim; null dims none. */
 type Dim = ((index: number) => boolean) | null;
 
 export function drawDiagram(
@@ -40,7 +40,7 @@ export function drawDiagram(
   context.globalAlpha = 1;
 }
 
-/** Behind the horizon nobody knows yet whether a message arrives. */
+/** A lesson must not reveal whether a message arrives after the horizon. */
 function asSeen(arrow: Arrow, horizon: number): Arrow {
   if (arrow.toEvent === null || arrow.toEvent <= horizon) return arrow;
   return { ...arrow, toEvent: null, fate: 'open' };
@@ -64,7 +64,7 @@ function drawArrow(
   const y2 = arrives ? place.y(side.rowOf(arrow.toEvent ?? 0)) : y1 + place.rowHeight * 1.6;
   const isClient = Math.max(arrow.from, arrow.to) >= side.store.header.nodes.length;
   const isLost = arrow.fate === 'dropped' || arrow.fate === 'lost';
-  // What takes longer than a window is high would hide everything else.
+  // Fade arrows that are taller than the window, or they would hide everything else.
   const isLong = Math.abs(y2 - y1) > place.height;
   const isFaint = isClient || arrow.fate === 'open';
   const alpha = isLong ? 0.15 : isFaint ? 0.4 : 0.75;
@@ -99,7 +99,7 @@ function head(
 ): void {
   const angle = Math.atan2(y2 - y1, x2 - x1);
   const [length, spread] = [8, 0.4];
-  // It ends at the rim of the event's own shape.
+  // The arrow ends at the edge of the event's shape.
   const [x, y] = [x2 - 5 * Math.cos(angle), y2 - 5 * Math.sin(angle)];
   context.beginPath();
   context.moveTo(x, y);
@@ -114,7 +114,7 @@ function cross(context: CanvasRenderingContext2D, x: number, y: number, size: nu
   stroke(context, x - size, y + size, x + size, y - size);
 }
 
-/** ● a message, ◇ a timer, ▬ a disk, ■ a fault, ★ who begins to lead, ▲ a violation. */
+/** ● message, ◇ timer, ▬ disk, ■ fault, ★ new leader, ▲ violation. */
 function drawEvent(
   context: CanvasRenderingContext2D,
   side: Side,

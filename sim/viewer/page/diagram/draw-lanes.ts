@@ -1,4 +1,4 @@
-/** The lanes behind the arrows: who is up, who leads, which side of a cut a node is on. */
+/** Draws the lanes: each node's status, leadership, and side of a partition. */
 import type { Cut, Gathered, Span } from '../../model/gathered.ts';
 import { termColour } from '../../model/palette.ts';
 import type { Colours } from './colours.ts';
@@ -100,7 +100,7 @@ function drawCuts(
   }
 }
 
-/** What a node was after an event. */
+/** The node's span after event `index`. */
 export function spanAt(spans: readonly Span[], index: number): Span | undefined {
   let low = 0;
   let high = spans.length - 1;

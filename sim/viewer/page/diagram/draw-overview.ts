@@ -12,7 +12,7 @@ export interface Size {
   readonly axis: number;
 }
 
-/** One for each node, and one for what the clients ask. */
+/** One lane per node, and one for the clients' operations. */
 export function laneCount({ header }: Store): number {
   return header.nodes.length + (header.clients.length > 0 ? 1 : 0);
 }
@@ -22,10 +22,10 @@ export function namesWidth({ header }: Store): number {
   return Math.min(140, Math.max(46, ...header.nodes.map((name) => 10 + 7 * name.length)));
 }
 
-/** Room behind the end (`.place` in style/frame.css). */
+/** The right margin (`.place` in style/frame.css). */
 const MARGIN = 8;
 
-/** All that stays as it is while the cursor and the window move. */
+/** Draws everything that does not change when the cursor or the window moves. */
 export function drawRun(
   context: CanvasRenderingContext2D,
   { store }: Side,
@@ -79,7 +79,7 @@ export function drawRun(
   }
 }
 
-/** A mark says by its shape what happened. */
+/** The symbol for each kind of mark. */
 const GLYPHS: Readonly<Record<string, string>> = {
   byzantine: '⚑',
   crash: '✕',
@@ -133,7 +133,7 @@ function drawNode(
   }
 }
 
-/** From call to answer: blue is answered, hollow has failed or is unknown. */
+/** A bar from invocation to response: blue if it succeeded, thin and red otherwise. */
 function drawClients(
   context: CanvasRenderingContext2D,
   { gathered, header, endAt }: Store,
@@ -177,7 +177,7 @@ interface Density {
   upTo: number;
 }
 
-/** Counting a million events takes longer than drawing: each is counted once. */
+/** Counts are cached, because counting a million events takes longer than drawing. */
 const densities = new WeakMap<Store, Density>();
 
 function densityOf(store: Store, width: number): Int32Array {

@@ -1,4 +1,4 @@
-/** One event in the list; drawn anew only when something about it has changed. */
+/** One event in the list. It is re-rendered only when its props change. */
 import { Component } from 'preact';
 import { milliseconds } from '../../../trace/index.ts';
 import { active, go, isPlaying } from '../app-state.ts';
@@ -7,7 +7,7 @@ import type { Side } from '../side.ts';
 
 export interface EventRowProps {
   readonly side: Side;
-  /** Of the run on the page. */
+  /** The index of the run on the page. */
   readonly number: number;
   readonly index: number;
   /** Its place in the list, from 0. */
@@ -16,7 +16,7 @@ export interface EventRowProps {
   readonly isDim: boolean;
   /** The other run does not have it. */
   readonly isAlone: boolean;
-  /** The trace has been looked through so far: whether somebody begins to lead here is known. */
+  /** The scan has reached this event, so it is known whether it elects a leader. */
   readonly isScanned: boolean;
 }
 

@@ -1,4 +1,4 @@
-/** The whole run on one strip: who led when, cuts, crashes, marks, and where the window is. */
+/** The whole run on one strip: leaders, partitions, crashes, marks, and the visible window. */
 import { useLayoutEffect, useRef, useState } from 'preact/hooks';
 import { milliseconds } from '../../../trace/index.ts';
 import { inSteps } from '../../model/filter.ts';
@@ -11,13 +11,13 @@ import { repaint, windowSize } from '../theme.ts';
 const LANE = 14;
 const AXIS = 18;
 
-/** Pixels from which on a press is a drag. */
+/** A press becomes a drag after this many pixels. */
 const DRAG = 5;
 
 export function Overview({ side }: { side: Side }) {
   const canvas = useRef<HTMLCanvasElement>(null);
   const begun = useRef<number | null>(null);
-  /** The part that is being marked: pixels from the left. */
+  /** The range being selected, in pixels from the left. */
   const [brush, setBrush] = useState<readonly [number, number] | null>(null);
   const { store } = side;
   const lanes = laneCount(store);
@@ -25,7 +25,7 @@ export function Overview({ side }: { side: Side }) {
   const { width } = windowSize.value;
   const step = side.step.value;
 
-  // Drawing the run takes longer than a step may: only the marks of `Place` move with the cursor.
+  // Drawing the run is too slow to repeat at each step. Only `Place` follows the cursor.
   useLayoutEffect(() => {
     const element = canvas.current;
     const context = element?.getContext('2d') ?? null;

@@ -1,27 +1,27 @@
-/** The list of events shows a window of rows: keeps it and the scroller around it together. */
+/** Virtual scrolling: keeps the window of rendered rows in sync with the scroll position. */
 import type { RefObject } from 'preact';
 import { useLayoutEffect, useRef, useState } from 'preact/hooks';
 import type { Side } from '../side.ts';
 
-/** Taller scrollers are cut off by some browsers: beyond this, rows are scaled. */
+/** Some browsers truncate taller elements, so scroll positions are scaled above this height. */
 const TALLEST = 15_000_000;
-/** Pixels of the line with the names of the lanes (`style/events.css`). */
+/** The height of the header row in pixels (`style/events.css`). */
 const HEAD = 40;
 
 export interface Scrolling {
   readonly box: RefObject<HTMLDivElement | null>;
-  /** Pixels from left to right. */
+  /** The width in pixels. */
   readonly room: number;
-  /** Pixels of all rows together. */
+  /** The height of all rows in pixels. */
   readonly height: number;
   readonly onScroll: () => void;
 }
 
-/** `high`: pixels of a row. */
+/** `high` is the row height in pixels. */
 export function useScrolling(side: Side, high: number): Scrolling {
   const box = useRef<HTMLDivElement>(null);
   const [size, setSize] = useState({ room: 900, tall: 600 });
-  /** Where it was put: asking the browser costs a layout. */
+  /** The last known position. Reading it from the browser would force a layout. */
   const put = useRef({ row: 0, high });
   const rows = side.rowCount.value;
   const first = side.top.value;
@@ -48,14 +48,15 @@ export function useScrolling(side: Side, high: number): Scrolling {
     if (element === null || (put.current.row === first && put.current.high === high)) return;
     put.current = { row: first, high };
     const top = rows * high <= TALLEST ? first * high : (first / most) * range;
-    // It makes the browser lay out the page: once, when the other parts have changed as well.
+    // Setting `scrollTop` forces a layout, so do it after the other DOM updates.
     queueMicrotask(() => (element.scrollTop = top));
   }, [first, high]);
 
   function onScroll(): void {
     const at = box.current?.scrollTop ?? 0;
     const row = Math.round(rows * high <= TALLEST ? at / high : (at / range) * most);
-    // Its own doing comes back as an event; of scaled rows it may be some rows off.
+    // Ignore the scroll event caused by setting `scrollTop`. With scaling, it may be a few rows
+    // off.
     if (Math.abs(row - put.current.row) <= (rows * high <= TALLEST ? 0 : rows / TALLEST)) return;
     put.current = { row: Math.max(0, Math.min(most, row)), high };
     side.top.value = put.current.row;

@@ -34,7 +34,7 @@ export function SpaceTime({ side, number }: { side: Side; number: number }) {
   const chosen = side.step.value;
   const isActive = active.value === number;
   const dim = dimOf(side);
-  // The canvas is drawn in an effect, which follows no signals: these are read for it.
+  // Effects do not subscribe to signals, so read here those that the canvas depends on.
   void [side.effects.value, side.scanned.value, repaint.value];
 
   useLayoutEffect(() => {
@@ -43,7 +43,7 @@ export function SpaceTime({ side, number }: { side: Side; number: number }) {
     if (element === null || context === null) return;
     const tall = (visible + 1) * high;
     const ratio = devicePixelRatio;
-    // Setting a size lays the page out once more, so it is only done when it is another.
+    // Setting the size forces a layout, so set it only when it changes.
     const [wide, deep] = [Math.floor(width * ratio), Math.floor(tall * ratio)];
     if (element.width !== wide) element.width = wide;
     if (element.height !== deep) element.height = deep;
@@ -135,7 +135,7 @@ export function SpaceTime({ side, number }: { side: Side; number: number }) {
   );
 }
 
-/** The list keeps room for its text: lanes become narrower, and at last the time is left out. */
+/** To leave room for the text, lanes get narrower, and a narrow window drops the time column. */
 function columnsIn(
   room: number,
   lanes: number,
@@ -147,14 +147,14 @@ function columnsIn(
   return { time, laneWidth, width: Math.ceil(laneWidth * lanes + 2 * GAP) };
 }
 
-/** Where there is no room for the word. */
+/** Symbols for lanes that are too narrow for the word. */
 const OUT = { down: '✕', paused: '‖' } as const;
 
-/** Under its name: whether a node leads at the cursor, and in which term, view or ballot. */
+/** Shown under a node's name: whether it leads at the cursor, and its term, view or ballot. */
 function Standing(given: { side: Side; lane: number; isNarrow: boolean }) {
   const { side, lane, isNarrow } = given;
   const { gathered, panel } = side.store;
-  // The spans grow while the trace is being looked through.
+  // The spans grow during the scan.
   void side.scanned.value;
   const span = spanAt(gathered.spans[lane] ?? [], side.step.value);
   if (span === undefined) return null;
@@ -168,7 +168,7 @@ function Standing(given: { side: Side; lane: number; isNarrow: boolean }) {
   );
 }
 
-/** Which events are dim while the causes of a violation are shown. */
+/** Selects the events to dim while the causes of a violation are highlighted. */
 function dimOf(side: Side): ((index: number) => boolean) | null {
   const why = side.why.value;
   if (slice.value !== 1 || why === null) return null;

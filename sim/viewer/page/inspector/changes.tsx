@@ -1,4 +1,4 @@
-/** What a step changed, field by field, with ways to the writes before and after it. */
+/** The fields that a step changed, with links to the previous and next write of each. */
 import { pathText, valueText } from '../../../trace/index.ts';
 import { changesOf, type FieldChange } from '../../model/state-diff.ts';
 import { writeOf } from '../../model/writes.ts';
@@ -13,7 +13,7 @@ export function Changes({ side }: { side: Side }) {
   return <Fields side={side} changes={changes} />;
 }
 
-/** Fields, each with what it was and what it is. */
+/** Lists fields with their old and new values. */
 export function Fields({ side, changes }: { side: Side; changes: readonly FieldChange[] }) {
   const { store } = side;
   return (
@@ -60,7 +60,7 @@ function Writes({ side, number, path }: { side: Side; number: number; path: Path
   );
 }
 
-/** Goes to the nearest event that wrote a field, before (-1) or behind (1) the cursor. */
+/** Goes to the nearest event that wrote a field, before (-1) or after (1) the cursor. */
 export function toWrite(side: Side, direction: -1 | 1, number: number, path: Path): void {
   const found = writeOf(side.store, side.step.value, direction, number, path);
   const where = direction < 0 ? 'before' : 'after';

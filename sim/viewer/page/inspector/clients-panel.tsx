@@ -1,17 +1,17 @@
-/** What the clients saw: each operation as a bar from its call to its answer, in virtual time. */
+/** The client history: each operation is a bar from invocation to response, in virtual time. */
 import { milliseconds, valueText } from '../../../trace/index.ts';
 import type { Operation } from '../../model/gathered.ts';
 import { appliedAt } from '../../model/applied.ts';
 import { go } from '../app-state.ts';
 import type { Side } from '../side.ts';
 
-/** Operations that are listed: those around the step. */
+/** How many operations around the step are listed. */
 const LISTED = 60;
 
 export function ClientsPanel({ side }: { side: Side }) {
   void side.scanned.value;
   const { operations } = side.store.gathered;
-  if (operations.length === 0) return <p class="quiet">No client asks anything in this run.</p>;
+  if (operations.length === 0) return <p class="quiet">This run has no client operations.</p>;
   const step = side.step.value;
   const at = operations.findIndex(({ index }) => index > step);
   const middle = at < 0 ? operations.length : at;
@@ -24,7 +24,7 @@ export function ClientsPanel({ side }: { side: Side }) {
     <div>
       <p>
         Operations {from + 1} to {from + shown.length} of {operations.length}. A tick marks where a
-        node first applied it: between call and answer, or there is a reason to look.
+        node first applied the operation. It should lie between the invocation and the response.
       </p>
       <ul class="history">
         {shown.map((operation) => (
@@ -71,7 +71,7 @@ function Applied(given: { side: Side; operation: Operation; place: (time: number
   );
 }
 
-/** Whether the violation names this operation: no order of all of them explains it. */
+/** Whether the violation's facts name this operation. */
 function inConflict({ store }: Side, { index, end }: Operation): boolean {
   const named = store.violation?.facts ?? [];
   return named.some(({ event }) => event === index || (end !== null && event === end.index));
@@ -88,7 +88,7 @@ function commandText({ command }: Operation): string {
 }
 
 function resultText({ end }: Operation): string {
-  if (end === null) return '… no answer';
+  if (end === null) return '… no response';
   if (end.type === 'ok') return `→ ${valueText(end.value, 30)}`;
   return `${end.type === 'fail' ? '✕ failed' : '? unknown'}: ${String(end.value)}`;
 }

@@ -1,4 +1,4 @@
-/** "Fork from here": what to change at this step, and what became of the run then. */
+/** "Fork from here": the edits to make at this step, and the resulting run. */
 import { signal } from '@preact/signals';
 import { editText } from '../../fork/edit.ts';
 import { active } from '../app-state.ts';
@@ -10,10 +10,10 @@ import type { Side } from '../side.ts';
 import { pendingAfter } from '../../model/pending.ts';
 
 const NO_FORK =
-  'Ordinary programs need Node.js and cannot run in a page, so this run cannot be forked here: ' +
+  'Node.js programs cannot run in a browser, so this run cannot be forked here: ' +
   'change the faults of the scenario and run it again.';
 
-/** The nodes on the one side of a cut. */
+/** The nodes on one side of the partition. */
 const cutOff = signal<readonly string[]>([]);
 const chosenEvent = signal('');
 const delayMs = signal(100);
@@ -36,12 +36,13 @@ export function ForkPanel({ side }: { side: Side }) {
   return (
     <div>
       <p>
-        Everything up to step {at} happens as it did. Then what you choose here, then the same seed.
+        The fork replays the run up to step {at}, applies your changes, and continues with the same
+        seed.
       </p>
       <fieldset>
-        <legend>A message on its way</legend>
+        <legend>A message in flight</legend>
         <select
-          aria-label="message on its way"
+          aria-label="message in flight"
           value={event}
           onChange={(change) => (chosenEvent.value = change.currentTarget.value)}
         >
@@ -113,7 +114,7 @@ export function ForkPanel({ side }: { side: Side }) {
             disabled={cutOff.value.length === 0 || cutOff.value.length === nodes.length}
             onClick={() => add({ type: 'cut', sides: sidesOf(nodes, cutOff.value) })}
           >
-            cut the network there
+            partition the network
           </button>
           <button type="button" onClick={() => add({ type: 'heal' })}>
             heal everything
@@ -152,8 +153,8 @@ function Edits({ side }: { side: Side }) {
             value={onward.value}
             onChange={(change) => (onward.value = change.currentTarget.value as 'run' | 'follow')}
           >
-            <option value="run">go on freely with the same seed</option>
-            <option value="follow">follow the old events as far as they still can happen</option>
+            <option value="run">continue with the same seed</option>
+            <option value="follow">follow the original events where possible</option>
           </select>
         </label>
       </p>
@@ -180,7 +181,7 @@ function Edits({ side }: { side: Side }) {
   );
 }
 
-/** What a fork has become, and how to take it away. */
+/** The result of a fork, with buttons to save it. */
 function Forked() {
   const result = forked.value;
   if (result === null) return null;

@@ -1,4 +1,4 @@
-/** At the side: what all nodes know, and below it a tab for each question about the step. */
+/** The side panel: a table of all nodes' states, and tabs with details of the step. */
 import type { JSX } from 'preact';
 import { side, tab, tabs, type Tab } from '../app-state.ts';
 import { ClientsPanel } from './clients-panel.tsx';
@@ -30,7 +30,7 @@ export function Inspector() {
       <Knowledge side={own} />
       {isTelling.value ? (
         <details class="closer">
-          <summary>look closer</summary>
+          <summary>show details</summary>
           <Tabs side={own} among={['step', 'state']} />
         </details>
       ) : (
@@ -51,7 +51,7 @@ function Tabs({ side: own, among }: { side: Side; among: readonly Tab[] }) {
   };
   return (
     <>
-      <div role="tablist" aria-label="what to look at" onKeyDown={onArrow}>
+      <div role="tablist" aria-label="inspector tabs" onKeyDown={onArrow}>
         {among.map((name) => (
           <button
             key={name}

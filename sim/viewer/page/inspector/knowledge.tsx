@@ -1,4 +1,4 @@
-/** What every node knows at the cursor, as one table: logs, slots, transactions. */
+/** The state of every node at the cursor, as one table: logs, slots, transactions. */
 import { signal } from '@preact/signals';
 import type { Panel } from '../../../engine/index.ts';
 import {
@@ -40,7 +40,7 @@ export function Knowledge({ side }: { side: Side }) {
   const words = [...new Set(rows.flatMap(({ marks }) => [...marks.values()].flat()))];
   const conflicts = rows.some(({ cells }) => columns.some((at) => cells.get(at)?.conflicts));
   return (
-    <section class="knowledge" aria-label="what every node knows">
+    <section class="knowledge" aria-label="state of every node">
       <div class="grid" tabIndex={0} role="region" aria-label="the table of all nodes">
         <table class={typeof last === 'string' ? 'named' : ''}>
           <thead>
@@ -80,7 +80,7 @@ export function Knowledge({ side }: { side: Side }) {
         </summary>
         <p>
           {panel.legend}
-          {conflicts && ' ≠ on red: another node has something else there.'}
+          {conflicts && ' ≠ on red: another node has a different value there.'}
         </p>
         {isWhole.value && (
           <button type="button" onClick={() => (isWhole.value = false)}>
@@ -104,7 +104,7 @@ interface RowProps {
   readonly row: GridRow;
   readonly columns: readonly (number | string)[];
   readonly side: Side;
-  /** Of a crashed node; null: empty; undefined: not known. */
+  /** The disk of a crashed node; null if it is empty, undefined if it is unknown. */
   readonly disk: unknown;
   readonly progress: readonly Progress[];
 }

@@ -1,11 +1,11 @@
-/** What could happen next, node by node, and what did. */
+/** The pending events of each node, and which of them happened next. */
 import { pendingAfter } from '../../model/pending.ts';
 import type { Side } from '../side.ts';
 import { arrowed } from '../event-words.ts';
 import { addEdit, onward, usualOnward } from '../fork-state.ts';
 import { Step } from '../step-link.tsx';
 
-/** What can be done to a message on its way. */
+/** The edits that apply to a message in flight. */
 const EDITS = ['drop', 'duplicate', 'deliver'] as const;
 
 export function PendingPanel({ side }: { side: Side }) {
@@ -21,7 +21,8 @@ export function PendingPanel({ side }: { side: Side }) {
   return (
     <div>
       <p class="quiet">
-        On its way or armed after step {index}, as far as the trace tells. ▶ is what happened next.
+        Messages in flight and timers set after step {index}, as far as the trace shows. ▶ marks the
+        next event.
       </p>
       {actors.map((actor) => (
         <section key={actor}>

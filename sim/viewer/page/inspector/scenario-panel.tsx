@@ -20,9 +20,9 @@ export function ScenarioPanel({ side }: { side: Side }) {
         <dt>protocol</dt>
         <dd>
           {header.protocol}
-          {header.mutants.length === 0 ? '' : `, with the error ${header.mutants.join(', ')}`}
+          {header.mutants.length === 0 ? '' : `, with the bug ${header.mutants.join(', ')}`}
         </dd>
-        <dt>made by</dt>
+        <dt>recorded by</dt>
         <dd>
           schism {header.engine}, strategy {header.strategy}
         </dd>
@@ -75,7 +75,7 @@ export function ScenarioPanel({ side }: { side: Side }) {
           save
         </button>
         <button type="button" onClick={() => (draft.value = seed.value = null)}>
-          as it was
+          reset
         </button>
       </div>
       {forkProblem.value !== null && (

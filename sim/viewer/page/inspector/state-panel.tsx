@@ -1,4 +1,4 @@
-/** All that one node has in memory at the step, as a tree; what the step changed is marked. */
+/** One node's in-memory state as a tree, with the step's changes marked. */
 import { pathText } from '../../../trace/index.ts';
 import { valueAt } from '../../model/project.ts';
 import { between, changesOf, treeOf } from '../../model/state-diff.ts';
@@ -7,10 +7,10 @@ import { disksOf } from '../cluster/cluster-state.ts';
 import { Fields, toWrite } from './changes.tsx';
 import type { Side } from '../side.ts';
 
-/** Fields that are listed at most. */
+/** The maximum number of listed fields. */
 const LISTED = 60;
 
-/** Beside another run: what the nodes have there, and what they have here. */
+/** When two runs are shown: how their node states differ. */
 function Against({ side }: { side: Side }) {
   const other = sides.value.find((one) => one !== side);
   if (other === undefined) return null;
@@ -18,9 +18,9 @@ function Against({ side }: { side: Side }) {
   return (
     <>
       <h3>
-        Other than in {other.name} at step {other.step.value}
+        Differences from {other.name} at step {other.step.value}
       </h3>
-      {changes.length === 0 && <p class="quiet">All nodes know the same in both runs.</p>}
+      {changes.length === 0 && <p class="quiet">All nodes have the same state in both runs.</p>}
       <Fields side={side} changes={changes.slice(0, LISTED)} />
       {changes.length > LISTED && <p class="quiet">… and {changes.length - LISTED} more</p>}
       <h3>One node</h3>
@@ -34,7 +34,7 @@ function Disk({ name, disk }: { name: string; disk: unknown }) {
   return (
     <>
       <p class="quiet">
-        {name} is down: nothing of it is in memory.{stored}
+        {name} is down and has no state in memory.{stored}
       </p>
       {disk !== undefined && disk !== null && (
         <ul class="tree">
@@ -77,7 +77,7 @@ export function StatePanel({ side }: { side: Side }) {
             {one}
           </button>
         ))}
-        <span class="quiet">{node.value === '' ? 'the node of the event' : 'stays here'}</span>
+        <span class="quiet">{node.value === '' ? 'follows the event' : 'pinned'}</span>
       </div>
       {shown?.state === null ? (
         <Disk name={name} disk={disksOf(side)[number]} />

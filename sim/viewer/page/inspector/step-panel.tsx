@@ -1,4 +1,4 @@
-/** The event at the cursor: what it is, what it changed, where it came from, what it led to. */
+/** The event at the cursor: its payload, its state changes, its cause and its effects. */
 import { exactJson, exactText } from '../../../engine/index.ts';
 import { milliseconds, ruleText, type TraceEvent } from '../../../trace/index.ts';
 import { sentBy } from '../../model/arrows.ts';
@@ -11,7 +11,7 @@ import { Step } from '../step-link.tsx';
 
 export function StepPanel({ side }: { side: Side }) {
   const { event } = side;
-  if (event === null) return <p class="quiet">The run has not begun.</p>;
+  if (event === null) return <p class="quiet">The run has not started.</p>;
   const { glyph, text, tone } = wordsOf(side, event);
   const { from, payload, kind, logs = [] } = event;
   const canBeLost = kind === 'message' || kind === 'request' || kind === 'response';
@@ -40,7 +40,7 @@ export function StepPanel({ side }: { side: Side }) {
       ))}
       {payload !== undefined && payload !== null && (
         <>
-          <h3>What it carries, {JSON.stringify(payload).length} bytes as JSON</h3>
+          <h3>Payload, {JSON.stringify(payload).length} bytes as JSON</h3>
           <pre tabIndex={0}>{exactJson(payload, 1)}</pre>
         </>
       )}
@@ -48,7 +48,7 @@ export function StepPanel({ side }: { side: Side }) {
   );
 }
 
-/** When it happened, and which event made it. */
+/** When the event happened, and which event caused it. */
 function Origin({ side, event }: { side: Side; event: TraceEvent }) {
   const { at, cause, from, actor, lost } = event;
   const isHeld = cause !== undefined && cause >= side.store.first;
@@ -60,7 +60,7 @@ function Origin({ side, event }: { side: Side; event: TraceEvent }) {
       {lost === true ? ', which is down: it is lost' : ''}
       {cause !== undefined && sentAt !== undefined && (
         <>
-          , {milliseconds(at - sentAt)} after it was {from === undefined ? 'made' : 'sent'} in{' '}
+          , {milliseconds(at - sentAt)} after it was {from === undefined ? 'scheduled' : 'sent'} in{' '}
           <Step side={side} index={cause} />
         </>
       )}
@@ -68,7 +68,7 @@ function Origin({ side, event }: { side: Side; event: TraceEvent }) {
   );
 }
 
-/** The messages that it sent, with their fate, and the timers and writes that it began. */
+/** The messages that the event sent, with their fate, and the timers and writes that it started. */
 function Led({ side, event }: { side: Side; event: TraceEvent }) {
   const effects = side.effects.value;
   const sent = sentBy(side.store, effects, event.index);
@@ -87,9 +87,9 @@ function Led({ side, event }: { side: Side; event: TraceEvent }) {
               <Step side={side} index={arrow.toEvent} />
             )}
             {arrow.fate === 'dropped' && <b class="bad">✕ lost: {ruleOf(event, arrow.to)}</b>}
-            {arrow.fate === 'open' && <span class="quiet">on its way when the run ended</span>}
+            {arrow.fate === 'open' && <span class="quiet">in flight when the run ended</span>}
             {arrow.fate === 'lost' && <b class="bad"> ✕ the node is down</b>}
-            {arrow.sort === 'twin' && ' (a second copy)'}
+            {arrow.sort === 'twin' && ' (a duplicate)'}
           </li>
         ))}
         {others.slice(0, 20).map((index) => (
@@ -102,7 +102,7 @@ function Led({ side, event }: { side: Side; event: TraceEvent }) {
   );
 }
 
-/** What else was sent in the moment in which this message was. */
+/** The other messages that the same event sent. */
 function Beside({ side, event }: { side: Side; event: TraceEvent }) {
   const { cause, from, index } = event;
   if (cause === undefined || from === undefined || cause < side.store.first) return null;
@@ -124,7 +124,7 @@ function Beside({ side, event }: { side: Side; event: TraceEvent }) {
   );
 }
 
-/** The rule that lost a message. */
+/** The fault rule that dropped a message. */
 function ruleOf({ sends = [] }: TraceEvent, to: number): string {
   return ruleText(
     sends.find((send) => send.to === to && send.dropped !== undefined)?.dropped ?? '',

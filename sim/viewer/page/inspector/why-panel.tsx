@@ -1,11 +1,11 @@
-/** The chain of causes: from the facts in conflict back to what began it, as places to jump to. */
+/** The causal chain that leads to the violation or the current step, as links. */
 import { milliseconds } from '../../../trace/index.ts';
 import { why } from '../../model/causes.ts';
 import { go } from '../app-state.ts';
 import { wordsOf } from '../event-words.ts';
 import { slice, type Side } from '../side.ts';
 
-/** Steps that are listed at most: the last ones. */
+/** Only the last steps are listed, at most this many. */
 const LISTED = 200;
 
 export function WhyPanel({ side }: { side: Side }) {
@@ -39,14 +39,14 @@ export function WhyPanel({ side }: { side: Side }) {
               onChange={(event) => (slice.value = Number(event.currentTarget.value) as 0 | 1 | 2)}
             >
               <option value={0}>all events</option>
-              <option value={1}>others dim</option>
+              <option value={1}>dim the others</option>
               <option value={2}>only the chain</option>
             </select>
           </label>
         </p>
       )}
       {chain.length > LISTED && (
-        <p class="quiet">{chain.length - LISTED} earlier ones are left out.</p>
+        <p class="quiet">{chain.length - LISTED} earlier events are not shown.</p>
       )}
       <ol class="chain">
         {shown.map((one) => {
