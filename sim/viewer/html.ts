@@ -6,7 +6,7 @@ import { packageRoot } from '../package/index.ts';
 import type { PageSource, PageTrace } from './model/source.ts';
 import { maskedTrace, maskedValue } from './masked.ts';
 import { packTrace } from './pack-trace.ts';
-import { lastEvents } from './window.ts';
+import { lastEvents } from './last-events.ts';
 import { openStore } from './model/store.ts';
 
 /** Where the build puts the page (scripts/build-viewer.mjs). */

@@ -68,7 +68,7 @@ function indexPage(all: readonly Played[]): string {
 <p class="lead">${all.length} short runs of distributed protocols. You guess what will happen; then
 you follow every message, and see the state of every node; then you change a rule, and watch
 another outcome.</p>
-${first === undefined ? '' : `<a class="begin" href="${pathOf(first)}">Start with the first lesson →</a>`}
+${first === undefined ? '' : `<a class="begin" href="${pathOf(first)}">Start with lesson 1 →</a>`}
 </header>
 ${sections.join('\n')}
 <footer>

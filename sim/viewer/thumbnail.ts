@@ -13,7 +13,7 @@ const EDGE = 8;
  * not reveal the outcome.
  */
 export function thumbnail(store: Store): string {
-  const { columns, count, first, header, gathered } = store;
+  const { columns, count, first, header, summary } = store;
   const lanes = header.nodes.length;
   const x = (index: number) => {
     const share = (Math.max(first, index) - first) / Math.max(1, count - 1 - first);
@@ -21,7 +21,7 @@ export function thumbnail(store: Store): string {
   };
   const y = (lane: number) => Math.round(EDGE + (lane / Math.max(1, lanes - 1)) * (HEIGHT - 16));
   const parts: string[] = [];
-  for (const [lane, spans] of gathered.spans.entries()) {
+  for (const [lane, spans] of summary.spans.entries()) {
     for (const [i, { index, status, leads, epoch }] of spans.entries()) {
       const colour = leads ? termColour(epoch) : 'var(--line)';
       const dash = status === 'up' ? '' : ' stroke-dasharray="1 5"';

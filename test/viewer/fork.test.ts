@@ -5,7 +5,7 @@ import { openScenario } from '../../sim/run/open.ts';
 import { packageVersion } from '../../sim/package/index.ts';
 import { identityOf, readTrace, type Trace } from '../../sim/trace/index.ts';
 import { replayPrepared, runScenario } from '../../sim/trace/run-scenario.ts';
-import type { Edit, Onward } from '../../sim/viewer/fork/edit.ts';
+import type { Edit, Continuation } from '../../sim/viewer/fork/edit.ts';
 import { answer } from '../../sim/viewer/fork/fork.ts';
 import type { ForkDone } from '../../sim/viewer/fork/request.ts';
 import { storedTrace, recorded, scenarioText } from './examples.ts';
@@ -16,7 +16,7 @@ function wholeTrace(bytes: Uint8Array): Trace {
   return trace as Trace;
 }
 
-function forkAt({ header, start, events }: Trace, at: number, edits: Edit[], onward: Onward) {
+function forkAt({ header, start, events }: Trace, at: number, edits: Edit[], onward: Continuation) {
   const before = events.slice(0, at + 1);
   const after = events.slice(at + 1);
   return answer({ type: 'fork', header, start, before, edits, onward, after }, packageVersion());

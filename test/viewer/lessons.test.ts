@@ -5,7 +5,7 @@ import { packageVersion } from '../../sim/package/index.ts';
 import { answer } from '../../sim/viewer/fork/fork.ts';
 import { lessonsIn, play } from '../../sim/viewer/lessons.ts';
 import { cli } from '../cli/harness.ts';
-import { attempted } from '../../sim/viewer/model/lesson.ts';
+import { applyAttempt } from '../../sim/viewer/model/lesson.ts';
 import { openStore } from '../../sim/viewer/model/store.ts';
 
 const all = await lessonsIn(join(import.meta.dirname, '../../scenarios'));
@@ -51,7 +51,7 @@ const attempts = all.flatMap((entry) =>
 );
 
 test.each(attempts)('%s: %s', async (id, say, { entry, replace = '', by }) => {
-  const text = attempted(entry.text, { say, replace, by, shows: null });
+  const text = applyAttempt(entry.text, { say, replace, by, shows: null });
   expect(text, 'the words are there').not.toBeNull();
   const seed = /^seed: (.*)$/m.exec(text ?? '')?.[1] ?? '1';
   const run = answer({ type: 'run', text: text ?? '', file: id, seed }, packageVersion());

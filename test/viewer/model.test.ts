@@ -79,7 +79,7 @@ test('a window of rows shows the arrows that pass through it without touching it
 });
 
 test('cuts, roles and operations are gathered on the way', () => {
-  const { cuts, spans, operations, elections } = store.gathered;
+  const { cuts, spans, operations, elections } = store.summary;
   expect(cuts).toEqual([
     expect.objectContaining({
       index: 913,
@@ -98,7 +98,7 @@ test('cuts, roles and operations are gathered on the way', () => {
 });
 
 test('a crashed node has a span without a state', () => {
-  const statuses = figure8.gathered.spans[0]?.map(({ status }) => status);
+  const statuses = figure8.summary.spans[0]?.map(({ status }) => status);
   expect(statuses).toContain('down');
 });
 
@@ -143,7 +143,7 @@ test('a run goes on until its predicate begins to hold', () => {
     );
   expect([most(found - 1) < 5, most(found) >= 5]).toEqual([true, true]);
   const leader = runUntil(store, states, -1, 'n1.role = leader');
-  expect(leader).toBe(store.gathered.elections[0]);
+  expect(leader).toBe(store.summary.elections[0]);
   expect(runUntil(store, states, -1, 'n1.role = emperor')).toBeNull();
   expect(runUntil(store, states, -1, 'when pigs fly')).toContain('not understood');
   expect(runUntil(figure8, new States(figure8), 0, 'violation')).toBe(34);

@@ -6,7 +6,7 @@ import { readTrace, stateAt, writeTrace, type Trace } from '../../sim/trace/inde
 import { States } from '../../sim/viewer/model/states.ts';
 import { openStore, type Store } from '../../sim/viewer/model/store.ts';
 import { packTrace } from '../../sim/viewer/pack-trace.ts';
-import { lastEvents } from '../../sim/viewer/window.ts';
+import { lastEvents } from '../../sim/viewer/last-events.ts';
 import { storedTrace, recorded } from './examples.ts';
 import { embedded } from '../../sim/viewer/index.ts';
 

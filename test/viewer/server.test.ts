@@ -6,7 +6,7 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterAll, expect, test } from 'vitest';
 import { States } from '../../sim/viewer/model/states.ts';
-import { lastEvents } from '../../sim/viewer/window.ts';
+import { lastEvents } from '../../sim/viewer/last-events.ts';
 import { cli, main } from '../cli/harness.ts';
 import { storedTrace, opened, recorded, scenarioText } from './examples.ts';
 

@@ -14,7 +14,7 @@ export type Edit =
   | { readonly type: 'request'; readonly node: string; readonly command: string };
 
 /** How the run continues after the edits. */
-export type Onward =
+export type Continuation =
   /** In virtual-time order, with the seed's random values, until the scenario ends. */
   | 'run'
   /** With the original run's next events, matched by name, as far as they are still possible. */

@@ -44,7 +44,15 @@ function rerun({ text, file, seed }: RunRequest, version: string): WorkerAnswer 
   if (script !== null && events === 0) return failed(reason);
   const notes = script === null ? [] : [`The run ends at ${reason}`];
   const bytes = joinParts(parts);
-  return { type: 'done', bytes, hash, events, violation: told(violation), yaml: null, notes };
+  return {
+    type: 'done',
+    bytes,
+    hash,
+    events,
+    violation: briefViolation(violation),
+    yaml: null,
+    notes,
+  };
 }
 
 function fork(request: ForkRequest, version: string): WorkerAnswer {
@@ -73,7 +81,7 @@ function fork(request: ForkRequest, version: string): WorkerAnswer {
     bytes: joinParts(parts),
     hash,
     events: world.counters.events,
-    violation: told(world.violation),
+    violation: briefViolation(world.violation),
     yaml: isSteered ? null : yamlOf(request, prepared, branch.script),
     notes: isSteered ? [steered] : [],
   };
@@ -295,7 +303,7 @@ function yamlOf(request: ForkRequest, { scenario }: Prepared, script: ScriptNote
   });
 }
 
-function told(violation: Violation | null): ForkDone['violation'] {
+function briefViolation(violation: Violation | null): ForkDone['violation'] {
   if (violation === null) return null;
   const { invariant, message } = violation;
   return { invariant, message };

@@ -1,6 +1,6 @@
 /** The messages between the page and its worker: plain data that can be posted. */
 import type { TraceEvent, TraceHeader, TraceStart } from '../../trace/index.ts';
-import type { Edit, Onward } from './edit.ts';
+import type { Edit, Continuation } from './edit.ts';
 
 export interface ForkRequest {
   readonly type: 'fork';
@@ -9,7 +9,7 @@ export interface ForkRequest {
   /** The events before the fork, from the first one of the run. */
   readonly before: readonly TraceEvent[];
   readonly edits: readonly Edit[];
-  readonly onward: Onward;
+  readonly onward: Continuation;
   /** The original events after the fork. Needed for `follow`. */
   readonly after: readonly TraceEvent[];
 }

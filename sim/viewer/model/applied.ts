@@ -1,6 +1,6 @@
 /** Where a node first applied a client's operation: its linearisation point, if the run has one. */
 import { Flag } from './packed/columns.ts';
-import type { Operation } from './gathered.ts';
+import type { Operation } from './run-summary.ts';
 import type { Store } from './store.ts';
 
 /** How many events after the invocation are searched. */

@@ -18,12 +18,12 @@ export function whyViolated(store: Store, violation: TracedViolation): Why {
 /** Why these events happened. */
 export function why(store: Store, roots: readonly number[]): Why {
   const { cause, previous } = store.columns;
-  const { first, scanned, gathered } = store;
+  const { first, scanned, summary } = store;
   const inside = roots.filter((index) => index >= first && index < scanned);
   const causes = slice(first, inside, [cause, previous]);
   const chain = new Set(slice(first, inside, [cause]));
   const last = Math.max(-1, ...roots);
-  for (const fault of gathered.faults) if (fault <= last) chain.add(fault);
+  for (const fault of summary.faults) if (fault <= last) chain.add(fault);
   return { causes, chain: [...chain].sort((a, b) => a - b) };
 }
 

@@ -37,7 +37,7 @@ export function walkFrames(bytes: Uint8Array): Walk {
 }
 
 /** Whether a frame's checksum matches its bytes. */
-export function isSound(bytes: Uint8Array, { start, end }: Frame): boolean {
+export function hasValidChecksum(bytes: Uint8Array, { start, end }: Frame): boolean {
   const view = new DataView(bytes.buffer, bytes.byteOffset, bytes.byteLength);
   return view.getUint32(start - 4, true) === checksum(bytes, start - frameHead, end);
 }

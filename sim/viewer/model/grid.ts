@@ -1,7 +1,7 @@
 /** The state of all nodes as a table: a row per node, a column per position, transaction or key. */
 import type { Panel, PanelCell, PanelRow } from '../../engine/index.ts';
 import type { TracedNode } from '../../trace/index.ts';
-import { isFields, projectionOf, type Projection } from './project.ts';
+import { isFields, projectionOf, type Projection } from './projection.ts';
 
 export interface GridCell extends PanelCell {
   /** Another node has a different value in this column. */
@@ -62,8 +62,8 @@ export function gridOf(
     return `the panel cannot show this state: ${error instanceof Error ? error.message : ''}`;
   }
   if (read.every((row) => row === null)) return null;
-  const parted = partedOf(read);
-  const columns = columnsOf(read, parted, isWhole);
+  const conflicting = findConflicts(read);
+  const columns = columnsOf(read, conflicting, isWhole);
   const shown = new Set(columns);
   const rows = cluster.map((node, i): GridRow => {
     const own = read[i] ?? { cells: [] };
@@ -71,7 +71,7 @@ export function gridOf(
       .filter(({ at }) => shown.has(at))
       .map((cell): [number | string, GridCell] => [
         cell.at,
-        { ...cell, conflicts: parted.has(cell.at) && cell.content !== '' },
+        { ...cell, conflicts: conflicting.has(cell.at) && cell.content !== '' },
       ]);
     const name = names[i] as string;
     return {
@@ -103,7 +103,7 @@ function rowOf(panel: Panel, state: unknown): PanelRow | null {
 /** Sorted names, or consecutive log positions, shortened if the log is long. */
 function columnsOf(
   rows: readonly (PanelRow | null)[],
-  parted: ReadonlySet<number | string>,
+  conflicting: ReadonlySet<number | string>,
   isWhole: boolean,
 ): readonly (number | string)[] {
   const known = [...new Set(rows.flatMap((row) => row?.cells.map(({ at }) => at) ?? []))];
@@ -114,9 +114,10 @@ function columnsOf(
   const all = Array.from({ length: last - from + 1 }, (_, i) => from + i);
   if (isWhole || all.length <= SHORT) return all;
   const ends = rows.flatMap((row) => (row === null ? [] : [max(row.cells.map(({ at }) => at))]));
-  const firstParted = all.find((at) => parted.has(at)) ?? last;
+  const firstConflict = all.find((at) => conflicting.has(at)) ?? last;
   const shown = all.filter(
-    (at) => at > last - 4 || at === firstParted || ends.some((end) => at === end || at === end - 1),
+    (at) =>
+      at > last - 4 || at === firstConflict || ends.some((end) => at === end || at === end - 1),
   );
   return shown.flatMap((at, i) => (at === (shown[i - 1] ?? from - 1) + 1 ? [at] : [gap, at]));
 }
@@ -144,18 +145,18 @@ function inOrder(a: string, b: string): number {
 }
 
 /** The columns in which the nodes disagree. */
-function partedOf(rows: readonly (PanelRow | null)[]): ReadonlySet<number | string> {
+function findConflicts(rows: readonly (PanelRow | null)[]): ReadonlySet<number | string> {
   const first = new Map<number | string, string>();
-  const parted = new Set<number | string>();
+  const conflicting = new Set<number | string>();
   for (const row of rows) {
     for (const { at, content } of row?.cells ?? []) {
       if (content === '') continue;
       const known = first.get(at);
       if (known === undefined) first.set(at, content);
-      else if (known !== content) parted.add(at);
+      else if (known !== content) conflicting.add(at);
     }
   }
-  return parted;
+  return conflicting;
 }
 
 function marksOf(own: PanelRow): Map<number, string[]> {

@@ -34,13 +34,13 @@ export interface PlayedLesson {
 }
 
 /** The scenario for the learner to edit, without the lesson, which would reveal the outcome. */
-export function scenarioAlone(text: string): string {
+export function withoutLesson(text: string): string {
   return text.replace(/^# yaml-language-server.*\n/, '').replace(/^lesson:\n(?:[ #].*\n|\n)*/m, '');
 }
 
 /** Applies the change. Returns null if the scenario does not contain the text to replace. */
-export function attempted(text: string, { replace, by }: Attempt): string | null {
-  const alone = scenarioAlone(text);
+export function applyAttempt(text: string, { replace, by }: Attempt): string | null {
+  const alone = withoutLesson(text);
   if (replace === null || !alone.includes(replace)) return null;
   return alone.replace(replace, () => by);
 }

@@ -2,7 +2,7 @@
 import type { Panel } from '../../engine/index.ts';
 import { panelOf } from './panels.ts';
 import { ownModuleOf } from './own-module.ts';
-import { valueAt } from './project.ts';
+import { valueAt } from './projection.ts';
 import { raftPanel } from './raft-panel.ts';
 
 export function panelFor(protocol: string): Panel {

@@ -1,7 +1,7 @@
 /** "Run until": `n3.role = leader`, `commitIndex >= 5`, `violation`, `fault`, `leader`. */
 import { exactText } from '../../engine/index.ts';
 import type { TracedNode } from '../../trace/index.ts';
-import { isFields, projectionOf, valueAt } from './project.ts';
+import { isFields, projectionOf, valueAt } from './projection.ts';
 import type { States } from './states.ts';
 import type { Store } from './store.ts';
 
@@ -9,14 +9,14 @@ export const predicateHelp =
   'n3.role = leader · commitIndex >= 5 · n1.log.entries.length > 2 · leader · fault · violation';
 
 /** Whether the condition holds after an event. */
-type Moment = (store: Store, states: States, index: number) => boolean;
+type Predicate = (store: Store, states: States, index: number) => boolean;
 
 /** Returns the condition, or an error message. */
-function parsePredicate(text: string): Moment | string {
+function parsePredicate(text: string): Predicate | string {
   const words = text.trim();
   if (words === 'violation') return ({ violation }, _states, index) => violation?.event === index;
-  if (words === 'fault') return ({ gathered }, _states, index) => gathered.faults.includes(index);
-  if (words === 'leader') return ({ gathered }, _s, index) => gathered.elections.includes(index);
+  if (words === 'fault') return ({ summary }, _states, index) => summary.faults.includes(index);
+  if (words === 'leader') return ({ summary }, _s, index) => summary.elections.includes(index);
   const found = /^(?:(n\d+)\.)?([\w.]+)\s*(>=|<=|!=|=|>|<)\s*(.+)$/.exec(words);
   if (found === null) return `invalid condition; examples: ${predicateHelp}`;
   const [, node, path, operator, raw] = found as unknown as [string, string?, ...string[]];
@@ -40,12 +40,12 @@ export function runUntil(
   index: number,
   text: string,
 ): number | string | null {
-  const moment = parsePredicate(text);
-  if (typeof moment === 'string') return moment;
+  const predicate = parsePredicate(text);
+  if (typeof predicate === 'string') return predicate;
   // A condition that already holds must first become false, or the cursor would never skip ahead.
-  let held = index >= store.first && moment(store, states, index);
+  let held = index >= store.first && predicate(store, states, index);
   for (let i = index + 1; i < store.scanned; i++) {
-    const holds = moment(store, states, i);
+    const holds = predicate(store, states, i);
     if (holds && !held) return i;
     held = holds;
   }

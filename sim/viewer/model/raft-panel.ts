@@ -2,7 +2,7 @@
 import { commandOf, isRaftState, readRaftState } from '../../../invariants/index.ts';
 import { logPanel, requestText } from '../../../protocols/common/index.ts';
 import type { Observation, Panel, PanelCell } from '../../engine/index.ts';
-import { isFields } from './project.ts';
+import { isFields } from './projection.ts';
 
 /** `observed` returns `{ role, term, commitIndex, log }`; other states get the usual panel. */
 export function raftPanel(observed: (state: unknown) => unknown, leadFields?: string[]): Panel {

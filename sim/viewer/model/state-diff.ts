@@ -1,7 +1,7 @@
 /** What one event changed, path by path, and the tree of a node's state with the changes marked. */
 import { exactText } from '../../engine/index.ts';
 import { differences, pathText, type ClusterState } from '../../trace/index.ts';
-import { isFields } from './project.ts';
+import { isFields } from './projection.ts';
 import type { States } from './states.ts';
 import type { Store } from './store.ts';
 

@@ -19,8 +19,8 @@ import {
   type TraceStart,
 } from '../../trace/index.ts';
 import { emptyColumns, fillColumns, Stems, type Columns } from './packed/columns.ts';
-import { isSound, packedEvents, walkFrames, type Frame } from './frames.ts';
-import { Gathered } from './gathered.ts';
+import { hasValidChecksum, packedEvents, walkFrames, type Frame } from './frames.ts';
+import { RunSummary } from './run-summary.ts';
 import { unpackBlock, type PackedBlock } from './packed/pack.ts';
 import { panelFor } from './panel.ts';
 
@@ -48,7 +48,7 @@ export class Store {
   readonly columns: Columns;
   readonly stems = new Stems();
   /** Collected during the scan: spans of roles, faults, operations. */
-  readonly gathered: Gathered;
+  readonly summary: RunSummary;
   /** Microseconds: when the last event happens. */
   readonly endAt: number;
   /** Events before this one have been scanned. `scan` processes the rest in time slices. */
@@ -89,7 +89,7 @@ export class Store {
     this.endAt = last500.at(-1)?.at ?? 0;
     this.columns = emptyColumns(this.count);
     this.scanned = this.first;
-    this.gathered = new Gathered(this.header, this.panel, this.snapshotAt(this.first - 1));
+    this.summary = new RunSummary(this.header, this.panel, this.snapshotAt(this.first - 1));
   }
 
   /** Scans blocks until `isEnough` returns true. Returns whether the whole trace is scanned. */
@@ -98,7 +98,7 @@ export class Store {
       const events = this.blockOf(this.scanned);
       for (const event of events) {
         fillColumns(this.columns, this.stems, event);
-        this.gathered.add(event);
+        this.summary.add(event);
         this.scanned = event.index + 1;
       }
       if (this.snapshots.length < this.blocks.length) this.makeSnapshot(events);
@@ -188,15 +188,15 @@ export interface OpenedStore {
  */
 export function openStore(bytes: Uint8Array, isChecked = false): OpenedStore {
   const { frames, isWhole } = walkFrames(bytes);
-  const broken = isChecked ? -1 : frames.findIndex((frame) => !isSound(bytes, frame));
-  const sound = broken < 0 ? frames : frames.slice(0, broken);
-  if (hasOrder(sound, isChecked)) {
+  const broken = isChecked ? -1 : frames.findIndex((frame) => !hasValidChecksum(bytes, frame));
+  const valid = broken < 0 ? frames : frames.slice(0, broken);
+  if (hasOrder(valid, isChecked)) {
     if (isChecked || (isWhole && broken < 0))
-      return { store: new Store(bytes, sound), problem: null };
-    const { type, end } = sound.at(-1) as Frame;
-    const damage = sound.length < LONG || type === FrameType.footer ? null : readFrame(bytes, end);
+      return { store: new Store(bytes, valid), problem: null };
+    const { type, end } = valid.at(-1) as Frame;
+    const damage = valid.length < LONG || type === FrameType.footer ? null : readFrame(bytes, end);
     if (typeof damage === 'string') {
-      const store = new Store(bytes.subarray(0, end), sound);
+      const store = new Store(bytes.subarray(0, end), valid);
       return { store, problem: `${damage}; ${store.count} events can be used` };
     }
   }

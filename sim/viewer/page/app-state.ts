@@ -6,7 +6,7 @@ import { formatHash, parseHash } from '../model/permalink.ts';
 import type { PageSource, PageTrace } from '../model/source.ts';
 import { openStore } from '../model/store.ts';
 import { filterText, Side, slice } from './side.ts';
-import { isCalm } from './theme.ts';
+import { reducedMotion } from './theme.ts';
 
 export const tabs = ['step', 'state', 'why', 'pending', 'clients', 'fork', 'scenario'] as const;
 export type Tab = (typeof tabs)[number];
@@ -24,7 +24,7 @@ export const notice = signal('');
 export const isPlaying = signal(false);
 /** Playback speeds in events per second. */
 export const speeds = [1, 2, 5, 20] as const;
-export const speed: Signal<number> = signal(isCalm.matches ? 1 : 2);
+export const speed: Signal<number> = signal(reducedMotion.matches ? 1 : 2);
 export const lesson: Signal<PlayedLesson | null> = signal(null);
 export const source: Signal<PageSource> = signal({ traces: [] });
 /** In pixels. Zooming changes it. */
@@ -53,7 +53,7 @@ export function openSide(name: string, bytes: Uint8Array, known?: PageTrace): Si
   const { store, problem: sentence } = openStore(bytes, known?.isChecked);
   if (store !== null) {
     const opened = new Side(name, store, known?.problem ?? sentence);
-    scanOn(opened);
+    continueScan(opened);
     return opened;
   }
   problem.value = `${name}: ${sentence ?? 'it is empty'}`;
@@ -61,13 +61,13 @@ export function openSide(name: string, bytes: Uint8Array, known?: PageTrace): Si
 }
 
 /** Scans the rest of a long trace in time slices, so that the page stays responsive. */
-function scanOn(opened: Side, told = 0): void {
+function continueScan(opened: Side, lastRedraw = 0): void {
   const now = performance.now();
   const isDone = opened.store.scan(() => performance.now() > now + 24);
   // Redrawing after every slice would take longer than the scan.
-  const isTime = isDone || now - told > 300;
+  const isTime = isDone || now - lastRedraw > 300;
   if (isTime) opened.scanned.value = opened.store.scanned;
-  if (!isDone) setTimeout(() => scanOn(opened, isTime ? now : told), 0);
+  if (!isDone) setTimeout(() => continueScan(opened, isTime ? now : lastRedraw), 0);
 }
 
 /** Shows these traces and activates the one at index `shown`. */

@@ -14,12 +14,12 @@ import {
 import { Banners } from './banner.tsx';
 import { isClusterOpen } from './cluster/cluster-state.ts';
 import { ClusterView } from './cluster/cluster-view.tsx';
-import { spoken } from './event-words.ts';
+import { screenReaderText } from './describe-event.ts';
 import { Help } from './help.tsx';
 import { Inspector } from './inspector/inspector.tsx';
 import { onKey } from './keys.ts';
 import { LessonBar } from './lesson-bar.tsx';
-import { isAsking, isTelling, readingMs } from './lesson-state.ts';
+import { isAsking, isNarrating, readingMs } from './lesson-state.ts';
 import { Overview } from './diagram/overview.tsx';
 import type { Side } from './side.ts';
 import { SpaceTime } from './diagram/space-time.tsx';
@@ -47,7 +47,7 @@ export function App() {
       </main>
     );
   }
-  const stage = isAsking.value ? 'asking' : isTelling.value ? 'telling' : '';
+  const stage = isAsking.value ? 'asking' : isNarrating.value ? 'telling' : '';
   return (
     <div class={`app ${lesson.value === null ? '' : 'teaching'} ${stage}`}>
       <Toolbar side={own} />
@@ -61,7 +61,7 @@ export function App() {
           <Inspector />
         </main>
       )}
-      <Spoken side={own} />
+      <LiveRegions side={own} />
       <Help />
     </div>
   );
@@ -100,7 +100,7 @@ function Runs({ side: own }: { side: Side }) {
       <Story side={own} />
       <SqlLanes side={own} />
       <Banners side={own} />
-      {!isTelling.value && <Overview side={own} />}
+      {!isNarrating.value && <Overview side={own} />}
       <div class="pair">
         {sides.value.map(
           (one, number) =>
@@ -122,12 +122,12 @@ function Runs({ side: own }: { side: Side }) {
 }
 
 /** Live regions for screen readers: the current step and the status message. */
-function Spoken({ side: own }: { side: Side }) {
+function LiveRegions({ side: own }: { side: Side }) {
   const { event } = own;
   return (
     <>
       <p class="sr" aria-live="polite" id="spoken">
-        {event === null ? 'before the first event' : spoken(own, event)}
+        {event === null ? 'before the first event' : screenReaderText(own, event)}
       </p>
       {notice.value !== '' && (
         <p class="notice" role="status">

@@ -1,13 +1,13 @@
 /** Banners for the violation and its facts, and for a damaged or partial trace. */
 import { milliseconds } from '../../trace/index.ts';
 import { divergence, go, problem, sides } from './app-state.ts';
-import { isTelling } from './lesson-state.ts';
-import { toViolation } from './moves.ts';
+import { isNarrating } from './lesson-state.ts';
+import { toViolation } from './actions.ts';
 import type { Side } from './side.ts';
 
 export function Banners({ side }: { side: Side }) {
   const { store } = side;
-  const parted = divergence.value;
+  const divergesAt = divergence.value;
   return (
     <>
       {problem.value !== null && (
@@ -28,13 +28,13 @@ export function Banners({ side }: { side: Side }) {
       )}
       {sides.value.length > 1 && (
         <p class="banner">
-          {parted === null ? (
+          {divergesAt === null ? (
             'Both runs have the same events. The "state" tab shows how the nodes differ.'
           ) : (
             <>
               The runs diverge at step{' '}
-              <button type="button" class="link" onClick={() => go(parted)}>
-                {parted}
+              <button type="button" class="link" onClick={() => go(divergesAt)}>
+                {divergesAt}
               </button>
               . A + marks an event that only one of them has.
             </>
@@ -63,11 +63,11 @@ function Violation({ side }: { side: Side }) {
       </h2>
       <p>
         {message}
-        {mutants.length > 0 && !isTelling.value && (
+        {mutants.length > 0 && !isNarrating.value && (
           <span class="quiet"> (the protocol ran with the bug {mutants.join(', ')})</span>
         )}
       </p>
-      <ol class="facts" hidden={isSaid || isTelling.value}>
+      <ol class="facts" hidden={isSaid || isNarrating.value}>
         {facts.map(({ text, node, event }, i) => (
           <li key={i}>
             {node !== undefined && !text.includes(node) ? `${node}: ` : ''}

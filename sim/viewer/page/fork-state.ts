@@ -1,6 +1,6 @@
 /** The edits that the user collects for a fork, and the fork's result. */
 import { signal, type Signal } from '@preact/signals';
-import type { Edit, Onward } from '../fork/edit.ts';
+import type { Edit, Continuation } from '../fork/edit.ts';
 import type { ForkDone, WorkerAnswer } from '../fork/request.ts';
 import { identityOf } from '../../trace/index.ts';
 import { divergence, go, openSide, say, show, showBeside, sides, tab } from './app-state.ts';
@@ -10,7 +10,7 @@ import { ask } from './worker-client.ts';
 export const edits: Signal<readonly Edit[]> = signal([]);
 /** The event after which the edits happen; null: the one at the cursor. */
 export const forkAt: Signal<number | null> = signal(null);
-export const onward: Signal<Onward> = signal('run');
+export const onward: Signal<Continuation> = signal('run');
 export const isRunning = signal(false);
 export const forkProblem: Signal<string | null> = signal(null);
 /** The last fork: it can be saved. */
@@ -20,7 +20,7 @@ export const forked: Signal<{ readonly done: ForkDone; readonly at: number } | n
 export const draft: Signal<string | null> = signal(null);
 
 /** The default way to continue. Scripted and untimed runs follow their original events. */
-export function usualOnward({ store }: Side): Onward {
+export function defaultContinuation({ store }: Side): Continuation {
   const isScript = /^schedule:/m.test(store.header.scenario.text);
   return isScript || store.header.order === 'untimed' ? 'follow' : 'run';
 }
@@ -36,7 +36,7 @@ export function addEdit(edit: Edit, at: number): void {
 export function dropThis(side: Side): void {
   const { event } = side;
   if (event === null) return;
-  onward.value = usualOnward(side);
+  onward.value = defaultContinuation(side);
   edits.value = [];
   addEdit({ type: 'drop', event: identityOf(event) }, event.index - 1);
 }

@@ -3,7 +3,7 @@ import { active, go, goRows, isHelpOpen, isPlaying, node, rowHeight } from './ap
 import { say, side, sides, tab } from './app-state.ts';
 import { isClusterOpen, toggleCluster } from './cluster/cluster-state.ts';
 import { isAsking } from './lesson-state.ts';
-import { alongChain, otherEnd, sameActor, toViolation } from './moves.ts';
+import { alongChain, otherEnd, sameActor, toViolation } from './actions.ts';
 import { filterText, slice } from './side.ts';
 
 interface Key {

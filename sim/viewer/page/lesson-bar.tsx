@@ -1,6 +1,6 @@
 /** A lesson: a question, then its beats one by one, then changes to try. */
 import { signal } from '@preact/signals';
-import { attempted, type Attempt, type PlayedLesson } from '../model/lesson.ts';
+import { applyAttempt, type Attempt, type PlayedLesson } from '../model/lesson.ts';
 import { lesson, sides, source } from './app-state.ts';
 import { forkProblem, isRunning, runScenarioText } from './fork-state.ts';
 import { focusOn } from './keys.ts';
@@ -18,7 +18,7 @@ export function LessonBar() {
     <section class="lesson" aria-label="lesson">
       <div aria-live="polite" id="lesson-text">
         {at < 0 && <Question playing={playing} />}
-        {at >= 0 && !isEnd && <Told playing={playing} at={at} />}
+        {at >= 0 && !isEnd && <BeatText playing={playing} at={at} />}
         {isEnd && <End playing={playing} />}
       </div>
       <div class="buttons">
@@ -93,7 +93,7 @@ function Question({ playing }: { playing: PlayedLesson }) {
 }
 
 /** The text of a beat. The last beat also answers the question. */
-function Told({ playing, at }: { playing: PlayedLesson; at: number }) {
+function BeatText({ playing, at }: { playing: PlayedLesson; at: number }) {
   const { beats } = playing;
   return (
     <>
@@ -161,7 +161,7 @@ function TryIt({ attempt }: { attempt: Attempt }) {
       disabled={isRunning.value}
       title={`${attempt.replace} → ${attempt.by}`}
       onClick={() => {
-        const text = attempted(scenario.text, attempt);
+        const text = applyAttempt(scenario.text, attempt);
         if (text === null) forkProblem.value = `the scenario has no "${attempt.replace}"`;
         else void runScenarioText(run, text).then(() => (tried.value = attempt));
       }}

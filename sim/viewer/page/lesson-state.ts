@@ -11,15 +11,15 @@ export const guess = signal<number | null>(null);
 export const tried = signal<Attempt | null>(null);
 
 /** During the beats, the page hides most controls and the rest of the run. */
-export const isTelling = computed(
+export const isNarrating = computed(
   () => lesson.value !== null && beat.value < lesson.value.beats.length,
 );
 export const isAsking = computed(() => lesson.value !== null && beat.value < 0);
 
 /** The nodes that the current beat highlights. */
 export const focused = computed((): ReadonlySet<string> => {
-  const told = isTelling.value ? lesson.value?.beats[beat.value]?.focus : undefined;
-  return new Set(told);
+  const current = isNarrating.value ? lesson.value?.beats[beat.value]?.focus : undefined;
+  return new Set(current);
 });
 
 /** Starts a lesson. The run stays hidden until the question is answered. */
@@ -49,7 +49,7 @@ export function toBeat(playing: PlayedLesson, to: number): void {
 /** Records a finished lesson for the list of lessons (`sim/viewer/site.ts`). */
 effect(() => {
   const playing = lesson.value;
-  if (playing === null || isTelling.value) return;
+  if (playing === null || isNarrating.value) return;
   try {
     localStorage.setItem(`schism done ${playing.id}`, '1');
   } catch {
@@ -62,13 +62,13 @@ effect(() => {
   const step = sides.value[0]?.step.value;
   const playing = lesson.value;
   const at = beat.peek();
-  if (playing === null || step === undefined || at < 0 || !isTelling.peek()) return;
+  if (playing === null || step === undefined || at < 0 || !isNarrating.peek()) return;
   if (stepOf(playing, at) !== step) beat.value = beatAt(playing, step);
 });
 
 /** The reading time for a step during playback; null if playback should stop there. */
 export function readingMs(step: number): number | null {
-  const told = isTelling.value ? lesson.value?.beats[beat.value] : undefined;
-  if (told === undefined || told.event !== step) return 0;
-  return told.pause ? null : 1000 + 50 * told.say.length;
+  const current = isNarrating.value ? lesson.value?.beats[beat.value] : undefined;
+  if (current === undefined || current.event !== step) return 0;
+  return current.pause ? null : 1000 + 50 * current.say.length;
 }

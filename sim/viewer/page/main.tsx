@@ -54,11 +54,11 @@ async function load(given: PageSource): Promise<void> {
   if (before !== undefined && first !== undefined) first.go(before.step.value);
   if (first === undefined) return;
   document.title = `${first.name} · Schism`;
-  void tell(first, given);
+  void loadStory(first, given);
 }
 
 /** The server must replay the trace to build its story, so the page loads it in the background. */
-async function tell(side: Side, given: PageSource): Promise<void> {
+async function loadStory(side: Side, given: PageSource): Promise<void> {
   const answer = given.events === undefined ? null : await fetch('story', { cache: 'no-store' });
   const lines = answer === null ? given.story : ((await answer.json()) as PageSource['story']);
   story.value = lines ? { side, lines } : null;

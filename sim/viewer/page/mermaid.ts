@@ -1,7 +1,7 @@
 /** Exports the rows around the cursor as a Mermaid sequence diagram. */
 import { resolvedLabel } from '../../trace/index.ts';
 import { side } from './app-state.ts';
-import { copy } from './moves.ts';
+import { copy } from './actions.ts';
 import type { Side } from './side.ts';
 
 /** Rows that go into one diagram. */

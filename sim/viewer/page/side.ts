@@ -68,7 +68,7 @@ export class Side {
     const { violation } = store;
     this.step = signal(Math.min(violation?.event ?? store.first, store.count - 1));
     this.scanned = signal(store.scanned);
-    effect(() => this.keepInSight());
+    effect(() => this.scrollToCursor());
     effect(() => {
       if (this.isRead.value && violation !== null) this.why.value = whyViolated(store, violation);
     });
@@ -104,7 +104,7 @@ export class Side {
   }
 
   /** When the cursor leaves the window, scrolls to leave more room in the direction of travel. */
-  private keepInSight(): void {
+  private scrollToCursor(): void {
     const row = this.rowOf(this.step.value);
     const room = this.visible.value;
     const most = Math.max(0, this.rowCount.value - room + 1);

@@ -11,7 +11,7 @@ const LISTED = 80;
 export function SqlLanes({ side }: { side: Side }) {
   void side.scanned.value;
   const box = useRef<HTMLDivElement>(null);
-  const { sql } = side.store.gathered;
+  const { sql } = side.store.summary;
   const step = side.step.value;
   const current = sql.rows.findLastIndex(({ index }) => index <= step);
   useEffect(() => {

@@ -1,6 +1,6 @@
 /** A link to a step. */
 import { go } from './app-state.ts';
-import { wordsOf } from './event-words.ts';
+import { describeEvent } from './describe-event.ts';
 import type { Side } from './side.ts';
 
 export function Step({ side, index, text }: { side: Side; index: number; text?: string }) {
@@ -9,7 +9,7 @@ export function Step({ side, index, text }: { side: Side; index: number; text?: 
   if (!isHeld) return <span class="quiet">step {index}, which is not in this page</span>;
   return (
     <button type="button" class="link" onClick={() => go(index)}>
-      {index} {text ?? wordsOf(side, store.event(index)).text}
+      {index} {text ?? describeEvent(side, store.event(index)).text}
     </button>
   );
 }

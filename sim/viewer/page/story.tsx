@@ -13,7 +13,7 @@ export function Story({ side }: { side: Side }) {
   const { store } = side;
   const { lines } = story.value;
   void side.scanned.value;
-  const hasLanes = store.gathered.sql.rows.length > 0;
+  const hasLanes = store.summary.sql.rows.length > 0;
   const since = store.first === 0 ? 0 : store.event(store.first).at;
   return (
     <details class="banner story" open={!hasLanes}>

@@ -6,7 +6,7 @@ export const theme = signal<'auto' | 'light' | 'dark'>('auto');
 /** Incremented when the colour scheme changes, so that canvases are redrawn. */
 export const repaint = signal(0);
 export const windowSize = signal({ width: innerWidth, height: innerHeight });
-export const isCalm = matchMedia('(prefers-reduced-motion: reduce)');
+export const reducedMotion = matchMedia('(prefers-reduced-motion: reduce)');
 
 export function watchSystem(): void {
   addEventListener('resize', () => {

@@ -1,6 +1,6 @@
 /** The scenario's name and verdict. During a lesson, only the lesson's title. */
 import { lesson, source } from './app-state.ts';
-import { isTelling } from './lesson-state.ts';
+import { isNarrating } from './lesson-state.ts';
 import type { Side } from './side.ts';
 
 export function Title({ side }: { side: Side }) {
@@ -16,7 +16,7 @@ export function Title({ side }: { side: Side }) {
       {source.value.index !== undefined && <a href={source.value.index}>← all lessons</a>}
       <h1>{playing?.title ?? sentence}</h1>
       {/* Name and verdict of the scenario would answer the lesson's question. */}
-      {isTelling.value ? (
+      {isNarrating.value ? (
         <span class="about">{minutes === null ? '' : `${minutes} min`}</span>
       ) : (
         <>

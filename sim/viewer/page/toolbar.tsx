@@ -3,9 +3,9 @@ import { signal } from '@preact/signals';
 import { filterHelp, parseFilter } from '../model/filter.ts';
 import { predicateHelp } from '../model/predicate.ts';
 import { go, goRows, isHelpOpen, isPlaying, speed, speeds } from './app-state.ts';
-import { isAsking, isTelling } from './lesson-state.ts';
+import { isAsking, isNarrating } from './lesson-state.ts';
 import { copyMermaid } from './mermaid.ts';
-import { copy, until } from './moves.ts';
+import { copy, until } from './actions.ts';
 import { filterText, type Side } from './side.ts';
 import { theme } from './theme.ts';
 import { Title } from './title.tsx';
@@ -19,7 +19,7 @@ export function Toolbar({ side }: { side: Side }) {
       <Title side={side} />
       <div class="controls" role="toolbar" aria-label="steps">
         {!isAsking.value && <Steps />}
-        {!isTelling.value && <Finding side={side} isWrong={problems.length > 0} />}
+        {!isNarrating.value && <Navigation side={side} isWrong={problems.length > 0} />}
         <Tools />
       </div>
       {problems.map((text) => (
@@ -67,7 +67,7 @@ function Steps() {
 }
 
 /** The inputs for step number, filter and "run until". */
-function Finding({ side, isWrong }: { side: Side; isWrong: boolean }) {
+function Navigation({ side, isWrong }: { side: Side; isWrong: boolean }) {
   return (
     <>
       <label>
@@ -131,12 +131,12 @@ function Until() {
 function Tools() {
   return (
     <span class="joined tools">
-      {!isTelling.value && (
+      {!isNarrating.value && (
         <button type="button" onClick={() => void copy(location.href, 'a link to this step')}>
           link
         </button>
       )}
-      {!isTelling.value && (
+      {!isNarrating.value && (
         <button
           type="button"
           title="copy the rows around this step as a Mermaid diagram"

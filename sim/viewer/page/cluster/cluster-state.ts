@@ -85,7 +85,7 @@ export function disksOf(run: Side): readonly unknown[] {
 
 /** Whether a node is Byzantine at the cursor. */
 export function isByzantine(run: Side, node: number): boolean {
-  const since = run.store.gathered.liars.get(run.nameOf(node)) ?? Infinity;
+  const since = run.store.summary.byzantineFrom.get(run.nameOf(node)) ?? Infinity;
   return since <= run.step.value || replayed(run)?.nodes[node]?.isByzantine === true;
 }
 

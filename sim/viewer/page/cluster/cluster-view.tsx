@@ -5,7 +5,7 @@ import type { Edit } from '../../fork/edit.ts';
 import type { Probed } from '../../fork/request.ts';
 import { active, sides } from '../app-state.ts';
 import { forget, forkProblem } from '../fork-state.ts';
-import { isTelling } from '../lesson-state.ts';
+import { isNarrating } from '../lesson-state.ts';
 import type { Side } from '../side.ts';
 import {
   forkWith,
@@ -46,15 +46,15 @@ export function ClusterView({ side }: { side: Side }) {
 function Cluster({ side }: { side: Side }) {
   const world = replayed(side);
   const problem = replayProblem(side);
-  const hindrance = forkHindrance(side);
-  const fork = problem === null && hindrance === null ? (edit: Edit) => forkWith(side, edit) : null;
+  const blocker = forkBlocker(side);
+  const fork = problem === null && blocker === null ? (edit: Edit) => forkWith(side, edit) : null;
   return (
     <div data-step={world?.step}>
       <span class="time quiet">{milliseconds(side.event?.at ?? 0)}</span>
       <Ring side={side} world={world} fork={fork} />
       <p class="quiet">
         {problem === null
-          ? (hindrance ??
+          ? (blocker ??
             'Click a node to crash or restart it, or a link to cut it. The run forks here.')
           : `Timers, messages, cut links and disks are not shown: ${problem}.`}
       </p>
@@ -74,8 +74,8 @@ function Cluster({ side }: { side: Side }) {
   );
 }
 
-function forkHindrance({ store: { violation }, step }: Side): string | null {
-  if (isTelling.value) return 'At the end of the lesson you can change the run here.';
+function forkBlocker({ store: { violation }, step }: Side): string | null {
+  if (isNarrating.value) return 'At the end of the lesson you can change the run here.';
   const hasEnded = violation !== null && violation.event <= step.value;
   return hasEnded ? 'The run ends with this violation. Go back a step or more to change it.' : null;
 }

@@ -2,9 +2,9 @@
 import type { Edit } from '../../fork/edit.ts';
 import type { Probed, ProbedNode } from '../../fork/request.ts';
 import { inkOn, termColour } from '../../model/palette.ts';
-import { projectionOf } from '../../model/project.ts';
+import { projectionOf } from '../../model/projection.ts';
 import type { TracedNode } from '../../../trace/index.ts';
-import { forgeryOf } from '../event-words.ts';
+import { forgeryOf } from '../describe-event.ts';
 import { focused } from '../lesson-state.ts';
 import type { Side } from '../side.ts';
 import { isByzantine } from './cluster-state.ts';

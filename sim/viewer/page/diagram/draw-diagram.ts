@@ -21,7 +21,7 @@ export function drawDiagram(
   const { store } = side;
   const { events } = window;
   const names = store.header.nodes;
-  drawLanes(context, store.gathered, names, store.header.clients.length, window, place, colours);
+  drawLanes(context, store.summary, names, store.header.clients.length, window, place, colours);
   const effects = side.effects.value;
   const [first, last] = [events[0], events.at(-1)];
   if (first !== undefined && last !== undefined) {
@@ -124,7 +124,7 @@ function drawEvent(
   colours: Colours,
   isDim: boolean,
 ): void {
-  const { columns, gathered } = side.store;
+  const { columns, summary } = side.store;
   const actor = columns.actor[index] as number;
   const kind = columns.kind[index] as number;
   const flags = columns.flags[index] as number;
@@ -141,7 +141,7 @@ function drawEvent(
   }
   const x = place.x(actor);
   if ((flags & Flag.violation) !== 0) return triangle(context, x, y, colours);
-  const span = spanAt(gathered.spans[actor] ?? [], index);
+  const span = spanAt(summary.spans[actor] ?? [], index);
   if (span?.index === index && span.leads) return star(context, x, y, colours);
   context.fillStyle = (flags & Flag.lost) !== 0 ? colours.bad : colours.ink;
   context.strokeStyle = colours.ink;

@@ -1,5 +1,5 @@
 /** Draws the lanes: each node's status, leadership, and side of a partition. */
-import type { Cut, Gathered, Span } from '../../model/gathered.ts';
+import type { Cut, RunSummary, Span } from '../../model/run-summary.ts';
 import { termColour } from '../../model/palette.ts';
 import type { Colours } from './colours.ts';
 
@@ -24,7 +24,7 @@ export interface Window {
 
 export function drawLanes(
   context: CanvasRenderingContext2D,
-  { spans, cuts }: Gathered,
+  { spans, cuts }: RunSummary,
   names: readonly string[],
   clients: number,
   window: Window,

@@ -32,13 +32,13 @@ export function drawRun(
   { width, height, lane, axis }: Size,
   colours: Colours,
 ): void {
-  const { header, gathered, violation } = store;
+  const { header, summary, violation } = store;
   context.clearRect(0, 0, width, height);
   const x = scaleOf(store, width);
   const names = namesWidth(store);
   const bottom = axis + lane * laneCount(store);
   drawDensity(context, store, width, axis, colours);
-  for (const cut of gathered.cuts) {
+  for (const cut of summary.cuts) {
     const from = x(cut.at);
     const to = cut.to === null ? width : x(cut.to.at);
     for (const [i, name] of header.nodes.entries()) {
@@ -61,7 +61,7 @@ export function drawRun(
     drawNode(context, store, i, y, x, width, colours);
   }
   if (header.clients.length > 0) drawClients(context, store, bottom - lane, x, width, colours);
-  for (const { at, nodes, kind } of gathered.marks) {
+  for (const { at, nodes, kind } of summary.marks) {
     context.fillStyle = colours.warn;
     const lanes = nodes.map((name) => header.nodes.indexOf(name)).filter((i) => i >= 0);
     for (const i of lanes.length > 0 ? lanes : [0]) {
@@ -109,7 +109,7 @@ function drawNode(
   width: number,
   colours: Colours,
 ): void {
-  const spans = store.gathered.spans[node] ?? [];
+  const spans = store.summary.spans[node] ?? [];
   const end = store.endAt;
   for (const [i, { at, status, leads, epoch }] of spans.entries()) {
     const from = x(at);
@@ -136,7 +136,7 @@ function drawNode(
 /** A bar from invocation to response: blue if it succeeded, thin and red otherwise. */
 function drawClients(
   context: CanvasRenderingContext2D,
-  { gathered, header, endAt }: Store,
+  { summary, header, endAt }: Store,
   top: number,
   x: (at: number) => number,
   width: number,
@@ -144,7 +144,7 @@ function drawClients(
 ): void {
   context.fillStyle = colours.ink;
   context.fillText(header.clients.length === 1 ? (header.clients[0] ?? '') : 'clients', 4, top + 7);
-  for (const { client, at, end } of gathered.operations) {
+  for (const { client, at, end } of summary.operations) {
     const isGood = end?.type === 'ok';
     const [from, to] = [x(at), Math.min(width, x(end?.at ?? endAt))];
     const y = top + 2 + 4 * (client % 3);

@@ -2,7 +2,7 @@
 import { Component } from 'preact';
 import { milliseconds } from '../../../trace/index.ts';
 import { active, go, isPlaying } from '../app-state.ts';
-import { spoken, wordsOf } from '../event-words.ts';
+import { screenReaderText, describeEvent } from '../describe-event.ts';
 import type { Side } from '../side.ts';
 
 export interface EventRowProps {
@@ -28,7 +28,7 @@ export class EventRow extends Component<EventRowProps> {
 
   override render({ side, number, index, place, isChosen, isDim, isAlone }: EventRowProps) {
     const event = side.store.event(index);
-    const { glyph, text, rest, tone } = wordsOf(side, event);
+    const { glyph, text, rest, tone } = describeEvent(side, event);
     return (
       <div
         id={`row-${number}-${index}`}
@@ -36,7 +36,7 @@ export class EventRow extends Component<EventRowProps> {
         role="row"
         aria-rowindex={place + 2}
         aria-selected={isChosen}
-        aria-label={spoken(side, event) + (isAlone ? ', only in this trace' : '')}
+        aria-label={screenReaderText(side, event) + (isAlone ? ', only in this trace' : '')}
         onMouseDown={() => {
           active.value = number;
           isPlaying.value = false;

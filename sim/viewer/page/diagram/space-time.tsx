@@ -91,7 +91,7 @@ export function SpaceTime({ side, number }: { side: Side; number: number }) {
             >
               {name}
               {isByzantine(side, i) && <abbr title="Byzantine">⚑</abbr>}
-              <Standing side={side} lane={i} isNarrow={laneWidth < 36} />
+              <LaneStatus side={side} lane={i} isNarrow={laneWidth < 36} />
             </span>
           ))}
         </span>
@@ -151,12 +151,12 @@ function columnsIn(
 const OUT = { down: '✕', paused: '‖' } as const;
 
 /** Shown under a node's name: whether it leads at the cursor, and its term, view or ballot. */
-function Standing(given: { side: Side; lane: number; isNarrow: boolean }) {
+function LaneStatus(given: { side: Side; lane: number; isNarrow: boolean }) {
   const { side, lane, isNarrow } = given;
-  const { gathered, panel } = side.store;
+  const { summary, panel } = side.store;
   // The spans grow during the scan.
   void side.scanned.value;
-  const span = spanAt(gathered.spans[lane] ?? [], side.step.value);
+  const span = spanAt(summary.spans[lane] ?? [], side.step.value);
   if (span === undefined) return null;
   const { status, leads, epoch, role } = span;
   const term = epoch < 0 ? '' : panel.epochText(epoch);

@@ -1,6 +1,6 @@
 /** The client history: each operation is a bar from invocation to response, in virtual time. */
 import { milliseconds, valueText } from '../../../trace/index.ts';
-import type { Operation } from '../../model/gathered.ts';
+import type { Operation } from '../../model/run-summary.ts';
 import { appliedAt } from '../../model/applied.ts';
 import { go } from '../app-state.ts';
 import type { Side } from '../side.ts';
@@ -10,7 +10,7 @@ const LISTED = 60;
 
 export function ClientsPanel({ side }: { side: Side }) {
   void side.scanned.value;
-  const { operations } = side.store.gathered;
+  const { operations } = side.store.summary;
   if (operations.length === 0) return <p class="quiet">This run has no client operations.</p>;
   const step = side.step.value;
   const at = operations.findIndex(({ index }) => index > step);

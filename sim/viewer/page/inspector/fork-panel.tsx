@@ -2,10 +2,10 @@
 import { signal } from '@preact/signals';
 import { editText } from '../../fork/edit.ts';
 import { active } from '../app-state.ts';
-import { arrowed } from '../event-words.ts';
+import { withArrow } from '../describe-event.ts';
 import { addEdit, edits, forget, forkAt, forked, forkProblem } from '../fork-state.ts';
-import { isRunning, onward, runFork, usualOnward } from '../fork-state.ts';
-import { copy, save } from '../moves.ts';
+import { isRunning, onward, runFork, defaultContinuation } from '../fork-state.ts';
+import { copy, save } from '../actions.ts';
 import type { Side } from '../side.ts';
 import { pendingAfter } from '../../model/pending.ts';
 
@@ -24,7 +24,7 @@ export function ForkPanel({ side }: { side: Side }) {
   if (protocol === 'programs') return <p>{NO_FORK}</p>;
   const at = forkAt.value ?? side.step.value;
   const add = (edit: Parameters<typeof addEdit>[0]) => {
-    if (edits.value.length === 0) onward.value = usualOnward(side);
+    if (edits.value.length === 0) onward.value = defaultContinuation(side);
     addEdit(edit, at);
   };
   if (active.value === 1 && forked.value !== null) return <Forked />;
@@ -48,7 +48,7 @@ export function ForkPanel({ side }: { side: Side }) {
         >
           {messages.map(({ identity, happens }, i) => (
             <option key={i} value={identity}>
-              {arrowed(identity)}
+              {withArrow(identity)}
               {happens === null ? '' : ` (arrives in step ${happens})`}
             </option>
           ))}

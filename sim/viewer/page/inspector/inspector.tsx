@@ -3,8 +3,8 @@ import type { JSX } from 'preact';
 import { side, tab, tabs, type Tab } from '../app-state.ts';
 import { ClientsPanel } from './clients-panel.tsx';
 import { ForkPanel } from './fork-panel.tsx';
-import { Knowledge } from './knowledge.tsx';
-import { isTelling } from '../lesson-state.ts';
+import { NodeTable } from './node-table.tsx';
+import { isNarrating } from '../lesson-state.ts';
 import { PendingPanel } from './pending-panel.tsx';
 import { ScenarioPanel } from './scenario-panel.tsx';
 import type { Side } from '../side.ts';
@@ -27,8 +27,8 @@ export function Inspector() {
   if (own === null) return null;
   return (
     <aside class="inspector" aria-label="inspector">
-      <Knowledge side={own} />
-      {isTelling.value ? (
+      <NodeTable side={own} />
+      {isNarrating.value ? (
         <details class="closer">
           <summary>show details</summary>
           <Tabs side={own} among={['step', 'state']} />

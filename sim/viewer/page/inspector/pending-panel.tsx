@@ -1,8 +1,8 @@
 /** The pending events of each node, and which of them happened next. */
 import { pendingAfter } from '../../model/pending.ts';
 import type { Side } from '../side.ts';
-import { arrowed } from '../event-words.ts';
-import { addEdit, onward, usualOnward } from '../fork-state.ts';
+import { withArrow } from '../describe-event.ts';
+import { addEdit, onward, defaultContinuation } from '../fork-state.ts';
 import { Step } from '../step-link.tsx';
 
 /** The edits that apply to a message in flight. */
@@ -15,7 +15,7 @@ export function PendingPanel({ side }: { side: Side }) {
   const items = pendingAfter(side.store, effects, index);
   const actors = [...new Set(items.map(({ actor }) => actor))].sort((a, b) => a - b);
   const forks = (type: (typeof EDITS)[number], event: string) => {
-    onward.value = usualOnward(side);
+    onward.value = defaultContinuation(side);
     addEdit({ type, event }, index);
   };
   return (
@@ -34,7 +34,7 @@ export function PendingPanel({ side }: { side: Side }) {
               .map(({ identity, kind, happens }, i) => (
                 <li key={i}>
                   {happens === index + 1 ? '▶ ' : ''}
-                  <code>{arrowed(identity)}</code>{' '}
+                  <code>{withArrow(identity)}</code>{' '}
                   {happens === null ? (
                     <span class="quiet">never in this run</span>
                   ) : (

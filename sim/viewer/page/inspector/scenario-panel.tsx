@@ -1,8 +1,8 @@
 /** The scenario of the trace, to be read, edited and run again in the page. */
 import { signal } from '@preact/signals';
-import { scenarioAlone } from '../../model/lesson.ts';
+import { withoutLesson } from '../../model/lesson.ts';
 import { draft, forkProblem, isRunning, runScenarioText, seedFor } from '../fork-state.ts';
-import { copy, save } from '../moves.ts';
+import { copy, save } from '../actions.ts';
 import { lesson, source } from '../app-state.ts';
 import type { Side } from '../side.ts';
 
@@ -11,7 +11,7 @@ const seed = signal<string | null>(null);
 export function ScenarioPanel({ side }: { side: Side }) {
   const { header } = side.store;
   const whole = header.scenario.text;
-  const text = draft.value ?? (lesson.value === null ? whole : scenarioAlone(whole));
+  const text = draft.value ?? (lesson.value === null ? whole : withoutLesson(whole));
   const chosen = seed.value ?? seedFor(side, text);
   const { replay } = source.value;
   return (

@@ -1,6 +1,6 @@
 /** One node's in-memory state as a tree, with the step's changes marked. */
 import { pathText } from '../../../trace/index.ts';
-import { valueAt } from '../../model/project.ts';
+import { valueAt } from '../../model/projection.ts';
 import { between, changesOf, treeOf } from '../../model/state-diff.ts';
 import { node, sides } from '../app-state.ts';
 import { disksOf } from '../cluster/cluster-state.ts';
@@ -11,7 +11,7 @@ import type { Side } from '../side.ts';
 const LISTED = 60;
 
 /** When two runs are shown: how their node states differ. */
-function Against({ side }: { side: Side }) {
+function RunDifferences({ side }: { side: Side }) {
   const other = sides.value.find((one) => one !== side);
   if (other === undefined) return null;
   const changes = between(side.store.header.nodes, other.cluster.value, side.cluster.value);
@@ -65,7 +65,7 @@ export function StatePanel({ side }: { side: Side }) {
   );
   return (
     <div>
-      <Against side={side} />
+      <RunDifferences side={side} />
       <div class="buttons" role="group" aria-label="node">
         {nodes.map((one) => (
           <button

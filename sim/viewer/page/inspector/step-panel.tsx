@@ -3,16 +3,16 @@ import { exactJson, exactText } from '../../../engine/index.ts';
 import { milliseconds, ruleText, type TraceEvent } from '../../../trace/index.ts';
 import { sentBy } from '../../model/arrows.ts';
 import { Changes } from './changes.tsx';
-import { wordsOf } from '../event-words.ts';
+import { describeEvent } from '../describe-event.ts';
 import { dropThis } from '../fork-state.ts';
-import { isTelling } from '../lesson-state.ts';
+import { isNarrating } from '../lesson-state.ts';
 import type { Side } from '../side.ts';
 import { Step } from '../step-link.tsx';
 
 export function StepPanel({ side }: { side: Side }) {
   const { event } = side;
   if (event === null) return <p class="quiet">The run has not started.</p>;
-  const { glyph, text, tone } = wordsOf(side, event);
+  const { glyph, text, tone } = describeEvent(side, event);
   const { from, payload, kind, logs = [] } = event;
   const canBeLost = kind === 'message' || kind === 'request' || kind === 'response';
   return (
@@ -21,7 +21,7 @@ export function StepPanel({ side }: { side: Side }) {
         <span aria-hidden="true">{glyph}</span> {text}
       </h2>
       <Origin side={side} event={event} />
-      {canBeLost && from !== undefined && !isTelling.value && (
+      {canBeLost && from !== undefined && !isNarrating.value && (
         <p>
           <button type="button" onClick={() => dropThis(side)}>
             What if it had been lost?
@@ -30,8 +30,8 @@ export function StepPanel({ side }: { side: Side }) {
       )}
       <h3>What it changed</h3>
       <Changes side={side} />
-      {!isTelling.value && <Led side={side} event={event} />}
-      {!isTelling.value && <Beside side={side} event={event} />}
+      {!isNarrating.value && <EffectList side={side} event={event} />}
+      {!isNarrating.value && <SentTogether side={side} event={event} />}
       {logs.map(({ node, event: log }, i) => (
         <p key={i}>
           {node < 0 ? 'The network' : side.nameOf(node)} logs <code>{log.event}</code>{' '}
@@ -69,7 +69,7 @@ function Origin({ side, event }: { side: Side; event: TraceEvent }) {
 }
 
 /** The messages that the event sent, with their fate, and the timers and writes that it started. */
-function Led({ side, event }: { side: Side; event: TraceEvent }) {
+function EffectList({ side, event }: { side: Side; event: TraceEvent }) {
   const effects = side.effects.value;
   const sent = sentBy(side.store, effects, event.index);
   const arrived = new Set(sent.map(({ toEvent }) => toEvent));
@@ -103,7 +103,7 @@ function Led({ side, event }: { side: Side; event: TraceEvent }) {
 }
 
 /** The other messages that the same event sent. */
-function Beside({ side, event }: { side: Side; event: TraceEvent }) {
+function SentTogether({ side, event }: { side: Side; event: TraceEvent }) {
   const { cause, from, index } = event;
   if (cause === undefined || from === undefined || cause < side.store.first) return null;
   const others = sentBy(side.store, side.effects.value, cause).flatMap(({ toEvent }) =>

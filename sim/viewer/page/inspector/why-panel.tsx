@@ -2,7 +2,7 @@
 import { milliseconds } from '../../../trace/index.ts';
 import { why } from '../../model/causes.ts';
 import { go } from '../app-state.ts';
-import { wordsOf } from '../event-words.ts';
+import { describeEvent } from '../describe-event.ts';
 import { slice, type Side } from '../side.ts';
 
 /** Only the last steps are listed, at most this many. */
@@ -51,7 +51,7 @@ export function WhyPanel({ side }: { side: Side }) {
       <ol class="chain">
         {shown.map((one) => {
           const event = store.event(one);
-          const { glyph, text } = wordsOf(side, event);
+          const { glyph, text } = describeEvent(side, event);
           return (
             <li key={one} aria-current={one === index ? 'step' : undefined}>
               <button type="button" class="link" onClick={() => go(one)}>

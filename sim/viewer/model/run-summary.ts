@@ -2,7 +2,7 @@
 import type { Panel } from '../../engine/index.ts';
 import { stateAfter } from '../../trace/index.ts';
 import type { Snapshot, TracedNode, TraceEvent, TraceHeader } from '../../trace/index.ts';
-import { projectionOf, type Projection } from './project.ts';
+import { projectionOf, type Projection } from './projection.ts';
 import { SqlLog } from './sql.ts';
 
 /** A node's role and status from this event until its next span begins. */
@@ -56,7 +56,7 @@ const CUTS = new Set(
 
 const BYZANTINE = new Set(['byzantine', 'lie', 'amnesia', 'twin']);
 
-export class Gathered {
+export class RunSummary {
   /** By node, in order. */
   readonly spans: Span[][];
   readonly cuts: Cut[] = [];
@@ -65,7 +65,7 @@ export class Gathered {
   readonly operations: Operation[] = [];
   readonly sql = new SqlLog();
   /** For each Byzantine node, by name, the event from which it may lie. */
-  readonly liars = new Map<string, number>();
+  readonly byzantineFrom = new Map<string, number>();
   /** Events in which a node became leader. */
   readonly elections: number[] = [];
   private readonly header: TraceHeader;
@@ -147,7 +147,8 @@ export class Gathered {
     const nodes = namesIn(fault['nodes'] ?? fault['node']);
     if (BYZANTINE.has(kind) && !('skipped' in fault)) {
       const names = kind === 'lie' ? namesIn(/<-(\S+)/.exec(String(fault['message']))?.[1]) : nodes;
-      for (const name of names) if (!this.liars.has(name)) this.liars.set(name, index);
+      for (const name of names)
+        if (!this.byzantineFrom.has(name)) this.byzantineFrom.set(name, index);
     }
     // Each lie is a separate fault, and a mark for each would clutter the overview.
     if (kind === 'lie') return;

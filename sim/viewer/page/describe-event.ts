@@ -4,7 +4,7 @@ import { faultText, withForgedFields } from '../../faults/index.ts';
 import { consequences, milliseconds, resolvedLabel, type TraceEvent } from '../../trace/index.ts';
 import type { Side } from './side.ts';
 
-export interface EventWords {
+export interface EventDescription {
   readonly glyph: string;
   readonly text: string;
   readonly rest: string;
@@ -12,11 +12,11 @@ export interface EventWords {
   readonly tone: 'violation' | 'fault' | 'lost' | 'leader' | 'client' | 'disk' | 'plain';
 }
 
-export function wordsOf(side: Side, event: TraceEvent): EventWords {
-  const { header, gathered } = side.store;
-  const text = faultIn(side, event) ?? arrowed(labelIn(side, event));
+export function describeEvent(side: Side, event: TraceEvent): EventDescription {
+  const { header, summary } = side.store;
+  const text = faultIn(side, event) ?? withArrow(labelIn(side, event));
   const rest = consequences(header, event).join('  ');
-  const isLeader = gathered.elections.includes(event.index);
+  const isLeader = summary.elections.includes(event.index);
   if (event.violation !== undefined) return { glyph: '▲!', text, rest, tone: 'violation' };
   if (event.kind === 'fault') return { glyph: '■', text, rest, tone: 'fault' };
   if (event.lost === true) return { glyph: '✕', text, rest, tone: 'lost' };
@@ -63,14 +63,14 @@ function labelIn(side: Side, event: TraceEvent): string {
 }
 
 /** `n2 ← n1 Vote`, without the content hash. */
-export function arrowed(label: string): string {
+export function withArrow(label: string): string {
   return label.replace('<-', ' ← ').replace(/#[0-9a-f]{8}\b/, '');
 }
 
 /** `step 61, 118.000ms, n1: violation raft/election-safety, …` */
-export function spoken(side: Side, event: TraceEvent): string {
+export function screenReaderText(side: Side, event: TraceEvent): string {
   const text = faultIn(side, event) ?? labelIn(side, event);
-  const { rest } = wordsOf(side, event);
+  const { rest } = describeEvent(side, event);
   const name = side.nameOf(event.actor);
   const bad = event.violation === undefined ? '' : `violation ${event.violation.invariant}, `;
   return `step ${event.index}, ${milliseconds(event.at)}, ${name}: ${bad}${text} ${rest}`.trim();

@@ -11,7 +11,7 @@ import {
 } from '../../model/grid.ts';
 import { termColour } from '../../model/palette.ts';
 import { disksOf, isByzantine } from '../cluster/cluster-state.ts';
-import { focused, isTelling } from '../lesson-state.ts';
+import { focused, isNarrating } from '../lesson-state.ts';
 import type { Side } from '../side.ts';
 
 /** Whether every position of a long log is shown. */
@@ -25,7 +25,7 @@ function Gap() {
   );
 }
 
-export function Knowledge({ side }: { side: Side }) {
+export function NodeTable({ side }: { side: Side }) {
   const { panel, header } = side.store;
   const disks = disksOf(side);
   const cluster = side.cluster.value.map((node, i) => {
@@ -73,7 +73,7 @@ export function Knowledge({ side }: { side: Side }) {
           </tbody>
         </table>
       </div>
-      <details open={isTelling.value}>
+      <details open={isNarrating.value}>
         <summary>
           how to read it
           {conflicts && <b class="bad"> · ≠ nodes differ</b>}
