@@ -38,3 +38,4 @@ export const entryModules = [
   _two_generals,
   _unique_ids,
 ];
+// Unfinished.

@@ -28,3 +28,4 @@ export const panelModules = [
   _two_generals,
   _unique_ids,
 ];
+// Unfinished.

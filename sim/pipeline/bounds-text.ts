@@ -13,13 +13,13 @@ export function boundsText(subject: Subject, { scope, portfolio }: Search): stri
       nodes.length === cluster.nodes ? kind : `${kind} (${nodes.join(', ')})`,
     );
     const faults = kinds.length === 0 ? 'no faults' : `faults: ${kinds.join(', ')}`;
-    return `${formatDuration(duration)} a timed run; ${faults}`;
+    return `${formatDuration(duration)} per timed run; ${faults}`;
   }
   const byzantine = mayLie(network) ? `, ${lies} lies` : '';
   const hasPhases = portfolio.arms.some(({ arm }) => arm.name.startsWith('phases'));
   return (
-    `${horizon} events a run; ${crashes} crashes, ${drops} lost and ${duplicates} repeated ` +
-    `messages, ${partitions} cuts${byzantine}` +
+    `${horizon} events per run; ${crashes} crashes, ${drops} lost and ${duplicates} duplicated ` +
+    `messages, ${partitions} partitions${byzantine}` +
     (hasPrograms(subject) ? '' : `, ${operations} operations, epochs up to ${maxEpoch}`) +
     (hasPhases ? '; phases go further' : '')
   );

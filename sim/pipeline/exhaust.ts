@@ -58,7 +58,7 @@ export async function exhaust(
     if (claim === null) return { exploration, falseClaim, violated: null, shortest: null };
     falseClaim = claim;
   }
-  throw new Error('a model without claims makes no false one');
+  throw new Error('a model that drops no inert messages cannot report a false claim');
 }
 
 function asRun({ subject, seed }: Target, schedule: readonly unknown[]): Shortest | null {

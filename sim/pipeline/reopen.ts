@@ -12,5 +12,5 @@ export async function reopen(source: SubjectSource): Promise<Subject> {
   const opened = await openScenario(source.text, source.file, catalogue);
   if (opened.ok) return { ...opened.open, ...source };
   const problems = opened.problems.map(({ message }) => message).join('; ');
-  throw new Error(`it cannot use the scenario: ${problems}`);
+  throw new Error(`the worker cannot load the scenario: ${problems}`);
 }

@@ -43,6 +43,6 @@ export function checkStrategy({ scenario }: Subject, name: string): void {
   if (scenario.allowed_faults === undefined || !isUnlimited) return;
   throw new UsageError(
     `--strategy: ${name} chooses its own faults and cannot follow a fault model; ` +
-      'use timelines or aimed, or state no fault model',
+      'use timelines or aimed, or remove the fault model',
   );
 }

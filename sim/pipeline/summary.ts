@@ -56,7 +56,7 @@ export function inconclusiveSearchReasons(target: Target, { runs, tally }: Searc
     );
     return [...inconclusiveReasons(target.subject.scenario, tally), ...late];
   }
-  return [`what it expects was not shown in ${runs} runs of seed ${target.seed}`];
+  return [`the expected violation was not found in ${runs} runs of seed ${target.seed}`];
 }
 
 export function coveredIn({ subject }: Target, { runs, tally, lastNewAt }: SearchTotals): Covered {

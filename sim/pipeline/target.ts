@@ -103,7 +103,7 @@ function probeOfRule({ id, title }: Invariant): Probe[] {
 /** A history without a successful operation is trivially linearizable. */
 const confirmed: Probe = {
   id: 'confirmed',
-  title: 'an operation of a client succeeds',
+  title: 'a client operation succeeds',
   holds: (world) => (recorderOf(world)?.outcomes().ok ?? 0) > 0,
 };
 
@@ -137,9 +137,9 @@ export function unsearchable(subject: Subject, seed: string): string[] {
   const problems: string[] = [];
   if (world.invariants.length === 0) {
     problems.push(
-      `nothing is to be checked: ${scenario.protocol} has no invariants; ` +
-        'its module exports them as `invariants`, or a workload with `invariants:` asks for ' +
-        'what clients see (schism list invariants)',
+      `nothing to check: ${scenario.protocol} has no invariants; ` +
+        'export `invariants` from its module, or add a workload and name checks of the ' +
+        'client history under `invariants:` (see schism list invariants)',
     );
   }
   const { failure } = begin(subject, seed);
@@ -149,8 +149,8 @@ export function unsearchable(subject: Subject, seed: string): string[] {
     );
   } else if (!continues) {
     problems.push(
-      `there is nothing to search: the run stops behind its schedule ` +
-        '(after_schedule: stop); leave that out, or run the scenario',
+      `there is nothing to search: the run stops after its schedule ` +
+        '(after_schedule: stop); remove that key, or use schism run',
     );
   }
   return problems;

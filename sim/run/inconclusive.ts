@@ -51,15 +51,15 @@ const operations: Check = (scenario, tally) => {
     const isOpen = tally[`open programs/${level}`] === tally['runs'];
     if (Object.keys(outcomes).length === 0 || (!isOpen && 'ok' in outcomes)) return [];
     return [
-      `no run recorded operations that can be judged as ${level}; ` +
-        'are the names of hosts right, and are both writes and reads answered?',
+      `no run recorded operations that can be checked as ${level}; ` +
+        'check the host names, and that both writes and reads get a response',
     ];
   }
   if ((workload?.clients ?? 0) === 0 || 'ok' in outcomes) return [];
   const latency = scenario.network_assumptions.latency_ms;
   return [
     `no operation was confirmed in ${formatDuration(duration)} with latency_ms ${latency}; ` +
-      'raise the duration or ease the faults, or write `expect: standstill` if that is meant',
+      'raise the duration or reduce the faults, or write `expect: standstill` if this is intended',
   ];
 };
 
@@ -79,7 +79,7 @@ const clients: Check = ({ client }, tally) => {
     ...(silent === '' ? [] : [`${silent} never listened`]),
   ];
   return [
-    `no request of a client succeeded (${clues.join('; ')}); check the host, port and path, ` +
+    `no client request succeeded (${clues.join('; ')}); check the host, port and path, ` +
       'and whether the service needs a setup',
   ];
 };
@@ -110,7 +110,7 @@ const faults: Check = ({ faults: entries, random_faults: random, duration }, tal
   const entry = entries[index];
   if (entry !== undefined && tally[`missed ${faultOf(entry).kind}`] !== undefined) {
     return [
-      `entry ${index + 1} of faults never struck: it found no node to hit. {leader} means no ` +
+      `entry ${index + 1} of faults was never injected: it matched no node. {leader} matches no ` +
         'node before an election ("when: leader elected" waits for one), and a node that is ' +
         'down cannot fail again',
     ];
@@ -119,11 +119,11 @@ const faults: Check = ({ faults: entries, random_faults: random, duration }, tal
     const why =
       entry.when === undefined
         ? `no run reached ${formatDuration(entry.at ?? 0)}; move it earlier`
-        : `"when: ${entry.when}" did not come true early enough in ${lasts}; use "at" instead`;
-    return [`entry ${index + 1} of faults never struck: ${why}, or raise the duration`];
+        : `"when: ${entry.when}" did not become true early enough in ${lasts}; use "at" instead`;
+    return [`entry ${index + 1} of faults was never injected: ${why}, or raise the duration`];
   }
   if (random === undefined || Object.keys(faultsIn(tally)).length > 0) return [];
-  return [`none of random_faults struck in ${lasts}; lower "every", or raise the duration`];
+  return [`none of random_faults was injected in ${lasts}; lower "every", or raise the duration`];
 };
 
 /** A single run injects only a few faults of its model, so it need not cover every kind. */
@@ -137,7 +137,9 @@ const faultKinds: Check = (scenario, tally) => {
   });
   if (absent.length === 0) return [];
   const kinds = absent.map(([kind]) => kind).join(', ');
-  return [`no fault of these kinds struck in ${runs} runs: ${kinds}; allow more runs or more time`];
+  return [
+    `no fault of these kinds was injected in ${runs} runs: ${kinds}; allow more runs or more time`,
+  ];
 };
 
 const hangs: Check = ({ duration }, tally) => {
@@ -145,7 +147,7 @@ const hangs: Check = ({ duration }, tally) => {
   const lasts = formatDuration(duration);
   return [
     ...(isAlways('stalled')
-      ? [`an operation was open for most of the ${lasts}: too short to call it a hang`]
+      ? [`an operation was pending for most of the ${lasts}: too short to call it a hang`]
       : []),
     ...(isAlways('stopping')
       ? [`a program that received SIGTERM was still within its grace period after ${lasts}`]
@@ -158,10 +160,10 @@ const byzantineNodes: Check = (scenario, tally) => {
   const { named, drawn } = liarsIn(scenario);
   const remedy =
     named.length + drawn === 0
-      ? `${scenario.cluster_config.nodes} nodes tolerate no liar here; use 4 or more with a ` +
-        'failure_tolerance of at least 1, or name a liar and set beyond_tolerance: true'
+      ? `${scenario.cluster_config.nodes} nodes tolerate no Byzantine node; use 4 or more with a ` +
+        'failure_tolerance of at least 1, or name one and set beyond_tolerance: true'
       : 'add a `byzantine` entry to faults, raise the duration, or search the scenario';
-  return [`byzantine nodes were asked for and none misbehaved: ${remedy}`];
+  return [`the scenario has Byzantine nodes, but none misbehaved: ${remedy}`];
 };
 
 const rules: Check = (_, tally) =>
@@ -171,10 +173,10 @@ const rules: Check = (_, tally) =>
       return ['finally never ran: no run ended with its faults over and every stand-in up'];
     }
     if (id.startsWith('sometimes/')) {
-      return [`${id} was true in no run; allow the faults that lead to it, or play more runs`];
+      return [`${id} was true in no run; allow the faults that lead to it, or allow more runs`];
     }
     return id.startsWith('eventually/')
-      ? [`${id} never came true, and had less than a second for it; give runs a longer duration`]
+      ? [`${id} never became true, but had less than a second to do so; raise the duration`]
       : [];
   });
 
@@ -183,9 +185,9 @@ const values: Check = (_, tally) => {
   const unseen = read.filter((name) => tally[`shown ${name}`] === undefined);
   if (unseen.length === 0) return [];
   return [
-    `rules read ${unseen.join(', ')}, which no program ever showed; check the spelling and ` +
+    `rules read ${unseen.join(', ')}, which no program ever observed; check the spelling and ` +
       'that the program gets as far as its `observe`. ' +
-      "For a value that appears only when something is wrong, ask with `'name' in program`",
+      "For a value that appears only when something is wrong, test `'name' in program`",
   ];
 };
 

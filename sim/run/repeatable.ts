@@ -14,8 +14,8 @@ import type { Opened, Subject } from './subject.ts';
 const EVENTS = 500;
 
 const ADVICE =
-  'Time and chance are the same in both, so look for what outlives a run: something kept on a ' +
-  'built-in object (Array, Object.prototype, process), in a native add-on, or decided by the ' +
+  'Both runs had the same clock and random values, so look for state that outlives a run: on a ' +
+  'built-in object (Array, Object.prototype, process), in a native add-on, or dependent on the ' +
   'garbage collector (WeakRef, FinalizationRegistry)';
 
 /** `again` reopens the scenario with the current set of shared packages. */
@@ -53,7 +53,7 @@ export async function openRepeatable(
     const truth = beginning(shared.length === 0 ? open : await openWith([runtime.EVERY_PACKAGE]));
     const difference = ({ nodes, course }: Beginning) =>
       runtime.differenceIn(nodes) ??
-      (course === truth.course ? null : 'shared, it changes the run');
+      (course === truth.course ? null : 'sharing it changes the run');
     const first = difference(shared.length === 0 ? truth : beginning(open));
     if (first === null) return await accept([], []);
     const own = shared.length === 0 ? first : difference(truth);
@@ -63,7 +63,7 @@ export async function openRepeatable(
       shared,
       async (names) => difference(beginning(await openWith(names))) === null,
     );
-    const why = `evaluated for each node, for it keeps something between turns (${first})`;
+    const why = `loaded separately for each node, because it keeps state between ticks (${first})`;
     const remarks = stateful.length === 0 ? [] : [`${stateful.join(', ')}: ${why}`];
     return await accept(stateful, remarks);
   } catch (error) {
@@ -120,7 +120,7 @@ async function smallest(
 
 /** Reports nondeterminism as a problem of the scenario, located at its programs. */
 function refusal({ text, file, catalogue }: Subject, difference: string): Opened {
-  const why = `a program does not do the same twice: ${difference}. ${ADVICE}`;
+  const why = `a program is not deterministic: ${difference}. ${ADVICE}`;
   const protocols = new Map([...catalogue.protocols].filter(([name]) => name !== PROGRAMS));
   const failures = new Map([[PROGRAMS, why]]);
   const loaded = loadScenario(text, { file, catalogue: { ...catalogue, protocols, failures } });

@@ -80,7 +80,7 @@ export function checkByzantineNodes(written: Written): Located[] {
   ];
   const [first] = places;
   if (network !== undefined && !mayLie(network) && first !== undefined) {
-    const message = 'nodes lie only with network_assumptions: { byzantine: true }';
+    const message = 'Byzantine faults require network_assumptions: { byzantine: true }';
     return [...beside, { path: first, at: 'value', message }];
   }
   if (cluster === undefined) return beside;
@@ -95,8 +95,8 @@ export function checkByzantineNodes(written: Written): Located[] {
     if (!isByzantineGroup(name)) seen.add(name);
     if (seen.size <= tolerated) continue;
     const message =
-      `${seen.size} nodes lie (${[...seen].join(', ')}), and ${cluster.nodes} nodes tolerate ` +
-      `${tolerated} (f); a scenario that means it says beyond_tolerance: true`;
+      `${seen.size} nodes are Byzantine (${[...seen].join(', ')}), but ${cluster.nodes} nodes tolerate ` +
+      `${tolerated} (f); if this is intended, set beyond_tolerance: true`;
     return [...beside, { path, at: 'value', message }];
   }
   return beside;
@@ -107,7 +107,7 @@ function misplaced(items: readonly Item[], section: string): Located[] {
   return items.flatMap((item, i) => {
     if (item === null || typeof item === 'string' || item.byzantine !== undefined) return [];
     return (['behaviours', 'probability'] as const).flatMap((key): Located[] => {
-      const message = `${key} goes with byzantine`;
+      const message = `${key} is valid only with byzantine`;
       return item[key] === undefined ? [] : [{ path: [section, i, key], at: 'key', message }];
     });
   });

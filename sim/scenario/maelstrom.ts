@@ -56,7 +56,7 @@ const replaced = {
   programs: 'the node is maelstrom.bin',
   workload: 'the clients are those of maelstrom.workload',
   network_assumptions: 'use maelstrom.latency, and faults',
-  consistency_requirement: 'the workload decides, or maelstrom.consistency_models',
+  consistency_requirement: 'it follows from the workload or from maelstrom.consistency_models',
   random_faults: 'name the kinds under faults: [partition]',
   retry: 'its clients never retry',
 };
@@ -68,7 +68,13 @@ export function maelstromProblems(raw: Data, config: MaelstromConfig | undefined
   const sections = Object.entries(replaced).flatMap(([key, remedy]): Located[] =>
     JSON.stringify(raw[key]) === JSON.stringify(implied[key])
       ? []
-      : [{ path: [key], at: 'key', message: `${key} does not go with maelstrom: ${remedy}` }],
+      : [
+          {
+            path: [key],
+            at: 'key',
+            message: `${key} cannot be combined with maelstrom: ${remedy}`,
+          },
+        ],
   );
   const clients = (config.operations ?? []).flatMap(({ client }, i): Located[] => {
     if (Number(client.slice(1)) <= clientCount(config)) return [];

@@ -91,7 +91,7 @@ test.each([
   ['', 'found an empty file'],
   ['- consensus', 'found a list'],
   ['distributed_context: 5', 'expected a mapping (key: value), found 5'],
-  ['problem_type: consensus\nproblem_type: consensus', 'a key may stand only once'],
+  ['problem_type: consensus\nproblem_type: consensus', 'a key may appear only once'],
   ['problem_type: [', 'not valid YAML'],
 ])('the text %j is rejected with a location', (text, message) => {
   const found = problems(text);

@@ -47,7 +47,7 @@ describe('exit codes', () => {
     expect(out).toContain('no violation within these bounds');
     expect(out).not.toMatch(/correct|proved/);
     expect(out).toContain('300 runs');
-    expect(out).toMatch(/Bounds {4}150 events a run; 3 crashes/);
+    expect(out).toMatch(/Bounds {4}150 events per run; 3 crashes/);
   });
 
   test('1 when something is violated that should hold', async () => {
@@ -151,7 +151,7 @@ test('a search says when no operation of a client has ever succeeded', async () 
     const asked = scenario('asked.yaml', `workload: { clients: 1 }\n${more}`);
     return (await cli(['search', asked, '--runs', '40', '--strategy', 'phases'])).out;
   };
-  const never = /Unreached .*an operation of a client succeeds/;
+  const never = /Unreached .*a client operation succeeds/;
   expect(await search('')).not.toMatch(never);
   expect(await search('schedule: [pause n1, pause n2]')).toMatch(never);
 });
@@ -227,7 +227,7 @@ describe('mistakes', () => {
     );
     const { code, err } = await cli(['search', silent]);
     expect(code).toBe(2);
-    expect(err).toMatch(/nothing is to be checked: \S+\/silent\.ts has no invariants/);
+    expect(err).toMatch(/nothing to check: \S+\/silent\.ts has no invariants/);
   });
 
   test('in the scenario itself are reported as always', async () => {

@@ -70,7 +70,7 @@ test('a search keeps the trace of the run that met a limit, with its faults', as
 
 test.for([
   ['cluster_config: { nodes: 3 }', 'which makes 2, not 3'],
-  ['workload: { clients: 1 }', 'a workload does not reach programs'],
+  ['workload: { clients: 1 }', 'a workload does not apply to programs'],
   ['protocol: raft', 'a protocol or programs'],
 ] as const)('%s beside programs is refused', async ([more, words]) => {
   expect(await run('', more)).toMatchObject({ code: 2, err: expect.stringContaining(words) });

@@ -16,20 +16,20 @@ test.each([
 ])('%s, 200,000 deep, are refused', (_name, text) => {
   const loaded = loadScenario(text, { file: 'deep.yaml', catalogue });
   const messages = loaded.ok ? [] : loaded.problems.map(({ message }) => message);
-  expect(messages).toEqual(['expected at most 500 levels inside of one another']);
+  expect(messages).toEqual(['expected at most 500 levels of nesting']);
 });
 
 test('many brackets beside one another are no nesting', () => {
   const text = `name: ${'[]'.repeat(1000)} and ${'-'.repeat(400)}\nprotocol: raft\n`;
   const loaded = loadScenario(text, { file: 'wide.yaml', catalogue });
   const messages = loaded.ok ? [] : loaded.problems.map(({ message }) => message);
-  expect(messages.join()).not.toContain('inside of one another');
+  expect(messages.join()).not.toContain('levels of nesting');
 });
 
 test.each(['a:', '-', '- - a:'])('"%s", indented 600 times, is refused by the limit', (line) => {
   const lines = Array.from({ length: 600 }, (_, i) => `${' '.repeat(6 * i)}${line}\n\n# x\n`);
   expect(readSource(lines.join(''), 'deep.yaml').problems).toMatchObject([
-    { message: 'expected at most 500 levels inside of one another' },
+    { message: 'expected at most 500 levels of nesting' },
   ]);
 });
 

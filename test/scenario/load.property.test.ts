@@ -93,6 +93,6 @@ test('an alias may be used as often as one likes, and what explodes is refused a
   });
   const loaded = loadScenario(`${head}options:\n${levels.join('')}`, { file: 'x.yaml', catalogue });
   expect(loaded.ok ? [] : loaded.problems.map(({ message }) => message)).toEqual([
-    expect.stringContaining('its aliases (*name) multiply too much'),
+    expect.stringContaining('its aliases (*name) expand to too many values'),
   ]);
 });

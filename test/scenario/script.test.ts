@@ -123,6 +123,6 @@ test('a step that cannot be done says what could have been', () => {
   const script = ['fire n1 election', 'deliver n2<-n1 RequestVotes'];
   expect(perform(script).failure).toBe(
     '1: "n2<-n1 RequestVotes" is not pending; did you mean "n2<-n1 RequestVote"?; ' +
-      'at n2 pending: n2 election · n2<-n1 RequestVote term=1 last=0/0',
+      'pending at n2: n2 election · n2<-n1 RequestVote term=1 last=0/0',
   );
 });

@@ -52,7 +52,7 @@ test.each(faults.map((fault) => [fault.kind, fault] as const))('%s', (_kind, fau
 test('an update is written and read, and refused where there is one version', () => {
   const step = writeFault({ kind: 'upgrade', nodes: ['n1'] });
   const edited = editScenario(text, [{ path: ['schedule'], value: ['run 1ms', step] }]);
-  expect(() => subject(edited)).toThrow(/raft has one version only: there is nothing to update to/);
+  expect(() => subject(edited)).toThrow(/raft has only one version, so it cannot be upgraded/);
 });
 
 test('the end of a fault is written as what heals it', () => {

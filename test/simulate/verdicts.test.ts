@@ -29,9 +29,9 @@ const far = `${clients}\nnetwork_assumptions: { latency_ms: 900 }`;
 
 test.each([
   [far, 'no operation was confirmed in 2s with latency_ms 900'],
-  ['network_assumptions: { byzantine: true }', '3 nodes tolerate no liar'],
+  ['network_assumptions: { byzantine: true }', '3 nodes tolerate no Byzantine node'],
   ['faults: [{ when: leader elected, after: 5s, crash: n1 }]', 'entry 1 of faults never struck'],
-  ['faults: [{ at: 1ms, crash: "{leader}" }]', 'it found no node to hit'],
+  ['faults: [{ at: 1ms, crash: "{leader}" }]', 'it matched no node'],
 ])('one run and many are inconclusive with %s', async (more, why) => {
   for (const flags of [[], ['--runs', '2']]) {
     const { code, out } = await run(raft(more), ...flags);
@@ -86,7 +86,7 @@ test('a workload beside programs, and a rule in place of a module, are refused',
   const text = `name: slips\nprogram: ./counter.mjs\n${clients}\nalways: { up: 'true' }\n`;
   const { code, err } = await run(file('slips.yaml', text));
   expect(code).toBe(2);
-  expect(err).toContain('a workload does not reach programs');
+  expect(err).toContain('a workload does not apply to programs');
   expect(err).not.toContain('there is no protocol');
 });
 
@@ -135,7 +135,7 @@ test('a rule does not come true because its program is down', async () => {
 test('a rule that reads a field that no program observes is inconclusive', async () => {
   await expect(
     simulate({ ...options(), always: { same: ({ one }) => one.every(({ m }) => m !== 0) } }),
-  ).rejects.toThrow('rules read one.m, which no program ever showed');
+  ).rejects.toThrow('rules read one.m, which no program ever observed');
 });
 
 test('a violation says when its rule reads a misspelt name', async () => {
@@ -172,7 +172,7 @@ test.for([
 test('each kind of fault that a test names has to strike', async () => {
   const faults = ['crash', 'kill', 'pause', 'clock', 'disk', 'torn-write'] as const;
   await expect(simulate({ ...options(), faults, runs: 2, strategy: 'timelines' })).rejects.toThrow(
-    /no fault of these kinds struck in 2 runs: \w+/,
+    /no fault of these kinds was injected in 2 runs: \w+/,
   );
   expect((await simulate({ ...options(), faults, runs: 30 })).covered.runs).toBe(30);
 });

@@ -93,7 +93,7 @@ export function checkUpgrades(
   ];
   if (entry === undefined || updated.length === 0) return [];
   if ((entry.create([]).versions ?? 1) > 1) return [];
-  const message = `${entry.name} has one version only: there is nothing to update to`;
+  const message = `${entry.name} has only one version, so it cannot be upgraded`;
   return updated.map((path) => ({ path, at: 'value', message }));
 }
 
@@ -125,15 +125,15 @@ function checkTrigger(
   if ((at === undefined) === (when === undefined)) {
     const message =
       at === undefined
-        ? 'expected when it happens: at: 1s, or when: leader elected'
+        ? 'expected a trigger: "at: 1s" or "when: leader elected"'
         : 'expected either at or when, found both';
     return [{ path, at: 'value', message }];
   }
   if (at !== undefined && after !== undefined) {
-    return [{ path: [...path, 'after'], at: 'key', message: 'after goes with when, not with at' }];
+    return [{ path: [...path, 'after'], at: 'key', message: '"after" requires "when", not "at"' }];
   }
   if (at !== undefined && duration !== undefined && at >= duration) {
-    const message = `the run ends at ${formatDuration(duration)}: this would never happen`;
+    const message = `the run ends at ${formatDuration(duration)}, so this fault would never happen`;
     return [{ path: [...path, 'at'], at: 'value', message }];
   }
   if (when === undefined) return [];
@@ -152,7 +152,7 @@ function checkKinds(kinds: readonly WritableKind[], path: Path, what: string): L
     return [{ path, at: 'value', message }];
   }
   if (second === undefined) return [];
-  const message = `expected one fault in an ${what}, found ${kinds.join(' and ')}: make two of it`;
+  const message = `expected one fault in an ${what}, found ${kinds.join(' and ')}: split it in two`;
   return [{ path: [...path, second], at: 'key', message: message.replace('an step', 'a step') }];
 }
 
@@ -165,7 +165,7 @@ function checkLength(
   if (entry.for === undefined || kind === undefined || faultKinds[kind].ends !== null) {
     return [];
   }
-  const message = `${kind} has no end: leave "for" out`;
+  const message = `${kind} has no duration: remove "for"`;
   return [{ path: [...path, 'for'], at: 'key', message }];
 }
 
@@ -212,6 +212,6 @@ function checkDisk(kind: WritableKind, value: unknown, path: Path): Located[] {
   }
   if (problem === 'slow' || by === undefined) return [];
   return [
-    { path: [...path, 'by'], at: 'key', message: `by goes with problem slow, not ${problem}` },
+    { path: [...path, 'by'], at: 'key', message: `"by" requires problem: slow, not ${problem}` },
   ];
 }

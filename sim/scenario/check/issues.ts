@@ -147,7 +147,7 @@ function bound(
 ): string {
   const side = inclusive === false ? words.replace('at least', 'more than') : words;
   if (issue.origin === 'string') {
-    if (limit === 1 && value === '') return 'expected text, found an empty one';
+    if (limit === 1 && value === '') return 'expected text, found an empty string';
     return `expected ${side} ${limit} characters, found ${(value as string).length}`;
   }
   if (issue.origin === 'array') {

@@ -17,7 +17,7 @@ export function checkInitial(
     const problems = checkLog(log, [...path, 'log']);
     const last = Math.max(0, ...log.map(termOf));
     if (term !== undefined && term < last) {
-      const message = `a node is never behind its log: expected at least ${last}, found ${term}`;
+      const message = `a node's term cannot be lower than its last entry's: expected at least ${last}, found ${term}`;
       problems.push({ path: [...path, 'term'], at: 'value', message });
     }
     const vote = votedFor === undefined ? null : plainNodeProblem(votedFor, names);
@@ -33,7 +33,7 @@ function checkLog(log: readonly EntryConfig[], path: Path): Located[] {
     const before = i === 0 ? 0 : termOf(log[i - 1] as EntryConfig);
     const term = termOf(entry);
     if (term >= before) return [];
-    const message = `terms in a log never fall: expected at least ${before}, found ${term}`;
+    const message = `terms in a log cannot decrease: expected at least ${before}, found ${term}`;
     return [{ path: [...path, i], at: 'value', message }];
   });
 }

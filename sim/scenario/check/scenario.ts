@@ -80,20 +80,20 @@ function checkPrograms(sections: Sections): Located[] {
   const { programs, protocol, cluster_config: cluster } = sections;
   if (programs === undefined) return [];
   if (protocol !== undefined && protocol !== PROGRAMS) {
-    return [at(['protocol'], 'a scenario runs a protocol or programs: leave one of them out')];
+    return [at(['protocol'], 'a scenario runs either a protocol or programs: remove one of them')];
   }
   const { length } = hostNames(programs);
   if (cluster === undefined || cluster.nodes <= length) return [];
   const message =
-    `each copy of a program is one node, which makes ${length}, not ${cluster.nodes}: leave ` +
-    'nodes out, and ask for copies with programs: { app: { run: ./app.ts, count: 3 } }';
+    `each copy of a program is one node, which makes ${length}, not ${cluster.nodes}: remove ` +
+    'nodes, and set the number of copies with programs: { app: { run: ./app.ts, count: 3 } }';
   return [at(['cluster_config', 'nodes'], message)];
 }
 
 function checkMachine(raw: Record<string, unknown>, { machine, programs }: Sections): Located[] {
   if (machine === undefined) return [];
   if (raw['programs'] === undefined) {
-    return [at(['machine'], '`machine` applies to programs only: leave it out')];
+    return [at(['machine'], '`machine` applies to programs only: remove it')];
   }
   if (typeof machine === 'string' || programs === undefined) return [];
   const hosts = hostNames(programs);
@@ -117,7 +117,7 @@ function checkCluster(raw: Record<string, unknown>, sections: Sections): Located
     ({ sentence }) => ({
       path,
       at: 'value',
-      message: `${sentence}; a scenario that means it says beyond_tolerance: true`,
+      message: `${sentence}; if this is intended, set beyond_tolerance: true`,
     }),
   );
 }
@@ -149,8 +149,8 @@ function checkProtocol(
   const noClients = at(
     ['workload', 'clients'],
     hasPrograms
-      ? 'a workload does not reach programs: write a client program that calls `operation`'
-      : `${name} has no clients: leave the workload out`,
+      ? 'a workload does not apply to programs: write a client program that calls `operation`'
+      : `${name} has no clients: remove the workload`,
   );
   return [
     ...shape,
@@ -159,7 +159,7 @@ function checkProtocol(
     ...checkMutants(sections, entry),
     ...checkInvariants(sections, entry, catalogue),
     ...(sections.initial !== undefined && entry.initialDurable === undefined
-      ? [at(['initial'], `${name} cannot begin with anything on its disks`, 'key')]
+      ? [at(['initial'], `${name} does not support initial disk contents`, 'key')]
       : []),
   ];
 }
@@ -181,12 +181,12 @@ function checkMutants(sections: Sections, entry: ProtocolEntry): Located[] {
       const which = hint(id, known, `mutants of ${entry.name}`);
       return [at(path, `${entry.name} has no mutant "${id}"${which}`)];
     }
-    if (mutants.indexOf(id) < i) return [at(path, `the mutant ${id} is already switched on`)];
+    if (mutants.indexOf(id) < i) return [at(path, `the mutant ${id} is listed twice`)];
     const nodes = cluster?.nodes ?? mutant.minNodes;
     if (nodes >= mutant.minNodes) return [];
     const message =
       `${id} needs at least ${mutant.minNodes} nodes, found ${nodes}: ` +
-      'in a smaller cluster it does nothing wrong';
+      'its bug has no effect in a smaller cluster';
     return [at(path, message)];
   });
 }
@@ -223,7 +223,7 @@ function checkRegions(sections: Sections, names: Names): Located[] {
   const { regions } = names;
   const twice = regions.flatMap((region, i) =>
     regions.indexOf(region) < i
-      ? [at(['cluster_config', 'regions', i], `the region "${region}" is already there`)]
+      ? [at(['cluster_config', 'regions', i], `the region "${region}" is listed twice`)]
       : [],
   );
   const tooMany =

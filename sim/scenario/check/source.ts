@@ -70,8 +70,7 @@ function parse(text: string, file: string): Source {
       ...junk,
     );
   const tooDeep = firstTooDeep(lines);
-  if (tooDeep !== null)
-    return only(`expected at most ${PARSABLE} levels inside of one another`, ...tooDeep);
+  if (tooDeep !== null) return only(`expected at most ${PARSABLE} levels of nesting`, ...tooDeep);
 
   const counter = new LineCounter();
   let document: Document.Parsed;
@@ -115,7 +114,7 @@ function syntaxProblems(document: Document.Parsed, text: string, at: At): Proble
         if (seen.has(key.value)) {
           const [from] = rangeOf(key) ?? [0];
           const word = firstKey(text.slice(from, from + 100));
-          const message = `the key "${word}" is already there: a key may stand only once`;
+          const message = `duplicate key "${word}": a key may appear only once`;
           const problem = at(from, from, message);
           if (!reportedLines.has(problem.line)) problems.push(problem);
         }
@@ -131,7 +130,7 @@ function syntaxMessage(code: string, message: string): string {
     case 'TAB_AS_INDENT':
       return 'expected spaces for indentation, found a tab';
     case 'MULTIPLE_DOCS':
-      return 'expected one document in a file, found a second one behind ---';
+      return 'expected one document in a file, found a second one after ---';
     case 'UNEXPECTED_TOKEN':
       if (message.includes('flow-seq-start')) {
         return (
@@ -179,7 +178,8 @@ function toData(document: Document.Parsed, at: At, problems: Problem[]): unknown
     return normalise(document.toJS({ maxAliasCount: -1 }), { left: MOST_VALUES }, 0);
   } catch (error) {
     const what = error instanceof Error ? error.message : String(error);
-    const why = aliases.length === 0 ? lower(what) : 'its aliases (*name) multiply too much';
+    const why =
+      aliases.length === 0 ? lower(what) : 'its aliases (*name) expand to too many values';
     const [from, to] = aliases[0] ?? [0, 1];
     problems.push(at(from, to, `cannot be used: ${why}`));
     return undefined;

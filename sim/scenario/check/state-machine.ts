@@ -24,7 +24,8 @@ export function checkStateMachine(
     const unloaded = `${name} is not loaded: pass its exports, as in subject({ … }, module)`;
     refuse(['state_machine'], failures?.get(name) ?? unloaded);
   }
-  const throughLog = 'every command of your own state machine goes through the log: leave this out';
+  const throughLog =
+    'every command of your own state machine goes through the log: remove this key';
   if ((options['reads'] ?? 'log') !== 'log') refuse(['options', 'reads'], throughLog);
   if (options['read_only'] === true) refuse(['options', 'read_only'], throughLog);
   if (level === 'causal' || level === 'eventual') {
@@ -32,7 +33,7 @@ export function checkStateMachine(
   }
   for (const key of ['operations', 'updates']) {
     if (sections.workload === undefined || !(key in (raw['workload'] as object))) continue;
-    refuse(['workload', key], `the commands come from "operation" of ${name}: leave this out`);
+    refuse(['workload', key], `the commands come from "operation" of ${name}: remove this key`);
   }
   return problems;
 }

@@ -112,7 +112,7 @@ function runUntil(world: World, condition: Condition, untilUs: number): string |
   let actor = -1;
   while (world.violation === null && !holds(world, condition, wait, actor)) {
     const event = world.next();
-    if (event === null) return 'nothing more happens, and the condition does not hold';
+    if (event === null) return 'no events are left, and the condition does not hold';
     if (world.nextTime() > untilUs) {
       return `the condition does not hold before ${formatDuration(untilUs)}, the end of the run`;
     }
@@ -141,6 +141,6 @@ function notPending(world: World, name: string): string {
   const labels = own.map((event) => eventLabel(world, event));
   const shown = labels.slice(0, LISTED).join(' · ');
   const more = labels.length > LISTED ? ` · and ${labels.length - LISTED} more` : '';
-  const pending = labels.length === 0 ? 'nothing is' : `${shown}${more}`;
-  return `"${name}" is not pending${hint}; at ${receiver} pending: ${pending}`;
+  const pending = labels.length === 0 ? 'nothing' : `${shown}${more}`;
+  return `"${name}" is not pending${hint}; pending at ${receiver}: ${pending}`;
 }

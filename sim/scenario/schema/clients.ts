@@ -12,7 +12,7 @@ export const operationKinds = [
 ] as const;
 
 const keys = (fallback: number) =>
-  z.int().min(1).max(100_000).default(fallback).describe('Over how many keys.');
+  z.int().min(1).max(100_000).default(fallback).describe('The number of keys.');
 const hotKeys = (fallback: number) =>
   z.int().min(0).default(fallback).describe('How many of the keys are hot; 0: none.');
 const hot = (fallback: number) =>
@@ -23,7 +23,7 @@ const values = z
   .int()
   .min(1)
   .optional()
-  .describe('How many different values are written; left out: every written value is unique.');
+  .describe('The number of distinct values. Default: every written value is unique.');
 
 /** The operation mixes that `sim/history/workloads` implements. */
 const operations = z.discriminatedUnion(
@@ -43,9 +43,11 @@ const operations = z.discriminatedUnion(
         hot: hot(0.5),
         deletes: probability
           .default(0)
-          .describe('The share of deletions among what neither reads nor compares and swaps.'),
+          .describe(
+            'The share of deletes among operations other than reads and compare-and-swaps.',
+          ),
       })
-      .describe('The same over many keys, some of them hot.'),
+      .describe('Register operations on many keys, some of which may be hot.'),
     z
       .strictObject({
         kind: z.literal('append').describe('Strings that are appended to.'),
@@ -55,7 +57,7 @@ const operations = z.discriminatedUnion(
         hot: hot(0),
         puts: probability
           .default(0)
-          .describe('The share of puts, which start a string afresh, among what does not read.'),
+          .describe('The share of writes that are puts, which replace the whole string.'),
       })
       .describe('Appends of unique words to strings.'),
     z
@@ -65,7 +67,7 @@ const operations = z.discriminatedUnion(
         keys: keys(1),
         hot_keys: hotKeys(0),
         hot: hot(0),
-        max_step: z.int().min(1).default(1).describe('Additions are of 1 to this.'),
+        max_step: z.int().min(1).default(1).describe('The largest amount of one addition.'),
       })
       .describe('Additions to counters.'),
     z
@@ -73,12 +75,12 @@ const operations = z.discriminatedUnion(
         kind: z.literal('list-append').describe('Transactions over lists.'),
         reads: probability.default(0.5).describe('The share of steps that only read.'),
         keys: keys(3),
-        max_steps: z.int().min(1).max(100).default(4).describe('Steps of a transaction at most.'),
+        max_steps: z.int().min(1).max(100).default(4).describe('The most steps in a transaction.'),
         renew_after: z
           .int()
           .min(1)
           .default(20)
-          .describe('After so many transactions a client turns to new lists.'),
+          .describe('A client switches to new lists after this many transactions.'),
       })
       .describe('Transactions that read lists and append unique values to them.'),
     z
@@ -86,8 +88,8 @@ const operations = z.discriminatedUnion(
         kind: z.literal('bank').describe('Transfers between accounts.'),
         reads: probability.default(0.5).describe('The share of operations that read all balances.'),
         accounts: z.int().min(2).max(10_000).default(5).describe('How many accounts there are.'),
-        opening: z.int().min(0).default(100).describe('What each account holds at first.'),
-        max_amount: z.int().min(1).default(20).describe('A transfer moves 1 to this much.'),
+        opening: z.int().min(0).default(100).describe('The initial balance of each account.'),
+        max_amount: z.int().min(1).default(20).describe('The largest amount of one transfer.'),
       })
       .describe('Transfers: the sum of all balances stays the same.'),
   ],
@@ -99,23 +101,23 @@ const arrivals = z.discriminatedUnion(
   [
     z
       .strictObject({
-        kind: z.literal('closed').describe('A client waits for its answer.'),
-        pause_min: pause.default(5_000).describe('From an answer to the next operation, at least.'),
-        pause_max: pause.default(10_000).describe('From an answer to the next operation, at most.'),
+        kind: z.literal('closed').describe('A client waits for its response.'),
+        pause_min: pause.default(5_000).describe('The shortest pause after a response.'),
+        pause_max: pause.default(10_000).describe('The longest pause after a response.'),
       })
-      .describe('Closed loop: a client pauses between an answer and its next operation.'),
+      .describe('Closed loop: a client pauses between a response and its next operation.'),
     z
       .strictObject({
         kind: z.literal('fixed-rate').describe('Evenly spaced.'),
-        per_second: z.number().positive().max(1_000_000).describe('Operations of all clients.'),
+        per_second: z.number().positive().max(1_000_000).describe('The total rate of all clients.'),
       })
-      .describe('Open loop: operations begin at fixed times, whatever the answers do.'),
+      .describe('Open loop: operations begin at fixed times, regardless of responses.'),
     z
       .strictObject({
         kind: z.literal('poisson').describe('At random times.'),
-        per_second: z.number().positive().max(1_000_000).describe('Operations of all clients.'),
+        per_second: z.number().positive().max(1_000_000).describe('The total rate of all clients.'),
       })
-      .describe('Open loop: operations begin at random times of a mean rate.'),
+      .describe('Open loop: operations begin at random times, with a given mean rate.'),
   ],
   { error: 'expected a kind of arrivals: closed, fixed-rate, poisson' },
 );
@@ -136,19 +138,19 @@ export const workloadConfig = z
       .describe('What clients do: register, or { kind: map, keys: 20, reads: 0.8 }.'),
     arrivals: arrivals
       .prefault({ kind: 'closed' })
-      .describe('When clients begin their operations; left out: closed loop, 5 to 10 ms apart.'),
+      .describe('When clients begin their operations. Default: closed loop, 5 to 10 ms apart.'),
     limit: z
       .int()
       .min(1)
       .optional()
-      .describe('How many operations each client makes; left out: as many as time allows.'),
+      .describe('How many operations each client makes. Default: as many as time allows.'),
     updates: z
       .int()
       .min(0)
       .optional()
-      .describe('After so many operations a client only reads; left out: it never stops to write.'),
+      .describe('After this many operations a client only reads. Default: it keeps writing.'),
   })
-  .describe('Clients: each has at most one operation open.');
+  .describe('The clients. Each has at most one operation in flight.');
 
 /** The operations of a workload in full. */
 export type OperationsConfig = z.output<typeof operations>;

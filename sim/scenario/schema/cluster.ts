@@ -11,14 +11,14 @@ export const clusterConfig = z
       .optional()
       .describe(
         'f: how many nodes may fail at a time. Needs 2f+1 nodes, or 3f+1 with byzantine nodes. ' +
-          'Left out, it is the most that the number of nodes allows.',
+          'Default: the most that the number of nodes allows.',
       ),
     regions: z
       .array(z.string().min(1).describe('The name of a region.'))
       .min(1)
       .optional()
       .describe(
-        'Regions. Nodes are dealt out in turn: with [eu, us], n1 is in eu, n2 in us, n3 in eu; ' +
+        'Regions. Nodes are assigned round-robin: with [eu, us], n1 is in eu, n2 in us, n3 in eu; ' +
           'clients likewise.',
       ),
   })
@@ -31,15 +31,15 @@ export const networkAssumptions = z
       .min(1)
       .default(10)
       .describe(
-        'The median one-way latency of a link, in milliseconds, a bare number. `shape` says how ' +
-          'latencies lie around it; `region_latency_ms` overrides it between regions.',
+        'The median one-way latency of a link, in milliseconds, without a unit. `shape` sets how ' +
+          'latencies are distributed; `region_latency_ms` overrides it between regions.',
       ),
     partition_probability: probability
       .default(0)
       .describe(
         'The probability, per second of virtual time, that a random partition begins while none ' +
-          'is active; its shape and length are drawn from the seed. None begins, and all is ' +
-          'healed, from random_faults.until on (default: three quarters of the duration).',
+          'is active; its shape and length follow from the seed. All partitions end ' +
+          'at random_faults.until (default: three quarters of the duration).',
       ),
     byzantine: z
       .union([z.boolean(), z.array(z.string().describe('A node.'))], {
@@ -47,10 +47,10 @@ export const networkAssumptions = z
       })
       .default(false)
       .describe(
-        'Whether nodes may lie. Then f failures need 3f+1 nodes. true: where no entry of ' +
-          '`faults` says who lies, f nodes drawn from the seed do, at times and in ways that are ' +
-          'drawn, until random faults end. A list: these may, when an entry, a step or a search ' +
-          'says so.',
+        'Whether nodes may be Byzantine; f failures then need 3f+1 nodes. true: unless an entry of ' +
+          '`faults` names the Byzantine nodes, f random nodes lie at random times and in random ways ' +
+          'until random faults end. A list: only these may lie, when an entry, a step or a search ' +
+          'makes them.',
       ),
     shape: latencyShape.default('uniform'),
     spread: z
@@ -77,11 +77,11 @@ export const networkAssumptions = z
       )
       .optional()
       .describe(
-        'Median one-way latencies between regions, `from: { to: milliseconds }`. A direction ' +
-          'that is left out is taken from the other one; a pair that is left out has `latency_ms`.',
+        'Median one-way latencies between regions, `from: { to: milliseconds }`. An omitted ' +
+          'direction is taken from the opposite one. An omitted pair uses `latency_ms`.',
       ),
   })
-  .describe('What the network may do.');
+  .describe('The latency and the faults of the network.');
 
 export const diskConfig = z
   .strictObject({
@@ -97,8 +97,8 @@ export const diskConfig = z
 export const consistencyRequirement = z
   .enum(['linearizable', 'sequential', 'causal', 'eventual'])
   .describe(
-    'What the history that clients saw is held to. Left out: what the protocol promises, never ' +
-      'less.',
+    'The consistency level that the client history must satisfy. Default: the level that the ' +
+      'protocol guarantees.',
   );
 
 export const problemType = z

@@ -24,7 +24,7 @@ export function parseCondition(text: string): Condition | string {
   const at = words.indexOf('in');
   const head = at < 0 ? words : words.slice(0, at);
   const among = at < 0 ? [] : words.slice(at + 1);
-  if (at >= 0 && among.length === 0) return 'expected names of nodes behind "in"';
+  if (at >= 0 && among.length === 0) return 'expected node names after "in"';
   const where = at < 0 ? {} : { among };
   const phrase = head.join(' ');
   if (phrase === 'leader elected') return { type: 'leader-elected', ...where };
@@ -36,7 +36,7 @@ export function parseCondition(text: string): Condition | string {
     if (word === 'event' && count !== null && at < 0) return { type: 'event', index: count };
     if (phrase === 'converged' && at < 0) return { type: 'converged' };
     if (['decided', 'epoch', 'event'].includes(word) && count === null) {
-      return `expected a number behind "${word}"; ${conditionHelp}`;
+      return `expected a number after "${word}"; ${conditionHelp}`;
     }
   }
   const near = nearest(phrase, ['leader elected', 'converged']) ?? nearest(word, STARTS);

@@ -20,10 +20,10 @@ export const condition = z
   .meta({
     id: 'Condition',
     description:
-      'Something to wait for, looked at after every event. leader elected [in nodes]: one of ' +
-      'them leads an epoch in which none led before; decided N [in nodes]: a node knows ' +
-      'positions up to N to be decided; epoch N: a node has reached it; converged: the logs of ' +
-      'all nodes that are up are equal and decided; event N: so many events have happened. ' +
+      'A condition to wait for, checked after every event. leader elected [in nodes]: one of ' +
+      'them leads an epoch that had no leader before; decided N [in nodes]: a node knows that ' +
+      'positions up to N are decided; epoch N: a node has reached it; converged: the logs of ' +
+      'all nodes that are up are equal and decided; event N: N events have happened. ' +
       'Write the nodes without brackets inside { … }.',
     examples: [...conditionForms],
   });
@@ -34,10 +34,10 @@ export const timelineEntry = z
     when: condition.optional(),
     after: pause
       .optional()
-      .describe('With `when`: so long after the condition first holds; without: at once.'),
+      .describe('With `when`: the delay after the condition first holds. Default: none.'),
     for: duration
       .optional()
-      .describe('How long it lasts; then it is undone. Left out: until a heal, or the end.'),
+      .describe('How long the fault lasts. Default: until it is healed or the run ends.'),
     ...besideFields,
     ...faultFields,
   })

@@ -28,13 +28,13 @@ export function jsonSchema(catalogue: Catalogue): Json {
   );
   // The loader moves a fault model from `faults` to `allowed_faults` before it checks the shape.
   properties['faults'] = {
-    description: 'A timeline of faults, or a fault model from which runs draw their faults.',
+    description: 'A timeline of faults, or a fault model from which runs choose random faults.',
     anyOf: [properties['faults'], properties['allowed_faults']],
   };
   const required = (schema['required'] as string[]).filter((key) => !ofProtocols.includes(key));
   return {
     ...schema,
-    title: 'A scenario of Schism',
+    title: 'A Schism scenario',
     required,
     anyOf: [ofProtocols, ['programs'], ['program'], ['maelstrom']].map((keys) => ({
       required: keys,

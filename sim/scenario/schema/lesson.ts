@@ -5,26 +5,26 @@ import { duration, nodeRef, prose } from '../../values/index.ts';
 
 export const beat = z
   .strictObject({
-    when: condition.describe('The moment, by what has happened, never by the clock alone.'),
-    say: prose.describe('What to say then: two sentences at most.'),
-    focus: z.array(nodeRef).optional().describe('The nodes to look at.'),
-    pause: z.boolean().default(false).describe('Whether the playback stops here for a thought.'),
+    when: condition.describe('The condition at which the beat is shown.'),
+    say: prose.describe('The text to show: two sentences at most.'),
+    focus: z.array(nodeRef).optional().describe('The nodes to highlight.'),
+    pause: z.boolean().default(false).describe('Whether playback stops at this beat.'),
   })
-  .describe('One moment of the lesson.');
+  .describe('One beat: a step of the narration.');
 
 const attempt = z
   .strictObject({
-    say: prose.describe('What to change, asked so that the run is the answer.'),
-    replace: z.string().min(1).optional().describe('The words of this file that are replaced.'),
-    by: z.string().optional().describe('What stands there then; needs `replace`.'),
-    shows: prose.optional().describe('What is to be seen afterwards, said only then.'),
+    say: prose.describe('The change, phrased as a question that the run answers.'),
+    replace: z.string().min(1).optional().describe('The text in this file to replace.'),
+    by: z.string().optional().describe('The replacement text; needs `replace`.'),
+    shows: prose.optional().describe('The explanation that is shown after the run.'),
   })
-  .describe('Something to change; without `replace` the learner does it by hand.');
+  .describe('A change to try. Without `replace`, the learner makes it by hand.');
 
 export const lesson = z
   .strictObject({
-    title: prose.describe('What the lesson is called in a list.'),
-    level: z.enum(['intro', 'core', 'deep']).describe('For whom it is.'),
+    title: prose.describe('The title in the list of lessons.'),
+    level: z.enum(['intro', 'core', 'deep']).describe('The difficulty.'),
     time: duration.optional().describe('How long a learner takes.'),
     needs: z.array(prose).default([]).describe('Lessons to take before this one.'),
     question: prose.optional().describe('Asked before anything is shown.'),
@@ -34,13 +34,13 @@ export const lesson = z
       .min(1)
       .optional()
       .describe('Which choice is right, counted from 1; needs `choices`.'),
-    hint: prose.optional().describe('For someone who is stuck.'),
-    beats: z.array(beat).default([]).describe('What to say along the way.'),
+    hint: prose.optional().describe('A hint for the question.'),
+    beats: z.array(beat).default([]).describe('The narration, in order.'),
     try: z
       .array(attempt)
       .default([])
-      .describe('Changes for the learner to make, each with another outcome.'),
-    source: z.array(prose).default([]).describe('Papers and chapters behind the lesson.'),
+      .describe('Changes for the learner to make, each with a different outcome.'),
+    source: z.array(prose).default([]).describe('The papers and chapters it is based on.'),
   })
   .describe('How to teach with this scenario.');
 

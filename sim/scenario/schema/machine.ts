@@ -5,7 +5,7 @@ import { z } from 'zod';
 export const machineBehaviours = {
   split_writes: {
     share: 0.5,
-    description: 'What was written to a TCP connection at once may arrive in several chunks.',
+    description: 'One write to a TCP connection may arrive in several chunks.',
   },
   joined_writes: {
     share: 1,
@@ -17,11 +17,12 @@ export const machineBehaviours = {
   },
   retransmit_backoff: {
     share: 1,
-    description: 'After a partition or a crash, TCP sends again only when its timer fires.',
+    description: 'After a partition or a crash, TCP retransmits only when its timer fires.',
   },
   proxied_ports: {
     share: 0.33,
-    description: 'While a process is down, its ports accept and close, as behind a proxy.',
+    description:
+      'While a process is down, its ports accept connections and close them, as behind a proxy.',
   },
   async_delays: {
     share: 0.5,
@@ -49,9 +50,9 @@ const setting = z.union(
     z
       .record(
         z.string().describe('The name of a host.'),
-        z.array(z.int().min(1).describe('The number of an occasion, counted per process.')),
+        z.array(z.int().min(1).describe('The number of an occurrence, counted per process.')),
       )
-      .describe('Only on these occasions. A shrink writes this form.'),
+      .describe('Only these occurrences. A shrink writes this form.'),
   ],
   { error: 'expected true or false' },
 );
@@ -69,7 +70,7 @@ export const machineConfig = z
   })
   .describe(
     'How harsh the machines of programs are. harsh (default): the seed decides which behaviours ' +
-      'a run has. mild: none. A mapping decides for single behaviours.',
+      'a run has. mild: none. A mapping sets individual behaviours.',
   );
 
 export type MachineConfig = z.output<typeof machineConfig>;

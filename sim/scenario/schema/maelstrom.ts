@@ -39,11 +39,11 @@ export const maelstromConfig = z
       .regex(/^\.{0,2}\//, { error: 'expected a file: ./node.js' })
       .describe('The JavaScript or TypeScript file of the node.'),
     args: z.array(z.string().describe('An argument.')).default([]).describe('Its arguments.'),
-    workload: z.enum(maelstromWorkloads).default('lin-kv').describe('What clients ask.'),
+    workload: z.enum(maelstromWorkloads).default('lin-kv').describe('The Maelstrom workload.'),
     node_count: count(100).default(5).describe('How many nodes run it; they are n0, n1, …'),
     concurrency: count(1000).optional().describe('How many clients. Default: one for each node.'),
-    time_limit: duration.default(60_000_000).describe('How long requests and faults go on.'),
-    rate: z.number().min(0).max(100_000).default(5).describe('Requests a second, of all clients.'),
+    time_limit: duration.default(60_000_000).describe('How long requests and faults continue.'),
+    rate: z.number().min(0).max(100_000).default(5).describe('Total requests per second.'),
     latency: z
       .number()
       .min(0)
@@ -65,10 +65,12 @@ export const maelstromConfig = z
       .array(z.string().describe('An isolation level.'))
       .min(1)
       .default(['strict-serializable'])
-      .describe('What transactions are held to.'),
+      .describe('The isolation levels that transactions must satisfy.'),
     key_count: count(10_000).optional().describe('How many keys are in use at a time.'),
-    max_txn_length: count(100).default(4).describe('Steps of a transaction at most.'),
-    max_writes_per_key: count(100_000).default(16).describe('Then a new key takes its place.'),
+    max_txn_length: count(100).default(4).describe('The most steps in a transaction.'),
+    max_writes_per_key: count(100_000)
+      .default(16)
+      .describe('The number of writes after which a key is replaced.'),
     availability: z
       .number()
       .min(0)
@@ -78,9 +80,9 @@ export const maelstromConfig = z
     operations: z
       .array(operation)
       .optional()
-      .describe('These requests in place of random ones. A shrunk failure lists them.'),
+      .describe('Fixed requests to send instead of random ones. A shrunk failure lists them.'),
   })
-  .describe('A node that speaks the protocol of Maelstrom, and its workload.');
+  .describe('A node that speaks the Maelstrom protocol, and its workload.');
 
 export type MaelstromConfig = z.output<typeof maelstromConfig>;
 export type MaelstromOperation = z.output<typeof operation>;

@@ -21,7 +21,7 @@ export function nodeProblem(name: string, names: Names): string | null {
     const region = name.slice('{region:'.length).replace(/}$/, '');
     return regionProblem(region, regions) ?? `expected {region:${region}}, found ${name}`;
   }
-  if (placeholders.includes(`{${name}}`)) return `"${name}" is no node; did you mean {${name}}?`;
+  if (placeholders.includes(`{${name}}`)) return `"${name}" is not a node; did you mean {${name}}?`;
   if (hosts !== undefined) return `there is no node "${name}"${hint(name, hosts, 'the nodes are')}`;
   if (/^n\d+$/.test(name)) return `there is no node ${name}; the nodes are ${range('n', nodes)}`;
   const digits = /\d+$/.exec(name)?.[0];

@@ -40,7 +40,7 @@ export const programConfig = z
     env: z
       .record(z.string(), word)
       .default({})
-      .describe('Its environment. Nothing of this machine gets in.'),
+      .describe('Its environment variables. None are inherited from your machine.'),
     args: z.array(word).default([]).describe('Its arguments.'),
     options: z
       .record(z.string(), z.unknown())
@@ -58,7 +58,7 @@ export const programConfig = z
     restart: duration
       .optional()
       .describe(
-        'A supervisor starts it again, so long after it ended by itself. Left out: nobody does.',
+        'The delay after which a supervisor restarts it when it exits. Default: no restart.',
       ),
   })
   .describe('A program, and how many nodes run it.');
@@ -86,7 +86,7 @@ export const composeConfig = z
           .union([composeFile, z.array(composeFile).min(1)])
           .describe('One file, or several that are merged in this order.'),
         env_file: z.string().optional().describe('The variables for substitution. Default: .env.'),
-        profiles: z.array(z.string()).optional().describe('The profiles that are on.'),
+        profiles: z.array(z.string()).optional().describe('The active profiles.'),
         without: z.array(z.string()).optional().describe('Services to leave out.'),
       }),
     ],

@@ -27,20 +27,20 @@ export const randomFaults = z
       )
       .min(1)
       .describe(
-        'What may happen: partitions of drawn shape; crashes and pauses of a minority; clocks ' +
-          'that jump or drift; messages lost, doubled, late, out of order or old; disks that are ' +
-          'slow or full, or lose what was not synced; processes that are killed while their ' +
-          'machines live on; connections that break; updates to the next version; byzantine ' +
-          'nodes that lie.',
+        'The kinds to inject: random partitions; crashes and pauses of a minority; clocks ' +
+          'that jump or drift; lost, duplicated, late, reordered or replayed messages; disks that are ' +
+          'slow or full, or lose unsynced writes; processes that are killed while their ' +
+          'machines stay up; connections that break; upgrades to the next version; Byzantine ' +
+          'nodes.',
       ),
     every: duration
       .default(5_000_000)
-      .describe('Each fault of a kind begins about once in this time; at least 1s. Default 5s.'),
+      .describe('The mean time between two faults of one kind; at least 1s. Default 5s.'),
     until: duration
       .optional()
       .describe(
-        'From here on no random fault begins, and everything is healed, so that the run can show ' +
+        'At this time random faults stop and everything is healed, so that the run can show ' +
           'that it recovers. Default: three quarters of the duration.',
       ),
   })
-  .describe('Faults drawn from the seed, beside those of the timeline.');
+  .describe('Random faults, in addition to those of the timeline.');

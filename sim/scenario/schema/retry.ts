@@ -1,8 +1,8 @@
-/** How clients try again (`retry`): the specification's retry_config. */
+/** How clients retry (`retry`). The keys are those of the advisor's `retry_config`. */
 import { z } from 'zod';
 import { probability } from '../../values/index.ts';
 
-/** The codes of the specification's retry vocabulary. */
+/** The error codes that `retry_config` uses. */
 const retryOnCodes = [
   'LEADER_NOT_FOUND',
   'QUORUM_UNREACHABLE',
@@ -10,7 +10,7 @@ const retryOnCodes = [
   'NETWORK_PARTITION_HEALING',
 ] as const;
 const abortOnCodes = ['INVALID_TERM', 'DUPLICATE_REQUEST', 'PERMANENT_FAILURE'] as const;
-const code = z.enum([...retryOnCodes, ...abortOnCodes]).describe('A code of an answer.');
+const code = z.enum([...retryOnCodes, ...abortOnCodes]).describe('An error code of a response.');
 
 export const retryConfig = z
   .strictObject({
@@ -32,7 +32,7 @@ export const retryConfig = z
       .min(1)
       .max(100)
       .default(2)
-      .describe('Each delay is so many times the last.'),
+      .describe('The factor by which each delay grows.'),
     jitter_factor: probability
       .default(0.25)
       .describe('A delay is changed at random by up to this share, up or down.'),
@@ -42,8 +42,8 @@ export const retryConfig = z
       .max(3_600_000)
       .optional()
       .describe(
-        'How long a client waits for an answer before the attempt counts as TIMEOUT, in ' +
-          'milliseconds. Left out: derived from the latency.',
+        'How long a client waits for a response before the attempt counts as TIMEOUT, in ' +
+          'milliseconds. Default: derived from the latency.',
       ),
     idempotency: z
       .strictObject({
@@ -54,7 +54,7 @@ export const retryConfig = z
         key_format: z
           .literal('{request_id}:{operation_type}')
           .default('{request_id}:{operation_type}')
-          .describe('How the key is made; the specification knows one way.'),
+          .describe('How the key is generated. There is only one method.'),
         dedup_window_seconds: z
           .int()
           .min(1)
@@ -62,7 +62,7 @@ export const retryConfig = z
           .describe('How long replicas remember an answered request, in seconds of log time.'),
       })
       .prefault({})
-      .describe('How replicas know a request that they have seen.'),
+      .describe('How replicas detect duplicate requests.'),
     retry_on: z
       .array(code)
       .default([...retryOnCodes])
@@ -72,4 +72,4 @@ export const retryConfig = z
       .default([...abortOnCodes])
       .describe('Codes after which it gives up.'),
   })
-  .describe("The specification's retry_config for consensus operations.");
+  .describe('How clients retry their operations.');

@@ -36,7 +36,7 @@ export const scenarioSchema = z
     protocol: z
       .string()
       .min(1)
-      .describe("The protocol to run, or a module of one's own: ./my-protocol.ts"),
+      .describe('The protocol to run, or your own module: ./my-protocol.ts'),
     state_machine: z
       .string()
       .regex(/^\.{1,2}\//, { error: 'expected a module beside the scenario: ./bank.ts' })
@@ -55,7 +55,7 @@ export const scenarioSchema = z
       .describe('A module whose `always` says what must hold of programs in every state.'),
     eventually: rulesModule
       .optional()
-      .describe('A module whose `eventually` says what must come true after the last fault.'),
+      .describe('A module whose `eventually` says what must become true after the last fault.'),
     sometimes: rulesModule
       .optional()
       .describe('A module whose `sometimes` says what must be true in at least one run.'),
@@ -70,11 +70,11 @@ export const scenarioSchema = z
           ),
       })
       .optional()
-      .describe('Written by `simulate`: the test whose failure this scenario repeats.'),
+      .describe('Written by `simulate`: the test whose failure this scenario reproduces.'),
     options: z
       .record(z.string(), z.unknown())
       .default({})
-      .describe("The protocol's own options; what is left out has the protocol's default."),
+      .describe("The protocol's own options. Omitted options have the protocol's defaults."),
     problem_type: problemType.optional(),
     cluster_config: clusterConfig,
     network_assumptions: networkAssumptions.prefault({}),
@@ -89,19 +89,19 @@ export const scenarioSchema = z
     checks: serviceChecks.optional(),
     quiet: duration
       .optional()
-      .describe('After `duration` the clients stop, and the run goes on for this long.'),
+      .describe('After `duration` the clients stop, and the run continues for this long.'),
     max_events: z
       .int()
       .min(1)
       .max(1_000_000_000)
       .default(10_000_000)
-      .describe('The run ends after so many events, whatever the time.'),
+      .describe('The run ends after this many events, even if time is left.'),
     seed: z
       .union([z.int().min(0), z.string().min(1).max(100)], {
         error: 'expected a whole number or a word',
       })
       .optional()
-      .describe('Decides every draw: same seed, same run. Left out: the command line chooses.'),
+      .describe('The same seed gives the same run. Default: the command line chooses one.'),
     workload: workloadConfig.optional(),
     retry: retryConfig.prefault({}),
     initial: initial.optional(),
@@ -109,7 +109,7 @@ export const scenarioSchema = z
     after_schedule: z
       .enum(['continue', 'stop'])
       .default('continue')
-      .describe('Whether the run goes on freely when the schedule has been performed.'),
+      .describe('Whether the run continues after the last step of the schedule.'),
     faults: z.array(timelineEntry).default([]).describe('The timeline of faults, in any order.'),
     allowed_faults: statedFaults
       .optional()
@@ -121,12 +121,12 @@ export const scenarioSchema = z
     mutants: z
       .array(z.string())
       .default([])
-      .describe('Deliberate errors to switch on in the protocol; `schism list mutants` has them.'),
+      .describe('Deliberate bugs to enable in the protocol; see `schism list mutants`.'),
     invariants: z
       .array(z.string())
       .min(1)
       .optional()
-      .describe('Ids of what is checked after every event. Left out: all of the protocol.'),
+      .describe('The ids of the invariants to check. Default: all that the protocol guarantees.'),
     skip: z
       .array(z.string())
       .optional()
@@ -135,10 +135,10 @@ export const scenarioSchema = z
       .union(
         [
           outcome,
-          z.literal('standstill').describe('As holds, and no operation has to be confirmed.'),
+          z.literal('standstill').describe('Like holds, but no operation has to succeed.'),
           z
             .record(z.string().describe('The id of an invariant.'), outcome)
-            .describe('What becomes of each invariant named; all others have to hold.'),
+            .describe('The expected outcome of each named invariant. All others must hold.'),
         ],
         { error: 'expected holds, violates, or { invariant: holds | violates }' },
       )
@@ -147,10 +147,12 @@ export const scenarioSchema = z
     beyond_tolerance: z
       .boolean()
       .default(false)
-      .describe('True for a scenario that means to have more failures than nodes allow.'),
+      .describe(
+        'Set it if the scenario deliberately has more failures than the cluster tolerates.',
+      ),
     lesson: lesson.optional(),
   })
-  .describe('A scenario of Schism: a cluster, its network, its faults, and what must hold.');
+  .describe('A Schism scenario: a cluster, its network, its faults, and what must hold.');
 
 /** A scenario as read and checked: defaults filled in, durations in microseconds. Plain data. */
 export type Scenario = z.output<typeof scenarioSchema> & {

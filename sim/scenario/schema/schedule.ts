@@ -16,7 +16,7 @@ const entry = z
           .object({ type: z.string().min(1).describe('put, append, cas, delete, …') })
           .catchall(commandValue)
           .optional()
-          .describe('What the entry does to the state machine; left out: nothing.'),
+          .describe('What the entry does to the state machine. Default: a no-op.'),
       }),
     ],
     { error: 'expected a term, or { term, command }' },
@@ -32,8 +32,8 @@ export const initialNode = z
       z.strictObject({
         term: term
           .optional()
-          .describe('The term (view, ballot) the node is in; left out: that of its last entry.'),
-        voted_for: nodeRef.optional().describe('Whom the node has voted for in that term.'),
+          .describe('The term (view, ballot) of the node. Default: that of its last entry.'),
+        voted_for: nodeRef.optional().describe('The node's vote in that term.'),
         log: log.default([]),
       }),
     ],
@@ -44,8 +44,7 @@ export const initialNode = z
 export const initial = z
   .record(z.string(), initialNode)
   .describe(
-    "Nodes that do not begin empty: { n1: [1, 1, 2], n2: { term: 3, log: [1] } } (the paper's " +
-      'Figure 7 in one line a server).',
+    "Initial disk contents: { n1: [1, 1, 2], n2: { term: 3, log: [1] } } (one line per " + 'server, as in Figure 7 of the Raft paper).',
   );
 
 export const scheduleStep = z
@@ -63,8 +62,8 @@ export const scheduleStep = z
       'One step: deliver (or hold, drop) n2<-n1 AppendEntries term=3 · fire n1 election · ' +
       'crash (restart, wipe, pause, resume, isolate) n2 · partition n1 n2 | n3 n4 n5 · heal all ' +
       '· request n1 put x 1 · run 500ms · run until leader elected in n3 · or the name of an ' +
-      'event alone, with #hash for exactly that one. Words behind the message type choose among ' +
-      'several; the oldest that matches is meant.',
+      'event alone, with #hash for exactly that one. Words after the message type choose among ' +
+      'several; the oldest match is used.',
     examples: ['fire n1 election', 'deliver n2<-n1 RequestVote', 'crash n1', 'run 500ms'],
   });
 

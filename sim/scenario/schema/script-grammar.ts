@@ -59,7 +59,7 @@ function parseEvent(
   if (who === undefined || what === undefined) {
     const example = verb === 'fire' ? 'fire n1 election' : `${verb} n2<-n1 AppendEntries`;
     const shown = verb === 'perform' || verb === 'fault' ? 'n1 election' : example;
-    return `expected whom and what, as in "${shown}"`;
+    return `expected an event, as in "${shown}"`;
   }
   if (verb === 'fault') return { type, event };
   const actors = who.split('<-');
@@ -68,7 +68,7 @@ function parseEvent(
     return `expected receiver<-sender and a message, as in "${verb} n2<-n1 AppendEntries"`;
   }
   if (verb === 'fire' && actors.length !== 1) {
-    return 'expected a node and a timer, as in "fire n1 election"; a message is delivered';
+    return 'expected a node and a timer, as in "fire n1 election"; for a message, use deliver';
   }
   if (actors.length > 2) return 'expected one receiver and one sender, as in n2<-n1';
   for (const actor of actors) {
@@ -83,7 +83,7 @@ function parseNodeFault(
   words: readonly string[],
   names: Names,
 ): ScriptStep | string {
-  if (words.length === 0) return `expected a node behind "${kind}"`;
+  if (words.length === 0) return `expected a node after "${kind}"`;
   const isCut = faultKinds[kind].form.names === 'links';
   const problem = firstProblem(words, names, isCut ? linkEndProblem : nodeProblem);
   return problem ?? { type: 'fault', fault: { kind, nodes: words } };
@@ -125,7 +125,7 @@ function parseRequest(words: readonly string[], names: Names): ScriptStep | stri
     if (name === undefined) {
       const known =
         fields === undefined ? 'name its fields: key=x' : `${type} has ${fields.join(', ')}`;
-      return `too many words behind "${type}"; ${known}`;
+      return `too many words after "${type}"; ${known}`;
     }
     command[name] = numberOr(value);
   }
@@ -145,7 +145,7 @@ function parseRun(words: readonly string[], names: Names): ScriptStep | string {
   }
   const forUs = parseDuration(words.join(' '));
   if (forUs === null) return `behind "run": ${durationAdvice(words.join(' '))}`;
-  if (forUs <= 0) return 'behind "run": expected a duration greater than zero';
+  if (forUs <= 0) return 'expected a duration greater than zero after "run"';
   return { type: 'run', forUs };
 }
 

@@ -31,7 +31,7 @@ test.each([
 ])('without a successful request to %s the test is inconclusive', async (url, clue) => {
   const client = file(`${basename(url)}.mjs`, `export default () => fetch('${url}');`);
   const message = await failureOf(simulate({ ...few, faults: [], programs: { api }, client }));
-  expect(message).toContain('inconclusive: no request of a client succeeded');
+  expect(message).toContain('inconclusive: no client request succeeded');
   expect(message).toContain(clue);
 });
 
