@@ -1,6 +1,6 @@
-// Lint rules for the core folders: whatever could make two runs with one seed differ is an error.
+// Lint rules for the deterministic folders. They ban anything that could make a seed's runs differ.
 //
-// A plugin of oxlint. The tables are shared with test/tidy, which looks for the same words in the
+// A plugin of oxlint. The tables are shared with test/tidy, which looks for the same names in the
 // text, so that `npm test` alone already notices them.
 
 /** Global names that must not occur, each with what to use instead. */
@@ -13,8 +13,8 @@ export const bannedGlobals = new Map([
   ['queueMicrotask', 'handlers run to completion; do it now'],
   ['Promise', 'handlers run to completion; keep them synchronous'],
   ['console', 'use effects.log'],
-  ['Intl', 'its answers depend on the language data of the machine; write it out'],
-  ['WeakRef', 'its answers depend on the garbage collector; use a plain reference'],
+  ['Intl', 'its results depend on the locale data of the machine; format it yourself'],
+  ['WeakRef', 'its results depend on the garbage collector; use a plain reference'],
   ['FinalizationRegistry', 'its calls depend on the garbage collector; release explicitly'],
 ]);
 
@@ -30,7 +30,7 @@ const inexactNames = [
 export const bannedMath = new Map([['random', 'draw from the strategy']]);
 for (const name of inexactNames.flat()) bannedMath.set(name, inexact);
 
-/** Methods whose order or text depends on the language data of the machine. */
+/** Methods whose order or text depends on the machine's locale data. */
 export const bannedMethods = new Map([
   ['localeCompare', 'compare with < and >'],
   ['toLocaleString', 'use String or toFixed'],
@@ -42,7 +42,7 @@ export const sortAdvice = 'pass a comparator: the default order is textual (10 b
 export const powerAdvice = inexact;
 export const forInAdvice = 'use for…of over Object.keys, sorted if the order can matter';
 export const asyncAdvice = 'handlers run to completion; keep them synchronous';
-export const hostAdvice = 'the core also runs in a browser; import no Node built-in';
+export const hostAdvice = 'this code also runs in a browser; import no Node built-in';
 
 /**
  * A rule that visits the given kinds of syntax. The syntax tree comes untyped from the linter.
@@ -135,7 +135,7 @@ const noAsync = rule((report) => {
   };
 });
 
-/** oxlint wants the plugin as default export. */
+/** oxlint requires a default export. */
 export default {
   meta: { name: 'determinism' },
   rules: {

@@ -1,4 +1,4 @@
-// A lint rule: whoever overrules the type checker says why, on the same line or the one above.
+// A lint rule: a non-null assertion needs a comment, on the same line or the one above.
 
 const nonNull = {
   create(/** @type {any} */ context) {
@@ -18,5 +18,5 @@ const nonNull = {
   },
 };
 
-/** oxlint wants the plugin as default export. */
+/** oxlint requires a default export. */
 export default { meta: { name: 'reasons' }, rules: { 'non-null': nonNull } };

@@ -38,4 +38,3 @@ export const entryModules = [
   _two_generals,
   _unique_ids,
 ];
-// Unfinished.

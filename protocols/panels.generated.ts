@@ -28,4 +28,3 @@ export const panelModules = [
   _two_generals,
   _unique_ids,
 ];
-// Unfinished.

@@ -1,9 +1,9 @@
 // Builds the trace viewer into one self-contained page: sim/viewer/bundle/viewer.html.
 //
-// Run by `npm install` (prepare), so that the first failing run of a newcomer can write its page.
-// First the engine for the page's worker, as one classic script (a worker from a blob may not be a
-// module); then the page, with that script as a text in it. The page is put in place by a rename,
-// for tests may read it while another process builds.
+// `npm install` runs this (prepare), so that a first failing run can write its HTML report. It
+// first builds the worker as one classic script, because a worker from a blob may not be a module.
+// It then builds the page with that script inlined. The page is renamed into place, because tests
+// may read it while another process builds.
 
 import { mkdirSync, mkdtempSync, readFileSync, renameSync, rmSync } from 'node:fs';
 import { fileURLToPath } from 'node:url';
@@ -16,7 +16,7 @@ const page = join(root, 'sim/viewer/page');
 const bundle = join(root, 'sim/viewer/bundle');
 const { version } = JSON.parse(readFileSync(join(root, 'package.json'), 'utf8'));
 
-// The registry also reads folders and runs programs, which nobody asks of it in a page.
+// Stubs out the registry's code that reads folders and runs programs. A page never calls it.
 /** @type {import('vite').Plugin} */
 const withoutNode = {
   name: 'without-node',
@@ -28,14 +28,14 @@ const withoutNode = {
   async load(id) {
     if (id === '\0programs') return 'export {};';
     if (!id.startsWith('\0none:')) return null;
-    // Whatever the registry imports by now is there, and none of it works.
+    // The stub has the same exports as the real module, and each of them throws.
     const names = Object.keys(await import(id.slice('\0none:'.length)));
     const none = 'const none = () => { throw new Error("a page has no file system"); };';
     return `${none}\nexport { ${names.map((name) => `none as ${name}`).join(', ')} };`;
   },
 };
 
-// A door names all of its room: a module of which nothing is used is left out.
+// An index.ts re-exports its whole folder, so let the bundler drop modules that are not used.
 const rolldownOptions = {
   treeshake: {
     moduleSideEffects: (/** @type {string} */ id) => /page\/|preact|zod.v4.classic/.test(id),

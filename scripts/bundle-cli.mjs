@@ -6,11 +6,11 @@ import { build } from 'esbuild';
 
 const root = join(import.meta.dirname, '..');
 
-/** Commands that never start quickly, and the runtime of programs: the bundle does without. */
+/** Not bundled: the commands without a quick start, and the programs' runtime. */
 const elsewhere = /(?:command|programs\/index|maelstrom\/entry)\.ts$/;
 const needed = /\W(?:run|validate|search|replay|explain|shrink|trace)$/;
 
-/** zod would compile a checker for each schema, which does not pay for a few files. */
+/** zod would compile a validator for each schema, which is slower overall for a few files. */
 const prelude = `'use strict';
 const bundleUrl = require('node:url').pathToFileURL(__filename).href;
 globalThis.__zod_globalConfig = { jitless: true };`;
@@ -54,7 +54,7 @@ export async function bundleCli(folder) {
     metafile: true,
     logLevel: 'error',
   });
-  // Pure ASCII is read without decoding, into half the memory; esbuild leaves regexps as they are.
+  // V8 reads pure ASCII without decoding and in half the memory. esbuild does not escape regexps.
   const text = (outputFiles[0]?.text ?? '').replaceAll(
     /[\u0080-\uffff]/g,
     (sign) => `\\u${sign.charCodeAt(0).toString(16).padStart(4, '0')}`,

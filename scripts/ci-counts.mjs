@@ -1,4 +1,4 @@
-// Counts the steps and tests of a CI run; apart from the script, so that a test can reach it.
+// Counts the steps and tests of a CI run. It is separate from the script so that it can be tested.
 
 /**
  * What vitest's JSON reporter writes, as far as it matters here.

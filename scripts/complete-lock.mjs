@@ -1,9 +1,9 @@
-// Completes package-lock.json with the binaries of other systems, which a registry mirror may lack.
+// Adds other platforms' binaries to package-lock.json, because a registry mirror may lack them.
 //
-// `npm install` leaves an optional dependency out of the lock when the registry does not serve it;
-// `npm ci` then refuses the lock on every machine. Each absent one is entered by name and version
-// with the systems it is for, so that npm skips it here and finds it there.
-// Run it after each change of dependencies: npm run lock
+// `npm install` omits an optional dependency from the lock if the registry does not serve it, and
+// `npm ci` then rejects the lock on every machine. This script adds each missing package with its
+// version and platform, so that npm skips it here and installs it there. Run it after each change
+// of dependencies: npm run lock
 
 import { readFileSync, writeFileSync } from 'node:fs';
 import { completeLock } from './lock-rules.mjs';

@@ -3,7 +3,7 @@
 import { writeFileSync } from 'node:fs';
 import { writeProtocolLists } from './protocol-lists.mjs';
 
-// What follows imports the lists. If a protocol does not compile, the next start tries again.
+// The next steps import the lists. If one fails, the mark makes the next start try again.
 writeProtocolLists('// Unfinished.\n');
 const { schemaText } = await import('../sim/cli/schema/command.ts');
 writeFileSync(new URL('../schema/scenario.schema.json', import.meta.url), schemaText());

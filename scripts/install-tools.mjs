@@ -1,4 +1,4 @@
-// `npm run tools`: installs the packages of tools/, unless they are as its lock says.
+// `npm run tools`: installs the packages of tools/, unless they already match its lock file.
 
 import { execSync } from 'node:child_process';
 import { statSync } from 'node:fs';

@@ -1,4 +1,4 @@
-// What a complete package-lock.json is, and how to complete one: shared by the script and its test.
+// Checks and completes a package-lock.json. Shared by complete-lock.mjs and its test.
 
 /**
  * The part of a lock's package entry that matters here.
@@ -48,7 +48,7 @@ export function resolvedHosts(lock) {
 }
 
 /**
- * Enters each missing optional dependency at the top level, in the order npm writes.
+ * Adds each missing optional dependency at the top level, in the order npm writes.
  * @param {Lock} lock changed in place
  * @returns {MissingPackage[]} what was added
  */
@@ -91,7 +91,7 @@ export function platformOf(name) {
 }
 
 /**
- * Where Node looks for a package, from the folder of the one that asks up to the root.
+ * Where Node looks for a package, from the importing package's folder up to the root.
  * @param {string} from
  * @param {string} name
  */

@@ -6,7 +6,7 @@ import { join } from 'node:path';
 
 const protocols = join(import.meta.dirname, '../protocols');
 
-/** When a protocol or a panel has come or gone, makes anew all that is made of them. */
+/** Regenerates the derived files if a protocol or a panel has been added or removed. */
 export function noticeProtocols() {
   const isCurrent = lists().every(
     ({ path, text }) =>
@@ -16,7 +16,7 @@ export function noticeProtocols() {
     execSync('npm run --silent generate', { cwd: protocols, stdio: ['ignore', 2, 2] });
 }
 
-/** @param {string} [mark] lists that end with one are not current */
+/** @param {string} [mark] a suffix that marks the lists as out of date */
 export function writeProtocolLists(mark = '') {
   for (const { path, text } of lists()) writeFileSync(path, text + mark);
 }

@@ -1,5 +1,5 @@
 // Writes the CommonJS entry of each export. Jest's `require` cannot load ES modules, so the entry
-// asks Node's own `require`. Outside Jest it gives the same modules as `import`.
+// calls Node's own `require`. Outside Jest it gives the same modules as `import`.
 
 import { existsSync, readdirSync, readFileSync, writeFileSync } from 'node:fs';
 import { basename, join } from 'node:path';

@@ -1,4 +1,4 @@
-// Another version of Node, to show that results do not depend on it: where it is, how to get it.
+// Finds or installs a second version of Node, to show that results do not depend on the version.
 
 import { spawnSync } from 'node:child_process';
 import { existsSync, mkdirSync } from 'node:fs';
@@ -19,7 +19,7 @@ const packageName = `node-${system}-${process.arch}`;
 const cacheOf = (version = secondVersion) => join(root, '.cache', `node-${version}`);
 
 /**
- * The path of the second Node if it is here, else null; `npm run second-node` brings it.
+ * The path of the second Node if it is installed, else null. `npm run second-node` installs it.
  * @returns {string | null}
  */
 export function secondNode(version = secondVersion) {
@@ -29,7 +29,7 @@ export function secondNode(version = secondVersion) {
 }
 
 /**
- * Brings the second Node out of the package registry (about 190 MB on disk) unless it is here.
+ * Installs the second Node from the package registry (about 190 MB on disk) if it is missing.
  * It must not become a dependency: its `node` would then be the one that runs npm's scripts.
  * @returns {string | null} its path, or null when the registry or this system has none
  */
@@ -50,7 +50,7 @@ export function fetchSecondNode(version = secondVersion) {
 }
 
 /**
- * Runs a command whose every `node`, also the one of npx and of scripts, is the second one.
+ * Runs a command with the second Node first in PATH, so that npx and scripts use it too.
  * @param {string} node
  * @param {readonly string[]} command
  * @returns {number} its exit code

@@ -1,5 +1,5 @@
-// `npm run sim`: the command line from the sources as they are now. What may start quickly
-// (sim/cli/quick.ts) runs from a bundle, made anew when a source has changed; the rest unbundled.
+// `npm run sim`: runs the command line from the current sources. Commands with a quick start
+// (sim/cli/quick.ts) run from a bundle, which is rebuilt when a source changes.
 
 import { createHash } from 'node:crypto';
 import {
@@ -16,7 +16,7 @@ import { pathToFileURL } from 'node:url';
 
 const root = join(import.meta.dirname, '..');
 const bundles = join(root, '.cache/sim');
-/** So long after it was made, a bundle of other sources may be about to be started. */
+/** An outdated bundle is kept this long, because another process may be about to start it. */
 const KEPT_MS = 600_000;
 
 /** Changes with any source or dependency. */
@@ -32,7 +32,7 @@ function stamp() {
   return createHash('sha256').update(looks.join()).digest('hex').slice(0, 16);
 }
 
-/** @param {string} folder appears whole or not at all, for several processes may start at once */
+/** @param {string} folder is created atomically, because several processes may start at once */
 async function make(folder) {
   const { build } = await import('esbuild');
   const { bundleCli } = await import('./bundle-cli.mjs');
@@ -58,7 +58,7 @@ async function quickly() {
     const { quickStart } = await import(pathToFileURL(join(folder, 'quick.js')).href);
     return quickStart(join(folder, 'bundle.cjs'));
   } catch {
-    // The checkout is read-only, another process was first, or a source is broken (told later).
+    // The checkout is read-only, another process won the race, or a source has an error.
     return null;
   }
 }

@@ -1,7 +1,7 @@
 // Runs a command with another version of Node: node scripts/with-node.mjs vitest run test/engine
 //
-// Without a command it only brings that Node into .cache. When it cannot be had, the script says so
-// and ends with 0: a missing second version is a missing proof, not an error of the project.
+// Without a command it only installs that Node into .cache. If it cannot be installed, the script
+// prints a notice and exits with 0, because that is not a failure of the project.
 
 import { relative } from 'node:path';
 import { fetchSecondNode, runWith, secondVersion } from './second-node.mjs';
@@ -10,7 +10,7 @@ const command = process.argv.slice(2);
 const node = fetchSecondNode();
 
 if (node === null) {
-  console.log(`NOTICE: Node ${secondVersion} cannot be had here; skipped: ${command.join(' ')}`);
+  console.log(`NOTICE: Node ${secondVersion} is not available; skipped: ${command.join(' ')}`);
 } else {
   console.log(`Node ${secondVersion}: ${relative(process.cwd(), node)}`);
   if (command.length > 0) process.exitCode = runWith(node, command);

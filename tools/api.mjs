@@ -1,5 +1,5 @@
 // `npm run api`: writes the names in docs/api.md, and the promised types (test/released/types.txt).
-// With --print it writes nothing and prints the types of today.
+// With --print it writes nothing and prints the current types.
 
 import { readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';

@@ -19,7 +19,7 @@ const sources = Object.entries(JSON.parse(readFileSync(join(root, 'package.json'
 
 const { config } = ts.readConfigFile(join(root, 'tsconfig.build.json'), ts.sys.readFile);
 const { options } = ts.parseJsonConfigFileContent(config, ts.sys, root);
-// Else the order of a union's members depends on which file was checked first.
+// Without this, the order of a union's members depends on which file is checked first.
 const program = ts.createProgram(
   sources.map(([, file]) => file),
   { ...options, stableTypeOrdering: true },
@@ -59,7 +59,7 @@ const FORMAT =
 const DEEPEST = 2;
 
 /**
- * A line for each member, signature and alternative, so that what is added changes no line. A type
+ * A line for each member, signature and alternative, so that an addition changes no line. A type
  * with a public name is spelt out only where it is defined.
  */
 function factsOf(type, at, isDefinition, depth = 0) {
@@ -73,7 +73,7 @@ function factsOf(type, at, isDefinition, depth = 0) {
   }
   if (!(type.flags & ts.TypeFlags.StructuredType) || checker.isTupleType(type)) return text();
   const isAnonymous = type.symbol?.name.startsWith('__') ?? true;
-  // The arguments of a schema repeat the type of what it reads, which has its own lines.
+  // A zod schema's type arguments repeat its output type, which has its own lines.
   if (type.symbol?.name.startsWith('Zod')) return [`${at}: ${type.symbol.name}`];
   const calls = [...type.getCallSignatures(), ...type.getConstructSignatures()];
   if (!isDefinition && !isAnonymous && calls.length === 0) return text();

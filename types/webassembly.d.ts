@@ -26,7 +26,7 @@ declare namespace WebAssembly {
   class Memory {
     constructor(size: { initial: number; maximum?: number });
     readonly buffer: ArrayBuffer;
-    /** By so many pages of 64 KiB. */
+    /** Grows by this many pages of 64 KiB. */
     grow(pages: number): number;
   }
 

@@ -1,4 +1,4 @@
-/** Compiles the Raft library of etcd, as Debian installs it, and our node around it. */
+/** Compiles etcd's Raft library, as Debian installs it, and the node that wraps it. */
 import { execFileSync } from 'node:child_process';
 import { cpSync, existsSync, mkdirSync, rmSync } from 'node:fs';
 import { join } from 'node:path';

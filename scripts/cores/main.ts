@@ -24,7 +24,8 @@ const names = args.length > 0 ? args : ['etcd'];
 
 const problems = names.flatMap((name) => {
   const recipe = recipes.get(name);
-  if (recipe === undefined) return `there is no core "${name}": ${[...recipes.keys()].join(', ')}`;
+  if (recipe === undefined)
+    return `there is no module "${name}": ${[...recipes.keys()].join(', ')}`;
   const missing = recipe.missing();
   return missing === null ? [] : `${name} cannot be built yet: ${missing}`;
 });

@@ -1,4 +1,4 @@
-/** The compilers for cores, as Debian has them. */
+/** The Debian compilers for WebAssembly modules. */
 import { execFileSync, spawnSync } from 'node:child_process';
 import { chmodSync, existsSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
@@ -15,7 +15,7 @@ export function missingFor(language: Language): string | null {
   return isThere ? null : `apt-get install ${names.join(' ')}`;
 }
 
-/** Exports to WebAssembly came with Go 1.24. */
+/** `go:wasmexport` needs Go 1.24. */
 export function missingGo(): string | null {
   const version = /go1\.(\d+)/.exec(String(spawnSync('go', ['version']).stdout))?.[1];
   return Number(version) >= 24 ? null : 'install Go 1.24 or later';
@@ -37,7 +37,7 @@ function clang(args: readonly string[], out: string): void {
   execFileSync('clang', [...common, ...args, '-o', out], { cwd: root, stdio: 'pipe' });
 }
 
-/** The small cores whose WebAssembly is kept beside their source. */
+/** The small modules whose WebAssembly is committed beside their source. */
 export const ownCores = ['scenarios/compiled/backup', 'test/compiled/probe'];
 
 export function buildOwn(core: string, out: string): void {
@@ -46,7 +46,9 @@ export function buildOwn(core: string, out: string): void {
   chmodSync(out, 0o644);
 }
 
-/** Debian's Rust, also where rustup's comes first, with Debian's crates in place of a registry. */
+/**
+ * Uses Debian's Rust even if rustup's is first in PATH, and Debian's crates instead of a registry.
+ */
 export const debianRust = {
   env: { PATH: `/usr/bin:${process.env['PATH'] ?? ''}`, CARGO_NET_OFFLINE: 'true' },
   target: existsSync('/usr/lib/rustlib/wasm32-wasip1') ? 'wasm32-wasip1' : 'wasm32-wasi',

@@ -1,4 +1,4 @@
-/** What the site adds to the end of two pages, from what it finds in the tree. */
+/** The generated listings that the site appends to two pages. */
 import { readdirSync } from 'node:fs';
 import { join } from 'node:path';
 import { tracesIn } from '../../sim/cli/list/traces.ts';

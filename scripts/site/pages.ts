@@ -1,13 +1,13 @@
-/** The README and all that its links lead to, as files of the site. */
+/** The site's files: the README and everything that it links to, directly or indirectly. */
 import { existsSync, readdirSync, readFileSync } from 'node:fs';
 import { join, posix } from 'node:path';
 import { isFolder } from '../../sim/io/files.ts';
 import { appendices } from './appendices.ts';
 
-/** Code, in which nothing is a link; or the target of a link or of a link's definition. */
+/** Matches code, which has no links, or the target of a link or link definition. */
 const LINK = /^```[^]*?^```|`[^`]*`|(?<=\]\(|^\[[\w-]+\]: )([^\s)#:]+)(?=[\s)#])/gm;
 
-/** By their paths in the site. A link to what is not there throws. */
+/** Returns the files by their paths in the site. Throws on a broken link. */
 export function pagesOf(root: string): Map<string, string | Uint8Array> {
   const files = new Map<string, string | Uint8Array>();
   add('README.md');
@@ -18,7 +18,7 @@ export function pagesOf(root: string): Map<string, string | Uint8Array> {
     const path = existsSync(join(root, readme)) ? readme : target.replace(/\/$/, '');
     const place = isFolder(join(root, path)) ? `${path}/index.md` : placeOf(path);
     if (!files.has(place)) {
-      // Pages link to each other in circles.
+      // Links can form cycles.
       files.set(place, '');
       files.set(place, contentOf(path));
     }
@@ -34,7 +34,7 @@ export function pagesOf(root: string): Map<string, string | Uint8Array> {
     }
     const bytes = readFileSync(join(root, path));
     if (isBinary(path)) return bytes;
-    // The mark tells a browser the encoding where the server does not.
+    // The byte-order mark tells the browser the encoding if the server does not.
     if (!path.endsWith('.md')) return `\ufeff${bytes.toString()}`;
     return `${bytes.toString()}${appendices[path]?.(root) ?? ''}`
       .replaceAll(/^<!--.*-->\n/gm, '')

@@ -62,7 +62,7 @@ function fields(): string {
     .join('\n');
 }
 
-/** A schema with all that it refers to, chooses among, or is a collection of. */
+/** A schema with its references, alternatives and element schemas. */
 function partsOf(schema: Schema | boolean | undefined, seen = new Set<Schema>()): Schema[] {
   if (typeof schema !== 'object' || seen.has(schema)) return [];
   seen.add(schema);

@@ -1,5 +1,5 @@
-// Loads the product's sources as the package has them. tsx would search for each of a thousand
-// files under several names, and add a call to every closure that is made, to keep its name.
+// Loads the sources the way the package has them. tsx would try several names for each of a
+// thousand files, and would add a call to every closure to preserve its name.
 
 import { mkdirSync, readFileSync, renameSync, statSync, writeFileSync } from 'node:fs';
 import { fileURLToPath } from 'node:url';
@@ -54,7 +54,7 @@ async function compile(path, stamp) {
 }
 
 /**
- * @param {string} path appears whole or not at all, for several threads may load at once
+ * @param {string} path is written atomically, because several threads may load at once
  * @param {string} text
  */
 function keep(path, text) {

@@ -4,7 +4,7 @@ export type Bytes = string;
 
 const isAscii = (text: string) => !/[\x80-\uffff]/.test(text);
 
-/** Reads ranges of a buffer; by Node's own means where they exist, which are much faster. */
+/** Reads ranges of a buffer. Uses Node's `latin1Slice` if available, which is much faster. */
 export function bytesReader(buffer: ArrayBufferLike): (from: number, to: number) => Bytes {
   if (typeof Buffer === 'function') {
     const view: Buffer & { latin1Slice?(from: number, to: number): Bytes } = Buffer.from(buffer);
@@ -32,7 +32,7 @@ export function toLine(bytes: Bytes, most = 500): string {
     .trim();
 }
 
-/** For people: as text where it is text, else in hexadecimal. */
+/** Shows printable ASCII as text, and anything else in hexadecimal. */
 export function showBytes(bytes: Bytes): string {
   const hex = (byte: string) => byte.charCodeAt(0).toString(16).padStart(2, '0');
   const text = /^[ -~]*$/.test(bytes) ? bytes : `0x${Array.from(bytes.slice(0, 40), hex).join('')}`;

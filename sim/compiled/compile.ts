@@ -1,4 +1,4 @@
-/** From the bytes of a file to a module that can be a core, or to the reasons why it cannot. */
+/** Validates, instruments and compiles a WebAssembly file. */
 import { HEADER, instrument, MOST_BYTES, outlineOf, Refusal } from './binary/index.ts';
 import type { Outline } from './binary/index.ts';
 import { Host, type Imports } from './host.ts';
@@ -15,13 +15,14 @@ export function compile(bytes: Uint8Array<ArrayBuffer>): Compiled {
   const differs = HEADER.findIndex((byte, i) => bytes[i] !== byte);
   if (differs >= 4 && bytes.length >= HEADER.length) {
     throw new Refusal(
-      'it is no module of WebAssembly 1, but perhaps a component: build for wasip1',
+      'it is not a plain WebAssembly module, perhaps a component: build for wasip1',
     );
   }
-  if (differs >= 0) throw new Refusal('it is no WebAssembly file');
+  if (differs >= 0) throw new Refusal('it is not a WebAssembly file');
   try {
     const outline = outlineOf(bytes);
-    // First, for it has better words than "invalid" for instructions that this Node lacks.
+    // Instrument before validating: its errors explain instructions that this Node does not
+    // support.
     const instrumented = instrument(outline);
     if (!WebAssembly.validate(bytes)) throw new RangeError('it is not valid');
     const problems = problemsOf(outline);
@@ -33,7 +34,7 @@ export function compile(bytes: Uint8Array<ArrayBuffer>): Compiled {
   }
 }
 
-/** Looks up what a core may import. */
+/** Returns a lookup of the functions that a module may import. */
 export function importsOf(host: Host): (module: string, name: string) => Imports[string] | null {
   const modules = new Map([
     ['schism', schismImports(host)],
@@ -63,7 +64,8 @@ function problemsOf({ imports, exports, functions, memoryBytes }: Outline): stri
   const find = importsOf(new Host());
   for (const [index, { module, name }] of imports.entries()) {
     const known = find(module, name);
-    // Standard libraries import more of WASI than they call: that fails only when it is called.
+    // Standard libraries import WASI functions that they never call, so those fail only when
+    // called.
     if (known !== null) compare(name, index, known[0]);
     else if (module !== WASI) problems.push(`it imports ${module}.${name}, which does not exist`);
   }

@@ -1,4 +1,4 @@
-/** A core that is loaded: what it declares, its instances, and questions that change no state. */
+/** A loaded module: its declaration, its instances, and calls that change no state. */
 import { ModuleError } from '../engine/index.ts';
 import { Refusal } from './binary/index.ts';
 import { showBytes, toLine, toText, type Bytes } from './bytes.ts';
@@ -9,7 +9,7 @@ import { VERSION, type Export } from './interface.ts';
 import type { Image } from './memory.ts';
 import type { CoreMessage } from './state.ts';
 
-/** Some hundredths of a second: an endless loop is met again at each step of shrinking. */
+/** A few hundredths of a second. Shrinking hits an endless loop again in every candidate. */
 export const DEFAULT_STEPS = 20_000_000;
 /** Nodes beyond these share instances. */
 const INSTANCES = 16;
@@ -19,7 +19,7 @@ export class Core {
   readonly declaration: Declaration;
   private readonly compiled: Compiled;
   private readonly instances: Instance[] = [];
-  /** No process lives in it. */
+  /** An instance that no process uses. */
   private readonly spare: Instance;
   private readonly initialized: Image;
 
@@ -35,7 +35,7 @@ export class Core {
       if (step !== 'schism_version' || spare.result === VERSION) continue;
       throw new Refusal(
         `it is built for version ${spare.result} of the interface, and this is version ` +
-          `${VERSION}: build it with the header or crate of this Schism`,
+          `${VERSION}: build it with the header or crate of this version of Schism`,
       );
     }
     this.declaration = parseDeclaration(toText(spare.host.output));
@@ -46,7 +46,7 @@ export class Core {
     return this.compiled.outline.exports.has(name);
   }
 
-  /** Whether it reports a log of Raft. */
+  /** Whether the module reports a Raft log. */
   get isRaft(): boolean {
     return this.compiled.outline.imports.some(({ name }) => name === 'observe_log');
   }
@@ -60,7 +60,7 @@ export class Core {
     return toLine(this.ask('schism_describe', this.initialized, bytes, kind)) || showBytes(bytes);
   }
 
-  /** What the core says a state means; empty when it does not say. */
+  /** The module's own digest of a state; empty if it provides none. */
   digest(image: Image): Bytes {
     return this.ask('schism_digest', image, '', 0);
   }
@@ -80,7 +80,7 @@ function firstInstance(compiled: Compiled): Instance {
   try {
     return new Instance(compiled);
   } catch (error) {
-    // Segments that do not fit, or a table without an end, are valid until here.
+    // Segments that do not fit and oversized tables pass validation and fail only here.
     if (!(error instanceof WebAssembly.RuntimeError || error instanceof RangeError)) throw error;
     throw new Refusal(`it cannot be started: ${error.message}`);
   }

@@ -1,8 +1,8 @@
-/** What a core says of itself, as JSON: the names of its messages, timers, roles and options. */
+/** A module's JSON declaration: the names of its messages, timers, roles and options. */
 import { z } from 'zod';
 import { Refusal } from './binary/index.ts';
 
-/** Names stand in schedules, where a space or a # would end them. */
+/** Names appear in schedules, where a space or a # would end them. */
 const word = z.string().regex(/^[A-Za-z][\w-]*$/, 'expected one word');
 const words = z.array(word).refine((all) => new Set(all).size === all.length, 'a name is repeated');
 const scalar = z.union([z.number(), z.boolean()]);
@@ -20,16 +20,16 @@ const schema = z.strictObject({
 
 export type Declaration = z.output<typeof schema>;
 
-/** Throws a `Refusal` with all that is wrong. */
+/** Throws a `Refusal` that lists all problems. */
 export function parseDeclaration(text: string): Declaration {
   let data: unknown;
   try {
     data = JSON.parse(text);
   } catch (error) {
-    throw new Refusal(`what schism_declare outputs is no JSON: ${(error as Error).message}`);
+    throw new Refusal(`the output of schism_declare is not JSON: ${(error as Error).message}`);
   }
   const parsed = schema.safeParse(data);
   if (parsed.success) return parsed.data;
   const problems = parsed.error.issues.map(({ path, message }) => [...path, message].join(': '));
-  throw new Refusal(`what schism_declare outputs is wrong: ${problems.join('; ')}`);
+  throw new Refusal(`the output of schism_declare is invalid: ${problems.join('; ')}`);
 }

@@ -1,4 +1,4 @@
-/** A compiled core as an entry of the catalogue. */
+/** Turns a WebAssembly module into a catalogue entry. */
 import { z } from 'zod';
 import { anyRaft } from '../../invariants/index.ts';
 import { erase } from '../engine/index.ts';
@@ -13,7 +13,7 @@ import { coreProtocol } from './protocol.ts';
 const limits = { max_steps: DEFAULT_STEPS, max_growth_mb: 16 };
 const field = z.union([z.string(), z.number()]);
 const requests = z.array(z.object({ type: z.string() }).catchall(field));
-/** The options that every core has. */
+/** The options that every module has. */
 const common = {
   search_requests: requests,
   max_steps: z.int().min(1000).max(1_000_000_000),
@@ -23,18 +23,18 @@ const common = {
     .max(MOST_BYTES >> 20),
 };
 
-/** Whether what a scenario names as its protocol is a compiled core. */
+/** Whether a scenario's `protocol` names a WebAssembly module. */
 export function isCore(name: string): boolean {
   return name.endsWith('.wasm');
 }
 
-/** The entry, or a sentence that says why these bytes cannot be one. */
+/** Returns the entry, or an error message. */
 export function coreEntry(name: string, bytes: ArrayBuffer): ProtocolEntry | string {
   try {
     return entryOf(new Core(name, new Uint8Array(bytes)));
   } catch (error) {
     if (!(error instanceof Refusal)) throw error;
-    return `the core ${name} cannot be loaded: ${toLine(fromText(error.message), Infinity)}`;
+    return `the WebAssembly module ${name} cannot be loaded: ${toLine(fromText(error.message), Infinity)}`;
   }
 }
 

@@ -1,18 +1,18 @@
-/** Why a call of a core has failed: the program's own words, and the function in which it was. */
+/** Explains a failed call: the module's own message, and the function in which it failed. */
 import { functionNames, type Outline } from './binary/index.ts';
 import { fromText, toLine } from './bytes.ts';
 import type { Host } from './host.ts';
 
-/** Functions of standard libraries, through which a program ends. */
+/** Standard-library functions that appear on the stack when a program aborts. */
 const runtime = /^(?:abort$|exit$|_|rust_|<?(?:core|std|alloc|schism)::|runtime[._]|wasi::)/;
 
 const names = new WeakMap<Outline, ReadonlyMap<number, string>>();
 
 export function explainFailure(error: Error, host: Host, outline: Outline): string {
-  // Where the stack ends differs from machine to machine, so no function is named.
+  // The stack limit differs between machines, so naming a function would not be deterministic.
   if (/call stack|recursion/.test(error.message) && error.name !== 'Error') return 'stack overflow';
   const words = wordsOf(error, host);
-  // An assertion of C names its function itself, also where that was inlined.
+  // A C assertion already names its function, even if that was inlined.
   const place = words.startsWith('Assertion failed:') ? undefined : functionOf(error, outline);
   return place === undefined ? words : `${words}, in ${place}`;
 }
@@ -20,7 +20,7 @@ export function explainFailure(error: Error, host: Host, outline: Outline): stri
 function wordsOf({ message }: Error, { memory, printed }: Host): string {
   if (memory.steps < 0) return 'it does not return within max_steps loops and calls';
   if (!/^unreachable|^exit with/i.test(message)) return message;
-  // C says why in its last line; Go before the calls that it lists.
+  // C prints the reason in its last line. Go prints it before the stack trace.
   const lines = printed.trimEnd().split('\n');
   const said = lines.find((line) => /^(?:panic|fatal error): /.test(line)) ?? lines.at(-1);
   return toLine(said ?? '') || message;
@@ -36,7 +36,7 @@ function functionOf({ stack = '' }: Error, outline: Outline): string | undefined
 
 const escapes: Readonly<Record<string, string>> = { LT: '<', GT: '>', RF: '&', C: ',' };
 
-/** Rust's names, as linkers leave them: `_ZN4raft4step17h…E`, or `raft::step::h…`. */
+/** Demangles Rust names: `_ZN4raft4step17h…E`, or `raft::step::h…`. */
 function readable(name: string): string {
   const path: string[] = [];
   for (let at = 3; name.startsWith('_ZN') && /\d/.test(name.charAt(at));) {

@@ -1,4 +1,4 @@
-/** What the imports of one instance act on: its memory, and the call that is under way. */
+/** The state that an instance's imports act on: its memory and the current call. */
 import { finish, mix } from '../engine/index.ts';
 import type { Bytes } from './bytes.ts';
 import type { Memory } from './memory.ts';
@@ -22,7 +22,7 @@ export class Host {
   private node: NodeState | null = null;
   private actions: CoreEffects | null = null;
 
-  /** Without a node the core is only asked something, and may do nothing. */
+  /** Without a node the call is a query, which may have no effects. */
   begin(node: NodeState | null, effects: CoreEffects | null, input: Bytes, steps: number): void {
     this.node = node;
     this.actions = effects;
@@ -52,7 +52,7 @@ export class Host {
     return bytes;
   }
 
-  /** Copies as much as there is room for, and returns the whole size. */
+  /** Copies at most `room` bytes into the module's memory, and returns the full size. */
   give(bytes: Bytes, at: number, room = bytes.length): number {
     const size = Math.min(bytes.length, room >>> 0);
     this.memory.write(at, bytes, size);
@@ -70,7 +70,10 @@ export class Host {
     return this.actions?.now() ?? 0;
   }
 
-  /** 32 bits. The engine draws only the seed: shrinking makes draws zero, on which loops hang. */
+  /**
+   * Returns 32 random bits. The engine supplies only the seed, because shrinking sets its random
+   * values to zero, and a retry loop could then hang.
+   */
   random(): number {
     if (this.node === null) return finish(this.memory.steps--);
     const { context } = this;
@@ -84,7 +87,7 @@ function outsideHandlers(): never {
   throw new Error('only handlers may act on the node');
 }
 
-/** An error that knows enough callers to see past the frames of a language's runtime. */
+/** An error whose stack trace is deep enough to reach past the frames of a language's runtime. */
 export function deepError(message: string): Error {
   const limit = Error.stackTraceLimit;
   Error.stackTraceLimit = 50;

@@ -1,3 +1,3 @@
-/** Cores in C, Rust or Go, compiled to WebAssembly, as protocols. */
+/** Runs protocols written in C, Rust or Go and compiled to WebAssembly. */
 export { coreEntry, isCore } from './entry.ts';
 export { loadCore } from './file.ts';

@@ -1,4 +1,4 @@
-/** An instance of a core. Making one is dear, so the processes of all worlds share a few. */
+/** An instance of a module. Instances are expensive, so the processes of all worlds share a few. */
 import { AssertionError } from '../engine/index.ts';
 import { globalExport, MEMORY_EXPORT } from './binary/index.ts';
 import { importsOf, type Compiled } from './compile.ts';
@@ -14,7 +14,9 @@ export class Instance {
   readonly memory: Memory;
   /** Before any code has run. */
   readonly blank: Image;
-  /** Whose state the memory holds. It is asked to save that before another one moves in. */
+  /**
+   * The process whose state is in the memory. It saves that state before another process enters.
+   */
   owner: { save(): Image } | null = null;
   /** What the last call returned. */
   result = 0;
@@ -27,7 +29,7 @@ export class Instance {
     const imports: WebAssembly.Imports = {};
     for (const { module: from, name } of outline.imports) {
       const refuse = () => {
-        throw deepError(`it calls ${name} of WASI, but a core has no files and no sockets`);
+        throw deepError(`it calls ${name} of WASI, but a module has no files and no sockets`);
       };
       imports[from] = { ...imports[from], [name]: find(from, name)?.[1] ?? refuse };
     }
@@ -44,9 +46,9 @@ export class Instance {
 
   /** After `host.begin`. Returns why the call failed, or null. A missing export does nothing. */
   call(name: Export, a = 0, b = 0, c = 0): string | null {
-    // The core has asked for this event itself: passing it over would hide a misspelt name.
+    // The module set this timer itself, so ignoring it would hide a misspelt export.
     if (name === 'schism_timeout' && !this.functions.has(name)) {
-      return 'a timer is due, and the core does not export schism_timeout';
+      return 'a timer is due, but the module does not export schism_timeout';
     }
     try {
       this.result = this.functions.get(name)?.(a, b, c) ?? 0;

@@ -1,4 +1,4 @@
-/** The interface of cores: what they export, and the module `schism` that they import. */
+/** The module interface: the exports that Schism calls, and the imports of `schism`. */
 import { clientName, deepFreeze, type NodeId, type Plain } from '../engine/index.ts';
 import { showBytes, toLine, toText, type Bytes } from './bytes.ts';
 import { deepError, type Host, type Imports } from './host.ts';
@@ -30,7 +30,7 @@ const REPLACE = 1;
 const BACKGROUND = 2;
 const WITHOUT_BARRIER = { barrier: false };
 
-/** None has the name of a function of libc, which a linker might take for it. */
+/** The names differ from libc's functions, because a linker might confuse them. */
 export function schismImports(host: Host): Imports {
   return {
     input: ['i32 i32 -> i32', (at, room) => host.give(host.input, at, room)],
@@ -133,7 +133,7 @@ function valueOf(json: Bytes): Plain {
   try {
     return deepFreeze(JSON.parse(toText(json)) as Plain);
   } catch {
-    throw new Error(`its answer is no JSON: ${showBytes(json)}`);
+    throw new Error(`its answer is not JSON: ${showBytes(json)}`);
   }
 }
 

@@ -1,10 +1,10 @@
-/** What is asked of every core, by what it observes and decides. */
+/** The invariants of every WebAssembly module, based on what it observes and decides. */
 import { finish, mix, mixString } from '../engine/index.ts';
 import type { Fact, Finding, Invariant, Monitor, WorldView } from '../engine/index.ts';
 import { showBytes } from './bytes.ts';
 import type { CoreState } from './process.ts';
 
-/** What a node was the first to say of an epoch or a position. */
+/** The first value that any node reported for an epoch or a position. */
 interface Claim {
   readonly value: string;
   readonly node: string;
@@ -13,7 +13,7 @@ interface Claim {
 
 type Judge = (state: CoreState, node: string, monitor: Claims) => Finding | null;
 
-/** So many of the latest claims are remembered at least: a long run needs bounded memory. */
+/** At least this many recent claims are kept. The limit bounds the memory of a long run. */
 const REMEMBERED = 2000;
 
 class Claims implements Monitor {
@@ -64,7 +64,7 @@ function factsOf(claims: readonly Claim[], say: (value: string) => string): Fact
 
 const doesNotTrap: Judge = ({ failure }, node) => {
   if (failure === null) return null;
-  // Shrinking keeps to the same words, while the numbers in them may change.
+  // Shrinking must preserve the message, but the numbers in it may change.
   const witness = failure.replaceAll(/\d+/g, '#');
   return { message: `${node} failed: ${failure}`, facts: [], witness };
 };
@@ -90,7 +90,7 @@ const boundedMemory: Judge = ({ process: { bytes, startBytes, context } }, node)
   const limit = context.options.max_growth_mb;
   if (bytes - startBytes <= limit * (1 << 20)) return null;
   const message =
-    `the memory of ${node} has grown from ${startBytes >> 10} to ${bytes >> 10} KB: mend the ` +
+    `the memory of ${node} has grown from ${startBytes >> 10} to ${bytes >> 10} KB: fix the ` +
     `leak, or raise the option max_growth_mb (${limit})`;
   return { message, facts: [] };
 };

@@ -1,4 +1,4 @@
-/** A core's disk: records in the order of their writing. A copy costs nothing. */
+/** A module's disk: an append-only list of records that is copied in constant time. */
 import { finish, mixString, type Forkable, type Plain } from '../engine/index.ts';
 import type { Bytes } from './bytes.ts';
 
@@ -6,7 +6,7 @@ interface Link {
   readonly bytes: Bytes;
   readonly before: Link | null;
   readonly count: number;
-  /** Of all records up to this one, by lane, once asked for. */
+  /** The hash of all records up to this one, by lane. Computed lazily. */
   hashes: readonly [number, number] | null;
 }
 
@@ -16,7 +16,7 @@ export class Journal implements Forkable {
   version = 0;
   private last: Link | null = null;
 
-  /** With `replaces` the record takes the place of all earlier ones. */
+  /** With `replaces`, the record replaces all earlier ones. */
   write(bytes: Bytes, replaces: boolean): void {
     const before = replaces ? null : this.last;
     this.last = { bytes, before, count: (before?.count ?? 0) + 1, hashes: null };
@@ -29,7 +29,7 @@ export class Journal implements Forkable {
     return records.toReversed();
   }
 
-  /** A copy with the last record cut short. A first record is whole, as a renamed file is. */
+  /** A copy with the last record truncated. A first record is atomic, like a renamed file. */
   torn(choose: Choose): Journal {
     const copy = this.fork();
     const { last } = this;

@@ -1,17 +1,17 @@
-/** The memory of an instance, and its saved images, which share the pages that they have alike. */
+/** The memory of an instance, and its saved images, which share unchanged pages. */
 import { finish, mix, mixString } from '../engine/index.ts';
 import { END, MARKS, PAGE, STEPS } from './binary/index.ts';
 import { bytesReader, type Bytes } from './bytes.ts';
 
 interface Page {
   readonly words: Int32Array;
-  /** By lane, once asked for. */
+  /** By lane. Computed lazily. */
   readonly hashes: (number | undefined)[];
 }
 
-/** Never changed. */
+/** Immutable. */
 export interface Image {
-  /** One more than the program has: a store may reach over the end of its page. */
+  /** One more page than the program has, because a store may cross the end of its page. */
   readonly pages: readonly Page[];
   readonly globals: readonly (number | bigint)[];
 }
@@ -26,10 +26,10 @@ export class Memory {
   private readonly words: Int32Array;
   private readonly slice: (from: number, to: number) => Bytes;
   private readonly globals: readonly WebAssembly.Global[];
-  /** What the memory holds, but for the pages that are marked. */
+  /** The memory's content, except for the marked pages. */
   private pages: readonly Page[];
 
-  /** Of a new instance, whose data lie within `size` bytes. */
+  /** For a new instance, whose data lies in the first `size` bytes. */
   constructor(buffer: ArrayBuffer, size: number, globals: readonly WebAssembly.Global[]) {
     this.bytes = new Uint8Array(buffer);
     this.words = new Int32Array(buffer);
@@ -46,7 +46,7 @@ export class Memory {
     return (END - this.marks) * PAGE;
   }
 
-  /** How many loops and calls the program may still make; below zero it has been stopped. */
+  /** How many loop iterations and calls remain. A negative number means that it was stopped. */
   get steps(): number {
     return this.words[STEPS / 4] as number;
   }
@@ -123,14 +123,14 @@ export class Memory {
   }
 }
 
-/** Of the content alone, whenever its pages were copied. */
+/** Depends only on the content, not on when pages were copied. */
 export function hashImage({ pages, globals }: Image, lane: number): number {
   let hash = mixString(lane, globals.join());
   for (const { words, hashes } of pages) hash = mix(hash, (hashes[lane] ??= hashOf(words, lane)));
   return finish(hash);
 }
 
-/** Zeros count for nothing: most of a page is zeros. */
+/** Skips zeros, which make up most of a page. */
 function hashOf(words: Int32Array, lane: number): number {
   let hash = 0;
   for (let i = 0; i < WORDS; i++) {

@@ -1,6 +1,6 @@
 /**
- * One life of a node as a value that can be forked. It stays in its instance from event to event,
- * and is saved only when it is forked or hashed, or another one needs the instance.
+ * One incarnation of a node, as a forkable value. Its state stays in the instance between events.
+ * It is saved only when it is forked or hashed, or when another process needs the instance.
  */
 import { finish, hashPlain, mix, mixString, type Forkable, type Plain } from '../engine/index.ts';
 import type { Core } from './core.ts';
@@ -15,7 +15,7 @@ export interface CoreState extends NodeState {
 export class Process implements Forkable {
   version = 0;
   readonly context: Context;
-  /** The size of its memory when it had started, and after the last event. */
+  /** The memory size after the start, and after the last event. */
   startBytes = 0;
   bytes = 0;
   private readonly core: Core;
@@ -31,7 +31,7 @@ export class Process implements Forkable {
     this.image = this.instance.blank;
   }
 
-  /** The instance with this state in it, ready to be changed. */
+  /** Loads this process's state into its instance, and returns the instance. */
   enter(): Instance {
     const { instance } = this;
     if (instance.owner !== this) {
@@ -45,7 +45,7 @@ export class Process implements Forkable {
     return instance;
   }
 
-  /** After a trap the memory means nothing. */
+  /** Discards the memory, which is meaningless after a trap. */
   end(): void {
     this.image = this.instance.blank;
     this.instance.owner = null;

@@ -1,4 +1,4 @@
-/** A core as a protocol of the engine: each event is one call of an export. */
+/** Adapts a module to the engine's protocol interface. Each event is one call of an export. */
 import { Log } from '../../protocols/common/index.ts';
 import type { Protocol } from '../engine/index.ts';
 import { fromText, toLine, type Bytes } from './bytes.ts';
@@ -15,7 +15,7 @@ export function coreProtocol(core: Core): CoreProtocol {
   const { messages, timers } = core.declaration;
   return {
     name: core.name,
-    paper: 'a core compiled to WebAssembly',
+    paper: 'a WebAssembly module',
     durable: ['disk'],
     strictFifo: true,
     takesPuts: core.has('schism_request'),
@@ -23,7 +23,7 @@ export function coreProtocol(core: Core): CoreProtocol {
       const index = effects.nodes.indexOf(effects.self);
       const state = firstState(core, index, options, durable?.disk ?? new Journal());
       if (core.isRaft) Object.assign(state, { log: new Log(), lastIndex: 0 });
-      // In every life: a runtime seeds its random numbers here.
+      // Runs after every restart, because a runtime seeds its random generator here.
       call(state, effects, '_initialize', '', 0);
       if (state.failure !== null) return state;
       call(state, effects, 'schism_start', '', index + 1, effects.nodes.length);
@@ -33,13 +33,13 @@ export function coreProtocol(core: Core): CoreProtocol {
     onMessage: Object.fromEntries(messages.map((name, kind) => [name, onMessage(kind)])),
     onTimer: Object.fromEntries(timers.map((name, timer) => [name, onTimer(timer)])),
     onRequest(state, { client, sequence, command }, effects) {
-      // A scenario's own requests are of no client: 0.
+      // A scenario's own requests have the client number 0.
       const number = Number(client.slice(1)) || 0;
       call(state, effects, 'schism_request', fromText(JSON.stringify(command)), number, sequence);
     },
     onPersisted(state, _token, effects) {
       const write = ++state.process.context.persisted;
-      // This may be the event that has failed, and the invariant has yet to see the process.
+      // The module may have failed in this event, and the invariant must still see the process.
       if (state.failure === null) call(state, effects, 'schism_persisted', '', write);
     },
     tear: (_state, syncing, choose) => syncing?.disk && { disk: syncing.disk.torn(choose) },
@@ -91,11 +91,11 @@ function call(
   a: number,
   b = 0,
 ) {
-  // The scenario does not ask `core/does-not-trap`: the node is down, as after a real abort.
+  // Only reached if `core/does-not-trap` is not checked. The node exits, as after a real abort.
   if (state.failure !== null) return effects.exit?.();
   const { process } = state;
   const { context } = process;
-  // Writes may complete within the event that has made them, before any monitor has looked.
+  // A write may complete in the event that made it, before any monitor has seen the decisions.
   if (name !== 'schism_persisted') context.decisions = null;
   const instance = process.enter();
   const { host, memory } = instance;

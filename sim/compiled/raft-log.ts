@@ -1,4 +1,4 @@
-/** The log of a module that is a Raft, as it reports it by `observe_log` and `observe_entry`. */
+/** The log of a Raft module, as it reports it with `observe_log` and `observe_entry`. */
 import { Log } from '../../protocols/common/index.ts';
 import type { Bytes } from './bytes.ts';
 import type { NodeState } from './state.ts';
@@ -38,7 +38,7 @@ export function observeEntry(state: NodeState, index: number, term: number, byte
   log.append({ term, command });
 }
 
-/** Asked when a handler has returned; null: the log is complete. */
+/** Called after each handler. Returns an error message, or null if the log is complete. */
 export function missingEntries({ log, lastIndex }: NodeState): string | null {
   if (log === undefined || log.lastIndex === lastIndex) return null;
   const next = log.lastIndex + 1;

@@ -1,4 +1,4 @@
-/** A node as the imports of its core see and change it. Types only. */
+/** The types of the node state that a module's imports read and change. */
 import type { Log } from '../../protocols/common/index.ts';
 import type { Effects, NodeId } from '../engine/index.ts';
 import type { Bytes } from './bytes.ts';
@@ -8,20 +8,20 @@ import type { Journal } from './journal.ts';
 export type CoreMessage = { readonly type: string; readonly bytes: Bytes };
 export type CoreEffects = Effects<CoreMessage, string>;
 
-/** Those that the core declares, and two that every core has. */
+/** The options that the module declares, and two that every module has. */
 export type CoreOptions = Readonly<Record<string, number | boolean>> & {
   readonly max_steps: number;
   readonly max_growth_mb: number;
 };
 
-/** What the latest event decided, the last first. */
+/** The decisions of the latest event, newest first. */
 interface Decision {
   readonly position: number;
   readonly value: Bytes;
   readonly before: Decision | null;
 }
 
-/** What belongs to a process and lies outside its memory. */
+/** The state of a process outside its memory. */
 export interface Context {
   readonly declaration: Declaration;
   readonly options: CoreOptions;
@@ -29,15 +29,15 @@ export interface Context {
   readonly index: number;
   /** What the disk held at its start. */
   readonly records: readonly Bytes[];
-  /** The state of its generator of random numbers; null: it has not asked for any. */
+  /** The state of its random generator; null until it is first used. */
   random: number | null;
   writes: number;
   persisted: number;
   /** When each timer is due, by the monotonic clock. */
   readonly dueMs: number[];
   /**
-   * When the last timer that fired was due. The clock shows no less: exhaustive search stops the
-   * engine's, and a library that looks at the time would take no timeout for one.
+   * The deadline of the last timer that fired, which is a lower bound for the clock. Exhaustive
+   * search stops the engine's clock, and a library that checks the time would ignore the timeout.
    */
   leastMs: number;
   decisions: Decision | null;
@@ -53,7 +53,7 @@ export interface NodeState {
   log?: Log<{ readonly term: number; readonly command: string | null }>;
   lastIndex?: number;
   commitIndex?: number;
-  /** Why the process has ended, in its own words. */
+  /** The message with which the process failed. */
   failure: string | null;
   readonly disk: Journal;
   readonly process: { readonly context: Context };

@@ -1,4 +1,4 @@
-/** As much of WASI 0.1 as the runtimes of C, Rust and Go need: clocks, chance, printing. */
+/** The part of WASI 0.1 that C, Rust and Go runtimes need: clocks, random numbers and printing. */
 import type { Bytes } from './bytes.ts';
 import { deepError, type Host, type Imports } from './host.ts';
 
@@ -47,7 +47,7 @@ export function wasiImports(host: Host): Imports {
           host.read(at, size).replaceAll(/./gs, () => String.fromCharCode(host.random() & 255)),
         ),
     ],
-    // Time stands still in a handler: a sleep returns at once, and `slept` tells of it.
+    // Time does not pass in a handler. A sleep returns at once, and `slept` reports its length.
     poll_oneoff: [
       'i32 i32 i32 i32 -> i32',
       (subscription, event, count, at) => {

@@ -7,7 +7,7 @@ import { nodeOf } from './topology.ts';
 import { workloads } from './workloads/index.ts';
 import type { Body, Memory, Workload } from './workloads/workload.ts';
 
-/** After these errors the request has not happened. After any other it may have. */
+/** These errors mean that the request had no effect. After any other, the outcome is unknown. */
 const definiteErrors: Readonly<Record<number, string>> = {
   1: 'node-not-found',
   10: 'not-supported',
@@ -21,11 +21,11 @@ const definiteErrors: Readonly<Record<number, string>> = {
 };
 
 export type ClientState = {
-  /** The msg_id and the type of the request that it waits for; 0: none. */
+  /** The msg_id and the type of the pending request; 0 if there is none. */
   awaited: number;
   type: string;
   received: number;
-  /** What is wrong with a reply that it got. */
+  /** The error message for a malformed reply, or null. */
   malformed: string | null;
 };
 
@@ -109,7 +109,7 @@ interface Plan {
   readonly workload: Workload;
 }
 
-/** The request of a client that is next or open, and what the client remembers. */
+/** The index of a client's next or pending request, and the client's session state. */
 type Place = { readonly index: number; readonly memory: Memory };
 
 class PlannedLoad implements Load {

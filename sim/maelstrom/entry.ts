@@ -1,4 +1,4 @@
-/** A Maelstrom test as an entry of the catalogue: programs, with clients and a network for them. */
+/** Turns a Maelstrom test into a catalogue entry: programs, with clients and a network. */
 import { existsSync, readFileSync, statSync } from 'node:fs';
 import { resolve } from 'node:path';
 import { fileURLToPath } from 'node:url';
@@ -14,7 +14,7 @@ import { latencyUs } from './plan.ts';
 import { maelstromProtocol, readOutput } from './protocol.ts';
 import { workloads } from './workloads/index.ts';
 
-/** What is wrong with the node or its test is thrown as a `BundleError`. */
+/** Throws a `BundleError` if the node or the test is invalid. */
 export async function maelstromEntry(
   config: MaelstromConfig,
   cluster: Cluster,
@@ -77,7 +77,7 @@ function networkOf({ network, nodes, clients }: WorldConfig, config: MaelstromCo
   return { ...network, ...own } satisfies NetworkConfig;
 }
 
-/** All that is wrong with a test and that its schema cannot see. */
+/** The problems of a test that its schema cannot detect. */
 export function problemsOf(config: MaelstromConfig, folder: string): string[] {
   const { workload, rate, time_limit: limitUs, operations = [] } = config;
   const problems = [languageProblem(config.bin, resolve(folder, config.bin))];
@@ -98,7 +98,7 @@ export function problemsOf(config: MaelstromConfig, folder: string): string[] {
   const { requestShapes } = workloads[workload];
   for (const [i, { body }] of operations.entries()) {
     if (requestShapes.safeParse(body).success) continue;
-    problems.push(`operation ${i + 1} is no request of ${workload}: ${JSON.stringify(body)}`);
+    problems.push(`operation ${i + 1} is not a ${workload} request: ${JSON.stringify(body)}`);
   }
   return problems.filter((problem) => problem !== null);
 }

@@ -1,4 +1,4 @@
-/** What a Maelstrom test asks: well-formed messages, a valid history, and enough successes. */
+/** A Maelstrom test checks for well-formed messages, a valid history, and enough successes. */
 import type { Finding, Invariant, Monitor, World, WorldView } from '../engine/index.ts';
 import { historyOf, recorderOf, type ClientHistory } from '../history/index.ts';
 import { maelstromServices, RECOVERY_US, type MaelstromConfig } from '../scenario/index.ts';
@@ -36,7 +36,7 @@ export function invariantsFor(config: MaelstromConfig): Invariant[] {
   const all: Invariant[] = [
     {
       id: 'maelstrom/protocol',
-      title: 'nodes write nothing but well-formed messages',
+      title: 'nodes write only well-formed messages',
       source,
       create: () => wellFormed,
     },
@@ -51,7 +51,7 @@ export function invariantsFor(config: MaelstromConfig): Invariant[] {
   return availability === undefined ? all : [...all, available(availability, config)];
 }
 
-/** Up to this many answers a history is checked at each, so that a run stops where it broke. */
+/** Up to this many replies, the history is checked after each, so that a run stops at its bug. */
 const WINDOW = 40;
 
 class HistoryMonitor implements Monitor {
@@ -82,7 +82,7 @@ class HistoryMonitor implements Monitor {
     const isEarly = world.faultsPending > 0 || world.lastFaultAt + RECOVERY_US > finalUs(config);
     const verdict: Verdict =
       workload.isEventual && isEarly
-        ? 'faults went on after the time limit, so nodes had no time to recover'
+        ? 'faults continued after the time limit, so nodes had no time to recover'
         : workload.check(history, config, finalUs(config));
     this.whyOpen = typeof verdict === 'string' ? verdict : null;
     this.judged = this.whyOpen === null;
@@ -91,7 +91,7 @@ class HistoryMonitor implements Monitor {
       : findingOf(verdict, history, config);
   }
 
-  /** The first reason why this run, if it has no violation, is no pass. */
+  /** The first reason why this run is inconclusive, if it has no violation. */
   tallied(world: WorldView): string[] {
     const history = historyOf(world);
     const why =
@@ -145,7 +145,7 @@ function unanswered(history: ClientHistory, config: MaelstromConfig): string | u
   return silent === undefined ? undefined : `the final read of n${silent} did not succeed`;
 }
 
-/** A counter names all its additions. */
+/** Without a limit, a counter's anomaly would list all its additions. */
 const MOST_FACTS = 12;
 
 function findingOf(anomaly: Anomaly, history: ClientHistory, config: MaelstromConfig): Finding {
@@ -163,7 +163,7 @@ function available(least: number, config: MaelstromConfig): Invariant {
   const monitor: Monitor = {
     afterEvent: () => null,
     atEnd(world) {
-      // Requests that are still open had no time to succeed.
+      // Pending requests have had no time to succeed.
       const history = historyOf(world).filter(({ completeEvent }) => completeEvent !== undefined);
       const positions = [...history.keys()].filter((i) => history[i]?.outcome !== 'ok');
       const ok = history.length - positions.length;

@@ -1,9 +1,11 @@
-/** The requests of a run. They are drawn before it begins, so that a shrink can remove any. */
+/**
+ * The requests of a run. They are generated in advance, so that a shrink can remove any of them.
+ */
 import { clientName, mix, mixString, valueOf } from '../engine/index.ts';
 import type { MaelstromConfig, MaelstromOperation } from '../scenario/index.ts';
 import { workloads } from './workloads/index.ts';
 
-/** The share of requests that closely follow the one before. */
+/** On average one request in this many closely follows the previous one. */
 const ONE_IN_A_BURST = 3;
 
 /** In order of time; the final reads are not among them. */

@@ -13,12 +13,12 @@ type Actions = Effects<Message, string>;
 
 export interface NodeState extends ProgramState {
   stdio?: {
-    /** The setup request that it has yet to confirm, or to get; clients wait until it is ready. */
+    /** The setup request that the node has yet to receive or confirm. Clients wait for `ready`. */
     phase: 'init' | 'topology is due' | 'topology' | 'ready';
     requests: string[];
     /** Output after the last line break. */
     rest: string;
-    /** What is wrong with a line that it wrote. */
+    /** The error message for a malformed line, or null. */
     malformed: string | null;
   };
 }
@@ -26,7 +26,7 @@ export interface NodeState extends ProgramState {
 /** The client that sets nodes up. Its messages do not cross the network. */
 const SETUP = 'c0';
 
-/** A blocking read of the input, or the API of another runtime: no bug of the node. */
+/** A blocking read of the input, or another runtime's API. Neither is a bug in the node. */
 const UNSUPPORTED = /^.*(?:EBADF|\/dev\/(?:stdin|fd\/0)|\b(?:Deno|Bun) is not defined)/;
 
 const stdioOf = (state: NodeState) =>
@@ -40,7 +40,7 @@ export function maelstromProtocol(base: AnyProtocol, config: MaelstromConfig): A
   const write = (state: NodeState, line: string, effects: Actions) =>
     writeToInput(state, `${line}\n`, effects);
 
-  /** Writes what has waited for a reply. It cannot be done while the output is being read. */
+  /** Writes the requests that waited for a setup reply. This cannot happen while output is read. */
   function catchUp(state: NodeState, effects: Actions): void {
     const stdio = stdioOf(state);
     if (stdio.phase === 'init' && UNSUPPORTED.test(state.ended?.error ?? '')) {
@@ -107,7 +107,7 @@ export function readOutput(state: NodeState, text: string, effects: Actions): vo
   }
 }
 
-/** Returns what is wrong with the line, or null. */
+/** Sends the message in a line. Returns an error message, or null. */
 function route(state: NodeState, line: string, effects: Actions): string | null {
   const message = parsed(line);
   if (!isObject(message)) return 'is not a JSON object (logs belong on standard error)';

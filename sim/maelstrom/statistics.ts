@@ -1,4 +1,4 @@
-/** The figures that Maelstrom reports of a run: outcomes, messages, latencies. */
+/** The statistics that Maelstrom reports for a run: outcomes, messages, latencies. */
 import type { World } from '../engine/index.ts';
 import { historyOf, type ClientHistory, type History } from '../history/index.ts';
 import type { MaelstromConfig } from '../scenario/index.ts';
@@ -24,7 +24,7 @@ export interface Statistics {
   readonly messagesPerOperation: Readonly<Record<'all' | 'servers', number>>;
   /** From a request to its successful reply. */
   readonly latencies: Quantiles;
-  /** Of broadcast and g-set: from when an element is known until no read lacks it any more. */
+  /** For broadcast and g-set: the time from when an element is known until every read has it. */
   readonly stableLatencies: Quantiles;
 }
 

@@ -95,8 +95,8 @@ export function checkByzantineNodes(written: Written): Located[] {
     if (!isByzantineGroup(name)) seen.add(name);
     if (seen.size <= tolerated) continue;
     const message =
-      `${seen.size} nodes are Byzantine (${[...seen].join(', ')}), but ${cluster.nodes} nodes tolerate ` +
-      `${tolerated} (f); if this is intended, set beyond_tolerance: true`;
+      `${seen.size} nodes are Byzantine (${[...seen].join(', ')}), but ${cluster.nodes} nodes ` +
+      `tolerate ${tolerated} (f); if this is intended, set beyond_tolerance: true`;
     return [...beside, { path, at: 'value', message }];
   }
   return beside;

@@ -26,8 +26,8 @@ export const statedFaults = z
     { error: 'expected kinds of faults, [kill, pause], or { kill: [worker], pause: true }' },
   )
   .describe(
-    'The fault model: the only faults that a search may inject. Either a list, [kill, partition], ' +
-      'or a mapping from kinds to their targets, { kill: [worker], partition: true }.',
+    'The fault model: the only faults that a search may inject. Either a list, ' +
+      '[kill, partition], or a mapping from kinds to their targets, { kill: [worker], partition: true }.',
   );
 
 export type StatedFaults = z.output<typeof statedFaults>;

@@ -40,8 +40,8 @@ const edited = (from: string, to: string) =>
 const one = [0x41, 1];
 
 test.each([
-  ['it is no WebAssembly file', Buffer.from('')],
-  ['it is damaged (it ends too early)', good.subarray(0, 1000)],
+  ['it is not a WebAssembly file', Buffer.from('')],
+  ['it is damaged (unexpected end of file)', good.subarray(0, 1000)],
   ['it is damaged (it is not valid)', tiny([0x20, 0])],
   ['perhaps a component', edited('asm\x01', 'asm\x0d')],
   ['version 2 of the interface, and this is version 1', tiny([0x41, 2])],
@@ -54,7 +54,7 @@ test.each([
   ['without exception handling', tiny([0x06, 0x40, 0x0b, ...one])],
   ['larger than the limit of 64 MB', tiny(one, [0, 0x81, 0x08])],
   ['imports schism.observa, which does not exist', edited('observe', 'observa')],
-  ['outputs is no JSON', tiny(one)],
+  ['schism_declare is not JSON', tiny(one)],
   ['messages: 0: expected one word', edited('Number', '<b> #1')],
 ])('a file is refused, and nothing written: %s', async (reason, bytes) => {
   const protocol = join(folder, 'bad.wasm');

@@ -34,7 +34,7 @@ test.each([
   ['stranger', 'there is no node 9: they are 1 to 2'],
   ['kind', 'its declaration of "messages" has no number 5'],
   ['timer', 'timer timeout: expected at most 2 hours'],
-  ['answer', 'its answer is no JSON: {oops'],
+  ['answer', 'its answer is not JSON: {oops'],
   ['option', 'it declares no option "constructor"'],
   ['file', 'it calls fd_sync of WASI'],
 ])('a wrong %s is a violation, and harms no other world: %s', (type, words) => {

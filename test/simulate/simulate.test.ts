@@ -150,7 +150,7 @@ test('a test that could not fail does not pass', async () => {
   );
   const eventually = { never: () => false };
   await expect(simulate({ ...patient, programs, eventually, duration: '500ms' })).rejects.toThrow(
-    'inconclusive: eventually/never never came true',
+    'inconclusive: eventually/never never became true',
   );
 });
 

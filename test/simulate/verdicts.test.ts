@@ -30,7 +30,10 @@ const far = `${clients}\nnetwork_assumptions: { latency_ms: 900 }`;
 test.each([
   [far, 'no operation was confirmed in 2s with latency_ms 900'],
   ['network_assumptions: { byzantine: true }', '3 nodes tolerate no Byzantine node'],
-  ['faults: [{ when: leader elected, after: 5s, crash: n1 }]', 'entry 1 of faults never struck'],
+  [
+    'faults: [{ when: leader elected, after: 5s, crash: n1 }]',
+    'entry 1 of faults was never injected',
+  ],
   ['faults: [{ at: 1ms, crash: "{leader}" }]', 'it matched no node'],
 ])('one run and many are inconclusive with %s', async (more, why) => {
   for (const flags of [[], ['--runs', '2']]) {

@@ -1,6 +1,6 @@
-/** The numbers, lists and sections of which a WebAssembly file is made, read and written. */
+/** Reads and writes the numbers, lists and sections of the WebAssembly binary format. */
 
-/** A file that cannot be a core; the message says why, and how to mend it. */
+/** A file that cannot be used as a module. The message gives the reason and the fix. */
 export class Refusal extends Error {}
 
 /** Reading beyond the end throws a RangeError. */
@@ -18,11 +18,11 @@ export class Reader {
 
   byte(): number {
     const byte = this.bytes[this.at++];
-    if (byte === undefined) throw new RangeError('it ends too early');
+    if (byte === undefined) throw new RangeError('unexpected end of file');
     return byte;
   }
 
-  /** An unsigned LEB128; a signed one is passed over in the same way. */
+  /** Reads an unsigned LEB128. It also skips a signed one correctly. */
   number(): number {
     let value = 0;
     for (let unit = 1; ; unit *= 128) {
@@ -32,10 +32,10 @@ export class Reader {
     }
   }
 
-  /** Bytes with their count in front. */
+  /** Reads a length-prefixed byte string. */
   sized(): Uint8Array {
     const size = this.number();
-    if (!(this.at + size <= this.bytes.length)) throw new RangeError('it ends too early');
+    if (!(this.at + size <= this.bytes.length)) throw new RangeError('unexpected end of file');
     return this.bytes.subarray(this.at, (this.at += size));
   }
 
@@ -78,7 +78,7 @@ export function sized(content: Code): Uint8Array {
   return joined([unsigned(content.length), content]);
 }
 
-/** An encoded list with more items at its end. */
+/** Appends items to an encoded list. */
 export function extended(list: Uint8Array, items: readonly Code[]): Uint8Array {
   const reader = new Reader(list);
   return joined([unsigned(reader.number() + items.length), reader.rest(), ...items]);

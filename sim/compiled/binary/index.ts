@@ -1,4 +1,4 @@
-/** WebAssembly files: read, checked, and rewritten for forks. */
+/** Reads, checks and instruments WebAssembly files. */
 export { Refusal } from './encoding.ts';
 export { END, MARKS, MOST_BYTES, PAGE, STEPS } from './instrument.ts';
 export { globalExport, instrument, MEMORY_EXPORT } from './instrument.ts';

@@ -1,7 +1,7 @@
-/** Passes over one instruction, and says whether it is one that has to be watched. */
+/** Skips one instruction, and reports whether it needs instrumentation. */
 import { Refusal, type Reader } from './encoding.ts';
 
-/** The types of values: i32, i64, f32, f64 and v128 are this minus 0 to 4. */
+/** The type codes of i32, i64, f32, f64 and v128 are `I32` minus 0 to 4. */
 export const I32 = 0x7f;
 const V128 = 4;
 
@@ -16,9 +16,9 @@ export type Instruction =
   | { readonly type: number; readonly offset: number };
 
 export const THREADS =
-  'it uses threads (atomics, shared memory), whose order no seed decides: build it for one thread';
+  'it uses threads (atomics, shared memory), which are not deterministic: build it for one thread';
 
-/** What the stores 0x36 to 0x3e store. */
+/** The value types of the store opcodes 0x36 to 0x3e. */
 const stored = [0, 1, 2, 3, 0, 0, 1, 1, 1];
 const withoutOperand = new Set([0x00, 0x01, 0x05, 0x0f, 0x1a, 0x1b, 0xd1]);
 const withOneOperand = new Set([0x02, 0x04, 0x0c, 0x0d, 0x10, 0x12, 0x41, 0x42, 0xd0, 0xd2]);

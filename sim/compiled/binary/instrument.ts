@@ -15,15 +15,15 @@ const PAGE_BITS = 12;
 export const PAGE = 1 << PAGE_BITS;
 export const MOST_BYTES = 64 << 20;
 export const END = MOST_BYTES + 65_536;
-/** The address of the number of steps that are left. */
+/** The address of the count of remaining steps. */
 export const STEPS = MOST_BYTES + PAGE;
-/** The address of the address of the first mark. */
+/** The address of the pointer to the first mark. */
 export const MARKS = STEPS + 4;
 
 export const MEMORY_EXPORT = 'schism:memory';
 export const globalExport = (index: number) => `schism:global ${index}`;
 
-// Expressions, with their operands in front as the stack machine wants them.
+// Expression builders. Operands come first, as the stack machine requires.
 type Ops = readonly number[];
 const operator =
   (...op: Ops) =>
@@ -61,7 +61,7 @@ const step = inOrder(spend(int(1)), when(isBelow(load(int(STEPS)), int(0)), UNRE
 
 const firstMark = markOf(get(0));
 const lastMark = markOf(minus(plus(get(0), get(1)), int(1)));
-/** (address, size): marks a range, at the price of a step for each 256 bytes. */
+/** (address, size): marks a range, and charges one step for every 256 bytes. */
 const markRange = inOrder(
   [0], // No locals.
   when(isZero(get(1)), leave()),
@@ -84,7 +84,7 @@ const grow = inOrder(
   [0x0b],
 );
 
-/** Functions keep their indices: what is added comes behind them. Throws as `outlineOf` does. */
+/** Added functions come last, so existing ones keep their indices. Throws like `outlineOf`. */
 export function instrument(outline: Outline): Uint8Array<ArrayBuffer> {
   const kept = outline.sections.filter(({ id }) => id !== Section.custom);
   const parts = kept.flatMap(({ id, content }) => [[id], sized(rewritten(id, content, outline))]);

@@ -89,15 +89,15 @@ function readType(reader: Reader) {
 function readImport(reader: Reader) {
   const [module, name, kind] = [reader.name(), reader.name(), reader.byte()];
   if (kind === 0) return { module, name, type: reader.number() };
-  // Threads import their memory: that is the better reason to give.
+  // Threaded modules import their memory. Threads are the more helpful error to report.
   if (kind === 2) readMemory(reader);
-  throw new Refusal(`it imports ${module}.${name}, which is no function: link it statically`);
+  throw new Refusal(`it imports ${module}.${name}, which is not a function: link it statically`);
 }
 
 function readMemory(reader: Reader): number {
   const flags = reader.byte();
   if ((flags & SHARED) !== 0) throw new Refusal(THREADS);
-  if (flags > 1) throw new Refusal('its memory has addresses of 64 bits: build it for wasm32');
+  if (flags > 1) throw new Refusal('it uses 64-bit memory: build it for wasm32');
   const bytes = reader.number() * 65_536;
   if (flags === 1) reader.number();
   return bytes;
@@ -106,7 +106,7 @@ function readMemory(reader: Reader): number {
 function readIsMutable(reader: Reader): boolean {
   const isNumber = typeNames[I32 - reader.byte()] !== undefined;
   const isMutable = reader.byte() === 1;
-  if (isMutable && !isNumber) throw new Refusal('it has a mutable global that is no number');
+  if (isMutable && !isNumber) throw new Refusal('it has a mutable global that is not a number');
   while (readInstruction(reader) !== 'end');
   return isMutable;
 }

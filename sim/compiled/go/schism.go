@@ -1,7 +1,7 @@
-// Package schism is version 1 of the interface between Schism and a core in Go.
+// Package schism is version 1 of the interface between Schism and a module in Go.
 //
-// Nodes and clients count from 1, and 0 is nobody. Messages, timers and roles count from 0, in the
-// order of their declaration. The packages time and math/rand give the node's clock and chance.
+// Nodes and clients count from 1, and 0 means none. Messages, timers and roles count from 0, in the
+// order of their declaration. The packages time and math/rand are simulated.
 package schism
 
 import "unsafe"
@@ -10,7 +10,7 @@ import "unsafe"
 type Core struct {
 	// JSON, such as {"messages": ["Ask", "Vote"], "timers": ["election"]}.
 	Declaration string
-	// The process starts: at first, and after each crash. Records has what survived.
+	// Called when the node starts, and after each crash. Records returns what survived.
 	Start   func(self, nodes uint32)
 	Receive func(from, kind uint32, message []byte)
 	Timeout func(timer uint32)
@@ -18,25 +18,25 @@ type Core struct {
 	Persisted func(write uint32)
 	// A command as JSON. A retry has the same client and sequence.
 	Request func(client, sequence uint32, command []byte)
-	// A few words about a message, for the story.
+	// A short description of a message, for the story.
 	Describe func(kind uint32, message []byte) string
-	// All that decides what the node will do: states with equal digests count as one.
+	// Everything that determines the node's behaviour. Equal digests mean equal states.
 	Digest func() []byte
 }
 
-// Export makes these handlers the core of the module. Call it in an init function.
+// Export registers the module's handlers. Call it in an init function.
 func Export(handlers Core) { core = handlers }
 
 // Flags of Write.
 const (
-	Replace    = 1 // The record takes the place of all earlier ones, atomically.
+	Replace    = 1 // The record replaces all earlier ones, atomically.
 	Background = 2 // Later messages and answers do not wait until it is durable.
 )
 
 // Send hands a message to the network.
 func Send(to, kind uint32, message []byte) { send(to, kind, string(message)) }
 
-// Write appends a record to the disk, and returns the number of this write: 1, 2, … in each life.
+// Write appends a record to the disk. It returns the write's number, from 1 after each start.
 func Write(record []byte, flags uint32) uint32 { return write(string(record), flags) }
 
 // Records returns what the disk held at the start, the oldest record first.
@@ -51,10 +51,10 @@ func Records() (records [][]byte) {
 	}
 }
 
-// Decide says that no node may ever decide another value at this position, which counts from 1.
+// Decide reports a decision. No node may ever decide another value at this position (from 1).
 func Decide(position uint32, value []byte) { decide(position, string(value)) }
 
-// SetTimer starts a timer anew. It fires once, after a duration that the simulator draws.
+// SetTimer starts or restarts a timer. It fires once, after a random duration in this range.
 //
 //go:wasmimport schism set_timer
 func SetTimer(timer uint32, leastMs, mostMs float64)
@@ -70,12 +70,12 @@ func Option(name string) float64
 //go:wasmimport schism answer
 func Answer(client, sequence uint32, json string)
 
-// Redirect says that this attempt has not been taken up and never will, and whom to ask.
+// Redirect rejects this attempt, which must never take effect. The client retries at leader.
 //
 //go:wasmimport schism redirect
 func Redirect(client, sequence, leader uint32)
 
-// Observe says who the node is. One that names itself as leader claims the epoch: no other may.
+// Observe reports the node's role. At most one node per epoch may name itself as leader.
 //
 //go:wasmimport schism observe
 func Observe(role, epoch, leader uint32)

@@ -1,4 +1,4 @@
-/** Between histories of messages and the history checkers. */
+/** Converts histories of messages to the input of the history checkers. */
 import { z } from 'zod';
 import type { CheckResult } from '../../../invariants/history/index.ts';
 import type { ClientHistory, History } from '../../history/index.ts';

@@ -1,4 +1,4 @@
-/** broadcast, g-set, g-counter and pn-counter: in the end every node knows of every update. */
+/** broadcast, g-set, g-counter and pn-counter: eventually every node has every update. */
 import { z } from 'zod';
 import { check, counter, set } from '../../../invariants/history/index.ts';
 import type { ClientHistory, History } from '../../history/index.ts';
@@ -8,7 +8,7 @@ import type { Body, Workload } from './workload.ts';
 
 const read: Body = { type: 'read' };
 
-/** The type of an update, its field, and the field in which a read answers. */
+/** The type of an update, its field, and the field of a read's reply. */
 type SetWords = readonly [add: string, element: string, elements: string];
 
 export const setWords: Readonly<Record<string, SetWords>> = {
@@ -44,7 +44,7 @@ function growingSet(name: string, title: string): Workload {
     check(history, config, finalUs) {
       const operations = asSet(history, words);
       const worst = worstFinalRead(operations, finalUs);
-      // The checker takes the last read for the final one.
+      // The checker treats the last read as the final one.
       const upTo = operations.slice(0, worst + 1);
       if (worst < 0) return 'no final read succeeded';
       const verdict = verdictOf(check(upTo, set(), { consistency: 'eventual' }));
@@ -71,7 +71,7 @@ function worstFinalRead(history: History, finalUs: number): number {
 
 function sum(leastDelta: number): Workload {
   return {
-    title: 'in the end every node reads the sum of all additions',
+    title: 'eventually every node reads the sum of all additions',
     requestShapes: shape('read').or(shape('add', { delta: z.int() })),
     replies: { add: z.object({}), read: z.object({ value: z.int() }) },
     requests: (_, draw) => () =>
@@ -90,7 +90,7 @@ function sum(leastDelta: number): Workload {
   };
 }
 
-export const broadcast = growingSet('broadcast', 'in the end every node has every message');
-export const gSet = growingSet('g-set', 'in the end every node has every element');
+export const broadcast = growingSet('broadcast', 'eventually every node has every message');
+export const gSet = growingSet('g-set', 'eventually every node has every element');
 export const gCounter = sum(0);
 export const pnCounter = sum(-5);

@@ -114,7 +114,10 @@ function findWrongPoll(history: ClientHistory, logs: Logs): Anomaly | null {
       for (const [offset] of pairs) {
         const text = `a poll of key ${key} returned offset ${offset}`;
         if (offset < next) {
-          return anomalyOf(`nonmonotonic poll: ${text} where ${next} or more was due`, position);
+          return anomalyOf(
+            `nonmonotonic poll: ${text} where ${next} or more was expected`,
+            position,
+          );
         }
         const skipped = entryWithin(logs, key, next, offset);
         if (skipped !== undefined) {
@@ -128,7 +131,7 @@ function findWrongPoll(history: ClientHistory, logs: Logs): Anomaly | null {
   return null;
 }
 
-/** A consumer that resumes at a listed offset must not pass a message that none has committed. */
+/** A consumer that resumes at a listed offset must not skip an uncommitted message. */
 function findCommitAhead(history: ClientHistory, logs: Logs): Anomaly | null {
   const commits = history.filter(
     ({ input, outcome }) => input.type === 'commit_offsets' && outcome !== 'fail',

@@ -1,4 +1,4 @@
-/** The keys in use: one that has had its share of writes is replaced by a new one. */
+/** The keys in use. A key that reaches its write limit is replaced by a new one. */
 import { pick, type Draw } from '../../faults/index.ts';
 
 export class Keys {

@@ -56,7 +56,7 @@ function transactions(model: TransactionModel, write: string): Workload {
     { error: `expected ["r", key, what was read] or ["${write}", key, value]` },
   );
   return {
-    title: 'transactions keep their consistency models',
+    title: 'transactions satisfy their consistency models',
     requestShapes: shape('txn', { txn: z.array(step) }),
     replies: { txn: z.object({ txn: z.array(step) }) },
     requests({ key_count: count = 10, max_txn_length: length, max_writes_per_key: most }, draw) {

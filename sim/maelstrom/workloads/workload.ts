@@ -1,4 +1,4 @@
-/** What a workload consists of. */
+/** The interface of a workload. */
 import type { ZodType } from 'zod';
 import type { Command, Completion, Plain } from '../../engine/index.ts';
 import type { Draw } from '../../faults/index.ts';
@@ -14,25 +14,27 @@ export interface Anomaly {
   readonly positions: readonly number[];
 }
 
-/** An anomaly; a sentence that says why there is no verdict; or null for a valid history. */
+/** An anomaly, the reason why there is no verdict, or null for a valid history. */
 export type Verdict = Anomaly | string | null;
 
 export interface Workload {
   /** What has to hold, as a sentence. */
   readonly title: string;
-  /** What a request has to look like that a scenario lists. */
+  /** The schema of the requests that a scenario may list. */
   readonly requestShapes: ZodType;
   /** For each type of request, the fields that its `_ok` reply needs. An update comes first. */
   readonly replies: Readonly<Record<string, ZodType>>;
-  /** Makes the source of the requests of one run. */
+  /** Creates the request generator for one run. */
   requests(config: MaelstromConfig, draw: Draw): () => Body;
-  /** What every node is asked after the recovery period. */
+  /** The request that every node gets after the recovery period. */
   finalRequest?(earlier: readonly Body[]): Body;
-  /** It is judged by its final reads. Otherwise a history that is wrong stays wrong. */
+  /** The verdict depends on the final reads. For other workloads, a violation is permanent. */
   readonly isEventual?: true;
-  /** For each type of request, the error codes that are answers, such as "no such key". */
+  /** For each request type, the error codes that are valid results, such as "no such key". */
   readonly answers?: Readonly<Record<string, readonly number[]>>;
-  /** Where requests depend on earlier replies: what a client remembers, and what it then sends. */
+  /**
+   * For requests that depend on earlier replies: `learn` updates a client's state, `fill` uses it.
+   */
   readonly session?: {
     fill(memory: Memory, planned: Body): Body;
     learn(memory: Memory, request: Body, completion: Completion): Memory;

@@ -17,7 +17,7 @@ export function checkInitial(
     const problems = checkLog(log, [...path, 'log']);
     const last = Math.max(0, ...log.map(termOf));
     if (term !== undefined && term < last) {
-      const message = `a node's term cannot be lower than its last entry's: expected at least ${last}, found ${term}`;
+      const message = `the log has a higher term: expected at least ${last}, found ${term}`;
       problems.push({ path: [...path, 'term'], at: 'value', message });
     }
     const vote = votedFor === undefined ? null : plainNodeProblem(votedFor, names);

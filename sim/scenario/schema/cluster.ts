@@ -18,8 +18,8 @@ export const clusterConfig = z
       .min(1)
       .optional()
       .describe(
-        'Regions. Nodes are assigned round-robin: with [eu, us], n1 is in eu, n2 in us, n3 in eu; ' +
-          'clients likewise.',
+        'Regions. Nodes and clients are assigned round-robin: with [eu, us], n1 is in eu, n2 in ' +
+          'us, n3 in eu.',
       ),
   })
   .describe('The cluster.');
@@ -47,10 +47,10 @@ export const networkAssumptions = z
       })
       .default(false)
       .describe(
-        'Whether nodes may be Byzantine; f failures then need 3f+1 nodes. true: unless an entry of ' +
-          '`faults` names the Byzantine nodes, f random nodes lie at random times and in random ways ' +
-          'until random faults end. A list: only these may lie, when an entry, a step or a search ' +
-          'makes them.',
+        'Whether nodes may be Byzantine; f failures then need 3f+1 nodes. true: unless an ' +
+          'entry of `faults` names them, f random nodes lie at random times and in random ways ' +
+          'until random faults end. A list: only these nodes may lie, when an entry, a step or ' +
+          'a search makes them.',
       ),
     shape: latencyShape.default('uniform'),
     spread: z

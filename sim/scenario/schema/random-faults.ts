@@ -28,8 +28,8 @@ export const randomFaults = z
       .min(1)
       .describe(
         'The kinds to inject: random partitions; crashes and pauses of a minority; clocks ' +
-          'that jump or drift; lost, duplicated, late, reordered or replayed messages; disks that are ' +
-          'slow or full, or lose unsynced writes; processes that are killed while their ' +
+          'that jump or drift; lost, duplicated, late, reordered or replayed messages; disks ' +
+          'that are slow or full, or lose unsynced writes; processes that are killed while their ' +
           'machines stay up; connections that break; upgrades to the next version; Byzantine ' +
           'nodes.',
       ),

@@ -33,7 +33,7 @@ export const initialNode = z
         term: term
           .optional()
           .describe('The term (view, ballot) of the node. Default: that of its last entry.'),
-        voted_for: nodeRef.optional().describe('The node's vote in that term.'),
+        voted_for: nodeRef.optional().describe("The node's vote in that term."),
         log: log.default([]),
       }),
     ],
@@ -44,7 +44,8 @@ export const initialNode = z
 export const initial = z
   .record(z.string(), initialNode)
   .describe(
-    "Initial disk contents: { n1: [1, 1, 2], n2: { term: 3, log: [1] } } (one line per " + 'server, as in Figure 7 of the Raft paper).',
+    'Initial disk contents: { n1: [1, 1, 2], n2: { term: 3, log: [1] } } (one line per ' +
+      'server, as in Figure 7 of the Raft paper).',
   );
 
 export const scheduleStep = z

@@ -144,7 +144,7 @@ function parseRun(words: readonly string[], names: Names): ScriptStep | string {
     return firstProblem(among, names) ?? { type: 'run-until', condition: parsed };
   }
   const forUs = parseDuration(words.join(' '));
-  if (forUs === null) return `behind "run": ${durationAdvice(words.join(' '))}`;
+  if (forUs === null) return `after "run": ${durationAdvice(words.join(' '))}`;
   if (forUs <= 0) return 'expected a duration greater than zero after "run"';
   return { type: 'run', forUs };
 }

@@ -1,7 +1,7 @@
 //! The functions that the simulator calls, and what they need.
 use crate::imports::raw;
 
-/// Makes a type that implements [`Core`](crate::Core) the core of this module.
+/// Exports a type that implements [`Core`](crate::Core) as this module's node.
 #[macro_export]
 macro_rules! export {
     ($core:ty) => {
@@ -63,7 +63,7 @@ pub fn initialize() {
     extern "C" {
         fn __wasm_call_ctors();
     }
-    // Unless somebody calls the constructors, the linker calls them in front of every export.
+    // Without an explicit call, the linker would run the constructors before every export.
     unsafe { __wasm_call_ctors() };
     std::panic::set_hook(Box::new(|panic| {
         let text = panic.to_string();

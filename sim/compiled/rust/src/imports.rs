@@ -1,4 +1,4 @@
-//! What a core may ask of the simulator.
+//! The simulator functions that a module can call.
 
 pub(crate) mod raw {
     #[link(wasm_import_module = "schism")]
@@ -25,7 +25,7 @@ pub(crate) mod raw {
     }
 }
 
-/// A flag of [`write`]: the record takes the place of all earlier ones, atomically.
+/// A flag of [`write`]: the record replaces all earlier ones, atomically.
 pub const REPLACE: u32 = 1;
 /// A flag of [`write`]: later messages and answers do not wait until the record is durable.
 pub const BACKGROUND: u32 = 2;
@@ -34,7 +34,7 @@ pub fn send(to: u32, kind: u32, message: &[u8]) {
     unsafe { raw::send_message(to, kind, message.as_ptr(), message.len()) }
 }
 
-/// Starts a timer anew. It fires once, after a duration that the simulator draws.
+/// Starts or restarts a timer. It fires once, after a random duration in this range.
 pub fn set_timer(timer: u32, least_ms: f64, most_ms: f64) {
     unsafe { raw::set_timer(timer, least_ms, most_ms) }
 }
@@ -57,7 +57,7 @@ pub fn option(name: &str) -> f64 {
     unsafe { raw::option(name.as_ptr(), name.len()) }
 }
 
-/// Appends a record to the disk, and returns the number of this write: 1, 2, … in each life.
+/// Appends a record to the disk. Returns the write's number, from 1 after each start.
 pub fn write(record: &[u8], flags: u32) -> u32 {
     unsafe { raw::write_record(record.as_ptr(), record.len(), flags) }
 }
@@ -76,12 +76,12 @@ pub fn answer(client: u32, sequence: u32, json: &str) {
     unsafe { raw::answer(client, sequence, json.as_ptr(), json.len()) }
 }
 
-/// This attempt has not been taken up and never will: the client should ask `leader`.
+/// Rejects this attempt, which must never take effect. The client retries at `leader`.
 pub fn redirect(client: u32, sequence: u32, leader: u32) {
     unsafe { raw::redirect(client, sequence, leader) }
 }
 
-/// A node that names itself as leader claims the epoch: no other may.
+/// Reports the node's role. At most one node per epoch may name itself as leader.
 pub fn observe(role: u32, epoch: u32, leader: u32) {
     unsafe { raw::observe(role, epoch, leader) }
 }

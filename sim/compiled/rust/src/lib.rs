@@ -1,7 +1,7 @@
-//! Version 1 of the interface between Schism and a core in Rust: implement [`Core`], and name the
+//! Version 1 of the interface between Schism and a module in Rust: implement [`Core`] and name the
 //! type in [`export!`].
 //!
-//! Nodes and clients count from 1, and 0 is nobody. Messages, timers and roles count from 0, in
+//! Nodes and clients count from 1, and 0 means none. Messages, timers and roles count from 0, in
 //! the order of their declaration.
 
 #[doc(hidden)]
@@ -19,7 +19,7 @@ pub trait Core: Sized {
     /// JSON, such as `{"messages": ["Ask", "Vote"], "timers": ["election"]}`.
     const DECLARATION: &'static str = "{}";
 
-    /// The process starts: at first, and after each crash. [`records`] has what survived.
+    /// Called when the node starts, and after each crash. [`records`] returns what survived.
     fn start(id: u32, nodes: u32) -> Self;
     fn receive(&mut self, from: u32, kind: u32, message: &[u8]);
     fn timeout(&mut self, _timer: u32) {}
@@ -28,12 +28,12 @@ pub trait Core: Sized {
     /// A command as JSON. A retry has the same client and sequence.
     fn request(&mut self, _client: u32, _sequence: u32, _command: &str) {}
 
-    /// A few words about a message, for the story.
+    /// A short description of a message, for the story.
     fn describe(_kind: u32, _message: &[u8]) -> String {
         String::new()
     }
 
-    /// All that decides what the node will do: states with equal digests count as one.
+    /// Everything that determines the node's behaviour. Equal digests mean equal states.
     fn digest(&self) -> Vec<u8> {
         Vec::new()
     }

@@ -1,7 +1,7 @@
-//! Tasks of an unchanged tokio, run from a handler until all of them wait.
+//! Runs the tasks of an unmodified tokio from a handler until all of them wait.
 //!
 //! A runtime with nothing to do sleeps until its next timer. In the simulator that sleep returns
-//! at once: so its length is known, and a timer of the simulator takes its place.
+//! at once and records its length, so that a simulator timer can replace it.
 use crate::imports::raw;
 use std::future::Future;
 use std::pin::Pin;
