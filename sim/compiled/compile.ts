@@ -1,5 +1,5 @@
 /** Validates, instruments and compiles a WebAssembly file. */
-import { HEADER, instrument, MOST_BYTES, outlineOf, Refusal } from './binary/index.ts';
+import { HEADER, instrument, MOST_BYTES, outlineOf, InvalidModuleError } from './binary/index.ts';
 import type { Outline } from './binary/index.ts';
 import { Host, type Imports } from './host.ts';
 import { exportSignatures, requiredExports, schismImports, VERSION } from './interface.ts';
@@ -10,15 +10,15 @@ export interface Compiled {
   readonly outline: Outline;
 }
 
-/** Throws a `Refusal`. */
+/** Throws a `InvalidModuleError`. */
 export function compile(bytes: Uint8Array<ArrayBuffer>): Compiled {
   const differs = HEADER.findIndex((byte, i) => bytes[i] !== byte);
   if (differs >= 4 && bytes.length >= HEADER.length) {
-    throw new Refusal(
+    throw new InvalidModuleError(
       'it is not a plain WebAssembly module, perhaps a component: build for wasip1',
     );
   }
-  if (differs >= 0) throw new Refusal('it is not a WebAssembly file');
+  if (differs >= 0) throw new InvalidModuleError('it is not a WebAssembly file');
   try {
     const outline = outlineOf(bytes);
     // Instrument before validating: its errors explain instructions that this Node does not
@@ -26,11 +26,11 @@ export function compile(bytes: Uint8Array<ArrayBuffer>): Compiled {
     const instrumented = instrument(outline);
     if (!WebAssembly.validate(bytes)) throw new RangeError('it is not valid');
     const problems = problemsOf(outline);
-    if (problems.length > 0) throw new Refusal(problems.join('; '));
+    if (problems.length > 0) throw new InvalidModuleError(problems.join('; '));
     return { module: new WebAssembly.Module(instrumented), outline };
   } catch (error) {
     if (!(error instanceof RangeError || error instanceof WebAssembly.CompileError)) throw error;
-    throw new Refusal(`it is damaged (${error.message}): build it again`);
+    throw new InvalidModuleError(`it is damaged (${error.message}): build it again`);
   }
 }
 

@@ -1,6 +1,6 @@
 /** A loaded module: its declaration, its instances, and calls that change no state. */
 import { ModuleError } from '../engine/index.ts';
-import { Refusal } from './binary/index.ts';
+import { InvalidModuleError } from './binary/index.ts';
 import { showBytes, toLine, toText, type Bytes } from './bytes.ts';
 import { compile, type Compiled } from './compile.ts';
 import { parseDeclaration, type Declaration } from './declaration.ts';
@@ -23,7 +23,7 @@ export class Core {
   private readonly spare: Instance;
   private readonly initialized: Image;
 
-  /** Throws a `Refusal`. */
+  /** Throws a `InvalidModuleError`. */
   constructor(name: string, bytes: Uint8Array<ArrayBuffer>) {
     this.name = name;
     this.compiled = compile(bytes);
@@ -31,9 +31,9 @@ export class Core {
     for (const step of ['_initialize', 'schism_version', 'schism_declare'] as const) {
       spare.host.begin(null, null, '', DEFAULT_STEPS);
       const failure = spare.call(step);
-      if (failure !== null) throw new Refusal(`${step} failed: ${failure}`);
+      if (failure !== null) throw new InvalidModuleError(`${step} failed: ${failure}`);
       if (step !== 'schism_version' || spare.result === VERSION) continue;
-      throw new Refusal(
+      throw new InvalidModuleError(
         `it is built for version ${spare.result} of the interface, and this is version ` +
           `${VERSION}: build it with the header or crate of this version of Schism`,
       );
@@ -57,15 +57,15 @@ export class Core {
 
   describe({ type, bytes }: CoreMessage): string {
     const kind = this.declaration.messages.indexOf(type);
-    return toLine(this.ask('schism_describe', this.initialized, bytes, kind)) || showBytes(bytes);
+    return toLine(this.query('schism_describe', this.initialized, bytes, kind)) || showBytes(bytes);
   }
 
   /** The module's own digest of a state; empty if it provides none. */
   digest(image: Image): Bytes {
-    return this.ask('schism_digest', image, '', 0);
+    return this.query('schism_digest', image, '', 0);
   }
 
-  private ask(name: Export, image: Image, input: Bytes, kind: number): Bytes {
+  private query(name: Export, image: Image, input: Bytes, kind: number): Bytes {
     if (!this.has(name)) return '';
     const { spare } = this;
     spare.memory.restore(image);
@@ -82,6 +82,6 @@ function firstInstance(compiled: Compiled): Instance {
   } catch (error) {
     // Segments that do not fit and oversized tables pass validation and fail only here.
     if (!(error instanceof WebAssembly.RuntimeError || error instanceof RangeError)) throw error;
-    throw new Refusal(`it cannot be started: ${error.message}`);
+    throw new InvalidModuleError(`it cannot be started: ${error.message}`);
   }
 }

@@ -1,6 +1,6 @@
 /** A module's JSON declaration: the names of its messages, timers, roles and options. */
 import { z } from 'zod';
-import { Refusal } from './binary/index.ts';
+import { InvalidModuleError } from './binary/index.ts';
 
 /** Names appear in schedules, where a space or a # would end them. */
 const word = z.string().regex(/^[A-Za-z][\w-]*$/, 'expected one word');
@@ -20,16 +20,18 @@ const schema = z.strictObject({
 
 export type Declaration = z.output<typeof schema>;
 
-/** Throws a `Refusal` that lists all problems. */
+/** Throws a `InvalidModuleError` that lists all problems. */
 export function parseDeclaration(text: string): Declaration {
   let data: unknown;
   try {
     data = JSON.parse(text);
   } catch (error) {
-    throw new Refusal(`the output of schism_declare is not JSON: ${(error as Error).message}`);
+    throw new InvalidModuleError(
+      `the output of schism_declare is not JSON: ${(error as Error).message}`,
+    );
   }
   const parsed = schema.safeParse(data);
   if (parsed.success) return parsed.data;
   const problems = parsed.error.issues.map(({ path, message }) => [...path, message].join(': '));
-  throw new Refusal(`the output of schism_declare is invalid: ${problems.join('; ')}`);
+  throw new InvalidModuleError(`the output of schism_declare is invalid: ${problems.join('; ')}`);
 }

@@ -3,7 +3,7 @@ import { z } from 'zod';
 import { anyRaft } from '../../invariants/index.ts';
 import { erase } from '../engine/index.ts';
 import type { ProtocolEntry } from '../scenario/index.ts';
-import { MOST_BYTES, Refusal } from './binary/index.ts';
+import { MOST_BYTES, InvalidModuleError } from './binary/index.ts';
 import { fromText, toLine } from './bytes.ts';
 import { Core, DEFAULT_STEPS } from './core.ts';
 import { coreInvariants } from './invariants.ts';
@@ -33,7 +33,7 @@ export function coreEntry(name: string, bytes: ArrayBuffer): ProtocolEntry | str
   try {
     return entryOf(new Core(name, new Uint8Array(bytes)));
   } catch (error) {
-    if (!(error instanceof Refusal)) throw error;
+    if (!(error instanceof InvalidModuleError)) throw error;
     return `the WebAssembly module ${name} cannot be loaded: ${toLine(fromText(error.message), Infinity)}`;
   }
 }

@@ -11,19 +11,19 @@ const names = new WeakMap<Outline, ReadonlyMap<number, string>>();
 export function explainFailure(error: Error, host: Host, outline: Outline): string {
   // The stack limit differs between machines, so naming a function would not be deterministic.
   if (/call stack|recursion/.test(error.message) && error.name !== 'Error') return 'stack overflow';
-  const words = wordsOf(error, host);
+  const message = messageFor(error, host);
   // A C assertion already names its function, even if that was inlined.
-  const place = words.startsWith('Assertion failed:') ? undefined : functionOf(error, outline);
-  return place === undefined ? words : `${words}, in ${place}`;
+  const place = message.startsWith('Assertion failed:') ? undefined : functionOf(error, outline);
+  return place === undefined ? message : `${message}, in ${place}`;
 }
 
-function wordsOf({ message }: Error, { memory, printed }: Host): string {
+function messageFor({ message }: Error, { memory, printed }: Host): string {
   if (memory.steps < 0) return 'it does not return within max_steps loops and calls';
   if (!/^unreachable|^exit with/i.test(message)) return message;
   // C prints the reason in its last line. Go prints it before the stack trace.
   const lines = printed.trimEnd().split('\n');
-  const said = lines.find((line) => /^(?:panic|fatal error): /.test(line)) ?? lines.at(-1);
-  return toLine(said ?? '') || message;
+  const reason = lines.find((line) => /^(?:panic|fatal error): /.test(line)) ?? lines.at(-1);
+  return toLine(reason ?? '') || message;
 }
 
 function functionOf({ stack = '' }: Error, outline: Outline): string | undefined {

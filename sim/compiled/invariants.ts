@@ -11,18 +11,18 @@ interface Claim {
   readonly event: number;
 }
 
-type Judge = (state: CoreState, node: string, monitor: Claims) => Finding | null;
+type Check = (state: CoreState, node: string, monitor: Claims) => Finding | null;
 
 /** At least this many recent claims are kept. The limit bounds the memory of a long run. */
 const REMEMBERED = 2000;
 
 class Claims implements Monitor {
-  private readonly judge: Judge;
+  private readonly check: Check;
   private claims: Map<number, Claim>;
   private event = -1;
 
-  constructor(judge: Judge, claims = new Map<number, Claim>()) {
-    this.judge = judge;
+  constructor(check: Check, claims = new Map<number, Claim>()) {
+    this.check = check;
     this.claims = claims;
   }
 
@@ -30,7 +30,7 @@ class Claims implements Monitor {
     const node = world.nodes[index];
     if (node === undefined || node.state === null) return null;
     this.event = world.eventIndex;
-    return this.judge(node.state as CoreState, node.id, this);
+    return this.check(node.state as CoreState, node.id, this);
   }
 
   /** Notes a claim; returns the earlier one and this one when they contradict each other. */
@@ -46,7 +46,7 @@ class Claims implements Monitor {
   }
 
   fork(): Monitor {
-    return new Claims(this.judge, new Map(this.claims));
+    return new Claims(this.check, new Map(this.claims));
   }
 
   hash(): number {
@@ -62,21 +62,21 @@ function factsOf(claims: readonly Claim[], say: (value: string) => string): Fact
   return claims.map(({ value, node, event }) => ({ text: `${node} ${say(value)}`, node, event }));
 }
 
-const doesNotTrap: Judge = ({ failure }, node) => {
+const doesNotTrap: Check = ({ failure }, node) => {
   if (failure === null) return null;
   // Shrinking must preserve the message, but the numbers in it may change.
   const witness = failure.replaceAll(/\d+/g, '#');
   return { message: `${node} failed: ${failure}`, facts: [], witness };
 };
 
-const oneLeader: Judge = ({ leads, epoch }, node, claims) => {
+const oneLeader: Check = ({ leads, epoch }, node, claims) => {
   const both = leads ? claims.conflict(epoch, node, node) : null;
   if (both === null) return null;
   const facts = factsOf(both, () => `became leader of epoch ${epoch}`);
   return { message: `${both[0].node} and ${node} both lead epoch ${epoch}`, facts };
 };
 
-const agreement: Judge = ({ process }, node, claims) => {
+const agreement: Check = ({ process }, node, claims) => {
   for (let one = process.context.decisions; one !== null; one = one.before) {
     const both = claims.conflict(one.position, one.value, node);
     if (both === null) continue;
@@ -86,7 +86,7 @@ const agreement: Judge = ({ process }, node, claims) => {
   return null;
 };
 
-const boundedMemory: Judge = ({ process: { bytes, startBytes, context } }, node) => {
+const boundedMemory: Check = ({ process: { bytes, startBytes, context } }, node) => {
   const limit = context.options.max_growth_mb;
   if (bytes - startBytes <= limit * (1 << 20)) return null;
   const message =
@@ -95,8 +95,8 @@ const boundedMemory: Judge = ({ process: { bytes, startBytes, context } }, node)
   return { message, facts: [] };
 };
 
-function invariant(id: string, title: string, source: string, judge: Judge): Invariant {
-  return { id: `core/${id}`, title, source, correctOnly: true, create: () => new Claims(judge) };
+function invariant(id: string, title: string, source: string, check: Check): Invariant {
+  return { id: `core/${id}`, title, source, correctOnly: true, create: () => new Claims(check) };
 }
 
 const RAFT = 'Raft (extended), Figure 3';

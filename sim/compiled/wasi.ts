@@ -51,10 +51,10 @@ export function wasiImports(host: Host): Imports {
     poll_oneoff: [
       'i32 i32 i32 i32 -> i32',
       (subscription, event, count, at) => {
-        const wish = host.read(subscription, 48);
-        if (count !== 1 || wish[8] !== '\0') throw deepError('it waits for a file or a socket');
-        host.sleptMs += decode(wish.slice(24, 32)) / 1e6;
-        return put(event, wish.slice(0, 8).padEnd(32, '\0')) + put(at, encode(1, 4));
+        const request = host.read(subscription, 48);
+        if (count !== 1 || request[8] !== '\0') throw deepError('it waits for a file or a socket');
+        host.sleptMs += decode(request.slice(24, 32)) / 1e6;
+        return put(event, request.slice(0, 8).padEnd(32, '\0')) + put(at, encode(1, 4));
       },
     ],
     proc_exit: [

@@ -99,8 +99,8 @@ export function loadOf(config: MaelstromConfig, clients: number, seed: string): 
     ...all.filter(({ client }) => client === clientName(i)),
     ...(body !== undefined && i < config.node_count ? [{ at: finalUs(config), body }] : []),
   ]);
-  const places = queues.map(() => ({ index: -1, memory: {} }));
-  return new PlannedLoad({ queues, limitUs: config.time_limit, workload }, places);
+  const cursors = queues.map(() => ({ index: -1, memory: {} }));
+  return new PlannedLoad({ queues, limitUs: config.time_limit, workload }, cursors);
 }
 
 interface Plan {
@@ -110,45 +110,45 @@ interface Plan {
 }
 
 /** The index of a client's next or pending request, and the client's session state. */
-type Place = { readonly index: number; readonly memory: Memory };
+type ClientCursor = { readonly index: number; readonly memory: Memory };
 
 class PlannedLoad implements Load {
   private readonly plan: Plan;
-  private readonly places: Place[];
+  private readonly cursors: ClientCursor[];
 
-  constructor(plan: Plan, places: Place[]) {
+  constructor(plan: Plan, cursors: ClientCursor[]) {
     this.plan = plan;
-    this.places = places;
+    this.cursors = cursors;
   }
 
   pauseUs(client: number, _sequence: number, _choose: unknown, nowUs: number): number {
     const { queues, limitUs } = this.plan;
     const queue = queues[client] ?? [];
-    const place = this.places[client] as Place;
-    let index = place.index + 1;
+    const cursor = this.cursors[client] as ClientCursor;
+    let index = cursor.index + 1;
     // A client that has fallen behind does not catch up after the time limit.
     if (nowUs > limitUs) while ((queue[index]?.at ?? Infinity) <= limitUs) index++;
-    this.places[client] = { ...place, index };
+    this.cursors[client] = { ...cursor, index };
     return Math.max(0, (queue[index]?.at ?? 0) - nowUs);
   }
 
   next(client: number): Body | null {
-    const { index, memory } = this.places[client] as Place;
+    const { index, memory } = this.cursors[client] as ClientCursor;
     const body = this.plan.queues[client]?.[index]?.body;
     return body === undefined ? null : (this.plan.workload.session?.fill(memory, body) ?? body);
   }
 
   ended(client: number, request: Body, completion: Completion): void {
-    const place = this.places[client] as Place;
-    const memory = this.plan.workload.session?.learn(place.memory, request, completion);
-    if (memory !== undefined) this.places[client] = { ...place, memory };
+    const cursor = this.cursors[client] as ClientCursor;
+    const memory = this.plan.workload.session?.learn(cursor.memory, request, completion);
+    if (memory !== undefined) this.cursors[client] = { ...cursor, memory };
   }
 
   hash(lane: number): number {
-    return hashPlain(lane, this.places, lane);
+    return hashPlain(lane, this.cursors, lane);
   }
 
   fork(): PlannedLoad {
-    return new PlannedLoad(this.plan, [...this.places]);
+    return new PlannedLoad(this.plan, [...this.cursors]);
   }
 }

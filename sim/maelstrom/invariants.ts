@@ -58,7 +58,7 @@ class HistoryMonitor implements Monitor {
   judged = false;
   private readonly config: MaelstromConfig;
   private checkAt = 1;
-  private whyOpen: string | null = null;
+  private whyUndecided: string | null = null;
 
   constructor(config: MaelstromConfig) {
     this.config = config;
@@ -84,8 +84,8 @@ class HistoryMonitor implements Monitor {
       workload.isEventual && isEarly
         ? 'faults continued after the time limit, so nodes had no time to recover'
         : workload.check(history, config, finalUs(config));
-    this.whyOpen = typeof verdict === 'string' ? verdict : null;
-    this.judged = this.whyOpen === null;
+    this.whyUndecided = typeof verdict === 'string' ? verdict : null;
+    this.judged = this.whyUndecided === null;
     return verdict === null || typeof verdict === 'string'
       ? null
       : findingOf(verdict, history, config);
@@ -95,9 +95,9 @@ class HistoryMonitor implements Monitor {
   tallied(world: WorldView): string[] {
     const history = historyOf(world);
     const why =
-      unready(world) ??
-      unanswered(history, this.config) ??
-      this.whyOpen?.replace(/^/, 'no verdict: ');
+      whyNotReady(world) ??
+      whyNoSuccess(history, this.config) ??
+      this.whyUndecided?.replace(/^/, 'no verdict: ');
     return why === undefined ? ['conclusive'] : [`inconclusive ${why}`];
   }
 
@@ -106,7 +106,7 @@ class HistoryMonitor implements Monitor {
   }
 }
 
-function unready(world: WorldView): string | undefined {
+function whyNotReady(world: WorldView): string | undefined {
   for (const { id, index, state } of world.nodes) {
     const phase = stdioOf(world, index)?.phase ?? 'ready';
     if (phase === 'ready' || maelstromServices.includes(id)) continue;
@@ -122,7 +122,7 @@ function unready(world: WorldView): string | undefined {
 }
 
 /** A history without successes is valid whatever the nodes do. */
-function unanswered(history: ClientHistory, config: MaelstromConfig): string | undefined {
+function whyNoSuccess(history: ClientHistory, config: MaelstromConfig): string | undefined {
   const { replies, isEventual } = workloads[config.workload];
   const succeeded = history.filter(({ output }) => output && (output as Body).type !== 'error');
   const listed = config.operations?.map(({ body }) => body.type);

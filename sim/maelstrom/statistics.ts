@@ -3,7 +3,7 @@ import type { World } from '../engine/index.ts';
 import { historyOf, type ClientHistory, type History } from '../history/index.ts';
 import type { MaelstromConfig } from '../scenario/index.ts';
 import type { ClientState } from './clients.ts';
-import { asSet, setWords } from './workloads/convergent.ts';
+import { asSet, setFields } from './workloads/convergent.ts';
 import type { Body } from './workloads/workload.ts';
 
 export interface Outcomes {
@@ -35,7 +35,7 @@ export function statisticsOf(world: World, config: MaelstromConfig): Statistics 
   const replies = world.clients.reduce((n, { state }) => n + (state as ClientState).received, 0);
   const [all, clients] = [world.counters.sent, history.length + replies];
   const each = (count: number) => Math.round((100 * count) / (history.length || 1)) / 100;
-  const words = setWords[config.workload];
+  const fields = setFields[config.workload];
   return {
     operations: outcomesOf(history),
     byType: Object.fromEntries(types.map((type) => [type, ofType(type)])),
@@ -46,7 +46,7 @@ export function statisticsOf(world: World, config: MaelstromConfig): Statistics 
         outcome === 'ok' ? [(completedAt as number) - invokedAt] : [],
       ),
     ),
-    stableLatencies: quantilesOf(words ? stableLatencies(asSet(history, words)) : []),
+    stableLatencies: quantilesOf(fields ? stableLatencies(asSet(history, fields)) : []),
   };
 }
 

@@ -1,7 +1,7 @@
 /** Reads and writes the numbers, lists and sections of the WebAssembly binary format. */
 
 /** A file that cannot be used as a module. The message gives the reason and the fix. */
-export class Refusal extends Error {}
+export class InvalidModuleError extends Error {}
 
 /** Reading beyond the end throws a RangeError. */
 export class Reader {

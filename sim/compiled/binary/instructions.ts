@@ -1,5 +1,5 @@
 /** Skips one instruction, and reports whether it needs instrumentation. */
-import { Refusal, type Reader } from './encoding.ts';
+import { InvalidModuleError, type Reader } from './encoding.ts';
 
 /** The type codes of i32, i64, f32, f64 and v128 are `I32` minus 0 to 4. */
 export const I32 = 0x7f;
@@ -53,9 +53,9 @@ export function readInstruction(reader: Reader): Instruction {
     case 0xfd:
       return readVector(reader);
     case 0xfe:
-      throw new Refusal(THREADS);
+      throw new InvalidModuleError(THREADS);
     default:
-      throw new Refusal(
+      throw new InvalidModuleError(
         `it has the instruction 0x${op.toString(16)}, which is beyond WebAssembly 2.0: build it ` +
           'without exception handling and garbage-collected types',
       );
@@ -74,7 +74,7 @@ function readBulk(reader: Reader): Instruction {
 function readVector(reader: Reader): Instruction {
   const op = reader.number();
   if (op >= 0x100) {
-    throw new Refusal(
+    throw new InvalidModuleError(
       'it uses relaxed SIMD, whose results depend on the processor: build it without relaxed-simd',
     );
   }
@@ -97,8 +97,8 @@ function store(reader: Reader, type: number): Instruction {
   return { type, offset: reader.number() };
 }
 
-function changesTables(): Refusal {
-  return new Refusal(
+function changesTables(): InvalidModuleError {
+  return new InvalidModuleError(
     'it changes tables or segments while it runs, which a fork cannot undo: link it statically',
   );
 }

@@ -113,7 +113,9 @@ function rewritten(id: number, content: Uint8Array, outline: Outline): Code {
     case Section.code: {
       const bodies = new Reader(content)
         .list((reader) => reader.sized())
-        .map((body, i) => watched(body, functions[imports.length + i]?.parameters ?? 0, outline));
+        .map((body, i) =>
+          instrumentBody(body, functions[imports.length + i]?.parameters ?? 0, outline),
+        );
       return extended(Uint8Array.of(0), [...bodies, markRange, grow].map(sized));
     }
     default:
@@ -124,7 +126,7 @@ function rewritten(id: number, content: Uint8Array, outline: Outline): Code {
 /** Room for the operands of a store: two addresses, and a value of each type. */
 const scratch = [[3, I32], ...[1, 2, 3, 4].map((type) => [1, I32 - type])];
 
-function watched(body: Uint8Array, parameters: number, { functions }: Outline): Code {
+function instrumentBody(body: Uint8Array, parameters: number, { functions }: Outline): Code {
   const reader = new Reader(body);
   const locals = reader.list(() => [reader.number(), reader.byte()] as const);
   const address = locals.reduce((sum, [count]) => sum + count, parameters);

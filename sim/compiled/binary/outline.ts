@@ -1,5 +1,5 @@
 /** What a WebAssembly file declares: its sections, functions, memory and globals. */
-import { Reader, Refusal } from './encoding.ts';
+import { Reader, InvalidModuleError } from './encoding.ts';
 import { I32, readInstruction, THREADS } from './instructions.ts';
 
 export const HEADER = [0, 0x61, 0x73, 0x6d, 1, 0, 0, 0];
@@ -31,7 +31,7 @@ export interface Outline {
 const typeNames = ['i32', 'i64', 'f32', 'f64'];
 const SHARED = 2;
 
-/** Throws a `Refusal`, or a RangeError when the file is damaged. */
+/** Throws a `InvalidModuleError`, or a RangeError when the file is damaged. */
 export function outlineOf(bytes: Uint8Array): Outline {
   const sections = sectionsOf(new Reader(bytes.subarray(HEADER.length)));
   const list = <Item>(id: number, read: (reader: Reader) => Item) => {
@@ -42,10 +42,10 @@ export function outlineOf(bytes: Uint8Array): Outline {
   const imports = list(Section.imports, readImport);
   const [memoryBytes, ...others] = list(Section.memory, readMemory);
   if (memoryBytes === undefined || others.length > 0) {
-    throw new Refusal('it needs exactly one memory');
+    throw new InvalidModuleError('it needs exactly one memory');
   }
   if (sections.some(({ id }) => id === Section.start)) {
-    throw new Refusal('it has a start function: export that as _initialize');
+    throw new InvalidModuleError('it has a start function: export that as _initialize');
   }
   const own = list(Section.functions, (reader) => reader.number());
   const functions = [...imports.map(({ type }) => type), ...own].map(
@@ -91,13 +91,15 @@ function readImport(reader: Reader) {
   if (kind === 0) return { module, name, type: reader.number() };
   // Threaded modules import their memory. Threads are the more helpful error to report.
   if (kind === 2) readMemory(reader);
-  throw new Refusal(`it imports ${module}.${name}, which is not a function: link it statically`);
+  throw new InvalidModuleError(
+    `it imports ${module}.${name}, which is not a function: link it statically`,
+  );
 }
 
 function readMemory(reader: Reader): number {
   const flags = reader.byte();
-  if ((flags & SHARED) !== 0) throw new Refusal(THREADS);
-  if (flags > 1) throw new Refusal('it uses 64-bit memory: build it for wasm32');
+  if ((flags & SHARED) !== 0) throw new InvalidModuleError(THREADS);
+  if (flags > 1) throw new InvalidModuleError('it uses 64-bit memory: build it for wasm32');
   const bytes = reader.number() * 65_536;
   if (flags === 1) reader.number();
   return bytes;
@@ -106,7 +108,8 @@ function readMemory(reader: Reader): number {
 function readIsMutable(reader: Reader): boolean {
   const isNumber = typeNames[I32 - reader.byte()] !== undefined;
   const isMutable = reader.byte() === 1;
-  if (isMutable && !isNumber) throw new Refusal('it has a mutable global that is not a number');
+  if (isMutable && !isNumber)
+    throw new InvalidModuleError('it has a mutable global that is not a number');
   while (readInstruction(reader) !== 'end');
   return isMutable;
 }

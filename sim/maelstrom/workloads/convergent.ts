@@ -9,15 +9,15 @@ import type { Body, Workload } from './workload.ts';
 const read: Body = { type: 'read' };
 
 /** The type of an update, its field, and the field of a read's reply. */
-type SetWords = readonly [add: string, element: string, elements: string];
+type SetFields = readonly [add: string, element: string, elements: string];
 
-export const setWords: Readonly<Record<string, SetWords>> = {
+export const setFields: Readonly<Record<string, SetFields>> = {
   broadcast: ['broadcast', 'message', 'messages'],
   'g-set': ['add', 'element', 'value'],
 };
 
 /** In the vocabulary of the set model. */
-export function asSet(history: ClientHistory, [, element, elements]: SetWords): History {
+export function asSet(history: ClientHistory, [, element, elements]: SetFields): History {
   return translated(
     history,
     (request) => (request.type === 'read' ? read : { type: 'add', value: request[element] }),
@@ -26,8 +26,8 @@ export function asSet(history: ClientHistory, [, element, elements]: SetWords): 
 }
 
 function growingSet(name: string, title: string): Workload {
-  const words = setWords[name] as SetWords;
-  const [add, element, elements] = words;
+  const fields = setFields[name] as SetFields;
+  const [add, element, elements] = fields;
   return {
     title,
     requestShapes: shape('read').or(shape(add, { [element]: z.number().or(z.string()) })),
@@ -42,7 +42,7 @@ function growingSet(name: string, title: string): Workload {
     finalRequest: () => read,
     isEventual: true,
     check(history, config, finalUs) {
-      const operations = asSet(history, words);
+      const operations = asSet(history, fields);
       const worst = worstFinalRead(operations, finalUs);
       // The checker treats the last read as the final one.
       const upTo = operations.slice(0, worst + 1);
