@@ -34,7 +34,8 @@ export function coreEntry(name: string, bytes: ArrayBuffer): ProtocolEntry | str
     return entryOf(new Core(name, new Uint8Array(bytes)));
   } catch (error) {
     if (!(error instanceof InvalidModuleError)) throw error;
-    return `the WebAssembly module ${name} cannot be loaded: ${toLine(fromText(error.message), Infinity)}`;
+    const why = toLine(fromText(error.message), Infinity);
+    return `the WebAssembly module ${name} cannot be loaded: ${why}`;
   }
 }
 

@@ -30,6 +30,6 @@ function read(path: string): Buffer | string {
     if (code !== 'ENOENT') return message;
     return /out.cores.etcd\.wasm$/.test(path)
       ? 'it is not built yet: run `npm run cores` in a checkout of Schism'
-      : `there is no file ${path}: compile it first, or change to the folder in which the run was made`;
+      : `there is no file ${path}: compile it first, or change to the run's folder`;
   }
 }

@@ -27,7 +27,7 @@ export const statedFaults = z
   )
   .describe(
     'The fault model: the only faults that a search may inject. Either a list, ' +
-      '[kill, partition], or a mapping from kinds to their targets, { kill: [worker], partition: true }.',
+      '[kill, partition], or a mapping from kinds to targets, { kill: [worker], pause: true }.',
   );
 
 export type StatedFaults = z.output<typeof statedFaults>;

@@ -1,7 +1,7 @@
 /**
- * What a campaign costs beside a plain loop over the same batches in one process. The set-ups take
- * turns, so that a machine whose speed changes treats them alike; the first turn warms them up.
- * Processor time is that of all who take part: workers, the coordinator with its journal, Redis.
+ * The overhead of a campaign compared with a plain loop over the same batches in one process. The
+ * set-ups alternate, so that changes in machine speed affect them equally. The first round is a
+ * warm-up. CPU time includes the workers, the coordinator with its journal, and Redis.
  */
 import { mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { loadavg, tmpdir } from 'node:os';
@@ -28,9 +28,9 @@ interface Spent {
 
 /** Batches in which each worker warms up. */
 const WARM = 4;
-/** Of one set-up, about: the number of its batches follows from the speed of the machine. */
+/** The approximate length of one round per set-up. It determines the number of batches. */
 const TURN_MS = 5000;
-/** A further turn begins only if it would end within this time. */
+/** Another round starts only if it would end within this time. */
 const BUDGET_MS = 100_000;
 
 const text = 'name: clean Raft\nprotocol: raft\ncluster_config: { nodes: 3 }\n';
@@ -75,11 +75,11 @@ export async function campaignBench(): Promise<object> {
   }
 }
 
-/** Each turn is a campaign of its own, but the workers stay, as they do through a night. */
+/** Each round is a separate campaign, but the workers are reused, as in a long campaign. */
 class SetUp {
   readonly name: string;
   readonly backend: Backend;
-  /** Those of the last turn. */
+  /** The jobs of the last round. */
   jobs: Job[] = [];
   private readonly store: string;
   private readonly manifest: Manifest;
@@ -117,7 +117,7 @@ class SetUp {
   }
 }
 
-/** `cpu_in_batches` is taken within one set-up, so a changing load does not move it. */
+/** `cpu_in_batches` is measured within one set-up, so a changing load does not affect it. */
 async function compare(setUps: readonly SetUp[], loop: () => void, until: number) {
   const plain = { wallMs: 0, cpuMs: 0 };
   const warming = { ...plain };
@@ -144,7 +144,7 @@ async function compare(setUps: readonly SetUp[], loop: () => void, until: number
     runs_per_second: Math.round((1000 * runs) / wallMs),
     runs_per_cpu_second: Math.round((1000 * runs) / cpuMs),
   });
-  if (rows.some((row) => row.runs !== runs)) throw new Error('the set-ups played different runs');
+  if (rows.some((row) => row.runs !== runs)) throw new Error('the set-ups executed different runs');
   const campaigns = rows.map((row) => ({
     name: row.setUp.name,
     ...ratesOf(row),
@@ -163,7 +163,7 @@ async function timed<Result>(spent: Spent, work: () => Result): Promise<Awaited<
   return result;
 }
 
-/** Of this process and its living children, which only Linux tells: in hundredths of a second. */
+/** The CPU time of this process and its live children. Linux only, with a resolution of 10 ms. */
 function processorMs(): number {
   if (process.platform !== 'linux') return NaN;
   const children = readFileSync(`/proc/self/task/${process.pid}/children`, 'utf8').match(/\d+/g);

@@ -1,4 +1,4 @@
-/** How fast the history checkers are: others' corpora, and histories of growing size. */
+/** The speed of the history checkers on third-party corpora and on histories of growing size. */
 import { existsSync, readFileSync, readdirSync } from 'node:fs';
 import { casRegister } from '../../invariants/history/models/register.ts';
 import { models, type CheckResult, type Model } from '../../invariants/history/index.ts';
@@ -7,13 +7,13 @@ import { readHistory } from '../../sim/history/formats/index.ts';
 import type { History } from '../../sim/history/operation.ts';
 import { listAppendHistory, readWriteHistory, registerHistory } from './histories.ts';
 
-/** The CPU time of one warm pass over a corpus, the reading not counted. */
+/** The CPU time of one warm pass over a corpus, excluding file reads. */
 interface CorpusRow {
   readonly files: number;
   readonly operations: number;
   readonly cpuMs: number;
   readonly configurations: number;
-  /** Configurations of each file that needed the most. */
+  /** The file that needed the most configurations. */
   readonly most: { readonly file: string; readonly configurations: number };
   readonly verdicts: Readonly<Record<string, number>>;
 }
@@ -41,7 +41,7 @@ export function checkersBench(): object {
   return { corpora: Object.fromEntries(corpora), scale: scaleRows() };
 }
 
-/** Null where the corpora are not at hand. */
+/** Null if the corpus is not installed. */
 function corpusRow(folder: string): CorpusRow | null {
   if (!existsSync(folder)) return null;
   const names = readdirSync(folder).toSorted();
@@ -109,7 +109,7 @@ function row(
   return { name, operations: history.length, verdict, algorithm, cpuMs, configurations, rssMb };
 }
 
-/** CPU milliseconds, user and system, in the middle of several rounds. */
+/** The median CPU milliseconds (user and system) of several rounds. */
 function median<T>(work: () => T): { result: T; cpuMs: number } {
   const times: number[] = [];
   let result = work();

@@ -1,4 +1,4 @@
-/** The compiled Raft of etcd beside the native one, in the same world: events, and forks. */
+/** Event and fork rates of etcd's Raft in WebAssembly, compared with the native Raft. */
 import { existsSync } from 'node:fs';
 import { run, timed, World } from '../../sim/engine/index.ts';
 import { subject } from '../../sim/run/index.ts';

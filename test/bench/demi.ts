@@ -11,11 +11,13 @@ export interface DemiBug {
   readonly nodes: number;
   /** The weight of elections: many make a long run, few a long log. */
   readonly election: number;
-  /** Nobody leads for the first 1,000 events: with entries everywhere the error is over. */
+  /**
+   * No node leads for the first 1,000 events, because the bug vanishes once all logs have entries.
+   */
   readonly isSlow?: boolean;
-  /** Seeds from which on there are runs. */
+  /** The seeds at which the search for violating runs starts. */
   readonly starts: readonly number[];
-  /** A short run that somebody thought of. */
+  /** A short scripted run that shows the bug. */
   readonly told?: readonly string[];
   readonly demi: Readonly<Record<'found' | 'shrunk' | 'optimal' | 'replays' | 'seconds', number>>;
 }
@@ -96,7 +98,7 @@ export const demiBugs: readonly DemiBug[] = [
   },
 ];
 
-/** The script of a mutant that has one in words. */
+/** The textual steps of a mutant's script, if it has one. */
 function scriptOf(id: string): readonly string[] {
   const steps = raftMutants.find((mutant) => mutant.id === id)?.script?.steps ?? [];
   return steps.filter((step) => typeof step === 'string');

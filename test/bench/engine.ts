@@ -23,7 +23,7 @@ function cpuSeconds(work: () => void): number {
   return (user + system) / 1e6;
 }
 
-/** Events per CPU second in the best of some rounds: the others were disturbed by the machine. */
+/** Events per CPU second in the best of several rounds, which has the least noise. */
 function best(events: number, work: () => void): number {
   work();
   let seconds = Infinity;
@@ -31,7 +31,7 @@ function best(events: number, work: () => void): number {
   return Math.round(events / seconds);
 }
 
-/** The same queue and event records with nothing to do: an event only makes the next one. */
+/** The baseline: the same queue and event records, but each event only schedules the next. */
 function bareLoop(events: number): void {
   const schedule = new PendingEvents();
   let now = 0;
@@ -74,7 +74,7 @@ function mixOf(world: World): Record<string, number> {
   );
 }
 
-/** A cluster that has found its leader and goes on where the round before left off. */
+/** Measures a cluster that already has a leader. Each round continues the previous one. */
 function raftRate(events: number, invariants: readonly Invariant[]): [number, World] {
   const world = cluster(invariants);
   return [best(events, () => continueFor(world, events)), world];
@@ -106,7 +106,7 @@ function recordedRate(events: number): number {
   });
 }
 
-/** The live heap after each of ten slices of a long run, in MiB: a slope would be a leak. */
+/** The live heap after each of ten slices of a long run, in MiB. Growth would indicate a leak. */
 function memory(events: number): readonly number[] {
   setFlagsFromString('--expose-gc');
   const collectGarbage = runInNewContext('gc') as () => void;
@@ -118,9 +118,7 @@ function memory(events: number): readonly number[] {
   });
 }
 
-/**
- * The specification's largest cluster, for eight virtual seconds: it elects, commits and follows.
- */
+/** The largest supported cluster, for eight virtual seconds: it elects a leader and commits. */
 function thousandNodes(): object {
   const latencyUs = 10_000;
   let world: World | null = null;
@@ -188,7 +186,7 @@ export function engineBench(events = 1_000_000): Record<string, unknown> {
   };
 }
 
-/** Shares of a profile of each workload alone; README.md has them whole. */
+/** The top entries of each workload's profile. README.md has the full profiles. */
 const limits = {
   raft: 'flat profile, no function above 6 %: handlers 44 %, invariants 21 %, sending 12 %',
   paxos: 'flat profile: handlers 45 %, invariants 24 %, sending 7 %, garbage 6 %',

@@ -1,4 +1,4 @@
-/** How fast exhaustive search is, and that a Raft bound can be explored to its end. */
+/** Measures exhaustive search, and shows that a bounded Raft can be explored completely. */
 import { twoPhaseCommit } from '../models/two-phase-commit.ts';
 import { boundedRaft, type RaftBounds } from '../helpers/exhaustive-raft.ts';
 import { exhaustive } from '../models/explore.ts';
@@ -24,7 +24,7 @@ function explore<State, Action extends number | string>(model: Model<State, Acti
   return { statesPerCpuSecond, ...counts, cpuSeconds, reason: found.reason };
 }
 
-/** Claims of inertness count only when they hold in everything that was explored. */
+/** The result counts only if every message declared inert really was inert. */
 function exploreRaft(bounds: RaftBounds): Figures {
   const model = boundedRaft(bounds);
   const figures = explore(model);

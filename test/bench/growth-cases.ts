@@ -7,14 +7,14 @@ import { BUILT, costOf } from './process.ts';
 
 export interface Case {
   readonly what: string;
-  /** One that costs next to nothing, and the one that is compared with ten times as much. */
+  /** A size whose cost is negligible, and the size that is compared with ten times itself. */
   readonly sizes: readonly [least: number, usual: number];
   /** Writes the input and returns the arguments. */
   readonly command: (size: number) => readonly string[];
   readonly code?: number;
   /** Why the time is known to grow faster than it should. */
   readonly limit?: string;
-  /** From the output, where the work is not the size. */
+  /** Reads the amount of work from the output, if it differs from the size. */
   readonly workOf?: (out: string) => number;
 }
 
@@ -24,7 +24,7 @@ type Write = (name: string, values: readonly object[]) => string;
 const CLIENTS = 5;
 
 const EVERY_REPLICA =
-  'a version vector has a place for every node that has written, and is joined whole';
+  'a version vector has an entry for every node that has written, and is merged whole';
 
 /** Of the scenario in `traces`. */
 const EVENTS_PER_MS = 1.13;
@@ -112,7 +112,7 @@ function runsOf(protocol: string, name: string, write: Write): Case[] {
   }));
 }
 
-/** All are opened at once, and each sends a word and hears it back. */
+/** Opens all connections at once. Each sends one word and receives the echo. */
 function connections(folder: string, write: Write): Case {
   const sources = {
     server: 'net.createServer((socket) => socket.pipe(socket)).listen(80);',
@@ -130,7 +130,7 @@ function connections(folder: string, write: Write): Case {
   return { what: 'run programs, connections', sizes: [1, 2000], command };
 }
 
-/** A program that syncs after each of so many writes. */
+/** Programs that sync after every write. The size is the number of writes. */
 function diskUse(folder: string, write: Write): Case[] {
   const loops = {
     'synced files': "await fs.promises.writeFile(`/data/${n}`, 'x', { flush: true });",
@@ -153,7 +153,7 @@ function diskUse(folder: string, write: Write): Case[] {
   }));
 }
 
-/** Of a run that goes wrong at its very end. */
+/** Traces of a run whose violation is at its very end. */
 function traces(folder: string, write: Write): Case[] {
   const pathOf = (events: number) => join(folder, `${events}.msgpack`);
   const record = (events: number) => {

@@ -10,10 +10,10 @@ import { casesIn, type Case } from './growth-cases.ts';
 import { BUILT, costOf } from './process.ts';
 import type { Row } from './table.ts';
 
-/** That of n log n from 10,000 to 100,000. */
+/** The exponent of n log n between 10,000 and 100,000. */
 const BOUND = 1.1;
 
-/** Less than this above a command's start is noise, and counts as this much. */
+/** A cost below this, after subtracting the start-up cost, is noise and is rounded up to it. */
 const NOISE = { cpuMs: 200, peakMb: 30 };
 
 export function growthBench(): object {

@@ -3,7 +3,9 @@ import type { History, Operation } from '../../sim/history/operation.ts';
 import type { MicroOperation } from '../../sim/history/vocabulary.ts';
 import { randomFrom } from '../history/random.ts';
 
-/** Runs clients against one object; every operation takes effect at one moment while open. */
+/**
+ * Runs clients against one object. Each operation takes effect at one instant while it is pending.
+ */
 function run(
   seed: number,
   clients: number,
@@ -88,7 +90,7 @@ export function registerHistory(
   return run(seed, clients, operations, next, apply, crashes);
 }
 
-/** Changes the answer of the last read, so that the history is invalid (or all but surely so). */
+/** Changes the result of the last read, which almost certainly makes the history invalid. */
 export function spoil(history: History): History {
   const index = history.findLastIndex(({ input }) => (input as { type: string }).type === 'read');
   const output = history.find(({ input }) => (input as { type: string }).type === 'write');

@@ -1,4 +1,4 @@
-/** How soon the default search finds each mutant, beside a plain random walk. */
+/** How soon the default search finds each mutant, compared with a plain random walk. */
 import { only, randomWalk } from '../../sim/search/index.ts';
 import { BUDGET_MS, errors, subjectWith, timeToFind } from '../helpers/mutant-trial.ts';
 import type { Row } from './table.ts';

@@ -1,4 +1,4 @@
-/** What a whole process of Node costs. */
+/** Measures the time and memory of a whole Node process. */
 import { spawnSync } from 'node:child_process';
 import { join } from 'node:path';
 
@@ -18,7 +18,7 @@ export function costOf(args: readonly string[], codes: readonly number[] = [0]):
   const { status, output } = spawnSync(process.execPath, ['--require', meter, ...args], {
     stdio: ['ignore', 'pipe', 'pipe', 'pipe'],
     maxBuffer: Infinity,
-    // Reading certificates at each start would triple its cost, and flatter every ratio.
+    // Reading certificates would triple the start-up cost and make every ratio look better.
     env: { ...process.env, NODE_EXTRA_CA_CERTS: undefined },
   });
   const wallMs = performance.now() - since;

@@ -1,6 +1,6 @@
 /**
- * What it costs to simulate people's own programs: a small one beside the same written for the
- * engine and beside itself in Node, and redlock over three Redis.
+ * The cost of simulating programs: a small program compared with the same logic as a protocol and
+ * in real Node, and redlock over three Redis servers.
  */
 import { execFileSync } from 'node:child_process';
 import { mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
@@ -17,7 +17,7 @@ const ROUNDS = 3;
 const LOCK_RUNS = 100;
 const PLAIN_MS = 2000;
 
-/** Every 10 ms it says a word to the next of its peers. */
+/** Sends a message to its next peer every 10 ms. */
 const small = `
 import { createSocket } from 'node:dgram';
 const { PEERS = '', EVERY = '10' } = process.env;
@@ -51,9 +51,7 @@ async function open(text: string, file: string): Promise<Subject> {
   return opened.open;
 }
 
-/**
- * The best of some rounds, each with a seed of its own: what is known from before costs nothing.
- */
+/** The best of several rounds. Each has its own seed, because a repeated run would be cached. */
 function best(events: number, makeWorld: (round: number) => World): Cost {
   let seconds = Infinity;
   for (let round = 0; round < ROUNDS; round++) {
@@ -75,7 +73,7 @@ async function smallInSimulation(folder: string): Promise<(round: number) => Wor
   return (round) => new World(scenario.prepare(`bench ${round}`).world, timed);
 }
 
-/** The same for the engine, in the same network. */
+/** The same logic as a protocol, in the same network. */
 function smallForEngine(model: World): World {
   interface State {
     heard: number;
@@ -107,7 +105,7 @@ function smallForEngine(model: World): World {
 type Timer = (name: string, from: number, to: number) => void;
 type Send = (to: string, message: { readonly type: string }) => void;
 
-/** Itself in Node, talking to itself: every beat is a timer and a message, as above. */
+/** The program in real Node, sending to itself. Each beat is a timer and a message, as above. */
 function smallInNode(folder: string): Cost {
   const tail = `
     const start = process.cpuUsage();
@@ -123,7 +121,9 @@ function smallInNode(folder: string): Cost {
   return costOf(...(JSON.parse(said) as [number, number]));
 }
 
-/** Redlock over three Redis, without its scripted faults; packages are evaluated before. */
+/**
+ * Redlock over three Redis servers, without its scripted faults. Packages are loaded beforehand.
+ */
 async function lockBench(): Promise<object> {
   const file = 'scenarios/programs/lock.yaml';
   const text = readFileSync(file, 'utf8').replace(/^(faults|expect):.*\n( .*\n)*/gm, '');
@@ -139,7 +139,7 @@ async function lockBench(): Promise<object> {
     const aMinute = Math.round((60 * LOCK_RUNS) / seconds);
     return { runs: LOCK_RUNS, runs_per_cpu_minute: aMinute, ...costOf(events, seconds) };
   });
-  // Most of the first round is the compiler's.
+  // The first round mostly measures the JIT compiler.
   return { first, warm: later.toSorted((a, b) => a.cpu_seconds - b.cpu_seconds)[0] };
 }
 

@@ -2,7 +2,7 @@
 import { run, type World } from '../../sim/engine/index.ts';
 import { entryWorld } from '../helpers/worlds/entry.ts';
 
-/** Messages between nodes for one command, a leader being there and nothing lost. */
+/** Messages between nodes for one command, with a stable leader and no loss. */
 const textbook: Readonly<Record<string, (n: number) => number>> = {
   /** AppendEntries and its reply; the commit index travels with the next ones. */
   raft: (n) => 2 * (n - 1),
@@ -13,7 +13,7 @@ const textbook: Readonly<Record<string, (n: number) => number>> = {
 };
 
 const SIZES = [4, 7, 31, 100];
-/** Events of one measurement; of large clusters more, or they would not get far. */
+/** Events per measurement. Large clusters get more, or they would make little progress. */
 const EVENTS = 100_000;
 const EVENTS_PER_NODE = 3000;
 /** One replica more than 3 × 100. */
@@ -25,7 +25,7 @@ interface Row {
   readonly events: number;
   readonly events_per_cpu_second: number;
   readonly decided: number;
-  /** Heartbeats and checkpoints included; batches make it fewer. */
+  /** Includes heartbeats and checkpoints. Batching lowers it. */
   readonly messages_per_command: number | null;
   readonly textbook: number;
   readonly violation: string | null;

@@ -119,7 +119,7 @@ function play(seed: string, mode: string, fault: string) {
   };
 }
 
-/** Those that are in the log of nobody: every value is written once. */
+/** Counts acknowledged writes that are in no node's log. Every value is written only once. */
 function lostWrites(world: World, done: ClientHistory): number {
   const stored = new Set<unknown>();
   for (const { state } of world.nodes) {

@@ -1,4 +1,4 @@
-/** What placing keys costs: 1000 nodes, a million lookups; balance and movement beside it. */
+/** The cost of key placement with 1000 nodes and a million lookups, plus balance and movement. */
 import { ConsistentHashRing } from '../../protocols/partitioning/ring.ts';
 
 const NODES = 1000;

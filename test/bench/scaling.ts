@@ -1,4 +1,4 @@
-/** What a second thread adds: to a search that has warmed up, and to whole commands. */
+/** The speed-up from a second thread, for a warm search and for whole commands. */
 import { execFile, execSync } from 'node:child_process';
 import { readFileSync } from 'node:fs';
 import { availableParallelism } from 'node:os';
@@ -24,7 +24,7 @@ const commands = {
   shrink: `shrink ${LONG_TRACE}`,
 };
 
-/** @public Every part is the same runs, so that one thread and two are given equal work. */
+/** @public Every part has the same runs, so that one thread and two get equal work. */
 export const task: Task<null, number> = {
   module: 'test/bench/scaling.ts',
   open() {

@@ -1,4 +1,4 @@
-/** How fast the search is: each strategy beside the bare loop, and whole arms. */
+/** The speed of the search: each strategy compared with the bare loop, and complete arms. */
 import { run, timed, type Strategy } from '../../sim/engine/index.ts';
 import { searchOf } from '../../sim/pipeline/index.ts';
 import {
@@ -39,7 +39,7 @@ function cpuSeconds(work: () => void): number {
   return (user + system) / 1e6;
 }
 
-/** Writes down what a strategy chose. */
+/** Records a strategy's choices. */
 class Taping implements Strategy {
   readonly name = 'taping';
   readonly order = 'untimed';
@@ -63,8 +63,8 @@ class Taping implements Strategy {
 }
 
 /**
- * A strategy's share of the time, in thousandths of the bare loop's: the same runs once more, with
- * the same choices read from a tape. The two take turns, and the best round of each counts.
+ * A strategy's overhead in thousandths of the bare loop's time. The baseline repeats the same runs
+ * with the recorded choices. The two alternate, and the best round of each counts.
  */
 export function overhead(create: Create): Record<string, number> {
   const { makeWorld, scope, seed } = raftSearch();
@@ -129,7 +129,9 @@ function defaultRate(protocol: string): number {
   return Math.round(events / seconds);
 }
 
-/** What each strategy costs, and what whole arms do. How soon they find is `schism mutants`. */
+/**
+ * Measures the cost of each strategy and arm. `schism mutants` measures how soon they find bugs.
+ */
 export function searchBench(): Record<string, unknown> {
   const entries = Object.entries(strategies);
   const protocols = ['raft', 'multi-paxos', 'pbft', 'two-phase-commit'];

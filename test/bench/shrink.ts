@@ -1,6 +1,6 @@
 /**
- * How short violating runs become: short random runs of Raft's mutants beside the reference
- * figures, and runs of more than 1,000 events on four servers beside those of DEMi (Scott et al.,
+ * The length of shrunk runs: short random runs of Raft's mutants compared with the reference
+ * figures, and runs of more than 1,000 events on four servers compared with DEMi (Scott et al.,
  * NSDI 2016).
  */
 import { raftInvariants } from '../../protocols/raft/invariants/index.ts';
@@ -25,11 +25,13 @@ interface Row {
   readonly runs: number;
   readonly found: number;
   readonly shrunk: number;
-  /** Of all that this bench has seen of the mutant. */
+  /** The shortest run of the mutant that this bench has seen. */
   readonly shortest: number;
-  /** Median over the runs: shrunk, to the shortest that violates the same by the same witness. */
+  /**
+   * The median ratio of the shrunk length to the shortest run with the same violation and witness.
+   */
   readonly ratio: number;
-  /** The shortest of the runs, to the shortest of all. */
+  /** The ratio of the shortest of these runs to the shortest of all. */
   readonly polished: number;
   readonly replays: number;
   readonly milliseconds: number;
@@ -82,7 +84,7 @@ export function shrinkBench(shortRuns = SHORT_RUNS, longRuns = LONG_RUNS): objec
     const long = starts.slice(0, longRuns).flatMap((from) => {
       return requests(mutant, nodes, 1, { ...hunt, from });
     });
-    // Short runs of the same cluster tell how short it can become.
+    // Short runs of the same cluster show how short the result could be.
     const rivals = rivalsOf(mutant, nodes, 3 * shortRuns, told);
     const row = measure(mutant, nodes, long, rivals);
     return { bug, ...row, demi: { ...theirs, ratio: round(theirs.shrunk / theirs.optimal) } };
@@ -99,7 +101,7 @@ export function shrinkBench(shortRuns = SHORT_RUNS, longRuns = LONG_RUNS): objec
   };
 }
 
-/** What a run violates, and how: a run is shrunk to the shortest of its own kind. */
+/** A run's length and its kind of violation. Only runs of the same kind are compared. */
 interface Length {
   readonly kind: string;
   readonly length: number;
@@ -142,7 +144,7 @@ function lengths(of: readonly Length[]): number[] {
   return of.map(({ length }) => length);
 }
 
-/** Other ways to the same: short runs, and a script that somebody thought of. */
+/** Other runs to compare with: shrunk short runs, and the scripted run. */
 function rivalsOf(mutant: string, nodes: number, count: number, told: readonly string[]): Length[] {
   const short = requests(mutant, nodes, count, { maxEvents: SHORT });
   const found = short.flatMap((request) => shrink(request) ?? []).map(lengthOf);
@@ -167,7 +169,7 @@ function requests(id: string, nodes: number, count: number, hunt: Hunt): ShrinkR
     options: scriptOptions(mutant?.script?.options),
     diskSyncUs: 0,
     careful: false,
-    // In this order of events time means nothing.
+    // Liveness cannot be checked in an untimed run.
     invariants: raftInvariants.filter((invariant) => invariant.id !== 'raft/liveness'),
     network: needs.includes('duplicate')
       ? { duplicatePpm: hunt.maxEvents === SHORT ? 300_000 : 100_000 }

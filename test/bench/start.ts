@@ -1,4 +1,4 @@
-/** What a start costs, as a multiple of the processor time of a Node that does nothing. */
+/** The start-up cost, as a multiple of the CPU time of an empty Node process. */
 import { execSync } from 'node:child_process';
 import { BUILT, costOf } from './process.ts';
 

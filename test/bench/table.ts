@@ -1,4 +1,4 @@
-/** The table that `npm run bench` ends with: each figure beside its goal and its baseline. */
+/** The final table of `npm run bench`: each figure with its goal and its baseline. */
 
 /** A bench adds rows to the table by returning them in its field `goals`. */
 export interface Row {

@@ -1,4 +1,4 @@
-/** The page of long traces in a real Chromium, against the budgets of the issue. */
+/** Measures the viewer on long traces in a real Chromium. */
 import { spawn } from 'node:child_process';
 import {
   mkdtempSync,
@@ -21,7 +21,7 @@ import { embedded, pageOf } from '../../sim/viewer/html.ts';
 import { readFileSync } from 'node:fs';
 import { chromiumPath, launch, missing } from '../viewer/browser.ts';
 
-/** Five servers that lead, replicate and lose messages, for so many events. */
+/** Five Raft servers with message loss, for `events` events. */
 const scenario = (events: number) => `name: a long run of Raft for the bench of the viewer
 protocol: raft
 cluster_config: { nodes: 5 }
@@ -36,7 +36,7 @@ workload:
 invariants: [raft/election-safety]
 `;
 
-/** Writes the trace of a run of so many events. */
+/** Writes the trace of a run with `events` events. */
 async function record(path: string, events: number): Promise<void> {
   const text = scenario(events);
   const opened = await openScenario(text, 'bench.yaml', catalogue);
@@ -54,9 +54,8 @@ interface Paces {
 }
 
 /**
- * Milliseconds from one key to the frame that shows its effect, and between frames of a scroll;
- * and the processor time of the page's main thread for one of them, which other work beside it
- * does not change much.
+ * Measures the milliseconds from a key press to the next frame, and between frames while scrolling.
+ * Also returns the main thread's CPU time, which is less sensitive to machine load.
  */
 async function paces(page: Page): Promise<Paces & { readonly cpuMs: number }> {
   await page.focus('[role=grid]');

@@ -1,4 +1,4 @@
-/** A compiled core under the commands and in a property, with no compiler at hand. */
+/** A WebAssembly module in the commands and in a property. No compiler is needed. */
 import { copyFileSync, mkdirSync, readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import * as fc from 'fast-check';
@@ -23,7 +23,7 @@ test('a search finds the lost write, and what it writes replays, shrinks and exp
   expect(exported.out).toMatch(/new GeneratedScenario\(scenario, '[^']*'\);/);
 });
 
-test('a property fails for the core with the error, and holds for the mended one', () => {
+test('a property fails for the buggy module, and holds for the fixed one', () => {
   const fails = (mended: boolean) => {
     const runs = schedules(subject({ ...backup, workload, options: { mended } }));
     const safe = fc.property(runs, (run) => run.holds());
@@ -32,7 +32,7 @@ test('a property fails for the core with the error, and holds for the mended one
   expect([fails(false), fails(true)]).toEqual([true, false]);
 });
 
-test('exhaustive search finds two values of one version, and none when it is mended', async () => {
+test('exhaustive search finds two values of one version, and none after the fix', async () => {
   const explore = (mended: boolean) => {
     const input = { ...backup, cluster_config: { nodes: 2 }, options: { mended } };
     const bounds = ['--bounds', 'requests=2,crashes=1,repeat=0'];
@@ -45,7 +45,7 @@ test('exhaustive search finds two values of one version, and none when it is men
   expect((await explore(true)).out).toMatch(/no violation[^]*completely/);
 });
 
-test('links that a core declares fifo keep order unless the scenario frees them', async () => {
+test('links that a module declares fifo keep order unless the scenario overrides it', async () => {
   const search = (more: object) => {
     const writes = { clients: 2, operations: { kind: 'register', reads: 0 } } as const;
     const file = scenarioFile(folder, { ...probe, workload: writes, ...more });
@@ -72,18 +72,18 @@ test('an endless loop is a violation whose trace replays', async () => {
   expect((await cli(['replay', join(folder, 'core-1.msgpack')])).out).toContain('✓ the same run');
 });
 
-test('a describe that acts is a mistake of the core, not a violation', async () => {
+test('a describe with effects is reported as a user error, not as a violation', async () => {
   const file = scenarioFile(folder, { ...probe, schedule: ['request n1 poison'] });
   const err = expect.stringContaining('schism_describe failed: only handlers may act on the node');
   expect(await cli([file, ...out])).toMatchObject({ code: 2, err });
 });
 
-test('a search without clients asks a core for writes, also before anybody leads', () => {
+test('a search without clients sends a module writes, even before any node leads', () => {
   const runs = fc.sample(schedules(subject(probe)), { seed: 1, numRuns: 10 });
   expect(runs.join()).toContain('put');
 });
 
-test('a handler whose name is misspelt is no silent pass', async () => {
+test('a misspelt handler does not pass silently', async () => {
   const protocol = join(folder, 'misspelt.wasm');
   const bytes = readFileSync(backup.protocol, 'latin1');
   writeFileSync(protocol, bytes.replaceAll('schism_timeout', 'shcism_timeout'), 'latin1');

@@ -1,4 +1,4 @@
-/** Files that cannot be cores are refused with their reason. */
+/** Files that are not valid modules are rejected with the reason. */
 import { readdirSync, readFileSync, writeFileSync } from 'node:fs';
 import { dirname, join } from 'node:path';
 import * as fc from 'fast-check';

@@ -1,4 +1,4 @@
-/* A core that does what a request names, right or wrong: {"type": "spin"}. */
+/* A module that does what a request names, right or wrong: {"type": "spin"}. */
 #include "schism.h"
 
 SCHISM_CORE({"messages": ["Number", "Poison"], "options": {"fails": false}, "fifo": true})
@@ -95,7 +95,7 @@ void schism_request(uint32_t client, uint32_t sequence, uint32_t size) {
     if (is("file")) fd_sync(3);
     if (is("poison")) schism_send(2, 1, json, 4);
     if (!is("put")) return;
-    /* Rising numbers, also from life to life: there is one record for each. */
+    /* Rising numbers, also across restarts: there is one record for each. */
     for (int i = 0; i < 3; i++) {
         sent++;
         schism_write(json, 0, 0);

@@ -1,4 +1,4 @@
-/** Cores while they run: traps, forks, disks. */
+/** Running WebAssembly modules: traps, forks and disks. */
 import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
 import type { CoreState } from '../../sim/compiled/process.ts';
@@ -51,7 +51,7 @@ test('a trap at the start is a violation before the first event', () => {
   expect(violation).toMatchObject({ invariant: 'core/does-not-trap', event: -1 });
 });
 
-test('where traps are not asked about, the node goes down at its next event', () => {
+test('if traps are not checked, the node goes down at its next event', () => {
   const world = ask(ask(probeWorld({ invariants: ['core/agreement'] }), 'abort'), 'put');
   expect([world.violation, world.nodes[0]?.status]).toEqual([null, 'down']);
 });
@@ -68,7 +68,7 @@ test('two nodes that claim one epoch are a violation', () => {
   expect(world.violation?.message).toBe('n1 and n2 both lead epoch 7');
 });
 
-test('forks that take turns in one instance each have the memory of a run without forks', () => {
+test('forks that share one instance each have the memory of a run without forks', () => {
   const { config } = probeWorld();
   const memoryOf = (world: World) => {
     const { epoch, process } = stateOf(ask(world, 'sum'));
@@ -138,7 +138,7 @@ test('on an ordered link a message that is overtaken is lost', () => {
   expect([failure?.step, world.violation]).toEqual([4, null]);
 });
 
-test('schism_field finds a field whatever stands before and in it', () => {
+test('schism_field finds a field regardless of its content and of earlier fields', () => {
   const world = probeWorld();
   const printed = listen(world);
   const text = fc.string({ unit: fc.constantFrom('"', '\\', ',', '}', '[', 'é'), maxLength: 6 });

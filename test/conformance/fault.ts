@@ -24,7 +24,7 @@ export function faultConformance(name: string, fault: Fault): void {
     return run;
   };
 
-  test(`${name}: twice is no error, and a heal ends it`, () => {
+  test(`${name}: injecting it twice is allowed, and a heal ends it`, () => {
     const run = begin();
     inject(run, fault);
     inject(run, fault);
@@ -36,7 +36,7 @@ export function faultConformance(name: string, fault: Fault): void {
     expect(run.world.nodes.every(({ status }) => status === 'up')).toBe(true);
   });
 
-  test(`${name}: what it did, done again in a fresh world, is done the same way`, () => {
+  test(`${name}: its recorded action has the same effect in a fresh world`, () => {
     const first = begin();
     inject(first, fault);
     const second = begin();
@@ -45,7 +45,7 @@ export function faultConformance(name: string, fault: Fault): void {
     expect(second.notes.faults[0]).toEqual(plain(second.notes.faults[0]));
   });
 
-  test(`${name}: it can end by itself, with nobody left harmed`, () => {
+  test(`${name}: it can end by itself, and leaves no node affected`, () => {
     const run = begin();
     const action = { ...fault, forUs: 100_000 };
     run.world.perform(run.world.scheduleFault(run.world.now, action));
@@ -56,7 +56,7 @@ export function faultConformance(name: string, fault: Fault): void {
     expect(openLinks(run)).toHaveLength(20);
   });
 
-  test(`${name}: a fork goes its own way and leaves its parent alone`, () => {
+  test(`${name}: a fork does not affect its parent`, () => {
     const alone = begin();
     inject(alone, fault);
     runUntil(alone.world, 900);
@@ -86,7 +86,7 @@ export function faultConformance(name: string, fault: Fault): void {
   });
 }
 
-/** Whether nothing is wrong any more, disks and clocks included. */
+/** Whether no fault is active any more, including those of disks and clocks. */
 function isWhole({ world }: EchoRun): boolean {
   const disks = world.nodes.every(({ disk: { faults } }) =>
     Object.values(faults).every((value) => value === false || value === 0),

@@ -1,4 +1,4 @@
-/** Every kind of fault behaves as a fault: it heals, it forks, it repeats. */
+/** Every kind of fault can be healed, forked and reproduced. */
 import { expect, test } from 'vitest';
 import { rowOf, writeFault, type Fault, type FaultKind } from '../../sim/faults/index.ts';
 import { faultKinds } from '../../sim/faults/kinds/table.ts';

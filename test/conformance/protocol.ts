@@ -18,12 +18,12 @@ import { finish, hashPlain, mixNumber, mixString } from '../../sim/engine/hash.t
 import { formatProblems, loadScenario, prepare } from '../../sim/scenario/index.ts';
 import type { Catalogue, Prepared, ProtocolEntry } from '../../sim/scenario/index.ts';
 
-/** A node that no cluster has: what it says may be old, or for somebody else. */
+/** A node outside the cluster. Its messages may be stale, or meant for another node. */
 const STRANGER = 'n99';
-/** In one message of so many the stranger repeats what it has overheard. */
+/** The stranger repeats one in this many messages. */
 const OVERHEARD = 5;
 
-/** Four nodes, two clients; crashes, pauses, and messages that are late, lost, doubled or old. */
+/** Four nodes and two clients, with crashes, pauses, and late, lost, duplicated or old messages. */
 function hostile({ name }: ProtocolEntry): string {
   return `
 name: conformance of ${name}
@@ -53,7 +53,7 @@ export function protocolConformance(
   };
 
   describe(entry.name, () => {
-    test('is deterministic: the same seed is the same run, another seed is another', () => {
+    test('is deterministic: the same seed gives the same run, and another seed another', () => {
       const [one, again, other] = ['1', '1', '2'].map((seed) => receipt(unjudged(seed)));
       expect(again).toBe(one);
       expect(other).not.toBe(one);
@@ -81,7 +81,7 @@ export function protocolConformance(
       if (!isSilent) expect(overheard.count).toBeGreaterThan(5);
     });
 
-    test('starts again, at any moment, from what the disk has, and never changes that', () => {
+    test('restarts from its disk at any moment, and never mutates the disk contents', () => {
       const { world: config } = unjudged('restarts');
       const world = new World({ ...config, director: null }, timed);
       for (let ms = 100; ms <= 2000; ms += 95) {
@@ -99,7 +99,7 @@ export function protocolConformance(
       }
     });
 
-    test('has no type of message that never occurs', () => {
+    test('sends every message type that it defines', () => {
       const seen = new Set<string>();
       const note = ({ world: config, prefix, continues, limits }: Prepared) => {
         const world: World = new World({ ...config, invariants: [] }, timed, {
@@ -143,7 +143,9 @@ function notPlain(value: unknown, mayFork: boolean, path = ''): string[] {
   });
 }
 
-/** The same cluster; now and then a stranger repeats a message that somebody has just received. */
+/**
+ * The same cluster, but a stranger occasionally repeats a message that a node has just received.
+ */
 function withStranger(config: WorldConfig, overheard: { count: number }): WorldConfig {
   const { protocol } = config;
   let messages = 0;
@@ -161,7 +163,7 @@ function withStranger(config: WorldConfig, overheard: { count: number }): WorldC
   return { ...config, protocol: { ...protocol, onMessage } };
 }
 
-/** Answers to the stranger go nowhere. */
+/** Drops the replies to the stranger. */
 function deafTo(effects: Effects<AnyMessage, string>): Effects<AnyMessage, string> {
   const deaf = Object.create(effects) as Effects<AnyMessage, string>;
   const send = (to: string, message: AnyMessage) => {

@@ -1,4 +1,4 @@
-/** Every protocol of the registry behaves as a protocol. */
+/** Every protocol of the registry passes the conformance tests. */
 import { fileURLToPath } from 'node:url';
 import { scenarioFiles } from '../../sim/registry/index.ts';
 import { catalogue } from '../../sim/registry/catalogue.ts';
@@ -7,12 +7,12 @@ import { protocolConformance } from './protocol.ts';
 const root = fileURLToPath(new URL('../..', import.meta.url));
 const shipped = scenarioFiles(`${root}scenarios`).map(({ text }) => text);
 
-/** Options under which the rarer messages occur, beside the scenarios that come with Schism. */
+/** Options that trigger the rarer messages, in addition to the shipped scenarios. */
 const rarer: Readonly<Record<string, string>> = {
   'multi-paxos': '{ reads: lease, snapshot_threshold: 5 }',
 };
 
-/** A cluster that is troubled for a while, with these options. */
+/** A cluster with these options and a period of faults. */
 const troubled = (protocol: string, options: string) => `
 name: rarer messages of ${protocol}
 protocol: ${protocol}
@@ -23,7 +23,7 @@ random_faults: { kinds: [partitions, crashes, pauses, messages], every: 1s, unti
 duration: 20s
 `;
 
-/** Protocols made from one table of handlers: a message of one may be for the other only. */
+/** Protocols that share their handlers, so a message type may occur in only one of them. */
 const families: readonly (readonly string[])[] = [['two-phase-commit', 'three-phase-commit']];
 
 for (const entry of catalogue.protocols.values()) {

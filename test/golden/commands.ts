@@ -88,7 +88,7 @@ export class Session {
 
   /** The world, created on first use. Until then its disks can still be filled. */
   get world(): World {
-    if (this.planned === null) throw new Error('say first what cluster: `cluster nodes=3`');
+    if (this.planned === null) throw new Error('start with a cluster: `cluster nodes=3`');
     this.made ??= createWorld(this.planned, this.initial, this.settings, this.narrator);
     return this.made;
   }

@@ -7,13 +7,13 @@ export interface Dialect<State extends object = object, Memory = unknown> {
   protocol(rules?: object): AnyProtocol;
   /** The default options of a cluster. */
   options(nodes: readonly string[]): object;
-  /** Words of the line `cluster …` that set options: `prevote`. */
+  /** The words of the `cluster …` line that set options: `prevote`. */
   readonly flags: Readonly<Record<string, object>>;
   /** Words with a number, and the options that they set: `batch_ms=5`. */
   readonly numbers: Readonly<Record<string, string>>;
   /** Words with names, and how they become options: `members=n1,n2`. */
   readonly names: Readonly<Record<string, (names: readonly string[]) => object>>;
-  /** Commands beside the key-value store's, with named fields: `transfer-leadership to=n2`. */
+  /** Commands other than the key-value store's, with named fields: `transfer-leadership to=n2`. */
   readonly commands: readonly string[];
   /** The timer that `timeout n1` fires, and whose restarts are printed. */
   readonly timeout: string;

@@ -35,7 +35,7 @@ export class Narrator implements Observer {
 
   afterEvent(): void {}
 
-  /** Lets an event happen, and returns its label and, indented, what it did. */
+  /** Performs an event, and returns its label followed by its effects, indented. */
   tell(world: World, event: PendingEvent): string[] {
     const subject = subjectOf(world, event);
     const before = this.remember(world, subject);

@@ -24,7 +24,7 @@ export function showLogs(world: World, dialect: Dialect): string[] {
 /** The entries of one log. */
 export function showLog(world: World, dialect: Dialect, name: string): string[] {
   const state = stateOf(world, world.nodeIds.indexOf(name));
-  if (state === null) throw new Error(`${name} is no node that is up`);
+  if (state === null) throw new Error(`${name} is not a running node`);
   return dialect.logEntries(state);
 }
 

@@ -1,8 +1,8 @@
-/** Holds the story of a run of Raft against what a witness saw who does not know how it is told. */
+/** Checks the story of a Raft run against an independent observer of the same run. */
 import type { StoryData } from '../../sim/story/story-data.ts';
 import type { Commit, Links, Witness } from './witness.ts';
 
-/** Every sentence that is not true; each with what is. */
+/** Returns each false sentence, together with the truth. */
 export function falseClaims({ moments, ending }: StoryData, witness: Witness): string[] {
   const found: string[] = [];
   const claim = (text: string, isTrue: boolean, truth: unknown) => {
@@ -29,7 +29,7 @@ type Claim = (text: string, isTrue: boolean, truth: unknown) => void;
 
 function network(at: number, text: string, { network: seen }: Witness, claim: Claim): void {
   const now = seen.findLast((links) => links.at <= at) as Links;
-  // Of several changes at one moment each is told.
+  // Several changes at the same time each get a sentence.
   const same = seen.filter((links) => links.at === at);
   if (text === 'the network heals')
     claim(
@@ -54,7 +54,7 @@ function network(at: number, text: string, { network: seen }: Witness, claim: Cl
     );
 }
 
-/** Whether exactly the nodes of different sides do not hear each other. */
+/** Whether exactly the links between different sides are cut. */
 function isSplit({ lost }: Links, sides: string): boolean {
   const groups = sides.split(' | ').map((side) => side.split(' '));
   const nodes = groups.flat();
@@ -89,7 +89,7 @@ function deeds(at: number, line: string, { network: seen, commits }: Witness, cl
     /^ {2}(n[\dn ]*?) +commits (nothing|no operation|(\d+) operations?)(?: \(entr\S+ (.+?)\))?/;
   const [, side = '', what, count = '0', places = ''] = row.exec(line) ?? [];
   if (what === undefined) return;
-  // Of changes at one moment each has a stretch of its own, too short for anything to happen.
+  // Simultaneous changes each start an interval that is too short for anything to happen.
   if (seen.filter((links) => links.at === at).length > 1) return;
   const from = unchangedSince(seen.filter((links) => links.at < at));
   const done = commits.filter((one: Commit) => {
@@ -101,7 +101,7 @@ function deeds(at: number, line: string, { network: seen, commits }: Witness, cl
   claim(line, isTrue, { from, operations, indices });
 }
 
-/** Since when the same links were cut as in the end. */
+/** The time since which the set of cut links has not changed. */
 function unchangedSince(seen: readonly Links[]): number {
   const names = seen.map(({ lost }) => [...lost].toSorted((a, b) => (a < b ? -1 : 1)).join());
   const before = names.findLastIndex((name) => name !== names.at(-1));

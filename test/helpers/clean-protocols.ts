@@ -1,13 +1,13 @@
-/** Scenarios of four lines, as a user begins: none of them may be accused by a search. */
+/** Minimal scenarios of the correct protocols. A search must find no violation in any of them. */
 import { subject, type Subject, type SubjectInput } from '../../sim/run/subject.ts';
 import { catalogue } from '../../sim/registry/catalogue.ts';
 
-/** What a scenario says beside its protocol. */
+/** The keys of a scenario other than its protocol. */
 export type Words = Omit<SubjectInput, 'protocol' | 'cluster_config'> & { readonly nodes?: number };
 
 export const protocols: readonly string[] = [...catalogue.protocols.keys()];
 
-/** Three nodes where nothing else is needed. */
+/** Protocols that need a cluster size other than three. */
 const usualNodes: Readonly<Record<string, number>> = { pbft: 4, 'two-generals': 2 };
 
 export function cleanProtocol(protocol: string, words: Words = {}): Subject {

@@ -1,7 +1,7 @@
 /** Every context that the advisor accepts, for properties of its answers. */
 import * as fc from 'fast-check';
 
-/** Tolerated are at most as many failures as a cluster with lies can stand: f of 3f+1. */
+/** The tolerance is at most what a Byzantine cluster allows: f of 3f+1. */
 const clusters = fc.integer({ min: 1, max: 1000 }).chain((nodes) =>
   fc.record(
     {

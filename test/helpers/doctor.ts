@@ -1,4 +1,4 @@
-/** One question of the doctor, without the runs that the others take. */
+/** Runs a single check of `schism doctor`, without the runs that the others need. */
 import { Cause, causeOf } from '../../sim/advisor/doctor/cause.ts';
 import { clocks } from '../../sim/advisor/doctor/clocks.ts';
 import { fencing } from '../../sim/advisor/doctor/fencing.ts';

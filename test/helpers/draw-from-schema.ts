@@ -1,4 +1,4 @@
-/** Draws values that a JSON Schema (as much of draft 7 as ours use) allows, or nearly allows. */
+/** Generates values that are valid or nearly valid for a JSON Schema (a subset of draft 7). */
 type Schema = { readonly [word: string]: unknown };
 type Schemas = Readonly<Record<string, Schema>>;
 
@@ -65,7 +65,7 @@ export class Drawer {
       return typeof other === 'object' ? { [this.pick(NAMES)]: this.draw(other as Schema) } : {};
     }
     const fields = Object.entries(properties as Schemas);
-    // A mapping with very many keys is a fault or a step, which has one of them and its time.
+    // A mapping with many keys is a fault or a step, which has only one of them, plus its time.
     const one = fields.length > 20 ? this.pick(fields)[0] : null;
     const isDrawn = (key: string) =>
       one === null

@@ -53,7 +53,7 @@ export interface EchoState {
 }
 
 export interface EchoOptions {
-  /** Milliseconds of the node's clock between two pings to everybody; 0: never. */
+  /** Milliseconds on the node's clock between two pings to all nodes; 0 disables pings. */
   readonly everyMs: number;
 }
 
@@ -148,5 +148,5 @@ const client: ClientProtocol<{ open: number }> = {
   },
 };
 
-// Sound: the engine hands a client only the states that it made itself.
+// The cast is safe: the engine passes a client only the states that the client created.
 export const echoClient = client as unknown as ClientProtocol;

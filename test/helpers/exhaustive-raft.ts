@@ -1,4 +1,4 @@
-/** Raft within bounds, for exhaustive search: what is not said is not allowed to happen. */
+/** A bounded Raft for exhaustive search. Anything that the bounds do not allow cannot happen. */
 import { figure3, internal } from '../../protocols/raft/invariants/index.ts';
 import type { Command } from '../../sim/engine/index.ts';
 import { isInertReply } from '../../protocols/raft/entry-exhaustive-search.ts';
@@ -10,19 +10,19 @@ export interface RaftBounds {
   readonly nodes?: number;
   readonly terms?: number;
   readonly requests?: number;
-  /** With whom the cluster begins, and what an administrator asks: then nodes are not symmetric. */
+  /** The initial members and the membership changes. With these, nodes are not symmetric. */
   readonly members?: readonly string[];
   readonly changes?: readonly Command[];
   readonly crashes?: number;
   readonly repeats?: number;
-  /** Election timeouts in all; absent: as many as the terms allow. */
+  /** The total number of election timeouts. Default: as many as the terms allow. */
   readonly elections?: number;
   readonly heartbeats?: number;
-  /** Looks of a leader whether a majority is still there (CheckQuorum); absent: no CheckQuorum. */
+  /** The number of CheckQuorum checks. If absent, CheckQuorum is off. */
   readonly quorumChecks?: number;
   readonly diskSyncUs?: number;
   readonly symmetric?: boolean;
-  /** Replies that can do nothing any more count as gone. */
+  /** Drops replies that can no longer have an effect. */
   readonly forgetInert?: boolean;
 }
 

@@ -1,4 +1,4 @@
-/** Texts that a person has found right, kept in files; UPDATE_GOLDEN=1 rewrites them. */
+/** Golden files: expected texts that are kept in the repository. UPDATE_GOLDEN=1 rewrites them. */
 import { readFileSync, writeFileSync } from 'node:fs';
 import { expect } from 'vitest';
 

@@ -1,9 +1,9 @@
-/** As much of a JSON Schema validator (draft 7) as our schemas use. */
+/** A JSON Schema validator for the subset of draft 7 that our schemas use. */
 
 type Schema = { readonly [word: string]: unknown };
 type Fields = { readonly [name: string]: unknown };
 
-/** Words that say nothing about what is valid. */
+/** Keywords that do not affect validity. */
 const silent = [
   '$schema',
   'definitions',

@@ -1,7 +1,7 @@
 /**
- * A cluster as the tests of MIT 6.5840 see it: servers are connected or not, crash and restart;
- * commands are given to whoever leads. Time is virtual, and every invariant of Raft watches but
- * bounded liveness: servers are disconnected without an end in sight, and `agree` has its bound.
+ * A cluster with the interface of the MIT 6.5840 tests: servers connect, disconnect, crash and
+ * restart, and commands go to the current leader. Time is virtual. All Raft invariants are checked
+ * except bounded liveness, because servers may stay disconnected and `agree` has its own limit.
  */
 import { figure3, internal } from '../../protocols/raft/invariants/index.ts';
 import type { RaftOptions } from '../../protocols/raft/options.ts';
@@ -17,7 +17,9 @@ export interface LabPlan {
   readonly network?: Partial<NetworkConfig>;
 }
 
-/** As the course's unreliable network: a tenth of the messages is lost, the others are late. */
+/**
+ * Like the course's unreliable network: a tenth of the messages are lost, and the rest are late.
+ */
 export const unreliable: Partial<NetworkConfig> = { lossPpm: 100_000, latencyUs: 13_000 };
 
 export class Lab {
@@ -125,8 +127,8 @@ export class Lab {
   }
 
   /**
-   * one: gives a command to whoever leads, again and again for ten seconds, until so many servers
-   * have applied it. Returns its index.
+   * one: sends a command to the leader, retrying for ten seconds, until `servers` servers have
+   * applied it. Returns its index.
    */
   agree(servers: number, value: string | number = ++this.value): number {
     for (let tries = 0; tries < 10; tries++) {

@@ -1,7 +1,8 @@
 /**
- * A tiny protocol over connections. The first nodes are servers that lend a lock and keep the book
- * in memory, so that a restart forgets it; the others connect, ask, and give the lock back. Who has
- * a majority of the servers holds it. A server has to be taught what to do once in its life.
+ * A tiny protocol over connections. The first nodes are servers that grant a lock and track it in
+ * memory, so a restart forgets it. The others connect, request the lock and release it. A client
+ * with grants from a majority of servers holds the lock. A server needs one `Teach` after each
+ * start.
  */
 import { defaultDisk, defaultNetwork, erase, timed, World } from '../../sim/engine/index.ts';
 import type { Effects, Invariant, Protocol, StreamPart } from '../../sim/engine/index.ts';
@@ -15,13 +16,13 @@ export interface LockdState {
   holder: string | null;
   isTaught: boolean;
   servers: number;
-  /** Who has lent this node the lock. */
+  /** The servers that have granted this node the lock. */
   lenders: string[];
-  /** Open connections by key: who is at the other end, and whether this end connected. */
+  /** Open connections by key: the peer, and whether this end initiated the connection. */
   open: Record<string, { peer: string; up: boolean }>;
   connected: number;
   holds: boolean;
-  /** What `Note` has said on each connection, in the order of arrival. */
+  /** The `Note` values received on each connection, in order of arrival. */
   notes: Record<string, number[]>;
   /** The connections that were reset. */
   resets: string[];
@@ -40,7 +41,7 @@ type Message =
 type Timer = 'want' | 'done';
 type Actions = Effects<Message, Timer>;
 
-/** `idle`: nobody asks for the lock by itself. */
+/** With `idle`, no node requests the lock by itself. */
 export const defaultOptions = { idle: false, servers: 1 };
 
 export const protocol: Protocol<LockdState, Message, Timer, typeof defaultOptions> = {
@@ -196,9 +197,9 @@ export const invariants = [oneHolder];
 export interface LockdSetup {
   readonly seed?: string;
   readonly nodes?: number;
-  /** One, unless it says otherwise. */
+  /** Default 1. */
   readonly servers?: number;
-  /** Nobody asks for the lock by itself. */
+  /** No node requests the lock by itself. */
   readonly idle?: boolean;
   readonly network?: Partial<NetworkConfig>;
   readonly syncUs?: number;

@@ -1,6 +1,6 @@
 /**
- * Figure 3 of the Raft paper, read literally: after every event it notes all that is seen and
- * compares everything with everything. Slow, and simple enough to be believed.
+ * A reference implementation of Figure 3 of the Raft paper. After every event it records all logs
+ * and compares all pairs. It is slow, but simple enough to trust.
  */
 import { plainKey } from '../../invariants/history/plain-key.ts';
 import type { RaftState } from '../../protocols/raft/state.ts';
@@ -110,7 +110,7 @@ function read({ log }: RaftState): readonly Seen[] {
   return entries;
 }
 
-/** Everything that was there is there, unless it was compacted. */
+/** Whether every old entry is still present or was compacted. */
 function keeps(old: readonly Seen[], now: readonly Seen[], { log }: RaftState): boolean {
   return old.every(
     ({ index, key }) =>

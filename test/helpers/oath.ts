@@ -1,4 +1,6 @@
-/** A tiny protocol with signatures, for tests of liars: nodes swear, and verify what they hear. */
+/**
+ * A tiny protocol for tests of Byzantine nodes: nodes sign statements and verify those of others.
+ */
 import {
   defaultDisk,
   defaultNetwork,
@@ -27,7 +29,7 @@ interface Signed extends Statement {
   readonly signature: Signature;
 }
 
-/** `proofs` is a certificate: what others have sworn before. */
+/** `proofs` is a certificate: statements that other nodes signed earlier. */
 type OathMessage =
   | (Signed & { readonly type: 'Oath'; readonly approve: boolean })
   | (Signed & { readonly type: 'ViewChange'; readonly proofs: readonly Signed[] });
@@ -40,7 +42,7 @@ export interface Heard extends Statement {
 
 export interface OathState {
   sequence: number;
-  /** What verified, and how often something did not. */
+  /** The statements that verified, and the number that did not. */
   heard: Heard[];
   refused: number;
   certificate: Signed[];
@@ -107,7 +109,7 @@ export interface OathSetup {
   readonly own?: OwnLies;
 }
 
-/** Four nodes; the liars (n2 unless said otherwise) begin at 200 ms. */
+/** Four nodes. The Byzantine ones (default: n2) start to lie at 200 ms. */
 export function oathWorld({ seed, behaviours, liars = ['n2'], ppm, own }: OathSetup): OathRun {
   const often = ppm === undefined ? {} : { ppm };
   const fault = { kind: 'byzantine' as const, nodes: liars, behaviours, ...often };

@@ -17,10 +17,10 @@ export interface PingerState {
   values: Values;
 }
 
-/** A list with versions, as large values in states are. */
+/** A versioned, forkable list, like the large values in real states. */
 class Values implements Forkable {
   version = 0;
-  /** How often all of it was turned into plain data. */
+  /** How often the whole list was converted to plain data. */
   unfolded = 0;
   private items: readonly string[];
 

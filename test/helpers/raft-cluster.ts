@@ -1,4 +1,4 @@
-/** A cluster made by hand: a test writes servers' states, event by event, and monitors watch. */
+/** A cluster without an engine: a test sets the servers' states, event by event, for a monitor. */
 import type { Entry, RaftEffects } from '../../protocols/raft/messages.ts';
 import { raft } from '../../protocols/raft/index.ts';
 import { defaultOptions } from '../../protocols/raft/options.ts';
@@ -56,7 +56,7 @@ export class Cluster implements WorldView {
     return state;
   }
 
-  /** An event at a server (counted from 0): its state changes, and the monitor looks. */
+  /** An event at a server (counted from 0): changes its state and calls the monitor. */
   event(node: number, change: Partial<RaftState> = {}): Finding | null {
     this.eventIndex++;
     Object.assign(this.state(node), change);
@@ -131,7 +131,7 @@ function newState(nodes: readonly string[]): RaftState {
   return raft().start(null, defaultOptions, effects as RaftEffects);
 }
 
-/** A finding as a person would read it: the message, then the facts with their events. */
+/** A finding as text: the message, then the facts with their events. */
 export function told(finding: Finding | null): readonly string[] {
   if (finding === null) return [];
   const facts = finding.facts.map(({ text, event }) => `${event ?? '-'}: ${text}`);

@@ -1,4 +1,4 @@
-/** Searches over Raft for tests and benchmarks: small worlds in which errors show soon. */
+/** Searches of Raft for tests and benchmarks, in small worlds in which bugs show quickly. */
 import { raftInvariants } from '../../protocols/raft/invariants/index.ts';
 import { raftMutants, type RaftMutant } from '../../protocols/raft/mutants/index.ts';
 import type { RaftOptions } from '../../protocols/raft/options.ts';
@@ -7,7 +7,7 @@ import { defaultPortfolio, defaultScope } from '../../sim/search/index.ts';
 import type { MakeWorld, Portfolio, Scope, Search } from '../../sim/search/index.ts';
 import { raftWorld } from './worlds/raft.ts';
 
-/** A snapshot takes a log first, and old messages are its enemies. */
+/** Snapshot bugs need a longer log and duplicated old messages. */
 const deep: Partial<Scope> = { duplicates: 8, operations: 6 };
 
 export interface RaftSearch {
@@ -22,7 +22,7 @@ export interface RaftSearch {
   readonly diskSyncUs?: number;
 }
 
-/** The mutant's own needs decide what its world is like. */
+/** The mutant's `needs` determine the world. */
 export function raftSearch(wanted: RaftSearch = {}): Search {
   const mutant = raftMutants.find(({ id }) => id === wanted.mutant);
   const { nodes = mutant === undefined ? 3 : nodesFor(mutant), clients = 0 } = wanted;
@@ -30,7 +30,7 @@ export function raftSearch(wanted: RaftSearch = {}): Search {
   const options: Partial<RaftOptions> = {
     maxEntriesPerAppend: 1,
     snapshotThreshold: needs.includes('snapshot') ? 2 : 0,
-    // In pieces only where an error is about pieces: each costs a round trip.
+    // Use small chunks only for bugs about chunks, because each costs a round trip.
     snapshotChunkSize: needs.includes('pieces') ? 60 : 4096,
     ...mutant?.options,
     ...wanted.options,
@@ -55,7 +55,7 @@ export function raftSearch(wanted: RaftSearch = {}): Search {
   };
 }
 
-/** Three nodes, or five when the error needs more than three to show. */
+/** Three nodes, or five if the bug needs more than three. */
 function nodesFor({ minNodes }: RaftMutant): number {
   return minNodes <= 3 ? 3 : 5;
 }

@@ -1,10 +1,10 @@
-/** Random plans of faults, and what a hunt for mutants throws at a cluster. */
+/** Random fault plans, and a simple search for mutants with them. */
 import * as fc from 'fast-check';
 import { run } from '../../sim/engine/index.ts';
 import { Plan, type Fault, type PlannedFault } from '../../sim/faults/index.ts';
 import { entryWorld, type EntryWorld } from './worlds/entry.ts';
 
-/** Microseconds: faults until FAULTY, then a whole network until END. */
+/** In microseconds: faults until FAULTY, then a healthy network until END. */
 const FAULTY = 4_000_000;
 const END = 5_000_000;
 export const limits = { untilUs: END, maxEvents: 100_000 };
@@ -45,7 +45,7 @@ export function worldOf({ seed, nodes, faults }: Case, wanted: EntryWorld) {
   });
 }
 
-/** The first invariant that falls under these faults within so many seeds, or null. */
+/** The first invariant that is violated under these faults within `seeds` seeds, or null. */
 export function hunt(faults: readonly Fault[], seeds: number, wanted: EntryWorld): string | null {
   const planned = faults.map((fault): PlannedFault => ({
     fault,

@@ -13,7 +13,7 @@ import {
 import { countOlderTwins } from '../../sim/trace/find.ts';
 import type { Step } from '../../sim/trace/index.ts';
 
-/** How often each class is chosen when it has something to offer. */
+/** The weight of each class of events, when it has a pending event. */
 export interface Weights {
   readonly deliver: number;
   readonly client: number;
@@ -62,7 +62,7 @@ function walk(
   return { steps, violation: world.violation };
 }
 
-/** The first walk of the seeds from `from` on that violates one of the invariants late enough. */
+/** The first walk, from seed `from` on, that violates one of the invariants late enough. */
 export function findViolation(
   makeWorld: () => World,
   {
@@ -92,7 +92,7 @@ export interface Hunt {
   readonly atLeast?: number;
   readonly maxEvents?: number;
   readonly weights?: Weights;
-  /** From event `atLeast` on; left out: as before. */
+  /** The weights from event `atLeast` on. Default: unchanged. */
   readonly later?: Weights;
   readonly invariants?: readonly string[];
 }

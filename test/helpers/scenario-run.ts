@@ -1,4 +1,4 @@
-/** Runs a scenario that a test writes down, and lets it look at every event. */
+/** Runs a scenario given as text, and lets the test observe every event. */
 import { run, runPrefix, timed, World } from '../../sim/engine/index.ts';
 import { subjectOf } from '../../sim/run/subject.ts';
 import { catalogue } from '../../sim/registry/catalogue.ts';
@@ -18,6 +18,6 @@ export function runText(
   return world;
 }
 
-/** Under these a protocol has to keep its promises, whatever they do to its speed. */
+/** A protocol must stay safe under these faults, however much they slow it down. */
 export const everyFault =
   'kinds: [crashes, partitions, pauses, clocks, messages, disks], every: 1s';

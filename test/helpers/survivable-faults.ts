@@ -1,9 +1,9 @@
-/** The faults under which Raft must keep every promise. */
+/** The faults under which all of Raft's guarantees must hold. */
 import type { Fault } from '../../sim/faults/index.ts';
 
 const anyNode = ['{any}'];
 
-/** Everything that Raft promises to survive: it trusts its disk, and nobody lies. */
+/** The faults that Raft tolerates. It assumes a reliable disk and no Byzantine nodes. */
 export const survivable: readonly Fault[] = [
   { kind: 'random-partition' },
   { kind: 'isolate', nodes: ['{leader}'] },
@@ -25,8 +25,9 @@ export const survivable: readonly Fault[] = [
 ];
 
 /**
- * What leases survive with a clock bound of so many milliseconds and the usual least election
- * timeout of 150: a lease of 90 on a clock at 80 % takes 112.5, and 150 on one at 120 % take 125.
+ * The clock faults that leases tolerate with this `clockBoundMs` and the usual minimum election
+ * timeout of 150 ms. A 90 ms lease on a clock at 80 % lasts 112.5 ms, and a 150 ms timeout on a
+ * clock at 120 % takes 125 ms.
  */
 export const withinClockBound = {
   clockBoundMs: 60,

@@ -1,4 +1,4 @@
-/** Sees a run of Raft without the story's eyes: from faults, states and messages alone. */
+/** Observes a Raft run independently of the story: only from faults, states and messages. */
 import type { Command, EventRecord, FaultAction, World } from '../../sim/engine/index.ts';
 import type { RunObserver } from '../../sim/trace/run-scenario.ts';
 
@@ -20,7 +20,7 @@ interface Asked {
   readonly command: Command;
 }
 
-/** An entry that some server was the first to know to be committed. */
+/** An entry, at the time at which the first server learnt that it is committed. */
 export interface Commit {
   readonly at: number;
   readonly node: string;
@@ -29,7 +29,7 @@ export interface Commit {
   readonly request: string | null;
 }
 
-/** From `at` on these pairs of nodes, `n1>n2`, lose what they send. */
+/** From `at` on, these directed links (`n1>n2`) drop their messages. */
 export interface Links {
   readonly at: number;
   readonly lost: ReadonlySet<string>;
@@ -39,7 +39,7 @@ export interface Links {
 export class Witness implements RunObserver {
   readonly commits: Commit[] = [];
   readonly network: Links[] = [];
-  /** By term: who led it, and who ever voted for whom. */
+  /** The leader of each term, and all votes that were cast. */
   readonly leaders = new Map<number, string>();
   readonly votes = new Set<string>();
   private readonly cuts = new Map<string, FaultAction>();

@@ -63,7 +63,7 @@ test.each([
   expect(load(plain.replace(right, written))).toEqual(load(plain));
 });
 
-test('a count of programs may stand in quotes, and their environment stays text', () => {
+test('a count of programs may be quoted, and environment values stay strings', () => {
   const found = programsIn('programs: { a: { run: ./a.ts, count: "2", env: { PORT: "80" } } }');
   expect(found?.programs['a']).toMatchObject({ count: 2, env: { PORT: '80' } });
 });

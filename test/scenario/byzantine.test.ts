@@ -1,4 +1,4 @@
-/** Scenarios with liars print what they promise, and break nothing without the cause. */
+/** The Byzantine scenarios print the expected story, and pass when the cause is removed. */
 import { readFileSync } from 'node:fs';
 import { fileURLToPath } from 'node:url';
 import { expect, test } from 'vitest';
@@ -15,7 +15,7 @@ async function story(id: string, edit?: readonly [was: string, is: string]): Pro
   return (await cli(['run', '-', '--no-trace'], { input })).out;
 }
 
-/** In this order. */
+/** The lines that each story must contain, in this order. */
 const promises: Readonly<Record<string, readonly string[]>> = {
   'byzantine/corrupt-message-with-checksum': [
     'n1 lies to n2 (corrupt)',
@@ -56,7 +56,7 @@ const promises: Readonly<Record<string, readonly string[]>> = {
   ],
 };
 
-test.each(Object.entries(promises))('%s prints what it promises', async (id, parts) => {
+test.each(Object.entries(promises))('%s prints the expected story', async (id, parts) => {
   const told = await story(id);
   const places = parts.map((part) => told.indexOf(part));
   expect(places).not.toContain(-1);
@@ -64,15 +64,19 @@ test.each(Object.entries(promises))('%s prints what it promises', async (id, par
 });
 
 test.each([
-  ['byzantine/f-plus-one-liars', 'with one liar', ['byzantine: [n1, n2]', 'byzantine: n1']],
+  [
+    'byzantine/f-plus-one-liars',
+    'with one Byzantine node',
+    ['byzantine: [n1, n2]', 'byzantine: n1'],
+  ],
   ['byzantine/three-nodes-and-a-traitor', 'with four replicas', ['nodes: 3', 'nodes: 4']],
   [
     'byzantine/raft-meets-liar',
-    'without the liar',
+    'without the Byzantine node',
     ["byzantine: '{leader}', behaviours: [equivocate]", 'heal: liars'],
   ],
   ['pbft/client-trusting-f-replies', 'without the mutant', ['[pbft-client-f-replies]', '[]']],
-] as const)('%s breaks nothing %s', async (id, _cure, edit) => {
+] as const)('%s passes %s', async (id, _cure, edit) => {
   const told = await story(id, edit);
   expect(told).not.toContain('✗ violated');
   expect(told).toContain('✓ holds');

@@ -1,4 +1,4 @@
-/** The page of lessons is about files that exist, and that end as it says. */
+/** The catalogue page lists scenarios that exist, with their true outcomes. */
 import { readFileSync } from 'node:fs';
 import { fileURLToPath } from 'node:url';
 import { expect, test } from 'vitest';
@@ -26,9 +26,12 @@ test('the page has a line for each of the 58 lessons', () => {
   expect([...numbers]).toEqual(Array.from({ length: 58 }, (_, i) => i + 1));
 });
 
-test.each(rows)('$number: $id ends as the page says, and its cure holds', ({ id, out, cure }) => {
-  if (out === 'V' || out === 'H') expect(expectsViolation(id)).toBe(out === 'V');
-  else expect(load(id).name).not.toBe('');
-  const [, cured] = /`([^`]+\/[^`]+)`/.exec(cure) ?? [];
-  if (cured !== undefined) expect(expectsViolation(cured), cured).toBe(false);
-});
+test.each(rows)(
+  '$number: $id ends as the page says, and passes with its fix',
+  ({ id, out, cure }) => {
+    if (out === 'V' || out === 'H') expect(expectsViolation(id)).toBe(out === 'V');
+    else expect(load(id).name).not.toBe('');
+    const [, cured] = /`([^`]+\/[^`]+)`/.exec(cure) ?? [];
+    if (cured !== undefined) expect(expectsViolation(cured), cured).toBe(false);
+  },
+);

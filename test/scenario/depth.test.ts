@@ -1,6 +1,4 @@
-/**
- * A text that is nested beyond all measure is a problem of the text, not the end of the process.
- */
+/** Extremely deep nesting is reported as a problem, and does not crash the process. */
 import { expect, test } from 'vitest';
 import { catalogue } from '../../sim/registry/catalogue.ts';
 import { loadScenario, readSource } from '../../sim/scenario/index.ts';
@@ -19,7 +17,7 @@ test.each([
   expect(messages).toEqual(['expected at most 500 levels of nesting']);
 });
 
-test('many brackets beside one another are no nesting', () => {
+test('many consecutive brackets do not count as nesting', () => {
   const text = `name: ${'[]'.repeat(1000)} and ${'-'.repeat(400)}\nprotocol: raft\n`;
   const loaded = loadScenario(text, { file: 'wide.yaml', catalogue });
   const messages = loaded.ok ? [] : loaded.problems.map(({ message }) => message);
@@ -33,7 +31,7 @@ test.each(['a:', '-', '- - a:'])('"%s", indented 600 times, is refused by the li
   ]);
 });
 
-test('a text that is read again has data of its own, and places in its own file', () => {
+test('loading a text again returns separate data, with positions in its own file', () => {
   const text = 'a: 1\nb: [2]\n';
   (readSource(text, 'one.yaml').data as { b: number[] }).b.push(3);
   const again = readSource(text, 'other.yaml');

@@ -1,4 +1,4 @@
-/** The scenarios about clients show what they say: which operations contradict each other. */
+/** The scenarios about clients report the operations that contradict each other. */
 import { readFileSync } from 'node:fs';
 import { fileURLToPath } from 'node:url';
 import { expect, test } from 'vitest';
@@ -7,7 +7,7 @@ import { catalogue } from '../../sim/registry/catalogue.ts';
 import { openScenario } from '../../sim/run/open.ts';
 import { runScenario, type ScenarioRun } from '../../sim/trace/run-scenario.ts';
 
-/** Seed: the scenario's own. */
+/** Uses the scenario's own seed. */
 async function play(id: string): Promise<{ run: ScenarioRun; history: ClientHistory }> {
   const file = fileURLToPath(new URL(`../../scenarios/${id}.yaml`, import.meta.url));
   const opened = await openScenario(readFileSync(file, 'utf8'), file, catalogue);
@@ -60,7 +60,7 @@ test('the stale read is answered by the leader that was cut off', async () => {
   expect(leaders).toHaveLength(2);
 });
 
-test('without sessions the word that is read twice was asked for once', async () => {
+test('without sessions, the word that is read twice was appended only once', async () => {
   const [append, read] = conflict(await play('raft/duplicate-request'));
   const [word, text] = [append?.input['value'] as string, read?.output as string];
   expect(text.split(word)).toHaveLength(3);

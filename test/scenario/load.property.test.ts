@@ -1,4 +1,4 @@
-/** The loader answers every text with a scenario or with problems; it never throws. */
+/** For any text the loader returns a scenario or a list of problems. It never throws. */
 import { readFileSync, readdirSync } from 'node:fs';
 import { fileURLToPath } from 'node:url';
 import * as fc from 'fast-check';
@@ -15,7 +15,7 @@ const texts = [
 ];
 const words = [...new Set(texts.flatMap((text) => text.split(/\b/)))].filter((word) => word !== '');
 
-/** Loads a text and checks that what comes back is of use to a person. */
+/** Loads a text and checks that the problems are usable. */
 function load(text: string): void {
   const loaded = loadScenario(text, { file: 'x.yaml', catalogue });
   if (loaded.ok) return;
@@ -31,7 +31,7 @@ function load(text: string): void {
   expect(formatProblems(loaded.problems)).toContain('x.yaml:');
 }
 
-test('arbitrary text is never more than a list of problems', () => {
+test('arbitrary text never makes the loader throw', () => {
   const text = fc.oneof(
     fc.string({ unit: 'binary', maxLength: 200 }),
     fc.string({ maxLength: 200 }),
@@ -39,7 +39,7 @@ test('arbitrary text is never more than a list of problems', () => {
   fc.assert(fc.property(text, load), { seed: 20260101, numRuns: 1000 });
 });
 
-test('a heap of words from scenarios is never more than a list of problems', () => {
+test('random words from scenarios never make the loader throw', () => {
   const heap = fc.array(fc.constantFrom(...words, '\n', '\n  ', ': ', '- ', '{', '}', '[', ']'));
   fc.assert(
     fc.property(heap, (parts) => load(parts.join(''))),
@@ -47,7 +47,7 @@ test('a heap of words from scenarios is never more than a list of problems', () 
   );
 });
 
-test('a scenario that somebody has slipped in is never more than a list of problems', () => {
+test('a scenario with random typos never makes the loader throw', () => {
   const slip = fc.record({
     at: fc.nat(),
     length: fc.nat({ max: 12 }),
@@ -67,7 +67,7 @@ test('a scenario that somebody has slipped in is never more than a list of probl
   );
 });
 
-test('a value of a wrong kind is never more than a list of problems', () => {
+test('a value of the wrong type never makes the loader throw', () => {
   const strange = fc.constantFrom(null, true, -1, 1e300, NaN, '', 'n1', [], {}, [[]], { a: null });
   const line = fc.record({ text: fc.constantFrom(...texts), at: fc.nat(), value: strange });
   fc.assert(
@@ -82,7 +82,7 @@ test('a value of a wrong kind is never more than a list of problems', () => {
   );
 });
 
-test('an alias may be used as often as one likes, and what explodes is refused at once', () => {
+test('an alias may be used any number of times, but an alias bomb is rejected at once', () => {
   const head = 'name: a node that crashes often\nprotocol: raft\ncluster_config: { nodes: 3 }\n';
   const crashes = Array.from({ length: 300 }, (_, i) => `  - { at: ${i + 1}ms, crash: *n }\n`);
   const often = `${head}seed: &n n1\nfaults:\n${crashes.join('')}`;

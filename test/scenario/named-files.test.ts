@@ -1,4 +1,4 @@
-/** What is kept elsewhere still finds the files of its scenario. */
+/** A scenario that is saved in another folder still finds its files. */
 import { expect, test } from 'vitest';
 import { movedText } from '../../sim/registry/user-modules.ts';
 

@@ -1,4 +1,4 @@
-/** From a scenario to a world: what is derived, what defaults mean, what modules of users give. */
+/** From a scenario to a world: derived values, defaults, and users' modules. */
 import { mkdtempSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
@@ -28,7 +28,7 @@ function raftOptions(yaml: string): RaftOptions {
   return prepared(head + yaml).world.options as RaftOptions;
 }
 
-test('a scenario that says little gets the defaults of the paper', () => {
+test('a minimal scenario gets the defaults of the paper', () => {
   const { world, limits } = prepared(`${head}cluster_config: { nodes: 3 }\n`);
   expect(world.network).toMatchObject({ latencyUs: 10_000, shape: 'uniform', lossPpm: 0 });
   expect(world.options).toMatchObject({ electionTimeoutMinMs: 150, electionTimeoutMaxMs: 300 });
@@ -47,7 +47,7 @@ test('election timeouts grow with the latency and with the number of servers', (
   expect(large.electionTimeoutMaxMs).toBeGreaterThan(4000);
 });
 
-test('what a scenario writes wins over what its mutants need, and that over defaults', () => {
+test("a scenario's options override those of its mutants, which override the defaults", () => {
   const mutant = mutants().find(({ id }) => id === 'retry-no-dedup');
   expect(mutant).toBeDefined();
   const cluster = 'cluster_config: { nodes: 3 }\nmutants: [vote-cleared-checkquorum]\n';
@@ -55,7 +55,7 @@ test('what a scenario writes wins over what its mutants need, and that over defa
   expect(raftOptions(`${cluster}options: { check_quorum: false }\n`).checkQuorum).toBe(false);
 });
 
-test('nodes and clients are dealt out to the regions in turn, and latencies are symmetric', () => {
+test('nodes and clients are assigned to regions round-robin; latencies are symmetric', () => {
   const { world } = prepared(
     `${head}cluster_config: { nodes: 3, regions: [eu, us] }\n` +
       'network_assumptions: { latency_ms: 2, region_latency_ms: { eu: { us: 40 } } }\n' +
@@ -68,7 +68,7 @@ test('nodes and clients are dealt out to the regions in turn, and latencies are 
   ]);
 });
 
-test('the retry_config of the specification reaches the clients, under its defaults', () => {
+test('the retry settings reach the clients, with their defaults', () => {
   const { world } = prepared(`${head}cluster_config: { nodes: 3 }\nworkload: { clients: 1 }\n`);
   expect(world.clients?.options).toMatchObject({
     requestsMayDuplicate: false,
@@ -80,7 +80,7 @@ test('the retry_config of the specification reaches the clients, under its defau
   ).toMatchObject({ requestsMayDuplicate: true });
 });
 
-test('partition_probability of one cuts the network within two seconds', () => {
+test('a partition_probability of 1 partitions the network within two seconds', () => {
   const { world: config, limits } = prepared(
     `${head}cluster_config: { nodes: 3 }\nnetwork_assumptions: { partition_probability: 1 }\n`,
   );
@@ -108,7 +108,7 @@ test('random faults of every kind leave Raft unharmed', () => {
   expect(run(world, limits)).toMatchObject({ reason: 'time', violation: null });
 });
 
-test('both rules of the specification are waived by beyond_tolerance', () => {
+test('beyond_tolerance waives both rules for the cluster size', () => {
   const cluster = 'cluster_config: { nodes: 3, failure_tolerance: 2 }\n';
   const liars = 'network_assumptions: { byzantine: true }\n';
   const options = { file: 'test.yaml', catalogue };
@@ -175,7 +175,7 @@ test("a user's own module is a protocol like any other", async () => {
   }
 });
 
-test('a key of the specification that has another name here is told by that name', () => {
+test("for a key in the advisor's format, the error names the scenario's key", () => {
   const told = (retry: string) => {
     const text = 'name: clients that try again\nprotocol: raft\ncluster_config: { nodes: 3 }\n';
     const loaded = loadScenario(`${text}${retry}`, { file: 'retry.yaml', catalogue });

@@ -14,7 +14,7 @@ const root = fileURLToPath(new URL('../..', import.meta.url));
 const path = `${root}schema/scenario.schema.json`;
 const schema = jsonSchema(catalogue);
 
-/** The paths of all properties that neither they nor what they refer to describe. */
+/** The paths of all properties without a description, either their own or by reference. */
 function undescribed(node: unknown, at: string): string[] {
   if (Array.isArray(node)) return node.flatMap((item, i) => undescribed(item, `${at}/${i}`));
   if (typeof node !== 'object' || node === null) return [];

@@ -1,4 +1,4 @@
-/** Scripts: what each step does to a world, and what a step that cannot be done says. */
+/** Schedules: the effect of each step, and the error for a step that cannot be performed. */
 import { expect, test } from 'vitest';
 import { catalogue } from '../../sim/registry/catalogue.ts';
 import { eventLabel, runPrefix, timed, World, type PendingEvent } from '../../sim/engine/index.ts';
@@ -40,7 +40,7 @@ function leads(world: World): string[] {
 
 const requests = ['n2<-n1 RequestVote term=1 last=0/0', 'n3<-n1 RequestVote term=1 last=0/0'];
 
-test('a timer that is fired and messages that are delivered elect whom the script wants', () => {
+test('firing a timer and delivering messages elects the chosen node', () => {
   const { world, failure } = perform([
     'fire n3 election',
     'deliver n1<-n3 RequestVote',
@@ -61,7 +61,7 @@ test('a dropped message never arrives', () => {
   expect(pending(world)).toEqual(requests.slice(1));
 });
 
-test('a duplicate arrives besides the message itself', () => {
+test('a duplicate arrives in addition to the message itself', () => {
   const { world } = perform(['fire n1 election', 'duplicate n2<-n1 RequestVote']);
   expect(pending(world)).toEqual([...requests, requests[0]]);
 });
@@ -76,7 +76,7 @@ test('a held message waits while time passes, and can still be delivered by name
   expect(pending(world)).not.toContain(requests[0]);
 });
 
-test('a held message that nobody delivered is released when the script ends', () => {
+test('a held message that was never delivered is released when the script ends', () => {
   const { world } = perform(['fire n1 election', 'hold n2<-n1 RequestVote', 'run 50ms']);
   const held = pending(world).filter((label) => label.startsWith(requests[0] ?? ''));
   expect(held).toEqual([requests[0]]);
@@ -93,7 +93,7 @@ test('a script runs until a condition holds, and no further', () => {
   expect(world.now).toBeLessThan(1_000_000);
 });
 
-test('a condition that does not come true before the end of the run is said so', () => {
+test('a condition that never becomes true is reported', () => {
   expect(perform(['run until epoch 99']).failure).toBe(
     '0: the condition does not hold before 10s, the end of the run',
   );
@@ -119,7 +119,7 @@ test('a request of the script reaches the log of the leader', () => {
   ).toBe(2);
 });
 
-test('a step that cannot be done says what could have been', () => {
+test('the error for an impossible step lists the pending events', () => {
   const script = ['fire n1 election', 'deliver n2<-n1 RequestVotes'];
   expect(perform(script).failure).toBe(
     '1: "n2<-n1 RequestVotes" is not pending; did you mean "n2<-n1 RequestVote"?; ' +

@@ -1,4 +1,4 @@
-/** The scenarios that come with Schism: each ends as it says, the same way every time. */
+/** Each shipped scenario has its expected outcome, and is deterministic. */
 import { fileURLToPath } from 'node:url';
 import { describe, expect, test } from 'vitest';
 import { catalogueFor, scenarioFiles } from '../../sim/registry/index.ts';
@@ -11,10 +11,10 @@ import type { RaftState } from '../../protocols/raft/state.ts';
 import { cli, temporaryFolder } from '../cli/harness.ts';
 
 const root = fileURLToPath(new URL('../..', import.meta.url));
-/** Cores of others have to be compiled first: test/outside/compiled plays those. */
+/** Third-party modules must be compiled first, so test/outside/compiled runs those. */
 const files = scenarioFiles(`${root}scenarios`).filter(({ text }) => !text.includes('out/cores/'));
 
-/** Programs of a scenario are bundled: `known` has them then. */
+/** For a scenario with programs, `known` must contain their bundles. */
 function prepared(id: string, known = catalogue): Prepared {
   const file = files.find((candidate) => candidate.id === id);
   const loaded = loadScenario(file?.text ?? '', { file: `${id}.yaml`, catalogue: known });
@@ -44,7 +44,7 @@ function play(
 }
 
 describe.each(files.map(({ id }) => id))('%s', (id) => {
-  test('ends as it says, twice in the same way', async () => {
+  test('has its expected outcome, and the same run twice', async () => {
     const text = files.find((file) => file.id === id)?.text ?? '';
     const known = await catalogueFor(text, `${root}scenarios/${id}.yaml`, catalogue);
     const { world, receipt, problem } = play(id, known);
@@ -75,7 +75,7 @@ function terms(id: string): number[] {
   return states(play(id).world).map(({ currentTerm }) => currentTerm);
 }
 
-test('PreVote spares the cluster the terms that a server on its own goes through', () => {
+test('with PreVote, an isolated server does not raise the term of the cluster', () => {
   expect(Math.max(...terms('raft/disruptive-rejoin-prevote'))).toBe(1);
   expect(Math.min(...terms('raft/disruptive-rejoin'))).toBeGreaterThan(5);
 });
@@ -84,7 +84,7 @@ test.each([
   ['raft/partial-quorum-loss', 'raft/partial-quorum-loss-cured'],
   ['raft/partial-constrained-election', 'paxos/partial-constrained-election'],
   ['raft/partial-chain', 'raft/partial-chain-cured'],
-])('%s keeps clients waiting whom %s serves', (stalled, cured) => {
+])('%s blocks the clients that %s serves', (stalled, cured) => {
   const answered = (id: string) => {
     const recorder = play(id).world.clientsConfig?.history as Recorder;
     return recorder.history().filter(({ outcome }) => outcome === 'ok').length;
@@ -103,7 +103,7 @@ test('after log repair all seven servers of Figure 7 have the log of n1', () => 
   for (const log of logs) expect(log).toEqual([1, 1, 1, 4, 4, 5, 5, 6, 6, 6, 8]);
 });
 
-test('the server that slept gets a snapshot of what it can no longer get as entries', () => {
+test('a lagging server gets a snapshot when the entries have been compacted', () => {
   const { world } = play('raft/snapshot-catch-up');
   const [n5] = states(world).slice(4);
   expect(n5?.snapshot?.lastIncludedIndex).toBeGreaterThan(100);

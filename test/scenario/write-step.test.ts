@@ -49,7 +49,7 @@ test.each(faults.map((fault) => [fault.kind, fault] as const))('%s', (_kind, fau
   expect(subject(edited).prepare('1').steps).toEqual([{ type: 'fault', fault }]);
 });
 
-test('an update is written and read, and refused where there is one version', () => {
+test('an upgrade is written and read, and rejected if there is only one version', () => {
   const step = writeFault({ kind: 'upgrade', nodes: ['n1'] });
   const edited = editScenario(text, [{ path: ['schedule'], value: ['run 1ms', step] }]);
   expect(() => subject(edited)).toThrow(/raft has only one version, so it cannot be upgraded/);
@@ -62,7 +62,7 @@ test('the end of a fault is written as what heals it', () => {
   expect(writeFault({ kind: 'end', what: 'disk', fault: slow })).toBe('heal disks');
 });
 
-test('one message is lost or repeated by its name', () => {
+test('a single message is dropped or duplicated by its name', () => {
   expect(writeFault({ kind: 'lose', message: 'n2<-n1 RequestVote' })).toBe(
     'drop n2<-n1 RequestVote',
   );

@@ -1,4 +1,4 @@
-/** Advice for drawn requests of every kind, each put to the test in the simulator. */
+/** Simulates the advice for random requests of every kind. */
 import * as fc from 'fast-check';
 import { advise, simulateAdvice, verdictOf } from '../../sim/advisor/index.ts';
 import { requests } from '../helpers/requests.ts';
@@ -18,7 +18,7 @@ export const simulatedAdvice: Soak = {
       const { steady, failures } = simulation;
       const problems = failures.flatMap(({ scenario, problem, consistency }) =>
         problem !== null || consistency.held !== true
-          ? [`${scenario}: ${problem ?? consistency.violation ?? 'not put to the test'}`]
+          ? [`${scenario}: ${problem ?? consistency.violation ?? 'not tested'}`]
           : [],
       );
       const why = [steady.consistency.violation, ...problems].filter((text) => text !== null);

@@ -15,8 +15,8 @@ const registers = { ...busy, operations: 'register' } as const;
 const few = { clients: 2, updates: 20 };
 
 /**
- * Options under which a protocol still promises what it is held to. So there is no acknowledgement
- * by the primary alone here, no stale read, no clock of one's own: they lose writes, as documented.
+ * Options under which a protocol keeps its guarantees. This excludes acknowledgement by the primary
+ * alone, stale reads and local clocks, which lose writes, as documented.
  */
 const variations: Readonly<Record<string, readonly Words[]>> = {
   raft: [
@@ -93,10 +93,10 @@ const variations: Readonly<Record<string, readonly Words[]>> = {
   overload: [{ nodes: 1, options: { service_ms: 10, patience_ms: 100 } }],
 };
 
-/** What is tried of every protocol. */
+/** The variations for every protocol. */
 const common = (protocol: string): readonly Words[] => [
   {},
-  // Such clients mostly begin an operation while the last one is still under way.
+  // These clients usually start an operation while the previous one is still in flight.
   { retry: { max_attempts: 1 } },
   ...(protocol === 'two-generals' ? [] : [{ nodes: 5, workload: busy }]),
   ...(protocol === 'three-phase-commit' ? [] : [faults]),
@@ -114,7 +114,7 @@ function withoutMutants(protocol: string): Subject[] {
     const { name: _name, mutants: _ids, expect: _expect, ...rest } = mutantScenario(mutant, entry);
     return [JSON.stringify(rest), rest] as const;
   });
-  // Invariants that are asked for by name may hold only under options that the mutant brings.
+  // Explicitly named invariants may hold only with the options that the mutant sets.
   return [...new Map(scenarios).values()]
     .filter(({ invariants }) => invariants === undefined)
     .map((scenario) => subject(scenario));

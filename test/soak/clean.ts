@@ -1,6 +1,6 @@
 /**
- * No false alarm, at length. A part is one world of one protocol under a seed of its own: first
- * runs of the default search, then long runs in the order of time under random faults.
+ * A long check for false alarms. A part is one world of one protocol with its own seed: first runs
+ * of the default search, then long timed runs with random faults.
  */
 import { searchOf } from '../../sim/pipeline/index.ts';
 import type { Subject } from '../../sim/run/index.ts';
@@ -16,11 +16,13 @@ import { protocols } from '../helpers/clean-protocols.ts';
 import { cleanWorlds } from './clean-worlds.ts';
 import type { Part, Soak } from './soak.ts';
 
-/** For each protocol; none has more worlds. */
+/** The number of parts per protocol. No protocol has more worlds. */
 const PARTS = 64;
-/** The shares of each protocol that the default search plays. */
+/** The shares of each protocol's events that the default search gets. */
 const SEARCHED = 5;
-/** Parts begin at each of so many blocks in turn, for some arms play only in later ones. */
+/**
+ * Parts start at each of this many blocks in turn, because some strategies run only in later ones.
+ */
 const BLOCKS = 13;
 
 /** Shares of the events; others have 15. The four small protocols are several times as fast. */
@@ -58,11 +60,11 @@ export const clean: Soak = {
   },
 };
 
-/** At least so many events, or until the first alarm. */
+/** Runs at least `events` events, or until the first alarm. */
 function play(subject: Subject, index: number, events: number, searched: number): Part {
   const { makeWorld, scope, portfolio, seed } = searchOf(subject, { seed: String(index) });
   const context = new SearchContext(makeWorld, scope, seed);
-  // A protocol that takes silence for a crash does not survive random faults.
+  // A protocol that treats silence as a crash does not tolerate random faults.
   const hasSwarm = portfolio.arms.some(({ arm }) => arm === swarm);
   const playing = new Map<SearchStrategy, Runs>();
   let done = 0;

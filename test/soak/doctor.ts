@@ -1,4 +1,4 @@
-/** The doctor names the cause of every violation that a scenario of ours shows, and a cure. */
+/** `schism doctor` must name the cause of every violation in the shipped scenarios, and a fix. */
 import { join } from 'node:path';
 import { scenarioFiles } from '../../sim/registry/index.ts';
 import { catalogue } from '../../sim/registry/catalogue.ts';
@@ -7,7 +7,7 @@ import { wantsViolation } from '../../sim/run/outcome.ts';
 import { ask } from '../helpers/doctor.ts';
 import type { Soak } from './soak.ts';
 
-/** Compiled cores are there only after `npm run cores`. */
+/** These modules exist only after `npm run cores`. */
 const files = scenarioFiles('scenarios').filter(({ text }) => !text.includes('out/cores/'));
 
 export const doctor: Soak = {

@@ -25,7 +25,7 @@ export const histories: Soak = {
   run: (index) => ({ done: soakHistories(1, index).runs }),
 };
 
-/** Throws at the first history that is not what Raft promises, naming its seed. */
+/** Throws at the first history that violates Raft's guarantees, naming its seed. */
 export function soakHistories(
   runs: number,
   first = 0,

@@ -1,4 +1,4 @@
-/** Clean Multi-Paxos under random faults, for millions of events: it must be silent. */
+/** Correct Multi-Paxos under random faults, for millions of events. It must violate nothing. */
 import { historyInvariants } from '../../invariants/history/monitor.ts';
 import { multiPaxosInvariants } from '../../protocols/multi-paxos/invariants/index.ts';
 import type { MultiPaxosOptions } from '../../protocols/multi-paxos/options.ts';
@@ -11,7 +11,7 @@ import { judgedRun, type Soak } from './soak.ts';
 
 const nodeNames = ['n1', 'n2', 'n3', 'n4', 'n5', 'n6'];
 
-/** What the administrator asks whoever leads, each about once in five seconds. */
+/** Administrative requests to the leader, each about once in five seconds. */
 const wishes = nodeNames.flatMap((node): PlannedFault[] => {
   const type = 'change-membership';
   return [{ type, add: node } as const, { type, remove: node } as const].map((command) => ({

@@ -1,4 +1,4 @@
-/** No miss, at length: a part is one mutant under all of its seeds. */
+/** A long check for missed mutants. A part is one mutant with all of its seeds. */
 import type { MutantEntry } from '../../sim/scenario/index.ts';
 import { errors, subjectWith, timeToFind } from '../helpers/mutant-trial.ts';
 import type { Soak } from './soak.ts';

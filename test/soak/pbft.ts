@@ -1,11 +1,11 @@
-/** Clean PBFT under random faults, for many events: it must be silent. */
+/** Correct PBFT under random faults, for many events. It must violate nothing. */
 import type { World } from '../../sim/engine/index.ts';
 import { Plan, type PlannedFault } from '../../sim/faults/index.ts';
 import { pbftWorld } from '../helpers/worlds/pbft.ts';
 import { survivable } from '../helpers/survivable-faults.ts';
 import { judgedRun, type Soak } from './soak.ts';
 
-/** Clusters of one fault and of two, and one that is larger than it needs to be. */
+/** Clusters with f = 1 and f = 2, some of them larger than necessary. */
 const sizes = [4, 7, 5, 4, 6];
 
 export const pbft: Soak = {
@@ -31,7 +31,7 @@ function worldOf(index: number): World {
       checkpointInterval: index % 2 === 0 ? 4 : 16,
       windowSize: 32,
       maxBatch: 2,
-      // Every third run has both of §5.1, another third one of them.
+      // A third of the runs use both optimisations of §5.1, and another third use one.
       tentative: index % 3 !== 0,
       readOnly: index % 3 === 2,
     },

@@ -1,4 +1,4 @@
-/** Clean Raft with everything on, under random faults, for millions of events: silent. */
+/** Correct Raft with all features, under random faults, for millions of events. */
 import { historyInvariants } from '../../invariants/history/monitor.ts';
 import { raftInvariants } from '../../protocols/raft/invariants/index.ts';
 import type { RaftOptions, ReadMode } from '../../protocols/raft/options.ts';
@@ -17,7 +17,9 @@ const nodes = ['n1', 'n2', 'n3', 'n4', 'n5', 'n6'];
 
 const type = 'change-membership';
 
-/** What the administrator asks whoever leads: each about once in ten seconds, to leave at once. */
+/**
+ * Administrative requests to the leader: each about once in ten seconds, `leave-joint` more often.
+ */
 const wishes: readonly PlannedFault[] = [
   asked({ type: 'leave-joint' }, 1_000_000),
   ...nodes.flatMap((node, i) => {
@@ -38,7 +40,7 @@ function asked(command: RequestFault['command'], perSecondPpm = 100_000): Planne
   return { fault, perSecondPpm, leastUs: 1, mostUs: 1 };
 }
 
-/** All that Raft offers, at once; only reads go one way or another. */
+/** All of Raft's features at once. Only the read mode varies. */
 const everything: Partial<RaftOptions> = {
   members: ['n1', 'n2', 'n3'],
   priorities: { n1: 1 },
@@ -67,8 +69,8 @@ const invariants = raftInvariants.concat(
 );
 
 /**
- * The cluster of one run. Every second one has everything on; in the others some options are as
- * they are by default, in one combination after the other.
+ * The cluster of one run. Every second run has all features on. The others cycle through
+ * combinations in which some options keep their defaults.
  */
 export function soakedRaft(index: number, observer: Observer | null = null): World {
   const round = index >> 1;

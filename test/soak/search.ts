@@ -1,4 +1,4 @@
-/** No false alarm, at length: clean Raft under many events of each strategy. */
+/** A long check for false alarms: correct Raft with each search strategy. */
 import { arms, explore, only } from '../../sim/search/index.ts';
 import { raftSearch } from '../helpers/raft-search.ts';
 import type { Soak } from './soak.ts';

@@ -4,11 +4,11 @@ import { run, type World } from '../../sim/engine/index.ts';
 export interface Soak {
   /** What the amount counts. */
   readonly what: string;
-  /** How much, when nothing is said. */
+  /** The default amount. */
   readonly amount: number;
-  /** Infinity: until what the parts have done adds up to the amount. */
+  /** Infinity means that parts run until their work adds up to the amount. */
   parts(amount: number): number;
-  /** The same in any thread, whatever ran before it. */
+  /** The result must not depend on the thread or on earlier parts. */
   run(index: number, amount: number): Part | Promise<Part>;
 }
 
@@ -27,7 +27,7 @@ export function judgedRun(world: World, untilUs: number): Part {
   return { done, alarms: [`${violation.invariant}: ${violation.message}${facts}`] };
 }
 
-/** The beginning of a soak, for tests. */
+/** Runs the first parts of a soak, for tests. */
 export async function alarmsOf(soak: Soak, amount: number): Promise<string[]> {
   const all: string[] = [];
   for (let index = 0, total = 0; total < amount; index++) {

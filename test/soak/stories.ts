@@ -1,4 +1,4 @@
-/** Many stories under random faults, each held against a witness. */
+/** Checks many stories of runs with random faults against an independent observer. */
 import * as fc from 'fast-check';
 import { toldTruly } from '../helpers/told-truly.ts';
 import type { Soak } from './soak.ts';

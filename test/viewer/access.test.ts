@@ -1,4 +1,4 @@
-/** A page is for everybody: axe-core finds nothing serious, at any size, light or dark. */
+/** Accessibility: axe-core finds nothing serious, at any window size, in light or dark mode. */
 import { mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { createRequire } from 'node:module';
 import { tmpdir } from 'node:os';
@@ -27,7 +27,7 @@ interface AxeResult {
 /** Serious and critical findings, each with the first element that it is about. */
 async function findings(page: Page): Promise<string[]> {
   if (await page.evaluate('window.axe === undefined')) await page.evaluate(axe);
-  // Else it describes every element that passes, too.
+  // Without `resultTypes`, axe also describes every element that passes.
   const run = "axe.run({ resultTypes: ['violations'] }).then(({ violations }) => ({ violations }))";
   const result = await page.evaluate<AxeResult>(run);
   return result.violations
@@ -42,7 +42,7 @@ const sizes = [
 ] as const;
 
 if (chromiumPath === null) console.log(missing);
-describe.skipIf(chromiumPath === null)('everybody', () => {
+describe.skipIf(chromiumPath === null)('accessibility', () => {
   let browser: Browser;
   let trace = '';
   let lesson = '';
@@ -86,7 +86,7 @@ describe.skipIf(chromiumPath === null)('everybody', () => {
     },
   );
 
-  test('a lesson is as accessible while it tells, and at its end', async () => {
+  test('a lesson is accessible during its beats and at its end', async () => {
     const page = await browser.newPage({ viewport: { width: 1440, height: 900 } });
     await page.goto(lesson);
     await page.click('.question label');

@@ -1,4 +1,4 @@
-/** A real Chromium for the tests, if the machine has one; and the pages that they open. */
+/** Launches a real Chromium for the tests, if one is installed, and opens pages in it. */
 import { existsSync } from 'node:fs';
 import { chromium, type Browser, type Page } from 'playwright-core';
 
@@ -15,8 +15,8 @@ export const missing =
   'install it: apt-get update && apt-get install -y chromium (or name one in SCHISM_CHROMIUM)';
 
 /**
- * Each window would prepare the pop-ups of its address bar, which costs more than our page. The
- * list replaces Playwright's own, so it repeats those that bear on input, navigation and network.
+ * Disabled features. Preparing the address bar's pop-ups costs more than our page. This list
+ * replaces Playwright's own, so it repeats the entries that affect input, navigation and network.
  */
 const unwanted = `WebUIOmniboxPopup WebUIOmniboxAimPopup InitialWebUI WebUIReloadButton
   PreloadTopChromeWebUI SpareRendererForSitePerProcess PaintHolding HttpsUpgrades
@@ -28,12 +28,12 @@ const unwanted = `WebUIOmniboxPopup WebUIOmniboxAimPopup InitialWebUI WebUIReloa
 export function launch(): Promise<Browser> {
   return chromium.launch({
     executablePath: chromiumPath ?? '',
-    // Containers give a process no sandbox of its own; the pages are ours.
+    // Chromium's sandbox does not work in containers, and the tests open only our own pages.
     args: ['--no-sandbox', '--disable-dev-shm-usage', `--disable-features=${unwanted.join()}`],
   });
 }
 
-/** Opens a page; whatever it complains about or asks for elsewhere is kept for the test. */
+/** Opens a page, and collects its errors and its network requests for the test. */
 export async function openPage(
   browser: Browser,
   url: string,

@@ -1,4 +1,4 @@
-/** Forks: the same seed with other messages; what they export is the same run again. */
+/** Forks continue a run with edits, and their exported files reproduce them. */
 import { expect, test } from 'vitest';
 import { catalogue } from '../../sim/registry/catalogue.ts';
 import { openScenario } from '../../sim/run/open.ts';
@@ -22,7 +22,7 @@ function forkAt({ header, start, events }: Trace, at: number, edits: Edit[], onw
   return answer({ type: 'fork', header, start, before, edits, onward, after }, packageVersion());
 }
 
-/** The fork's own trace, after it has been run again by its names with nothing different. */
+/** Checks that the fork's trace replays identically, and returns it. */
 async function replayed(done: ForkDone): Promise<Trace> {
   const trace = wholeTrace(done.bytes);
   const { scenario, seed } = trace.header;
@@ -66,7 +66,7 @@ test.each<[string, (trace: Trace) => Edit[]]>([
   ['crash', () => [{ type: 'crash', node: 'n1' }]],
   ['pause and resume', () => ['pause', 'resume'].map((type) => ({ type, node: 'n2' }) as Edit)],
   ['cut', () => [{ type: 'cut', sides: [['n1'], ['n2', 'n3', 'n4', 'n5']] }]],
-])('after %s the run goes another way, and replays with the same hash', async (_name, edits) => {
+])('after %s the run diverges, and replays with the same hash', async (_name, edits) => {
   const trace = await splitBrain;
   const result = done(forkAt(trace, 500, edits(trace), 'run'));
   expect(result.hash).not.toBe(trace.footer?.hash);
@@ -76,12 +76,12 @@ test.each<[string, (trace: Trace) => Edit[]]>([
   expect(await hashOfYaml(result)).toBe(result.hash);
 });
 
-/** The last message that was on its way at a step and arrived later. */
+/** A message that is in flight at a step and arrives later. */
 function nextMessage(events: Trace['events'], step: number): string {
   const found = events.find(
     ({ kind, index, cause = -1 }) => kind === 'message' && index > step + 1 && cause <= step,
   );
-  if (found === undefined) throw new Error('no message is on its way');
+  if (found === undefined) throw new Error('no message is in flight');
   return identityOf(found);
 }
 
@@ -107,7 +107,7 @@ test('a run that a search had steered can be forked and replayed', async () => {
 test('an edit that cannot be made says why, and nothing is run', async () => {
   const trace = await splitBrain;
   const result = forkAt(trace, 20, [{ type: 'drop', event: 'n1<-n2 Vote#00000000' }], 'run');
-  const problem = 'cannot drop n1<-n2 Vote: it is not on its way at this step';
+  const problem = 'cannot drop n1<-n2 Vote: it is not in flight at this step';
   expect(result).toEqual({ type: 'failed', problem });
 });
 
@@ -119,7 +119,7 @@ test('the run of a module that the page was built without is only shown', async 
   expect(result).toMatchObject({ type: 'failed', problem: expect.stringContaining('./mine.ts') });
 });
 
-test('a scenario that somebody has edited runs, or says what is wrong with it', () => {
+test('an edited scenario runs, or its problems are reported', () => {
   const text = scenarioText('raft/basic-election');
   const run = { type: 'run', file: 'a.yaml', seed: '7' } as const;
   const good = done(answer({ ...run, text }, packageVersion()));

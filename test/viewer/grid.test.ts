@@ -1,4 +1,4 @@
-/** What every node knows, as a table: Raft's logs, Paxos's slots, PBFT's votes, transactions. */
+/** The table of node states: Raft's logs, Paxos's slots, PBFT's votes, transactions. */
 import { expect, test } from 'vitest';
 import { gap, gridOf, type Grid } from '../../sim/viewer/model/grid.ts';
 import { States } from '../../sim/viewer/model/states.ts';
@@ -31,7 +31,7 @@ test('the table of logs marks what is committed and what contradicts another log
   expect(progress?.values.get('n3')?.[0]).toBe(2);
 });
 
-test('of long logs the table shows the ends, and where they part', async () => {
+test('the table shows the ends of long logs, and where they diverge', async () => {
   const store = opened(await recorded(`${scenarioText('split-brain')}\nmax_events: 1501`, '42'));
   const { columns, rows } = gridAt(store, 1500);
   const [old, , ahead] = rows;
@@ -98,7 +98,7 @@ test('replicas show what a client would read, and where they differ', async () =
   expect(cells.map((cell) => cell?.conflicts)).toEqual([undefined, true, true]);
 });
 
-test('a saga that is taken back says so, and its shards which steps they have undone', async () => {
+test('a compensating saga is marked, and its shards show the undone steps', async () => {
   const text = scenarioText('transactions/saga');
   const run = opened(await recorded(`${text}\nmax_events: 3000`, '1'));
   const rows = gridAt(run, run.count - 1, true).rows.flatMap(({ cells }) => [...cells.values()]);

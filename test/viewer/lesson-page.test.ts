@@ -1,4 +1,4 @@
-/** A lesson in a real Chromium: it asks first, and tells no more than what has happened. */
+/** A lesson in a real Chromium: it asks its question first, and never reveals later events. */
 import { mkdtempSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
@@ -43,7 +43,7 @@ describe.skipIf(chromiumPath === null)('a lesson', () => {
     await page.close();
   });
 
-  test('uncovers the run moment by moment, forwards and back, and answers at the end', async () => {
+  test('reveals the run beat by beat, forwards and back, and answers at the end', async () => {
     const { page, complaints } = await open('raft-figure-8.html');
     await page.click('text=Yes: a majority has it');
     const shown: number[] = [];
@@ -66,7 +66,7 @@ describe.skipIf(chromiumPath === null)('a lesson', () => {
     await page.close();
   });
 
-  test('is gone through with one key once its question is answered', async () => {
+  test('can be completed with one key once its question is answered', async () => {
     const { page, complaints } = await open('raft-figure-8.html');
     await page.click('text=Yes: a majority has it');
     await page.focus('#lesson-next');

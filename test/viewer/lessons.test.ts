@@ -1,4 +1,4 @@
-/** Every lesson that comes with Schism: short, answered, its moments bound to its own run. */
+/** Every shipped lesson is short, has an answer, and has an event for each beat. */
 import { join } from 'node:path';
 import { expect, test } from 'vitest';
 import { packageVersion } from '../../sim/package/index.ts';
@@ -28,14 +28,14 @@ test.each(all.map((entry) => [entry.id, entry] as const))('%s', async (_id, entr
   expect(played.events).toBeLessThanOrEqual(80);
   const moments = played.lesson.beats.map(({ event }) => event ?? -1);
   expect(moments).toHaveLength(lesson.beats.length);
-  expect(moments, 'every moment comes, one after the other').toEqual(
+  expect(moments, 'the beats occur in order').toEqual(
     moments.filter((event) => event >= 0).toSorted((a, b) => a - b),
   );
   const violation = openStore(played.bytes).store?.violation;
   if (violation?.event !== undefined) expect(moments.at(-1)).toBe(violation.event);
 });
 
-test('a lesson that needs others comes behind them', () => {
+test('a lesson comes after its prerequisites', () => {
   const places = new Map(all.map(({ id }, i) => [id, i]));
   for (const [i, { id, lesson }] of all.entries()) {
     for (const needed of lesson.needs) {
@@ -59,11 +59,11 @@ test.each(attempts)('%s: %s', async (id, say, { entry, replace = '', by }) => {
   if (run.type === 'failed' || before.type === 'failed') throw new Error(JSON.stringify(run));
   const outcome = ({ hash, violation }: typeof run) => [hash, violation?.message];
   expect(outcome(run), 'something else happens').not.toEqual(outcome(before));
-  // Whoever takes the error away sees that nothing is broken any more.
+  // Without the mutant, nothing is violated.
   if (by === 'mutants: []') expect(run.violation).toBeNull();
 });
 
-test('every lesson that shows an error offers the run without it', () => {
+test('every lesson that shows a bug offers the run without it', () => {
   const broken = all.filter(({ text }) => /^mutants:/m.test(text));
   for (const { id, lesson } of broken) {
     expect(

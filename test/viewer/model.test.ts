@@ -1,4 +1,4 @@
-/** The viewer's model over real traces: what it holds of them must be what the trace says. */
+/** The viewer's model must agree with the trace reader on real traces. */
 import { expect, test } from 'vitest';
 import { explain, identityOf, readTrace, stateAt, type Trace } from '../../sim/trace/index.ts';
 import { answer } from '../../sim/viewer/fork/fork.ts';
@@ -37,7 +37,7 @@ test('columns and decoded events say what the reader of traces says', () => {
   }
 });
 
-test('states are those of the trace, whichever way somebody walks', () => {
+test('states match the trace in any order of access', () => {
   const states = new States(store);
   for (const index of [-1, 0, 498, 499, 500, 777, 776, 775, 3553, 2, 1]) {
     expect(states.at(index)).toEqual(stateAt(trace, index));
@@ -78,7 +78,7 @@ test('a window of rows shows the arrows that pass through it without touching it
   expect(inside).toContainEqual(long);
 });
 
-test('cuts, roles and operations are gathered on the way', () => {
+test('the scan collects partitions, roles and operations', () => {
   const { cuts, spans, operations, elections } = store.summary;
   expect(cuts).toEqual([
     expect.objectContaining({
@@ -102,7 +102,7 @@ test('a crashed node has a span without a state', () => {
   expect(statuses).toContain('down');
 });
 
-test('filters hide what does not fit, and say what they do not understand', () => {
+test('filters hide events that do not match, and report invalid terms', () => {
   const count = (text: string) => filterRows(store, text)?.length;
   const { events } = trace;
   expect(filterRows(store, ' ')).toBeNull();
@@ -134,7 +134,7 @@ test('the last write of a field is the event whose patches touched it', () => {
   expect(writeOf(store, 5, -1, node, path)).toBeNull();
 });
 
-test('a run goes on until its predicate begins to hold', () => {
+test('"run until" stops where its predicate becomes true', () => {
   const states = new States(store);
   const found = runUntil(store, states, -1, 'commitIndex >= 5') as number;
   const most = (index: number) =>
@@ -145,7 +145,7 @@ test('a run goes on until its predicate begins to hold', () => {
   const leader = runUntil(store, states, -1, 'n1.role = leader');
   expect(leader).toBe(store.summary.elections[0]);
   expect(runUntil(store, states, -1, 'n1.role = emperor')).toBeNull();
-  expect(runUntil(store, states, -1, 'when pigs fly')).toContain('not understood');
+  expect(runUntil(store, states, -1, 'when pigs fly')).toContain('invalid condition');
   expect(runUntil(figure8, new States(figure8), 0, 'violation')).toBe(34);
 });
 
@@ -166,7 +166,7 @@ test('what an event changed is listed, and marked in the tree of the state', () 
   ]);
 });
 
-test('what is pending at a step happens later, or is on its way for ever', () => {
+test('a pending event happens later, or stays in flight', () => {
   const items = pendingAfter(store, effects, 500);
   for (const { cause, happens } of items) {
     expect(cause).toBeLessThanOrEqual(500);
@@ -196,13 +196,13 @@ test('two runs are aligned by name: first the common part, then each event once'
   expect(follow(toRight, divergence)).toBe(divergence - 1);
 });
 
-test('a permalink comes back as it went', () => {
+test('a permalink survives a round trip', () => {
   const place = { step: 61, node: 'n1', slice: 1, filter: 'term>2 "a b"', tab: 'log' } as const;
   expect(parseHash(formatHash(place))).toEqual(place);
   expect(parseHash('#step=x&slice=0')).toEqual({});
 });
 
-test('a damaged trace says where it broke, and its beginning can be looked at', () => {
+test('a damaged trace reports the position of the damage, and its prefix is usable', () => {
   const broken = bytes.slice();
   broken[1_000_000] = (broken[1_000_000] as number) ^ 0xff;
   const { store: part, problem } = openStore(broken);

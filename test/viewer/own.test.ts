@@ -1,4 +1,6 @@
-/** A user's own protocol in a page: bundled, it can be forked; without it the page says so. */
+/**
+ * A user's own protocol can be forked if it is bundled into the page. Otherwise the page says so.
+ */
 import { mkdtempSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
@@ -30,7 +32,7 @@ workload: { clients: 1 }
 duration: 300ms
 `;
 
-/** The lost message is the first Grant; the rest of the run goes on with the same seed. */
+/** Drops the first Grant. The run then continues with the same seed. */
 async function forkOfLock(): Promise<ForkRequest> {
   const { trace } = readTrace(await recorded(scenario, '1'));
   if (trace === null) throw new Error('no trace');
@@ -49,7 +51,7 @@ test('with its module a page forks the run of a user, and shows it by its own pa
   expect(note).toBe('');
   const scope = globalThis as { schismOwn?: { readonly exported: object } };
   try {
-    // As page and worker do: the script stands before theirs.
+    // As in the page and the worker, this script runs first.
     runInThisContext(script ?? '');
     expect(answer(request, '1')).toMatchObject({ type: 'done', hash: expect.any(String) });
     expect(panelFor(name).lead({ role: 'leader' }).leads).toBe(true);
@@ -58,7 +60,7 @@ test('with its module a page forks the run of a user, and shows it by its own pa
   }
 });
 
-test('a module that is not there is said, and the page does without', async () => {
+test('a missing module is reported, and the page works without it', async () => {
   const { script, note } = await ownScript('./no-such-protocol.ts');
   expect(script).toBeNull();
   expect(note).toMatch(/no-such-protocol\.ts cannot be bundled: .*the viewer shows its runs, but/);

@@ -1,4 +1,4 @@
-/** What a page holds of a trace: the same events, the same states, in a fraction of the bytes. */
+/** A packed trace has the same events and states in a fraction of the bytes. */
 import { readdirSync } from 'node:fs';
 import { gunzipSync } from 'node:zlib';
 import { expect, test } from 'vitest';
@@ -71,7 +71,7 @@ test('a page of a long run holds less than a fifth of its bytes (seed 5)', () =>
   expect(longPacked.length).toBeLessThan(long.length / 5);
 });
 
-test('states are right before the page has looked at the events between, and behind', () => {
+test('states are correct both before and after the scan', () => {
   const store = opened(longPacked);
   for (const index of [23_999, 20_400, 777, -1]) {
     expect(new States(store).at(index)).toEqual(stateAt(trace, index));
@@ -96,7 +96,7 @@ test('a trace with its fields in another order stays as it is', () => {
   expect(packTrace(other)).toBe(other);
 });
 
-test('packed blocks are for pages: a file that has them is refused with a sentence', () => {
+test('a trace file with packed blocks is rejected with a message', () => {
   const { problem } = openStore(longPacked);
   expect(problem).toContain('no frame of type 16');
 });

@@ -1,4 +1,4 @@
-/** The page in a real Chromium, opened from file://, as somebody would use it. */
+/** The viewer in a real Chromium, opened from file:// and used as a user would. */
 import { mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
@@ -104,7 +104,7 @@ describe.skipIf(chromiumPath === null)('the page', () => {
     await page.close();
   });
 
-  test('a message tells its size, its way, and what was sent together with it', async () => {
+  test('a message shows its size, its route, and what was sent with it', async () => {
     const { page, complaints } = await open(written('message', [violated]));
     await page.keyboard.press('g');
     await page.keyboard.type('1');
@@ -117,7 +117,7 @@ describe.skipIf(chromiumPath === null)('the page', () => {
     await page.close();
   });
 
-  test('what is on its way can be dropped from the list of what is pending', async () => {
+  test('a message in flight can be dropped from the pending list', async () => {
     const { page } = await open(written('pending', [violated]));
     await page.fill('#step', '20');
     await page.keyboard.press('Enter');
@@ -140,7 +140,7 @@ describe.skipIf(chromiumPath === null)('the page', () => {
     await page.close();
   });
 
-  test('dragged over, the strip of the whole run shows only that part', async () => {
+  test('dragging over the overview filters to that range', async () => {
     const { page } = await open(written('brush', [quiet]));
     await page.waitForSelector('text=3,554 events');
     const strip = await page.locator('.overview canvas').boundingBox();
@@ -164,7 +164,7 @@ describe.skipIf(chromiumPath === null)('the page', () => {
     await page.keyboard.press('j');
     await page.click('#tab-state');
     const at = await step(page);
-    // The address follows when the steps pause.
+    // The URL is updated after a short delay.
     await page.waitForURL(new RegExp(`step=${at}&.*tab=state`));
     const address = page.url();
     const other = await open(address);
@@ -220,7 +220,7 @@ describe.skipIf(chromiumPath === null)('the page', () => {
     await page.close();
   });
 
-  test('two traces stand beside one another, and their cursors keep together', async () => {
+  test('two traces are shown side by side, and their cursors stay in sync', async () => {
     const other = await recorded(scenarioText('raft/figure-8-clean'), '1');
     const { page, complaints } = await open(written('two', [violated, other]));
     expect(await page.textContent('.banner >> nth=0')).toContain('step 35');

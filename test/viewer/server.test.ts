@@ -1,4 +1,6 @@
-/** `schism view` as a server: on loopback alone, and pages follow the file. */
+/**
+ * `schism view` as a server: it listens only on loopback, and reloads pages when the file changes.
+ */
 import { spawn } from 'node:child_process';
 import { existsSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { get } from 'node:http';
@@ -14,7 +16,7 @@ const root = join(import.meta.dirname, '../..');
 const folder = mkdtempSync(join(tmpdir(), 'schism-serve-'));
 afterAll(() => rmSync(folder, { recursive: true, force: true }));
 
-/** Starts the command; its address, and what stops it and tells its exit code. */
+/** Starts the command. Returns its URL and a function that stops it and returns its exit code. */
 async function served(path: string): Promise<{ url: string; stop: () => Promise<number | null> }> {
   const args = [...main, 'view', path, '--no-open'];
   const child = spawn(process.execPath, args, { cwd: root, stdio: ['ignore', 'pipe', 'pipe'] });
@@ -30,7 +32,7 @@ async function served(path: string): Promise<{ url: string; stop: () => Promise<
   return { url, stop };
 }
 
-test('the page, its trace and news of the file are served, to this machine alone', async () => {
+test('the page, its trace and file changes are served to this machine only', async () => {
   const path = join(folder, 'run.msgpack');
   const bytes = storedTrace('vote-not-persisted');
   writeFileSync(path, bytes);
@@ -53,7 +55,7 @@ test('the page, its trace and news of the file are served, to this machine alone
   expect(await stop()).toBe(0);
 });
 
-/** A page elsewhere whose name leads to this machine sends its own name along. */
+/** In a DNS rebinding attack, a foreign page sends its own name as the Host header. */
 function statusWithHost(url: string, host: string): Promise<number | undefined> {
   return new Promise((resolve, reject) => {
     get(url, { headers: { host } }, (response) => {
@@ -75,7 +77,7 @@ test('a violating run leaves a page beside its trace, unless it is told not to',
   expect([existsSync(other), existsSync(join(folder, 'other.html'))]).toEqual([true, false]);
 });
 
-test('what cannot be shown is said in a sentence, with exit code 2', async () => {
+test('an input that cannot be shown is reported with exit code 2', async () => {
   const none = await cli(['view']);
   expect([none.code, none.err]).toEqual([2, expect.stringContaining('name one trace to view')]);
   const yaml = await cli(['view', join(root, 'scenarios/split-brain.yaml')]);

@@ -1,4 +1,4 @@
-/** The page begins with the story that the terminal tells; each sentence leads to its moment. */
+/** The page starts with the story that the terminal prints. Each line links to its event. */
 import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { pathToFileURL } from 'node:url';

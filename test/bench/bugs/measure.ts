@@ -1,10 +1,10 @@
-/** One search of one pair, and the figures of several. */
+/** Runs one search of one pair, and summarises several. */
 import { mkdtempSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { simulatePair, type Pair } from './pair.ts';
 
-/** What the error of `simulate` says about a failure. */
+/** The figures that the error of `simulate` reports for a failure. */
 export interface Found {
   readonly cpuMs: number;
   readonly events: number;

@@ -68,7 +68,7 @@ async function simulated(folder: string, engine: string) {
   const opened = await openScenario(text, join(folder, 'bench.yaml'), catalogue);
   if (!opened.ok) throw new Error(opened.problems.map(({ message }) => message).join('\n'));
   const play = (index: number) => runScenario(opened.open.prepare(String(index + 2)), {});
-  // The first runs pay for the compiler of JavaScript.
+  // Warm up the JIT compiler.
   await costOf(RUNS / 3, (index) => play(RUNS + index));
   return 60_000 / (await costOf(RUNS, play));
 }

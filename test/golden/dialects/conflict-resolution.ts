@@ -36,7 +36,7 @@ export const conflictDialect: Dialect<ConflictState, Memory> = {
   commands: ['add', 'remove'],
   timeout: 'gossip',
   parseDisk() {
-    throw new Error('there are no logs here: put what the disks hold there by requests');
+    throw new Error('this protocol has no log: fill its disks with requests');
   },
   summary: ({ conflicts }) => `replica conflicts=${conflicts}`,
   details: (state) => {

@@ -25,7 +25,7 @@ function plainDialect({ protocol, options, ...words }: Plainly): Dialect {
     commands: [],
     ...words,
     parseDisk() {
-      throw new Error('there are no logs here: put what the disks hold there by requests');
+      throw new Error('this protocol has no log: fill its disks with requests');
     },
     summary: (state) => speaker.summary?.(state) ?? '',
     details: () => [],
@@ -44,7 +44,7 @@ export const registerDialect = plainDialect({
   timeout: 'anti-entropy',
 });
 
-/** Protocols of one idea each; none has more than a few options. */
+/** Small protocols with only a few options. */
 export const broadcastDialect = plainDialect({
   protocol: (rules) => erase(broadcast(rules as BroadcastRules | undefined)),
   options: { order: 'causal', spread: 'direct' },

@@ -202,7 +202,7 @@ function logChanges(before: Log<Entry>, after: Log<Entry>): string[] {
   return lines;
 }
 
-/** A snapshot took the place of a log that did not have its last entry. */
+/** Whether a snapshot replaced a log that lacked the snapshot's last entry. */
 function isStartedOver(before: Log<Entry>, after: Log<Entry>): boolean {
   const { baseIndex, baseTerm } = after;
   if (baseIndex === before.baseIndex || after.truncations === before.truncations) return false;

@@ -1,4 +1,4 @@
-/** A world of echo nodes under a timeline, with everything that it did written down. */
+/** A world of echo nodes with a fault timeline, which records everything that happens. */
 import { defaultDisk, defaultNetwork, run, timed, World } from '../../../sim/engine/index.ts';
 import type {
   Completion,
@@ -40,7 +40,7 @@ export interface EchoRun {
   readonly notes: Notes;
 }
 
-/** Latency fixed at 10 ms, 5 nodes, a ping to everybody each 50 ms, unless the setup says other. */
+/** Defaults: a fixed latency of 10 ms, 5 nodes, and a ping to all nodes every 50 ms. */
 export function echoWorld(setup: EchoSetup = {}): EchoRun {
   const config: WorldConfig = {
     seed: setup.seed ?? 'echo',
@@ -65,7 +65,7 @@ export function echoWorld(setup: EchoSetup = {}): EchoRun {
   return { world, notes };
 }
 
-/** Writes down what the world does from now on. */
+/** Records what the world does from now on. */
 export function observe(world: World, notes: Notes): void {
   world.observer = {
     afterEvent: (_view, { at, event }) => {

@@ -1,4 +1,4 @@
-/** Clusters of any protocol in the table, for tests: what matters is said, the rest is ordinary. */
+/** Test clusters of any protocol in the catalogue, with defaults for all settings. */
 import { historyInvariants } from '../../../invariants/history/monitor.ts';
 import { defaultClient, defaultClientOptions } from '../../../protocols/common/client.ts';
 import {
@@ -29,7 +29,7 @@ export interface EntryWorld {
   readonly options?: Readonly<Record<string, unknown>>;
   readonly network?: Partial<NetworkConfig>;
   readonly diskSyncUs?: number;
-  /** Ids of what clients are promised; default: linearizability. */
+  /** The ids of the history invariants to check. Default: linearizability. */
   readonly history?: readonly string[];
   readonly invariants?: readonly Invariant[];
   readonly director?: Director | null;

@@ -1,4 +1,4 @@
-/** Clusters of Multi-Paxos for tests: what matters is said, the rest is ordinary. */
+/** Multi-Paxos clusters for tests, with defaults for all settings. */
 import { multiPaxosInvariants } from '../../../protocols/multi-paxos/invariants/index.ts';
 import { defaultClient, defaultClientOptions } from '../../../protocols/common/client.ts';
 import {
@@ -32,11 +32,11 @@ export interface PaxosWorld {
   readonly invariants?: readonly Invariant[];
   readonly director?: Director | null;
   readonly observer?: Observer | null;
-  /** Whether messages are frozen on their way; default true. */
+  /** Whether messages are frozen in flight; default true. */
   readonly careful?: boolean;
 }
 
-/** Mutants bring the options that they need; `options` may change them again. */
+/** Mutants set the options that they need, and `options` overrides those. */
 export function paxosWorld(wanted: PaxosWorld = {}): World {
   const { mutants = [], clients = 0 } = wanted;
   const needed = multiPaxosMutants.filter(({ id }) => mutants.includes(id));

@@ -1,4 +1,4 @@
-/** PBFT clusters for tests: what matters is said, the rest is ordinary. */
+/** PBFT clusters for tests, with defaults for all settings. */
 import { historyInvariants } from '../../../invariants/history/monitor.ts';
 import { pbftInvariants } from '../../../protocols/pbft/invariants/index.ts';
 import { defaultClientOptions } from '../../../protocols/common/client.ts';
@@ -33,14 +33,14 @@ export interface PbftWorld {
   readonly invariants?: readonly Invariant[];
   readonly director?: Director | null;
   readonly observer?: Observer | null;
-  /** Whether messages are frozen on their way; default true. */
+  /** Whether messages are frozen in flight; default true. */
   readonly careful?: boolean;
 }
 
 /** Linearizability of what clients see. */
 export const linearizable = historyInvariants.filter(({ id }) => id === 'history/linearizable');
 
-/** Mutants bring the options that they need; `options` may change them again. */
+/** Mutants set the options that they need, and `options` overrides those. */
 export function pbftWorld(wanted: PbftWorld = {}): World {
   const { clients = 0, limit = null, mutants = [] } = wanted;
   const needed = pbftMutants.filter(({ id }) => mutants.includes(id));

@@ -1,4 +1,4 @@
-/** Worlds of the pinger: a timeline of crashes, pauses and cuts, one invariant that may break. */
+/** Worlds of the pinger: a timeline of crashes, pauses and partitions, and one invariant. */
 import {
   crash,
   defaultDisk,
@@ -34,7 +34,7 @@ export const about: About = {
   mutants: [],
 };
 
-/** Two nodes, one client, a cut, a crash with restart. */
+/** Two nodes, one client, a partition, and a crash with a restart. */
 export const stormy: NonNullable<PingerSetup['faults']> = [
   [30, { kind: 'cut', node: 'n2' }],
   [60, { kind: 'crash', node: '{first}' }],
@@ -48,7 +48,7 @@ export function pingerWorld(setup: PingerSetup, observer: Observer | null = null
   return makePinger(setup, setup.strategy ?? timed, observer);
 }
 
-/** As `replayTrace` wants it. */
+/** Has the signature that `replayTrace` needs. */
 export function makePinger(
   setup: PingerSetup,
   strategy: Strategy,
@@ -94,7 +94,7 @@ export interface Recorded {
   readonly world: World;
 }
 
-/** Runs the pinger for so many virtual milliseconds and records it. */
+/** Runs the pinger for `forMs` virtual milliseconds and records it. */
 export function recordPinger(setup: PingerSetup, forMs: number, maxEvents = 100_000): Recorded {
   const parts: Uint8Array[] = [];
   const recorder = new Recorder(about, setup.strategy ?? timed, (part) => parts.push(part));
@@ -105,7 +105,7 @@ export function recordPinger(setup: PingerSetup, forMs: number, maxEvents = 100_
   return { bytes: joinParts(parts), hash, result, world };
 }
 
-/** Broken as soon as a node stores more than `limit` values. */
+/** Violated as soon as a node stores more than `limit` values. */
 function fewValues(limit: number): Invariant {
   return {
     id: 'pinger/few-values',

@@ -1,4 +1,4 @@
-/** Raft clusters for tests and benchmarks: what matters is said, the rest is ordinary. */
+/** Raft clusters for tests and benchmarks, with defaults for all settings. */
 import { raftInvariants } from '../../../protocols/raft/invariants/index.ts';
 import { defaultClient, defaultClientOptions } from '../../../protocols/common/client.ts';
 import { mutatedRaft, raftMutants } from '../../../protocols/raft/mutants/index.ts';
@@ -34,7 +34,7 @@ export interface RaftWorld {
   readonly director?: Director | null;
   readonly observer?: Observer | null;
   readonly strategy?: Strategy;
-  /** Whether messages are frozen on their way; default true. */
+  /** Whether messages are frozen in flight; default true. */
   readonly careful?: boolean;
 }
 
@@ -46,12 +46,12 @@ const written: Readonly<Record<string, keyof RaftOptions>> = {
   snapshot_chunk: 'snapshotChunkSize',
 };
 
-/** What a script says of options, for `raftWorld`. */
+/** Converts a script's options for `raftWorld`. */
 export function scriptOptions(options: Readonly<Record<string, unknown>> = {}): object {
   return Object.fromEntries(Object.entries(options).map(([word, set]) => [written[word], set]));
 }
 
-/** Mutants bring the options that they need; `options` may change them again. */
+/** Mutants set the options that they need, and `options` overrides those. */
 export function raftWorld(wanted: RaftWorld = {}): World {
   const mutants = wanted.mutants ?? [];
   const needed = raftMutants.filter(({ id }) => mutants.includes(id));

@@ -1,4 +1,4 @@
-/** Register clusters for tests: what matters is said, the rest is ordinary. */
+/** Register clusters for tests, with defaults for all settings. */
 import { historyInvariants } from '../../../invariants/history/monitor.ts';
 import { registerInvariants } from '../../../protocols/quorum-register/invariants/index.ts';
 import { defaultClientOptions } from '../../../protocols/common/client.ts';

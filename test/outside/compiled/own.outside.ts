@@ -34,5 +34,5 @@ test.skipIf(isSkipped(otherCompiler())).each(ownCores)(
 
 test('npm run cores tells all that is wrong with its arguments', async () => {
   const said = await checkout.run('npm run cores -- paxos zab', 2);
-  expect(said).toMatch(/there is no core "paxos".*\nthere is no core "zab"/);
+  expect(said).toMatch(/there is no module "paxos".*\nthere is no module "zab"/);
 });
