@@ -18,7 +18,7 @@ export interface DemiBug {
   /** The seeds at which the search for violating runs starts. */
   readonly starts: readonly number[];
   /** A short scripted run that shows the bug. */
-  readonly told?: readonly string[];
+  readonly script?: readonly string[];
   readonly demi: Readonly<Record<'found' | 'shrunk' | 'optimal' | 'replays' | 'seconds', number>>;
 }
 
@@ -45,7 +45,7 @@ export const demiBugs: readonly DemiBug[] = [
     nodes: 4,
     election: 0.7,
     starts: [3942, 4666, 7425, 9160, 9937],
-    told: [
+    script: [
       'fire n1 election',
       'deliver n2<-n1 RequestVote',
       'deliver n3<-n1 RequestVote',
@@ -68,7 +68,7 @@ export const demiBugs: readonly DemiBug[] = [
     nodes: 5,
     election: 0.5,
     starts: [15, 21, 22, 28, 35],
-    told: scriptOf('leader-init-race'),
+    script: scriptOf('leader-init-race'),
     demi: { found: 2850, shrunk: 226, optimal: 51, replays: 835596, seconds: 43481.5 },
   },
   {

@@ -14,7 +14,7 @@ import {
   type Shrunk,
   type ShrinkRequest,
 } from '../../sim/shrink/index.ts';
-import { referenceWeights, findViolation, type Hunt } from '../helpers/random-schedule.ts';
+import { referenceWeights, findViolation, type WalkOptions } from '../helpers/random-schedule.ts';
 import { raftWorld, scriptOptions, type RaftWorld } from '../helpers/worlds/raft.ts';
 import { demiBugs } from './demi.ts';
 
@@ -77,15 +77,15 @@ export function shrinkBench(shortRuns = SHORT_RUNS, longRuns = LONG_RUNS): objec
     knownShortest: length,
   }));
   const demi = demiBugs.map((demiBug) => {
-    const { bug, mutant, nodes, election, isSlow, starts, told = [], demi: theirs } = demiBug;
+    const { bug, mutant, nodes, election, isSlow, starts, script = [], demi: theirs } = demiBug;
     const later = { deliver: 10, client: 2, election, timer: 0.5, crash: 0 };
     const weights = isSlow === true ? { ...later, election: 0 } : later;
-    const hunt = { atLeast: 1001, maxEvents: 3000, weights, later, seeds: 1 };
+    const walkOptions = { atLeast: 1001, maxEvents: 3000, weights, later, seeds: 1 };
     const long = starts.slice(0, longRuns).flatMap((from) => {
-      return requests(mutant, nodes, 1, { ...hunt, from });
+      return requests(mutant, nodes, 1, { ...walkOptions, from });
     });
     // Short runs of the same cluster show how short the result could be.
-    const rivals = rivalsOf(mutant, nodes, 3 * shortRuns, told);
+    const rivals = rivalsOf(mutant, nodes, 3 * shortRuns, script);
     const row = measure(mutant, nodes, long, rivals);
     return { bug, ...row, demi: { ...theirs, ratio: round(theirs.shrunk / theirs.optimal) } };
   });
@@ -145,13 +145,18 @@ function lengths(of: readonly Length[]): number[] {
 }
 
 /** Other runs to compare with: shrunk short runs, and the scripted run. */
-function rivalsOf(mutant: string, nodes: number, count: number, told: readonly string[]): Length[] {
+function rivalsOf(
+  mutant: string,
+  nodes: number,
+  count: number,
+  script: readonly string[],
+): Length[] {
   const short = requests(mutant, nodes, count, { maxEvents: SHORT });
   const found = short.flatMap((request) => shrink(request) ?? []).map(lengthOf);
-  if (told.length === 0) return found;
+  if (script.length === 0) return found;
   const world = raftWorld({ mutants: [mutant], nodes, diskSyncUs: 0 });
   const names = { nodes, clients: 0, regions: [] };
-  const steps = told.map((text) => parseStep(text, names));
+  const steps = script.map((text) => parseStep(text, names));
   runPrefix(world, scriptSteps(steps as ScriptStep[], Infinity));
   const { violation } = world;
   if (violation === null) throw new Error(`${mutant}: the script violates nothing`);
@@ -159,7 +164,12 @@ function rivalsOf(mutant: string, nodes: number, count: number, told: readonly s
 }
 
 /** Violating walks of a mutant; the same ones every time. */
-function requests(id: string, nodes: number, count: number, hunt: Hunt): ShrinkRequest[] {
+function requests(
+  id: string,
+  nodes: number,
+  count: number,
+  walkOptions: WalkOptions,
+): ShrinkRequest[] {
   const mutant = raftMutants.find((one) => one.id === id);
   const needs = mutant?.needs ?? [];
   const wanted: RaftWorld = {
@@ -172,18 +182,18 @@ function requests(id: string, nodes: number, count: number, hunt: Hunt): ShrinkR
     // Liveness cannot be checked in an untimed run.
     invariants: raftInvariants.filter((invariant) => invariant.id !== 'raft/liveness'),
     network: needs.includes('duplicate')
-      ? { duplicatePpm: hunt.maxEvents === SHORT ? 300_000 : 100_000 }
+      ? { duplicatePpm: walkOptions.maxEvents === SHORT ? 300_000 : 100_000 }
       : {},
   };
   const { config } = raftWorld(wanted);
   const weights = needs.includes('crash') ? referenceWeights : { ...referenceWeights, crash: 0 };
   const found: ShrinkRequest[] = [];
-  let from = hunt.from ?? 1;
+  let from = walkOptions.from ?? 1;
   while (found.length < count) {
     const walk = findViolation(() => raftWorld(wanted), {
       weights,
       seeds: 4000,
-      ...hunt,
+      ...walkOptions,
       from,
       invariants: mutant?.violates ?? [],
     });

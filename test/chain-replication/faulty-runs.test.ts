@@ -4,7 +4,7 @@ import { describe, expect, test } from 'vitest';
 import { chainMutants } from '../../protocols/chain-replication/mutants.ts';
 import { fingerprintText, run } from '../../sim/engine/index.ts';
 import type { Fault } from '../../sim/faults/index.ts';
-import { casesOf, hunt, limits, worldOf } from '../helpers/random-faults.ts';
+import { casesOf, findViolated, limits, worldOf } from '../helpers/random-faults.ts';
 import { survivable } from '../helpers/survivable-faults.ts';
 
 const SEED = 20261128;
@@ -60,12 +60,16 @@ describe(`within ${SEEDS} seeds`, () => {
   test.each(hunted.map((mutant) => [mutant.id, mutant] as const))(
     '%s is caught by an invariant that it declares',
     (id, { violates, minNodes }) => {
-      const found = hunt(rough, SEEDS, { protocol, mutants: [id], nodes: Math.max(4, minNodes) });
+      const found = findViolated(rough, SEEDS, {
+        protocol,
+        mutants: [id],
+        nodes: Math.max(4, minNodes),
+      });
       expect(violates).toContain(found);
     },
   );
 
   test.each([4, 5])('the correct protocol violates nothing with %i nodes', (nodes) => {
-    expect(hunt(rough, SEEDS, { protocol, nodes })).toBeNull();
+    expect(findViolated(rough, SEEDS, { protocol, nodes })).toBeNull();
   });
 });

@@ -1,8 +1,8 @@
 /** Checks every sentence of a story against an independent observer of faults and states. */
 import * as fc from 'fast-check';
 import { test } from 'vitest';
-import { toldTruly } from '../helpers/told-truly.ts';
+import { storyIsTrue } from '../helpers/true-story.ts';
 
 test('the story of random faults matches what happened (seed 71)', () => {
-  fc.assert(toldTruly(), { seed: 71, numRuns: 15 });
+  fc.assert(storyIsTrue(), { seed: 71, numRuns: 15 });
 });

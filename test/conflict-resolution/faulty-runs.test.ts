@@ -11,7 +11,7 @@ import { defaultAppend } from '../../sim/history/workloads/append.ts';
 import { defaultCounter } from '../../sim/history/workloads/counter.ts';
 import { defaultMap } from '../../sim/history/workloads/registers.ts';
 import { entryWorld, type EntryWorld } from '../helpers/worlds/entry.ts';
-import { casesOf, hunt, worldOf } from '../helpers/random-faults.ts';
+import { casesOf, findViolated, worldOf } from '../helpers/random-faults.ts';
 import { survivable } from '../helpers/survivable-faults.ts';
 
 const SEED = 20261128;
@@ -91,13 +91,13 @@ describe(`within ${SEEDS} seeds`, () => {
   test.each(hunted)('$id is caught by its invariant', ({ id, type, violates }) => {
     const workload = workloadOf(type);
     const wanted = { protocol, mutants: [id], history: [], ...(workload && { workload }) };
-    expect(violates).toContain(hunt(rough, SEEDS, wanted));
+    expect(violates).toContain(findViolated(rough, SEEDS, wanted));
   });
 
   test.each(typeNames)('the correct protocol violates nothing with %s', (type) => {
     const workload = workloadOf(type);
     const wanted = { protocol, options: { type }, history: [], ...(workload && { workload }) };
-    expect(hunt(rough, SEEDS / 4, wanted)).toBeNull();
+    expect(findViolated(rough, SEEDS / 4, wanted)).toBeNull();
   });
 });
 

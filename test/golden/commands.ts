@@ -22,10 +22,10 @@ import {
 } from './cluster.ts';
 import type { Dialect } from './dialect.ts';
 import { Narrator } from './narrator.ts';
-import { showLog, showLogs, showPending, showState, showTimers, showValues } from './questions.ts';
+import { showLog, showLogs, showPending, showState, showTimers, showValues } from './queries.ts';
 
 /** More deliveries than this in one `deliver all` indicate an infinite loop. */
-const patience = 2000;
+const mostDeliveries = 2000;
 
 type Handler = (session: Session, words: readonly string[]) => string[];
 
@@ -132,7 +132,7 @@ export class Session {
     for (let count = 0; this.world.violation === null; count++) {
       const [oldest] = messages(this.world);
       if (oldest === undefined) break;
-      if (count === patience) throw new Error(`no end after ${patience} deliveries`);
+      if (count === mostDeliveries) throw new Error(`no end after ${mostDeliveries} deliveries`);
       output.push(...this.tell(oldest));
     }
     return output;

@@ -14,7 +14,7 @@ const files = readdirSync(folder).map((name) => ({
 }));
 
 /** Conversations show that a timer was set, but not its duration. */
-const untold = 'fixed-timeout';
+const undetectable = 'fixed-timeout';
 
 /** The output of a Raft cluster. */
 function answer(text: string, file: string, settings: object = {}): string {
@@ -110,7 +110,7 @@ describe('the conversations together', () => {
     expect(new Set(titles).size).toBe(titles.length);
   });
 
-  test.each(raftMutants.filter(({ id, rules }) => rules !== undefined && id !== untold))(
+  test.each(raftMutants.filter(({ id, rules }) => rules !== undefined && id !== undetectable))(
     'the mutant $id changes at least one',
     ({ rules }) => {
       const wrong: RaftRules = { ...paperRules, ...rules };

@@ -27,7 +27,7 @@ export interface Dialect<State extends object = object, Memory = unknown> {
   /** A node's changes since `before`, one per line: `commits 3`. */
   changes(before: Memory, state: State): string[];
   /** What a restarted node got back from its disk. */
-  awakening(state: State): string;
+  recovered(state: State): string;
   /** A line of `log`, without the name of the node. */
   logLine(state: State): string;
   /** The entries of `log n1`, one a line. */

@@ -69,7 +69,7 @@ export class Narrator implements Observer {
     const state = stateOf(world, index);
     const summary = summaryOf(world, index, this.dialect);
     if (state === null) return before === null ? [] : [summary];
-    if (before === null) return [summary, this.dialect.awakening(state)];
+    if (before === null) return [summary, this.dialect.recovered(state)];
     const name = world.nodeIds[index];
     const lines = summary === before.summary ? [] : [summary];
     const told = this.dialect.changes(before.memory, state);

@@ -12,7 +12,7 @@ export function falseClaims({ moments, ending }: StoryData, witness: Witness): s
     network(at, text, witness, claim);
     elections(text, witness, claim);
     for (const line of details) elections(line, witness, claim);
-    for (const line of details) deeds(at, line, witness, claim);
+    for (const line of details) checkCommits(at, line, witness, claim);
     const dropped = / drops entr\S+ ([\d–, ]+) of term (\d+), (.*)/.exec(text);
     if (dropped !== null) {
       const [, places = '', term, end] = dropped;
@@ -84,7 +84,12 @@ function elections(text: string, { leaders, votes }: Witness, claim: Claim): voi
 }
 
 /** `  n1 n2  commits 3 operations (entries 4–7)`: since the network last changed. */
-function deeds(at: number, line: string, { network: seen, commits }: Witness, claim: Claim): void {
+function checkCommits(
+  at: number,
+  line: string,
+  { network: seen, commits }: Witness,
+  claim: Claim,
+): void {
   const row =
     /^ {2}(n[\dn ]*?) +commits (nothing|no operation|(\d+) operations?)(?: \(entr\S+ (.+?)\))?/;
   const [, side = '', what, count = '0', places = ''] = row.exec(line) ?? [];

@@ -46,7 +46,11 @@ export function worldOf({ seed, nodes, faults }: Case, wanted: EntryWorld) {
 }
 
 /** The first invariant that is violated under these faults within `seeds` seeds, or null. */
-export function hunt(faults: readonly Fault[], seeds: number, wanted: EntryWorld): string | null {
+export function findViolated(
+  faults: readonly Fault[],
+  seeds: number,
+  wanted: EntryWorld,
+): string | null {
   const planned = faults.map((fault): PlannedFault => ({
     fault,
     perSecondPpm: 900_000,
@@ -54,7 +58,7 @@ export function hunt(faults: readonly Fault[], seeds: number, wanted: EntryWorld
     mostUs: 900_000,
   }));
   for (let seed = 1; seed <= seeds; seed++) {
-    const one = { seed: `hunt-${seed}`, nodes: wanted.nodes ?? 3, faults: planned };
+    const one = { seed: `findViolated-${seed}`, nodes: wanted.nodes ?? 3, faults: planned };
     const world = worldOf(one, { clients: 6, ...wanted });
     const { violation } = run(world, limits);
     if (violation !== null) return violation.invariant;

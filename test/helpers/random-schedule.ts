@@ -73,7 +73,7 @@ export function findViolation(
     weights = referenceWeights,
     later = weights,
     invariants,
-  }: Hunt,
+  }: WalkOptions,
 ): (Walk & { readonly violation: Violation; readonly seed: number }) | null {
   for (let seed = from; seed < from + seeds; seed++) {
     const { steps, violation } = walk(makeWorld(), seed, maxEvents, (step) =>
@@ -86,7 +86,7 @@ export function findViolation(
   return null;
 }
 
-export interface Hunt {
+export interface WalkOptions {
   readonly from?: number;
   readonly seeds?: number;
   readonly atLeast?: number;

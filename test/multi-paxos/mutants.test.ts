@@ -24,7 +24,11 @@ const rough: readonly Fault[] = [
 
 const linearizable = historyInvariants.filter(({ id }) => id === 'history/linearizable');
 
-function hunt(mutants: readonly string[], number: number, extra: object = {}): string | null {
+function findViolated(
+  mutants: readonly string[],
+  number: number,
+  extra: object = {},
+): string | null {
   const faults = rough.map((fault): PlannedFault => ({
     fault,
     perSecondPpm: 700_000,
@@ -32,7 +36,7 @@ function hunt(mutants: readonly string[], number: number, extra: object = {}): s
     mostUs: 700_000,
   }));
   const world = paxosWorld({
-    seed: `hunt-${number}`,
+    seed: `findViolated-${number}`,
     nodes: 5,
     clients: 8,
     mutants,
@@ -71,14 +75,14 @@ describe(`within ${HUNTS} seeds`, () => {
     '%s is caught by an invariant that it declares',
     (id, { violates }) => {
       let found: string | null = null;
-      for (let seed = 1; seed <= HUNTS && found === null; seed++) found = hunt([id], seed);
+      for (let seed = 1; seed <= HUNTS && found === null; seed++) found = findViolated([id], seed);
       expect(violates).toContain(found);
     },
   );
 
   test('correct Multi-Paxos violates nothing when its master reads under a lease', () => {
     for (let seed = 1; seed <= HUNTS; seed++) {
-      expect(hunt([], seed, { reads: 'lease' }), `hunt-${seed}`).toBeNull();
+      expect(findViolated([], seed, { reads: 'lease' }), `findViolated-${seed}`).toBeNull();
     }
   });
 });

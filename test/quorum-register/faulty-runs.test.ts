@@ -93,14 +93,17 @@ const rough: readonly Fault[] = [
 /** Seeds hunt-1 to hunt-30. Stops at the first violation. */
 const HUNTS = 30;
 
-function hunt(mutants: readonly string[], seed: number): string | null {
+function findViolated(mutants: readonly string[], seed: number): string | null {
   const faults = rough.map((fault): PlannedFault => ({
     fault,
     perSecondPpm: 900_000,
     leastUs: 300_000,
     mostUs: 900_000,
   }));
-  const world = worldOf({ seed: `hunt-${seed}`, nodes: 5, faults }, { mutants, clients: 8 });
+  const world = worldOf(
+    { seed: `findViolated-${seed}`, nodes: 5, faults },
+    { mutants, clients: 8 },
+  );
   return run(world, limits).violation?.invariant ?? null;
 }
 
@@ -112,12 +115,13 @@ describe(`within ${HUNTS} seeds`, () => {
     '%s is caught by an invariant that it declares',
     (id, { violates }) => {
       let found: string | null = null;
-      for (let seed = 1; seed <= HUNTS && found === null; seed++) found = hunt([id], seed);
+      for (let seed = 1; seed <= HUNTS && found === null; seed++) found = findViolated([id], seed);
       expect(violates).toContain(found);
     },
   );
 
   test('the correct register violates nothing', () => {
-    for (let seed = 1; seed <= HUNTS; seed++) expect(hunt([], seed), `hunt-${seed}`).toBeNull();
+    for (let seed = 1; seed <= HUNTS; seed++)
+      expect(findViolated([], seed), `findViolated-${seed}`).toBeNull();
   });
 });

@@ -183,8 +183,8 @@ describe('a violation that came from randomness and timing', () => {
 
   test('is kept without randomness, in a world that duplicates every message', () => {
     const wanted = { nodes: 4, network: { duplicatePpm: 300_000, lossPpm: 50_000 } };
-    const hunt = { from: 57, maxEvents: 60, weights: { ...electing, crash: 0 } };
-    const shrunk = shrinkOrFail(violatingRun('dup-vote-count', hunt, wanted));
+    const walkOptions = { from: 57, maxEvents: 60, weights: { ...electing, crash: 0 } };
+    const shrunk = shrinkOrFail(violatingRun('dup-vote-count', walkOptions, wanted));
     expect(shrunk.variant.weather).toBe('doubled');
     expect(shrunk.isMinimal).toBe(true);
     expect(shrunk.steps.length).toBeLessThan(14);
@@ -199,8 +199,8 @@ describe('a violation that came from randomness and timing', () => {
 
   test('slow disks stay slow if the bug involves them', () => {
     const wanted = { diskSyncUs: 500 };
-    const hunt = { from: 1226, maxEvents: 60, weights: electing };
-    const shrunk = shrinkOrFail(violatingRun('vote-reply-before-fsync', hunt, wanted));
+    const walkOptions = { from: 1226, maxEvents: 60, weights: electing };
+    const shrunk = shrinkOrFail(violatingRun('vote-reply-before-fsync', walkOptions, wanted));
     expect(shrunk.variant.instantDisk).toBe(false);
     expect(shrunk.steps.length).toBe(10);
   });

@@ -12,7 +12,7 @@ import { judgedRun, type Soak } from './soak.ts';
 const nodeNames = ['n1', 'n2', 'n3', 'n4', 'n5', 'n6'];
 
 /** Administrative requests to the leader, each about once in five seconds. */
-const wishes = nodeNames.flatMap((node): PlannedFault[] => {
+const adminRequests = nodeNames.flatMap((node): PlannedFault[] => {
   const type = 'change-membership';
   return [{ type, add: node } as const, { type, remove: node } as const].map((command) => ({
     fault: { kind: 'request', node: '{leader}', command },
@@ -68,7 +68,7 @@ function worldOf(index: number): World {
     },
     network: { latencyUs: 4_000, lossPpm: 10_000 },
     director: new Plan({
-      faults: isChanging ? [...faults, ...wishes] : faults,
+      faults: isChanging ? [...faults, ...adminRequests] : faults,
       healAtUs: 20_000_000,
     }),
     invariants: [...multiPaxosInvariants, ...linearizable],

@@ -20,7 +20,7 @@ const type = 'change-membership';
 /**
  * Administrative requests to the leader: each about once in ten seconds, `leave-joint` more often.
  */
-const wishes: readonly PlannedFault[] = [
+const adminRequests: readonly PlannedFault[] = [
   asked({ type: 'leave-joint' }, 1_000_000),
   ...nodes.flatMap((node, i) => {
     const others = [nodes[(i + 1) % 6], nodes[(i + 2) % 6]].join(',');
@@ -92,7 +92,7 @@ export function soakedRaft(index: number, observer: Observer | null = null): Wor
     history: new Recorder(),
     options: { ...Object.fromEntries(options), reads: mode },
     network: { latencyUs: 4_000, lossPpm: 10_000 },
-    director: new Plan({ faults: [...planned, ...wishes], healAtUs: 20_000_000 }),
+    director: new Plan({ faults: [...planned, ...adminRequests], healAtUs: 20_000_000 }),
     invariants,
     careful: false,
     observer,

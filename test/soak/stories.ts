@@ -1,6 +1,6 @@
 /** Checks many stories of runs with random faults against an independent observer. */
 import * as fc from 'fast-check';
-import { toldTruly } from '../helpers/told-truly.ts';
+import { storyIsTrue } from '../helpers/true-story.ts';
 import type { Soak } from './soak.ts';
 
 const BATCH = 100;
@@ -11,7 +11,7 @@ export const stories: Soak = {
   parts: (amount) => Math.ceil(amount / BATCH),
   run(index, amount) {
     const numRuns = Math.min(BATCH, amount - index * BATCH);
-    fc.assert(toldTruly(), { seed: 72 + index, numRuns });
+    fc.assert(storyIsTrue(), { seed: 72 + index, numRuns });
     return { done: numRuns };
   },
 };

@@ -50,7 +50,7 @@ export const chainDialect: Dialect<ChainState, Memory> = {
     if (handingOver && !before.handingOver) told.push('hands over and stops answering');
     return told;
   },
-  awakening: ({ log, handingOver }) =>
+  recovered: ({ log, handingOver }) =>
     `its disk had ${log.lastIndex} updates${handingOver ? ', and that it hands over' : ''}`,
   logLine: ({ log }) =>
     log

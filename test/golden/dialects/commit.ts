@@ -24,7 +24,7 @@ function dialectOf(make: Make): Dialect<CommitState, Memory> {
     protocol: (rules) => erase(make(rules as CommitRules | undefined)),
     options: () => ({ ...defaultOptions, attempts: 1 }),
     flags: { cooperative: { termination: 'cooperative' } },
-    numbers: { patience: 'patience', attempts: 'attempts' },
+    numbers: { mostDeliveries: 'patience', attempts: 'attempts' },
     names: {
       coordinator: ([coordinator]) => ({ coordinator }),
       shards: (shards) => ({ shards }),
@@ -64,7 +64,7 @@ function dialectOf(make: Make): Dialect<CommitState, Memory> {
       const forgotten = before.decisions.filter((id) => !ids.includes(id));
       return [...told, ...forgotten.map((id) => `forgets the decision of ${id}`)];
     },
-    awakening: ({ prepared, decisions }) => {
+    recovered: ({ prepared, decisions }) => {
       const votes = prepared.map(({ id, standing }) => `${id}:${standing}`).join(',');
       return `its disk had votes=${votes} decisions=${decisions.map(({ id }) => id).join(',')}`;
     },

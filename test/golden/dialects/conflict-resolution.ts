@@ -65,7 +65,7 @@ export const conflictDialect: Dialect<ConflictState, Memory> = {
     }
     return told;
   },
-  awakening: (state) => `its disk had ${itemLines(state).join(', ') || 'nothing'}`,
+  recovered: (state) => `its disk had ${itemLines(state).join(', ') || 'nothing'}`,
   logLine: () => '(no log)',
   logEntries: () => [],
   values: (state) =>

@@ -12,23 +12,23 @@ import { figure3, internal } from '../../../protocols/raft/invariants/index.ts';
 import { onePrimary } from '../../../protocols/replication/invariants/one-primary.ts';
 import { sameLog } from '../../../protocols/replication/invariants/same-log.ts';
 import { multiPaxosDialect } from './multi-paxos.ts';
-import { transactionSpeakers } from './transactions.ts';
+import { transactionSuites } from './transactions.ts';
 import { pbftDialect } from './pbft.ts';
 import { chainDialect } from './chain-replication.ts';
 import { conflictDialect } from './conflict-resolution.ts';
 import * as plain from './plain.ts';
 import { raftDialect } from './raft.ts';
 import { replicationDialect } from './replication.ts';
-import type { Speaker } from './speaker.ts';
+import type { Suite } from './suite.ts';
 
-export const speakers: readonly Speaker[] = [
+export const suites: readonly Suite[] = [
   {
     name: 'Multi-Paxos',
     folder: 'multi-paxos',
     dialect: multiPaxosDialect,
     invariants: safety,
   },
-  ...transactionSpeakers,
+  ...transactionSuites,
   { name: 'Raft', folder: 'raft', dialect: raftDialect, invariants: [...figure3, ...internal] },
   { name: 'PBFT', folder: 'pbft', dialect: pbftDialect, invariants: pbftInvariants },
   {

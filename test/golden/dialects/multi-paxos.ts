@@ -80,7 +80,7 @@ export const multiPaxosDialect: Dialect<MultiPaxosState, Memory> = {
       ...compaction(before, state),
     ];
   },
-  awakening: ({ accepted, decided, round }) =>
+  recovered: ({ accepted, decided, round }) =>
     `its disk had round=${round} accepted ${slotsText(accepted)} decided=${decided}`,
   logLine: ({ accepted }) => slotsText(accepted),
   logEntries: ({ accepted }) =>

@@ -67,7 +67,7 @@ export const pbftDialect: Dialect<PbftState, Memory> = {
     if (stable.sequence > before.stable) told.push(`has stable checkpoint ${stable.sequence}`);
     return told;
   },
-  awakening: ({ lastExecuted, stable }) =>
+  recovered: ({ lastExecuted, stable }) =>
     `its disk had stable=${stable.sequence} executed=${lastExecuted}`,
   logLine: ({ log }) => {
     const words = log.baseIndex > 0 ? [`(..${log.baseIndex})`] : [];

@@ -11,10 +11,10 @@ import { twoGenerals, type GeneralsRules } from '../../../protocols/two-generals
 import { uniqueIds, type IdRules } from '../../../protocols/unique-ids/index.ts';
 import type { Dialect } from '../dialect.ts';
 
-type Plainly = Pick<Dialect, 'protocol' | 'timeout'> &
+type PlainAdapter = Pick<Dialect, 'protocol' | 'timeout'> &
   Partial<Pick<Dialect, 'flags' | 'numbers' | 'commands'>> & { readonly options: object };
 
-function plainDialect({ protocol, options, ...words }: Plainly): Dialect {
+function plainDialect({ protocol, options, ...words }: PlainAdapter): Dialect {
   const speaker = protocol();
   return {
     protocol,
@@ -31,7 +31,7 @@ function plainDialect({ protocol, options, ...words }: Plainly): Dialect {
     details: () => [],
     remember: () => null,
     changes: () => [],
-    awakening: () => 'is back',
+    recovered: () => 'is back',
     logLine: () => '(no log)',
     logEntries: () => [],
     values: () => [],

@@ -75,7 +75,7 @@ export const raftDialect: Dialect<RaftState, Memory> = {
     if (state.commitIndex !== before.commitIndex) told.push(`commits ${state.commitIndex}`);
     return [...told, ...applications(state, before), ...compaction(state, before)];
   },
-  awakening: ({ log, commitIndex }) => `its disk had log=${extentOf(log)} commit=${commitIndex}`,
+  recovered: ({ log, commitIndex }) => `its disk had log=${extentOf(log)} commit=${commitIndex}`,
   logLine({ log }) {
     const words = log.baseIndex > 0 ? [`(..${log.baseIndex}/${log.baseTerm})`] : [];
     for (let i = log.firstIndex; i <= log.lastIndex; i++) words.push(String(log.termAt(i)));

@@ -24,7 +24,7 @@ export const rangesDialect = withoutLog<RangeState, readonly string[]>({
     const now = valuesOf(state);
     return now.filter((value) => !before.includes(value)).map((value) => `holds ${value}`);
   },
-  awakening: (state) => `its disk had ${rangesOf(state).join(',')}`,
+  recovered: (state) => `its disk had ${rangesOf(state).join(',')}`,
   values: ({ held }) => held.flatMap(({ machine }) => machine.snapshot().values),
 });
 

@@ -65,7 +65,7 @@ export const replicationDialect: Dialect<ReplicationState, Memory> = {
     }
     return told;
   },
-  awakening: ({ log }) => `its disk had log=${extentOf(log)}`,
+  recovered: ({ log }) => `its disk had log=${extentOf(log)}`,
   logLine: ({ log }) =>
     log
       .slice(1, log.lastIndex)

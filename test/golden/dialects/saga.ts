@@ -19,6 +19,6 @@ export const sagaDialect = withoutLog<SagaState, Table<Plain>>({
   remember: ({ values }) => values.fork(),
   changes: (before, { values }) =>
     tableChanges(before, values, (key, now) => `holds ${key}=${JSON.stringify(now)}`),
-  awakening: ({ running }) => `its log had open sagas: ${running.join(' ')}`,
+  recovered: ({ running }) => `its log had open sagas: ${running.join(' ')}`,
   values: ({ values }) => entriesOf(values),
 });

@@ -22,7 +22,7 @@ export function withoutLog<State extends object, Memory>(
       throw new Error('disks of this protocol begin empty');
     },
     details: () => [],
-    awakening: (state) => `its disk had ${own.values(state).length} keys`,
+    recovered: (state) => `its disk had ${own.values(state).length} keys`,
     logLine: () => '',
     logEntries: () => [],
     ...own,

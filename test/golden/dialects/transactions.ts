@@ -11,13 +11,13 @@ import { votesLast } from '../../../protocols/transactions/invariants/votes-last
 import { sagaInvariants } from '../../../protocols/transactions/saga/invariants.ts';
 import { threePhaseDialect, twoPhaseDialect } from './commit.ts';
 import { replicatedDialect } from './commit-over-raft.ts';
-import type { Speaker } from './speaker.ts';
+import type { Suite } from './suite.ts';
 import { percolatorDialect } from './percolator.ts';
 import { rangesDialect } from './ranges.ts';
 import { ringDialect } from './ring.ts';
 import { sagaDialect } from './saga.ts';
 
-export const transactionSpeakers: readonly Speaker[] = [
+export const transactionSuites: readonly Suite[] = [
   {
     name: 'Two-phase commit',
     folder: 'two-phase-commit',

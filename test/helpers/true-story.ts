@@ -7,7 +7,7 @@ import { falseClaims } from './claims.ts';
 import { Witness } from './witness.ts';
 
 /** Clean Raft under faults that overlap; for fast-check's `assert`, with a seed. */
-export function toldTruly() {
+export function storyIsTrue() {
   const base = { protocol: 'raft', expect: 'holds' } as const;
   const faults = { most: 6, withinMs: 3000 } as const;
   return fc.property(scenarios({ base, faults, nodes: [2, 5], peaceMs: 1500 }), (scenario) => {

@@ -2,7 +2,7 @@
 import type { Invariant } from '../../../sim/engine/index.ts';
 import type { Dialect } from '../dialect.ts';
 
-export interface Speaker {
+export interface Suite {
   /** As a heading of the tests. */
   readonly name: string;
   /** Below test/golden. */
