@@ -4,7 +4,7 @@ import { dirname, join } from 'node:path';
 import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { joined, sized, type Code } from '../../sim/compiled/binary/encoding.ts';
-import { HEADER, Refusal } from '../../sim/compiled/binary/index.ts';
+import { HEADER, InvalidModuleError } from '../../sim/compiled/binary/index.ts';
 import { compile } from '../../sim/compiled/compile.ts';
 import { cli, temporaryFolder } from '../cli/harness.ts';
 import { probe, scenarioFile } from './cores.ts';
@@ -73,7 +73,7 @@ test('a file with any bytes changed is compiled or refused', () => {
     try {
       return compile(bytes).module instanceof WebAssembly.Module;
     } catch (error) {
-      return error instanceof Refusal;
+      return error instanceof InvalidModuleError;
     }
   });
   fc.assert(property, { seed: 1, numRuns: 200 });

@@ -15,7 +15,7 @@ type PlainAdapter = Pick<Dialect, 'protocol' | 'timeout'> &
   Partial<Pick<Dialect, 'flags' | 'numbers' | 'commands'>> & { readonly options: object };
 
 function plainDialect({ protocol, options, ...words }: PlainAdapter): Dialect {
-  const speaker = protocol();
+  const instance = protocol();
   return {
     protocol,
     options: () => options,
@@ -27,7 +27,7 @@ function plainDialect({ protocol, options, ...words }: PlainAdapter): Dialect {
     parseDisk() {
       throw new Error('this protocol has no log: fill its disks with requests');
     },
-    summary: (state) => speaker.summary?.(state) ?? '',
+    summary: (state) => instance.summary?.(state) ?? '',
     details: () => [],
     remember: () => null,
     changes: () => [],
