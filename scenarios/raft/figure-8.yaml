@@ -102,6 +102,6 @@ lesson:
       replace: 'mutants: [commit-old-term]'
       by: 'mutants: []'
       shows: 'Nothing, so no committed entry is overwritten.'
-    - say: 'Go to step 34, press "What if it had been lost?" and run the fork. Who leads term 5?'
+    - say: 'Go to step 34, press "What if it had been lost?" and run the fork. Which node leads term 5?'
   source:
     - 'Ongaro, Ousterhout: In Search of an Understandable Consensus Algorithm (extended version), §5.4.2, Figure 8'

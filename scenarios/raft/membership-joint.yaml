@@ -65,7 +65,7 @@ lesson:
         server can lead this term.
       focus: [n2, n3]
   try:
-    - say: 'Let a majority of all five together be enough. Who leads term 2?'
+    - say: 'Let a majority of all five together be enough. Which node leads term 2?'
       replace: 'seed: 1'
       by: "seed: 1\nmutants: [joint-union-quorum]"
       shows: 'Two servers: n4 with n1 and n5, and n2 with n3.'

@@ -45,7 +45,7 @@ lesson:
         The messenger was captured. n2 cannot distinguish this from a night in which he arrived.
       focus: [n1, n2]
   try:
-    - say: 'Ask for four messages instead of three. Who attacks?'
+    - say: 'Ask for four messages instead of three. Which general attacks?'
       replace: 'enough: 3'
       by: 'enough: 4'
       shows: 'Neither, this time. But now the outcome depends on the fifth messenger.'

@@ -168,7 +168,7 @@ function recordWithFaultFreePhase(
   ]).flat();
   const endUs = quietUntil(world, phase) + phase.probes * PROBE_US;
   const duration = { path: ['duration'], value: formatDuration(Math.ceil(endUs / 1000) * 1000) };
-  // Steps may skip so much time that the invariant fails before the faults end. In that case the
+  // Steps may skip enough time for the invariant to fail before the faults end. In that case the
   // faults end in a timeline: the invariant waits for the timeline, which waits for the schedule.
   const isEarly = isViolatedBy(bare, steps, seed);
   const timeline = { path: ['faults'], value: closing.map((fault) => writeEntry(fault, 0)) };

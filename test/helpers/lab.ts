@@ -108,7 +108,7 @@ export class Lab {
       if (leading !== null) return leading;
       this.pass(20);
     }
-    throw new Error('nobody leads');
+    throw new Error('there is no leader');
   }
 
   /** Start: hands a command to a server; the index that it got, or 0 if the server refused. */

@@ -1,4 +1,4 @@
-/** A port of this machine on which nobody listens. */
+/** An unused port of this machine. */
 import { once } from 'node:events';
 import { createServer, type AddressInfo } from 'node:net';
 

@@ -45,8 +45,8 @@ const SECOND = 1_000_000;
 const until = (seconds: number) => ({ untilUs: seconds * SECOND, maxEvents: 2_000_000 });
 
 describe.each([
-  [4, 1, 'liars, partitions, messages', 2],
-  [7, 2, 'liars, messages', 2],
+  [4, 1, 'byzantine, partitions, messages', 2],
+  [7, 2, 'byzantine, messages', 2],
 ])('%i replicas, %i of them Byzantine (%s)', (nodes, f, kinds, seeds) => {
   test(`agree, answer linearizably, and resume once faults end (${seeds} runs)`, () => {
     for (let seed = 1; seed <= seeds; seed++) {

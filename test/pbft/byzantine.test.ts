@@ -16,7 +16,7 @@ workload: { clients: 3, operations: register }
 retry: { attempt_timeout_ms: 200, max_attempts: 1000 }
 duration: 5s
 seed: ${seed}
-random_faults: { until: 3s, kinds: [liars] }
+random_faults: { until: 3s, kinds: [byzantine] }
 expect: holds
 beyond_tolerance: true
 `;

@@ -63,7 +63,7 @@ describe('with one Byzantine node', () => {
 network_assumptions: { latency_ms: 5, byzantine: true }
 workload: { clients: 3, operations: { kind: register, reads: 0.6 } }
 duration: 5s
-random_faults: { until: 3s, kinds: [liars] }`,
+random_faults: { until: 3s, kinds: [byzantine] }`,
         options,
       );
       const world = new World(config, timed);

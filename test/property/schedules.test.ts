@@ -137,7 +137,7 @@ describe('a failed property', () => {
     expect(readFileSync(trace).equals(first)).toBe(true);
   });
 
-  test('that holds is reported by nobody', () => {
+  test('that holds reports no failure', () => {
     const property = fc.property(fc.nat(), () => true);
     expect(() => fc.assert(property, { seed: 1, reporter: reportingTo(folder) })).not.toThrow();
   });

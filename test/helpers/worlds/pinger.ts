@@ -15,6 +15,9 @@ import { joinParts } from '../../../sim/trace/file/write.ts';
 import { run, type RunResult } from '../../../sim/engine/index.ts';
 import { pinger, pingerClient, type PingerState } from '../pinger.ts';
 
+/** The fault that ends a `cut`. Its name is part of the hashes in golden files. */
+const HEAL = `mend`;
+
 export interface PingerSetup {
   readonly seed: string;
   readonly nodes?: number;
@@ -38,7 +41,7 @@ export const about: About = {
 export const stormy: NonNullable<PingerSetup['faults']> = [
   [30, { kind: 'cut', node: 'n2' }],
   [60, { kind: 'crash', node: '{first}' }],
-  [90, { kind: 'mend' }],
+  [90, { kind: HEAL }],
   [110, { kind: 'restart', node: 'n1' }],
   [150, { kind: 'pause', node: 'n2' }],
   [190, { kind: 'resume', node: 'n2' }],
@@ -150,7 +153,7 @@ function performFault(world: World, action: FaultAction): FaultAction {
   else if (action.kind === 'pause') pause(world, index);
   else if (action.kind === 'resume') resume(world, index);
   else if (action.kind === 'cut') world.network.add(cut(index));
-  else if (action.kind === 'mend') world.network.remove(() => true);
+  else if (action.kind === HEAL) world.network.remove(() => true);
   return action['node'] === undefined ? action : { ...action, node: id };
 }
 

@@ -54,7 +54,7 @@ beforeAll(async () => {
   await project.run(`npm install --save-dev "${await packed()}" && npx --no schism init --no-ci`);
   project.write('event.json', '{ "pull_request": { "number": 7 } }');
   const text = project.read('scenarios/leader-crash.yaml').replace('#mutants', 'mutants');
-  project.write('bad/a $b.YML', text.replace(/^name:.*/m, `name: "\`\`\` @everybody <b>"`));
+  project.write('bad/a $b.YML', text.replace(/^name:.*/m, `name: "\`\`\` @everyone <b>"`));
   project.write('bad/unusable.yaml', 'name: nothing else');
 });
 afterAll(() => void host.close());
@@ -102,7 +102,7 @@ test('a failure is told in a comment, and its trace is the artefact', async () =
   const { artefact } = await job(1, { scenarios: 'scenarios\nbad\n' });
   const [body = ''] = own();
   expect(body).toMatch(/2 of 3 scenarios did not pass[^]*Violation of raft[^]*missing key/);
-  expect(body).toContain('\n    ``` @everybody <b>\n');
+  expect(body).toContain('\n    ``` @everyone <b>\n');
   const kept = readdirSync(join(project.folder, artefact), { recursive: true, encoding: 'utf8' });
   expect(kept.toSorted()).toEqual(['2', join('2', 'a-b-1.html'), join('2', 'a-b-1.msgpack')]);
   const [replay = ''] = /npx --no schism replay .*/.exec(body) ?? [];

@@ -1,4 +1,4 @@
-/** What the guide says to somebody who has installed the package is done to the letter. */
+/** Follows the guide literally, in a project that has installed the package. */
 import { readFile } from 'node:fs/promises';
 import { createRequire } from 'node:module';
 import { join } from 'node:path';
@@ -120,7 +120,7 @@ test('a protocol in TypeScript runs with nothing else installed', async () => {
 });
 
 // Last, for the types above have to do without vitest.
-test('a trace becomes a test, which fails until the error is mended', async () => {
+test('a trace becomes a test, which fails until the bug is fixed', async () => {
   await project.run(`npm install --save-dev ${pinned('vitest')}`);
   const trace = join(checkout.folder, 'traces/raft/commit-old-term.msgpack');
   await project.run(`npx --no schism trace export --format vitest "${trace}" --out found.test.ts`);

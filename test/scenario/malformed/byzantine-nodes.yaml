@@ -1,4 +1,4 @@
-name: four nodes tolerate one liar, not two
+name: four nodes tolerate one Byzantine node, not two
 protocol: raft
 cluster_config:
   nodes: 5

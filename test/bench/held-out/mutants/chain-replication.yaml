@@ -28,7 +28,7 @@ mutants:
     find: if (isTail(state)) recover(state);
     replace: ''
   - id: old-caught-up
-    error: A CaughtUp of an earlier epoch makes a tail of whoever joins now.
+    error: A CaughtUp of an earlier epoch makes the currently joining server the tail.
     world: plain
     file: chain-replication/master.ts
     find: '|| epoch !== configuration.epoch'

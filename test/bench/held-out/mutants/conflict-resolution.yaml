@@ -50,7 +50,7 @@ mutants:
     find: merge(rules, state, item, effects) || isChanged
     replace: isChanged || merge(rules, state, item, effects)
   - id: merge-not-written
-    error: Deltas are acknowledged unwritten, and nobody sends them again after a crash.
+    error: Deltas are acknowledged unwritten, and are not sent again after a crash.
     world: counter
     file: conflict-resolution/gossip.ts
     find: if (isChanged) effects.persist(); if (state.options.gossip
@@ -68,7 +68,7 @@ mutants:
     find: .filter(([dot]) => !hasSeen(one.context, dot))
     replace: ''
   - id: context-skips-gaps
-    error: A context is compacted over its gaps, and covers siblings that nobody read.
+    error: A context is compacted over its gaps, and covers siblings that no client read.
     world: siblings
     file: conflict-resolution/types/dots.ts
     find: counter === seen + 1

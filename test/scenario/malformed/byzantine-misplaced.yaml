@@ -1,4 +1,4 @@
-name: liars in all the wrong places
+name: Byzantine nodes in all the wrong places
 protocol: raft
 cluster_config: { nodes: 5 }
 network_assumptions: { byzantine: true }
