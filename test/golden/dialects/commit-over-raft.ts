@@ -21,7 +21,7 @@ export const replicatedDialect = withoutLog<ReplicatedState, readonly string[]>(
     ],
     placement: {},
     inner: { g1: { ...raftOptions }, g2: { ...raftOptions } },
-    mostDeliveries: 1,
+    patience: 1,
     attempts: 2,
     backoffMs: 10,
   }),

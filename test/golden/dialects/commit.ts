@@ -24,7 +24,7 @@ function dialectOf(make: Make): Dialect<CommitState, Memory> {
     protocol: (rules) => erase(make(rules as CommitRules | undefined)),
     options: () => ({ ...defaultOptions, attempts: 1 }),
     flags: { cooperative: { termination: 'cooperative' } },
-    numbers: { mostDeliveries: 'patience', attempts: 'attempts' },
+    numbers: { patience: 'patience', attempts: 'attempts' },
     names: {
       coordinator: ([coordinator]) => ({ coordinator }),
       shards: (shards) => ({ shards }),
