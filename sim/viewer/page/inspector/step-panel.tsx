@@ -53,6 +53,7 @@ function Origin({ side, event }: { side: Side; event: TraceEvent }) {
   const { at, cause, from, actor, lost } = event;
   const isHeld = cause !== undefined && cause >= side.store.first;
   const sentAt = isHeld ? side.store.event(cause).at : undefined;
+  const verb = from === undefined ? 'scheduled' : 'sent';
   return (
     <p class="quiet">
       {milliseconds(at)}
@@ -60,8 +61,7 @@ function Origin({ side, event }: { side: Side; event: TraceEvent }) {
       {lost === true ? ', which is down: it is lost' : ''}
       {cause !== undefined && sentAt !== undefined && (
         <>
-          , {milliseconds(at - sentAt)} after it was {from === undefined ? 'scheduled' : 'sent'} in{' '}
-          <Step side={side} index={cause} />
+          , {milliseconds(at - sentAt)} after it was {verb} in <Step side={side} index={cause} />
         </>
       )}
     </p>
