@@ -39,7 +39,7 @@ describe.skipIf(chromiumPath === null)('the cluster view', () => {
     expect(await label(page, 'n3')).toBe('n3 down, press to restart');
     await page.click('[data-link="n1 n2"]');
     await reached(page, 62);
-    expect(await page.textContent('.cuts')).toBe('Cut: n1–n2');
+    expect(await page.textContent('.cuts')).toBe('Partitioned: n1–n2');
     await page.click('[data-link="n1 n2"]');
     await reached(page, 63);
     expect(await page.locator('.wire.cut').count()).toBe(0);
@@ -68,7 +68,7 @@ describe.skipIf(chromiumPath === null)('the cluster view', () => {
     expect(await page.textContent('.knowledge tr:has-text("leader")')).toContain('y=9');
     await press('Tab Tab ArrowDown Tab Enter');
     await reached(page, 65);
-    expect(await page.textContent('.cuts')).toBe('Cut: n1–n3');
+    expect(await page.textContent('.cuts')).toBe('Partitioned: n1–n3');
     expect(complaints).toEqual([]);
   });
 

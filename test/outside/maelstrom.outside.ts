@@ -154,7 +154,7 @@ test('sections without effect and requests without meaning are refused', async (
   expect((await validate('faults: [kill]')).code).toBe(0);
   for (const [more, why] of [
     ['workload: { clients: 2 }', 'workload cannot be combined with maelstrom'],
-    ['  operations: [{ at: 1s, client: c1, body: { type: txn } }]', 'no request of lin-kv'],
+    ['  operations: [{ at: 1s, client: c1, body: { type: txn } }]', 'not a lin-kv request'],
     ['  operations: [{ at: 1s, client: c9, body: { type: read, key: 1 } }]', 'no client c9'],
     ['  rate: fast', 'rate'],
   ] as const) {

@@ -61,7 +61,7 @@ test('a package that keeps random bytes for the next caller is found, and not sh
   const opened = await openScenario(text, file, catalogue);
   expect(wrongIn(opened)).toBe('');
   const [remark = ''] = opened.ok ? (opened.open.remarks ?? []) : [];
-  expect(remark).toMatch(/^pool-of-keys: evaluated for each node/);
+  expect(remark).toMatch(/^pool-of-keys: loaded separately for each node/);
   expect(remark).toMatch(/at 300 ms, when a timer fires: the first time it printed "[\da-f]{8}0"/);
   const first = await runFile(text, file, '7');
   expect((await runFile(text, file, '7')).said).toEqual(first.said);
@@ -134,7 +134,7 @@ test('state in a package does not leak between nodes, and that package is named'
     duration: '1s',
   });
   const opened = await openScenario(text, file, catalogue);
-  expect(opened.ok && opened.open.remarks?.[0]).toMatch(/^store: evaluated for each node/);
+  expect(opened.ok && opened.open.remarks?.[0]).toMatch(/^store: loaded separately for each node/);
   expect((await runFile(text, file, '1')).said.toSorted()).toEqual([
     'one-1: one-1',
     'one-2: one-2',

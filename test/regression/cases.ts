@@ -23,8 +23,8 @@ export const cases: readonly Case[] = [...catalogue.protocols.values()].flatMap(
 
 /** Why some of them have no trace. */
 export const missing: Readonly<Record<string, string>> = {
-  'paxos-read-no-round': 'its history shows it at the end of a run; test/multi-paxos hunts it',
-  'network-error-as-success': 'its history shows it at the end of a run; test/replication hunts it',
+  'paxos-read-no-round': 'its history shows it at the end of a run; test/multi-paxos finds it',
+  'network-error-as-success': 'its history shows it at the end of a run; test/replication finds it',
 };
 
 /** A mutant's violations that a schedule can produce. */

@@ -43,7 +43,7 @@ async function expectReplay(report: string): Promise<void> {
 for (const [title, remedy] of Object.entries(missing)) {
   if (remedy !== null) console.log(`NOTICE: cores in ${title} are not tested: ${remedy}`);
   test.skipIf(remedy !== null)(
-    `the core in ${title} has two leaders until it is fixed`,
+    `the module in ${title} has two leaders until it is fixed`,
     async () => {
       const search = writeFiles(beginning);
       await build(writeFiles(sectionOn(title)));
