@@ -1,28 +1,46 @@
-/** The style guide as a test: the rules a machine can check, over every file of the project. */
-import { existsSync, readFileSync, readdirSync } from 'node:fs';
+/** Checks every file of the project against the rules of style that can be automated. */
+import { readFileSync, readdirSync } from 'node:fs';
 import { fileURLToPath } from 'node:url';
 import { expect, test } from 'vitest';
 import { checkRooms } from './tidy/rooms.ts';
 import { check } from './tidy/rules.ts';
-import { read } from './tidy/source.ts';
+import { read, type Finding } from './tidy/source.ts';
+import { checkWording, proseOf } from './tidy/wording.ts';
 
 const root = fileURLToPath(new URL('..', import.meta.url));
 const folders = ['sim', 'protocols', 'invariants', 'test', 'lint', 'scripts', 'types'];
 
+const pathsBelow = (folder: string) =>
+  readdirSync(`${root}${folder}`, { recursive: true, encoding: 'utf8' }).map(
+    (path) => `${folder}/${path.replaceAll('\\', '/')}`,
+  );
+const load = (path: string) => ({ path, text: readFileSync(`${root}${path}`, 'utf8') });
+const format = ({ path, line, message }: Finding) => `${path}:${line} ${message}`;
+
 const files = folders
-  .filter((folder) => existsSync(`${root}${folder}`))
-  .flatMap((folder) =>
-    readdirSync(`${root}${folder}`, { recursive: true, encoding: 'utf8' }).map(
-      (path) => `${folder}/${path.replaceAll('\\', '/')}`,
-    ),
-  )
+  .flatMap(pathsBelow)
   .filter((path) => /\.(?:tsx?|mjs)$/.test(path))
-  // A user's project, written as users write.
+  // These folders imitate users' projects, which have their own style.
   .filter((path) => !/^test\/outside\/\w+\/project\//.test(path))
   .toSorted((a, b) => (a < b ? -1 : 1))
-  .map((path) => read({ path, text: readFileSync(`${root}${path}`, 'utf8') }));
+  .map((path) => read(load(path)));
 
 test('every file keeps the rules of the style guide', () => {
   const findings = [...files.flatMap(check), ...checkRooms(files)];
-  expect(findings.map(({ path, line, message }) => `${path}:${line} ${message}`)).toEqual([]);
+  expect(findings.map(format)).toEqual([]);
+});
+
+test('docs, scenarios, messages and comments avoid the rejected words', () => {
+  const pages = ['docs', 'scenarios', 'traces', ...folders]
+    .flatMap(pathsBelow)
+    .concat(readdirSync(root))
+    .filter((path) => /\.(?:md|yaml)$/.test(path) && !path.includes('node_modules/'));
+  expect(pages).toEqual(expect.arrayContaining(['README.md', 'docs/faults.md']));
+  const findings = [
+    ...pages.flatMap((path) => checkWording(load(path))),
+    ...files.flatMap((file) => checkWording(file, proseOf(file.text, file.code))),
+  ];
+  // The rule and its test quote the words, and the files of releases must not change.
+  const own = findings.filter(({ path }) => !/^test\/(?:tidy|released)\//.test(path));
+  expect(own.map(format)).toEqual([]);
 });

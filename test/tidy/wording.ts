@@ -22,7 +22,8 @@ const rejected: readonly (readonly [RegExp, string])[] = [
 ];
 
 /** Released names keep their spelling: `{liars}`, `heal: liars`, and anything in backticks. */
-const names = /`[\w:{}/. -]+`|\{liars\}|\bheal:? liars|'(?:liars?|nobody)'|[\w/]+-liars?\b[\w-]*/g;
+const names =
+  /`[\w:{}/. -]+`|(?:\{|\bheal:? )liars|'(?:liars?|nobody|mended)[\w-]*'|[\w/]+-liars?\b[\w-]*/g;
 
 /** `prose` is the file's text, with everything that is not prose replaced by spaces. */
 export function checkWording({ path, text }: SourceFile, prose: string = text): Finding[] {
