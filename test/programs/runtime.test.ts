@@ -42,7 +42,7 @@ test('a closed port refuses a connection, and an unknown host is not found', asy
     net.connect(81, 'server').on('error', (error) => console.log(error.code));
     net.connect(80, 'missing').on('error', (error) => console.log(error.message));`;
   const { said } = await runPrograms({ server, client });
-  expect(said[0]).toContain('no host of this cluster is called missing: add a program');
+  expect(said[0]).toContain('the cluster has no host named missing: add a program');
   expect(said.slice(1)).toEqual(['client: getaddrinfo ENOTFOUND missing', 'client: ECONNREFUSED']);
 });
 

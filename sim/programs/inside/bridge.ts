@@ -20,7 +20,7 @@ export function plain(value: unknown, place: string, depth = 0): Plain {
     case 'object':
       return value === null ? null : plainObject(value, place, depth);
     default:
-      throw new TypeError(`${place} is a ${typeof value}: only data can be shown`);
+      throw new TypeError(`${place} is a ${typeof value}, but observe() accepts only plain data`);
   }
 }
 
@@ -42,7 +42,7 @@ function plainObject(value: object, place: string, depth: number): Plain {
 
 const door: Door = {
   observe(view) {
-    running().observe(plain(view, 'what is shown') as Readonly<Record<string, Plain>>);
+    running().observe(plain(view, 'observed') as Readonly<Record<string, Plain>>);
   },
   begin(input) {
     const it = running();

@@ -52,9 +52,7 @@ test('a request that matches no route is logged as misuse', async () => {
   try {
     await withService([{ path: '/users/:id' }], async (url) => {
       expect((await fetch(`${url}/users/7/pets`)).status).toBe(501);
-      expect(complaint).toHaveBeenCalledWith(
-        'GET /users/7/pets is not in the table of this service',
-      );
+      expect(complaint).toHaveBeenCalledWith('GET /users/7/pets matches no route of this service');
     });
   } finally {
     complaint.mockRestore();

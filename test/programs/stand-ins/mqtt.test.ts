@@ -109,7 +109,7 @@ test('a malformed packet is logged as misuse', async () => {
       const socket = connectSocket(port, '127.0.0.1');
       socket.write('GET / HTTP/1.1\r\n\r\n');
       await once(socket.resume(), 'close');
-      expect(complaint.mock.calls.join()).toContain('does not speak MQTT');
+      expect(complaint.mock.calls.join()).toContain('sent an invalid MQTT packet');
     });
   } finally {
     complaint.mockRestore();

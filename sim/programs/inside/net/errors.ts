@@ -50,6 +50,6 @@ export function lookupError(code: string, hostname: string, syscall = 'getaddrin
 
 export function notFound(hostname: string): NetworkError {
   const advice = 'add a program of that name, or a stand-in for it (run: http)';
-  advise(`no host of this cluster is called ${hostname}: ${advice}`);
+  advise(`the cluster has no host named ${hostname}: ${advice}`);
   return lookupError('ENOTFOUND', hostname);
 }

@@ -59,7 +59,7 @@ const lowerCase = (headers: Readonly<Record<string, string>>) =>
   Object.fromEntries(Object.entries(headers).map(([name, value]) => [name.toLowerCase(), value]));
 
 function refuse({ method, url }: IncomingMessage, response: ServerResponse): void {
-  const sentence = `${method} ${url} is not in the table of this service`;
+  const sentence = `${method} ${url} matches no route of this service`;
   misused(sentence);
   send(response, { status: 501, headers: {}, body: sentence, delay_ms: 0 });
 }

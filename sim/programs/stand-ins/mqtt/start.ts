@@ -24,7 +24,7 @@ export async function start({ port, sessions, directory }: MqttSettings): Promis
   const commits = sessions === 'disk' ? await persistSessions(persistence, path) : undefined;
   const reportBadPacket = (client: { id: string | null }, error: Error) => {
     if (!BAD_PACKET.test(error.message)) return;
-    misused(`${client.id ?? 'a client'} does not speak MQTT as it should: ${error.message}`);
+    misused(`${client.id ?? 'a client'} sent an invalid MQTT packet: ${error.message}`);
   };
   broker.on('clientError', reportBadPacket);
   broker.on('connectionError', reportBadPacket);

@@ -113,7 +113,7 @@ function checkError(body: Buffer, { parameters }: Client): void {
   const [code, message] = [errorField(body, 'C'), errorField(body, 'M')];
   const advice = extensionAdvice(message) ?? nameAdvice(message, parameters);
   if (/^invalid (?:frontend message type|message length)/.test(message)) {
-    misused('a client does not speak the protocol of Postgres');
+    misused('a client sent an invalid Postgres message');
   } else if (advice !== null) {
     inconclusive(message + advice);
   } else if (['53100', '53200', '53400', '58030'].includes(code) && !message.includes('shared')) {

@@ -28,7 +28,7 @@ export function startupMessage(
 }
 
 export function refuseClient(socket: Socket): void {
-  misused('a client does not speak the protocol of Postgres');
+  misused('a client sent an invalid Postgres message');
   socket.destroy();
 }
 

@@ -37,7 +37,7 @@ function serve(server: Server, socket: Socket): void {
       }
     } catch (error) {
       if (!(error instanceof ProtocolError)) throw error;
-      misused(`${address} does not speak Redis: ${error.message}`);
+      misused(`${address} sent an invalid Redis request: ${error.message}`);
       client.send(errorReply(`ERR Protocol error: ${error.message}`));
       server.drop(client);
     }

@@ -68,7 +68,7 @@ test('malformed data is logged, and its sender gets an error and is disconnected
       const [answer] = (await once(socket, 'data')) as [string];
       await once(socket, 'end');
       expect(answer).toBe("-ERR Protocol error: expected '$', got ':'\r\n");
-      expect(complaint.mock.calls.join()).toContain('does not speak Redis');
+      expect(complaint.mock.calls.join()).toContain('sent an invalid Redis request');
       expect(await redis.ping()).toBe('PONG');
     });
   } finally {
