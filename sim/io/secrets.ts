@@ -28,9 +28,14 @@ export function secretsAmong(
   return [...new Set(secrets)].filter((one) => !isPublic(one));
 }
 
-/** The passwords of the URLs in a text, as they are written and as a client sends them. */
+/**
+ * The passwords of the URLs in a text, as they are written and as a client sends them. A password
+ * that equals the user name is left out, because masking that word everywhere would reveal it.
+ */
 export function passwordsIn(text: string): string[] {
-  const written = [...text.matchAll(IN_URL)].map(([, password = '']) => password);
+  const written = [...text.matchAll(IN_URL)]
+    .filter(({ 1: password, index }) => !text.endsWith(`://${password}:`, index))
+    .map(([, password = '']) => password);
   const decoded = written.map((one) => new URLSearchParams(`p=${one}`).get('p') ?? one);
   return [...written, ...decoded].filter((one) => one.length >= 4 && !ORDINARY.includes(one));
 }

@@ -7,7 +7,7 @@ import { Findings } from '../../sim/compose/findings.ts';
 import { readDockerfile } from '../../sim/compose/image/dockerfile.ts';
 import { statementsIn } from '../../sim/compose/image/sql.ts';
 import { readCompose } from '../../sim/compose/index.ts';
-import { maskSecrets, secretsAmong } from '../../sim/io/index.ts';
+import { maskSecrets, passwordsIn, secretsAmong } from '../../sim/io/index.ts';
 import { problemsOf, project, useProjects } from './project.ts';
 
 useProjects();
@@ -115,5 +115,12 @@ test('secrets are masked, also when they are escaped or cut off; ordinary values
   );
   expect(maskSecrets('key sk_li… at redis://:p@ss@cache:6379/0', secrets)).toBe(
     'key ***… at redis://:***@cache:6379/0',
+  );
+});
+
+test('a password that equals the user name is masked only in its URL', () => {
+  const secrets = passwordsIn('postgres://shop:shop@db/shop redis://shop:hunter2@cache');
+  expect(maskSecrets('shop.test.ts: postgres://shop:shop@db/shop hunter2', secrets)).toBe(
+    'shop.test.ts: postgres://shop:***@db/shop ***',
   );
 });
