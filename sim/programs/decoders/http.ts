@@ -7,6 +7,9 @@ const MOST_HEADERS = 3;
 const HIDDEN = new RegExp(
   '^(?:host|connection|keep-alive|date|server|user-agent|vary|te|transfer-encoding|upgrade|' +
     'origin|pragma|cache-control|x-powered-by|(?:accept|content-|sec-|access-control-).*|' +
+    'cross-origin-.*|origin-agent-cluster|referrer-policy|strict-transport-security|' +
+    'x-(?:content-type|download|frame)-options|x-dns-prefetch-control|x-xss-protection|' +
+    'x-permitted-cross-domain-policies|' +
     '.*(?:auth|cookie|api-?key|secret|password|access-token).*)$',
   'i',
 );
