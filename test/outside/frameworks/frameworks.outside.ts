@@ -7,6 +7,7 @@ import { fileURLToPath } from 'node:url';
 import { promisify } from 'node:util';
 import { afterAll, beforeAll, expect, test } from 'vitest';
 import { runFile, type Told } from '../../programs/run-programs.ts';
+import { offline } from '../services/services.ts';
 import { services } from './services.ts';
 
 const run = promisify(execFile);
@@ -15,8 +16,7 @@ const folder = mkdtempSync(join(tmpdir(), 'frameworks-'));
 const TIMEOUT_MS = 600_000;
 
 function build(service: string, command: string, ...args: string[]): Promise<unknown> {
-  const offline = { CHECKPOINT_DISABLE: '1', NEXT_TELEMETRY_DISABLED: '1' };
-  const env = { ...process.env, ...offline, PRISMA_SCHEMA_ENGINE_BINARY: '/bin/false' };
+  const env = { ...process.env, ...offline };
   const cwd = join(folder, service);
   return run(join(folder, 'node_modules/.bin', command), args, { cwd, env });
 }

@@ -1,0 +1,43 @@
+/** The packed package finds the bug in each of three typical services, and passes the fixed one. */
+import { beforeAll, expect, test } from 'vitest';
+import { Project, tarball } from '../install/project.ts';
+import { build, copyService, fix, install, type Service } from './services.ts';
+
+const project = new Project();
+const env = { SCHISM_SEED: '1' };
+
+beforeAll(async () => install(project.folder, await tarball()));
+
+/** Builds the service with its bug, and returns the output of a command that has to fail. */
+async function runBroken(service: Service, command: string): Promise<string> {
+  copyService(project.folder, service);
+  await build(project.folder);
+  return project.run(command, 1, env);
+}
+
+/** Applies the fix, builds again, and returns the output of a test file that has to pass. */
+async function runFixed(service: Service, file: string): Promise<string> {
+  fix(project.folder, service);
+  await build(project.folder);
+  return project.run(`node --test ${file}`, 0, env);
+}
+
+test('Express with Prisma: a lost update sells more than the stock', async () => {
+  const report = await runBroken('shop', 'node --test shop.sim.test.mjs');
+  expect(report).toMatch(/UPDATE products.*waits for a lock[^]*finally fails at shop\.sim/);
+  expect(report).toContain('it fails without any fault');
+  expect(await runFixed('shop', 'shop.sim.test.mjs')).toMatch(/10 runs, .*201 ×/);
+});
+
+test('NestJS with TypeORM and BullMQ: a retried job writes a second invoice', async () => {
+  const report = await runBroken('billing', 'node --test billing.sim.test.mjs');
+  expect(report).toMatch(/INSERT INTO "invoices"[^]*finally fails at billing\.sim/);
+  expect(report).toContain('each fault is needed');
+  expect(await runFixed('billing', 'billing.sim.test.mjs')).toMatch(/10 runs, .*201 ×/);
+});
+
+test('Next.js: try finds that the only connection to Postgres is never replaced', async () => {
+  const report = await runBroken('notes', 'npx --no schism try / --runs 10 --time 10m');
+  expect(report).toMatch(/✗ web does not recover when .*GET \/ still gets 500/);
+  expect(await runFixed('notes', 'web.sim.test.mjs')).toMatch(/pass 2\b/);
+});

@@ -1,0 +1,77 @@
+/** Installs, builds and fixes the services in `project/`, for the tests and the benchmark. */
+import { exec } from 'node:child_process';
+import { cpSync, readdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
+import { join } from 'node:path';
+import { promisify } from 'node:util';
+
+export type Service = 'shop' | 'billing' | 'notes';
+
+type Edit = readonly [file: string, before: string | RegExp, after: string];
+
+const fixes: Readonly<Record<Service, readonly Edit[]>> = {
+  shop: [
+    [
+      'src/server.ts',
+      /const { stock } =[^]*stock - 1 } }\);/,
+      `const where = { id, stock: { gt: 0 } };
+      const { count } = await tx.product.updateMany({ where, data: { stock: { decrement: 1 } } });
+      if (count === 0) return undefined;`,
+    ],
+  ],
+  billing: [
+    ['src/migrations/1700000000000-init.ts', 'order_id integer', 'order_id integer unique'],
+    [
+      'src/invoices.processor.ts',
+      'insert({ orderId: order.id })',
+      "upsert({ orderId: order.id }, ['orderId'])",
+    ],
+  ],
+  notes: [
+    [
+      'lib/db.js',
+      "pg.Client(options).on('error', console.error).connect()",
+      "pg.Pool(options).on('error', console.error)",
+    ],
+  ],
+};
+
+/** Keeps the builds offline. `prisma generate` does not need the engine that it would download. */
+export const offline: Readonly<Record<string, string>> = {
+  CHECKPOINT_DISABLE: '1',
+  NEXT_TELEMETRY_DISABLED: '1',
+  PRISMA_SCHEMA_ENGINE_BINARY: '/bin/false',
+};
+
+async function run(command: string, cwd: string): Promise<void> {
+  await promisify(exec)(command, { cwd, env: { ...process.env, ...offline } });
+}
+
+/** Installs the packed Schism, and the packages of the framework tests at their locked versions. */
+export async function install(folder: string, tarball: string): Promise<void> {
+  for (const file of ['package.json', 'package-lock.json']) {
+    cpSync(join(import.meta.dirname, '../frameworks/project', file), join(folder, file));
+  }
+  const flags = '--legacy-peer-deps --ignore-scripts --no-audit --no-fund --prefer-offline';
+  await run(`npm install ${flags} "${tarball}"`, folder);
+}
+
+/** Replaces everything in the folder, except for `node_modules`, with the files of a service. */
+export function copyService(folder: string, service: Service): void {
+  for (const name of readdirSync(folder)) {
+    if (name !== 'node_modules') rmSync(join(folder, name), { recursive: true });
+  }
+  cpSync(join(import.meta.dirname, 'project', service), folder, { recursive: true });
+}
+
+export function build(folder: string): Promise<void> {
+  return run('npm run build', folder);
+}
+
+export function fix(folder: string, service: Service): void {
+  for (const [file, before, after] of fixes[service]) {
+    const text = readFileSync(join(folder, file), 'utf8');
+    const fixed = text.replace(before, after);
+    if (fixed === text) throw new Error(`the fix of ${service} does not apply to ${file}`);
+    writeFileSync(join(folder, file), fixed);
+  }
+}
