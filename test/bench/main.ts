@@ -82,6 +82,11 @@ const benches: Readonly<Record<string, Bench>> = {
     onRequest: true,
     run: async () => (await import('./postgres/index.ts')).postgresBench(),
   },
+  services: {
+    what: 'first run and runs a minute of an Express and a NestJS service, beside plain Node',
+    onRequest: true,
+    run: async () => (await import('./services/index.ts')).servicesBench(),
+  },
   checkers: {
     what: 'CPU milliseconds of the history checkers',
     run: async () => (await import('./checkers.ts')).checkersBench(),

@@ -1,5 +1,6 @@
 /** Measures the time and memory of a whole Node process. */
 import { spawnSync } from 'node:child_process';
+import { readdirSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 
 export const BUILT = 'dist/sim/cli/main.js';
@@ -29,4 +30,18 @@ export function costOf(args: readonly string[], codes: readonly number[] = [0]):
   // Workers report too; the main thread is the last to end.
   const [cpuMs = NaN, peakMb = NaN] = usage.split(' ').slice(-2).map(Number);
   return { wallMs, cpuMs, peakMb, out };
+}
+
+/** Milliseconds of a process and its descendants, ended ones included. Linux counts in 10 ms. */
+export function treeCpuMs(pid: number | string = process.pid): number {
+  try {
+    const fields = readFileSync(`/proc/${pid}/stat`, 'utf8').split(') ')[1]?.split(' ') ?? [];
+    const own = fields.slice(11, 15).reduce((sum, ticks) => sum + 10 * Number(ticks), 0);
+    const children = readdirSync(`/proc/${pid}/task`).flatMap(
+      (task) => readFileSync(`/proc/${pid}/task/${task}/children`, 'utf8').match(/\d+/g) ?? [],
+    );
+    return children.reduce((sum, child) => sum + treeCpuMs(child), own);
+  } catch {
+    return 0;
+  }
 }

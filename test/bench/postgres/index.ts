@@ -1,6 +1,6 @@
 /** What `postgres()` costs, in processor time of Node and of all processes of the server. */
 import { execFile } from 'node:child_process';
-import { mkdtempSync, readdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
+import { mkdtempSync, rmSync, writeFileSync } from 'node:fs';
 import { createRequire } from 'node:module';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
@@ -14,6 +14,7 @@ import { catalogue } from '../../../sim/registry/catalogue.ts';
 import { openScenario } from '../../../sim/run/open.ts';
 import { runScenario } from '../../../sim/trace/run-scenario.ts';
 import { startRealPostgres } from '../../outside/postgres/real-postgres.ts';
+import { treeCpuMs } from '../process.ts';
 import { figure, type Row } from '../table.ts';
 
 const [STARTS, RESETS, RUNS] = [3, 50, 60];
@@ -39,24 +40,10 @@ const program = `
     console.log(performance.now() - began);
   })();`;
 
-/** Milliseconds of a process and its descendants, ended ones included. Linux counts in 10 ms. */
-function cpuMs(pid = String(process.pid)): number {
-  try {
-    const fields = readFileSync(`/proc/${pid}/stat`, 'utf8').split(') ')[1]?.split(' ') ?? [];
-    const own = fields.slice(11, 15).reduce((sum, ticks) => sum + 10 * Number(ticks), 0);
-    const children = readdirSync(`/proc/${pid}/task`).flatMap(
-      (task) => readFileSync(`/proc/${pid}/task/${task}/children`, 'utf8').match(/\d+/g) ?? [],
-    );
-    return children.reduce((sum, child) => sum + cpuMs(child), own);
-  } catch {
-    return 0;
-  }
-}
-
 async function costOf(times: number, work: (index: number) => unknown): Promise<number> {
-  const before = cpuMs();
+  const before = treeCpuMs();
   for (let index = 0; index < times; index++) await work(index);
-  return (cpuMs() - before) / times;
+  return (treeCpuMs() - before) / times;
 }
 
 async function simulated(folder: string, engine: string) {
