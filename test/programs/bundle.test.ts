@@ -149,6 +149,31 @@ test('the paths of a tsconfig are resolved', async () => {
   expect(await simulated('main.ts')).toEqual(['hello']);
 });
 
+test('loading a file of a shared package later leaves the stack limit as it was', async () => {
+  write({
+    'node_modules/lazy/index.js': `exports.load = () => require('./more.js');`,
+    'node_modules/lazy/more.js': '',
+    'main.js': `
+      const { load } = require('lazy');
+      const before = new Error().stack && Error.stackTraceLimit;
+      load();
+      console.log(Error.stackTraceLimit === before);`,
+  });
+  expect(await simulated('main.js')).toEqual(inNode('main.js'));
+});
+
+test('a compiled file that is named at run time loads the same modules as in Node', async () => {
+  write({
+    ...packages,
+    'state.js': 'exports.names = [];',
+    'late.js': `exports.up = () => require('./state').names.push(require('dual').name);`,
+    'main.js': `
+      require(require('path').resolve('late.js')).up();
+      console.log(require('./state').names);`,
+  });
+  expect(await simulated('main.js')).toEqual(inNode('main.js'));
+});
+
 test('a file that is resolved at run time is the same module as in static imports', async () => {
   write({
     ...packages,

@@ -249,10 +249,17 @@ export class Code implements Sources {
       : /(?:^|[;}])\s*(?:import|export)\b|\bimport\s*\(/m;
     if (this.isPlain(path) && this.listed.get(path)?.isModern !== true && !mayImport.test(code))
       return { code };
+    // Following the imports of each compiled migration would read the whole ORM again. Only the
+    // graph resolves Schism's own modules to those of this process.
+    const isCommonJs =
+      /\.c?js$/.test(path) &&
+      /\bexports\b/.test(code) &&
+      !mayImport.test(code) &&
+      !code.includes('schism');
     const [root] = this.folders;
     let failure = `${place} has a top-level await, so it must be imported with a string literal`;
     try {
-      if (!isListed) this.discover(path);
+      if (!isListed && !isCommonJs) this.discover(path);
     } catch (error) {
       // An unresolved import is reported when the program loads it.
       if (!(error instanceof BundleError)) throw error;

@@ -74,6 +74,8 @@ export function enter(it: Running): void {
   if (entered !== null) leave(entered);
   entered = it;
   const own = changesOf(it);
+  // Otherwise the changes of a restart are also attributed to the processes that ran before it.
+  if (own.kind === 'start' && unchecked.size > 0 && checksOf(it).start > 0) check('later');
   const keeper = it.startOptions.shared?.keeper ?? it;
   if (keeper !== it) {
     const { patches, settings } = changesOf(keeper);

@@ -14,6 +14,9 @@ export interface Patch {
 
 /** Stand-ins keep what all their instances share under such a key. */
 const OURS = /^Symbol\(schism\./;
+/** The realm sets and restores `Error.stackTraceLimit` in every tick, so no program owns it. */
+const STACK_LIMIT = 'stackTraceLimit';
+const UNCHECKED = new Set<unknown>(['length', 'name', STACK_LIMIT]);
 
 const { getOwnPropertyDescriptor, ownKeys } = Reflect;
 
@@ -47,7 +50,7 @@ class Snapshot {
     this.properties = this.keys.map((key) => getOwnPropertyDescriptor(this.owner, key));
     this.changeable = [...this.keys.keys()].filter((i) => {
       const { configurable, writable } = this.properties[i] ?? {};
-      return (configurable || writable) && this.keys[i] !== 'length' && this.keys[i] !== 'name';
+      return (configurable || writable) && !UNCHECKED.has(this.keys[i]);
     });
   }
   get isCurrent(): boolean {
@@ -71,7 +74,7 @@ class Snapshot {
     const { owner, keys, properties } = this;
     const patches = [...new Set([...keys, ...ownKeys(owner)])]
       .map((key, i): Patch => ({ owner, key, other: properties[i] }))
-      .filter(({ key }) => !OURS.test(String(key)))
+      .filter(({ key }) => key !== STACK_LIMIT && !OURS.test(String(key)))
       .filter(({ key, other }) => !isSame(getOwnPropertyDescriptor(owner, key), other));
     patches.forEach(exchange);
     // A property that cannot be deleted stays.

@@ -48,6 +48,16 @@ test('a change after many ticks is undone when the run ends', async () => {
   expect(await looks({ b: looksAt(1) })).toEqual([`b: ${UNCHANGED}`]);
 });
 
+test('changes at a restart do not reach a node that ran just before it', async () => {
+  const programs = { a: looksAt(10) + CHANGE, b: `${looksAt(3000)} setInterval(() => {}, 10);` };
+  const { said } = await runPrograms(programs, { faults: [{ at: '2s', kill: 'a', for: '100ms' }] });
+  expect(said.filter((line) => line.includes('='))).toEqual([
+    `a: ${CHANGED}`,
+    `a: ${CHANGED}`,
+    `b: ${UNCHANGED}`,
+  ]);
+});
+
 test('a spy of the test stays in place', async () => {
   await looks({ a: looksAt(1) });
   const spy = vi.spyOn(path, 'extname');
