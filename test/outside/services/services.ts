@@ -46,11 +46,23 @@ async function run(command: string, cwd: string): Promise<void> {
   await promisify(exec)(command, { cwd, env: { ...process.env, ...offline } });
 }
 
-/** Installs the packed Schism, and the packages of the framework tests at their locked versions. */
-export async function install(folder: string, tarball: string): Promise<void> {
-  for (const file of ['package.json', 'package-lock.json']) {
-    cpSync(join(import.meta.dirname, '../frameworks/project', file), join(folder, file));
+/** Installs the packed Schism and the packages of these services, by the framework tests' lockfile. */
+export async function install(
+  folder: string,
+  tarball: string,
+  services: readonly Service[],
+): Promise<void> {
+  const dependencies: Record<string, string> = {};
+  for (const service of services) {
+    const text = readFileSync(
+      join(import.meta.dirname, 'project', service, 'package.json'),
+      'utf8',
+    );
+    Object.assign(dependencies, (JSON.parse(text) as { dependencies: object }).dependencies);
   }
+  writeFileSync(join(folder, 'package.json'), JSON.stringify({ dependencies }));
+  const lock = 'package-lock.json';
+  cpSync(join(import.meta.dirname, '../frameworks/project', lock), join(folder, lock));
   const flags = '--legacy-peer-deps --ignore-scripts --no-audit --no-fund --prefer-offline';
   await run(`npm install ${flags} "${tarball}"`, folder);
 }
