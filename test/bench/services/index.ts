@@ -6,10 +6,10 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { build, copyService, fix, install } from '../../outside/services/services.ts';
 import { treeCpuMs } from '../process.ts';
-import { figure, type Row } from '../table.ts';
+import { figure, tableOf, type Row } from '../table.ts';
 import { measurePlain, type Measured } from './plain.ts';
 
-const [RUNS, FIRST_RUNS, MIGRATIONS] = [101, 3, 100];
+const [RUNS, FIRST_RUNS, MIGRATIONS] = [31, 3, 100];
 const titles: Readonly<Record<Measured, string>> = {
   shop: 'Express with Prisma',
   billing: `NestJS with ${MIGRATIONS} migrations`,
@@ -20,7 +20,8 @@ export async function servicesBench(): Promise<{ goals: Row[] }> {
   try {
     const packed = execSync(`npm pack --silent --pack-destination "${scratch}"`).toString();
     const folder = mkdtempSync(join(scratch, 'project-'));
-    await install(folder, join(scratch, packed.trim().split('\n').at(-1) ?? ''));
+    const tarball = join(scratch, packed.trim().split('\n').at(-1) ?? '');
+    await install(folder, tarball, ['shop', 'billing']);
     return { goals: [...(await measure(folder, 'shop')), ...(await measure(folder, 'billing'))] };
   } finally {
     rmSync(scratch, { recursive: true });
@@ -53,6 +54,7 @@ async function measure(folder: string, service: Measured): Promise<Row[]> {
     baseline: `plain Node ${figure(60_000 / plain.runMs)}`,
     limit: 'see Services in test/bench/README.md',
   };
+  console.error(tableOf([first, rate]));
   return [first, rate];
 }
 
