@@ -46,7 +46,7 @@ async function run(command: string, cwd: string): Promise<void> {
   await promisify(exec)(command, { cwd, env: { ...process.env, ...offline } });
 }
 
-/** Installs the packed Schism and the packages of these services, by the framework tests' lockfile. */
+/** Installs the packed Schism and these services' packages, by the framework tests' lockfile. */
 export async function install(
   folder: string,
   tarball: string,
