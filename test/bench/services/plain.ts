@@ -43,7 +43,8 @@ export async function measurePlain(
   mail.on('error', () => {}).listen(mailPort, '127.0.0.1');
   const url = (database: string) => `postgres://postgres@127.0.0.1:${postgres.port}/${database}`;
   const admin = new Client(url('template1'));
-  const cache = new Redis(redis.port, '127.0.0.1');
+  // The first attempts to connect may come before Redis listens.
+  const cache = new Redis(redis.port, '127.0.0.1').on('error', () => {});
   const env = {
     PORT: String(await freePort()),
     REDIS_URL: `redis://127.0.0.1:${redis.port}`,
