@@ -2,6 +2,7 @@
  * Calls `finally` with the stand-ins of a finished run, and turns what it throws into a finding.
  */
 import { relative } from 'node:path';
+import { fileURLToPath } from 'node:url';
 import { inspect, stripVTControlCharacters } from 'node:util';
 import { NotSimulatedError, type Fact, type Finding, type World } from '../../engine/index.ts';
 import { hostNames, type ProgramsConfig } from '../../scenario/index.ts';
@@ -106,10 +107,9 @@ function findingOf(error: unknown): Finding {
 
 /** The first frame in the user's own files: `api.test.ts:12`. */
 function placeOf(stack: string): string | null {
-  for (const [, path = '', line] of stack.matchAll(
-    /^ +at (?:.*\()?(?:file:\/\/)?(.+?):(\d+):\d+\)?$/gm,
-  )) {
-    if (/node_modules|^node:|^async /.test(path)) continue;
+  for (const [, name = '', line] of stack.matchAll(/^ +at (?:.*\()?(.+?):(\d+):\d+\)?$/gm)) {
+    if (/node_modules|^node:|^async /.test(name)) continue;
+    const path = name.startsWith('file:///') ? fileURLToPath(name) : name;
     return `${relative('.', path).replaceAll('\\', '/')}:${line}`;
   }
   return null;
