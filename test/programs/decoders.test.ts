@@ -108,7 +108,7 @@ function conversation(...turns: (Uint8Array | string)[]): string[] {
 test('a story shows HTTP bodies and own headers, but no credentials', () => {
   const policies = 'Cross-Origin-Opener-Policy: same-origin\r\nX-Frame-Options: DENY';
   const headers = `Host: a\r\n${policies}\r\nAuthorization: Bearer x\r\nIdempotency-Key: 7`;
-  const chunked = 'HTTP/1.1 201 Created\r\n\r\n2\r\npa\r\n2\r\nid\r\n0\r\n\r\n';
+  const chunked = 'HTTP/1.1 201 Created\r\nETag: W/"4"\r\n\r\n2\r\npa\r\n2\r\nid\r\n0\r\n\r\n';
   expect(conversation(`POST /pay HTTP/1.1\r\n${headers}\r\n\r\n{"n":1}`, chunked)).toEqual([
     'POST /pay [Idempotency-Key: 7] {"n":1}',
     '201 paid',

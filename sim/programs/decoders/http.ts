@@ -13,6 +13,8 @@ const HIDDEN = new RegExp(
     '.*(?:auth|cookie|api-?key|secret|password|access-token).*)$',
   'i',
 );
+/** Express adds one to every response. Conditional writes use strong tags, which are shown. */
+const WEAK_ETAG = /^etag: *W\//i;
 
 export const readHttp: Reader = (data, up) => {
   const end = data.indexOf('\r\n');
@@ -41,7 +43,7 @@ function contentText(data: string): string {
   const headers = head
     .split('\r\n')
     .slice(1)
-    .filter((header) => !HIDDEN.test(header.split(':', 1)[0] ?? ''))
+    .filter((header) => !HIDDEN.test(header.split(':', 1)[0] ?? '') && !WEAK_ETAG.test(header))
     .slice(0, MOST_HEADERS)
     .map((header) => shortText(header, 60));
   const own = headers.length === 0 ? '' : `[${headers.join(', ')}]`;
