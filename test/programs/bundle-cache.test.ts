@@ -7,6 +7,7 @@ import { tmpdir } from 'node:os';
 import { dirname, join } from 'node:path';
 import { afterEach, beforeEach, expect, test, vi } from 'vitest';
 import { cached } from '../../sim/programs/code/bundle-cache.ts';
+import { convertCached } from '../../sim/programs/code/convert.ts';
 import { listInputs } from '../../sim/programs/code/inputs.ts';
 
 let [folder, cache, builds] = ['', '', 0];
@@ -106,6 +107,17 @@ test('a link that points to another version of a package is noticed', async () =
   rmSync(join(folder, 'dep'));
   symlinkSync('.store/2', join(folder, 'dep'));
   expect(await ask([folder])).toBe(2);
+});
+
+test('a file that is loaded at run time is converted again only after it has changed', () => {
+  const stored = vi.spyOn(fs, 'renameSync');
+  syncBuiltinESMExports();
+  const code = () => convertCached(join(folder, 'late.js'), folder)?.code;
+  write({ 'late.js': 'exports.a = "first";' });
+  expect([code(), code()].join()).toMatch(/first[^]*first/);
+  expect(stored).toHaveBeenCalledTimes(1);
+  write({ 'late.js': 'exports.a = "changed";' });
+  expect(code()).toContain('changed');
 });
 
 test('a second process runs a program and its package without the compiler', () => {

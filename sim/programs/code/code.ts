@@ -13,7 +13,7 @@ import { asHost } from '../runtime.ts';
 import { BundleError, observePath, withHiddenImports, type Text } from './build.ts';
 import { bundleWaiting, bundleWhole } from './bundle.ts';
 import { foldersFor, type Command } from './command.ts';
-import { convert } from './convert.ts';
+import { convert, convertCached } from './convert.ts';
 import { graphOf, importedPath, withDependents, type Listed } from './graph.ts';
 import { callHasher } from './hash-thread.ts';
 import { listInputs } from './inputs.ts';
@@ -265,7 +265,7 @@ export class Code implements Sources {
       if (!(error instanceof BundleError)) throw error;
     }
     try {
-      const text = this.texts.get(path) ?? convert([path], root).get(path);
+      const text = this.texts.get(path) ?? convertCached(path, root);
       if (text !== undefined) return text;
     } catch (error) {
       if (!(error instanceof BundleError)) throw error;

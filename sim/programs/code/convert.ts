@@ -1,9 +1,11 @@
 /** Converts TypeScript and ES modules to CommonJS, file by file. */
 import type { BuildOptions } from 'esbuild';
 import { readFileSync } from 'node:fs';
-import { basename, dirname, resolve } from 'node:path';
+import { basename, dirname, extname, resolve } from 'node:path';
 import { build, errorsOf, optionsIn, refusalOf, toRun, withInterop, type Text } from './build.ts';
+import { recall, store } from './bundle-cache.ts';
 import { withMetadata } from './decorators.ts';
+import { listInputs } from './inputs.ts';
 
 /** Files with a top-level await cannot be converted, and are missing from the result. */
 export function convert(paths: readonly string[], root: string): Map<string, Text> {
@@ -11,6 +13,19 @@ export function convert(paths: readonly string[], root: string): Map<string, Tex
   // Keeping names slows every evaluation down, so only files that need it pay for it.
   const renamed = [...texts].filter(hasRenamedClass).map(([path]) => path);
   return new Map([...texts, ...convertWith({ keepNames: true }, renamed, root)]);
+}
+
+/** Converts a file that is loaded at run time. With a cached text, esbuild need not start. */
+export function convertCached(path: string, root: string): Text | undefined {
+  const name = `text ${path} ${root}`;
+  const known = recall(name) as Text | undefined;
+  if (known !== undefined) return known;
+  const began = Date.now();
+  const value = convert([path], root).get(path);
+  // A conversion resolves no imports, so the contents of folders do not matter.
+  const files = [path, ...listInputs([path], root).filter((input) => extname(input) !== '')];
+  if (value !== undefined) store(name, { value, files }, began);
+  return value;
 }
 
 const CLASS = /\bclass (_?[A-Z][\w$]*)|\b(_?[A-Z][\w$]*) = (?=class\b)|\bfunction ([A-Z][\w$]*)/g;
