@@ -9,7 +9,7 @@ import { treeCpuMs } from '../process.ts';
 import { figure, tableOf, type Row } from '../table.ts';
 import { measurePlain, type Measured } from './plain.ts';
 
-const [RUNS, FIRST_RUNS, MIGRATIONS] = [31, 3, 100];
+const [RUNS, FIRST_RUNS, MIGRATIONS] = [51, 3, 100];
 const titles: Readonly<Record<Measured, string>> = {
   shop: 'Express with Prisma',
   billing: `NestJS with ${MIGRATIONS} migrations`,
