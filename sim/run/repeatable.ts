@@ -6,11 +6,11 @@
  */
 import { NotSimulatedError, type World, type WorldView } from '../engine/index.ts';
 import type { ProgramState } from '../programs/index.ts';
-import { loadScenario, PROGRAMS } from '../scenario/index.ts';
+import { drawMachine, loadScenario, PROGRAMS } from '../scenario/index.ts';
 import { runInSlices } from '../trace/index.ts';
 import type { Opened, Subject } from './subject.ts';
 
-/** The number of events of the first run that are executed twice. */
+/** The number of events that are executed twice. */
 const EVENTS = 500;
 
 const ADVICE =
@@ -79,9 +79,19 @@ interface Beginning {
   readonly course: string;
 }
 
-/** The first events of the first run. */
+/**
+ * A package may cache the result of an asynchronous call, such as a file that it has read. Only a
+ * run in which that call takes time shows the difference between the first node and the others.
+ */
+function seedWithDelays({ scenario }: Subject): string {
+  const own = String(scenario.seed ?? 1);
+  const seeds = [own, ...Array.from({ length: 32 }, (_, i) => `${own}/${i}`)];
+  return seeds.find((seed) => drawMachine(scenario, seed).async_delays === true) ?? own;
+}
+
+/** The first events of a run. */
 function beginning(open: Subject): Beginning {
-  const prepared = open.prepare(String(open.scenario.seed ?? 1));
+  const prepared = open.prepare(seedWithDelays(open));
   const course: unknown[] = [];
   const note = ({ nodes }: Pick<WorldView, 'nodes'>) => {
     for (const { state } of nodes) {

@@ -67,6 +67,18 @@ test('a package that keeps random bytes for the next caller is found, and not sh
   expect((await runFile(text, file, '7')).said).toEqual(first.said);
 });
 
+test.each([1, 2, 3, 4])('a package that caches a file is not shared (seed %i)', async (seed) => {
+  const cache = `let text;
+    exports.read = async () => (text ??= await require('fs').promises.readFile(__filename));`;
+  const file = folderWith({
+    ...packaged(`caches-${seed}`, cache),
+    'one.ts': `import { read } from 'caches-${seed}'; await read();`,
+  });
+  const text = JSON.stringify({ ...JSON.parse(scenarioOf('one')), seed });
+  const opened = await openScenario(text, file, catalogue);
+  expect(opened.ok && opened.open.remarks?.[0]).toMatch(/^caches-\d: loaded separately/);
+});
+
 test('a program that counts its starts on a built-in function is refused', async () => {
   const file = folderWith({
     'calm.ts': `setInterval(() => console.log('calm'), 100);`,

@@ -3,7 +3,7 @@
  */
 import { posix } from 'node:path';
 import { running, runtime } from '../runtime.ts';
-import { findSubstitute, guardDriver, packageAt } from './packages/index.ts';
+import { findSubstitute, guardDriver, packageAt, removeKnownState } from './packages/index.ts';
 import { addOnProblem } from './packages/unsupported.ts';
 import { refusal } from './refusal.ts';
 import type { Module, Shared, Source } from './running.ts';
@@ -194,5 +194,6 @@ export function evaluate(source: Source, parent: string | null): unknown {
   const loader = new Loader(place);
   const result = source.compiled()(module.exports, loader.require, module, place, path, loader);
   module.loaded = true;
+  removeKnownState(source, module);
   return result;
 }

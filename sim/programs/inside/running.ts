@@ -167,6 +167,7 @@ export interface Shared {
 export interface Module {
   exports: unknown;
   loaded: boolean;
+  readonly require: (name: string) => unknown;
   readonly [more: string]: unknown;
 }
 
