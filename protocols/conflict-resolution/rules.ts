@@ -20,7 +20,10 @@ export const paperRules = {
   isKnown: (options: ConflictOptions, last: number, sequence: number): boolean =>
     options.deduplicate && sequence <= last,
 
-  /** Tombstones are kept forever, because a returning replica may still have the deleted value. */
+  /**
+   * Whether old tombstones are dropped. They must not be, because a returning replica may still
+   * have the deleted value.
+   */
   forgetsTombstones: false,
 
   /** An update is answered once it is on the node's disk. */

@@ -8,7 +8,7 @@ import type { CutState, Link } from './state.ts';
 
 /** Queues a message. It is persisted before it is sent, so a crash cannot undo a payment. */
 export function put(state: CutState, to: NodeId, body: Body, effects: CutEffects): void {
-  const link = linkTo(state, to);
+  const link = ensureLink(state, to);
   link.outgoing.push(body);
   effects.persist();
   const number = link.acknowledged + link.outgoing.length;
@@ -18,14 +18,14 @@ export function put(state: CutState, to: NodeId, body: Body, effects: CutEffects
 
 /** Whether the parcel is the next in order. Duplicates and early parcels are ignored. */
 export function isNext(state: CutState, from: NodeId, number: number): boolean {
-  const link = linkTo(state, from);
+  const link = ensureLink(state, from);
   if (number !== link.received + 1) return false;
   link.received = number;
   return true;
 }
 
 export function onReceipt(state: CutState, from: NodeId, upTo: number, effects: CutEffects): void {
-  const link = linkTo(state, from);
+  const link = ensureLink(state, from);
   const count = upTo - link.acknowledged;
   if (count <= 0 || count > link.outgoing.length) return;
   link.outgoing.splice(0, count);
@@ -34,14 +34,14 @@ export function onReceipt(state: CutState, from: NodeId, upTo: number, effects: 
 }
 
 export function resend(state: CutState, to: NodeId, effects: CutEffects): void {
-  const { outgoing, acknowledged } = linkTo(state, to);
+  const { outgoing, acknowledged } = ensureLink(state, to);
   outgoing.forEach((body, i) => {
     effects.send(to, { type: 'Parcel', number: acknowledged + 1 + i, body });
   });
   if (outgoing.length > 0) startResending(state, to, effects);
 }
 
-function linkTo({ links }: CutState, node: NodeId): Link {
+function ensureLink({ links }: CutState, node: NodeId): Link {
   return (links[node] ??= { outgoing: [], acknowledged: 0, received: 0 });
 }
 

@@ -116,7 +116,10 @@ export const paperRules = {
   chosenForCatchUp: (state: MultiPaxosState, from: number, to: number): readonly SlotProposal[] =>
     state.chosen.range(from, Math.min(to, state.decided)),
 
-  /** An acceptor keeps its accepted proposals until a snapshot covers them. */
+  /**
+   * Whether an acceptor discards a proposal once it learns the slot's value. It must not: it keeps
+   * its accepted proposals until a snapshot covers them.
+   */
   forgetsWhenLearned: false,
 
   /** A snapshot replaces only the slots that it covers. */

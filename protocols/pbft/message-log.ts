@@ -1,6 +1,7 @@
 /**
- * The message log (§4.2): what a replica has received and sent for each sequence number between
- * the watermarks. Copies share its list; slots are replaced, never changed.
+ * The message log (§4.2): what a replica has received and sent for each sequence number between the
+ * watermarks. Forks of a log share one array of slots, so a change replaces the array and the slot
+ * instead of mutating them.
  */
 import { finish, hashPlain, mix, type Forkable, type Plain } from '../../sim/engine/index.ts';
 import type { Batch, Commit, OrderHeader, Prepare, PreparedCertificate } from './messages.ts';
@@ -10,7 +11,7 @@ export type Slot = {
   readonly sequence: number;
   /** The pre-prepare accepted in the current view. */
   readonly prePrepare: OrderHeader | null;
-  /** Its requests; null while only their digest is known. */
+  /** The requests of that pre-prepare, or null while only their digest is known. */
   readonly batch: Batch | null;
   /** Votes of the current view, for any digest. */
   readonly prepares: readonly Prepare[];
@@ -18,8 +19,12 @@ export type Slot = {
   /** prepared(m, v, n, i) and committed-local(m, v, n, i) of §4.2, in the current view. */
   readonly isPrepared: boolean;
   readonly isCommitted: boolean;
-  /** The latest certificate of any view, with its requests: what P reports in a view change. */
+  /**
+   * The prepared certificate from the latest view in which this slot was prepared. A VIEW-CHANGE
+   * message carries these certificates as its set P (§4.4).
+   */
   readonly certificate: PreparedCertificate | null;
+  /** The requests that `certificate` is for, or null if they are unknown. */
   readonly certified: Batch | null;
 };
 
@@ -61,19 +66,20 @@ export class MessageLog implements Forkable {
   version = ++versions;
   /** Ordered by sequence number; replaced when anything changes. */
   list: readonly Slot[] = [];
+  /** Caches both results of `hash` for one version. */
   private hashed: { readonly version: number; readonly lanes: readonly number[] } | null = null;
 
   get(sequence: number): Slot | undefined {
-    const slot = this.list[this.placeOf(sequence)];
+    const slot = this.list[this.indexFor(sequence)];
     return slot?.sequence === sequence ? slot : undefined;
   }
 
   set(slot: Slot): void {
-    const place = this.placeOf(slot.sequence);
+    const index = this.indexFor(slot.sequence);
     const list = this.list.slice();
-    if (place === list.length) list.push(slot);
-    else if (list[place]?.sequence === slot.sequence) list[place] = slot;
-    else list.splice(place, 0, slot);
+    if (index === list.length) list.push(slot);
+    else if (list[index]?.sequence === slot.sequence) list[index] = slot;
+    else list.splice(index, 0, slot);
     this.replace(list);
   }
 
@@ -99,6 +105,7 @@ export class MessageLog implements Forkable {
     return copy;
   }
 
+  /** One of two independent 32-bit hashes of the slots. `lane` is 0 or 1 and selects which. */
   hash(lane: number): number {
     if (this.hashed?.version !== this.version) {
       this.hashed = { version: this.version, lanes: [this.sum(0), this.sum(1)] };
@@ -122,12 +129,12 @@ export class MessageLog implements Forkable {
   }
 
   /** The list index for a sequence number. Gaps are rare, so the first guess is usually right. */
-  private placeOf(sequence: number): number {
+  private indexFor(sequence: number): number {
     const { list } = this;
     const guess = sequence - (list[0]?.sequence ?? sequence);
     if (guess >= 0 && list[guess]?.sequence === sequence) return guess;
-    let place = list.length;
-    while (place > 0 && (list[place - 1] as Slot).sequence >= sequence) place--;
-    return place;
+    let index = list.length;
+    while (index > 0 && (list[index - 1] as Slot).sequence >= sequence) index--;
+    return index;
   }
 }

@@ -1,6 +1,7 @@
 /**
- * The rules of the paper, one function each. The protocol is built from them (`pbft(rules)`), and a
- * mutant is the same protocol with one of them replaced.
+ * The rules of PBFT. Section numbers refer to Castro and Liskov, Practical Byzantine Fault
+ * Tolerance, OSDI 1999. The protocol is built from these rules (`pbft(rules)`), and a mutant is the
+ * same protocol with one of them replaced.
  */
 import type { ClientEffects, NodeId, Request, Response } from '../../sim/engine/index.ts';
 import type { Machine } from '../common/index.ts';
@@ -27,16 +28,18 @@ export const paperRules = {
   /** §4.3: the number of CHECKPOINT messages that prove a checkpoint. */
   checkpointQuorum: quorum,
 
-  /** §2: digests bind the requests. */
+  /** §2: the collision-resistant hash of a batch. Votes carry it in place of the requests. */
   digest: digestOf,
 
   /** §4.1: a request must be authenticated by its client, even if it was relayed. */
   isAuthentic: isRequestSigned,
 
   /**
-   * §5.2: a replica that received a request from its client needs no other proof of it. MACs that
-   * are valid for only some replicas therefore do not block the others for long. The replica keeps
-   * its own copy, because the other copy's proof may be corrupt.
+   * §5.2: returns the copy of this request that the replica received directly from the client, if
+   * any. The replica has already verified that copy, so it need not verify the authenticator (the
+   * client's MACs) of the copy in a pre-prepare. MACs that are valid for only some replicas
+   * therefore do not block the others for long. The replica keeps its own copy, because the other
+   * copy's authenticator may be corrupt.
    */
   ownCopy: ({ waiting }: PbftState, request: SignedRequest): SignedRequest | undefined =>
     waiting.find(
@@ -56,14 +59,20 @@ export const paperRules = {
   /** §4.2: a message counts only in its own view. */
   isInView: (state: PbftState, view: number): boolean => view === state.view,
 
-  /** §4.4: during a view change, a replica ignores normal-case messages. */
+  /** §4.4: whether the replica accepts normal-case messages. It does not during a view change. */
   isListening: (state: PbftState): boolean => state.isActive,
 
-  /** §4.2: between the watermarks h and H, so that no primary exhausts the numbers. */
+  /**
+   * §4.2: a sequence number must be between the watermarks h and H, so that a faulty primary cannot
+   * exhaust the sequence numbers.
+   */
   isInWindow: ({ stable, options }: PbftState, sequence: number): boolean =>
     sequence > stable.sequence && sequence <= stable.sequence + options.windowSize,
 
-  /** §4.2: no second pre-prepare with another digest for one view and sequence number. */
+  /**
+   * §4.2: whether the slot can accept this pre-prepare. It cannot if it already has one with a
+   * different digest for the same view.
+   */
   isFree: ({ prePrepare }: Slot, order: Assignment): boolean =>
     prePrepare === null || prePrepare.view !== order.view || prePrepare.digest === order.digest,
 
@@ -78,20 +87,29 @@ export const paperRules = {
   matches: (vote: Vote, order: OrderHeader): boolean =>
     vote.view === order.view && vote.digest === order.digest,
 
-  /** §4.2: the primary's pre-prepare is its prepare. */
+  /**
+   * §4.2: whether a backup sent this prepare. A prepare from the primary does not count, because
+   * its pre-prepare already serves as its vote.
+   */
   isBackupsPrepare: (state: PbftState, prepare: Prepare): boolean =>
     prepare.replica !== primaryOf(state, prepare.view),
 
-  /** §4.2: executed once committed locally. */
+  /** §4.2: a batch may be executed once it is committed locally. */
   mayExecute: (slot: Slot): boolean => slot.isCommitted,
 
-  /** §5.1: a prepared batch may execute tentatively. A quorum of such replies survives the view. */
+  /**
+   * §5.1: a prepared batch may be executed tentatively. If a quorum has prepared it, every later
+   * view keeps it at the same sequence number.
+   */
   mayExecuteTentatively: (slot: Slot): boolean => slot.isPrepared,
 
   /** §5.1: a replica rolls back a tentative batch that the new view does not contain. */
   undoesTentative: true,
 
-  /** §5.1: the number of tentative replies from one view that prove the request prepared. */
+  /**
+   * §5.1: how many matching tentative replies from one view a client needs. A quorum of them shows
+   * that enough replicas have prepared the request for it to commit eventually.
+   */
   tentativeRepliesNeeded: quorum,
 
   /** §4.1: the client's last reply if this request is a duplicate, or null to execute it. */
@@ -104,7 +122,10 @@ export const paperRules = {
   /** §4.4: a backup runs its view-change timer while it waits for a request. */
   watchesPrimary: ({ waiting }: PbftState): boolean => waiting.length > 0,
 
-  /** §4.3: a replica discards its log only at a stable checkpoint. */
+  /**
+   * Whether a replica discards its log as soon as it takes a checkpoint itself. It must not: §4.3
+   * allows that only once the checkpoint is stable.
+   */
   discardsAtOwnCheckpoint: false,
 
   /** §5.3: a transferred state must match the certified digest. */
@@ -112,8 +133,9 @@ export const paperRules = {
     certified !== null && certified.digest === digest,
 
   /**
-   * §5.2: a client's first attempt carries one MAC per replica. Retries are signed, because some
-   * replicas may have failed to verify their MACs, and every replica can verify a signature.
+   * §5.2: authenticates a request. A client's first attempt carries an authenticator, which is one
+   * MAC per replica. Retries are signed, because some replicas may have failed to verify their
+   * MACs, and every replica can verify a signature.
    */
   proofOf: (request: Request, effects: Pick<ClientEffects, 'nodes' | 'sign'>) =>
     request.attempt === 1 ? authenticate(request, effects) : effects.sign(requestPayload(request)),

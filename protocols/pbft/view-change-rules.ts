@@ -48,10 +48,12 @@ export const viewChangeRules = {
   /** §4.4: whether a backup recomputes O before it accepts a NEW-VIEW. */
   checksNewView: (_message: NewView): boolean => true,
 
-  /** §4.4: a replica behind min-s continues only after fetching the missing state. */
+  /**
+   * Whether a replica behind min-s continues without fetching the missing state. §4.4 forbids it.
+   */
   skipsMissingState: false,
 
-  /** §4.4: a replica discards stale state only after it has verified the NEW-VIEW. */
+  /** Whether a replica discards old state before it has verified the NEW-VIEW. §4.4 forbids it. */
   discardsBeforeChecking: false,
 
   /** §4.4: the new primary does not reassign requests that are in O. */

@@ -6,7 +6,7 @@ import type { NodeId } from '../../sim/engine/index.ts';
 import { jointCommit, jointVote } from './quorum/joint.ts';
 import { committedIndex, voteResult, type VoteResult } from './quorum/majority.ts';
 import type { RaftRules } from './rules.ts';
-import type { RaftState, Reading } from './state.ts';
+import type { RaftState, ReadState } from './state.ts';
 
 /** The result of these votes. Rejections are not counted: a rejected candidate times out. */
 export function tallyVotes(
@@ -40,7 +40,7 @@ function indexOf(rules: RaftRules, state: RaftState, group: readonly NodeId[]): 
 export function agreedRound(
   rules: RaftRules,
   state: RaftState,
-  { round, acknowledged }: Reading,
+  { round, acknowledged }: ReadState,
   self: NodeId,
 ): number {
   const groups = rules.majorities(state, 'commit');

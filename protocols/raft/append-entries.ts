@@ -3,7 +3,7 @@ import type { NodeId } from '../../sim/engine/index.ts';
 import { applyCommitted } from './commitment.ts';
 import { followLog } from './membership/log.ts';
 import type { AppendEntries, AppendEntriesReply, Entry, RaftEffects } from './messages.ts';
-import { inRound } from './rounds.ts';
+import { attachRound } from './rounds.ts';
 import type { RaftRules } from './rules.ts';
 import { stopTransfer, type RaftState } from './state.ts';
 import { becomeFollower, restartElectionTimer } from './terms.ts';
@@ -49,7 +49,7 @@ export function onAppendEntries(
     conflictTerm: 0,
     conflictIndex: 0,
   };
-  acknowledge(state, message.leaderId, inRound(reply, message.round), effects);
+  acknowledge(state, message.leaderId, attachRound(reply, message.round), effects);
 }
 
 /**
@@ -118,7 +118,7 @@ function refuse(
     conflictTerm,
     conflictIndex,
   };
-  effects.send(message.leaderId, inRound(reply, message.round));
+  effects.send(message.leaderId, attachRound(reply, message.round));
 }
 
 function firstIndexOfTerm(state: RaftState, from: number, term: number): number {

@@ -7,7 +7,7 @@ import { appendEntry, broadcastAppendEntries, restartHeartbeatTimer } from './re
 import type { RaftRules } from './rules.ts';
 import {
   configurationOf,
-  hearsLeader,
+  hasRecentLeaderContact,
   sendToVoters,
   stopTransfer,
   type RaftState,
@@ -72,7 +72,7 @@ export function onRequestVote(
  */
 function isBoundToLeader(rules: RaftRules, state: RaftState, effects: RaftEffects): boolean {
   const { checkQuorum, reads } = optionsOf(state);
-  if (checkQuorum && hearsLeader(state, effects)) return true;
+  if (checkQuorum && hasRecentLeaderContact(state, effects)) return true;
   return reads === 'lease' && rules.keepsPromise(state, effects.now());
 }
 

@@ -9,8 +9,10 @@ import { optionsOf, type RaftOptions } from './options.ts';
 import type { RaftRules } from './rules.ts';
 import type { Flow, Progress, RaftState } from './state.ts';
 
-/** The flow control state for a follower, or null if flow control is off. */
-export function flowOf(progress: Progress, { maxInflight }: RaftOptions): Flow | null {
+/**
+ * Returns a follower's flow control state, created on first use, or null if flow control is off.
+ */
+export function ensureFlow(progress: Progress, { maxInflight }: RaftOptions): Flow | null {
   if (maxInflight === 0) return null;
   progress.flow ??= { mode: 'probe', isPaused: false, inflight: [] };
   return progress.flow;

@@ -3,7 +3,7 @@ import { deepFreeze, type NodeId } from '../../sim/engine/index.ts';
 import { Machine, type MachineSnapshot } from '../common/index.ts';
 import type { InstallSnapshot, InstallSnapshotReply, RaftEffects } from './messages.ts';
 import { baseConfiguration, followSnapshot } from './membership/log.ts';
-import { flowOf, probeFrom } from './flow.ts';
+import { ensureFlow, probeFrom } from './flow.ts';
 import { followLeader } from './append-entries.ts';
 import { sendAppendEntries } from './replication.ts';
 import type { RaftRules } from './rules.ts';
@@ -117,7 +117,7 @@ export function onInstallSnapshotReply(
     progress.snapshot = null;
     progress.matchIndex = Math.max(progress.matchIndex, message.lastIncludedIndex);
     progress.nextIndex = Math.max(progress.nextIndex, progress.matchIndex + 1);
-    const flow = flowOf(progress, optionsOf(state));
+    const flow = ensureFlow(progress, optionsOf(state));
     if (flow !== null) probeFrom(progress, flow, progress.matchIndex + 1);
     if (progress.nextIndex <= state.log.lastIndex) {
       sendAppendEntries(rules, state, from, effects);

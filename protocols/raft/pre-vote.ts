@@ -6,7 +6,7 @@ import { tallyVotes } from './agreement.ts';
 import { startElection } from './election.ts';
 import type { PreVote, PreVoteReply, RaftEffects } from './messages.ts';
 import type { RaftRules } from './rules.ts';
-import { hearsLeader, sendToVoters, type RaftState } from './state.ts';
+import { hasRecentLeaderContact, sendToVoters, type RaftState } from './state.ts';
 import { adoptNewerTerm, restartElectionTimer } from './terms.ts';
 import { optionsOf } from './options.ts';
 
@@ -47,7 +47,7 @@ export function onPreVote(
 ): void {
   const voteGranted =
     request.term > state.currentTerm &&
-    !hearsLeader(state, effects) &&
+    !hasRecentLeaderContact(state, effects) &&
     rules.isUpToDate(request, state.log) &&
     rules.isPreferred(state, request, effects.self);
   const term = voteGranted ? request.term : state.currentTerm;

@@ -2,10 +2,10 @@
 import type { NodeId } from '../../sim/engine/index.ts';
 import { advanceCommitIndex } from './commitment.ts';
 import { membersOf } from './membership/configuration.ts';
-import { flowOf, hasRoom, isOfProbe, isOpen, noteMatch, noteSent, probeFrom } from './flow.ts';
+import { ensureFlow, hasRoom, isOfProbe, isOpen, noteMatch, noteSent, probeFrom } from './flow.ts';
 import { followLog } from './membership/log.ts';
 import type { AppendEntries, AppendEntriesReply, Entry, RaftEffects } from './messages.ts';
-import { beginRound, inRound, noteRound } from './rounds.ts';
+import { beginRound, attachRound, recordRoundReply } from './rounds.ts';
 import type { RaftRules } from './rules.ts';
 import { sendSnapshot } from './snapshot.ts';
 import { noteTruncation, noteWrite } from './storage.ts';
@@ -104,7 +104,7 @@ export function sendHeartbeats(rules: RaftRules, state: RaftState, effects: Raft
       entries: [],
       leaderCommit: state.commitIndex,
     };
-    effects.send(server, inRound(heartbeat, round));
+    effects.send(server, attachRound(heartbeat, round));
   }
 }
 
@@ -118,7 +118,7 @@ export function sendAppendEntries(
   const progress = state.progress[to];
   if (progress === undefined) return;
   const options = optionsOf(state);
-  const flow = flowOf(progress, options);
+  const flow = ensureFlow(progress, options);
   if (flow !== null && flow.isPaused) return;
   if (rules.needsSnapshot(state.log, progress.nextIndex)) {
     if (flow !== null) probeFrom(progress, flow, progress.nextIndex);
@@ -158,7 +158,7 @@ export function onAppendEntriesReply(
   const progress = state.progress[from];
   if (state.role !== 'leader' || progress === undefined) return;
   if (!rules.countsAppendReply(state, reply.term)) return;
-  noteRound(rules, state, from, reply, effects);
+  recordRoundReply(rules, state, from, reply, effects);
   progress.active = true;
   if (reply.success) onSuccess(rules, state, from, progress, reply, effects);
   else onRefusal(rules, state, from, progress, reply, effects);
@@ -175,7 +175,7 @@ function onSuccess(
   const before = progress.matchIndex;
   progress.matchIndex = rules.newMatchIndex(progress, reply);
   progress.nextIndex = Math.max(progress.nextIndex, progress.matchIndex + 1);
-  const flow = flowOf(progress, optionsOf(state));
+  const flow = ensureFlow(progress, optionsOf(state));
   if (progress.matchIndex > before) {
     progress.snapshot = null;
     if (flow !== null) noteMatch(progress, flow);
@@ -207,7 +207,7 @@ function onRefusal(
   reply: AppendEntriesReply,
   effects: RaftEffects,
 ): void {
-  const flow = flowOf(progress, optionsOf(state));
+  const flow = ensureFlow(progress, optionsOf(state));
   if (flow !== null && !isOfProbe(progress, flow, reply)) return;
   const next = rules.nextAfterRefusal(state, progress, reply);
   // While a snapshot is being sent, rejections refer to requests that it makes obsolete.

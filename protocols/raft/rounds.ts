@@ -6,11 +6,11 @@ import { agreedRound } from './agreement.ts';
 import type { AppendEntriesReply, RaftEffects } from './messages.ts';
 import type { NodeId } from '../../sim/engine/index.ts';
 import type { RaftRules } from './rules.ts';
-import type { RaftState, Reading } from './state.ts';
+import type { RaftState, ReadState } from './state.ts';
 import { optionsOf } from './options.ts';
 
-/** The leader's read state, created on first use. */
-export function readingOf(state: RaftState): Reading {
+/** Returns the leader's read state, and creates it on first use. */
+export function ensureReadState(state: RaftState): ReadState {
   state.reading ??= {
     round: 0,
     begun: [],
@@ -30,7 +30,7 @@ export function beginRound(
 ): number | undefined {
   const { reads, electionTimeoutMinMs } = optionsOf(state);
   if (reads !== 'lease' && (state.reading?.waiting ?? []).length === 0) return undefined;
-  const reading = readingOf(state);
+  const reading = ensureReadState(state);
   reading.round = rules.nextRound(reading.round);
   const atMs = effects.now();
   // Rounds older than the longest possible lease cannot extend it.
@@ -39,8 +39,11 @@ export function beginRound(
   return reading.round;
 }
 
-/** Records a server's reply to a heartbeat round. */
-export function noteRound(
+/**
+ * Records a server's reply to a heartbeat round. Once a quorum has acknowledged a round, its start
+ * time becomes `confirmedAtMs`, from which the lease is measured.
+ */
+export function recordRoundReply(
   rules: RaftRules,
   state: RaftState,
   from: NodeId,
@@ -60,7 +63,7 @@ export function noteRound(
 }
 
 /** Adds the round number, if any, to a heartbeat or reply. Mutates the unsent message. */
-export function inRound<Message extends object>(
+export function attachRound<Message extends object>(
   message: Message,
   round: number | undefined,
 ): Message {

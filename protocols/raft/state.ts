@@ -102,17 +102,21 @@ export interface Read extends RequestId {
 export type AskedRead = Pick<Read, 'client' | 'sequence' | 'key' | 'readIndex'>;
 
 /** A leader's pending reads and lease (dissertation §6.4). */
-export interface Reading {
+export interface ReadState {
   /** The latest round of heartbeats. */
   round: number;
-  /** Rounds not confirmed yet, the oldest first, and the leader's clock (ms) at their start. */
+  /** The unconfirmed rounds, oldest first, each with the leader's clock at its start. */
   begun: readonly { readonly round: number; readonly atMs: number }[];
   /** The latest round that each server has acknowledged. */
   acknowledged: Record<NodeId, number>;
-  /** The leader's clock when the latest confirmed round began; null: none is confirmed. */
+  /** The leader's clock when the latest confirmed round began, or null if none is confirmed. */
   confirmedAtMs: number | null;
-  /** Whether TimeoutNow was sent. The target's election bypasses the lease, so it is void. */
+  /**
+   * Whether this leader has sent TimeoutNow to transfer its leadership. The target's election
+   * bypasses the lease, so the lease is void from then on.
+   */
   isHandedOver: boolean;
+  /** Reads that have not been answered yet. */
   waiting: Read[];
 }
 
@@ -129,7 +133,9 @@ export interface RaftState {
   commitIndex: number;
   lastApplied: number;
   machine: Machine;
-  /** This server's clock (ms) when it last heard from a leader of its term; -1: never. */
+  /**
+   * This server's clock (ms) when it last heard from a leader of its term, or -1 if it never has.
+   */
   leaderContactAt: number;
   incoming: Incoming | null;
 
@@ -151,7 +157,7 @@ export interface RaftState {
   applying: number;
 
   /** State for reads without a log entry. Null unless this server leads and has needed it. */
-  reading: Reading | null;
+  reading: ReadState | null;
   /** Client reads for which this follower has requested a read index. */
   asked: readonly AskedRead[];
 
@@ -163,8 +169,11 @@ export interface RaftState {
   readonly options: SparseOptions;
 }
 
-/** Whether this server has heard from a leader within the minimum election timeout (§6). */
-export function hearsLeader(state: RaftState, effects: RaftEffects): boolean {
+/**
+ * Whether this server is the leader, or has heard from one within the minimum election timeout
+ * (§6).
+ */
+export function hasRecentLeaderContact(state: RaftState, effects: RaftEffects): boolean {
   if (state.role === 'leader') return true;
   if (state.leaderId === null || state.leaderContactAt < 0) return false;
   return effects.now() - state.leaderContactAt < optionsOf(state).electionTimeoutMinMs;

@@ -5,7 +5,7 @@ import { startElection } from './election.ts';
 import type { RaftEffects, TimeoutNow } from './messages.ts';
 import { followLeader } from './append-entries.ts';
 import { sendAppendEntries } from './replication.ts';
-import { readingOf } from './rounds.ts';
+import { ensureReadState } from './rounds.ts';
 import type { RaftRules } from './rules.ts';
 import { stopTransfer, type RaftState } from './state.ts';
 import { optionsOf } from './options.ts';
@@ -53,7 +53,7 @@ export function proceedWithTransfer(
   const term = state.currentTerm;
   effects.send(transfer.to, { type: 'TimeoutNow', term, leaderId: effects.self });
   // §6.4.1: give up the lease for the rest of the term, as TimeoutNow may arrive at any time.
-  if (optionsOf(state).reads === 'lease') readingOf(state).isHandedOver = true;
+  if (optionsOf(state).reads === 'lease') ensureReadState(state).isHandedOver = true;
 }
 
 /** The target has not taken over within an election timeout, so the leader aborts the transfer. */

@@ -5,7 +5,7 @@ import type { ReplicationRules } from './rules.ts';
 import { newMachine, type ReplicationState } from './state.ts';
 
 /** Advances the primary's commit index as far as its mode allows. */
-export function advance(
+export function advanceCommitIndex(
   rules: ReplicationRules,
   state: ReplicationState,
   effects: ReplicationEffects,
@@ -93,7 +93,7 @@ export function onFallbackTimer(
 ): void {
   if (state.role !== 'primary') return;
   state.isAlone = true;
-  advance(rules, state, effects);
+  advanceCommitIndex(rules, state, effects);
 }
 
 function answer(state: ReplicationState, effects: ReplicationEffects): void {
@@ -105,7 +105,7 @@ function answer(state: ReplicationState, effects: ReplicationEffects): void {
   state.waiting = state.waiting.filter(({ index }) => index > committed);
 }
 
-/** The timer runs while a write waits for others. */
+/** Runs the fallback timer while a write waits for acknowledgements from backups. */
 function awaitBackups(
   rules: ReplicationRules,
   state: ReplicationState,

@@ -13,7 +13,7 @@ import {
   onPersisted,
   onReplicate,
 } from './shipping.ts';
-import { newMachine, restartFailover, type ReplicationState } from './state.ts';
+import { newMachine, restartFailoverTimer, type ReplicationState } from './state.ts';
 import { lead, onFailoverTimer, onNewView, onPromiseView, onPromote, onStale } from './views.ts';
 
 export { simulateAsyncReplication, simulateSyncReplication } from './formulas.ts';
@@ -94,7 +94,7 @@ function begin(
     return;
   }
   if (isFirst) state.primary = first;
-  restartFailover(state, effects);
+  restartFailoverTimer(state, effects);
 }
 
 function observe({ role, epoch, primary, committed, applied, log }: ReplicationState): Observation {

@@ -1,7 +1,7 @@
 /** Client requests. Writes go to the primary, and reads follow the `reads` option. */
 import type { ClientProtocol, Request } from '../../sim/engine/index.ts';
 import { clientOf, defaultClient, type ClientState } from '../common/index.ts';
-import { advance } from './commit.ts';
+import { advanceCommitIndex } from './commit.ts';
 import type { ReplicationEffects } from './messages.ts';
 import type { ReplicationOptions } from './options.ts';
 import type { ReplicationRules } from './rules.ts';
@@ -54,5 +54,5 @@ export function onRequest(
   const index = append(state, { term: state.epoch, request: logged }, effects);
   state.waiting.push({ index, client, sequence, answer: null });
   ship(state, effects);
-  advance(rules, state, effects);
+  advanceCommitIndex(rules, state, effects);
 }

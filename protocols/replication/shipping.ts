@@ -1,11 +1,18 @@
-/** Shipping the log from the primary to its backups, in order and without gaps. */
+/**
+ * Shipping the log from the primary to its backups, in order and without gaps. The shared `Log`
+ * class calls an epoch a term, so `entry.term` and `log.termAt` are epochs here.
+ */
 import type { NodeId, WriteToken } from '../../sim/engine/index.ts';
-import { advance, apply, rewind } from './commit.ts';
+import { advanceCommitIndex, apply, rewind } from './commit.ts';
 import type { Acknowledge, Entry, Missing, Replicate, ReplicationEffects } from './messages.ts';
 import type { ReplicationRules } from './rules.ts';
-import { becomeBackup, restartFailover, type ReplicationState } from './state.ts';
+import { becomeBackup, restartFailoverTimer, type ReplicationState } from './state.ts';
 
-/** Appends an entry. It is counted and shipped only once it is on the primary's disk. */
+/**
+ * Appends an entry and starts writing it to disk. `persist` is a barrier: the engine holds this
+ * node's later messages until the write completes, so no backup receives the entry earlier. The
+ * primary's own copy counts towards a commit only after `onPersisted`.
+ */
 export function append(state: ReplicationState, entry: Entry, effects: ReplicationEffects): number {
   state.log.append(entry);
   const index = state.log.lastIndex;
@@ -22,7 +29,7 @@ export function onPersisted(
   if (state.role !== 'primary') return;
   for (const write of state.writes) if (write.token <= token) state.stored = write.index;
   state.writes = state.writes.filter((write) => write.token > token);
-  advance(rules, state, effects);
+  advanceCommitIndex(rules, state, effects);
 }
 
 /** Sends each backup the entries that it has not been sent yet. */
@@ -53,19 +60,19 @@ export function onReplicate(
     effects.send(from, { type: 'Stale', epoch: state.epoch });
     return;
   }
-  const isNew = epoch > state.epoch;
-  if (isNew || state.primary !== from) {
+  const isNewEpoch = epoch > state.epoch;
+  if (isNewEpoch || state.primary !== from) {
     becomeBackup(state, Math.max(epoch, state.epoch), from, effects);
-  } else restartFailover(state, effects);
+  } else restartFailoverTimer(state, effects);
   const { log } = state;
   if (!rules.followsOn(log.termAt(previousIndex), previousEpoch)) {
-    if (isNew) effects.persist();
+    if (isNewEpoch) effects.persist();
     const lastIndex = Math.min(log.lastIndex, previousIndex - 1);
     effects.send(from, { type: 'Missing', epoch, lastIndex });
     return;
   }
-  const isChanged = take(state, previousIndex, entries);
-  if (isNew || isChanged) effects.persist({ barrier: rules.acknowledgementWaitsForDisk });
+  const isChanged = appendEntries(state, previousIndex, entries);
+  if (isNewEpoch || isChanged) effects.persist({ barrier: rules.acknowledgementWaitsForDisk });
   const index = previousIndex + entries.length;
   state.committed = Math.max(state.committed, Math.min(message.committed, index));
   apply(rules, state, effects);
@@ -83,11 +90,14 @@ export function onAcknowledge(
   if (progress === null) return;
   progress.match = Math.max(progress.match, index);
   progress.next = Math.max(progress.next, index + 1);
-  advance(rules, state, effects);
+  advanceCommitIndex(rules, state, effects);
   if (progress.next <= state.log.lastIndex) send(state, from, progress.next, effects);
 }
 
-/** Backs up to the end of the backup's log, or by one entry, until the logs match. */
+/**
+ * Handles a backup that lacks the preceding entry. The primary resends from the end of the backup's
+ * log, or from one entry earlier than before, and repeats this until the logs match.
+ */
 export function onMissing(
   state: ReplicationState,
   from: NodeId,
@@ -100,8 +110,15 @@ export function onMissing(
   send(state, from, progress.next, effects);
 }
 
-/** Appends new entries, replacing conflicting ones from an earlier primary. */
-function take(state: ReplicationState, previous: number, entries: readonly Entry[]): boolean {
+/**
+ * Appends new entries, replacing conflicting ones from an earlier primary. Returns whether the log
+ * has changed.
+ */
+function appendEntries(
+  state: ReplicationState,
+  previous: number,
+  entries: readonly Entry[],
+): boolean {
   const { log } = state;
   const { version } = log;
   entries.forEach((entry, i) => {

@@ -73,9 +73,12 @@ export function becomeBackup(
   state.isAwaiting = false;
   state.isAlone = false;
   state.promises = [];
-  restartFailover(state, effects);
+  restartFailoverTimer(state, effects);
 }
 
-export function restartFailover({ options }: ReplicationState, effects: ReplicationEffects): void {
+export function restartFailoverTimer(
+  { options }: ReplicationState,
+  effects: ReplicationEffects,
+): void {
   effects.setTimer('failover', options.failoverMinMs, options.failoverMaxMs);
 }

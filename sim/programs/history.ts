@@ -11,14 +11,14 @@ import { HeapWatch } from './limits/heap.ts';
 import { nameOfPart } from './decoders/parts.ts';
 import type { Instance } from './inside/instance.ts';
 import type { StartOptions } from './inside/running.ts';
-import type { Datagram, End, HarshReport, Item, Part, World } from './inside/part.ts';
+import type { Datagram, End, HarshReport, Item, Segment, World } from './inside/part.ts';
 import type { Note, Report } from './operations.ts';
 import { NO_REQUESTS, type Request } from './service/requests.ts';
 
 /** Everything that can happen to a program. */
 export type Input =
   | { readonly kind: 'start' | 'wake' | 'synced' | 'hang up' }
-  | { readonly kind: 'part'; readonly from: NodeId; readonly part: Part }
+  | { readonly kind: 'part'; readonly from: NodeId; readonly part: Segment }
   | { readonly kind: 'datagram'; readonly from: NodeId; readonly datagram: Datagram }
   | { readonly kind: 'stdin'; readonly text: string }
   | { readonly kind: 'health'; readonly url: string }
@@ -51,7 +51,7 @@ export function momentOf(effects: Effects<AnyMessage, string>, setupMs = 0): Mom
 /** A chunk of a connection as the engine delivers it. */
 interface PartMessage {
   readonly type: string;
-  readonly stream: Omit<Part, 'items' | 'got'>;
+  readonly stream: Omit<Segment, 'items' | 'got'>;
   readonly items: readonly Item[];
   readonly got: number;
 }
@@ -87,18 +87,18 @@ export class Outputs implements World {
   /** The first unsupported call that the program made, in this tick or before. */
   refused: string | null = null;
 
-  send(to: NodeId, part: Part): void {
-    const { key, up, reset, items, got } = part;
+  send(to: NodeId, segment: Segment): void {
+    const { key, up, reset, items, got } = segment;
     const stream = reset === true ? { key, up, reset } : { key, up };
-    const type = nameOfPart(part);
+    const type = nameOfPart(segment);
     this.acts.push({ kind: 'part', to, message: { type, stream, items, got } });
   }
   sendDatagram(to: NodeId, datagram: Datagram): void {
     this.acts.push({ kind: 'datagram', to, datagram });
   }
-  persist(synced: Disk, waiting: Disk | null): void {
-    const stored = { synced: new StoredDisk(synced), waiting: waiting && new StoredDisk(waiting) };
-    this.acts.push({ kind: 'disk', ...stored });
+  persist(afterSync: Disk, beforeSync: Disk | null): void {
+    const synced = new StoredDisk(afterSync);
+    this.acts.push({ kind: 'disk', synced, waiting: beforeSync && new StoredDisk(beforeSync) });
   }
   wake(at: number): void {
     this.wakeAt = at;

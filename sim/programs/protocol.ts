@@ -10,7 +10,7 @@ import { isolated } from './patches/isolation.ts';
 import type { CompiledProgram } from './host.ts';
 import { planFor } from './inside/harsh.ts';
 import type { Hosts } from './inside/running.ts';
-import { needsReset, type Datagram, type End, type Part } from './inside/part.ts';
+import { needsReset, type Datagram, type End, type Segment } from './inside/part.ts';
 import { TickCache, momentOf, type Input } from './history.ts';
 import type { Incarnation } from './incarnation.ts';
 import { kernel, timeoutOf } from './network/kernel.ts';
@@ -72,7 +72,7 @@ export interface ProgramState extends PhaseState {
 
 /** A chunk of a connection, or a datagram. A reset on behalf of a dead process has neither. */
 type Message = AnyMessage & {
-  readonly items?: Part['items'];
+  readonly items?: Segment['items'];
   readonly got?: number;
   readonly datagram?: Datagram;
 };

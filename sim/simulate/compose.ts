@@ -1,8 +1,8 @@
-/** Fills the programs of a test from its Compose file. */
+/** Turns the services of a test's Compose file into the `programs` option of `simulate`. */
 import { z } from 'zod';
 import { composeConfig } from '../scenario/index.ts';
 import { SimulationError } from './error.ts';
-import { mistakes, type ProgramOptions, type SimulateOptions } from './options.ts';
+import { invalidOptionsError, type ProgramOptions, type SimulateOptions } from './options.ts';
 
 export interface ComposeOptions extends Omit<SimulateOptions, 'programs'> {
   /** A Compose file, relative to the test. Its services become the programs. */
@@ -22,32 +22,35 @@ interface ComposeFiles {
   readonly without?: readonly string[];
 }
 
-const keys = z.looseObject({
+const composeSchema = z.looseObject({
   compose: composeConfig,
   programs: z.record(z.string(), z.unknown()).default({}),
 });
 
-/** Each summary is printed once in a process, however many tests use the file. */
+/** The summaries printed so far. Each is printed once per process, even if many tests use it. */
 const printed = new Set<string>();
 
-/** Options without a valid `compose` are returned unchanged, and `readOptions` validates them. */
+/**
+ * Returns the options with the Compose services added to `programs`. Options without a valid
+ * `compose` are returned unchanged, and `readOptions` validates them.
+ */
 export async function withServices(
   options: unknown,
   folder: string,
   log: Pick<Console, 'warn'>,
 ): Promise<unknown> {
-  const { data } = keys.safeParse(options);
+  const { data } = composeSchema.safeParse(options);
   if (data === undefined) return options;
   const { ComposeError, fillPrograms } = await import('../compose/index.ts');
   try {
     const { programs, compose } = fillPrograms(data.compose, data.programs, folder);
-    const isNews = compose.leftOut.length + compose.notes.length > 0;
-    if (isNews && !printed.has(compose.summary)) log.warn(compose.summary);
+    const hasWarnings = compose.leftOut.length + compose.notes.length > 0;
+    if (hasWarnings && !printed.has(compose.summary)) log.warn(compose.summary);
     printed.add(compose.summary);
     return { ...data, programs };
   } catch (error) {
     if (!(error instanceof ComposeError)) throw error;
     if (error.isUnsupported) throw new SimulationError(`inconclusive: ${error.message}`);
-    throw mistakes(error.problems);
+    throw invalidOptionsError(error.problems);
   }
 }

@@ -209,7 +209,7 @@ export function readOptions(options: unknown, folder: string): CheckedOptions {
     ...missingFiles(options, folder),
     ...missingSetup(options, folder),
   ];
-  if (!read.success || problems.length > 0) throw mistakes(problems);
+  if (!read.success || problems.length > 0) throw invalidOptionsError(problems);
   const { time, duration: durationUs, seed, signal, ...rest } = read.data;
   const { programs: asWritten, faults } = options as SimulateOptions;
   return {
@@ -246,7 +246,7 @@ function faultProblems(options: unknown): Located[] {
   return [...problems, ...phaseProblems(data, data.programs)];
 }
 
-export function mistakes(problems: readonly string[]): SimulationError {
+export function invalidOptionsError(problems: readonly string[]): SimulationError {
   const count = problems.length === 1 ? 'a problem' : `${problems.length} problems`;
   return new SimulationError(`the options of simulate have ${count}:\n  ${problems.join('\n  ')}`);
 }

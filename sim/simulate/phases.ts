@@ -7,7 +7,7 @@ import { clientFile } from '../programs/index.ts';
 import { countsOf, type Subject, type Tally } from '../run/index.ts';
 import type { Scenario } from '../scenario/index.ts';
 import { formatDuration } from '../values/index.ts';
-import { mistakes, type CheckedOptions } from './options.ts';
+import { invalidOptionsError, type CheckedOptions } from './options.ts';
 
 interface PhaseKeys {
   readonly setup?: string;
@@ -32,8 +32,10 @@ export async function phasesOf(options: CheckedOptions, folder: string): Promise
 async function clientPath(client: NonNullable<CheckedOptions['client']>, folder: string) {
   const file =
     typeof client === 'string' ? resolve(folder, client) : await clientFile(String(client), folder);
-  if (typeof file !== 'string') throw mistakes(file.map((problem) => `client: ${problem}`));
-  if (!existsSync(file)) throw mistakes([`client: there is no file ${relative('.', file)}`]);
+  if (typeof file !== 'string')
+    throw invalidOptionsError(file.map((problem) => `client: ${problem}`));
+  if (!existsSync(file))
+    throw invalidOptionsError([`client: there is no file ${relative('.', file)}`]);
   const path = relative(folder, file).replaceAll('\\', '/');
   return path.startsWith('../') ? path : `./${path}`;
 }

@@ -26,7 +26,7 @@ import { formatDuration } from '../values/index.ts';
 import { withServices } from './compose.ts';
 import { SimulationError } from './error.ts';
 import { reproduceText, failureError, fileNameOf, MORE_TIME, type Reported } from './failure.ts';
-import { mistakes, readOptions, type CheckedOptions } from './options.ts';
+import { invalidOptionsError, readOptions, type CheckedOptions } from './options.ts';
 import { misspeltNotes, phasesOf, withLateServers } from './phases.ts';
 
 /** The result of a test that found no violation. */
@@ -190,7 +190,7 @@ async function scenarioOf(
     const problems = [...subject.matchAll(/^scenario\.yaml:[\d:]+ (.*)$/gm)].map(
       ([, text]) => text ?? '',
     );
-    throw problems.length > 0 ? mistakes(problems) : new SimulationError(subject);
+    throw problems.length > 0 ? invalidOptionsError(problems) : new SimulationError(subject);
   };
   // A seed reproduces a run only if the programs are deterministic.
   const opened = await openRepeatable(await open(), open).catch((error: unknown) => {

@@ -101,7 +101,10 @@ export const membershipRules = {
   /** D §3.10: a leader accepts no new requests during a transfer. */
   acceptsRequests: (state: RaftState): boolean => state.transfer === null,
 
-  /** If logs are equal, a server does not vote for a candidate of lower priority. */
+  /**
+   * Whether the `priorities` option allows a vote for this candidate. If the logs are equal, a
+   * server does not vote for a candidate whose priority is lower than its own.
+   */
   isPreferred: (
     state: RaftState,
     candidate: Pick<RequestVote, 'candidateId' | 'lastLogIndex' | 'lastLogTerm'>,

@@ -16,18 +16,18 @@ export const clientMutants: readonly RaftMutant[] = [
     needs: ['clients', 'partition'],
     minNodes: 3,
     sources: ['databendlabs/openraft@43dd8b6', 'MIT 6.5840 lab 4'],
-    handlers: (clean) => ({
+    handlers: (original) => ({
       onRequest(state: StateWithWaiters, request, effects) {
         const { lastIndex } = state.log;
-        clean.onRequest(state, request, effects);
+        original.onRequest(state, request, effects);
         if (state.log.lastIndex === lastIndex) return;
         const { client, sequence } = request;
         state.waited = [...(state.waited ?? []), { index: lastIndex + 1, client, sequence }];
       },
       onMessage: {
-        ...clean.onMessage,
+        ...original.onMessage,
         AppendEntries(state: StateWithWaiters, from, message, effects) {
-          clean.onMessage.AppendEntries(state, from, message, effects);
+          original.onMessage.AppendEntries(state, from, message, effects);
           const { waited = [], lastApplied } = state;
           for (const request of waited) {
             if (request.index > lastApplied) continue;
@@ -162,9 +162,9 @@ export const clientMutants: readonly RaftMutant[] = [
     needs: ['clients', 'crash'],
     minNodes: 1,
     sources: ['RedisLabs/redisraft#14 (@634d9a5)'],
-    handlers: (clean) => ({
+    handlers: (original) => ({
       start(durable, options, effects) {
-        const state = clean.start(durable, options, effects);
+        const state = original.start(durable, options, effects);
         state.lastApplied = state.log.lastIndex;
         return state;
       },

@@ -20,11 +20,11 @@ const votesTwice = [
 ];
 
 /** The leader treats a newly appended entry as already durable. */
-const countsItselfAtOnce = (clean: Raft) =>
-  wrapAllHandlers(clean, (state, effects, handle) => {
+const countsItselfAtOnce = (original: Raft) =>
+  wrapAllHandlers(original, (state, effects, handle) => {
     handle(effects);
     const last = state.persisting.at(-1);
-    if (last !== undefined) clean.onPersisted?.(state, last.token, effects);
+    if (last !== undefined) original.onPersisted?.(state, last.token, effects);
   });
 
 export const durabilityMutants: readonly RaftMutant[] = [
@@ -91,12 +91,12 @@ export const durabilityMutants: readonly RaftMutant[] = [
     needs: ['crash', 'disk', 'reorder'],
     minNodes: 3,
     sources: ['etcd-io/raft@e9e525d'],
-    handlers: (clean) => ({
+    handlers: (original) => ({
       onTimer: {
-        ...clean.onTimer,
+        ...original.onTimer,
         election(state, effects, key) {
-          clean.onTimer.election(state, withoutBarrier(effects), key);
-          clean.onPersisted?.(state, state.voteToken, effects);
+          original.onTimer.election(state, withoutBarrier(effects), key);
+          original.onPersisted?.(state, state.voteToken, effects);
         },
       },
     }),

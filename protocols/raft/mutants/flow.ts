@@ -14,8 +14,8 @@ export const flowMutants: readonly RaftMutant[] = [
     needs: ['loss'],
     minNodes: 3,
     sources: ['etcd-io/raft@42419da (etcd-io/etcd#14633)'],
-    handlers: (clean) =>
-      wrapAllHandlers(clean, (state, effects, handle) => {
+    handlers: (original) =>
+      wrapAllHandlers(original, (state, effects, handle) => {
         const leaking = overrideEffects(effects, {
           send(to, message) {
             const flow = state.progress[to]?.flow;

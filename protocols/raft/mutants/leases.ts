@@ -103,8 +103,8 @@ export const leaseMutants: readonly RaftMutant[] = [
     needs: ['clients', 'clocks', 'transfer'],
     minNodes: 3,
     sources: ['openraft#1747', 'openraft PR#1748'],
-    handlers: (clean) =>
-      wrapAllHandlers(clean, (state, effects, handle) => {
+    handlers: (original) =>
+      wrapAllHandlers(original, (state, effects, handle) => {
         handle(effects);
         if (state.reading !== null) state.reading.isHandedOver = false;
       }),
@@ -166,9 +166,9 @@ export const leaseMutants: readonly RaftMutant[] = [
     needs: ['clients', 'clocks', 'crash', 'partition'],
     minNodes: 3,
     sources: ['dissertation §6.4.1'],
-    handlers: (clean) => ({
+    handlers: (original) => ({
       start: (durable, options, effects) => ({
-        ...clean.start(durable, options, effects),
+        ...original.start(durable, options, effects),
         leaderContactAt: -1,
       }),
     }),

@@ -107,11 +107,15 @@ export const membershipMutants: readonly RaftMutant[] = [
     needs: ['membership', 'snapshot', 'crash'],
     minNodes: 3,
     sources: ['redisraft@bec180f'],
-    handlers: (clean) => ({
+    handlers: (original) => ({
       start(durable, options, effects) {
         const snapshot = durable?.snapshot ?? null;
         const without = snapshot && { ...snapshot, lastConfig: null };
-        const state = clean.start(durable && { ...durable, snapshot: without }, options, effects);
+        const state = original.start(
+          durable && { ...durable, snapshot: without },
+          options,
+          effects,
+        );
         return { ...state, snapshot };
       },
     }),
@@ -206,10 +210,10 @@ export const membershipMutants: readonly RaftMutant[] = [
     needs: ['membership'],
     minNodes: 4,
     sources: ['databendlabs/openraft@56486a6'],
-    handlers: (clean) => ({
+    handlers: (original) => ({
       onRequest(state, request, effects) {
         const { configurations } = state;
-        clean.onRequest(state, request, effects);
+        original.onRequest(state, request, effects);
         if (state.configurations === configurations) return;
         const members = membersOf(configurationOf(state));
         state.progress = followMembers({}, members, state.log.lastIndex);

@@ -8,8 +8,11 @@ import type { RaftState } from '../state.ts';
 
 export interface RaftMutant extends Mutant {
   readonly rules?: Partial<RaftRules>;
-  /** Replacement handlers, for bugs that cannot be expressed by replacing a rule. */
-  readonly handlers?: (clean: Raft) => Partial<Raft>;
+  /**
+   * Replacement handlers, for bugs that cannot be expressed by replacing a rule. They can delegate
+   * to the handlers of `original`.
+   */
+  readonly handlers?: (original: Raft) => Partial<Raft>;
   /** Replaces the list of durable fields. */
   readonly durable?: readonly (keyof RaftState)[];
   readonly options?: Partial<RaftOptions>;
@@ -18,8 +21,11 @@ export interface RaftMutant extends Mutant {
 }
 
 /** Returns `effects` with some methods overridden. */
-export function overrideEffects(effects: RaftEffects, own: Partial<RaftEffects>): RaftEffects {
-  return Object.assign(Object.create(effects) as RaftEffects, own);
+export function overrideEffects(
+  effects: RaftEffects,
+  overrides: Partial<RaftEffects>,
+): RaftEffects {
+  return Object.assign(Object.create(effects) as RaftEffects, overrides);
 }
 
 /** A wrapper around a handler. It calls `handle`, optionally with modified effects. */
@@ -29,25 +35,29 @@ type HandlerWrapper = (
   handle: (effects: RaftEffects) => void,
 ) => void;
 
-/** Wraps every message, timer, request and write-completion handler in `act`. */
-export function wrapAllHandlers(clean: Raft, act: HandlerWrapper): Partial<Raft> {
-  const messages = Object.entries(clean.onMessage).map(([type, handle]) => {
+/** Wraps every message, timer, request and write-completion handler in `wrapper`. */
+export function wrapAllHandlers(original: Raft, wrapper: HandlerWrapper): Partial<Raft> {
+  const messages = Object.entries(original.onMessage).map(([type, handle]) => {
     const around = (state: RaftState, from: NodeId, message: never, effects: RaftEffects) =>
-      act(state, effects, (own) => handle(state, from, message, own));
+      wrapper(state, effects, (wrappedEffects) => handle(state, from, message, wrappedEffects));
     return [type, around] as const;
   });
-  const timers = Object.entries(clean.onTimer).map(([timer, handle]) => {
+  const timers = Object.entries(original.onTimer).map(([timer, handle]) => {
     const around: typeof handle = (state, effects, key) =>
-      act(state, effects, (own) => handle(state, own, key));
+      wrapper(state, effects, (wrappedEffects) => handle(state, wrappedEffects, key));
     return [timer, around] as const;
   });
   return {
     onMessage: Object.fromEntries(messages) as unknown as Raft['onMessage'],
     onTimer: Object.fromEntries(timers) as Raft['onTimer'],
     onRequest: (state, request, effects) =>
-      act(state, effects, (own) => clean.onRequest(state, request, own)),
+      wrapper(state, effects, (wrappedEffects) =>
+        original.onRequest(state, request, wrappedEffects),
+      ),
     onPersisted: (state, token, effects) =>
-      act(state, effects, (own) => clean.onPersisted?.(state, token, own)),
+      wrapper(state, effects, (wrappedEffects) =>
+        original.onPersisted?.(state, token, wrappedEffects),
+      ),
   };
 }
 

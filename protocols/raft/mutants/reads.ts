@@ -67,11 +67,11 @@ export const readMutants: readonly RaftMutant[] = [
     needs: ['clients'],
     minNodes: 2,
     sources: ['Raft (extended) §8'],
-    handlers: (clean) => ({
+    handlers: (original) => ({
       onRequest(state, request, effects) {
         const { type, key } = request.command;
         const isRead = type === 'get' && typeof key === 'string';
-        if (state.role === 'leader' || !isRead) clean.onRequest(state, request, effects);
+        if (state.role === 'leader' || !isRead) original.onRequest(state, request, effects);
         else answerRead(state, request, key, effects);
       },
     }),

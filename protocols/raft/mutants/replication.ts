@@ -120,8 +120,8 @@ export const replicationMutants: readonly RaftMutant[] = [
     needs: [],
     minNodes: 3,
     sources: ['CCF#3950'],
-    handlers: (clean) =>
-      wrapAllHandlers(clean, (state, effects, handle) => {
+    handlers: (original) =>
+      wrapAllHandlers(original, (state, effects, handle) => {
         const cutting = overrideEffects(effects, {
           log(event) {
             if (event.event === 'leader_elected') state.log.truncate(state.commitIndex);

@@ -16,8 +16,8 @@ export const sessionMutants: readonly RaftMutant[] = [
     needs: ['snapshot', 'clients', 'loss', 'crash', 'alone'],
     minNodes: 1,
     sources: ['dissertation §6.3', 'MIT 6.5840 lab 4'],
-    handlers: (clean) =>
-      wrapAllHandlers(clean, (state, effects, handle) => {
+    handlers: (original) =>
+      wrapAllHandlers(original, (state, effects, handle) => {
         const { snapshot: before } = state;
         const forgetful = overrideEffects(effects, {
           persist(options) {
@@ -73,12 +73,12 @@ export const sessionMutants: readonly RaftMutant[] = [
     needs: ['clients', 'loss'],
     minNodes: 3,
     sources: ['MIT 6.5840 lab 4'],
-    handlers: (clean) => ({
+    handlers: (original) => ({
       start: (durable, options, effects) =>
-        clean.start(durable, { ...options, deduplicate: false }, effects),
+        original.start(durable, { ...options, deduplicate: false }, effects),
       onRequest(state, request, effects) {
         if (request.command.type === 'get' || !isApplied(state, request)) {
-          clean.onRequest(state, request, effects);
+          original.onRequest(state, request, effects);
         } else effects.respond(request, { type: 'ok', value: null });
       },
     }),

@@ -73,12 +73,12 @@ export const transferMutants: readonly RaftMutant[] = [
     needs: ['transfer', 'disk', 'crash', 'reorder'],
     minNodes: 3,
     sources: ['canonical/raft@f65b6e7'],
-    handlers: (clean) => ({
+    handlers: (original) => ({
       onMessage: {
-        ...clean.onMessage,
+        ...original.onMessage,
         TimeoutNow(state, from, message, effects) {
-          clean.onMessage.TimeoutNow(state, from, message, withoutBarrier(effects));
-          clean.onPersisted?.(state, state.voteToken, effects);
+          original.onMessage.TimeoutNow(state, from, message, withoutBarrier(effects));
+          original.onPersisted?.(state, state.voteToken, effects);
         },
       },
     }),

@@ -8,7 +8,7 @@ import { answerRead, redirect } from '../client.ts';
 import { askLeader, settleAsked } from './follower.ts';
 import type { RaftEffects, ReadIndex } from '../messages.ts';
 import { sendHeartbeats } from '../replication.ts';
-import { readingOf } from '../rounds.ts';
+import { ensureReadState } from '../rounds.ts';
 import type { RaftRules } from '../rules.ts';
 import type { RaftState, Read } from '../state.ts';
 import { adoptNewerTerm } from '../terms.ts';
@@ -71,7 +71,7 @@ export function onReadIndex(
 
 /** Queues a read at the leader. A retried read replaces its earlier copy. */
 function queueRead(rules: RaftRules, state: RaftState, read: Read, effects: RaftEffects): void {
-  const reading = readingOf(state);
+  const reading = ensureReadState(state);
   reading.waiting = [...reading.waiting.filter((other) => !isSame(other, read)), read];
   if (!rules.mayTakeReadIndex(state)) return;
   sendHeartbeats(rules, state, effects);

@@ -1,12 +1,12 @@
 /** The name and description of the event that delivers a chunk of a connection. */
-import { PROBE, type Item, type Part } from '../inside/part.ts';
+import { PROBE, type Item, type Segment } from '../inside/part.ts';
 import { redisName } from './redis.ts';
 import type { DecodedMessage } from './message.ts';
 import { decodeMessages, unknownMessage } from './read.ts';
 
 export type { Item };
 
-type Chunk = Pick<Part, 'items' | 'up' | 'reset'> & { readonly got?: number };
+type Chunk = Pick<Segment, 'items' | 'up' | 'reset'> & { readonly got?: number };
 
 /** The name of the event: the command or method, so that it stays the same from run to run. */
 export function nameOfPart({ items, up, reset, got }: Chunk): string {

@@ -3,9 +3,11 @@ import type { LogEvent, NodeId, Plain } from '../../engine/index.ts';
 import type { Disk } from '../disk/disk.ts';
 import type { Note, Report } from '../operations.ts';
 
-/** The SYN of a connection, with its destination and source ports. */
-export type Opening = {
+/** The SYN that opens a connection. */
+export type Syn = {
+  /** The destination port, or the path of a Unix socket. */
   readonly port: number | string;
+  /** The source port. */
   readonly from: number;
   /** The loopback address of the destination. If absent, it is the receiving node's address. */
   readonly to?: string;
@@ -13,37 +15,45 @@ export type Opening = {
   readonly isAccepted?: boolean;
 };
 
-/** Bytes as latin1 text, `null` for FIN, an `Opening` for SYN, or `true` for SYN-ACK. */
-export type Item = string | null | Opening | true;
+/**
+ * One element of a segment: bytes as latin1 text, a `Syn`, `true` for SYN-ACK, or `null` for FIN.
+ */
+export type Item = string | null | Syn | true;
 
-/** Everything that one end of a connection sends in one tick, comparable to a TCP segment. */
-export type Part = {
-  /** Identifies the connection. `up` is true if the sender is the end that opened it. */
+/** A simulated TCP segment: everything that one end of a connection sends in one tick. */
+export type Segment = {
+  /** Identifies the connection. */
   readonly key: string;
+  /** The direction: true from the end that opened the connection, false towards it. */
   readonly up: boolean;
-  /** The connection is reset, and the rest of this part is ignored. */
+  /** The connection is reset (RST), and the rest of this segment is ignored. */
   readonly reset?: boolean;
   /** With `reset`: the receiver's own kernel has timed out. */
   readonly hasTimedOut?: boolean;
-  /** The time until the sender's next part arrives. Absent or Infinity if none is in flight. */
+  /** The time until the sender's next segment arrives. Absent or Infinity if none is in flight. */
   readonly nextInMs?: number;
   readonly items: readonly Item[];
-  /** How many bytes the sender of this part has read so far. */
+  /**
+   * The acknowledgement for flow control: how many bytes the sender of this segment has read from
+   * the connection so far. `PROBE` marks a keep-alive probe instead.
+   */
   readonly got: number;
 };
 
 /** A value of `got` that marks a keep-alive probe. */
 export const PROBE = -1;
 
-/** Whether a kernel that does not know the connection responds to this part with a reset. */
-export const needsReset = ({ items, got }: Pick<Part, 'items' | 'got'>): boolean =>
+/** Whether a kernel that does not know the connection responds to this segment with a reset. */
+export const needsReset = ({ items, got }: Pick<Segment, 'items' | 'got'>): boolean =>
   got === PROBE || items.some((item) => item !== null);
 
 /** A datagram, which may be lost, duplicated or reordered. */
 export type Datagram = {
+  /** The destination port. */
   readonly port: number;
+  /** The source port. */
   readonly from: number;
-  /** As in an `Opening`. */
+  /** The loopback address of the destination. If absent, it is the receiving node's address. */
   readonly to?: string;
   readonly data: string;
 };
@@ -53,22 +63,27 @@ export interface End {
   readonly code: number;
   /** The stack of the uncaught error. */
   readonly error?: string;
-  /** Set if the error reports a feature that is not simulated, and not a bug in the program. */
+  /**
+   * Set if the program used an unsupported feature, so that `error` is no bug of the program. The
+   * text names the feature.
+   */
   readonly refused?: string;
   /** The process exited because its event loop was empty. */
   readonly isDone?: true;
 }
 
-/** One occasion on which the machine behaved harshly; see `harsh.ts`. */
+/** Reports one injected behaviour that is legal but rare, such as a split write; see `harsh.ts`. */
 export type HarshReport = {
   readonly behaviour: string;
+  /** Which opportunity for this behaviour it was in the process, counted from 1. */
   readonly nth: number;
+  /** A description of what happened. */
   readonly text: string;
 };
 
 /** The interface from a program to the simulator. */
 export interface World {
-  send(to: NodeId, part: Part): void;
+  send(to: NodeId, segment: Segment): void;
   sendDatagram(to: NodeId, datagram: Datagram): void;
   /** Sets the monotonic time at which the program must run next. */
   wake(at: number): void;
@@ -76,19 +91,21 @@ export interface World {
   /** Receives standard output byte for byte, if `StartOptions.isPiped` is set. */
   pipe?(text: string): void;
   ended(end: End): void;
+  /** Publishes the values that the program exposes to invariants, by name. */
   observe(view: Readonly<Record<string, Plain>>): void;
-  /** Records a client operation in the history. */
+  /** Records the start or the end of a client operation in the history. */
   note(note: Note): void;
+  /** Passes a result to the test, such as a client's HTTP status or a health check's outcome. */
   report?(report: Report): void;
   reportHarsh(report: HarshReport): void;
-  /** A stand-in adds a structured event to the trace. */
+  /** Adds a structured event to the trace. Stand-ins use it, for example for SQL statements. */
   log(event: LogEvent): void;
   /**
-   * Starts a sync, after which the disk is `synced`. If the program has to wait for the sync,
-   * `waiting` is the disk until then, and the program's later messages are held until the sync
-   * ends.
+   * Starts an fsync. `afterSync` is the content of the disk once it has completed. For a
+   * synchronous call, `beforeSync` is the content until then, and the program's later messages are
+   * held until the fsync completes. For an asynchronous call, `beforeSync` is null.
    */
-  persist(synced: Disk, waiting: Disk | null): void;
+  persist(afterSync: Disk, beforeSync: Disk | null): void;
 }
 
 /** A world that ignores all outputs, for evaluating shared packages and for replaying inputs. */

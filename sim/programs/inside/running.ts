@@ -10,7 +10,7 @@ import type { ServerResponse } from 'node:http';
 import type { Harsh, HostPlan } from './harsh.ts';
 import type { Limit } from './limits.ts';
 import type { Machine } from './machine.ts';
-import type { End, Part, World } from './part.ts';
+import type { End, Segment, World } from './part.ts';
 import type { Call, Immediate, Timers } from './timer-queue.ts';
 
 export interface Running extends Machine {
@@ -57,7 +57,7 @@ export interface OpenSocket extends Holding {
   readonly link: {
     readonly peer: NodeId;
     readonly isActive: boolean;
-    receive(part: Part): void;
+    receive(segment: Segment): void;
     probe(): boolean;
     hangUp(): void;
     toStream(): OpenStream;

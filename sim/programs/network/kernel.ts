@@ -3,7 +3,7 @@ import type { AnyMessage, Kernel, StreamPart } from '../../engine/index.ts';
 import type { MachinePlan } from '../../scenario/index.ts';
 import { planFor } from '../inside/harsh.ts';
 import { findListener } from '../inside/net/ports.ts';
-import { PROBE, type Item, type Opening, type Part } from '../inside/part.ts';
+import { PROBE, type Item, type Syn, type Segment } from '../inside/part.ts';
 import type { Incarnation } from '../incarnation.ts';
 
 type Message = AnyMessage & { readonly items?: readonly Item[]; readonly got?: number };
@@ -17,24 +17,24 @@ const probe = { firstUs: 0, giveUpUs: 10_000_000, isProbe: true };
 export const kernel: Kernel = {
   retransmission({ items = [], got }: Message, machine, node) {
     if (got === PROBE) return probe;
-    const timers = openingIn(items) === null ? data : handshake;
+    const timers = synIn(items) === null ? data : handshake;
     const backsOff = planFor(machine as MachinePlan, node).retransmit_backoff !== undefined;
     return backsOff ? timers : { ...timers, firstUs: 0 };
   },
   takes({ items = [] }: Message) {
-    const opening = openingIn(items);
-    return opening !== null && opening.isAccepted !== true;
+    const syn = synIn(items);
+    return syn !== null && syn.isAccepted !== true;
   },
   whilePaused(message: Message, state) {
     const { items = [] } = message;
-    const opening = openingIn(items) as Opening;
+    const syn = synIn(items) as Syn;
     const { life } = state as { readonly life: Incarnation };
     const back = reversed(message);
-    if (findListener(life.servers(), opening) === undefined) {
+    if (findListener(life.servers(), syn) === undefined) {
       return { reply: { type: 'Reset', stream: { ...back, reset: true } } };
     }
     const reply: Message = { type: 'Accept', stream: back, items: [true], got: 0 };
-    const queued: Message = { ...message, items: items.with(0, { ...opening, isAccepted: true }) };
+    const queued: Message = { ...message, items: items.with(0, { ...syn, isAccepted: true }) };
     return { reply, queued };
   },
   whileDown(message: Message, machine, node): Message | null {
@@ -47,12 +47,12 @@ export const kernel: Kernel = {
 /**
  * The chunk that notifies a socket that its kernel has timed out this direction of the connection.
  */
-export function timeoutOf(direction: string): Part {
+export function timeoutOf(direction: string): Segment {
   const [key, up] = [direction.slice(0, -1), direction.endsWith('<')];
   return { key, up, reset: true, hasTimedOut: true, items: [], got: 0 };
 }
 
-function openingIn([first]: readonly Item[]): Opening | null {
+function synIn([first]: readonly Item[]): Syn | null {
   return typeof first === 'object' ? first : null;
 }
 

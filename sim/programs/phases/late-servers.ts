@@ -3,7 +3,7 @@ import { EventKind, ModuleError, NotSimulatedError } from '../../engine/index.ts
 import { takeSteps, timed, World, type PendingEvent } from '../../engine/index.ts';
 import type { WorldConfig } from '../../engine/index.ts';
 import type { Scenario } from '../../scenario/index.ts';
-import type { Part } from '../inside/part.ts';
+import type { Segment } from '../inside/part.ts';
 import { listens } from '../inside/net/ports.ts';
 import type { ProgramState } from '../protocol.ts';
 import { plainWorld } from './index.ts';
@@ -46,6 +46,6 @@ export function lateServers(
 }
 
 function portOpenedBy({ kind, payload }: PendingEvent): number | null {
-  const [first] = kind === EventKind.message ? ((payload as Partial<Part>).items ?? []) : [];
+  const [first] = kind === EventKind.message ? ((payload as Partial<Segment>).items ?? []) : [];
   return typeof first === 'object' && typeof first?.port === 'number' ? first.port : null;
 }

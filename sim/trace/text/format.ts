@@ -8,7 +8,7 @@ export function milliseconds(us: number): string {
 }
 
 /** The display name of the rule that dropped a message. Traces keep the stored name. */
-export function ruleText(dropped: string): string {
+export function dropReasonText(dropped: string): string {
   return dropped.replace(/^weather: /, 'link fault: ').replace(/^cut: /, 'partition: ');
 }
 
@@ -16,7 +16,7 @@ export function ruleText(dropped: string): string {
 export function sendText(header: TraceHeader, send: TracedSend): string {
   const { from, to, type, content, dropped } = send;
   const link = `${nameOf(header, from)}->${nameOf(header, to)}`;
-  const end = dropped === undefined ? '' : ` (dropped by ${ruleText(dropped)})`;
+  const end = dropped === undefined ? '' : ` (dropped by ${dropReasonText(dropped)})`;
   return `${link} ${type}#${hex32(content)}${end}`;
 }
 

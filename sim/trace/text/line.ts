@@ -2,23 +2,26 @@
 import { describeCommand, type Command, type FaultAction } from '../../engine/index.ts';
 import { labelOf, nameOf, type Change, type TraceEvent, type TraceHeader } from '../format.ts';
 import { programWords } from './program-line.ts';
-import { milliseconds, pathText, ruleText, valueText } from './format.ts';
+import { milliseconds, pathText, dropReasonText, valueText } from './format.ts';
 
-/** `61  118.000ms  n1<-n3 Vote term=2`, followed by its effects. */
+/** `61  118.000ms  n1<-n3 Vote term=2`, followed by the event's consequences. */
 export function eventLine(header: TraceHeader, event: TraceEvent): string {
   const index = String(event.index).padStart(5);
   const time = milliseconds(event.at).padStart(11);
   return [`${index}  ${time}  ${resolvedLabel(event)}`, ...consequences(header, event)].join('  ');
 }
 
-/** The label, with a fault's placeholders resolved: `fault crash nodes=[n1]`. */
+/**
+ * The event's label. For a fault, it names the nodes that were actually hit, even if the scenario
+ * selected them by role or at random: `fault crash nodes=[n1]`.
+ */
 export function resolvedLabel(event: TraceEvent): string {
   const { fault } = event;
   if (fault === undefined) return labelOf(event);
   return `fault ${describeCommand({ ...(fault as FaultAction), type: fault.kind })}`;
 }
 
-/** An event's effects: lost messages, changed fields, outcomes, a violation. */
+/** Describes an event's consequences: lost messages, changed fields, outcomes and a violation. */
 export function consequences(header: TraceHeader, event: TraceEvent): string[] {
   const words: string[] = [];
   if (event.lost === true) words.push('(lost: the node is down)');
@@ -28,7 +31,7 @@ export function consequences(header: TraceHeader, event: TraceEvent): string[] {
   }
   for (const { to, type, dropped } of event.sends ?? []) {
     if (dropped === undefined) continue;
-    words.push(`(${type} to ${nameOf(header, to)} lost: ${ruleText(dropped)})`);
+    words.push(`(${type} to ${nameOf(header, to)} lost: ${dropReasonText(dropped)})`);
   }
   const isProgram = header.protocol === 'programs';
   if (isProgram) words.push(...programWords(event));

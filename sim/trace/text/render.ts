@@ -4,7 +4,7 @@ import { explain } from '../explain.ts';
 import { identityOf, labelOf, nameOf, type Trace, type TraceEvent } from '../format.ts';
 import type { TraceFooter, TraceHeader } from '../format.ts';
 import { eventLine, resolvedLabel } from './line.ts';
-import { milliseconds, ruleText } from './format.ts';
+import { milliseconds, dropReasonText } from './format.ts';
 
 /** One line for each event. */
 export function traceText({ header, events }: Trace): string {
@@ -81,7 +81,7 @@ function messagesOf(header: TraceHeader, event: TraceEvent): DiagramLine[] {
   }
   for (const { from: sender, to, type, dropped } of event.sends ?? []) {
     if (dropped === undefined) continue;
-    const text = escape(`${type} (lost: ${ruleText(dropped)})`);
+    const text = escape(`${type} (lost: ${dropReasonText(dropped)})`);
     add(true, `${idOf(nameOf(header, sender))}-x${idOf(nameOf(header, to))}: ${text}`);
   }
   if (event.violation !== undefined) {

@@ -56,7 +56,7 @@ export class SqlLog {
       const start = this.latest.get(key);
       const fresh = { index, at, holders: null, outcome: null, isError: false };
       if (event.event === 'sql') {
-        const lane = this.laneOf(node, connection, logged);
+        const lane = this.ensureLane(node, connection, logged);
         const id = `${index} ${logged.connection} ${logged.statement}`;
         const busy = [...this.busy.add(lane)];
         this.push(key, { ...fresh, lane, id, summary: String(logged.summary), busy });
@@ -100,7 +100,7 @@ export class SqlLog {
     return row;
   }
 
-  private laneOf(server: number, connection: string, { statement, client }: Logged): Lane {
+  private ensureLane(server: number, connection: string, { statement, client }: Logged): Lane {
     const known = this.connections.get(connection);
     if (known !== undefined && statement !== 1) return known;
     const host = String(client).replace(/:\d+$/, '');

@@ -7,8 +7,8 @@ import {
   lesson,
   notice,
   problem,
-  side,
-  sides,
+  pane,
+  panes,
   speed,
 } from './app-state.ts';
 import { Banners } from './banner.tsx';
@@ -21,7 +21,7 @@ import { onKey } from './keys.ts';
 import { LessonBar } from './lesson-bar.tsx';
 import { isAsking, isNarrating, readingMs } from './lesson-state.ts';
 import { Overview } from './diagram/overview.tsx';
-import type { Side } from './side.ts';
+import type { TracePane } from './pane.ts';
 import { SpaceTime } from './diagram/space-time.tsx';
 import { SqlLanes } from './sql-lanes.tsx';
 import { Story } from './story.tsx';
@@ -34,8 +34,8 @@ export function App() {
   }, []);
   usePlaying();
 
-  const own = side.value;
-  if (own === null) {
+  const current = pane.value;
+  if (current === null) {
     return (
       <main class="empty">
         <h1>Schism</h1>
@@ -50,18 +50,18 @@ export function App() {
   const stage = isAsking.value ? 'asking' : isNarrating.value ? 'telling' : '';
   return (
     <div class={`app ${lesson.value === null ? '' : 'teaching'} ${stage}`}>
-      <Toolbar side={own} />
+      <Toolbar pane={current} />
       {isAsking.value ? (
         <main class="main">
           <LessonBar />
         </main>
       ) : (
         <main class="main">
-          <Runs side={own} />
+          <Runs pane={current} />
           <Inspector />
         </main>
       )}
-      <LiveRegions side={own} />
+      <LiveRegions pane={current} />
       <Help />
     </div>
   );
@@ -69,7 +69,7 @@ export function App() {
 
 /** Advances the cursor during playback, and stops at a lesson's pauses. */
 function usePlaying(): void {
-  const step = side.value?.step.value ?? 0;
+  const step = pane.value?.step.value ?? 0;
   const begun = useRef<number | null>(null);
   useEffect(() => {
     if (!isPlaying.value) {
@@ -84,25 +84,25 @@ function usePlaying(): void {
     }
     const next = () => {
       goRows(1);
-      if (side.value?.step.value === step) isPlaying.value = false;
+      if (pane.value?.step.value === step) isPlaying.value = false;
     };
     const timer = setTimeout(next, Math.max(reading ?? 0, 1000 / speed.value));
     return () => clearTimeout(timer);
   }, [isPlaying.value, step]);
 }
 
-function Runs({ side: own }: { side: Side }) {
+function Runs({ pane: current }: { pane: TracePane }) {
   // There is room for two runs, or for one and the cluster.
   const isShown = (number: number) => !isClusterOpen.value || number === active.value;
   return (
     <div class="runs">
       <LessonBar />
-      <Story side={own} />
-      <SqlLanes side={own} />
-      <Banners side={own} />
-      {!isNarrating.value && <Overview side={own} />}
+      <Story pane={current} />
+      <SqlLanes pane={current} />
+      <Banners pane={current} />
+      {!isNarrating.value && <Overview pane={current} />}
       <div class="pair">
-        {sides.value.map(
+        {panes.value.map(
           (one, number) =>
             isShown(number) && (
               <section
@@ -110,24 +110,24 @@ function Runs({ side: own }: { side: Side }) {
                 class={`run ${number === active.value ? 'active' : ''}`}
                 aria-label={one.name}
               >
-                {sides.value.length > 1 && <h2>{one.name}</h2>}
-                <SpaceTime side={one} number={number} />
+                {panes.value.length > 1 && <h2>{one.name}</h2>}
+                <SpaceTime pane={one} number={number} />
               </section>
             ),
         )}
-        <ClusterView side={own} />
+        <ClusterView pane={current} />
       </div>
     </div>
   );
 }
 
 /** Live regions for screen readers: the current step and the status message. */
-function LiveRegions({ side: own }: { side: Side }) {
-  const { event } = own;
+function LiveRegions({ pane: current }: { pane: TracePane }) {
+  const { event } = current;
   return (
     <>
       <p class="sr" aria-live="polite" id="spoken">
-        {event === null ? 'before the first event' : screenReaderText(own, event)}
+        {event === null ? 'before the first event' : screenReaderText(current, event)}
       </p>
       {notice.value !== '' && (
         <p class="notice" role="status">

@@ -1,12 +1,12 @@
 /** Banners for the violation and its facts, and for a damaged or partial trace. */
 import { milliseconds } from '../../trace/index.ts';
-import { divergence, go, problem, sides } from './app-state.ts';
+import { divergence, go, problem, panes } from './app-state.ts';
 import { isNarrating } from './lesson-state.ts';
 import { toViolation } from './actions.ts';
-import type { Side } from './side.ts';
+import type { TracePane } from './pane.ts';
 
-export function Banners({ side }: { side: Side }) {
-  const { store } = side;
+export function Banners({ pane }: { pane: TracePane }) {
+  const { store } = pane;
   const divergesAt = divergence.value;
   return (
     <>
@@ -15,9 +15,9 @@ export function Banners({ side }: { side: Side }) {
           {problem.value}
         </p>
       )}
-      {side.problem !== null && (
+      {pane.problem !== null && (
         <p role="alert" class="banner warn-banner">
-          ⚠ {side.problem}
+          ⚠ {pane.problem}
         </p>
       )}
       {store.first > 0 && (
@@ -26,7 +26,7 @@ export function Banners({ side }: { side: Side }) {
           <code> schism view </code> with the trace shows all of them.
         </p>
       )}
-      {sides.value.length > 1 && (
+      {panes.value.length > 1 && (
         <p class="banner">
           {divergesAt === null ? (
             'Both runs have the same events. The "state" tab shows how the nodes differ.'
@@ -41,16 +41,16 @@ export function Banners({ side }: { side: Side }) {
           )}
         </p>
       )}
-      <Violation side={side} />
+      <Violation pane={pane} />
     </>
   );
 }
 
-function Violation({ side }: { side: Side }) {
-  const { violation } = side.store;
-  if (violation === null || violation.event > side.horizon.value) return null;
+function Violation({ pane }: { pane: TracePane }) {
+  const { violation } = pane.store;
+  if (violation === null || violation.event > pane.horizon.value) return null;
   const { facts, message } = violation;
-  const { mutants } = side.store.header;
+  const { mutants } = pane.store.header;
   const isSaid = facts.length === 1 && facts[0]?.text === message;
   return (
     <section class="banner violation" aria-label="violation">
@@ -72,7 +72,7 @@ function Violation({ side }: { side: Side }) {
           <li key={i}>
             {node !== undefined && !text.includes(node) ? `${node}: ` : ''}
             {text}{' '}
-            {event !== undefined && event < side.store.count && (
+            {event !== undefined && event < pane.store.count && (
               <button type="button" class="link" onClick={() => go(event)}>
                 step {event}
               </button>

@@ -2,7 +2,7 @@
 import type { FaultAction } from '../../engine/index.ts';
 import { faultText, withForgedFields } from '../../faults/index.ts';
 import { consequences, milliseconds, resolvedLabel, type TraceEvent } from '../../trace/index.ts';
-import type { Side } from './side.ts';
+import type { TracePane } from './pane.ts';
 
 export interface EventDescription {
   readonly glyph: string;
@@ -12,9 +12,9 @@ export interface EventDescription {
   readonly tone: 'violation' | 'fault' | 'lost' | 'leader' | 'client' | 'disk' | 'plain';
 }
 
-export function describeEvent(side: Side, event: TraceEvent): EventDescription {
-  const { header, summary } = side.store;
-  const text = faultIn(side, event) ?? withArrow(labelIn(side, event));
+export function describeEvent(pane: TracePane, event: TraceEvent): EventDescription {
+  const { header, summary } = pane.store;
+  const text = faultIn(pane, event) ?? withArrow(labelIn(pane, event));
   const rest = consequences(header, event).join('  ');
   const isLeader = summary.elections.includes(event.index);
   if (event.violation !== undefined) return { glyph: '▲!', text, rest, tone: 'violation' };
@@ -38,14 +38,14 @@ export function describeEvent(side: Side, event: TraceEvent): EventDescription {
 }
 
 /** What a fault did, as a sentence; null for other events. */
-function faultIn({ store }: Side, { fault, logs = [] }: TraceEvent): string | null {
+function faultIn({ store }: TracePane, { fault, logs = [] }: TraceEvent): string | null {
   if (fault === undefined) return null;
   const logged = logs.map(({ event }) => event);
   return faultText(withForgedFields(fault as FaultAction, logged), store.header.nodes.length);
 }
 
 /** For a forged message, `forged: digest is "c0ffee" instead of "9a41"`; otherwise null. */
-export function forgeryOf({ store }: Side, cause: number | undefined): string | null {
+export function forgeryOf({ store }: TracePane, cause: number | undefined): string | null {
   if (cause === undefined || cause < store.first) return null;
   const { fault, logs = [] } = store.event(cause);
   if (fault?.kind !== 'lie' || 'byUs' in fault) return null;
@@ -56,8 +56,8 @@ export function forgeryOf({ store }: Side, cause: number | undefined): string | 
 }
 
 /** The label of an event; a forged message also names its changed fields. */
-function labelIn(side: Side, event: TraceEvent): string {
-  const forgery = event.kind === 'fault' ? null : forgeryOf(side, event.cause);
+function labelIn(pane: TracePane, event: TraceEvent): string {
+  const forgery = event.kind === 'fault' ? null : forgeryOf(pane, event.cause);
   if (forgery === null) return resolvedLabel(event);
   return `⚑ ${event.stem} (${forgery}) ${event.words ?? ''}`.trimEnd();
 }
@@ -68,10 +68,10 @@ export function withArrow(label: string): string {
 }
 
 /** `step 61, 118.000ms, n1: violation raft/election-safety, …` */
-export function screenReaderText(side: Side, event: TraceEvent): string {
-  const text = faultIn(side, event) ?? labelIn(side, event);
-  const { rest } = describeEvent(side, event);
-  const name = side.nameOf(event.actor);
+export function screenReaderText(pane: TracePane, event: TraceEvent): string {
+  const text = faultIn(pane, event) ?? labelIn(pane, event);
+  const { rest } = describeEvent(pane, event);
+  const name = pane.nameOf(event.actor);
   const bad = event.violation === undefined ? '' : `violation ${event.violation.invariant}, `;
   return `step ${event.index}, ${milliseconds(event.at)}, ${name}: ${bad}${text} ${rest}`.trim();
 }

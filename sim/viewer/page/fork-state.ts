@@ -3,8 +3,8 @@ import { signal, type Signal } from '@preact/signals';
 import type { Edit, Continuation } from '../fork/edit.ts';
 import type { ForkDone, WorkerAnswer } from '../fork/request.ts';
 import { identityOf } from '../../trace/index.ts';
-import { divergence, go, openSide, say, show, showBeside, sides, tab } from './app-state.ts';
-import type { Side } from './side.ts';
+import { divergence, go, openPane, showNotice, show, showBeside, panes, tab } from './app-state.ts';
+import type { TracePane } from './pane.ts';
 import { ask } from './worker-client.ts';
 
 export const edits: Signal<readonly Edit[]> = signal([]);
@@ -20,7 +20,7 @@ export const forked: Signal<{ readonly done: ForkDone; readonly at: number } | n
 export const draft: Signal<string | null> = signal(null);
 
 /** The default way to continue. Scripted and untimed runs follow their original events. */
-export function defaultContinuation({ store }: Side): Continuation {
+export function defaultContinuation({ store }: TracePane): Continuation {
   const isScript = /^schedule:/m.test(store.header.scenario.text);
   return isScript || store.header.order === 'untimed' ? 'follow' : 'run';
 }
@@ -33,17 +33,17 @@ export function addEdit(edit: Edit, at: number): void {
 }
 
 /** Drops the message that arrives at the cursor. The run forks just before its arrival. */
-export function dropThis(side: Side): void {
-  const { event } = side;
+export function dropThis(pane: TracePane): void {
+  const { event } = pane;
   if (event === null) return;
-  onward.value = defaultContinuation(side);
+  onward.value = defaultContinuation(pane);
   edits.value = [];
   addEdit({ type: 'drop', event: identityOf(event) }, event.index - 1);
 }
 
-export async function runFork(side: Side): Promise<void> {
-  const { store } = side;
-  const at = forkAt.value ?? side.step.value;
+export async function runFork(pane: TracePane): Promise<void> {
+  const { store } = pane;
+  const at = forkAt.value ?? pane.step.value;
   if (store.first > 0) {
     forkProblem.value = 'this page holds only a part of the run, and a fork needs its beginning';
     return;
@@ -64,7 +64,7 @@ export async function runFork(side: Side): Promise<void> {
 }
 
 /** The seed for an edited scenario: the scenario's if the user changed it, otherwise the run's. */
-export function seedFor({ store: { header } }: Side, text: string): string {
+export function seedFor({ store: { header } }: TracePane, text: string): string {
   const own = seedIn(text);
   return own === null || own === seedIn(header.scenario.text) ? header.seed : own;
 }
@@ -75,14 +75,14 @@ function seedIn(text: string): string | null {
 
 /** Runs an edited scenario, and leaves it in the editor. */
 export async function runScenarioText(
-  side: Side,
+  pane: TracePane,
   text: string,
-  seed = seedFor(side, text),
+  seed = seedFor(pane, text),
 ): Promise<void> {
   isRunning.value = true;
   forkProblem.value = null;
   draft.value = text;
-  const { file } = side.store.header.scenario;
+  const { file } = pane.store.header.scenario;
   const answer = await ask({ type: 'run', text, file, seed });
   isRunning.value = false;
   take(answer, `${file}, edited`, -1, false);
@@ -93,7 +93,7 @@ function take(answer: WorkerAnswer, name: string, at: number, stays: boolean): v
     forkProblem.value = answer.problem;
     return;
   }
-  const second = openSide(name, answer.bytes);
+  const second = openPane(name, answer.bytes);
   if (second === null) return;
   forked.value = { done: answer, at };
   showBeside(second);
@@ -102,13 +102,13 @@ function take(answer: WorkerAnswer, name: string, at: number, stays: boolean): v
   const end =
     violation === null ? 'no invariant is violated' : `${violation.invariant} is violated`;
   // Show only the first clause of each note. The fork panel has the rest.
-  say([`${name}: ${events} events, ${end}`, ...notes.map(firstClause)].join('. '));
+  showNotice([`${name}: ${events} events, ${end}`, ...notes.map(firstClause)].join('. '));
 }
 
 const firstClause = (note: string) => note.replace(/; .*$/s, '');
 
 export function forget(): void {
-  const [first] = sides.value;
+  const [first] = panes.value;
   edits.value = [];
   forkAt.value = null;
   forked.value = null;

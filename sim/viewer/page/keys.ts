@@ -1,10 +1,10 @@
 /** The keyboard shortcuts, with the descriptions that the help dialog shows. */
 import { active, go, goRows, isHelpOpen, isPlaying, node, rowHeight } from './app-state.ts';
-import { say, side, sides, tab } from './app-state.ts';
+import { showNotice, pane, panes, tab } from './app-state.ts';
 import { isClusterOpen, toggleCluster } from './cluster/cluster-state.ts';
 import { isAsking } from './lesson-state.ts';
 import { alongChain, otherEnd, sameActor, toViolation } from './actions.ts';
-import { filterText, slice } from './side.ts';
+import { filterText, unrelatedEvents } from './pane.ts';
 
 interface Key {
   readonly keys: readonly string[];
@@ -88,19 +88,21 @@ function toCluster(): void {
 }
 
 function cycleSlice(): void {
-  if ((side.value?.why.value ?? null) === null) return say('there is no violation to explain');
-  slice.value = slice.value === 2 ? 0 : slice.value === 1 ? 2 : 1;
-  say(
+  if ((pane.value?.why.value ?? null) === null)
+    return showNotice('there is no violation to explain');
+  unrelatedEvents.value = unrelatedEvents.value === 2 ? 0 : unrelatedEvents.value === 1 ? 2 : 1;
+  showNotice(
     [
       'all events',
       'events that did not lead to the violation are dimmed',
       'only the causes of the violation',
-    ][slice.value] ?? '',
+    ][unrelatedEvents.value] ?? '',
   );
 }
 
 function otherTrace(): void {
-  if (sides.value.length < 2) return say('there is only one trace: fork it, or open a second one');
+  if (panes.value.length < 2)
+    return showNotice('there is only one trace: fork it, or open a second one');
   active.value = 1 - active.value;
   focusOn('rows');
   // Beside the cluster view, the other run's list appears only with the next render.
@@ -116,5 +118,5 @@ function escape(): void {
   else if (filterText.value !== '') filterText.value = '';
   else node.value = '';
   isPlaying.value = false;
-  go(side.value?.step.value ?? 0);
+  go(pane.value?.step.value ?? 0);
 }

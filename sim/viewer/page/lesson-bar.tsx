@@ -1,7 +1,7 @@
 /** A lesson: a question, then its beats one by one, then changes to try. */
 import { signal } from '@preact/signals';
 import { applyAttempt, type Attempt, type PlayedLesson } from '../model/lesson.ts';
-import { lesson, sides, source } from './app-state.ts';
+import { lesson, panes, source } from './app-state.ts';
 import { forkProblem, isRunning, runScenarioText } from './fork-state.ts';
 import { focusOn } from './keys.ts';
 import { beat, guess, toBeat, tried } from './lesson-state.ts';
@@ -150,7 +150,7 @@ function End({ playing }: { playing: PlayedLesson }) {
 
 /** Makes the change and runs the scenario beside the lesson's own run. */
 function TryIt({ attempt }: { attempt: Attempt }) {
-  const [run] = sides.value;
+  const [run] = panes.value;
   if (run === undefined) return null;
   const { scenario } = run.store.header;
   return (

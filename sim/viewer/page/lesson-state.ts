@@ -1,7 +1,7 @@
 /** The state of a lesson: the current beat, and how much of the run is revealed. */
 import { batch, computed, effect, signal } from '@preact/signals';
 import { beatAt, stepOf, type Attempt, type PlayedLesson } from '../model/lesson.ts';
-import { go, lesson, sides } from './app-state.ts';
+import { go, lesson, panes } from './app-state.ts';
 
 /** -1: the question; the number of beats: the end. */
 export const beat = signal(-1);
@@ -24,7 +24,7 @@ export const focused = computed((): ReadonlySet<string> => {
 
 /** Starts a lesson. The run stays hidden until the question is answered. */
 export function begin(playing: PlayedLesson): void {
-  const [run] = sides.value;
+  const [run] = panes.value;
   if (run === undefined) return;
   batch(() => {
     lesson.value = playing;
@@ -35,7 +35,7 @@ export function begin(playing: PlayedLesson): void {
 
 /** Goes to a beat, back to the question, or to the end, where the whole run is visible. */
 export function toBeat(playing: PlayedLesson, to: number): void {
-  const [run] = sides.value;
+  const [run] = panes.value;
   if (run === undefined) return;
   const { beats } = playing;
   const step = to < 0 ? run.store.first - 1 : stepOf(playing, to);
@@ -59,7 +59,7 @@ effect(() => {
 
 /** When the learner steps through the run manually, show the beat of that step. */
 effect(() => {
-  const step = sides.value[0]?.step.value;
+  const step = panes.value[0]?.step.value;
   const playing = lesson.value;
   const at = beat.peek();
   if (playing === null || step === undefined || at < 0 || !isNarrating.peek()) return;

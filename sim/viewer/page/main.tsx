@@ -2,9 +2,17 @@
 import { render } from 'preact';
 import type { PageSource, PageTrace } from '../model/source.ts';
 import { App } from './app.tsx';
-import { openSide, problem, readAddress, show, sides, source, writeAddress } from './app-state.ts';
+import {
+  openPane,
+  problem,
+  restoreFromUrl,
+  show,
+  panes,
+  source,
+  keepUrlUpdated,
+} from './app-state.ts';
 import { begin } from './lesson-state.ts';
-import type { Side } from './side.ts';
+import type { TracePane } from './pane.ts';
 import { story } from './story.tsx';
 import { watchSystem } from './theme.ts';
 
@@ -42,12 +50,12 @@ function run(script: string): void {
 }
 
 async function load(given: PageSource): Promise<void> {
-  const opened: Side[] = [];
+  const opened: TracePane[] = [];
   for (const trace of given.traces) {
-    const one = openSide(trace.name, await bytesOf(trace), trace);
+    const one = openPane(trace.name, await bytesOf(trace), trace);
     if (one !== null) opened.push(one);
   }
-  const [before] = sides.value;
+  const [before] = panes.value;
   show(opened);
   const [first] = opened;
   // Keep the cursor position when the trace is reloaded.
@@ -58,10 +66,10 @@ async function load(given: PageSource): Promise<void> {
 }
 
 /** The server must replay the trace to build its story, so the page loads it in the background. */
-async function loadStory(side: Side, given: PageSource): Promise<void> {
+async function loadStory(pane: TracePane, given: PageSource): Promise<void> {
   const answer = given.events === undefined ? null : await fetch('story', { cache: 'no-store' });
   const lines = answer === null ? given.story : ((await answer.json()) as PageSource['story']);
-  story.value = lines ? { side, lines } : null;
+  story.value = lines ? { pane, lines } : null;
 }
 
 const given = readSource();
@@ -70,12 +78,12 @@ if (given.own !== undefined) run(given.own);
 watchSystem();
 await load(given);
 // A lesson always starts with its question, regardless of the URL.
-if (given.lesson === undefined) readAddress();
+if (given.lesson === undefined) restoreFromUrl();
 else begin(given.lesson);
-writeAddress();
+keepUrlUpdated();
 const root = document.getElementById('app');
 if (root !== null) render(<App />, root);
-addEventListener('hashchange', readAddress);
+addEventListener('hashchange', restoreFromUrl);
 if (given.events !== undefined) {
   new EventSource(given.events).addEventListener('message', () => {
     problem.value = null;

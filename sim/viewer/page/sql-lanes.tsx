@@ -1,28 +1,28 @@
 /** SQL statements in the server's order, in a lane for each connection. */
 import { useEffect, useRef } from 'preact/hooks';
 import type { SqlLog, SqlRow } from '../model/sql.ts';
-import { go, sides } from './app-state.ts';
-import type { Side } from './side.ts';
+import { go, panes } from './app-state.ts';
+import type { TracePane } from './pane.ts';
 import { story } from './story.tsx';
 
 /** Rows that are listed: those around the step. */
 const LISTED = 80;
 
-export function SqlLanes({ side }: { side: Side }) {
-  void side.scanned.value;
+export function SqlLanes({ pane }: { pane: TracePane }) {
+  void pane.scanned.value;
   const box = useRef<HTMLDivElement>(null);
-  const { sql } = side.store.summary;
-  const step = side.step.value;
+  const { sql } = pane.store.summary;
+  const step = pane.step.value;
   const current = sql.rows.findLastIndex(({ index }) => index <= step);
   useEffect(() => {
     box.current?.querySelector('[aria-current=true]')?.scrollIntoView({ block: 'nearest' });
   }, [current]);
-  if (sql.rows.length === 0 || sides.value.length > 1) return null;
+  if (sql.rows.length === 0 || panes.value.length > 1) return null;
   const from = Math.max(0, Math.min(current - LISTED / 2, sql.rows.length - LISTED));
   const rows = sql.rows.slice(from, from + LISTED);
   const used = new Set(rows.flatMap(({ busy }) => busy));
   const lanes = sql.lanes.filter((lane) => used.has(lane));
-  const lines = story.value?.side === side ? story.value.lines : [];
+  const lines = story.value?.pane === pane ? story.value.lines : [];
   const places = new Map(lines.map(({ statement, place }) => [statement, place]));
   const part = `: rows ${from + 1} to ${from + rows.length} of ${sql.rows.length}`;
   return (
@@ -35,7 +35,7 @@ export function SqlLanes({ side }: { side: Side }) {
               <th scope="col">time</th>
               {lanes.map((lane, i) => (
                 <th scope="col" key={i}>
-                  {sql.name(lane)} → {side.nameOf(lane.server)}
+                  {sql.name(lane)} → {pane.nameOf(lane.server)}
                 </th>
               ))}
             </tr>

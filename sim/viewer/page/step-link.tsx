@@ -1,15 +1,15 @@
 /** A link to a step. */
 import { go } from './app-state.ts';
 import { describeEvent } from './describe-event.ts';
-import type { Side } from './side.ts';
+import type { TracePane } from './pane.ts';
 
-export function Step({ side, index, text }: { side: Side; index: number; text?: string }) {
-  const { store } = side;
+export function Step({ pane, index, text }: { pane: TracePane; index: number; text?: string }) {
+  const { store } = pane;
   const isHeld = index >= store.first && index < store.count;
   if (!isHeld) return <span class="quiet">step {index}, which is not in this page</span>;
   return (
     <button type="button" class="link" onClick={() => go(index)}>
-      {index} {text ?? describeEvent(side, store.event(index)).text}
+      {index} {text ?? describeEvent(pane, store.event(index)).text}
     </button>
   );
 }

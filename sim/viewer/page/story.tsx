@@ -2,17 +2,17 @@
 import { signal } from '@preact/signals';
 import type { StoryLine } from '../model/source.ts';
 import type { Store } from '../model/store.ts';
-import { go, sides } from './app-state.ts';
-import type { Side } from './side.ts';
+import { go, panes } from './app-state.ts';
+import type { TracePane } from './pane.ts';
 
 /** Includes the run that it describes, because it does not apply to a fork. */
-export const story = signal<{ side: Side; lines: readonly StoryLine[] } | null>(null);
+export const story = signal<{ pane: TracePane; lines: readonly StoryLine[] } | null>(null);
 
-export function Story({ side }: { side: Side }) {
-  if (story.value?.side !== side || sides.value.length > 1) return null;
-  const { store } = side;
+export function Story({ pane }: { pane: TracePane }) {
+  if (story.value?.pane !== pane || panes.value.length > 1) return null;
+  const { store } = pane;
   const { lines } = story.value;
-  void side.scanned.value;
+  void pane.scanned.value;
   const hasLanes = store.summary.sql.rows.length > 0;
   const since = store.first === 0 ? 0 : store.event(store.first).at;
   return (

@@ -1,10 +1,10 @@
 /** The scenario's name and verdict. During a lesson, only the lesson's title. */
 import { lesson, source } from './app-state.ts';
 import { isNarrating } from './lesson-state.ts';
-import type { Side } from './side.ts';
+import type { TracePane } from './pane.ts';
 
-export function Title({ side }: { side: Side }) {
-  const { header, footer, violation } = side.store;
+export function Title({ pane }: { pane: TracePane }) {
+  const { header, footer, violation } = pane.store;
   const { file, text } = header.scenario;
   const [, sentence = file] = /^name: *(?![>|])(['"]?)(.+)\1 *$/m.exec(text)?.slice(1) ?? [];
   const verdict =

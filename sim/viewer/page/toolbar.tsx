@@ -6,20 +6,20 @@ import { go, goRows, isHelpOpen, isPlaying, speed, speeds } from './app-state.ts
 import { isAsking, isNarrating } from './lesson-state.ts';
 import { copyMermaid } from './mermaid.ts';
 import { copy, until } from './actions.ts';
-import { filterText, type Side } from './side.ts';
+import { filterText, type TracePane } from './pane.ts';
 import { theme } from './theme.ts';
 import { Title } from './title.tsx';
 
 const untilText = signal('');
 
-export function Toolbar({ side }: { side: Side }) {
+export function Toolbar({ pane }: { pane: TracePane }) {
   const problems = parseFilter(filterText.value).problems;
   return (
     <header class="toolbar">
-      <Title side={side} />
+      <Title pane={pane} />
       <div class="controls" role="toolbar" aria-label="steps">
         {!isAsking.value && <Steps />}
-        {!isNarrating.value && <Navigation side={side} isWrong={problems.length > 0} />}
+        {!isNarrating.value && <Navigation pane={pane} isWrong={problems.length > 0} />}
         <Tools />
       </div>
       {problems.map((text) => (
@@ -67,7 +67,7 @@ function Steps() {
 }
 
 /** The inputs for step number, filter and "run until". */
-function Navigation({ side, isWrong }: { side: Side; isWrong: boolean }) {
+function Navigation({ pane, isWrong }: { pane: TracePane; isWrong: boolean }) {
   return (
     <>
       <label>
@@ -76,9 +76,9 @@ function Navigation({ side, isWrong }: { side: Side; isWrong: boolean }) {
           id="step"
           aria-label="step"
           type="number"
-          value={side.step.value}
+          value={pane.step.value}
           min={-1}
-          max={side.store.count - 1}
+          max={pane.store.count - 1}
           onChange={(event) => go(event.currentTarget.valueAsNumber || 0)}
         />
       </label>
@@ -96,7 +96,7 @@ function Navigation({ side, isWrong }: { side: Side; isWrong: boolean }) {
         />
       </label>
       <span class="count" aria-live="polite">
-        {countText(side)}
+        {countText(pane)}
       </span>
       <Until />
     </>
@@ -175,7 +175,7 @@ function Icon({ path }: { path: string }) {
 const NEXT = { auto: 'light', light: 'dark', dark: 'auto' } as const;
 
 /** How many events are shown, and out of how many if some are hidden. */
-function countText({ store, rowCount, scanned }: Side): string {
+function countText({ store, rowCount, scanned }: TracePane): string {
   const all = store.count - store.first;
   const read = scanned.value - store.first;
   if (read < all) return `reading … ${Math.round((100 * read) / all)} %`;

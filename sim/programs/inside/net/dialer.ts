@@ -2,7 +2,7 @@
 import { isIP } from 'node:net';
 import { running } from '../../runtime.ts';
 import { perProcess } from '../overlay.ts';
-import type { Opening } from '../part.ts';
+import type { Syn } from '../part.ts';
 import type { Timer } from '../timer-queue.ts';
 import { coded } from '../wrong-argument.ts';
 import { familyNumber, isGiven, type Options } from './arguments.ts';
@@ -34,7 +34,7 @@ interface Caller {
   emit(event: string, ...given: unknown[]): unknown;
   destroy(error: Error): unknown;
   /** Abandons any earlier attempt and starts the handshake. `ends` is null for a Unix socket. */
-  open(peer: string, opening: Opening, ends: Ends | null): void;
+  open(peer: string, syn: Syn, ends: Ends | null): void;
 }
 
 export class Dialer {
@@ -132,8 +132,8 @@ export class Dialer {
     const isFree = to !== undefined && findListener(it.servers, { port, to }) === undefined;
     const far = isFree ? it.startOptions.hosts.forward?.(port) : null;
     const keepsAddress = to !== undefined && far?.isLocal !== false;
-    const opening = { port: far?.port ?? port, from: localPort, ...(keepsAddress && { to }) };
-    socket.open(far?.node ?? peer, opening, ends);
+    const syn = { port: far?.port ?? port, from: localPort, ...(keepsAddress && { to }) };
+    socket.open(far?.node ?? peer, syn, ends);
   }
 
   private problemWith(address: string, isLocal: boolean): Error | null {

@@ -43,7 +43,7 @@ export class Inbox {
     return this.entries.some((entry) => typeof entry === 'string');
   }
 
-  /** `nextInMs` is the time until the peer's next part arrives, if one is in flight. */
+  /** `nextInMs` is the time until the peer's next segment arrives, if one is in flight. */
   add(entry: Entry, nextInMs = Infinity): void {
     // A reset overtakes bytes in flight, so a message may be cut short.
     if (entry instanceof Error && this.gap !== null) this.close();
@@ -67,7 +67,9 @@ export class Inbox {
     this.deliver();
   }
 
-  /** Releases held bytes after an empty part or a timeout, unless another part is due at once. */
+  /**
+   * Releases held bytes after an empty segment or a timeout, unless another segment is due at once.
+   */
   poke(nextInMs = Infinity): void {
     if (this.hold === null || nextInMs === 0) return;
     this.release(true);

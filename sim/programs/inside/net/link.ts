@@ -1,10 +1,10 @@
 /**
- * One end of a TCP connection. Everything that its socket writes in one tick is sent as one `Part`,
- * which arrives once and in order. Acknowledgements are sent only for flow control.
+ * One end of a TCP connection. Everything that its socket writes in one tick is sent as one
+ * `Segment`, which arrives once and in order. Acknowledgements are sent only for flow control.
  */
 import type { NodeId, OpenStream } from '../../../engine/index.ts';
 import { running } from '../../runtime.ts';
-import { PROBE, type Item, type Opening, type Part } from '../part.ts';
+import { PROBE, type Item, type Syn, type Segment } from '../part.ts';
 import { networkError } from './errors.ts';
 import { Inbox } from './inbox.ts';
 import type { KeepAlive } from './keep-alive.ts';
@@ -57,7 +57,7 @@ export class Link {
   }
 
   /** Opens a connection, or accepts one that another node has opened. */
-  open(peer: NodeId, key: string, opening: Opening, isOpener: boolean): void {
+  open(peer: NodeId, key: string, syn: Syn, isOpener: boolean): void {
     this.peer = peer;
     this.key = key;
     this.keepContext();
@@ -65,8 +65,8 @@ export class Link {
     const it = running();
     it.checkLimit('connections', it.sockets.size + 1);
     it.sockets.set(this.name, this.socket);
-    if (isOpener) this.enqueue(opening);
-    else if (opening.isAccepted !== true) this.enqueue(true);
+    if (isOpener) this.enqueue(syn);
+    else if (syn.isAccepted !== true) this.enqueue(true);
   }
   private enqueue(item: Item): void {
     const last = this.queued.length - 1;
@@ -122,13 +122,13 @@ export class Link {
 
   /** From now on, the events of the socket have the current async context. */
   keepContext(): void {
-    this.receive = running().bound((part) => this.handle(part as Part), 'TCPWRAP');
+    this.receive = running().bound((segment) => this.handle(segment as Segment), 'TCPWRAP');
   }
-  receive: (part: Part) => void = (part) => this.handle(part);
-  private handle(part: Part): void {
-    if (part.reset === true) return this.fail(part.hasTimedOut === true);
-    this.readByPeer = Math.max(this.readByPeer, part.got);
-    const { items, nextInMs } = part;
+  receive: (segment: Segment) => void = (segment) => this.handle(segment);
+  private handle(segment: Segment): void {
+    if (segment.reset === true) return this.fail(segment.hasTimedOut === true);
+    this.readByPeer = Math.max(this.readByPeer, segment.got);
+    const { items, nextInMs } = segment;
     if (items.length === 0 && !this.isClosed) this.inbox.poke(nextInMs);
     for (const item of items) this.take(item, item === items.at(-1) ? nextInMs : undefined);
     this.keepAlive?.restart();

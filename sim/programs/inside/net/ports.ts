@@ -1,5 +1,5 @@
 /** Queries on a table of listening sockets. They also work while the process is paused. */
-import type { Opening } from '../part.ts';
+import type { Syn } from '../part.ts';
 
 /** A placeholder for the machine's cluster address, which can change. */
 export const OWN = 'own';
@@ -15,7 +15,7 @@ const wildcardsOf = (address: string) => (address === '::1' ? [ANY_6, ANY] : [AN
 /** Finds the listener for an incoming connection or datagram. */
 export function findListener<Listener>(
   table: ReadonlyMap<string, Listener>,
-  { port, to = OWN }: Pick<Opening, 'port' | 'to'>,
+  { port, to = OWN }: Pick<Syn, 'port' | 'to'>,
 ): Listener | undefined {
   for (const address of [to, ...wildcardsOf(to)]) {
     const found = table.get(portKey(address, port));

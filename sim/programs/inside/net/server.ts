@@ -2,7 +2,7 @@
 import { EventEmitter } from 'node:events';
 import type { NodeId } from '../../../engine/index.ts';
 import { running } from '../../runtime.ts';
-import { needsReset, type Opening, type Part } from '../part.ts';
+import { needsReset, type Syn, type Segment } from '../part.ts';
 import type { Listening } from '../running.ts';
 import { refuseOptions } from '../refusal.ts';
 import { coded, wrongType, wrongValue } from '../wrong-argument.ts';
@@ -148,44 +148,43 @@ export function setUpServer(server: NetServer, ...[options, listener]: Serving):
   makeListener(server as Server);
 }
 
-/** Routes an incoming part to its socket, or to a server if it opens a connection. */
-export function receive(from: NodeId, part: Part): void {
+/** Routes an incoming segment to its socket, or to a server if it opens a connection. */
+export function receive(from: NodeId, segment: Segment): void {
   const it = running();
-  const socket = it.sockets.get(`${part.key}${part.up ? '<' : '>'}`);
+  const socket = it.sockets.get(`${segment.key}${segment.up ? '<' : '>'}`);
   if (socket !== undefined) {
-    socket.link.receive(part);
+    socket.link.receive(segment);
     return;
   }
-  if (part.reset === true) return;
-  const [first] = part.items;
-  const opening = typeof first === 'object' && first !== null ? first : null;
-  const server =
-    opening === null ? undefined : (findListener(it.servers, opening) as Server | undefined);
-  if (opening !== null && server !== undefined) {
-    acceptConnection(server, from, part, opening);
-  } else if (needsReset(part)) {
+  if (segment.reset === true) return;
+  const [first] = segment.items;
+  const syn = typeof first === 'object' && first !== null ? first : null;
+  const server = syn === null ? undefined : (findListener(it.servers, syn) as Server | undefined);
+  if (syn !== null && server !== undefined) {
+    acceptConnection(server, from, segment, syn);
+  } else if (needsReset(segment)) {
     // Nothing listens on the port, or the connection belonged to an earlier process on this node.
-    transmit(from, { key: part.key, up: !part.up, reset: true, items: [], got: 0 });
+    transmit(from, { key: segment.key, up: !segment.up, reset: true, items: [], got: 0 });
   }
 }
 
 receiveHere(receive);
 
-function acceptConnection(server: Server, from: NodeId, part: Part, opening: Opening): void {
+function acceptConnection(server: Server, from: NodeId, segment: Segment, syn: Syn): void {
   const { allowHalfOpen = false, highWaterMark, keepAliveInitialDelay: seconds = 0 } = server;
   const socket = new Socket({
     allowHalfOpen,
     ...(highWaterMark !== undefined && { highWaterMark }),
   });
-  socket.accept(from, part.key, opening, endsOf(server, from, opening));
+  socket.accept(from, segment.key, syn, endsOf(server, from, syn));
   if (server.keepAlive) socket.setKeepAlive(true, seconds * 1000);
   if (server.pauseOnConnect) socket.pause().link.inbox.pause();
   server.acceptConnection(socket);
   if (!server.pauseOnConnect) socket.read(0);
-  socket.link.receive(part);
+  socket.link.receive(segment);
 }
 
-function endsOf(server: Server, from: NodeId, { port, to, from: remotePort }: Opening) {
+function endsOf(server: Server, from: NodeId, { port, to, from: remotePort }: Syn) {
   if (typeof port === 'string') return null;
   const isDual = (server.address() as { address: string }).address === ANY;
   const shown = (address: string) => (isDual && address !== '::1' ? `::ffff:${address}` : address);

@@ -1,7 +1,7 @@
 /** net.Socket on a simulated connection. */
 import { addAbortSignal, Duplex } from 'node:stream';
 import { running, runtime } from '../../runtime.ts';
-import type { Opening } from '../part.ts';
+import type { Syn } from '../part.ts';
 import { refuseOptions } from '../refusal.ts';
 import type { Timer } from '../timer-queue.ts';
 import { setImmediate } from '../timers.ts';
@@ -81,7 +81,7 @@ export class Socket extends Duplex {
     return this;
   }
   /** Called by the dialer for each connection attempt. */
-  open(peer: string, opening: Opening, ends: Ends | null): void {
+  open(peer: string, syn: Syn, ends: Ends | null): void {
     const it = running();
     if (this.link.isOpen) {
       const { keepAlive } = this.link;
@@ -91,7 +91,7 @@ export class Socket extends Duplex {
     this.setEnds(ends);
     // The start time keeps keys distinct from those of earlier processes on this node.
     const key = `${it.id}.${it.startedSteady.toString(36)}.${++it.connections}`;
-    this.link.open(peer, key, opening, true);
+    this.link.open(peer, key, syn, true);
   }
   private setEnds(ends: Ends | null): void {
     if (ends === null) return;
@@ -110,10 +110,10 @@ export class Socket extends Duplex {
     this.touch();
   }
   /** Accepts a connection that another node has opened. */
-  accept(peer: string, key: string, opening: Opening, ends: Ends | null): void {
+  accept(peer: string, key: string, syn: Syn, ends: Ends | null): void {
     this.setEnds(ends);
     this.pending = false;
-    this.link.open(peer, key, opening, false);
+    this.link.open(peer, key, syn, false);
   }
   markRefused(): void {
     this.dialer?.failed('ECONNREFUSED');

@@ -18,7 +18,7 @@ export class Paths {
   readonly list: Path[] = [];
   private readonly known = new Map<string, number>();
 
-  idOf(path: Path): number {
+  intern(path: Path): number {
     const key = JSON.stringify(path);
     const id = this.known.get(key) ?? this.list.length;
     if (id === this.list.length) {
@@ -52,7 +52,7 @@ export function packChange(
 ): PackedChange {
   const packed = patches.map((patch): PackedPatch => {
     const { op, path, value, before } = patch;
-    const id = paths.idOf(path);
+    const id = paths.intern(path);
     const isNow = value === at / 1000;
     const isGiven = written.replace(node, id, patch) !== before;
     const how = ops.indexOf(op) + (isNow ? NOW : 0) + (isGiven ? GIVEN : 0);

@@ -50,7 +50,7 @@ export class Stems {
   readonly texts: string[] = [];
   private readonly known = new Map<string, number>();
 
-  idOf(text: string): number {
+  intern(text: string): number {
     let id = this.known.get(text);
     if (id === undefined) {
       id = this.texts.length;
@@ -69,7 +69,7 @@ export function fillColumns(columns: Columns, stems: Stems, event: TraceEvent): 
   columns.from[index] = from;
   columns.cause[index] = cause;
   columns.previous[index] = previous;
-  columns.stem[index] = stems.idOf(stem);
+  columns.stem[index] = stems.intern(stem);
   columns.flags[index] = flagsOf(event);
 }
 

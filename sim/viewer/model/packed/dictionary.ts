@@ -20,10 +20,10 @@ export class Dictionary {
    */
   add(value: unknown): void {
     if (value === undefined) this.refs.push(0);
-    else this.refs.push(this.refOf(value));
+    else this.refs.push(this.intern(value));
   }
 
-  private refOf(value: unknown): number {
+  private intern(value: unknown): number {
     // Distances from the end stay small, so they compress well.
     const key = exactText(value);
     const id = this.known.get(key);

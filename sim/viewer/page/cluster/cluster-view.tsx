@@ -3,10 +3,10 @@ import { signal } from '@preact/signals';
 import { milliseconds } from '../../../trace/index.ts';
 import type { Edit } from '../../fork/edit.ts';
 import type { Probed } from '../../fork/request.ts';
-import { active, sides } from '../app-state.ts';
+import { active, panes } from '../app-state.ts';
 import { forget, forkProblem } from '../fork-state.ts';
 import { isNarrating } from '../lesson-state.ts';
-import type { Side } from '../side.ts';
+import type { TracePane } from '../pane.ts';
 import {
   forkWith,
   isClusterOpen,
@@ -21,7 +21,7 @@ const LISTED_MESSAGES = 30;
 const chosen = signal({ target: '', one: '', other: '' });
 const command = signal('put x 7');
 
-export function ClusterView({ side }: { side: Side }) {
+export function ClusterView({ pane }: { pane: TracePane }) {
   const isOpen = isClusterOpen.value;
   return (
     <section class={`cluster ${isOpen ? 'open' : ''}`} aria-label="cluster">
@@ -33,32 +33,32 @@ export function ClusterView({ side }: { side: Side }) {
         onClick={toggleCluster}
       >
         {isOpen
-          ? sides.value.length > 1
+          ? panes.value.length > 1
             ? 'compare both runs'
             : 'hide the cluster'
           : 'show the cluster'}
       </button>
-      {isOpen && <Cluster side={side} />}
+      {isOpen && <Cluster pane={pane} />}
     </section>
   );
 }
 
-function Cluster({ side }: { side: Side }) {
-  const world = replayed(side);
-  const problem = replayProblem(side);
-  const blocker = forkBlocker(side);
-  const fork = problem === null && blocker === null ? (edit: Edit) => forkWith(side, edit) : null;
+function Cluster({ pane }: { pane: TracePane }) {
+  const world = replayed(pane);
+  const problem = replayProblem(pane);
+  const blocker = forkBlocker(pane);
+  const fork = problem === null && blocker === null ? (edit: Edit) => forkWith(pane, edit) : null;
   return (
     <div data-step={world?.step}>
-      <span class="time quiet">{milliseconds(side.event?.at ?? 0)}</span>
-      <Ring side={side} world={world} fork={fork} />
+      <span class="time quiet">{milliseconds(pane.event?.at ?? 0)}</span>
+      <Ring pane={pane} world={world} fork={fork} />
       <p class="quiet">
         {problem === null
           ? (blocker ??
             'Click a node to crash or restart it, or a link to cut it. The run forks here.')
           : `Timers, messages, cut links and disks are not shown: ${problem}.`}
       </p>
-      {fork !== null && <Actions side={side} world={world} fork={fork} />}
+      {fork !== null && <Actions pane={pane} world={world} fork={fork} />}
       {fork !== null && forkProblem.value !== null && (
         <p class="bad" aria-live="polite">
           {forkProblem.value}
@@ -69,26 +69,26 @@ function Cluster({ side }: { side: Side }) {
           back to the first run
         </button>
       )}
-      {world !== null && <Details side={side} world={world} />}
+      {world !== null && <Details pane={pane} world={world} />}
     </div>
   );
 }
 
-function forkBlocker({ store: { violation }, step }: Side): string | null {
+function forkBlocker({ store: { violation }, step }: TracePane): string | null {
   if (isNarrating.value) return 'At the end of the lesson you can change the run here.';
   const hasEnded = violation !== null && violation.event <= step.value;
   return hasEnded ? 'The run ends with this violation. Go back a step or more to change it.' : null;
 }
 
 interface ActionsProps {
-  readonly side: Side;
+  readonly pane: TracePane;
   readonly world: Probed | null;
   readonly fork: (edit: Edit) => void;
 }
 
 /** Controls to send a request, and to cut a link with the keyboard. */
-function Actions({ side, world, fork }: ActionsProps) {
-  const { nodes } = side.store.header;
+function Actions({ pane, world, fork }: ActionsProps) {
+  const { nodes } = pane.store.header;
   const pick = (name: keyof typeof chosen.value, among: readonly string[], label: string) => {
     const value = among.find((node) => node === chosen.value[name]) ?? among[0] ?? '';
     const select = (
@@ -153,10 +153,10 @@ function Actions({ side, world, fork }: ActionsProps) {
 }
 
 /** A text version of the drawing. */
-function Details({ side, world: { cuts, messages } }: { side: Side; world: Probed }) {
+function Details({ pane, world: { cuts, messages } }: { pane: TracePane; world: Probed }) {
   const links = cuts.flatMap(({ from, to, flaps }) => {
     const isBothWays = cuts.some((cut) => cut.from === to && cut.to === from);
-    const text = `${side.nameOf(from)}${isBothWays ? '–' : '→'}${side.nameOf(to)}`;
+    const text = `${pane.nameOf(from)}${isBothWays ? '–' : '→'}${pane.nameOf(to)}`;
     return isBothWays && from > to ? [] : [flaps ? `${text} (flapping)` : text];
   });
   return (
@@ -166,7 +166,7 @@ function Details({ side, world: { cuts, messages } }: { side: Side; world: Probe
         <summary>messages in flight: {messages.length}</summary>
         <ul>
           {messages.slice(0, LISTED_MESSAGES).map((message, i) => (
-            <li key={i}>{messageText(side, message)}</li>
+            <li key={i}>{messageText(pane, message)}</li>
           ))}
           {messages.length > LISTED_MESSAGES && (
             <li>… and {messages.length - LISTED_MESSAGES} more</li>

@@ -6,7 +6,7 @@ import { projectionOf } from '../../model/projection.ts';
 import type { TracedNode } from '../../../trace/index.ts';
 import { forgeryOf } from '../describe-event.ts';
 import { focused } from '../lesson-state.ts';
-import type { Side } from '../side.ts';
+import type { TracePane } from '../pane.ts';
 import { isByzantine } from './cluster-state.ts';
 
 /** The drawing is 100 units wide and high. */
@@ -48,15 +48,15 @@ function electionTimer(node: ProbedNode | undefined): ProbedNode['timers'][numbe
 }
 
 interface RingProps {
-  readonly side: Side;
+  readonly pane: TracePane;
   readonly world: Probed | null;
   /** Null while the run cannot be forked. */
   readonly fork: ((edit: Edit) => void) | null;
 }
 
 export function Ring(props: RingProps) {
-  const { side, world } = props;
-  const { nodes } = side.store.header;
+  const { pane, world } = props;
+  const { nodes } = pane.store.header;
   return (
     <div class="ring">
       <svg viewBox="0 0 100 100" aria-hidden="true">
@@ -65,7 +65,7 @@ export function Ring(props: RingProps) {
         )}
         {world !== null && nodes.map((name, i) => <Timer key={name} world={world} node={i} />)}
         {world?.messages.slice(-MOST_MESSAGES).map((message, i) => (
-          <Message key={i} side={side} now={world.now} message={message} />
+          <Message key={i} pane={pane} now={world.now} message={message} />
         ))}
       </svg>
       {nodes.map((name, i) => (
@@ -75,9 +75,9 @@ export function Ring(props: RingProps) {
   );
 }
 
-function Link({ side, world, fork, a, b }: RingProps & { a: number; b: number }) {
-  const count = side.store.header.nodes.length;
-  const [one, other] = [side.nameOf(a), side.nameOf(b)];
+function Link({ pane, world, fork, a, b }: RingProps & { a: number; b: number }) {
+  const count = pane.store.header.nodes.length;
+  const [one, other] = [pane.nameOf(a), pane.nameOf(b)];
   const cuts = (world?.cuts ?? []).filter(
     ({ from, to }) => (from === a && to === b) || (from === b && to === a),
   );
@@ -125,20 +125,20 @@ function Timer({ world, node }: { world: Probed; node: number }) {
 }
 
 function Message({
-  side,
+  pane,
   now,
   message,
 }: {
-  side: Side;
+  pane: TracePane;
   now: number;
   message: Probed['messages'][number];
 }) {
   const { from, to, type, cause, sentAt, dueAt } = message;
-  const count = side.store.header.nodes.length;
+  const count = pane.store.header.nodes.length;
   const { x, y } = along(count, from, to, passed(now, sentAt, dueAt), 1.6);
   const [a, b] = [placeOf(from, count), placeOf(to, count)];
   const degrees = (Math.atan2(b.y - a.y, b.x - a.x) * 180) / Math.PI;
-  const isForged = forgeryOf(side, cause) !== null;
+  const isForged = forgeryOf(pane, cause) !== null;
   const isReply = /Reply|Response|Ack/.test(type);
   return (
     <path
@@ -146,31 +146,31 @@ function Message({
       d={isForged ? 'M3 0L0 2.2L-3 0L0 -2.2Z' : 'M2.4 0L-1.8 1.7V-1.7Z'}
       transform={`translate(${x} ${y}) rotate(${degrees})`}
     >
-      <title>{messageText(side, message)}</title>
+      <title>{messageText(pane, message)}</title>
     </path>
   );
 }
 
 /** `n1 → n2 Prepare (forged: …)` */
 export function messageText(
-  side: Side,
+  pane: TracePane,
   { from, to, type, cause }: Probed['messages'][number],
 ): string {
-  const forgery = forgeryOf(side, cause);
-  const text = `${side.nameOf(from)} → ${side.nameOf(to)} ${type}`;
+  const forgery = forgeryOf(pane, cause);
+  const text = `${pane.nameOf(from)} → ${pane.nameOf(to)} ${type}`;
   return forgery === null ? text : `${text} (${forgery})`;
 }
 
-function NodeButton({ side, world, fork, node }: RingProps & { node: number }) {
-  const { panel, header } = side.store;
-  const name = side.nameOf(node);
+function NodeButton({ pane, world, fork, node }: RingProps & { node: number }) {
+  const { panel, header } = pane.store;
+  const name = pane.nameOf(node);
   const { status, role, epoch, leads } = projectionOf(
     panel,
-    side.cluster.value[node] as TracedNode,
+    pane.cluster.value[node] as TracedNode,
   );
   const term = epoch < 0 ? '' : panel.epochText(epoch);
   const action = ({ up: 'crash', down: 'restart', paused: 'resume' } as const)[status];
-  const isFaulty = isByzantine(side, node);
+  const isFaulty = isByzantine(pane, node);
   const timer = electionTimer(world?.nodes[node]);
   const leftMs = Math.max(0, Math.round(((timer?.deadline ?? 0) - (world?.now ?? 0)) / 1000));
   const label = [

@@ -4,38 +4,38 @@ import { arrowsIn, type Arrow } from '../../model/arrows.ts';
 import { Flag } from '../../model/packed/columns.ts';
 import type { Colours } from './colours.ts';
 import { drawLanes, spanAt, stroke, type Geometry, type Window } from './draw-lanes.ts';
-import type { Side } from '../side.ts';
+import type { TracePane } from '../pane.ts';
 
 /** Selects the events to dim; null dims none. */
 type Dim = ((index: number) => boolean) | null;
 
 export function drawDiagram(
   context: CanvasRenderingContext2D,
-  side: Side,
+  pane: TracePane,
   window: Window,
   place: Geometry,
   colours: Colours,
   dim: Dim,
 ): void {
   context.clearRect(0, 0, place.width, place.height);
-  const { store } = side;
+  const { store } = pane;
   const { events } = window;
   const names = store.header.nodes;
   drawLanes(context, store.summary, names, store.header.clients.length, window, place, colours);
-  const effects = side.effects.value;
+  const effects = pane.effects.value;
   const [first, last] = [events[0], events.at(-1)];
   if (first !== undefined && last !== undefined) {
-    const chosen = side.step.value;
+    const chosen = pane.step.value;
     for (const found of arrowsIn(store, effects, first, last + 1)) {
-      const arrow = asSeen(found, side.horizon.value);
+      const arrow = asSeen(found, pane.horizon.value);
       const isChosen = arrow.fromEvent === chosen || arrow.toEvent === chosen;
       const isDim = dim !== null && dim(arrow.toEvent ?? arrow.fromEvent);
-      drawArrow(context, side, arrow, place, colours, isChosen, isDim);
+      drawArrow(context, pane, arrow, place, colours, isChosen, isDim);
     }
   }
   for (const [i, index] of events.entries()) {
     const isDim = dim !== null && dim(index);
-    drawEvent(context, side, index, place.y(window.firstRow + i), place, colours, isDim);
+    drawEvent(context, pane, index, place.y(window.firstRow + i), place, colours, isDim);
   }
   context.globalAlpha = 1;
 }
@@ -48,7 +48,7 @@ function asSeen(arrow: Arrow, horizon: number): Arrow {
 
 function drawArrow(
   context: CanvasRenderingContext2D,
-  side: Side,
+  pane: TracePane,
   arrow: Arrow,
   place: Geometry,
   colours: Colours,
@@ -58,11 +58,11 @@ function drawArrow(
   // A script's request comes from outside.
   if (arrow.from < 0) return;
   const x1 = place.x(arrow.from);
-  const y1 = place.y(side.rowOf(arrow.fromEvent));
+  const y1 = place.y(pane.rowOf(arrow.fromEvent));
   const arrives = arrow.toEvent !== null;
   const x2 = place.x(arrow.to);
-  const y2 = arrives ? place.y(side.rowOf(arrow.toEvent ?? 0)) : y1 + place.rowHeight * 1.6;
-  const isClient = Math.max(arrow.from, arrow.to) >= side.store.header.nodes.length;
+  const y2 = arrives ? place.y(pane.rowOf(arrow.toEvent ?? 0)) : y1 + place.rowHeight * 1.6;
+  const isClient = Math.max(arrow.from, arrow.to) >= pane.store.header.nodes.length;
   const isLost = arrow.fate === 'dropped' || arrow.fate === 'lost';
   // Fade arrows that are taller than the window, or they would hide everything else.
   const isLong = Math.abs(y2 - y1) > place.height;
@@ -117,14 +117,14 @@ function cross(context: CanvasRenderingContext2D, x: number, y: number, size: nu
 /** ● message, ◇ timer, ▬ disk, ■ fault, ★ new leader, ▲ violation. */
 function drawEvent(
   context: CanvasRenderingContext2D,
-  side: Side,
+  pane: TracePane,
   index: number,
   y: number,
   place: Geometry,
   colours: Colours,
   isDim: boolean,
 ): void {
-  const { columns, summary } = side.store;
+  const { columns, summary } = pane.store;
   const actor = columns.actor[index] as number;
   const kind = columns.kind[index] as number;
   const flags = columns.flags[index] as number;
@@ -134,7 +134,7 @@ function drawEvent(
     context.globalAlpha = isDim ? 0.04 : 0.12;
     context.fillRect(0, y - place.rowHeight / 2, place.width, place.rowHeight);
     context.globalAlpha = isDim ? 0.2 : 1;
-    for (const { node } of side.store.event(index).changes ?? []) {
+    for (const { node } of pane.store.event(index).changes ?? []) {
       context.fillRect(place.x(node) - 5, y - 5, 10, 10);
     }
     return;

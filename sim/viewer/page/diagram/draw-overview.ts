@@ -3,7 +3,7 @@ import type { Store } from '../../model/store.ts';
 import { inkOn, termColour } from '../../model/palette.ts';
 import type { Colours } from './colours.ts';
 import { stroke } from './draw-lanes.ts';
-import type { Side } from '../side.ts';
+import type { TracePane } from '../pane.ts';
 
 export interface Size {
   readonly width: number;
@@ -28,7 +28,7 @@ const MARGIN = 8;
 /** Draws everything that does not change when the cursor or the window moves. */
 export function drawRun(
   context: CanvasRenderingContext2D,
-  { store }: Side,
+  { store }: TracePane,
   { width, height, lane, axis }: Size,
   colours: Colours,
 ): void {

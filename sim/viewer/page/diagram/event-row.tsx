@@ -3,10 +3,10 @@ import { Component } from 'preact';
 import { milliseconds } from '../../../trace/index.ts';
 import { active, go, isPlaying } from '../app-state.ts';
 import { screenReaderText, describeEvent } from '../describe-event.ts';
-import type { Side } from '../side.ts';
+import type { TracePane } from '../pane.ts';
 
 export interface EventRowProps {
-  readonly side: Side;
+  readonly pane: TracePane;
   /** The index of the run on the page. */
   readonly number: number;
   readonly index: number;
@@ -26,9 +26,9 @@ export class EventRow extends Component<EventRowProps> {
     return names.some((name) => next[name] !== this.props[name]);
   }
 
-  override render({ side, number, index, place, isChosen, isDim, isAlone }: EventRowProps) {
-    const event = side.store.event(index);
-    const { glyph, text, rest, tone } = describeEvent(side, event);
+  override render({ pane, number, index, place, isChosen, isDim, isAlone }: EventRowProps) {
+    const event = pane.store.event(index);
+    const { glyph, text, rest, tone } = describeEvent(pane, event);
     return (
       <div
         id={`row-${number}-${index}`}
@@ -36,7 +36,7 @@ export class EventRow extends Component<EventRowProps> {
         role="row"
         aria-rowindex={place + 2}
         aria-selected={isChosen}
-        aria-label={screenReaderText(side, event) + (isAlone ? ', only in this trace' : '')}
+        aria-label={screenReaderText(pane, event) + (isAlone ? ', only in this trace' : '')}
         onMouseDown={() => {
           active.value = number;
           isPlaying.value = false;
@@ -50,7 +50,7 @@ export class EventRow extends Component<EventRowProps> {
           {milliseconds(event.at)}
         </span>
         <span role="gridcell" class="lane">
-          {side.nameOf(event.actor)}
+          {pane.nameOf(event.actor)}
         </span>
         <span role="gridcell" class="text">
           <b aria-hidden="true">{isAlone ? `${glyph} +` : glyph}</b> {text}

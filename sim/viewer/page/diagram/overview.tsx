@@ -5,7 +5,7 @@ import { inSteps } from '../../model/filter.ts';
 import { go } from '../app-state.ts';
 import { coloursOf } from './colours.ts';
 import { drawRun, eventAt, laneCount, namesWidth, shareAt } from './draw-overview.ts';
-import { filterText, type Side } from '../side.ts';
+import { filterText, type TracePane } from '../pane.ts';
 import { repaint, windowSize } from '../theme.ts';
 
 const LANE = 14;
@@ -14,16 +14,16 @@ const AXIS = 18;
 /** A press becomes a drag after this many pixels. */
 const DRAG = 5;
 
-export function Overview({ side }: { side: Side }) {
+export function Overview({ pane }: { pane: TracePane }) {
   const canvas = useRef<HTMLCanvasElement>(null);
   const begun = useRef<number | null>(null);
   /** The range being selected, in pixels from the left. */
   const [brush, setBrush] = useState<readonly [number, number] | null>(null);
-  const { store } = side;
+  const { store } = pane;
   const lanes = laneCount(store);
   const height = AXIS * 2 + LANE * lanes;
   const { width } = windowSize.value;
-  const step = side.step.value;
+  const step = pane.step.value;
 
   // Drawing the run is too slow to repeat at each step. Only `Place` follows the cursor.
   useLayoutEffect(() => {
@@ -34,8 +34,8 @@ export function Overview({ side }: { side: Side }) {
     element.height = height * devicePixelRatio;
     context.setTransform(devicePixelRatio, 0, 0, devicePixelRatio, 0, 0);
     const size = { width: element.clientWidth, height, lane: LANE, axis: AXIS };
-    drawRun(context, side, size, coloursOf(element));
-  }, [store, height, width, side.scanned.value, repaint.value]);
+    drawRun(context, pane, size, coloursOf(element));
+  }, [store, height, width, pane.scanned.value, repaint.value]);
 
   const eventUnder = (x: number) => eventAt(store, x, canvas.current?.clientWidth ?? 1);
   const onUp = (event: PointerEvent) => {
@@ -49,9 +49,9 @@ export function Overview({ side }: { side: Side }) {
     <section
       class="overview"
       aria-label="the whole run"
-      style={{ '--names': `${namesWidth(side.store)}px` }}
+      style={{ '--names': `${namesWidth(pane.store)}px` }}
     >
-      <Place side={side} height={AXIS + LANE * lanes} />
+      <Place pane={pane} height={AXIS + LANE * lanes} />
       <canvas
         ref={canvas}
         aria-hidden="true"
@@ -89,17 +89,17 @@ export function Overview({ side }: { side: Side }) {
 }
 
 /** The cursor, and the part of the run whose rows are on the page. */
-function Place({ side, height }: { side: Side; height: number }) {
-  const { store } = side;
-  void side.scanned.value;
+function Place({ pane, height }: { pane: TracePane; height: number }) {
+  const { store } = pane;
+  void pane.scanned.value;
   const at = (index: number) => shareAt(store, store.columns.at[Math.max(0, index)] ?? 0) * 100;
-  const first = at(side.eventOf(side.top.value));
-  const lastRow = Math.min(side.rowCount.value - 1, side.top.value + side.visible.value);
-  const last = at(side.eventOf(Math.max(0, lastRow)));
+  const first = at(pane.eventOf(pane.top.value));
+  const lastRow = Math.min(pane.rowCount.value - 1, pane.top.value + pane.visibleRowCount.value);
+  const last = at(pane.eventOf(Math.max(0, lastRow)));
   return (
     <div class="place" aria-hidden="true" style={{ height: `${height}px` }}>
       <i class="window" style={{ left: `${first}%`, width: `${Math.max(0, last - first)}%` }} />
-      <i class="cursor" style={{ left: `${at(side.step.value)}%` }} />
+      <i class="cursor" style={{ left: `${at(pane.step.value)}%` }} />
     </div>
   );
 }

@@ -1,7 +1,7 @@
 /** Virtual scrolling: keeps the window of rendered rows in sync with the scroll position. */
 import type { RefObject } from 'preact';
 import { useLayoutEffect, useRef, useState } from 'preact/hooks';
-import type { Side } from '../side.ts';
+import type { TracePane } from '../pane.ts';
 
 /** Some browsers truncate taller elements, so scroll positions are scaled above this height. */
 const TALLEST = 15_000_000;
@@ -18,30 +18,30 @@ export interface Scrolling {
 }
 
 /** `high` is the row height in pixels. */
-export function useScrolling(side: Side, high: number): Scrolling {
+export function useScrolling(pane: TracePane, high: number): Scrolling {
   const box = useRef<HTMLDivElement>(null);
   const [size, setSize] = useState({ room: 900, tall: 600 });
   /** The last known position. Reading it from the browser would force a layout. */
   const put = useRef({ row: 0, high });
-  const rows = side.rowCount.value;
-  const first = side.top.value;
+  const rows = pane.rowCount.value;
+  const first = pane.top.value;
   const height = Math.min(rows * high, TALLEST);
   const range = Math.max(1, height - size.tall);
-  const most = Math.max(1, rows - side.visible.value + 1);
+  const most = Math.max(1, rows - pane.visibleRowCount.value + 1);
 
   useLayoutEffect(() => {
     const element = box.current;
     if (element === null) return;
     const measure = () => {
       const tall = element.clientHeight - HEAD;
-      side.visible.value = Math.max(4, Math.ceil(tall / high));
+      pane.visibleRowCount.value = Math.max(4, Math.ceil(tall / high));
       setSize({ room: element.clientWidth, tall });
     };
     measure();
     const observer = new ResizeObserver(measure);
     observer.observe(element);
     return () => observer.disconnect();
-  }, [side, high]);
+  }, [pane, high]);
 
   useLayoutEffect(() => {
     const element = box.current;
@@ -59,7 +59,7 @@ export function useScrolling(side: Side, high: number): Scrolling {
     // off.
     if (Math.abs(row - put.current.row) <= (rows * high <= TALLEST ? 0 : rows / TALLEST)) return;
     put.current = { row: Math.max(0, Math.min(most, row)), high };
-    side.top.value = put.current.row;
+    pane.top.value = put.current.row;
   }
 
   return { box, room: size.room, height, onScroll };

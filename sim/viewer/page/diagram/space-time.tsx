@@ -9,7 +9,7 @@ import { EventRow } from './event-row.tsx';
 import { isByzantine } from '../cluster/cluster-state.ts';
 import { focused } from '../lesson-state.ts';
 import { useScrolling } from './scrolling.ts';
-import { slice, type Side } from '../side.ts';
+import { unrelatedEvents, type TracePane } from '../pane.ts';
 import { repaint } from '../theme.ts';
 
 /** Pixels of the columns for step and time, and between all columns (`style/events.css`). */
@@ -17,25 +17,25 @@ const NUMBER = 50;
 const TIME = 84;
 const GAP = 8;
 
-export function SpaceTime({ side, number }: { side: Side; number: number }) {
+export function SpaceTime({ pane, number }: { pane: TracePane; number: number }) {
   const canvas = useRef<HTMLCanvasElement>(null);
-  const { header } = side.store;
+  const { header } = pane.store;
   const lanes = header.nodes.length + header.clients.length;
   const high = rowHeight.value;
-  const { box, room, height, onScroll } = useScrolling(side, high);
+  const { box, room, height, onScroll } = useScrolling(pane, high);
   const place = columnsIn(room, lanes);
   const { laneWidth, width } = place;
-  const rows = side.rowCount.value;
-  const first = side.top.value;
-  const visible = side.visible.value;
+  const rows = pane.rowCount.value;
+  const first = pane.top.value;
+  const visible = pane.visibleRowCount.value;
   const shown = Array.from({ length: Math.max(0, Math.min(visible + 1, rows - first)) }, (_, i) =>
-    side.eventOf(first + i),
+    pane.eventOf(first + i),
   );
-  const chosen = side.step.value;
+  const chosen = pane.step.value;
   const isActive = active.value === number;
-  const dim = dimOf(side);
+  const dim = dimOf(pane);
   // Effects do not subscribe to signals, so read here those that the canvas depends on.
-  void [side.effects.value, side.scanned.value, repaint.value];
+  void [pane.effects.value, pane.scanned.value, repaint.value];
 
   useLayoutEffect(() => {
     const element = canvas.current;
@@ -60,7 +60,7 @@ export function SpaceTime({ side, number }: { side: Side; number: number }) {
       height: tall,
     };
     const window = { firstRow: first, events: shown };
-    drawDiagram(context, side, window, geometry, coloursOf(element), dim);
+    drawDiagram(context, pane, window, geometry, coloursOf(element), dim);
     context.restore();
   });
 
@@ -71,7 +71,7 @@ export function SpaceTime({ side, number }: { side: Side; number: number }) {
       id={`rows-${number}`}
       ref={box}
       role="grid"
-      aria-label={`events of ${side.name}`}
+      aria-label={`events of ${pane.name}`}
       aria-rowcount={rows + 1}
       aria-colcount={4}
       aria-activedescendant={shown.includes(chosen) ? `row-${number}-${chosen}` : undefined}
@@ -90,8 +90,8 @@ export function SpaceTime({ side, number }: { side: Side; number: number }) {
               style={{ left: `${8 + laneWidth * i}px`, width: `${laneWidth}px` }}
             >
               {name}
-              {isByzantine(side, i) && <abbr title="Byzantine">⚑</abbr>}
-              <LaneStatus side={side} lane={i} isNarrow={laneWidth < 36} />
+              {isByzantine(pane, i) && <abbr title="Byzantine">⚑</abbr>}
+              <LaneStatus pane={pane} lane={i} isNarrow={laneWidth < 36} />
             </span>
           ))}
         </span>
@@ -119,14 +119,14 @@ export function SpaceTime({ side, number }: { side: Side; number: number }) {
           {shown.map((index, i) => (
             <EventRow
               key={index}
-              side={side}
+              pane={pane}
               number={number}
               index={index}
               place={first + i}
               isChosen={index === chosen}
               isDim={dim !== null && dim(index)}
-              isAlone={side.alone.value?.(index) === true}
-              isScanned={index < side.scanned.value}
+              isAlone={pane.isOnlyHere.value?.(index) === true}
+              isScanned={index < pane.scanned.value}
             />
           ))}
         </div>
@@ -151,12 +151,12 @@ function columnsIn(
 const OUT = { down: '✕', paused: '‖' } as const;
 
 /** Shown under a node's name: whether it leads at the cursor, and its term, view or ballot. */
-function LaneStatus(given: { side: Side; lane: number; isNarrow: boolean }) {
-  const { side, lane, isNarrow } = given;
-  const { summary, panel } = side.store;
+function LaneStatus(given: { pane: TracePane; lane: number; isNarrow: boolean }) {
+  const { pane, lane, isNarrow } = given;
+  const { summary, panel } = pane.store;
   // The spans grow during the scan.
-  void side.scanned.value;
-  const span = spanAt(summary.spans[lane] ?? [], side.step.value);
+  void pane.scanned.value;
+  const span = spanAt(summary.spans[lane] ?? [], pane.step.value);
   if (span === undefined) return null;
   const { status, leads, epoch, role } = span;
   const term = epoch < 0 ? '' : panel.epochText(epoch);
@@ -169,9 +169,9 @@ function LaneStatus(given: { side: Side; lane: number; isNarrow: boolean }) {
 }
 
 /** Selects the events to dim while the causes of a violation are highlighted. */
-function dimOf(side: Side): ((index: number) => boolean) | null {
-  const why = side.why.value;
-  if (slice.value !== 1 || why === null) return null;
+function dimOf(pane: TracePane): ((index: number) => boolean) | null {
+  const why = pane.why.value;
+  if (unrelatedEvents.value !== 1 || why === null) return null;
   const causes = new Set(why.chain);
   return (index) => !causes.has(index);
 }

@@ -2,20 +2,20 @@
 import { pathText, valueText } from '../../../trace/index.ts';
 import { changesOf, type FieldChange } from '../../model/state-diff.ts';
 import { writeOf } from '../../model/writes.ts';
-import { go, say } from '../app-state.ts';
-import type { Side } from '../side.ts';
+import { go, showNotice } from '../app-state.ts';
+import type { TracePane } from '../pane.ts';
 
 const SIGNS = { added: '+', removed: '−', replaced: '±' } as const;
 
-export function Changes({ side }: { side: Side }) {
-  const changes = changesOf(side.store, side.states, side.step.value);
+export function Changes({ pane }: { pane: TracePane }) {
+  const changes = changesOf(pane.store, pane.states, pane.step.value);
   if (changes.length === 0) return <p class="quiet">It changed no node's state.</p>;
-  return <Fields side={side} changes={changes} />;
+  return <Fields pane={pane} changes={changes} />;
 }
 
 /** Lists fields with their old and new values. */
-export function Fields({ side, changes }: { side: Side; changes: readonly FieldChange[] }) {
-  const { store } = side;
+export function Fields({ pane, changes }: { pane: TracePane; changes: readonly FieldChange[] }) {
+  const { store } = pane;
   return (
     <ul class="changes">
       {changes.map(({ node, path, text, kind, before, after }) => (
@@ -24,7 +24,7 @@ export function Fields({ side, changes }: { side: Side; changes: readonly FieldC
           <code>
             <b>{node}</b> {text}
           </code>
-          <Writes side={side} number={store.header.nodes.indexOf(node)} path={path} />
+          <Writes pane={pane} number={store.header.nodes.indexOf(node)} path={path} />
           <span class="values">
             {kind !== 'added' && <del>{valueText(before, 90)}</del>}
             {kind !== 'removed' && <ins>{valueText(after, 90)}</ins>}
@@ -37,14 +37,14 @@ export function Fields({ side, changes }: { side: Side; changes: readonly FieldC
 
 type Path = readonly (string | number)[];
 
-function Writes({ side, number, path }: { side: Side; number: number; path: Path }) {
+function Writes({ pane, number, path }: { pane: TracePane; number: number; path: Path }) {
   return (
     <span class="writes">
       <button
         type="button"
         title="last write of this field"
         aria-label={`last write of ${pathText(path)}`}
-        onClick={() => toWrite(side, -1, number, path)}
+        onClick={() => toWrite(pane, -1, number, path)}
       >
         ←
       </button>
@@ -52,7 +52,7 @@ function Writes({ side, number, path }: { side: Side; number: number; path: Path
         type="button"
         title="next write of this field"
         aria-label={`next write of ${pathText(path)}`}
-        onClick={() => toWrite(side, 1, number, path)}
+        onClick={() => toWrite(pane, 1, number, path)}
       >
         →
       </button>
@@ -61,9 +61,9 @@ function Writes({ side, number, path }: { side: Side; number: number; path: Path
 }
 
 /** Goes to the nearest event that wrote a field, before (-1) or after (1) the cursor. */
-export function toWrite(side: Side, direction: -1 | 1, number: number, path: Path): void {
-  const found = writeOf(side.store, side.step.value, direction, number, path);
+export function toWrite(pane: TracePane, direction: -1 | 1, number: number, path: Path): void {
+  const found = writeOf(pane.store, pane.step.value, direction, number, path);
   const where = direction < 0 ? 'before' : 'after';
-  if (found === null) say(`${pathText(path)} is not written ${where} this step`);
+  if (found === null) showNotice(`${pathText(path)} is not written ${where} this step`);
   else go(found);
 }

@@ -3,16 +3,16 @@ import { milliseconds, valueText } from '../../../trace/index.ts';
 import type { Operation } from '../../model/run-summary.ts';
 import { appliedAt } from '../../model/applied.ts';
 import { go } from '../app-state.ts';
-import type { Side } from '../side.ts';
+import type { TracePane } from '../pane.ts';
 
 /** How many operations around the step are listed. */
 const LISTED = 60;
 
-export function ClientsPanel({ side }: { side: Side }) {
-  void side.scanned.value;
-  const { operations } = side.store.summary;
+export function ClientsPanel({ pane }: { pane: TracePane }) {
+  void pane.scanned.value;
+  const { operations } = pane.store.summary;
   if (operations.length === 0) return <p class="quiet">This run has no client operations.</p>;
-  const step = side.step.value;
+  const step = pane.step.value;
   const at = operations.findIndex(({ index }) => index > step);
   const middle = at < 0 ? operations.length : at;
   const from = Math.max(0, Math.min(middle - LISTED / 2, operations.length - LISTED));
@@ -30,11 +30,11 @@ export function ClientsPanel({ side }: { side: Side }) {
         {shown.map((operation) => (
           <li key={`${operation.client} ${operation.sequence}`}>
             <button type="button" class="link" onClick={() => go(operation.index)}>
-              {side.store.header.clients[operation.client]} #{operation.sequence}{' '}
+              {pane.store.header.clients[operation.client]} #{operation.sequence}{' '}
               {commandText(operation)}
             </button>
             <span class="result"> {resultText(operation)}</span>
-            {inConflict(side, operation) && <b class="mark"> ← in the violation</b>}
+            {inConflict(pane, operation) && <b class="mark"> ← in the violation</b>}
             <span class="track">
               <span
                 class={`bar ${operation.end?.type ?? 'open'}`}
@@ -43,8 +43,8 @@ export function ClientsPanel({ side }: { side: Side }) {
                   right: `calc(100% - ${place(operation.end?.at ?? last)})`,
                 }}
               />
-              <Applied side={side} operation={operation} place={place} />
-              <span class="now" style={{ left: place(nowOf(side, first, last)) }} />
+              <Applied pane={pane} operation={operation} place={place} />
+              <span class="now" style={{ left: place(nowOf(pane, first, last)) }} />
             </span>
           </li>
         ))}
@@ -53,11 +53,15 @@ export function ClientsPanel({ side }: { side: Side }) {
   );
 }
 
-function Applied(given: { side: Side; operation: Operation; place: (time: number) => string }) {
-  const { side, operation, place } = given;
-  const index = appliedAt(side.store, operation);
+function Applied(given: {
+  pane: TracePane;
+  operation: Operation;
+  place: (time: number) => string;
+}) {
+  const { pane, operation, place } = given;
+  const index = appliedAt(pane.store, operation);
   if (index === null) return null;
-  const at = side.store.columns.at[index] ?? 0;
+  const at = pane.store.columns.at[index] ?? 0;
   const title = `applied in step ${index}, ${milliseconds(at)}`;
   return (
     <button
@@ -72,13 +76,13 @@ function Applied(given: { side: Side; operation: Operation; place: (time: number
 }
 
 /** Whether the violation's facts name this operation. */
-function inConflict({ store }: Side, { index, end }: Operation): boolean {
+function inConflict({ store }: TracePane, { index, end }: Operation): boolean {
   const named = store.violation?.facts ?? [];
   return named.some(({ event }) => event === index || (end !== null && event === end.index));
 }
 
-function nowOf(side: Side, first: number, last: number): number {
-  const at = side.store.columns.at[Math.max(0, side.step.value)] ?? 0;
+function nowOf(pane: TracePane, first: number, last: number): number {
+  const at = pane.store.columns.at[Math.max(0, pane.step.value)] ?? 0;
   return Math.max(first, Math.min(last, at));
 }
 

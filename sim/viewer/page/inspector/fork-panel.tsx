@@ -6,7 +6,7 @@ import { withArrow } from '../describe-event.ts';
 import { addEdit, edits, forget, forkAt, forked, forkProblem } from '../fork-state.ts';
 import { isRunning, onward, runFork, defaultContinuation } from '../fork-state.ts';
 import { copy, save } from '../actions.ts';
-import type { Side } from '../side.ts';
+import type { TracePane } from '../pane.ts';
 import { pendingAfter } from '../../model/pending.ts';
 
 const NO_FORK =
@@ -18,17 +18,17 @@ const cutOff = signal<readonly string[]>([]);
 const chosenEvent = signal('');
 const delayMs = signal(100);
 
-export function ForkPanel({ side }: { side: Side }) {
-  const { store } = side;
+export function ForkPanel({ pane }: { pane: TracePane }) {
+  const { store } = pane;
   const { nodes, protocol } = store.header;
   if (protocol === 'programs') return <p>{NO_FORK}</p>;
-  const at = forkAt.value ?? side.step.value;
+  const at = forkAt.value ?? pane.step.value;
   const add = (edit: Parameters<typeof addEdit>[0]) => {
-    if (edits.value.length === 0) onward.value = defaultContinuation(side);
+    if (edits.value.length === 0) onward.value = defaultContinuation(pane);
     addEdit(edit, at);
   };
   if (active.value === 1 && forked.value !== null) return <Forked />;
-  const pending = side.isRead.value ? pendingAfter(store, side.effects.value, at) : [];
+  const pending = pane.isScanned.value ? pendingAfter(store, pane.effects.value, at) : [];
   const messages = pending.filter(({ kind }) => kind !== 'timer' && kind !== 'disk');
   const event = messages.some(({ identity }) => identity === chosenEvent.value)
     ? chosenEvent.value
@@ -121,16 +121,16 @@ export function ForkPanel({ side }: { side: Side }) {
           </button>
         </div>
       </fieldset>
-      <Edits side={side} />
+      <Edits pane={pane} />
     </div>
   );
 }
 
-function Edits({ side }: { side: Side }) {
+function Edits({ pane }: { pane: TracePane }) {
   const list = edits.value;
   return (
     <fieldset>
-      <legend>Changes after step {forkAt.value ?? side.step.value}</legend>
+      <legend>Changes after step {forkAt.value ?? pane.step.value}</legend>
       {list.length === 0 && <p class="quiet">None yet.</p>}
       <ol>
         {list.map((edit, i) => (
@@ -164,7 +164,7 @@ function Edits({ side }: { side: Side }) {
           id="run-fork"
           class="primary"
           disabled={list.length === 0 || isRunning.value}
-          onClick={() => void runFork(side)}
+          onClick={() => void runFork(pane)}
         >
           {isRunning.value ? 'running …' : 'run the fork'}
         </button>

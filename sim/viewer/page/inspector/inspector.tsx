@@ -1,18 +1,18 @@
 /** The side panel: a table of all nodes' states, and tabs with details of the step. */
 import type { JSX } from 'preact';
-import { side, tab, tabs, type Tab } from '../app-state.ts';
+import { pane, tab, tabs, type Tab } from '../app-state.ts';
 import { ClientsPanel } from './clients-panel.tsx';
 import { ForkPanel } from './fork-panel.tsx';
 import { NodeTable } from './node-table.tsx';
 import { isNarrating } from '../lesson-state.ts';
 import { PendingPanel } from './pending-panel.tsx';
 import { ScenarioPanel } from './scenario-panel.tsx';
-import type { Side } from '../side.ts';
+import type { TracePane } from '../pane.ts';
 import { StatePanel } from './state-panel.tsx';
 import { StepPanel } from './step-panel.tsx';
 import { WhyPanel } from './why-panel.tsx';
 
-const panels: Readonly<Record<Tab, (given: { side: Side }) => JSX.Element | null>> = {
+const panels: Readonly<Record<Tab, (given: { pane: TracePane }) => JSX.Element | null>> = {
   step: StepPanel,
   state: StatePanel,
   why: WhyPanel,
@@ -23,24 +23,24 @@ const panels: Readonly<Record<Tab, (given: { side: Side }) => JSX.Element | null
 };
 
 export function Inspector() {
-  const own = side.value;
-  if (own === null) return null;
+  const current = pane.value;
+  if (current === null) return null;
   return (
     <aside class="inspector" aria-label="inspector">
-      <NodeTable side={own} />
+      <NodeTable pane={current} />
       {isNarrating.value ? (
         <details class="closer">
           <summary>show details</summary>
-          <Tabs side={own} among={['step', 'state']} />
+          <Tabs pane={current} among={['step', 'state']} />
         </details>
       ) : (
-        <Tabs side={own} among={tabs} />
+        <Tabs pane={current} among={tabs} />
       )}
     </aside>
   );
 }
 
-function Tabs({ side: own, among }: { side: Side; among: readonly Tab[] }) {
+function Tabs({ pane: current, among }: { pane: TracePane; among: readonly Tab[] }) {
   const shown = among.includes(tab.value) ? tab.value : 'step';
   const Panel = panels[shown];
   const onArrow = (event: KeyboardEvent) => {
@@ -68,7 +68,7 @@ function Tabs({ side: own, among }: { side: Side; among: readonly Tab[] }) {
         ))}
       </div>
       <div id="panel" role="tabpanel" aria-labelledby={`tab-${shown}`} tabIndex={0}>
-        <Panel side={own} />
+        <Panel pane={current} />
       </div>
     </>
   );

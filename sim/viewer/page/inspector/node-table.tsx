@@ -12,7 +12,7 @@ import {
 import { termColour } from '../../model/palette.ts';
 import { disksOf, isByzantine } from '../cluster/cluster-state.ts';
 import { focused, isNarrating } from '../lesson-state.ts';
-import type { Side } from '../side.ts';
+import type { TracePane } from '../pane.ts';
 
 /** Whether every position of a long log is shown. */
 const isWhole = signal(false);
@@ -25,12 +25,12 @@ function Gap() {
   );
 }
 
-export function NodeTable({ side }: { side: Side }) {
-  const { panel, header } = side.store;
-  const disks = disksOf(side);
-  const cluster = side.cluster.value.map((node, i) => {
+export function NodeTable({ pane }: { pane: TracePane }) {
+  const { panel, header } = pane.store;
+  const disks = disksOf(pane);
+  const cluster = pane.cluster.value.map((node, i) => {
     if (disks[i] === undefined) return node;
-    return { ...node, state: stateOnDisk(panel, side.states.at(-1)[i]?.state, disks[i]) };
+    return { ...node, state: stateOnDisk(panel, pane.states.at(-1)[i]?.state, disks[i]) };
   });
   const grid = gridOf(panel, header.nodes, cluster, isWhole.value);
   const last = typeof grid === 'object' ? grid?.columns.at(-1) : undefined;
@@ -65,7 +65,7 @@ export function NodeTable({ side }: { side: Side }) {
                 key={row.node}
                 row={row}
                 columns={columns}
-                side={side}
+                pane={pane}
                 disk={disks[i]}
                 progress={progress}
               />
@@ -103,15 +103,15 @@ const letterOf = (word: string) => word.slice(0, 1).toUpperCase();
 interface RowProps {
   readonly row: GridRow;
   readonly columns: readonly (number | string)[];
-  readonly side: Side;
+  readonly pane: TracePane;
   /** The disk of a crashed node; null if it is empty, undefined if it is unknown. */
   readonly disk: unknown;
   readonly progress: readonly Progress[];
 }
 
-function Row({ row, columns, side, disk, progress }: RowProps) {
+function Row({ row, columns, pane, disk, progress }: RowProps) {
   const { node, role, epoch, status, leads } = row;
-  const { panel, header } = side.store;
+  const { panel, header } = pane.store;
   const stored = disk === undefined ? '' : disk === null ? ', disk empty' : ', on disk:';
   const word = status === 'up' ? role : status + stored;
   return (
@@ -120,7 +120,7 @@ function Row({ row, columns, side, disk, progress }: RowProps) {
         {leads && status !== 'down' ? '★ ' : ''}
         {node} <small>{epoch < 0 ? '' : panel.epochText(epoch)}</small>
         <small class="role">{word}</small>
-        {isByzantine(side, header.nodes.indexOf(node)) && (
+        {isByzantine(pane, header.nodes.indexOf(node)) && (
           <small class="byzantine">⚑ Byzantine</small>
         )}
       </th>

@@ -1,6 +1,6 @@
 /** The pending events of each node, and which of them happened next. */
 import { pendingAfter } from '../../model/pending.ts';
-import type { Side } from '../side.ts';
+import type { TracePane } from '../pane.ts';
 import { withArrow } from '../describe-event.ts';
 import { addEdit, onward, defaultContinuation } from '../fork-state.ts';
 import { Step } from '../step-link.tsx';
@@ -8,14 +8,14 @@ import { Step } from '../step-link.tsx';
 /** The edits that apply to a message in flight. */
 const EDITS = ['drop', 'duplicate', 'deliver'] as const;
 
-export function PendingPanel({ side }: { side: Side }) {
-  const effects = side.effects.value;
-  if (!side.isRead.value) return <p class="quiet">The trace is still being read.</p>;
-  const index = side.step.value;
-  const items = pendingAfter(side.store, effects, index);
+export function PendingPanel({ pane }: { pane: TracePane }) {
+  const effects = pane.effects.value;
+  if (!pane.isScanned.value) return <p class="quiet">The trace is still being read.</p>;
+  const index = pane.step.value;
+  const items = pendingAfter(pane.store, effects, index);
   const actors = [...new Set(items.map(({ actor }) => actor))].sort((a, b) => a - b);
   const forks = (type: (typeof EDITS)[number], event: string) => {
-    onward.value = defaultContinuation(side);
+    onward.value = defaultContinuation(pane);
     addEdit({ type, event }, index);
   };
   return (
@@ -26,7 +26,7 @@ export function PendingPanel({ side }: { side: Side }) {
       </p>
       {actors.map((actor) => (
         <section key={actor}>
-          <h3>{side.nameOf(actor)}</h3>
+          <h3>{pane.nameOf(actor)}</h3>
           <ul>
             {items
               .filter((item) => item.actor === actor)
@@ -38,7 +38,7 @@ export function PendingPanel({ side }: { side: Side }) {
                   {happens === null ? (
                     <span class="quiet">never in this run</span>
                   ) : (
-                    <Step side={side} index={happens} text="" />
+                    <Step pane={pane} index={happens} text="" />
                   )}{' '}
                   <span class="edits">
                     {(kind === 'message' ? EDITS : (['deliver'] as const)).map((type) => (

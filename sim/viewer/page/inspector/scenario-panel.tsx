@@ -4,15 +4,15 @@ import { withoutLesson } from '../../model/lesson.ts';
 import { draft, forkProblem, isRunning, runScenarioText, seedFor } from '../fork-state.ts';
 import { copy, save } from '../actions.ts';
 import { lesson, source } from '../app-state.ts';
-import type { Side } from '../side.ts';
+import type { TracePane } from '../pane.ts';
 
 const seed = signal<string | null>(null);
 
-export function ScenarioPanel({ side }: { side: Side }) {
-  const { header } = side.store;
+export function ScenarioPanel({ pane }: { pane: TracePane }) {
+  const { header } = pane.store;
   const whole = header.scenario.text;
   const text = draft.value ?? (lesson.value === null ? whole : withoutLesson(whole));
-  const chosen = seed.value ?? seedFor(side, text);
+  const chosen = seed.value ?? seedFor(pane, text);
   const { replay } = source.value;
   return (
     <div>
@@ -26,11 +26,11 @@ export function ScenarioPanel({ side }: { side: Side }) {
         <dd>
           schism {header.engine}, strategy {header.strategy}
         </dd>
-        {side.store.footer !== null && (
+        {pane.store.footer !== null && (
           <>
             <dt>hash</dt>
             <dd>
-              <code>{side.store.footer.hash}</code>
+              <code>{pane.store.footer.hash}</code>
             </dd>
           </>
         )}
@@ -67,7 +67,7 @@ export function ScenarioPanel({ side }: { side: Side }) {
           id="run-scenario"
           class="primary"
           disabled={isRunning.value || chosen === ''}
-          onClick={() => void runScenarioText(side, text, chosen)}
+          onClick={() => void runScenarioText(pane, text, chosen)}
         >
           {isRunning.value ? 'running …' : 'run it'}
         </button>

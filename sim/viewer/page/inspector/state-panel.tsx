@@ -2,26 +2,26 @@
 import { pathText } from '../../../trace/index.ts';
 import { valueAt } from '../../model/projection.ts';
 import { between, changesOf, treeOf } from '../../model/state-diff.ts';
-import { node, sides } from '../app-state.ts';
+import { node, panes } from '../app-state.ts';
 import { disksOf } from '../cluster/cluster-state.ts';
 import { Fields, toWrite } from './changes.tsx';
-import type { Side } from '../side.ts';
+import type { TracePane } from '../pane.ts';
 
 /** The maximum number of listed fields. */
 const LISTED = 60;
 
 /** When two runs are shown: how their node states differ. */
-function RunDifferences({ side }: { side: Side }) {
-  const other = sides.value.find((one) => one !== side);
+function RunDifferences({ pane }: { pane: TracePane }) {
+  const other = panes.value.find((one) => one !== pane);
   if (other === undefined) return null;
-  const changes = between(side.store.header.nodes, other.cluster.value, side.cluster.value);
+  const changes = between(pane.store.header.nodes, other.cluster.value, pane.cluster.value);
   return (
     <>
       <h3>
         Differences from {other.name} at step {other.step.value}
       </h3>
       {changes.length === 0 && <p class="quiet">All nodes have the same state in both runs.</p>}
-      <Fields side={side} changes={changes.slice(0, LISTED)} />
+      <Fields pane={pane} changes={changes.slice(0, LISTED)} />
       {changes.length > LISTED && <p class="quiet">… and {changes.length - LISTED} more</p>}
       <h3>One node</h3>
     </>
@@ -49,23 +49,23 @@ function Disk({ name, disk }: { name: string; disk: unknown }) {
   );
 }
 
-export function StatePanel({ side }: { side: Side }) {
-  const { store, states } = side;
+export function StatePanel({ pane }: { pane: TracePane }) {
+  const { store, states } = pane;
   const { nodes } = store.header;
-  const index = side.step.value;
+  const index = pane.step.value;
   const own = store.columns.actor[index] ?? 0;
   const changes = changesOf(store, states, index);
   const changedNode = changes[0]?.node;
   const fallback = own >= 0 && own < nodes.length ? nodes[own] : (changedNode ?? nodes[0]);
   const name = nodes.includes(node.value) ? node.value : (fallback ?? '');
   const number = nodes.indexOf(name);
-  const shown = side.cluster.value[number];
+  const shown = pane.cluster.value[number];
   const changed = new Set(
     changes.filter((one) => one.node === name).map(({ path }) => pathText(path)),
   );
   return (
     <div>
-      <RunDifferences side={side} />
+      <RunDifferences pane={pane} />
       <div class="buttons" role="group" aria-label="node">
         {nodes.map((one) => (
           <button
@@ -80,7 +80,7 @@ export function StatePanel({ side }: { side: Side }) {
         <span class="quiet">{node.value === '' ? 'follows the event' : 'pinned'}</span>
       </div>
       {shown?.state === null ? (
-        <Disk name={name} disk={disksOf(side)[number]} />
+        <Disk name={name} disk={disksOf(pane)[number]} />
       ) : (
         <ul class="tree">
           {treeOf(valueAt(shown, ['state']), changed).map((line) => (
@@ -93,7 +93,7 @@ export function StatePanel({ side }: { side: Side }) {
                 type="button"
                 class="field"
                 title="last write of this field"
-                onClick={() => toWrite(side, -1, number, line.path)}
+                onClick={() => toWrite(pane, -1, number, line.path)}
               >
                 {line.name}
               </button>{' '}

@@ -1,18 +1,18 @@
 /** The event at the cursor: its payload, its state changes, its cause and its effects. */
 import { exactJson, exactText } from '../../../engine/index.ts';
-import { milliseconds, ruleText, type TraceEvent } from '../../../trace/index.ts';
+import { milliseconds, dropReasonText, type TraceEvent } from '../../../trace/index.ts';
 import { sentBy } from '../../model/arrows.ts';
 import { Changes } from './changes.tsx';
 import { describeEvent } from '../describe-event.ts';
 import { dropThis } from '../fork-state.ts';
 import { isNarrating } from '../lesson-state.ts';
-import type { Side } from '../side.ts';
+import type { TracePane } from '../pane.ts';
 import { Step } from '../step-link.tsx';
 
-export function StepPanel({ side }: { side: Side }) {
-  const { event } = side;
+export function StepPanel({ pane }: { pane: TracePane }) {
+  const { event } = pane;
   if (event === null) return <p class="quiet">The run has not started.</p>;
-  const { glyph, text, tone } = describeEvent(side, event);
+  const { glyph, text, tone } = describeEvent(pane, event);
   const { from, payload, kind, logs = [] } = event;
   const canBeLost = kind === 'message' || kind === 'request' || kind === 'response';
   return (
@@ -20,21 +20,21 @@ export function StepPanel({ side }: { side: Side }) {
       <h2 class={`what ${tone}`}>
         <span aria-hidden="true">{glyph}</span> {text}
       </h2>
-      <Origin side={side} event={event} />
+      <Origin pane={pane} event={event} />
       {canBeLost && from !== undefined && !isNarrating.value && (
         <p>
-          <button type="button" onClick={() => dropThis(side)}>
+          <button type="button" onClick={() => dropThis(pane)}>
             What if it had been lost?
           </button>
         </p>
       )}
       <h3>What it changed</h3>
-      <Changes side={side} />
-      {!isNarrating.value && <EffectList side={side} event={event} />}
-      {!isNarrating.value && <SentTogether side={side} event={event} />}
+      <Changes pane={pane} />
+      {!isNarrating.value && <EffectList pane={pane} event={event} />}
+      {!isNarrating.value && <SentTogether pane={pane} event={event} />}
       {logs.map(({ node, event: log }, i) => (
         <p key={i}>
-          {node < 0 ? 'The network' : side.nameOf(node)} logs <code>{log.event}</code>{' '}
+          {node < 0 ? 'The network' : pane.nameOf(node)} logs <code>{log.event}</code>{' '}
           <span class="quiet">{log.context === undefined ? '' : exactText(log.context)}</span>
         </p>
       ))}
@@ -49,19 +49,19 @@ export function StepPanel({ side }: { side: Side }) {
 }
 
 /** When the event happened, and which event caused it. */
-function Origin({ side, event }: { side: Side; event: TraceEvent }) {
+function Origin({ pane, event }: { pane: TracePane; event: TraceEvent }) {
   const { at, cause, from, actor, lost } = event;
-  const isHeld = cause !== undefined && cause >= side.store.first;
-  const sentAt = isHeld ? side.store.event(cause).at : undefined;
+  const isHeld = cause !== undefined && cause >= pane.store.first;
+  const sentAt = isHeld ? pane.store.event(cause).at : undefined;
   const verb = from === undefined ? 'scheduled' : 'sent';
   return (
     <p class="quiet">
       {milliseconds(at)}
-      {actor < 0 ? '' : ` at ${side.nameOf(actor)}`}
+      {actor < 0 ? '' : ` at ${pane.nameOf(actor)}`}
       {lost === true ? ', which is down: it is lost' : ''}
       {cause !== undefined && sentAt !== undefined && (
         <>
-          , {milliseconds(at - sentAt)} after it was {verb} in <Step side={side} index={cause} />
+          , {milliseconds(at - sentAt)} after it was {verb} in <Step pane={pane} index={cause} />
         </>
       )}
     </p>
@@ -69,9 +69,9 @@ function Origin({ side, event }: { side: Side; event: TraceEvent }) {
 }
 
 /** The messages that the event sent, with their fate, and the timers and writes that it started. */
-function EffectList({ side, event }: { side: Side; event: TraceEvent }) {
-  const effects = side.effects.value;
-  const sent = sentBy(side.store, effects, event.index);
+function EffectList({ pane, event }: { pane: TracePane; event: TraceEvent }) {
+  const effects = pane.effects.value;
+  const sent = sentBy(pane.store, effects, event.index);
   const arrived = new Set(sent.map(({ toEvent }) => toEvent));
   const others = [...effects.of(event.index)].filter((index) => !arrived.has(index));
   if (sent.length + others.length === 0) return null;
@@ -82,9 +82,9 @@ function EffectList({ side, event }: { side: Side; event: TraceEvent }) {
         {sent.map((arrow, i) => (
           <li key={i}>
             {arrow.toEvent === null ? (
-              `${arrow.type} to ${side.nameOf(arrow.to)}, `
+              `${arrow.type} to ${pane.nameOf(arrow.to)}, `
             ) : (
-              <Step side={side} index={arrow.toEvent} />
+              <Step pane={pane} index={arrow.toEvent} />
             )}
             {arrow.fate === 'dropped' && <b class="bad">✕ lost: {ruleOf(event, arrow.to)}</b>}
             {arrow.fate === 'open' && <span class="quiet">in flight when the run ended</span>}
@@ -94,7 +94,7 @@ function EffectList({ side, event }: { side: Side; event: TraceEvent }) {
         ))}
         {others.slice(0, 20).map((index) => (
           <li key={index}>
-            <Step side={side} index={index} />
+            <Step pane={pane} index={index} />
           </li>
         ))}
       </ul>
@@ -103,10 +103,10 @@ function EffectList({ side, event }: { side: Side; event: TraceEvent }) {
 }
 
 /** The other messages that the same event sent. */
-function SentTogether({ side, event }: { side: Side; event: TraceEvent }) {
+function SentTogether({ pane, event }: { pane: TracePane; event: TraceEvent }) {
   const { cause, from, index } = event;
-  if (cause === undefined || from === undefined || cause < side.store.first) return null;
-  const others = sentBy(side.store, side.effects.value, cause).flatMap(({ toEvent }) =>
+  if (cause === undefined || from === undefined || cause < pane.store.first) return null;
+  const others = sentBy(pane.store, pane.effects.value, cause).flatMap(({ toEvent }) =>
     toEvent === null || toEvent === index ? [] : [toEvent],
   );
   if (others.length === 0) return null;
@@ -116,7 +116,7 @@ function SentTogether({ side, event }: { side: Side; event: TraceEvent }) {
       <ul>
         {others.slice(0, 20).map((other) => (
           <li key={other}>
-            <Step side={side} index={other} />
+            <Step pane={pane} index={other} />
           </li>
         ))}
       </ul>
@@ -126,7 +126,7 @@ function SentTogether({ side, event }: { side: Side; event: TraceEvent }) {
 
 /** The fault rule that dropped a message. */
 function ruleOf({ sends = [] }: TraceEvent, to: number): string {
-  return ruleText(
+  return dropReasonText(
     sends.find((send) => send.to === to && send.dropped !== undefined)?.dropped ?? '',
   );
 }

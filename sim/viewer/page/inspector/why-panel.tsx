@@ -3,17 +3,17 @@ import { milliseconds } from '../../../trace/index.ts';
 import { why } from '../../model/causes.ts';
 import { go } from '../app-state.ts';
 import { describeEvent } from '../describe-event.ts';
-import { slice, type Side } from '../side.ts';
+import { unrelatedEvents, type TracePane } from '../pane.ts';
 
 /** Only the last steps are listed, at most this many. */
 const LISTED = 200;
 
-export function WhyPanel({ side }: { side: Side }) {
-  const { store } = side;
-  const index = side.step.value;
+export function WhyPanel({ pane }: { pane: TracePane }) {
+  const { store } = pane;
+  const index = pane.step.value;
   const { violation } = store;
-  const isViolation = violation !== null && side.why.value !== null;
-  const found = isViolation ? side.why.value : why(store, [index]);
+  const isViolation = violation !== null && pane.why.value !== null;
+  const found = isViolation ? pane.why.value : why(store, [index]);
   const chain = found?.chain ?? [];
   const marks = new Map<number, string>();
   for (const [i, { event }] of (violation?.facts ?? []).entries()) {
@@ -35,8 +35,10 @@ export function WhyPanel({ side }: { side: Side }) {
           <label>
             show{' '}
             <select
-              value={slice.value}
-              onChange={(event) => (slice.value = Number(event.currentTarget.value) as 0 | 1 | 2)}
+              value={unrelatedEvents.value}
+              onChange={(event) =>
+                (unrelatedEvents.value = Number(event.currentTarget.value) as 0 | 1 | 2)
+              }
             >
               <option value={0}>all events</option>
               <option value={1}>dim the others</option>
@@ -51,7 +53,7 @@ export function WhyPanel({ side }: { side: Side }) {
       <ol class="chain">
         {shown.map((one) => {
           const event = store.event(one);
-          const { glyph, text } = describeEvent(side, event);
+          const { glyph, text } = describeEvent(pane, event);
           return (
             <li key={one} aria-current={one === index ? 'step' : undefined}>
               <button type="button" class="link" onClick={() => go(one)}>

@@ -1,4 +1,4 @@
-/** One trace on the page: its store, where its cursor is, which of its rows are shown. */
+/** One trace on the page, with its cursor and visible rows. A comparison shows two panes. */
 import { computed, effect, signal, type Signal } from '@preact/signals';
 import { nameOf, type ClusterState, type TraceEvent } from '../../trace/index.ts';
 import { Effects, whyViolated, type Why } from '../model/causes.ts';
@@ -6,38 +6,40 @@ import { filterRows } from '../model/filter.ts';
 import { States } from '../model/states.ts';
 import type { Store } from '../model/store.ts';
 
-/** The filter and `slice` apply to both traces. */
+/** The text of the event filter. Like `unrelatedEvents`, it applies to both panes. */
 export const filterText = signal('');
-/** Events that did not lead to the violation are shown (0), dimmed (1) or hidden (2). */
-export const slice = signal<0 | 1 | 2>(0);
+/** Whether events that did not lead to the violation are shown (0), dimmed (1) or hidden (2). */
+export const unrelatedEvents = signal<0 | 1 | 2>(0);
 
-export class Side {
+export class TracePane {
   readonly name: string;
   readonly store: Store;
   readonly states: States;
   /** The warning for a damaged or truncated file. */
   readonly problem: string | null;
-  /** The event at the cursor; one less than the first: before it. */
+  /** The index of the event at the cursor, or `store.first - 1` for the initial state. */
   readonly step: Signal<number>;
-  /** The last visible event. A lesson reveals the run beat by beat. */
+  /** The index of the last visible event. A lesson raises it to reveal the run step by step. */
   readonly horizon = signal(Infinity);
   /** How many events have been scanned. */
   readonly scanned: Signal<number>;
-  readonly isRead = computed(() => this.scanned.value >= this.store.count);
+  readonly isScanned = computed(() => this.scanned.value >= this.store.count);
   /** The effects of the events scanned so far. */
   readonly effects = computed((): Effects => {
     void this.scanned.value;
     return new Effects(this.store);
   });
+  /** The causal chain that leads to the violation, once the trace is scanned. */
   readonly why: Signal<Why | null> = signal(null);
-  /** Events that the other trace does not have; null: there is no other one. */
-  readonly alone: Signal<((index: number) => boolean) | null> = signal(null);
-  /** The row at the top of the window, and how many there are in it. */
+  /** Tests whether an event is missing from the other trace. Null if only one trace is open. */
+  readonly isOnlyHere: Signal<((index: number) => boolean) | null> = signal(null);
+  /** The index of the row at the top of the window. */
   readonly top = signal(0);
-  readonly visible = signal(20);
+  /** How many rows fit in the window. */
+  readonly visibleRowCount = signal(20);
 
-  /** Whether there are events after the horizon. */
-  readonly isCovered = computed(() => this.horizon.value < this.store.count - 1);
+  /** Whether a lesson still hides events after the horizon. */
+  readonly hasHiddenEvents = computed(() => this.horizon.value < this.store.count - 1);
 
   private readonly filtered = computed(() => {
     const text = filterText.value;
@@ -45,10 +47,10 @@ export class Side {
     return this.scanned.value >= 0 && text.trim() !== '' ? filterRows(this.store, text) : null;
   });
 
-  /** The events of the rows; null: all of them. */
+  /** The event index of each row, or null if no event is filtered out. */
   readonly rows = computed((): Int32Array | null => {
-    if (this.isCovered.value) return null;
-    const chain = slice.value === 2 ? (this.why.value?.chain ?? null) : null;
+    if (this.hasHiddenEvents.value) return null;
+    const chain = unrelatedEvents.value === 2 ? (this.why.value?.chain ?? null) : null;
     if (chain === null) return this.filtered.value;
     const shown = this.filtered.value;
     const among = shown === null ? null : new Set(shown);
@@ -70,7 +72,8 @@ export class Side {
     this.scanned = signal(store.scanned);
     effect(() => this.scrollToCursor());
     effect(() => {
-      if (this.isRead.value && violation !== null) this.why.value = whyViolated(store, violation);
+      if (this.isScanned.value && violation !== null)
+        this.why.value = whyViolated(store, violation);
     });
   }
 
@@ -106,7 +109,7 @@ export class Side {
   /** When the cursor leaves the window, scrolls to leave more room in the direction of travel. */
   private scrollToCursor(): void {
     const row = this.rowOf(this.step.value);
-    const room = this.visible.value;
+    const room = this.visibleRowCount.value;
     const most = Math.max(0, this.rowCount.value - room + 1);
     const top = this.top.peek();
     if (row >= Math.min(top + 1, most) && row < top + room - 2) return;
