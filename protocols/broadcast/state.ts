@@ -10,14 +10,17 @@ export type BroadcastOptions = {
 };
 
 export interface BroadcastState {
+  /** How many posts this node has made. */
   posted: number;
   /** Posts in the order in which they were delivered. */
   delivered: Post[];
+  /** How many posts of each author this node has delivered. */
   counts: Counts;
   /** Posts that were received but cannot be delivered yet. */
   waiting: Post[];
   /** Total order: the known post ids by sequence number. */
   places: Record<number, string>;
+  /** How many messages this node has sent to spread posts. */
   sent: number;
   readonly options: BroadcastOptions;
 }

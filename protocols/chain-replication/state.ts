@@ -18,15 +18,18 @@ export interface ChainState {
   handingOver: boolean;
 
   // Volatile.
-  /** The last log index on this node's disk, and its pending writes. */
+  /** The last log index that is on this node's disk. */
   stored: number;
+  /** Pending disk writes, each with the last log index that it makes durable. */
   writes: { readonly token: WriteToken; readonly index: number }[];
-  /** `stable` is the index that every server has. `applied` is the last applied index. */
+  /** The last log index that every server has. */
   stable: number;
+  /** The last log index applied to the state machine. */
   applied: number;
   machine: Machine;
-  /** The successor's last acknowledged index, and the next update to send it. */
+  /** The last log index that the successor has acknowledged. */
   match: number;
+  /** The next log index to send to the successor. */
   next: number;
   reads: Reading[];
 

@@ -51,15 +51,19 @@ export interface Pending extends RequestId {
 
 /** The fields that the outer state must have. `disks` and `life` must be durable. */
 export interface HostState {
+  /** The durable fields of each group on this node, by group name. */
   disks: Record<string, object>;
   /** The incarnation number. It grows with every start, so request ids are never reused. */
   life: number;
+  /** The inner protocol's state for each group on this node, by group name. */
   groups: Record<string, object>;
   /** The group that issued each pending write. */
   tokens: { readonly token: WriteToken; readonly group: string }[];
   pending: Pending[];
+  /** How many commands this incarnation has sent to groups. It numbers the requests. */
   asked: number;
   /** The presumed leader of each group. */
   leaders: Record<string, NodeId>;
+  /** Whether the `ask` timer, which resends pending commands, is running. */
   asks: boolean;
 }

@@ -24,10 +24,11 @@ export interface ConflictState {
   // Volatile.
   /** What clients have read here, by client and key: `c1/x`. */
   seen: Record<string, Plain>;
-  /** The latest changes, for delta gossip, and the last change that each peer acknowledged. */
+  /** The latest changes, for delta gossip. */
   changes: Change[];
+  /** The number of the last change that each peer has acknowledged. */
   acknowledged: Record<NodeId, number>;
-  /** Merges of concurrent updates. */
+  /** The number of merges of concurrent updates. */
   conflicts: number;
 
   readonly self: NodeId;

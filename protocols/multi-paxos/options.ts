@@ -8,7 +8,7 @@ export interface MultiPaxosOptions {
   readonly acceptors: readonly NodeId[] | null;
   /** The nodes that learn and apply values, or null for all. Must include all proposers. */
   readonly learners: readonly NodeId[] | null;
-  /** Flexible quorums (Howard, Malkhi and Spiegelman 2016); null: majorities. */
+  /** The sizes of flexible quorums (Howard, Malkhi and Spiegelman 2016), or null for majorities. */
   readonly prepareQuorum: number | null;
   readonly acceptQuorum: number | null;
   /** α: how many slots beyond the decided prefix may be proposed. */

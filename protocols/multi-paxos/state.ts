@@ -16,7 +16,7 @@ export interface InFlight {
   readonly source: 'request' | 'adopted' | 'no-op';
   /** The acceptors that have accepted it under the leader's ballot. */
   accepted: NodeId[];
-  /** Heartbeats since it was sent. */
+  /** The number of heartbeats since the proposal was sent. */
   ticks: number;
 }
 
@@ -53,6 +53,7 @@ export interface MultiPaxosState {
   lastAdopted: number;
   /** A promising acceptor has compacted the slots up to here, so they are decided. */
   base: number;
+  /** The proposals in phase 2, by slot. */
   proposals: Record<number, InFlight>;
   nextSlot: number;
   /** Requests that wait for room in the window. */
@@ -62,7 +63,7 @@ export interface MultiPaxosState {
   ownWrites: OwnWrite[];
   /** The last slot that was open when this node was elected. */
   recoversUpTo: number;
-  /** Heartbeats without progress although others are known to be ahead. */
+  /** The number of heartbeats without progress although other nodes are known to be ahead. */
   stuck: number;
 
   // Lease state: the last heartbeat round, the last round granted by a quorum, and the grants.
@@ -74,7 +75,9 @@ export interface MultiPaxosState {
 
   // Learner state.
   chosen: Slots;
+  /** Every slot up to here is known to be chosen. */
   decided: number;
+  /** The last slot applied to the state machine. */
   applied: number;
   machine: Machine;
   /** The configurations of open and later slots, oldest first. */

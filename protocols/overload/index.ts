@@ -18,11 +18,13 @@ interface Waiting extends RequestId {
 }
 
 export interface OverloadState {
-  /** The first one is being served. */
+  /** The waiting requests. The first one is being served. */
   queue: Waiting[];
-  /** Counts of timely answers, late answers and dropped requests. */
+  /** The number of requests that were answered in time. */
   inTime: number;
+  /** The number of requests that were answered too late. */
   late: number;
+  /** The number of requests that load shedding dropped. */
   shed: number;
   /** How long the latest answered request waited. */
   waitedMs: number;

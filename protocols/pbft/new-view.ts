@@ -1,4 +1,9 @@
-/** New views: Castro and Liskov, §4.4. How the primary starts a view and backups verify it. */
+/**
+ * New views: Castro and Liskov, §4.4. How the primary starts a view and backups verify it. As in
+ * the paper, V is the set of VIEW-CHANGE messages in a NEW-VIEW, O is its set of pre-prepares, and
+ * P is the set of prepared certificates in a VIEW-CHANGE. min-s is the latest stable checkpoint in
+ * V, and max-s is the highest prepared sequence number in V.
+ */
 import { deepFreeze, merged } from '../../sim/engine/index.ts';
 import { reach } from './checkpoint.ts';
 import { nullDigest } from './digest.ts';

@@ -57,7 +57,7 @@ export interface PbftState {
   /** False from sending VIEW-CHANGE for `view` until its NEW-VIEW is accepted. */
   isActive: boolean;
   slots: MessageLog;
-  /** The low watermark h is its sequence number. */
+  /** The last stable checkpoint. Its sequence number is the low watermark h. */
   stable: CertifiedCheckpoint;
   /** Its own checkpoints from the stable one on. */
   checkpoints: readonly OwnCheckpoint[];
@@ -76,13 +76,16 @@ export interface PbftState {
   readonly preparedBefore: number;
   /** Requests that are not executed yet, at most one per client. */
   waiting: readonly SignedRequest[];
-  /** The primary: the last sequence number that it has assigned. */
+  /** On the primary, the last sequence number that it has assigned. */
   lastAssigned: number;
-  /** The primary: the last request of each client that it has assigned in this view. */
+  /** On the primary, the last request of each client that it has assigned in this view. */
   assigned: Record<string, number>;
   /** The latest VIEW-CHANGE of each replica. */
   viewChanges: readonly ViewChange[];
-  /** Each view change doubles the timeout (§4.5.2), each stable checkpoint halves it again. */
+  /**
+   * How many times the view-change timeout is doubled. Each view change adds one (§4.5.2), and each
+   * stable checkpoint subtracts one.
+   */
   failures: number;
   isTimerRunning: boolean;
   isStatusArmed: boolean;

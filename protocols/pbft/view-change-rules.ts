@@ -7,7 +7,10 @@ import type { PbftOptions } from './options.ts';
 const MOST_DOUBLINGS = 12;
 
 export const viewChangeRules = {
-  /** §4.4: P, a certificate for each request that prepared after the stable checkpoint. */
+  /**
+   * §4.4: the set P of a VIEW-CHANGE message, which has a certificate for each request that was
+   * prepared after the stable checkpoint.
+   */
   preparedSince: (slots: MessageLog, stable: number): readonly PreparedCertificate[] =>
     slots.list
       .filter(({ sequence }) => sequence > stable)

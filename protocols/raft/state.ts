@@ -24,7 +24,10 @@ export interface Progress {
 
 /** The flow control state for one follower (etcd/raft, tracker/progress.go). */
 export interface Flow {
-  /** `probe`: the match point is unknown, so send one message at a time. `replicate`: a window. */
+  /**
+   * In `probe` mode the match point is unknown, so the leader sends one message at a time. In
+   * `replicate` mode it keeps a window of messages in flight.
+   */
   mode: 'probe' | 'replicate';
   /** Nothing more is sent until a reply arrives. */
   isPaused: boolean;

@@ -59,7 +59,8 @@ export type ReplicationMessage =
   Replicate | Acknowledge | Missing | Stale | NewView | PromiseView | Promote;
 
 /**
- * `failover`: the primary is silent. `fallback`: the backups are. `apply`: apply the next write.
+ * `failover` fires when the primary has been silent, and `fallback` when the backups have been.
+ * `apply` applies the next write.
  */
 export type ReplicationTimer = 'heartbeat' | 'failover' | 'fallback' | 'apply';
 

@@ -32,9 +32,11 @@ export interface ReplicationState {
 
   // Primary state.
   progress: Record<NodeId, Progress>;
-  /** The last log index on this node's disk, and its pending writes. */
+  /** The last log index that is on this node's disk. */
   stored: number;
+  /** Pending disk writes, each with the last log index that it makes durable. */
   writes: { readonly token: WriteToken; readonly index: number }[];
+  /** Client requests whose entries are not committed yet. */
   waiting: Waiting[];
   /** Whether the fallback timer is running. */
   isAwaiting: boolean;

@@ -20,7 +20,7 @@ type GeneralsOptions = {
 };
 
 export interface GeneralsState {
-  /** The highest level that has arrived; 0: nothing. */
+  /** The highest level that has arrived, or 0 if no message has. */
   heard: number;
   /** What this general did at dawn. */
   decision: 'attack' | 'stay' | null;

@@ -30,7 +30,10 @@ export interface Before {
   readonly items: Table<Item>;
 }
 
-/** The node's previous (in this incarnation) and current state, or null if nothing changed. */
+/**
+ * Returns the node's previous (in this incarnation) and current state, and records the current one
+ * in `seen`. Returns null if nothing changed.
+ */
 export function changeOf(world: WorldView, node: number, seen: Map<number, Before>) {
   const state = stateOf(world, node);
   if (state === null) return null;

@@ -13,7 +13,9 @@ import { endOf, initialRoutes, type Change, type Routes } from './routes.ts';
 type Phase = 'serving' | 'changing' | 'incoming';
 
 export interface Held {
+  /** The first key of the range. */
   start: string;
+  /** The exclusive end key, or null if the range is unbounded. */
   end: string | null;
   epoch: number;
   phase: Phase;
@@ -27,6 +29,7 @@ export interface Routed {
   readonly request: Request;
   /** For a scan, the ranges' answers so far. */
   parts: { start: string; value: Plain }[];
+  /** How many timer ticks the request has waited. */
   ticks: number;
 }
 
@@ -35,8 +38,10 @@ export interface RangeState extends HostState {
   held: Held[];
 
   // Volatile.
+  /** The cached copy of the directory, or null if there is none. */
   routes: Routes | null;
   routed: Routed[];
+  /** Whether the tick timer is running. */
   ticks: boolean;
   /** Whether the directory has been asked for the routes and has not answered. */
   looksUp: boolean;
@@ -44,6 +49,7 @@ export interface RangeState extends HostState {
   confirmed: string[];
   /** Operations since the last report, per range and per key. */
   counts: { start: string; operations: number; keys: Record<string, number> }[];
+  /** The number of operations that other nodes have last reported. */
   loads: { node: NodeId; operations: number }[];
 
   readonly nodes: readonly NodeId[];

@@ -38,6 +38,7 @@ type Write = {
   readonly sequence: number;
   readonly key: string;
   readonly version: Version;
+  /** Whether a write quorum has stored it. */
   readonly confirmed: boolean;
 };
 
@@ -48,6 +49,7 @@ export interface Operation extends RequestId {
   version: Version | null;
   readonly isRead: boolean;
   answered: NodeId[];
+  /** How many times the resend timer has fired for this operation. */
   ticks: number;
 }
 

@@ -79,7 +79,10 @@ function queueRead(rules: RaftRules, state: RaftState, read: Read, effects: Raft
   settleReads(rules, state, effects);
 }
 
-/** §6.4, 2 and 3: the index to wait for, and the round that has just begun. */
+/**
+ * §6.4, steps 2 and 3: records the index that the read waits for, and the round that must confirm
+ * it.
+ */
 function startRead(state: RaftState, read: Read): void {
   read.readIndex = state.commitIndex;
   read.round = state.reading?.round ?? 0;

@@ -32,7 +32,8 @@ export const readRules = {
     nowMs >= confirmedAtMs && nowMs - confirmedAtMs < leaseMs,
 
   /**
-   * §6.4.1, §4.2.3: after hearing from a leader, a server does not vote for an election timeout.
+   * §6.4.1, §4.2.3: after hearing from a leader, a server grants no votes for the duration of an
+   * election timeout.
    */
   keepsPromise: (state: RaftState, nowMs: number): boolean =>
     state.leaderContactAt >= 0 &&

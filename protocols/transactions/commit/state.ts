@@ -65,16 +65,18 @@ export interface Workspace {
   readonly age: Age;
   readonly epoch: Epoch;
   writes: Write[];
-  /** The last requested step, and whether it waits for its lock. */
+  /** The position of the last requested step, in execution order. */
   position: number;
   step: Step | null;
   mode: Mode;
+  /** Whether `step` is waiting for its lock. */
   waits: boolean;
   /** The last step's result, kept in case the reply is lost. */
   found: Plain;
   phase: 'active' | Standing;
   participants: readonly NodeId[];
   answer: Answer | null;
+  /** The number of ticks without a message from the coordinator. */
   silence: number;
   /** Whether it has crashed since its vote and not heard from the coordinator since. */
   wasDown: boolean;
@@ -90,18 +92,22 @@ export interface CommitState {
   outcomes: Table<Fate>;
   /** What this node has decided as a coordinator. */
   decisions: readonly Decision[];
+  /** The last response to each client, for answering duplicate requests. */
   sessions: Answers;
   /** The incarnation number. It grows with every start, so transaction ids are never reused. */
   life: number;
 
   // Volatile.
+  /** How many transactions this incarnation has started. It numbers their ids. */
   begun: number;
   transactions: Transaction[];
   workspaces: Workspace[];
   locks: Lock[];
+  /** Whether the tick timer is running. */
   ticks: boolean;
   /** At the detector: what each shard has reported. */
   reports: { shard: NodeId; waits: readonly Wait[] }[];
+  /** Whether the `detect` timer, which reports waiting transactions, is running. */
   detects: boolean;
 
   readonly nodes: readonly NodeId[];

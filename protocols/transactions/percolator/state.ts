@@ -45,6 +45,7 @@ export type RowLock = {
   readonly start: Timestamp;
   readonly primary: Primary;
   readonly value: Plain;
+  /** Whether the key keeps its old value, because the transaction only locks it. */
   readonly keeps: boolean;
   /** By the clock of the row's node, in milliseconds. */
   readonly sinceMs: number;
@@ -73,11 +74,13 @@ export interface Transaction {
   readonly command: string;
   readonly steps: readonly Step[];
   readonly attempt: number;
+  /** In the phase `timing`, the transaction waits for its commit timestamp. */
   phase: 'starting' | 'reading' | 'prewriting' | 'timing' | 'committing' | 'backing off';
   start: Timestamp;
   commit: Timestamp;
-  /** What was read of each key, and what is to be written to it. */
+  /** The value that was read for each key. */
   snapshot: (readonly [key: string, value: Plain])[];
+  /** The keys to lock, with their new values. With `keeps`, a key is only locked. */
   writes: (readonly [key: string, value: Plain, keeps: boolean])[];
   primary: Primary | null;
   answer: Plain;
@@ -88,6 +91,7 @@ export interface PercolatorState {
   // On disk.
   rows: Table<Row>;
   intents: Table<Intent>;
+  /** The last response to each client, for answering duplicate requests. */
   sessions: Answers;
   /** Oracle state: timestamps up to here may have been issued. */
   reserved: Timestamp;
@@ -95,13 +99,16 @@ export interface PercolatorState {
   life: number;
 
   // Volatile.
+  /** The last timestamp that this node has issued as the oracle. */
   given: Timestamp;
+  /** How many transactions this incarnation has started. It numbers their ids. */
   begun: number;
   transactions: Transaction[];
   /** Reads that wait for a lock to be released. */
   waiting: { from: NodeId; id: string; key: string; at: Timestamp }[];
   /** This node's transactions from before a crash whose outcome it is asking for. */
   asked: { client: ClientId; start: Timestamp }[];
+  /** Whether the tick timer is running. */
   ticks: boolean;
 
   readonly nodes: readonly NodeId[];

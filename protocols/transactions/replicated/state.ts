@@ -24,7 +24,7 @@ export interface Transaction extends RequestId {
   readonly command: Command;
   readonly steps: readonly Step[];
   readonly attempt: number;
-  /** `unlocking`: it is committed and answered. */
+  /** In the phase `unlocking`, the transaction is already committed and answered. */
   phase: 'reading' | 'waiting' | 'locking' | 'deciding' | 'unlocking';
   /** The client's record as it was read or written last. */
   record: TransactionRecord | null;
@@ -37,11 +37,13 @@ export interface Transaction extends RequestId {
   answer: Plain;
   /** The rows that have its lock. */
   locked: string[];
+  /** How many rows have refused its lock. */
   refused: number;
 }
 
 export interface ReplicatedState extends HostState {
   transactions: Transaction[];
+  /** How many attempts this incarnation has started. It numbers their ids. */
   begun: number;
   readonly nodes: readonly NodeId[];
   readonly options: ReplicatedOptions;

@@ -45,12 +45,15 @@ export interface SagaState {
   /** By saga and index of the step: `n1.1.1/0`. */
   ledger: Table<LedgerEntry>;
   log: Table<SagaRecord>;
+  /** The last response to each client, for answering duplicate requests. */
   sessions: Answers;
   /** The incarnation number. It grows with every start, so saga ids are never reused. */
   life: number;
 
   // Volatile.
+  /** How many sagas this incarnation has started. It numbers their ids. */
   begun: number;
+  /** Whether the tick timer is running. */
   ticks: boolean;
   /** This node's sagas in progress. */
   running: string[];

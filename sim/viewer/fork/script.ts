@@ -9,7 +9,9 @@ export class ScriptNotes {
   needed = 0;
   private isRequestOpen = false;
 
-  /** Called before each event. `isOwn` means that it happens only because of the script. */
+  /**
+   * Called before each event. `isForced` means that the event happens only because of the script.
+   */
   event(world: World, event: PendingEvent, isOwn: boolean): void {
     // A `request` step also delivers the request, so the delivery needs no step of its own.
     const isAnswered = this.isRequestOpen && event.kind === EventKind.request && event.from < 0;

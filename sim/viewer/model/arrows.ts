@@ -7,7 +7,7 @@ import type { Store } from './store.ts';
 export interface Arrow {
   /** The event that sent it. */
   readonly fromEvent: number;
-  /** The event in which it arrived; null: it never did. */
+  /** The event in which the message arrived, or null if it never did. */
   readonly toEvent: number | null;
   readonly from: number;
   readonly to: number;

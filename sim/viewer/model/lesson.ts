@@ -1,7 +1,7 @@
 /** A lesson as the page plays it, with the event of each beat already resolved. */
 
 interface PlayedBeat {
-  /** The event at which its condition first holds; null: it never does. */
+  /** The event at which the beat's condition first holds, or null if it never does. */
   readonly event: number | null;
   readonly say: string;
   readonly focus: readonly string[];

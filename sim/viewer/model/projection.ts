@@ -4,9 +4,9 @@ import type { TracedNode } from '../../trace/index.ts';
 
 export interface Projection {
   readonly status: TracedNode['status'];
-  /** '' when the state names none. */
+  /** The node's role, or '' if its state has none. */
   readonly role: string;
-  /** Term, view or ballot; -1: the state names none. */
+  /** The node's term, view or ballot, or -1 if its state has none. */
   readonly epoch: number;
   readonly leads: boolean;
 }
@@ -20,7 +20,7 @@ export function isFields(value: unknown): value is Readonly<Record<string, unkno
   return typeof value === 'object' && value !== null && !Array.isArray(value);
 }
 
-/** The value at a path of a state; undefined: there is nothing. */
+/** The value at a path of a state, or undefined if the path does not exist. */
 export function valueAt(value: unknown, path: readonly (string | number)[]): unknown {
   let at = value;
   for (const step of path) {

@@ -10,7 +10,7 @@ export interface Lane {
   readonly number: number;
 }
 
-/** A statement's arrival; or its end, if another row came between. */
+/** A row for a statement's arrival. Its end gets a separate row if other rows came in between. */
 export interface SqlRow {
   readonly index: number;
   readonly at: number;
@@ -19,7 +19,7 @@ export interface SqlRow {
   readonly id: string;
   /** Null in a row that shows a statement's end. */
   readonly summary: string | null;
-  /** The connections whose locks it waits for; null: it does not wait. */
+  /** The connections whose locks the statement waits for, or null if it does not wait. */
   holders: readonly Lane[] | null;
   outcome: string | null;
   isError: boolean;

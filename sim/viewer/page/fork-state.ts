@@ -8,12 +8,12 @@ import type { TracePane } from './pane.ts';
 import { ask } from './worker-client.ts';
 
 export const edits: Signal<readonly Edit[]> = signal([]);
-/** The event after which the edits happen; null: the one at the cursor. */
+/** The event after which the edits happen, or null for the event at the cursor. */
 export const forkAt: Signal<number | null> = signal(null);
 export const onward: Signal<Continuation> = signal('run');
 export const isRunning = signal(false);
 export const forkProblem: Signal<string | null> = signal(null);
-/** The last fork: it can be saved. */
+/** The result of the last fork, kept so that the user can save it. */
 export const forked: Signal<{ readonly done: ForkDone; readonly at: number } | null> = signal(null);
 
 /** The scenario as the user has edited it; null if it is unchanged. */

@@ -3,7 +3,10 @@ import { batch, computed, effect, signal } from '@preact/signals';
 import { beatAt, stepOf, type Attempt, type PlayedLesson } from '../model/lesson.ts';
 import { go, lesson, panes } from './app-state.ts';
 
-/** -1: the question; the number of beats: the end. */
+/**
+ * The index of the current beat (one narrated step of the lesson). It is -1 during the opening
+ * question, and equals the number of beats at the end.
+ */
 export const beat = signal(-1);
 /** The learner's choice, from 1. */
 export const guess = signal<number | null>(null);

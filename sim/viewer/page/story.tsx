@@ -41,7 +41,10 @@ export function Story({ pane }: { pane: TracePane }) {
   );
 }
 
-/** The last event until a time, by bisection: a long trace may not have been scanned yet. */
+/**
+ * The last event at or before a time. Uses bisection, because a long trace may not have been
+ * scanned yet.
+ */
 function lastUntil(store: Store, at: number): number {
   let [low, high] = [store.first, store.count];
   while (low < high) {

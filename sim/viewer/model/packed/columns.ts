@@ -24,7 +24,7 @@ export interface Columns {
   readonly from: Int32Array;
   /** The event that caused it; -1 if there is none. */
   readonly cause: Int32Array;
-  /** The event before it at the same actor; -1: none. */
+  /** The previous event of the same actor, or -1 if there is none. */
   readonly previous: Int32Array;
   /** Index into `Stems`. */
   readonly stem: Int32Array;

@@ -72,7 +72,10 @@ export function replayed(run: TracePane): Probed | null {
   return typeof result === 'string' || replayProblem(run) !== null ? null : result;
 }
 
-/** By node: the disk of a crashed node (null: empty), or undefined where it is not known. */
+/**
+ * The disk of each node. An entry is null if the disk is empty, and undefined if the node has not
+ * crashed or its disk is not known.
+ */
 export function disksOf(run: TracePane): readonly unknown[] {
   const world = replayed(run);
   if (world === null) return [];

@@ -212,7 +212,7 @@ function drawAxis(
   }
 }
 
-/** The next of 1, 2, 5, 10, 20, … microseconds. */
+/** Rounds a tick interval up to 1, 2, 5, 10, 20, … microseconds. */
 function roundStep(rough: number): number {
   for (let ten = 1; ; ten *= 10) {
     const found = [1, 2, 5].find((digit) => digit * ten >= rough);

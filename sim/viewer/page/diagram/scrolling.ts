@@ -17,7 +17,7 @@ export interface Scrolling {
   readonly onScroll: () => void;
 }
 
-/** `high` is the row height in pixels. */
+/** `rowHeight` is in pixels. */
 export function useScrolling(pane: TracePane, high: number): Scrolling {
   const box = useRef<HTMLDivElement>(null);
   const [size, setSize] = useState({ room: 900, tall: 600 });
