@@ -36,7 +36,7 @@ export function broadcast(rules: BroadcastRules = paperRules): Broadcast {
     onMessage: {
       Post(state, from, post, effects) {
         if (isKnown(state, post)) return;
-        take(rules, state, post, effects);
+        acceptPost(rules, state, post, effects);
         spread(state, post, from, effects);
       },
       Place(state, _from, { place, post }, effects) {
@@ -58,7 +58,7 @@ export function broadcast(rules: BroadcastRules = paperRules): Broadcast {
           text: typeof text === 'string' ? text : JSON.stringify(value ?? null),
           after: Object.freeze({ ...state.counts }),
         });
-        take(rules, state, post, effects);
+        acceptPost(rules, state, post, effects);
         spread(state, post, null, effects);
       }
       effects.respond(request, {
@@ -78,7 +78,7 @@ function isKnown({ delivered, waiting }: BroadcastState, { author, number }: Pos
 }
 
 /** Accepts a post. It is persisted before it is forwarded. */
-function take(
+function acceptPost(
   rules: BroadcastRules,
   state: BroadcastState,
   post: Post,

@@ -14,7 +14,7 @@ export function append(
   for (const entry of entries) state.log.append(entry);
   const token = effects.persist({ barrier: rules.forwardingWaitsForDisk });
   state.writes.push({ token, index: state.log.lastIndex });
-  sendOn(state, effects);
+  forwardUnsent(state, effects);
 }
 
 export function onPersisted(
@@ -26,7 +26,7 @@ export function onPersisted(
   const before = state.stored;
   for (const write of state.writes) if (write.token <= token) state.stored = write.index;
   state.writes = state.writes.filter((write) => write.token > token);
-  if (state.stored > before) advance(rules, state, effects);
+  if (state.stored > before) advanceStableIndex(rules, state, effects);
 }
 
 export function onForward(
@@ -44,7 +44,8 @@ export function onForward(
   }
   const fresh = entries.slice(Math.max(0, lastIndex - previousIndex));
   if (fresh.length > 0) append(rules, state, fresh, effects);
-  if (stable > state.stable) settle(rules, state, Math.min(stable, state.log.lastIndex), effects);
+  if (stable > state.stable)
+    applyStable(rules, state, Math.min(stable, state.log.lastIndex), effects);
   effects.send(from, { type: 'Stored', epoch, index: state.log.lastIndex, stable: state.stable });
 }
 
@@ -61,10 +62,10 @@ export function onStored(
   if (from === state.configuration.joining) {
     handOver(rules, state, effects);
   } else if (stable > state.stable) {
-    settle(rules, state, stable, effects);
+    applyStable(rules, state, stable, effects);
     sendUp(state, effects);
   }
-  sendOn(state, effects);
+  forwardUnsent(state, effects);
 }
 
 /** The successor's history is a prefix of this one, so resend from where it ends. */
@@ -78,13 +79,17 @@ export function onGap(
   if (rules.isFenced(epoch, state.configuration.epoch) || from !== successorOf(state)) return;
   state.match = Math.max(state.match, index);
   state.next = state.match + 1;
-  sendOn(state, effects);
+  forwardUnsent(state, effects);
 }
 
 /** On the answering server (normally the tail), marks stored updates as stable. */
-export function advance(rules: ChainRules, state: ChainState, effects: ChainEffects): void {
+export function advanceStableIndex(
+  rules: ChainRules,
+  state: ChainState,
+  effects: ChainEffects,
+): void {
   if (!rules.answers(isHead(state), isTail(state)) || state.stored <= state.stable) return;
-  settle(rules, state, state.stored, effects);
+  applyStable(rules, state, state.stored, effects);
   effects.log({
     event: 'log_replicated',
     term: state.configuration.epoch,
@@ -101,12 +106,12 @@ export function recover(state: ChainState): void {
 }
 
 /** Sends all updates that the successor has not been sent yet. */
-function sendOn(state: ChainState, effects: ChainEffects): void {
+function forwardUnsent(state: ChainState, effects: ChainEffects): void {
   if (state.next <= state.log.lastIndex) send(state, state.next, effects);
 }
 
 /** Resends unacknowledged updates, or sends an empty message to get a reply. */
-export function sendAgain(state: ChainState, effects: ChainEffects): void {
+export function resendUnacknowledged(state: ChainState, effects: ChainEffects): void {
   send(state, state.match + 1, effects);
 }
 
@@ -144,7 +149,12 @@ function handOver(rules: ChainRules, state: ChainState, effects: ChainEffects): 
 }
 
 /** Applies stable updates. The answering server also responds to their clients. */
-function settle(rules: ChainRules, state: ChainState, upTo: number, effects: ChainEffects): void {
+function applyStable(
+  rules: ChainRules,
+  state: ChainState,
+  upTo: number,
+  effects: ChainEffects,
+): void {
   const answers = rules.answers(isHead(state), isTail(state));
   state.stable = upTo;
   while (state.applied < Math.min(upTo, state.log.lastIndex)) {

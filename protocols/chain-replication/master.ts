@@ -4,7 +4,7 @@
  * chain cannot change while it is down.
  */
 import type { NodeId } from '../../sim/engine/index.ts';
-import { advance, announceHandOver, sendAgain } from './forward.ts';
+import { advanceStableIndex, announceHandOver, resendUnacknowledged } from './forward.ts';
 import type {
   Alive,
   CaughtUp,
@@ -28,7 +28,7 @@ export function begin(state: ChainState, effects: ChainEffects): void {
 export function onAliveTimer(state: ChainState, effects: ChainEffects): void {
   const { epoch } = state.configuration;
   effects.send(masterOf(state.nodes), { type: 'Alive', epoch });
-  sendAgain(state, effects);
+  resendUnacknowledged(state, effects);
   if (state.handingOver) announceHandOver(state, effects);
   restartAlive(state, effects);
 }
@@ -105,14 +105,14 @@ export function onConfigure(
   state.next = state.log.lastIndex + 1;
   effects.persist();
   if (chain[0] === state.self) effects.log({ event: 'leader_elected', term: epoch });
-  advance(rules, state, effects);
+  advanceStableIndex(rules, state, effects);
   // Send an empty message. The reply shows how much the new successor has.
   if (state.log.lastIndex > 0) probe(state, effects);
 }
 
 function probe(state: ChainState, effects: ChainEffects): void {
   state.match = state.log.lastIndex;
-  sendAgain(state, effects);
+  resendUnacknowledged(state, effects);
   state.match = 0;
 }
 

@@ -5,7 +5,7 @@ import type { Configuration, Entry } from './messages.ts';
 import type { ChainOptions } from './options.ts';
 
 /** A read that waits for the master's confirmation. */
-interface Reading extends RequestId {
+interface PendingRead extends RequestId {
   readonly key: string;
 }
 
@@ -31,7 +31,7 @@ export interface ChainState {
   match: number;
   /** The next log index to send to the successor. */
   next: number;
-  reads: Reading[];
+  reads: PendingRead[];
 
   readonly self: NodeId;
   readonly nodes: readonly NodeId[];

@@ -5,10 +5,10 @@
  */
 import { deepFreeze, type NodeId } from '../../sim/engine/index.ts';
 import { randomPeer } from '../common/index.ts';
-import { hear } from './hybrid-clock.ts';
+import { receiveClock } from './hybrid-clock.ts';
 import type { ConflictEffects, Deltas, KeyedItem, Whole } from './messages.ts';
 import type { ConflictRules } from './rules.ts';
-import { itemOf, keep, type ConflictState } from './state.ts';
+import { itemOf, storeItem, type ConflictState } from './state.ts';
 import { canonicalText } from './types/canonical.ts';
 import { areConcurrent, join } from './vectors.ts';
 
@@ -36,7 +36,7 @@ export function onGossip(
   effects: ConflictEffects,
 ): void {
   const nowUs = Math.round(effects.now() * 1000);
-  state.clock = hear(state.options.clock, state.clock, clock, nowUs);
+  state.clock = receiveClock(state.options.clock, state.clock, clock, nowUs);
   let isChanged = false;
   for (const item of items) isChanged = merge(rules, state, item, effects) || isChanged;
   if (isChanged) effects.persist();
@@ -87,7 +87,7 @@ function merge(
     const strategy = type === 'lww-register' ? 'LWW' : type;
     effects.log({ event: 'conflict_resolved', context: { key, strategy } });
   }
-  keep(state, key, { state: merged, updates }, arriving);
+  storeItem(state, key, { state: merged, updates }, arriving);
   return true;
 }
 

@@ -33,7 +33,7 @@ export function tick(kind: ClockKind, clock: HybridClock, nowUs: number): Hybrid
 }
 
 /** The clock after receiving another clock. It is behind neither of the two. */
-export function hear(
+export function receiveClock(
   kind: ClockKind,
   clock: HybridClock,
   heard: HybridClock,

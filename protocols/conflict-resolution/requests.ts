@@ -4,7 +4,7 @@ import { clientOf } from '../common/index.ts';
 import { timestampOf } from './hybrid-clock.ts';
 import type { ConflictEffects } from './messages.ts';
 import type { ConflictRules } from './rules.ts';
-import { itemOf, keep, type ConflictState } from './state.ts';
+import { itemOf, storeItem, type ConflictState } from './state.ts';
 import { increment } from './vectors.ts';
 
 /**
@@ -81,7 +81,7 @@ function update(
   }
   state.clock = clock;
   const merged = type.merge(item.state, delta);
-  keep(state, key, { state: merged, updates }, { state: delta, updates });
+  storeItem(state, key, { state: merged, updates }, { state: delta, updates });
   const value: Plain = command.type === 'add' ? type.value(merged) : null;
   state.writes.set(client, { sequence, value });
   effects.persist({ barrier: rules.answerWaitsForDisk });

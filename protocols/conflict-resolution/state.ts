@@ -41,7 +41,7 @@ export function itemOf(rules: ConflictRules, state: ConflictState, key: string):
 }
 
 /** Stores a key's new item, and keeps the delta for gossip. */
-export function keep(state: ConflictState, key: string, item: Item, delta: Item): void {
+export function storeItem(state: ConflictState, key: string, item: Item, delta: Item): void {
   state.items.set(key, item);
   if (state.options.gossip === 'state') return;
   state.lastChange++;

@@ -76,11 +76,11 @@ function addCheckpointVote(
   state.checkpointVotes = votes;
   const proof = votes.filter((one) => one.sequence === sequence && one.digest === digest);
   if (proof.length < rules.checkpointQuorum(state.nodes.length, faultsOf(state))) return;
-  reach(state, deepFreeze({ sequence, digest, proof }), effects);
+  onCertifiedCheckpoint(state, deepFreeze({ sequence, digest, proof }), effects);
 }
 
 /** Handles a certified checkpoint: stable if this replica has it, otherwise a catch-up target. */
-export function reach(
+export function onCertifiedCheckpoint(
   state: PbftState,
   certified: CertifiedCheckpoint,
   effects: PbftEffects,

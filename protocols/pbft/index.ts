@@ -7,7 +7,7 @@ import { executeCommitted, executeTentatively } from './execution.ts';
 import { MessageLog } from './message-log.ts';
 import { describeMessage, type PbftEffects, type PbftMessage, type PbftTimer } from './messages.ts';
 import { onNewView } from './new-view.ts';
-import { advance, onPrePrepare, onVote, propose } from './normal-case.ts';
+import { advanceSlot, onPrePrepare, onVote, propose } from './normal-case.ts';
 import { defaultOptions, type PbftOptions } from './options.ts';
 import { answerReads } from './read-only.ts';
 import { onRelay, onRequest } from './requests.ts';
@@ -49,7 +49,7 @@ export function pbft(rules: PbftRules = paperRules): Pbft {
       const state = initialState(rules, durable, options, effects);
       if (durable === null) return state;
       // Resume from the persisted state. A cluster of one will get no further messages.
-      for (const { sequence } of state.slots.list) advance(rules, state, sequence, effects);
+      for (const { sequence } of state.slots.list) advanceSlot(rules, state, sequence, effects);
       recallVotes(rules, state, effects);
       if (state.target !== null) fetchState(state, effects);
       executeCommitted(rules, state, effects);

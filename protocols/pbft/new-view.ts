@@ -5,7 +5,7 @@
  * V, and max-s is the highest prepared sequence number in V.
  */
 import { deepFreeze, merged } from '../../sim/engine/index.ts';
-import { reach } from './checkpoint.ts';
+import { onCertifiedCheckpoint } from './checkpoint.ts';
 import { nullDigest } from './digest.ts';
 import { reviseTentative } from './execution.ts';
 import type { Slot } from './message-log.ts';
@@ -206,7 +206,7 @@ function startFrom(
   base: CertifiedCheckpoint,
   effects: PbftEffects,
 ): void {
-  reach(state, base, effects);
+  onCertifiedCheckpoint(state, base, effects);
   if (base.sequence <= state.stable.sequence) return;
   // The view starts at this checkpoint, even if this replica has not executed that far.
   state.stable = base;

@@ -33,7 +33,7 @@ export function propose(rules: PbftRules, state: PbftState, effects: PbftEffects
     effects.persist();
     const { view, replica, signature } = order;
     broadcast({ type: 'PrePrepare', view, sequence, digest, replica, signature, batch }, effects);
-    advance(rules, state, sequence, effects);
+    advanceSlot(rules, state, sequence, effects);
   }
 }
 
@@ -121,7 +121,7 @@ export function acceptOrder(
     effects.persist();
     broadcast(prepare, effects);
   }
-  advance(rules, state, order.sequence, effects);
+  advanceSlot(rules, state, order.sequence, effects);
 }
 
 function accepted(state: PbftState, order: OrderHeader, batch: Batch | null) {
@@ -144,7 +144,7 @@ export function onVote(rules: PbftRules, state: PbftState, vote: Vote, effects: 
   if (vote.type === 'Prepare') voted.prepares = rules.addVote(slot.prepares, vote);
   else voted.commits = rules.addVote(slot.commits, vote);
   state.slots.set(voted);
-  advance(rules, state, sequence, effects);
+  advanceSlot(rules, state, sequence, effects);
 }
 
 /** Whether a quorum has already voted, so that this vote changes nothing. */
@@ -153,7 +153,7 @@ function isDecided({ prePrepare, isPrepared, isCommitted }: Slot, { type, view }
 }
 
 /** Advances a slot from pre-prepared to prepared to committed, as far as its votes allow. */
-export function advance(
+export function advanceSlot(
   rules: PbftRules,
   state: PbftState,
   sequence: number,

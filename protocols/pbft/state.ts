@@ -83,8 +83,8 @@ export interface PbftState {
   /** The latest VIEW-CHANGE of each replica. */
   viewChanges: readonly ViewChange[];
   /**
-   * How many times the view-change timeout is doubled. Each view change adds one (§4.5.2), and each
-   * stable checkpoint subtracts one.
+   * Determines the view-change timeout. Each view change adds one, and every one after the first
+   * doubles the timeout (§4.5.2). Each stable checkpoint subtracts one.
    */
   failures: number;
   isTimerRunning: boolean;

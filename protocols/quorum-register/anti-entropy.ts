@@ -15,7 +15,7 @@ import {
 } from './messages.ts';
 import type { RegisterOptions } from './options.ts';
 import type { RegisterRules } from './rules.ts';
-import { persist, take, type RegisterState } from './state.ts';
+import { persist, storeIfNewer, type RegisterState } from './state.ts';
 
 /** The number of leaves in the Merkle tree. */
 const LEAVES = 16;
@@ -81,7 +81,7 @@ function takeAll(
   versions: readonly KeyedVersion[],
   effects: RegisterEffects,
 ): void {
-  const taken = versions.filter(({ key, version }) => take(rules, state, key, version));
+  const taken = versions.filter(({ key, version }) => storeIfNewer(rules, state, key, version));
   if (taken.length > 0) persist(rules, state, effects);
 }
 

@@ -7,7 +7,7 @@ import {
   operationOf,
   persist,
   sendToMissing,
-  take,
+  storeIfNewer,
   type Operation,
   type RegisterState,
 } from './state.ts';
@@ -27,7 +27,7 @@ export function propagate(
   operation.version = version;
   operation.answered = [];
   operation.ticks = 0;
-  const isNew = take(rules, state, operation.key, version);
+  const isNew = storeIfNewer(rules, state, operation.key, version);
   if (isNew || operation.type === 'write') persist(rules, state, effects);
   operation.token = state.lastPersist;
   sendToMissing(state, operation, effects);
@@ -58,7 +58,7 @@ export function onPropagate(
   { client, sequence, key, version }: Propagate,
   effects: RegisterEffects,
 ): void {
-  if (take(rules, state, key, version)) persist(rules, state, effects);
+  if (storeIfNewer(rules, state, key, version)) persist(rules, state, effects);
   const { counter, node } = version;
   effects.send(from, { type: 'PropagateReply', client, sequence, counter, node });
 }

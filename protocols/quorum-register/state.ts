@@ -59,7 +59,7 @@ export function versionOf(state: RegisterState, key: string): Version {
 }
 
 /** Stores a propagated version. Returns true if it is new and must be persisted. */
-export function take(
+export function storeIfNewer(
   rules: RegisterRules,
   state: RegisterState,
   key: string,

@@ -36,7 +36,7 @@ export function onAppendEntries(
     refuse(state, message, conflictTerm, conflictIndex, effects);
     return;
   }
-  const isChanged = takeEntries(rules, state, message);
+  const isChanged = storeEntries(rules, state, message);
   saveLog(state, isNewTerm, isChanged, effects);
   state.commitIndex = rules.followerCommit(state, message);
   applyCommitted(rules, state, effects);
@@ -88,7 +88,7 @@ export function followLeader(
 }
 
 /** Figure 2, AppendEntries 3 and 4. True if the log changed. */
-function takeEntries(rules: RaftRules, state: RaftState, message: AppendEntries): boolean {
+function storeEntries(rules: RaftRules, state: RaftState, message: AppendEntries): boolean {
   const { log } = state;
   const before = log.version;
   const kept = rules.keepBefore(log, message);

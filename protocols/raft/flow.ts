@@ -70,7 +70,11 @@ export function probeFrom(progress: Progress, flow: Flow, nextIndex: number): vo
 }
 
 /** While probing, a rejection of any other message than the probe is stale. */
-export function isOfProbe({ nextIndex }: Progress, flow: Flow, reply: AppendEntriesReply): boolean {
+export function answersProbe(
+  { nextIndex }: Progress,
+  flow: Flow,
+  reply: AppendEntriesReply,
+): boolean {
   return flow.mode !== 'probe' || reply.prevLogIndex === nextIndex - 1;
 }
 

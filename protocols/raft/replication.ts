@@ -2,7 +2,15 @@
 import type { NodeId } from '../../sim/engine/index.ts';
 import { advanceCommitIndex } from './commitment.ts';
 import { membersOf } from './membership/configuration.ts';
-import { ensureFlow, hasRoom, isOfProbe, isOpen, noteMatch, noteSent, probeFrom } from './flow.ts';
+import {
+  ensureFlow,
+  hasRoom,
+  answersProbe,
+  isOpen,
+  noteMatch,
+  noteSent,
+  probeFrom,
+} from './flow.ts';
 import { followLog } from './membership/log.ts';
 import type { AppendEntries, AppendEntriesReply, Entry, RaftEffects } from './messages.ts';
 import { beginRound, attachRound, recordRoundReply } from './rounds.ts';
@@ -208,7 +216,7 @@ function onRefusal(
   effects: RaftEffects,
 ): void {
   const flow = ensureFlow(progress, optionsOf(state));
-  if (flow !== null && !isOfProbe(progress, flow, reply)) return;
+  if (flow !== null && !answersProbe(progress, flow, reply)) return;
   const next = rules.nextAfterRefusal(state, progress, reply);
   // While a snapshot is being sent, rejections refer to requests that it makes obsolete.
   if (next >= progress.nextIndex || progress.snapshot !== null) return;

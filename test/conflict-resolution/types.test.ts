@@ -1,6 +1,10 @@
 /** What each replicated type does with concurrent updates. */
 import { describe, expect, test } from 'vitest';
-import { hear, tick, timestampOf } from '../../protocols/conflict-resolution/hybrid-clock.ts';
+import {
+  receiveClock,
+  tick,
+  timestampOf,
+} from '../../protocols/conflict-resolution/hybrid-clock.ts';
 import { replicatedTypes, type TypeName } from '../../protocols/conflict-resolution/types/index.ts';
 import type { Command, Plain } from '../../sim/engine/protocol.ts';
 
@@ -109,7 +113,7 @@ describe('hybrid logical clocks (Kulkarni et al. 2014, §3)', () => {
 
   test('are later than any timestamp received, even if the local clock is behind', () => {
     const ahead = at(500, 2);
-    const after = tick('hybrid', hear('hybrid', at(10, 0), ahead, 12), 13);
+    const after = tick('hybrid', receiveClock('hybrid', at(10, 0), ahead, 12), 13);
     expect(after).toEqual(at(500, 3));
     expect(timestampOf(after)).toBeGreaterThan(timestampOf(ahead));
   });
@@ -124,7 +128,7 @@ describe('hybrid logical clocks (Kulkarni et al. 2014, §3)', () => {
   });
 
   test('a physical clock ignores received timestamps', () => {
-    const after = tick('physical', hear('physical', at(10, 0), at(500, 2), 12), 13);
+    const after = tick('physical', receiveClock('physical', at(10, 0), at(500, 2), 12), 13);
     expect(timestampOf(after)).toBeLessThan(timestampOf(at(500, 2)));
   });
 });

@@ -3,7 +3,7 @@ import type { Finding, Invariant, Monitor, WorldView } from '../../../sim/engine
 import type { Table } from '../../common/index.ts';
 import type { Item } from '../messages.ts';
 import type { ConflictState } from '../state.ts';
-import { changeOf, includes, stateOf, type Before } from './replicas.ts';
+import { observeChange, includes, stateOf, type Before } from './replicas.ts';
 import { nodeIdOf } from '../../../invariants/index.ts';
 
 export const causal: Invariant = {
@@ -53,7 +53,7 @@ class CausesFirst implements Monitor {
   }
 
   private ofUpdates(world: WorldView, node: number): Finding | null {
-    const change = changeOf(world, node, this.replicas);
+    const change = observeChange(world, node, this.replicas);
     if (change === null) return null;
     const { state, before } = change;
     for (const [key, { updates }] of state.items.entries()) {

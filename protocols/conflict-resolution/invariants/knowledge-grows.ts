@@ -1,6 +1,6 @@
 /** A replica's state only grows (Shapiro et al., SSS 2011, §2.2). */
 import type { Finding, Invariant, Monitor, WorldView } from '../../../sim/engine/index.ts';
-import { changeOf, includes, type Before } from './replicas.ts';
+import { observeChange, includes, type Before } from './replicas.ts';
 import { nodeIdOf } from '../../../invariants/index.ts';
 
 export const knowledgeGrows: Invariant = {
@@ -19,7 +19,7 @@ class KnowledgeGrows implements Monitor {
   }
 
   afterEvent(world: WorldView, node: number): Finding | null {
-    const change = changeOf(world, node, this.seen);
+    const change = observeChange(world, node, this.seen);
     if (change === null) return null;
     for (const [key, item] of change.before.entriesNotIn(change.state.items)) {
       const now = change.state.items.get(key);

@@ -34,7 +34,7 @@ export interface Before {
  * Returns the node's previous (in this incarnation) and current state, and records the current one
  * in `seen`. Returns null if nothing changed.
  */
-export function changeOf(world: WorldView, node: number, seen: Map<number, Before>) {
+export function observeChange(world: WorldView, node: number, seen: Map<number, Before>) {
   const state = stateOf(world, node);
   if (state === null) return null;
   const incarnation = world.nodes[node]?.incarnation ?? 0;

@@ -2,7 +2,7 @@
 import { finish, mix, mixString } from '../../../sim/engine/index.ts';
 import type { Item } from '../messages.ts';
 import type { Finding, Invariant, Monitor, WorldView } from '../../../sim/engine/index.ts';
-import { changeOf, isSameState, isSameVector, stateOf, type Before } from './replicas.ts';
+import { observeChange, isSameState, isSameVector, stateOf, type Before } from './replicas.ts';
 import { nodeIdOf } from '../../../invariants/index.ts';
 
 export const strongConvergence: Invariant = {
@@ -31,7 +31,7 @@ class StrongConvergence implements Monitor {
 
   afterEvent(world: WorldView, node: number): Finding | null {
     const last = this.seen.get(node)?.items;
-    const change = changeOf(world, node, this.seen);
+    const change = observeChange(world, node, this.seen);
     if (change === null) return null;
     const { items } = change.state;
     // After a restart, all items count as new.

@@ -19,7 +19,7 @@ import type { RangeOptions } from './options.ts';
 import * as owner from './owner.ts';
 import * as router from './router.ts';
 import { rules as paperRules, type RangeRules } from './rules.ts';
-import { firstHeld, groupsOf, keepTicking, type RangeState } from './state.ts';
+import { firstHeld, groupsOf, ensureTickTimer, type RangeState } from './state.ts';
 
 export type RangePartitioning = Protocol<RangeState, RangeMessage, RangeTimer, RangeOptions>;
 
@@ -63,9 +63,9 @@ export function rangePartitioning(
     onTimer: {
       tick(state, effects) {
         state.ticks = false;
-        router.pursue(host, state, effects);
-        owner.pursueChanges(host, rules, state, effects);
-        keepTicking(state, effects);
+        router.retryRouted(host, state, effects);
+        owner.retryChanges(host, rules, state, effects);
+        ensureTickTimer(state, effects);
       },
       balance: (state, effects) => onBalanceTimer(host, rules, state, effects),
       inner: (state, effects, key) =>
@@ -103,7 +103,7 @@ function start(
     nodes: effects.nodes,
     options,
   });
-  keepTicking(state, effects);
+  ensureTickTimer(state, effects);
   const { balance, balanceMs } = options;
   if (balance) effects.setTimer('balance', balanceMs, 2 * balanceMs);
   return state;
@@ -130,6 +130,6 @@ function onDirectory(
   } else {
     // Whether or not the swap succeeded, continue from the directory's current contents.
     const held = state.held.find((one) => one.start === about.start);
-    if (held !== undefined) owner.advance(host, rules, state, held, effects);
+    if (held !== undefined) owner.advanceChange(host, rules, state, held, effects);
   }
 }

@@ -6,7 +6,7 @@ import { scanned } from './router.ts';
 import { changed, contains, isOutdated, later, routesIn } from './routes.ts';
 import type { Change, Routes } from './routes.ts';
 import type { RangeRules } from './rules.ts';
-import { groupsOf, heldAt, keepTicking, type Held, type RangeState } from './state.ts';
+import { groupsOf, heldAt, ensureTickTimer, type Held, type RangeState } from './state.ts';
 
 export function onForward(
   rules: RangeRules,
@@ -68,8 +68,8 @@ export function begin(
   held.change = change;
   state.confirmed = state.confirmed.filter((start) => start !== held.start);
   effects.persist();
-  advance(host, rules, state, held, effects);
-  keepTicking(state, effects);
+  advanceChange(host, rules, state, held, effects);
+  ensureTickTimer(state, effects);
 }
 
 export function rightOf(state: RangeState, { end }: Held): Held | undefined {
@@ -77,7 +77,7 @@ export function rightOf(state: RangeState, { end }: Held): Held | undefined {
 }
 
 /** Takes the next step of a change: sends the contents, or contacts the directory. */
-export function advance(
+export function advanceChange(
   host: Host,
   rules: RangeRules,
   state: RangeState,
@@ -236,7 +236,7 @@ export function onTransfer(
     const held: Held = { start, end, epoch, phase, change: null, machine };
     state.held = [...state.held.filter((other) => other !== known), held];
     effects.persist();
-    keepTicking(state, effects);
+    ensureTickTimer(state, effects);
   }
   effects.send(from, { type: 'Transferred', start, epoch });
 }
@@ -252,7 +252,7 @@ export function onTransferred(
   if (held?.change?.kind !== 'move' || held.epoch + 1 !== epoch) return;
   if (state.confirmed.includes(start)) return;
   state.confirmed.push(start);
-  advance(host, rules, state, held, effects);
+  advanceChange(host, rules, state, held, effects);
 }
 
 export function onActivate(
@@ -295,7 +295,7 @@ export function onIncomingRead(
 }
 
 /** Retries all changes in progress. Called on every tick. */
-export function pursueChanges(
+export function retryChanges(
   host: Host,
   rules: RangeRules,
   state: RangeState,
@@ -303,7 +303,7 @@ export function pursueChanges(
 ): void {
   for (const held of state.held.slice()) {
     const { phase, start, epoch, change } = held;
-    if (change !== null) advance(host, rules, state, held, effects);
+    if (change !== null) advanceChange(host, rules, state, held, effects);
     else if (phase === 'incoming') {
       ask(host, state, { type: 'get', key: 'routes' }, { why: 'incoming', start, epoch }, effects);
     }

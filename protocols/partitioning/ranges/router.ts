@@ -3,7 +3,7 @@ import type { Command, NodeId, Plain, Request, Response } from '../../../sim/eng
 import type { Host } from '../../common/index.ts';
 import type { Forwarded, Misrouted, RangeEffects } from './messages.ts';
 import { contains, endOf, later, routeOf, routesIn, type Route } from './routes.ts';
-import { firstRoutes, groupsOf, keepTicking, type RangeState, type Routed } from './state.ts';
+import { firstRoutes, groupsOf, ensureTickTimer, type RangeState, type Routed } from './state.ts';
 
 const KEY = 'routes';
 
@@ -22,7 +22,7 @@ export function onRequest(
   const routed: Routed = { request, parts: [], ticks: 0 };
   state.routed.push(routed);
   forward(host, state, routed, effects);
-  keepTicking(state, effects);
+  ensureTickTimer(state, effects);
 }
 
 /** Sends a request to its key's owner, or a scan to the owners of all ranges that it covers. */
@@ -125,7 +125,7 @@ function finish(
 }
 
 /** Resends unanswered requests, and occasionally refreshes the routes. */
-export function pursue(host: Host, state: RangeState, effects: RangeEffects): void {
+export function retryRouted(host: Host, state: RangeState, effects: RangeEffects): void {
   for (const routed of state.routed.slice()) {
     routed.ticks++;
     if (routed.ticks > state.options.patience) {

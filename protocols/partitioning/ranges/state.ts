@@ -12,6 +12,7 @@ import { endOf, initialRoutes, type Change, type Routes } from './routes.ts';
  */
 type Phase = 'serving' | 'changing' | 'incoming';
 
+/** A range of keys that this node stores. */
 export interface Held {
   /** The first key of the range. */
   start: string;
@@ -91,7 +92,7 @@ export function heldAt(state: RangeState, start: string): Held | undefined {
 }
 
 /** Keeps the timer running while a request or a range change is pending. */
-export function keepTicking(state: RangeState, effects: RangeEffects): void {
+export function ensureTickTimer(state: RangeState, effects: RangeEffects): void {
   const waits = state.routed.length > 0 || state.held.some(({ phase }) => phase !== 'serving');
   if (state.ticks || !waits) return;
   state.ticks = true;

@@ -16,7 +16,7 @@ export function onStore(
   { client, sequence, key, version }: Store,
   effects: StoreEffects,
 ): void {
-  if (take(rules, state, key, version)) effects.persist();
+  if (storeIfNewer(rules, state, key, version)) effects.persist();
   effects.send(from, { type: 'Stored', client, sequence });
 }
 
@@ -31,7 +31,12 @@ export function onFetch(
 }
 
 /** Stores a version if it is newer. Returns whether it was. */
-function take(rules: StoreRules, state: StoreState, key: string, version: Version): boolean {
+function storeIfNewer(
+  rules: StoreRules,
+  state: StoreState,
+  key: string,
+  version: Version,
+): boolean {
   if (!rules.takes(state.items.get(key), version)) return false;
   state.items.set(key, version);
   return true;
@@ -99,7 +104,7 @@ export function onHandover(
   effects: StoreEffects,
 ): void {
   const isNews = learn(state, ring);
-  const fresh = items.filter(([key, version]) => take(rules, state, key, version));
+  const fresh = items.filter(([key, version]) => storeIfNewer(rules, state, key, version));
   if (isNews || fresh.length > 0) effects.persist();
   const owned = items.filter(([key]) => ownersHere(state, key).includes(effects.self));
   if (owned.length === 0 && !isNews) return;

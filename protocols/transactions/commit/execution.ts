@@ -8,7 +8,7 @@ import type { CommitRules } from './rules.ts';
 import {
   forgetWorkspace,
   heldBy,
-  keepTicking,
+  ensureTickTimer,
   openWorkspace,
   workspaceOf,
   type CommitState,
@@ -46,7 +46,7 @@ export function onExecute(
   workspace.step = step;
   workspace.mode = mode;
   const claim: Claim = { transaction: id, age: workspace.age, mode };
-  keepTicking(state, effects);
+  ensureTickTimer(state, effects);
   if (acquire(state.locks, step[1], claim)) {
     perform(rules, state, workspace, effects);
     return;

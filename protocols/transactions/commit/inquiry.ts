@@ -10,7 +10,7 @@ import {
   coordinatorOf,
   decisionOf,
   isInDoubt,
-  keepTicking,
+  ensureTickTimer,
   transactionOf,
   workspaceOf,
   type CommitState,
@@ -32,7 +32,7 @@ export function onTickTimer(rules: CommitRules, state: CommitState, effects: Com
     }
   }
   for (const workspace of state.workspaces.slice()) ask(rules, state, workspace, effects);
-  keepTicking(state, effects);
+  ensureTickTimer(state, effects);
 }
 
 function resendPhase(

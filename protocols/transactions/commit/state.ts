@@ -194,7 +194,7 @@ export function forgetWorkspace(state: CommitState, id: TransactionId) {
 }
 
 /** Keeps the timer running while any message may have to be resent. */
-export function keepTicking(state: CommitState, effects: CommitEffects): void {
+export function ensureTickTimer(state: CommitState, effects: CommitEffects): void {
   const { transactions, workspaces, decisions, options } = state;
   if (state.ticks || transactions.length + workspaces.length + decisions.length === 0) return;
   state.ticks = true;
@@ -225,7 +225,7 @@ export function start(
     options,
   };
   for (const record of state.prepared) reopen(state, record);
-  keepTicking(state, effects);
+  ensureTickTimer(state, effects);
   return state;
 }
 

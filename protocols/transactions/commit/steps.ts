@@ -6,7 +6,7 @@ import { homeOf, writes, type Step } from '../operations.ts';
 import { prepare } from './coordinator.ts';
 import type { CommitEffects, Executed, Waiting } from './messages.ts';
 import type { CommitRules } from './rules.ts';
-import { epochAt, keepTicking, transactionOf } from './state.ts';
+import { epochAt, ensureTickTimer, transactionOf } from './state.ts';
 import type { CommitState, Transaction } from './state.ts';
 
 /** The parts of a transaction that stay the same across attempts. */
@@ -54,7 +54,7 @@ function attempt(
   };
   state.transactions.push(transaction);
   proceed(rules, state, transaction, effects);
-  keepTicking(state, effects);
+  ensureTickTimer(state, effects);
 }
 
 /** Lock ordering: all transactions take their locks in the order of the keys. */

@@ -12,7 +12,7 @@ import type {
 } from './messages.ts';
 import { applyFate, check } from './rows.ts';
 import type { PercolatorRules } from './rules.ts';
-import { recordIntent, keepTicking, transactionOf } from './state.ts';
+import { recordIntent, ensureTickTimer, transactionOf } from './state.ts';
 import type { PercolatorState, Transaction } from './state.ts';
 
 type TransactionRequest = Pick<Transaction, 'request' | 'command' | 'steps'>;
@@ -47,7 +47,7 @@ function askFate(state: PercolatorState, client: string, effects: PercolatorEffe
   const { start, primary } = intent;
   state.asked.push({ client, start });
   effects.send(primary.node, { type: 'Check', key: primary.key, start, isOwn: true });
-  keepTicking(state, effects);
+  ensureTickTimer(state, effects);
 }
 
 function attempt(
@@ -73,7 +73,7 @@ function attempt(
     answered: [],
   });
   effects.send(state.options.oracle, { type: 'GetTimestamp', id, phase: 'start' });
-  keepTicking(state, effects);
+  ensureTickTimer(state, effects);
 }
 
 export function onGivenTimestamp(
@@ -290,5 +290,5 @@ export function onTickTimer(state: PercolatorState, effects: PercolatorEffects):
     effects.send(primary.node, { type: 'Check', key: primary.key, start, isOwn: true });
   }
   for (const key of new Set(state.waiting.map((one) => one.key))) check(state, key, effects);
-  keepTicking(state, effects);
+  ensureTickTimer(state, effects);
 }

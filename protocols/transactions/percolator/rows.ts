@@ -11,7 +11,7 @@ import type {
   Timestamp,
 } from './messages.ts';
 import type { PercolatorRules } from './rules.ts';
-import { keepTicking, rowOf, type PercolatorState } from './state.ts';
+import { ensureTickTimer, rowOf, type PercolatorState } from './state.ts';
 
 export function onGet(
   rules: PercolatorRules,
@@ -25,7 +25,7 @@ export function onGet(
     const isKnown = state.waiting.some((one) => one.id === id && one.key === key);
     if (!isKnown) state.waiting.push({ from, id, key, at });
     check(state, key, effects);
-    keepTicking(state, effects);
+    ensureTickTimer(state, effects);
     return;
   }
   const version = versions.findLast(({ commit }) => commit <= at);

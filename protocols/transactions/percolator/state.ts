@@ -135,7 +135,7 @@ export function start(
     nodes: effects.nodes,
     options,
   };
-  keepTicking(state, effects);
+  ensureTickTimer(state, effects);
   return state;
 }
 
@@ -148,7 +148,7 @@ export function transactionOf(state: PercolatorState, id: string): Transaction |
 }
 
 /** Keeps the timer running while a message may need resending or a read waits for a lock. */
-export function keepTicking(state: PercolatorState, effects: PercolatorEffects): void {
+export function ensureTickTimer(state: PercolatorState, effects: PercolatorEffects): void {
   const { transactions, waiting, asked, options } = state;
   if (state.ticks || transactions.length + waiting.length + asked.length === 0) return;
   state.ticks = true;

@@ -37,7 +37,7 @@ export interface Transaction extends RequestId {
   answer: Plain;
   /** The rows that have its lock. */
   locked: string[];
-  /** How many rows have refused its lock. */
+  /** How many rows have refused its lock, or -1 once the attempt is abandoned. */
   refused: number;
 }
 

@@ -4,7 +4,7 @@ import { knownAnswer, remember } from '../answers.ts';
 import { answerTo, homeOf, stepsOf } from '../operations.ts';
 import type { Done, Failed, SagaEffects, Undone } from './messages.ts';
 import type { SagaRules } from './rules.ts';
-import { isRunning, keepTicking, type SagaRecord, type SagaState } from './state.ts';
+import { isRunning, ensureTickTimer, type SagaRecord, type SagaState } from './state.ts';
 
 export function onRequest(
   rules: SagaRules,
@@ -43,7 +43,7 @@ export function onRequest(
   state.running.push(id);
   put(rules, state, id, record, effects);
   proceed(rules, state, id, effects);
-  keepTicking(state, effects);
+  ensureTickTimer(state, effects);
 }
 
 /** Sends or resends the next step or compensation. */
@@ -134,5 +134,5 @@ export function onTickTimer(rules: SagaRules, state: SagaState, effects: SagaEff
     const record = state.log.get(id);
     if (record !== undefined && isRunning(record)) proceed(rules, state, id, effects);
   }
-  keepTicking(state, effects);
+  ensureTickTimer(state, effects);
 }

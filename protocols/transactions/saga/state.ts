@@ -80,7 +80,7 @@ export function start(
     nodes: effects.nodes,
     options,
   };
-  keepTicking(state, effects);
+  ensureTickTimer(state, effects);
   return state;
 }
 
@@ -88,7 +88,7 @@ export function isRunning({ phase }: SagaRecord): boolean {
   return phase === 'forward' || phase === 'back';
 }
 
-export function keepTicking(state: SagaState, effects: SagaEffects): void {
+export function ensureTickTimer(state: SagaState, effects: SagaEffects): void {
   if (state.ticks || state.running.length === 0) return;
   state.ticks = true;
   effects.setTimer('tick', state.options.resendMs, state.options.resendMs);

@@ -12,14 +12,14 @@ export class ScriptNotes {
   /**
    * Called before each event. `isForced` means that the event happens only because of the script.
    */
-  event(world: World, event: PendingEvent, isOwn: boolean): void {
+  event(world: World, event: PendingEvent, isForced: boolean): void {
     // A `request` step also delivers the request, so the delivery needs no step of its own.
     const isAnswered = this.isRequestOpen && event.kind === EventKind.request && event.from < 0;
     this.isRequestOpen = false;
     if (isAnswered) return;
-    if (event.kind === EventKind.fault && isOwn) this.fault(event.payload as FaultAction);
+    if (event.kind === EventKind.fault && isForced) this.fault(event.payload as FaultAction);
     else this.steps.push(eventIdentity(world, event));
-    if (isOwn) this.need();
+    if (isForced) this.need();
   }
 
   /** Marks all steps so far as required in the schedule. */

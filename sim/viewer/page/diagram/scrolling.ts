@@ -4,9 +4,9 @@ import { useLayoutEffect, useRef, useState } from 'preact/hooks';
 import type { TracePane } from '../pane.ts';
 
 /** Some browsers truncate taller elements, so scroll positions are scaled above this height. */
-const TALLEST = 15_000_000;
+const MAX_HEIGHT = 15_000_000;
 /** The height of the header row in pixels (`style/events.css`). */
-const HEAD = 40;
+const HEADER_HEIGHT = 40;
 
 export interface Scrolling {
   readonly box: RefObject<HTMLDivElement | null>;
@@ -18,48 +18,58 @@ export interface Scrolling {
 }
 
 /** `rowHeight` is in pixels. */
-export function useScrolling(pane: TracePane, high: number): Scrolling {
+export function useScrolling(pane: TracePane, rowHeight: number): Scrolling {
   const box = useRef<HTMLDivElement>(null);
-  const [size, setSize] = useState({ room: 900, tall: 600 });
+  const [size, setSize] = useState({ room: 900, viewportHeight: 600 });
   /** The last known position. Reading it from the browser would force a layout. */
-  const put = useRef({ row: 0, high });
+  const lastPosition = useRef({ row: 0, rowHeight });
   const rows = pane.rowCount.value;
   const first = pane.top.value;
-  const height = Math.min(rows * high, TALLEST);
-  const range = Math.max(1, height - size.tall);
-  const most = Math.max(1, rows - pane.visibleRowCount.value + 1);
+  const height = Math.min(rows * rowHeight, MAX_HEIGHT);
+  const range = Math.max(1, height - size.viewportHeight);
+  const maxTopRow = Math.max(1, rows - pane.visibleRowCount.value + 1);
 
   useLayoutEffect(() => {
     const element = box.current;
     if (element === null) return;
     const measure = () => {
-      const tall = element.clientHeight - HEAD;
-      pane.visibleRowCount.value = Math.max(4, Math.ceil(tall / high));
-      setSize({ room: element.clientWidth, tall });
+      const viewportHeight = element.clientHeight - HEADER_HEIGHT;
+      pane.visibleRowCount.value = Math.max(4, Math.ceil(viewportHeight / rowHeight));
+      setSize({ room: element.clientWidth, viewportHeight });
     };
     measure();
     const observer = new ResizeObserver(measure);
     observer.observe(element);
     return () => observer.disconnect();
-  }, [pane, high]);
+  }, [pane, rowHeight]);
 
   useLayoutEffect(() => {
     const element = box.current;
-    if (element === null || (put.current.row === first && put.current.high === high)) return;
-    put.current = { row: first, high };
-    const top = rows * high <= TALLEST ? first * high : (first / most) * range;
+    if (
+      element === null ||
+      (lastPosition.current.row === first && lastPosition.current.rowHeight === rowHeight)
+    )
+      return;
+    lastPosition.current = { row: first, rowHeight };
+    const top = rows * rowHeight <= MAX_HEIGHT ? first * rowHeight : (first / maxTopRow) * range;
     // Setting `scrollTop` forces a layout, so do it after the other DOM updates.
     queueMicrotask(() => (element.scrollTop = top));
-  }, [first, high]);
+  }, [first, rowHeight]);
 
   function onScroll(): void {
     const at = box.current?.scrollTop ?? 0;
-    const row = Math.round(rows * high <= TALLEST ? at / high : (at / range) * most);
+    const row = Math.round(
+      rows * rowHeight <= MAX_HEIGHT ? at / rowHeight : (at / range) * maxTopRow,
+    );
     // Ignore the scroll event caused by setting `scrollTop`. With scaling, it may be a few rows
     // off.
-    if (Math.abs(row - put.current.row) <= (rows * high <= TALLEST ? 0 : rows / TALLEST)) return;
-    put.current = { row: Math.max(0, Math.min(most, row)), high };
-    pane.top.value = put.current.row;
+    if (
+      Math.abs(row - lastPosition.current.row) <=
+      (rows * rowHeight <= MAX_HEIGHT ? 0 : rows / MAX_HEIGHT)
+    )
+      return;
+    lastPosition.current = { row: Math.max(0, Math.min(maxTopRow, row)), rowHeight };
+    pane.top.value = lastPosition.current.row;
   }
 
   return { box, room: size.room, height, onScroll };

@@ -19,8 +19,8 @@ mutants:
     error: What the successor has received counts as acknowledged by the tail.
     world: plain
     file: chain-replication/forward.ts
-    find: settle(rules, state, stable, effects);
-    replace: settle(rules, state, index, effects);
+    find: applyStable(rules, state, stable, effects);
+    replace: applyStable(rules, state, index, effects);
   - id: tail-does-not-replay
     error: A tail that restarts answers reads from an empty state machine.
     world: plain

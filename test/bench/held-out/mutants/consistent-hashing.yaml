@@ -26,8 +26,8 @@ mutants:
     error: A copy is confirmed before it is on disk.
     world: plain
     file: partitioning/ring-store/handover.ts
-    find: if (take(rules, state, key, version)) effects.persist();
-    replace: 'if (take(rules, state, key, version)) effects.persist({ barrier: false });'
+    find: if (storeIfNewer(rules, state, key, version)) effects.persist();
+    replace: 'if (storeIfNewer(rules, state, key, version)) effects.persist({ barrier: false });'
   - id: handover-not-written
     error: Keys that are handed over are written only when the ring is new too.
     world: plain

@@ -18,14 +18,14 @@ mutants:
     error: The start of a move is not written, so the old owner serves again after a crash.
     world: plain
     file: partitioning/ranges/owner.ts
-    find: effects.persist(); advance(
-    replace: advance(
+    find: effects.persist(); advanceChange(
+    replace: advanceChange(
   - id: transfer-not-written
     error: A range is confirmed without being written, and is then on no disk.
     world: plain
     file: partitioning/ranges/owner.ts
-    find: effects.persist(); keepTicking(state, effects);
-    replace: keepTicking(state, effects);
+    find: effects.persist(); ensureTickTimer(state, effects);
+    replace: ensureTickTimer(state, effects);
   - id: confirmation-kept
     error: The confirmation of an earlier move counts when a range leaves a second time.
     world: plain
