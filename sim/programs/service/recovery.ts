@@ -6,6 +6,10 @@ import { PATIENCE_US, seconds, ServiceMonitor, stateOf, type Seen } from './moni
 /** A failure this long after the last fault is no longer due to a backoff or a circuit breaker. */
 const LATE_US = 65_000_000;
 const LEAST_FAILURES = 3;
+/** Fewer successes in a row may be those of a few different bodies, before each is a duplicate. */
+const LEAST_RELIABLE = 5;
+/** More than a few immediates take, and less than a round trip. */
+const AT_ONCE_US = 200;
 const UNAVAILABLE = [502, 503, 504];
 
 /** A request that has been answered, and the failures since then. */
@@ -14,14 +18,17 @@ interface Route {
   readonly text: string;
   readonly status: number;
   readonly failures: readonly Seen[];
+  /** How many successes in a row had to wait for something, up to `LEAST_RELIABLE`. */
+  readonly waits: number;
 }
 
 /**
  * Many services always answer 500 to a duplicate or a missing record. A 500 therefore counts only
- * for a GET whose path has no id.
+ * for a GET whose path has no id, or if the service no longer asks its dependency: it fails at
+ * once, although each earlier response took time.
  */
-function isOutage({ text, outcome }: Seen): boolean {
-  if (typeof outcome !== 'number') return true;
+function isOutage({ text, outcome, at }: Seen, { waits }: Route, now: number): boolean {
+  if (typeof outcome !== 'number' || (waits >= LEAST_RELIABLE && now - at < AT_ONCE_US)) return true;
   const path = text.replace(/\?.*/, '').replaceAll(/\/v\d+\b/g, '');
   return UNAVAILABLE.includes(outcome) || /^GET \D*$/.test(path);
 }
@@ -45,10 +52,12 @@ export class Recovery extends ServiceMonitor {
       const key = `${index} ${text}`;
       const known = this.routes.get(key);
       if (typeof outcome === 'number' && outcome < 500) {
-        if (known?.failures.length !== 0) {
-          this.set(key, { node: index, text, status: outcome, failures: [] });
+        const hasWaited = now - request.at >= AT_ONCE_US;
+        const waits = hasWaited ? Math.min((known?.waits ?? 0) + 1, LEAST_RELIABLE) : 0;
+        if (known?.failures.length !== 0 || known.waits !== waits) {
+          this.set(key, { node: index, text, status: outcome, failures: [], waits });
         }
-      } else if (known !== undefined && outcome !== 'open' && isOutage(request)) {
+      } else if (known !== undefined && outcome !== 'open' && isOutage(request, known, now)) {
         this.set(key, { ...known, failures: [...known.failures, request] });
       }
     }

@@ -26,6 +26,7 @@ function outcomeOf(
   change: Partial<typeof right>,
   faults: NonNullable<SimulateOptions['faults']>,
   restart?: string,
+  client: SimulateOptions['client'] & {} = async () => (await fetch('http://api/items')).text(),
 ): Promise<string> {
   const parts = { ...right, ...change };
   const run = write(
@@ -58,7 +59,7 @@ function outcomeOf(
       programs: { store: { run: store }, api },
       faults,
       clients: 1,
-      client: async () => (await fetch('http://api/items')).text(),
+      client,
       checks: SERVICE_CHECKS,
       skip: ['programs/stops-in-time'],
       duration: '4s',
@@ -113,4 +114,16 @@ test.each([
   ],
 ])('a right service passes: it %s', async (_, change, faults, restart) => {
   expect(await outcomeOf(change, faults, restart)).toBe('it passed');
+});
+
+test('a POST that fails at once is an outage, and one that the store rejects is not', async () => {
+  const post = async () => {
+    for (let n = 0; n < 3; n++) await (await fetch('http://api/items', { method: 'POST' })).text();
+  };
+  expect(await outcomeOf({ onClose: '' }, broken, undefined, post)).toContain(
+    'POST /items still gets 500',
+  );
+  const handle = `globalThis.sold ??= 0;
+    ask((status) => response.writeHead(++globalThis.sold > 8 ? 500 : status).end());`;
+  expect(await outcomeOf({ handle }, broken, undefined, post)).toBe('it passed');
 });
