@@ -34,3 +34,4 @@ export { clientFile } from './phases/client-file.ts';
 export type { ClientTools } from './inside/phases/client.ts';
 export { findExit } from './service/exit.ts';
 export type { Finally, FinalTools } from './phases/call-finally.ts';
+export { portOpenedBy } from './phases/late-servers.ts';

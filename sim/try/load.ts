@@ -23,7 +23,9 @@ export interface Load {
   /** Where the requests come from, and what is left out. */
   readonly summary: string;
   readonly readyMs: number;
-  /** Set if none of the user's URLs succeeded without faults: then a pass would mean little. */
+  /** Set if the service needs more time than it takes to open its first port. */
+  readonly ready: { readonly port: number } | { readonly url: string } | null;
+  /** Set if no URL or operation succeeded without faults: then a pass would mean little. */
   readonly doubt: string | null;
 }
 
@@ -51,29 +53,52 @@ export async function planLoad(
   const named = given.flatMap(({ port }) => port ?? []);
   const [first] = candidates as [App];
   const guess = { app: first, port: named[0] ?? first.ports[0] ?? 3000 };
-  let probed = await ask(guess);
-  const target = targetIn(probed, candidates, named, project.isLocal);
-  if (originOf(target) !== originOf(guess)) probed = await ask(target);
+  const guessed = await ask(guess);
+  const targets = targetsIn(guessed, candidates, named, project.isLocal);
+  const tried: (readonly [Target, Probed])[] = [];
+  const works = ([, one]: (typeof tried)[number]) => one.answers.some(isSuccess);
+  for (const one of targets) {
+    tried.push([one, originOf(one) === originOf(guess) ? guessed : await ask(one)]);
+    if (tried.some(works) || named.includes(one.port)) break;
+  }
+  const [target, probed] = tried.find(works) ?? (tried[0] as (typeof tried)[number]);
 
   const { app } = target;
+  const origin = originOf(target);
   const answers = [...probed.answers];
-  const [ofHealth, ofServed] = [health(app), served].map(({ length }) => answers.splice(0, length));
-  const healthy = app.health ?? health(app).find((_, i) => isSuccess(ofHealth?.[i]));
-  const documents = (ofServed ?? []).map((one) => (isSuccess(one) ? documentIn(one.text) : null));
+  const [ofHealth = [], ofServed = []] = [health(app), served].map(({ length }) =>
+    answers.splice(0, length),
+  );
+  const healthy = app.health ?? health(app).find((_, i) => isSuccess(ofHealth[i]));
+  const documents = ofServed.map((one) => (isSuccess(one) ? documentIn(one.text) : null));
   const index = documents.findIndex((one) => one !== null);
   if (file === undefined && wishes.openapi !== undefined && index < 0) {
-    const why = `${app.name} serves no OpenAPI document there (${resultOf(ofServed?.[0])})`;
+    const why = `${app.name} serves no OpenAPI document there (${resultOf(ofServed[0])})`;
     throw new UsageError(`--openapi ${wishes.openapi}: there is no such file, and ${why}`);
   }
   const generated = generateRequests(written ?? documents[index], wishes.seed);
-  const all = [...(healthy === undefined ? [] : [get(healthy)]), ...given, ...generated.requests];
-  const requests = [
-    ...new Map(all.map(withoutSecrets).map((one) => [JSON.stringify(one), one])).values(),
-  ];
+  const ofGenerated =
+    generated.requests.length === 0
+      ? null
+      : await probe(options, caller, origin, generated.requests);
+  const paired = (requests: readonly HttpRequest[], all: readonly Answer[] = []) =>
+    requests.map((request, i): Sent => ({ request, answer: all[i] }));
+  const checks = paired(health(app).map(get), ofHealth).filter(
+    ({ request }) => request.path === healthy,
+  );
+  const urls = paired(given, answers);
+  const samples = paired(generated.requests, ofGenerated?.answers);
+  const all = [...checks, ...urls, ...samples].map(({ request, answer }) => ({
+    ...withoutSecrets(request),
+    ...(answer?.leaves === true && { redirect: 'manual' as const }),
+  }));
+  const requests = [...new Map(all.map((one) => [JSON.stringify(one), one])).values()];
+  const errorLine = ofGenerated?.errorLine ?? probed.errorLine;
+  const printed = errorLine === null ? '' : `\n  It printed: ${errorLine}`;
   if (requests.length === 0) {
     throw new StartError(
       `${app.name} listens on port ${target.port}, but no request succeeded (GET /: ` +
-        `${resultOf(ofHealth?.at(-1))}). Name some URLs, as in: schism try /orders`,
+        `${resultOf(ofHealth.at(-1))}). Name some URLs, as in: schism try /orders${printed}`,
     );
   }
   const document = file ?? `GET ${served[index]}`;
@@ -83,26 +108,79 @@ export async function planLoad(
     ...(given.length === 0 ? [] : [count(given.length, 'URL')]),
     ...(generated.operations === 0 ? [] : [operations]),
   ];
-  const failed = given.flatMap(({ method, path }, i) =>
-    isSuccess(answers[i]) ? [] : [`${method} ${path}: ${resultOf(answers[i])}`],
+  const failed = [...urls.filter(({ answer }) => !isSuccess(answer)), ...samples.filter(isBlocked)];
+  const failures = abridged(
+    failed.map(
+      ({ request, answer }) =>
+        `${request.method} ${request.path.replace(/\?.*/, '')}: ${resultOf(answer)}`,
+    ),
   );
   const others = project.apps.filter(
     ({ name }) => name !== app.name && probed.listeners.get(name)?.length,
   );
+  const unused = project.standIns.filter(
+    (name) => !probed.reached.has(name) && !ofGenerated?.reached.has(name),
+  );
   const notes = [
     ...generated.skipped.map((one) => `${one} is left out`),
-    ...failed.map((one) => `without faults, ${one}`),
+    ...failures.map((one) => `without faults, ${one}`),
     ...others.map(({ name }) => `${name} gets no requests; --service ${name} changes that`),
+    ...targets
+      .filter(({ port }) => port !== target.port)
+      .map(
+        (one) => `port ${one.port} gets no requests; a URL such as ${originOf(one)}/ changes that`,
+      ),
+    ...unused.map(
+      (name) =>
+        `nothing connects to ${name}, so its failures are not tested: name a URL that uses it`,
+    ),
   ];
-  const isInVain = given.length > 0 && failed.length === given.length && generated.operations === 0;
+  // A document lists the health check too, and often a greeting at the root.
+  const useful = [...urls, ...samples.filter(({ request }) => !isHealth(request.path, healthy))];
+  const isInVain = failed.length > 0 && !useful.some(({ answer }) => isSuccess(answer));
+  const subject = samples.length === 0 ? 'your URLs' : `the operations of ${document}`;
   return {
     service: app.name,
-    origin: originOf(target),
+    origin,
     requests,
-    summary: [`Requests to ${originOf(target)}: ${sources.join(', ')}`, ...notes].join('\n  '),
+    summary: [`Requests to ${origin}: ${sources.join(', ')}`, ...notes].join('\n  '),
     readyMs: probed.readyMs,
-    doubt: isInVain ? `no request to your URLs succeeded (${failed.join('; ')})` : null,
+    ready: readyOf(probed, target.port, healthy),
+    doubt: isInVain
+      ? `no request to ${subject} succeeded (${failures.join('; ')})${printed}${remedyFor(failed)}`
+      : null,
   };
+}
+
+interface Sent {
+  readonly request: HttpRequest;
+  readonly answer: Answer | undefined;
+}
+
+const isHealth = (path: string, healthy: string | undefined) =>
+  path === healthy || HEALTH_PATHS.includes(path);
+
+const needsLogin = ({ answer }: Sent) => answer?.status === 401 || answer?.status === 403;
+
+/** A 400 or a 404 is the usual response to generated data, and shows that the operation has run. */
+const isBlocked = (sent: Sent) => needsLogin(sent) || (sent.answer?.status ?? 0) >= 500;
+
+const abridged = (lines: readonly string[], all = [...new Set(lines)]) =>
+  all.length <= 4 ? all : [...all.slice(0, 3), `${all.length - 3} more requests fail`];
+
+function remedyFor(failed: readonly Sent[]): string {
+  if (failed.some(({ answer }) => (answer?.status ?? 0) >= 500)) {
+    return "\n  If the database needs migrations, pass --setup 'npm run migrate'";
+  }
+  return failed.some(needsLogin)
+    ? '\n  Name a URL that needs no login, or write a test whose `client` logs in'
+    : '';
+}
+
+function readyOf({ refusal, answers }: Probed, port: number, healthy?: string): Load['ready'] {
+  if (refusal === null || !answers.some(isSuccess)) return null;
+  const hasUrl = refusal === 'status' && healthy !== undefined;
+  return hasUrl ? { url: `http://localhost:${port}${healthy}` } : { port };
 }
 
 const resultOf = (answer?: Answer) =>
@@ -150,13 +228,19 @@ interface Target {
   readonly port: number;
 }
 
-/** `named`: the ports in the user's URLs. One that Compose publishes may not be the service's. */
-function targetIn(
+/** The usual ports of Prometheus exporters. */
+const isForMetrics = (port: number) => [9090, 9091, 9100, 9464].includes(port);
+
+/**
+ * The ports of the service, the most likely one first. `named`: the ports in the user's URLs. One
+ * that Compose publishes may not be the service's.
+ */
+function targetsIn(
   { listeners }: Probed,
   candidates: readonly App[],
   named: readonly number[],
   isLocal: boolean,
-): Target {
+): Target[] {
   const app = candidates.find(({ name }) => listeners.get(name)?.length);
   if (app === undefined) {
     const names = candidates.map(({ name }) => name).join(' or ');
@@ -165,8 +249,11 @@ function targetIn(
   const all = listeners.get(app.name) ?? [];
   const open = all.filter(({ address }) => isLocal || !/^(?:127\.|::1$)/.test(address));
   const ports = open.map(({ port }) => port);
-  const port = [...named, ...app.ports, ...ports].find((one) => ports.includes(one));
-  if (port !== undefined) return { app, port };
+  const others = [...app.ports, ...ports].toSorted(
+    (a, b) => Number(isForMetrics(a)) - Number(isForMetrics(b)),
+  );
+  const ranked = [...new Set([...named, ...others])].filter((one) => ports.includes(one));
+  if (ranked.length > 0) return ranked.map((port) => ({ app, port }));
   throw new StartError(
     `${app.name} listens only on ${all[0]?.address}, where no other container can reach it: ` +
       'make it listen on 0.0.0.0',

@@ -9,6 +9,7 @@ export interface HttpRequest {
   readonly path: string;
   readonly headers?: Readonly<Record<string, string>>;
   readonly body?: string;
+  readonly redirect?: 'manual';
 }
 
 export interface Generated {

@@ -1,6 +1,6 @@
 /** One run without faults: finds out where the programs listen, and what some requests get. */
-import type { World } from '../engine/index.ts';
-import type { ProgramState } from '../programs/index.ts';
+import type { PendingEvent, World } from '../engine/index.ts';
+import { portOpenedBy, type ProgramState } from '../programs/index.ts';
 import { openPrograms } from '../simulate/index.ts';
 import { runInSlices } from '../trace/index.ts';
 import type { HttpRequest } from './openapi.ts';
@@ -11,6 +11,8 @@ export interface Answer {
   readonly status: number;
   /** The body, or the cause of the failure. */
   readonly text: string;
+  /** It redirects to another host, such as a login provider. */
+  readonly leaves?: boolean;
 }
 
 export interface Probed {
@@ -20,23 +22,48 @@ export interface Probed {
   readonly listeners: ReadonlyMap<string, readonly { address: string; port: number }[]>;
   /** In the order of the requests; the list ends early if the run did. */
   readonly answers: readonly Answer[];
+  /** Set if the service refused requests for a while after it seemed ready: the last refusal. */
+  readonly refusal: 'port' | 'status' | null;
+  /** The programs to which something has connected. */
+  readonly reached: ReadonlySet<string>;
+  /** The last line about an error that the user's code printed once it was ready. */
+  readonly errorLine: string | null;
 }
 
 /** A program that fails before it is ready. Nothing has been tested then. */
 export class StartError extends Error {}
 
 const TIMEOUT_MS = 15_000;
+/** A service may open its main port after another one, or answer 503 while it warms up. */
+const WARM_UP_S = 30;
+
+const ERROR_LINE = /^(?! +at ).*(?:[eE]rror\b|ERROR\b).*\w/;
 
 const clientText = (origin: string, requests: readonly HttpRequest[]) => `async ({ note }) => {
-  for (const request of ${JSON.stringify(requests)}) {
+  const [origin, requests] = ${JSON.stringify([origin, requests])};
+  async function send(request, url = new URL(origin + request.path), redirects = 5) {
     try {
       const signal = AbortSignal.timeout(${TIMEOUT_MS});
-      const url = ${JSON.stringify(origin)} + request.path;
-      const response = await fetch(url, { ...request, signal });
-      note('answer', { status: response.status, text: await response.text().catch(() => '') });
+      const response = await fetch(url, { ...request, signal, redirect: 'manual' });
+      const { status, headers } = response;
+      const text = await response.text().catch(() => '');
+      const next = status >= 300 && status < 400 && headers.get('location');
+      if (!next || redirects === 0) return { status, text };
+      if (new URL(next, url).origin !== url.origin) return { status, text, leaves: true };
+      return await send(status < 307 ? {} : request, new URL(next, url), redirects - 1);
     } catch (error) {
-      note('answer', { status: 0, text: String(error.cause?.code ?? error.message) });
+      return { status: 0, text: String(error.cause?.code ?? error.message) };
     }
+  }
+  for (const request of requests) {
+    let answer = await send(request);
+    for (let s = 0; request === requests[0] && s < ${WARM_UP_S}; s++) {
+      if (answer.status !== 503 && answer.text !== 'ECONNREFUSED') break;
+      note('refusal', answer.status === 503 ? 'status' : 'port');
+      await new Promise((resolve) => setTimeout(resolve, 1000));
+      answer = await send(request);
+    }
+    note('answer', answer);
   }
 }`;
 
@@ -47,33 +74,62 @@ export async function probe(
   requests: readonly HttpRequest[],
 ): Promise<Probed> {
   const client = asFunction(clientText(origin, requests));
-  const quiet = { faults: [], machine: 'mild', duration: '2m', clients: 1, client };
+  const quiet = { faults: [], machine: 'mild', duration: '3m', clients: 1, client };
   const subject = await openPrograms({ ...options, ...quiet }, caller);
   const listeners = new Map<string, { address: string; port: number }[]>();
   let answers: Answer[] = [];
+  let refusal: Probed['refusal'] = null;
+  let errorLine: string | null = null;
+  const reached = new Set<string>();
   let seen: World | undefined;
   const look = (world: World) => {
     for (const { program, life, reports } of statesOf(world)) {
       const notes = reports?.since(0).filter(([kind]) => kind === 'note') ?? [];
-      if (notes.length > 0) answers = notes.map(([, , value]) => value as unknown as Answer);
-      if (world.isStarting || !life.isUserCode || listeners.has(program)) continue;
+      const noted = (name: string) => notes.filter((one) => one[1] === name).map((one) => one[2]);
+      if (notes.length > 0) {
+        answers = noted('answer') as unknown as Answer[];
+        refusal = (noted('refusal').at(-1) ?? null) as Probed['refusal'];
+      }
+      if (world.isStarting || !life.isUserCode) continue;
       const bound = [...life.servers().keys()].map((key) => key.split(' '));
       const all = bound.map(([address = '', port]) => ({ address, port: Number(port) }));
-      listeners.set(
-        program,
-        all.filter(({ port }) => port > 0),
-      );
+      const open = all.filter(({ port }) => port > 0);
+      if (open.length > (listeners.get(program)?.length ?? 0)) listeners.set(program, open);
     }
   };
   const interrupted = () => answers.length >= requests.length;
-  const observers = [{ begin: (world: World) => void (seen = world), afterEvent() {} }];
+  let event: PendingEvent;
+  const afterEvent = () => {
+    const world = seen as World;
+    const state = world.nodes[event.actor]?.state as ProgramState | null | undefined;
+    if (!state) return;
+    if (portOpenedBy(event) !== null) reached.add(state.program);
+    if (world.isStarting || !state.life.isUserCode) return;
+    const lines = state.said.flatMap((text) => text.split('\n'));
+    errorLine =
+      lines
+        .findLast((line) => ERROR_LINE.test(line))
+        ?.trim()
+        .slice(0, 200) ?? errorLine;
+  };
+  const begin = (world: World) => void (seen = world);
+  const observers = [
+    { begin, beforeEvent: (next: PendingEvent) => void (event = next), afterEvent },
+  ];
   const slices = runInSlices(subject.prepare('1'), { interrupted, observers }, 20);
   for (const world of slices) look(world);
   const world = seen as World;
   look(world);
   if (world.isStarting) throw new StartError(startProblem(world));
   const readyMs = Math.round(world.readyAt / 1000);
-  return { readyMs, listeners, answers: answers.slice(0, requests.length) };
+  return {
+    readyMs,
+    listeners,
+    answers: answers.slice(0, requests.length),
+    refusal,
+    reached,
+    errorLine,
+  };
 }
 
 const statesOf = ({ nodes }: World) =>

@@ -19,6 +19,7 @@ export interface TryOptions extends Wishes {
   readonly compose?: string | undefined;
   readonly run?: string | undefined;
   readonly setup?: string | undefined;
+  readonly skip?: readonly string[] | undefined;
   /** The budget of all stages together. */
   readonly runs: number;
   readonly timeMs: number;
@@ -87,7 +88,13 @@ async function work(options: TryOptions, progress: Progress, report: Report): Pr
   const runner = detectRunner('.') ?? runnerNamed('node', '.');
   const anyTest = testPath(runner, 'sim');
   const { setup, signal } = options;
-  const programs = { ...project.options(anyTest), ...(setup !== undefined && { setup }) };
+  const programs: Readonly<Record<string, unknown>> = {
+    ...project.options(anyTest),
+    ...(setup !== undefined && { setup }),
+    checks: SERVICE_CHECKS,
+    // A slow exit loses nothing by itself; graceful-shutdown checks the requests.
+    skip: ['programs/stops-in-time', ...(options.skip ?? [])],
+  };
   progress.onStep('loading and starting the programs');
   const load = await planLoad(project, options, programs, resolve(anyTest));
   report.readyMs = load.readyMs;
@@ -97,11 +104,11 @@ async function work(options: TryOptions, progress: Progress, report: Report): Pr
   const stages = stagesOf(project, load.service);
   const runs = Math.ceil(options.runs / stages.length);
   const seconds = Math.ceil(options.timeMs / stages.length / 1000);
+  const { service, ready } = load;
+  const own = (programs['programs'] ?? {}) as Readonly<Record<string, object>>;
   const shared = {
     ...programs,
-    checks: SERVICE_CHECKS,
-    // A slow exit loses nothing by itself; graceful-shutdown checks the requests.
-    skip: ['programs/stops-in-time'],
+    ...(ready !== null && { programs: { ...own, [service]: { ...own[service], ready } } }),
     duration: '10s',
     runs,
     time: `${seconds}s`,
@@ -120,7 +127,11 @@ async function work(options: TryOptions, progress: Progress, report: Report): Pr
     );
     if (found !== null && !isKnown) report.findings.push(found);
   }
-  if (load.doubt !== null) report.doubts.unshift(maskSecrets(load.doubt));
+  if (load.doubt !== null) {
+    // Each stage has found the same, and knows less about the cause.
+    const others = report.doubts.filter((one) => !one.startsWith('no request of a client'));
+    report.doubts.splice(0, Infinity, maskSecrets(load.doubt), ...others);
+  }
   if (report.findings.length === 0 && (report.doubts.length > 0 || signal.aborted)) return;
   report.verdict = report.findings.length > 0 ? 'failed' : 'passed';
   // Loading a large service may take a minute or two, and `time` does not include it.
@@ -170,7 +181,7 @@ async function search(
 /** Why nothing could be tested. Throws for a mistake of the user's, and for one of ours. */
 function doubtIn(error: unknown): string {
   if (!(error instanceof Error)) throw error;
-  const text = maskSecrets(error.message);
+  const text = maskSecrets(error.message).replace(/add '(\S+)' to skip/, 'pass --skip $1');
   const isUnsupported = error instanceof ComposeError && error.isUnsupported;
   if (isUnsupported || error instanceof StartError || error instanceof NotSimulatedError)
     return text;

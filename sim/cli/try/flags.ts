@@ -7,6 +7,7 @@ export interface TryFlags extends GlobalOptions {
   readonly service?: string;
   readonly openapi?: string;
   readonly setup?: string;
+  readonly skip?: readonly string[];
   readonly runs: string;
   readonly time: string;
   readonly seed?: string;

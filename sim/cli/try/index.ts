@@ -19,6 +19,11 @@ export function registerTry(program: Command, io: Io): void {
     .option('--service <name>', 'the service that gets the requests')
     .option('--openapi <file>', 'the OpenAPI document, or the path at which it is served')
     .option('--setup <command>', "run this first, such as 'npm run migrate'")
+    .option(
+      '--skip <invariant>',
+      'do not check this invariant; may be repeated',
+      (id: string, ids: readonly string[] = []) => [...ids, id],
+    )
     .option('--runs <n>', 'stop after this many runs', '200')
     .option('--time <duration>', 'stop after this time, without loading', '60s')
     .option('-s, --seed <seed>', 'a number or any word (default: random)')

@@ -45,7 +45,7 @@ export function lateServers(
   return late;
 }
 
-function portOpenedBy({ kind, payload }: PendingEvent): number | null {
+export function portOpenedBy({ kind, payload }: PendingEvent): number | null {
   const [first] = kind === EventKind.message ? ((payload as Partial<Segment>).items ?? []) : [];
   return typeof first === 'object' && typeof first?.port === 'number' ? first.port : null;
 }

@@ -133,6 +133,52 @@ test.each([
   expect(existsSync('app.sim.test.mjs')).toBe(false);
 });
 
+test('a health check does not make up for operations that all fail', async () => {
+  const app = `require('node:http').createServer(({ url }, out) => {
+    if (url !== '/health') console.error('Error: relation "counts" does not exist');
+    out.writeHead(url === '/health' ? 200 : 500).end();
+  }).listen(3000);`;
+  const env = 'REDIS_URL=redis://localhost';
+  enter({ 'app.js': app, 'openapi.json': JSON.stringify(document), '.env': env });
+  const { doubts, summary, code } = await reportOf();
+  expect(doubts[0]).toMatch(/^no request to the operations.* 500.*\n.*"counts".*\n.*--setup/);
+  expect(summary.join()).toContain('nothing connects to redis');
+  expect(code).toBe(3);
+});
+
+const serve = `const serve = (port, status, headers) => require('node:http')
+  .createServer((_, out) => out.writeHead(status(), headers).end()).listen(port);`;
+
+test.each([
+  ['has two ports', 'serve(7000, () => 404); serve(8080, () => 200);', ':8080/health'],
+  [
+    'opens its port after that for metrics',
+    'serve(9464, () => 200); setTimeout(serve, 12_000, 8080, () => 200);',
+    'ready: { port: 8080 }',
+  ],
+  [
+    'answers 503 while it warms up',
+    'serve(3000, () => (performance.now() < 12_000 ? 503 : 200));',
+    "ready: { url: 'http://localhost:3000/health' }",
+  ],
+  [
+    'redirects to a login provider',
+    "serve(3000, () => 302, { location: 'https://login.example/' });",
+    "redirect: 'manual'",
+  ],
+])('a service that %s is tested', async (_, app, written) => {
+  enter({ 'app.js': serve + app });
+  expect(await reportOf('--runs', '4')).toMatchObject({ doubts: [], code: 0 });
+  expect(readFileSync('app.sim.test.mjs', 'utf8')).toContain(written);
+});
+
+test('--skip accepts a refused call that the service catches', async () => {
+  const version = "try { require('node:child_process').execSync('git describe'); } catch {}";
+  enter({ 'app.js': version + answering(200) });
+  expect((await tried()).out).toContain('pass --skip programs/nothing-refused');
+  expect((await tried('--runs', '4', '--skip', 'programs/nothing-refused')).code).toBe(0);
+});
+
 test('a Compose file with only servers is used with npm start', async () => {
   const compose = "services:\n  cache: { image: 'redis:7', ports: ['6380:6379'] }\n";
   enter({ ...counter(), 'compose.yaml': compose });
