@@ -155,8 +155,13 @@ export function load(source: Source, parent: string): unknown {
         throw error;
       // The package failed after using an unsupported feature, which its own error may not mention.
       runtime.current = it;
-      owner.own.isLoadingPackage = false;
-      throw refusal(owner.own.refused ?? '');
+      const wasLoading = it.own.isLoadingPackage && it !== owner;
+      // The entry file of an installed application probes for add-ons as any package does.
+      const isProbe = it.own.main?.loaded === false && packageAt(parent) !== null;
+      it.own.isLoadingPackage = wasLoading || isProbe;
+      const refused = refusal(owner.own.refused ?? '');
+      it.own.isLoadingPackage = wasLoading;
+      throw refused;
     } finally {
       runtime.current = it;
       owner.own.isLoadingPackage = isLoadingPackage;
