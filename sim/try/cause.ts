@@ -15,15 +15,27 @@ export interface Cause {
   readonly place: string | null;
 }
 
-export function causeOf(reported: Reported): Cause {
+/** The lines in which a program was told that a host is not in the cluster. */
+export const unknownHostsIn = (lines: readonly string[]): string[] =>
+  lines.filter((line) => line.startsWith('no host of this cluster is called '));
+
+/** `missingHost`: set if the failure may be only due to a host that exists in production. */
+export function causeOf(reported: Reported): Cause & { readonly missingHost: string | undefined } {
+  const { violation } = reported.saved;
+  const { node = violation.node ?? '' } = (violation.witness ?? {}) as Record<string, string>;
+  const advice: string[] = [];
+  const life = lifeAtEnd(reported, violation, node, advice);
+  const hasFaults = (reported.shortest.failure.timeline?.faults.length ?? 0) > 0;
+  const isUnrelated = !/ENOTFOUND|fetch failed/.test(life?.lastTick.end?.error ?? 'ENOTFOUND');
+  const missingHost = hasFaults || isUnrelated ? undefined : advice.at(-1);
+  return { ...explain(reported, node, life), missingHost };
+}
+
+function explain(reported: Reported, node: string, life: Incarnation | null): Cause {
   const { violation } = reported.saved;
   const { invariant, message } = violation;
-  const { node = violation.node ?? '', request } = (violation.witness ?? {}) as Record<
-    string,
-    string
-  >;
+  const { request } = (violation.witness ?? {}) as Record<string, string>;
   const when = whenText(reported.shortest.failure.timeline?.faults ?? []);
-  const life = lifeAtEnd(reported, violation, node);
   if (life === null) return { text: `${message}, ${when}`, place: null };
   if (invariant === 'service/no-hang') {
     const { pending, sockets } = findWaits(life, violation.at / 1000 - 60_000);
@@ -54,11 +66,12 @@ export function causeOf(reported: Reported): Cause {
   return { text, place: own ?? findWaits(life, Infinity).resumed };
 }
 
-/** The latest process of a node in the shrunk run, which is run once more for this. */
+/** The latest process of a node in the shrunk run, which is run once more for this. Collects `advice` about unknown hosts. */
 function lifeAtEnd(
   { saved, shortest }: Reported,
   violation: Violation,
   id: string,
+  advice: string[],
 ): Incarnation | null {
   if (saved.kept?.hasSchedule !== true) return null;
   const { subject, seed } = shortest.failure;
@@ -70,6 +83,7 @@ function lifeAtEnd(
     afterEvent() {
       const state = world.nodes.find((one) => one.id === id)?.state as ProgramState | null;
       life = state?.life ?? life;
+      advice.push(...unknownHostsIn(state?.said ?? []));
     },
   };
   const run = runScenario(prepared, { observers: [observer] });

@@ -130,6 +130,7 @@ export async function planLoad(
       .map(
         (one) => `port ${one.port} gets no requests; a URL such as ${originOf(one)}/ changes that`,
       ),
+    ...new Set([...probed.unknownHosts, ...(ofGenerated?.unknownHosts ?? [])]),
     ...unused.map(
       (name) =>
         `nothing connects to ${name}, so its failures are not tested: name a URL that uses it`,

@@ -3,6 +3,7 @@ import type { PendingEvent, World } from '../engine/index.ts';
 import { portOpenedBy, type ProgramState } from '../programs/index.ts';
 import { openPrograms } from '../simulate/index.ts';
 import { runInSlices } from '../trace/index.ts';
+import { unknownHostsIn } from './cause.ts';
 import type { HttpRequest } from './openapi.ts';
 import { asFunction } from './test-text.ts';
 
@@ -28,6 +29,8 @@ export interface Probed {
   readonly reached: ReadonlySet<string>;
   /** The last line about an error that the user's code printed once it was ready. */
   readonly errorLine: string | null;
+  /** A line for each host that a program looked up in vain. */
+  readonly unknownHosts: ReadonlySet<string>;
 }
 
 /** A program that fails before it is ready. Nothing has been tested then. */
@@ -80,7 +83,7 @@ export async function probe(
   let answers: Answer[] = [];
   let refusal: Probed['refusal'] = null;
   let errorLine: string | null = null;
-  const reached = new Set<string>();
+  const [reached, unknownHosts] = [new Set<string>(), new Set<string>()];
   let seen: World | undefined;
   const look = (world: World) => {
     for (const { program, life, reports } of statesOf(world)) {
@@ -104,6 +107,7 @@ export async function probe(
     const state = world.nodes[event.actor]?.state as ProgramState | null | undefined;
     if (!state) return;
     if (portOpenedBy(event) !== null) reached.add(state.program);
+    for (const line of unknownHostsIn(state.said)) unknownHosts.add(line);
     if (world.isStarting || !state.life.isUserCode) return;
     const lines = state.said.flatMap((text) => text.split('\n'));
     errorLine =
@@ -120,7 +124,7 @@ export async function probe(
   for (const world of slices) look(world);
   const world = seen as World;
   look(world);
-  if (world.isStarting) throw new StartError(startProblem(world));
+  if (world.isStarting) throw new StartError([startProblem(world), ...unknownHosts].join('\n  '));
   const readyMs = Math.round(world.readyAt / 1000);
   return {
     readyMs,
@@ -129,6 +133,7 @@ export async function probe(
     refusal,
     reached,
     errorLine,
+    unknownHosts,
   };
 }
 

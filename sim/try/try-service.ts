@@ -166,7 +166,12 @@ async function search(
     if (doubt !== null && !report.doubts.includes(doubt)) report.doubts.push(doubt);
   }
   if (reported === undefined) return null;
-  const { text, place } = causeOf(reported);
+  const { text, place, missingHost } = causeOf(reported);
+  if (missingHost !== undefined) {
+    const doubt = maskSecrets(`${text}, but ${missingHost}`);
+    if (!report.doubts.includes(doubt)) report.doubts.push(doubt);
+    return null;
+  }
   const { violation, paths } = reported.saved;
   return {
     check: violation.invariant,

@@ -172,6 +172,15 @@ test.each([
   expect(readFileSync('app.sim.test.mjs', 'utf8')).toContain(written);
 });
 
+test('a service is not blamed for an outside host that the simulation lacks', async () => {
+  enter({
+    'app.js': `setInterval(() => fetch('https://rates.example/'), 3000); ${answering(200)}`,
+  });
+  const { findings, doubts, code } = await reportOf('--runs', '4');
+  expect([findings, code]).toEqual([[], 3]);
+  expect(doubts[0]).toContain('but no host of this cluster is called rates.example');
+});
+
 test('--skip accepts a refused call that the service catches', async () => {
   const version = "try { require('node:child_process').execSync('git describe'); } catch {}";
   enter({ 'app.js': version + answering(200) });
