@@ -1,5 +1,5 @@
 /** The container of one service: its image, environment, command and files. */
-import { join, posix, resolve } from 'node:path';
+import { join, posix, relative, resolve } from 'node:path';
 import { isFolder } from '../io/index.ts';
 import { splitWords } from './command/words.ts';
 import { missingEnvFile, readEnvFile } from './file/env-file.ts';
@@ -9,6 +9,12 @@ import { own, readText, shown, type Env, type Findings } from './findings.ts';
 import { readDockerfile, stageOf, type Copied, type Stage } from './image/dockerfile.ts';
 import type { Written } from './image/dockerfile.ts';
 import { locator, type Locate } from './image/files.ts';
+
+/** A path that a container has from its start: an empty folder, or `source` of this machine. */
+export interface Mount {
+  readonly path: string;
+  readonly source?: string | undefined;
+}
 
 export interface Container {
   /** The image that it runs, or that its Dockerfile starts from. */
@@ -20,6 +26,8 @@ export interface Container {
   readonly command: { readonly value: readonly string[]; readonly place: string };
   readonly copies: readonly Copied[];
   readonly locate: Locate;
+  /** Its working directory, volumes, configs and secrets. */
+  readonly mounts: readonly Mount[];
   readonly exposed: readonly number[];
   /** The health check as one line; empty if it has none. */
   readonly healthcheck: string;
@@ -42,7 +50,17 @@ export function containerOf(service: Service, context: Context): Container {
   const stage = (builder && builtBy(builder, context)) ?? stageOf(service.image ?? '');
   const cwd = posix.resolve(stage.workdir, service.working_dir ?? '');
   const source = builder && (builder.build?.context ?? context.folder);
-  const copies = [...stage.copies, ...mountsOf(service, context)];
+  const mounted = mountsOf(service, context);
+  const copies = [...stage.copies, ...mounted];
+  const locate = locator(copies, source === undefined ? null : { source, target: stage.workdir });
+  const volumes = (service.volumes ?? []).filter((one) => one.source === null);
+  const folders = [...stage.folders, ...volumes.map(({ target }) => posix.resolve('/', target))];
+  const bound = mounted.map((one) => ({ path: one.target, source: one.source }));
+  // Programs see nothing else of this machine, such as /etc/localtime or Docker's socket.
+  const isOfProject = (one: Mount) =>
+    [context.folder, source ?? context.folder].some(
+      (root) => !relative(root, one.source ?? root).startsWith('..'),
+    );
   const { test, disable } = service.healthcheck ?? {};
   return {
     image: stage.base,
@@ -50,7 +68,12 @@ export function containerOf(service: Service, context: Context): Container {
     cwd,
     command: commandOf(service, stage, context.found),
     copies,
-    locate: locator(copies, source === undefined ? null : { source, target: stage.workdir }),
+    locate,
+    mounts: [
+      { path: cwd, source: locate(cwd).find(isFolder) },
+      ...[...bound, ...secretsOf(service, context)].filter(isOfProject),
+      ...folders.map((path) => ({ path })),
+    ],
     exposed: stage.exposed,
     healthcheck: disable === true ? '' : [test ?? stage.healthcheck?.value ?? ''].flat().join(' '),
   };
@@ -94,10 +117,23 @@ function mountsOf(service: Service, { files }: Context): Copied[] {
     source === null ? [] : [{ source, target: posix.resolve('/', target) }],
   );
   const configs = (service.configs ?? []).flatMap(({ source = '', target = source }) => {
-    const file = files.get(source);
+    const file = files.get(`configs.${source}`);
     return file === undefined ? [] : [{ source: file, target: posix.resolve('/', target) }];
   });
   return [...bound, ...configs];
+}
+
+function secretsOf(service: Service, { files, found }: Context): Mount[] {
+  return (service.secrets ?? []).flatMap(({ source = '', target = source }) => {
+    const file = files.get(`secrets.${source}`);
+    const text = file === undefined ? null : readText(file);
+    if (text === null) {
+      found.notes.add(`the secret ${source} is not applied, since it has no file`);
+      return [];
+    }
+    found.variables.push(['SECRET', text.replaceAll('\r', '').trim()]);
+    return [{ path: posix.resolve('/run/secrets', target), source: file }];
+  });
 }
 
 function commandOf(service: Service, stage: Stage, found: Findings): Container['command'] {

@@ -8,6 +8,7 @@ import { readLaunch } from './command/launch.ts';
 import type { Launch, Step } from './command/state.ts';
 import { waitFile } from './command/waiting.ts';
 import { joinWords } from './command/words.ts';
+import type { Mount } from './container.ts';
 import { isMapping, merged } from './file/service.ts';
 import { ComposeError, Findings, own, readText, shown, type Env } from './findings.ts';
 import { scriptsAt } from './image/sql-folder.ts';
@@ -41,6 +42,7 @@ export interface Resolved {
   readonly steps: ReadonlyMap<string, readonly Step[]>;
   /** The programs whose `localhost` is only their own container. */
   readonly containers: ReadonlySet<string>;
+  readonly mounts: ReadonlyMap<string, readonly Mount[]>;
   readonly notes: readonly string[];
 }
 
@@ -97,7 +99,10 @@ export function resolvePrograms(
   const containers = Object.keys(services).filter(
     (name) => programs[name]?.hosts?.includes('localhost') !== true,
   );
-  return { programs, steps, containers: new Set(containers), notes: [...found.notes] };
+  const mounts = new Map(
+    Object.entries(services).map(([name, { container }]) => [name, container?.mounts ?? []]),
+  );
+  return { programs, steps, containers: new Set(containers), mounts, notes: [...found.notes] };
 }
 
 /** The entry files and preloads of the project that the commands run. */

@@ -27,6 +27,7 @@ import { programsProtocol, type Seat } from './protocol.ts';
 import { raftInvariants } from './raft/servers.ts';
 import { choosePostgres } from './servers/index.ts';
 import { missingPeer } from './stand-ins/peers.ts';
+import { layoutOf } from './code/command.ts';
 import { standIns } from './stand-ins/index.ts';
 
 export interface Cluster {
@@ -100,7 +101,8 @@ async function resolved(cluster: Cluster, setup: SetupProgram | undefined): Prom
   const isPlain = Object.values(programs).every(
     (one) => !isCommand(one.run) && !one.cwd && schemaPathOf(one) === null,
   );
-  if (isPlain && !compose) return { programs, steps: new Map(), containers: new Set(), notes: [] };
+  if (isPlain && !compose)
+    return { programs, steps: new Map(), containers: new Set(), mounts: new Map(), notes: [] };
   const { ComposeError, resolvePrograms } = await import('../compose/index.ts');
   try {
     return resolvePrograms(programs, compose, folder, setup);
@@ -133,7 +135,7 @@ export async function programsEntry(cluster: Cluster): Promise<ProtocolEntry> {
   const { folder } = cluster;
   const setup =
     cluster.setup === undefined ? undefined : setupProgram(cluster.programs, cluster.setup);
-  const { programs: all, steps, containers } = await resolved(cluster, setup);
+  const { programs: all, steps, containers, mounts } = await resolved(cluster, setup);
   const { [setup?.name ?? '']: _, ...programs } = all;
   const names = Object.keys(programs);
   const seats: Seat[] = [];
@@ -169,8 +171,18 @@ export async function programsEntry(cluster: Cluster): Promise<ProtocolEntry> {
       }
     }
     const restartMs = restartOf(config);
+    const layout = layoutOf(mounts.get(program) ?? [], versions[0]?.folders[0] ?? '');
     for (const id of ids) {
-      const seat = { id, program, versions, restartMs, env: config.env, args, hosts };
+      const seat = {
+        id,
+        program,
+        versions,
+        restartMs,
+        env: config.env,
+        args,
+        hosts,
+        ...(layout.length > 0 && { layout }),
+      };
       seats.push(cluster.hasPhases === true ? { ...seat, role: roleOf(config) } : seat);
     }
   }

@@ -2,6 +2,7 @@
 import type { AnyMessage, AnyProtocol, Effects, NodeId } from '../engine/index.ts';
 import type { Observation, Plain, PowerLoss } from '../engine/index.ts';
 import type { MachinePlan } from '../scenario/index.ts';
+import { withLayout, type Placed } from './disk/layout.ts';
 import { losePower } from './disk/machine.ts';
 import { StoredDisk } from './disk/stored.ts';
 import { describePart } from './decoders/parts.ts';
@@ -34,6 +35,8 @@ export interface Seat {
   readonly env: Readonly<Record<string, string>>;
   readonly args: readonly string[];
   readonly hosts: Hosts;
+  /** What its container adds to a new disk. */
+  readonly layout?: readonly Placed[];
   /**
    * Absent in a scenario without phases: the program then starts at once, and nothing waits for it.
    */
@@ -94,7 +97,7 @@ export function programsProtocol(seats: readonly Seat[]): AnyProtocol {
       effects: Actions,
     ): ProgramState {
       const seat = byId.get(effects.self) as Seat;
-      const disk = durable?.disk ?? seat.role?.prepared?.disk?.fork() ?? new StoredDisk();
+      const disk = durable?.disk ?? firstDisk(seat);
       const state: ProgramState = {
         life: begin({ seat, cache, step: 0 }, disk.disk, planFor(machine, seat.id), effects),
         program: seat.program,
@@ -283,4 +286,9 @@ function observe({ shown, program }: ProgramState): Observation {
     applied: 0,
     log: null,
   };
+}
+
+function firstDisk({ role, layout }: Seat): StoredDisk {
+  const stored = role?.prepared?.disk?.fork() ?? new StoredDisk();
+  return layout === undefined ? stored : new StoredDisk(withLayout(stored.disk, layout));
 }

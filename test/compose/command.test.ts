@@ -43,7 +43,8 @@ const folder = project({
     'node never.js',
   ].join('\r\n'),
 });
-symlinkSync('../knex/cli.js', join(folder, 'node_modules/.bin/knex'));
+for (const name of ['knex', 'serve'])
+  symlinkSync('../knex/cli.js', join(folder, 'node_modules/.bin', name));
 
 const resolve = (run: string, env = {}) =>
   resolvePrograms(
@@ -61,6 +62,9 @@ test.each([
   ['pnpm exec knex seed:run', ['node_modules/knex/cli.js seed:run']],
   ['npx --yes knex@3 seed:run', ['node_modules/knex/cli.js seed:run']],
   ['exec ./node_modules/.bin/shim up', ['node_modules/knex/cli.js up']],
+  ['yarn node server.js', ['server.js']],
+  ['serve public', ['node_modules/knex/cli.js public']],
+  ['if [ "$(id -u)" = 0 ]; then node first; fi; node server & tail -f log', ['server.js']],
   ['node --run start', ['+first.js server.js']],
   ['npm run dev', ['src/main.ts']],
   ['tsx watch --clear-screen=false src/main.ts 1', ['src/main.ts 1']],

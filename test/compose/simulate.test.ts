@@ -69,6 +69,48 @@ test('aliases, the shared name of replicas, and ports on localhost', async () =>
   expect(runs).toBe(1);
 });
 
+test('a container has its working directory, volumes, configs and secrets', async () => {
+  const folder = project({
+    'compose.yaml': `services:
+  api:
+    build: api
+    secrets: [password]
+    volumes: ['state:/var/lib/api', './api/prod.json:/etc/api.json', './api/seed:/data']
+secrets: { password: { file: ./password.txt } }`,
+    'password.txt': 'hunter33',
+    'api/package.json': '{}',
+    'api/prod.json': 'prod',
+    'api/seed/a': 'seed',
+    'api/Dockerfile': `FROM node
+WORKDIR /usr/src/api
+COPY . .
+RUN mkdir -p uploads seed && chown node uploads
+VOLUME /cache
+CMD node api.cjs`,
+    'api/api.cjs': `const fs = require('fs');
+      for (const one of ['/var/lib/api', 'uploads', '/cache']) fs.writeFileSync(one + '/x', '');
+      const paths = ['/etc/api.json', '/data/a', '/usr/src/api/seed/a', '/run/secrets/password'];
+      throw new Error(paths.map((path) => fs.readFileSync(path)).join());`,
+  });
+  const text = await failureOf(simulate({ ...once, compose: join(folder, 'compose.yaml') }));
+  expect(text).toContain('Error: prod,seed,seed,***');
+});
+
+test('an installed application may probe for a native add-on in its entry file', async () => {
+  const cwd = project({
+    'node_modules/fast/index.js': "module.exports = require('./fast.node');",
+    'node_modules/fast/fast.node': '',
+    'node_modules/app/optional.js': "try { require('fast'); } catch { setInterval(Date, 1000); }",
+    'node_modules/app/required.js': "require('fast');",
+  });
+  const run = (name: string) =>
+    failureOf(
+      simulate({ ...once, programs: { app: { run: `node node_modules/app/${name}`, cwd } } }),
+    );
+  expect(await run('optional')).toBe('it passed');
+  expect(await run('required')).toMatch(/^inconclusive: .*fast is a native add-on/);
+});
+
 const SECRETS = ['sk_live_4eC39Hq', 'hunter22'];
 const shop = () =>
   project({

@@ -19,7 +19,7 @@ interface Start extends Pick<Call, 'env' | 'cwd'> {
 
 /** Mistakes are added to `found`. */
 export function readLaunch({ value, place }: Written, start: Start, found: Findings): Launch {
-  const shell = new Reader(start.locate ?? ((path) => [path]), found);
+  const shell = new Reader(start.locate, found);
   const call = { env: start.env, cwd: start.cwd, place };
   try {
     if (typeof value === 'string') shell.line(value, call);
@@ -44,12 +44,14 @@ class Reader implements Shell {
   frontEnd?: string;
   background?: NonNullable<Shell['background']>;
   readonly locate: Locate;
+  readonly isContainer: boolean;
   readonly found: Findings;
   private depth = 0;
   private calls = 0;
 
-  constructor(locate: Locate, found: Findings) {
-    this.locate = locate;
+  constructor(locate: Locate | undefined, found: Findings) {
+    this.locate = locate ?? ((path) => [path]);
+    this.isContainer = locate !== undefined;
     this.found = found;
   }
 

@@ -74,7 +74,10 @@ export function runManager(manager: string, args: readonly string[], given: Call
   if (/^build(?::|$)/.test(name)) return void shell.skip(manager, ['build']);
   const has = own(packageOf(call, shell)?.manifest.scripts ?? {}, name) !== undefined;
   if (!has && flags.some(([flag]) => flag === '--if-present')) return undefined;
-  const isBin = manager !== 'npm' && !has && findBin(name, shell.folders(call)) !== undefined;
+  const isBin =
+    manager !== 'npm' &&
+    !has &&
+    (name === 'node' || findBin(name, shell.folders(call)) !== undefined);
   if (isExec || isBin) return void shell.run([name.replace(/(?<=.)@[^/]*$/, ''), ...rest], call);
   return runPackageScript(name, rest, call, shell, { hasHooks: true });
 }

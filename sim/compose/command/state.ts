@@ -36,6 +36,7 @@ export interface Launch {
 /** The methods that return a boolean say whether the command succeeds if each Node process does. */
 export interface Shell extends Launch {
   readonly locate: Locate;
+  readonly isContainer: boolean;
   readonly found: Findings;
   /** The `&` after which no further process may start, and the number of steps up to it. */
   background?: { readonly place: string; readonly steps: number };

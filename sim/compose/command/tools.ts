@@ -138,6 +138,12 @@ const frontEnd =
   ([verb = ''], _call, shell) =>
     verb !== 'build' && serves.test(verb) ? (shell.frontEnd = name) : 'other';
 
+/** Among the services of a Compose file, it serves a front end. On its own, it is the service. */
+const fileServer =
+  (name: string): Tool =>
+  (args, call, shell) =>
+    shell.isContainer ? frontEnd(name)(args, call, shell) : 'other';
+
 const several: Tool = () => {
   throw new CommandError('a program is one process: make each of these commands a program');
 };
@@ -161,7 +167,8 @@ export const tools: Readonly<Record<string, Tool>> = {
     (name) => (args, call, shell) => shell.waitFor(`${name} ${args.join(' ')}`, call),
   ),
   ...named('redis-cli curl wget', probe),
-  ...named('vite react-scripts ng vue-cli-service webpack-dev-server serve http-server', frontEnd),
+  ...named('vite react-scripts ng vue-cli-service webpack-dev-server', frontEnd),
+  ...named('serve http-server', fileServer),
   ...named('concurrently run-p', () => several),
   ...named('typeorm-ts-node-commonjs typeorm-ts-node-esm', () => typeorm),
   npx: (args, call, shell) => runManager('npm', ['exec', ...args], call, shell),
@@ -199,7 +206,7 @@ export const tools: Readonly<Record<string, Tool>> = {
 
 const SKIPPED = new RegExp(
   '^(?:(?:tsc|tsc-alias|tsup|swc|babel|esbuild|webpack|rollup|rimraf|copyfiles|eslint|prettier' +
-    '|husky|rm|mkdir|chmod|chown|touch|cp|ls|cat|apk|apt-get)(?: |$)' +
+    '|husky|rm|mkdir|chmod|chown|touch|cp|ls|cat|tail|apk|apt-get)(?: |$)' +
     '|(?:nest|next|vite|ng|nuxt|react-scripts) build|(?:prisma|drizzle-kit) generate)',
 );
 

@@ -70,6 +70,9 @@ function textOf(part: WordPart, scope: Scope, isQuoted: boolean): string {
     case 'CommandExpansion': {
       const [name, argument = ''] = simpleWords(part.script, scope) ?? [];
       if (name === 'pwd') return scope.cwd;
+      // As the user `node`, an entry point skips its chown and does not start itself again.
+      if (name === 'id' && /^-[ug]$/.test(argument)) return '1000';
+      if (name === 'whoami') return 'node';
       if (name === 'dirname') return posix.dirname(argument);
       break;
     }

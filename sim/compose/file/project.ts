@@ -25,7 +25,7 @@ export function withOverride(file: string): string[] {
 
 export interface Project {
   readonly services: Map<string, Service>;
-  /** The files of the top-level `configs`, by name. */
+  /** The files of the top-level `configs` and `secrets`, by names such as `configs.nginx`. */
   readonly files: Map<string, string>;
 }
 
@@ -60,6 +60,7 @@ const topLevel = z.object(
       .array(z.union([paths, z.object({ path: paths }).transform((o) => o.path)]))
       .nullish(),
     configs: sources.nullish(),
+    secrets: sources.nullish(),
   },
   { error: 'expected a mapping with `services`' },
 );
@@ -87,8 +88,10 @@ function addFile(file: string, folder: string, place: string, reading: Reading):
     const at = yaml.placeOf(['include', index]);
     for (const one of included) addFile(resolve(folder, one), home, at, inner);
   }
-  for (const [name, one] of Object.entries(top.configs ?? {})) {
-    if (one?.file !== undefined) reading.files.set(name, resolve(folder, one.file));
+  for (const key of ['configs', 'secrets'] as const) {
+    for (const [name, one] of Object.entries(top[key] ?? {})) {
+      if (one?.file !== undefined) reading.files.set(`${key}.${name}`, resolve(folder, one.file));
+    }
   }
   for (const name of Object.keys(top.services ?? {})) {
     const tag = yaml.tagOf(['services', name]);

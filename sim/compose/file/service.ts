@@ -81,6 +81,7 @@ export function serviceSchema(folder: string) {
       })),
     ),
     configs: list(mounted),
+    secrets: list(mounted),
     extends: long(z.object({ service: text, file: path.optional() }), (service) => ({ service })),
   });
 }
@@ -118,7 +119,7 @@ export const IGNORED = `annotations attach blkio_config cap_add cap_drop cgroup 
   sysctls tmpfs tty ulimits use_api_socket user userns_mode uts`.split(/\s+/);
 
 /** Keys that would change a run, and are not simulated. */
-export const NOT_APPLIED = `extra_hosts models post_start pre_stop provider secrets
+export const NOT_APPLIED = `extra_hosts models post_start pre_stop provider
   stop_grace_period stop_signal volumes_from`.split(/\s+/);
 
 /** Later mappings add to earlier ones, and so do lists, except commands. */

@@ -25,6 +25,8 @@ export interface Stage {
   workdir: string;
   env: Env;
   copies: readonly Copied[];
+  /** The folders that VOLUME and `RUN mkdir` create. */
+  folders: readonly string[];
   exposed: readonly number[];
   command?: Written | undefined;
   entrypoint?: Written | undefined;
@@ -36,6 +38,7 @@ export const stageOf = (base: string): Stage => ({
   workdir: /distroless\/nodejs.*nonroot/.test(base) ? '/home/nonroot' : '/',
   env: {},
   copies: [],
+  folders: [],
   exposed: [],
 });
 
@@ -81,7 +84,11 @@ export function readDockerfile(text: string, build: Build, found: Findings): Sta
       const pairs = pairsIn(instruction, expand).map(([name, value = '']) => [name, value]);
       stage.env = { ...stage.env, ...(Object.fromEntries(pairs) as Env) };
     } else if (keyword === 'WORKDIR') stage.workdir = posix.resolve(stage.workdir, expand(rest));
-    else if (keyword === 'EXPOSE') {
+    else if (keyword === 'VOLUME' || keyword === 'RUN') {
+      const { workdir, folders } = stage;
+      const paths = keyword === 'VOLUME' ? words() : foldersMadeBy(expand(rest));
+      stage.folders = [...folders, ...paths.map((path) => posix.resolve(workdir, path))];
+    } else if (keyword === 'EXPOSE') {
       stage.exposed = [...stage.exposed, ...words().map((one) => Number.parseInt(one))];
     } else if (keyword === 'CMD') {
       stage.command = { value: jsonIn(rest) ?? rest, place };
@@ -100,6 +107,13 @@ export function readDockerfile(text: string, build: Build, found: Findings): Sta
   if (stage === undefined) return `${build.file} has no FROM`;
   if (!build.target) return stage;
   return stages.get(build.target.toLowerCase()) ?? `${build.file} has no stage "${build.target}"`;
+}
+
+/** The plain paths of each `mkdir` in a shell line, up to its first `cd`. */
+function foldersMadeBy(line: string): string[] {
+  const calls = line.replace(/\bcd\s.*/s, '').matchAll(/\bmkdir\s([^;&|<>\n]*)/g);
+  const words = [...calls].flatMap(([, all = '']) => all.replace(/-\w*m\s+\S+/, '').split(/\s+/));
+  return words.filter((word) => /^[\w./][\w./@-]*$/.test(word));
 }
 
 function copiesOf(words: string[], stage: Stage, from: Stage | undefined, context: string) {

@@ -1,6 +1,7 @@
 /** The project and the working directory of a process that a command starts. */
-import { realpathSync } from 'node:fs';
+import { existsSync, readFileSync, realpathSync, statSync } from 'node:fs';
 import { join, sep } from 'node:path';
+import type { Placed } from '../disk/layout.ts';
 import { foldersOf, placeOf, type Folders } from './located.ts';
 
 /** What a command line adds to an entry file. These are real paths, not simulated ones. */
@@ -22,4 +23,22 @@ export function foldersFor(file: string, command: Command | undefined): Folders 
 export function cwdIn({ cwd }: Command, [root]: Folders): string {
   const path = realpathSync(cwd);
   return path.startsWith(root + sep) ? placeOf(path, [root]) : '/app';
+}
+
+/** The paths of a container on the simulated disk. Those within the project link to `/app`. */
+export function layoutOf(
+  mounts: readonly { readonly path: string; readonly source?: string | undefined }[],
+  root: string,
+): Placed[] {
+  return mounts.flatMap(({ path, source }): Placed[] => {
+    if (path.split('/').includes('node_modules')) return [];
+    // Docker creates a missing source as an empty folder.
+    if (source === undefined || !existsSync(source)) return [{ path }];
+    const real = realpathSync(source);
+    if (real === root) return [{ path, target: '/app' }];
+    if (real.startsWith(root + sep)) return [{ path, target: placeOf(real, [root]) }];
+    const stats = statSync(real);
+    if (stats.isFile()) return [{ path, bytes: readFileSync(real) }];
+    return stats.isDirectory() ? [{ path }] : [];
+  });
 }
