@@ -111,6 +111,21 @@ test('an installed application may probe for a native add-on in its entry file',
   expect(await run('required')).toMatch(/^inconclusive: .*fast is a native add-on/);
 });
 
+test('a program loads the CommonJS and JSON files that it has written', async () => {
+  const cwd = project({
+    'default.js': "module.exports = require('node:path').basename(__filename) + require('./n');",
+    'api.js': `const fs = require('fs');
+      fs.copyFileSync('default.js', '/data/settings.js');
+      fs.writeFileSync('/data/n.json', '7');
+      fs.writeFileSync('/data/modern.js', 'export default 1;');
+      throw new Error(require('/data/' + process.argv[2]));`,
+  });
+  const run = (name: string) =>
+    failureOf(simulate({ ...once, programs: { api: { run: `node api.js ${name}`, cwd } } }));
+  expect(await run('settings')).toContain('Error: settings.js7');
+  expect(await run('modern')).toMatch(/^inconclusive: .*must be CommonJS or JSON/);
+});
+
 const SECRETS = ['sk_live_4eC39Hq', 'hunter22'];
 const shop = () =>
   project({

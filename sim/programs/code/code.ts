@@ -207,6 +207,20 @@ export class Code implements Sources {
     }
   }
 
+  fromText(place: string, text: string): Source {
+    const value = valueOf(extname(place), Buffer.from(text));
+    const code = value === null ? text.replace(/^#!/, '//') : `module.exports = ${value};`;
+    const compile = () => this.realm.compile({ code, file: place, folders: this.folders });
+    return {
+      place,
+      isOurs: false,
+      package: null,
+      isModern: false,
+      compiled: () => asHost(compile),
+      callHasher: () => new Uint8Array(),
+    };
+  }
+
   private sourceAt(path: string): Source {
     const known = this.sources.get(path);
     if (known !== undefined) return known;

@@ -3,6 +3,7 @@
  */
 import { posix } from 'node:path';
 import { running, runtime } from '../runtime.ts';
+import { findOnDisk } from './disk-modules.ts';
 import { findSubstitute, guardDriver, packageAt, removeKnownState } from './packages/index.ts';
 import { addOnProblem } from './packages/unsupported.ts';
 import { refusal } from './refusal.ts';
@@ -88,7 +89,10 @@ export class Loader {
     return (this.ownMeta ??= { url, filename, dirname: posix.dirname(filename), main, resolve });
   }
   private find(name: string, how = ''): Source {
-    const source = resolveAt(how + name, this.place) ?? findAlias(name, this.place);
+    const source =
+      resolveAt(how + name, this.place) ??
+      findAlias(name, this.place) ??
+      findOnDisk(name, this.place);
     if ((source?.place ?? name).endsWith('.node')) {
       throw refusal(addOnProblem(addOnName(source?.place ?? name, this.place)));
     }

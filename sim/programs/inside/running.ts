@@ -151,6 +151,8 @@ export interface Sources {
   readonly main: Source;
   /** Resolves `name` or `import:name` from the file at `from`. Returns null if it is not found. */
   resolve(name: string, from: string): Source | null;
+  /** A CommonJS or JSON file that is not in the project. */
+  fromText(place: string, text: string): Source;
 }
 
 /** The state that all processes of a program share. */

@@ -117,13 +117,11 @@ test.each([
 });
 
 test('a POST that fails at once is an outage, and one that the store rejects is not', async () => {
-  const post = async () => {
-    for (let n = 0; n < 3; n++) await (await fetch('http://api/items', { method: 'POST' })).text();
-  };
+  const post = async () => (await fetch('http://api/items', { method: 'POST' })).text();
   expect(await outcomeOf({ onClose: '' }, broken, undefined, post)).toContain(
     'POST /items still gets 500',
   );
   const handle = `globalThis.sold ??= 0;
-    ask((status) => response.writeHead(++globalThis.sold > 8 ? 500 : status).end());`;
+    ask((status) => response.writeHead(++globalThis.sold > 6 ? 500 : status).end());`;
   expect(await outcomeOf({ handle }, broken, undefined, post)).toBe('it passed');
 });

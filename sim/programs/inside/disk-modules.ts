@@ -1,0 +1,30 @@
+/** Modules that only the simulated disk has: those that a program wrote, or reaches by a link. */
+import { posix } from 'node:path';
+import { bytesOf } from '../disk/content.ts';
+import { running } from '../runtime.ts';
+import { contentOf, find, lookUp, ownMap } from './fs/tree.ts';
+import { refusal } from './refusal.ts';
+import type { Source } from './running.ts';
+
+const ENDINGS = ['', '.js', '.json', '/index.js'];
+
+/** `from` is the place of the file that asks for `name`. */
+export function findOnDisk(name: string, from: string): Source | null {
+  const sources = running().startOptions.shared?.sources;
+  if (sources === undefined || !/^(?:[./]|file:\/\/)/.test(name)) return null;
+  const stem = posix.resolve(posix.dirname(from), name.replace(/^file:\/\//, ''));
+  const file = ENDINGS.map((one) => stem + one).find((one) => lookUp(one)?.kind === 'file');
+  if (file === undefined) return null;
+  const { path, inode } = find(file, 'open');
+  if (inode.shipped === path) return sources.resolve(path, from);
+  const written = ownMap<string, Source>('written modules');
+  if (!written.has(path)) {
+    const content = contentOf(inode);
+    const text = Buffer.from(bytesOf(content, 0, content.size)).toString();
+    if (/\.(?:mjs|[cm]?tsx?)$/.test(path) || /^(?:import|export)[\s{]/m.test(text)) {
+      throw refusal(`${path} is not a file of the project, so it must be CommonJS or JSON`);
+    }
+    written.set(path, sources.fromText(path, text));
+  }
+  return written.get(path) as Source;
+}
