@@ -5,7 +5,7 @@ import { ReplyError } from './reply.ts';
 const commands = new Set(
   [
     'acl asking bgrewriteaof bitfield bitfield_ro cluster debug dump failover fcall fcall_ro',
-    'function latency lcs lolwut memory migrate module monitor readonly readwrite restore',
+    'function latency lcs lolwut memory migrate monitor readonly readwrite restore',
     'restore-asking shutdown slowlog sync pfadd pfcount pfdebug pfmerge pfselftest geoadd geodist',
     'geohash geopos georadius georadius_ro georadiusbymember georadiusbymember_ro geosearch',
     'geosearchstore',
@@ -17,6 +17,7 @@ const modules = /^(?:json|ft|ts|bf|cf|cms|topk|tdigest)\./;
 const subcommands: Readonly<Record<string, string>> = {
   client: 'caching tracking trackinginfo',
   command: 'docs getkeys getkeysandflags',
+  module: 'load loadex unload',
   object: 'idletime',
   script: 'debug',
   sentinel:

@@ -10,7 +10,6 @@ export const differences: Readonly<Record<string, string>> = {
   'GEOADD g 13.361389 38.115556 Palermo': absent,
   'MEMORY USAGE missing': absent,
   'ACL WHOAMI': absent,
-  'MODULE LIST': absent,
   'LATENCY LATEST': absent,
   'LOLWUT x': absent,
   'FUNCTION LIST': absent,

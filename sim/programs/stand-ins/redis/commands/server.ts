@@ -38,6 +38,11 @@ const aboutCommands: Run = ({ server: { commands } }, subcommand = '', ...names)
   }
 };
 
+const listModules: Run = (_client, subcommand = '') => {
+  if (subcommand.toUpperCase() !== 'LIST') throw unknownSubcommand('module', subcommand);
+  return [];
+};
+
 const save: Run = ({ server }) => {
   if (!server.dump.save()) throw new ReplyError('ERR');
   return ok;
@@ -58,6 +63,7 @@ export const serverCommands: Commands = {
   bgsave: other(-1, saveInBackground, 'noscript'),
   lastsave: other(1, ({ server }) => Math.floor(server.dump.savedAt / 1000)),
   command: other(-1, aboutCommands),
+  module: other(-2, listModules, 'noscript'),
   time: reads(
     1,
     ({ server }) => {
