@@ -61,7 +61,7 @@ export async function planLoad(
     tried.push([one, originOf(one) === originOf(guess) ? guessed : await ask(one)]);
     if (tried.some(works) || named.includes(one.port)) break;
   }
-  const [target, probed] = tried.find(works) ?? (tried[0] as (typeof tried)[number]);
+  const [target, probed] = tried.find(works) ?? tried[0];
 
   const { app } = target;
   const origin = originOf(target);

@@ -22,7 +22,7 @@ export function registerTry(program: Command, io: Io): void {
     .option(
       '--skip <invariant>',
       'do not check this invariant; may be repeated',
-      (id: string, ids: readonly string[] = []) => [...ids, id],
+      (id: string, ids: readonly string[] | undefined) => [...(ids ?? []), id],
     )
     .option('--runs <n>', 'stop after this many runs', '200')
     .option('--time <duration>', 'stop after this time, without loading', '60s')

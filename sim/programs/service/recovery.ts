@@ -6,8 +6,10 @@ import { PATIENCE_US, seconds, ServiceMonitor, stateOf, type Seen } from './moni
 /** A failure this long after the last fault is no longer due to a backoff or a circuit breaker. */
 const LATE_US = 65_000_000;
 const LEAST_FAILURES = 3;
-/** Fewer successes in a row may be those of a few different bodies, before each is a duplicate. */
-const LEAST_RELIABLE = 5;
+/** After a single success, the same request may be a duplicate. */
+const LEAST_RELIABLE = 2;
+/** A request that arrives this soon after a fault may still wait on a broken connection. */
+const SOON_US = 5_000_000;
 /** More than a few immediates take, and less than a round trip. */
 const AT_ONCE_US = 200;
 const UNAVAILABLE = [502, 503, 504];
@@ -24,11 +26,12 @@ interface Route {
 
 /**
  * Many services always answer 500 to a duplicate or a missing record. A 500 therefore counts only
- * for a GET whose path has no id, or if the service no longer asks its dependency: it fails at
- * once, although each earlier response took time.
+ * for a GET whose path has no id, or if the service no longer asks a dependency that had a fault:
+ * it fails at once, although each earlier response took time.
  */
-function isOutage({ text, outcome, at }: Seen, { waits }: Route, now: number): boolean {
-  if (typeof outcome !== 'number' || (waits >= LEAST_RELIABLE && now - at < AT_ONCE_US)) return true;
+function isOutage({ text, outcome, at }: Seen, waits: number, now: number): boolean {
+  if (typeof outcome !== 'number' || (waits >= LEAST_RELIABLE && now - at < AT_ONCE_US))
+    return true;
   const path = text.replace(/\?.*/, '').replaceAll(/\/v\d+\b/g, '');
   return UNAVAILABLE.includes(outcome) || /^GET \D*$/.test(path);
 }
@@ -40,7 +43,10 @@ export class Recovery extends ServiceMonitor {
   /** For each node that has ever listened: when it stopped listening, or null while it listens. */
   private closedSince: ReadonlyMap<number, number | null> = new Map();
 
-  protected afterTick({ now }: World, node: NodeView, requests: readonly Seen[]): null {
+  protected afterTick(world: World, node: NodeView, requests: readonly Seen[]): null {
+    const { now, lastFaultAt } = world;
+    const fault = world.lastFault as { nodes?: readonly string[] } | null;
+    const isOwnFault = fault?.nodes?.includes(node.id) === true;
     const { index } = node;
     const listens = stateOf(node)?.life.lastTick.hasServer === true;
     const since = this.closedSince.get(index);
@@ -57,8 +63,15 @@ export class Recovery extends ServiceMonitor {
         if (known?.failures.length !== 0 || known.waits !== waits) {
           this.set(key, { node: index, text, status: outcome, failures: [], waits });
         }
-      } else if (known !== undefined && outcome !== 'open' && isOutage(request, known, now)) {
+      } else if (
+        known !== undefined &&
+        outcome !== 'open' &&
+        isOutage(request, isOwnFault ? 0 : known.waits, now)
+      ) {
         this.set(key, { ...known, failures: [...known.failures, request] });
+      } else if (known?.waits && outcome !== 'open' && request.at > lastFaultAt + SOON_US) {
+        // The service asks its dependency again, so it rejects the other requests for their data.
+        this.set(key, { ...known, failures: [], waits: 0 });
       }
     }
     return null;

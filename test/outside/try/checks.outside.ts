@@ -116,12 +116,13 @@ test.each([
   expect(await outcomeOf(change, faults, restart)).toBe('it passed');
 });
 
-test('a POST that fails at once is an outage, and one that the store rejects is not', async () => {
+test('a POST that fails at once is an outage, unless others still reach the store', async () => {
   const post = async () => (await fetch('http://api/items', { method: 'POST' })).text();
   expect(await outcomeOf({ onClose: '' }, broken, undefined, post)).toContain(
     'POST /items still gets 500',
   );
-  const handle = `globalThis.sold ??= 0;
-    ask((status) => response.writeHead(++globalThis.sold > 6 ? 500 : status).end());`;
+  const handle = `const n = (globalThis.n = (globalThis.n ?? 0) + 1);
+    if (n > 2 && n % 5 > 0) response.writeHead(500).end();
+    else ask((status) => response.writeHead(n > 2 ? 500 : status).end());`;
   expect(await outcomeOf({ handle }, broken, undefined, post)).toBe('it passed');
 });
