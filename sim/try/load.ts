@@ -55,13 +55,15 @@ export async function planLoad(
   const guess = { app: first, port: named[0] ?? first.ports[0] ?? 3000 };
   const guessed = await ask(guess);
   const targets = targetsIn(guessed, candidates, named, project.isLocal);
-  const tried: (readonly [Target, Probed])[] = [];
-  const works = ([, one]: (typeof tried)[number]) => one.answers.some(isSuccess);
+  const tried: Tried[] = [];
+  const works = ([, one]: Tried) => one.answers.some(isSuccess);
   for (const one of targets) {
     tried.push([one, originOf(one) === originOf(guess) ? guessed : await ask(one)]);
     if (tried.some(works) || named.includes(one.port)) break;
   }
-  const [target, probed] = tried.find(works) ?? tried[0];
+  const speaksHttp = ([, one]: Tried) => one.answers.some(({ status }) => status > 0);
+  const score = (one: Tried) => Number(works(one)) + Number(speaksHttp(one));
+  const [target, probed] = tried.reduce((best, one) => (score(one) > score(best) ? one : best));
 
   const { app } = target;
   const origin = originOf(target);
@@ -152,6 +154,8 @@ export async function planLoad(
       : null,
   };
 }
+
+type Tried = readonly [Target, Probed];
 
 interface Sent {
   readonly request: HttpRequest;
