@@ -66,7 +66,7 @@ function explain(reported: Reported, node: string, life: Incarnation | null): Ca
   return { text, place: own ?? findWaits(life, Infinity).resumed };
 }
 
-/** The latest process of a node in the shrunk run, which is run once more for this. Collects `advice` about unknown hosts. */
+/** Repeats the shrunk run, and returns a node's latest process. Adds unknown hosts to `advice`. */
 function lifeAtEnd(
   { saved, shortest }: Reported,
   violation: Violation,

@@ -3,7 +3,7 @@
  */
 import { posix } from 'node:path';
 import { running, runtime } from '../runtime.ts';
-import { findOnDisk } from './disk-modules.ts';
+import { findOnDisk } from './fs/modules.ts';
 import { findSubstitute, guardDriver, packageAt, removeKnownState } from './packages/index.ts';
 import { addOnProblem } from './packages/unsupported.ts';
 import { refusal } from './refusal.ts';

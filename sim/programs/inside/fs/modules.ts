@@ -1,10 +1,10 @@
 /** Modules that only the simulated disk has: those that a program wrote, or reaches by a link. */
 import { posix } from 'node:path';
-import { bytesOf } from '../disk/content.ts';
-import { running } from '../runtime.ts';
-import { contentOf, find, lookUp, ownMap } from './fs/tree.ts';
-import { refusal } from './refusal.ts';
-import type { Source } from './running.ts';
+import { bytesOf } from '../../disk/content.ts';
+import { running } from '../../runtime.ts';
+import { contentOf, find, lookUp, ownMap } from './tree.ts';
+import { refusal } from '../refusal.ts';
+import type { Source } from '../running.ts';
 
 const ENDINGS = ['', '.js', '.json', '/index.js'];
 
