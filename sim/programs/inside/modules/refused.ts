@@ -39,8 +39,13 @@ export function refusedModule(name: string): object | undefined {
   if (!Object.hasOwn(refusals, name)) return undefined;
   // Not an arrow function, because packages extend these as classes when they load.
   const refuse = (member: string) =>
-    function () {
-      throw refusal(`${name}.${member} cannot run in a simulation: ${refusals[name]}`);
+    function (...given: unknown[]) {
+      const error = refusal(`${name}.${member} cannot run in a simulation: ${refusals[name]}`);
+      const callback = given.at(-1);
+      if (!/^exec(?:File)?$/.test(member) || typeof callback !== 'function') throw error;
+      // Callers expect the failure of a command in the callback, as when it is not installed.
+      process.nextTick(callback, error, '', '');
+      return { on() {}, once() {}, kill() {}, unref() {} };
     };
   const known = { ...Object.fromEntries(members.map((one) => [one, refuse(one)])), ...idleValues };
   return new Proxy(known, {
