@@ -23,6 +23,8 @@ export interface Load {
   /** Where the requests come from, and what is left out. */
   readonly summary: string;
   readonly readyMs: number;
+  /** Whether the project has stand-ins, and nothing connects to any of them. */
+  readonly isIsolated: boolean;
   /** Set if the service needs more time than it takes to open its first port. */
   readonly ready: { readonly port: number } | { readonly url: string } | null;
   /** Set if no URL or operation succeeded without faults: then a pass would mean little. */
@@ -95,8 +97,7 @@ export async function planLoad(
     ...(answer?.leaves === true && { redirect: 'manual' as const }),
   }));
   const requests = [...new Map(all.map((one) => [JSON.stringify(one), one])).values()];
-  const errorLine = ofGenerated?.errorLine ?? probed.errorLine;
-  const printed = errorLine === null ? '' : `\n  It printed: ${errorLine}`;
+  const printed = printedText(ofGenerated?.errorLine ?? probed.errorLine);
   if (requests.length === 0) {
     throw new StartError(
       `${app.name} listens on port ${target.port}, but no request succeeded (GET /: ` +
@@ -148,6 +149,7 @@ export async function planLoad(
     requests,
     summary: [`Requests to ${origin}: ${sources.join(', ')}`, ...notes].join('\n  '),
     readyMs: probed.readyMs,
+    isIsolated: unused.length > 0 && unused.length === project.standIns.length,
     ready: readyOf(probed, target.port, healthy),
     doubt: isInVain
       ? `no request to ${subject} succeeded (${failures.join('; ')})${printed}${remedyFor(failed)}`
@@ -164,6 +166,8 @@ interface Sent {
 
 const isHealth = (path: string, healthy: string | undefined) =>
   path === healthy || HEALTH_PATHS.includes(path);
+
+const printedText = (line: string | null) => (line === null ? '' : `\n  It printed: ${line}`);
 
 const needsLogin = ({ answer }: Sent) => answer?.status === 401 || answer?.status === 403;
 
@@ -241,7 +245,7 @@ const isForMetrics = (port: number) => [9090, 9091, 9100, 9464].includes(port);
  * that Compose publishes may not be the service's.
  */
 function targetsIn(
-  { listeners }: Probed,
+  { listeners, errorLine }: Probed,
   candidates: readonly App[],
   named: readonly number[],
   isLocal: boolean,
@@ -249,7 +253,9 @@ function targetsIn(
   const app = candidates.find(({ name }) => listeners.get(name)?.length);
   if (app === undefined) {
     const names = candidates.map(({ name }) => name).join(' or ');
-    throw new StartError(`${names} does not listen on any port, so it cannot be sent requests`);
+    throw new StartError(
+      `${names} does not listen on any port, so it gets no requests${printedText(errorLine)}`,
+    );
   }
   const all = listeners.get(app.name) ?? [];
   const open = all.filter(({ address }) => isLocal || !/^(?:127\.|::1$)/.test(address));

@@ -27,7 +27,7 @@ export interface Probed {
   readonly refusal: 'port' | 'status' | null;
   /** The programs to which something has connected. */
   readonly reached: ReadonlySet<string>;
-  /** The last line about an error that the user's code printed once it was ready. */
+  /** The last line about an error that the user's code printed. */
   readonly errorLine: string | null;
   /** A line for each host that a program looked up in vain. */
   readonly unknownHosts: ReadonlySet<string>;
@@ -108,7 +108,7 @@ export async function probe(
     if (!state) return;
     if (portOpenedBy(event) !== null) reached.add(state.program);
     for (const line of unknownHostsIn(state.said)) unknownHosts.add(line);
-    if (world.isStarting || !state.life.isUserCode) return;
+    if (!state.life.isUserCode) return;
     const lines = state.said.flatMap((text) => text.split('\n'));
     errorLine =
       lines

@@ -57,6 +57,9 @@ export interface Report {
   test: { readonly file: string; readonly command: string } | null;
 }
 
+const ISOLATED =
+  'no request reaches a dependency of the service. Name a URL that does, as in: schism try /orders';
+
 /** Tests the project in the current folder. Throws a `UsageError` for the user's mistakes. */
 export async function tryService(options: TryOptions, progress: Progress): Promise<Report> {
   const report: Report = {
@@ -127,10 +130,12 @@ async function work(options: TryOptions, progress: Progress, report: Report): Pr
     );
     if (found !== null && !isKnown) report.findings.push(found);
   }
-  if (load.doubt !== null) {
-    // Each stage has found the same, and knows less about the cause.
-    const others = report.doubts.filter((one) => !one.startsWith('no request of a client'));
-    report.doubts.splice(0, Infinity, maskSecrets(load.doubt), ...others);
+  // The stages notice the same two problems, but know less about their causes.
+  const isUnbroken = report.doubts.some((one) => /^no fault of these kinds.*\bbreak\b/.test(one));
+  const cause = load.doubt ?? (load.isIsolated && isUnbroken ? ISOLATED : null);
+  if (cause !== null) {
+    const others = report.doubts.filter((one) => !/^no (?:request of a|fault of these)/.test(one));
+    report.doubts.splice(0, Infinity, maskSecrets(cause), ...others);
   }
   if (report.findings.length === 0 && (report.doubts.length > 0 || signal.aborted)) return;
   report.verdict = report.findings.length > 0 ? 'failed' : 'passed';

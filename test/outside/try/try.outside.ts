@@ -181,9 +181,15 @@ test('a service is not blamed for an outside host that the simulation lacks', as
   expect(doubts[0]).toContain('but no host of this cluster is called rates.example');
 });
 
+test('requests that reach no dependency are inconclusive, with that cause', async () => {
+  enter({ 'app.js': answering(200), '.env': 'REDIS_URL=redis://localhost' });
+  const { doubts, code } = await reportOf('--runs', '4');
+  expect([doubts, code]).toEqual([[expect.stringContaining('no request reaches a dependency')], 3]);
+});
+
 test('--skip accepts a refused call that the service catches', async () => {
-  const version = "try { require('node:child_process').execSync('git describe'); } catch {}";
-  enter({ 'app.js': version + answering(200) });
+  const app = `require('node:child_process').exec('git describe', () => { ${answering(200)} });`;
+  enter({ 'app.js': app });
   expect((await tried()).out).toContain('pass --skip programs/nothing-refused');
   expect((await tried('--runs', '4', '--skip', 'programs/nothing-refused')).code).toBe(0);
 });
