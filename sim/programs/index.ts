@@ -35,3 +35,4 @@ export type { ClientTools } from './inside/phases/client.ts';
 export { findExit } from './service/exit.ts';
 export type { Finally, FinalTools } from './phases/call-finally.ts';
 export { portOpenedBy } from './phases/late-servers.ts';
+export { UNKNOWN_HOST } from './inside/net/errors.ts';

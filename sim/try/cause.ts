@@ -2,7 +2,7 @@
 import { stripVTControlCharacters } from 'node:util';
 import type { Violation, World } from '../engine/index.ts';
 import type { TimedFault } from '../faults/index.ts';
-import { findExit, findWaits, type ProgramState } from '../programs/index.ts';
+import { findExit, findWaits, UNKNOWN_HOST, type ProgramState } from '../programs/index.ts';
 import { subjectOf } from '../run/index.ts';
 import type { Reported } from '../simulate/index.ts';
 import { runScenario } from '../trace/index.ts';
@@ -17,7 +17,7 @@ export interface Cause {
 
 /** The lines in which a program was told that a host is not in the cluster. */
 export const unknownHostsIn = (lines: readonly string[]): string[] =>
-  lines.filter((line) => line.startsWith('no host of this cluster is called '));
+  lines.filter((line) => line.startsWith(UNKNOWN_HOST));
 
 /** `missingHost`: set if the failure may be only due to a host that exists in production. */
 export function causeOf(reported: Reported): Cause & { readonly missingHost: string | undefined } {

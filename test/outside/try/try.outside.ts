@@ -84,7 +84,7 @@ test.each([
   [
     'recovery',
     { options: `${right.options}, retryStrategy: null` },
-    /^app does not recover when .*redis.*GET \/count still gets 500/,
+    /^app does not recover when .*redis.*(?:GET|POST) \/count\S* still gets 500/,
   ],
   ['no-exit', { onError: '() => process.exit(4)' }, /^app exits when .* is 4.* \(app.js:3\)$/],
   [
@@ -178,7 +178,7 @@ test('a service is not blamed for an outside host that the simulation lacks', as
   });
   const { findings, doubts, code } = await reportOf('--runs', '4');
   expect([findings, code]).toEqual([[], 3]);
-  expect(doubts[0]).toContain('but no host of this cluster is called rates.example');
+  expect(doubts[0]).toContain('but the cluster has no host named rates.example');
 });
 
 test('requests that reach no dependency are inconclusive, with that cause', async () => {

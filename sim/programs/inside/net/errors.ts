@@ -48,8 +48,10 @@ export function lookupError(code: string, hostname: string, syscall = 'getaddrin
   return Object.assign(error, { errno: numbers[code], code, syscall, hostname });
 }
 
+export const UNKNOWN_HOST = 'the cluster has no host named';
+
 export function notFound(hostname: string): NetworkError {
   const advice = 'add a program of that name, or a stand-in for it (run: http)';
-  advise(`the cluster has no host named ${hostname}: ${advice}`);
+  advise(`${UNKNOWN_HOST} ${hostname}: ${advice}`);
   return lookupError('ENOTFOUND', hostname);
 }
