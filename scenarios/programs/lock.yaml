@@ -1,9 +1,9 @@
 # yaml-language-server: $schema=../../schema/scenario.schema.json
-name: two workers hold one lock, because two of three Redis servers restart and forget it
+name: two workers take turns with a lock on three Redis servers
 description: >
   The workers take turns using the redlock package, with three Redis servers that have no
   persistence. A worker holds the lock if two of the servers have granted it. A server that restarts
-  forgets its grant.
+  forgets its grant, so the two crashes below let both workers hold the lock.
 programs:
   redis: { run: redis, count: 3 }
   worker: { run: ./lock/worker.ts, count: 2, env: { REDIS: 'redis-1,redis-2,redis-3' } }

@@ -144,9 +144,9 @@ const help = helpAfterOptions({
     ['List the built-in protocols', 'schism list protocols'],
   ],
   notes: [
-    'Write "npx --no schism" for "schism" in your project, and "npm run sim --" in a ' +
-      'checkout of Schism. "schism <command> --help" describes a command. docs/commands.md ' +
-      'describes the output of --json.',
+    'In these examples, replace "schism" with "npx --no schism" in your project, or with ' +
+      '"npm run sim --" in a checkout of Schism. "schism <command> --help" describes a command. ' +
+      'docs/commands.md describes the output of --json.',
   ],
   exitCodes: {
     0: 'passed',

@@ -18,9 +18,9 @@ export function boundsText(subject: Subject, { scope, portfolio }: Search): stri
   const byzantine = mayLie(network) ? `, ${lies} lies` : '';
   const hasPhases = portfolio.arms.some(({ arm }) => arm.name.startsWith('phases'));
   return (
-    `${horizon} events per run; ${crashes} crashes, ${drops} lost and ${duplicates} duplicated ` +
-    `messages, ${partitions} partitions${byzantine}` +
+    `at most ${horizon} events per run; ${crashes} crashes, ${drops} lost and ${duplicates} ` +
+    `duplicated messages, ${partitions} partitions${byzantine}` +
     (hasPrograms(subject) ? '' : `, ${operations} operations, epochs up to ${maxEpoch}`) +
-    (hasPhases ? '; phases go further' : '')
+    (hasPhases ? '; the strategy phases goes further' : '')
   );
 }

@@ -141,7 +141,7 @@ class ObservedStates {
       if (typeof shown !== 'object' || shown === null || Object.keys(shown).length === 0) return [];
       if (Object.keys(shown).join() === 'engine' && !stateOf(node)?.life.isUserCode) return [];
       const event = this.since[i] ?? -1;
-      const text = `${id} has observed ${describe(shown)}`;
+      const text = `${id} reported ${describe(shown)}`;
       return [{ text, node: id, ...(event < 0 ? {} : { event }) }];
     });
   }

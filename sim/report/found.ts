@@ -59,14 +59,16 @@ export function causeText(reported: Reported, style: Style): string {
 /** How it was found and shrunk. */
 export function shrinkText(reported: Reported): string {
   const { found, kept, lengths, tunedOptions, violation } = reported;
+  // A shrink that was cut short has not tried to remove every behaviour.
+  const needs = reported.shrunk?.isMinimal === false ? 'May need' : 'Needs';
   const lines = [
     shrunkLine(reported),
-    found && `Found in run ${number(found.run + 1)} (${found.arm})`,
+    found && `Found in run ${number(found.run + 1)} (strategy: ${found.arm})`,
     lengths.length > 1 && `Lengths of ${lengths.length} violations: ${lengths.join(' ')}`,
     kept?.hasSchedule === false &&
       'No scenario saved: some steps of the trace cannot be written as a schedule',
     tunedOptions.length > 0 && `Needs ${list(tunedOptions)}, which the scenario does not set`,
-    ...reported.machine.map((need) => `Needs ${need}`),
+    ...reported.machine.map((need) => `${needs} ${need}`),
     reported.endsFaultFree && 'After these steps, time passes without faults',
     violation.invariant.startsWith('eventually/') &&
       'If the programs wait for long timeouts, raise `duration`',
@@ -130,5 +132,6 @@ function shrunkLine({ shrunk, faults, requests, endsFaultFree }: Reported): stri
   const each = faults ? 'each fault is needed' : 'each event is needed';
   const least = (faults?.after ?? steps.length) === 0 ? none : each;
   const tries = `${number(replays)} ${replays === 1 ? 'try' : 'tries'}`;
-  return `Shrunk ${what} (${tries}); ${isMinimal ? least : 'stopped early'}`;
+  const result = isMinimal ? least : 'stopped early, so a shorter run may exist';
+  return `Shrunk ${what} (${tries}); ${result}`;
 }

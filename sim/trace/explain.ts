@@ -65,11 +65,11 @@ export function explainText(trace: Trace, limit = 40): string {
     `  ${violation.message}`,
   ];
   if (violation.facts.length > 0) lines.push('', 'Facts in conflict');
-  for (const fact of violation.facts) {
+  for (const [i, fact] of violation.facts.entries()) {
     const event = fact.event === undefined ? undefined : events[fact.event];
     const when = event === undefined ? '' : `  (event ${event.index}, ${milliseconds(event.at)})`;
     const who = fact.node === undefined || fact.text.includes(fact.node) ? '' : `${fact.node}: `;
-    lines.push(`  ${who}${fact.text}${when}`);
+    lines.push(`  ${i + 1}  ${who}${fact.text}${when}`);
   }
   lines.push('', `Why  (${beforeText(trace, explanation)})`);
   const left = Math.max(0, chain.length - limit);
@@ -83,7 +83,7 @@ export function explainText(trace: Trace, limit = 40): string {
   return `${lines.join('\n')}\n`;
 }
 
-/** `34 of 35 events happened before it, 18 led to it directly`. Its own event is not counted. */
+/** `34 of 35 events causally precede it, 18 led to it directly`. Its own event is not counted. */
 export function beforeText(trace: Trace, { violation, causes, chain }: Explanation): string {
   const { events } = trace;
   const moment = momentOf(trace, violation);
@@ -91,7 +91,7 @@ export function beforeText(trace: Trace, { violation, causes, chain }: Explanati
   const before = (indices: readonly number[]) =>
     indices.filter((index) => moment === 'end' || index !== violation.event).length;
   return (
-    `${before(causes)} of ${events.length} events happened before it, ` +
+    `${before(causes)} of ${events.length} events causally precede it, ` +
     `${before(chain)} led to it directly`
   );
 }

@@ -128,8 +128,8 @@ test('state changes are shown with the previous value', () => {
   };
   expect(changedFields(change)).toEqual([
     'role: "follower" → "leader"',
-    'log[3] = {"term":2}',
     '["a b"] removed',
+    'log[3] = {"term":2}',
   ]);
 });
 

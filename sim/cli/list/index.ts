@@ -6,7 +6,7 @@ import { listed, type Listed, type ListFlags } from './flags.ts';
 export function registerList(program: Command, io: Io): void {
   program
     .command('list')
-    .summary('list protocols, scenarios, invariants, faults or mutants')
+    .summary('list protocols, scenarios, invariants, faults or mutants (known bugs)')
     .description(
       'Lists the names that a scenario can use, or the regression traces, each with a description.',
     )

@@ -18,7 +18,7 @@ export function registerMutants(program: Command, io: Io): void {
       '--nodes <sizes>',
       'cluster sizes, such as 3,5 (default: the smallest that shows the bug)',
     )
-    .option('--strategy <name>', 'use only this search strategy', 'portfolio')
+    .option('--strategy <name>', 'one search strategy instead of the mix of all', 'portfolio')
     .option('--budget <duration>', 'CPU time for each search', '60s')
     .option('--seeds <number>', 'searches per mutant; the median is reported', '5')
     .option(...jobsOption)

@@ -26,7 +26,11 @@ export function registerSearch(program: Command, io: Io): void {
     .option('--until-fail', 'search without a limit until an invariant is violated')
     .option(...jobsOption)
     .option(...faultsOption)
-    .option('--strategy <name>', 'use only this search strategy', 'portfolio')
+    .option(
+      '--strategy <name>',
+      'one search strategy instead of the mix of all; docs/strategies.md lists them',
+      'portfolio',
+    )
     .option(
       '--bounds <list>',
       'limits for --strategy exhaustive, such as epochs=2,requests=1,crashes=1',
@@ -39,7 +43,7 @@ export function registerSearch(program: Command, io: Io): void {
     )
     .option(
       '--coverage',
-      'show the runs of each strategy, and how often each probed state was reached',
+      'show the runs of each strategy, and how often each rare situation was reached',
     )
     .option(
       '-o, --out <path>',
@@ -79,12 +83,13 @@ const help = helpAfterOptions({
   ],
   notes: [
     'A typical run has a few hundred events, including crashes, partitions, lost and ' +
-      'duplicated messages, and client operations. If the scenario has a schedule, each run ' +
-      'starts with it. Options that the scenario does not set vary between runs, in favour of ' +
-      'values that expose bugs early, such as small batches.',
+      'duplicated messages, and client operations. If the scenario lists steps under "schedule", ' +
+      'each run starts with them. Options that the scenario does not set vary between runs, in ' +
+      'favour of values that expose bugs early, such as small batches.',
     '--faults limits the kinds of faults and their targets: kill,pause or ' +
-      'kill:worker,partition or none. Every failure is then a timed run with only those ' +
-      'faults. Without a fault model, any message or timer may be delayed by any amount.',
+      'kill:worker,partition or none. Messages then take the configured latency, and timers ' +
+      'fire on time. Without --faults, any message or timer may be delayed by any amount, unless ' +
+      'the scenario lists the allowed faults.',
     '--strategy exhaustive explores every order of events within --bounds. It finds a ' +
       'shortest path to a violation, or shows that there is none. The bounds are epochs (the ' +
       'highest term, ballot or view), requests, crashes, repeats (duplicated messages), ' +

@@ -111,12 +111,12 @@ function explored({ ledger, plan, saved }: SearchResult): string {
           ? 'longer runs, more faults; late or lost messages, which the protocol assumes never ' +
             'occur'
           : 'longer runs, more faults; pauses, clock faults, disk faults and timing' +
-            (timed === 0 ? '' : ` (except in ${count(timed, 'timed run')})`),
+            (timed === 0 ? '' : ` (except in ${count(timed, 'run')} with realistic timing)`),
     ],
   ];
   const ending = endingIn(begin(plan.subject, plan.seed).world);
   if (ending.length > 0 && !hasModel) {
-    rows.push(['Unchecked', `${ending.join(', ')} (in runs that these bounds cut short)`]);
+    rows.push(['Unchecked', `in runs that reached a bound: ${ending.join(', ')}`]);
   }
   if (never.length > 0) rows.push(['Unreached', never.map(({ title }) => title).join('; ')]);
   return table(rows);

@@ -53,7 +53,9 @@ export function consequences(header: TraceHeader, event: TraceEvent): string[] {
 
 /** `role: "follower" → "leader"`, one text for each patch. */
 export function changedFields({ patches }: Change): string[] {
-  return patches.map(({ op, path, value, before }) => {
+  // A line has room for a few fields, and a role or a term says more than an entry of a table.
+  const outerFirst = patches.toSorted((a, b) => a.path.length - b.path.length);
+  return outerFirst.map(({ op, path, value, before }) => {
     const place = pathText(path[0] === 'state' ? path.slice(1) : path) || 'state';
     if (op === 'remove') return `${place} removed`;
     const now = valueText(value, 40);

@@ -28,7 +28,7 @@ export function WhyPanel({ pane }: { pane: TracePane }) {
     <div>
       <h3>{isViolation ? 'What led to the violation' : `What led to step ${index}`}</h3>
       <p>
-        {before} of {store.count} events happened before it, {others(chain)} led to it directly.
+        {before} of {store.count} events causally precede it, {others(chain)} led to it directly.
       </p>
       {isViolation && (
         <p>
