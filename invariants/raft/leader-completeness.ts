@@ -9,8 +9,10 @@ import type { Change, Checker, Entry, Implementation, Property } from './server.
  * that entry's term identify all entries in it.
  */
 interface Commit {
+  /** The term in which the prefix was known to be committed. */
   readonly inTerm: number;
   readonly index: number;
+  /** The term of the entry at `index`. */
   readonly term: number;
   /** The entry, unless it was compacted at once. */
   readonly entry: Entry | undefined;
@@ -28,7 +30,7 @@ interface Leader {
   hash: number;
 }
 
-/** How many leaders and commits are remembered while a server that lags behind needs them. */
+/** The most leaders and commits that are kept, even if a lagging server still needs older ones. */
 const REMEMBERED = 16;
 
 export const leaderCompleteness: Property = {
@@ -41,7 +43,7 @@ export const leaderCompleteness: Property = {
 
 class LeaderCompleteness implements Checker {
   private readonly raft: Implementation;
-  /** Both terms and indices grow from one to the next. */
+  /** Sorted: `inTerm` and `index` both increase strictly. */
   private readonly commits: Commit[];
   private readonly leaders: Leader[];
 
@@ -67,7 +69,8 @@ class LeaderCompleteness implements Checker {
     const index = Math.min(state.commitIndex, log.lastIndex);
     // Nothing is committed yet. Recording that would make equal states hash differently.
     if (index === 0) return null;
-    // A server that lost its term in a crash may know entries of later terms to be committed.
+    // A crash may reset `currentTerm` below the term of an entry that the server knows is
+    // committed.
     const inTerm = Math.max(state.currentTerm, log.termAt(index));
     const { commits, leaders } = this;
     const last = lastCommit(commits, inTerm);
@@ -99,7 +102,9 @@ class LeaderCompleteness implements Checker {
     return mix(h, sum);
   }
 
-  /** Inserts a commit after index `last`, and removes those that it makes redundant. */
+  /**
+   * Inserts a commit after position `last` of `commits`, and removes those that it makes redundant.
+   */
   private insert(commit: Commit, last: number): void {
     const { commits } = this;
     const first = last >= 0 && commits[last]?.inTerm === commit.inTerm ? last : last + 1;
@@ -121,7 +126,7 @@ class LeaderCompleteness implements Checker {
   }
 }
 
-/** The index of the last commit in this term or an earlier one, or -1. */
+/** The position in `commits` of the last commit in this term or an earlier one, or -1. */
 function lastCommit(commits: readonly Commit[], inTerm: number): number {
   let i = commits.length - 1;
   while (i >= 0 && (commits[i] as Commit).inTerm > inTerm) i--;

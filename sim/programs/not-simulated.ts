@@ -68,7 +68,7 @@ const NOTHING_REFUSED = 'programs/nothing-refused';
  */
 export const nothingRefused: Invariant = {
   id: NOTHING_REFUSED,
-  title: 'no program catches the error of a call that Schism does not simulate',
+  title: 'no program calls an API that is not simulated and hides the error',
   source: 'the limits of the simulation',
   create: () => ({
     afterEvent({ nodes }, index) {

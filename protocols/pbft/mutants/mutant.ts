@@ -56,13 +56,13 @@ export const view2WithoutN2: readonly string[] = [
   ...delivered('NewView', ['n4<-n3', 'n1<-n3']),
 ];
 
-/** n4 executes what n3, in view 2, has put at number 1. */
+/** n4 executes the request to which n3 assigned sequence number 1 in view 2. */
 export const view2Commits: readonly string[] = [
   ...prepared(2, 'n3', 'n1', 'n4'),
   ...committed(2, 'n4', 'n1', 'n3'),
 ];
 
-/** n2, n3 and n4 time out on n1, and n2 starts view 1. */
+/** n2 and n3 time out on n1, n4 joins them, and n2 starts view 1. */
 export const view1WithoutN1: readonly string[] = [
   'request n2 put y 2',
   'request n3 put y 3',

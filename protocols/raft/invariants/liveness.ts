@@ -13,7 +13,8 @@ import {
 import { ledTerm, raftState } from './cluster.ts';
 
 /**
- * A connected majority elects a leader in one or two timeouts. Ten allow for split votes and loss.
+ * A connected majority elects a leader within one or two timeouts. The bound is ten timeouts, to
+ * cover split votes and lost messages.
  */
 const defaultElectionTimeouts = 10;
 
@@ -55,7 +56,10 @@ function progressWithin(electionTimeouts: number): Progress {
   };
 }
 
-/** Whether this node leads and has committed an entry that it appended after the mark. */
+/**
+ * Whether this node leads and has committed an entry that it appended after the mark. A mark holds
+ * the term that the node led and its last log index when the check began to wait for progress.
+ */
 function isNew(world: WorldView, node: number, { leads, last }: Mark): boolean {
   const state = raftState(world, node);
   if (state === null || state.role !== 'leader') return false;
@@ -63,7 +67,10 @@ function isNew(world: WorldView, node: number, { leads, last }: Mark): boolean {
   return leads === currentTerm ? commitIndex > last : log.termAt(commitIndex) === currentTerm;
 }
 
-/** A leader that has led since the marks, has a majority, and has committed its log as of then. */
+/**
+ * A node that was already leader at its mark, has a majority in its term, and has committed all
+ * entries that it had at the mark.
+ */
 function settledLeader(world: WorldView, marks: readonly Mark[]): RaftState | null {
   for (const [i, { leads, last }] of marks.entries()) {
     const state = raftState(world, i);

@@ -25,7 +25,7 @@ export function registerTry(program: Command, io: Io): void {
       (id: string, ids: readonly string[] | undefined) => [...(ids ?? []), id],
     )
     .option('--runs <n>', 'stop after this many runs', '200')
-    .option('--time <duration>', 'stop after this time, without loading', '60s')
+    .option('--time <duration>', 'limit of real time; start-up does not count', '60s')
     .option('-s, --seed <seed>', 'a number or any word (default: random)')
     .option('--json', 'print the result as JSON')
     .addHelpText('after', help)

@@ -30,13 +30,16 @@ export interface NodeStates {
   readonly id: number;
   readonly runtimes: readonly NodeRuntime[];
   readonly nodes: readonly NodePart[];
+  /** The monitor of each invariant. */
   readonly watchers: readonly Watcher[];
   readonly violation: Violation | null;
   /** The highest epoch of its nodes. */
   readonly epoch: number;
   /** The cached result of each event. */
   readonly transitions: Map<number, Transition>;
-  /** By renaming; see `NodeStatesTable.low`. */
+  /**
+   * The cached results of `NodeStatesTable.low` and `high`, indexed by permutation of the nodes.
+   */
   readonly lows: (number | undefined)[];
   readonly highs: (number | undefined)[];
 }
@@ -48,7 +51,7 @@ export interface Transition {
 }
 
 /** Time stays at zero and every draw is 0, so only order and faults are explored. */
-const stillness: Strategy = {
+const orderOnly: Strategy = {
   name: 'exhaustive',
   order: 'untimed',
   begin() {},
@@ -67,9 +70,9 @@ export class NodeStatesTable {
 
   constructor(config: WorldConfig, symmetric: boolean) {
     const { network } = config;
-    const calm = { ...network, lossPpm: 0, duplicatePpm: 0 };
-    // Parts share their contents, so handlers must not mutate messages.
-    this.world = new World({ ...config, network: calm, careful: true }, stillness);
+    const reliable = { ...network, lossPpm: 0, duplicatePpm: 0 };
+    // Equal messages are stored once and shared between states, so `careful` freezes them.
+    this.world = new World({ ...config, network: reliable, careful: true }, orderOnly);
     this.parts = new Parts(this.world.nodeIds, symmetric);
     this.start = this.transition([]);
   }
@@ -113,7 +116,10 @@ export class NodeStatesTable {
     });
   }
 
-  /** One lane of the nodes' share in a fingerprint, under a renaming of nodes. */
+  /**
+   * The low 32 bits of the nodes' contribution to the state hash, under a permutation of the node
+   * ids (symmetry reduction).
+   */
   low(states: NodeStates, renaming: number): number {
     return (states.lows[renaming] ??= this.sum(states, renaming, 0));
   }
@@ -123,8 +129,9 @@ export class NodeStatesTable {
   }
 
   /** Loads these node states into the world and performs an event. */
-  private execute(states: NodeStates, happen: (world: World) => void): Transition {
+  private execute(states: NodeStates, perform: (world: World) => void): Transition {
     const { world } = this;
+    // With a new token, each node is copied before its first write.
     world.token = {};
     world.nodes = states.runtimes.slice();
     world.watchers = forkWatchers(states.watchers);
@@ -132,7 +139,7 @@ export class NodeStatesTable {
     world.now = 0;
     world.lastFaultAt = 0;
     world.violation = states.violation;
-    happen(world);
+    perform(world);
     return this.transition(states.nodes);
   }
 
@@ -156,9 +163,9 @@ export class NodeStatesTable {
 
   private intern(nodes: readonly NodePart[]): NodeStates {
     const { watchers, violation } = this.world;
-    const remembered = watchers.map(({ monitor }) => monitor.hash?.() ?? 0);
+    const monitorHashes = watchers.map(({ monitor }) => monitor.hash?.() ?? 0);
     const ids = nodes.map(({ id }) => id);
-    const key = `${ids.join()};${remembered.join()};${violation?.invariant ?? ''}`;
+    const key = `${ids.join()};${monitorHashes.join()};${violation?.invariant ?? ''}`;
     let states = this.byKey.get(key);
     if (states === undefined) {
       const transitions = new Map<number, Transition>();
@@ -201,7 +208,10 @@ export class NodeStatesTable {
   }
 }
 
-/** The node, ready for writing. Its timers are in no queue, because the world's queue is new. */
+/**
+ * Returns a writable copy of the node. Clears the queue positions of its timers, because they
+ * belong to the previous queue.
+ */
 function own(world: World, index: number): NodeRuntime {
   const node = world.own(index);
   for (const timer of node.timers.values()) {

@@ -61,7 +61,10 @@ interface Reader {
   readonly acknowledges: boolean;
 }
 
-/** Reading creates the consumer. Replicas learn of it with its first entry, except with NOACK. */
+/**
+ * Reading creates the consumer. A replica normally creates it from the propagated XCLAIM. NOACK
+ * sends none, so CREATECONSUMER is propagated instead.
+ */
 function ensureConsumer(call: Call, key: string, group: Group, reader: Reader): void {
   if (!touchConsumer(group, reader.consumer, call.server.now()) || reader.acknowledges) return;
   const create = ['XGROUP', 'CREATECONSUMER', key, reader.group, reader.consumer];
@@ -124,23 +127,23 @@ const readGroup: Run = (call, word, group, consumer, ...words) => {
     groupOf(call, key, group, ' in XREADGROUP with GROUP option');
     if (id !== '>') idFrom(id);
   }
-  const attempt: Attempt = (now, ready) => {
-    now.propagateAs = [];
+  const attempt: Attempt = (current, ready) => {
+    current.propagateAs = [];
     const found = streams.flatMap(({ key, id }): [string, Reply][] => {
       if (!ready.includes(key)) return [];
-      if (now.database.find(key)?.type !== 'stream') {
+      if (current.database.find(key)?.type !== 'stream') {
         throw new ReplyError('UNBLOCKED the stream key no longer exists');
       }
-      if (now.database.read(key, 'stream')?.groups.has(group) !== true) {
+      if (current.database.read(key, 'stream')?.groups.has(group) !== true) {
         throw new ReplyError(
           'NOGROUP the consumer group this client was blocked on no longer exists',
         );
       }
-      if (id !== '>') return [[key, history(now, key, idFrom(id), reader)]];
-      const entries = deliver(now, key, reader);
+      if (id !== '>') return [[key, history(current, key, idFrom(id), reader)]];
+      const entries = deliver(current, key, reader);
       return entries.length === 0 ? [] : [[key, entries]];
     });
-    return found.length === 0 ? undefined : byStream(now, found);
+    return found.length === 0 ? undefined : byStream(current, found);
   };
   const keys = streams.map(({ key }) => key);
   if (blockMs === undefined) return attempt(call, keys) ?? noArray;
@@ -215,7 +218,7 @@ const groupCommands: Readonly<Record<string, Run>> = {
   },
 };
 
-const aboutGroups: Run = (call, subcommand, ...words) => {
+const xgroup: Run = (call, subcommand, ...words) => {
   const name = subcommand.toLowerCase();
   const run = Object.hasOwn(groupCommands, name) ? groupCommands[name] : undefined;
   const least = name === 'create' || name === 'setid' || name.endsWith('consumer') ? 3 : 2;
@@ -242,6 +245,6 @@ const acknowledge: Run = ({ database }, key, name, ...ids) => {
 
 export const streamGroups: Commands = {
   xreadgroup: writes(-7, readGroup, noKeys),
-  xgroup: writes(-2, aboutGroups, [2, 2, 1]),
+  xgroup: writes(-2, xgroup, [2, 2, 1]),
   xack: writes(-4, acknowledge),
 };
