@@ -45,14 +45,14 @@ async function measure(folder: string, service: Measured): Promise<Row[]> {
     measured: firstMs / 1000,
     goal: { atMost: 5 },
     baseline: `cold cache ${figure(cold.cpuMs / 1000)}; plain Node ${figure(plain.firstMs / 1000)}`,
-    limit: 'see Services in test/bench/README.md',
+    limit: 'loading the packages, and for NestJS the migrations, which each process repeats',
   };
   const rate: Row = {
     what: `${titles[service]}: runs of ${requests} requests in a processor minute`,
     measured: (60_000 * (RUNS - 1)) / (many.cpuMs - firstMs),
     goal: { atLeast: 300 },
     baseline: `plain Node ${figure(60_000 / plain.runMs)}`,
-    limit: 'see Services in test/bench/README.md',
+    limit: 'round trips to Postgres take a quarter to a third; the rest of the profile is flat',
   };
   console.error(tableOf([first, rate]));
   return [first, rate];
