@@ -87,7 +87,9 @@ function fromCommand(given: string | undefined, servers: Servers | null): Projec
         "Run this in the folder of your service, or pass --run 'node server.js'.",
     );
   }
-  const command = given ?? 'npm start';
+  const command = given?.replace(/^(?=\S+\.[cm]?[jt]s$)/, 'node ') ?? 'npm start';
+  // `run` takes a single word for a stand-in, and a path for a file without arguments.
+  const line = /^[^./].* /s.test(command) ? command : `exec ${command}`;
   const hasEnv = isFile('.env');
   const variables = parseEnv(hasEnv ? decodeText(readFileSync('.env')) : '') as Record<
     string,
@@ -115,7 +117,7 @@ function fromCommand(given: string | undefined, servers: Servers | null): Projec
     options(test) {
       const app = {
         // Schism reads the file as dotenv-cli would; that package need not be installed.
-        run: hasEnv ? `dotenv -- ${command}` : command,
+        run: hasEnv ? `dotenv -- ${command}` : line,
         cwd: importPath(test, '.'),
         hosts: ['localhost'],
         ...(Object.keys(implied.env).length > 0 && { env: implied.env }),

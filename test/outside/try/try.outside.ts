@@ -187,6 +187,11 @@ test('requests that reach no dependency are inconclusive, with that cause', asyn
   expect([doubts, code]).toEqual([[expect.stringContaining('no request reaches a dependency')], 3]);
 });
 
+test.each(['app.js', './start.sh', './app.js 1'])('--run takes %s', async (command) => {
+  enter({ 'app.js': answering(200), 'start.sh': 'node app.js' });
+  expect((await tried('--runs', '4', '--run', command)).code).toBe(0);
+});
+
 test('--skip accepts a refused call that the service catches', async () => {
   const app = `require('node:child_process').exec('git describe', () => { ${answering(200)} });`;
   enter({ 'app.js': app });
