@@ -39,7 +39,7 @@ test('an unhandled rejection ends the program, not Jest', () =>
 test('the error of a rule is explained', () =>
   expect(
     simulate({ ...options, programs: { app }, always: { typo: (all) => Object(all).ap.length } }),
-  ).rejects.toThrow('there are app'));
+  ).rejects.toThrow('the programs are app'));
 
 test('fake timers do not reach the simulator', async () => {
   jest.useFakeTimers();
