@@ -149,19 +149,6 @@ test('the paths of a tsconfig are resolved', async () => {
   expect(await simulated('main.ts')).toEqual(['hello']);
 });
 
-test('loading a file of a shared package later leaves the stack limit as it was', async () => {
-  write({
-    'node_modules/lazy/index.js': `exports.load = () => require('./more.js');`,
-    'node_modules/lazy/more.js': '',
-    'main.js': `
-      const { load } = require('lazy');
-      const before = new Error().stack && Error.stackTraceLimit;
-      load();
-      console.log(Error.stackTraceLimit === before);`,
-  });
-  expect(await simulated('main.js')).toEqual(inNode('main.js'));
-});
-
 test('a compiled file that is named at run time loads the same modules as in Node', async () => {
   write({
     ...packages,

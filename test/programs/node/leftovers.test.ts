@@ -3,6 +3,7 @@ import channels from 'node:diagnostics_channel';
 import { EventEmitter } from 'node:events';
 import path from 'node:path';
 import { expect, test, vi } from 'vitest';
+import { acceptChanges, undoChanges, watch } from '../../../sim/programs/patches/watched.ts';
 import { runPrograms } from '../run-programs.ts';
 
 const IMPORTS = `
@@ -56,6 +57,14 @@ test('changes at a restart do not reach a node that ran just before it', async (
     `a: ${CHANGED}`,
     `b: ${UNCHANGED}`,
   ]);
+});
+
+test('the stack limit, which the realm sets in every tick, is no change by a program', () => {
+  const shared = { stackTraceLimit: 10, other: 1 };
+  watch(shared);
+  acceptChanges();
+  Object.assign(shared, { stackTraceLimit: 100, other: 2 });
+  expect(undoChanges().map(({ key }) => key)).toEqual(['other']);
 });
 
 test('a spy of the test stays in place', async () => {
