@@ -52,7 +52,7 @@ export function nextName(
   return `${effects.self}.${state.life}.${++state.begun}`;
 }
 
-/** How often the retry delay may double. */
+/** The retry delay doubles at most this many times. */
 const DOUBLINGS = 5;
 
 /** Waits before the next attempt: `backoffMs`, doubled per attempt, with 50% jitter. */

@@ -120,7 +120,10 @@ export function reportError(error: unknown, args: readonly string[], io: Io): Ex
   return ExitCode.internal;
 }
 
-/** Has a top-level `file` if all problems are in one file, like the output of `schism validate`. */
+/**
+ * Formats an input error as JSON, as `schism validate` does. Includes `file` if all problems are in
+ * one file.
+ */
 function inputErrorJson({ problems }: UsageError): string {
   const files = new Set(problems.map(({ file }) => file));
   const [file] = files;

@@ -26,9 +26,9 @@ export type Plain =
 export interface Forkable {
   /** An independent copy; O(1) or close to it. */
   fork(): Forkable;
-  /** Changes whenever the content changes; equal versions of one lineage mean equal contents. */
+  /** Changes with the content. A value and an earlier copy of it with this version are equal. */
   readonly version: number;
-  /** A 32-bit hash of the content; the two lanes are independent. */
+  /** `lane` (0 or 1) selects one of two independent 32-bit hashes of the content. */
   hash(lane: number): number;
   /** The content as plain data, for traces and display. */
   toPlain(): Plain;
@@ -65,8 +65,8 @@ export interface Request extends RequestId {
 /**
  * `code` decides whether a client retries. It retries after LEADER_NOT_FOUND, QUORUM_UNREACHABLE,
  * TIMEOUT and NETWORK_PARTITION_HEALING. It gives up after INVALID_TERM, DUPLICATE_REQUEST,
- * PERMANENT_FAILURE and any other code. `hint` names the node to contact next. `provisional` marks
- * a tentative response that may still be undone, and holds its epoch.
+ * PERMANENT_FAILURE and any other code. `hint` names the node to contact next. `provisional` is
+ * set if the response may still be undone. Its value is the epoch in which the request ran.
  */
 export type Response = { readonly hint?: NodeId; readonly provisional?: number } & (
   { readonly type: 'ok'; readonly value: Plain } | { readonly type: 'error'; readonly code: string }
@@ -129,7 +129,7 @@ export interface Effects<Message, Timer extends string> extends NetworkEffects {
   diskRefusal?(): DiskRefusal | null;
   /** Ends the process after this event. Its machine then runs `onKill`. */
   exit?(): void;
-  /** Sends a message; with `stream` it is part of a connection, see `AnyMessage`. */
+  /** Sends a message. One that has a `stream` field belongs to a connection; see `AnyMessage`. */
   send(to: NodeId, message: Message): void;
   /**
    * Starts or restarts the timer with this name and key. It fires once, after a duration in
@@ -139,7 +139,7 @@ export interface Effects<Message, Timer extends string> extends NetworkEffects {
   setTimer(timer: Timer, atLeastMs: number, atMostMs: number, key?: string): void;
   cancelTimer(timer: Timer, key?: string): void;
   /**
-   * Writes the current values of the durable fields; inside start(), the values that it returns.
+   * Writes the durable fields to disk. During start(), it writes those that start() returns.
    * Later messages and responses of this node wait for the write. With `{ barrier: false }` they do
    * not wait, and the protocol must order them itself with `onPersisted`.
    */
@@ -182,7 +182,7 @@ export interface Observation {
   readonly electorates?: readonly (readonly NodeId[])[];
   /** How many members of a group can elect and decide on their own. Default: a majority. */
   readonly quorum?: number;
-  /** The nodes that may lead. Progress needs one of them and the quorums. Default: all voters. */
+  /** The nodes that may lead; default: all voters. Progress needs one that reaches its quorums. */
   readonly eligible?: readonly NodeId[];
 }
 
@@ -210,8 +210,8 @@ export interface Protocol<
   onPersisted?(state: State, token: WriteToken, effects: Effects<Message, Timer>): void;
   /**
    * Called when the process is killed and its machine stays up, to do what the kernel would: reset
-   * open connections and flush its cache. Only stream parts and writes have an effect. The state is
-   * discarded afterwards.
+   * open connections and flush its cache. Only persist() and sends on connections take effect. The
+   * state is discarded afterwards.
    */
   onKill?(state: State, effects: Effects<Message, Timer>): void;
   /**
@@ -241,7 +241,7 @@ export interface Protocol<
   readonly client?: ClientProtocol;
   /** A pure function of the state alone, so the state must record whether the node leads. */
   observe(state: State): Seen;
-  /** What stories call an epoch. Default: `epoch`, or a built-in protocol's own word. */
+  /** The word for an epoch in reports, such as `term`. Default: `epoch`, or a built-in's word. */
   readonly epochName?: string;
   /**
    * For eventual consistency: the milliseconds after the last update and the last fault within
@@ -258,18 +258,22 @@ export interface Protocol<
    * search then injects only crashes.
    */
   readonly assumesSynchrony?: true;
-  /** With `fifo`, no message between nodes comes twice, even if the scenario sets `duplicate`. */
+  /** On a `fifo` network, messages between nodes are never duplicated, despite `duplicate`. */
   readonly strictFifo?: true;
   /**
    * Whether a search without clients sends `put` requests. Default: if there is a log or leader.
    */
   readonly takesPuts?: boolean;
   /**
-   * With `driftBoundPpm`: the timers that end a lease. Even in untimed order, each fires before any
-   * later event at its node. All other timers may be arbitrarily late.
+   * With `driftBoundPpm`: the timers that end a lease. Even when a search reorders events, each
+   * fires before any event at its node that is due after it. All other timers may be arbitrarily
+   * late.
    */
   readonly leaseTimers?: readonly Timer[];
-  /** Message types whose fields have changed. A saved schedule may name them by an earlier hash. */
+  /**
+   * Message types whose fields have changed. Saved schedules identify a message by a hash of its
+   * fields. For these types an outdated hash is ignored, if only one pending message fits.
+   */
   readonly revised?: readonly string[];
   /** Describes a message for display: `term=3 prev=4 +2`. Default: its scalar fields. */
   describe?(message: Message): string;

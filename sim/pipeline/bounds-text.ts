@@ -18,7 +18,7 @@ export function boundsText(subject: Subject, { scope, portfolio }: Search): stri
   const byzantine = mayLie(network) ? `, ${lies} lies` : '';
   const hasPhases = portfolio.arms.some(({ arm }) => arm.name.startsWith('phases'));
   return (
-    `at most ${horizon} events per run; ${crashes} crashes, ${drops} lost and ${duplicates} ` +
+    `per run, at most ${horizon} events, ${crashes} crashes, ${drops} lost and ${duplicates} ` +
     `duplicated messages, ${partitions} partitions${byzantine}` +
     (hasPrograms(subject) ? '' : `, ${operations} operations, epochs up to ${maxEpoch}`) +
     (hasPhases ? '; the strategy phases goes further' : '')

@@ -83,16 +83,14 @@ export function explainText(trace: Trace, limit = 40): string {
   return `${lines.join('\n')}\n`;
 }
 
-/** `34 of 35 events causally precede it, 18 led to it directly`. Its own event is not counted. */
-export function beforeText(trace: Trace, { violation, causes, chain }: Explanation): string {
-  const { events } = trace;
+/** The heading of the causal chain. The violating event itself is not counted. */
+export function beforeText(trace: Trace, { violation, chain }: Explanation): string {
   const moment = momentOf(trace, violation);
   if (moment === 'start') return 'nothing happened before it';
-  const before = (indices: readonly number[]) =>
-    indices.filter((index) => moment === 'end' || index !== violation.event).length;
+  const before = chain.filter((index) => moment === 'end' || index !== violation.event);
   return (
-    `${before(causes)} of ${events.length} events causally precede it, ` +
-    `${before(chain)} led to it directly`
+    `${before.length} of ${trace.events.length} events lead to the violation; ` +
+    'a<-b: a receives from b; the rest are timers, disk writes and faults'
   );
 }
 

@@ -35,7 +35,7 @@ describe('exit codes', () => {
     expect(code).toBe(1);
     expect(out).toContain('failed: raft/leader-completeness is violated');
     expect(out).toMatch(/Facts in conflict\n {4}1 {2}n1 had index 2 .*\n {4}2 {2}n5 became leader/);
-    expect(out).toMatch(/Why {2}\(\d+ of \d+ events causally precede it, \d+ led to it directly\)/);
+    expect(out).toMatch(/Why {2}\(\d+ of \d+ events lead to the violation; /);
     expect(out).toMatch(/← fact 1/);
   });
 

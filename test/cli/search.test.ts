@@ -47,7 +47,7 @@ describe('exit codes', () => {
     expect(out).toContain('no violation within these bounds');
     expect(out).not.toMatch(/correct|proved/);
     expect(out).toContain('300 runs');
-    expect(out).toMatch(/Bounds {4}at most 150 events per run; 3 crashes/);
+    expect(out).toMatch(/Bounds {4}per run, at most 150 events, 3 crashes/);
   });
 
   test('1 when something is violated that should hold', async () => {

@@ -114,7 +114,7 @@ test('a rule that throws gives the seed of its run, and the programs that were d
     up: ({ counter }) => (counter as never as [{ id: string }])[0].id !== '',
   } satisfies SimulateOptions['always'];
   const { message } = await failure({ ...killed, always });
-  expect(message).toContain('absent from the lists: counter');
+  expect(message).toContain('so the rule did not get them: counter');
   const seed = Number(/SCHISM_SEED=(\d+)/.exec(message)?.[1]);
   expect((await failure({ ...killed, always, seed, runs: 1 })).message).toBe(message);
 });

@@ -1,4 +1,7 @@
-/** Two-phase commit over groups: a vote stays until the outcome is known and applied. */
+/**
+ * Two-phase commit across replica groups. A row votes to commit by taking a lock. If the
+ * transaction commits, the row must keep that lock until the new value is written.
+ */
 import type { Finding, Invariant, Monitor, WorldView } from '../../../sim/engine/index.ts';
 import type { Row, RowLock } from '../replicated/record.ts';
 import { Changes, type Changed } from './groups.ts';
@@ -21,7 +24,10 @@ class VotesLast implements Monitor {
   /** By row, replica and incarnation. */
   private readonly held: Map<string, Held>;
   private readonly committed: Set<string>;
-  /** By attempt: a row that released its vote before the attempt committed. */
+  /**
+   * Maps the id of a transaction attempt to a row that it unlocked while uncommitted. A later
+   * commit is a violation.
+   */
   private readonly givenUp: Map<string, string>;
   private readonly changes: Changes;
 
@@ -79,7 +85,8 @@ class VotesLast implements Monitor {
       this.givenUp.set(id, key);
       return null;
     }
-    // After several entries at once the row may have had other values in between.
+    // Values are compared only if exactly one log entry was applied. With more, a later entry may
+    // have overwritten the row.
     const isNext = lock === null && applied === before.applied + 1;
     if (!isNext || JSON.stringify(value) === JSON.stringify(voted)) return null;
     return `${id} is committed, but ${key} did not take the value that it voted for`;

@@ -111,12 +111,15 @@ function explored({ ledger, plan, saved }: SearchResult): string {
           ? 'longer runs, more faults; late or lost messages, which the protocol assumes never ' +
             'occur'
           : 'longer runs, more faults; pauses, clock faults, disk faults and timing' +
-            (timed === 0 ? '' : ` (except in ${count(timed, 'run')} with realistic timing)`),
+            (timed === 0 ? '' : ` (these were tried in only ${count(timed, 'run')})`),
     ],
   ];
   const ending = endingIn(begin(plan.subject, plan.seed).world);
   if (ending.length > 0 && !hasModel) {
-    rows.push(['Unchecked', `in runs that reached a bound: ${ending.join(', ')}`]);
+    rows.push([
+      'Unchecked',
+      `these invariants, in runs that a bound cut short: ${ending.join(', ')}`,
+    ]);
   }
   if (never.length > 0) rows.push(['Unreached', never.map(({ title }) => title).join('; ')]);
   return table(rows);

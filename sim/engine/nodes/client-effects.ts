@@ -66,7 +66,8 @@ export class ClientActions implements ClientEffects {
     const { world, client } = this;
     const { index, open } = client;
     assert(open !== null, 'only an open operation can end');
-    // A client that was refused cannot know that a duplicate of its request may have succeeded.
+    // If the network duplicated the request, another copy may have succeeded. So the outcome is
+    // unknown (`info`), not a failure.
     const isInDoubt = believed.type === 'fail' && client.repeated === open.sequence;
     const completion: Completion = isInDoubt ? { type: 'info', error: believed.error } : believed;
     client.open = null;

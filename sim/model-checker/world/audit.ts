@@ -28,7 +28,10 @@ export function auditInert(table: NodeStatesTable, inert: WorldBounds['inert']):
   return null;
 }
 
-/** For each part of a node, where it occurs and the parts that may come next. */
+/**
+ * For each state of a single node: one cluster state that contains it (`places`), and that node's
+ * possible next states (`later`).
+ */
 function lives(table: NodeStatesTable) {
   const places = new Map<NodePart, NodeStates>();
   const later = new Map<NodePart, Set<NodePart>>();

@@ -1,6 +1,6 @@
 /**
- * Runs jobs and `setup` once, in a separate world without faults. Every run starts from the disks
- * that they leave.
+ * Runs `setup` and the one-off programs (jobs, such as migrations) once, in a separate simulation
+ * without faults. Every run starts from the disks that they leave.
  */
 import { EventKind, NotSimulatedError, timed, World } from '../../engine/index.ts';
 import type { Observer, WorldConfig } from '../../engine/index.ts';
@@ -19,10 +19,13 @@ const LIMITS = { untilUs: 3_600_000_000, events: 1_000_000 };
 const roleOf = ({ role }: Seat) => role as Role;
 const isStandIn = ({ versions }: Seat) => versions[0]?.isStandIn === true;
 
-/** Thrown when the setup connects to a program that was not started. The message is its name. */
+/** A program that the setup needs is not running. `message` holds that program's name. */
 class Needed extends Error {}
 
-/** Returns the result by host. `setup` is not among the `seats`; `plain` configures their world. */
+/**
+ * Returns what each host starts from. `seats` has one entry per process, except for `setup`.
+ * `plain` is the configuration without faults.
+ */
 export function runSetup(
   seats: readonly Seat[],
   setup: Seat | undefined,
@@ -37,7 +40,8 @@ export function runSetup(
   const isEarly = (program: string) => isJob(program) || seatsOf(program).every(isStandIn);
   const early = Object.keys(order).filter((name) => [...awaitedBy(order, name)].every(isEarly));
   if (setup === undefined && !early.some(isJob)) return new Map();
-  // A service may need its tables in order to start, so it runs only if the setup connects to it.
+  // Services stay stopped at first, because they may need tables that the setup has yet to create.
+  // If the setup connects to one, it starts over with that service running.
   const started = new Set(early);
   for (;;) {
     try {
@@ -52,7 +56,8 @@ export function runSetup(
 
 function setupSeats(seats: readonly Seat[], setup: Seat | undefined, started: ReadonlySet<string>) {
   const cast = seats.map((seat): Seat => {
-    // As a client it waits until all others are ready. This world ends then, so it never starts.
+    // The role of a client keeps this program from starting: clients wait until all other programs
+    // are ready, and this simulation ends at that point.
     if (!started.has(seat.program)) return { ...seat, role: { ready: 'client', after: [] } };
     return roleOf(seat).ready === 'exit' ? { ...seat, restartMs: null } : seat;
   });

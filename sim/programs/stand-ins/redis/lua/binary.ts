@@ -151,8 +151,8 @@ const refused = (name: string) => () => {
 };
 
 /**
- * A WebAssembly table can hold only WebAssembly functions. This module wraps a JavaScript function:
- * it re-exports its import `e.f`, of type (i32) → i32.
+ * A WebAssembly table can hold only WebAssembly functions. These bytes are a module that wraps a
+ * JavaScript function: it re-exports its import `e.f`, of type (i32) → i32.
  */
 const passOn = new Uint8Array(
   [
