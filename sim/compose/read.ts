@@ -77,9 +77,24 @@ export function readCompose(
       mistakes === 0 && problems.every((one) => UNSUPPORTED.test(one)),
     );
   }
-  const notes = [...found.notes];
+  const notes = [...found.notes, ...sharedVolumeNotes(kept, context)];
   const summary = [`${shown(first)}: ${describe(programs, leftOut)}`, ...notes].join('\n  ');
   return { programs, leftOut, notes, secrets, summary };
+}
+
+/** Each simulated machine has a disk of its own, which a service that shares files will notice. */
+function sharedVolumeNotes(kept: ReadonlyMap<string, ComposeProgram>, { services }: Context) {
+  const users = new Map<string, string[]>();
+  for (const [service, { outline, options }] of kept) {
+    const copies = Array.from({ length: outline.count ?? 1 }, () => service);
+    for (const { name, target } of services.get(service)?.volumes ?? []) {
+      if (name === undefined || options !== null || target.endsWith('node_modules')) continue;
+      users.set(name, [...(users.get(name) ?? []), ...copies]);
+    }
+  }
+  return [...users]
+    .filter(([, all]) => all.length > 1)
+    .map(([name, all]) => `${[...new Set(all)].join(', ')}: the volume ${name} is not shared`);
 }
 
 const UNSUPPORTED = / is not supported: /;

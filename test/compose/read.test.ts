@@ -265,3 +265,13 @@ SQL`,
       'RESET ALL;\nCOMMIT;\n',
   });
 });
+
+test('a volume that two Node services mount is said not to be shared', () => {
+  const { summary } = read({
+    ...app,
+    'compose.yaml': `services:
+  api: { build: ., volumes: ['uploads:/data', 'own:/tmp'] }
+  worker: { build: ., volumes: ['uploads:/data'] }`,
+  });
+  expect(summary.split('\n').slice(1)).toEqual(['  api, worker: the volume uploads is not shared']);
+});

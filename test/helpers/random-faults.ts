@@ -58,7 +58,7 @@ export function findViolated(
     mostUs: 900_000,
   }));
   for (let seed = 1; seed <= seeds; seed++) {
-    const one = { seed: `findViolated-${seed}`, nodes: wanted.nodes ?? 3, faults: planned };
+    const one = { seed: `hunt-${seed}`, nodes: wanted.nodes ?? 3, faults: planned };
     const world = worldOf(one, { clients: 6, ...wanted });
     const { violation } = run(world, limits);
     if (violation !== null) return violation.invariant;

@@ -36,7 +36,7 @@ function findViolated(
     mostUs: 700_000,
   }));
   const world = paxosWorld({
-    seed: `findViolated-${number}`,
+    seed: `hunt-${number}`,
     nodes: 5,
     clients: 8,
     mutants,
@@ -82,7 +82,7 @@ describe(`within ${HUNTS} seeds`, () => {
 
   test('correct Multi-Paxos violates nothing when its master reads under a lease', () => {
     for (let seed = 1; seed <= HUNTS; seed++) {
-      expect(findViolated([], seed, { reads: 'lease' }), `findViolated-${seed}`).toBeNull();
+      expect(findViolated([], seed, { reads: 'lease' }), `hunt-${seed}`).toBeNull();
     }
   });
 });

@@ -22,9 +22,19 @@ test.each([
 });
 
 test.each([
-  ['redis', {}, "net.connect(6379, 'service').end('*1\\r\\nnonsense\\r\\n')", 'not speak Redis'],
-  ['mqtt', {}, "net.connect(1883, 'service').end('GET / HTTP/1.1\\r\\n')", 'not speak MQTT'],
-  ['http', { routes: [] }, "await fetch('http://service/x')", 'GET /x is not in the table'],
+  [
+    'redis',
+    {},
+    "net.connect(6379, 'service').end('*1\\r\\nnonsense\\r\\n')",
+    'an invalid Redis request',
+  ],
+  [
+    'mqtt',
+    {},
+    "net.connect(1883, 'service').end('GET / HTTP/1.1\\r\\n')",
+    'an invalid MQTT packet',
+  ],
+  ['http', { routes: [] }, "await fetch('http://service/x')", 'GET /x matches no route'],
 ])('the stand-in for %s reports its misuse', async (run, options, call, words) => {
   const programs = { service: { run, options }, one: { run: './one.ts' } };
   const { violation } = await runPrograms({ one: `import net from 'net'; ${call}` }, { programs });

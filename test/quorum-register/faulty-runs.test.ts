@@ -100,10 +100,7 @@ function findViolated(mutants: readonly string[], seed: number): string | null {
     leastUs: 300_000,
     mostUs: 900_000,
   }));
-  const world = worldOf(
-    { seed: `findViolated-${seed}`, nodes: 5, faults },
-    { mutants, clients: 8 },
-  );
+  const world = worldOf({ seed: `hunt-${seed}`, nodes: 5, faults }, { mutants, clients: 8 });
   return run(world, limits).violation?.invariant ?? null;
 }
 
@@ -122,6 +119,6 @@ describe(`within ${HUNTS} seeds`, () => {
 
   test('the correct register violates nothing', () => {
     for (let seed = 1; seed <= HUNTS; seed++)
-      expect(findViolated([], seed), `findViolated-${seed}`).toBeNull();
+      expect(findViolated([], seed), `hunt-${seed}`).toBeNull();
   });
 });

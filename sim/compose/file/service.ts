@@ -78,6 +78,7 @@ export function serviceSchema(folder: string) {
       long(mapping({ type: text, source: text, target: text }), volumeOf).transform((one) => ({
         target: one.target ?? '',
         source: one.type === 'bind' ? resolve(folder, one.source ?? '') : null,
+        name: one.type === 'bind' ? undefined : one.source,
       })),
     ),
     configs: list(mounted),

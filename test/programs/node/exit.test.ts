@@ -21,5 +21,8 @@ test.each([
   const { said, violation } = await runPrograms({ one });
   expect(said.map((line) => `${line.slice('one: '.length)}\n`).join('')).toBe(stdout);
   if (code === 0) expect(violation).toBe(null);
-  else expect(violation).toMatch(one.includes('Error') ? 'in the listener' : `exit code ${code}`);
+  else
+    expect(violation).toMatch(
+      one.includes('Error') ? 'in the listener' : `exited with code ${code}`,
+    );
 });
