@@ -163,7 +163,7 @@ describe('the list of steps', () => {
     const [output] = takeStep('unsteady', 'db', first, step(3)).outcome.outputs;
     expect(output).toMatchObject({
       kind: 'failed',
-      why: expect.stringContaining('two ways') as string,
+      why: expect.stringContaining('different replies') as string,
     });
   });
 
