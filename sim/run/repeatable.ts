@@ -4,7 +4,7 @@
  * packages through which nodes affect each other, and each node then gets its own copy of those. A
  * program that still behaves differently is rejected.
  */
-import { FINAL_CHECK, NotSimulatedError, type World, type WorldView } from '../engine/index.ts';
+import { NotSimulatedError, type World, type WorldView } from '../engine/index.ts';
 import type { ProgramState } from '../programs/index.ts';
 import { drawMachine, loadScenario, PROGRAMS } from '../scenario/index.ts';
 import { runInSlices } from '../trace/index.ts';
@@ -92,9 +92,8 @@ function seedWithDelays({ scenario }: Subject): string {
 /** The first events of a run. */
 function beginning(open: Subject): Beginning {
   const whole = open.prepare(seedWithDelays(open));
-  // The test's `finally` is called only for runs of the search.
-  const invariants = whole.world.invariants.filter(({ id }) => id !== FINAL_CHECK);
-  const prepared = { ...whole, world: { ...whole.world, invariants } };
+  // The user's rules and `finally` are called only for the runs that count.
+  const prepared = { ...whole, world: { ...whole.world, invariants: [] } };
   const course: unknown[] = [];
   const note = ({ nodes }: Pick<WorldView, 'nodes'>) => {
     for (const { state } of nodes) {
