@@ -275,6 +275,7 @@ function runTick({ realm, cache }: Origin, it: Instance, input: Input, moment: M
   // Whatever the order of events, Node handles at most one read before an overdue timer.
   if (input.kind === 'wake' || it.timers.next < moment.steady - 1) fireTimers(realm, it, moment);
   endTick();
+  while (runtime.afterTick.length > 0) runtime.afterTick.pop()?.();
   it.plan();
   outputs.diskDigest = it.disk.digest;
   if (it.startOptions.readyPort !== undefined)

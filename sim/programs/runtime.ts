@@ -38,6 +38,8 @@ interface Runtime {
   onSocketUse: ((link: { readonly key: string }) => void) | null;
   /** Called by `process.exit`; set only while `service/exit.ts` replays. */
   onExit: (() => void) | null;
+  /** Cleanup that must wait until no code of a program is on the stack. */
+  readonly afterTick: (() => void)[];
 }
 
 export const runtime: Runtime = {
@@ -57,6 +59,7 @@ export const runtime: Runtime = {
   sourcePlace: () => null,
   onSocketUse: null,
   onExit: null,
+  afterTick: [],
 };
 
 /** The program that is running. Only code of programs calls this. */

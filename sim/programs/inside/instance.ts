@@ -223,8 +223,11 @@ export class Instance extends EventLoop implements Running {
     this.dropQueues();
     this.pendingOutput = [];
     for (const socket of this.sockets.values()) {
-      const { parser } = socket as { parser?: { close?(): void } | null };
-      parser?.close?.();
+      const { parser } = socket as { parser?: { socket: unknown; close?(): void } | null };
+      const owner = parser?.socket;
+      // A request handler may end the process while the parser's native code is still on the stack.
+      // Node may also have put the parser back into its pool by the end of the tick.
+      if (parser) runtime.afterTick.push(() => parser.socket === owner && parser.close?.());
       (socket as { parser?: unknown }).parser = null;
     }
     this.sockets.clear();

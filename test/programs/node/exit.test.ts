@@ -1,5 +1,6 @@
 /** Programs end with the exit code and the output of plain Node. */
 import { spawnSync } from 'node:child_process';
+import { createRequire } from 'node:module';
 import { constants } from 'node:os';
 import { expect, test } from 'vitest';
 import { runPrograms } from '../run-programs.ts';
@@ -25,4 +26,32 @@ test.each([
     expect(violation).toMatch(
       one.includes('Error') ? 'in the listener' : `exited with code ${code}`,
     );
+});
+
+test('an exit in a request handler does not free the HTTP parser while it executes', async () => {
+  const { prototype } = createRequire(import.meta.url)('_http_common').HTTPParser;
+  const { execute, close } = prototype;
+  const executing = new Set();
+  const closedWhileExecuting: boolean[] = [];
+  prototype.execute = function (this: object, ...given: unknown[]) {
+    executing.add(this);
+    try {
+      return execute.apply(this, given);
+    } finally {
+      executing.delete(this);
+    }
+  };
+  prototype.close = function (this: object) {
+    closedWhileExecuting.push(executing.has(this));
+    close.call(this);
+  };
+  try {
+    await runPrograms({
+      server: `require('node:http').createServer(() => process.exit(0)).listen(80);`,
+      client: `fetch('http://server/').catch(() => {});`,
+    });
+  } finally {
+    Object.assign(prototype, { execute, close });
+  }
+  expect(new Set(closedWhileExecuting)).toEqual(new Set([false]));
 });
