@@ -87,7 +87,8 @@ function fromCommand(given: string | undefined, servers: Servers | null): Projec
         "Run this in the folder of your service, or pass --run 'node server.js'.",
     );
   }
-  const command = given?.replace(/^(?=\S+\.[cm]?[jt]s$)/, 'node ') ?? 'npm start';
+  const usual = isFile('package.json') ? 'npm start' : 'node server.js';
+  const command = given?.replace(/^(?=\S+\.[cm]?[jt]s$)/, 'node ') ?? usual;
   // `run` takes a single word for a stand-in, and a path for a file without arguments.
   const line = /^[^./].* /s.test(command) ? command : `exec ${command}`;
   const hasEnv = isFile('.env');

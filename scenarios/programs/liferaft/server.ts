@@ -22,8 +22,10 @@ raft.on('state change', () => observe({ leads: raft.state === Raft.LEADER, term:
 for (const name of (process.env['SERVERS'] ?? '').split(',')) raft.join(name);
 
 createServer((socket) => {
+  // readline emits the socket's errors again.
+  const lines = createInterface({ input: socket }).on('error', () => {});
   socket.on('error', () => {});
-  createInterface({ input: socket }).on('line', (line) => {
+  lines.on('line', (line) => {
     const packet = JSON.parse(line);
     raft.emit('data', packet, async (answer: unknown) => {
       if (answer !== undefined) raft.message(packet.address, await answer);

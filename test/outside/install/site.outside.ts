@@ -42,8 +42,8 @@ test.skipIf(chromiumPath === null)('search, gallery and lessons ask no other hos
   await page.click('#local-search button');
   await page.fill('#localsearch-input', 'pnpm Yarn settings');
   await page.click('a.result[href*="install"]');
-  await page.waitForSelector('h1:has-text("Install and begin")');
-  await page.click('header a:has-text("Errors found")');
+  await page.waitForSelector('h1:has-text("Install")');
+  await page.click('header a:has-text("Bugs found")');
   await page.waitForSelector('main:has-text("liferaft")');
   await page.click('header a:has-text("Lessons")');
   await page.click('a.begin');
