@@ -32,16 +32,14 @@ const v8 = [
   '--max-semi-space-size=64',
 ];
 
-/**
- * Long files begin first, so that the workers end together: without an earlier run vitest goes by
- * size. The very first one starts a profiler, which takes the longer the more a process has loaded.
- */
-const early = `programs/endless raft/linearizable-runs search/silent raft/faulty-runs search/explore
-  pbft/byzantine-search search/clean search/leases scenario/shipped viewer/page viewer/access cli/process
+/** Long files start first, so that the workers end together. Otherwise vitest sorts by size. */
+const early =
+  `pipeline/fault-model raft/linearizable-runs search/silent raft/faulty-runs search/explore
+  pbft/byzantine-search search/clean search/leases scenario/shipped pipeline/conformance search/fifo
   cli/search readme/readme simulate/simulate history/differential advisor/requests raft/membership
   pbft/faulty-runs scenario/load.property`
-  .split(/\s+/)
-  .map((name) => `${root}test/${name}.test.ts`);
+    .split(/\s+/)
+    .map((name) => `${root}test/${name}.test.ts`);
 
 class LongFirst extends BaseSequencer {
   override async sort(files: TestSpecification[]): Promise<TestSpecification[]> {

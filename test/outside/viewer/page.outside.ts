@@ -5,10 +5,10 @@ import { join } from 'node:path';
 import { pathToFileURL } from 'node:url';
 import type { Browser, Page } from 'playwright-core';
 import { afterAll, beforeAll, describe, expect, test } from 'vitest';
-import { pageOf, embedded } from '../../sim/viewer/html.ts';
-import { cli } from '../cli/harness.ts';
-import { chromiumPath, launch, missing, openPage } from './browser.ts';
-import { recorded, scenarioText } from './examples.ts';
+import { pageOf, embedded } from '../../../sim/viewer/html.ts';
+import { cli } from '../../cli/harness.ts';
+import { chromiumPath, launch, missing, openPage } from '../../viewer/browser.ts';
+import { recorded, scenarioText } from '../../viewer/examples.ts';
 
 const folder = mkdtempSync(join(tmpdir(), 'schism-viewer-'));
 afterAll(() => rmSync(folder, { recursive: true, force: true }));
@@ -258,7 +258,7 @@ describe.skipIf(chromiumPath === null)('the page', () => {
     const { page } = await open(written('edit', [violated]));
     await page.click('#tab-scenario');
     const text = readFileSync(
-      join(import.meta.dirname, '../../scenarios/raft/figure-8.yaml'),
+      join(import.meta.dirname, '../../../scenarios/raft/figure-8.yaml'),
       'utf8',
     );
     await page.fill('#scenario-text', text.replace('protocol: raft', 'protocol: rafft'));

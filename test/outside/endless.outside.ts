@@ -2,7 +2,7 @@
 import { AsyncLocalStorage } from 'node:async_hooks';
 import { afterAll, beforeAll, expect, test } from 'vitest';
 import { limits } from '../../sim/programs/endless.ts';
-import { runPrograms } from './run-programs.ts';
+import { runPrograms } from '../programs/run-programs.ts';
 
 const before = { ...limits };
 beforeAll(() => Object.assign(limits, { slice: 100, patience: 1500, profile: 500 }));

@@ -5,9 +5,9 @@ import { join } from 'node:path';
 import { pathToFileURL } from 'node:url';
 import type { Browser, Page } from 'playwright-core';
 import { afterAll, beforeAll, describe, expect, test } from 'vitest';
-import { lessonsIn, play } from '../../sim/viewer/lessons.ts';
-import { siteOf } from '../../sim/viewer/site.ts';
-import { chromiumPath, launch, missing, openPage } from './browser.ts';
+import { lessonsIn, play } from '../../../sim/viewer/lessons.ts';
+import { siteOf } from '../../../sim/viewer/site.ts';
+import { chromiumPath, launch, missing, openPage } from '../../viewer/browser.ts';
 
 const folder = mkdtempSync(join(tmpdir(), 'schism-lesson-'));
 afterAll(() => rmSync(folder, { recursive: true, force: true }));
@@ -17,7 +17,7 @@ describe.skipIf(chromiumPath === null)('a lesson', () => {
   let browser: Browser;
   beforeAll(async () => {
     browser = await launch();
-    const all = await lessonsIn(join(import.meta.dirname, '../../scenarios'));
+    const all = await lessonsIn(join(import.meta.dirname, '../../../scenarios'));
     const some = all.filter(({ id }) => /figure-8$|commit-beyond-proof/.test(id));
     const played = await Promise.all(some.map(play));
     for (const { path, text } of siteOf(played)) writeFileSync(join(folder, path), text);

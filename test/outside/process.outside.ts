@@ -5,7 +5,7 @@ import { readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect, test } from 'vitest';
 import { expectGolden } from '../helpers/golden.ts';
-import { cli, main, temporaryFolder } from './harness.ts';
+import { cli, main, temporaryFolder } from '../cli/harness.ts';
 
 const folder = temporaryFolder();
 const line = [process.execPath, ...main].map((word) => `"${word}"`).join(' ');

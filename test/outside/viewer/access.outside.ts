@@ -6,11 +6,11 @@ import { join } from 'node:path';
 import { pathToFileURL } from 'node:url';
 import type { Browser, Page } from 'playwright-core';
 import { afterAll, beforeAll, describe, expect, test } from 'vitest';
-import { embedded, pageOf } from '../../sim/viewer/html.ts';
-import { lessonsIn, play } from '../../sim/viewer/lessons.ts';
-import { siteOf } from '../../sim/viewer/site.ts';
-import { chromiumPath, launch, missing } from './browser.ts';
-import { recorded, scenarioText } from './examples.ts';
+import { embedded, pageOf } from '../../../sim/viewer/html.ts';
+import { lessonsIn, play } from '../../../sim/viewer/lessons.ts';
+import { siteOf } from '../../../sim/viewer/site.ts';
+import { chromiumPath, launch, missing } from '../../viewer/browser.ts';
+import { recorded, scenarioText } from '../../viewer/examples.ts';
 
 const axe = readFileSync(createRequire(import.meta.url).resolve('axe-core/axe.min.js'), 'utf8');
 const folder = mkdtempSync(join(tmpdir(), 'schism-access-'));
@@ -51,7 +51,7 @@ describe.skipIf(chromiumPath === null)('accessibility', () => {
     browser = await launch();
     const bytes = await recorded(scenarioText('raft/figure-8'), '1');
     trace = written('trace', pageOf({ traces: [embedded('figure-8.msgpack', bytes)] }));
-    const all = await lessonsIn(join(import.meta.dirname, '../../scenarios'));
+    const all = await lessonsIn(join(import.meta.dirname, '../../../scenarios'));
     const [first] = all;
     const pages = siteOf(first === undefined ? [] : [await play(first)]);
     index = written('index', pages[0]?.text ?? '');
