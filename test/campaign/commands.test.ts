@@ -99,8 +99,9 @@ test("a user's message is escaped in HTML, JUnit, SARIF and annotations", async 
   expect(readFileSync(at('report.html'), 'utf8')).toContain('<p>&lt;img&gt; [a]');
   expect(readFileSync(at('junit'), 'utf8')).toMatch(/tests="3" failures="1" errors="0".*&lt;img>/s);
   const message = { text: expect.stringContaining(String.raw`\[a\]`) as string };
+  const partialFingerprints = { primaryLocationLineHash: expect.stringMatching(/\w/) as string };
   expect(JSON.parse(readFileSync(at('sarif'), 'utf8'))).toMatchObject({
-    runs: [{ results: [{ ruleId: 'rule', baselineState: 'new', message }] }],
+    runs: [{ results: [{ ruleId: 'rule', baselineState: 'new', message, partialFingerprints }] }],
   });
   expect((out + err).match(/^::[^,]*/gm)).toEqual(['::error file=faulty.yaml']);
 });

@@ -83,7 +83,7 @@ test('a program that counts its starts on a built-in function is refused', async
   const file = folderWith({
     'calm.ts': `setInterval(() => console.log('calm'), 100);`,
     'counts.ts': `
-      const lives = (Math.abs as any).lives = ((Math.abs as any).lives ?? 0) + 1;
+      const lives = Math.abs.lives = (Math.abs.lives ?? 0) + 1;
       setTimeout(() => console.log('life', lives), 50);`,
   });
   const opened = await openScenario(scenarioOf('calm', 'counts'), file, catalogue);

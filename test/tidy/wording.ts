@@ -21,9 +21,9 @@ const rejected: readonly (readonly [RegExp, string])[] = [
   [/\btales?\b/gi, 'say "story"'],
 ];
 
-/** Released names keep their spelling: `{liars}`, `heal: liars`, and anything in backticks. */
+/** Names that are released or stored keep their spelling, and so does anything in backticks. */
 const names =
-  /`[\w:{}/. -]+`|(?:\{|\bheal:? )liars|'(?:liars?|nobody|mended)[\w-]*'|[\w/]+-liars?\b[\w-]*/g;
+  /`[\w:{}/. -]+`|(?:\{|\bheal:? )liars|'(?:liars?|nobody|mend)[\w-]*'|[\w/]+-liars?\b[\w-]*/g;
 
 /** `prose` is the file's text, with everything that is not prose replaced by spaces. */
 export function checkWording({ path, text }: SourceFile, prose: string = text): Finding[] {

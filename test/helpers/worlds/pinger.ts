@@ -16,7 +16,7 @@ import { run, type RunResult } from '../../../sim/engine/index.ts';
 import { pinger, pingerClient, type PingerState } from '../pinger.ts';
 
 /** The fault that ends a `cut`. Its name is part of the hashes in golden files. */
-const HEAL = `mend`;
+const HEAL = 'mend';
 
 export interface PingerSetup {
   readonly seed: string;

@@ -84,7 +84,7 @@ test.each([
   [
     'recovery',
     { options: `${right.options}, retryStrategy: null` },
-    /^app does not recover when .*redis.*(?:GET|POST) \/count\S* still gets 500/,
+    /^app does not recover when .*redis.*POST \/count\S* still gets 500/,
   ],
   ['no-exit', { onError: '() => process.exit(4)' }, /^app exits when .* is 4.* \(app.js:3\)$/],
   [

@@ -85,7 +85,7 @@ export const modules: Cases = {
       error: new RangeError('far'),
       pattern: /x/gi,
       big: 1n,
-      hole: [1, , 3], // oxlint-disable-line no-sparse-arrays
+      hole: [1, , 3], // oxlint-disable-line no-sparse-arrays -- the hole is the test input
     };
     one['self'] = one;
     const copy = structuredClone(one);
