@@ -1,11 +1,12 @@
-/** Tests beside the real services that the stand-ins replace: `npx vitest run --config` of this file. */
+/** `npm run test:outside`: the tests that install packages, start servers or compile. */
 import { defineConfig } from 'vitest/config';
 
 export default defineConfig({
   test: {
     include: ['test/outside/**/*.outside.ts'],
     pool: 'forks',
-    maxWorkers: 1,
+    globalSetup: 'test/outside/setup.ts',
+    maxWorkers: 2,
     testTimeout: 120_000,
     hookTimeout: 120_000,
   },

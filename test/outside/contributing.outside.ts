@@ -1,11 +1,10 @@
 /** CONTRIBUTING.md, followed in a copy of the repository; and what comes of a new folder. */
-import { cpSync, existsSync } from 'node:fs';
 import { join } from 'node:path';
 import { pathToFileURL } from 'node:url';
 import { beforeAll, expect, test } from 'vitest';
 import { pagesOf } from '../../scripts/site/pages.ts';
 import { chromiumPath, launch, missing, openPage } from '../viewer/browser.ts';
-import { checkout, Project } from './install/project.ts';
+import { checkout, copySources, Project } from './install/project.ts';
 
 if (chromiumPath === null) console.log(missing);
 
@@ -33,10 +32,7 @@ const passed = expect.stringMatching(/Tests +[1-9]\d* passed/) as string;
 const scenario = 'name: beats\nprotocol: heartbeat\ncluster_config: { nodes: 3 }\nduration: 1s\n';
 
 beforeAll(async () => {
-  const files = (await checkout.run('git ls-files --cached --others --exclude-standard')).split(
-    '\n',
-  );
-  for (const file of files.filter((one) => existsSync(one))) cpSync(file, join(copy.folder, file));
+  await copySources(copy.folder);
   await copy.run('git init --quiet');
 });
 

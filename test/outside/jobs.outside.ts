@@ -1,13 +1,12 @@
 /** The built command line gives the same with one thread and with three, whatever code it runs. */
-import { execSync, spawn, spawnSync } from 'node:child_process';
+import { spawn, spawnSync } from 'node:child_process';
 import { once } from 'node:events';
 import { readFileSync, writeFileSync } from 'node:fs';
 import { join, relative, resolve } from 'node:path';
-import { beforeAll, expect, test, vi } from 'vitest';
+import { expect, test, vi } from 'vitest';
 import { temporaryFolder } from '../cli/harness.ts';
 
-vi.setConfig({ testTimeout: 600_000, hookTimeout: 600_000 });
-beforeAll(() => void execSync('npm run --silent build'));
+vi.setConfig({ testTimeout: 600_000 });
 
 const built = resolve('dist/sim/cli/main.js');
 const folder = temporaryFolder();

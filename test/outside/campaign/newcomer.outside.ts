@@ -3,10 +3,10 @@ import { spawnSync } from 'node:child_process';
 import { readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { pathToFileURL } from 'node:url';
-import { expect, onTestFinished, test } from 'vitest';
+import { expect, inject, onTestFinished, test } from 'vitest';
 import { chromiumPath, launch, missing, openPage } from '../../viewer/browser.ts';
 import { freePort } from '../free-port.ts';
-import { project, root } from './project.ts';
+import { project } from './project.ts';
 
 if (chromiumPath === null) console.warn(missing);
 
@@ -28,15 +28,14 @@ setInterval(() => {}, 1000);
 };
 for (const [name, text] of Object.entries(files)) writeFileSync(join(folder, name), text);
 
-function shell(command: string, status: number, cwd = folder): string {
-  const done = spawnSync(command, { cwd, shell: true, encoding: 'utf8' });
+function shell(command: string, status: number): string {
+  const done = spawnSync(command, { cwd: folder, shell: true, encoding: 'utf8' });
   expect(done.status, done.stdout + done.stderr).toBe(status);
   return done.stdout + done.stderr;
 }
 
 test('two commands lead to findings in a protocol and in programs, and each replays', () => {
-  shell(`npm pack --pack-destination '${folder}'`, 0, root);
-  shell('npm install --save-dev --no-audit ./schism-*.tgz', 0);
+  shell(`npm install --save-dev --no-audit '${inject('tarball')}'`, 0);
   const said = shell('npx --no schism campaign start scenarios -n 300 -s 1 -j 2 -o page.html', 1);
   expect(said).toMatch(/new +always\/together.*new +lock\/mutual-exclusion/s);
   const replays = said.match(/npx --no schism replay .*/g) ?? [];

@@ -1,5 +1,5 @@
 /** A user's project with a protocol that misbehaves on demand, and commands as real processes. */
-import { execFileSync, spawn, type ChildProcess } from 'node:child_process';
+import { spawn, type ChildProcess } from 'node:child_process';
 import { once } from 'node:events';
 import { mkdirSync, mkdtempSync, readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
@@ -16,10 +16,6 @@ const children: ChildProcess[] = [];
 
 vi.setConfig({ testTimeout: 400_000 });
 afterEach(() => children.splice(0).forEach((child) => child.kill('SIGKILL')));
-// The build starts several times faster than the sources, and is what users run.
-execFileSync('npx', ['--no', '--', 'tsc', '-p', 'tsconfig.build.json', '--declaration', 'false'], {
-  cwd: root,
-});
 
 const lock = transformSync(readFileSync(join(root, 'test/examples/lock.ts')), { loader: 'ts' });
 

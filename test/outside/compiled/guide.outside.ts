@@ -1,7 +1,7 @@
 /** "Test your core" is followed in each language, with the packed package in an empty folder. */
 import { beforeAll, expect, test } from 'vitest';
 import { debianRust, missingFor, missingGo } from '../../../scripts/cores/toolchains.ts';
-import { checkout, packed, Project } from '../install/project.ts';
+import { checkout, Project, tarball } from '../install/project.ts';
 
 const [beginning = '', ...sections] = checkout.read('docs/test-your-core.md').split(/^## /m);
 const sectionOn = (title: string) => sections.find((one) => one.startsWith(`${title}\n`)) ?? '';
@@ -16,7 +16,7 @@ const missing = {
 
 const project = new Project();
 beforeAll(async () => {
-  await project.run(`npm install --save-dev "${await packed()}"`);
+  await project.run(`npm install --save-dev "${tarball}"`);
   project.write('.cargo/config.toml', debianRust.config);
 });
 

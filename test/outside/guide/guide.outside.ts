@@ -25,7 +25,7 @@ test('try prints what the guide shows, and writes a test that fails at once', as
   cpSync(join(import.meta.dirname, 'project'), project.folder, { recursive: true });
   project.write('.env', 'DB_PASSWORD=correct-horse-42\n');
   const [install = '', command = ''] = blocks(page, 'sh')[0]?.split('\n') ?? [];
-  await project.run(install.replace(/\/path\S+/, `"${await tarball()}"`));
+  await project.run(install.replace(/\/path\S+/, `"${tarball}"`));
   const printed = await project.run(`${command} --runs 30 --time 4m`, 1, env);
   for (const part of blocks(page, 'text')[0]?.split(/[…\n]/) ?? []) expect(printed).toContain(part);
   expect(printed + project.read('api.sim.test.ts')).not.toContain('correct-horse');

@@ -4,15 +4,13 @@ import { createRequire } from 'node:module';
 import { join } from 'node:path';
 import { pathToFileURL } from 'node:url';
 import { beforeAll, expect, test } from 'vitest';
-import { blocks, checkout, packed, pinned, Project, tool } from './project.ts';
+import { blocks, checkout, pinned, Project, tarball, tool } from './project.ts';
 
 const project = new Project();
 const scenario = 'scenarios/leader-crash.yaml';
 const [init = '', ...commands] = blocks('docs/install.md', 'sh')[2]?.trim().split('\n') ?? [];
-let tarball = '';
 let told = '';
 beforeAll(async () => {
-  tarball = await packed();
   await project.run(`npm install --save-dev "${tarball}" ${pinned('@types/node')}`);
   told = await project.run(init);
 });

@@ -1,11 +1,11 @@
 /** A user's project in an empty folder, and the package as a tarball or a git repository. */
 import { exec } from 'node:child_process';
-import { cpSync, mkdirSync, mkdtempSync, readdirSync, readFileSync } from 'node:fs';
+import { cpSync, existsSync, mkdirSync, mkdtempSync, readFileSync } from 'node:fs';
 import { realpathSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
-import { delimiter, dirname, join, relative } from 'node:path';
+import { delimiter, dirname, join } from 'node:path';
 import { pathToFileURL } from 'node:url';
-import { afterAll, expect, vi } from 'vitest';
+import { afterAll, expect, inject, vi } from 'vitest';
 
 const root = join(import.meta.dirname, '../../..');
 const scratch = realpathSync(mkdtempSync(join(tmpdir(), 'schism-install-')));
@@ -79,24 +79,21 @@ export function pinned(...names: string[]): string {
     .join(' ');
 }
 
-export async function packed(): Promise<string> {
-  await checkout.run('npm run tools');
-  return tarball();
+/** The packed package, from setup.ts. */
+export const tarball = inject('tarball');
+
+/** Copies the sources as they are now, committed or not, without anything that git ignores. */
+export async function copySources(folder: string): Promise<void> {
+  const listed = await checkout.run('git ls-files -z --cached --others --exclude-standard');
+  for (const file of listed.split('\0')) {
+    if (file !== '' && existsSync(join(root, file))) cpSync(join(root, file), join(folder, file));
+  }
 }
 
-export async function tarball(): Promise<string> {
-  await checkout.run(`npm pack --pack-destination "${scratch}"`);
-  return join(scratch, readdirSync(scratch).find((name) => name.endsWith('.tgz')) ?? '');
-}
-
-/** URL and commit of a repository with the sources as they are now, committed or not. */
+/** URL and commit of a repository with a copy of the sources. */
 export async function repository(): Promise<string> {
   const copy = new Project(join(scratch, 'schism.git'));
-  const made = /node_modules|^(?:\.git|\.cache|dist|out|site)$/;
-  cpSync(root, copy.folder, {
-    recursive: true,
-    filter: (path) => !made.test(relative(root, path)),
-  });
+  await copySources(copy.folder);
   const author = '-c user.name=test -c user.email=test@example.com -c commit.gpgsign=false';
   await copy.run(`git init -q && git add -A && git ${author} commit -qm sources`);
   const commit = await copy.run('git rev-parse HEAD');

@@ -2,13 +2,12 @@
 import { delimiter, dirname } from 'node:path';
 import { beforeAll, expect, test } from 'vitest';
 import { fetchSecondNode, versions } from '../../../scripts/second-node.mjs';
-import { blocks, checkout, packed, pinned, Project, repository, tool } from './project.ts';
+import { blocks, checkout, pinned, Project, repository, tarball, tool } from './project.ts';
 
 const page = 'docs/install.md';
-const sources = { tarball: '', git: '' };
+const sources = { tarball, git: '' };
 let registry = '';
 beforeAll(async () => {
-  sources.tarball = await packed();
   sources.git = await repository();
   registry = (await checkout.run('npm --silent config get registry')).trim();
 });

@@ -6,7 +6,7 @@ import { build, copyService, fix, install, type Service } from './services.ts';
 const project = new Project();
 const env = { SCHISM_SEED: '1' };
 
-beforeAll(async () => install(project.folder, await tarball(), ['shop', 'billing', 'notes']));
+beforeAll(() => install(project.folder, tarball, ['shop', 'billing', 'notes']));
 
 /** Builds the service with its bug, and returns the output of a command that has to fail. */
 async function runBroken(service: Service, command: string): Promise<string> {

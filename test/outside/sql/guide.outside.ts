@@ -1,9 +1,9 @@
 /** "Find races in your SQL" is followed to the letter, with the packed package. */
 import { spawnSync } from 'node:child_process';
-import { readdirSync, readFileSync, writeFileSync } from 'node:fs';
+import { readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { stripVTControlCharacters } from 'node:util';
-import { expect, test } from 'vitest';
+import { expect, inject, test } from 'vitest';
 import { temporaryFolder } from '../../cli/harness.ts';
 import { hasServer } from './server.ts';
 
@@ -15,10 +15,10 @@ const blocks = (language: string) =>
     ([, text = '']) => text,
   );
 
-function shell(command: string, cwd = folder) {
+function shell(command: string) {
   const env = { ...process.env, SCHISM_SEED: '1' };
   const { stdout, stderr, status } = spawnSync(command, {
-    cwd,
+    cwd: folder,
     env,
     shell: true,
     encoding: 'utf8',
@@ -34,11 +34,9 @@ test.skipIf(!hasServer)(
   'it leads from a failing test to a passing one',
   { timeout: 400_000 },
   () => {
-    expect(shell(`npm pack --pack-destination ${folder}`, root).status).toBe(0);
-    const [packed = ''] = readdirSync(folder);
     const [install = '', run = ''] = blocks('sh');
     expect(shell('npm init -y').status).toBe(0);
-    const installed = shell(install.replace('/path/to/schism-0.1.0.tgz', `./${packed}`));
+    const installed = shell(install.replace('/path/to/schism-0.1.0.tgz', inject('tarball')));
     expect(installed.status, installed.text).toBe(0);
     const files = [...guide.matchAll(/`([\w.]+\.mjs)`.*\n\n```js\n([^]*?)```/g)];
     expect(files).toHaveLength(3);

@@ -59,9 +59,6 @@ const requiring = Object.entries(names).map(
 );
 const env = { SCHISM_SEED: '1', SCHISM_TIME: '50s' };
 
-let packed = '';
-beforeAll(async () => void (packed = await tarball()));
-
 describe.each([
   ['29.7.0', '29.5.14', 'commonjs'],
   ['30.5.2', '30.0.0', 'nodenext'],
@@ -71,7 +68,7 @@ describe.each([
   beforeAll(async () => {
     const types = `@types/jest@${typesVersion} @types/node@20.19.43`;
     const typed = `ts-jest@29.4.15 typescript@5.9.3 ${types}`;
-    await project.run(`npm install --save-dev "${packed}" jest@${version} ${typed}`);
+    await project.run(`npm install --save-dev "${tarball}" jest@${version} ${typed}`);
     project.write('src/app.cjs', app);
     project.write('src/raft.yaml', 'protocol: raft\ncluster_config: { nodes: 3 }\nduration: 1s\n');
   });
