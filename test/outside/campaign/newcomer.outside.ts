@@ -6,7 +6,7 @@ import { pathToFileURL } from 'node:url';
 import { expect, inject, onTestFinished, test } from 'vitest';
 import { chromiumPath, launch, missing, openPage } from '../../viewer/browser.ts';
 import { freePort } from '../free-port.ts';
-import { project } from './project.ts';
+import { project, root } from './project.ts';
 
 if (chromiumPath === null) console.warn(missing);
 
