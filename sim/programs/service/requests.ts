@@ -19,8 +19,7 @@ export function reviewRequests({ own, end }: Running): readonly Request[] {
   const requests: Request[] = [];
   own.received = own.received.filter(({ id, text, response }) => {
     const { socket, complete } = response.req;
-    // `headersSent` is already true when the head has only been stored.
-    if (Reflect.get(response, '_headerSent') === true && !wasCut(response)) {
+    if (isAnswered(response)) {
       requests.push({ id, text, outcome: response.statusCode });
       return false;
     }
@@ -32,6 +31,18 @@ export function reviewRequests({ own, end }: Running): readonly Request[] {
     return !isOver;
   });
   return requests;
+}
+
+/** In a response's head: a length, or a type of document that is useless without its end. */
+const HAS_END = /^content-(?:length:|type: *(?:application\/json|text\/(?:html|csv))(?![\w-]))/im;
+
+/** A stream, such as one of server-sent events, need not end. Its head is its answer. */
+function isAnswered(response: ServerResponse): boolean {
+  // `headersSent` is already true when the head has only been stored.
+  if (Reflect.get(response, '_headerSent') !== true || wasCut(response)) return false;
+  // The program is not to blame while it waits for the client to read.
+  if (response.writableEnded || response.writableNeedDrain) return true;
+  return response.req.method === 'HEAD' || !HAS_END.test(String(Reflect.get(response, '_header')));
 }
 
 /** A response that was written to a closed socket has reached no client. */

@@ -73,6 +73,7 @@ function outcomeOf(
 
 const [broken, stopped] = [{ break: ['store'] }, { stop: ['api'] }];
 const exits = { onClose: 'process.exit(1);' };
+const beginsJson = "response.writeHead(200, { 'Content-Type': 'application/json' }).write('[');";
 
 test.each([
   ['no-exit: api exits with an uncaught Error', { onError: '' }, broken, '1s'],
@@ -85,7 +86,19 @@ test.each([
     broken,
     undefined,
   ],
+  [
+    'no-hang: api has not answered GET /items',
+    { handle: `${beginsJson} ask((status) => status === 200 && response.end(']'));` },
+    broken,
+    undefined,
+  ],
   ['graceful-shutdown: api drops GET /items', { onSigterm: '' }, stopped, undefined],
+  [
+    'graceful-shutdown: api drops GET /items',
+    { handle: `${beginsJson} ask(() => response.end(']'));`, onSigterm: '' },
+    stopped,
+    undefined,
+  ],
   [
     'graceful-shutdown: api drops GET /items',
     { onSigterm: "process.on('SIGTERM', () => server.closeAllConnections());" },
@@ -99,6 +112,14 @@ test.each([
 test.each([
   ['reconnects and times out', {}, { ...broken, crash: ['store'] }, undefined],
   ['drains on SIGTERM', {}, stopped, undefined],
+  [
+    'ends or destroys each document that it begins',
+    {
+      handle: `${beginsJson} ask((status) => status === 200 ? response.end(']') : response.destroy());`,
+    },
+    { ...broken, ...stopped },
+    undefined,
+  ],
   ['exits on purpose, under a supervisor', exits, broken, '1s'],
   [
     'waits a minute before it reconnects',
