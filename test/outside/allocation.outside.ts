@@ -2,7 +2,7 @@
 import { spawnSync } from 'node:child_process';
 import { mkdtempSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
-import { join } from 'node:path';
+import { join, resolve } from 'node:path';
 import { afterAll, expect, test } from 'vitest';
 
 const folder = mkdtempSync(join(tmpdir(), 'allocation-'));
@@ -22,4 +22,30 @@ test.for([
   const { status, stderr } = spawnSync(process.execPath, args, { encoding: 'utf8' });
   expect(stderr).toMatch(/at 50 ms greedy needs more than \d+ MB of memory without returning/);
   expect(status).toBe(3);
+});
+
+test('the time limit ends a loop, also if it fires during a check of its memory', () => {
+  const source = (file: string) => JSON.stringify(resolve('sim/programs', file));
+  const file = join(folder, 'checked.mjs');
+  writeFileSync(
+    file,
+    `import { writeSync } from 'node:fs';
+    import vm from 'node:vm';
+    import { beginTick, watchAllocation } from ${source('limits/allocation.ts')};
+    import { runtime } from ${source('runtime.ts')};
+    watchAllocation();
+    // The check reads this first, so it lasts until the time limit.
+    runtime.current = { get startOptions() { writeSync(1, 'checking\\n'); for (;;); } };
+    beginTick();
+    const loop = 'for (const all = []; ; ) if (all.length < 3e7) all.push(1);';
+    try {
+      vm.runInThisContext(loop, { timeout: 5000 });
+    } catch (error) {
+      writeSync(1, error.code);
+    }`,
+  );
+  const args = ['--import', './scripts/sources/register.mjs', file];
+  const options = { encoding: 'utf8', timeout: 60_000, killSignal: 'SIGKILL' } as const;
+  const { stdout, stderr } = spawnSync(process.execPath, args, options);
+  expect(stdout, stderr).toBe('checking\nERR_SCRIPT_EXECUTION_TIMEOUT');
 });

@@ -32,9 +32,15 @@ const WATCHER = `
     const session = new Session();
     session.connectToMainThread();
     const expression = 'globalThis[Symbol.for("schism.allocation")]()';
-    session.post('Runtime.evaluate', { expression }, () => {
+    const done = () => {
       session.disconnect();
       isAsking = false;
+    };
+    session.post('Runtime.evaluate', { expression }, (error) => {
+      // The time limit of endless.ts fires once. If it ended this check and not the loop, repeat it.
+      const isLost = /terminated/.test(error?.message) && Atomics.load(ticks, 0) === tick;
+      if (isLost) session.post('Runtime.terminateExecution', done);
+      else done();
     });
   }, 25);`;
 

@@ -9,6 +9,8 @@ import { Timers, type Call, type Immediate, type Timer } from '../timer-queue.ts
 const ROUNDS_PER_MS = 100;
 /** A long loop's pauses grow up to this length, to save events. Any input ends a pause early. */
 const LONGEST_PAUSE_MS = 100;
+/** The nextTick queue drops the entries that have run when there are this many. */
+const DONE_TICKS = 4096;
 
 export abstract class EventLoop extends Machine {
   end: End | null = null;
@@ -83,6 +85,11 @@ export abstract class EventLoop extends Machine {
       this.fail(error);
     }
     while (this.tick < this.ticks.length) {
+      // A chain of callbacks that each queue the next takes no memory in Node.
+      if (this.tick >= DONE_TICKS && 2 * this.tick >= this.ticks.length) {
+        this.ticks = this.ticks.slice(this.tick);
+        this.tick = 0;
+      }
       const call = this.ticks[this.tick++] as Call;
       const args = this.ticks[this.tick++] as readonly unknown[];
       try {
