@@ -186,6 +186,8 @@ const MOST_ENTRIES = 50_000;
  * The number of idle instances that are kept, because a later run may continue from their state.
  */
 const SPARE_INSTANCES = 200;
+/** The cache is also cleared after this many runs in a row that have found nothing in it. */
+const UNRELATED_RUNS = 2;
 
 interface Root {
   readonly startOptions: StartOptions;
@@ -198,6 +200,8 @@ export class TickCache {
   private entries = 0;
   private readonly parked = new Set<Entry>();
   private readonly maxInstances: number;
+  /** The runs that have begun since a root was last reused. */
+  private unrelatedRuns = 0;
   /** Describes the tick in progress, if it times out. */
   explainTimeout: (() => string) | null = null;
   readonly heap = new HeapWatch();
@@ -206,6 +210,17 @@ export class TickCache {
 
   constructor(nodes: number) {
     this.maxInstances = 2 * nodes + SPARE_INSTANCES;
+  }
+
+  /**
+   * A search gives each run a new seed, so its runs share no entry. If they were kept, the
+   * garbage collector would have to copy them all.
+   */
+  beginRun(): void {
+    if (++this.unrelatedRuns <= UNRELATED_RUNS) return;
+    this.unrelatedRuns = 1;
+    this.clear();
+    for (const entry of this.parked) this.unpark(entry)?.dispose();
   }
 
   /** The root entry of an incarnation. Incarnations with the same start options share it. */
@@ -218,7 +233,10 @@ export class TickCache {
         root.startOptions.program === startOptions.program &&
         isSameDisk(root.startOptions.disk, startOptions.disk),
     );
-    if (found !== undefined) return found;
+    if (found !== undefined) {
+      this.unrelatedRuns = 0;
+      return found;
+    }
     const root = { startOptions, entry: entryOf(null, { kind: 'start' }, NEVER, new Outputs()) };
     this.roots.set(key, [...candidates, root]);
     return root;
@@ -229,7 +247,9 @@ export class TickCache {
    */
   add(entry: Entry): void {
     entry.before?.next.push(entry);
-    if (++this.entries < MOST_ENTRIES) return;
+    if (++this.entries >= MOST_ENTRIES) this.clear();
+  }
+  private clear(): void {
     this.entries = 0;
     this.roots.clear();
   }

@@ -97,6 +97,7 @@ export function programsProtocol(seats: readonly Seat[]): AnyProtocol {
       effects: Actions,
     ): ProgramState {
       const seat = byId.get(effects.self) as Seat;
+      if (seat === seats[0] && effects.incarnation === 0) cache.beginRun();
       const disk = durable?.disk ?? firstDisk(seat);
       const state: ProgramState = {
         life: begin({ seat, cache, step: 0 }, disk.disk, planFor(machine, seat.id), effects),
