@@ -37,7 +37,7 @@ const WATCHER = `
       isAsking = false;
     };
     session.post('Runtime.evaluate', { expression }, (error) => {
-      // The time limit of endless.ts fires once. If it ended this check and not the loop, repeat it.
+      // The time limit of endless.ts fires once. If it ended only this check, repeat it.
       const isLost = /terminated/.test(error?.message) && Atomics.load(ticks, 0) === tick;
       if (isLost) session.post('Runtime.terminateExecution', done);
       else done();

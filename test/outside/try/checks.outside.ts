@@ -115,7 +115,7 @@ test.each([
   [
     'ends or destroys each document that it begins',
     {
-      handle: `${beginsJson} ask((status) => status === 200 ? response.end(']') : response.destroy());`,
+      handle: `${beginsJson} ask((code) => code === 200 ? response.end(']') : response.destroy());`,
     },
     { ...broken, ...stopped },
     undefined,
