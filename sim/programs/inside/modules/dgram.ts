@@ -2,7 +2,8 @@
 import { EventEmitter } from 'node:events';
 import type { NodeId } from '../../../engine/index.ts';
 import { running } from '../../runtime.ts';
-import type { Options } from '../net/arguments.ts';
+import { expectOptions, isGiven, type Options } from '../net/arguments.ts';
+import { expectBufferSize, expectRemotePort, joined, slice } from '../net/datagram-arguments.ts';
 import { networkError } from '../net/errors.ts';
 import { DELAY_MS } from '../net/loopback.ts';
 import { addressesOf, bindable, familyOf, loopbackFor, ownerOf, sourceOf } from '../net/names.ts';
@@ -11,7 +12,7 @@ import { perProcess } from '../overlay.ts';
 import type { Datagram } from '../part.ts';
 import { refusal, refuseOptions, refusing } from '../refusal.ts';
 import type { Call } from '../timer-queue.ts';
-import { coded, expectType, wrongType } from '../wrong-argument.ts';
+import { coded, expectSignal, expectType } from '../wrong-argument.ts';
 
 interface Settings extends Pick<Options, 'lookup' | 'signal' | 'ipv6Only'> {
   readonly type?: string;
@@ -53,6 +54,8 @@ class Socket extends EventEmitter {
     }
     this.type = type;
     if (lookup !== undefined) expectType('lookup', 'function', lookup);
+    expectOptions(this.settings, { recvBufferSize: 'number', sendBufferSize: 'number' });
+    expectSignal('options.signal', signal);
     if (recvBufferSize) this.setRecvBufferSize(recvBufferSize);
     if (sendBufferSize) this.setSendBufferSize(sendBufferSize);
     if (typeof listener === 'function') this.on('message', listener);
@@ -70,9 +73,14 @@ class Socket extends EventEmitter {
     const asked = typeof first === 'object' && first ? first : { port: first, address: second };
     refuseOptions('socket.bind', asked, 'fd', 'bind to a port');
     const { port, address: host } = asked as { port?: unknown; address?: string };
-    const error = this.take(host || (this.type === 'udp4' ? ANY_4 : ANY), Number(port) || 0);
-    if (callback !== null && error === null) this.once('listening', callback);
-    this.later(() => (error === null ? this.emit('listening') : this.emit('error', error)));
+    const name = host || (this.type === 'udp4' ? ANY_4 : ANY);
+    const take = (found: string | Error) => {
+      const error = typeof found === 'string' ? this.take(found, Number(port) || 0) : found;
+      if (callback !== null && error === null) this.once('listening', callback);
+      this.later(() => (error === null ? this.emit('listening') : this.emit('error', error)));
+    };
+    if (host && this.settings.lookup !== undefined) this.resolve(name, take);
+    else take(name);
     return this;
   }
   private take(host: string, wanted: number): Error | null {
@@ -97,6 +105,7 @@ class Socket extends EventEmitter {
     expectRemotePort(port);
     if (this.peer !== null) throw coded('ERR_SOCKET_DGRAM_IS_CONNECTED', 'Already connected');
     const callback = typeof given.at(-1) === 'function' ? (given.pop() as Call) : null;
+    if (given[0] !== undefined) expectType('address', 'string', given[0]);
     if (this.bound === null) this.bind();
     this.peer = 'connecting';
     this.resolve(given[0] as string | undefined, (found) => {
@@ -125,14 +134,14 @@ class Socket extends EventEmitter {
   send(message: unknown, ...given: unknown[]): void {
     const callback = typeof given.at(-1) === 'function' ? (given.pop() as Call) : null;
     const peer = this.peer === 'connecting' ? null : this.peer;
-    const isPart = peer === null ? typeof given[1] === 'number' : given[1] !== undefined;
+    const isPart = peer === null ? Boolean(given[2] || given[3]) : typeof given[0] === 'number';
     const data = isPart ? slice(joined(message), given.splice(0, 2)) : joined(message);
     if (peer !== null && (given[0] || given[1])) {
       throw coded('ERR_SOCKET_DGRAM_IS_CONNECTED', 'Already connected');
     }
     const [port, host] = peer === null ? given : [peer.port, peer.address];
     expectRemotePort(port);
-    if (host) expectType('address', 'string', host);
+    if (isGiven(host)) expectType('address', 'string', host);
     this.expectOpen();
     if (this.bound === null) this.bind();
     this.resolve(host as string | undefined, (found) => {
@@ -141,6 +150,12 @@ class Socket extends EventEmitter {
       // Without a callback, Node reports only a lookup that fails.
       else if (typeof found !== 'string') this.emit('error', found);
     });
+  }
+  sendto(message: unknown, ...given: unknown[]): void {
+    for (const [i, name] of ['offset', 'length', 'port', 'address'].entries()) {
+      expectType(name, name === 'address' ? 'string' : 'number', given[i]);
+    }
+    this.send(message, ...given);
   }
   private transmit(bytes: Buffer, address: string, port: number): Error | null {
     if (bytes.length > LARGEST) return networkError('EMSGSIZE', 'send', address, port);
@@ -211,9 +226,11 @@ class Socket extends EventEmitter {
   }
   /** Linux doubles a size that it is given. No buffer ever fills. */
   setRecvBufferSize(size: number): void {
+    expectBufferSize(size);
     this.bufferSizes.receive = 2 * Math.min(size, BUFFER_SIZE);
   }
   setSendBufferSize(size: number): void {
+    expectBufferSize(size);
     this.bufferSizes.send = 2 * Math.min(size, BUFFER_SIZE);
   }
   getRecvBufferSize(): number {
@@ -233,18 +250,27 @@ class Socket extends EventEmitter {
    */
   setTTL(hops: number): number {
     expectType('ttl', 'number', hops);
+    this.expectBound('setTTL');
     if (hops < 1 || hops > 255) throw networkError('EINVAL', 'setTTL');
     return hops;
   }
   setMulticastTTL(hops: number): number {
     expectType('ttl', 'number', hops);
+    this.expectBound('setMulticastTTL');
+    if (hops < 0 || hops > 255) throw networkError('EINVAL', 'setMulticastTTL');
     return hops;
   }
   setMulticastLoopback(isOn: boolean): boolean {
+    this.expectBound('setMulticastLoopback');
     return isOn;
   }
-  setBroadcast(): void {}
+  setBroadcast(): void {
+    this.expectBound('setBroadcast');
+  }
 
+  private expectBound(syscall: string): void {
+    if (this.bound === null) throw networkError('EBADF', syscall);
+  }
   private expectOpen(): void {
     if (this.isClosed) throw coded('ERR_SOCKET_DGRAM_NOT_RUNNING', 'Not running');
   }
@@ -257,29 +283,6 @@ const MULTICAST =
   'addMembership dropMembership addSourceSpecificMembership dropSourceSpecificMembership ' +
   'setMulticastInterface';
 Object.assign(Socket.prototype, refusing('dgram.Socket', MULTICAST, `multicast; ${BY_NAME}`));
-
-function expectRemotePort(port: unknown): void {
-  if (Number.isInteger(Number(port)) && Number(port) > 0 && Number(port) < 65_536) return;
-  const message = `Port should be > 0 and < 65536. Received ${String(port)}.`;
-  throw coded('ERR_SOCKET_BAD_PORT', message, RangeError);
-}
-
-function joined(message: unknown): Buffer {
-  const parts = (Array.isArray(message) ? message : [message]).map((one: unknown) => {
-    if (typeof one === 'string') return Buffer.from(one);
-    if (ArrayBuffer.isView(one)) return Buffer.from(one.buffer, one.byteOffset, one.byteLength);
-    const kinds = 'of type string or an instance of Buffer, TypedArray, or DataView';
-    throw wrongType(Array.isArray(message) ? 'buffer list arguments' : 'buffer', kinds, message);
-  });
-  return Buffer.concat(parts);
-}
-
-function slice(bytes: Buffer, given: readonly unknown[]): Buffer {
-  const [offset = 0, length = 0] = given.map((one) => Number(one) >>> 0);
-  if (offset + length <= bytes.length) return bytes.subarray(offset, offset + length);
-  const message = `"${offset > bytes.length ? 'offset' : 'length'}" is outside of buffer bounds`;
-  throw coded('ERR_BUFFER_OUT_OF_BOUNDS', message, RangeError);
-}
 
 /** A datagram for a port on which no socket listens is lost. */
 export function receiveDatagram(from: NodeId, datagram: Datagram): void {

@@ -2,12 +2,13 @@
 import dns from 'node:dns';
 import { isIP } from 'node:net';
 import { promisify } from 'node:util';
-import { expectPort, familyNumber } from '../net/arguments.ts';
+import { expectHints, expectOptions, expectPort, familyNumber } from '../net/arguments.ts';
+import type { Options as Connecting } from '../net/arguments.ts';
 import { lookupError } from '../net/errors.ts';
 import { addressesOf, isLoopback, lookUp, ownerOf } from '../net/names.ts';
 import { perProcess } from '../overlay.ts';
 import { advise } from '../refusal.ts';
-import { expectType, wrongValue } from '../wrong-argument.ts';
+import { expectType, missing, wrongType, wrongValue } from '../wrong-argument.ts';
 import { running } from '../../runtime.ts';
 import { cost, promisedWork } from './thread-pool.ts';
 
@@ -17,6 +18,7 @@ interface Options {
   readonly ttl?: boolean;
   readonly family?: number | string;
   readonly order?: string;
+  readonly hints?: number;
 }
 type Query = (name: string, options?: never) => object;
 
@@ -48,7 +50,10 @@ function nameOf(address: string, syscall: string): string {
 const lookups: Record<string, Query> = {
   lookup(name, given?: Options | number | null) {
     const options: Options = typeof given === 'number' ? { family: given } : (given ?? {});
-    if (!name) return options.all === true ? [] : { address: null, family: 4 };
+    if (!name)
+      return options.all === true
+        ? []
+        : { address: null, family: familyNumber(options.family) || 4 };
     const found = addressesOf(name, familyNumber(options.family));
     if (!Array.isArray(found)) throw found as Error;
     const all = found.map((address: string) => ({ address, family: isIP(address) }));
@@ -68,37 +73,51 @@ const queries: Record<string, Query> = {
   resolve4: (name, options?: Options) => [
     options?.ttl === true ? { address: query(name, 'A'), ttl: 60 } : query(name, 'A'),
   ],
-  reverse: (address) => [nameOf(address, 'getHostByAddr')],
+  reverse(address) {
+    if (isIP(address) === 0) throw lookupError('EINVAL', address, 'getHostByAddr');
+    return [nameOf(address, 'getHostByAddr')];
+  },
 };
-for (const record of [
-  '6',
-  'Any',
-  'Caa',
-  'Cname',
-  'Mx',
-  'Naptr',
-  'Ns',
-  'Ptr',
-  'Soa',
-  'Srv',
-  'Txt',
-]) {
-  queries[`resolve${record}`] = (name) => [query(name, record === '6' ? 'Aaaa' : record)];
+const RECORDS = 'Aaaa Any Caa Cname Mx Naptr Ns Ptr Soa Srv Txt'.split(' ');
+for (const record of RECORDS) {
+  queries[`resolve${record === 'Aaaa' ? 6 : record}`] = (name) => [query(name, record)];
 }
 
 /** Invalid arguments throw synchronously, even in the promise forms. */
 function checkArguments(call: string, name: unknown, second: unknown): void {
   if (call === 'lookupService') {
+    if (second === undefined) throw missing('The "address" and "port" arguments must be specified');
     if (isIP(name as string) === 0) throw wrongValue('address', name, 'is invalid');
     return expectPort('Port', second);
   }
-  if (call !== 'lookup' || name)
-    expectType(call === 'lookup' ? 'hostname' : 'name', 'string', name);
-  if (call !== 'lookup') return;
-  const family: unknown = typeof second === 'object' ? Reflect.get(second ?? {}, 'family') : second;
-  if (![0, 4, 6].includes(familyNumber(family))) {
-    throw wrongValue('options.family', family, 'must be one of: 0, 4, 6');
+  if (call === 'lookup') return checkLookup(name, second ?? {});
+  if (call === 'resolve' && second !== undefined) {
+    expectType('rrtype', 'string', second);
+    const isKnown = ['A', ...RECORDS].some((record) => record.toUpperCase() === second);
+    if (!isKnown) throw wrongValue('rrtype', second, 'is invalid');
   }
+  expectType('name', 'string', name);
+}
+
+function checkLookup(name: unknown, given: unknown): void {
+  if (name) expectType('hostname', 'string', name);
+  const isFamily = typeof given === 'number';
+  if (!isFamily && typeof given !== 'object') {
+    throw wrongType('options', 'of type object or integer', given);
+  }
+  const options = (isFamily ? { family: given } : given) as Options;
+  const { family, hints, order } = options;
+  expectOptions(options, { hints: 'number', all: 'boolean', verbatim: 'boolean' });
+  if (hints) expectHints(hints);
+  if (![0, 4, 6, 'IPv4', 'IPv6'].includes(family ?? 0)) {
+    throw wrongValue(isFamily ? 'family' : 'options.family', family, 'must be one of: 0, 4, 6');
+  }
+  expectOrder('options.order', order ?? 'verbatim');
+}
+
+function expectOrder(name: string, order: unknown): void {
+  const reason = "must be one of: 'verbatim', 'ipv4first', 'ipv6first'";
+  if (!ORDERS.includes(order)) throw wrongValue(name, order, reason);
 }
 
 const withPromise = (ask: Query) => (name: string, options?: never) =>
@@ -148,6 +167,10 @@ function moduleOf(form: (answer: Answer) => unknown): object {
   class Resolver {
     cancels = 0;
     private servers = settings().servers;
+    constructor(options?: dns.ResolverOptions) {
+      // Node's own resolver validates the options, which have no effect here.
+      if (options !== undefined) void new dns.Resolver(options);
+    }
     cancel(): void {
       this.cancels++;
     }
@@ -158,8 +181,8 @@ function moduleOf(form: (answer: Answer) => unknown): object {
       this.servers = checkedServers(servers);
     }
     /** This has no effect, because a machine has only one address. */
-    setLocalAddress(address: string): void {
-      expectType('ipv4', 'string', address);
+    setLocalAddress(...addresses: [string, string]): void {
+      new dns.Resolver().setLocalAddress(...addresses);
     }
   }
   Object.assign(Resolver.prototype, callsOf(queries));
@@ -170,8 +193,7 @@ function moduleOf(form: (answer: Answer) => unknown): object {
     Resolver,
     getDefaultResultOrder: () => settings().order,
     setDefaultResultOrder(order: string) {
-      const reason = "must be one of: 'verbatim', 'ipv4first', 'ipv6first'";
-      if (!ORDERS.includes(order)) throw wrongValue('dnsOrder', order, reason);
+      expectOrder('dnsOrder', order);
       settings().order = order;
     },
     getServers: () => [...settings().servers],
@@ -181,3 +203,7 @@ function moduleOf(form: (answer: Answer) => unknown): object {
 
 export const dnsPromises = moduleOf((answer) => answer);
 export const dnsModule = { ...moduleOf(withCallback), promises: dnsPromises };
+
+/** The current program's replacement of `dns.lookup`, if it has one. Sockets use it, as in Node. */
+export const replacedLookup = (): Connecting['lookup'] =>
+  running().own.patches.get(dnsModule)?.['lookup'] as Connecting['lookup'];

@@ -1,12 +1,14 @@
 /** Node's real http over simulated sockets. Only connections, agents and dates are replaced. */
-import http, { type RequestOptions } from 'node:http';
+import http from 'node:http';
 import https from 'node:https';
 import type { Duplex } from 'node:stream';
 import { inherits } from 'node:util';
 import { running } from '../../runtime.ts';
-import { makeListener, net, type Server as Listening, type Socket } from '../net/index.ts';
+import { listenerMethods, makeListener, net } from '../net/index.ts';
+import type { Server as Listening, Socket } from '../net/index.ts';
 import { overlay } from '../overlay.ts';
 import { secure, tls } from '../tls/index.ts';
+import { expectType } from '../wrong-argument.ts';
 import { watchSlowRequests } from './slow-requests.ts';
 
 type Kind = 'http:' | 'https:';
@@ -86,6 +88,7 @@ function serverOf(isSecure: boolean): (...given: unknown[]) => http.Server {
     const isMade = this instanceof http.Server;
     const server = (isMade ? this : Object.create(Server.prototype)) as http.Server;
     const [asked, call] = typeof options === 'function' ? [{}, options] : [options, listener];
+    expectType('options', 'object', asked ?? {});
     Reflect.apply(http.Server, server, [{ ServerResponse, ...(asked as object) }, call]);
     makeListener(server as unknown as Listening);
     if (isSecure) {
@@ -100,9 +103,8 @@ function serverOf(isSecure: boolean): (...given: unknown[]) => http.Server {
     );
     return server.on('listening', () => stopPolling(server));
   }
-  Server.prototype = isSecure
-    ? (Object.create(http.Server.prototype) as object)
-    : http.Server.prototype;
+  inherits(Server, http.Server);
+  Object.defineProperties(Server.prototype, listenerMethods);
   return Server;
 }
 
@@ -114,19 +116,27 @@ function stopPolling(server: http.Server): void {
   }
 }
 
+/** A function, as in Node, because older packages call it on their own `this`. */
+function ClientRequest(this: http.ClientRequest, ...given: unknown[]): void {
+  Reflect.apply(http.ClientRequest, this, withAgent('http:', given));
+}
+inherits(ClientRequest, http.ClientRequest);
+Object.assign(ClientRequest.prototype as object, {
+  /** A socket reused from the agent's pool takes the async context of its new request. */
+  onSocket(this: http.ClientRequest, ...given: [Partial<Socket> | undefined]): void {
+    given[0]?.link?.keepContext();
+    Reflect.apply(http.ClientRequest.prototype.onSocket, this, given);
+  },
+});
+
 /** Creates the `http` or `https` module. */
 function moduleOf(kind: Kind): object {
-  class ClientRequest extends http.ClientRequest {
-    constructor(...given: unknown[]) {
-      super(...(withAgent(kind, given) as [RequestOptions]));
-    }
-    /** A socket reused from the agent's pool takes the async context of its new request. */
-    override onSocket(socket: never, ...rest: []): void {
-      (socket as Partial<Socket> | undefined)?.link?.keepContext();
-      super.onSocket(socket, ...rest);
-    }
-  }
-  const request = (...given: unknown[]) => new ClientRequest(...given);
+  const request = (...given: unknown[]) =>
+    Reflect.construct(
+      http.ClientRequest,
+      withAgent(kind, given),
+      ClientRequest,
+    ) as http.ClientRequest;
   const get = (...given: unknown[]) => {
     const made = request(...given);
     made.end();

@@ -1,7 +1,9 @@
 /** Parses and validates the arguments of connect() and listen(). */
+import dns from 'node:dns';
 import { isIP } from 'node:net';
 import type { Call } from '../timer-queue.ts';
-import { coded, expectType, missing, wrongPort, wrongType } from '../wrong-argument.ts';
+import { coded, expectInteger, expectType, missing, outOfRange } from '../wrong-argument.ts';
+import { wrongPort, wrongType, wrongValue } from '../wrong-argument.ts';
 
 type Found = (
   error: Error | null,
@@ -15,6 +17,7 @@ export interface Options {
   /** A Unix socket, which is reachable only from the same node. */
   readonly path?: string;
   readonly timeout?: number;
+  readonly noDelay?: boolean;
   readonly keepAlive?: boolean;
   readonly keepAliveInitialDelay?: number;
   readonly allowHalfOpen?: boolean;
@@ -48,9 +51,9 @@ export const isGiven = <Value>(value: Value | null | undefined): value is Value 
 
 /** Validates the destination. As in Node, connect() throws synchronously if it is invalid. */
 export function expectPlace(options: Options): void {
-  const { port, path, host, lookup, localAddress, localPort, autoSelectFamily } = options;
+  const { port, path, host, localAddress, localPort } = options;
   if (isGiven(path)) return expectType('options.path', 'string', path);
-  if (!isGiven(port)) {
+  if (port === undefined) {
     throw missing('The "options" or "port" or "path" argument must be specified');
   }
   if (host) expectType('options.host', 'string', host);
@@ -62,9 +65,28 @@ export function expectPlace(options: Options): void {
     throw wrongType('options.port', 'one of type number or string', port);
   }
   expectPort('Port', port);
-  if (isGiven(autoSelectFamily))
-    expectType('options.autoSelectFamily', 'boolean', autoSelectFamily);
-  if (isGiven(lookup)) expectType('options.lookup', 'function', lookup);
+  expectOptions(options, { autoSelectFamily: 'boolean', lookup: 'function' });
+  const { autoSelectFamilyAttemptTimeout: attemptMs, hints } = options;
+  if (isGiven(attemptMs)) {
+    expectInteger('options.autoSelectFamilyAttemptTimeout', attemptMs, 1, 2 ** 31 - 1);
+  }
+  if (hints) expectHints(hints);
+}
+/** Validates the types of the options that are set. */
+export function expectOptions(options: object, types: Readonly<Record<string, string>>): void {
+  for (const [name, type] of Object.entries(types)) {
+    const value: unknown = Reflect.get(options, name);
+    if (isGiven(value)) expectType(`options.${name}`, type, value);
+  }
+}
+export function expectTimeout(ms: number, callback: unknown): void {
+  expectType('msecs', 'number', ms);
+  if (!(ms >= 0 && ms < Infinity)) throw outOfRange('msecs', 'a non-negative finite number', ms);
+  if (callback !== undefined) expectType('callback', 'function', callback);
+}
+export function expectHints(hints: number): void {
+  const known = dns.ADDRCONFIG | dns.ALL | dns.V4MAPPED;
+  if ((hints & ~known) !== 0) throw wrongValue('hints', hints, 'is invalid');
 }
 export function expectPort(name: string, port: unknown): void {
   const isNumeric = typeof port === 'number' || (typeof port === 'string' && port.trim() !== '');

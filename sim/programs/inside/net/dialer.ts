@@ -1,6 +1,7 @@
 /** One call of connect(): resolves the name, and tries its addresses in turn. */
 import { isIP } from 'node:net';
 import { running } from '../../runtime.ts';
+import { replacedLookup } from '../modules/dns.ts';
 import { perProcess } from '../overlay.ts';
 import type { Syn } from '../part.ts';
 import type { Timer } from '../timer-queue.ts';
@@ -40,6 +41,7 @@ interface Caller {
 export class Dialer {
   private readonly socket: Caller;
   private readonly options: Options;
+  private readonly lookup: Options['lookup'];
   private untried: string[] = [];
   private address = '';
   /** The error for the first address, which is the one that the program receives. */
@@ -50,10 +52,12 @@ export class Dialer {
   constructor(socket: Caller, options: Options) {
     this.socket = socket;
     this.options = options;
+    this.lookup = options.lookup ?? replacedLookup();
   }
 
   start(): void {
-    const { host: named, path, lookup, family, hints = 0, autoSelectFamily } = this.options;
+    const { host: named, path, family, hints = 0, autoSelectFamily } = this.options;
+    const { lookup } = this;
     if (this.isOver) return;
     if (isGiven(path)) {
       this.wait(GIVE_UP_MS);
@@ -84,7 +88,14 @@ export class Dialer {
       this.socket.destroy(networkError(hasSocketFile(path) ? code : 'ENOENT', 'connect', path));
       return;
     }
-    this.error ??= networkError(code, 'connect', this.address, Number(port));
+    const { address } = this;
+    const error = networkError(code, 'connect', address, Number(port));
+    const attempt = [address, Number(port), isIP(address)];
+    if (code === 'ETIMEDOUT' && this.untried.length > 0) {
+      this.socket.emit('connectionAttemptTimeout', ...attempt);
+    } else this.socket.emit('connectionAttemptFailed', ...attempt, error);
+    if (this.isOver) return;
+    this.error ??= error;
     if (this.untried.length > 0) this.tryNext();
     else this.socket.destroy(this.error);
   }

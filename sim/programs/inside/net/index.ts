@@ -1,13 +1,14 @@
 /** node:net as programs see it. */
 import { EventEmitter } from 'node:events';
 import { BlockList, isIP, isIPv4, isIPv6, SocketAddress } from 'node:net';
+import { Duplex } from 'node:stream';
 import { expectInteger, expectType } from '../wrong-argument.ts';
 import { normalize, type Options } from './arguments.ts';
 import { defaults } from './dialer.ts';
-import { NetServer, setUpServer, type Serving } from './server.ts';
-import { Socket } from './socket.ts';
+import { isListener, NetServer, setUpServer, type Serving } from './server.ts';
+import { Socket, streamOptions } from './socket.ts';
 
-export { makeListener, receive, type Server } from './server.ts';
+export { listenerMethods, makeListener, receive, type Server } from './server.ts';
 export { Socket } from './socket.ts';
 export { ownAddress } from './names.ts';
 
@@ -25,16 +26,35 @@ function Server(this: unknown, ...given: Serving): NetServer {
   return this;
 }
 Server.prototype = NetServer.prototype;
+// In Node, HTTP servers inherit from net.Server.
+Object.defineProperty(Server, Symbol.hasInstance, {
+  value(this: () => void, value: unknown): boolean {
+    const inherits = Function.prototype[Symbol.hasInstance].call(this, value);
+    return inherits || (this === (Server as unknown) && isListener(value));
+  },
+});
+
+/** The same holds for `Socket`. */
+const CallableSocket = new Proxy(Socket, {
+  apply(_class, self: unknown, [options]: [Options?]) {
+    if (!(self instanceof Socket)) return new Socket(options);
+    Reflect.apply(Duplex, self, [streamOptions(options)]);
+    return self._setUp(options);
+  },
+});
+Socket.prototype.constructor = CallableSocket;
+NetServer.prototype.constructor = Server;
 
 export const net = {
-  Socket: new Proxy(Socket, { apply: (_class, _self, [options]) => new Socket(options) }),
-  Stream: Socket,
+  Socket: CallableSocket,
+  Stream: CallableSocket,
   Server,
   BlockList,
   connect,
   createConnection: connect,
   createServer: (options?: Options, listener?: (socket: Socket) => void) =>
     new NetServer(options, listener),
+  _normalizeArgs: normalize,
   isIP,
   isIPv4,
   isIPv6,

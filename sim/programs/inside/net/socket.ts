@@ -1,12 +1,12 @@
 /** net.Socket on a simulated connection. */
-import { addAbortSignal, Duplex } from 'node:stream';
+import { addAbortSignal, Duplex, type DuplexOptions } from 'node:stream';
 import { running, runtime } from '../../runtime.ts';
 import type { Syn } from '../part.ts';
 import { refuseOptions } from '../refusal.ts';
 import type { Timer } from '../timer-queue.ts';
 import { setImmediate } from '../timers.ts';
-import { coded, expectType, outOfRange, wrongValue } from '../wrong-argument.ts';
-import { expectPlace, normalize, type Options } from './arguments.ts';
+import { coded, wrongValue } from '../wrong-argument.ts';
+import { expectPlace, expectTimeout, normalize, type Options } from './arguments.ts';
 import { Dialer, type Ends } from './dialer.ts';
 import { KeepAlive } from './keep-alive.ts';
 import { Link } from './link.ts';
@@ -14,42 +14,62 @@ import { familyOf } from './names.ts';
 
 type Done = (error?: Error | null) => void;
 
-export class Socket extends Duplex {
-  connecting = false;
-  pending = true;
-  timeout = 0;
-  bytesRead = 0;
-  bytesWritten = 0;
-  remoteAddress?: string;
-  remotePort?: number;
-  remoteFamily?: string;
-  localAddress?: string;
-  localPort?: number;
-  localFamily?: string;
-  autoSelectFamilyAttemptedAddresses: string[] = [];
-  /** Whether the socket keeps the process alive. */
-  holds = true;
-  /** Set by a server that has accepted it. */
-  server?: unknown;
-  declare link: Link;
-  private idle: Timer | null = null;
-  private dialer: Dialer | null = null;
-  private readonly onread: Options['onread'];
+export function streamOptions(given?: Options | null): DuplexOptions {
+  const options = (given ?? {}) as DuplexOptions & { readable?: boolean; writable?: boolean };
+  refuseOptions('net.Socket', options, 'fd handle', 'connect to a port or a path');
+  for (const name of ['objectMode', 'readableObjectMode', 'writableObjectMode'] as const) {
+    if (options[name]) throw wrongValue(`options.${name}`, true, 'is not supported');
+  }
+  const { allowHalfOpen = false, signal, highWaterMark, encoding, defaultEncoding } = options;
+  const { readableHighWaterMark, writableHighWaterMark, readable, writable } = options;
+  const marks = { highWaterMark, readableHighWaterMark, writableHighWaterMark };
+  const sides = { readable, writable, encoding, defaultEncoding };
+  return { allowHalfOpen, emitClose: false, autoDestroy: true, signal, ...marks, ...sides };
+}
 
-  constructor(options: Options = {}) {
-    refuseOptions('net.Socket', options, 'fd handle', 'connect to a port or a path');
-    for (const name of ['objectMode', 'readableObjectMode', 'writableObjectMode']) {
-      if (Reflect.get(Object(options) as object, name)) {
-        throw wrongValue(`options.${name}`, true, 'is not supported');
-      }
-    }
-    const { allowHalfOpen = false, signal, highWaterMark } = options ?? {};
-    const { readableHighWaterMark, writableHighWaterMark, onread } = options ?? {};
-    const marks = { highWaterMark, readableHighWaterMark, writableHighWaterMark };
-    super({ allowHalfOpen, emitClose: false, autoDestroy: true, signal, ...marks });
+export class Socket extends Duplex {
+  declare connecting: boolean;
+  declare pending: boolean;
+  declare timeout: number | undefined;
+  declare bytesRead: number;
+  declare remoteAddress?: string;
+  declare remotePort?: number;
+  declare remoteFamily?: string;
+  declare localAddress?: string | undefined;
+  declare localPort?: number | undefined;
+  declare localFamily?: string | undefined;
+  declare autoSelectFamilyAttemptedAddresses: string[];
+  /** Whether the socket keeps the process alive. */
+  declare holds: boolean;
+  /** Set by a server that has accepted it. */
+  declare server: unknown;
+  declare _server: unknown;
+  declare link: Link;
+  declare protected _bytesDispatched: number;
+  declare private idle: Timer | null;
+  declare private dialer: Dialer | null;
+  declare private onread: Options['onread'];
+
+  constructor(options?: Options) {
+    super(streamOptions(options));
+    this._setUp(options);
+  }
+  /** Separate from the constructor, because older packages call `Socket` on their own `this`. */
+  _setUp(options?: Options): void {
+    this.connecting = false;
+    this.pending = this.holds = true;
+    this.bytesRead = this._bytesDispatched = 0;
+    this.timeout = undefined;
+    this.server = this._server = this.idle = this.dialer = null;
+    this.autoSelectFamilyAttemptedAddresses = [];
     Object.defineProperty(this, 'link', { value: new Link(this), writable: true });
-    this.onread = onread;
+    this.onread = options?.onread;
     if (options?.keepAlive) this.setKeepAlive(true, options.keepAliveInitialDelay);
+  }
+  /** Includes the writes that are still queued. */
+  get bytesWritten(): number {
+    const queued = (Reflect.get(this, 'writableBuffer') ?? []) as { chunk: Buffer }[];
+    return queued.reduce((sum, { chunk }) => sum + chunk.length, this._bytesDispatched);
   }
   get readyState(): string {
     if (this.connecting) return 'opening';
@@ -156,12 +176,17 @@ export class Socket extends Duplex {
     return false;
   }
   override _write(chunk: Buffer | string, encoding: BufferEncoding, done: Done): void {
+    const bytes = typeof chunk === 'string' ? Buffer.from(chunk, encoding) : chunk;
+    this._bytesDispatched += bytes.length;
+    this._dispatch(bytes, done);
+  }
+  private _dispatch(bytes: Buffer, done: Done): void {
     runtime.onSocketUse?.(this.link);
     if (this.connecting) {
       const message = 'Socket closed before the connection was established';
       const fail = () => done(coded('ERR_SOCKET_CLOSED_BEFORE_CONNECTION', message));
       this.once('close', fail).once('connect', () => {
-        this.off('close', fail)._write(chunk, encoding, done);
+        this.off('close', fail)._dispatch(bytes, done);
       });
       return;
     }
@@ -169,8 +194,6 @@ export class Socket extends Duplex {
       done(coded('ERR_SOCKET_CLOSED', 'Socket is closed'));
       return;
     }
-    const bytes = typeof chunk === 'string' ? Buffer.from(chunk, encoding) : Buffer.from(chunk);
-    this.bytesWritten += bytes.length;
     this.touch();
     this.link.write(bytes.toString('latin1'), done);
   }
@@ -201,6 +224,7 @@ export class Socket extends Duplex {
     this.link.close(this.connecting);
     this.connecting = false;
     this.pending = true;
+    this.localAddress = this.localPort = this.localFamily = undefined;
     done(error);
     const close = () => this.emit('close', error !== null);
     // In Node, a socket that was in use emits `close` later in the event loop.
@@ -210,16 +234,14 @@ export class Socket extends Duplex {
 
   /** Restarts the idle timeout. */
   private touch(): void {
-    if (this.timeout === 0 || this.destroyed) return;
+    if (!this.timeout || this.destroyed) return;
     const { timers } = running();
     if (this.idle !== null) timers.remove(this.idle);
     this.idle = timers.set(() => this.emit('timeout'), Math.min(this.timeout, 2 ** 31 - 1)).unref();
   }
   setTimeout(ms: number, callback?: () => void): this {
     if (this.destroyed) return this;
-    expectType('msecs', 'number', ms);
-    if (!(ms >= 0 && ms < Infinity)) throw outOfRange('msecs', 'a non-negative finite number', ms);
-    if (callback !== undefined) expectType('callback', 'function', callback);
+    expectTimeout(ms, callback);
     this.timeout = ms;
     if (callback !== undefined) {
       if (ms === 0) this.removeListener('timeout', callback);
