@@ -2,16 +2,27 @@
 import { constants } from 'node:fs';
 import { fileURLToPath } from 'node:url';
 import { isDate } from 'node:util/types';
-import { outOfRange, wrongType, wrongValue } from '../wrong-argument.ts';
+import { coded, expectType, outOfRange, wrongType, wrongValue } from '../wrong-argument.ts';
+import { now } from './tree.ts';
+
+/** Node also accepts the URL objects of other implementations, but not those of `url.parse`. */
+function isUrl(given: unknown): given is URL {
+  const { href, protocol, auth, path } = Object(given) as Options;
+  return Boolean(href && protocol) && auth === undefined && path === undefined;
+}
 
 export function pathOf(given: unknown, name = 'path'): string {
   let text: string;
   if (typeof given === 'string') text = given;
   else if (given instanceof Uint8Array) text = bufferOf(given).toString();
-  else if (given instanceof URL) text = fileURLToPath(given.href);
+  else if (isUrl(given)) text = fileURLToPath(given);
   else throw wrongType(name, 'of type string or an instance of Buffer or URL', given);
   if (!text.includes('\0')) return text;
-  throw wrongValue(name, text, 'must be a string, Uint8Array, or URL without null bytes');
+  throw wrongValue(
+    name,
+    given instanceof Uint8Array ? given : text,
+    'must be a string, Uint8Array, or URL without null bytes',
+  );
 }
 
 export function integer(given: unknown, name: string, least = 0, most = 2 ** 53 - 1): number {
@@ -29,19 +40,30 @@ export function boolean(given: unknown, name: string, usual = false): boolean {
   return given;
 }
 
-export function modeOf(given: unknown, usual?: number): number {
+export function modeOf(given: unknown, usual?: number, name = 'mode'): number {
   const mode = given ?? usual;
-  if (typeof mode !== 'string') return integer(mode, 'mode', 0, 2 ** 32 - 1) & 0o7777;
+  if (typeof mode !== 'string') return integer(mode, name, 0, 2 ** 32 - 1) & 0o7777;
   if (/^[0-7]+$/.test(mode)) return parseInt(mode, 8) & 0o7777;
-  throw wrongValue('mode', mode, 'must be a 32-bit unsigned integer or an octal string');
+  throw wrongValue(name, mode, 'must be a 32-bit unsigned integer or an octal string');
 }
 
-/** Converts seconds or a date to milliseconds. */
-export function timeOf(given: unknown, name: string): number {
+/** The mode of `access` and `copyFile`. */
+export function smallModeOf(given: unknown): number {
+  const mode = given ?? 0;
+  if (typeof mode !== 'number') {
+    throw coded('ERR_INVALID_ARG_TYPE', 'mode must be int32 or null/undefined', TypeError);
+  }
+  if (mode > -1 && mode < 8) return Math.trunc(mode);
+  const range = Number.isFinite(mode) ? ': >= 0 && <= 7' : '';
+  throw coded('ERR_OUT_OF_RANGE', `mode is out of range${range}`, RangeError);
+}
+
+/** Converts seconds or a date to milliseconds. A negative number means the current time. */
+export function timeOf(given: unknown): number {
   if (isDate(given)) return given.getTime();
-  const seconds = typeof given === 'string' ? Number(given) : given;
-  if (typeof seconds === 'number' && Number.isFinite(seconds)) return seconds * 1000;
-  throw wrongType(name, 'an instance of Date or an Time in seconds', given);
+  if (typeof given === 'string' && !Number.isNaN(Number(given))) return Number(given) * 1000;
+  if (typeof given === 'number' && Number.isFinite(given)) return given < 0 ? now() : given * 1000;
+  throw wrongType('time', 'an instance of Date or an Time in seconds', given);
 }
 
 function bufferOf(given: unknown, name = 'buffer'): Buffer {
@@ -119,31 +141,50 @@ function rangeOf([first, length, position]: readonly unknown[]): Range {
   return typeof first === 'object' && first !== null ? first : { offset: first, length, position };
 }
 
+/** Checks an offset or a length against the size of its buffer. */
+function within(value: number, name: string, most: number): number {
+  if (value < 0 || value > most) throw outOfRange(name, value < 0 ? '>= 0' : `<= ${most}`, value);
+  return integer(value, name);
+}
+
+function readPositionOf(given: unknown): number | null {
+  if (typeof given === 'number') return positionOf(integer(given, 'position', -1));
+  if (typeof given !== 'bigint') throw wrongType('position', 'of type bigint or integer', given);
+  if (BigInt.asIntN(64, given) === given) return given < 0n ? null : Number(given);
+  throw outOfRange('position', `>= ${-(2n ** 63n)} && <= ${2n ** 63n - 1n}`, given);
+}
+
 /** `(buffer, offset, length, position)` or `(buffer, { offset, length, position })` */
 export function readTransfer(buffer: unknown, rest: readonly unknown[]): Transfer {
   const whole = bufferOf(buffer);
+  if (rest.length === 1) expectType('options', 'object', rest[0] ?? {});
   const range = rangeOf(rest);
   const offset = integer(range.offset ?? 0, 'offset');
   const length = Number(range.length ?? whole.length - offset) | 0;
   if (length !== 0 && whole.length === 0) {
     throw wrongValue('buffer', buffer, 'is empty and cannot be written');
   }
-  if (length !== 0) integer(length, 'length', 0, whole.length - offset);
-  const given = range.position ?? -1;
-  const position = integer(typeof given === 'bigint' ? Number(given) : given, 'position', -1);
-  return { bytes: whole.subarray(offset, offset + length), position: positionOf(position) };
+  if (length !== 0) within(length, 'length', whole.length - offset);
+  const position = readPositionOf(range.position ?? -1);
+  return { bytes: whole.subarray(offset, offset + length), position };
 }
 
 /** Accepts the same forms as `readTransfer`, and also `(text, position, encoding)`. */
 export function writeTransfer(data: unknown, rest: readonly unknown[]): Transfer {
   if (!ArrayBuffer.isView(data)) {
-    return { bytes: dataOf(data, rest[1], 'buffer'), position: positionOf(rest[0]) };
+    const encoding = Buffer.isEncoding(rest[1] as string) ? rest[1] : 'utf8';
+    const bytes = dataOf(data, encoding, 'buffer');
+    const { length } = data as string;
+    if (encoding === 'hex' && length % 2 !== 0) {
+      throw wrongValue('encoding', encoding, `is invalid for data of length ${length}`);
+    }
+    return { bytes, position: positionOf(rest[0]) };
   }
   const whole = bufferOf(data);
   const range = rangeOf(rest);
-  const offset = integer(range.offset ?? 0, 'offset', 0, whole.length);
+  const offset = within(integer(range.offset ?? 0, 'offset'), 'offset', whole.length);
   const most = whole.length - offset;
-  const length = typeof range.length === 'number' ? integer(range.length, 'length', 0, most) : most;
+  const length = typeof range.length === 'number' ? within(range.length, 'length', most) : most;
   return { bytes: whole.subarray(offset, offset + length), position: positionOf(range.position) };
 }
 

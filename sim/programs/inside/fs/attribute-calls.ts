@@ -2,50 +2,63 @@
 import { constants } from 'node:fs';
 import { record, updateInode, type Inode } from '../../disk/disk.ts';
 import { running } from '../../runtime.ts';
-import { descriptorOf, integer, modeOf, pathOf, timeOf, type Options } from './arguments.ts';
+import {
+  descriptorOf,
+  integer,
+  smallModeOf,
+  modeOf,
+  pathOf,
+  timeOf,
+  type Options,
+} from './arguments.ts';
+import { deviceInode, devices } from './devices.ts';
 import { fileError } from './errors.ts';
-import { inodeBehind } from './files.ts';
+import { inodeBehind, pathBehind } from './files.ts';
 import { statsOf } from './stats.ts';
 import type { Steps } from './steps.ts';
 import { find, lookUp, now } from './tree.ts';
+import { reportChange } from './watchers.ts';
 
 /** Validates a path or descriptor now, and returns a function that finds its inode later. */
-type Finder = (given: unknown, syscall: string) => () => Inode;
+type Finder = (given: unknown, syscall: string) => () => { inode: Inode; path: string };
 
 const byPath =
   (follow: boolean): Finder =>
   (given, syscall) => {
     const path = pathOf(given);
-    return () => find(path, syscall, follow).inode;
+    return () => (devices.has(path) ? { inode: deviceInode(), path } : find(path, syscall, follow));
   };
 const byDescriptor: Finder = (given, syscall) => {
   const descriptor = descriptorOf(given);
-  return () => inodeBehind(descriptor, syscall);
+  return () => ({ inode: inodeBehind(descriptor, syscall), path: pathBehind(descriptor) });
 };
 
 function reader(syscall: string, finder: Finder) {
   return function* (given: unknown, options: unknown): Steps<object> {
-    const inode = finder(given, syscall);
+    const found = finder(given, syscall);
     yield syscall;
-    return statsOf(inode(), (options as Options | undefined)?.['bigint'] === true);
+    return statsOf(found().inode, (options as Options | undefined)?.['bigint'] === true);
   };
 }
 
 function setter(syscall: string, finder: Finder, fieldsOf: (...given: unknown[]) => object) {
   return function* (given: unknown, ...rest: unknown[]): Steps {
-    const [inode, fields] = [finder(given, syscall), fieldsOf(...rest)];
+    const [fields, found] = [fieldsOf(...rest), finder(given, syscall)];
     yield syscall;
     const { disk } = running();
-    const { number } = inode();
-    updateInode(disk, number, { ...fields, changed: now() });
+    const { inode, path } = found();
+    // A device keeps its attributes.
+    if (inode.number === 0) return;
+    reportChange('change', path);
+    updateInode(disk, inode.number, { ...fields, changed: now() });
     record(disk, JSON.stringify(fields));
   };
 }
 
 const mode = (given: unknown) => ({ mode: modeOf(given) });
 const times = (accessed: unknown, modified: unknown) => ({
-  accessed: timeOf(accessed, 'atime'),
-  modified: timeOf(modified, 'mtime'),
+  accessed: timeOf(accessed),
+  modified: timeOf(modified),
 });
 /** -1 leaves an id unchanged. */
 const owner = (uid: unknown, gid: unknown) => ({
@@ -68,11 +81,11 @@ export const attributeCalls = {
   futimes: setter('futime', byDescriptor, times),
   /** Programs run as root, so the only access denied is executing a file with no execute bit. */
   *access(given: unknown, wanted: unknown): Steps {
-    const [path, bits] = [pathOf(given), integer(wanted ?? 0, 'mode', 0, 7)];
+    const [found, bits] = [byPath(true)(given, 'access'), smallModeOf(wanted)];
     yield 'access';
-    const { inode } = find(path, 'access');
+    const { inode } = found();
     if ((bits & constants.X_OK) !== 0 && inode.kind === 'file' && (inode.mode & 0o111) === 0) {
-      throw fileError('EACCES', 'access', path);
+      throw fileError('EACCES', 'access', pathOf(given));
     }
   },
   *statfs(given: unknown, options: unknown): Steps<object> {
@@ -90,7 +103,8 @@ export const attributeCalls = {
 export function* exists(given: unknown): Steps<boolean> {
   yield 'access';
   try {
-    return lookUp(pathOf(given)) !== null;
+    const path = pathOf(given);
+    return devices.has(path) || lookUp(path) !== null;
   } catch (error) {
     if (error instanceof TypeError) return false;
     throw error;

@@ -1,8 +1,9 @@
 /** The functions of `fs` that open, read, write and sync files. */
+
 import { boolean, buffersOf, dataOf, descriptorOf, flagsOf, integer, modeOf } from './arguments.ts';
 import { optionsOf, pathOf, positionOf, readTransfer, writeTransfer } from './arguments.ts';
 import type { Transfer } from './arguments.ts';
-import { checkSignal } from './errors.ts';
+import { checkSignal, warnOnce } from './errors.ts';
 import * as files from './files.ts';
 import type { Steps } from './steps.ts';
 
@@ -48,6 +49,7 @@ export function wholeFileWriter(usualFlag: 'w' | 'a', takesIterables: boolean) {
       return files.open(path, flags, bits);
     };
     yield* withFile(target, open, function* (descriptor): Steps {
+      if (signal !== undefined) yield { signal };
       function* writeAll(bytes: Buffer): Steps {
         for (let at = 0; at === 0 || at < bytes.length; at += CHUNK) {
           const transfer = { bytes: bytes.subarray(at, at + CHUNK), position: null };
@@ -82,8 +84,10 @@ function* forEach(iterator: AnyIterator, work: (item: unknown) => Steps): Steps 
   }
 }
 
+const lengthOf = (given: unknown) => integer(given, 'len', Number.MIN_SAFE_INTEGER);
+
 function* ftruncate(given: unknown, length: unknown = 0): Steps {
-  const [descriptor, size] = [descriptorOf(given), integer(length, 'len', -Infinity)];
+  const [size, descriptor] = [lengthOf(length), descriptorOf(given)];
   yield 'ftruncate';
   files.truncate(descriptor, Math.max(size, 0));
 }
@@ -129,6 +133,7 @@ export const contentCalls = {
       return files.open(path, flags, 0o666);
     };
     const bytes = yield* withFile(target, open, function* (descriptor): Steps<Buffer> {
+      if (signal !== undefined) yield { signal };
       yield 'read';
       checkSignal(signal);
       return files.readRest(descriptor);
@@ -139,7 +144,11 @@ export const contentCalls = {
   appendFile: wholeFileWriter('a', false),
   ftruncate,
   *truncate(target: unknown, length: unknown = 0): Steps {
-    integer(length, 'len', -Infinity);
+    lengthOf(length);
+    if (typeof target === 'number') {
+      const text = 'Using fs.truncate with a file descriptor is deprecated.';
+      warnOnce(`${text} Please use fs.ftruncate with a file descriptor instead.`, 'DEP0081');
+    }
     const open = (path: string) => files.open(path, flagsOf('r+', 'r+'), 0);
     yield* withFile(target, open, (descriptor) => ftruncate(descriptor, length));
   },

@@ -3,9 +3,9 @@ import { constants } from 'node:fs';
 import { posix } from 'node:path';
 import { updateInode, type Inode } from '../../disk/disk.ts';
 import { running } from '../../runtime.ts';
-import { expectFunction, wrongType } from '../wrong-argument.ts';
-import { boolean, flagsOf, integer, pathOf, type Options } from './arguments.ts';
-import { fileError, nodeError, withBothPaths } from './errors.ts';
+import { coded, expectFunction, expectType } from '../wrong-argument.ts';
+import { boolean, flagsOf, integer, pathOf, smallModeOf, type Options } from './arguments.ts';
+import { fileError, systemError, withBothPaths } from './errors.ts';
 import * as files from './files.ts';
 import { makeDirectories, makeLink, unlink } from './name-calls.ts';
 import type { Steps } from './steps.ts';
@@ -14,7 +14,7 @@ import { find, locate, lookUp, namesIn } from './tree.ts';
 /** The target is truncated first, so a kill can leave it empty. */
 function* copyFile(from: unknown, to: unknown, given?: unknown): Steps {
   const [source, target] = [pathOf(from, 'src'), pathOf(to, 'dest')];
-  const mode = integer(given ?? 0, 'mode', 0, 7);
+  const mode = smallModeOf(given);
   const open: number[] = [];
   const step = (work: () => void) =>
     withBothPaths(source, target, () => {
@@ -46,9 +46,7 @@ function* copyFile(from: unknown, to: unknown, given?: unknown): Steps {
 }
 
 function copyOptions(given: unknown = {}) {
-  if (typeof given !== 'object' || given === null) {
-    throw wrongType('options', 'of type object', given);
-  }
+  expectType('options', 'object', given);
   const all = given as Options;
   const flag = (name: string, usual = false) => boolean(all[name], `options.${name}`, usual);
   const { filter = () => true } = all;
@@ -70,24 +68,66 @@ function copyOptions(given: unknown = {}) {
 
 type CopyOptions = ReturnType<typeof copyOptions>;
 
+/** By the end of Node's error code: the summary, and the code of the system call. */
+const FAILURES = {
+  EISDIR: ['Path is a directory', 'EISDIR'],
+  CP_EINVAL: ['Invalid src or dest', 'EINVAL'],
+  CP_EEXIST: ['Target already exists', 'EEXIST'],
+  CP_DIR_TO_NON_DIR: ['Cannot overwrite non-directory with directory', 'EISDIR'],
+  CP_NON_DIR_TO_DIR: ['Cannot overwrite directory with non-directory', 'ENOTDIR'],
+  CP_SYMLINK_TO_SUBDIRECTORY: ['Cannot overwrite symlink in subdirectory of self', 'EINVAL'],
+} as const;
+
+function copyError(kind: keyof typeof FAILURES, message: string, path: string): Error {
+  const [summary, code] = FAILURES[kind];
+  return systemError(`ERR_FS_${kind}`, summary, { code, message, syscall: 'cp', path });
+}
+
+const isWithin = (outer: string, inner: string) =>
+  `${posix.resolve(inner)}/`.startsWith(`${posix.resolve(outer)}/`);
+
 function checkPair(source: string, target: string, from: Inode, to: Inode | null): void {
-  const fail = (code: string, message: string) =>
-    nodeError(`ERR_FS_CP_${code}`, message, { syscall: 'cp', path: target });
   const isDirectory = from.kind === 'directory';
-  if (to?.number === from.number) throw fail('EINVAL', 'src and dest cannot be the same');
+  if (to?.number === from.number) {
+    throw copyError('CP_EINVAL', 'src and dest cannot be the same', target);
+  }
   if (to !== null && isDirectory && to.kind !== 'directory') {
-    throw fail('DIR_TO_NON_DIR', `cannot overwrite non-directory ${target} with ${source}`);
+    const message = `cannot overwrite non-directory ${target} with directory ${source}`;
+    throw copyError('CP_DIR_TO_NON_DIR', message, target);
   }
   if (to?.kind === 'directory' && !isDirectory) {
-    throw fail('NON_DIR_TO_DIR', `cannot overwrite directory ${target} with ${source}`);
+    const message = `cannot overwrite directory ${target} with non-directory ${source}`;
+    throw copyError('CP_NON_DIR_TO_DIR', message, target);
   }
-  if (isDirectory && posix.resolve(target).startsWith(`${posix.resolve(source)}/`)) {
-    throw fail('EINVAL', `cannot copy ${source} to a subdirectory of self ${target}`);
+  // A symbolic link above the target may lead back into the source.
+  for (let above = posix.resolve(target); isDirectory && above !== '/';) {
+    above = posix.dirname(above);
+    if (lookUp(above)?.number !== from.number) continue;
+    const message = `cannot copy ${source} to a subdirectory of self ${target}`;
+    throw copyError('CP_EINVAL', message, target);
   }
 }
 
+/** Removes the link at `target`, unless one of the two links points into the other's directory. */
+function replaceLink(from: string, target: string, existing: Inode): void {
+  const to = posix.resolve(posix.dirname(target), existing.target);
+  if (lookUp(from)?.kind === 'directory' && isWithin(from, to)) {
+    throw copyError('CP_EINVAL', `cannot copy ${from} to a subdirectory of self ${to}`, target);
+  }
+  if (lookUp(to)?.kind === 'directory' && isWithin(to, from)) {
+    throw copyError('CP_SYMLINK_TO_SUBDIRECTORY', `cannot overwrite ${to} with ${from}`, target);
+  }
+  unlink(target);
+}
+
 function* copyTree(source: string, target: string, options: CopyOptions): Steps {
-  if (!(yield { call: () => options.filter(source, target) })) return;
+  const isWanted = yield { call: () => options.filter(source, target) };
+  // The asynchronous forms have awaited the result.
+  if (isWanted instanceof Promise) {
+    const text = 'Expected boolean to be returned from the "filter" function';
+    throw coded('ERR_INVALID_RETURN_VALUE', `${text} but got an instance of Promise.`, TypeError);
+  }
+  if (!isWanted) return;
   yield 'lstat';
   const { inode } = find(source, options.dereference ? 'stat' : 'lstat', options.dereference);
   const existing = lookUp(target, options.dereference);
@@ -95,16 +135,15 @@ function* copyTree(source: string, target: string, options: CopyOptions): Steps 
   makeDirectories(posix.dirname(target), 0o777);
   if (inode.kind === 'directory') {
     if (!options.recursive) {
-      const message = `Path is a directory: cp returned EISDIR (${source} is a directory)`;
-      throw nodeError('ERR_FS_EISDIR', message, { syscall: 'cp', path: source });
+      throw copyError('EISDIR', `${source} is a directory (not copied)`, source);
     }
     makeDirectories(target, inode.mode);
     for (const name of namesIn(inode)) {
       yield* copyTree(posix.join(source, name), posix.join(target, name), options);
     }
   } else if (inode.kind === 'link') {
-    if (existing?.kind === 'link') unlink(target);
     const resolved = posix.resolve(posix.dirname(source), inode.target);
+    if (existing?.kind === 'link') replaceLink(resolved, target, existing);
     makeLink(options.verbatimSymlinks ? inode.target : resolved, target);
   } else if (existing === null || options.force) {
     if (existing !== null) unlink(target);
@@ -114,8 +153,7 @@ function* copyTree(source: string, target: string, options: CopyOptions): Steps 
       updateInode(running().disk, find(target, 'utime').inode.number, times);
     }
   } else if (options.errorOnExist) {
-    const more = { syscall: 'cp', path: target };
-    throw nodeError('ERR_FS_CP_EEXIST', `${target} already exists`, more);
+    throw copyError('CP_EEXIST', `${target} already exists`, target);
   }
 }
 

@@ -1,29 +1,38 @@
 /** `opendir`. The entries are those that the directory had when it was opened. */
+import { expectFunction, missing } from '../wrong-argument.ts';
 import { integer, optionsOf, pathOf } from './arguments.ts';
 import { nodeError } from './errors.ts';
 import { list } from './name-calls.ts';
 import type { Dirent } from './stats.ts';
-import { runNow, withCallback, withPromise, type Steps } from './steps.ts';
+import { runNow, withCallback, type Steps } from './steps.ts';
+
+const closed = () => nodeError('ERR_DIR_CLOSED', 'Directory handle was closed');
 
 export class Dir {
   readonly path: string;
   /** The remaining entries in reverse order, or null once the directory is closed. */
   private left: Dirent[] | null;
+  /** The number of asynchronous calls in flight. */
+  private busy = 0;
 
-  constructor(path: string, entries: readonly Dirent[]) {
+  constructor(path: string, entries?: readonly Dirent[]) {
+    if (entries === undefined) throw missing('The "handle" argument must be specified');
     this.path = path;
     this.left = entries.toReversed();
   }
   readSync(): Dirent | null {
-    return runNow(this.reading());
+    return this.now(this.reading());
   }
   read(callback?: unknown): unknown {
     return this.later('read', () => this.reading(), callback);
   }
   closeSync(): void {
-    runNow(this.closing());
+    this.now(this.closing());
   }
   close(callback?: unknown): unknown {
+    if (this.left === null && typeof callback === 'function') {
+      return process.nextTick(callback, closed());
+    }
     return this.later('close', () => this.closing(), callback);
   }
   async *entries(): AsyncGenerator<Dirent> {
@@ -43,9 +52,27 @@ export class Dir {
     if (this.left !== null) await this.close();
   }
 
+  private now<Result>(steps: Steps<Result>): Result {
+    this.open();
+    if (this.busy === 0) return runNow(steps);
+    const text = 'Cannot do synchronous work on directory handle with concurrent asynchronous';
+    throw nodeError('ERR_DIR_CONCURRENT_OPERATION', `${text} operations`);
+  }
   private later(name: string, call: () => Steps<unknown>, callback: unknown): unknown {
-    if (callback === undefined) return withPromise(name, call)(this.path);
-    return withCallback(name, call)(this.path, callback);
+    if (callback === undefined) {
+      return new Promise((resolve, reject) => {
+        this.later(name, call, (error: unknown, value: unknown) =>
+          error === null ? resolve(value) : reject(error),
+        );
+      });
+    }
+    expectFunction('callback', callback);
+    withCallback(name, call)(this.path, (...result: []) => {
+      this.busy--;
+      callback(...result);
+    });
+    this.busy++;
+    return undefined;
   }
   private *reading(): Steps<Dirent | null> {
     const entry = this.open().pop() ?? null;
@@ -58,7 +85,7 @@ export class Dir {
     yield 'close';
   }
   private open(): Dirent[] {
-    if (this.left === null) throw nodeError('ERR_DIR_CLOSED', 'Directory handle was closed');
+    if (this.left === null) throw closed();
     return this.left;
   }
 }

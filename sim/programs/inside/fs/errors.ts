@@ -1,4 +1,6 @@
 /** Errors of the file system, as the kernel and Node name them. */
+import { emitWarning } from '../loop/warnings.ts';
+import { perProcess } from '../overlay.ts';
 
 const known: Readonly<Record<string, readonly [number, string]>> = {
   EACCES: [-13, 'permission denied'],
@@ -41,6 +43,24 @@ export function withBothPaths(source: string, target: string, work: () => void):
 /** An error that Node raises itself, such as `ERR_FS_EISDIR`. */
 export function nodeError(code: string, message: string, more: object = {}): Error {
   return Object.assign(new Error(message), { code }, more);
+}
+
+/** An error that Node raises itself in the form of a failed system call. */
+export function systemError(
+  code: string,
+  summary: string,
+  info: { code: string; message: string; syscall: string; path: string },
+): Error {
+  const { syscall, path } = info;
+  const errno = -(known[info.code]?.[0] ?? -1);
+  const message = `${summary}: ${syscall} returned ${info.code} (${info.message}) ${path}`;
+  const more = { name: 'SystemError', info: { ...info, errno }, errno, syscall, path };
+  return nodeError(code, message, more);
+}
+
+/** Emits a warning once per process. A warning with a code is a deprecation. */
+export function warnOnce(message: string, code?: string): void {
+  perProcess(message, () => emitWarning(message, code && 'DeprecationWarning', code));
 }
 
 export function checkSignal(signal: AbortSignal | undefined): void {

@@ -5,6 +5,7 @@ import { inodeOf, record, updateInode, type Inode } from '../../disk/disk.ts';
 import { cleanData, withContent, withFailedSync, writtenBack } from '../../disk/file-data.ts';
 import { running } from '../../runtime.ts';
 import { SYNC_FLAGS, type Transfer } from './arguments.ts';
+import { deviceInode, devices, type Device } from './devices.ts';
 import { fileError } from './errors.ts';
 import { contentOf, countOpen, create, expectSpace, locate, now } from './tree.ts';
 import { ownMap, withUmask } from './tree.ts';
@@ -14,6 +15,7 @@ interface OpenFile {
   readonly inode: number;
   readonly path: string;
   readonly flags: number;
+  readonly device?: Device;
   position: number;
 }
 
@@ -21,8 +23,9 @@ const { O_APPEND, O_CREAT, O_DIRECTORY, O_EXCL, O_NOFOLLOW, O_RDWR, O_TRUNC, O_W
 
 const openFiles = (): Map<number, OpenFile> => ownMap('open files');
 const mayWrite = (flags: number) => (flags & (O_WRONLY | O_RDWR)) !== 0;
-/** Some loggers write to standard output and error by file descriptor. */
-const isOutput = (descriptor: number) => descriptor === 1 || descriptor === 2;
+const isStandard = (descriptor: number) => descriptor <= 2;
+const deviceBehind = (descriptor: number) =>
+  isStandard(descriptor) ? devices.get(descriptor) : openFiles().get(descriptor)?.device;
 
 function fileOf(descriptor: number, syscall: string): OpenFile {
   const file = openFiles().get(descriptor);
@@ -31,6 +34,7 @@ function fileOf(descriptor: number, syscall: string): OpenFile {
 }
 
 export function inodeBehind(descriptor: number, syscall: string): Inode {
+  if (isStandard(descriptor) || deviceBehind(descriptor) !== undefined) return deviceInode();
   return inodeOf(running().disk, fileOf(descriptor, syscall).inode);
 }
 
@@ -40,6 +44,8 @@ export function pathBehind(descriptor: number): string {
 }
 
 export function open(path: string, flags: number, mode: number): number {
+  const device = devices.get(path);
+  if (device !== undefined) return register({ inode: 0, path, flags, device, position: 0 });
   const has = (bits: number) => bits !== 0 && (flags & bits) === bits;
   const fail = (code: string) => fileError(code, 'open', path);
   const place = locate(path, 'open', !has(O_NOFOLLOW) && !has(O_CREAT | O_EXCL));
@@ -55,17 +61,23 @@ export function open(path: string, flags: number, mode: number): number {
     throw fail('EISDIR');
   } else if (has(O_TRUNC)) resize(inode, 0, place.path);
   const number = inode?.number ?? create(place, 'file', { mode: withUmask(mode) });
+  countOpen(number, 1);
+  return register({ inode: number, path: place.path, flags, position: 0 });
+}
+
+/** Returns the lowest free descriptor. */
+function register(file: OpenFile): number {
   const files = openFiles();
   let descriptor = 3;
   while (files.has(descriptor)) descriptor++;
-  files.set(descriptor, { inode: number, path: place.path, flags, position: 0 });
-  countOpen(number, 1);
+  files.set(descriptor, file);
   return descriptor;
 }
 
 export function close(descriptor: number): void {
-  if (isOutput(descriptor)) return;
-  countOpen(fileOf(descriptor, 'close').inode, -1);
+  if (isStandard(descriptor)) return;
+  const { inode, device } = fileOf(descriptor, 'close');
+  if (device === undefined) countOpen(inode, -1);
   openFiles().delete(descriptor);
 }
 
@@ -73,6 +85,7 @@ export function read(descriptor: number, { bytes, position }: Transfer): number 
   const file = fileOf(descriptor, 'read');
   const inode = inodeBehind(descriptor, 'read');
   if ((file.flags & O_WRONLY) !== 0) throw fileError('EBADF', 'read');
+  if (file.device !== undefined) return file.device.read(bytes);
   if (inode.kind === 'directory') throw fileError('EISDIR', 'read');
   // Disk faults do not affect the files that ship with the program.
   if (running().diskError === 'EIO' && inode.shipped === null) throw fileError('EIO', 'read');
@@ -94,9 +107,9 @@ export function readRest(descriptor: number): Buffer {
 
 export function write(descriptor: number, { bytes, position }: Transfer): number {
   const it = running();
-  if (isOutput(descriptor)) {
-    const { stdout, stderr } = it.own.process as unknown as NodeJS.Process;
-    (descriptor === 1 ? stdout : stderr).write(bytes);
+  const device = deviceBehind(descriptor);
+  if (device !== undefined) {
+    device.write(bytes);
     return bytes.length;
   }
   const file = fileOf(descriptor, 'write');
@@ -120,7 +133,8 @@ export function syncsEachWrite(descriptor: number): boolean {
 }
 
 export function truncate(descriptor: number, size: number): void {
-  if (!mayWrite(fileOf(descriptor, 'ftruncate').flags)) throw fileError('EINVAL', 'ftruncate');
+  const { flags, device } = fileOf(descriptor, 'ftruncate');
+  if (!mayWrite(flags) || device !== undefined) throw fileError('EINVAL', 'ftruncate');
   resize(inodeBehind(descriptor, 'ftruncate'), size, pathBehind(descriptor));
 }
 
@@ -144,7 +158,8 @@ function replaceContent(inode: Inode, content: Content): void {
 
 /** Without `done`, the program continues at once, but its messages are held until the sync ends. */
 export function sync(descriptor: number, syscall: string, done: (() => void) | null): void {
-  if (isOutput(descriptor)) throw fileError('EINVAL', syscall);
+  if (isStandard(descriptor) || deviceBehind(descriptor) !== undefined)
+    throw fileError('EINVAL', syscall);
   const it = running();
   const { number, data } = inodeBehind(descriptor, syscall);
   const isStrict = it.harsh.isOn('strict_sync');

@@ -1,9 +1,10 @@
 /** FileHandle: an open file whose methods return promises. */
 import { EventEmitter } from 'node:events';
-import { Readable } from 'node:stream';
+import type { Readable } from 'node:stream';
 import { readlineModule } from '../modules/readline.ts';
-import { quietRefusal } from '../refusal.ts';
-import { optionsOf, type Options } from './arguments.ts';
+import { webStreams } from '../modules/web.ts';
+import { expectType, wrongValue } from '../wrong-argument.ts';
+import { optionsOf, positionOf, type Options } from './arguments.ts';
 import { attributeCalls } from './attribute-calls.ts';
 import { contentCalls, wholeFileWriter } from './content-calls.ts';
 import { nodeError } from './errors.ts';
@@ -12,9 +13,14 @@ import { ReadStream, WriteStream } from './streams.ts';
 
 const writeFile = wholeFileWriter('w', true);
 
+const result = (fields: object): object => Object.assign(Object.create(null) as object, fields);
+const invalidState = (state: string) =>
+  nodeError('ERR_INVALID_STATE', `Invalid state: The FileHandle is ${state}`);
+
 /** Normalizes the arguments of `read` so that the first one is a buffer. */
 export function readArguments([first, ...rest]: readonly unknown[]): unknown[] {
   if (ArrayBuffer.isView(first) || rest.length > 0) return [first, ...rest];
+  expectType('options', 'object', first ?? {});
   const { buffer = Buffer.alloc(16_384) } = (first ?? {}) as Options;
   return [buffer, first ?? {}];
 }
@@ -23,24 +29,33 @@ export class FileHandle extends EventEmitter {
   fd: number;
   private readonly pending = new Set<Promise<unknown>>();
   private closing: Promise<void> | null = null;
+  private hasWebStream = false;
 
   constructor(fd: number) {
     super();
     this.fd = fd;
   }
   async read(...given: unknown[]): Promise<object> {
-    const all = readArguments(given);
-    return { bytesRead: await this.run('read', contentCalls.read, all), buffer: all[0] };
+    const [buffer, offset, length, at] = readArguments(given);
+    // Unlike `fs.read`, this method takes an invalid position for the current one.
+    const all = [buffer, offset, length, typeof at === 'bigint' ? at : positionOf(at)];
+    return result({ bytesRead: await this.run('read', contentCalls.read, all), buffer });
   }
   async readv(...given: unknown[]): Promise<object> {
-    return { bytesRead: await this.run('readv', contentCalls.readv, given), buffers: given[0] };
+    return result({
+      bytesRead: await this.run('readv', contentCalls.readv, given),
+      buffers: given[0],
+    });
   }
   async write(...given: unknown[]): Promise<object> {
-    return { bytesWritten: await this.run('write', contentCalls.write, given), buffer: given[0] };
+    return result({
+      bytesWritten: await this.run('write', contentCalls.write, given),
+      buffer: given[0],
+    });
   }
   async writev(...given: unknown[]): Promise<object> {
     const bytesWritten = await this.run('writev', contentCalls.writev, given);
-    return { bytesWritten, buffers: given[0] };
+    return result({ bytesWritten, buffers: given[0] });
   }
   readFile(...given: unknown[]): Promise<unknown> {
     return this.run('readFile', contentCalls.readFile, given);
@@ -94,11 +109,27 @@ export class FileHandle extends EventEmitter {
     return readlineModule.createInterface({ input: this.createReadStream(options) });
   }
   readableWebStream(options?: unknown): object {
+    if (this.closing !== null) throw invalidState('closed');
+    if (this.hasWebStream) throw invalidState('locked');
     const { type, autoClose = false } = optionsOf(options);
-    if (type !== undefined) {
-      throw quietRefusal('the option "type" of filehandle.readableWebStream is not simulated');
-    }
-    return Readable.toWeb(this.createReadStream({ autoClose }));
+    if (type !== undefined && type !== 'bytes')
+      throw wrongValue('options.type', type, 'is invalid');
+    this.hasWebStream = true;
+    const { ReadableStream } = webStreams() as Required<ReturnType<typeof webStreams>>;
+    const end = () => (autoClose === true ? this.close() : undefined);
+    return new ReadableStream({
+      type: 'bytes',
+      cancel: end,
+      pull: async (controller) => {
+        const bytes = new Uint8Array(65_536);
+        const isOpen = this.closing === null;
+        const count = isOpen ? ((await this.run('read', contentCalls.read, [bytes])) as number) : 0;
+        if (count > 0) return controller.enqueue(bytes.subarray(0, count));
+        controller.close();
+        controller.byobRequest?.respond(0);
+        return end();
+      },
+    });
   }
   [Symbol.for('nodejs.asyncDispose')](): Promise<void> {
     return this.close();

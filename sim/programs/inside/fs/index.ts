@@ -4,16 +4,18 @@
  */
 import fs from 'node:fs';
 import { promisify } from 'node:util';
+import { overlay } from '../overlay.ts';
 import { quietRefusal } from '../refusal.ts';
-import { expectFunction } from '../wrong-argument.ts';
-import type { Options } from './arguments.ts';
+import { SimulatedBlob } from '../web/blob.ts';
+import { expectFunction, expectType } from '../wrong-argument.ts';
+import { pathOf, timeOf, type Options } from './arguments.ts';
 import { attributeCalls, exists } from './attribute-calls.ts';
 import { contentCalls, wholeFileWriter } from './content-calls.ts';
 import { copyCalls } from './copy-calls.ts';
 import { Dir, opendir } from './dir.ts';
 import { nodeError } from './errors.ts';
 import { FileHandle, readArguments } from './handle.ts';
-import { nameCalls } from './name-calls.ts';
+import { nameCalls, nativeRealpath } from './name-calls.ts';
 import { Dirent, Stats } from './stats.ts';
 import { runLater, synchronous, withCallback, withPromise, type Call } from './steps.ts';
 import { ReadStream, useForStreams, WriteStream } from './streams.ts';
@@ -47,10 +49,17 @@ for (const [name, call] of Object.entries(calls) as [string, Call][]) {
   if (name in fsPromises) fsPromises[name] = named(name, withPromise(name, call));
 }
 
+/** The promise forms take no descriptors. */
+const byPath = (call: Call): Call =>
+  function* (path, ...rest) {
+    return yield* call(pathOf(path), ...rest);
+  };
 const orHandle =
   (name: string, call: Call): Work =>
   (target, ...rest) =>
-    withPromise(name, call)(target instanceof FileHandle ? target.fd : target, ...rest);
+    target instanceof FileHandle
+      ? withPromise(name, call)(target.fd, ...rest)
+      : withPromise(name, byPath(call))(target, ...rest);
 
 Object.assign(fsPromises, {
   open: withPromise('open', function* (path, flags, mode) {
@@ -61,6 +70,8 @@ Object.assign(fsPromises, {
     Promise.reject(
       nodeError('ERR_METHOD_NOT_IMPLEMENTED', 'The lchmod() method is not implemented'),
     ),
+  realpath: withPromise('realpath', nativeRealpath),
+  truncate: withPromise('truncate', byPath(calls.truncate)),
   watch: watchChanges,
   readFile: orHandle('readFile', calls.readFile),
   writeFile: orHandle('writeFile', wholeFileWriter('w', true)),
@@ -86,7 +97,7 @@ function counting(name: 'read' | 'readv' | 'write' | 'writev', count: string): W
     const bytes = await withPromise(name, calls[name])(descriptor, ...given);
     return { [count]: bytes, [name === 'readv' ? 'buffers' : 'buffer']: given[0] };
   };
-  return Object.assign(named(name, work), { [promisify.custom]: promised });
+  return Object.assign(named(name, work), { [promisify.custom]: named(name, promised) });
 }
 
 /** Only the synchronous forms support `throwIfNoEntry`. */
@@ -124,10 +135,18 @@ export const fsModule: Record<string, unknown> = Object.assign(common, {
     withCallback('close', calls.close)(descriptor, callback),
   createReadStream: (path: unknown, options?: unknown) => new ReadStream(path, options),
   createWriteStream: (path: unknown, options?: unknown) => new WriteStream(path, options),
-  exists: Object.assign(existsLater, { [promisify.custom]: withPromise('exists', exists) }),
+  exists: Object.assign(existsLater, {
+    [promisify.custom]: named('exists', withPromise('exists', exists)),
+  }),
   existsSync: synchronous(exists),
   lstatSync: orUndefined(calls.lstat),
+  openAsBlob(path: unknown, options: Options = {}) {
+    expectType('options', 'object', options);
+    const bytes = synchronous(calls.readFile)(pathOf(path)) as Buffer;
+    return Promise.resolve(new SimulatedBlob([bytes], options as object));
+  },
   promises: fsPromises,
+  _toUnixTimestamp: (time: unknown) => timeOf(time) / 1000,
   read: counting('read', 'bytesRead'),
   readv: counting('readv', 'bytesRead'),
   statSync: orUndefined(calls.stat),
@@ -137,6 +156,7 @@ export const fsModule: Record<string, unknown> = Object.assign(common, {
   write: counting('write', 'bytesWritten'),
   writev: counting('writev', 'bytesWritten'),
 });
-Object.assign(common['realpath'] as Work, { native: withCallback('realpath', calls.realpath) });
-Object.assign(common['realpathSync'] as Work, { native: synchronous(calls.realpath) });
-useForStreams(fsModule);
+Object.assign(common['realpath'] as Work, { native: withCallback('realpath', nativeRealpath) });
+Object.assign(common['realpathSync'] as Work, { native: synchronous(nativeRealpath) });
+// Streams call the functions that the program has patched.
+useForStreams(overlay(fsModule));

@@ -2,10 +2,10 @@
 import { posix } from 'node:path';
 import type { Inode } from '../../disk/disk.ts';
 import { running } from '../../runtime.ts';
-import { wrongType } from '../wrong-argument.ts';
+import { expectType } from '../wrong-argument.ts';
 import { boolean, encoded, integer, modeOf, optionsOf, pathOf, type Options } from './arguments.ts';
-import { fileError, nodeError, withBothPaths } from './errors.ts';
-import { Dirent } from './stats.ts';
+import { fileError, nodeError, systemError, warnOnce, withBothPaths } from './errors.ts';
+import { Dirent, direntTypes } from './stats.ts';
 import type { Steps } from './steps.ts';
 import { childOf, create, expectSpace, find, locate, lookUp, namesIn } from './tree.ts';
 import { remove, rename, withUmask, type Place } from './tree.ts';
@@ -72,16 +72,21 @@ function* removeTree(path: string): Steps {
 
 /** Retries apply to errors that this disk never raises, so their options are only validated. */
 function removalOptions(given: unknown = {}): { recursive: boolean; force: boolean } {
-  if (typeof given !== 'object' || given === null) {
-    throw wrongType('options', 'of type object', given);
-  }
-  const { recursive, force, maxRetries = 0, retryDelay = 0 } = given as Options;
-  integer(maxRetries, 'options.maxRetries');
-  integer(retryDelay, 'options.retryDelay');
-  return {
-    recursive: boolean(recursive, 'options.recursive'),
-    force: boolean(force, 'options.force'),
-  };
+  expectType('options', 'object', given);
+  const all: Options = { recursive: false, force: false, ...(given as Options) };
+  const { recursive, force, maxRetries = 0, retryDelay = 0 } = all;
+  expectType('options.recursive', 'boolean', recursive);
+  expectType('options.force', 'boolean', force);
+  integer(maxRetries, 'options.maxRetries', 0, 2 ** 32 - 1);
+  integer(retryDelay, 'options.retryDelay', 0, 2 ** 31 - 1);
+  return { recursive: recursive === true, force: force === true };
+}
+
+/** `realpath.native` and the promise form, which make a single system call. */
+export function* nativeRealpath(given: unknown, how: unknown): Steps<string | Buffer> {
+  const [options, path] = [optionsOf(how), pathOf(given)];
+  yield 'lstat';
+  return encoded(find(path, 'realpath').path, options);
 }
 
 function move(source: string, target: string): void {
@@ -112,7 +117,10 @@ export function list(path: string, syscall: string, options: Options): [string, 
     for (const name of namesIn(directory)) {
       const inode = childOf(directory.number, name);
       if (inode === null) continue;
-      found.push([prefix + name, new Dirent(encoded(name, options), parent, inode.kind)]);
+      found.push([
+        prefix + name,
+        new Dirent(encoded(name, options), direntTypes[inode.kind], parent),
+      ]);
       if (options['recursive'] === true && inode.kind === 'directory') {
         directories.push([`${prefix}${name}/`, inode]);
       }
@@ -137,6 +145,10 @@ export const nameCalls = {
   },
   *mkdtemp(prefix: unknown, given: unknown): Steps<string | Buffer> {
     const [start, options] = [pathOf(prefix, 'prefix'), optionsOf(given)];
+    if (start.endsWith('X')) {
+      const text = 'mkdtemp() templates ending with X are not portable.';
+      warnOnce(`${text} For details see: https://nodejs.org/api/fs.html`);
+    }
     yield 'mkdtemp';
     const letters = Array.from({ length: 6 }, () => LETTERS[running().random32() % LETTERS.length]);
     const path = start + letters.join('');
@@ -185,7 +197,10 @@ export const nameCalls = {
   *realpath(given: unknown, how: unknown): Steps<string | Buffer> {
     const [options, path] = [optionsOf(how), pathOf(given)];
     yield 'lstat';
-    return encoded(find(path || '.', 'lstat').path, options);
+    // The error names the first part of the path that is missing.
+    let reached = posix.resolve(path);
+    while (lookUp(posix.dirname(reached)) === null) reached = posix.dirname(reached);
+    return encoded(find(reached, lookUp(reached, false) === null ? 'lstat' : 'stat').path, options);
   },
   *unlink(given: unknown): Steps {
     const path = pathOf(given);
@@ -194,8 +209,12 @@ export const nameCalls = {
   },
   *rmdir(given: unknown, how: unknown): Steps {
     const [path, { recursive }] = [pathOf(given), removalOptions(how)];
+    if (recursive) {
+      const text = 'In future versions of Node.js, fs.rmdir(path, { recursive: true }) will be';
+      warnOnce(`${text} removed. Use fs.rm(path, { recursive: true }) instead`, 'DEP0147');
+    }
     yield 'rmdir';
-    if (recursive && lookUp(path, false)?.kind === 'directory') yield* removeTree(path);
+    if (recursive && find(path, 'lstat', false).inode.kind === 'directory') yield* removeTree(path);
     else removeDirectory(path);
   },
   *rm(given: unknown, how: unknown): Steps {
@@ -203,8 +222,8 @@ export const nameCalls = {
     yield 'lstat';
     if (force && lookUp(path, false) === null) return;
     if (find(path, 'lstat', false).inode.kind === 'directory' && !recursive) {
-      const message = `Path is a directory: rm returned EISDIR (is a directory) ${path}`;
-      throw nodeError('ERR_FS_EISDIR', message, { syscall: 'rm', path });
+      const info = { code: 'EISDIR', message: 'is a directory', syscall: 'rm', path };
+      throw systemError('ERR_FS_EISDIR', 'Path is a directory', info);
     }
     yield* removeTree(path);
   },

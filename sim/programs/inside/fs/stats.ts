@@ -2,83 +2,96 @@
 import type { Inode, Kind } from '../../disk/disk.ts';
 import { contentOf } from './tree.ts';
 
-class Typed {
-  declare private readonly kind: Kind | null;
-  constructor(kind: Kind | null) {
-    Object.defineProperty(this, 'kind', { value: kind, enumerable: false });
-  }
-  isFile(): boolean {
-    return this.kind === 'file';
-  }
-  isDirectory(): boolean {
-    return this.kind === 'directory';
-  }
-  isSymbolicLink(): boolean {
-    return this.kind === 'link';
-  }
-  isFIFO(): boolean {
-    return false;
-  }
-  isSocket(): boolean {
-    return false;
-  }
-  isBlockDevice(): boolean {
-    return false;
-  }
-  isCharacterDevice(): boolean {
-    return false;
-  }
-}
-
-export class Stats extends Typed {}
-
+const TYPE_BITS = 0o170000;
 const types: Readonly<Record<Kind, number>> = {
   file: 0o100000,
   directory: 0o40000,
   link: 0o120000,
 };
 
-/** For a null inode, returns the zeros that `watchFile` reports for a missing file. */
-export function statsOf(inode: Inode | null, isBigint: boolean): Stats {
-  const stats = new Stats(inode?.kind ?? null) as Stats & Record<string, unknown>;
-  const number = (value: number) => (isBigint ? BigInt(Math.floor(value)) : value);
-  const size = inode === null ? 0 : sizeOf(inode);
-  const fields = {
-    dev: inode === null ? 0 : 1,
-    mode: inode === null ? 0 : types[inode.kind] | inode.mode,
-    nlink: inode?.links ?? 0,
-    uid: inode?.uid ?? 0,
-    gid: inode?.gid ?? 0,
-    rdev: 0,
-    blksize: inode === null ? 0 : 4096,
-    ino: inode?.number ?? 0,
-    size,
-    blocks: Math.ceil(size / 4096) * 8,
-  };
-  for (const [name, value] of Object.entries(fields)) stats[name] = number(value);
-  const { accessed = 0, modified = 0, changed = 0, born = 0 } = inode ?? {};
-  const times = { atime: accessed, mtime: modified, ctime: changed, birthtime: born };
-  for (const [name, ms] of Object.entries(times)) {
-    stats[`${name}Ms`] = number(ms);
-    if (isBigint) stats[`${name}Ns`] = BigInt(Math.round(ms * 1000)) * 1000n;
-    stats[name] = new Date(Math.round(ms));
+/** Each method with its bits in a mode. The order is that of the `UV_DIRENT_` constants, from 1. */
+const TESTS = Object.entries({
+  isFile: types.file,
+  isDirectory: types.directory,
+  isSymbolicLink: types.link,
+  isFIFO: 0o10000,
+  isSocket: 0o140000,
+  isCharacterDevice: 0o20000,
+  isBlockDevice: 0o60000,
+});
+
+const FIELDS = ['dev', 'mode', 'nlink', 'uid', 'gid', 'rdev', 'blksize', 'ino', 'size', 'blocks'];
+const TIMES = ['atime', 'mtime', 'ctime', 'birthtime'];
+type Fields = Record<string, unknown>;
+
+function fill(stats: Fields, values: readonly number[], isBigint: boolean): Fields {
+  const number = (value?: number) => (isBigint ? BigInt(Math.floor(value ?? 0)) : value);
+  const times = values.slice(FIELDS.length);
+  FIELDS.forEach((name, i) => (stats[name] = number(values[i])));
+  TIMES.forEach((name, i) => (stats[`${name}Ms`] = number(times[i])));
+  if (isBigint) {
+    times.forEach((ms, i) => (stats[`${TIMES[i]}Ns`] = BigInt(Math.round(ms * 1000)) * 1000n));
   }
+  TIMES.forEach((name, i) => (stats[name] = new Date(Math.round(times[i] ?? NaN))));
   return stats;
+}
+
+/** A function, as in Node, because packages call it on objects of their own. */
+export function Stats(this: Fields, ...values: number[]): void {
+  // oxlint-disable-next-line oxc/no-this-in-exported-function -- it is a constructor.
+  fill(this, values, false);
+}
+function BigIntStats(): void {}
+
+const TYPE = Symbol('type');
+
+export class Dirent {
+  readonly name: string | Buffer;
+  readonly parentPath: string;
+  readonly path: string;
+  readonly [TYPE]: number;
+  constructor(name: string | Buffer, type: number, parent: string) {
+    this.name = name;
+    this.parentPath = parent;
+    this.path = parent;
+    this[TYPE] = type;
+  }
+}
+
+export const direntTypes: Readonly<Record<Kind, number>> = {
+  file: 1,
+  directory: 2,
+  link: 3,
+};
+
+for (const [i, [name, bits]] of TESTS.entries()) {
+  for (const { prototype } of [Stats, BigIntStats]) {
+    (prototype as Fields)[name] = function (this: Fields) {
+      return (Number(this['mode']) & TYPE_BITS) === bits;
+    };
+  }
+  Object.defineProperty(Dirent.prototype, name, {
+    configurable: true,
+    writable: true,
+    value(this: Dirent) {
+      return this[TYPE] === i + 1;
+    },
+  });
+}
+
+/** For a null inode, returns the zeros that `watchFile` reports for a missing file. */
+export function statsOf(inode: Inode | null, isBigint: boolean): object {
+  const stats = Object.create((isBigint ? BigIntStats : Stats).prototype as object) as Fields;
+  if (inode === null) return fill(stats, Array<number>(14).fill(0), isBigint);
+  const { kind, links, uid, gid, number, accessed, modified, changed, born } = inode;
+  const size = sizeOf(inode);
+  // The mode of a device includes its type.
+  const mode = (inode.mode & TYPE_BITS) === 0 ? types[kind] | inode.mode : inode.mode;
+  const values = [1, mode, links, uid, gid, 0, 4096, number, size, Math.ceil(size / 4096) * 8];
+  return fill(stats, [...values, accessed, modified, changed, born], isBigint);
 }
 
 function sizeOf(inode: Inode): number {
   if (inode.kind === 'file') return contentOf(inode).size;
   return inode.kind === 'link' ? Buffer.byteLength(inode.target) : 4096;
-}
-
-export class Dirent extends Typed {
-  readonly name: string | Buffer;
-  readonly parentPath: string;
-  readonly path: string;
-  constructor(name: string | Buffer, parent: string, kind: Kind) {
-    super(kind);
-    this.name = name;
-    this.parentPath = parent;
-    this.path = parent;
-  }
 }

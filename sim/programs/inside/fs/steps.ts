@@ -6,12 +6,15 @@ import { running } from '../../runtime.ts';
 import { drawDelay } from '../modules/thread-pool.ts';
 import { setImmediate } from '../timers.ts';
 import { expectFunction } from '../wrong-argument.ts';
+import { checkSignal } from './errors.ts';
 import { pathBehind, sync } from './files.ts';
 
 type Step =
   /** The name of the system call that comes next. */
   | string
   | { readonly sync: number; readonly syscall: string }
+  /** The asynchronous forms give the program a turn in which it can abort the call. */
+  | { readonly signal: AbortSignal }
   /** The program's own code. The asynchronous forms await its result. */
   | { readonly call: () => unknown };
 
@@ -25,7 +28,7 @@ export function runNow<Result>(steps: Steps<Result>): Result {
     const step = next.value;
     let value: unknown;
     try {
-      if (typeof step === 'object') {
+      if (typeof step === 'object' && !('signal' in step)) {
         value = 'call' in step ? step.call() : sync(step.sync, step.syscall, null);
       }
     } catch (error) {
@@ -83,7 +86,16 @@ export function runLater(name: string, subject: unknown, steps: Steps<unknown>, 
   };
   const otherStep = (step: Exclude<Step, string>): Progress | null => {
     try {
-      if ('call' in step) {
+      if ('signal' in step) {
+        setImmediate(() => {
+          try {
+            checkSignal(step.signal);
+          } catch (error) {
+            return proceed(reject(error), true);
+          }
+          return proceed(resume(), true);
+        });
+      } else if ('call' in step) {
         Promise.resolve(step.call()).then(
           (value) => proceed(resume(value), false),
           (error: unknown) => proceed(reject(error), false),

@@ -1,6 +1,7 @@
 /** Node's own file streams, redirected to the simulated disk through their `fs` option. */
 import fs from 'node:fs';
 import { optionsOf } from './arguments.ts';
+import { nodeError } from './errors.ts';
 
 type Made<Stream> = new (path: unknown, given?: unknown) => Stream;
 
@@ -29,6 +30,10 @@ function onSimulatedDisk<Stream extends fs.ReadStream | fs.WriteStream>(real: {
     const stream = this instanceof FileStream ? this : (Object.create(prototype) as Stream);
     const options = optionsOf(given);
     const { fd } = options;
+    if (isHandle(fd) && options['fs'] !== undefined) {
+      const message = 'The FileHandle with fs method is not implemented';
+      throw nodeError('ERR_METHOD_NOT_IMPLEMENTED', message);
+    }
     const own = isHandle(fd) ? throughHandle(fd, stream) : { fs: options['fs'] ?? simulated };
     Reflect.apply(real as never, stream, [path, Object.assign(Object.create(options), own)]);
     return stream;

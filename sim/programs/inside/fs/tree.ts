@@ -8,7 +8,7 @@ import { fileError } from './errors.ts';
 import { packagedContent, packagedKind, packagedNames } from './packaged.ts';
 import { reportChange } from './watchers.ts';
 
-const [MOST_LINKS, LONGEST_NAME] = [40, 255];
+const [MOST_LINKS, LONGEST_NAME, LONGEST_PATH] = [40, 255, 4095];
 
 /** A resolved path: its parent directory, its name there, and its inode if it exists. */
 export interface Place {
@@ -25,6 +25,7 @@ export const now = (): number => Math.floor(running().now());
 export function locate(given: string, syscall: string, follow = true): Place {
   const fail = (code: string) => fileError(code, syscall, given);
   if (given === '') throw fail('ENOENT');
+  if (given.length > LONGEST_PATH) throw fail('ENAMETOOLONG');
   const root = { directory: ROOT, name: '', inode: inodeOf(running().disk, ROOT), path: '/' };
   const trail: Place[] = [root];
   const left = partsOf(given.startsWith('/') ? given : `${process.cwd()}/${given}`);

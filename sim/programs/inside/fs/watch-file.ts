@@ -27,7 +27,7 @@ class StatWatcher extends EventEmitter {
       last = look();
       if (last.key !== before.key) this.emit('change', last.stats, before.stats);
     };
-    this.timer = setInterval(poll, integer(interval, 'interval'));
+    this.timer = setInterval(poll, integer(interval, 'interval', 0, 2 ** 32 - 1));
     if (!persistent) this.unref();
   }
   ref(): this {

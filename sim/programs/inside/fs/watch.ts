@@ -4,16 +4,10 @@ import { posix } from 'node:path';
 import { running } from '../../runtime.ts';
 import { perProcess } from '../overlay.ts';
 import { setImmediate } from '../timers.ts';
-import { pathOf } from './arguments.ts';
+import { expectType } from '../wrong-argument.ts';
+import { boolean, encoded, optionsOf, pathOf, type Options } from './arguments.ts';
 import { find } from './tree.ts';
 import { WATCHERS, type Change } from './watchers.ts';
-
-interface WatchOptions {
-  readonly encoding?: string;
-  readonly persistent?: boolean;
-  readonly recursive?: boolean;
-  readonly signal?: AbortSignal;
-}
 
 const watchers = () => perProcess(WATCHERS, () => new Set<(change: Change) => void>());
 
@@ -21,23 +15,26 @@ class FSWatcher extends EventEmitter {
   private readonly work = { holds: true };
   private readonly notice: (change: Change) => void;
 
-  constructor(given: string, { encoding, persistent = true, recursive, signal }: WatchOptions) {
+  constructor(given: string, options: Options) {
     super();
+    const { persistent = true, signal } = options;
+    const recursive = boolean(options['recursive'] ?? false, 'options.recursive');
+    const emit = running().bound((...event) => this.emit('change', ...event), 'FSEVENTWRAP');
     const watched = find(given, 'watch').path;
     let pending = '';
     this.notice = ({ kind, path }) => {
       const name = posix.relative(watched, path) || posix.basename(path);
-      if (/^\.\.(?:\/|$)/.test(name) || (name.includes('/') && recursive !== true)) return;
+      if (/^\.\.(?:\/|$)/.test(name) || (name.includes('/') && !recursive)) return;
       // inotify merges an event with an equal one that has not been read yet.
       if (pending === `${kind} ${name}`) return;
       pending = `${kind} ${name}`;
       setImmediate(() => {
         pending = '';
         if (!watchers().has(this.notice)) return;
-        this.emit('change', kind, encoding === 'buffer' ? Buffer.from(name) : name);
+        emit(kind, encoded(name, options));
       });
     };
-    this.work.holds = persistent;
+    this.work.holds = Boolean(persistent);
     watchers().add(this.notice);
     running().holding.add(this.work);
     if (signal?.aborted === true) process.nextTick(() => this.close());
@@ -60,17 +57,18 @@ class FSWatcher extends EventEmitter {
 
 export function watch(path: unknown, ...rest: unknown[]): FSWatcher {
   const [given] = rest.filter((one) => typeof one !== 'function');
-  const options = (typeof given === 'string' ? { encoding: given } : (given ?? {})) as WatchOptions;
-  const watcher = new FSWatcher(pathOf(path), options);
+  const watcher = new FSWatcher(pathOf(path, 'filename'), optionsOf(given));
   const listener = rest.find((one) => typeof one === 'function') as (() => void) | undefined;
   return listener === undefined ? watcher : watcher.on('change', listener);
 }
 
 /** `fs.promises.watch` */
-export async function* watchChanges(path: unknown, options?: WatchOptions): AsyncGenerator<object> {
+export async function* watchChanges(path: unknown, options: Options = {}): AsyncGenerator<object> {
+  expectType('options', 'object', options);
+  boolean(options['persistent'], 'options.persistent');
   const watcher = watch(path, options);
   try {
-    for await (const [eventType, filename] of on(watcher, 'change', { signal: options?.signal })) {
+    for await (const [eventType, filename] of on(watcher, 'change', { signal: options.signal })) {
       yield { eventType: eventType as unknown, filename: filename as unknown };
     }
   } finally {
