@@ -83,6 +83,7 @@ async function codeOf(name: string): Promise<{ value: string; files: readonly st
     format: 'cjs',
     target: 'node20',
     plugins: [own, realClasses],
+    inject: name === 'web/streams' ? [pathOf('web/stream-errors')] : [],
     logLevel: 'silent',
     supported: { 'dynamic-import': false },
   });

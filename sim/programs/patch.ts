@@ -15,7 +15,7 @@ import vm, { type Context } from 'node:vm';
 import zlib from 'node:zlib';
 import type * as Inside from './inside/index.ts';
 import type { Running } from './inside/running.ts';
-import { during, swap, type Work } from './patches/swap.ts';
+import { during, swap, wrap, type Work } from './patches/swap.ts';
 import { patchValues } from './patches/values.ts';
 import { running, runtime } from './runtime.ts';
 
@@ -176,7 +176,10 @@ function patchProcess(): void {
     return parseArgs({ args, ...(config as object) });
   });
   // Programs have no terminal, even if the simulator has one.
-  swap(util, 'styleText', (_format, text) => text);
+  wrap(util, 'styleText', (real) => (format, text, options) => {
+    const styled = real(format, text, { validateStream: false });
+    return (options as { validateStream?: boolean })?.validateStream === false ? styled : text;
+  });
 }
 
 /** The `constructor` of a host function would compile code in the real global scope. */
@@ -197,11 +200,15 @@ function patchConstructors(context: Context): void {
 function patchStacks({ getStackWriter, setStackWriter }: typeof Inside): void {
   during(Error, 'prepareStackTrace', getStackWriter, setStackWriter);
   const stamp = Object.getOwnPropertyDescriptor(Event.prototype, 'timeStamp')?.get;
+  // The time of the first read stands for the time of creation.
+  const stamps = new WeakMap<Event, number>();
   Object.defineProperty(Event.prototype, 'timeStamp', {
     configurable: true,
     enumerable: true,
     get(this: Event) {
-      return runtime.current === null ? stamp?.call(this) : runtime.current.uptime();
+      if (runtime.current === null) return stamp?.call(this);
+      if (!stamps.has(this)) stamps.set(this, runtime.current.uptime());
+      return stamps.get(this);
     },
   });
 }

@@ -8,7 +8,7 @@ import hooks, { type HookCallbacks } from 'node:async_hooks';
 import { running, runtime } from '../runtime.ts';
 import { perProcess } from './overlay.ts';
 import type { Running } from './running.ts';
-import type { Call } from './timer-queue.ts';
+import type { Call, Timer } from './timer-queue.ts';
 import { setImmediate } from './timers.ts';
 
 /** One simulated process's view of async resources. */
@@ -22,18 +22,50 @@ class Tracker {
   disabled: Set<object> | undefined;
   readonly enabled = new Set<HookCallbacks>();
   readonly topResource = {};
+  /** The timers and immediates that hooks see in place of their resources. */
+  readonly handles = new WeakMap<object, object>();
+  /** The handle of the resource that is being created. */
+  creating: object | undefined;
   /** The original `bound`, which schedules a callback without an async context. */
   readonly unbound: Running['bound'];
 
   constructor(it: Running) {
     this.unbound = it.bound.bind(it);
-    it.bound = (call, type = 'SIMULATED'): Call => {
+    it.bound = (call, type = 'SIMULATED', handle?: object): Call => {
+      this.creating = handle;
       const resource = new hooks.AsyncResource(type);
-      if (this.isCounting) this.idOf(resource.asyncId());
+      this.creating = undefined;
       // Handlers of `uncaughtException` see the context of the error.
       const guarded = guard(it, call);
-      return (...given) => resource.runInAsyncScope(guarded, null, ...given);
+      const run: Call = (...given) => resource.runInAsyncScope(guarded, null, ...given);
+      if (!this.isCounting) return run;
+      const id = this.idOf(resource.asyncId());
+      if (handle !== undefined) this.handles.set(resource, handle);
+      else if (type !== 'TickObject') return run;
+      let isReleased = false;
+      const release = () => {
+        if (!isReleased) this.destroyed(id);
+        isReleased = true;
+      };
+      const runAndRelease: Call = (...given) => {
+        run(...given);
+        if ((handle as Timer | undefined)?._destroyed !== false) release();
+      };
+      return Object.assign(runAndRelease, { release });
     };
+  }
+  /** Schedules work that has no async context, and that hooks do not see. */
+  unseen(schedule: () => void): void {
+    const it = running();
+    const { bound } = it;
+    it.bound = this.unbound;
+    schedule();
+    it.bound = bound;
+  }
+  destroyed(id: number): void {
+    for (const { destroy } of this.enabled) {
+      if (destroy !== undefined) this.unseen(() => setImmediate(destroy as Call, id));
+    }
   }
   idOf(hostId: number): number {
     if (!this.ids.has(hostId)) this.ids.set(hostId, this.ids.size + 2);
@@ -127,27 +159,37 @@ function withStore(storage: object, store: unknown): Stores {
 
 function enter(stores: Stores): void {
   // Outside a bound callback this changes the host's resource, which later ticks share. So undo it.
-  const it = running();
-  const { bound } = it;
-  it.bound = tracker().unbound;
-  it.nextTick(() => carrier.enterWith(undefined), []);
-  it.bound = bound;
+  tracker().unseen(() => running().nextTick(() => carrier.enterWith(undefined), []));
   carrier.enterWith(stores);
 }
 
+let namedTrigger: number | undefined;
+
 class AsyncResource extends hooks.AsyncResource {
+  /** The trigger that the program has named. It is one of the program's ids, not the host's. */
+  readonly #trigger: number | undefined;
+
+  constructor(type: string, options?: number | hooks.AsyncResourceOptions) {
+    const trigger = typeof options === 'number' ? options : options?.triggerAsyncId;
+    // The hook `init` runs inside of `super`.
+    namedTrigger = trigger;
+    try {
+      super(type, options);
+    } finally {
+      namedTrigger = undefined;
+    }
+    this.#trigger = trigger;
+  }
   override asyncId(): number {
     return counting().idOf(super.asyncId());
   }
   override triggerAsyncId(): number {
-    return tracker().ids.get(super.triggerAsyncId()) ?? 1;
+    return this.#trigger ?? tracker().ids.get(super.triggerAsyncId()) ?? 1;
   }
   /** Only explicit destruction is reported, because programs never observe garbage collection. */
   override emitDestroy(): this {
     const known = running().own.modules.get('async_hooks') as Tracker | undefined;
-    for (const { destroy } of known?.enabled ?? []) {
-      if (destroy !== undefined) setImmediate(destroy as Call, this.asyncId());
-    }
+    known?.destroyed(this.asyncId());
     return this;
   }
 }
@@ -163,8 +205,10 @@ function createHook(callbacks: HookCallbacks): hooks.AsyncHook {
     });
   const real = hooks.createHook({
     init: ownHook((id: number, type: string, trigger: number, resource: object) => {
+      const [cause, handle] = [namedTrigger ?? known.ids.get(trigger) ?? 1, known.creating];
+      namedTrigger = known.creating = undefined;
       const ownId = known.idOf(id);
-      callbacks.init?.(ownId, type, known.ids.get(trigger) ?? 1, resource);
+      callbacks.init?.(ownId, type, cause, handle ?? resource);
     }),
     before: relay('before'),
     after: relay('after'),
@@ -186,18 +230,24 @@ function createHook(callbacks: HookCallbacks): hooks.AsyncHook {
   return hook;
 }
 
+/** The resource whose callback is running, or null if it belongs to the host. */
+function currentResource(): object | null {
+  const known = counting();
+  const resource = hooks.executionAsyncResource();
+  if (resource instanceof AsyncResource) resource.asyncId();
+  return known.ids.has(hooks.executionAsyncId()) ? (known.handles.get(resource) ?? resource) : null;
+}
+
 export const asyncHooksModule = {
   ...hooks,
   AsyncLocalStorage,
   AsyncResource,
   createHook,
-  executionAsyncId: () => counting().ids.get(hooks.executionAsyncId()) ?? 1,
+  executionAsyncId: () => (currentResource() ? tracker().idOf(hooks.executionAsyncId()) : 1),
   triggerAsyncId() {
-    const { ids } = counting();
-    return ids.has(hooks.executionAsyncId()) ? (ids.get(hooks.triggerAsyncId()) ?? 1) : 0;
+    const resource = currentResource();
+    if (resource instanceof AsyncResource) return resource.triggerAsyncId();
+    return resource === null ? 0 : (tracker().ids.get(hooks.triggerAsyncId()) ?? 1);
   },
-  executionAsyncResource() {
-    const { ids, topResource } = counting();
-    return ids.has(hooks.executionAsyncId()) ? hooks.executionAsyncResource() : topResource;
-  },
+  executionAsyncResource: () => currentResource() ?? tracker().topResource,
 };

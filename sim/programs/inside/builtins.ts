@@ -2,32 +2,68 @@
 import { EventEmitter } from 'node:events';
 import { Readable, Writable } from 'node:stream';
 import { running } from '../runtime.ts';
+import { advise } from './refusal.ts';
 import type { Builtins, OwnProcess, Running } from './running.ts';
+import { coded, expectInteger } from './wrong-argument.ts';
 
 type Output = 'stdout' | 'stderr';
 
+function setVariable(env: object, name: string | symbol, value: unknown): boolean {
+  if (typeof name === 'symbol' || typeof value === 'symbol') {
+    throw new TypeError('Cannot convert a Symbol value to a string');
+  }
+  const text = String(value);
+  if (name === 'TZ' && !/^(?:Etc\/)?(?:UTC|GMT)$/i.test(text)) {
+    advise('process.env.TZ is not simulated: the time zone is always UTC');
+  }
+  return name === '' || Reflect.set(env, name, text);
+}
+
 const asText: ProxyHandler<object> = {
-  set(env, name, value) {
-    if (typeof name === 'symbol' || typeof value === 'symbol') {
-      throw new TypeError('Cannot convert a Symbol value to a string');
-    }
-    return name === '' || Reflect.set(env, name, String(value));
+  set: setVariable,
+  defineProperty(env, name, how) {
+    if (how.configurable && how.writable && how.enumerable)
+      return setVariable(env, name, how.value);
+    const reason =
+      (how.get ?? how.set)
+        ? 'does not accept an accessor(getter/setter) descriptor'
+        : 'only accepts a configurable, writable, and enumerable data descriptor';
+    throw coded('ERR_INVALID_OBJECT_DEFINE_PROPERTY', `'process.env' ${reason}`, TypeError);
   },
 };
+
+function checkExitCode(code: unknown): void {
+  if (code === undefined || code === null) return;
+  const isNumeric = typeof code === 'string' && code !== '' && !Number.isNaN(Number(code));
+  expectInteger('code', isNumeric ? Number(code) : code, -Infinity, Infinity);
+}
+
+/** The standard streams never keep a process alive. */
+function itself(this: object): object {
+  return this;
+}
+const asPipe = { ref: itself, unref: itself };
 
 export function createBuiltins(it: Running): Builtins {
   const { startOptions } = it;
   const events = new EventEmitter();
+  let exitCode: unknown;
   const process: OwnProcess = {
     emit: (event, ...given) => events.emit(event, ...given),
     env: new Proxy({ ...startOptions.env }, asText),
     argv: ['/usr/bin/node', startOptions.file, ...startOptions.args],
     execArgv: [],
-    exitCode: undefined,
+    get exitCode() {
+      return exitCode;
+    },
+    set exitCode(code) {
+      checkExitCode(code);
+      exitCode = code;
+    },
   };
   lazily(process, 'stdout', () => output('stdout'));
   lazily(process, 'stderr', () => output('stderr'));
-  lazily(process, 'stdin', () => Object.assign(new Readable({ read() {} }), { fd: 0 }));
+  lazily(process, 'stdin', () => Object.assign(new Readable({ read() {} }), asPipe, { fd: 0 }));
   return {
     events,
     process,
@@ -74,5 +110,5 @@ function output(kind: Output): Writable {
       done();
     },
   });
-  return Object.assign(stream, { fd: kind === 'stdout' ? 1 : 2, isTTY: false });
+  return Object.assign(stream, asPipe, { fd: kind === 'stdout' ? 1 : 2, isTTY: false });
 }

@@ -6,9 +6,10 @@ import { EventEmitter } from 'node:events';
 import type * as Fs from 'node:fs';
 import { constants } from 'node:os';
 import { resolve } from 'node:path';
-import { parseEnv } from 'node:util';
+import { format, parseEnv } from 'node:util';
 import { running, runtime } from '../runtime.ts';
 import type { Builtins } from './running.ts';
+import { modeOf } from './fs/arguments.ts';
 import { fsModule } from './fs/index.ts';
 import { emitWarning } from './loop/warnings.ts';
 import { overlay, perProcess } from './overlay.ts';
@@ -56,16 +57,18 @@ function chdir(directory: string): void {
   own().cwd = fs.realpathSync(path);
 }
 
+const killError = (code: string, errno: number) =>
+  Object.assign(new Error(`kill ${code}`), { errno, code, syscall: 'kill' });
+
 /** A program can signal only itself, because its machine has no other processes. */
 function kill(pid: unknown, signal: string | number = 'SIGTERM'): true {
   if (!Number.isInteger(Number(pid ?? NaN))) throw wrongType('pid', 'of type number', pid);
   const [name] = Object.entries(constants.signals).find((one) => one.includes(signal)) ?? [];
   if (name === undefined && signal !== 0) {
+    if (Number.isInteger(signal)) throw killError('EINVAL', -22);
     throw coded('ERR_UNKNOWN_SIGNAL', `Unknown signal: ${signal}`, TypeError);
   }
-  if (Math.abs(Number(pid)) > 1) {
-    throw Object.assign(new Error('kill ESRCH'), { errno: -3, code: 'ESRCH', syscall: 'kill' });
-  }
+  if (Math.abs(Number(pid)) > 1) throw killError('ESRCH', -3);
   if (name === undefined) return true;
   if (/^SIG(?:STOP|TSTP)$/.test(name)) {
     throw refusal(`process.kill with ${name} is not simulated: use the fault pause`);
@@ -78,30 +81,42 @@ function kill(pid: unknown, signal: string | number = 'SIGTERM'): true {
 }
 
 function exit(code?: unknown): never {
-  if (code !== undefined && code !== null) {
-    const isNumeric = typeof code === 'string' && code !== '' && !Number.isNaN(Number(code));
-    expectInteger('code', isNumeric ? Number(code) : code, -Infinity, Infinity);
-    own().process.exitCode = code;
-  }
+  if (code !== undefined && code !== null) own().process.exitCode = code;
   return running().exit(Number(own().process.exitCode ?? 0));
 }
 
 /** Programs can read these back. The disk does not check permissions. */
 const identity = () =>
   perProcess('identity', () => ({ uid: 0, euid: 0, gid: 0, egid: 0, groups: [0], umask: 0o22 }));
-const idOf = (id: unknown): number => {
-  if (typeof id === 'number') return id;
-  if (typeof id !== 'string') throw wrongType('id', 'one of type number or string', id);
-  return id === 'root' ? 0 : 1000;
-};
+/** Every name exists, because the machine does not know the users of the program's image. */
+function idOf(id: unknown, name = 'id'): number {
+  if (typeof id === 'string') return id === 'root' ? 0 : 1000;
+  if (typeof id !== 'number') throw wrongType(name, 'one of type number or string', id);
+  expectInteger(name, id, 0, 2 ** 32 - 1);
+  return id;
+}
+
+function setgroups(ids: unknown): void {
+  if (!Array.isArray(ids)) throw wrongType('groups', 'an instance of Array', ids);
+  identity().groups = ids.map((id, i) => idOf(id, `groups[${i}]`));
+}
 
 function umask(mask?: number | string): number {
   const before = identity().umask;
-  const next = typeof mask === 'string' ? Number(`0o${mask}`) : mask;
-  if (next === undefined) return before;
-  expectInteger('mask', next, 0, 2 ** 32 - 1);
-  identity().umask = next & 0o777;
+  if (mask !== undefined) identity().umask = modeOf(mask, undefined, 'mask') & 0o777;
   return before;
+}
+
+function cpuUsage(before?: Readonly<Record<string, number>>): object {
+  if (before) expectType('prevValue', 'object', before);
+  for (const name of before ? ['user', 'system'] : []) {
+    const value = before?.[name] as number;
+    expectType(`prevValue.${name}`, 'number', value);
+    if (value >= 0 && value <= Number.MAX_SAFE_INTEGER) continue;
+    const message = `The property 'prevValue.${name}' is invalid. Received ${value}`;
+    throw coded('ERR_INVALID_ARG_VALUE', message, RangeError);
+  }
+  return { user: 0, system: 0 };
 }
 
 function activeResources(): string[] {
@@ -166,7 +181,6 @@ const common: Record<PropertyKey, unknown> = {
   ppid: 0,
   platform: 'linux',
   arch: 'x64',
-  connected: false,
   nextTick: (call: Call, ...given: unknown[]) => host.nextTick(call, ...given),
   cwd: () => own().cwd,
   chdir,
@@ -175,7 +189,7 @@ const common: Record<PropertyKey, unknown> = {
     const text = fs.readFileSync(path, 'utf8');
     Object.assign(env, { ...parseEnv(text), ...env });
   },
-  setSourceMapsEnabled() {},
+  setSourceMapsEnabled: (isOn: unknown) => expectType('val', 'boolean', isOn),
   umask,
   abort() {
     running().hangUp({ code: 134 });
@@ -190,11 +204,13 @@ const common: Record<PropertyKey, unknown> = {
     () => ({ rss: 5e7, heapTotal: 2e7, heapUsed: 1e7, external: 1e6, arrayBuffers: 1e4 }),
     { rss: () => 5e7 },
   ),
-  cpuUsage: () => ({ user: 0, system: 0 }),
+  cpuUsage,
   resourceUsage: () => ({ ...Object.fromEntries(usage.map((name) => [name, 0])), maxRSS: 50_000 }),
   constrainedMemory: () => 0,
   availableMemory: () => 1e9,
   getActiveResourcesInfo: activeResources,
+  // Undocumented, but loggers and async hooks call it.
+  _rawDebug: (...given: unknown[]) => running().print('stderr', format(...given)),
   emitWarning,
   // Some packages try this, and fall back if it throws.
   binding() {
@@ -225,8 +241,11 @@ const common: Record<PropertyKey, unknown> = {
   seteuid: (id: unknown) => void (identity().euid = idOf(id)),
   setgid: (id: unknown) => void (identity().gid = identity().egid = idOf(id)),
   setegid: (id: unknown) => void (identity().egid = idOf(id)),
-  setgroups: (ids: unknown[]) => void (identity().groups = ids.map(idOf)),
-  initgroups: (_user: unknown, id: unknown) => void (identity().groups = [idOf(id)]),
+  setgroups,
+  initgroups(user: unknown, group: unknown) {
+    idOf(user, 'user');
+    identity().groups = [idOf(group, 'extraGroup')];
+  },
   // Without this tag, some packages assume that they run in a browser.
   [Symbol.toStringTag]: 'process',
 };
@@ -252,7 +271,10 @@ export const simulatedProcess: object = overlay(common, {
 
 /** Registers the function behind `process.getBuiltinModule`. */
 export function nameModules(find: (name: string) => unknown): void {
-  common['getBuiltinModule'] = find;
+  common['getBuiltinModule'] = (id: string) => {
+    expectType('id', 'string', id);
+    return find(id);
+  };
 }
 
 /** Emits through `process.emit`, which some packages replace to detect the exit. */

@@ -36,7 +36,7 @@ export interface Running extends Machine {
   connections: number;
   ports: number;
   /** Binds a callback to the current async context. `type` is the resource type for async hooks. */
-  bound(call: Call, type?: string): Call;
+  bound(call: Call, type?: string, handle?: object): Call;
   nextTick(call: Call, args: readonly unknown[]): void;
   step(): void;
   fail(error: unknown): void;

@@ -2,19 +2,24 @@
 
 export type Call = (...args: unknown[]) => unknown;
 
+/** A callback with its async context. `release` tells async hooks that it will not run again. */
+export type Bound = Call & { release?: () => void };
+
 /** The program that owns the timers. */
 interface Owner {
   readonly steady: number;
+  readonly startedSteady: number;
   readonly timers: Timers;
-  bound(call: Call, type?: string): Call;
+  bound(call: Call, type?: string, handle?: object): Bound;
 }
 
-const DISPOSE = Symbol.for('nodejs.dispose');
+export const DISPOSE: unique symbol = Symbol.for('nodejs.dispose');
 
 /** What setTimeout and setInterval return. */
 export class Timer {
-  private readonly owner: Owner;
-  readonly call: Call;
+  readonly #owner: Owner;
+  readonly #callback: Call;
+  readonly call: Bound;
   readonly ms: number;
   readonly args: readonly unknown[];
   readonly isRepeated: boolean;
@@ -29,23 +34,45 @@ export class Timer {
   private keepsAlive = true;
 
   constructor(owner: Owner, call: Call, ms: number, args: readonly unknown[], repeats: boolean) {
-    this.owner = owner;
-    this.call = owner.bound(call.bind(this), 'Timeout');
+    this.#owner = owner;
+    this.#callback = call;
     this.ms = ms;
     this.args = args;
     this.isRepeated = repeats;
+    this.call = owner.bound(call.bind(this), 'Timeout', this);
   }
-  /** Private in Node, but packages read it. */
+  // These are private in Node, but packages read them, and reset them to stop a timer.
   get _destroyed(): boolean {
     return this.index < 0;
   }
+  get _idleStart(): number {
+    return this.at - this.ms - this.#owner.startedSteady;
+  }
+  get _idleTimeout(): number {
+    return this.isCleared ? -1 : this.ms;
+  }
+  set _idleTimeout(ms: number) {
+    if (ms < 0) this.close();
+  }
+  get _onTimeout(): Call | null {
+    return this.isCleared ? null : this.#callback;
+  }
+  set _onTimeout(call: Call | null) {
+    if (!call) this.close();
+  }
+  get _repeat(): number | null {
+    return this.isRepeated ? this.ms : null;
+  }
+  set _repeat(ms: number | null) {
+    if (!ms && this.isRepeated) this.close();
+  }
   ref(): this {
-    if (!this.keepsAlive && this.index >= 0) this.owner.timers.referenced++;
+    if (!this.keepsAlive && this.index >= 0) this.#owner.timers.referenced++;
     this.keepsAlive = true;
     return this;
   }
   unref(): this {
-    if (this.keepsAlive && this.index >= 0) this.owner.timers.referenced--;
+    if (this.keepsAlive && this.index >= 0) this.#owner.timers.referenced--;
     this.keepsAlive = false;
     return this;
   }
@@ -54,22 +81,25 @@ export class Timer {
   }
   /** Restarts a timer that is set or has fired, but not one that was cleared. */
   refresh(): this {
-    this.owner.timers.remove(this);
-    if (!this.isCleared) this.owner.timers.add(this);
+    this.#owner.timers.remove(this);
+    if (!this.isCleared) this.#owner.timers.add(this);
     return this;
   }
   close(): this {
     this.isCleared = true;
-    this.owner.timers.remove(this);
+    this.call.release?.();
+    this.#owner.timers.remove(this);
     return this;
   }
   [Symbol.toPrimitive](): number {
-    return this.owner.timers.numberOf(this);
+    return this.#owner.timers.numberOf(this);
   }
   [DISPOSE](): void {
     this.close();
   }
 }
+
+Object.defineProperty(Timer, 'name', { value: 'Timeout' });
 
 const isBefore = (a: Timer, b: Timer) => a.at < b.at || (a.at === b.at && a.order < b.order);
 
@@ -164,12 +194,12 @@ export class Timers {
 /** What setImmediate returns. */
 export class Immediate {
   /** Null once it has run or was cleared. */
-  call: Call | null;
+  call: Bound | null;
   readonly args: readonly unknown[];
   private keepsAlive = true;
 
   constructor(owner: Pick<Owner, 'bound'>, call: Call, args: readonly unknown[]) {
-    this.call = owner.bound(call.bind(this), 'Immediate');
+    this.call = owner.bound(call.bind(this), 'Immediate', this);
     this.args = args;
   }
   get _destroyed(): boolean {
@@ -187,6 +217,7 @@ export class Immediate {
     return this.keepsAlive && this.call !== null;
   }
   [DISPOSE](): void {
+    this.call?.release?.();
     this.call = null;
   }
 }

@@ -2,7 +2,7 @@
 import { running } from '../runtime.ts';
 import { emitWarning } from './loop/warnings.ts';
 import { expectFunction } from './wrong-argument.ts';
-import { Immediate, type Timer, type Call } from './timer-queue.ts';
+import { DISPOSE, Immediate, type Timer, type Call } from './timer-queue.ts';
 
 function checkDelay(ms: unknown = 1): number {
   const delay = Number(ms);
@@ -32,5 +32,5 @@ export function clearTimeout(timer: unknown): void {
   running().timers.clear(timer);
 }
 export function clearImmediate(immediate: unknown): void {
-  if (immediate instanceof Immediate) immediate.call = null;
+  if (immediate instanceof Immediate) immediate[DISPOSE]();
 }

@@ -34,6 +34,7 @@ const makers: readonly (readonly [owner: object, names: string])[] = [
   [crypto, 'getHashes getCiphers getCurves getCipherInfo'],
   [crypto.X509Certificate.prototype, 'toLegacyObject'],
   [http.OutgoingMessage.prototype, 'getHeaderNames getRawHeaderNames'],
+  [EventEmitter, 'getEventListeners'],
   [EventEmitter.prototype, 'eventNames listeners rawListeners'],
 ];
 

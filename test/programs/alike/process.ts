@@ -5,8 +5,12 @@ import module from 'node:module';
 import os from 'node:os';
 import path from 'node:path';
 import { pause, sayResult, type Cases } from './case.ts';
+import { fileCases } from './files.ts';
+import { runtimeCases } from './runtime.ts';
 
 export const processCases: Cases = {
+  ...fileCases,
+  ...runtimeCases,
   'the working directory'(say) {
     const before = process.cwd();
     const folder = fs.realpathSync(fs.mkdtempSync(path.join(os.tmpdir(), 'cwd-')));

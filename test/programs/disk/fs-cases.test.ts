@@ -43,7 +43,6 @@ test('every function of Node exists, and only the documented ones are refused', 
       }
     }`;
   const { said } = await runPrograms({ one }, { skip: ['programs/nothing-refused'] });
-  const refused = /^one: fs\.(?:promises\.)?(?:openAsBlob|glob|mkdtempDisposable)\w* is not/;
-  expect(said).toContain('one: fs.openAsBlob is not simulated');
+  const refused = /^one: fs\.(?:promises\.)?(?:glob|mkdtempDisposable)\w* is not/;
   expect(said.filter((line) => !refused.test(line))).toEqual([]);
 });

@@ -8,10 +8,19 @@ import { ownHook } from '../async-context.ts';
 import { perProcess } from '../overlay.ts';
 import { performance, performanceClasses } from '../performance.ts';
 import { advise, refusing } from '../refusal.ts';
-import { expectFunction } from '../wrong-argument.ts';
+import { expectFunction, expectInteger } from '../wrong-argument.ts';
+import { createHistogram, monitorEventLoopDelay } from './histograms.ts';
 
 const env = () => running().own.process['env'] as NodeJS.ProcessEnv;
 const priority = () => perProcess('priority', () => ({ value: 0 }));
+
+const expectPid = (pid: unknown) => expectInteger('pid', pid, -(2 ** 31), 2 ** 31 - 1);
+
+function networkInterface(address: string, internal: boolean): object[] {
+  const bytes = internal ? [0, 0, 0, 0, 0, 0] : [2, 0x42, ...address.split('.').map(Number)];
+  const mac = bytes.map((byte) => byte.toString(16).padStart(2, '0')).join(':');
+  return [{ address, netmask: '255.0.0.0', family: 'IPv4', mac, internal, cidr: `${address}/8` }];
+}
 
 export const osModule = {
   ...os,
@@ -34,13 +43,34 @@ export const osModule = {
   tmpdir: () =>
     (env()['TMPDIR'] || env()['TMP'] || env()['TEMP'] || '/tmp').replace(/(?<=.)\/$/, ''),
   homedir: () => env()['HOME'] ?? '/root',
-  userInfo: () => ({ username: 'root', uid: 0, gid: 0, shell: '/bin/sh', homedir: '/root' }),
+  userInfo(options?: { readonly encoding?: string }) {
+    const text = (value: string) => (options?.encoding === 'buffer' ? Buffer.from(value) : value);
+    const [username, homedir, shell] = ['root', '/root', '/bin/sh'].map(text);
+    return { uid: 0, gid: 0, username, homedir, shell };
+  },
   networkInterfaces: () => ({
-    eth0: [{ address: ownAddress(), netmask: '255.0.0.0', family: 'IPv4', internal: false }],
+    lo: networkInterface('127.0.0.1', true),
+    eth0: networkInterface(ownAddress(), false),
   }),
-  setPriority: (...given: number[]) => void (priority().value = given.at(-1) ?? 0),
-  getPriority: () => priority().value,
+  setPriority(first: number, second?: number) {
+    expectPid(second === undefined ? 0 : first);
+    const value = second === undefined ? first : second;
+    expectInteger('priority', value, -20, 19);
+    priority().value = value;
+  },
+  getPriority(pid = 0) {
+    expectPid(pid);
+    return priority().value;
+  },
 };
+
+// As in Node, `${os.hostname}` calls the function.
+for (const [name, real] of Object.entries(os)) {
+  const own = Reflect.get(osModule, name) as () => unknown;
+  if (typeof real === 'function' && Symbol.toPrimitive in real) {
+    Object.assign(own, { [Symbol.toPrimitive]: () => own() });
+  }
+}
 
 const REAL_HEAP = 'all simulated programs share one real heap';
 const heap = {
@@ -83,24 +113,10 @@ export const v8Module = {
   ...refusing('v8', 'takeCoverage stopCoverage queryObjects GCProfiler', REAL_HEAP),
 };
 
-/** Code takes no simulated time, so the event loop is never late. */
-const noDelay = { count: 0, min: 0, max: 0, mean: 0, stddev: 0, exceeds: 0 };
 export const perfHooksModule: object = {
   ...performanceClasses,
   constants: perfHooks.constants,
   performance,
-  monitorEventLoopDelay: () => ({
-    ...noDelay,
-    percentiles: new Map(),
-    enable: () => true,
-    disable: () => true,
-    reset() {},
-    percentile: () => 0,
-    percentileBigInt: () => 0n,
-  }),
-  createHistogram: (options?: object) =>
-    Object.assign(
-      perfHooks.createHistogram(options),
-      refusing('histogram', 'recordDelta', 'use record'),
-    ),
+  monitorEventLoopDelay,
+  createHistogram,
 };

@@ -10,6 +10,9 @@ interface Options {
   readonly close?: readonly string[];
   readonly highWaterMark?: number;
   readonly lowWaterMark?: number;
+  /** The spellings of early versions of Node 20. */
+  readonly highWatermark?: number;
+  readonly lowWatermark?: number;
 }
 
 const { addAbortListener: listenForAbort } = events;
@@ -32,8 +35,9 @@ export function addAbortListener(signal: AbortSignal, listener: () => void): unk
 }
 
 /** util.aborted */
-export async function whenAborted(signal: AbortSignal): Promise<void> {
+export async function whenAborted(signal: AbortSignal, resource: unknown): Promise<void> {
   expectSignal('signal', signal ?? null);
+  if (Object(resource) !== resource) throw wrongType('resource', 'of type object', resource);
   if (!signal.aborted) await once(signal, 'abort');
 }
 
@@ -100,7 +104,8 @@ export function on(
   options: Options = {},
 ): AsyncIterableIterator<unknown[]> {
   expectType('options', 'object', options);
-  const { close = [], highWaterMark = Number.MAX_SAFE_INTEGER, lowWaterMark = 1 } = options;
+  const { close = [], highWatermark = Number.MAX_SAFE_INTEGER, lowWatermark = 1 } = options;
+  const { highWaterMark = highWatermark, lowWaterMark = lowWatermark } = options;
   expectInteger('options.highWaterMark', highWaterMark, 1, Number.MAX_SAFE_INTEGER);
   expectInteger('options.lowWaterMark', lowWaterMark, 1, Number.MAX_SAFE_INTEGER);
   const ready: unknown[][] = [];

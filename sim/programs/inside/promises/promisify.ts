@@ -14,6 +14,7 @@ export function promisify(original: Original): unknown {
   const custom = original[util.promisify.custom];
   if (custom !== undefined) {
     expectFunction('util.promisify.custom', custom);
+    Reflect.defineProperty(custom, util.promisify.custom, { value: custom, configurable: true });
     return custom;
   }
   function promised(this: unknown, ...given: unknown[]): Promise<unknown> {

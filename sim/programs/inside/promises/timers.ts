@@ -46,8 +46,13 @@ function wait<Value>(
   });
 }
 
+function delayOf(ms: number = 1): number {
+  expectType('delay', 'number', ms);
+  return ms;
+}
+
 const sleep = <Value>(ms?: number, value?: Value, options?: Options) =>
-  wait((done) => setTimeout(done, ms), value, options);
+  wait((done) => setTimeout(done, delayOf(ms)), value, options);
 const soon = <Value>(value?: Value, options?: Options) => wait(setImmediate, value, options);
 
 /** The interval does not wait for its consumer. Missed iterations are delivered at once. */
@@ -60,7 +65,7 @@ async function* beats<Value>(ms?: number, value?: Value, options: Options = {}) 
   };
   const stop = start(
     options,
-    () => setInterval(beat, ms),
+    () => setInterval(beat, delayOf(ms)),
     () => wake?.(),
   );
   try {

@@ -1,7 +1,9 @@
 /** Web streams from a polyfill, because Node's use promises of the host's realm. */
 import * as polyfill from 'web-streams-polyfill';
-import { Duplex, Readable, Writable } from 'node:stream';
+import { Duplex, finished, Readable, Writable } from 'node:stream';
+import { inspect } from 'node:util';
 import zlib from 'node:zlib';
+import { expectType, wrongType, wrongValue } from '../wrong-argument.ts';
 
 type Chunk = unknown;
 
@@ -33,6 +35,31 @@ for (const { prototype } of [polyfill.ReadableStream, polyfill.WritableStream]) 
   Object.defineProperty(prototype, Symbol.for('nodejs.webstream.controllerErrorFunction'), {
     value(this: Watched, error: unknown) {
       (this._readableStreamController ?? this._writableStreamController)?.error(error);
+    },
+  });
+}
+
+Object.defineProperty(polyfill.WritableStream.prototype, Symbol.for('nodejs.stream.errored'), {
+  get(this: Inner) {
+    return this._state === 'errored';
+  },
+});
+
+/** `console.log` shows the public state, and not the polyfill's fields. */
+for (const [name, { prototype }] of Object.entries({
+  ReadableStream: polyfill.ReadableStream,
+  WritableStream: polyfill.WritableStream,
+})) {
+  Object.defineProperty(prototype, inspect.custom, {
+    value(this: Watched & { locked: boolean }, _depth: number, options: object) {
+      const controller = this._readableStreamController;
+      const supportsBYOB = controller instanceof polyfill.ReadableByteStreamController;
+      const shown = {
+        locked: this.locked,
+        state: this._state,
+        ...(controller && { supportsBYOB }),
+      };
+      return `${name} ${inspect(shown, options)}`;
     },
   });
 }
@@ -78,13 +105,16 @@ class TextDecoderStream extends Coder {
   }
 }
 
-function compression(formats: Readonly<Record<string, () => Duplex>>) {
+function compression(name: string, formats: Readonly<Record<string, () => Duplex>>) {
   return class {
     readonly readable: polyfill.ReadableStream;
     readonly writable: polyfill.WritableStream;
+    get [Symbol.toStringTag](): string {
+      return name;
+    }
     constructor(format: string) {
       const stream = formats[format]?.();
-      if (stream === undefined) throw new TypeError(`There is no format '${format}'`);
+      if (stream === undefined) throw wrongValue('format', format, 'is invalid');
       this.readable = toWeb(stream);
       this.writable = writableToWeb(stream);
     }
@@ -92,12 +122,12 @@ function compression(formats: Readonly<Record<string, () => Duplex>>) {
 }
 
 export const webStreams = {
-  CompressionStream: compression({
+  CompressionStream: compression('CompressionStream', {
     gzip: zlib.createGzip,
     deflate: zlib.createDeflate,
     'deflate-raw': zlib.createDeflateRaw,
   }),
-  DecompressionStream: compression({
+  DecompressionStream: compression('DecompressionStream', {
     gzip: zlib.createGunzip,
     deflate: zlib.createInflate,
     'deflate-raw': zlib.createInflateRaw,
@@ -119,16 +149,41 @@ export const webStreams = {
   TextDecoderStream,
 };
 
+function expectWeb(name: string, kind: 'ReadableStream' | 'WritableStream', given: unknown): void {
+  if (!(given instanceof polyfill[kind])) throw wrongType(name, `an instance of ${kind}`, given);
+}
+
+function expectOptions(options: { readonly objectMode?: unknown }): void {
+  expectType('options', 'object', options);
+  expectType('options.objectMode', 'boolean', options.objectMode ?? false);
+}
+
+/** A web stream reports a Node stream that was destroyed without an error as aborted. */
+function asAbort(cause: unknown): unknown {
+  if ((cause as { code?: string } | null)?.code !== 'ERR_STREAM_PREMATURE_CLOSE') return cause;
+  const error = new Error('The operation was aborted', { cause });
+  return Object.assign(error, { name: 'AbortError', code: 'ABORT_ERR' });
+}
+
 /** Readable.toWeb */
 export function toWeb(
   readable: Readable,
   options?: { readonly strategy?: object },
 ): polyfill.ReadableStream {
+  if (typeof readable?.[Symbol.asyncIterator] !== 'function') {
+    throw wrongType('streamReadable', 'an stream.Readable', readable);
+  }
   const iterator = readable[Symbol.asyncIterator]() as AsyncGenerator;
   return new polyfill.ReadableStream(
     {
       async pull(controller) {
-        const { value, done } = await iterator.next();
+        let next;
+        try {
+          next = await iterator.next();
+        } catch (error) {
+          throw asAbort(error);
+        }
+        const { value, done } = next;
         if (done === true) controller.close();
         else if (!Buffer.isBuffer(value)) controller.enqueue(value);
         else controller.enqueue(new Uint8Array(value));
@@ -144,6 +199,8 @@ export function toWeb(
 
 /** Readable.fromWeb */
 export function fromWeb(stream: polyfill.ReadableStream, options: object = {}): Readable {
+  expectWeb('readableStream', 'ReadableStream', stream);
+  expectOptions(options);
   const reader = stream.getReader();
   const readable = new Readable({
     ...options,
@@ -157,13 +214,19 @@ export function fromWeb(stream: polyfill.ReadableStream, options: object = {}): 
       reader.cancel(error).then(() => done(error), done);
     },
   });
+  reader.closed.catch((error: unknown) => readable.destroy(error as Error));
   return readable;
 }
 
 /** Writable.toWeb */
 export function writableToWeb(writable: Writable): polyfill.WritableStream {
+  if (typeof writable?.write !== 'function') {
+    throw wrongType('streamWritable', 'an stream.Writable', writable);
+  }
   return new polyfill.WritableStream({
-    start: (controller) => void writable.on('error', (error) => controller.error(error)),
+    start(controller) {
+      finished(writable, { readable: false }, (error) => error && controller.error(asAbort(error)));
+    },
     write: (chunk) =>
       new Promise<void>((resolve, reject) => {
         writable.write(chunk, (error) => {
@@ -178,13 +241,17 @@ export function writableToWeb(writable: Writable): polyfill.WritableStream {
 
 /** Writable.fromWeb */
 export function writableFromWeb(stream: polyfill.WritableStream, options: object = {}): Writable {
+  expectWeb('writableStream', 'WritableStream', stream);
+  expectOptions(options);
   const writer = stream.getWriter();
-  return new Writable({
+  const writable = new Writable({
     ...options,
     write: (chunk, _encoding, done) => void writer.write(chunk).then(() => done(), done),
     final: (done) => void writer.close().then(() => done(), done),
     destroy: (error, done) => void writer.abort(error).then(() => done(error), done),
   });
+  writer.closed.catch((error: unknown) => writable.destroy(error as Error));
+  return writable;
 }
 
 /** Duplex.toWeb */
@@ -197,6 +264,9 @@ export function duplexFromWeb(
   pair: { readonly readable: polyfill.ReadableStream; readonly writable: polyfill.WritableStream },
   options: object = {},
 ): Duplex {
+  expectType('pair', 'object', pair);
+  expectWeb('pair.readable', 'ReadableStream', pair.readable);
+  expectWeb('pair.writable', 'WritableStream', pair.writable);
   const readable = fromWeb(pair.readable, options);
   return Duplex.from({ readable, writable: writableFromWeb(pair.writable, options) } as never);
 }
