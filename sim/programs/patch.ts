@@ -39,6 +39,7 @@ export function patchHost(
   inside.patchChannels();
   patchCompression(inside.afterWork);
   patchProcess();
+  swap(util, 'deprecate', inside.deprecate as Work);
   blockRealIo();
 }
 

@@ -29,3 +29,4 @@ export { afterWork } from './modules/thread-pool.ts';
 export { runClient } from './phases/client.ts';
 export { pollHealth } from './phases/health.ts';
 export { ask } from './phases/questions.ts';
+export { deprecate } from './modules/deprecated.ts';

@@ -57,18 +57,18 @@ function chdir(directory: string): void {
   own().cwd = fs.realpathSync(path);
 }
 
-const killError = (code: string, errno: number) =>
-  Object.assign(new Error(`kill ${code}`), { errno, code, syscall: 'kill' });
+const signalError = (syscall: string, code: string, errno: number) =>
+  Object.assign(new Error(`${syscall} ${code}`), { errno, code, syscall });
 
 /** A program can signal only itself, because its machine has no other processes. */
 function kill(pid: unknown, signal: string | number = 'SIGTERM'): true {
   if (!Number.isInteger(Number(pid ?? NaN))) throw wrongType('pid', 'of type number', pid);
   const [name] = Object.entries(constants.signals).find((one) => one.includes(signal)) ?? [];
   if (name === undefined && signal !== 0) {
-    if (Number.isInteger(signal)) throw killError('EINVAL', -22);
+    if (Number.isInteger(signal)) throw signalError('kill', 'EINVAL', -22);
     throw coded('ERR_UNKNOWN_SIGNAL', `Unknown signal: ${signal}`, TypeError);
   }
-  if (Math.abs(Number(pid)) > 1) throw killError('ESRCH', -3);
+  if (Math.abs(Number(pid)) > 1) throw signalError('kill', 'ESRCH', -3);
   if (name === undefined) return true;
   if (/^SIG(?:STOP|TSTP)$/.test(name)) {
     throw refusal(`process.kill with ${name} is not simulated: use the fault pause`);
@@ -129,7 +129,7 @@ function activeResources(): string[] {
   ];
 }
 
-const usage = ['userCPUTime', 'systemCPUTime', 'sharedMemorySize', 'unsharedDataSize'];
+const usage = ['userCPUTime', 'systemCPUTime', 'maxRSS', 'sharedMemorySize', 'unsharedDataSize'];
 usage.push('unsharedStackSize', 'minorPageFault', 'majorPageFault', 'swappedOut', 'fsRead');
 usage.push('fsWrite', 'ipcSent', 'ipcReceived', 'signalsCount', 'voluntaryContextSwitches');
 usage.push('involuntaryContextSwitches');
@@ -256,13 +256,17 @@ emitterMethods.push('listenerCount', 'eventNames', 'setMaxListeners', 'getMaxLis
 for (const name of emitterMethods) {
   common[name] = (...given: unknown[]) => {
     const { events } = own();
+    if ((given[0] === 'SIGKILL' || given[0] === 'SIGSTOP') && /^(?:on|add|prepend)/.test(name)) {
+      throw signalError('uv_signal_start', 'EINVAL', -22);
+    }
     const method = events[name as keyof EventEmitter] as Call;
     const result = method.apply(events, given);
     return result === events ? simulatedProcess : result;
   };
 }
 
-Object.setPrototypeOf(common, EventEmitter.prototype);
+const { process: Process } = { process: class extends EventEmitter {} };
+Object.setPrototypeOf(common, Process.prototype);
 
 export const simulatedProcess: object = overlay(common, {
   read: () => runtime.current?.own.process,

@@ -1,6 +1,7 @@
 /**
  * structuredClone that creates objects in the realm. Node's would create them in the host's realm.
  */
+import { SimulatedBlob, SimulatedFile } from './web/blob.ts';
 
 type View = ArrayBufferView & { readonly constructor: new (buffer: ArrayBufferLike) => unknown };
 
@@ -44,6 +45,8 @@ function copy(value: unknown, seen: Map<unknown, unknown>): unknown {
   }
   if (value instanceof ArrayBuffer) return keep(value.slice(0));
   if (ArrayBuffer.isView(value)) return keep(copyView(value as View));
+  if (value instanceof SimulatedFile) return keep(new SimulatedFile([value], value.name, value));
+  if (value instanceof SimulatedBlob) return keep(new SimulatedBlob([value], value));
   if (value instanceof Error) return copyError(value, keep, seen);
   if (value instanceof WeakMap || value instanceof WeakSet || value instanceof Promise) {
     refuse(`#<${value.constructor.name}>`);

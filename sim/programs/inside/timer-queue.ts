@@ -13,16 +13,19 @@ interface Owner {
   bound(call: Call, type?: string, handle?: object): Bound;
 }
 
+/** A callback may have a `bind` property of its own. */
+const { bind } = Function.prototype;
+
 export const DISPOSE: unique symbol = Symbol.for('nodejs.dispose');
 
 /** What setTimeout and setInterval return. */
 export class Timer {
   readonly #owner: Owner;
-  readonly #callback: Call;
-  readonly call: Bound;
-  readonly ms: number;
+  #callback: Call;
+  call: Bound;
+  ms: number;
   readonly args: readonly unknown[];
-  readonly isRepeated: boolean;
+  isRepeated: boolean;
   at = 0;
   /** Orders timers that are due at the same time. */
   order = 0;
@@ -39,9 +42,9 @@ export class Timer {
     this.ms = ms;
     this.args = args;
     this.isRepeated = repeats;
-    this.call = owner.bound(call.bind(this), 'Timeout', this);
+    this.call = owner.bound(bind.call(call, this) as Call, 'Timeout', this);
   }
-  // These are private in Node, but packages read them, and reset them to stop a timer.
+  // These are private in Node, but packages read them, and set them to change or stop a timer.
   get _destroyed(): boolean {
     return this.index < 0;
   }
@@ -59,12 +62,14 @@ export class Timer {
   }
   set _onTimeout(call: Call | null) {
     if (!call) this.close();
+    else this.call = this.#owner.bound((this.#callback = call).bind(this), 'Timeout', this);
   }
   get _repeat(): number | null {
     return this.isRepeated ? this.ms : null;
   }
   set _repeat(ms: number | null) {
-    if (!ms && this.isRepeated) this.close();
+    if (ms) [this.ms, this.isRepeated] = [ms, true];
+    else if (this.isRepeated) this.close();
   }
   ref(): this {
     if (!this.keepsAlive && this.index >= 0) this.#owner.timers.referenced++;
@@ -199,7 +204,7 @@ export class Immediate {
   private keepsAlive = true;
 
   constructor(owner: Pick<Owner, 'bound'>, call: Call, args: readonly unknown[]) {
-    this.call = owner.bound(call.bind(this), 'Immediate', this);
+    this.call = owner.bound(bind.call(call, this) as Call, 'Immediate', this);
     this.args = args;
   }
   get _destroyed(): boolean {

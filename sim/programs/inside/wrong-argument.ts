@@ -31,12 +31,15 @@ export function wrongType(name: string, what: string, value: unknown): Coded {
   return named(new TypeError(sentence), 'ERR_INVALID_ARG_TYPE');
 }
 export function wrongValue(name: string, value: unknown, reason: string): Coded {
-  const sentence = `The argument '${name}' ${reason}. Received ${inspect(value)}`;
+  const sentence = `The ${kindOf(name)} '${name}' ${reason}. Received ${inspect(value)}`;
   return named(new TypeError(sentence), 'ERR_INVALID_ARG_VALUE');
 }
 export function outOfRange(name: string, range: string, value: unknown): Coded {
   const sentence = `The value of "${name}" is out of range. It must be ${range}.`;
-  return named(new RangeError(`${sentence} Received ${inspect(value)}`), 'ERR_OUT_OF_RANGE');
+  const numericSeparator =
+    (typeof value === 'bigint' || Number.isInteger(value)) && Math.abs(Number(value)) > 2 ** 32;
+  const text = inspect(value, { numericSeparator });
+  return named(new RangeError(`${sentence} Received ${text}`), 'ERR_OUT_OF_RANGE');
 }
 export function wrongPort(name: string, value: unknown): Coded {
   const sentence = `${name} should be >= 0 and < 65536. ${received(value)}.`;

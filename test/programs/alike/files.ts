@@ -51,6 +51,10 @@ export const fileCases: Cases = asCases('fs', {
     return fsp.cp('d', 'link/x', { recursive: true });
   },
   'cpSync with an async filter': () => fs.cpSync('f', 'g', { filter: wrong(async () => true) }),
+  'recursive listing through a link'() {
+    fs.symlinkSync('d', 'link');
+    return fs.readdirSync('.', { recursive: true }).includes(wrong('link/a'));
+  },
   'a busy Dir'() {
     const dir = fs.opendirSync('d');
     dir.read(() => dir.close(() => {}));

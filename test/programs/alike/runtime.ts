@@ -29,6 +29,15 @@ export const runtimeCases: Cases = asCases('runtime', {
   'wrong exit code': () => (process.exitCode = 'one'),
   'accessor in env': () => Object.defineProperty(process.env, 'A', { get: () => 'a' }),
   'wrong CPU usage': () => process.cpuUsage({ user: -1, system: 0 }),
+  'listener for SIGKILL': () => process.on('SIGKILL', () => {}),
+  async deprecation() {
+    const warned = once(process, 'warning');
+    const old = util.deprecate(() => 1, 'old', 'OLD1');
+    return [old(), ((await warned)[0] as NodeJS.ErrnoException).code];
+  },
+  'blob as text': () => new Blob(['a'], { type: 'A/b' }),
+  'cloned blob': () => structuredClone({ blob: new Blob(['a']) }).blob.text(),
+  'wrong blob': () => new Blob(wrong(1)),
   'wrong mask': () => process.umask('z'),
   'wrong priority': () => os.setPriority(99),
   'functions of os as text': () => String(os.hostname) === os.hostname(),

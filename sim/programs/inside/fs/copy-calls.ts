@@ -99,8 +99,9 @@ function checkPair(source: string, target: string, from: Inode, to: Inode | null
     const message = `cannot overwrite directory ${target} with non-directory ${source}`;
     throw copyError('CP_NON_DIR_TO_DIR', message, target);
   }
+  if (!isDirectory) return;
   // A symbolic link above the target may lead back into the source.
-  for (let above = posix.resolve(target); isDirectory && above !== '/';) {
+  for (let above = posix.resolve(target); above !== '/';) {
     above = posix.dirname(above);
     if (lookUp(above)?.number !== from.number) continue;
     const message = `cannot copy ${source} to a subdirectory of self ${target}`;

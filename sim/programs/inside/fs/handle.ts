@@ -36,9 +36,14 @@ export class FileHandle extends EventEmitter {
     this.fd = fd;
   }
   async read(...given: unknown[]): Promise<object> {
-    const [buffer, offset, length, at] = readArguments(given);
+    const [buffer, second, length, position] = readArguments(given);
+    const range = (
+      Object(second) === second ? second : { offset: second, length, position }
+    ) as Options;
     // Unlike `fs.read`, this method takes an invalid position for the current one.
-    const all = [buffer, offset, length, typeof at === 'bigint' ? at : positionOf(at)];
+    const at =
+      typeof range['position'] === 'bigint' ? range['position'] : positionOf(range['position']);
+    const all = [buffer, range['offset'], range['length'], at];
     return result({ bytesRead: await this.run('read', contentCalls.read, all), buffer });
   }
   async readv(...given: unknown[]): Promise<object> {

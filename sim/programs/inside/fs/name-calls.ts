@@ -121,9 +121,11 @@ export function list(path: string, syscall: string, options: Options): [string, 
         prefix + name,
         new Dirent(encoded(name, options), direntTypes[inode.kind], parent),
       ]);
-      if (options['recursive'] === true && inode.kind === 'directory') {
-        directories.push([`${prefix}${name}/`, inode]);
-      }
+      if (options['recursive'] !== true) continue;
+      // Node follows symbolic links only when it lists names.
+      const follows = inode.kind === 'link' && syscall === 'scandir' && !options['withFileTypes'];
+      const below = follows ? lookUp(`${parent}/${name}`) : inode;
+      if (below?.kind === 'directory') directories.push([`${prefix}${name}/`, below]);
     }
   }
   return found;

@@ -39,6 +39,7 @@ class StatWatcher extends EventEmitter {
     return this;
   }
   stop(): void {
+    if (this.timer._destroyed) return;
     this.timer.close();
     process.nextTick(() => this.emit('stop'));
   }

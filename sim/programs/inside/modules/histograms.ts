@@ -47,7 +47,13 @@ export function monitorEventLoopDelay(options: { readonly resolution?: number } 
       if (since !== null) since = running().uptime();
     },
   };
-  for (const [name, get] of Object.entries({ count, min: sample, max: sample, exceeds: () => 0 })) {
+  const getters: Record<string, () => number> = {
+    count,
+    min: sample,
+    max: sample,
+    exceeds: () => 0,
+  };
+  for (const [name, get] of Object.entries(getters)) {
     Object.defineProperty(histogram, name, { get, enumerable: true });
     Object.defineProperty(histogram, `${name}BigInt`, { get: () => BigInt(get()) });
   }

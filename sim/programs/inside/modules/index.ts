@@ -27,6 +27,7 @@ import { refusing } from '../refusal.ts';
 import * as timers from '../timers.ts';
 import { cryptoModule } from '../crypto/index.ts';
 import { http2Module } from '../http2/index.ts';
+import { enrolling } from './deprecated.ts';
 import { dgramModule } from './dgram.ts';
 import { dnsModule, dnsPromises } from './dns.ts';
 import { httpModule, httpsModule } from './http.ts';
@@ -90,7 +91,7 @@ const modules = new Map<string, unknown>(
       ...timers,
       clearInterval: timers.clearTimeout,
       promises: timerPromises,
-      ...refusing('timers', 'active enroll unenroll', 'use setTimeout'),
+      ...enrolling,
     },
     'timers/promises': timerPromises,
     tls,

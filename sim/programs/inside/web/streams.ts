@@ -150,7 +150,7 @@ export const webStreams = {
 };
 
 function expectWeb(name: string, kind: 'ReadableStream' | 'WritableStream', given: unknown): void {
-  if (!(given instanceof polyfill[kind])) throw wrongType(name, `an instance of ${kind}`, given);
+  if (!(given instanceof webStreams[kind])) throw wrongType(name, `an instance of ${kind}`, given);
 }
 
 function expectOptions(options: { readonly objectMode?: unknown }): void {
@@ -268,7 +268,10 @@ export function duplexFromWeb(
   expectWeb('pair.readable', 'ReadableStream', pair.readable);
   expectWeb('pair.writable', 'WritableStream', pair.writable);
   const readable = fromWeb(pair.readable, options);
-  return Duplex.from({ readable, writable: writableFromWeb(pair.writable, options) } as never);
+  return Object.assign(
+    Duplex.from({ readable, writable: writableFromWeb(pair.writable, options) } as never),
+    { allowHalfOpen: (options as { allowHalfOpen?: boolean }).allowHalfOpen ?? false },
+  );
 }
 
 interface Watched {
