@@ -1,11 +1,14 @@
 /** The events of HTTP/2 streams and sessions, at both ends. */
+import { mkdtempSync, rmSync, writeFileSync } from 'node:fs';
 import http2, {
   type ClientHttp2Session,
   type ClientHttp2Stream,
   type Http2Server,
 } from 'node:http2';
 import type { AddressInfo } from 'node:net';
-import { nextEvent, type Cases, type Say } from './case.ts';
+import { tmpdir } from 'node:os';
+import { dirname, join } from 'node:path';
+import { nextEvent, sayResult, type Cases, type Say } from './case.ts';
 
 async function talk(server: Http2Server, work: (session: ClientHttp2Session) => Promise<unknown>) {
   await nextEvent(server.listen(0, '127.0.0.1'), 'listening');
@@ -49,6 +52,53 @@ export const http2Cases: Cases = {
       asked.close(http2.constants.NGHTTP2_CANCEL);
       await nextEvent(taken, 'close');
       say(taken.aborted, taken.rstCode, await new Promise((done) => session.ping(done)));
+    });
+  },
+  'an HTTP/2 response closes, and answers HEAD and Expect'(say) {
+    const server = http2.createServer((_request, response) => {
+      response.on('close', () => closed++).end('body');
+    });
+    let closed = 0;
+    return talk(server, async (session) => {
+      for (const headers of [{ ':method': 'HEAD' }, { expect: '100-continue' }, { expect: 'x' }]) {
+        await tell(
+          session.request(headers).on('continue', () => say('continue')),
+          say,
+        );
+      }
+      say(closed);
+      for (const headers of [{ ':x': '1' }, { connection: 'close' }, { ':method': 'CONNECT' }]) {
+        sayResult(say, () => session.request(headers));
+      }
+    });
+  },
+  'an HTTP/2 server pushes, and limits its streams'(say) {
+    let open = 0;
+    const server = http2.createServer({ settings: { maxConcurrentStreams: 1 } });
+    server.on('stream', (stream) => {
+      say(++open);
+      stream.pushStream({ ':path': '/pushed' }, (_error, pushed) => pushed.end('gift'));
+      setTimeout(() => stream.end(String(open--)), 20);
+    });
+    return talk(server, async (session) => {
+      session.on('stream', (pushed, headers) =>
+        pushed.on('data', (data) => say(headers[':path'], String(data))),
+      );
+      await nextEvent(session, 'localSettings');
+      await Promise.all([1, 2].map(() => nextEvent(session.request().resume(), 'close')));
+    });
+  },
+  'an HTTP/2 server sends a file, or reports why it cannot'(say) {
+    const path = join(mkdtempSync(join(tmpdir(), 'alike-')), 'file');
+    writeFileSync(path, 'abcdef');
+    const server = http2.createServer().on('stream', (stream) => {
+      const onError = () => stream.respond({ ':status': 404 }, { endStream: true });
+      stream.respondWithFile(path, {}, { offset: 1, length: 3, onError });
+    });
+    return talk(server, async (session) => {
+      await tell(session.request(), say);
+      rmSync(dirname(path), { recursive: true });
+      await tell(session.request(), say);
     });
   },
   'an HTTP/2 session that is closed finishes its streams'(say) {

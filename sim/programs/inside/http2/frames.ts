@@ -1,16 +1,28 @@
 /** HTTP/2 frames as lines of JSON. Both ends are simulated, and this keeps traces readable. */
+import { coded, wrongType } from '../wrong-argument.ts';
 
 export type Headers = Readonly<Record<string, unknown>>;
-type Field = readonly [name: string, value: string];
+export type Field = readonly [name: string, value: string, isSensitive?: true];
 
 export interface Frame {
   readonly type:
-    'SETTINGS' | 'HEADERS' | 'DATA' | 'TRAILERS' | 'RST_STREAM' | 'PING' | 'PONG' | 'GOAWAY';
+    | 'SETTINGS'
+    | 'HEADERS'
+    | 'DATA'
+    | 'TRAILERS'
+    | 'RST_STREAM'
+    | 'PING'
+    | 'PONG'
+    | 'GOAWAY'
+    | 'PUSH_PROMISE';
   /** The stream id. In a GOAWAY, the last stream that was accepted. */
   readonly id?: number;
+  /** The id of the stream that is pushed. */
+  readonly promised?: number;
   readonly fields?: readonly Field[];
   /** Bytes as latin1 text. */
   readonly data?: string;
+  /** In SETTINGS, it marks an acknowledgement. */
   readonly isLast?: boolean;
   readonly code?: number;
   readonly settings?: object;
@@ -23,22 +35,19 @@ const PREFACE = '{"type":"SETTINGS"';
 export const mayBePreface = (text: string): boolean =>
   PREFACE.startsWith(text.slice(0, PREFACE.length));
 
-export const failure = (code: string, message: string): Error =>
-  Object.assign(new Error(message), { code: `ERR_HTTP2_${code}` });
+export const failure = (code: string, message: string, Kind: ErrorConstructor = Error): Error =>
+  coded(`ERR_HTTP2_${code}`, message, Kind);
+export const sessionError = (code: number): Error | undefined =>
+  code === 0 ? undefined : failure('SESSION_ERROR', `Session closed with error code ${code}`);
+export const pingCancelled = (): Error => failure('PING_CANCEL', 'HTTP2 ping cancelled');
 
-export function fieldsOf(headers: Headers): Field[] {
-  return Object.entries(headers).flatMap(([name, values]) =>
-    [values ?? []].flat().map((value: unknown): Field => [name.toLowerCase(), String(value)]),
-  );
+export function cancelled(cause: Error | undefined): Error {
+  const why = cause === undefined ? '' : ` (caused by: ${cause.message})`;
+  const error = failure('STREAM_CANCEL', `The pending stream has been canceled${why}`);
+  return Object.assign(error, cause && { cause });
 }
 
-export function headersOf(fields: readonly Field[]): Headers {
-  const headers = Object.create(null) as Record<string, unknown>;
-  for (const [name] of fields) {
-    const values = fields.filter(([other]) => other === name).map(([, value]) => value);
-    if (name === ':status') headers[name] = Number(values[0]);
-    else
-      headers[name] = name === 'set-cookie' ? values : values.join(name === 'cookie' ? '; ' : ', ');
-  }
-  return headers;
+export function bytesOf(name: string, view: unknown): Buffer {
+  if (ArrayBuffer.isView(view)) return Buffer.from(view.buffer, view.byteOffset, view.byteLength);
+  throw wrongType(name, 'an instance of Buffer, TypedArray, or DataView', view);
 }

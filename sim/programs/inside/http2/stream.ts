@@ -1,101 +1,156 @@
-/** One request of an HTTP/2 session and its response, at either end. */
+/** One request of an HTTP/2 session and its response. This part is the same at both ends. */
 import { constants } from 'node:http2';
 import { Duplex } from 'node:stream';
+import { expectTimeout } from '../net/arguments.ts';
 import { refusing } from '../refusal.ts';
 import { clearTimeout, setTimeout } from '../timers.ts';
 import type { Timer } from '../timer-queue.ts';
-import { failure, fieldsOf, headersOf, type Frame, type Headers } from './frames.ts';
+import { expectFunction, expectInteger } from '../wrong-argument.ts';
+import { failure, type Field, type Frame, type Headers } from './frames.ts';
+import { copyOf, fieldsOf, headersOf } from './headers.ts';
 
 /** The part of a session that a stream uses. */
-interface Session {
-  readonly connecting: boolean;
+export interface Owner {
   readonly isServer: boolean;
+  readonly closed: boolean;
+  readonly remoteSettings: { readonly enablePush?: boolean | undefined };
   send(frame: Frame, done?: () => void): void;
   emit(event: string, ...given: unknown[]): boolean;
-  forget(stream: Stream): void;
+  /** Opens a stream with the next id of this end. */
+  openOwn(): Http2Stream;
+  forget(stream: Http2Stream): void;
 }
 
 type Done = (error?: Error | null) => void;
 export interface Sending {
   readonly endStream?: boolean;
   readonly waitForTrailers?: boolean;
+  readonly sendDate?: boolean;
   readonly signal?: AbortSignal;
 }
 const { NGHTTP2_CANCEL, NGHTTP2_INTERNAL_ERROR, NGHTTP2_NO_ERROR } = constants;
-const codeNames = ['NO_ERROR', 'PROTOCOL_ERROR', 'INTERNAL_ERROR', 'FLOW_CONTROL_ERROR'];
-codeNames.push('SETTINGS_TIMEOUT', 'STREAM_CLOSED', 'FRAME_SIZE_ERROR', 'REFUSED_STREAM');
+const CODE_NAMES = (
+  'NO_ERROR PROTOCOL_ERROR INTERNAL_ERROR FLOW_CONTROL_ERROR SETTINGS_TIMEOUT STREAM_CLOSED ' +
+  'FRAME_SIZE_ERROR REFUSED_STREAM CANCEL COMPRESSION_ERROR CONNECT_ERROR ENHANCE_YOUR_CALM ' +
+  'INADEQUATE_SECURITY HTTP_1_1_REQUIRED'
+).split(' ');
 
-export class Stream extends Duplex {
-  readonly session: Session;
-  readonly id: number;
-  readonly pushAllowed = false;
-  readonly state = {};
+export abstract class Http2Stream extends Duplex {
+  readonly owner: Owner;
+  readonly number: number;
   sentHeaders: Headers | undefined;
-  rstCode = NGHTTP2_NO_ERROR;
+  sentTrailers: Headers | undefined;
+  rstCode: number = NGHTTP2_NO_ERROR;
   aborted = false;
   endAfterHeaders = false;
-  private wantsTrailers = false;
-  private hasSentAll = false;
-  private hasGotAll = false;
+  headRequest = false;
+  /** The frames of a request that waits for the connection, or for the peer's limit of streams. */
+  held: [Frame, Done | undefined][] | null = null;
+  protected hasSentAll = false;
+  protected hasGotAll = false;
+  private trailers: 'none' | 'later' | 'ready' = 'none';
   private isClosed = false;
   private idle: Timer | undefined;
 
-  constructor(session: Session, id: number) {
+  constructor(owner: Owner, number: number) {
     super({ allowHalfOpen: true, autoDestroy: false });
-    this.session = session;
-    this.id = id;
+    this.owner = owner;
+    this.number = number;
     Object.defineProperty(this, 'closed', { get: () => this.isClosed });
+  }
+  get session(): Owner | undefined {
+    return this.destroyed ? undefined : this.owner;
+  }
+  get id(): number | undefined {
+    return this.pending ? undefined : this.number;
   }
   get headersSent(): boolean {
     return this.sentHeaders !== undefined;
   }
   get pending(): boolean {
-    return this.session.connecting;
+    return this.held !== null && Reflect.get(this.owner, 'connecting') === true;
+  }
+  get bufferSize(): number {
+    return this.writableLength;
+  }
+  get state(): object {
+    if (this.destroyed || this.pending) return {};
+    const [localClose, remoteClose] = [Number(this.hasSentAll), Number(this.hasGotAll)];
+    const state = this.isClosed ? 7 : 2 + 3 * localClose + 4 * remoteClose;
+    return {
+      state,
+      localClose,
+      remoteClose,
+      weight: 16,
+      sumDependencyWeight: 0,
+      localWindowSize: 65_535,
+    };
   }
 
-  sendHeaders(headers: Headers, { endStream = false, waitForTrailers = false }: Sending): void {
+  sendHeaders(headers: Headers, fields: readonly Field[], options: Sending): void {
+    const { endStream = false, waitForTrailers = false } = options;
     this.sentHeaders = headers;
-    this.wantsTrailers = waitForTrailers;
-    this.send({ type: 'HEADERS', fields: fieldsOf(headers), isLast: endStream });
+    if (waitForTrailers) this.trailers = 'later';
+    this.send({ type: 'HEADERS', fields, isLast: endStream });
     if (endStream) this.end();
   }
-  respond(headers: Headers = {}, options: Sending = {}): void {
-    if (this.isClosed) throw failure('INVALID_STREAM', 'The stream has been destroyed');
-    if (this.headersSent) throw failure('HEADERS_SENT', 'Response has already been initiated.');
-    const all = { ':status': 200, date: new Date().toUTCString(), ...headers };
-    this.sendHeaders(all, [204, 205, 304].includes(all[':status']) ? { endStream: true } : options);
-  }
-  sendTrailers(headers: Headers = {}): void {
-    const fields = fieldsOf(headers);
+  sendTrailers(headers?: Headers): void {
+    this.expectOpen();
+    if (this.sentTrailers !== undefined) {
+      throw failure('TRAILERS_ALREADY_SENT', 'Trailing headers have already been sent');
+    }
+    if (this.trailers !== 'ready') {
+      const message =
+        'Trailing headers cannot be sent until after the wantTrailers event is emitted';
+      throw failure('TRAILERS_NOT_READY', message);
+    }
+    const trailers = copyOf(headers);
+    const fields = fieldsOf(trailers, []);
+    this.sentTrailers = trailers;
     this.send(
       fields.length === 0
         ? { type: 'DATA', isLast: true }
         : { type: 'TRAILERS', fields, isLast: true },
     );
   }
-  pushStream(): never {
-    throw failure('PUSH_DISABLED', 'HTTP/2 client has disabled push streams');
-  }
   setTimeout(ms: number, callback?: () => void): this {
+    if (this.destroyed) return this;
+    expectTimeout(ms, callback);
     clearTimeout(this.idle);
     this.idle = ms > 0 ? setTimeout(() => this.emit('timeout'), ms).unref() : undefined;
-    return callback === undefined ? this : this.once('timeout', callback);
+    if (callback === undefined) return this;
+    return ms === 0 ? this.off('timeout', callback) : this.once('timeout', callback);
   }
-  close(code = NGHTTP2_NO_ERROR, callback?: () => void): void {
-    if (callback !== undefined) this.once('close', callback);
+  close(code: number = NGHTTP2_NO_ERROR, callback?: () => void): void {
+    expectInteger('code', code, 0, 2 ** 32 - 1);
+    if (callback !== undefined) expectFunction('callback', callback);
     if (this.isClosed) return;
+    if (callback !== undefined) this.once('close', callback);
     if (code === NGHTTP2_NO_ERROR && this.writableEnded && !this.writableFinished) {
       this.once('finish', () => this.close());
       return;
     }
-    this.session.send({ type: 'RST_STREAM', id: this.id, code });
+    this.sendReset(code);
     this.markClosed(code);
   }
 
-  private send(frame: Frame, done?: Done): void {
+  protected expectOpen(): void {
+    if (this.isClosed) throw failure('INVALID_STREAM', 'The stream has been destroyed');
+  }
+  private sendReset(code: number): void {
+    this.release();
+    this.owner.send({ type: 'RST_STREAM', id: this.number, code });
+  }
+  release(): void {
+    const { held } = this;
+    this.held = null;
+    for (const [frame, done] of held ?? []) this.send(frame, done);
+  }
+  protected send(frame: Frame, done?: Done): void {
     if (this.isClosed || this.hasSentAll) return done?.();
+    if (this.held !== null) return void this.held.push([frame, done]);
     this.idle?.refresh();
-    this.session.send({ ...frame, id: this.id }, done);
+    this.owner.send({ ...frame, id: this.number }, done);
     if (frame.isLast !== true) return;
     this.hasSentAll = true;
     process.nextTick(() => {
@@ -105,30 +160,33 @@ export class Stream extends Duplex {
   }
   /** A server that responds without reading the request does not wait for the request to end. */
   private get isIgnored(): boolean {
-    return this.session.isServer && !this.readableDidRead && this.readableFlowing === null;
+    return this.owner.isServer && !this.readableDidRead && this.readableFlowing === null;
   }
+  /** `args` are the arguments of the event: the headers, the flags and the raw headers. */
+  protected abstract onHeaders(...args: [Headers, number, string[]]): void;
   receive({ type, fields = [], data, isLast = false, code = 0 }: Frame): void {
     this.idle?.refresh();
     if (type === 'RST_STREAM') return this.markClosed(code);
     if (data !== undefined) this.push(Buffer.from(data, 'latin1'));
     if (type !== 'DATA') {
       const flags = constants.NGHTTP2_FLAG_END_HEADERS | Number(isLast);
-      const args = [headersOf(fields), flags, fields.flat()];
+      const raw = fields.flatMap(([name, value]) => [name, value]);
       this.endAfterHeaders = isLast && type === 'HEADERS';
-      if (type === 'TRAILERS') this.emit('trailers', ...args);
-      else if (this.session.isServer) this.session.emit('stream', this, ...args);
-      else this.emit('response', ...args);
+      if (type === 'TRAILERS') this.emit('trailers', headersOf(fields), flags, raw);
+      else this.onHeaders(headersOf(fields), flags, raw);
     }
     if (!isLast) return;
     this.hasGotAll = true;
     this.push(null);
     if (this.hasSentAll) this.markClosed(NGHTTP2_NO_ERROR);
+    else this.read(0);
   }
   /** Stops sending and receiving. After a close without error, buffered data can still be read. */
   markClosed(code: number): void {
     if (this.isClosed) return;
     this.isClosed = true;
     this.rstCode = code;
+    this.release();
     clearTimeout(this.idle);
     if (!this.writableEnded) {
       this.aborted = true;
@@ -142,34 +200,47 @@ export class Stream extends Duplex {
     } else if (code === NGHTTP2_NO_ERROR || code === NGHTTP2_CANCEL) {
       process.nextTick(() => process.nextTick(() => this.destroy()));
     } else {
-      const name = code in codeNames ? `NGHTTP2_${codeNames[code]}` : code;
+      const name = code in CODE_NAMES ? `NGHTTP2_${CODE_NAMES[code]}` : code;
       this.destroy(failure('STREAM_ERROR', `Stream closed with error code ${name}`));
     }
-    this.session.forget(this);
+    this.owner.forget(this);
   }
 
   override _read(): void {}
   override _write(chunk: Buffer, _encoding: string, done: Done): void {
-    if (!this.headersSent && !this.isClosed) this.respond();
     this.send({ type: 'DATA', data: chunk.toString('latin1') }, () => done());
   }
   override _final(done: Done): void {
-    if (!this.headersSent && !this.isClosed) this.respond();
     const isOpen = !this.hasSentAll && !this.isClosed;
-    if (!(isOpen && this.wantsTrailers && this.emit('wantTrailers'))) this.sendTrailers();
+    const waits = isOpen && this.trailers === 'later';
+    if (waits) this.trailers = 'ready';
+    if (!(waits && this.emit('wantTrailers'))) this.send({ type: 'DATA', isLast: true });
     done();
   }
   override _destroy(error: Error | null, done: Done): void {
     const failed = error?.name === 'AbortError' ? NGHTTP2_CANCEL : NGHTTP2_INTERNAL_ERROR;
     const code = error === null ? NGHTTP2_NO_ERROR : failed;
-    if (!this.isClosed) this.session.send({ type: 'RST_STREAM', id: this.id, code });
+    // The peer does not know a stream whose frames are still held.
+    if (!this.isClosed && this.held === null) this.sendReset(code);
     this.markClosed(code);
     done(error);
   }
 }
-
 Object.assign(
-  Stream.prototype,
-  refusing('Http2Stream', 'respondWithFile respondWithFD', 'use respond, and pipe a stream'),
-  refusing('Http2Stream', 'additionalHeaders priority', 'there are no such frames'),
+  Http2Stream.prototype,
+  refusing('Http2Stream', 'priority', 'there are no such frames'),
 );
+
+export class ClientHttp2Stream extends Http2Stream {
+  protected onHeaders(...args: [Headers, number, string[]]): void {
+    const status = Number(args[0][':status']);
+    if (status >= 200) return void this.emit(this.number % 2 === 0 ? 'push' : 'response', ...args);
+    if (status === 100) this.emit('continue');
+    this.emit('headers', ...args);
+  }
+  /** A client only reads a stream that the server pushes. */
+  markPushed(): this {
+    this.hasSentAll = true;
+    return this.end();
+  }
+}
