@@ -50,4 +50,34 @@ export const keys: Cases = {
       }
     }
   },
+  'random paddings of RSA, and more kinds of keys'(say) {
+    const data = Buffer.from('text');
+    const { RSA_PKCS1_PSS_PADDING: padding } = crypto.constants;
+    const { privateKey: key } = crypto.generateKeyPairSync('rsa', {
+      modulusLength: 1025,
+      publicExponent: 3,
+    });
+    const others = [
+      crypto.generateKeyPairSync('ec', { namedCurve: 'P-521' }),
+      crypto.generateKeyPairSync('ed448'),
+    ];
+    for (const how of [
+      { key, padding },
+      { key, padding, saltLength: 20 },
+      ...others.map((one) => one.privateKey),
+    ]) {
+      const hash = how === others[1]?.privateKey ? null : 'sha256';
+      say(crypto.verify(hash, data, how, crypto.sign(hash, data, how)));
+    }
+    say(
+      key.asymmetricKeyDetails,
+      String(crypto.privateDecrypt(key, crypto.publicEncrypt(key, data))),
+    );
+  },
+  async 'crypto.subtle wraps keys'(say) {
+    const { subtle } = crypto;
+    const key = await subtle.importKey('raw', Buffer.alloc(16), 'AES-KW', true, ['wrapKey']);
+    say(Buffer.from(await subtle.wrapKey('raw', key, key, 'AES-KW')).toString('hex'));
+    say(await subtle.digest('MD5', Buffer.alloc(1)).catch(({ name }: Error) => name));
+  },
 };

@@ -4,8 +4,9 @@ import { promisify } from 'node:util';
 import { running } from '../../runtime.ts';
 import { afterWork, cost, promisedWork } from '../modules/thread-pool.ts';
 import { refusing } from '../refusal.ts';
-import { expectFunction } from '../wrong-argument.ts';
-import { drawPrivateKey, seededBytes, sign, unseeded, type KeyOptions } from './keys.ts';
+import { expectFunction, expectType, outOfRange } from '../wrong-argument.ts';
+import { createECDH, drawPrivateKey, sign, unseeded, type KeyOptions } from './keys.ts';
+import { publicEncrypt, seededBytes } from './padding.ts';
 import { subtle } from './subtle.ts';
 
 export { CryptoKey } from './subtle.ts';
@@ -21,7 +22,8 @@ function fill<View extends ArrayBufferView | ArrayBuffer>(
 ): View {
   const it = running();
   // Let Node validate the range, which counts elements. The bytes that it writes are overwritten.
-  if (from !== 0 || size !== undefined) crypto.randomFillSync(view as Uint8Array, from, size);
+  if (from !== 0 || size !== undefined || !ArrayBuffer.isView(view))
+    crypto.randomFillSync(view as Uint8Array, from, size);
   const width = (view as Partial<Uint8Array>).BYTES_PER_ELEMENT ?? 1;
   const all = ArrayBuffer.isView(view)
     ? new Uint8Array(view.buffer, view.byteOffset, view.byteLength)
@@ -31,7 +33,14 @@ function fill<View extends ArrayBufferView | ArrayBuffer>(
   return view;
 }
 
-function randomUUID(): string {
+function getRandomValues<View extends ArrayBufferView>(view: View): View {
+  // Let Node validate anything unusual.
+  if (!(view instanceof Uint8Array) || view.length > 65_536) crypto.getRandomValues(view as never);
+  return fill(view);
+}
+
+function randomUUID(options?: crypto.RandomUUIDOptions): string {
+  if (options !== undefined) crypto.randomUUID(options);
   const bytes = fill(Buffer.alloc(16));
   bytes[6] = ((bytes[6] as number) & 15) | 64;
   bytes[8] = ((bytes[8] as number) & 63) | 128;
@@ -57,7 +66,7 @@ function withCallback(work: Work, name = 'a call of crypto', factor?: number): W
     } catch (error) {
       // Node checks the arguments before it starts the work.
       if (
-        /^ERR_(?:INVALID_ARG|OUT_OF_RANGE|CRYPTO_INVALID_(?:DIGEST|SCRYPT))/.test(
+        /^ERR_(?:INVALID_ARG|OUT_OF_RANGE|CRYPTO_INVALID_(?:DIGEST|SCRYPT|KEYLEN)|CRYPTO_SIGN_KEY)/.test(
           String((error as { code?: string }).code),
         )
       )
@@ -68,13 +77,21 @@ function withCallback(work: Work, name = 'a call of crypto', factor?: number): W
     afterWork(name, () => answer(null, value), factor);
   };
 }
-/** For functions such as randomBytes, which are asynchronous only if given a callback. */
-function withOptionalCallback(work: Work): Work {
+/** For functions that are asynchronous only if given a callback, at index `place` at the latest. */
+function withOptionalCallback(work: Work, place: number): Work {
   const later = withCallback(work);
-  return (...given) => (typeof given.at(-1) === 'function' ? later(...given) : work(...given));
+  return (...given) =>
+    typeof given.at(-1) === 'function' || given[place] !== undefined
+      ? later(...given)
+      : work(...given);
 }
 
-const randomBytes: Work = (size) => fill(Buffer.alloc(size as number));
+const randomBytes: Work = (size) => {
+  expectType('size', 'number', size);
+  if (!(Number(size) >= 0 && Number(size) < 2 ** 31))
+    throw outOfRange('size', `>= 0 && <= ${2 ** 31 - 1}`, size);
+  return fill(Buffer.alloc(size as number));
+};
 const randomInt: Work = (first, second) => {
   // Let Node validate the arguments.
   crypto.randomInt(...((second === undefined ? [first] : [first, second]) as [number]));
@@ -88,7 +105,7 @@ type Encodings = Partial<Record<`${'public' | 'private'}KeyEncoding`, { format: 
 function generateKeyPairSync(type: string, options: KeyOptions & Encodings = {}) {
   const key = drawPrivateKey(type, options);
   const encoded = (one: crypto.KeyObject, how?: { format: 'jwk' }) =>
-    how === undefined ? one : one.export(how);
+    how === undefined || how === null ? one : one.export(how);
   return {
     publicKey: encoded(crypto.createPublicKey(key), options.publicKeyEncoding),
     privateKey: encoded(key, options.privateKeyEncoding),
@@ -96,6 +113,7 @@ function generateKeyPairSync(type: string, options: KeyOptions & Encodings = {})
 }
 function generateKeyPair(...given: unknown[]): void {
   const callback = given.pop() as Work;
+  expectType('callback', 'function', callback);
   const { publicKey, privateKey } = generateKeyPairSync(...(given as [string]));
   afterWork('crypto.generateKeyPair', () => callback(null, publicKey, privateKey));
 }
@@ -103,54 +121,65 @@ Object.assign(generateKeyPair, {
   [promisify.custom]: (...given: [string]) =>
     promisedWork('crypto.generateKeyPair', () => generateKeyPairSync(...given)),
 });
-const generateKeySync: Work = (_type, options) =>
-  crypto.createSecretKey(seededBytes((options as { length: number }).length >> 3));
+const generateKeySync: Work = (...given) => {
+  const { symmetricKeySize = 0 } = crypto.generateKeySync(
+    ...(given as ['aes', { length: number }]),
+  );
+  return crypto.createSecretKey(seededBytes(symmetricKeySize));
+};
 
 /** Node's own Sign object, except that the final signature is deterministic. */
 function createSign(hash: string): crypto.Sign {
   const signer = crypto.createSign(hash);
   const parts: Buffer[] = [];
   return Object.assign(signer, {
-    update(data: string, encoding?: BufferEncoding) {
-      parts.push(Buffer.from(data, encoding));
+    update(data: string | ArrayBufferView, encoding?: BufferEncoding) {
+      crypto.Sign.prototype.update.call(signer, data as string, encoding as 'utf8');
+      parts.push(
+        typeof data === 'string'
+          ? Buffer.from(data, encoding)
+          : Buffer.from(new Uint8Array(data.buffer, data.byteOffset, data.byteLength)),
+      );
       return signer;
     },
     _write(data: Buffer, _encoding: string, done: () => void) {
       parts.push(data);
       done();
     },
-    sign(key: unknown, encoding?: BufferEncoding) {
+    sign(key: unknown, encoding?: BufferEncoding | 'buffer') {
       const signature = sign(hash, Buffer.concat(parts), key);
-      return encoding === undefined ? signature : signature.toString(encoding);
+      return !encoding || encoding === 'buffer' ? signature : signature.toString(encoding);
     },
   });
 }
 
-export const webCrypto = { getRandomValues: fill, randomUUID, subtle };
+export const webCrypto = { getRandomValues, randomUUID, subtle };
 
 export const cryptoModule: Record<string, unknown> = {
   ...crypto,
   webcrypto: webCrypto,
   subtle,
-  getRandomValues: fill,
+  getRandomValues,
   randomUUID,
-  randomBytes: withOptionalCallback(randomBytes),
-  pseudoRandomBytes: withOptionalCallback(randomBytes),
-  prng: withOptionalCallback(randomBytes),
-  rng: withOptionalCallback(randomBytes),
+  randomBytes: withOptionalCallback(randomBytes, 1),
+  pseudoRandomBytes: withOptionalCallback(randomBytes, 1),
+  prng: withOptionalCallback(randomBytes, 1),
+  rng: withOptionalCallback(randomBytes, 1),
   fips: 0,
   ...refusing('crypto', 'setEngine setFips', 'it would change the real process'),
   ...refusing('crypto', 'createCipher createDecipher', 'use createCipheriv and createDecipheriv'),
-  randomInt: withOptionalCallback(randomInt),
+  randomInt: withOptionalCallback(randomInt, 2),
   randomFillSync: fill,
   randomFill: withCallback(fill as Work),
   createSign,
+  createECDH,
+  publicEncrypt,
   generateKey: withCallback(generateKeySync),
   generateKeySync,
   generateKeyPair,
   generateKeyPairSync,
-  sign: withOptionalCallback(sign as Work),
-  verify: withOptionalCallback(crypto.verify as Work),
+  sign: withOptionalCallback(sign as Work, 3),
+  verify: withOptionalCallback(crypto.verify as Work, 4),
 };
 for (const name of ['pbkdf2', 'scrypt', 'hkdf', 'checkPrime']) {
   cryptoModule[name] = withCallback(

@@ -1,14 +1,16 @@
 /** crypto.subtle, built on the synchronous functions of node:crypto. Node's own uses threads. */
 import crypto, { type CipherGCMTypes, type JsonWebKey, type KeyObject } from 'node:crypto';
-import { refusal } from '../refusal.ts';
+import { types } from 'node:util';
 import { promisedWork } from '../modules/thread-pool.ts';
-import { drawPrivateKey, seededBytes, sign, type KeyOptions } from './keys.ts';
+import { wrongType } from '../wrong-argument.ts';
+import { drawPrivateKey, sign, type KeyOptions } from './keys.ts';
+import { publicEncrypt, seededBytes } from './padding.ts';
 
 type Bytes = ArrayBufferView | ArrayBuffer;
 interface Algorithm
   extends
     KeyOptions,
-    Partial<Record<'iv' | 'counter' | 'additionalData' | 'salt' | 'info', Bytes>> {
+    Partial<Record<'iv' | 'counter' | 'additionalData' | 'salt' | 'info' | 'label', Bytes>> {
   readonly name: string;
   readonly hash?: Named;
   readonly length?: number;
@@ -17,20 +19,35 @@ interface Algorithm
   readonly iterations?: number;
   readonly public?: CryptoKey;
 }
+type Format = 'jwk' | 'raw' | 'spki' | 'pkcs8';
 type Named = Algorithm | string;
 type Use = [algorithm: Named, extractable: boolean, usages: readonly string[]];
 
+const NAMES = (
+  'SHA-1 SHA-256 SHA-384 SHA-512 HMAC HKDF PBKDF2 AES-GCM AES-CBC AES-CTR AES-KW ECDSA ECDH ' +
+  'RSASSA-PKCS1-v1_5 RSA-PSS RSA-OAEP Ed25519 Ed448 X25519 X448'
+).split(' ');
+const unrecognized = () => new DOMException('Unrecognized algorithm name', 'NotSupportedError');
+
 function whole(named: Named): Algorithm {
   const given = typeof named === 'string' ? { name: named } : named;
-  return { ...given, name: given.name.toUpperCase().replace('ED25', 'Ed25').replace('-V1', '-v1') };
+  const name = NAMES.find((one) => one.toUpperCase() === given?.name?.toUpperCase());
+  if (name === undefined) throw unrecognized();
+  return { ...given, name };
 }
 const hashOf = (named: Named = '') => whole(named).name.replace('-', '');
-const bufferOf = (bytes: Bytes = Buffer.alloc(0)) =>
-  ArrayBuffer.isView(bytes)
-    ? Buffer.from(bytes.buffer, bytes.byteOffset, bytes.byteLength)
-    : Buffer.from(bytes);
-const refused = (what: string) =>
-  refusal(`crypto.subtle: ${what} is not simulated; use the functions of node:crypto`);
+function bufferOf(bytes: Bytes = Buffer.alloc(0)): Buffer {
+  if (ArrayBuffer.isView(bytes))
+    return Buffer.from(bytes.buffer, bytes.byteOffset, bytes.byteLength);
+  if (types.isAnyArrayBuffer(bytes)) return Buffer.from(bytes);
+  throw wrongType('data', 'an instance of ArrayBuffer, Buffer, TypedArray, or DataView', bytes);
+}
+
+function allowedUsages(name: string): string {
+  if (/KDF|ECDH|^X/.test(name)) return 'deriveKey deriveBits';
+  if (name === 'AES-KW') return 'wrapKey unwrapKey';
+  return /AES|OAEP/.test(name) ? 'encrypt decrypt wrapKey unwrapKey' : 'sign verify';
+}
 
 export class CryptoKey {
   readonly #object: KeyObject;
@@ -42,6 +59,13 @@ export class CryptoKey {
   constructor(object: KeyObject, ...[named, extractable, usages]: Use) {
     const { hash, ...algorithm } = whole(named);
     const { symmetricKeySize: size, asymmetricKeyDetails: { modulusLength } = {} } = object;
+    const allowed = allowedUsages(algorithm.name).split(' ');
+    if (!usages.every((usage) => allowed.includes(usage))) {
+      throw new DOMException(`Unsupported key usage for ${algorithm.name}`, 'SyntaxError');
+    }
+    if (algorithm.name.startsWith('AES') && ![16, 24, 32].includes(size ?? 0)) {
+      throw new DOMException('Invalid key length', 'DataError');
+    }
     this.#object = object;
     this.type = object.type;
     this.algorithm = {
@@ -65,7 +89,7 @@ export class CryptoKey {
 
 const isSecret = (name: string) => /^(?:HMAC|AES|PBKDF2|HKDF)/.test(name);
 const bitsOf = ({ length, hash }: Algorithm) =>
-  length ?? (/384|512/.test(hashOf(hash)) ? 1024 : 512);
+  length ?? (/384|512/.test(hashOf(hash ?? 'SHA-256')) ? 1024 : 512);
 
 function imported(
   format: string,
@@ -102,14 +126,37 @@ function signing(named: Named, key: CryptoKey, usage: string) {
 const hmac = (key: CryptoKey, usage: string, data: Bytes) =>
   crypto.createHmac(hashOf(key.algorithm.hash), key.open(usage)).update(bufferOf(data)).digest();
 
-function crypt(usage: 'encrypt' | 'decrypt', named: Named, key: CryptoKey, data: Bytes): Buffer {
-  const { name, iv, counter, additionalData, tagLength = 128 } = whole(named);
-  if (!/^AES-(?:GCM|CBC|CTR)$/.test(name)) throw refused(name);
-  const kind = `aes-${key.algorithm.length}-${name.slice(4).toLowerCase()}` as CipherGCMTypes;
+/** The initial value of AES key wrapping (RFC 3394). */
+const WRAPPING = Buffer.alloc(8, 0xa6);
+
+function crypt(usage: string, named: Named, key: CryptoKey, data: Bytes): Buffer {
+  const { name, iv, counter, additionalData, label, tagLength = 128 } = whole(named);
+  const isEncrypting = usage === 'encrypt' || usage === 'wrapKey';
+  if (name !== key.algorithm.name) {
+    throw new DOMException(
+      'The requested operation is not valid for the provided key',
+      'InvalidAccessError',
+    );
+  }
+  if (name === 'RSA-OAEP') {
+    const how = {
+      key: key.open(usage),
+      oaepHash: hashOf(key.algorithm.hash),
+      oaepLabel: bufferOf(label),
+    };
+    return (isEncrypting ? publicEncrypt : crypto.privateDecrypt)(how, bufferOf(data));
+  }
+  const mode = name === 'AES-KW' ? 'wrap' : name.slice(4).toLowerCase();
+  const kind = `aes${mode === 'wrap' ? '' : '-'}${key.algorithm.length}-${mode}` as CipherGCMTypes;
   const authTagLength = name === 'AES-GCM' ? tagLength / 8 : 0;
-  const how = [kind, key.open(usage), bufferOf(iv ?? counter), { authTagLength }] as const;
+  const how = [
+    kind,
+    key.open(usage),
+    bufferOf(mode === 'wrap' ? WRAPPING : (iv ?? counter)),
+    { authTagLength },
+  ] as const;
   const bytes = bufferOf(data);
-  if (usage === 'encrypt') {
+  if (isEncrypting) {
     const cipher = crypto.createCipheriv(...how);
     if (authTagLength > 0) cipher.setAAD(bufferOf(additionalData));
     const parts = [cipher.update(bytes), cipher.final()];
@@ -143,7 +190,7 @@ const atOnce = {
     crypto.createHash(hashOf(named)).update(bufferOf(data)).digest(),
   importKey: (format: string, data: Bytes | JsonWebKey, ...use: Use) =>
     new CryptoKey(imported(format, data, whole(use[0])), ...use),
-  exportKey(format: 'jwk' | 'raw' | 'spki' | 'pkcs8', key: CryptoKey) {
+  exportKey(format: Format, key: CryptoKey) {
     const object = key.open('export');
     if (format === 'spki' || format === 'pkcs8')
       return object.export({ format: 'der', type: format });
@@ -191,8 +238,28 @@ const atOnce = {
     const bytes = derive(named, key.open('deriveKey'), bitsOf(whole(use[0])));
     return new CryptoKey(crypto.createSecretKey(bytes), ...use);
   },
-  wrapKey: () => Promise.reject(refused('wrapKey')),
-  unwrapKey: () => Promise.reject(refused('unwrapKey')),
+  wrapKey(format: Format, key: CryptoKey, wrapping: CryptoKey, named: Named): Buffer {
+    const exported = atOnce.exportKey(format, key);
+    if (Buffer.isBuffer(exported)) return crypt('wrapKey', named, wrapping, exported);
+    // AES-KW takes whole blocks of eight bytes.
+    const text = JSON.stringify(exported);
+    const size = whole(named).name === 'AES-KW' ? Math.ceil(text.length / 8) * 8 : 0;
+    return crypt('wrapKey', named, wrapping, Buffer.from(text.padEnd(size)));
+  },
+  unwrapKey(
+    format: Format,
+    data: Bytes,
+    wrapping: CryptoKey,
+    named: Named,
+    ...use: Use
+  ): CryptoKey {
+    const bytes = crypt('unwrapKey', named, wrapping, data);
+    return atOnce.importKey(
+      format,
+      format === 'jwk' ? (JSON.parse(String(bytes)) as JsonWebKey) : bytes,
+      ...use,
+    );
+  },
 };
 
 export const subtle: Record<string, unknown> = {};
