@@ -1,6 +1,7 @@
 /** Addresses and options of net, dgram and dns, on the loopback address. */
 import dgram from 'node:dgram';
 import dns from 'node:dns';
+import http from 'node:http';
 import net, { type AddressInfo, type Socket } from 'node:net';
 import { nextEvent, pause, type Cases } from './case.ts';
 
@@ -79,6 +80,48 @@ export const addresses: Cases = {
     await nextEvent(client, 'close');
     stop.abort();
     say(server.listening);
+  },
+  async 'servers and sockets can be extended'(say) {
+    class Own extends http.Server {
+      override close(): this {
+        say('own close');
+        return super.close();
+      }
+    }
+    const server = new Own();
+    const client = Object.create(net.Socket.prototype) as Socket;
+    Reflect.apply(net.Socket, client, []);
+    client.connect(await listening(server), '127.0.0.1').write('GET');
+    client.write(' /');
+    say(server instanceof net.Server, client.bytesWritten);
+    await nextEvent(client, 'connect');
+    say(client.destroy().address());
+    server.close();
+  },
+  async 'a socket uses the replacement of dns.lookup'(say) {
+    const { lookup } = dns;
+    const own = (host: string, _options: object, found: (error: Error) => void) =>
+      found(new Error(host));
+    Object.assign(dns, { lookup: own });
+    const client = net.connect(1, 'localhost');
+    Object.assign(dns, { lookup });
+    say(((await nextEvent(client, 'error')) as Error).message);
+  },
+  'invalid options of net, dgram and dns'(say) {
+    const socket = dgram.createSocket('udp4');
+    const calls = [
+      () => net.createServer().listen({ port: true }),
+      () => net.createServer({ highWaterMark: 'a' as never }),
+      () => net.connect({ port: 1, hints: 12_345 }),
+      () => socket.setBroadcast(true),
+      () => socket.setRecvBufferSize(-1),
+      () => socket.connect(1, 1 as never),
+      () => dns.lookup('localhost', { all: 1 as never }, () => {}),
+      () => dns.resolve('localhost', 'X', () => {}),
+      () => new dns.Resolver({ tries: 0 }),
+    ];
+    say(...calls.map(thrown));
+    socket.close();
   },
   async 'a path without a socket'(say) {
     say(((await nextEvent(net.connect('/tmp/no-such.sock'), 'error')) as Error).message);

@@ -41,6 +41,31 @@ async function portOf(server: net.Server): Promise<number> {
 const codeOf = (error: unknown) => (error as NodeJS.ErrnoException).code;
 
 export const tlsCases: Cases = {
+  async 'both ends agree on a cipher, and keys are validated'(say) {
+    const own = selfSigned('localhost');
+    for (const wrong of [{ key: selfSigned('other').key }, { minVersion: 'x' as never }]) {
+      sayResult(
+        (_name, code) => say(code),
+        () => tls.createServer({ ...own, ...wrong }),
+      );
+    }
+    const server = tls.createServer({ ...own, ciphers: 'TLS_AES_128_GCM_SHA256' }, (one) =>
+      one.end('hello'),
+    );
+    const place = { port: await portOf(server), ca: own.cert };
+    const client = tls.connect(place, () => say(client.getCipher().name));
+    await nextEvent(client.resume(), 'end');
+    say(client.bytesRead);
+    say(
+      (
+        (await nextEvent(
+          tls.connect({ ...place, ciphers: 'TLS_AES_256_GCM_SHA384' }),
+          'error',
+        )) as Error
+      ).message.includes('handshake failure'),
+    );
+    server.close();
+  },
   async 'a client checks the certificate, the name and the version'(say) {
     const own = selfSigned('localhost');
     const server = tls.createServer({ ...own, ALPNProtocols: ['b', 'a'], minVersion: 'TLSv1.3' });

@@ -1,22 +1,67 @@
 /** Certificates are real, and are checked as OpenSSL checks them. Nothing is encrypted. */
 import { X509Certificate } from 'node:crypto';
 import type * as Fs from 'node:fs';
-import { rootCertificates, type SecureContextOptions } from 'node:tls';
+import { createSecureContext, DEFAULT_CIPHERS, rootCertificates } from 'node:tls';
+import type { SecureContextOptions } from 'node:tls';
 import { running } from '../../runtime.ts';
 import { fsModule } from '../fs/index.ts';
 import { refuseOptions } from '../refusal.ts';
+import { wrongType } from '../wrong-argument.ts';
+import { cipherNames } from './ciphers.ts';
 
 const VERSIONS = ['TLSv1', 'TLSv1.1', 'TLSv1.2', 'TLSv1.3'];
 
 const PEM = /-----BEGIN CERTIFICATE-----[^-]+-----END CERTIFICATE-----/g;
-const certificatesIn = (given: unknown): string[] =>
-  [given].flat().flatMap((one) =>
-    one
-      ? (Buffer.from(one as string)
-          .toString()
-          .match(PEM) ?? [])
-      : [],
+function certificatesIn(given: unknown): string[] {
+  return [given].flat().flatMap((one) => {
+    if (!one) return [];
+    if (typeof one === 'string') return one.match(PEM) ?? [];
+    if (ArrayBuffer.isView(one)) {
+      return certificatesIn(Buffer.from(one.buffer, one.byteOffset, one.byteLength).toString());
+    }
+    const kinds = 'of type string or an instance of Buffer, TypedArray, or DataView';
+    throw wrongType('options.ca', kinds, one);
+  });
+}
+
+/** `index.ts` completes this object to the module, in which a program may assign these. */
+export const defaults = {
+  DEFAULT_CIPHERS,
+  DEFAULT_MIN_VERSION: 'TLSv1.2',
+  DEFAULT_MAX_VERSION: 'TLSv1.3',
+};
+
+function versionsOf({ minVersion, maxVersion, secureProtocol }: SecureContextOptions): string[] {
+  const fixed = /^TLSv1(?:_\d)?/.exec(secureProtocol ?? '')?.[0];
+  if (fixed !== undefined) return [fixed.replace('_', '.')];
+  if (secureProtocol?.startsWith('TLS_')) return VERSIONS;
+  const own = { ...defaults, ...running().own.patches.get(defaults) };
+  const max = secureProtocol ? 'TLSv1.2' : (maxVersion ?? own.DEFAULT_MAX_VERSION);
+  const least = VERSIONS.indexOf(minVersion ?? own.DEFAULT_MIN_VERSION);
+  return VERSIONS.slice(least, VERSIONS.indexOf(max) + 1);
+}
+
+const CHECKED = (
+  'key cert passphrase ciphers sigalgs ecdhCurve minVersion maxVersion secureProtocol ' +
+  'sessionIdContext sessionTimeout ticketKeys'
+).split(' ');
+const valid = new Set<string>();
+
+/** Lets OpenSSL validate keys and settings. That is slow, so valid ones are remembered. */
+function validate(options: object): void {
+  const set = CHECKED.flatMap((name): [string, unknown][] => {
+    const value: unknown = Reflect.get(options, name);
+    return value === undefined ? [] : [[name, value]];
+  });
+  if (set.length === 0) return;
+  const key = JSON.stringify(
+    set.map(([name, one]) => [name, Buffer.isBuffer(one) ? [one.toString('hex')] : one]),
   );
+  if (valid.has(key)) return;
+  createSecureContext({ ...Object.fromEntries(set), ca: [] });
+  if (valid.size >= 1000) valid.clear();
+  valid.add(key);
+}
 
 export class SecureContext {
   /**
@@ -26,19 +71,23 @@ export class SecureContext {
   /** The trusted CAs, or null for the public ones. */
   authorities: readonly string[] | null;
   readonly versions: readonly string[];
+  readonly ciphers: readonly string[] | undefined;
   readonly context = {
     addCACert: (ca: unknown): void => {
       this.authorities = [...(this.authorities ?? rootCertificates), ...certificatesIn(ca)];
     },
   };
 
-  constructor(options: SecureContextOptions = {}) {
+  constructor(given?: SecureContextOptions | null) {
+    const options = given ?? {};
     const unknown = 'pfx crl pskCallback requestOCSP privateKeyEngine clientCertEngine';
     refuseOptions('TLS', options, unknown, 'use cert, key and ca');
-    const { cert, ca, minVersion = 'TLSv1.2', maxVersion = 'TLSv1.3' } = options;
+    validate(options);
+    const { cert, ca, ciphers } = options;
     this.chain = certificatesIn(cert);
     this.authorities = ca ? certificatesIn(ca) : null;
-    this.versions = VERSIONS.slice(VERSIONS.indexOf(minVersion), VERSIONS.indexOf(maxVersion) + 1);
+    this.versions = versionsOf(options);
+    this.ciphers = cipherNames(ciphers);
   }
 }
 

@@ -2,13 +2,13 @@
 import { EventEmitter } from 'node:events';
 import type { Duplex } from 'node:stream';
 import real from 'node:tls';
-import { normalize } from '../net/arguments.ts';
-import { NetServer, setUpServer } from '../net/server.ts';
+import { expectOptions, normalize } from '../net/arguments.ts';
+import { isListener, NetServer, setUpServer } from '../net/server.ts';
 import type { Socket } from '../net/socket.ts';
 import { refusing } from '../refusal.ts';
 import { clearTimeout, setTimeout } from '../timers.ts';
-import { coded } from '../wrong-argument.ts';
-import { SecureContext } from './certificates.ts';
+import { coded, expectType } from '../wrong-argument.ts';
+import { defaults, SecureContext } from './certificates.ts';
 import { TLSSocket, type SecureOptions } from './socket.ts';
 
 export type { SecureOptions };
@@ -21,10 +21,11 @@ function connect(...given: unknown[]): Socket {
     place,
     ...given.filter((one) => typeof one === 'object'),
   ) as SecureOptions;
+  expectOptions(asked, { checkServerIdentity: 'function', minDHSize: 'number' });
   const socket = new TLSSocket(asked.socket, asked);
   const callback = given.at(-1);
   if (typeof callback === 'function') socket.once('secureConnect', callback as () => void);
-  if (!asked.socket) (socket.transport as Socket).connect(asked);
+  if (!asked.socket) (socket.transport as Socket).connect({ ...asked, signal: undefined });
   if ((socket.transport as Socket).connecting) socket.once('connect', () => socket._start());
   else socket._start();
   return socket as unknown as Socket;
@@ -32,13 +33,27 @@ function connect(...given: unknown[]): Socket {
 
 /** Makes a server perform a handshake on each connection, and then emit `secureConnection`. */
 export function secure(server: EventEmitter, options: SecureOptions): void {
+  expectOptions(options, { handshakeTimeout: 'number', SNICallback: 'function' });
+  if (options.ALPNCallback && options.ALPNProtocols) {
+    const message = 'The ALPNCallback and ALPNProtocols TLS options are mutually exclusive';
+    throw coded('ERR_TLS_ALPN_CALLBACK_WITH_PROTOCOLS', message, TypeError);
+  }
   let secureContext = new SecureContext(options);
   const named: [pattern: RegExp, context: SecureContext][] = [];
   const byName: SecureOptions['SNICallback'] = (name, done) =>
     done(null, named.findLast(([pattern]) => pattern.test(name))?.[1]);
   Object.assign(server, {
-    setSecureContext: (next: SecureOptions) => void (secureContext = new SecureContext(next)),
+    requestCert: options.requestCert === true,
+    rejectUnauthorized: options.rejectUnauthorized !== false,
+    setSecureContext(next: SecureOptions) {
+      expectType('options', 'object', next);
+      secureContext = new SecureContext(next);
+    },
     addContext(name: string, context: SecureOptions | SecureContext) {
+      if (!name) {
+        const message = '"servername" is required parameter for Server.addContext';
+        throw coded('ERR_TLS_REQUIRED_SERVER_NAME', message);
+      }
       const pattern = name.replaceAll(/[^\w*-]/g, '\\$&').replaceAll('*', '[^.]*');
       const made = context instanceof SecureContext ? context : new SecureContext(context);
       named.push([new RegExp(`^${pattern}$`), made]);
@@ -59,6 +74,7 @@ export function secure(server: EventEmitter, options: SecureOptions): void {
     socket.on('error', failed).once('close', () => clearTimeout(timer));
     socket.once('secure', () => {
       clearTimeout(timer);
+      if (options.pauseOnConnect === true) socket.pause();
       server.emit('secureConnection', Object.assign(socket.off('error', failed), { server }));
     });
   });
@@ -72,12 +88,19 @@ function Server(this: unknown, first?: SecureOptions | Listener, second?: Listen
   const [options = {}, listener] = typeof first === 'function' ? [{}, first] : [first, second];
   Reflect.apply(EventEmitter, server, []);
   setUpServer(server, options as object);
-  secure(server, options);
+  secure(server, options ?? {});
   return listener === undefined ? server : server.on('secureConnection', listener);
 }
 Object.setPrototypeOf(Server.prototype, NetServer.prototype);
+// In Node, HTTPS servers inherit from tls.Server.
+Object.defineProperty(Server, Symbol.hasInstance, {
+  value(this: () => void, value: unknown): boolean {
+    const inherits = Function.prototype[Symbol.hasInstance].call(this, value);
+    return inherits || (this === Server && isListener(value) && 'addContext' in Object(value));
+  },
+});
 
-export const tls = {
+export const tls = Object.assign(defaults, {
   TLSSocket,
   Server,
   SecureContext,
@@ -86,13 +109,11 @@ export const tls = {
     Server(options, listener),
   createSecureContext: (options?: SecureOptions): SecureContext => new SecureContext(options),
   checkServerIdentity: real.checkServerIdentity,
-  getCiphers: (): string[] => ['tls_aes_256_gcm_sha384'],
+  getCiphers: (): string[] => [...real.getCiphers()],
+  convertALPNProtocols: Reflect.get(real, 'convertALPNProtocols') as unknown,
   rootCertificates: real.rootCertificates,
   CLIENT_RENEG_LIMIT: 3,
   CLIENT_RENEG_WINDOW: 600,
-  DEFAULT_CIPHERS: 'TLS_AES_256_GCM_SHA384',
   DEFAULT_ECDH_CURVE: 'auto',
-  DEFAULT_MIN_VERSION: 'TLSv1.2',
-  DEFAULT_MAX_VERSION: 'TLSv1.3',
   ...refusing('tls', 'createSecurePair', 'use tls.TLSSocket'),
-};
+});

@@ -6,7 +6,9 @@ import type { TlsOptions } from 'node:tls';
 import { running } from '../../runtime.ts';
 import { Socket } from '../net/socket.ts';
 import { refusing } from '../refusal.ts';
+import { coded, expectType } from '../wrong-argument.ts';
 import { parse, SecureContext, verify } from './certificates.ts';
+import { chooseCipher, defaultCipher, standardName } from './ciphers.ts';
 import { sslError, Wrapper } from './wrapper.ts';
 
 export type SecureOptions = Omit<
@@ -29,6 +31,8 @@ interface Message {
   readonly servername?: string | undefined;
   readonly versions?: readonly string[];
   readonly protocols?: readonly string[];
+  /** Left out if the sender has not restricted its ciphers. */
+  readonly ciphers?: readonly string[] | undefined;
   readonly chain?: readonly string[];
   readonly wantsCertificate?: boolean;
   readonly alert?: string;
@@ -47,25 +51,39 @@ export class TLSSocket extends Wrapper<Message> {
   authorizationError: string | null = null;
   alpnProtocol: string | false | null = null;
   servername: string | false | null = null;
+  readonly _parent: Socket | null;
   private readonly options: SecureOptions;
   private context: SecureContext;
   private version: string | undefined;
+  private cipher: string | undefined;
   private peer: readonly string[] = [];
 
   constructor(transport?: Duplex | null, options: SecureOptions = {}) {
-    super(transport ?? new Socket(options as object));
+    const context = options.secureContext ?? new SecureContext(options);
+    if (!(context instanceof SecureContext)) {
+      throw coded('ERR_TLS_INVALID_CONTEXT', 'context must be a SecureContext', TypeError);
+    }
+    const { allowHalfOpen = false } = options;
+    super(transport ?? new Socket({ allowHalfOpen }), options as object);
     this.options = options;
-    this.context = options.secureContext ?? new SecureContext(options);
+    this.context = context;
+    this._parent = transport instanceof Socket ? transport : null;
     // Some packages look here for the class with which Node wraps streams that are not sockets.
     if (!(this.transport instanceof Socket))
       Object.assign(this, { _handle: { _parentWrap: transport } });
+  }
+  get secureConnecting(): boolean {
+    return !this.isSecure;
+  }
+  get _secureEstablished(): boolean {
+    return this.isSecure;
   }
   /** Sends the client's first message. Packages call it under this name. */
   _start(): void {
     const { servername, ALPNProtocols } = this.options;
     this.servername ||= servername || false;
-    const [{ versions }, protocols] = [this.context, protocolsOf(ALPNProtocols)];
-    this.sendHandshake({ servername: this.servername || undefined, versions, protocols });
+    const [{ versions, ciphers }, protocols] = [this.context, protocolsOf(ALPNProtocols)];
+    this.sendHandshake({ servername: this.servername || undefined, versions, protocols, ciphers });
   }
   protected onHandshake(message: Message, next: () => void): void {
     if (message.alert !== undefined) return void this.destroy(sslError(message.alert));
@@ -75,18 +93,21 @@ export class TLSSocket extends Wrapper<Message> {
     const error = this.options.isServer === true ? this.checkClient() : this.checkServer(message);
     if (error !== null) return void this.destroy(error);
     this.isSecure = true;
+    const isClient = this.options.isServer !== true;
+    if (isClient) this.emit('secureConnect');
     this.emit('secure');
-    if (this.options.isServer !== true) this.emit('secureConnect');
+    if (isClient) this.emit('session', this.getSession());
     next();
   }
   protected hangUp(): void {
     const early = 'Client network socket disconnected before secure TLS connection was established';
     const error = new Error(this.options.isServer === true ? 'socket hang up' : early);
-    this.destroy(Object.assign(error, { code: 'ECONNRESET' }));
+    const { isServer, host, port, path } = this.options;
+    this.destroy(Object.assign(error, { code: 'ECONNRESET' }, !isServer && { host, port, path }));
   }
 
   private onClientHello(
-    { servername, versions = [], protocols = [] }: Message,
+    { servername, versions = [], protocols = [], ciphers }: Message,
     next: () => void,
   ): void {
     const { SNICallback, ALPNProtocols, ALPNCallback, requestCert = false } = this.options;
@@ -96,18 +117,22 @@ export class TLSSocket extends Wrapper<Message> {
       const { chain } = (this.context = context ?? this.context);
       this.version = this.context.versions.findLast((one) => versions.includes(one));
       if (this.version === undefined)
-        return this.refuse('protocol version', 'unsupported protocol');
+        return this.refuse('tlsv1 alert protocol version', 'unsupported protocol');
+      this.cipher = chooseCipher(this.version, this.context.ciphers, ciphers);
+      if (this.cipher === undefined)
+        return this.refuse('sslv3 alert handshake failure', 'no shared cipher');
       const asked = { servername: servername ?? '', protocols: [...protocols] };
       const own =
         ALPNCallback && protocols.length > 0 ? [ALPNCallback(asked)] : protocolsOf(ALPNProtocols);
       this.alpnProtocol = own.find((one) => protocols.includes(one as string)) ?? false;
       if (this.alpnProtocol === false && own.length > 0 && protocols.length > 0) {
-        return this.refuse('no application protocol', 'no application protocol');
+        return this.refuse('tlsv1 alert no application protocol', 'no application protocol');
       }
       const chosen = this.alpnProtocol === false ? [] : [this.alpnProtocol];
       this.sendHandshake({
         versions: [this.version],
         protocols: chosen,
+        ciphers: this.cipher === defaultCipher(this.version) ? undefined : [this.cipher],
         chain,
         wantsCertificate: requestCert,
       });
@@ -117,12 +142,13 @@ export class TLSSocket extends Wrapper<Message> {
     else SNICallback(servername, answer);
   }
   private refuse(alert: string, reason: string): void {
-    this.sendHandshake({ alert: `tlsv1 alert ${alert}` });
+    this.sendHandshake({ alert });
     this.destroy(sslError(reason));
   }
-  private checkServer({ versions, protocols, wantsCertificate }: Message): Error | null {
+  private checkServer({ versions, protocols, ciphers, wantsCertificate }: Message): Error | null {
     const { options, context, peer } = this;
     this.version = versions?.[0];
+    this.cipher = ciphers?.[0];
     this.alpnProtocol = protocols?.[0] ?? false;
     const name = this.servername || options.host || 'localhost';
     const identify = options.checkServerIdentity ?? checkServerIdentity;
@@ -142,9 +168,10 @@ export class TLSSocket extends Wrapper<Message> {
   private checkClient(): Error | null {
     const { options, context, peer } = this;
     if (options.requestCert !== true) return null;
-    const error =
-      peer.length > 0 ? verify(peer, context) : sslError('peer did not return a certificate');
-    return this.authorize(error, options.rejectUnauthorized !== false);
+    const rejects = options.rejectUnauthorized !== false;
+    if (peer.length > 0) return this.authorize(verify(peer, context), rejects);
+    this.authorizationError = 'UNABLE_TO_GET_ISSUER_CERT';
+    return rejects ? sslError('peer did not return a certificate') : null;
   }
   private authorize(
     error: NodeJS.ErrnoException | null | undefined,
@@ -175,26 +202,36 @@ export class TLSSocket extends Wrapper<Message> {
     return this.version ?? 'TLSv1.3';
   }
   getCipher(): object {
-    const name = 'TLS_AES_256_GCM_SHA384';
-    return { name, standardName: name, version: this.getProtocol() };
+    const version = this.getProtocol();
+    const name = this.cipher ?? defaultCipher(version);
+    return { name, standardName: standardName(name), version };
+  }
+  getEphemeralKeyInfo(): object | null {
+    return this.options.isServer === true ? null : {};
+  }
+  /** Sessions are never resumed or renegotiated, which a real server may also choose. */
+  getSession(): Buffer | undefined {
+    return this.isSecure ? Buffer.from('a session that is never resumed') : undefined;
+  }
+  /** There are no records, so a valid size has no effect. */
+  setMaxSendFragment(size: number): boolean {
+    expectType('size', 'number', size);
+    return size >= 512 && size <= 16_384;
   }
   setServername(name: string): void {
+    expectType('name', 'string', name);
+    if (this.options.isServer === true) {
+      throw coded('ERR_TLS_SNI_FROM_SERVER', 'Cannot issue SNI from a TLS server-side socket');
+    }
     this.servername = name;
   }
 }
 
 const keyed = 'exportKeyingMaterial getFinished getPeerFinished getSharedSigalgs setKeyCert';
 Object.assign(TLSSocket.prototype, {
-  // Sessions are never resumed or renegotiated, which a real server may also choose.
-  getSession() {},
   setSession() {},
   getTLSTicket() {},
   isSessionReused: () => false,
   disableRenegotiation() {},
-  getEphemeralKeyInfo: () => ({}),
-  ...refusing(
-    'TLSSocket',
-    `${keyed} renegotiate setMaxSendFragment enableTrace`,
-    'nothing is encrypted',
-  ),
+  ...refusing('TLSSocket', `${keyed} renegotiate enableTrace`, 'nothing is encrypted'),
 });

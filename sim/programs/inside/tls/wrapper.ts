@@ -2,7 +2,8 @@
  * A socket on top of another stream. It exchanges a handshake as lines of JSON, and then raw bytes.
  */
 import { Duplex } from 'node:stream';
-import { Socket } from '../net/socket.ts';
+import type { Options } from '../net/arguments.ts';
+import { Socket, streamOptions } from '../net/socket.ts';
 import { setImmediate } from '../timers.ts';
 
 /** The prefix of each handshake line. `decoders/stream.ts` omits these lines from stories. */
@@ -18,19 +19,26 @@ export const sslError = (reason: string): Error =>
 export abstract class Wrapper<Message> extends Duplex {
   readonly transport: Duplex;
   readonly encrypted = true;
+  /** The counters of `Socket`, without the handshake. */
+  bytesRead = 0;
+  _bytesDispatched = 0;
+  readonly onread: Options['onread'];
   protected isSecure = false;
+  declare protected deliverBytes: Socket['deliverBytes'];
   /** Handshake bytes that have arrived and have not been handled yet. */
   private unread = '';
   private isWaiting = false;
 
-  constructor(transport: Duplex) {
-    super({ allowHalfOpen: transport.allowHalfOpen, emitClose: false });
+  constructor(transport: Duplex, { highWaterMark, signal, onread }: Options) {
+    const { allowHalfOpen } = transport;
+    super(streamOptions({ allowHalfOpen, highWaterMark, signal } as Options));
+    this.onread = onread;
     this.transport = transport;
     transport.allowHalfOpen = true;
     // Expose the HTTP parser on the transport, so that it is freed when the process ends.
     const parser = { get: () => Reflect.get(this, 'parser') as unknown, set() {} };
     Object.defineProperty(transport, 'parser', { ...parser, configurable: true });
-    for (const name of ['connect', 'lookup', 'timeout']) {
+    for (const name of ['connect', 'ready', 'lookup', 'timeout']) {
       transport.on(name, (...given: unknown[]) => this.emit(name, ...given));
     }
     // Detach the listeners of the protocol that ran before STARTTLS.
@@ -54,7 +62,7 @@ export abstract class Wrapper<Message> extends Duplex {
   private arrive(bytes: Buffer): void {
     if (this.destroyed) return;
     if (this.isSecure && this.unread === '') {
-      if (!this.push(bytes)) this.transport.pause();
+      if (!this.deliverBytes(bytes)) this.transport.pause();
       return;
     }
     this.unread += bytes.toString('latin1');
@@ -89,10 +97,13 @@ export abstract class Wrapper<Message> extends Duplex {
     });
   }
 
+  /** The transport has the idle timer. */
+  protected touch(): void {}
   override _read(): void {
     this.transport.resume();
   }
   override _write(chunk: Buffer, _encoding: BufferEncoding, done: Done): void {
+    this._bytesDispatched += chunk.length;
     this.whenSecure(() => void this.transport.write(chunk, done), done);
   }
   override _writev(chunks: readonly { readonly chunk: Buffer }[], done: Done): void {
@@ -117,7 +128,7 @@ export abstract class Wrapper<Message> extends Duplex {
 // It is a net.Socket that forwards its connection's properties to the underlying stream.
 Object.setPrototypeOf(Wrapper.prototype, Socket.prototype);
 type Below = { readonly transport: Record<string, unknown> };
-const fields = 'connecting pending timeout bytesRead bytesWritten link remoteAddress remotePort';
+const fields = 'connecting pending timeout link remoteAddress remotePort';
 for (const name of `${fields} remoteFamily localAddress localPort localFamily`.split(' ')) {
   Object.defineProperty(Wrapper.prototype, name, {
     configurable: true,
