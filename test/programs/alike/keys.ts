@@ -1,5 +1,5 @@
 /** Keys, signatures and ciphers; OpenSSL itself verifies what is signed. */
-import { createSign, generateKeyPairSync, subtle, verify } from 'node:crypto';
+import crypto, { createSign, generateKeyPairSync, subtle, verify } from 'node:crypto';
 import type { Cases } from './case.ts';
 
 const data = Buffer.from('sixteen letters.');
@@ -51,15 +51,14 @@ export const keys: Cases = {
     }
   },
   'random paddings of RSA, and more kinds of keys'(say) {
-    const data = Buffer.from('text');
     const { RSA_PKCS1_PSS_PADDING: padding } = crypto.constants;
-    const { privateKey: key } = crypto.generateKeyPairSync('rsa', {
+    const { privateKey: key } = generateKeyPairSync('rsa', {
       modulusLength: 1025,
       publicExponent: 3,
     });
     const others = [
-      crypto.generateKeyPairSync('ec', { namedCurve: 'P-521' }),
-      crypto.generateKeyPairSync('ed448'),
+      generateKeyPairSync('ec', { namedCurve: 'P-521' }),
+      generateKeyPairSync('ed448'),
     ];
     for (const how of [
       { key, padding },
@@ -67,7 +66,7 @@ export const keys: Cases = {
       ...others.map((one) => one.privateKey),
     ]) {
       const hash = how === others[1]?.privateKey ? null : 'sha256';
-      say(crypto.verify(hash, data, how, crypto.sign(hash, data, how)));
+      say(verify(hash, data, how, crypto.sign(hash, data, how)));
     }
     say(
       key.asymmetricKeyDetails,
@@ -75,7 +74,6 @@ export const keys: Cases = {
     );
   },
   async 'crypto.subtle wraps keys'(say) {
-    const { subtle } = crypto;
     const key = await subtle.importKey('raw', Buffer.alloc(16), 'AES-KW', true, ['wrapKey']);
     say(Buffer.from(await subtle.wrapKey('raw', key, key, 'AES-KW')).toString('hex'));
     say(await subtle.digest('MD5', Buffer.alloc(1)).catch(({ name }: Error) => name));

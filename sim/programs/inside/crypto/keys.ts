@@ -12,7 +12,7 @@ export interface KeyOptions {
 }
 
 const numberOf = (bytes: Buffer) => BigInt(`0x0${bytes.toString('hex')}`);
-function bytesOf(value: bigint, size = Math.ceil(value.toString(16).length / 2)): Buffer {
+export function bytesOf(value: bigint, size = Math.ceil(value.toString(16).length / 2)): Buffer {
   return Buffer.from(value.toString(16).padStart(2 * size, '0'), 'hex');
 }
 

@@ -3,7 +3,7 @@ import crypto, { type CipherGCMTypes, type JsonWebKey, type KeyObject } from 'no
 import { types } from 'node:util';
 import { promisedWork } from '../modules/thread-pool.ts';
 import { wrongType } from '../wrong-argument.ts';
-import { drawPrivateKey, sign, type KeyOptions } from './keys.ts';
+import { bytesOf, drawPrivateKey, sign, type KeyOptions } from './keys.ts';
 import { publicEncrypt, seededBytes } from './padding.ts';
 
 type Bytes = ArrayBufferView | ArrayBuffer;
@@ -58,7 +58,8 @@ export class CryptoKey {
 
   constructor(object: KeyObject, ...[named, extractable, usages]: Use) {
     const { hash, ...algorithm } = whole(named);
-    const { symmetricKeySize: size, asymmetricKeyDetails: { modulusLength } = {} } = object;
+    const { symmetricKeySize: size, asymmetricKeyDetails: details = {} } = object;
+    const { modulusLength, publicExponent = 0n } = details;
     const allowed = allowedUsages(algorithm.name).split(' ');
     if (!usages.every((usage) => allowed.includes(usage))) {
       throw new DOMException(`Unsupported key usage for ${algorithm.name}`, 'SyntaxError');
@@ -72,7 +73,9 @@ export class CryptoKey {
       ...algorithm,
       ...(hash === undefined ? {} : { hash: whole(hash) }),
       ...(size === undefined ? {} : { length: 8 * size }),
-      ...(modulusLength === undefined ? {} : { modulusLength }),
+      ...(modulusLength === undefined
+        ? {}
+        : { modulusLength, publicExponent: new Uint8Array(bytesOf(publicExponent)) }),
     };
     this.extractable = extractable;
     this.usages = usages;
@@ -90,6 +93,15 @@ export class CryptoKey {
 const isSecret = (name: string) => /^(?:HMAC|AES|PBKDF2|HKDF)/.test(name);
 const bitsOf = ({ length, hash }: Algorithm) =>
   length ?? (/384|512/.test(hashOf(hash ?? 'SHA-256')) ? 1024 : 512);
+
+/** The `alg` of an exported key (RFC 7518). Keys on curves have none. */
+function jwkAlgorithm({ name, hash, length }: Algorithm): { alg?: string } {
+  if (name.startsWith('AES')) return { alg: `A${length}${name.slice(4)}` };
+  if (hash === undefined || name.startsWith('EC')) return {};
+  const bits = hashOf(hash).slice(3);
+  if (name === 'RSA-OAEP') return { alg: bits === '1' ? name : `${name}-${bits}` };
+  return { alg: `${name === 'RSA-PSS' ? 'P' : name[0]}S${bits}` };
+}
 
 function imported(
   format: string,
@@ -195,7 +207,8 @@ const atOnce = {
     if (format === 'spki' || format === 'pkcs8')
       return object.export({ format: 'der', type: format });
     const jwk = object.export({ format: 'jwk' });
-    if (format === 'jwk') return { key_ops: key.usages, ext: true, ...jwk };
+    if (format === 'jwk')
+      return { key_ops: key.usages, ext: true, ...jwkAlgorithm(key.algorithm), ...jwk };
     const parts = [jwk.k, jwk.x, jwk.y].map((part = '') => Buffer.from(part, 'base64url'));
     return Buffer.concat(jwk.kty === 'EC' ? [Buffer.of(4), ...parts] : parts);
   },

@@ -39,6 +39,8 @@ export const failure = (code: string, message: string, Kind: ErrorConstructor = 
   coded(`ERR_HTTP2_${code}`, message, Kind);
 export const sessionError = (code: number): Error | undefined =>
   code === 0 ? undefined : failure('SESSION_ERROR', `Session closed with error code ${code}`);
+export const goneAway = (): Error =>
+  failure('GOAWAY_SESSION', 'New streams cannot be created after receiving a GOAWAY');
 export const pingCancelled = (): Error => failure('PING_CANCEL', 'HTTP2 ping cancelled');
 
 export function cancelled(cause: Error | undefined): Error {

@@ -9,11 +9,10 @@ import { NetServer } from '../net/server.ts';
 import { expectOptions } from '../net/arguments.ts';
 import { expectFunction, expectType } from '../wrong-argument.ts';
 import { failure, mayBePreface } from './frames.ts';
-import { Session } from './session.ts';
+import { Session, type SessionOptions } from './session.ts';
 
 type Listener = (...given: unknown[]) => void;
-interface Options {
-  readonly settings?: object;
+interface Options extends SessionOptions {
   readonly allowHTTP1?: boolean;
   readonly Http2ServerRequest?: typeof http2.Http2ServerRequest;
   readonly Http2ServerResponse?: typeof http2.Http2ServerResponse;
@@ -71,7 +70,10 @@ class Server extends NetServer {
     });
   }
   private serve(socket: Socket): void {
-    const session = Object.assign(new Session(socket, null, this.settings), { server: this });
+    const session = Object.assign(
+      new Session(socket, null, { ...this.options, settings: this.settings }),
+      { server: this },
+    );
     session.on('error', (error) => this.emit('sessionError', error, session));
     session.setTimeout(this.timeout, () => {
       if (!this.emit('timeout', session)) session.destroy();
@@ -128,7 +130,7 @@ function connect(authority: string | URL, ...given: Given): Session {
       ALPNProtocols: ['h2'],
       ...options,
     });
-  const session = new Session(socket, origin, options.settings);
+  const session = new Session(socket, origin, options);
   return listener === undefined ? session : session.once('connect', listener);
 }
 
@@ -147,6 +149,6 @@ export const http2Module = {
   connect,
   createServer: (...given: Given) => new Server(false, ...sorted(given)),
   createSecureServer: (...given: Given) => new Server(true, ...sorted(given)),
-  performServerHandshake: (socket: Socket, { settings }: Options = {}) =>
-    new Session(socket, null, settings),
+  performServerHandshake: (socket: Socket, options: Options = {}) =>
+    new Session(socket, null, options),
 };

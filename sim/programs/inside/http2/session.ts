@@ -8,7 +8,7 @@ import type { Socket } from '../net/index.ts';
 import { refusing } from '../refusal.ts';
 import { setImmediate } from '../timers.ts';
 import { expectFunction, expectInteger, expectType } from '../wrong-argument.ts';
-import { bytesOf, cancelled, failure, pingCancelled, sessionError } from './frames.ts';
+import { bytesOf, cancelled, failure, goneAway, pingCancelled, sessionError } from './frames.ts';
 import { mayBePreface, type Frame, type Headers } from './frames.ts';
 import { fieldsOf, headersOf, REQUEST, requestHeaders } from './headers.ts';
 import { ServerHttp2Stream } from './server-stream.ts';
@@ -16,6 +16,11 @@ import { SOCKET, viewOf } from './socket-view.ts';
 import { ClientHttp2Stream, type Http2Stream as Stream, type Sending } from './stream.ts';
 
 type Pinged = (error: Error | null, ms?: number, payload?: Buffer) => void;
+export interface SessionOptions {
+  readonly settings?: object;
+  readonly maxHeaderListPairs?: number;
+  readonly maxOutstandingPings?: number;
+}
 const WINDOW = 65_535;
 
 export class Session extends EventEmitter {
@@ -28,6 +33,7 @@ export class Session extends EventEmitter {
   connecting: boolean;
   closed = false;
   destroyed = false;
+  private readonly options: SessionOptions;
   private readonly transport: Socket;
   private readonly view: Socket;
   /** Null on the server side. */
@@ -45,8 +51,9 @@ export class Session extends EventEmitter {
   private hasPreface = false;
   private hasSettings = false;
 
-  constructor(socket: Socket, target: URL | null, settings: object = {}) {
+  constructor(socket: Socket, target: URL | null, options: SessionOptions) {
     super();
+    this.options = options;
     this.transport = socket;
     this.view = viewOf(socket, this);
     Reflect.set(this, SOCKET, socket);
@@ -62,9 +69,10 @@ export class Session extends EventEmitter {
     socket.on('timeout', () => this.emit('timeout'));
     socket.on('end', () => socket.end());
     socket.on('close', () => this.onSocketClose());
-    this.settings(settings);
+    this.settings(options.settings);
     const connected = () => {
       this.connecting = false;
+      if (this.closed) for (const stream of this.streams.values()) stream.destroy(goneAway());
       this.startStreams();
       this.emit('connect', this, socket);
     };
@@ -98,8 +106,7 @@ export class Session extends EventEmitter {
 
   request(given?: Headers, options: Sending = {}): Stream {
     this.expectAlive();
-    if (this.closed)
-      throw failure('GOAWAY_SESSION', 'New streams cannot be created after receiving a GOAWAY');
+    if (this.closed) throw goneAway();
     const { host, protocol } = this.target as URL;
     const headers = requestHeaders(given, host, protocol.slice(0, -1));
     expectType('options', 'object', options);
@@ -146,7 +153,8 @@ export class Session extends EventEmitter {
     if (payload.length !== 8)
       throw failure('PING_LENGTH', 'HTTP2 ping payload must be 8 bytes', RangeError);
     expectFunction('callback', callback);
-    if (this.connecting || this.closed) {
+    const isTooMany = this.pings.length >= (this.options.maxOutstandingPings ?? 10);
+    if (this.connecting || this.closed || isTooMany) {
       process.nextTick(callback, pingCancelled());
       return false;
     }
@@ -267,6 +275,9 @@ export class Session extends EventEmitter {
     } else {
       const isNew = this.isServer && type === 'HEADERS' && id > this.lastRemoteId && !this.closed;
       if (isNew) this.lastRemoteId = id;
+      if (isNew && fields.length > Math.max(4, this.options.maxHeaderListPairs ?? 128)) {
+        return this.send({ type: 'RST_STREAM', id, code: constants.NGHTTP2_ENHANCE_YOUR_CALM });
+      }
       (isNew ? this.open(id) : this.streams.get(id))?.receive(frame);
     }
   }

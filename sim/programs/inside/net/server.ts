@@ -137,10 +137,10 @@ function admit(server: Server, socket: Socket): void {
   }
   server._connections++;
   socket.server = socket._server = server;
-  socket.once('close', () => {
+  socket._release = () => {
     server._connections--;
     finish(server);
-  });
+  };
   server.emit('connection', socket);
 }
 

@@ -44,6 +44,8 @@ export class Socket extends Duplex {
   /** Set by a server that has accepted it. */
   declare server: unknown;
   declare _server: unknown;
+  /** Tells that server when the socket is destroyed. */
+  declare _release: (() => void) | null;
   declare link: Link;
   declare protected _bytesDispatched: number;
   declare private idle: Timer | null;
@@ -60,7 +62,7 @@ export class Socket extends Duplex {
     this.pending = this.holds = true;
     this.bytesRead = this._bytesDispatched = 0;
     this.timeout = undefined;
-    this.server = this._server = this.idle = this.dialer = null;
+    this.server = this._server = this._release = this.idle = this.dialer = null;
     this.autoSelectFamilyAttemptedAddresses = [];
     Object.defineProperty(this, 'link', { value: new Link(this), writable: true });
     this.onread = options?.onread;
@@ -90,6 +92,7 @@ export class Socket extends Duplex {
       (this as unknown as { _undestroy(): void })._undestroy();
       this.link = new Link(this);
       this.pending = true;
+      this.bytesRead = this._bytesDispatched = 0;
     }
     this.connecting = true;
     if (options.signal) addAbortSignal(options.signal, this);
@@ -226,6 +229,8 @@ export class Socket extends Duplex {
     this.pending = true;
     this.localAddress = this.localPort = this.localFamily = undefined;
     done(error);
+    this._release?.();
+    this._release = null;
     const close = () => this.emit('close', error !== null);
     // In Node, a socket that was in use emits `close` later in the event loop.
     if (wasUsed) setImmediate(close);

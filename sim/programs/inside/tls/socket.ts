@@ -55,6 +55,7 @@ export class TLSSocket extends Wrapper<Message> {
   private readonly options: SecureOptions;
   private context: SecureContext;
   private version: string | undefined;
+  private hasStarted = false;
   private cipher: string | undefined;
   private peer: readonly string[] = [];
 
@@ -80,6 +81,8 @@ export class TLSSocket extends Wrapper<Message> {
   }
   /** Sends the client's first message. Packages call it under this name. */
   _start(): void {
+    if (this.hasStarted || this.options.isServer === true) return;
+    this.hasStarted = true;
     const { servername, ALPNProtocols } = this.options;
     this.servername ||= servername || false;
     const [{ versions, ciphers }, protocols] = [this.context, protocolsOf(ALPNProtocols)];
@@ -114,7 +117,10 @@ export class TLSSocket extends Wrapper<Message> {
     this.servername = servername ?? false;
     const answer = (error: Error | null, context?: SecureContext) => {
       if (error) return void this.destroy(error);
-      const { chain } = (this.context = context ?? this.context);
+      if (context && !(context instanceof SecureContext)) {
+        return void this.destroy(new TypeError('Invalid SNI context'));
+      }
+      const { chain } = (this.context = context || this.context);
       this.version = this.context.versions.findLast((one) => versions.includes(one));
       if (this.version === undefined)
         return this.refuse('tlsv1 alert protocol version', 'unsupported protocol');

@@ -5,6 +5,7 @@ import { Duplex } from 'node:stream';
 import type { Options } from '../net/arguments.ts';
 import { Socket, streamOptions } from '../net/socket.ts';
 import { setImmediate } from '../timers.ts';
+import { coded } from '../wrong-argument.ts';
 
 /** The prefix of each handshake line. `decoders/stream.ts` omits these lines from stories. */
 const MARK = '\x16TLS';
@@ -55,6 +56,7 @@ export abstract class Wrapper<Message> extends Duplex {
   /** Handles a handshake message. `next` continues with the following one. */
   protected abstract onHandshake(message: Message, next: () => void): void;
   protected abstract hangUp(): void;
+  abstract _start(): void;
 
   protected sendHandshake(message: Message): void {
     this.transport.write(`${MARK}${JSON.stringify(message)}\n`);
@@ -90,7 +92,11 @@ export abstract class Wrapper<Message> extends Duplex {
   }
   private whenSecure(work: () => void, done: Done): void {
     if (this.isSecure) return work();
-    const fail = () => done(this.errored ?? sslError('closed before the handshake'));
+    // A write starts the handshake of a client that was not made by `tls.connect`.
+    if ((this.transport as Socket).connecting) this.once('connect', () => this._start());
+    else this._start();
+    const message = 'Socket closed before the connection was established';
+    const fail = () => done(this.errored ?? coded('ERR_SOCKET_CLOSED_BEFORE_CONNECTION', message));
     this.once('close', fail).once('secure', () => {
       this.off('close', fail);
       work();
