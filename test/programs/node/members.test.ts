@@ -68,7 +68,7 @@ test('no member of a module is absent', async ({ skip }) => {
 });
 
 test.each([
-  [`require('tls').createSecureContext({ pfx: 'x' })`, 'the option pfx of TLS'],
+  [`require('tls').createSecureContext({ crl: 'x' })`, 'the option crl of TLS'],
   [`new (require('tls').TLSSocket)().getFinished()`, 'TLSSocket.getFinished'],
   [`require('v8').writeHeapSnapshot()`, 'v8.writeHeapSnapshot'],
   [

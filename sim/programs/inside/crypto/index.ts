@@ -77,7 +77,7 @@ function withCallback(work: Work, name = 'a call of crypto', factor?: number): W
     afterWork(name, () => answer(null, value), factor);
   };
 }
-/** For functions that are asynchronous only if given a callback, at index `place` at the latest. */
+/** For functions that are asynchronous only if given a callback, at the latest at `place`. */
 function withOptionalCallback(work: Work, place: number): Work {
   const later = withCallback(work);
   return (...given) =>

@@ -12,7 +12,8 @@ const OF_CONNECTION =
 const SINGLE = new RegExp(
   '^(?::.*|age|authorization|content-(?:encoding|language|length|location|md5|range|type)|date|' +
     'dnt|etag|expires|from|host|if-(?:match|(?:un)?modified-since|none-match|range)|' +
-    'last-modified|location|max-forwards|proxy-authorization|range|referer|retry-after|user-agent)$',
+    'last-modified|location|max-forwards|proxy-authorization|range|referer|retry-after|' +
+    'user-agent)$',
 );
 
 export function copyOf(headers: Headers | undefined): Record<string, unknown> {

@@ -193,7 +193,7 @@ export abstract class Http2Stream extends Duplex {
       this.emit('aborted');
     }
     this.push(null);
-    if (code === NGHTTP2_NO_ERROR && !this.readableEnded) {
+    if (code === NGHTTP2_NO_ERROR && !this.readableEnded && !this.errored) {
       this.once('end', () => this.destroy());
       if (this.isIgnored) this.resume();
       else this.read(0);

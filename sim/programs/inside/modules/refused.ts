@@ -36,11 +36,13 @@ members.push('Worker', 'Session', 'open', 'start', 'WASI', 'DatabaseSync', 'crea
 
 /** Returns a stub whose functions throw when called, or undefined if the module needs no stub. */
 export function refusedModule(name: string): object | undefined {
-  if (!Object.hasOwn(refusals, name)) return undefined;
+  const isInternal = /^_(?:http|tls)_/.test(name);
+  if (!isInternal && !Object.hasOwn(refusals, name)) return undefined;
+  const reason = refusals[name] ?? 'it is internal to Node; use http or tls';
   // Not an arrow function, because packages extend these as classes when they load.
   const refuse = (member: string) =>
     function (...given: unknown[]) {
-      const error = refusal(`${name}.${member} cannot run in a simulation: ${refusals[name]}`);
+      const error = refusal(`${name}.${member} cannot run in a simulation: ${reason}`);
       const callback = given.at(-1);
       if (!/^exec(?:File)?$/.test(member) || typeof callback !== 'function') throw error;
       // Callers expect the failure of a command in the callback, as when it is not installed.

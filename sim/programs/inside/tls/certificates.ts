@@ -24,6 +24,17 @@ function certificatesIn(given: unknown): string[] {
   });
 }
 
+/** The certificate of a PKCS #12 archive and its issuer. Only OpenSSL can open the archive. */
+function certificatesInArchive({ pfx, passphrase }: SecureContextOptions): string[] {
+  const context = createSecureContext({ pfx, passphrase }).context as Record<
+    'getCertificate' | 'getIssuer',
+    () => Buffer | null
+  >;
+  return [context.getCertificate(), context.getIssuer()].flatMap((der) =>
+    der ? [String(new X509Certificate(der))] : [],
+  );
+}
+
 /** `index.ts` completes this object to the module, in which a program may assign these. */
 export const defaults = {
   DEFAULT_CIPHERS,
@@ -80,12 +91,14 @@ export class SecureContext {
 
   constructor(given?: SecureContextOptions | null) {
     const options = given ?? {};
-    const unknown = 'pfx crl pskCallback requestOCSP privateKeyEngine clientCertEngine';
+    const unknown = 'crl pskCallback requestOCSP privateKeyEngine clientCertEngine';
     refuseOptions('TLS', options, unknown, 'use cert, key and ca');
     validate(options);
     const { cert, ca, ciphers } = options;
-    this.chain = certificatesIn(cert);
+    this.chain = options.pfx ? certificatesInArchive(options) : certificatesIn(cert);
     this.authorities = ca ? certificatesIn(ca) : null;
+    // The issuer in an archive is also trusted.
+    if (options.pfx && this.chain.length > 1) this.context.addCACert(this.chain[1]);
     this.versions = versionsOf(options);
     this.ciphers = cipherNames(ciphers);
   }

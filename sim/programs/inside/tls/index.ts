@@ -7,7 +7,7 @@ import { isListener, NetServer, setUpServer } from '../net/server.ts';
 import type { Socket } from '../net/socket.ts';
 import { refusing } from '../refusal.ts';
 import { clearTimeout, setTimeout } from '../timers.ts';
-import { coded, expectType } from '../wrong-argument.ts';
+import { coded, expectType, wrongValue } from '../wrong-argument.ts';
 import { defaults, SecureContext } from './certificates.ts';
 import { TLSSocket, type SecureOptions } from './socket.ts';
 
@@ -39,6 +39,7 @@ export function secure(server: EventEmitter, options: SecureOptions): void {
     throw coded('ERR_TLS_ALPN_CALLBACK_WITH_PROTOCOLS', message, TypeError);
   }
   let secureContext = new SecureContext(options);
+  let ticketKeys = options.ticketKeys ?? Buffer.alloc(48);
   const named: [pattern: RegExp, context: SecureContext][] = [];
   const byName: SecureOptions['SNICallback'] = (name, done) =>
     done(null, named.findLast(([pattern]) => pattern.test(name))?.[1]);
@@ -58,7 +59,13 @@ export function secure(server: EventEmitter, options: SecureOptions): void {
       const made = context instanceof SecureContext ? context : new SecureContext(context);
       named.push([new RegExp(`^${pattern}$`), made]);
     },
-    ...refusing('tls.Server', 'getTicketKeys setTicketKeys setOptions', 'nothing is encrypted'),
+    // The keys have no effect, because sessions are never resumed.
+    getTicketKeys: () => Buffer.from(ticketKeys),
+    setTicketKeys(keys: Buffer) {
+      if (keys?.byteLength !== 48) throw wrongValue('keys', keys, 'must be exactly 48 bytes');
+      ticketKeys = Buffer.from(keys);
+    },
+    ...refusing('tls.Server', 'setOptions', 'use setSecureContext'),
   });
   server.on('connection', (transport: Duplex) => {
     const { SNICallback = byName, handshakeTimeout = 120_000 } = options;
