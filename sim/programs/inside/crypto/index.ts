@@ -54,6 +54,9 @@ function randomUUID(options?: crypto.RandomUUIDOptions): string {
   ].join('-');
 }
 
+const WRONG_ARGUMENT =
+  /^ERR_(?:INVALID_ARG|OUT_OF_RANGE|CRYPTO_INVALID_(?:DIGEST|SCRYPT|KEYLEN)|CRYPTO_SIGN_KEY)/;
+
 /** Simulates thread-pool work: `work` runs at once, and the callback is called later. */
 function withCallback(work: Work, name = 'a call of crypto', factor?: number): Work {
   return (...given) => {
@@ -65,12 +68,7 @@ function withCallback(work: Work, name = 'a call of crypto', factor?: number): W
       value = work(...given);
     } catch (error) {
       // Node checks the arguments before it starts the work.
-      if (
-        /^ERR_(?:INVALID_ARG|OUT_OF_RANGE|CRYPTO_INVALID_(?:DIGEST|SCRYPT|KEYLEN)|CRYPTO_SIGN_KEY)/.test(
-          String((error as { code?: string }).code),
-        )
-      )
-        throw error;
+      if (WRONG_ARGUMENT.test(String((error as { code?: string }).code))) throw error;
       afterWork(name, () => answer(error));
       return;
     }
