@@ -14,35 +14,60 @@ export interface Request {
 export const NO_REQUESTS: readonly Request[] = Object.freeze([]);
 
 /** The requests that were open before the tick or arrived in it. Forgets those that have ended. */
-export function reviewRequests({ own, end }: Running): readonly Request[] {
+export function reviewRequests({ own, end, steady }: Running): readonly Request[] {
   if (own.received.length === 0) return NO_REQUESTS;
   const requests: Request[] = [];
   own.received = own.received.filter(({ id, text, response }) => {
     const { socket, complete } = response.req;
-    if (isAnswered(response)) {
+    if (isAnswered(response, steady)) {
       requests.push({ id, text, outcome: response.statusCode });
       return false;
     }
     const hasClientLeft = socket.readableEnded || Boolean(socket.errored);
     const isOver = hasClientLeft || socket.destroyed || end !== null;
-    // The program is not to blame while it waits for the rest of a request.
-    if (complete && !hasClientLeft)
+    // The program is not to blame while it waits for the client to send more or to read.
+    if (complete && !hasClientLeft && !bodies.get(response)?.isBlocked)
       requests.push({ id, text, outcome: isOver ? 'dropped' : 'open' });
     return !isOver;
   });
   return requests;
 }
 
-/** In a response's head: a length, or a type of document that is useless without its end. */
-const HAS_END = /^content-(?:length:|type: *(?:application\/json|text\/(?:html|csv))(?![\w-]))/im;
+/** Headers of a document, which is useless without its end. */
+const DOCUMENT = [
+  /^content-length:/im,
+  /^content-disposition: *attachment/im,
+  /^content-type: *(?:application\/(?:\S+\+)?(?:json|xml)|text\/(?:html|csv|xml))(?![\w-])/im,
+];
+
+/** A document that still grows this long after its head is a stream, such as a feed of changes. */
+const STREAM_MS = 30_000;
+
+interface Body {
+  readonly beganAt: number;
+  /** The bytes written to its connection. */
+  readonly bytes: number;
+  /** The client has to read before the program can send more. */
+  readonly isBlocked: boolean;
+}
+
+/** The unfinished documents, as of the last tick in which their connection was open. */
+const bodies = new WeakMap<ServerResponse, Body>();
 
 /** A stream, such as one of server-sent events, need not end. Its head is its answer. */
-function isAnswered(response: ServerResponse): boolean {
+function isAnswered(response: ServerResponse, now: number): boolean {
   // `headersSent` is already true when the head has only been stored.
   if (Reflect.get(response, '_headerSent') !== true || wasCut(response)) return false;
-  // The program is not to blame while it waits for the client to read.
-  if (response.writableEnded || response.writableNeedDrain) return true;
-  return response.req.method === 'HEAD' || !HAS_END.test(String(Reflect.get(response, '_header')));
+  // Node holds a response back until the previous one on its connection has ended.
+  if (response.socket === null && !response.writableFinished) return false;
+  // A response to HEAD has no body, nor has one with status 204 or 304.
+  if (response.writableEnded || Reflect.get(response, '_hasBody') === false) return true;
+  const head = String(Reflect.get(response, '_header'));
+  if (!DOCUMENT.some((header) => header.test(head))) return true;
+  const { bytesWritten: bytes } = response.req.socket;
+  const { beganAt = now, bytes: before = bytes } = bodies.get(response) ?? {};
+  bodies.set(response, { beganAt, bytes, isBlocked: response.writableLength > 0 });
+  return bytes > before && now - beganAt >= STREAM_MS;
 }
 
 /** A response that was written to a closed socket has reached no client. */

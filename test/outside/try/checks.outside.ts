@@ -74,6 +74,9 @@ function outcomeOf(
 const [broken, stopped] = [{ break: ['store'] }, { stop: ['api'] }];
 const exits = { onClose: 'process.exit(1);' };
 const beginsJson = "response.writeHead(200, { 'Content-Type': 'application/json' }).write('[');";
+const begins = (headers: string) => `response.writeHead(200, { ${headers} }).write('a');`;
+/** More than a connection holds while the client does not read. */
+const LARGE = 5_000_000;
 
 test.each([
   ['no-exit: api exits with an uncaught Error', { onError: '' }, broken, '1s'],
@@ -128,6 +131,16 @@ test.each([
     '1s',
   ],
   [
+    'has answered with the head of a 204',
+    {
+      handle: `response.writeHead(204, { 'Content-Type': 'application/json' }).flushHeaders();
+        ask(() => response.end());`,
+      onSigterm: '',
+    },
+    stopped,
+    undefined,
+  ],
+  [
     'streams events without end',
     { handle: "response.write('data: 1\\n\\n');", onSigterm: '' },
     stopped,
@@ -135,6 +148,38 @@ test.each([
   ],
 ])('a right service passes: it %s', async (_, change, faults, restart) => {
   expect(await outcomeOf(change, faults, restart)).toBe('it passed');
+});
+
+test.each([
+  ['JSON:API', begins("'Content-Type': 'application/vnd.api+json'")],
+  ['a 204 that blocks its connection', 'response.writeHead(204).flushHeaders();'],
+  ['XML', begins("'Content-Type': 'application/xml'")],
+  ['an attachment', begins("'Content-Disposition': 'attachment'")],
+  [
+    'a download that had to wait for the client',
+    `${beginsJson} response.write(Buffer.alloc(${LARGE}));`,
+  ],
+  [
+    'a document that grows for 10 s',
+    `${beginsJson} setTimeout(() => response.write('1'), 10_000);`,
+  ],
+])('a response that never ends is a hang: %s', async (_, handle) => {
+  expect(await outcomeOf({ handle }, stopped)).toContain('no-hang: api has not answered');
+});
+
+test('a feed of JSON that never ends is no hang', async () => {
+  const handle = `${beginsJson} setInterval(() => response.write('1,'), 20_000);`;
+  expect(await outcomeOf({ handle }, broken)).toBe('it passed');
+});
+
+test('a download that the client does not read is no hang', async () => {
+  const handle = `if (globalThis.isBusy) return response.end();
+    globalThis.isBusy = true;
+    ${beginsJson}
+    const next = (left) => left < 0 ? response.end() : response.write(Buffer.alloc(8000), () => next(left - 8000));
+    next(${LARGE});`;
+  const client = async () => (await fetch('http://api/items')).status;
+  expect(await outcomeOf({ handle }, broken, undefined, client)).toBe('it passed');
 });
 
 test('a POST that fails at once is an outage, unless others still reach the store', async () => {
