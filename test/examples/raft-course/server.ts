@@ -11,6 +11,7 @@ const file = `${self.replace(':', '-')}.json`;
 
 let heartbeatTimer: NodeJS.Timeout | undefined;
 let electionTimer: NodeJS.Timeout | undefined;
+let appliedBefore = 0;
 
 const host: Host = {
   id: self,
@@ -62,6 +63,10 @@ function settle(): void {
   // Schism checks the five properties of Figure 3 on this. Outside a simulation it does nothing.
   const { role, currentTerm: term, commitIndex, lastApplied, log, snapshot, machine } = raft;
   observe({ role, term, commitIndex, lastApplied, log, snapshot, counter: machine.counter });
+  if (lastApplied < appliedBefore) {
+    throw new Error(`lastApplied fell from ${appliedBefore} to ${lastApplied} (see Figure 2)`);
+  }
+  appliedBefore = lastApplied;
 }
 
 const raft = new Raft(host);

@@ -25,6 +25,13 @@ export const mistakes: readonly Mistake[] = [
     wrong: 'message.voteGranted',
   },
   {
+    name: 'counts a duplicated vote twice',
+    stage: 1,
+    violates: 'election-safety',
+    right: 'if (!this.votes.includes(from)) ',
+    wrong: '',
+  },
+  {
     name: 'keeps its vote in a new term',
     stage: 1,
     violates: 'liveness',
@@ -88,11 +95,25 @@ export const mistakes: readonly Mistake[] = [
     wrong: 'machine: this.machine',
   },
   {
+    name: 'installs an older snapshot',
+    stage: 5,
+    violates: 'no-uncaught-error',
+    right: 'index > this.commitIndex) {\n      this.log',
+    wrong: 'true) {\n      this.log',
+  },
+  {
     name: 'applies a retried command again',
     stage: 6,
     violates: 'linearizable',
     right: 'sequence > (machine.sessions[client]?.sequence ?? 0)',
     wrong: 'true',
+  },
+  {
+    name: 'applies an older command of a client again',
+    stage: 6,
+    violates: 'linearizable',
+    right: 'sequence > (machine.sessions[client]?.sequence ?? 0)',
+    wrong: 'sequence !== machine.sessions[client]?.sequence',
   },
   {
     name: 'answers a read from its own state',

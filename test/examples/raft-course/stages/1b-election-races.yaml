@@ -5,12 +5,15 @@ description: >
 programs:
   raft:
     run: ../server.ts
-    count: 3
-    env: { SERVERS: 'raft-1,raft-2,raft-3' }
+    # Of three servers, a candidate needs only one other vote, so counting it twice does no harm.
+    count: 5
+    env: { SERVERS: 'raft-1,raft-2,raft-3,raft-4,raft-5' }
 invariants:
   - raft/election-safety
   - programs/no-uncaught-error
-faults: [loss, duplicate, delay]
+faults:
+  - { at: 0ms, duplicate: 0.3 }
+allowed_faults: [loss, duplicate, delay]
 network_assumptions: { latency_ms: 150, spread: 1 }
 duration: 3s
 seed: 1

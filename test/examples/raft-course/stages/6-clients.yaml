@@ -1,7 +1,8 @@
 name: 'Stage 6: linearizable clients'
 description: >
-  Hint: read §8. Apply a retried command only once, also after a snapshot. A leader may have been
-  replaced without knowing it, so it cannot answer a read from its own state alone.
+  Hint: read §8. Apply a retried command only once, also after a snapshot. A copy of a command may
+  arrive after later commands of its client. A leader may have been replaced without knowing it, so
+  it cannot answer a read from its own state alone.
 programs:
   raft:
     run: ../server.ts
@@ -11,15 +12,19 @@ programs:
     run: ../client.ts
     count: 2
     env: { SERVERS: 'raft-1,raft-2,raft-3' }
+always: ./rules.ts
 invariants:
   - raft/election-safety
   - raft/leader-append-only
   - raft/log-matching
   - raft/leader-completeness
   - raft/state-machine-safety
+  - always/equal-logs-give-equal-counters
   - programs/linearizable
   - programs/no-uncaught-error
 faults:
+  - { at: 0ms, replay-old: { probability: 0.3, between: [client-1, client-2] } }
+allowed_faults:
   partition: true
   one-way: true
   loss: true
