@@ -176,7 +176,8 @@ test('a download that the client does not read is no hang', async () => {
   const handle = `if (globalThis.isBusy) return response.end();
     globalThis.isBusy = true;
     ${beginsJson}
-    const next = (left) => left < 0 ? response.end() : response.write(Buffer.alloc(8000), () => next(left - 8000));
+    const next = (left) => left < 0 ? response.end()
+      : response.write(Buffer.alloc(8000), () => next(left - 8000));
     next(${LARGE});`;
   const client = async () => (await fetch('http://api/items')).status;
   expect(await outcomeOf({ handle }, broken, undefined, client)).toBe('it passed');
