@@ -35,9 +35,9 @@ function grade(folder: string) {
   return spawnSync(process.execPath, [join(folder, 'grade.mjs')], { encoding: 'utf8', env });
 }
 
-/** The first violation in the scenarios of a stage. */
-async function violationIn(folder: string, stage: number, runs: number): Promise<string | null> {
-  const names = readdirSync(join(folder, 'stages')).filter((name) => parseInt(name) === stage);
+/** The first violation in the scenarios of a stage, such as `1`, or of one part: `1b`. */
+async function violationIn(folder: string, stage: string, runs: number): Promise<string | null> {
+  const names = readdirSync(join(folder, 'stages')).filter((name) => name.startsWith(stage));
   for (const file of names.toSorted().map((name) => join(folder, 'stages', name))) {
     const opened = await openScenario(readFileSync(file, 'utf8'), file, catalogue);
     if (!opened.ok) throw new Error(JSON.stringify(opened.problems));
@@ -66,9 +66,9 @@ test('the solution passes every stage', async () => {
 }, 600_000);
 
 test.each(mistakes)('a Raft that $name fails stage $stage', async (mistake) => {
-  const { stage, right, wrong, violates } = mistake;
+  const { stage, part = '', right, wrong, violates } = mistake;
   expect(solution.split(right)).toHaveLength(2);
   const folder = await assignment(`${mistakes.indexOf(mistake)}`, solution.replace(right, wrong));
-  expect(await violationIn(folder, stage - 1, 20)).toBeNull();
-  expect(await violationIn(folder, stage, RUNS)).toMatch(violates);
+  expect(await violationIn(folder, `${stage - 1}`, 20)).toBeNull();
+  expect(await violationIn(folder, `${stage}${part}`, RUNS)).toMatch(violates);
 });

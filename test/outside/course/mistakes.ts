@@ -3,6 +3,8 @@
 export interface Mistake {
   readonly name: string;
   readonly stage: number;
+  /** Only the second scenario of the stage finds it, so the test skips the first. */
+  readonly part?: 'b';
   /** Part of the id of the invariant that the search with seed 1 reports. */
   readonly violates: string;
   readonly right: string;
@@ -20,6 +22,7 @@ export const mistakes: readonly Mistake[] = [
   {
     name: 'counts a vote of an earlier term',
     stage: 1,
+    part: 'b',
     violates: 'election-safety',
     right: 'isCurrent && message.voteGranted',
     wrong: 'message.voteGranted',
@@ -27,6 +30,7 @@ export const mistakes: readonly Mistake[] = [
   {
     name: 'counts a duplicated vote twice',
     stage: 1,
+    part: 'b',
     violates: 'election-safety',
     right: 'if (!this.votes.includes(from)) ',
     wrong: '',
@@ -69,6 +73,7 @@ export const mistakes: readonly Mistake[] = [
   {
     name: 'acknowledges entries that it has not saved',
     stage: 3,
+    part: 'b',
     violates: 'leader-completeness',
     right: '...entries.slice(known)];\n      this.save();',
     wrong: '...entries.slice(known)];',
