@@ -115,6 +115,7 @@ export function describe(shortest: Minimized & Partial<Shortest>, expecting: Sub
       before: countFaults((found?.timeline ?? timeline).faults),
       after: countFaults(timeline.faults),
     },
+    hasOwnFaults: subject.scenario.faults.length > 0 || !!subject.scenario.random_faults,
     requests: expecting.scenario.maelstrom && {
       before: plannedOperations(expecting.scenario.maelstrom, seed).length,
       after: plannedOperations(subject.scenario.maelstrom ?? expecting.scenario.maelstrom, seed)

@@ -21,6 +21,8 @@ export interface Reported {
   readonly shrunk: Shrunk | null;
   /** For a timed run: the number of faults before and after shrinking. */
   readonly faults: { readonly before: number; readonly after: number } | undefined;
+  /** The scenario has a timeline or random faults, which `faults` does not count. */
+  readonly hasOwnFaults?: boolean;
   /** For a Maelstrom test: the number of requests before and after shrinking. */
   readonly requests?: { readonly before: number; readonly after: number } | undefined;
   /** After the last step, all faults end and time passes. */
@@ -116,7 +118,7 @@ function factsText({ invariant, facts }: Violation): string {
   return `${facts.map(({ text }) => `${text.replaceAll(/^/gm, '  ')}\n`).join('')}\n`;
 }
 
-function shrunkLine({ shrunk, faults, requests, endsFaultFree }: Reported): string {
+function shrunkLine({ shrunk, faults, hasOwnFaults, requests, endsFaultFree }: Reported): string {
   if (shrunk === null) return 'Not shrunk: the run could not be reproduced from its events';
   const { before, steps, replays, isMinimal } = shrunk;
   const events = requests
@@ -128,7 +130,8 @@ function shrunkLine({ shrunk, faults, requests, endsFaultFree }: Reported): stri
     ? injected + (steps.length === 0 && !requests ? '' : `, ${events}`)
     : events;
   const noStep = endsFaultFree ? 'it needs only time' : 'the initial state already violates it';
-  const none = faults ? 'it fails without any fault' : noStep;
+  const noFault = hasOwnFaults ? "the scenario's own faults suffice" : 'it fails without any fault';
+  const none = faults ? noFault : noStep;
   const each = faults ? 'each fault is needed' : 'each event is needed';
   const least = (faults?.after ?? steps.length) === 0 ? none : each;
   const tries = `${number(replays)} ${replays === 1 ? 'try' : 'tries'}`;

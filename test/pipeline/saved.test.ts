@@ -188,6 +188,25 @@ test('timed runs of a search last as long as the scenario says', async () => {
   expect([code, report]).toEqual([1, expect.stringContaining('it fails without any fault')]);
 });
 
+test('a report does not deny the faults of the timeline', async () => {
+  const slow = program(
+    'slow',
+    'setTimeout(() => observe({ isLate: performance.now() > 900 }), 200);',
+  );
+  writeFileSync(
+    join(folder, 'slow-rules.mjs'),
+    'export const early = ({ slow }) => !slow[0]?.isLate;',
+  );
+  const scenario = join(folder, 'slow.yaml');
+  writeFileSync(
+    scenario,
+    `programs: { slow: { run: ${slow.run} } }\nalways: ./slow-rules.mjs\nduration: 3s\n` +
+      'faults: [{ at: 100ms, pause: slow, for: 1s }]\nallowed_faults: [clock]\n',
+  );
+  const { out: report } = await cli(['search', scenario, '-s1', '-n20', '-j1', ...out]);
+  expect(report).toContain("the scenario's own faults suffice");
+});
+
 test('an abort ends a search within a run, and a shrink with the failure that it has', async () => {
   const busy = program('busy', 'let n = 0; setInterval(() => observe({ n: ++n }), 1);');
   const aborting = (isDue: (n: number) => boolean) => {
