@@ -69,7 +69,7 @@ describe.skipIf(!hasServer).each(versions)('the real server %o', (version) => {
       '2026-01-01 01:00:00+00',
       '57014 after 2 s',
       // pg's own `cancel` reads the deprecated `activeQuery`, and warns in plain Node too.
-      expect.stringContaining('DeprecationWarning: Client.activeQuery'),
+      '(node:1) DeprecationWarning: Client.activeQuery is deprecated and will be removed in pg@9.0',
       '57014 after 1 s',
       '57P01 after 1 s',
       '25P03 after 4 s',

@@ -41,8 +41,9 @@ test('every function of Node exists, and only the documented ones are refused', 
           if (error.code === undefined) console.log(error.message);
         }
       }
-    }`;
+    }
+    console.log('done');`;
   const { said } = await runPrograms({ one }, { skip: ['programs/nothing-refused'] });
   const refused = /^one: fs\.(?:promises\.)?(?:glob|mkdtempDisposable)\w* is not/;
-  expect(said.filter((line) => !refused.test(line))).toEqual([]);
+  expect(said.filter((line) => !refused.test(line))).toEqual(['one: done']);
 });
