@@ -14,4 +14,4 @@ export type {
   Simulated,
   SimulateOptions,
 } from './simulate/index.ts';
-export { observe } from './programs/observe.ts';
+export { observe } from './node/observe.ts';

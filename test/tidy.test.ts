@@ -2,7 +2,7 @@
 import { readFileSync, readdirSync } from 'node:fs';
 import { fileURLToPath } from 'node:url';
 import { expect, test } from 'vitest';
-import { checkRooms } from './tidy/rooms.ts';
+import { checkBoundaries } from './tidy/module-boundaries.ts';
 import { check } from './tidy/rules.ts';
 import { read, type Finding } from './tidy/source.ts';
 import { checkWording, proseOf } from './tidy/wording.ts';
@@ -26,7 +26,7 @@ const files = folders
   .map((path) => read(load(path)));
 
 test('every file keeps the rules of the style guide', () => {
-  const findings = [...files.flatMap(check), ...checkRooms(files)];
+  const findings = [...files.flatMap(check), ...checkBoundaries(files)];
   expect(findings.map(format)).toEqual([]);
 });
 

@@ -1,7 +1,7 @@
 # yaml-language-server: $schema=../../schema/scenario.schema.json
 name: etcd's Raft library takes snapshots and changes its membership
 description: >
-  The published Go library, unmodified and compiled to WebAssembly by `npm run cores`. The cluster
+  The published Go library, unmodified and compiled to WebAssembly by `npm run build:wasm`. The cluster
   starts with three of four nodes. A search may add the fourth, remove one, and transfer leadership.
 protocol: ../../out/cores/etcd.wasm
 cluster_config: { nodes: 4 }

@@ -22,7 +22,7 @@ export async function maelstromEntry(
   const problems = problemsOf(config, cluster.folder);
   if (problems.length > 0) throw new BundleError(problems.join('\n'));
   const ending = import.meta.url.endsWith('.ts') ? 'ts' : 'js';
-  const service = new URL(`../programs/stand-ins/maelstrom/main.${ending}`, import.meta.url);
+  const service = new URL(`../stand-ins/maelstrom/main.${ending}`, import.meta.url);
   const plain = { count: 1, env: {}, args: [], options: {}, next: [] };
   const entry = await programsEntry({
     ...cluster,

@@ -2,7 +2,7 @@
 import { BLOCK, type Found } from '../search/index.ts';
 import { failureOf } from './failure.ts';
 import type { SearchTotals } from './totals.ts';
-import { lengthOf, minimize, type Minimized, type MinimizeOptions } from './minimize.ts';
+import { lengthOf, minimize, type Minimized, type MinimizeOptions } from './shrink/minimize.ts';
 import { search, type SearchOptions } from './search.ts';
 import type { Target } from './target.ts';
 

@@ -6,7 +6,7 @@ export { withFaultModel } from './fault-model.ts';
 export { find, improve, type Shortest } from './find.ts';
 export { failureIn, openTrace } from './from-trace.ts';
 export { SearchTotals } from './totals.ts';
-export { lengthOf, minimize, minimizeNow, type Minimized } from './minimize.ts';
+export { lengthOf, minimize, minimizeNow, type Minimized } from './shrink/minimize.ts';
 export { begin, Notes, type RecordedRun } from './notes.ts';
 export { recordFailure, recordWholeRun, replayRecorded, type Kept } from './record.ts';
 export { reopen, sourceOf, type SubjectSource } from './reopen.ts';

@@ -10,7 +10,7 @@ import {
   type Failure,
   type FaultFreePhase,
 } from './failure.ts';
-import type { Minimized } from './minimize.ts';
+import type { Minimized } from './shrink/minimize.ts';
 import { isWithinModel, withPauses } from './pauses.ts';
 import { editScenario, readSource, writeEntry, type Edit } from '../scenario/index.ts';
 import {

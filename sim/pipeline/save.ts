@@ -20,9 +20,9 @@ import type { StoryData } from '../story/index.ts';
 import { joinParts, runScenario } from '../trace/index.ts';
 import { withoutDrawnFaults } from './fault-model.ts';
 import type { Shortest } from './find.ts';
-import type { Minimized } from './minimize.ts';
+import type { Minimized } from './shrink/minimize.ts';
 import { recordFailure, withTimeline, type Kept } from './record.ts';
-import { machineNeeds } from './machine/shrink.ts';
+import { machineNeeds } from './shrink/machine.ts';
 import { hasPrograms, type Target } from './target.ts';
 import { tunedOptionsIn } from './tuning.ts';
 

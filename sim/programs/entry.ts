@@ -2,18 +2,23 @@
 import { resolve } from 'node:path';
 import { fileURLToPath } from 'node:url';
 import { z, type ZodType } from 'zod';
-import { BundleError } from './code/index.ts';
+import {
+  BundleError,
+  compileCommand,
+  compileProgram,
+  type CompiledProgram,
+  layoutOf,
+} from '../node/index.ts';
 import type { Invariant } from '../engine/index.ts';
 import { CLIENT, hostNames, isCommand, isFilePath, PROGRAMS } from '../scenario/index.ts';
 import type { ComposeConfig, ProgramConfig, ProgramsConfig } from '../scenario/index.ts';
 import { schemaPathOf, setupProgram } from '../scenario/index.ts';
 import type { ProtocolEntry, SetupProgram } from '../scenario/index.ts';
 import type { Resolved } from '../compose/index.ts';
-import { operationsEnd, stopsInTime } from './hangs.ts';
-import { compileCommand, compileProgram, type CompiledProgram } from './host.ts';
-import { always, eventually, sometimes, type TimedRules } from './invariants.ts';
+import { operationsEnd, stopsInTime } from './checks/hangs.ts';
+import { always, eventually, sometimes, type TimedRules } from './checks/rules.ts';
 import { collectObstacles, nothingRefused } from './not-simulated.ts';
-import { comesBack, noUncaughtError, noMisuse } from './built-in-invariants.ts';
+import { comesBack, noUncaughtError, noMisuse } from './checks/built-in.ts';
 import type { Finally } from './phases/call-finally.ts';
 import { FinalCheck } from './phases/final-check.ts';
 import { hostsFor, hostsOf } from './network/hosts.ts';
@@ -22,13 +27,11 @@ import { phasesOf } from './phases/index.ts';
 import { lateServers } from './phases/late-servers.ts';
 import { roleOf } from './phases/state.ts';
 import type { ServiceCheck } from '../scenario/index.ts';
-import { serviceChecks } from './service/checks.ts';
+import { serviceChecks } from './checks/service/checks.ts';
 import { programsProtocol, type Seat } from './protocol.ts';
-import { raftInvariants } from './raft/servers.ts';
-import { choosePostgres } from './servers/index.ts';
-import { missingPeer } from './stand-ins/peers.ts';
-import { layoutOf } from './code/command.ts';
-import { standIns } from './stand-ins/index.ts';
+import { raftInvariants } from './checks/raft.ts';
+import { choosePostgres, missingPeer } from '../stand-ins/host.ts';
+import { standIns } from '../stand-ins/index.ts';
 
 export interface Cluster {
   readonly programs: ProgramsConfig;
@@ -90,7 +93,7 @@ function runnable(
       ? choosePostgres(host, programs)
       : { program: run, settings: checked.data, engine: undefined };
   const ending = import.meta.url.endsWith('.ts') ? 'ts' : 'js';
-  const file = fileURLToPath(new URL(`./stand-ins/${program}/main.${ending}`, import.meta.url));
+  const file = fileURLToPath(new URL(`../stand-ins/${program}/main.${ending}`, import.meta.url));
   return { file, args: [JSON.stringify(settings), ...args], engine };
 }
 

@@ -1,8 +1,6 @@
 /** Ends a run that has reached a limit of Schism, before any invariant can blame a program. */
 import { ModuleError, NotSimulatedError, type Invariant } from '../engine/index.ts';
-import type { CompiledProgram } from './host.ts';
-import type { End } from './inside/part.ts';
-import type { Incarnation } from './incarnation.ts';
+import type { CompiledProgram, End, Incarnation } from '../node/index.ts';
 
 /** These errors in a stand-in are bugs in Schism. Other exits, as on a full disk, are realistic. */
 const BUG = /^(?:Type|Range|Reference)Error\b.*/;

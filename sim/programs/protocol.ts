@@ -2,26 +2,34 @@
 import type { AnyMessage, AnyProtocol, Effects, NodeId } from '../engine/index.ts';
 import type { Observation, Plain, PowerLoss } from '../engine/index.ts';
 import type { MachinePlan } from '../scenario/index.ts';
-import { withLayout, type Placed } from './disk/layout.ts';
-import { losePower } from './disk/machine.ts';
-import { StoredDisk } from './disk/stored.ts';
-import { describePart } from './decoders/parts.ts';
-import { takeStepsInTime } from './endless.ts';
-import { isolated } from './patches/isolation.ts';
-import type { CompiledProgram } from './host.ts';
-import { planFor } from './inside/harsh.ts';
-import type { Hosts } from './inside/running.ts';
-import { needsReset, type Datagram, type End, type Segment } from './inside/part.ts';
-import { TickCache, momentOf, type Input } from './history.ts';
-import type { Incarnation } from './incarnation.ts';
+import {
+  withLayout,
+  type Placed,
+  losePower,
+  StoredDisk,
+  takeStepsInTime,
+  isolated,
+  type CompiledProgram,
+  planFor,
+  type Hosts,
+  needsReset,
+  type Datagram,
+  type End,
+  type Segment,
+  TickCache,
+  momentOf,
+  type Input,
+  type Incarnation,
+  Operations,
+  type Note,
+} from '../node/index.ts';
+import { describePart, nameOfPart, shortText } from '../stand-ins/decoders/index.ts';
 import { kernel, timeoutOf } from './network/kernel.ts';
 import { checkSimulated } from './not-simulated.ts';
-import { Operations, type Note } from './operations.ts';
 import { begin, placeOf, stepAfter } from './phases/processes.ts';
 import { advancePhase, firstPhase, healthUrlOf } from './phases/state.ts';
 import type { PhaseState, Role } from './phases/state.ts';
-import { beforeSync, serverObservation, type BeforeSync } from './raft/servers.ts';
-import { shortText } from './decoders/index.ts';
+import { beforeSync, serverObservation, type BeforeSync } from './checks/raft.ts';
 
 /** The configuration of the program on one node. */
 export interface Seat {
@@ -86,7 +94,7 @@ const NOTHING = Object.freeze({});
 
 export function programsProtocol(seats: readonly Seat[]): AnyProtocol {
   const byId = new Map(seats.map((seat) => [seat.id, seat]));
-  const cache = new TickCache(seats.length);
+  const cache = new TickCache(seats.length, nameOfPart);
   const protocol = {
     name: 'programs',
     paper: 'programs as they are',

@@ -6,7 +6,7 @@ import type { FaultName } from '../faults/index.ts';
 import { strategiesWithinModel } from '../pipeline/index.ts';
 import type { ClientTools, Finally, FinalTools } from '../programs/index.ts';
 import type { RuleTime, Shown, TimedRule } from '../programs/index.ts';
-import { standIns, type StandIn } from '../programs/stand-ins/index.ts';
+import { standIns, type StandIn } from '../stand-ins/index.ts';
 import {
   consistencyRequirement,
   machineConfig,

@@ -2,7 +2,7 @@
 import type { AnyMessage, StreamPart } from '../engine/index.ts';
 import { ms } from '../faults/index.ts';
 import type { Item } from '../programs/index.ts';
-import { StreamDecoder, type DecodedMessage } from '../programs/decoders/index.ts';
+import { StreamDecoder, type DecodedMessage } from '../stand-ins/decoders/index.ts';
 import { Exchange } from './exchange.ts';
 import type { Line, Timeline } from './timeline.ts';
 

@@ -1,6 +1,6 @@
 /** One message between two programs, its outcome, and its story line. */
 import { ms } from '../faults/index.ts';
-import type { DecodedMessage } from '../programs/decoders/index.ts';
+import type { DecodedMessage } from '../stand-ins/decoders/index.ts';
 import type { Line, Timeline } from './timeline.ts';
 
 /** A message or reply that takes this long is reported as late. */

@@ -1,6 +1,6 @@
 /** Story lines for a program's file writes and syncs, and for the data that a crash loses. */
 import { bytesOf, filesOf, type Disk, type ProgramState } from '../programs/index.ts';
-import { shortText } from '../programs/decoders/index.ts';
+import { shortText } from '../stand-ins/decoders/index.ts';
 
 type Contents = ReadonlyMap<string, Buffer>;
 

@@ -1,6 +1,6 @@
 /** All traffic between programs: connections and datagrams. */
 import type { AnyMessage, SendRecord } from '../engine/index.ts';
-import { shortText } from '../programs/decoders/index.ts';
+import { shortText } from '../stand-ins/decoders/index.ts';
 import { Connection, type Chunk } from './connection.ts';
 import { Exchange } from './exchange.ts';
 import type { Timeline } from './timeline.ts';

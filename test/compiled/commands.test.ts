@@ -60,7 +60,7 @@ test('a library that is not built yet is a mistake that names the command', asyn
   const file = join(folder, 'scenarios/compiled/etcd.yaml');
   mkdirSync(join(file, '..'), { recursive: true });
   copyFileSync('scenarios/compiled/etcd.yaml', file);
-  const err = expect.stringContaining('not built yet: run `npm run cores`');
+  const err = expect.stringContaining('not built yet: run `npm run build:wasm`');
   expect(await cli(['search', file])).toEqual({ code: 2, out: '', err });
 });
 

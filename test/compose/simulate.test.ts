@@ -4,7 +4,7 @@ import { join } from 'node:path';
 import { gunzipSync } from 'node:zlib';
 import { expect, test } from 'vitest';
 import { simulate } from '../../sim/index.ts';
-import { redis } from '../../sim/programs/stand-ins/index.ts';
+import { redis } from '../../sim/stand-ins/index.ts';
 import { openStore } from '../../sim/viewer/index.ts';
 import { cli } from '../cli/harness.ts';
 import { failureOf } from '../simulate/phases/project.ts';

@@ -6,7 +6,7 @@ import type { Command } from '../../sim/engine/index.ts';
 import { readOutput, type NodeState } from '../../sim/maelstrom/protocol.ts';
 import { topologyOf } from '../../sim/maelstrom/topology.ts';
 import { checkLogs } from '../../sim/maelstrom/workloads/kafka-check.ts';
-import { serviceNamed } from '../../sim/programs/stand-ins/maelstrom/services.ts';
+import { serviceNamed } from '../../sim/stand-ins/maelstrom/services.ts';
 import { maelstromConfig } from '../../sim/scenario/index.ts';
 import { drawNemesis } from '../../sim/scenario/maelstrom.ts';
 

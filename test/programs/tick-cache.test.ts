@@ -1,13 +1,13 @@
 /** The cache of ticks keeps the runs that are repeated, and drops those of a search. */
 import { expect, test } from 'vitest';
-import { TickCache } from '../../sim/programs/history.ts';
-import type { StartOptions } from '../../sim/programs/inside/running.ts';
+import { TickCache } from '../../sim/node/history.ts';
+import type { StartOptions } from '../../sim/node/inside/running.ts';
 
 const program = () => {};
 
 /** For each run, whether it found the root of an earlier run with its seed. */
 function reuses(...seeds: number[]): boolean[] {
-  const [cache, roots] = [new TickCache(1), new Set<object>()];
+  const [cache, roots] = [new TickCache(1, () => 'Data'), new Set<object>()];
   return seeds.map((seed) => {
     cache.beginRun();
     const root = cache.begin({ id: 'one', seed, program, disk: {} } as StartOptions);

@@ -5,7 +5,7 @@ import { describe, expect, test } from 'vitest';
 import { PROGRESS } from '../../sim/faults/index.ts';
 import { failureIn, failureOf, recordFailure, recordWholeRun } from '../../sim/pipeline/index.ts';
 import { begin, minimizeNow, search, type Failure, type Kept } from '../../sim/pipeline/index.ts';
-import { asLivenessFailure } from '../../sim/pipeline/liveness.ts';
+import { asLivenessFailure } from '../../sim/pipeline/shrink/liveness.ts';
 import { schedules } from '../../sim/property/index.ts';
 import { subject, subjectOf, type Subject, type SubjectInput } from '../../sim/run/subject.ts';
 import { editScenario } from '../../sim/scenario/index.ts';

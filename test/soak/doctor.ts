@@ -7,7 +7,7 @@ import { wantsViolation } from '../../sim/run/outcome.ts';
 import { ask } from '../helpers/doctor.ts';
 import type { Soak } from './soak.ts';
 
-/** These modules exist only after `npm run cores`. */
+/** These modules exist only after `npm run build:wasm`. */
 const files = scenarioFiles('scenarios').filter(({ text }) => !text.includes('out/cores/'));
 
 export const doctor: Soak = {

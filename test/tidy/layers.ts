@@ -17,7 +17,7 @@ const pure =
   /^(?:assert\w*|clone|pick|merged|deepFreeze|\w*[hH]ash\w*|mix\w*|hex32|finish|ModuleError)$/;
 const contract = ['pure sim/engine'];
 const everything = ['sim', 'protocols', 'invariants'];
-const sim = (rooms: string) => rooms.split(' ').map((room) => `sim/${room}`);
+const sim = (names: string) => names.split(' ').map((name) => `sim/${name}`);
 
 /** The layers, from the bottom up. A folder that is not here may not exist. */
 export const layers: readonly Layer[] = [
@@ -47,13 +47,13 @@ export const layers: readonly Layer[] = [
     packages: ['dockerfile-ast', 'unbash', 'yaml', 'zod'],
   },
   {
-    folder: 'sim/programs',
-    may: ['sim/compose', 'sim/scenario', 'sim/values', 'sim/engine', 'invariants'],
-    packages: ['esbuild', 'pg-types', 'readable-stream', 'undici', 'web-streams-polyfill', 'zod'],
+    folder: 'sim/node',
+    may: sim('compose scenario engine'),
+    packages: ['esbuild', 'readable-stream', 'undici', 'web-streams-polyfill'],
   },
   {
-    folder: 'sim/programs/stand-ins',
-    may: ['sim/programs/observe.ts'],
+    folder: 'sim/stand-ins',
+    may: ['sim/node/observe.ts', 'sim/node/bridge.ts'],
     packages: [
       '@electric-sql/pglite',
       '@rgrove/parse-xml',
@@ -62,6 +62,13 @@ export const layers: readonly Layer[] = [
       'smtp-server',
       'zod',
     ],
+  },
+  { folder: 'sim/stand-ins/decoders', may: sim('stand-ins node') },
+  { folder: 'sim/stand-ins/servers', may: sim('stand-ins node scenario') },
+  {
+    folder: 'sim/programs',
+    may: [...sim('node stand-ins compose scenario values engine'), 'invariants'],
+    packages: ['pg-types', 'zod'],
   },
   {
     folder: 'sim/maelstrom',
@@ -93,7 +100,7 @@ export const layers: readonly Layer[] = [
   },
   {
     folder: 'sim/story',
-    may: sim('registry programs maelstrom trace scenario faults history engine'),
+    may: sim('registry programs stand-ins maelstrom trace scenario faults history engine'),
   },
   { folder: 'sim/search', may: sim('trace faults engine') },
   { folder: 'sim/model-checker', may: sim('engine') },
@@ -127,7 +134,7 @@ export const layers: readonly Layer[] = [
     ],
     packages: ['fast-check', 'vitest'],
   },
-  { folder: 'sim/observe', may: sim('history engine') },
+  { folder: 'sim/metrics', may: sim('history engine') },
   {
     folder: 'sim/advisor',
     may: sim('registry scenario trace faults history values engine'),
@@ -161,7 +168,7 @@ export const layers: readonly Layer[] = [
   },
   // What the package exports under its own name.
   { folder: 'sim/api', may: everything },
-  { folder: 'sim/index.ts', may: [...sim('simulate programs'), 'invariants'] },
+  { folder: 'sim/index.ts', may: [...sim('simulate programs node stand-ins'), 'invariants'] },
 ];
 
 /** Within a protocol's folder: what ties it to scenarios, which may know other protocols. */

@@ -2,7 +2,7 @@
 import { once } from 'node:events';
 import { createServer } from 'node:http';
 import type { Coordinator } from '../../campaign/index.ts';
-import { exposition, type Family } from '../../observe/index.ts';
+import { exposition, type Family } from '../../metrics/index.ts';
 import { codeOf, discard, openOutput, UsageError, writeWhole } from '../terminal/index.ts';
 import { wholeNumber } from '../input/index.ts';
 

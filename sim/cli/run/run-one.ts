@@ -1,7 +1,7 @@
 /** Runs one scenario once, recording its story and trace. The run can be interrupted. */
 import { readFileSync } from 'node:fs';
 import { EndlessError, type World } from '../../engine/index.ts';
-import { LogWriter, Metrics } from '../../observe/index.ts';
+import { LogWriter, Metrics } from '../../metrics/index.ts';
 import { outcomeOf, type RunEnding, type Subject } from '../../run/index.ts';
 import { PROGRAMS, type Prepared } from '../../scenario/index.ts';
 import { joinParts, reopen, runInSlices, runScenario } from '../../trace/index.ts';

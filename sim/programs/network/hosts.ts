@@ -1,8 +1,8 @@
 /** The names and addresses of the nodes, and the ports that are forwarded from `localhost`. */
 import type { NodeId } from '../../engine/index.ts';
 import { hostNames, type ProgramConfig, type ProgramsConfig } from '../../scenario/index.ts';
-import type { Forwarded, Hosts } from '../inside/running.ts';
-import { standIns } from '../stand-ins/index.ts';
+import type { Forwarded, Hosts } from '../../node/index.ts';
+import { standIns } from '../../stand-ins/index.ts';
 
 /** 10.0.0.1 is the first node. */
 export function hostsOf(ids: readonly NodeId[]): Hosts {

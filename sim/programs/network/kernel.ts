@@ -1,10 +1,15 @@
 /** The part of TCP that the Linux kernel handles without the program. */
 import type { AnyMessage, Kernel, StreamPart } from '../../engine/index.ts';
 import type { MachinePlan } from '../../scenario/index.ts';
-import { planFor } from '../inside/harsh.ts';
-import { findListener } from '../inside/net/ports.ts';
-import { PROBE, type Item, type Syn, type Segment } from '../inside/part.ts';
-import type { Incarnation } from '../incarnation.ts';
+import {
+  planFor,
+  findListener,
+  PROBE,
+  type Item,
+  type Syn,
+  type Segment,
+  type Incarnation,
+} from '../../node/index.ts';
 
 type Message = AnyMessage & { readonly items?: readonly Item[]; readonly got?: number };
 

@@ -1,9 +1,7 @@
 /** Queries a fork of a stand-in. This does not affect the run or appear in its trace. */
 import type { Effects, AnyMessage, Plain, World } from '../../engine/index.ts';
-import { momentOf, type Input, type Moment } from '../history.ts';
-import type { Incarnation } from '../incarnation.ts';
+import { momentOf, type Input, type Moment, type Incarnation, isolated } from '../../node/index.ts';
 import { checkSimulated } from '../not-simulated.ts';
-import { isolated } from '../patches/isolation.ts';
 import type { ProgramState } from '../protocol.ts';
 
 /** A mistake in the test's query, such as a table that does not exist. */

@@ -5,8 +5,7 @@
 import { createHash, randomUUID } from 'node:crypto';
 import { existsSync, mkdirSync, renameSync, writeFileSync } from 'node:fs';
 import { dirname, join } from 'node:path';
-import { foldersOf } from '../code/located.ts';
-import { asExpression } from '../code/rules-module.ts';
+import { foldersOf, asExpression } from '../../node/index.ts';
 
 const NODE_GLOBALS = new Set(
   `AbortController AbortSignal Blob Buffer CustomEvent DOMException Event EventSource EventTarget

@@ -1,6 +1,5 @@
 /** Turns a module that exports a client function into a program. */
-import type { CompiledProgram } from '../host.ts';
-import type { Shared } from '../inside/running.ts';
+import type { CompiledProgram, Shared } from '../../node/index.ts';
 
 export function asClient(ready: CompiledProgram): CompiledProgram {
   const { main } = (ready.shared as Shared).sources;

@@ -6,7 +6,7 @@
 import { FINAL_CHECK, ModuleError, NotSimulatedError, run } from '../../engine/index.ts';
 import type { Finding, Invariant, Monitor, World } from '../../engine/index.ts';
 import type { ProgramsConfig } from '../../scenario/index.ts';
-import { isCalm } from '../hangs.ts';
+import { isCalm } from '../checks/hangs.ts';
 import type { ProgramState } from '../protocol.ts';
 import { callFinally, type Called, type Finally } from './call-finally.ts';
 

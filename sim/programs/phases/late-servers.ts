@@ -3,8 +3,7 @@ import { EventKind, ModuleError, NotSimulatedError } from '../../engine/index.ts
 import { takeSteps, timed, World, type PendingEvent } from '../../engine/index.ts';
 import type { WorldConfig } from '../../engine/index.ts';
 import type { Scenario } from '../../scenario/index.ts';
-import type { Segment } from '../inside/part.ts';
-import { listens } from '../inside/net/ports.ts';
+import { type Segment, listens } from '../../node/index.ts';
 import type { ProgramState } from '../protocol.ts';
 import { plainWorld } from './index.ts';
 

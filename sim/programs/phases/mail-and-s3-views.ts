@@ -1,5 +1,5 @@
 /** What `finally` gets for a mail server and for an object store. */
-import type { Mail } from '../stand-ins/smtp/mailbox.ts';
+import type { Mail } from '../../stand-ins/host.ts';
 
 type Ask = (name: string, ...given: string[]) => unknown;
 

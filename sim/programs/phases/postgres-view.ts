@@ -1,6 +1,6 @@
 /** `query` for `finally`: the wire protocol of Postgres, with values as node-postgres has them. */
 import types from 'pg-types';
-import { decode, encode, errorField, int32, textAt } from '../stand-ins/postgres/messages.ts';
+import { decode, encode, errorField, int32, textAt } from '../../stand-ins/host.ts';
 import { QuestionError } from './ask.ts';
 
 export interface PostgresView {

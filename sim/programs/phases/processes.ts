@@ -1,13 +1,16 @@
 /** Creates the processes of a node. A command such as `migrate && start` has several in a row. */
 import type { AnyMessage, Effects } from '../../engine/index.ts';
-import type { Disk } from '../disk/disk.ts';
-import { diskAtStart, withoutDiskBehaviours } from '../disk/machine.ts';
-import type { TickCache } from '../history.ts';
-import type { CompiledProgram } from '../host.ts';
-import type { HostPlan } from '../inside/harsh.ts';
-import type { End } from '../inside/part.ts';
-import type { StartOptions } from '../inside/running.ts';
-import { Incarnation } from '../incarnation.ts';
+import {
+  type Disk,
+  diskAtStart,
+  withoutDiskBehaviours,
+  type TickCache,
+  type CompiledProgram,
+  type HostPlan,
+  type End,
+  type StartOptions,
+  Incarnation,
+} from '../../node/index.ts';
 import { readyPortOf, type Role } from './state.ts';
 
 /** The fields of a seat that determine what starts. */

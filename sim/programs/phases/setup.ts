@@ -5,11 +5,10 @@
 import { EventKind, NotSimulatedError, timed, World } from '../../engine/index.ts';
 import type { Observer, WorldConfig } from '../../engine/index.ts';
 import { awaitedBy } from '../../scenario/index.ts';
-import { StoredDisk } from '../disk/stored.ts';
-import { syncAll } from '../disk/sync.ts';
+import { StoredDisk, syncAll } from '../../node/index.ts';
 import { nothingRefused } from '../not-simulated.ts';
 import { programsProtocol, type ProgramState, type Seat } from '../protocol.ts';
-import { afterSteps } from '../servers/after-setup.ts';
+import { afterSteps } from '../../stand-ins/host.ts';
 import { StandInFork } from './ask.ts';
 import { neverListening, Startup } from './startup.ts';
 import type { Prepared, Role } from './state.ts';

@@ -1,10 +1,13 @@
 /** The start-up phase of a node: waiting for others, starting, or ready. */
 import { CLIENT, type ProgramConfig } from '../../scenario/index.ts';
-import type { StoredDisk } from '../disk/stored.ts';
-import type { Outputs } from '../history.ts';
-import type { End } from '../inside/part.ts';
-import type { StartOptions } from '../inside/running.ts';
-import { Operations, type Report } from '../operations.ts';
+import {
+  type StoredDisk,
+  type Outputs,
+  type End,
+  type StartOptions,
+  Operations,
+  type Report,
+} from '../../node/index.ts';
 
 export interface Role {
   /** `listens`: the default. A client starts when all others are ready. */

@@ -19,7 +19,7 @@ async function run(code: string, scenario: object, command: string[] = ['--no-tr
 describe('programs', () => {
   const head = `import * as fs from 'node:fs';
     import { hostname } from 'node:os';
-    import { observe } from ${JSON.stringify(resolve('sim/programs/observe.ts'))};
+    import { observe } from ${JSON.stringify(resolve('sim/node/observe.ts'))};
     const show = (role, term, terms = [], commitIndex = 0) =>
       observe({ role, term, commitIndex, log: terms.map((term) => ({ term })) });
     const isFirst = hostname() === 'n-1';

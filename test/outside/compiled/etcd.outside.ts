@@ -1,7 +1,7 @@
 /** The Raft of etcd is compiled, run and searched. */
 import { join } from 'node:path';
 import { beforeAll, describe, expect, test } from 'vitest';
-import { buildEtcd, missingForEtcd } from '../../../scripts/cores/etcd.ts';
+import { buildEtcd, missingForEtcd } from '../../../scripts/wasm/etcd.ts';
 import type { CoreState } from '../../../sim/compiled/process.ts';
 import { run, timed, World, type AnyMessage } from '../../../sim/engine/index.ts';
 import { subject } from '../../../sim/run/index.ts';

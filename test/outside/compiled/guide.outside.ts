@@ -1,6 +1,6 @@
 /** "Test your core" is followed in each language, with the packed package in an empty folder. */
 import { beforeAll, expect, test } from 'vitest';
-import { debianRust, missingFor, missingGo } from '../../../scripts/cores/toolchains.ts';
+import { debianRust, missingFor, missingGo } from '../../../scripts/wasm/toolchains.ts';
 import { checkout, Project, tarball } from '../install/project.ts';
 
 const [beginning = '', ...sections] = checkout.read('docs/test-your-core.md').split(/^## /m);

@@ -3,7 +3,7 @@ import { execFileSync } from 'node:child_process';
 import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect, test } from 'vitest';
-import { buildOwn, missingFor, ownCores } from '../../../scripts/cores/toolchains.ts';
+import { buildOwn, missingFor, ownCores } from '../../../scripts/wasm/toolchains.ts';
 import { temporaryFolder } from '../../cli/harness.ts';
 import { checkout } from '../install/project.ts';
 
@@ -28,11 +28,11 @@ test.skipIf(isSkipped(otherCompiler())).each(ownCores)(
     const built = join(folder, 'own.wasm');
     buildOwn(core, built);
     const isSame = readFileSync(built).equals(readFileSync(`${core}.wasm`));
-    expect(isSame, 'npm run cores -- own').toBe(true);
+    expect(isSame, 'npm run build:wasm -- own').toBe(true);
   },
 );
 
-test('npm run cores tells all that is wrong with its arguments', async () => {
-  const said = await checkout.run('npm run cores -- paxos zab', 2);
+test('npm run build:wasm tells all that is wrong with its arguments', async () => {
+  const said = await checkout.run('npm run build:wasm -- paxos zab', 2);
   expect(said).toMatch(/there is no module "paxos".*\nthere is no module "zab"/);
 });

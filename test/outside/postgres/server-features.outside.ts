@@ -1,6 +1,6 @@
 /** Postgres features run in virtual time and are deterministic, in two versions of the server. */
 import { describe, expect, test } from 'vitest';
-import { closeServers } from '../../../sim/programs/servers/states.ts';
+import { closeServers } from '../../../sim/stand-ins/servers/states.ts';
 import { hasServer, runClient } from './clients.ts';
 
 const newer = process.env['SCHISM_NEWER_POSTGRES'];

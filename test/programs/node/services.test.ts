@@ -4,9 +4,9 @@ import { mkdirSync, writeFileSync } from 'node:fs';
 import { dirname, join } from 'node:path';
 import { expect, test, vi } from 'vitest';
 import { simulate } from '../../../sim/index.ts';
-import { noteOpened, takeCheck } from '../../../sim/programs/code/checked.ts';
-import { codeOf } from '../../../sim/programs/code/index.ts';
-import { getRealm } from '../../../sim/programs/host.ts';
+import { noteOpened, takeCheck } from '../../../sim/node/code/checked.ts';
+import { codeOf } from '../../../sim/node/code/index.ts';
+import { getRealm } from '../../../sim/node/host.ts';
 import { temporaryFolder } from '../../cli/harness.ts';
 import { runFile } from '../run-programs.ts';
 

@@ -1,0 +1,45 @@
+/** The simulated Node.js: compiles a program, and runs its processes tick by tick. */
+export { findCallers, type Callers } from './callers.ts';
+export { takeCheck } from './code/checked.ts';
+export { layoutOf } from './code/command.ts';
+export { BundleError } from './code/index.ts';
+export { foldersOf } from './code/located.ts';
+export { rulesModule, asExpression } from './code/rules-module.ts';
+export { bytesOf } from './disk/content.ts';
+export type { Disk } from './disk/disk.ts';
+export { withLayout, type Placed } from './disk/layout.ts';
+export { diskAtStart, withoutDiskBehaviours, losePower } from './disk/machine.ts';
+export { filesOf, StoredDisk } from './disk/stored.ts';
+export { syncAll } from './disk/sync.ts';
+export { takeStepsInTime } from './endless.ts';
+export { type Act, type Outputs, type Input, momentOf, type Moment, TickCache } from './history.ts';
+export { compileCommand, compileProgram, type CompiledProgram } from './host.ts';
+export { type Divergence, Incarnation } from './incarnation.ts';
+export { planFor, type HostPlan } from './inside/harsh.ts';
+export { UNKNOWN_HOST } from './inside/net/errors.ts';
+export { findListener, listens } from './inside/net/ports.ts';
+export {
+  type End,
+  PROBE,
+  type Item,
+  type Syn,
+  type Segment,
+  needsReset,
+  type Datagram,
+} from './inside/part.ts';
+export type { ClientTools } from './inside/phases/client.ts';
+export type { Forwarded, Hosts, Shared, StartOptions } from './inside/running.ts';
+export { inspectPrograms } from './inspect.ts';
+export { Operations, type Report, type Note } from './operations.ts';
+export { isolated } from './patches/isolation.ts';
+export type { Request } from './requests.ts';
+export { runtime } from './runtime.ts';
+export {
+  alonePackages,
+  EVERY_PACKAGE,
+  isKnownToRepeat,
+  rememberThatRepeats,
+  setAlonePackages,
+  takeSharedPackages,
+} from './sharing.ts';
+export { callSites, frameOf, isOwn, findWaits } from './waits.ts';

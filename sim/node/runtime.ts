@@ -1,0 +1,81 @@
+/**
+ * Tracks which program is running. Node's own modules and shared packages serve all programs. When
+ * they need time, randomness or the network, they look up the current program here.
+ */
+import type { Context } from 'node:vm';
+import type { Running } from './inside/running.ts';
+import type { TakeStep } from './bridge.ts';
+
+interface Runtime {
+  /** The program that is running; null while the host's own code runs. */
+  current: Running | null;
+  /** The program that ran last. Its unhandled rejections are detected only after its tick. */
+  last: Running | null;
+  /**
+   * True while Node looks for unhandled rejections. The caller's `nextTick` callbacks wait
+   * meanwhile.
+   */
+  settling: boolean;
+  /** Called when `settling` ends. */
+  settled: () => void;
+  /**
+   * A debugger is attached. Programs include source maps, and run even if their outputs are cached.
+   */
+  isInspected: boolean;
+  /** The context of the realm. */
+  context: Context;
+  /** Evaluates a large part of the realm on first use. */
+  loadPart: (name: string) => unknown;
+  /** Gives a step to the real server behind a stand-in; see `servers/`. */
+  takeStep: TakeStep | null;
+  /** Prototypes, classes and modules on which each program's changes are isolated. */
+  sharedObjects: WeakSet<object>;
+  watch: (module: unknown) => void;
+  asKeeper: (keeper: Running, work: () => void) => void;
+  /** Maps a position in compiled code to the user's source file. */
+  sourcePlace: (file: string, line: number, column: number) => string | null;
+  /** Called when a program connects or writes to a socket; set only while `waits.ts` replays. */
+  onSocketUse: ((link: { readonly key: string }) => void) | null;
+  /** Called by `process.exit`; set only while `service/exit.ts` replays. */
+  onExit: (() => void) | null;
+  /** Cleanup that must wait until no code of a program is on the stack. */
+  readonly afterTick: (() => void)[];
+}
+
+export const runtime: Runtime = {
+  current: null,
+  last: null,
+  settling: false,
+  settled: () => {},
+  isInspected: false,
+  context: {},
+  loadPart: () => {
+    throw new Error('there is no realm yet');
+  },
+  takeStep: null,
+  sharedObjects: new WeakSet(),
+  watch: () => {},
+  asKeeper: (_keeper, work) => work(),
+  sourcePlace: () => null,
+  onSocketUse: null,
+  onExit: null,
+  afterTick: [],
+};
+
+/** The program that is running. Only code of programs calls this. */
+export function running(): Running {
+  const { current } = runtime;
+  if (current === null) throw new Error('no program is running');
+  return current;
+}
+
+/** Runs simulator code in the middle of a tick, with Node's modules unpatched. */
+export function asHost<Result>(work: () => Result): Result {
+  const { current } = runtime;
+  runtime.current = null;
+  try {
+    return work();
+  } finally {
+    runtime.current = current;
+  }
+}

@@ -1,0 +1,142 @@
+/** Liveness failures in one form: "these steps, then time passes without faults". */
+import { timed, World, type FaultAction } from '../../engine/index.ts';
+import { familyOf, PROBE_US, PROBES, PROGRESS, type Fault } from '../../faults/index.ts';
+import { trySubject, type Subject } from '../../run/index.ts';
+import { editScenario } from '../../scenario/index.ts';
+import { UnderSearch } from '../../search/index.ts';
+import { isSameKind, resolvedFault } from '../../shrink/index.ts';
+import { followSteps, type Step } from '../../trace/index.ts';
+import { shrinkRequestOf, type Failure } from '../failure.ts';
+import { Notes } from '../notes.ts';
+import { withNamedByzantineNodes } from '../variants.ts';
+
+const FEWEST_EVENTS = 100_000;
+
+/**
+ * Splits a failure into the steps that cause the stall and a fault-free phase. Only the steps are
+ * shrunk, so no candidate fails just because a fault never ended or time ran out. Returns null if
+ * the violation does not reproduce in this form.
+ */
+export function asLivenessFailure(found: Failure): Failure | null {
+  const { seed, violation, atEnd } = found;
+  const subject = withoutTimeline(found.subject, violation.invariant);
+  if (subject === null) return null;
+  const { steps, world } = replay(found);
+  const lastFault = steps.findLastIndex(({ fault }) => fault && fault.kind !== 'request');
+  const quietUs = violation.at - (steps[lastFault]?.at ?? 0);
+  // Other steps may take longer to show the violation, unless it is checked only at the end.
+  const forUs = atEnd ? quietUs : 2 * quietUs;
+  const faultFree = {
+    faults: closingFaults(steps, world),
+    ...(violation.invariant === PROGRESS
+      ? { forUs: PROBES * PROBE_US, probes: PROBES }
+      : { forUs, probes: 0 }),
+    maxEvents: Math.max(FEWEST_EVENTS, 4 * steps.length),
+  };
+  const whole = { ...found, subject, seed, faultFree };
+  const { makeWorld, variant, settle } = shrinkRequestOf(whole);
+  const prefix = makeWorld(variant);
+  if (prefix === null) return null;
+  let done = 0;
+  for (const cut of cutPoints(steps, found.faultFreeFrom ?? lastFault + 1)) {
+    followSteps(prefix, steps.slice(done, cut));
+    done = cut;
+    if (prefix.violation !== null) break;
+    const again = settle?.(prefix.fork()) ?? null;
+    if (again !== null && isSameKind(again, violation)) {
+      return { ...whole, steps: steps.slice(0, cut) };
+    }
+  }
+  return null;
+}
+
+/** Removes the faults, which become steps, and the other invariants, which could fail first. */
+function withoutTimeline(subject: Subject, invariant: string): Subject | null {
+  const { scenario, file, catalogue } = subject;
+  const isPartitioned = scenario.network_assumptions.partition_probability > 0;
+  const text = editScenario(subject.text, [
+    ...withNamedByzantineNodes(scenario),
+    ...['faults', 'random_faults', 'expect'].map((key) => ({ path: [key], value: undefined })),
+    ...(isPartitioned
+      ? [{ path: ['network_assumptions', 'partition_probability'], value: 0 }]
+      : []),
+    { path: ['invariants'], value: [invariant] },
+  ]);
+  const plain = trySubject(text, file, catalogue);
+  return typeof plain === 'string' ? null : plain;
+}
+
+/** The run with each fault as it was performed, so that its steps need no timeline. */
+function replay({ subject, seed, steps: given }: Failure): { steps: Step[]; world: World } {
+  const world = new World(subject.prepare(seed).world, timed);
+  world.director = new UnderSearch(world.director);
+  const notes = new Notes();
+  const { steps } = notes;
+  notes.follow(world);
+  world.observer = {
+    beforeEvent: (event) => notes.beforeEvent(event),
+    afterEvent() {},
+    onFault(done) {
+      const step = steps.pop() as Step;
+      // The end of a fault that lasts `forUs` is a step of its own.
+      const { forUs: _, ...fault } = resolvedFault(step.fault as FaultAction, done);
+      if (!('skipped' in done)) steps.push({ ...step, fault });
+    },
+  };
+  followSteps(world, given);
+  return { steps, world };
+}
+
+/** Prefix lengths to try, ascending: 0, the end of the faults, then ever longer prefixes. */
+function cutPoints({ length }: readonly Step[], faultsEnd: number): number[] {
+  const cuts = [0, faultsEnd];
+  for (let more = 16; faultsEnd + more < length; more *= 2) cuts.push(faultsEnd + more);
+  return [...new Set([...cuts, length - 1, length])].filter((cut) => cut >= 0);
+}
+
+/** Returns actions that leave any world with exactly the faults active at the end of the run. */
+function closingFaults(steps: readonly Step[], { nodes }: World): FaultAction[] {
+  const having = (...states: string[]) =>
+    nodes.filter(({ status }) => states.includes(status)).map(({ id }) => id);
+  const drifting = nodes.filter(({ clock }) => clock.driftPpm !== 0);
+  const faults: Fault[] = [
+    ...(['partitions', 'messages', 'liars', 'disks'] as const).map((what): Fault => {
+      return { kind: 'heal', what };
+    }),
+    // Healing a clock makes it jump, which a protocol with leases need not survive.
+    { kind: 'clock-drift', nodes: having('up', 'paused', 'down'), ppm: 0 },
+    ...drifting.map(({ id, clock }): Fault => {
+      return { kind: 'clock-drift', nodes: [id], ppm: clock.driftPpm };
+    }),
+    ...stillInForce(steps),
+    { kind: 'crash', nodes: having('down') },
+    { kind: 'restart', nodes: having('up', 'paused') },
+    { kind: 'resume', nodes: having('up') },
+    { kind: 'pause', nodes: having('paused') },
+  ];
+  return faults.filter((fault) => !('nodes' in fault) || fault.nodes.length > 0);
+}
+
+/** The faults of links, disks and Byzantine nodes that no later step has ended. */
+function stillInForce(steps: readonly Step[]): Fault[] {
+  let lasting: Fault[] = [];
+  for (const fault of steps.flatMap((step) => (step.fault as Fault | undefined) ?? [])) {
+    if (fault.kind === 'heal') {
+      lasting = lasting.filter(({ kind }) => fault.what !== 'all' && fault.what !== familyOf(kind));
+    } else if (fault.kind === 'end') {
+      lasting = lasting.filter((one) => !isEndedBy(one, fault.fault));
+    } else if (lasts(fault)) lasting.push(fault);
+  }
+  return lasting;
+}
+
+function isEndedBy(fault: FaultAction, ended: FaultAction): boolean {
+  const isEqual = (key: string) => JSON.stringify(fault[key]) === JSON.stringify(ended[key]);
+  return Object.keys(fault).every(isEqual);
+}
+
+function lasts(fault: Fault): boolean {
+  if (fault.kind === 'disk') return ['slow', 'full', 'failing'].includes(fault.problem);
+  const kinds = ['loss', 'duplicate', 'delay', 'reorder', 'replay-old', 'byzantine'];
+  return kinds.includes(fault.kind) || familyOf(fault.kind) === 'partitions';
+}

@@ -1,0 +1,93 @@
+/** The candidates of a timeline shrink: fewer, earlier and shorter faults. */
+import type { TimedFault } from '../../faults/index.ts';
+import { fewer } from '../../shrink/index.ts';
+
+/** An event other than a fault. */
+export interface Moment {
+  readonly atUs: number;
+  /** Its kind, without the numbers of hosts: `redis<-worker SET`. */
+  readonly what: string;
+}
+
+type Faults = readonly TimedFault[];
+
+/** The effect of a fault depends on the messages in flight, so several early times are tried. */
+const EARLY_US = [0, 50, 100, 200, 400, 800, 1600].map((ms) => ms * 1000);
+/** A fault is also tried next to this many early events, and next to events of the same kind. */
+const NEIGHBOURS = 12;
+
+/** Up to this many of the last faults are tried without the earlier ones. */
+const TAIL = 4;
+
+/**
+ * Generates simpler timelines, the largest reduction first. `moments` are the events of the run,
+ * and `calm` are the events of the same run without faults.
+ */
+export function* simpler(
+  faults: Faults,
+  moments: readonly Moment[],
+  calm: readonly Moment[],
+): Generator<Faults> {
+  const byTime = groupsOf(faults);
+  for (const groups of fewer(byTime)) yield groups.flat();
+  // A fault is often needed only because it shifts the event at which a later one is aimed.
+  for (let kept = 1; kept <= Math.min(TAIL, byTime.length - 1); kept++) {
+    const tail = byTime.slice(-kept).flat();
+    const atUs = tail[0]?.atUs ?? 0;
+    for (const toUs of likeTimes(atUs, moments, calm)) yield shifted(tail, 0, toUs - atUs);
+  }
+  if (byTime.length < faults.length) yield* fewer(faults);
+  for (const [i, { atUs }] of faults.entries()) {
+    const afterUs = faults[i - 1]?.atUs ?? -1;
+    for (const toUs of earlierTimes(atUs, afterUs, moments)) yield shifted(faults, i, toUs - atUs);
+  }
+  for (const [i, fault] of faults.entries()) {
+    const { atUs, forUs = 0 } = fault;
+    const halfUs = Math.ceil(forUs / 2000) * 1000;
+    for (const shorterUs of new Set([1000, halfUs, Math.floor(forUs * 0.00075) * 1000])) {
+      if (shorterUs <= 0 || shorterUs >= forUs) continue;
+      const shorter = faults.with(i, { ...fault, forUs: shorterUs });
+      // Later faults move earlier by the same amount.
+      const moved = (one: TimedFault) => ({ ...one, atUs: one.atUs - forUs + shorterUs });
+      const isAfter = (one: TimedFault) => one.atUs >= atUs + forUs;
+      if (faults.some(isAfter)) yield shorter.map((one) => (isAfter(one) ? moved(one) : one));
+      yield shorter;
+    }
+  }
+}
+
+/** Faults that begin at the same time belong together. */
+function groupsOf(faults: Faults): Faults[] {
+  const times = [...new Set(faults.map(({ atUs }) => atUs))];
+  return times.map((us) => faults.filter(({ atUs }) => atUs === us));
+}
+
+function shifted(faults: Faults, first: number, byUs: number): Faults {
+  return faults.map((one, i) => (i < first ? one : { ...one, atUs: one.atUs + byUs }));
+}
+
+/** The first times in `other` that lie next to the same kinds of events as `atUs` in `own`. */
+function likeTimes(atUs: number, own: readonly Moment[], other: readonly Moment[]): number[] {
+  const previous = own.findLast((moment) => moment.atUs < atUs);
+  const next = own.find((moment) => moment.atUs >= atUs);
+  const times = [previous, next].flatMap((near) => {
+    if (near === undefined) return [];
+    const like = other.filter(({ what }) => what === near.what).slice(0, NEIGHBOURS / 2);
+    return like.map((moment) => moment.atUs + atUs - near.atUs);
+  });
+  return times.filter((us) => us >= 0).toSorted((a, b) => a - b);
+}
+
+/** Times in (`afterUs`, `atUs`) for a fault, ascending. */
+function earlierTimes(atUs: number, afterUs: number, moments: readonly Moment[]): number[] {
+  const earlier = moments.filter((moment) => moment.atUs > afterUs && moment.atUs < atUs);
+  const times = [
+    ...EARLY_US.map((us) => afterUs + 1 + us),
+    ...earlier.slice(0, NEIGHBOURS).map((moment) => moment.atUs + 1),
+    ...likeTimes(atUs, moments, earlier),
+    Math.floor((afterUs + atUs) / 2000) * 1000,
+  ];
+  // Moving by less than a millisecond makes no report shorter.
+  const useful = times.filter((us) => us > afterUs && us <= atUs - 1000);
+  return [...new Set(useful)].toSorted((a, b) => a - b);
+}

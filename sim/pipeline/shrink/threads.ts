@@ -1,0 +1,102 @@
+/** Shrinks a run by its events; a long shrink moves to worker threads and can be interrupted. */
+import type { ShrinkProgress } from '../../report/index.ts';
+import { sharedVerdicts, shrink, type ShrinkRequest, type Shrunk } from '../../shrink/index.ts';
+import { firstResult, type Jobs, type Task } from '../../threads/index.ts';
+import { shrinkRequestOf, type Failure } from '../failure.ts';
+import { reopen, sourceOf, type SubjectSource } from '../reopen.ts';
+
+export interface InThreads {
+  readonly jobs: Jobs;
+  /** Ends the shrink with the best run so far. */
+  readonly signal?: AbortSignal | undefined;
+  readonly onShrink?: ((progress: ShrinkProgress) => void) | undefined;
+}
+
+interface Input extends Omit<Failure, 'subject'> {
+  readonly subject: SubjectSource;
+  readonly verdicts: Int32Array;
+  /** Shared; indexed by `Status`. */
+  readonly status: Int32Array;
+}
+
+const Status = { interrupted: 0, length: 1, replays: 2 } as const;
+
+/**
+ * This thread cannot receive signals while it shrinks. After this time the shrink continues in
+ * workers, which skip the candidates already rejected here. The timing does not affect the result.
+ */
+const HERE_MS = 1000;
+
+/** After an interruption, workers have this long to return their best result. */
+const GRACE_MS = 500;
+
+/** A run with more events than this goes straight to the workers. */
+const LONGEST_HERE = 20_000;
+
+/** Every thread holds the run and replays each accepted candidate, so more only add memory. */
+const MOST_THREADS = 8;
+const MOST_EVENTS_HELD = 1_000_000;
+
+/** Null when the steps do not lead to the violation again. */
+export async function shrinkInThreads(
+  failure: Failure,
+  { jobs, signal, onShrink }: InThreads,
+): Promise<Shrunk | null> {
+  const { length } = failure.steps;
+  const verdicts = sharedVerdicts();
+  const request = { ...shrinkRequestOf(failure), verdicts };
+  const until = performance.now() + HERE_MS;
+  const here = () => shrinkUntil(request, () => performance.now() > until);
+  const first = length > LONGEST_HERE ? undefined : here();
+  if (first === null || first?.isMinimal === true) return first;
+  const status = new Int32Array(new SharedArrayBuffer(12));
+  status[Status.length] = length;
+  const giveUp = new AbortController();
+  const timer = setInterval(() => {
+    const [now, replays] = [Status.length, Status.replays].map((at) => Atomics.load(status, at));
+    onShrink?.({ before: length, now: now ?? length, replays: replays ?? 0 });
+    if (signal?.aborted !== true || Atomics.exchange(status, Status.interrupted, 1) === 1) return;
+    setTimeout(() => giveUp.abort(), GRACE_MS).unref();
+  }, 100);
+  try {
+    const threads = Math.min(jobs.threads, MOST_THREADS, Math.ceil(MOST_EVENTS_HELD / length));
+    const input = { ...failure, subject: sourceOf(failure.subject), verdicts, status };
+    const reply = await firstResult(task, input, threads, giveUp.signal);
+    if (reply === null && giveUp.signal.aborted) return first ?? null;
+    // If the workers failed, shrinking in this thread throws the original error.
+    const last = reply === null ? shrink(request) : reply.result;
+    // Workers that are interrupted early may have made less progress than this thread.
+    return first !== undefined && first.events > (last?.events ?? 0) ? first : last;
+  } finally {
+    clearInterval(timer);
+  }
+}
+
+/** Ignores `isOver` until the run has been reproduced once, so that there is a result. */
+export function shrinkUntil(request: ShrinkRequest, isOver: () => boolean): Shrunk | null {
+  let hasBegun = false;
+  return shrink({
+    ...request,
+    interrupted: () => isOver() && hasBegun,
+    onProgress(progress) {
+      hasBegun = true;
+      request.onProgress?.(progress);
+    },
+  });
+}
+
+/** @public The worker task. Every worker runs the whole shrink. */
+export const task: Task<Input, Shrunk | null> = {
+  module: 'sim/pipeline/shrink/threads.ts',
+  async open({ subject, verdicts, status, ...run }) {
+    const request: ShrinkRequest = {
+      ...shrinkRequestOf({ ...run, subject: await reopen(subject) }),
+      verdicts,
+      onProgress({ now, replays }) {
+        if (replays < Atomics.load(status, Status.replays)) return;
+        status.set([now, replays], Status.length);
+      },
+    };
+    return () => shrinkUntil(request, () => Atomics.load(status, Status.interrupted) !== 0);
+  },
+};

@@ -1,0 +1,318 @@
+/** Turns the user's `always`, `eventually` and `sometimes` rules into invariants. */
+import { types } from 'node:util';
+import { finish, hashPlain } from '../../engine/index.ts';
+import type { Fact, Finding, Invariant, Monitor, NodeView, WorldView } from '../../engine/index.ts';
+import { nearest } from '../../scenario/index.ts';
+import type { ProgramState } from '../protocol.ts';
+import { nonVacuous, programsMissed, valuesMissed } from './values-read.ts';
+
+/** The state that one running node has passed to `observe`, and its host name as `id`. */
+export type Shown = { readonly id: string } & Readonly<Record<string, unknown>>;
+/** The observed states, by program name. Nodes that are down are absent. */
+export type Programs = Readonly<Record<string, readonly Shown[]>>;
+/** Virtual time, in milliseconds. */
+export interface RuleTime {
+  /** Since the run began. */
+  readonly nowMs: number;
+  /** Since the last fault ended; 0 while a fault is active or still to come. */
+  readonly sinceFaultMs: number;
+}
+/** Returns true if the rule holds. Otherwise it returns false, or a message that says why not. */
+export type TimedRule = (programs: Programs, time: RuleTime) => boolean | string;
+/** A rule that does not read the time. */
+export type Rule = (programs: Programs) => boolean | string;
+/** Rules by their titles. */
+export type Rules = Readonly<Record<string, Rule>>;
+export type TimedRules = Readonly<Record<string, TimedRule>>;
+
+const SOURCE = 'the rules of the scenario';
+
+/** Evaluates a rule. Any result but a boolean or a string is a bug in the rule, not a violation. */
+function evaluate(
+  rule: TimedRule,
+  world: WorldView,
+  names: readonly string[],
+  time: RuleTime,
+): boolean | string {
+  let result: unknown;
+  try {
+    result = rule(observedBy(world, names), time);
+  } catch (error) {
+    const down = world.nodes.filter((node) => !isRunning(stateOf(node))).map(({ id }) => id);
+    const [unknown] = programsMissed((watched) => rule(watched, time), observedBy(world, names));
+    if (types.isNativeError(error) && unknown !== undefined) {
+      error.message += `. No program is called ${unknown}; the programs are ${names.join(', ')}`;
+    } else if (types.isNativeError(error) && down.length > 0) {
+      error.message += `. These nodes were down, so the rule did not get them: ${down.join(', ')}`;
+    }
+    throw error;
+  }
+  if (typeof result === 'boolean' || typeof result === 'string') return result;
+  throw new TypeError('it must return true, false, or a string that describes the violation');
+}
+
+const stateOf = ({ state }: NodeView) => state as ProgramState | null;
+/** A program that has exited with code 0 keeps its last observed state. */
+const isRunning = (state: ProgramState | null): state is ProgramState =>
+  state !== null && (state.ended === null || state.ended.code === 0);
+
+function observedBy(world: WorldView, names: readonly string[]): Programs {
+  const programs = new Map<string, Shown[]>(names.map((name) => [name, []]));
+  for (const node of world.nodes) {
+    const state = stateOf(node);
+    if (!isRunning(state)) continue;
+    programs.get(state.program)?.push({ id: node.id, ...state.shown });
+  }
+  return Object.fromEntries(programs);
+}
+
+/** Tracks each node's observed state and the event that set it, for the facts of a violation. */
+class ObservedStates {
+  private shown: readonly unknown[] = [];
+  private since: readonly number[] = [];
+  /** The time at which the rule last read the clock; null if its result does not depend on it. */
+  private clockReadAt: number | null = null;
+  /** Every `program.field` observed in this run. Replaced, never changed: forks share it. */
+  private fields: ReadonlySet<string> = new Set();
+
+  /** The clock for the next call of the rule. */
+  time({ now, lastFaultAt, faultsPending }: WorldView): RuleTime {
+    this.clockReadAt = null;
+    const read = (us: number) => {
+      this.clockReadAt = now;
+      return us / 1000;
+    };
+    return {
+      get nowMs() {
+        return read(now);
+      },
+      get sinceFaultMs() {
+        return read(faultsPending > 0 ? 0 : now - lastFaultAt);
+      },
+    };
+  }
+  isClockStale({ now }: WorldView): boolean {
+    return this.clockReadAt !== null && this.clockReadAt !== now;
+  }
+  /** Updates the observed states. Returns whether the rule must be evaluated again. */
+  update(world: WorldView): boolean {
+    const shown = world.nodes.map((node) => {
+      const state = stateOf(node);
+      return isRunning(state) ? state.shown : undefined;
+    });
+    if (shown.length === this.shown.length && shown.every((one, i) => one === this.shown[i])) {
+      return this.isClockStale(world);
+    }
+    this.since = shown.map((one, i) =>
+      one === this.shown[i] ? (this.since[i] ?? world.eventIndex) : world.eventIndex,
+    );
+    world.nodes.forEach((node, i) => {
+      if (shown[i] === this.shown[i]) return;
+      for (const field of Object.keys(shown[i] ?? {})) {
+        const name = `${stateOf(node)?.program}.${field}`;
+        if (!this.fields.has(name)) this.fields = new Set(this.fields).add(name);
+      }
+    });
+    this.shown = shown;
+    return true;
+  }
+  /** The observed fields, and the missing ones that the rule read: another run may have those. */
+  tallied(rule: TimedRule, programs: Programs, time: RuleTime): string[] {
+    const call = (watched: Programs) => rule(watched, time);
+    const names = [...programsMissed(call, programs), ...valuesMissed(call, programs)];
+    const missed = names.map((name) => `read ${name}`);
+    return [...missed, ...[...this.fields].map((name) => `shown ${name}`)];
+  }
+  /** A misspelt name makes a rule false as easily as a bug does. */
+  spellingHint(rule: TimedRule, programs: Programs, time: RuleTime): string {
+    const hints = valuesMissed((watched) => rule(watched, time), programs).flatMap((name) => {
+      const dot = name.indexOf('.') + 1;
+      const known = [...this.fields].filter((one) => one.startsWith(name.slice(0, dot)));
+      const fields = known.map((one) => one.slice(dot));
+      const meant = known.includes(name) ? null : nearest(name.slice(dot), fields);
+      if (meant === null) return [];
+      return ` (it reads ${name}, which was never observed; did you mean ${meant}?)`;
+    });
+    return hints.join('');
+  }
+  facts(world: WorldView): Fact[] {
+    return world.nodes.flatMap((node, i): Fact[] => {
+      const [{ id }, shown] = [node, this.shown[i]];
+      if (typeof shown !== 'object' || shown === null || Object.keys(shown).length === 0) return [];
+      if (Object.keys(shown).join() === 'engine' && !stateOf(node)?.life.isUserCode) return [];
+      const event = this.since[i] ?? -1;
+      const text = `${id} reported ${describe(shown)}`;
+      return [{ text, node: id, ...(event < 0 ? {} : { event }) }];
+    });
+  }
+  fork(): ObservedStates {
+    const copy = new ObservedStates();
+    copy.shown = this.shown;
+    copy.since = this.since;
+    copy.clockReadAt = this.clockReadAt;
+    copy.fields = this.fields;
+    return copy;
+  }
+  hash(): number {
+    return finish(hashPlain(7, this.shown));
+  }
+}
+
+function describe(shown: unknown): string {
+  if (typeof shown !== 'object' || shown === null) return JSON.stringify(shown);
+  return Object.entries(shown)
+    .map(([name, value]) => `${name}: ${JSON.stringify(value)}`)
+    .join(', ');
+}
+
+abstract class RuleMonitor {
+  protected readonly title: string;
+  protected readonly rule: TimedRule;
+  protected readonly names: readonly string[];
+  protected readonly states: ObservedStates;
+
+  constructor(
+    title: string,
+    rule: TimedRule,
+    names: readonly string[],
+    states = new ObservedStates(),
+  ) {
+    this.title = title;
+    this.rule = rule;
+    this.names = names;
+    this.states = states;
+  }
+  tallied(world: WorldView): string[] {
+    return this.states.tallied(
+      this.rule,
+      observedBy(world, this.names),
+      new ObservedStates().time(world),
+    );
+  }
+  protected finding(message: string, world: WorldView): Finding {
+    const { states, rule, names } = this;
+    const hint = states.spellingHint(
+      rule,
+      observedBy(world, names),
+      new ObservedStates().time(world),
+    );
+    return { message: message + hint, facts: states.facts(world) };
+  }
+}
+
+/** Never violated. It counts as tested once it has been true. */
+class Sometimes extends RuleMonitor implements Monitor {
+  reached = 0;
+  private isTrue = false;
+
+  get judged(): boolean {
+    return this.reached > 0;
+  }
+  afterEvent(world: WorldView): null {
+    if (!this.states.update(world)) return null;
+    const rule = nonVacuous(this.rule, () => true);
+    const isTrue = evaluate(rule, world, this.names, this.states.time(world)) === true;
+    if (isTrue && !this.isTrue) this.reached++;
+    this.isTrue = isTrue;
+    return null;
+  }
+  fork(): Sometimes {
+    const copy = new Sometimes(this.title, this.rule, this.names, this.states.fork());
+    copy.reached = this.reached;
+    copy.isTrue = this.isTrue;
+    return copy;
+  }
+}
+
+class Always extends RuleMonitor implements Monitor {
+  afterEvent(world: WorldView): Finding | null {
+    if (!this.states.update(world)) return null;
+    const result = evaluate(this.rule, world, this.names, this.states.time(world));
+    if (result === true) return null;
+    const message = typeof result === 'string' ? result : `the rule "${this.title}" returned false`;
+    return this.finding(message, world);
+  }
+  /** A program that hangs causes no more events. */
+  atStop(world: WorldView): Finding | null {
+    return this.states.isClockStale(world) ? this.afterEvent(world) : null;
+  }
+  fork(): Always {
+    return new Always(this.title, this.rule, this.names, this.states.fork());
+  }
+  hash(): number {
+    return this.states.hash();
+  }
+}
+
+/**
+ * The rule must hold at some moment in the second half of the time after the last fault. Earlier, a
+ * program's observed state may still date from before the fault.
+ */
+class Eventually extends RuleMonitor implements Monitor {
+  judged = false;
+  /** The last time at which the rule held. */
+  private heldUntil = -1;
+  private result: boolean | string = false;
+
+  afterEvent(world: WorldView): null {
+    if (!this.states.update(world)) return null;
+    if (this.result === true) this.heldUntil = world.now;
+    // Skip a program that a fault keeps down, but not one that has failed by itself.
+    const rule = nonVacuous(this.rule, (program) =>
+      world.nodes.some((node) => stateOf(node)?.program === program),
+    );
+    this.result = evaluate(rule, world, this.names, this.states.time(world));
+    return null;
+  }
+  atEnd(world: WorldView): Finding | null {
+    if (this.states.isClockStale(world)) this.afterEvent(world);
+    const { now, lastFaultAt, faultsPending } = world;
+    const holds = this.result === true || this.heldUntil > (lastFaultAt + now) / 2;
+    this.judged = holds || (faultsPending === 0 && now >= lastFaultAt + PATIENCE_US);
+    if (holds || !this.judged) return null;
+    const ms = (us: number) => `${Math.round(us / 1000)} ms`;
+    const calm = lastFaultAt > 0 ? `the ${ms(now - lastFaultAt)} after the last fault` : ms(now);
+    const what =
+      this.heldUntil > lastFaultAt
+        ? `has not been true since ${ms(this.heldUntil)}`
+        : `never became true in ${calm}`;
+    const why = typeof this.result === 'string' ? `: ${this.result}` : '';
+    return this.finding(`"${this.title}" ${what}${why}`, world);
+  }
+  fork(): Eventually {
+    const copy = new Eventually(this.title, this.rule, this.names, this.states.fork());
+    copy.judged = this.judged;
+    copy.heldUntil = this.heldUntil;
+    copy.result = this.result;
+    return copy;
+  }
+}
+
+/** The minimum time that programs get to recover after the last fault. */
+const PATIENCE_US = 1_000_000;
+
+const slug = (title: string) =>
+  title
+    .toLowerCase()
+    .replaceAll(/[^\p{L}\p{N}]+/gu, '-')
+    .replace(/^-|-$/g, '');
+
+/** Titles that differ only in punctuation, such as `a < b` and `a > b`, get numbered ids. */
+function invariantsOf(
+  kind: string,
+  RuleKind: typeof Always | typeof Eventually | typeof Sometimes,
+) {
+  return (rules: TimedRules, names: readonly string[]): Invariant[] => {
+    const taken = new Set<string>();
+    return Object.entries(rules).map(([title, rule]) => {
+      const first = `${kind}/${slug(title) || 'rule'}`;
+      let id = first;
+      for (let n = 2; taken.has(id); n++) id = `${first}-${n}`;
+      taken.add(id);
+      return { id, title, source: SOURCE, create: () => new RuleKind(title, rule, names) };
+    });
+  };
+}
+export const always = invariantsOf('always', Always);
+export const eventually = invariantsOf('eventually', Eventually);
+export const sometimes = invariantsOf('sometimes', Sometimes);

@@ -1,0 +1,110 @@
+/** The checks for HTTP services that `checks` turns on. They need no rule and no `observe`. */
+import type { Finding, Invariant, NodeView, World } from '../../../engine/index.ts';
+import type { ServiceCheck } from '../../../scenario/index.ts';
+import { isCalm, isHeldUp } from '../hangs.ts';
+import { PATIENCE_US, seconds, ServiceMonitor, stateOf } from './monitor.ts';
+import type { Seen } from './monitor.ts';
+import { Recovery } from './recovery.ts';
+
+/**
+ * Under a supervisor, a deliberate exit is a way to recover, and so is failing to start while a
+ * dependency is down. An uncaught error in a running service is neither.
+ */
+class NoExit extends ServiceMonitor {
+  protected afterTick(world: World, node: NodeView): Finding | null {
+    const state = stateOf(node);
+    const process = this.processes.get(node.index);
+    if (!state?.ended || process === undefined || world.isStarting) return null;
+    const { code, error } = state.ended;
+    const { hasListened, isFirst } = process;
+    const isDeliberate = error === undefined;
+    if (!(hasListened || (isFirst && code !== 0))) return null;
+    if (isDeliberate && state.restartMs !== null) return null;
+    const { id } = node;
+    const message = isDeliberate
+      ? `${id} exits with code ${code}, and nothing restarts it`
+      : `${id} exits with an uncaught ${error.split('\n', 1).join('')}`;
+    const facts = isDeliberate ? [] : [{ text: error, node: id, event: world.eventIndex }];
+    return { message, facts, witness: { node: id } };
+  }
+}
+
+/** A search extends a run if a request has been open for this long at its end. */
+const SLOW_US = 1_000_000;
+
+class NoHang extends ServiceMonitor {
+  judged = false;
+
+  protected afterTick(): null {
+    return null;
+  }
+
+  /** The oldest open request, and since when it has been open with no fault active. */
+  private oldest(world: World) {
+    const all = [...this.processes].flatMap(([node, { open }]) =>
+      open.map((request) => ({ ...request, node: world.nodeIds[node] as string })),
+    );
+    const [first] = all.toSorted((a, b) => a.at - b.at);
+    return first && { ...first, since: Math.max(first.at, world.lastFaultAt) };
+  }
+
+  overtimeUntil(world: World): number {
+    const { since = Infinity } = this.oldest(world) ?? {};
+    return isCalm(world) && world.now - since >= SLOW_US ? since + PATIENCE_US + SLOW_US : 0;
+  }
+
+  atEnd(world: World): Finding | null {
+    const oldest = this.oldest(world);
+    const waitedUs = world.now - (oldest?.since ?? world.now);
+    const isHung = isCalm(world) && waitedUs >= PATIENCE_US;
+    this.judged = isHung || waitedUs < SLOW_US;
+    if (oldest === undefined || !isHung) return null;
+    const { node, text, at, event } = oldest;
+    const when = world.lastFaultAt > at ? 'the last fault' : 'it arrived';
+    return {
+      message: `${node} has not answered ${text} ${seconds(waitedUs)} after ${when}`,
+      facts: [{ text: `${node} received ${text} at ${Math.round(at / 1000)} ms`, node, event }],
+      witness: { node, request: text },
+    };
+  }
+}
+
+/**
+ * A request that is dropped this long after SIGTERM is put down to a deliberate shutdown deadline.
+ */
+const DRAIN_US = 5_000_000;
+
+class GracefulShutdown extends ServiceMonitor {
+  /** Makes a search aim faults at the moments at which a request is in flight. */
+  reached = 0;
+
+  protected afterTick(world: World, { id }: NodeView, requests: readonly Seen[]): Finding | null {
+    const { now, lastFaultAt, eventIndex } = world;
+    if (requests.some((one) => one.outcome === 'open' && one.event === eventIndex)) this.reached++;
+    const fault = world.lastFault as { kind: string; nodes?: readonly string[] } | null;
+    const isStopped = fault?.kind === 'stop' && fault.nodes?.includes(id) === true;
+    if (!isStopped || isHeldUp(world) || now - lastFaultAt >= DRAIN_US) return null;
+    const lost = requests.find(({ outcome, at }) => outcome === 'dropped' && at < lastFaultAt);
+    if (lost === undefined) return null;
+    const { text, at, event } = lost;
+    return {
+      message: `${id} drops ${text}, which was in flight when it received SIGTERM`,
+      facts: [{ text: `${id} received ${text} at ${Math.round(at / 1000)} ms`, node: id, event }],
+      witness: { node: id, request: text },
+    };
+  }
+}
+
+const CHECKS = {
+  'no-exit': ['no process exits', NoExit],
+  recovery: ['the service answers again after the last fault', Recovery],
+  'no-hang': ['no request hangs', NoHang],
+  'graceful-shutdown': ['SIGTERM drops no request in flight', GracefulShutdown],
+} as const satisfies Record<ServiceCheck, unknown>;
+
+export function serviceChecks(names: readonly ServiceCheck[]): Invariant[] {
+  return [...new Set(names)].map((name) => {
+    const [title, Check] = CHECKS[name];
+    return { id: `service/${name}`, title, source: '`checks`', create: () => new Check() };
+  });
+}

@@ -1,0 +1,66 @@
+/** The base class of the service checks. It tracks each user process and its open requests. */
+import type { Finding, Monitor, NodeView, World } from '../../../engine/index.ts';
+import type { Incarnation, Request } from '../../../node/index.ts';
+import type { ProgramState } from '../../protocol.ts';
+
+/** How long a service gets after the last fault: more than the usual timeouts of 30 and 60 s. */
+export const PATIENCE_US = 90_000_000;
+
+export const seconds = (us: number): string => `${Math.round(us / 1_000_000)} s`;
+
+export const stateOf = (node: NodeView | undefined) => (node?.state ?? null) as ProgramState | null;
+
+export interface Seen extends Request {
+  /** When the request arrived, and by which event. */
+  readonly at: number;
+  readonly event: number;
+}
+
+export interface Process {
+  readonly life: Incarnation;
+  readonly version: number;
+  readonly open: readonly Seen[];
+  readonly hasListened: boolean;
+  /** It is the first process of its node. */
+  readonly isFirst: boolean;
+}
+
+export abstract class ServiceMonitor implements Monitor {
+  /** By node: its latest process. Replaced, never changed: forks share it. */
+  protected processes: ReadonlyMap<number, Process> = new Map();
+
+  afterEvent(world: World, node: number): Finding | null {
+    const before = this.processes.get(node);
+    const life = stateOf(world.nodes[node])?.life;
+    // The engine takes a node down within the event in which its stopped process exits.
+    const tick = life === undefined ? before?.life.finalTick : life.lastTick;
+    const current = life ?? before?.life;
+    if (current?.isUserCode !== true) return null;
+    const same = before?.life.id === current.id ? before : undefined;
+    const version = life?.version ?? Infinity;
+    if (same?.version === version) return null;
+    const requests = (tick?.requests ?? []).map((request): Seen => {
+      const known = same?.open.find(({ id }) => id === request.id);
+      return { at: world.now, event: world.eventIndex, ...known, ...request };
+    });
+    const process = {
+      life: current,
+      version,
+      open: requests.filter(({ outcome }) => outcome === 'open' && life !== undefined),
+      hasListened: same?.hasListened === true || tick?.hasServer === true,
+      isFirst: same?.isFirst ?? before === undefined,
+    };
+    this.processes = new Map(this.processes).set(node, process);
+    return this.afterTick(world, world.nodes[node] as NodeView, requests);
+  }
+
+  protected abstract afterTick(
+    world: World,
+    node: NodeView,
+    requests: readonly Seen[],
+  ): Finding | null;
+
+  fork(): this {
+    return Object.assign(Object.create(Object.getPrototypeOf(this) as object) as this, this);
+  }
+}

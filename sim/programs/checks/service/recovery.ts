@@ -1,0 +1,125 @@
+/** The check that a service answers again once the faults are over. */
+import type { Finding, NodeView, World } from '../../../engine/index.ts';
+import { isCalm } from '../hangs.ts';
+import { PATIENCE_US, seconds, ServiceMonitor, stateOf, type Seen } from './monitor.ts';
+
+/** A failure this long after the last fault is no longer due to a backoff or a circuit breaker. */
+const LATE_US = 65_000_000;
+const LEAST_FAILURES = 3;
+/** After a single success, the same request may be a duplicate. */
+const LEAST_RELIABLE = 2;
+/** A request that arrives this soon after a fault may still wait on a broken connection. */
+const SOON_US = 5_000_000;
+/** More than a few immediates take, and less than a round trip. */
+const AT_ONCE_US = 200;
+const UNAVAILABLE = [502, 503, 504];
+
+/** A request that has been answered, and the failures since then. */
+interface Route {
+  readonly node: number;
+  readonly text: string;
+  readonly status: number;
+  readonly failures: readonly Seen[];
+  /** How many successes in a row had to wait for something, up to `LEAST_RELIABLE`. */
+  readonly waits: number;
+}
+
+/**
+ * Many services always answer 500 to a duplicate or a missing record. A 500 therefore counts only
+ * for a GET whose path has no id, or if the service no longer asks a dependency that had a fault:
+ * it fails at once, although each earlier response took time.
+ */
+function isOutage({ text, outcome, at }: Seen, waits: number, now: number): boolean {
+  if (typeof outcome !== 'number' || (waits >= LEAST_RELIABLE && now - at < AT_ONCE_US))
+    return true;
+  const path = text.replace(/\?.*/, '').replaceAll(/\/v\d+\b/g, '');
+  return UNAVAILABLE.includes(outcome) || /^GET \D*$/.test(path);
+}
+
+export class Recovery extends ServiceMonitor {
+  judged = false;
+  /** Replaced, never changed: forks share them. */
+  private routes: ReadonlyMap<string, Route> = new Map();
+  /** For each node that has ever listened: when it stopped listening, or null while it listens. */
+  private closedSince: ReadonlyMap<number, number | null> = new Map();
+
+  protected afterTick(world: World, node: NodeView, requests: readonly Seen[]): null {
+    const { now, lastFaultAt } = world;
+    const fault = world.lastFault as { nodes?: readonly string[] } | null;
+    const isOwnFault = fault?.nodes?.includes(node.id) === true;
+    const { index } = node;
+    const listens = stateOf(node)?.life.lastTick.hasServer === true;
+    const since = this.closedSince.get(index);
+    if (listens ? since !== null : since === null) {
+      this.closedSince = new Map(this.closedSince).set(index, listens ? null : now);
+    }
+    for (const request of requests) {
+      const { text, outcome } = request;
+      const key = `${index} ${text}`;
+      const known = this.routes.get(key);
+      if (typeof outcome === 'number' && outcome < 500) {
+        const hasWaited = now - request.at >= AT_ONCE_US;
+        const waits = hasWaited ? Math.min((known?.waits ?? 0) + 1, LEAST_RELIABLE) : 0;
+        if (known?.failures.length !== 0 || known.waits !== waits) {
+          this.set(key, { node: index, text, status: outcome, failures: [], waits });
+        }
+      } else if (
+        known !== undefined &&
+        outcome !== 'open' &&
+        isOutage(request, isOwnFault ? 0 : known.waits, now)
+      ) {
+        this.set(key, { ...known, failures: [...known.failures, request] });
+      } else if (known?.waits && outcome !== 'open' && request.at > lastFaultAt + SOON_US) {
+        // The service asks its dependency again, so it rejects the other requests for their data.
+        this.set(key, { ...known, failures: [], waits: 0 });
+      }
+    }
+    return null;
+  }
+
+  private set(key: string, route: Route): void {
+    this.routes = new Map(this.routes).set(key, route);
+  }
+
+  private failing({ lastFaultAt }: World): Route[] {
+    return [...this.routes.values()]
+      .map((route) => ({ ...route, failures: route.failures.filter(({ at }) => at > lastFaultAt) }))
+      .filter(({ failures }) => failures.length > 0);
+  }
+
+  private notListening(): number[] {
+    return [...this.closedSince].flatMap(([node, since]) => (since === null ? [] : [node]));
+  }
+
+  private isInDoubt(world: World): boolean {
+    return world.lastFaultAt > 0 && this.failing(world).length + this.notListening().length > 0;
+  }
+
+  overtimeUntil(world: World): number {
+    return isCalm(world) && this.isInDoubt(world) ? world.lastFaultAt + PATIENCE_US : 0;
+  }
+
+  atEnd(world: World): Finding | null {
+    const { now, lastFaultAt, nodes } = world;
+    const hadTime = isCalm(world) && now - lastFaultAt >= LATE_US;
+    this.judged = hadTime || !this.isInDoubt(world);
+    if (!hadTime || !this.isInDoubt(world)) return null;
+    const finding = (index: number, text: string): Finding => {
+      const { id: node } = nodes[index] as NodeView;
+      const when = `${seconds(now - lastFaultAt)} after the last fault`;
+      const message = `${node} does not recover: ${when}, ${text}`;
+      return { message, facts: [], witness: { node } };
+    };
+    const notListening = this.notListening().find(
+      (node) => now - (this.closedSince.get(node) ?? now) >= LATE_US,
+    );
+    if (notListening !== undefined) return finding(notListening, 'it does not listen');
+    for (const { node, text, status, failures } of this.failing(world)) {
+      const { at, outcome } = failures.at(-1) as Seen;
+      if (failures.length < LEAST_FAILURES || at - lastFaultAt < LATE_US) continue;
+      const result = outcome === 'dropped' ? 'no answer' : outcome;
+      return finding(node, `${text} still gets ${result} (before: ${status})`);
+    }
+    return null;
+  }
+}

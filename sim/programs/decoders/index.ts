@@ -1,3 +1,0 @@
-/** Decodes the data on a connection, for the most common wire protocols. */
-export { shortText, type DecodedMessage } from './message.ts';
-export { StreamDecoder } from './stream.ts';

@@ -1,0 +1,4 @@
+/** Decodes the data on a connection, for the most common wire protocols. */
+export { shortText, type DecodedMessage } from './message.ts';
+export { StreamDecoder } from './stream.ts';
+export { describePart, nameOfPart, type Item } from './parts.ts';

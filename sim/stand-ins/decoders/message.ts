@@ -1,0 +1,44 @@
+/** A decoded message between two programs, and the helpers that all decoders share. */
+import type { Statement } from '../postgres-server/statements.ts';
+
+export { bytesText, cut, shortText, textOf } from '../../node/short-text.ts';
+
+export interface DecodedMessage {
+  /** One word that is the same from run to run: `EVALSHA`, `GET`, `200`, `PUBLISH`. */
+  readonly name: string;
+  /** What follows the name in a list of events: `e5a3 1 account`, `/orders`. */
+  readonly words: string;
+  /**
+   * The text for a story, with the values: `POST /orders {"id":7}`. It is a function because a
+   * search decodes every message for its name and never needs this. Unlike `name` and `words`,
+   * which stored schedules refer to, it is free to change.
+   */
+  readonly text: () => string;
+  /** An `ask` expects an `answer`. A `notice` expects no reply. */
+  readonly part: 'ask' | 'answer' | 'notice';
+  /** It only maintains the connection: a handshake, ping or acknowledgement. */
+  readonly isRoutine?: boolean;
+  /** The SQL statement of a request to Postgres. */
+  readonly statement?: Statement;
+  /** Whether it is an error reply. */
+  readonly isError?: boolean;
+}
+
+/**
+ * Decodes at most `most` messages from the data that one side sent in one tick. `up` is true if the
+ * client sent it. Returns null if the data is not in this reader's protocol.
+ */
+export type Reader = (data: string, up: boolean, most: number) => readonly DecodedMessage[] | null;
+
+/** How many characters of a body, payload or row a story shows. */
+export const LONGEST_BODY = 100;
+
+/** The parts that are not empty, with spaces between them. */
+export const joined = (...parts: string[]): string => parts.filter((one) => one !== '').join(' ');
+
+/** Reads an unsigned big-endian integer. */
+export function numberAt(data: string, place: number, bytes: number): number {
+  let value = 0;
+  for (let i = 0; i < bytes; i++) value = value * 256 + data.charCodeAt(place + i);
+  return value;
+}

@@ -1,0 +1,131 @@
+/** Passes bytes between simulated sockets and a real Postgres server. It parses no SQL. */
+import { createServer, type Socket } from 'node:net';
+import { observe } from '../../node/observe.ts';
+import type { Output } from '../../node/bridge.ts';
+import { inconclusive, misused } from '../misuse.ts';
+import { greet, parametersOf } from '../postgres/greeting.ts';
+import { encode, errorField } from '../postgres/messages.ts';
+import { answerQuestions } from '../questions.ts';
+import { Database } from './database.ts';
+import { extensionAdvice } from './extensions.ts';
+import { answerTest } from './questions.ts';
+import { feedReplica, isReplica, standBy, type Primary } from './replication.ts';
+import { Statements } from './statements.ts';
+import { StepLog } from './step-log.ts';
+
+export interface ServerSettings {
+  readonly port: number;
+  readonly directory: string;
+  /** Names the prepared database. */
+  readonly setup: string;
+  /** For example `Postgres 15.18`. */
+  readonly engine: string;
+  /**
+   * The setting `tcp_keepalives_idle`. 0 means Linux's default of two hours, which no run reaches.
+   */
+  readonly keepAliveMs: number;
+  /** Null unless this server is a replica. */
+  readonly primary: Primary | null;
+}
+
+interface Client {
+  readonly socket: Socket;
+  readonly statements: Statements;
+  /** User and database, as the client named them. */
+  readonly parameters: ReadonlyMap<string, string>;
+}
+
+type OnGreeting = (socket: Socket, greeting: Buffer) => (bytes: Buffer) => void;
+
+export function start(settings: ServerSettings): void {
+  const { engine, directory, primary, port } = settings;
+  observe({ engine });
+  const log = new StepLog(directory);
+  let onGreeting = refuseAsStandby;
+  const open = () => void (onGreeting = serve(settings, log));
+  answerQuestions({ query: refuseQuery });
+  if (primary === null) open();
+  else standBy(primary, directory, log, open);
+  createServer((socket) => greet(socket, (greeting) => onGreeting(socket, greeting))).listen(port);
+}
+
+function refuseQuery(): never {
+  throw new Error('this server is a standby and accepts no queries: query its primary instead');
+}
+
+/** Rejects the connection like a standby with `hot_standby = off`. */
+const refuseAsStandby: OnGreeting = (socket) => {
+  const message = 'Mthe database system is not accepting connections';
+  socket.end(encode('E', 'SFATAL', 'VFATAL', 'C57P03', message, ''));
+  return () => undefined;
+};
+
+function serve({ setup, keepAliveMs }: ServerSettings, log: StepLog): OnGreeting {
+  const clients = new Map<number, Client>();
+  const database = new Database(setup, log, (output) => {
+    const client = clients.get(output.connection);
+    if (output.kind === 'closed') clients.delete(output.connection);
+    deliver(output, client);
+    toTest(output);
+  });
+  let count = 0;
+  const toTest = answerTest(database, () => ++count);
+  database.recover();
+  return (socket, greeting) => {
+    if (isReplica(greeting)) {
+      feedReplica(socket, greeting, log);
+      return () => undefined;
+    }
+    const id = ++count;
+    const statements = new Statements(id, `${socket.remoteAddress}:${socket.remotePort}`);
+    clients.set(id, { socket, statements, parameters: parametersOf(greeting) });
+    if (keepAliveMs > 0) socket.setKeepAlive(true, keepAliveMs);
+    socket.on('close', () => clients.has(id) && database.take('close', id));
+    database.take('open', id, greeting);
+    return (bytes) => {
+      if (!clients.has(id)) return;
+      statements.fromClient(bytes);
+      database.take('bytes', id, bytes);
+    };
+  };
+}
+
+function deliver(output: Output, client: Client | undefined): void {
+  if (output.kind === 'failed') {
+    const text = client?.statements.current?.text;
+    return inconclusive(text === undefined ? output.why : `${output.why}: ${text}`);
+  }
+  if (client === undefined) return;
+  const { socket, statements } = client;
+  if (output.kind === 'closed') {
+    statements.closed();
+    socket.end();
+  } else if (output.kind === 'blocked') statements.blocked(output.by);
+  else {
+    const bytes = Buffer.from(output.bytes, 'latin1');
+    for (const { body } of statements.fromServer(bytes)) checkError(body, client);
+    if (socket.writable) socket.write(bytes);
+  }
+}
+
+/** Errors caused by the host machine or by Schism's setup must not be blamed on the program. */
+function checkError(body: Buffer, { parameters }: Client): void {
+  const [code, message] = [errorField(body, 'C'), errorField(body, 'M')];
+  const advice = extensionAdvice(message) ?? nameAdvice(message, parameters);
+  if (/^invalid (?:frontend message type|message length)/.test(message)) {
+    misused('a client sent an invalid Postgres message');
+  } else if (advice !== null) {
+    inconclusive(message + advice);
+  } else if (['53100', '53200', '53400', '58030'].includes(code) && !message.includes('shared')) {
+    inconclusive(`the real server has run out of resources on this machine: ${message}`);
+  }
+}
+
+/** The client connected with this role or database name, so it may assume that the name exists. */
+function nameAdvice(message: string, parameters: Client['parameters']): string | null {
+  if (message === `role "${parameters.get('user')}" does not exist`) {
+    return '; the connection got the role postgres instead: create it in the option "schema"';
+  }
+  if (message !== `database "${parameters.get('database')}" does not exist`) return null;
+  return '; the connection got the database postgres instead: list it in the option "databases"';
+}

@@ -1,0 +1,70 @@
+/** The rules about several files at once: entry points of modules, and import cycles. */
+import { resolve } from './layers.ts';
+import { importsOf, lineOf, type Finding, type Source } from './source.ts';
+
+/** The first that fits is a file's module; deeper folders belong to it. */
+const modules = [
+  /^sim\/(?:cli\/[^/]+|history\/formats)\//,
+  /^(?:sim|protocols)\/[^/]+\//,
+  /^invariants\/history\//,
+  /^(?:sim|protocols|invariants)\//,
+];
+
+/** Entered beside `index.ts`, because they are loaded apart from the rest of their module. */
+const otherEntryPoints = [
+  /^protocols\/.*(?:\/entry|\/panel|\.generated)\.ts$/,
+  /^sim\/cli\/[^/]+\/command\.ts$/,
+  /^sim\/maelstrom\/entry\.ts$/,
+  /^sim\/node\/(?:observe|bridge|short-text|inside\/part)\.ts$/,
+  /^sim\/stand-ins\/(?:host|decoders\/index)\.ts$/,
+];
+
+export function checkBoundaries(files: readonly Source[]): Finding[] {
+  return [...files.flatMap(checkEntryPoints), ...checkCycles(files)];
+}
+
+function moduleOf(path: string): string | undefined {
+  return modules.map((one) => one.exec(path)?.[0]).find((found) => found !== undefined);
+}
+
+function targetsOf(file: Source): { line: number; target: string }[] {
+  return importsOf(file)
+    .filter(({ specifier }) => specifier.startsWith('.'))
+    .map(({ line, specifier }) => ({ line, target: resolve(file.path, specifier) }));
+}
+
+/** Tests and scripts are in no module, and may look at the inside of any. */
+function checkEntryPoints(file: Source): Finding[] {
+  const { path, text, code } = file;
+  const own = moduleOf(path);
+  if (own === undefined) return [];
+  const stars = Array.from(code.matchAll(/\bexport\s+(?:type\s+)?\*\s+from\b/g), ({ index }) => ({
+    path,
+    line: lineOf(text, index),
+    message: 'list the names that are exported',
+  }));
+  const deepImports = targetsOf(file).flatMap(({ line, target }) => {
+    const folder = moduleOf(target) ?? own;
+    const entry = `${folder}index.ts`;
+    if (folder === own || target === entry || otherEntryPoints.some((one) => one.test(target)))
+      return [];
+    return [{ path, line, message: `import it from ${entry}, not from ${target}` }];
+  });
+  return [...stars, ...deepImports];
+}
+
+/** Imports of types and `import()` count too. */
+function checkCycles(files: readonly Source[]): Finding[] {
+  const unseen = new Map(files.map((file) => [file.path, targetsOf(file)]));
+  const follow = (path: string, before: readonly string[]): Finding[] => {
+    const targets = unseen.get(path) ?? [];
+    unseen.delete(path);
+    const trail = [...before, path];
+    return targets.flatMap(({ line, target }) => {
+      if (!trail.includes(target)) return follow(target, trail);
+      const cycle = [...trail.slice(trail.indexOf(target)), target].join(' > ');
+      return [{ path, line, message: `an import cycle: ${cycle}` }];
+    });
+  };
+  return files.flatMap(({ path }) => follow(path, []));
+}
