@@ -2,13 +2,13 @@
 import type { RaftMessage } from './messages.ts';
 import type { RaftState } from './state.ts';
 import type { AnyMessage } from '../../sim/engine/index.ts';
-import type { Exhaustion } from '../../sim/scenario/index.ts';
+import type { ModelChecking } from '../../sim/scenario/index.ts';
 
 /** Allow two elections and no heartbeats, so only elections and requests cause messages. */
 const timers = Object.freeze({ election: 2, heartbeat: 0 });
 
 /** Raft's servers are interchangeable, unless an option names specific ones. */
-export function raftExhaustion(written: Readonly<Record<string, unknown>>): Exhaustion {
+export function raftModelChecking(written: Readonly<Record<string, unknown>>): ModelChecking {
   const symmetric = written['members'] === undefined && written['priorities'] === undefined;
   return { symmetric, timers, inert: isInertReply };
 }

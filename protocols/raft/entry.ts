@@ -14,7 +14,7 @@ import type {
   ProtocolEntry,
   ScriptCommand,
 } from '../../sim/scenario/index.ts';
-import { raftExhaustion } from './entry-exhaustive-search.ts';
+import { raftModelChecking } from './entry-exhaustive-search.ts';
 
 const count = (least: number) => z.int().min(least).max(1_000_000_000).optional();
 const milliseconds = z.number().min(0).max(3_600_000).optional();
@@ -138,7 +138,7 @@ export const raftEntry: ProtocolEntry = {
   initialDurable,
   optionProblems,
   searchRequests,
-  exhaustion: raftExhaustion,
+  exhaustion: raftModelChecking,
   requestProblem: administrationProblem,
 };
 

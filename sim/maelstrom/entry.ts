@@ -5,7 +5,7 @@ import { fileURLToPath } from 'node:url';
 import { check, ConsistencyError } from '../../invariants/history/index.ts';
 import type { ClientProtocol, NetworkConfig, WorldConfig } from '../engine/index.ts';
 import { Recorder } from '../history/index.ts';
-import { BundleError, programsEntry, type Cluster, type Seat } from '../programs/index.ts';
+import { BundleError, programsEntry, type Cluster, type NodeSpec } from '../programs/index.ts';
 import { maelstromServices, serversOf } from '../scenario/index.ts';
 import type { MaelstromConfig, ProtocolEntry } from '../scenario/index.ts';
 import { clientProtocol, loadOf } from './clients.ts';
@@ -30,8 +30,8 @@ export async function maelstromEntry(
       node: { ...plain, run: config.bin, args: config.args },
       service: { ...plain, run: fileURLToPath(service) },
     },
-    arrange: (seats) => {
-      const [node, one] = seats as [Seat, Seat];
+    arrange: (specs) => {
+      const [node, one] = specs as [NodeSpec, NodeSpec];
       const versions = one.versions.map((ready) => ({ ...ready, isStandIn: true as const }));
       return [
         ...serversOf(config).map((id) => ({ ...node, id, pipe: readOutput })),

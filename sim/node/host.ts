@@ -19,7 +19,7 @@ export interface CompiledProgram extends Pick<
   'program' | 'shared' | 'file' | 'folders' | 'isStandIn' | 'cwd'
 > {
   readonly realm: Realm;
-  /** The variables and arguments from its command, which replace those of its seat. */
+  /** The variables and arguments from its command, which replace those of its spec. */
   readonly given?: Pick<StartOptions, 'env' | 'args'>;
   /** The processes that its command runs before it, as in `migrate && start`. */
   readonly before?: readonly (CompiledProgram & { readonly onFailure: number | undefined })[];

@@ -12,7 +12,7 @@ export interface FindOptions extends SearchOptions {
   /** Limits for shrinking. The search's `isOutOfTime` does not apply to it. */
   readonly shrink?: Pick<MinimizeOptions, 'budget' | 'isOutOfTime' | 'onShrink'>;
   /** Called between the search and the shrink. */
-  readonly onSearched?: (ledger: SearchTotals) => void;
+  readonly onSearched?: (totals: SearchTotals) => void;
 }
 
 export interface Shortest extends Minimized {
@@ -25,14 +25,14 @@ export interface Shortest extends Minimized {
 export async function find(
   target: Target,
   options: FindOptions,
-): Promise<{ readonly ledger: SearchTotals; readonly shortest: Shortest | null }> {
-  const ledger = await search(target, options);
-  options.onSearched?.(ledger);
-  const { found } = ledger;
-  if (found === null) return { ledger, shortest: null };
+): Promise<{ readonly totals: SearchTotals; readonly shortest: Shortest | null }> {
+  const totals = await search(target, options);
+  options.onSearched?.(totals);
+  const { found } = totals;
+  if (found === null) return { totals, shortest: null };
   const first = await minimizeFound(target, found, options);
   const next = Math.floor(found.run / BLOCK) + 1;
-  return { ledger, shortest: await improve(first, target, next, options) };
+  return { totals, shortest: await improve(first, target, next, options) };
 }
 
 /**

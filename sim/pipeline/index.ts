@@ -8,7 +8,7 @@ export { failureIn, openTrace } from './from-trace.ts';
 export { SearchTotals } from './totals.ts';
 export { lengthOf, minimize, minimizeNow, type Minimized } from './shrink/minimize.ts';
 export { begin, Notes, type RecordedRun } from './notes.ts';
-export { recordFailure, recordWholeRun, replayRecorded, type Kept } from './record.ts';
+export { recordFailure, recordWholeRun, replayRecorded, type Recording } from './record.ts';
 export { reopen, sourceOf, type SubjectSource } from './reopen.ts';
 export { drawRunSeed, integerSeed } from './run-seeds.ts';
 export {

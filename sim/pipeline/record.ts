@@ -35,7 +35,7 @@ import { begin, Notes } from './notes.ts';
 import { subjectOf, trySubject, type Subject } from '../run/index.ts';
 import { variantText, variantWorld } from './variants.ts';
 
-export interface Kept {
+export interface Recording {
   /** The scenario. It has the steps as its `schedule` if a schedule can express them. */
   readonly text: string;
   readonly hasSchedule: boolean;
@@ -44,7 +44,7 @@ export interface Kept {
 }
 
 /** The scenario and the trace of a failure; null when no scenario leads to the violation. */
-export function recordFailure({ failure, shrunk }: Minimized): Kept | null {
+export function recordFailure({ failure, shrunk }: Minimized): Recording | null {
   const { subject, seed, steps, violation, timeline } = failure;
   if (timeline !== undefined) return recordTimeline(failure, timeline);
   const { variant } = shrinkRequestOf(failure);
@@ -57,12 +57,15 @@ export function recordFailure({ failure, shrunk }: Minimized): Kept | null {
 }
 
 /** Replays a recorded run and returns its final world. */
-export function replayRecorded({ text, trace }: Kept, { file, catalogue }: Subject): World {
+export function replayRecorded({ text, trace }: Recording, { file, catalogue }: Subject): World {
   return followPrepared(trace, subjectOf(text, file, catalogue).prepare(trace.header.seed)).world;
 }
 
 /** The scenario keeps its `expect`, so it fails until the bug is fixed. */
-function recordTimeline({ subject, seed, violation }: Failure, timeline: RunTimeline): Kept | null {
+function recordTimeline(
+  { subject, seed, violation }: Failure,
+  timeline: RunTimeline,
+): Recording | null {
   const written = withTimeline(subject, seed, timeline);
   const kept = written && recordWholeRun(written, seed);
   return kept?.trace.footer?.violation?.invariant === violation.invariant ? kept : null;
@@ -101,7 +104,7 @@ export interface Run extends Pick<Shrunk, 'variant' | 'violation'> {
  * Writes the run as a standalone scenario, runs it once, and records the steps. Returns null if the
  * scenario alone does not reproduce the violation, because the run needs a random fault plan.
  */
-export function recordRun(searched: Subject, run: Run, seed: string): Kept | null {
+export function recordRun(searched: Subject, run: Run, seed: string): Recording | null {
   if (run.faultFree !== undefined)
     return recordWithFaultFreePhase(searched, run, run.faultFree, seed);
   const subject = withoutIdleTuning(searched, run, seed);
@@ -129,7 +132,7 @@ function withoutIdleTuning(searched: Subject, run: Run, seed: string): Subject {
 }
 
 /** Runs the scenario unchanged and records its trace. */
-export function recordWholeRun(subject: Subject, seed: string): Kept | null {
+export function recordWholeRun(subject: Subject, seed: string): Recording | null {
   const { text, file, scenario } = subject;
   const parts: Uint8Array[] = [];
   const about = { engine: packageVersion(), file, text, mutants: scenario.mutants };
@@ -146,7 +149,7 @@ function recordWithFaultFreePhase(
   run: Run,
   phase: FaultFreePhase,
   seed: string,
-): Kept | null {
+): Recording | null {
   const { variant, violation } = run;
   const write = (schedule: readonly WrittenStep[], ...edits: Edit[]) => {
     const text = variantText(subject, variant, violation, schedule, seed);
@@ -213,7 +216,7 @@ function recordEveryEvent(
   run: Run,
   phase: FaultFreePhase,
   seed: string,
-): Kept | null {
+): Recording | null {
   const { variant, violation } = run;
   const world = variantWorld(subject, variant, seed, violation);
   if (world === null) return null;
@@ -224,7 +227,7 @@ function recordEveryEvent(
   return recordAsSchedule(subject, { variant, violation, steps: notes.steps }, seed);
 }
 
-function recordAsSchedule(subject: Subject, run: Run, seed: string): Kept | null {
+function recordAsSchedule(subject: Subject, run: Run, seed: string): Recording | null {
   const { variant, violation } = run;
   const { file, catalogue } = subject;
   const write = (schedule: readonly WrittenStep[]) =>

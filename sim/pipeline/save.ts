@@ -21,12 +21,12 @@ import { joinParts, runScenario } from '../trace/index.ts';
 import { withoutDrawnFaults } from './fault-model.ts';
 import type { Shortest } from './find.ts';
 import type { Minimized } from './shrink/minimize.ts';
-import { recordFailure, withTimeline, type Kept } from './record.ts';
+import { recordFailure, withTimeline, type Recording } from './record.ts';
 import { machineNeeds } from './shrink/machine.ts';
 import { hasPrograms, type Target } from './target.ts';
 import { tunedOptionsIn } from './tuning.ts';
 
-interface Artifacts extends Pick<Kept, 'text' | 'hasSchedule' | 'bytes'> {
+interface Artifacts extends Pick<Recording, 'text' | 'hasSchedule' | 'bytes'> {
   /** The story for the HTML report, or null for none. If absent, a replay computes it. */
   readonly storyData?: StoryData | null;
   readonly catalogue?: Catalogue;
@@ -91,7 +91,7 @@ export function placeOf(file: string, seed: string, out: string | undefined): Pl
 /** A shrunk failure with its files and the data for its report. */
 export interface Saved extends Reported {
   readonly found: Found | null;
-  readonly kept: Kept | null;
+  readonly kept: Recording | null;
   readonly paths: ArtifactPaths | null;
 }
 

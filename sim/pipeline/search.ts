@@ -18,7 +18,7 @@ export interface SearchOptions {
   /** Whether the time for the search is used up. The first run is completed regardless. */
   readonly isOutOfTime?: () => boolean;
   /** Called after each block. */
-  readonly onProgress?: (ledger: SearchTotals) => void;
+  readonly onProgress?: (totals: SearchTotals) => void;
   /** Called when a worker dies. `part` names its runs, which this thread repeats. */
   readonly onDeath?: (why: string, part: string | null) => void;
   /** Called for each run in this thread. Returns whether its violation ends the search. */
@@ -61,13 +61,13 @@ export async function search(target: Target, options: SearchOptions): Promise<Se
       options.onDeath?.(why, index === null ? null : part);
     },
   });
-  const ledger = new SearchTotals();
+  const totals = new SearchTotals();
   for await (const block of blocks) {
-    ledger.take(block);
-    options.onProgress?.(ledger);
-    if (ledger.found !== null) break;
+    totals.take(block);
+    options.onProgress?.(totals);
+    if (totals.found !== null) break;
   }
-  return ledger;
+  return totals;
 }
 
 /** @public The worker task. Each part is one block of runs. */

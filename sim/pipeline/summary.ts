@@ -7,7 +7,7 @@ import type { Saved } from './save.ts';
 import { expectsViolation, hasPrograms, lateServersOf, searchFor, type Target } from './target.ts';
 
 interface Result {
-  readonly ledger: SearchTotals;
+  readonly totals: SearchTotals;
   readonly saved: Saved | null;
   readonly isInterrupted: boolean;
 }
@@ -15,21 +15,21 @@ interface Result {
 /** docs/commands.md describes the fields. */
 export function summaryOf(
   target: Target & { readonly file: string },
-  { ledger, saved, isInterrupted }: Result,
+  { totals, saved, isInterrupted }: Result,
 ) {
   const none = isInterrupted ? 'interrupted' : 'none';
   return {
     scenario: target.file,
     outcome: saved === null ? none : 'violated',
     seed: target.seed,
-    runs: ledger.runs,
-    events: ledger.events,
-    states: ledger.states.size,
-    arms: Object.fromEntries(ledger.arms),
-    probes: Object.fromEntries(ledger.probes),
-    covered: coveredIn(target, ledger),
-    doubts: saved === null ? inconclusiveSearchReasons(target, ledger) : [],
-    fastCheck: placeInFastCheck(target, ledger),
+    runs: totals.runs,
+    events: totals.events,
+    states: totals.states.size,
+    arms: Object.fromEntries(totals.arms),
+    probes: Object.fromEntries(totals.probes),
+    covered: coveredIn(target, totals),
+    doubts: saved === null ? inconclusiveSearchReasons(target, totals) : [],
+    fastCheck: placeInFastCheck(target, totals),
     // A released field: no block is lost, because a dead worker's block is run again.
     lost: [],
     found: saved && {

@@ -28,7 +28,7 @@ import { lateServers } from './phases/late-servers.ts';
 import { roleOf } from './phases/state.ts';
 import type { ServiceCheck } from '../scenario/index.ts';
 import { serviceChecks } from './checks/service/checks.ts';
-import { programsProtocol, type Seat } from './protocol.ts';
+import { programsProtocol, type NodeSpec } from './protocol.ts';
 import { raftInvariants } from './checks/raft.ts';
 import { choosePostgres, missingPeer } from '../stand-ins/host.ts';
 import { standIns } from '../stand-ins/index.ts';
@@ -54,8 +54,8 @@ export interface Cluster {
   readonly finally?: Finally | undefined;
   /** Whether faults wait until the programs are ready. */
   readonly hasPhases?: boolean;
-  /** Builds the nodes from one seat for each program, in place of `count`. */
-  readonly arrange?: (seats: readonly Seat[]) => Seat[];
+  /** Builds the nodes from one spec for each program, in place of `count`. */
+  readonly arrange?: (specs: readonly NodeSpec[]) => NodeSpec[];
 }
 
 interface Runnable {
@@ -141,7 +141,7 @@ export async function programsEntry(cluster: Cluster): Promise<ProtocolEntry> {
   const { programs: all, steps, containers, mounts } = await resolved(cluster, setup);
   const { [setup?.name ?? '']: _, ...programs } = all;
   const names = Object.keys(programs);
-  const seats: Seat[] = [];
+  const specs: NodeSpec[] = [];
   const engines = new Set<string>();
   // Sequential, because all programs evaluate their packages in the same realm.
   for (const [program, config] of Object.entries(all)) {
@@ -176,7 +176,7 @@ export async function programsEntry(cluster: Cluster): Promise<ProtocolEntry> {
     const restartMs = restartOf(config);
     const layout = layoutOf(mounts.get(program) ?? [], versions[0]?.folders[0] ?? '');
     for (const id of ids) {
-      const seat = {
+      const spec = {
         id,
         program,
         versions,
@@ -186,21 +186,21 @@ export async function programsEntry(cluster: Cluster): Promise<ProtocolEntry> {
         hosts,
         ...(layout.length > 0 && { layout }),
       };
-      seats.push(cluster.hasPhases === true ? { ...seat, role: roleOf(config) } : seat);
+      specs.push(cluster.hasPhases === true ? { ...spec, role: roleOf(config) } : spec);
     }
   }
-  const obstacles = collectObstacles(seats);
-  const setupSeat = setup && seats.pop();
+  const obstacles = collectObstacles(specs);
+  const setupSpec = setup && specs.pop();
   if (cluster.arrange !== undefined) {
-    const arranged = cluster.arrange(seats.splice(0));
+    const arranged = cluster.arrange(specs.splice(0));
     const hosts = hostsOf(arranged.map(({ id }) => id));
-    seats.push(...arranged.map((seat) => ({ ...seat, hosts })));
+    specs.push(...arranged.map((spec) => ({ ...spec, hosts })));
   }
-  const protocol = Object.assign(programsProtocol(seats), { engines: [...engines] });
-  const hasOperations = seats.flatMap(({ versions }) => versions).some(({ isClient }) => isClient);
+  const protocol = Object.assign(programsProtocol(specs), { engines: [...engines] });
+  const hasOperations = specs.flatMap(({ versions }) => versions).some(({ isClient }) => isClient);
   const last = cluster.finally && new FinalCheck(cluster.finally, programs);
   const raft = raftInvariants(
-    seats.some(({ versions }) => versions.some(({ mayBeRaft }) => mayBeRaft)),
+    specs.some(({ versions }) => versions.some(({ mayBeRaft }) => mayBeRaft)),
     cluster.named?.some((id) => id.startsWith('raft/')) === true,
   );
   return {
@@ -211,8 +211,8 @@ export async function programsEntry(cluster: Cluster): Promise<ProtocolEntry> {
     options: () => ({}),
     consistency: 'nothing',
     obstacles,
-    hosts: seats.map(({ id }) => id),
-    ...(cluster.hasPhases === true ? phasesOf(seats, setupSeat, cluster) : { lateServers }),
+    hosts: specs.map(({ id }) => id),
+    ...(cluster.hasPhases === true ? phasesOf(specs, setupSpec, cluster) : { lateServers }),
     ...(last && { settle: () => last.settle() }),
     invariants: [
       nothingRefused,

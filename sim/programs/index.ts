@@ -30,7 +30,7 @@ export type {
   TimedRule,
   TimedRules,
 } from './checks/rules.ts';
-export { writeToInput, type ProgramState, type Seat } from './protocol.ts';
+export { writeToInput, type ProgramState, type NodeSpec } from './protocol.ts';
 export type { Statement } from '../stand-ins/host.ts';
 export type { Item } from '../stand-ins/decoders/index.ts';
 export { clientFile } from './phases/client-file.ts';

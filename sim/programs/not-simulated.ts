@@ -15,13 +15,13 @@ const obstacles = new WeakMap<object, readonly string[]>();
 
 /** Returns the imports that cannot run in a simulation, and keeps them for later error messages. */
 export function collectObstacles(
-  seats: readonly { readonly program: string; readonly versions: readonly CompiledProgram[] }[],
+  specs: readonly { readonly program: string; readonly versions: readonly CompiledProgram[] }[],
 ): string[] {
-  const lines = seats.flatMap(({ program, versions }) =>
+  const lines = specs.flatMap(({ program, versions }) =>
     versions.flatMap((one) => one.obstacles.map((line) => `${program}, ${line}`)),
   );
   const all = [...new Set(lines)];
-  for (const { shared } of seats.flatMap(({ versions }) => versions)) {
+  for (const { shared } of specs.flatMap(({ versions }) => versions)) {
     if (shared !== null) obstacles.set(shared, all);
   }
   return all;

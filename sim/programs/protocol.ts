@@ -32,7 +32,7 @@ import type { PhaseState, Role } from './phases/state.ts';
 import { beforeSync, serverObservation, type BeforeSync } from './checks/raft.ts';
 
 /** The configuration of the program on one node. */
-export interface Seat {
+export interface NodeSpec {
   readonly id: NodeId;
   /** The name of the program. Several nodes may run the same program. */
   readonly program: string;
@@ -53,7 +53,10 @@ export interface Seat {
   pipe?(this: void, state: ProgramState, text: string, effects: Effects<AnyMessage, string>): void;
 }
 
-/** A node's state. The program's own memory is not visible here. */
+/**
+ * A node's state. The program's own memory is not visible here. Traces store these fields by name,
+ * and users read them, so `life`, `shown` and `said` cannot be renamed.
+ */
 export interface ProgramState extends PhaseState {
   life: Incarnation;
   readonly program: string;
@@ -92,9 +95,9 @@ type Actions = Effects<Message, 'wake' | 'restart' | 'retransmit' | 'begin' | 'q
 const LONGEST_MS = 7_200_000;
 const NOTHING = Object.freeze({});
 
-export function programsProtocol(seats: readonly Seat[]): AnyProtocol {
-  const byId = new Map(seats.map((seat) => [seat.id, seat]));
-  const cache = new TickCache(seats.length, nameOfPart);
+export function programsProtocol(specs: readonly NodeSpec[]): AnyProtocol {
+  const byId = new Map(specs.map((spec) => [spec.id, spec]));
+  const cache = new TickCache(specs.length, nameOfPart);
   const protocol = {
     name: 'programs',
     paper: 'programs as they are',
@@ -104,13 +107,13 @@ export function programsProtocol(seats: readonly Seat[]): AnyProtocol {
       machine: MachinePlan,
       effects: Actions,
     ): ProgramState {
-      const seat = byId.get(effects.self) as Seat;
-      if (seat === seats[0] && effects.incarnation === 0) cache.beginRun();
-      const disk = durable?.disk ?? firstDisk(seat);
+      const spec = byId.get(effects.self) as NodeSpec;
+      if (spec === specs[0] && effects.incarnation === 0) cache.beginRun();
+      const disk = durable?.disk ?? firstDisk(spec);
       const state: ProgramState = {
-        life: begin({ seat, cache, step: 0 }, disk.disk, planFor(machine, seat.id), effects),
-        program: seat.program,
-        restartMs: seat.restartMs,
+        life: begin({ spec, cache, step: 0 }, disk.disk, planFor(machine, spec.id), effects),
+        program: spec.program,
+        restartMs: spec.restartMs,
         disk,
         losses: disk.losses,
         shown: NOTHING,
@@ -118,9 +121,9 @@ export function programsProtocol(seats: readonly Seat[]): AnyProtocol {
         operations: new Operations(),
         blocked: [],
         ended: null,
-        ...firstPhase(seat.role, effects.incarnation === 0),
+        ...firstPhase(spec.role, effects.incarnation === 0),
       };
-      if (state.phase !== 'waiting') launch(state, seat, effects);
+      if (state.phase !== 'waiting') launch(state, spec, effects);
       return state;
     },
     onMessage: handlersOfEveryName(onMessage),
@@ -132,7 +135,7 @@ export function programsProtocol(seats: readonly Seat[]): AnyProtocol {
       restart: (state: ProgramState, effects: Actions) => replace(state, 0, effects),
       begin(state: ProgramState, effects: Actions): void {
         state.phase = 'starting';
-        launch(state, byId.get(effects.self) as Seat, effects);
+        launch(state, byId.get(effects.self) as NodeSpec, effects);
       },
       quiet: (state: ProgramState, effects: Actions) =>
         take(state, { kind: 'signal', name: 'SIGTERM' }, effects),
@@ -151,7 +154,7 @@ export function programsProtocol(seats: readonly Seat[]): AnyProtocol {
       datagram === undefined
         ? describePart({ items, up: true, ...stream })
         : `:${datagram.port} ${shortText(datagram.data, 60)}`,
-    versions: Math.max(...seats.map(({ versions }) => versions.length)),
+    versions: Math.max(...specs.map(({ versions }) => versions.length)),
     onStop(state: ProgramState, effects: Actions): void {
       state.isStopping = true;
       take(state, { kind: 'signal', name: 'SIGTERM' }, effects);
@@ -188,13 +191,13 @@ export function programsProtocol(seats: readonly Seat[]): AnyProtocol {
 
 /** Starts a process of the node's command in place of the one that has ended. */
 function replace(state: ProgramState, step: number, effects: Actions): void {
-  const { seat, cache } = placeOf(state.life);
-  state.life = begin({ seat, cache, step }, state.life.written(), state.life.harsh, effects);
+  const { spec, cache } = placeOf(state.life);
+  state.life = begin({ spec, cache, step }, state.life.written(), state.life.harsh, effects);
   Object.assign(state, { ended: null, blocked: [], losses: [], shown: NOTHING });
-  launch(state, seat as Seat, effects);
+  launch(state, spec as NodeSpec, effects);
 }
 
-function launch(state: ProgramState, { role }: Seat, effects: Actions): void {
+function launch(state: ProgramState, { role }: NodeSpec, effects: Actions): void {
   const isLast = stepAfter(state.life, { code: 0 }) === null;
   take(state, { kind: 'start' }, effects);
   const url = isLast ? healthUrlOf(role) : null;
@@ -239,7 +242,7 @@ function take(state: ProgramState, input: Input, effects: Actions): void {
   for (const act of acts) {
     if (act.kind === 'part') effects.send(act.to, act.message);
     else if (act.kind === 'stdout')
-      (placeOf(state.life).seat as Seat).pipe?.(state, act.text, effects);
+      (placeOf(state.life).spec as NodeSpec).pipe?.(state, act.text, effects);
     else if (act.kind === 'datagram') {
       effects.send(act.to, { type: 'Datagram', datagram: act.datagram });
     } else {
@@ -297,7 +300,7 @@ function observe({ shown, program }: ProgramState): Observation {
   };
 }
 
-function firstDisk({ role, layout }: Seat): StoredDisk {
+function firstDisk({ role, layout }: NodeSpec): StoredDisk {
   const stored = role?.prepared?.disk?.fork() ?? new StoredDisk();
   return layout === undefined ? stored : new StoredDisk(withLayout(stored.disk, layout));
 }

@@ -7,7 +7,7 @@ import { openScenario, subject } from '../run/index.ts';
 import type { ProtocolModule, Subject, SubjectInput } from '../run/index.ts';
 import { formatProblems } from '../scenario/index.ts';
 import { runScenario, type ScenarioRun } from '../trace/index.ts';
-import { recordWholeRun, type Kept } from '../pipeline/index.ts';
+import { recordWholeRun, type Recording } from '../pipeline/index.ts';
 
 export class GeneratedScenario {
   readonly subject: Subject;
@@ -57,7 +57,7 @@ export class GeneratedScenario {
   }
 
   /** The scenario, and a trace of its run. */
-  keep(): Kept | null {
+  keep(): Recording | null {
     return recordWholeRun(this.subject, this.seed);
   }
 

@@ -5,7 +5,7 @@
 export { faultPlans, planKinds } from './fault-plans.ts';
 export type { FaultPlan, FaultPlansOptions, PlanKind } from './fault-plans.ts';
 export { GeneratedScenario } from './generated.ts';
-export type { Kept } from '../pipeline/index.ts';
+export type { Recording } from '../pipeline/index.ts';
 export { historyMatchers } from './matchers.ts';
 export { clientOperations, operationKinds } from './operations.ts';
 export type { ClientOperations, ClientOperationsOptions, OperationKind } from './operations.ts';

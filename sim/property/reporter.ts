@@ -2,7 +2,7 @@
 import { existsSync, readFileSync } from 'node:fs';
 import * as fc from 'fast-check';
 import { plainStyle } from '../io/index.ts';
-import { stemOf, writeArtifacts, type Kept, type Place } from '../pipeline/index.ts';
+import { stemOf, writeArtifacts, type Recording, type Place } from '../pipeline/index.ts';
 import { causeText, keptText, shrinkText } from '../report/index.ts';
 import { GeneratedScenario } from './generated.ts';
 import { describeSchedule, Schedule } from './schedule.ts';
@@ -53,7 +53,7 @@ function runText(run: Schedule | GeneratedScenario, folder: string, seed: number
 }
 
 /** Returns `lock-1`, or `lock-1-2` if another test has saved a different run under that name. */
-function freePlace(wanted: string, folder: string, { bytes }: Kept): Place {
+function freePlace(wanted: string, folder: string, { bytes }: Recording): Place {
   for (let n = 1; ; n++) {
     const place = { name: n === 1 ? wanted : `${wanted}-${n}`, out: `${folder}/` };
     const trace = `${stemOf(place)}.msgpack`;

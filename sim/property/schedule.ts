@@ -3,7 +3,7 @@ import * as fc from 'fast-check';
 import type { Violation, World } from '../engine/index.ts';
 import { historyOf, type ClientHistory } from '../history/index.ts';
 import { describe, recordFailure, Notes, replayRecorded, variantWorld } from '../pipeline/index.ts';
-import type { Failure, Kept, Minimized, RecordedRun, Saved } from '../pipeline/index.ts';
+import type { Failure, Recording, Minimized, RecordedRun, Saved } from '../pipeline/index.ts';
 import type { Subject } from '../run/index.ts';
 import { variantOf, type Variant } from '../shrink/index.ts';
 import { followSteps, type Step } from '../trace/index.ts';
@@ -86,7 +86,7 @@ export class Schedule {
   }
 
   /** A scenario that reproduces this run, and its trace. Null if no invariant is violated. */
-  keep(): Kept | null {
+  keep(): Recording | null {
     return describeSchedule(this)?.kept ?? null;
   }
 

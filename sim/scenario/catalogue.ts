@@ -49,7 +49,7 @@ export interface MutantEntry extends Omit<Mutant, 'control'> {
 }
 
 /** Reductions and default bounds for the exhaustive search of a protocol. */
-export interface Exhaustion {
+export interface ModelChecking {
   /** Nodes are interchangeable: none is named by an option, and the protocol never orders ids. */
   readonly symmetric: boolean;
   /** The default limit on how often each timer fires, summed over all nodes. */
@@ -103,7 +103,7 @@ export interface ProtocolEntry {
     mutants: readonly string[],
   ): readonly ScriptCommand[];
   /** What an exhaustive search may assume with these options. If absent, it assumes nothing. */
-  exhaustion?(written: Readonly<Record<string, unknown>>): Exhaustion;
+  exhaustion?(written: Readonly<Record<string, unknown>>): ModelChecking;
   /** Validates a command that a scenario sends directly to a node. Null means it is valid. */
   requestProblem?(command: ScriptCommand, nodes: readonly NodeId[]): string | null;
   /**

@@ -2,7 +2,7 @@
 export type {
   Catalogue,
   ClusterFacts,
-  Exhaustion,
+  ModelChecking,
   InitialNode,
   MutantEntry,
   OptionProblem,

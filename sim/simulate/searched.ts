@@ -60,7 +60,7 @@ export async function searched(file: string, options: SearchOptions): Promise<Se
   const until = time === undefined ? Infinity : performance.now() + time / 1000;
   const notes: string[] = [];
   const style = plainStyle(notes);
-  const { ledger, shortest } = await find(target, {
+  const { totals, shortest } = await find(target, {
     runs: runs ?? (time === undefined ? DEFAULT_RUNS : Infinity),
     jobs: { threads: jobs ?? 1, isLazy: false },
     isOutOfTime: () => performance.now() >= until,
@@ -69,7 +69,7 @@ export async function searched(file: string, options: SearchOptions): Promise<Se
   const saved = shortest && save(shortest, subject, place, style);
   if (saved === null) {
     signal?.throwIfAborted();
-    const reasons = inconclusiveSearchReasons(target, ledger).join('\n');
+    const reasons = inconclusiveSearchReasons(target, totals).join('\n');
     if (reasons !== '') throw new SimulationError(`inconclusive: ${file}: ${reasons}`);
   } else if (!saved.isExpected) {
     const { invariant, message } = saved.violation;
@@ -78,7 +78,7 @@ export async function searched(file: string, options: SearchOptions): Promise<Se
     const head = `${file}: ${invariant} is violated (seed ${seed}): ${message}`;
     throw new SimulationError(`${head}\n\n${report}`);
   }
-  return summaryOf(target, { ledger, saved, isInterrupted: false });
+  return summaryOf(target, { totals, saved, isInterrupted: false });
 }
 
 async function open(file: string): Promise<Subject> {

@@ -83,7 +83,7 @@ export async function simulated(
   const isOutOfTime = () => performance.now() > until;
   const target = { subject, seed: String(seed), strategy, hasConsecutiveSeeds: true };
   let cpuMs = 0;
-  const { ledger, shortest } = await find(target, {
+  const { totals, shortest } = await find(target, {
     runs,
     isOutOfTime,
     ...(signal && { signal }),
@@ -96,22 +96,22 @@ export async function simulated(
     },
   }).catch((error: unknown) => withSeed(error, target, caller));
   if (shortest !== null) {
-    const runSeed = seed + (ledger.found?.run ?? 0);
-    const test = { options, caller, runSeed, runs: ledger.runs, cpuMs };
+    const runSeed = seed + (totals.found?.run ?? 0);
+    const test = { options, caller, runSeed, runs: totals.runs, cpuMs };
     throw await failureError(shortest, test, (failure) => watcher.onFailure?.(failure));
   }
   signal?.throwIfAborted();
   // The test did not ask for the default faults, so an unused one does not make it inconclusive.
   const { allowed_faults: _, ...unasked } = subject.scenario;
   const asked = options.hasOwnFaults ? subject : { ...subject, scenario: unasked };
-  const reasons = inconclusiveSearchReasons({ ...target, subject: asked }, ledger);
-  reasons.push(...misspeltNotes(subject.scenario, ledger.tally));
-  if (ledger.runs === 1 && runs > 1) reasons.push(`there was time for only one run. ${MORE_TIME}`);
+  const reasons = inconclusiveSearchReasons({ ...target, subject: asked }, totals);
+  reasons.push(...misspeltNotes(subject.scenario, totals.tally));
+  if (totals.runs === 1 && runs > 1) reasons.push(`there was time for only one run. ${MORE_TIME}`);
   if (reasons.length > 0) throw new SimulationError(`inconclusive: ${reasons.join('\n')}`);
-  if (ledger.runs < Math.min(FEW_RUNS, runs)) {
-    watcher.warn(`simulate had time for only ${count(ledger.runs, 'run')}. ${MORE_TIME}`);
+  if (totals.runs < Math.min(FEW_RUNS, runs)) {
+    watcher.warn(`simulate had time for only ${count(totals.runs, 'run')}. ${MORE_TIME}`);
   }
-  return { runs: ledger.runs, seed, covered: coveredIn(target, ledger) };
+  return { runs: totals.runs, seed, covered: coveredIn(target, totals) };
 }
 
 /**

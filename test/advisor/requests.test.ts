@@ -33,8 +33,8 @@ test("quorums intersect in a correct node, and a key's quorum is f+1", () => {
   const found = wrong(({ protocol, participants, configuration: { quorum_size: quorum } }) => {
     const { group, failures, byzantine } = participants;
     const shared = 2 * quorum - group;
-    const liars = byzantine ? failures : 0;
-    if (votes.includes(protocol) && shared <= liars) return `${shared} shared`;
+    const byzantineCount = byzantine ? failures : 0;
+    if (votes.includes(protocol) && shared <= byzantineCount) return `${shared} shared`;
     return waits.includes(protocol) && quorum !== failures + 1 ? `${quorum} copies` : null;
   });
   expect(found.slice(0, 5)).toEqual([]);

@@ -24,17 +24,17 @@ test('a search finds the lost write, and what it writes replays, shrinks and exp
 });
 
 test('a property fails for the buggy module, and holds for the fixed one', () => {
-  const fails = (mended: boolean) => {
-    const runs = schedules(subject({ ...backup, workload, options: { mended } }));
+  const fails = (fixed: boolean) => {
+    const runs = schedules(subject({ ...backup, workload, options: { mended: fixed } }));
     const safe = fc.property(runs, (run) => run.holds());
-    return fc.check(safe, { seed: 1, numRuns: mended ? 100 : 3000, endOnFailure: true }).failed;
+    return fc.check(safe, { seed: 1, numRuns: fixed ? 100 : 3000, endOnFailure: true }).failed;
   };
   expect([fails(false), fails(true)]).toEqual([true, false]);
 });
 
 test('exhaustive search finds two values of one version, and none after the fix', async () => {
-  const explore = (mended: boolean) => {
-    const input = { ...backup, cluster_config: { nodes: 2 }, options: { mended } };
+  const explore = (fixed: boolean) => {
+    const input = { ...backup, cluster_config: { nodes: 2 }, options: { mended: fixed } };
     const bounds = ['--bounds', 'requests=2,crashes=1,repeat=0'];
     const file = scenarioFile(folder, input);
     return cli(['search', file, '--strategy', 'exhaustive', ...bounds, ...out]);

@@ -50,7 +50,7 @@ function isConsistent(world: World): boolean {
 }
 
 test('without a Byzantine node nothing is rejected and all nodes receive the same', () => {
-  const { world } = play(oathWorld({ seed: 'honest', behaviours: ['collude'], liars: [] }));
+  const { world } = play(oathWorld({ seed: 'honest', behaviours: ['collude'], byzantine: [] }));
   expect(refused(world)).toBe(0);
   expect(isConsistent(world)).toBe(true);
   expect(heardOf2(world, 0)).toHaveLength(78);
@@ -126,7 +126,7 @@ test('a colluder signs for those it colludes with; others cannot', () => {
     const cluster = oathWorld({
       seed: 'together',
       behaviours: behaviour,
-      liars: ['n2', 'n3'],
+      byzantine: ['n2', 'n3'],
       ppm: 1_000_000,
       own: (message, { sign, self }) => {
         const friend = self === 'n2' ? 'n3' : 'n2';
@@ -227,7 +227,7 @@ test('twins with one identity drift apart and contradict each other', () => {
 
 test('the same seed gives the same lies, also in a fork', () => {
   const all = behaviourNames.filter((name) => name !== 'silent');
-  const make = () => oathWorld({ seed: 'again', behaviours: all, liars: ['n2', 'n4'] });
+  const make = () => oathWorld({ seed: 'again', behaviours: all, byzantine: ['n2', 'n4'] });
   const [one, other] = [play(make(), 800), play(make(), 800)];
   const child = other.world.fork(timed);
   expect(other.faults).toEqual(one.faults);

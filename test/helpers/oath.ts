@@ -104,15 +104,15 @@ export interface OathRun {
 export interface OathSetup {
   readonly seed: string;
   readonly behaviours: readonly BehaviourName[];
-  readonly liars?: readonly string[];
+  readonly byzantine?: readonly string[];
   readonly ppm?: number;
   readonly own?: OwnLies;
 }
 
 /** Four nodes. The Byzantine ones (default: n2) start to lie at 200 ms. */
-export function oathWorld({ seed, behaviours, liars = ['n2'], ppm, own }: OathSetup): OathRun {
+export function oathWorld({ seed, behaviours, byzantine = ['n2'], ppm, own }: OathSetup): OathRun {
   const often = ppm === undefined ? {} : { ppm };
-  const fault = { kind: 'byzantine' as const, nodes: liars, behaviours, ...often };
+  const fault = { kind: 'byzantine' as const, nodes: byzantine, behaviours, ...often };
   const world = new World(
     {
       seed,
@@ -125,7 +125,7 @@ export function oathWorld({ seed, behaviours, liars = ['n2'], ppm, own }: OathSe
       invariants: [],
       performFault,
       director: new Timeline([{ trigger: { type: 'at', us: 200_000 }, fault }]),
-      adversary: createAdversary({ named: liars, drawn: 0, own: own ?? null }),
+      adversary: createAdversary({ named: byzantine, drawn: 0, own: own ?? null }),
       initialDurable: null,
       careful: true,
     },

@@ -10,7 +10,7 @@ import { Recorder } from '../../sim/history/recorder.ts';
 import { paxosWorld } from '../helpers/worlds/paxos.ts';
 
 /** Seeds hunt-1 to hunt-10. Stops at the first violation. */
-const HUNTS = 10;
+const MAX_SEEDS = 10;
 /** In microseconds: faults occur until FAULTY, and the network is healthy until END. */
 const FAULTY = 3_000_000;
 const END = 9_000_000;
@@ -70,18 +70,19 @@ test.each(Object.entries(led))('%s is what the scenario paxos/%s is about', (id,
   expect(violates.some((invariant) => text.includes(`${invariant}: violates`))).toBe(true);
 });
 
-describe(`within ${HUNTS} seeds`, () => {
+describe(`within ${MAX_SEEDS} seeds`, () => {
   test.each(hunted.map((mutant) => [mutant.id, mutant] as const))(
     '%s is caught by an invariant that it declares',
     (id, { violates }) => {
       let found: string | null = null;
-      for (let seed = 1; seed <= HUNTS && found === null; seed++) found = findViolated([id], seed);
+      for (let seed = 1; seed <= MAX_SEEDS && found === null; seed++)
+        found = findViolated([id], seed);
       expect(violates).toContain(found);
     },
   );
 
   test('correct Multi-Paxos violates nothing when its master reads under a lease', () => {
-    for (let seed = 1; seed <= HUNTS; seed++) {
+    for (let seed = 1; seed <= MAX_SEEDS; seed++) {
       expect(findViolated([], seed, { reads: 'lease' }), `hunt-${seed}`).toBeNull();
     }
   });

@@ -46,11 +46,11 @@ const bugs: Readonly<Record<string, readonly [invariant: string, rules: Partial<
 
 test.for(Object.entries(bugs))('a replica that %s', async ([, [id, rules]]) => {
   const more = `network_assumptions: { byzantine: [n2] }\ninvariants: [pbft/${id}]`;
-  const { ledger } = await find(
+  const { totals } = await find(
     { subject: subjectWith(rules, more), seed: '1' },
     { runs: 1500, shrink: { budget: 0 } },
   );
-  expect(ledger.found?.violation.invariant).toBe(`pbft/${id}`);
+  expect(totals.found?.violation.invariant).toBe(`pbft/${id}`);
 });
 
 test('a scenario about a known bug has early warnings only if it lists them', () => {

@@ -80,16 +80,16 @@ test('ranges that balance themselves are linearizable under every fault (8 seeds
 });
 
 /** Seeds 1 to 40. Stops at the first violation. */
-const HUNTS = 40;
+const MAX_SEEDS = 40;
 
 /** Mutants that need a very late message are covered by scripts (test/regression). */
 const hunted = rangeMutants.filter(({ needs }) => !needs.includes('duplicate'));
 
 test.each(hunted.map((mutant) => [mutant.id, mutant] as const))(
-  `%s is caught within ${HUNTS} seeds by an invariant that it declares`,
+  `%s is caught within ${MAX_SEEDS} seeds by an invariant that it declares`,
   (id, { violates }) => {
     let found: string | undefined;
-    for (let seed = 1; seed <= HUNTS && found === undefined; seed++) {
+    for (let seed = 1; seed <= MAX_SEEDS && found === undefined; seed++) {
       found = runText(faulty(busy, `mutants: [${id}]\n`), String(seed)).violation?.invariant;
     }
     expect(violates).toContain(found);

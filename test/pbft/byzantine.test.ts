@@ -5,12 +5,12 @@ import { subjectOf } from '../../sim/run/subject.ts';
 import { catalogue } from '../../sim/registry/catalogue.ts';
 
 /** Randomly chosen Byzantine nodes misbehave randomly until `until`. */
-function worldOf(nodes: number, liars: number, seed: number): [World, untilUs: number] {
+function worldOf(nodes: number, byzantine: number, seed: number): [World, untilUs: number] {
   const text = `
 name: replicas of PBFT that lie
 protocol: pbft
 options: { checkpoint_interval: 4 }
-cluster_config: { nodes: ${nodes}, failure_tolerance: ${liars} }
+cluster_config: { nodes: ${nodes}, failure_tolerance: ${byzantine} }
 network_assumptions: { latency_ms: 5, byzantine: true }
 workload: { clients: 3, operations: register }
 retry: { attempt_timeout_ms: 200, max_attempts: 1000 }
@@ -33,12 +33,12 @@ describe('with f Byzantine nodes', () => {
     [7, 2, 5],
   ])(
     'of %i replicas every invariant holds, and all clients continue afterwards (f = %i, seed %i)',
-    (nodes, liars, seed) => {
-      const [world, untilUs] = worldOf(nodes, liars, seed);
+    (nodes, byzantine, seed) => {
+      const [world, untilUs] = worldOf(nodes, byzantine, seed);
       run(world, { untilUs: untilUs - 1_000_000, maxEvents: 1_000_000 });
       const before = world.clients.map(({ sequence }) => sequence);
       expect(run(world, { untilUs, maxEvents: 1_000_000 }).violation).toBeNull();
-      expect(world.correctNodes.length).toBe(nodes - liars);
+      expect(world.correctNodes.length).toBe(nodes - byzantine);
       world.clients.forEach(({ sequence }, client) => {
         expect(sequence).toBeGreaterThan((before[client] as number) + 3);
       });

@@ -126,8 +126,8 @@ test('every kind of the table can be named, and is then injected', async () => {
     const limited = withFaultModel(idle, [name], 'faults');
     const faults = { id: 'faults', title: '', holds: (world: World) => world.lastFaultAt > 0 };
     const target = { subject: limited, seed: '1', strategy: 'timelines' };
-    const ledger = await search(target, { runs: 3, probes: [faults] });
-    expect(ledger.probes.get('faults'), name).toBe(3);
+    const totals = await search(target, { runs: 3, probes: [faults] });
+    expect(totals.probes.get('faults'), name).toBe(3);
   }
 });
 

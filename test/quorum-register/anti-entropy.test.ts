@@ -9,7 +9,7 @@ import { entryWorld, type EntryWorld } from '../helpers/worlds/entry.ts';
 
 const SEEDS = 8;
 /** The maximum number of seeds to try for a violation. */
-const HUNTS = 40;
+const MAX_SEEDS = 40;
 const rough: readonly Fault[] = [
   { kind: 'random-partition' },
   { kind: 'crash', nodes: ['{any}'] },
@@ -57,7 +57,7 @@ test.each([
   ],
 ])('%s some replica stays behind', (_, wanted) => {
   let found: string | undefined;
-  for (let seed = 1; seed <= HUNTS && found === undefined; seed++) {
+  for (let seed = 1; seed <= MAX_SEEDS && found === undefined; seed++) {
     found = after(seed, wanted).violation?.invariant;
   }
   expect(found).toBe(liveness.id);

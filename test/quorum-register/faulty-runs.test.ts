@@ -91,7 +91,7 @@ const rough: readonly Fault[] = [
 ];
 
 /** Seeds hunt-1 to hunt-30. Stops at the first violation. */
-const HUNTS = 30;
+const MAX_SEEDS = 30;
 
 function findViolated(mutants: readonly string[], seed: number): string | null {
   const faults = rough.map((fault): PlannedFault => ({
@@ -107,18 +107,19 @@ function findViolated(mutants: readonly string[], seed: number): string | null {
 /** These show only after all activity ends: see anti-entropy.test.ts. */
 const unsafe = registerMutants.filter(({ needs }) => !needs.includes('anti-entropy'));
 
-describe(`within ${HUNTS} seeds`, () => {
+describe(`within ${MAX_SEEDS} seeds`, () => {
   test.each(unsafe.map((mutant) => [mutant.id, mutant] as const))(
     '%s is caught by an invariant that it declares',
     (id, { violates }) => {
       let found: string | null = null;
-      for (let seed = 1; seed <= HUNTS && found === null; seed++) found = findViolated([id], seed);
+      for (let seed = 1; seed <= MAX_SEEDS && found === null; seed++)
+        found = findViolated([id], seed);
       expect(violates).toContain(found);
     },
   );
 
   test('the correct register violates nothing', () => {
-    for (let seed = 1; seed <= HUNTS; seed++)
+    for (let seed = 1; seed <= MAX_SEEDS; seed++)
       expect(findViolated([], seed), `hunt-${seed}`).toBeNull();
   });
 });

@@ -1,7 +1,7 @@
 /** Makes regression traces: finds violations of each mutant, shrinks them, keeps the shortest. */
 import { existsSync, mkdirSync, readFileSync, writeFileSync } from 'node:fs';
 import { failureOf, searchOf, shrinkRequestOf, type Failure } from '../../sim/pipeline/index.ts';
-import { recordRun, type Kept } from '../../sim/pipeline/record.ts';
+import { recordRun, type Recording } from '../../sim/pipeline/record.ts';
 import { begin } from '../../sim/pipeline/notes.ts';
 import { subjectOf } from '../../sim/run/subject.ts';
 import { editScenario } from '../../sim/scenario/index.ts';
@@ -17,7 +17,7 @@ const RUNS = 60_000;
 
 interface Best {
   readonly shrunk: Shrunk;
-  readonly kept: Kept;
+  readonly kept: Recording;
 }
 
 function main(args: readonly string[]): void {

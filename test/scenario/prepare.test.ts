@@ -110,10 +110,12 @@ test('random faults of every kind leave Raft unharmed', () => {
 
 test('beyond_tolerance waives both rules for the cluster size', () => {
   const cluster = 'cluster_config: { nodes: 3, failure_tolerance: 2 }\n';
-  const liars = 'network_assumptions: { byzantine: true }\n';
+  const withByzantine = 'network_assumptions: { byzantine: true }\n';
   const options = { file: 'test.yaml', catalogue };
-  expect(loadScenario(head + cluster + liars, options).ok).toBe(false);
-  expect(loadScenario(`${head}${cluster}${liars}beyond_tolerance: true\n`, options).ok).toBe(true);
+  expect(loadScenario(head + cluster + withByzantine, options).ok).toBe(false);
+  expect(
+    loadScenario(`${head}${cluster}${withByzantine}beyond_tolerance: true\n`, options).ok,
+  ).toBe(true);
 });
 
 test('every invariant that a mutant violates exists', () => {

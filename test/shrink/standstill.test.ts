@@ -4,7 +4,13 @@ import * as fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
 import { PROGRESS } from '../../sim/faults/index.ts';
 import { failureIn, failureOf, recordFailure, recordWholeRun } from '../../sim/pipeline/index.ts';
-import { begin, minimizeNow, search, type Failure, type Kept } from '../../sim/pipeline/index.ts';
+import {
+  begin,
+  minimizeNow,
+  search,
+  type Failure,
+  type Recording,
+} from '../../sim/pipeline/index.ts';
 import { asLivenessFailure } from '../../sim/pipeline/shrink/liveness.ts';
 import { schedules } from '../../sim/property/index.ts';
 import { subject, subjectOf, type Subject, type SubjectInput } from '../../sim/run/subject.ts';
@@ -15,7 +21,7 @@ import * as fixedLeader from './fixed-leader.ts';
 const shipped = (name: string) => subject(readFileSync(`scenarios/${name}.yaml`, 'utf8'));
 
 async function failureOfRun(scenario: Subject): Promise<Failure> {
-  return (await failureIn((recordWholeRun(scenario, '1') as Kept).trace)) as Failure;
+  return (await failureIn((recordWholeRun(scenario, '1') as Recording).trace)) as Failure;
 }
 
 async function failureOfSearch(scenario: Subject, strategy: string): Promise<Failure> {
@@ -25,11 +31,11 @@ async function failureOfSearch(scenario: Subject, strategy: string): Promise<Fai
 }
 
 /** Shrinks and saves. The files must repeat the failure, and pass once `fix` is removed. */
-function expectShrunk(failure: Failure, most: number, fix = 'mutants'): Kept {
+function expectShrunk(failure: Failure, most: number, fix = 'mutants'): Recording {
   const minimized = minimizeNow(failure);
   expect(minimized.failure.faultFree).toBeDefined();
   expect(minimized.shrunk?.steps.length).toBeLessThanOrEqual(most);
-  const kept = recordFailure(minimized) as Kept;
+  const kept = recordFailure(minimized) as Recording;
   const { file, catalogue } = failure.subject;
   const prepare = (text: string) => subjectOf(text, file, catalogue).prepare(failure.seed);
   expect(runScenario(prepare(kept.text)).violation?.invariant).toBe(failure.violation.invariant);

@@ -8,7 +8,7 @@ import { cleanProtocol, type Words } from '../helpers/clean-protocols.ts';
 const faults: Words = {
   random_faults: { kinds: ['crashes', 'partitions', 'pauses', 'messages'], every: '1s' },
 };
-const liars: Words = { network_assumptions: { byzantine: true } };
+const withByzantine: Words = { network_assumptions: { byzantine: true } };
 const busy = { clients: 3 };
 const registers = { ...busy, operations: 'register' } as const;
 /** For types that grow with every update, and slow down with it. */
@@ -43,8 +43,8 @@ const variations: Readonly<Record<string, readonly Words[]>> = {
     { options: { tentative: true, read_only: true } },
     { options: { authenticators: true, checkpoint_interval: 2, max_batch: 1 } },
     { options: { tentative: true, checkpoint_interval: 1, window: 2 } },
-    liars,
-    { ...liars, options: { tentative: true, read_only: true, checkpoint_interval: 2 } },
+    withByzantine,
+    { ...withByzantine, options: { tentative: true, read_only: true, checkpoint_interval: 2 } },
   ],
   replication: [
     { options: { acknowledgement: 'synchronous' } },

@@ -47,9 +47,9 @@ test('three-phase commit keeps its guarantees and does not block under crashes (
 });
 
 /** Seeds 1 to 40. Stops at the first violation. */
-const HUNTS = 40;
+const MAX_SEEDS = 40;
 
-describe(`within ${HUNTS} seeds`, () => {
+describe(`within ${MAX_SEEDS} seeds`, () => {
   test.each(commitMutants.map((mutant) => [mutant.id, mutant] as const))(
     '%s is caught by an invariant that it declares',
     (id, { violates, needs }) => {
@@ -59,7 +59,7 @@ describe(`within ${HUNTS} seeds`, () => {
       const more = `mutants: [${id}]\ndisk: { sync_ms: 20 }\n`;
       const text = scenario('two-phase-commit', options, everyFault, more);
       let found: string | undefined;
-      for (let seed = 1; seed <= HUNTS && found === undefined; seed++) {
+      for (let seed = 1; seed <= MAX_SEEDS && found === undefined; seed++) {
         found = runText(text, String(seed)).violation?.invariant;
       }
       expect(violates).toContain(found);

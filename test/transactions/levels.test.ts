@@ -40,9 +40,9 @@ test.each([
 });
 
 /** Seeds 1 to 30. Stops at the first violation. */
-const HUNTS = 30;
+const MAX_SEEDS = 30;
 
-describe(`within ${HUNTS} seeds`, () => {
+describe(`within ${MAX_SEEDS} seeds`, () => {
   const mutants = [
     ...percolatorMutants.map((mutant) => ['percolator', '{}', mutant] as const),
     ...replicatedMutants.map((mutant) => ['commit-over-raft', '{ patience: 1 }', mutant] as const),
@@ -52,7 +52,7 @@ describe(`within ${HUNTS} seeds`, () => {
     '$id is caught by an invariant that it declares',
     ({ protocol, options, id, violates }) => {
       let found: string | undefined;
-      for (let seed = 1; seed <= HUNTS && found === undefined; seed++) {
+      for (let seed = 1; seed <= MAX_SEEDS && found === undefined; seed++) {
         const text = scenario(protocol, options, `mutants: [${id}]\n`);
         found = runText(text, String(seed)).violation?.invariant;
       }

@@ -58,7 +58,10 @@ export function withMoreNodes({ scenario, monitor }: ObservedScenario): Change[]
   const { cluster_config: cluster } = scenario;
   const { failureTolerance, byzantine } = factsOf(scenario);
   const factor = byzantine ? 3 : 2;
-  const failures = Math.max(byzantine ? monitor.liars.size : monitor.mostDown, failureTolerance);
+  const failures = Math.max(
+    byzantine ? monitor.byzantine.size : monitor.mostDown,
+    failureTolerance,
+  );
   const nodes = factor * failures + 1;
   if (nodes <= cluster.nodes) return [];
   const fail = byzantine ? 'be Byzantine' : 'fail at once';

@@ -19,7 +19,7 @@ const manyReaders = workloadConfig.parse({
 
 export function fencing(runner: VariantRunner, { fixes }: Cause): Finding {
   const { original } = runner;
-  const ownOverlap = original.monitor.liars.size === 0 ? original.monitor.sameEpoch : null;
+  const ownOverlap = original.monitor.byzantine.size === 0 ? original.monitor.sameEpoch : null;
   if (ownOverlap !== null) {
     const evidence = [seen(`in the original run, ${sameEpochText(ownOverlap)}`), ...without(fixes)];
     return finding('fencing', QUESTION, 'no', evidence, fixes.map(remedyOf));

@@ -148,7 +148,7 @@ class Trial {
     if (about === 'mutant') return true;
     const isServed = this.failing.measured.served.length === 0 || measured.served.length > 0;
     const isPerformed = missed.length === 0 || this.mayBreakSchedule.includes(about);
-    return isServed && isPerformed && monitor.liars.size >= this.failing.monitor.liars.size;
+    return isServed && isPerformed && monitor.byzantine.size >= this.failing.monitor.byzantine.size;
   }
 
   /**

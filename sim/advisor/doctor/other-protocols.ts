@@ -10,7 +10,7 @@ export function withOtherProtocols(
   violated: string,
 ): Change[] {
   const lacks =
-    monitor.liars.size > 0
+    monitor.byzantine.size > 0
       ? 'does not tolerate Byzantine nodes'
       : 'does not guarantee the invariant';
   const change = (other: ProtocolEntry, why: string): Change => ({
@@ -20,7 +20,7 @@ export function withOtherProtocols(
     scenario: movedTo(other, scenario, violated),
   });
   const others = [...catalogue.protocols.values()].filter(({ name }) => name !== entry.name);
-  if (monitor.liars.size > 0) {
+  if (monitor.byzantine.size > 0) {
     // Only Byzantine fault-tolerant protocols define `lies`.
     const made = others.filter(({ lies }) => lies !== undefined && entry.lies === undefined);
     return made.map((other) => change(other, 'it tolerates Byzantine nodes'));

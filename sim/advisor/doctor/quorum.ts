@@ -99,8 +99,8 @@ function sizeOf({ scenario, entry, original }: VariantRunner) {
   const { members, what } = groupOf(entry, scenario);
   const written = scenario.cluster_config.failure_tolerance;
   const most = Math.floor((members - 1) / (byzantine ? 3 : 2));
-  const liars = original.monitor.liars.size;
-  const failures = Math.max(written ?? Math.min(most, failureTolerance), liars);
+  const byzantineCount = original.monitor.byzantine.size;
+  const failures = Math.max(written ?? Math.min(most, failureTolerance), byzantineCount);
   const broken = brokenRules({ nodes: members, failures, byzantine });
   if (broken.length === 0) {
     const majority = calculateQuorum(members);
@@ -109,10 +109,10 @@ function sizeOf({ scenario, entry, original }: VariantRunner) {
   }
   const evidence: Evidence[] = broken.map(({ sentence }) => read(sentence));
   if (what !== 'nodes') evidence.push(read(`only the ${members} ${what} count towards a quorum`));
-  if (liars > 0)
+  if (byzantineCount > 0)
     evidence.push(
       seen(
-        `${[...original.monitor.liars].join(' and ')} sent Byzantine messages in the original run`,
+        `${[...original.monitor.byzantine].join(' and ')} sent Byzantine messages in the original run`,
       ),
     );
   return { isWrong: true, evidence };
@@ -138,7 +138,7 @@ function remediesOf(runner: VariantRunner, changes: readonly Change[]): Remedy[]
     const run = runner.run(scenario);
     const copies = copiesOf(runner, run);
     // If the change makes a Byzantine step impossible, the run proves nothing about tolerating it.
-    const isScheduleBroken = run.missed.length > 0 && runner.original.monitor.liars.size > 0;
+    const isScheduleBroken = run.missed.length > 0 && runner.original.monitor.byzantine.size > 0;
     if (run.violated !== null || copies?.areFew === true || isScheduleBroken) return [];
     return [{ change: text, outcome: describeOutcome(run) }];
   });

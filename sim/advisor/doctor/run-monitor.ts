@@ -36,7 +36,7 @@ export class RunMonitor implements RunObserver {
   partitionDrops = 0;
   lastFaultMs = 0;
   /** Nodes that have been Byzantine. */
-  readonly liars = new Set<string>();
+  readonly byzantine = new Set<string>();
   /** The largest number of nodes that were down or paused at once. */
   mostDown = 0;
   /** Nodes that lost their disks. */
@@ -70,7 +70,7 @@ export class RunMonitor implements RunObserver {
     const sender = typeof message === 'string' ? /<-(n\d+)\b/.exec(message)?.slice(1) : [];
     const named = Array.isArray(nodes) ? nodes.map(String) : (sender ?? []);
     for (const node of named) {
-      if (familyOf(kind) === 'liars') this.liars.add(node);
+      if (familyOf(kind) === 'liars') this.byzantine.add(node);
       if (kind === 'wipe') this.wiped.add(node);
     }
   }

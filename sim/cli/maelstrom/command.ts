@@ -52,7 +52,7 @@ export async function maelstromCommand(
   const line = new LiveLine(io, flags.json === true);
   const interruption = new Interruption(io, 'saving the findings so far');
   const worlds: World[] = [];
-  const { ledger, shortest } = await find(target, {
+  const { totals, shortest } = await find(target, {
     runs,
     signal: interruption.signal,
     probes: [{ id: 'ended', title: 'a run ends', holds: (world) => Boolean((worlds[0] = world)) }],
@@ -65,14 +65,14 @@ export async function maelstromCommand(
   if (last !== undefined) printLogs(subject.prepare(last.config.seed), flags, io);
   const statistics = last === undefined ? null : statisticsOf(last, config);
   const saved = shortest && save(shortest, subject, place, session);
-  const doubts = saved === null ? inconclusiveSearchReasons(target, ledger) : [];
+  const doubts = saved === null ? inconclusiveSearchReasons(target, totals) : [];
   const { isOn: isInterrupted } = interruption;
   if (flags.json) {
     const valid = saved === null ? (doubts.length > 0 || isInterrupted ? 'unknown' : true) : false;
-    const summary = summaryOf(target, { ledger, saved, isInterrupted });
+    const summary = summaryOf(target, { totals, saved, isInterrupted });
     io.print(`${JSON.stringify({ valid, ...summary, statistics })}\n`);
   } else {
-    const of = ledger.runs > 1 ? `  The last of ${ledger.runs} runs:\n` : '';
+    const of = totals.runs > 1 ? `  The last of ${totals.runs} runs:\n` : '';
     if (statistics !== null) io.print(`${of}${statisticsText(statistics)}\n`);
     if (saved !== null) {
       io.print(`${causeText(saved, session)}${shrinkText(saved)}\n`);
@@ -84,7 +84,7 @@ export async function maelstromCommand(
     } else {
       const more = runs === 1 ? '; use --test-count 100 to try more seeds' : '';
       const passed = paint.good(`${paint.yes} passed`);
-      io.print(`${passed}: no violation in ${count(ledger.runs, 'run')}${more}\n`);
+      io.print(`${passed}: no violation in ${count(totals.runs, 'run')}${more}\n`);
     }
   }
   if (isInterrupted) return ExitCode.interrupted;

@@ -197,8 +197,8 @@ async function searchOnce(
   // Reading the thread's CPU time costs more than a short run.
   const isOutOfTime = () =>
     (isSpent ||= asked++ % 32 === 0 && (threadTimeMs() - since >= cpuMs || interrupted()));
-  const ledger = await search({ subject, seed, strategy }, { runs: Infinity, isOutOfTime });
-  const { runs, events, found } = ledger;
+  const totals = await search({ subject, seed, strategy }, { runs: Infinity, isOutOfTime });
+  const { runs, events, found } = totals;
   return { runs, events, cpuMs: threadTimeMs() - since, found };
 }
 

@@ -30,7 +30,7 @@ export async function searchCommand(
   const line = new LiveLine(io, flags.json === true);
   const interruption = new Interruption(io, 'saving the findings so far');
   const isOutOfTime = () => io.clock() - since >= plan.timeMs;
-  const { ledger, shortest } = await find(plan, {
+  const { totals, shortest } = await find(plan, {
     runs: plan.runs,
     jobs: plan.jobs,
     attempts: plan.shrinkAttempts,
@@ -47,14 +47,14 @@ export async function searchCommand(
     .catch((error: unknown) => throwWithTrace(error, plan, place, session));
   const saved = shortest && save(shortest, plan.subject, place, session);
   const ending = { isInterrupted: interruption.isOn, isOutOfTime: isOutOfTime() };
-  const result = { plan, ledger, saved, ...ending };
+  const result = { plan, totals, saved, ...ending };
   if (flags.json === true) io.print(`${JSON.stringify(summaryOf(plan, result))}\n`);
   else printSearch(result, flags, session);
   return exitCodeOf(result);
 }
 
-function exitCodeOf({ saved, isInterrupted, plan, ledger }: SearchResult): ExitCode {
+function exitCodeOf({ saved, isInterrupted, plan, totals }: SearchResult): ExitCode {
   if (isInterrupted) return ExitCode.interrupted;
   if (saved !== null) return saved.isExpected ? ExitCode.ok : ExitCode.violated;
-  return inconclusiveSearchReasons(plan, ledger).length > 0 ? ExitCode.inconclusive : ExitCode.ok;
+  return inconclusiveSearchReasons(plan, totals).length > 0 ? ExitCode.inconclusive : ExitCode.ok;
 }

@@ -3,8 +3,8 @@ import { checkPlace, exhaust, expectsViolation, placeOf, save } from '../../pipe
 import { mayViolate } from '../../run/index.ts';
 import { ExitCode, Interruption, LiveLine, number, RunError } from '../terminal/index.ts';
 import { UsageError, type Session } from '../terminal/index.ts';
-import { planExhaustion } from './exhaust-plan.ts';
-import { isIdle, printExhaustion, type ExhaustResult } from './exhaust-report.ts';
+import { planModelCheck } from './exhaust-plan.ts';
+import { isIdle, printModelCheck, type ExhaustResult } from './exhaust-report.ts';
 import type { SearchFlags } from './flags.ts';
 import { printSearchHead } from './report.ts';
 
@@ -15,7 +15,7 @@ export async function exhaustCommand(
   session: Session,
 ): Promise<ExitCode> {
   const { io } = session;
-  const plan = await planExhaustion(file, flags, session);
+  const plan = await planModelCheck(file, flags, session);
   const place = placeOf(file, plan.seed, flags.out);
   checkPlace(place, file);
   printSearchHead(plan, flags, session);
@@ -29,7 +29,7 @@ export async function exhaustCommand(
     }).finally(() => line.clear());
     const saved = shortest && save(shortest, plan.subject, place, session);
     const result = { plan, ...explored, saved };
-    printExhaustion(result, flags, session);
+    printModelCheck(result, flags, session);
     return exitCodeOf(result, interruption.isOn);
   } catch (error) {
     if (error instanceof UsageError) throw error;

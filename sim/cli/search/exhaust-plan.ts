@@ -28,7 +28,7 @@ const MOST_NODES = 7;
 const FIRES = 2;
 
 /** Throws one UsageError that lists all problems with the flags and the scenario. */
-export async function planExhaustion(
+export async function planModelCheck(
   file: string,
   flags: SearchFlags,
   session: Session,
@@ -110,11 +110,11 @@ interface Bounds {
 function boundsOf(text: string | undefined, subject: Subject): Bounds {
   const { scenario } = subject;
   const entry = subject.catalogue.protocols.get(scenario.protocol);
-  const exhaustion = entry?.exhaustion?.(scenario.options);
-  const known = exhaustion?.timers ?? {};
+  const modelChecking = entry?.exhaustion?.(scenario.options);
+  const known = modelChecking?.timers ?? {};
   const timerNames = Object.keys(entry?.create(scenario.mutants).onTimer ?? {});
   const timers = Object.fromEntries(timerNames.map((name) => [name, known[name] ?? FIRES]));
-  const numbers = { ...defaults, states: exhaustion?.states ?? defaults.states };
+  const numbers = { ...defaults, states: modelChecking?.states ?? defaults.states };
   const problems: string[] = [];
   const attempt = attempts(problems);
   for (const part of text?.split(',') ?? []) {
@@ -166,8 +166,8 @@ function modelOf(
 ): WorldModel {
   const { scenario, catalogue } = subject;
   const entry = catalogue.protocols.get(scenario.protocol);
-  const exhaustion = entry?.exhaustion?.(scenario.options);
-  const inert = forgetful ? exhaustion?.inert : undefined;
+  const modelChecking = entry?.exhaustion?.(scenario.options);
+  const inert = forgetful ? modelChecking?.inert : undefined;
   const requests = Array.from({ length: numbers.requests }, (_, i) => {
     return { type: 'put', key: 'x', value: i + 1 };
   });
@@ -181,7 +181,7 @@ function modelOf(
       crashes: numbers.crashes,
       repeats: numbers.repeats,
       timers,
-      symmetric: exhaustion?.symmetric ?? false,
+      symmetric: modelChecking?.symmetric ?? false,
       ...(inert === undefined ? {} : { inert }),
     },
   );

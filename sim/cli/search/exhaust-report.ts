@@ -8,10 +8,10 @@ import { count } from '../../story/index.ts';
 import type { SearchFlags } from './flags.ts';
 import type { ExhaustPlan } from './exhaust-plan.ts';
 
-export function printExhaustion(result: ExhaustResult, flags: SearchFlags, session: Session): void {
+export function printModelCheck(result: ExhaustResult, flags: SearchFlags, session: Session): void {
   const { io } = session;
   if (flags.json === true) {
-    io.print(`${JSON.stringify(exhaustionJson(result))}\n`);
+    io.print(`${JSON.stringify(modelCheckJson(result))}\n`);
     return;
   }
   io.print(violationText(result, session));
@@ -27,7 +27,7 @@ export function isIdle({ distinct }: ExhaustResult['exploration']): boolean {
 }
 
 /** The format is documented in docs/commands.md. */
-function exhaustionJson({ plan, exploration, violated, saved, falseClaim }: ExhaustResult): object {
+function modelCheckJson({ plan, exploration, violated, saved, falseClaim }: ExhaustResult): object {
   const { bounds, reason, distinct, generated, depth, violation } = exploration;
   const outcome = violated !== null ? 'violated' : reason === 'complete' ? 'none' : reason;
   return {

@@ -5,20 +5,20 @@ import type { SearchPlan } from './plan.ts';
 /** `12,288 of 20,000 runs  9,012 runs/s  0.88 M events/s  40,211 states  no violation  1 s left` */
 export function progressText(
   { runs, timeMs }: Pick<SearchPlan, 'runs' | 'timeMs'>,
-  ledger: SearchTotals,
+  totals: SearchTotals,
   passedMs: number,
 ): string {
   const number = (value: number) => Math.round(value).toLocaleString('en');
-  const rate = ledger.runs / passedMs;
-  const leftMs = Math.min((runs - ledger.runs) / rate, timeMs - passedMs);
+  const rate = totals.runs / passedMs;
+  const leftMs = Math.min((runs - totals.runs) / rate, timeMs - passedMs);
   return [
     Number.isFinite(runs)
-      ? `${number(ledger.runs)} of ${number(runs)} runs`
-      : `${number(ledger.runs)} runs`,
+      ? `${number(totals.runs)} of ${number(runs)} runs`
+      : `${number(totals.runs)} runs`,
     `${number(rate * 1000)} runs/s`,
-    `${(ledger.events / passedMs / 1000).toFixed(2)} M events/s`,
-    `${number(ledger.states.size)} states`,
-    ledger.found === null ? 'no violation' : '1 violation',
+    `${(totals.events / passedMs / 1000).toFixed(2)} M events/s`,
+    `${number(totals.states.size)} states`,
+    totals.found === null ? 'no violation' : '1 violation',
     ...(Number.isFinite(leftMs) ? [`${number(Math.max(0, leftMs) / 1000)} s left`] : []),
   ].join('  ');
 }

@@ -20,7 +20,7 @@ import type { SearchPlan } from './plan.ts';
 
 export interface SearchResult {
   readonly plan: SearchPlan;
-  readonly ledger: SearchTotals;
+  readonly totals: SearchTotals;
   readonly saved: Saved | null;
   readonly isInterrupted: boolean;
   readonly isOutOfTime: boolean;
@@ -78,30 +78,30 @@ function verdict(result: SearchResult, { paint }: Session): string {
     return `${paint.warn(`${paint.open} ${why || 'inconclusive'}`)}: ${text}`;
   }
   if (why !== '' && isInterrupted) return `${paint.warn(`${paint.open} ${why}`)}: ${nothing}`;
-  const doubts = inconclusiveSearchReasons(plan, result.ledger).join('\n  ');
+  const doubts = inconclusiveSearchReasons(plan, result.totals).join('\n  ');
   if (doubts !== '') return `${paint.warn(`${paint.open} inconclusive`)}: ${doubts}`;
   return `${paint.good(paint.yes)} ${nothing}`;
 }
 
 /** What the search covered, and what it did not. */
-function explored({ ledger, plan, saved }: SearchResult): string {
-  const never = unreachedProbes(searchFor(plan).probes ?? [], ledger.probes, ledger.tally);
+function explored({ totals, plan, saved }: SearchResult): string {
+  const never = unreachedProbes(searchFor(plan).probes ?? [], totals.probes, totals.tally);
   const timed = ['swarm', 'timelines', 'aimed', 'leader-changes'].reduce(
-    (sum, arm) => sum + (ledger.arms.get(arm)?.runs ?? 0),
+    (sum, arm) => sum + (totals.arms.get(arm)?.runs ?? 0),
     0,
   );
   const hasModel = plan.subject.scenario.allowed_faults !== undefined;
   const { protocol } = plan.subject.prepare(plan.seed).world;
-  const isInTime = protocol.assumesSynchrony === true && ledger.arms.has('crashes');
+  const isInTime = protocol.assumesSynchrony === true && totals.arms.has('crashes');
   const rows: (readonly [string, string])[] = [
     [
       'Explored',
-      `${count(ledger.runs, 'run')}, ${number(ledger.events)} events` +
+      `${count(totals.runs, 'run')}, ${number(totals.events)} events` +
         (hasPrograms(plan.subject)
           ? ''
-          : `, ${number(ledger.states.size)} distinct abstract end states`),
+          : `, ${number(totals.states.size)} distinct abstract end states`),
     ],
-    ...(saved === null ? coveredRows(coveredIn(plan, ledger)) : []),
+    ...(saved === null ? coveredRows(coveredIn(plan, totals)) : []),
     ['Bounds', boundsText(plan.subject, searchFor(plan))],
     [
       'Not tried',
@@ -125,19 +125,19 @@ function explored({ ledger, plan, saved }: SearchResult): string {
   return table(rows);
 }
 
-function coverage({ ledger, plan }: SearchResult): string {
-  const arms = [...ledger.arms].toSorted(([, a], [, b]) => b.runs - a.runs);
+function coverage({ totals, plan }: SearchResult): string {
+  const arms = [...totals.arms].toSorted(([, a], [, b]) => b.runs - a.runs);
   const rows = arms.map(([name, { runs, events, hits }]) => {
     const average = Math.round(events / runs);
     const found = hits === 0 ? '' : `, ${count(hits, 'violation')}`;
     return [name, `${count(runs, 'run')} of ${average} events on average${found}`] as const;
   });
   const probes = (searchFor(plan).probes ?? []).map(({ id, title }) => {
-    return [id, `at the end of ${count(ledger.probes.get(id) ?? 0, 'run')}: ${title}`] as const;
+    return [id, `at the end of ${count(totals.probes.get(id) ?? 0, 'run')}: ${title}`] as const;
   });
   return `${table(rows, 16)}\n${table(probes, 16)}`;
 }
 
-function searchIdLine({ plan, ledger }: SearchResult): string {
-  return `seed ${plan.seed} · ${plan.strategy} · ${count(ledger.runs, 'run')}`;
+function searchIdLine({ plan, totals }: SearchResult): string {
+  return `seed ${plan.seed} · ${plan.strategy} · ${count(totals.runs, 'run')}`;
 }

@@ -1,7 +1,7 @@
 /** Adds setup and readiness to the catalogue entry of the programs. */
 import { ModuleError, NotSimulatedError, type WorldConfig } from '../../engine/index.ts';
 import { drawMachine, type ProtocolEntry, type Scenario } from '../../scenario/index.ts';
-import type { Seat } from '../protocol.ts';
+import type { NodeSpec } from '../protocol.ts';
 import { runSetup } from './setup.ts';
 import { neverListening, Startup } from './startup.ts';
 import type { Prepared, Role } from './state.ts';
@@ -18,18 +18,18 @@ interface Learned {
 const learned = new WeakMap<object, Learned>();
 
 export function phasesOf(
-  seats: readonly Seat[],
-  setup: Seat | undefined,
+  specs: readonly NodeSpec[],
+  setup: NodeSpec | undefined,
   cluster: object,
 ): Pick<ProtocolEntry, 'configure' | 'awaitReady'> {
   const apply = (prepared: Learned['prepared']) => {
-    for (const { id, role } of seats) (role as Role).prepared = prepared.get(id);
+    for (const { id, role } of specs) (role as Role).prepared = prepared.get(id);
   };
   const learn = (plain: WorldConfig): Learned => {
     try {
-      const prepared = runSetup(seats, setup, plain);
+      const prepared = runSetup(specs, setup, plain);
       apply(prepared);
-      return { prepared, excused: neverListening(seats, plain) };
+      return { prepared, excused: neverListening(specs, plain) };
     } catch (error) {
       if (!(error instanceof NotSimulatedError || error instanceof ModuleError)) throw error;
       return { prepared: new Map(), excused: new Set(), error };
@@ -43,7 +43,7 @@ export function phasesOf(
         known = learned.get(cluster) ?? learn(plainWorld(config, scenario));
         learned.set(cluster, known);
         apply(known.prepared);
-        startup = new Startup(seats, known.excused);
+        startup = new Startup(specs, known.excused);
       }
       // Without its setup a program may fail at once, and that must not count as a violation.
       if (known.error !== undefined) return { ...config, invariants: [] };

@@ -13,15 +13,15 @@ import {
 } from '../../node/index.ts';
 import { readyPortOf, type Role } from './state.ts';
 
-/** The fields of a seat that determine what starts. */
-interface Seat extends Pick<StartOptions, 'id' | 'env' | 'args' | 'hosts'> {
+/** The fields of a spec that determine what starts. */
+interface NodeSpec extends Pick<StartOptions, 'id' | 'env' | 'args' | 'hosts'> {
   readonly versions: readonly CompiledProgram[];
   readonly role?: Role;
   readonly pipe?: unknown;
 }
 
 interface Place {
-  readonly seat: Seat;
+  readonly spec: NodeSpec;
   readonly cache: TickCache;
   /** The index of the process in its command. */
   readonly step: number;
@@ -41,8 +41,8 @@ export function begin(
   plan: HostPlan,
   effects: Effects<AnyMessage, never>,
 ): Incarnation {
-  const { id, versions, env, hosts, pipe, role } = place.seat;
-  const args = role?.prepared?.args ?? place.seat.args;
+  const { id, versions, env, hosts, pipe, role } = place.spec;
+  const args = role?.prepared?.args ?? place.spec.args;
   const last = versions[Math.min(effects.version ?? 0, versions.length - 1)] as CompiledProgram;
   const { before = [] } = last;
   const { realm, given, ...ready } = before[place.step] ?? last;

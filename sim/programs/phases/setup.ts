@@ -7,7 +7,7 @@ import type { Observer, WorldConfig } from '../../engine/index.ts';
 import { awaitedBy } from '../../scenario/index.ts';
 import { StoredDisk, syncAll } from '../../node/index.ts';
 import { nothingRefused } from '../not-simulated.ts';
-import { programsProtocol, type ProgramState, type Seat } from '../protocol.ts';
+import { programsProtocol, type ProgramState, type NodeSpec } from '../protocol.ts';
 import { afterSteps } from '../../stand-ins/host.ts';
 import { StandInFork } from './ask.ts';
 import { neverListening, Startup } from './startup.ts';
@@ -15,28 +15,29 @@ import type { Prepared, Role } from './state.ts';
 
 const LIMITS = { untilUs: 3_600_000_000, events: 1_000_000 };
 
-const roleOf = ({ role }: Seat) => role as Role;
-const isStandIn = ({ versions }: Seat) => versions[0]?.isStandIn === true;
+const roleOf = ({ role }: NodeSpec) => role as Role;
+const isStandIn = ({ versions }: NodeSpec) => versions[0]?.isStandIn === true;
 
 /** A program that the setup needs is not running. `message` holds that program's name. */
 class Needed extends Error {}
 
 /**
- * Returns what each host starts from. `seats` has one entry per process, except for `setup`.
+ * Returns what each host starts from. `specs` has one entry per process, except for `setup`.
  * `plain` is the configuration without faults.
  */
 export function runSetup(
-  seats: readonly Seat[],
-  setup: Seat | undefined,
+  specs: readonly NodeSpec[],
+  setup: NodeSpec | undefined,
   plain: WorldConfig,
 ): Map<string, Prepared> {
   const order = Object.fromEntries(
-    seats.map((one) => [one.program, { after: [...roleOf(one).after] }]),
+    specs.map((one) => [one.program, { after: [...roleOf(one).after] }]),
   );
-  const seatsOf = (program: string) => seats.filter((seat) => seat.program === program);
+  const nodeSpecs = (program: string) => specs.filter((spec) => spec.program === program);
   const isJob = (program: string) =>
-    seatsOf(program).length === 1 && seatsOf(program).every((one) => roleOf(one).ready === 'exit');
-  const isEarly = (program: string) => isJob(program) || seatsOf(program).every(isStandIn);
+    nodeSpecs(program).length === 1 &&
+    nodeSpecs(program).every((one) => roleOf(one).ready === 'exit');
+  const isEarly = (program: string) => isJob(program) || nodeSpecs(program).every(isStandIn);
   const early = Object.keys(order).filter((name) => [...awaitedBy(order, name)].every(isEarly));
   if (setup === undefined && !early.some(isJob)) return new Map();
   // Services stay stopped at first, because they may need tables that the setup has yet to create.
@@ -44,7 +45,7 @@ export function runSetup(
   const started = new Set(early);
   for (;;) {
     try {
-      const cast = setupSeats(seats, setup, started);
+      const cast = setupSpecs(specs, setup, started);
       return resultOf(cast, worldAfter(cast, plain), started, setup);
     } catch (error) {
       if (!(error instanceof Needed)) throw error;
@@ -53,18 +54,22 @@ export function runSetup(
   }
 }
 
-function setupSeats(seats: readonly Seat[], setup: Seat | undefined, started: ReadonlySet<string>) {
-  const cast = seats.map((seat): Seat => {
+function setupSpecs(
+  specs: readonly NodeSpec[],
+  setup: NodeSpec | undefined,
+  started: ReadonlySet<string>,
+) {
+  const cast = specs.map((spec): NodeSpec => {
     // The role of a client keeps this program from starting: clients wait until all other programs
     // are ready, and this simulation ends at that point.
-    if (!started.has(seat.program)) return { ...seat, role: { ready: 'client', after: [] } };
-    return roleOf(seat).ready === 'exit' ? { ...seat, restartMs: null } : seat;
+    if (!started.has(spec.program)) return { ...spec, role: { ready: 'client', after: [] } };
+    return roleOf(spec).ready === 'exit' ? { ...spec, restartMs: null } : spec;
   });
   if (setup === undefined) return cast;
-  return [...cast, { ...setup, role: { ready: 'exit', after: [...started] } } satisfies Seat];
+  return [...cast, { ...setup, role: { ready: 'exit', after: [...started] } } satisfies NodeSpec];
 }
 
-function worldAfter(cast: readonly Seat[], plain: WorldConfig): World {
+function worldAfter(cast: readonly NodeSpec[], plain: WorldConfig): World {
   const { quietUs: _, ...rest } = plain;
   const config = {
     ...rest,
@@ -75,8 +80,8 @@ function worldAfter(cast: readonly Seat[], plain: WorldConfig): World {
   };
   const observer: Observer = {
     afterEvent(_world, { event: { kind, actor } }) {
-      const seat = kind === EventKind.message ? cast[actor] : undefined;
-      if (seat?.role?.ready === 'client') throw new Needed(seat.program);
+      const spec = kind === EventKind.message ? cast[actor] : undefined;
+      if (spec?.role?.ready === 'client') throw new Needed(spec.program);
     },
   };
   const excused = neverListening(cast, config);
@@ -90,29 +95,29 @@ function worldAfter(cast: readonly Seat[], plain: WorldConfig): World {
 }
 
 function resultOf(
-  cast: readonly Seat[],
+  cast: readonly NodeSpec[],
   world: World,
   started: ReadonlySet<string>,
-  setup: Seat | undefined,
+  setup: NodeSpec | undefined,
 ): Map<string, Prepared> {
   const setupMs = Math.ceil(world.now / 1000);
-  const kept = cast.map((seat, index) => {
-    if (seat.role?.ready === 'client') return undefined;
+  const kept = cast.map((spec, index) => {
+    if (spec.role?.ready === 'client') return undefined;
     const copy = new StandInFork(world, index);
     const hasEnded = (world.nodes[index]?.state as ProgramState | undefined)?.ended !== null;
-    const steps = isStandIn(seat) && !hasEnded ? (copy.ask('keep') as string[] | null) : null;
+    const steps = isStandIn(spec) && !hasEnded ? (copy.ask('keep') as string[] | null) : null;
     const disk = { ...copy.life.written() };
     syncAll(disk);
     return { steps, disk: new StoredDisk(disk) };
   });
   const frozen = afterSteps(cast.map(({ id, args }, i) => ({ id, args, steps: kept[i]?.steps })));
   const written = setup && kept.at(-1)?.disk;
-  const entries = cast.map((seat, i): [string, Prepared] => {
-    const args = frozen.get(seat.id);
-    if (args !== undefined) return [seat.id, { setupMs, args }];
-    const isDone = started.has(seat.program) && seat.role?.ready === 'exit';
-    const disk = kept[i]?.disk ?? (isStandIn(seat) ? undefined : written);
-    return [seat.id, { setupMs, isDone, ...(disk && { disk }) }];
+  const entries = cast.map((spec, i): [string, Prepared] => {
+    const args = frozen.get(spec.id);
+    if (args !== undefined) return [spec.id, { setupMs, args }];
+    const isDone = started.has(spec.program) && spec.role?.ready === 'exit';
+    const disk = kept[i]?.disk ?? (isStandIn(spec) ? undefined : written);
+    return [spec.id, { setupMs, isDone, ...(disk && { disk }) }];
   });
   return new Map(entries);
 }

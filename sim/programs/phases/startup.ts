@@ -3,7 +3,7 @@ import { EventKind, ModuleError, NotSimulatedError } from '../../engine/index.ts
 import { takeSteps, timed, World } from '../../engine/index.ts';
 import type { PendingEvent, WorldConfig } from '../../engine/index.ts';
 import { formatDuration } from '../../values/index.ts';
-import type { ProgramState, Seat } from '../protocol.ts';
+import type { ProgramState, NodeSpec } from '../protocol.ts';
 import type { Role } from './state.ts';
 
 /** A program that has run this long without listening is assumed not to be a server. */
@@ -14,12 +14,12 @@ const LIMITS = { untilUs: 180_000_000, events: 200_000 };
 const stateAt = ({ nodes }: World, i: number) => nodes[i]?.state as ProgramState | undefined;
 
 export class Startup {
-  private readonly seats: readonly Seat[];
+  private readonly specs: readonly NodeSpec[];
   /** The programs that never listen: they are ready as soon as they run. */
   private readonly excused: ReadonlySet<string>;
 
-  constructor(seats: readonly Seat[], excused: ReadonlySet<string>) {
-    this.seats = seats;
+  constructor(specs: readonly NodeSpec[], excused: ReadonlySet<string>) {
+    this.specs = specs;
     this.excused = excused;
   }
 
@@ -34,7 +34,7 @@ export class Startup {
     for (const { index, timers } of world.nodes) {
       const { ready, after } = this.roleAt(index);
       if (stateAt(world, index)?.phase !== 'waiting' || timers.size > 0) continue;
-      const isDue = !unready.some((i) => after.includes(this.seats[i]?.program ?? ''));
+      const isDue = !unready.some((i) => after.includes(this.specs[i]?.program ?? ''));
       if (ready === 'client' ? isReady : isDue) arm(world, index, 'begin', 0);
       if (ready === 'client' && isReady && quietUs !== undefined)
         arm(world, index, 'quiet', lastsUs);
@@ -48,7 +48,9 @@ export class Startup {
     const failed = this.unready(world).filter((i) => hasFailed(stateAt(world, i)));
     const causes = (failed.length > 0 ? failed : this.unready(world)).flatMap((i) => {
       const state = stateAt(world, i) as ProgramState;
-      return state.phase === 'waiting' ? [] : [whyNotReady(this.seats[i] as Seat, state, world)];
+      return state.phase === 'waiting'
+        ? []
+        : [whyNotReady(this.specs[i] as NodeSpec, state, world)];
     });
     throw new NotSimulatedError(causes.join('\n'));
   }
@@ -59,7 +61,7 @@ export class Startup {
   }
 
   private roleAt(index: number): Role {
-    return this.seats[index]?.role as Role;
+    return this.specs[index]?.role as Role;
   }
 
   private isReady(world: World, index: number): boolean {
@@ -100,28 +102,28 @@ function runWhileStarting(world: World, { untilUs, events }: typeof LIMITS): boo
 }
 
 /** Uses a trial run to find the programs that never listen, so that runs do not wait for them. */
-export function neverListening(seats: readonly Seat[], plain: WorldConfig): Set<string> {
+export function neverListening(specs: readonly NodeSpec[], plain: WorldConfig): Set<string> {
   const excused = new Set<string>();
-  const isUndecided = ({ role, versions }: Seat) =>
+  const isUndecided = ({ role, versions }: NodeSpec) =>
     role?.ready === 'listens' && versions[0]?.isStandIn !== true;
-  if (!seats.some(isUndecided)) return excused;
-  const startup = new Startup(seats, excused);
+  if (!specs.some(isUndecided)) return excused;
+  const startup = new Startup(specs, excused);
   try {
     const world = new World(
       { ...plain, invariants: [], startup: (one) => startup.advance(one) },
       timed,
     );
 
-    for (let round = 0; round <= 2 * seats.length; round++) {
+    for (let round = 0; round <= 2 * specs.length; round++) {
       const before = world.nodes.map((_, i) => runningProcess(stateAt(world, i)));
       const untilUs = world.now + PATIENCE_US;
       if (runWhileStarting(world, { untilUs, events: world.counters.events + MOST_TRIAL_EVENTS }))
         break;
       for (const i of startup.unready(world)) {
         const life = runningProcess(stateAt(world, i));
-        const seat = seats[i] as Seat;
+        const spec = specs[i] as NodeSpec;
         // Keep waiting for a program that keeps failing, so that a run reports its error.
-        if (isUndecided(seat) && life !== null && life === before[i]) excused.add(seat.program);
+        if (isUndecided(spec) && life !== null && life === before[i]) excused.add(spec.program);
       }
       if (startup.advance(world)) break;
     }
@@ -136,7 +138,7 @@ function runningProcess(state: ProgramState | undefined): object | null {
   return state?.phase === 'starting' && state.ended === null ? state.life.id : null;
 }
 
-function whyNotReady({ id, role }: Seat, state: ProgramState, world: World): string {
+function whyNotReady({ id, role }: NodeSpec, state: ProgramState, world: World): string {
   const { ended, lastLine, reports, life } = state;
   const { ready } = role as Role;
   const ports = () => [...life.servers().keys()].map((key) => key.split(' ').at(-1)).join(', ');

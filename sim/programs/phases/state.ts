@@ -22,7 +22,7 @@ export interface Prepared {
   /** How long the setup took. */
   readonly setupMs: number;
   readonly disk?: StoredDisk;
-  /** Replace the seat's own arguments. */
+  /** Replace the spec's own arguments. */
   readonly args?: readonly string[];
   /** It is a job that has run in the setup, and does not run again. */
   readonly isDone?: boolean;

@@ -124,7 +124,7 @@ test('a trace becomes a test, which fails until the bug is fixed', async () => {
   await project.run(`npx --no schism trace export --format vitest "${trace}" --out found.test.ts`);
   const command = 'npx --no vitest run found --testTimeout 600000';
   expect(await project.run(command, 1)).toContain('raft/leader-completeness is violated');
-  const mended = project.read('found.test.ts').replace(/^mutants:.*\n(?: +- .*\n)*/m, '');
-  project.write('found.test.ts', mended);
+  const fixed = project.read('found.test.ts').replace(/^mutants:.*\n(?: +- .*\n)*/m, '');
+  project.write('found.test.ts', fixed);
   expect(await project.run(command)).toContain('1 passed');
 });
