@@ -1,17 +1,26 @@
-/** Whatever a Markdown file links to, or names as a path of the repository, is there. */
+/** Every file that a Markdown page or a comment links to or names exists. */
 import { existsSync, readdirSync, readFileSync } from 'node:fs';
 import { dirname, join } from 'node:path';
 import { expect, test } from 'vitest';
+import { read as readSource } from './source.ts';
 
 const folders = 'docs invariants lint protocols scenarios scripts sim test traces'.split(' ');
-const pages = ['.', ...folders].flatMap((folder) =>
+const files = ['.', ...folders].flatMap((folder) =>
   readdirSync(folder, { recursive: folder !== '.', encoding: 'utf8' })
-    .filter((path) => path.endsWith('.md') && !path.includes('node_modules'))
+    .filter((path) => !path.includes('node_modules'))
     .map((path) => join(folder, path)),
+);
+const pages = files.filter((path) => path.endsWith('.md'));
+/** Comments in users' projects name their own files, and the files of releases must not change. */
+const sources = files.filter(
+  (path) =>
+    /\.(?:tsx?|mjs)$/.test(path) && !/^test\/(?:released|outside\/\w+\/project)\//.test(path),
 );
 
 /** Beginnings of the paths that a reader makes by following a page. */
 const examples = ['scenarios/leader-crash.', 'protocols/heartbeat'];
+/** Files of an imagined user, in the examples of comments. */
+const usersFiles = ['src/db.ts', 'api.test.ts'];
 
 const read = (page: string) => readFileSync(page, 'utf8');
 const withoutBlocks = (text: string) => text.replaceAll(/^ *```[^]*?^ *```/gm, '');
@@ -51,6 +60,24 @@ function isBelow(folder: string, path: string): boolean {
   return ['', ...readdirSync(folder)].some((name) => existsSync(join(folder, name, path)));
 }
 
+/** Paths from the root, and the ends of paths, such as `engine/run.ts`. A user's file is `./app.ts`. */
+function brokenInComments(path: string, text: string): string[] {
+  const { comments } = readSource({ path, text });
+  const ends = comments.match(/(?<![\w./*<>-])\w[\w./-]*\.(?:tsx?|md)\b/g) ?? [];
+  const unknown = ends.filter(
+    (end) => !usersFiles.includes(end) && !files.some((file) => `/${file}`.endsWith(`/${end}`)),
+  );
+  return [...new Set([...brokenPaths('README.md', comments), ...unknown])];
+}
+
+test('every path in a comment leads somewhere', () => {
+  expect(sources).toContain(join('sim', 'engine', 'run.ts'));
+  const found = sources.flatMap((path) =>
+    brokenInComments(path, read(path)).map((one) => `${path}: ${one}`),
+  );
+  expect(found).toEqual([]);
+}, 60_000);
+
 test.each([
   ['link', brokenLinks],
   ['path', brokenPaths],
@@ -66,4 +93,6 @@ test('a missing file, folder or heading is noticed', () => {
   expect(brokenLinks(page, links)).toEqual(['gone.ts', '#gone']);
   const paths = '`run.ts`, `gone.ts`, `sim/gone/*.ts`, `protocols/<name>/entry.ts` and sim/run.';
   expect(brokenPaths(page, paths)).toEqual(['sim/gone/', 'gone.ts']);
+  const code = "// See sim/gone, engine/run.ts, faults/run.ts and ./own.ts.\nopen('sim/other');";
+  expect(brokenInComments('a.ts', code)).toEqual(['sim/gone', 'faults/run.ts']);
 });
