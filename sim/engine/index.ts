@@ -98,7 +98,8 @@ export type {
 export { run, runPrefix } from './run.ts';
 export type { EndReason, Limits, PrefixFailure, PrefixStep, RunResult } from './run.ts';
 export { FINAL_CHECK, LEAST_HANG_US, OPERATIONS_END } from './bounds.ts';
-export { EndlessError, NotSimulatedError, takeSteps } from './steps.ts';
+export { EndlessError, NotSimulatedError, takeSteps, type StopCode } from './steps.ts';
+export type { TallyGroup, TallyKey, TallyName } from './tally-keys.ts';
 export { endingIn, checkAtStop } from './check-invariants.ts';
 export type { NodeStatus, NodeView, Observer, SendRecord, WorldView } from './view.ts';
 export type { Adversary, Counters, Director, WorldConfig } from './world-interface.ts';

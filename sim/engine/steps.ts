@@ -1,14 +1,33 @@
 /** Lets a protocol supervise the steps of a run, because user code may never return. */
 import type { AnyProtocol } from './protocol.ts';
 
+/** The codes of sim/run/reasons.ts that can end a run. */
+export type StopCode = 'not-simulated' | 'limit' | 'not-started' | 'not-supported';
+
 /** A limit of Schism ends the run. That is neither a violation nor a pass. */
 export class NotSimulatedError extends Error {
   override readonly name: string = 'NotSimulatedError';
+  readonly reason: StopCode;
+  readonly data: Readonly<Record<string, string | number | readonly string[]>>;
+
+  constructor(
+    message: string,
+    reason: StopCode = 'not-simulated',
+    data: NotSimulatedError['data'] = {},
+  ) {
+    super(message);
+    this.reason = reason;
+    this.data = data;
+  }
 }
 
 /** A step never returns, or the run exceeds a limit of the simulator. The run has no verdict. */
 export class EndlessError extends NotSimulatedError {
   override readonly name = 'EndlessError';
+
+  constructor(message: string, reason: StopCode = 'limit', data: NotSimulatedError['data'] = {}) {
+    super(message, reason, data);
+  }
 }
 
 /** Calls `step` until it returns false. */

@@ -35,5 +35,6 @@ export {
 } from './target.ts';
 export { coveredIn, inconclusiveSearchReasons, summaryOf } from './summary.ts';
 export { tuned } from './tuning.ts';
+export { verdictOf, type Verdict, type Violated } from './verdict.ts';
 export { variantWorld } from './variants.ts';
 export { lateServersOf } from './target.ts';

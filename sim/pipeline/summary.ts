@@ -1,5 +1,11 @@
 /** The result of a search as data: what `schism search --json` prints and `search()` returns. */
-import { countsOf, coveredBy, inconclusiveReasons, type Covered } from '../run/index.ts';
+import {
+  countsOf,
+  coveredBy,
+  inconclusiveReasons,
+  messagesOf,
+  type Covered,
+} from '../run/index.ts';
 import { blockStrategyOf } from '../search/index.ts';
 import type { SearchTotals } from './totals.ts';
 import { fastCheckPlace, integerSeed, type FastCheckPlace } from './run-seeds.ts';
@@ -54,7 +60,7 @@ export function inconclusiveSearchReasons(target: Target, { runs, tally }: Searc
     const late = [...lateServersOf(target.subject)].map(
       ([name, port]) => `${name} listens only after most faults; give it ready: { port: ${port} }`,
     );
-    return [...inconclusiveReasons(target.subject.scenario, tally), ...late];
+    return [...messagesOf(inconclusiveReasons(target.subject.scenario, tally)), ...late];
   }
   return [`the expected violation was not found in ${runs} runs of seed ${target.seed}`];
 }

@@ -2,6 +2,7 @@
 import type { Expectation, Prepared } from '../scenario/index.ts';
 import type { ScenarioRun } from '../trace/index.ts';
 import { inconclusiveReasons } from './inconclusive.ts';
+import { messagesOf } from './reasons.ts';
 import { tallyRun } from './tally.ts';
 
 /** What a scenario asks for. */
@@ -90,5 +91,7 @@ export function inconclusiveRunReasons(
   { violation, world }: ScenarioRun,
   { scenario }: Prepared,
 ): string[] {
-  return violation === null ? inconclusiveReasons(scenario, tallyRun(scenario, world)) : [];
+  return violation === null
+    ? messagesOf(inconclusiveReasons(scenario, tallyRun(scenario, world)))
+    : [];
 }

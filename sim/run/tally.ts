@@ -1,28 +1,22 @@
 /** Counts what happened in a run. Tallies of many runs add up, across threads and machines. */
-import type { FaultAction, World } from '../engine/index.ts';
+import type { FaultAction, TallyGroup, TallyKey, TallyName, World } from '../engine/index.ts';
 import { familyOf, isMiss } from '../faults/index.ts';
 import { recorderOf } from '../history/index.ts';
 import type { ProgramState } from '../programs/index.ts';
 import { faultOf, type Scenario } from '../scenario/index.ts';
 
-/**
- * Counts by name: `runs`, `us` (virtual time), `cut` (runs that used up `max_events`), `lied`,
- * `searched` (runs of a search), `fault KIND`, `missed KIND` (faults that hit no node),
- * `entry INDEX` (of the timeline), `operation OUTCOME`, `open ID` (runs that left an invariant
- * untested), and what monitors give as their `tallied`.
- */
-export type Tally = Record<string, number>;
+export type Tally = { [Name in TallyName]?: number } & Record<`${TallyGroup} ${string}`, number>;
 
-export function addTally(sum: Tally, part: Readonly<Tally>): void {
-  for (const [name, n] of Object.entries(part)) add(sum, name, n);
+export function addTally(sum: Tally, part: Readonly<Record<string, number>>): void {
+  for (const [name, n] of Object.entries(part)) add(sum, name as TallyKey, n);
 }
 
-function add(tally: Tally, name: string, n = 1): void {
+function add(tally: Tally, name: TallyKey, n = 1): void {
   tally[name] = (tally[name] ?? 0) + n;
 }
 
 /** Returns the counts named `word NAME`, keyed by NAME, the largest first. */
-export function countsOf(tally: Readonly<Tally>, word: string): Record<string, number> {
+export function countsOf(tally: Readonly<Tally>, word: TallyGroup): Record<string, number> {
   const found = Object.entries(tally).filter(([name, n]) => n > 0 && name.startsWith(`${word} `));
   const sorted = found.toSorted(([a, m], [b, n]) => n - m || (a < b ? -1 : 1));
   return Object.fromEntries(sorted.map(([name, n]) => [name.slice(word.length + 1), n]));
@@ -60,18 +54,19 @@ export function tallyRun(scenario: Scenario, world: World, tally: Tally = {}): T
   add(tally, 'operation unknown', info);
   for (const { id, monitor } of world.watchers) {
     if (monitor.judged === false) add(tally, `open ${id}`);
-    if (monitor.tallied !== undefined) for (const mark of monitor.tallied(world)) add(tally, mark);
+    if (monitor.tallied !== undefined)
+      for (const mark of monitor.tallied(world)) add(tally, mark as TallyKey);
   }
   return tally;
 }
 
 /** `status 201`, `unanswered CAUSE` and `call returned` of each client; `silent PROGRAM`. */
-function clientMarks({ nodes }: World): string[] {
-  return nodes.flatMap(({ state }) => {
+function clientMarks({ nodes }: World): TallyKey[] {
+  return nodes.flatMap(({ state }): TallyKey[] => {
     const { reports, phase, program } = (state ?? {}) as Partial<ProgramState>;
     if (phase === 'starting') return [`silent ${program}`];
     const counted = reports?.since(0).filter(([kind]) => kind !== 'note' && kind !== 'health');
-    return counted?.map(([kind, text]) => `${kind} ${text}`) ?? [];
+    return counted?.map(([kind, text]) => `${kind} ${text}` as TallyKey) ?? [];
   });
 }
 

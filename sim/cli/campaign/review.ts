@@ -6,7 +6,7 @@ import type { Coverage, Finding, Job, Novelty, Summary } from '../../campaign/in
 import { ExitCode, quoted, type Session } from '../terminal/index.ts';
 import { writeArtifacts } from '../../pipeline/index.ts';
 import type { ArtifactPaths } from '../../report/index.ts';
-import { inconclusiveReasons } from '../../run/index.ts';
+import { inconclusiveReasons, messagesOf } from '../../run/index.ts';
 import { count } from '../../story/index.ts';
 import type { Baseline } from './history.ts';
 
@@ -165,5 +165,5 @@ function inconclusiveReason(
   if (runs === 0) return 'no run was completed';
   if (target.expectsViolation) return isMet ? null : 'the expected violation was not found';
   if (failures > 0 || target.scenario === undefined) return null;
-  return inconclusiveReasons(target.scenario, happened).join('; ') || null;
+  return messagesOf(inconclusiveReasons(target.scenario, happened)).join('; ') || null;
 }

@@ -69,7 +69,8 @@ function strict(
     if (violation !== null) io.print(`  ${violationText(violation, momentOf(trace, violation))}\n`);
     if (notAsked !== null) {
       io.print(`  ${notAsked} was violated: ${trace.footer?.violation?.message}\n`);
-      io.print(`  ${missingRules(prepared.scenario) ?? 'the scenario no longer has that rule'}\n`);
+      const why = missingRules(prepared.scenario)?.message;
+      io.print(`  ${why ?? 'the scenario no longer has that rule'}\n`);
     }
     io.print(`seed ${seed} · ${count(events, 'event')} · hash ${hash}\n`);
   }
@@ -98,7 +99,7 @@ function lenient(
   const inexact = followed.inexact.length;
   const skipped = followed.skipped.length;
   const { seed } = trace.header;
-  const missing = violation === null ? missingRules(prepared.scenario) : null;
+  const missing = violation === null ? (missingRules(prepared.scenario)?.message ?? null) : null;
   if (missing !== null) io.note(`inconclusive: ${missing}\n`);
   if (flags.json === true) {
     const counts = { performed, inexact, skipped };

@@ -4,6 +4,7 @@ import {
   coveredBy,
   coveredRows,
   inconclusiveReasons,
+  messagesOf,
   endingOf,
   mayViolate,
   tallyRun,
@@ -107,7 +108,8 @@ export async function runMany(
   interruption.ignore();
   const violations = [...found.values()].toSorted((a, b) => b.runs - a.runs);
   const isMissing = violations.length === 0 && wantsViolation(expectation);
-  const doubts = violations.length === 0 ? inconclusiveReasons(open.scenario, tally) : [];
+  const doubts =
+    violations.length === 0 ? messagesOf(inconclusiveReasons(open.scenario, tally)) : [];
   const covered = coveredBy(tally);
   if (flags.json === true) {
     const result = { scenario: file, runs: done, seed: first, violations, covered, doubts };

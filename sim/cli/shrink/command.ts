@@ -42,7 +42,7 @@ export async function shrinkCommand(
     io.note(`${path}: ${message}\n`);
     return code;
   };
-  const missing = missingRules(failure.subject.scenario);
+  const missing = missingRules(failure.subject.scenario)?.message ?? null;
   const { invariants } = failure.subject.prepare(failure.seed).world;
   if (missing !== null && invariants.every(({ id }) => id !== invariant)) {
     return giveUp(ExitCode.inconclusive, 'inconclusive', `${invariant} was violated; ${missing}`);

@@ -1,0 +1,20 @@
+/** What a search counts about its runs. The verdict depends on these keys, so they are typed. */
+
+/**
+ * `us`: virtual time. `cut`: runs that used up `max_events`. `searched`: runs of a search. `lied`:
+ * runs in which a Byzantine node misbehaved.
+ */
+export type TallyName =
+  | ('runs' | 'us' | 'cut' | 'searched' | 'lied' | 'stalled' | 'stopping' | 'conclusive')
+  | 'call returned'
+  | `machine ${'watched' | 'applied' | 'changed' | 'compared'}`;
+
+/**
+ * Counted by a second word: `fault KIND`, `missed KIND` (it hit no node), `entry INDEX` (of the
+ * timeline), `operation OUTCOME`, `open ID` (runs that left an invariant untested), and so on.
+ */
+export type TallyGroup =
+  | ('fault' | 'missed' | 'entry' | 'operation' | 'open' | 'engine' | 'inconclusive')
+  | ('status' | 'unanswered' | 'silent' | 'read' | 'shown' | 'unnoted' | 'lacks');
+
+export type TallyKey = TallyName | `${TallyGroup} ${string}`;
