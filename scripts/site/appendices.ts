@@ -1,13 +1,22 @@
-/** The generated listings that the site appends to two pages. */
-import { readdirSync } from 'node:fs';
+/** The generated listings that the site appends to some pages. */
+import { existsSync, readdirSync } from 'node:fs';
 import { join } from 'node:path';
 import { tracesIn } from '../../sim/cli/list/traces.ts';
 
 /** Markdown, by the path of the page; its links are followed like the page's own. */
 export const appendices: Readonly<Record<string, (root: string) => string>> = {
+  'docs/architecture.md': simFolders,
   'docs/protocols.md': protocolFolders,
   'traces/README.md': regressionTraces,
 };
+
+/** The package has no READMEs of these folders, so only the site links to them. */
+function simFolders(root: string): string {
+  const links = readdirSync(join(root, 'sim'))
+    .filter((name) => existsSync(join(root, 'sim', name, 'README.md')))
+    .map((name) => `- [sim/${name}](../sim/${name})\n`);
+  return `\n## All folders\n\n${links.join('')}`;
+}
 
 function protocolFolders(root: string): string {
   const links = readdirSync(join(root, 'protocols'), { withFileTypes: true })

@@ -24,7 +24,7 @@ test('advice is printed with its reasons', async () => {
   expect(code).toBe(0);
 });
 
-/** The specification's output schema, plus `rationale`. */
+/** The fields of `advise --json` in docs/commands.md. */
 const outputSchema = z.strictObject({
   protocol: z.strictObject({
     name: z.string(),
@@ -49,7 +49,7 @@ const outputSchema = z.strictObject({
   ),
 });
 
-test('--json prints the output schema of the specification and one more key', async () => {
+test('--json prints the documented fields', async () => {
   await fc.assert(
     fc.asyncProperty(contexts, async (asked) => {
       const { code, out } = await cli(['advise', '-', '--json'], { input: JSON.stringify(asked) });

@@ -17,7 +17,7 @@ const retries = fc.integer({ min: 1, max: 200 });
 const draws = fc.double({ min: 0, max: 1, maxExcluded: true, noNaN: true });
 const drawAt = (share: number) => (bound: number) => Math.floor(share * bound);
 
-test('the defaults are the values of the specification', () => {
+test('the retry policy has its defaults', () => {
   const { maxAttempts, initialDelayMs, maxDelayMs, multiplier, jitterFactor } = defaultRetry;
   expect([maxAttempts, initialDelayMs, maxDelayMs, multiplier, jitterFactor]).toEqual([
     10, 50, 10_000, 2, 0.25,

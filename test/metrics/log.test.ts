@@ -1,4 +1,4 @@
-/** The log of a run: the specification's schema, and its three examples. */
+/** The log of a run: its schema, and three typical entries. */
 import { readFileSync } from 'node:fs';
 import { describe, expect, test } from 'vitest';
 import { z } from 'zod';
@@ -6,7 +6,7 @@ import { LogWriter, timestampOf, type LogLine } from '../../sim/metrics/index.ts
 import { subject } from '../../sim/run/subject.ts';
 import { runScenario } from '../../sim/trace/run-scenario.ts';
 
-/** `log_schema` of the specification. */
+/** The fields that docs/metrics.md lists. */
 const schema = z.strictObject({
   level: z.enum(['INFO', 'WARN']),
   timestamp: z.iso.datetime(),
@@ -59,7 +59,7 @@ describe('every line', () => {
   });
 });
 
-describe('the examples of the specification', () => {
+describe('typical entries', () => {
   test('a leader is elected, and the context says who, in which term', () => {
     const line = lines.find(({ event }) => event === 'leader_elected');
     expect(line).toMatchObject({

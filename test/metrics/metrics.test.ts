@@ -1,4 +1,4 @@
-/** The four metrics of the specification: what they count, and that a parser reads them. */
+/** The four metrics: what they count, and that a parser reads them. */
 import { readFileSync } from 'node:fs';
 import parse from 'parse-prometheus-text-format';
 import { describe, expect, test } from 'vitest';

@@ -7,7 +7,7 @@ import { cli, temporaryFolder } from '../cli/harness.ts';
 
 const folder = temporaryFolder();
 const file = 'docs/gallery.md';
-const stories = /(?<=```console\n\$ npm run sim -- (\S+)\n)[\s\S]*?(?=```)/g;
+const stories = /(?<=```console\n\$ npx --no schism (\S+)\n)[\s\S]*?(?=```)/g;
 
 test('each story of the gallery is what its scenario prints, and ends as expected', async () => {
   const text = readFileSync(file, 'utf8');
@@ -19,7 +19,7 @@ test('each story of the gallery is what its scenario prints, and ends as expecte
     expect(code, out).toBe(0);
     expect(out).toMatch(/✓ passed: \S+ is violated, as the scenario expects/);
     const [title, story] = out.split('\n\n');
-    const command = `$ npm run sim -- ${scenario}\n`;
+    const command = `$ npx --no schism ${scenario}\n`;
     real = real.replace(`${command}${shown}`, () => `${command}${title}\n\n${story}\n`);
   }
   if (process.env['UPDATE_GOLDEN'] === '1') writeFileSync(file, real);

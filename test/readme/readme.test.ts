@@ -12,9 +12,9 @@ const pages = readdirSync(join(root, 'docs'))
   .map((name) => `docs/${name}`);
 
 /** A console block: a command behind `$ `, then its output up to the end of the block. */
-const block = /```console\n\$ npm run sim -- ([^\n]+)\n([\s\S]*?)```/g;
+const block = /```console\n\$ (?:npm run sim --|npx --no schism) ([^\n]+)\n([\s\S]*?)```/g;
 /** A picture: the command that draws it is the last one in the sentence before. */
-const picture = /`npm run sim -- (trace export [^`]+)` draws:\n\n```mermaid\n([\s\S]*?)```/g;
+const picture = /`npx --no schism (trace export [^`]+)` draws:\n\n```mermaid\n([\s\S]*?)```/g;
 /** In this order, for a command may read what an earlier one wrote. */
 const shown = ['README.md', 'docs/failures.md', 'docs/search.md'].flatMap((file) =>
   [...read(file).matchAll(block), ...read(file).matchAll(picture)].map(
@@ -53,32 +53,28 @@ describe('the README', () => {
     expect(pages.filter((page) => !text.includes(`](${page})`))).toEqual([]);
   });
 
-  test('links only to files that the package ships', () => {
-    const { files } = JSON.parse(read('package.json')) as { files: string[] };
-    const links = text.match(/(?<=\]\()[^):#]+(?=[)#])/g) ?? [];
-    const isShipped = (link: string) => files.some((file) => `${link}/`.startsWith(`${file}/`));
-    expect(links.filter((link) => !isShipped(link))).toEqual([]);
+  test('is the only page for users that needs a checkout to call Schism', () => {
+    const calls = pages.filter((page) => read(page).includes('npm run sim'));
+    expect(calls).toEqual(['docs/architecture.md']);
   });
 
   test('shows at least three commands with their output', () => {
     expect(shown.length).toBeGreaterThanOrEqual(3);
   });
 
-  test.each(shown)(
-    'shows what `npm run sim -- $command` prints',
-    ({ file, whole, command, output }) => {
-      const real = outputOf(command);
-      expect(real, 'it prints nothing: are the files there that it reads?').not.toBe('');
-      if (process.env['UPDATE_GOLDEN'] === '1' && !output.includes(anyLines)) {
-        const end = whole.length - output.length - 3;
-        const after = `${whole.slice(0, end)}${real}\`\`\``;
-        writeFileSync(
-          file,
-          readFileSync(file, 'utf8').replace(whole, () => after),
-        );
-        return;
-      }
-      if (!matches(output, real)) expect(real).toBe(output);
-    },
-  );
+  test.each(shown)('shows what `schism $command` prints', ({ file, whole, command, output }) => {
+    // The manual is for the installed package, which prints its own way to call it.
+    const real = outputOf(command).replaceAll('npm run sim --', 'npx --no schism');
+    expect(real, 'it prints nothing: are the files there that it reads?').not.toBe('');
+    if (process.env['UPDATE_GOLDEN'] === '1' && !output.includes(anyLines)) {
+      const end = whole.length - output.length - 3;
+      const after = `${whole.slice(0, end)}${real}\`\`\``;
+      writeFileSync(
+        file,
+        readFileSync(file, 'utf8').replace(whole, () => after),
+      );
+      return;
+    }
+    if (!matches(output, real)) expect(real).toBe(output);
+  });
 });

@@ -1,4 +1,4 @@
-/** The specification's unit test template for conflicts, and what makes replicas agree. */
+/** Textbook behaviour of conflicts, and what makes replicas agree. */
 import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { resolveConflictLww } from '../../protocols/conflict-resolution/lww.ts';

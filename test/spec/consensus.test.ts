@@ -1,4 +1,4 @@
-/** The specification's unit test templates for clusters, with the names of TypeScript. */
+/** Textbook behaviour of quorums and elections. */
 import { expect, test } from 'vitest';
 import { calculateQuorum, validateCluster } from '../../sim/advisor/index.ts';
 import { runText } from '../helpers/scenario-run.ts';

@@ -1,4 +1,4 @@
-/** Everything that the map of the specification (map.md) refers to exists. */
+/** Everything that map.md refers to exists. */
 import { existsSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect, test } from 'vitest';

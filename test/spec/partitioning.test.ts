@@ -1,4 +1,4 @@
-/** The specification's unit test template for consistent hashing. */
+/** Textbook behaviour of consistent hashing. */
 import { expect, test } from 'vitest';
 import { ConsistentHashRing } from '../../protocols/partitioning/ring.ts';
 

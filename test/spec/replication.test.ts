@@ -1,4 +1,4 @@
-/** The specification's replication tests, with the names that this project gives them. */
+/** Textbook behaviour of replication. */
 import { expect, test } from 'vitest';
 import {
   simulateAsyncReplication,
