@@ -6,11 +6,11 @@ import { check, ConsistencyError } from '../../invariants/history/index.ts';
 import type { ClientProtocol, NetworkConfig, WorldConfig } from '../engine/index.ts';
 import { Recorder } from '../history/index.ts';
 import { BundleError, programsEntry, type Cluster, type NodeSpec } from '../programs/index.ts';
-import { maelstromServices, serversOf } from '../scenario/index.ts';
-import type { MaelstromConfig, ProtocolEntry } from '../scenario/index.ts';
+import { drawNemesis, maelstromServices, serversOf } from '../scenario/index.ts';
+import type { MaelstromConfig, NodeKind, ProtocolEntry } from '../scenario/index.ts';
 import { clientProtocol, loadOf } from './clients.ts';
 import { invariantsFor } from './invariants.ts';
-import { latencyUs } from './plan.ts';
+import { latencyUs, plannedRequests } from './plan.ts';
 import { maelstromProtocol, readOutput } from './protocol.ts';
 import { workloads } from './workloads/index.ts';
 
@@ -42,6 +42,11 @@ export async function maelstromEntry(
   const protocol = maelstromProtocol(entry.create([]), config);
   return {
     ...entry,
+    nodeKind: {
+      ...(entry.nodeKind as NodeKind),
+      drawFaults: (model, draw) => drawNemesis(model, config, draw),
+      requests: plannedRequests(config),
+    },
     create: () => protocol,
     invariants: [...entry.invariants, ...invariantsFor(config)],
     // A shrink changes the operations of the scenario, and keeps this entry.

@@ -1,4 +1,3 @@
 /** The parts that reports need. `entry.ts` is not exported here: it loads the programs' runtime. */
-export { plannedOperations } from './plan.ts';
 export { bodyText } from './format.ts';
 export { statisticsOf, type Outcomes, type Quantiles, type Statistics } from './statistics.ts';

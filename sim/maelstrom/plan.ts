@@ -2,7 +2,8 @@
  * The requests of a run. They are generated in advance, so that a shrink can remove any of them.
  */
 import { clientName, mix, mixString, valueOf } from '../engine/index.ts';
-import type { MaelstromConfig, MaelstromOperation } from '../scenario/index.ts';
+import type { MaelstromConfig, MaelstromOperation, PlannedRequests } from '../scenario/index.ts';
+import { formatDuration } from '../values/index.ts';
 import { workloads } from './workloads/index.ts';
 
 /** On average one request in this many closely follows the previous one. */
@@ -30,6 +31,19 @@ export function plannedOperations(config: MaelstromConfig, seed: string): Maelst
     operations.push({ at, client: clientName(client), body: next() });
   }
   return operations;
+}
+
+export function plannedRequests(config: MaelstromConfig): PlannedRequests<MaelstromOperation> {
+  return {
+    of: (scenario, seed) => plannedOperations(scenario.maelstrom ?? config, seed),
+    only: (scenario, operations) => ({
+      scenario: { ...scenario, maelstrom: { ...config, operations } },
+      edit: {
+        path: ['maelstrom', 'operations'],
+        value: operations.map((one) => ({ ...one, at: formatDuration(one.at) })),
+      },
+    }),
+  };
 }
 
 /** Without any latency, nodes that answer each other for ever would stop virtual time. */

@@ -1,9 +1,8 @@
 /** Describes the bounds of a search's runs. */
 import type { Subject } from '../run/index.ts';
-import { mayLie } from '../scenario/index.ts';
+import { mayLie, nodeKindOf } from '../scenario/index.ts';
 import type { Search } from '../search/index.ts';
 import { formatDuration } from '../values/index.ts';
-import { hasPrograms } from './target.ts';
 
 export function boundsText(subject: Subject, { scope, portfolio }: Search): string {
   const { horizon, crashes, drops, duplicates, partitions, lies, operations, maxEpoch } = scope;
@@ -20,7 +19,7 @@ export function boundsText(subject: Subject, { scope, portfolio }: Search): stri
   return (
     `per run, at most ${horizon} events, ${crashes} crashes, ${drops} lost and ${duplicates} ` +
     `duplicated messages, ${partitions} partitions${byzantine}` +
-    (hasPrograms(subject) ? '' : `, ${operations} operations, epochs up to ${maxEpoch}`) +
+    (nodeKindOf(subject).showsRoles ? `, ${operations} operations, epochs up to ${maxEpoch}` : '') +
     (hasPhases ? '; the strategy phases goes further' : '')
   );
 }

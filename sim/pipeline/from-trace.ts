@@ -5,10 +5,10 @@ import { UsageError } from '../io/index.ts';
 import { catalogue } from '../registry/index.ts';
 import { openScenario, subjectOf, type Subject } from '../run/index.ts';
 import { drawnTimeline, editScenario, faultOf, formatProblems } from '../scenario/index.ts';
+import { nodeKindOf } from '../scenario/index.ts';
 import { stepOf, type Trace } from '../trace/index.ts';
 import type { Failure } from './failure.ts';
 import { withoutDrawnFaults } from './fault-model.ts';
-import { hasPrograms } from './target.ts';
 
 /** Opens the scenario stored in a trace. Throws if it is no longer valid. */
 export async function openTrace({ header }: Trace): Promise<Subject> {
@@ -40,13 +40,14 @@ function violationOf({ events, footer }: Trace): Violation | null {
 function withTimelineApart(written: Subject, seed: string): Pick<Failure, 'subject' | 'timeline'> {
   const { faults: entries, allowed_faults: model, schedule, duration } = written.scenario;
   const subject = withoutDrawnFaults(written);
-  if (schedule.length > 0 || (model === undefined && !hasPrograms(subject))) return { subject };
+  const byEvents = model === undefined && nodeKindOf(subject).failsBy === 'events';
+  if (schedule.length > 0 || byEvents) return { subject };
   const fixed = entries.flatMap((entry): TimedFault[] => {
     const { at: atUs, for: forUs } = entry;
     return atUs === undefined ? [] : [{ atUs, fault: faultOf(entry), ...(forUs && { forUs }) }];
   });
   if (fixed.length < entries.length) return { subject };
-  const faults = [...fixed, ...drawnTimeline(written.scenario, seed)];
+  const faults = [...fixed, ...drawnTimeline(written, seed)];
   const text = editScenario(subject.text, [{ path: ['faults'], value: undefined }]);
   return {
     subject: subjectOf(text, subject.file, subject.catalogue),

@@ -25,14 +25,7 @@ export {
 } from './save.ts';
 export { DEFAULT_RUNS, search } from './search.ts';
 export { checkStrategy, EXHAUSTIVE, portfolioNamed, strategiesWithinModel } from './strategies.ts';
-export {
-  expectsViolation,
-  hasPrograms,
-  searchFor,
-  searchOf,
-  unsearchable,
-  type Target,
-} from './target.ts';
+export { expectsViolation, searchFor, searchOf, unsearchable, type Target } from './target.ts';
 export { coveredIn, inconclusiveSearchReasons, summaryOf } from './summary.ts';
 export { tuned } from './tuning.ts';
 export { verdictOf, type Verdict, type Violated } from './verdict.ts';

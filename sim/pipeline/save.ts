@@ -5,7 +5,6 @@ import { familyOf, type TimedFault } from '../faults/index.ts';
 import { discard, isFolder, openOutput, UsageError, writeWhole, type Style } from '../io/index.ts';
 import { RunError } from '../io/index.ts';
 import { packageVersion } from '../package/index.ts';
-import { plannedOperations } from '../maelstrom/index.ts';
 import { movedText } from '../registry/index.ts';
 import {
   replayStory,
@@ -14,7 +13,7 @@ import {
   type Reported,
 } from '../report/index.ts';
 import { mayViolate, type Subject } from '../run/index.ts';
-import type { Catalogue } from '../scenario/index.ts';
+import { nodeKindOf, type Catalogue } from '../scenario/index.ts';
 import { runsOfErrors, type Found } from '../search/index.ts';
 import type { StoryData } from '../story/index.ts';
 import { joinParts, runScenario } from '../trace/index.ts';
@@ -23,7 +22,7 @@ import type { Shortest } from './find.ts';
 import type { Minimized } from './shrink/minimize.ts';
 import { recordFailure, withTimeline, type Recording } from './record.ts';
 import { machineNeeds } from './shrink/machine.ts';
-import { hasPrograms, type Target } from './target.ts';
+import type { Target } from './target.ts';
 import { tunedOptionsIn } from './tuning.ts';
 
 interface Artifacts extends Pick<Recording, 'text' | 'hasSchedule' | 'bytes'> {
@@ -102,13 +101,14 @@ export function describe(shortest: Minimized & Partial<Shortest>, expecting: Sub
   const kept = recordFailure(shortest);
   const violation = (shrunk ?? failure).violation;
   const { world, expectation } = expecting.prepare(seed);
+  const { failsBy, requests } = nodeKindOf(subject);
   const countFaults = (all: readonly TimedFault[]) =>
     all.filter(({ fault }) => familyOf(fault.kind) !== null).length;
   return {
     violation,
     title: world.invariants.find(({ id }) => id === violation.invariant)?.title ?? null,
     isExpected: mayViolate(expectation, violation.invariant),
-    hasPrograms: hasPrograms(subject),
+    failsBy,
     found,
     shrunk,
     faults: timeline && {
@@ -116,10 +116,9 @@ export function describe(shortest: Minimized & Partial<Shortest>, expecting: Sub
       after: countFaults(timeline.faults),
     },
     hasOwnFaults: subject.scenario.faults.length > 0 || !!subject.scenario.random_faults,
-    requests: expecting.scenario.maelstrom && {
-      before: plannedOperations(expecting.scenario.maelstrom, seed).length,
-      after: plannedOperations(subject.scenario.maelstrom ?? expecting.scenario.maelstrom, seed)
-        .length,
+    requests: requests && {
+      before: requests.of(expecting.scenario, seed).length,
+      after: requests.of(subject.scenario, seed).length,
     },
     endsFaultFree: failure.faultFree !== undefined,
     lengths,

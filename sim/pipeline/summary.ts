@@ -6,11 +6,12 @@ import {
   messagesOf,
   type Covered,
 } from '../run/index.ts';
+import { nodeKindOf } from '../scenario/index.ts';
 import { blockStrategyOf } from '../search/index.ts';
 import type { SearchTotals } from './totals.ts';
 import { fastCheckPlace, integerSeed, type FastCheckPlace } from './run-seeds.ts';
 import type { Saved } from './save.ts';
-import { expectsViolation, hasPrograms, lateServersOf, searchFor, type Target } from './target.ts';
+import { expectsViolation, lateServersOf, searchFor, type Target } from './target.ts';
 
 interface Result {
   readonly totals: SearchTotals;
@@ -66,7 +67,8 @@ export function inconclusiveSearchReasons(target: Target, { runs, tally }: Searc
 }
 
 export function coveredIn({ subject }: Target, { runs, tally, lastNewAt }: SearchTotals): Covered {
-  const hasStates = !hasPrograms(subject) || Object.keys(countsOf(tally, 'shown')).length > 0;
+  const hasStates =
+    nodeKindOf(subject).showsRoles || Object.keys(countsOf(tally, 'shown')).length > 0;
   return coveredBy(tally, hasStates ? lastNewAt > 0.9 * runs : null);
 }
 

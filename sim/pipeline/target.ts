@@ -2,8 +2,8 @@
 import { isEventual, nodeName, type Invariant } from '../engine/index.ts';
 import { FAULTY_SHARE } from '../faults/index.ts';
 import { recorderOf } from '../history/index.ts';
-import { shownState, tallyRun, wantsViolation, type Subject } from '../run/index.ts';
-import { drawnTimeline, mayLie, PROGRAMS, searchedModelOf } from '../scenario/index.ts';
+import { tallyRun, wantsViolation, type Subject } from '../run/index.ts';
+import { drawnTimeline, mayLie, nodeKindOf, searchedModelOf } from '../scenario/index.ts';
 import {
   defaultPortfolio,
   defaultProbes,
@@ -30,10 +30,9 @@ export interface Target {
 
 /** The search that every entry point runs for this target. */
 export function searchFor({ subject, seed, strategy, hasConsecutiveSeeds }: Target): Search {
-  // The nemesis of a Maelstrom test decides when faults happen.
-  const isNemesis =
-    subject.scenario.maelstrom && (strategy ?? defaultPortfolio.name) === defaultPortfolio.name;
-  const portfolio = portfolioNamed(isNemesis ? 'timelines' : (strategy ?? defaultPortfolio.name));
+  const name = strategy ?? defaultPortfolio.name;
+  const isDrawn = name === defaultPortfolio.name && nodeKindOf(subject).drawFaults !== undefined;
+  const portfolio = portfolioNamed(isDrawn ? 'timelines' : name);
   const runSeedOf = hasConsecutiveSeeds ? (run: number) => Number(seed) + run : drawnRunSeeds(seed);
   return { ...searchOf(subject, { seed, portfolio }), runSeedOf };
 }
@@ -49,6 +48,8 @@ export function searchOf(subject: Subject, options: SearchOptions): Search {
   const { seed, portfolio = defaultPortfolio, scope = {} } = options;
   const { world } = subject.prepare(seed);
   const { scenario } = subject;
+  const { showsRoles, drawFaults, stateOf } = nodeKindOf(subject);
+  const drawing = { ...subject, scenario: { ...scenario, drawsFaults: true as const } };
   const faults = searchedModelOf(scenario);
   const about = {
     ...(faults && { faults }),
@@ -59,7 +60,7 @@ export function searchOf(subject: Subject, options: SearchOptions): Search {
     leansOnClocks: driftBoundOf(world) !== null,
     assumesSynchrony: world.protocol.assumesSynchrony === true,
     runsPrograms: world.protocol.onKill !== undefined,
-    runsRaft: hasPrograms(subject) && world.invariants.some(({ id }) => id.startsWith('raft/')),
+    runsRaft: !showsRoles && world.invariants.some(({ id }) => id.startsWith('raft/')),
     hasClients: world.clients !== null,
     writesTakeTime: world.disk.syncUs > 0,
     // Bounded liveness is checked, and no timeline injects a fault after everything is healed.
@@ -68,9 +69,7 @@ export function searchOf(subject: Subject, options: SearchOptions): Search {
   const suited = {
     ...(faults && { faults }),
     timed: { durationUs: scenario.duration, maxEvents: scenario.max_events },
-    ...(scenario.maelstrom && {
-      faultsOf: (worldSeed: string) => drawnTimeline({ ...scenario, drawsFaults: true }, worldSeed),
-    }),
+    ...(drawFaults && { faultsOf: (worldSeed: string) => drawnTimeline(drawing, worldSeed) }),
     ...(about.leansOnClocks ? leaseOperations(subject) : {}),
     ...(about.assumesSynchrony ? synchrony : {}),
   };
@@ -81,16 +80,16 @@ export function searchOf(subject: Subject, options: SearchOptions): Search {
     portfolio: portfolioFor(portfolio, about),
     probes: [...probesOf(subject, about.hasClients), ...world.invariants.flatMap(probeOfRule)],
     count(ended, tally) {
-      tallyRun(scenario, ended, tally);
+      tallyRun(subject, ended, tally);
       tally['searched'] = (tally['searched'] ?? 0) + 1;
     },
-    ...(hasPrograms(subject) && { stateOf: shownState }),
+    ...(stateOf && { stateOf }),
     seed,
   };
 }
 
 function probesOf(subject: Subject, hasClients: boolean): readonly Probe[] {
-  if (hasPrograms(subject)) return defaultProbes.filter(({ id }) => id === 'restart');
+  if (!nodeKindOf(subject).showsRoles) return defaultProbes.filter(({ id }) => id === 'restart');
   return hasClients ? [...defaultProbes, confirmed] : defaultProbes;
 }
 
@@ -161,20 +160,15 @@ export function expectsViolation({ subject, seed }: Target): boolean {
   return wantsViolation(subject.prepare(seed).expectation);
 }
 
-/** Programs expose no roles, epochs or logs, so abstract states and most probes do not apply. */
-export function hasPrograms({ scenario }: Subject): boolean {
-  return scenario.protocol === PROGRAMS;
-}
-
 /** Returns a function that runs pending `finally` checks. Callers await it when a run yields. */
-export function settlerOf({ catalogue }: Subject): () => Promise<void> | null {
-  return catalogue.protocols.get(PROGRAMS)?.settle ?? (() => null);
+export function settlerOf({ catalogue, scenario }: Subject): () => Promise<void> | null {
+  return catalogue.protocols.get(scenario.protocol)?.settle ?? (() => null);
 }
 
 /** The port of each server that listens only after the faults, unless it has `ready`. */
 export function lateServersOf(subject: Subject): ReadonlyMap<string, number> {
   const { scenario } = subject;
-  if (!hasPrograms(subject) || scenario.maelstrom || hasTimeline(subject)) return new Map();
+  if (nodeKindOf(subject).drawFaults || hasTimeline(subject)) return new Map();
   const { entry, world } = subject.prepare('1');
   return entry.lateServers?.(world, scenario, scenario.duration * FAULTY_SHARE) ?? new Map();
 }

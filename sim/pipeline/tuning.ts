@@ -4,7 +4,7 @@
  * more of a run's events for the protocol. A failure report lists the tuned options. FoundationDB's
  * simulator randomizes its knobs for the same reason (Zhou et al., SIGMOD 2021, §4.2).
  */
-import { editScenario, isWritten } from '../scenario/index.ts';
+import { editScenario, isWritten, nodeKindOf } from '../scenario/index.ts';
 import { withoutDrawnFaults } from './fault-model.ts';
 import { trySubject, type Subject } from '../run/index.ts';
 
@@ -20,7 +20,7 @@ const made = new WeakMap<Subject, Map<readonly string[], Subject>>();
 export function tuned(written: Subject, worldSeed: string): Subject {
   const subject = withoutDrawnFaults(written);
   // A disk that syncs immediately would hide the windows that timed faults aim at.
-  if (subject.scenario.programs && subject.scenario.allowed_faults) return subject;
+  if (nodeKindOf(subject).failsBy === 'faults' && subject.scenario.allowed_faults) return subject;
   const number = Number(/\d+$/.exec(worldSeed)?.[0] ?? 0);
   const needs = worlds[number % worlds.length] ?? null;
   // The names of a schedule's events depend on the options.

@@ -22,6 +22,7 @@ import { comesBack, noUncaughtError, noMisuse } from './checks/built-in.ts';
 import type { Finally } from './phases/call-finally.ts';
 import { FinalCheck } from './phases/final-check.ts';
 import { hostsFor, hostsOf } from './network/hosts.ts';
+import { programsKind } from './kind.ts';
 import { asClient } from './phases/clients.ts';
 import { phasesOf } from './phases/index.ts';
 import { lateServers } from './phases/late-servers.ts';
@@ -196,7 +197,7 @@ export async function programsEntry(cluster: Cluster): Promise<ProtocolEntry> {
     const hosts = hostsOf(arranged.map(({ id }) => id));
     specs.push(...arranged.map((spec) => ({ ...spec, hosts })));
   }
-  const protocol = Object.assign(programsProtocol(specs), { engines: [...engines] });
+  const protocol = programsProtocol(specs);
   const hasOperations = specs.flatMap(({ versions }) => versions).some(({ isClient }) => isClient);
   const last = cluster.finally && new FinalCheck(cluster.finally, programs);
   const raft = raftInvariants(
@@ -206,6 +207,7 @@ export async function programsEntry(cluster: Cluster): Promise<ProtocolEntry> {
   return {
     name: PROGRAMS,
     description: 'ordinary programs, each on its own machine',
+    nodeKind: programsKind([...engines]),
     create: () => protocol,
     optionsSchema: z.strictObject({}),
     options: () => ({}),

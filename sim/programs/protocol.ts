@@ -1,6 +1,6 @@
 /** Runs programs as a protocol of the engine. Each node runs one, and its id is its host name. */
 import type { AnyMessage, AnyProtocol, Effects, NodeId } from '../engine/index.ts';
-import type { Observation, Plain, PowerLoss } from '../engine/index.ts';
+import type { Observation, Plain, PowerLoss, WorldView } from '../engine/index.ts';
 import type { MachinePlan } from '../scenario/index.ts';
 import {
   withLayout,
@@ -83,6 +83,14 @@ export interface ProgramState extends PhaseState {
   /** It has received SIGTERM. When it exits, its node is down. */
   isStopping?: true;
 }
+
+/** The state of a node that runs a program; null while it is down, or if there is no such node. */
+export const programOn = (node: { readonly state: object | null } | undefined) =>
+  (node?.state ?? null) as ProgramState | null;
+
+/** The states of the nodes that are up. */
+export const programStates = ({ nodes }: Pick<WorldView, 'nodes'>): ProgramState[] =>
+  nodes.flatMap((node) => programOn(node) ?? []);
 
 /** A chunk of a connection, or a datagram. A reset on behalf of a dead process has neither. */
 type Message = AnyMessage & {

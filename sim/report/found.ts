@@ -14,7 +14,7 @@ export interface Reported {
   readonly title: string | null;
   /** The scenario expects this invariant to be violated. */
   readonly isExpected: boolean;
-  readonly hasPrograms: boolean;
+  readonly failsBy: 'events' | 'faults';
   /** Null when the run came from a trace. */
   readonly found: { readonly run: number; readonly arm: string } | null;
   /** Null when the run could not be repeated for shrinking. */
@@ -48,11 +48,11 @@ export interface ArtifactPaths {
 
 /** What was violated and why. */
 export function causeText(reported: Reported, style: Style): string {
-  const { violation, kept, storyData, hasPrograms, faults, isExpected } = reported;
+  const { violation, kept, storyData, failsBy, faults, isExpected } = reported;
   if (kept === null) return `${headline(reported)}\n`;
   const story = storyData === null ? '' : `${formatStory(storyData, style)}\n`;
   // For a timed run of programs, the story is enough. A schedule also needs its order of events.
-  if (hasPrograms && faults !== undefined && storyData !== null) {
+  if (failsBy === 'faults' && faults !== undefined && storyData !== null) {
     return `${headline(reported)}\n\n${story}${factsText(violation)}`;
   }
   return `${story}${failureText(kept.trace, isExpected, style, storyData)}\n`;

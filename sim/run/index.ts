@@ -17,5 +17,4 @@ export { obstacleWarning } from './obstacles.ts';
 export { openRepeatable } from './repeatable.ts';
 export { subject, subjectOf, trySubject } from './subject.ts';
 export type { ProtocolModule, Subject, SubjectInput } from './subject.ts';
-export { shownState } from './shown-state.ts';
 export { requestsText } from './covered.ts';

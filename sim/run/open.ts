@@ -1,6 +1,6 @@
 /** Turns the text of a scenario into a runnable subject. */
 import { basename, dirname } from 'node:path';
-import { loadScenario, prepare, PROGRAMS, type Catalogue } from '../scenario/index.ts';
+import { loadScenario, nodeKindOf, prepare, PROGRAMS, type Catalogue } from '../scenario/index.ts';
 import { openRepeatable } from './repeatable.ts';
 import { catalogueFor, movedText, withServices } from '../registry/index.ts';
 import type { Opened, Subject } from './subject.ts';
@@ -32,7 +32,7 @@ export async function openScenario(
     remarks: [],
     prepare: (seed) => prepare(scenario, { seed, catalogue }),
   };
-  if (!catalogue.protocols.has(PROGRAMS)) return { ok: true, open };
+  if (nodeKindOf(open).fingerprint === undefined) return { ok: true, open };
   return openRepeatable(open, async () => {
     const others = await catalogueFor(text, file, known);
     return {

@@ -89,9 +89,9 @@ export function outcomeOf(run: ScenarioRun, prepared: Prepared): RunEnding {
 /** A violation ends a run, so what had not happened by then does not make it inconclusive. */
 export function inconclusiveRunReasons(
   { violation, world }: ScenarioRun,
-  { scenario }: Prepared,
+  prepared: Prepared,
 ): string[] {
   return violation === null
-    ? messagesOf(inconclusiveReasons(scenario, tallyRun(scenario, world)))
+    ? messagesOf(inconclusiveReasons(prepared.scenario, tallyRun(prepared, world)))
     : [];
 }

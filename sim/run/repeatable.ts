@@ -5,8 +5,7 @@
  * program that still behaves differently is rejected.
  */
 import { NotSimulatedError, type World, type WorldView } from '../engine/index.ts';
-import type { ProgramState } from '../programs/index.ts';
-import { drawMachine, loadScenario, PROGRAMS } from '../scenario/index.ts';
+import { drawMachine, loadScenario, nodeKindOf, PROGRAMS } from '../scenario/index.ts';
 import { runInSlices } from '../trace/index.ts';
 import type { Opened, Subject } from './subject.ts';
 
@@ -96,10 +95,7 @@ function beginning(open: Subject): Beginning {
   const prepared = { ...whole, world: { ...whole.world, invariants: [] } };
   const course: unknown[] = [];
   const note = ({ nodes }: Pick<WorldView, 'nodes'>) => {
-    for (const { state } of nodes) {
-      const { life, said, shown } = (state ?? {}) as Partial<ProgramState>;
-      course.push(life?.hash(0), said, shown);
-    }
+    for (const { state } of nodes) course.push(nodeKindOf(open).fingerprint?.(state));
   };
   const slices = runInSlices(prepared, { observers: [{ begin: note, afterEvent: note }] }, EVENTS);
   for (;;) {

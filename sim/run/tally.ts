@@ -2,8 +2,7 @@
 import type { FaultAction, TallyGroup, TallyKey, TallyName, World } from '../engine/index.ts';
 import { familyOf, isMiss } from '../faults/index.ts';
 import { recorderOf } from '../history/index.ts';
-import type { ProgramState } from '../programs/index.ts';
-import { faultOf, type Scenario } from '../scenario/index.ts';
+import { faultOf, nodeKindOf, type WithNodes } from '../scenario/index.ts';
 
 export type Tally = { [Name in TallyName]?: number } & Record<`${TallyGroup} ${string}`, number>;
 
@@ -25,7 +24,8 @@ export function countsOf(tally: Readonly<Tally>, word: TallyGroup): Record<strin
 const LIES = new Set(['byzantine', 'lie', 'amnesia', 'twin']);
 
 /** Adds a run that has ended. A search calls this for every run, so it has to stay cheap. */
-export function tallyRun(scenario: Scenario, world: World, tally: Tally = {}): Tally {
+export function tallyRun(of: WithNodes, world: World, tally: Tally = {}): Tally {
+  const { scenario } = of;
   add(tally, 'runs');
   add(tally, 'us', world.now);
   if (world.counters.events >= scenario.max_events) add(tally, 'cut');
@@ -46,9 +46,8 @@ export function tallyRun(scenario: Scenario, world: World, tally: Tally = {}): T
     struck.splice(place, 1);
     add(tally, `entry ${i}`);
   });
-  for (const engine of enginesOf(world)) add(tally, `engine ${engine}`);
-  if (scenario.client !== undefined) for (const name of clientMarks(world)) add(tally, name);
-  const { ok, fail, info } = outcomesOf(scenario, world);
+  for (const [name, n] of nodeKindOf(of).tally?.(world, scenario) ?? []) add(tally, name, n);
+  const { ok = 0, fail = 0, info = 0 } = recorderOf(world)?.outcomes() ?? {};
   add(tally, 'operation ok', ok);
   add(tally, 'operation failed', fail);
   add(tally, 'operation unknown', info);
@@ -60,16 +59,6 @@ export function tallyRun(scenario: Scenario, world: World, tally: Tally = {}): T
   return tally;
 }
 
-/** `status 201`, `unanswered CAUSE` and `call returned` of each client; `silent PROGRAM`. */
-function clientMarks({ nodes }: World): TallyKey[] {
-  return nodes.flatMap(({ state }): TallyKey[] => {
-    const { reports, phase, program } = (state ?? {}) as Partial<ProgramState>;
-    if (phase === 'starting') return [`silent ${program}`];
-    const counted = reports?.since(0).filter(([kind]) => kind !== 'note' && kind !== 'health');
-    return counted?.map(([kind, text]) => `${kind} ${text}` as TallyKey) ?? [];
-  });
-}
-
 /** The timeline adds `forUs` to a fault, and may shorten its grace. */
 function isSame(declared: FaultAction, action: FaultAction): boolean {
   const text = (fault: object) => JSON.stringify({ ...fault, forUs: 0, graceUs: 0 }, inOrder);
@@ -78,27 +67,4 @@ function isSame(declared: FaultAction, action: FaultAction): boolean {
 
 function inOrder(key: string, value: object): unknown {
   return key === '' ? Object.entries(value).toSorted(([a], [b]) => (a < b ? -1 : 1)) : value;
-}
-
-/**
- * The history check of programs counts their operations itself. Without it only those since each
- * program's last restart are known.
- */
-function outcomesOf({ programs, consistency_requirement: level }: Scenario, world: World) {
-  const outcomes = recorderOf(world)?.outcomes() ?? { ok: 0, fail: 0, info: 0 };
-  if (programs === undefined) return outcomes;
-  if (world.watchers.some(({ id }) => id === `programs/${level ?? 'linearizable'}`))
-    return outcomes;
-  for (const { state } of world.nodes) {
-    for (const { input, outcome } of (state as ProgramState | null)?.operations.since(0) ?? []) {
-      outcomes.info += input === null ? -1 : 1;
-      if (input === null) outcomes[outcome]++;
-    }
-  }
-  return outcomes;
-}
-
-/** The engines that the Postgres stand-ins use: `Postgres 15.18` or `PGlite 0.6.3`. */
-function enginesOf({ protocol }: Pick<World, 'protocol'>): readonly string[] {
-  return (protocol as { readonly engines?: readonly string[] }).engines ?? [];
 }

@@ -15,6 +15,7 @@ import type {
   World,
   WorldConfig,
 } from '../engine/index.ts';
+import type { NodeKind } from './node-kind.ts';
 import type { Scenario } from './schema/scenario.ts';
 
 /** The cluster properties from which default options are derived. */
@@ -61,6 +62,8 @@ export interface ModelChecking {
 }
 
 export interface ProtocolEntry {
+  /** Absent for a protocol, whose nodes are state machines that the engine sees into. */
+  readonly nodeKind?: NodeKind;
   /** Runs a world until all its programs are ready; throws if they never are. */
   readonly awaitReady?: (world: World) => void;
   /** Without phases: the port of each program that refuses connections until after `lateUs`. */

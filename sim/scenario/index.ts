@@ -24,6 +24,7 @@ export {
   type Loaded,
   type LoadOptions,
 } from './load.ts';
+export { nodeKindOf, type NodeKind, type PlannedRequests, type WithNodes } from './node-kind.ts';
 export { drawMachine } from './prepare/machine.ts';
 export { factsOf, prepare } from './prepare/prepare.ts';
 export type { Expectation, Prepared, PrepareOptions } from './prepare/prepare.ts';
@@ -54,7 +55,7 @@ export { composeIn, PROGRAMS, programsIn, type ProgramsSection } from './with-pr
 export { editScenario, isWritten, type Edit } from './write/edit.ts';
 export { writeEntry } from './write/entry.ts';
 export { writeYaml } from './write/yaml.ts';
-export { CLIENT_TIMEOUT_US, RECOVERY_US, serversOf } from './maelstrom.ts';
+export { CLIENT_TIMEOUT_US, drawNemesis, RECOVERY_US, serversOf } from './maelstrom.ts';
 export { maelstromConfig, maelstromServices } from './schema/maelstrom.ts';
 export type { MaelstromConfig, MaelstromOperation } from './schema/maelstrom.ts';
 export { REPLICATING } from './check/state-machine.ts';

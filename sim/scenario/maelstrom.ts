@@ -5,6 +5,7 @@ import { formatDuration } from '../values/index.ts';
 import type { Located } from './check/issues.ts';
 import { isFaultModel } from './fault-model.ts';
 import { maelstromConfig, maelstromServices, type MaelstromConfig } from './schema/maelstrom.ts';
+import type { ProgramsConfig } from './schema/programs.ts';
 
 /** From the end of requests and faults to the final reads, as in Maelstrom. */
 export const RECOVERY_US = 10_000_000;
@@ -17,6 +18,9 @@ const withFinalReads: readonly string[] = [
   'pn-counter',
   'kafka',
 ];
+
+/** The `run` of a Maelstrom service. */
+const SERVICE = 'service';
 
 type Data = Record<string, unknown>;
 
@@ -47,7 +51,7 @@ export function withMaelstrom(data: Data): Data {
 function sectionsOf(config: MaelstromConfig): Data {
   const programs = [
     ...serversOf(config).map((id) => [id, { run: config.bin }] as const),
-    ...maelstromServices.map((id) => [id, { run: 'service' }] as const),
+    ...maelstromServices.map((id) => [id, { run: SERVICE }] as const),
   ];
   return { programs: Object.fromEntries(programs), workload: { clients: clientCount(config) } };
 }
@@ -85,9 +89,9 @@ export function maelstromProblems(raw: Data, config: MaelstromConfig | undefined
 }
 
 /** Faults never hit Maelstrom's services, because nodes may assume that they are reliable. */
-export function withoutServices(model: FaultModel): FaultModel {
+export function withoutServices(model: FaultModel, programs: ProgramsConfig = {}): FaultModel {
   const entries = Object.entries(model).map(
-    ([kind, hosts]) => [kind, hosts.filter((id) => !maelstromServices.includes(id))] as const,
+    ([kind, hosts]) => [kind, hosts.filter((id) => programs[id]?.run !== SERVICE)] as const,
   );
   return Object.fromEntries(entries.filter(([, hosts]) => hosts.length > 0));
 }

@@ -72,7 +72,7 @@ export const layers: readonly Layer[] = [
   },
   {
     folder: 'sim/maelstrom',
-    may: [...sim('programs scenario faults history engine'), 'invariants'],
+    may: [...sim('programs scenario faults history values engine'), 'invariants'],
     packages: ['zod'],
   },
   {
@@ -122,7 +122,7 @@ export const layers: readonly Layer[] = [
     folder: 'sim/pipeline',
     may: [
       ...sim('report story shrink search model-checker run registry trace scenario faults'),
-      ...sim('maelstrom history values engine threads io package'),
+      ...sim('history values engine threads io package'),
     ],
     packages: ['fast-check'],
   },

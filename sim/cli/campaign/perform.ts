@@ -4,7 +4,8 @@
 import { sampled } from '../../campaign/index.ts';
 import type { Failure, Job, JobResult, BatchResult, Target } from '../../campaign/index.ts';
 import { plainStyle } from '../../io/index.ts';
-import { describe, find, hasPrograms, lengthOf, search } from '../../pipeline/index.ts';
+import { describe, find, lengthOf, search } from '../../pipeline/index.ts';
+import { nodeKindOf } from '../../scenario/index.ts';
 import { causeText } from '../../report/index.ts';
 import { mayViolate, type Subject } from '../../run/index.ts';
 import { shapeOf } from './shape.ts';
@@ -84,7 +85,7 @@ async function runBatch(job: Job, subject: Subject, onRun: () => void): Promise<
   return {
     type: 'played',
     events,
-    states: hasPrograms(subject) ? [] : sampled(states, job.level),
+    states: nodeKindOf(subject).showsRoles ? sampled(states, job.level) : [],
     probes: Object.fromEntries([...probes].filter(([, runs]) => runs > 0)),
     tally,
     failures: [...failures.values()],

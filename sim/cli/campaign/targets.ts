@@ -2,20 +2,12 @@
 import { existsSync, readdirSync } from 'node:fs';
 import { join, relative } from 'node:path';
 import { scenarioCode, type Manifest, type Target } from '../../campaign/index.ts';
-import {
-  boundsText,
-  expectsViolation,
-  hasPrograms,
-  searchFor,
-  unsearchable,
-} from '../../pipeline/index.ts';
+import { boundsText, expectsViolation, searchFor, unsearchable } from '../../pipeline/index.ts';
 import type { Subject } from '../../run/index.ts';
-import type { Problem } from '../../scenario/index.ts';
+import { nodeKindOf, type Problem } from '../../scenario/index.ts';
 import { attempts, isFolder, type Session } from '../terminal/index.ts';
 import { openSubject, scenarioText, withFaultsFlag } from '../input/index.ts';
 
-/** A batch takes a few tenths of a CPU second. */
-const BATCH_EVENTS = { protocol: 60_000, programs: 4000 };
 /**
  * A portfolio divides runs, and gives few to slow strategies. A campaign divides time, so they need
  * more weight.
@@ -78,7 +70,7 @@ async function targetOf(file: string, subject: Subject, seed: string): Promise<T
     name: subject.scenario.name,
     code: await scenarioCode(file),
     expectsViolation: expectsViolation({ subject, seed }),
-    batchEvents: hasPrograms(subject) ? BATCH_EVENTS.programs : BATCH_EVENTS.protocol,
+    batchEvents: nodeKindOf(subject).budgets.batch,
     arms: [...arms, ...blocks.map(({ arm }) => ({ arm, weight: 0 }))].map(({ arm, weight }) => ({
       name: arm.name,
       weight: Math.max(LEAST_WEIGHT, weight),

@@ -194,7 +194,7 @@ async function runSeed(
     return {
       invariant: run.violation?.invariant ?? null,
       isOpen,
-      tally: tallyRun(prepared.scenario, run.world),
+      tally: tallyRun(prepared, run.world),
     };
   } catch (error) {
     if (error instanceof UsageError) throw error;

@@ -14,7 +14,7 @@ export function jsonOf({ plan, run, outcome, prepared }: RunReport): object {
     hash: run.hash,
     trace: plan.trace?.path ?? null,
     invariants: run.verdicts.map(({ id, outcome: verdict }) => ({ id, outcome: verdict })),
-    covered: coveredBy(tallyRun(prepared.scenario, run.world)),
+    covered: coveredBy(tallyRun(prepared, run.world)),
     doubts: inconclusiveRunReasons(run, prepared),
     violation:
       violation === null

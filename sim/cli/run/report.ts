@@ -55,7 +55,7 @@ export function printResult(outcome: RunReport, flags: RunFlags, session: Sessio
   io.print(thrown);
   io.print(`\n${verdictLine(outcome, session)}\n\n`);
   if (outcome.outcome === 'passed' && run.violation === null) {
-    io.print(table(coveredRows(coveredBy(tallyRun(plan.open.scenario, run.world))), 8));
+    io.print(table(coveredRows(coveredBy(tallyRun(plan.open, run.world))), 8));
   }
   io.print(commands(outcome, flags, session));
   io.print(`\n${runIdLine(outcome)}\n`);

@@ -6,12 +6,12 @@ import {
   coveredIn,
   inconclusiveSearchReasons,
   expectsViolation,
-  hasPrograms,
   searchFor,
 } from '../../pipeline/index.ts';
 import type { SearchTotals, Saved } from '../../pipeline/index.ts';
 import { causeText, keptText, shrinkText, unreachedProbes } from '../../report/index.ts';
 import { coveredRows } from '../../run/index.ts';
+import { nodeKindOf } from '../../scenario/index.ts';
 import { number, table, type Session } from '../terminal/index.ts';
 import { list } from '../../faults/index.ts';
 import { count } from '../../story/index.ts';
@@ -97,9 +97,9 @@ function explored({ totals, plan, saved }: SearchResult): string {
     [
       'Explored',
       `${count(totals.runs, 'run')}, ${number(totals.events)} events` +
-        (hasPrograms(plan.subject)
-          ? ''
-          : `, ${number(totals.states.size)} distinct abstract end states`),
+        (nodeKindOf(plan.subject).showsRoles
+          ? `, ${number(totals.states.size)} distinct abstract end states`
+          : ''),
     ],
     ...(saved === null ? coveredRows(coveredIn(plan, totals)) : []),
     ['Bounds', boundsText(plan.subject, searchFor(plan))],

@@ -99,7 +99,7 @@ function report(
   session: Session,
 ): void {
   const { io } = session;
-  const { lengths, paths, faults, hasPrograms } = saved;
+  const { lengths, paths, faults, failsBy } = saved;
   if (flags.json === true) {
     const result = {
       trace: path,
@@ -116,7 +116,8 @@ function report(
     io.print(`${JSON.stringify(result)}\n`);
     return;
   }
-  const byStep = faults === undefined && !hasPrograms && shrunk.steps.length <= MAX_LISTED_STEPS;
+  const byStep =
+    faults === undefined && failsBy === 'events' && shrunk.steps.length <= MAX_LISTED_STEPS;
   io.print(`${byStep ? `${storyText(shrunk)}\n` : causeText(saved, session)}${shrinkText(saved)}`);
   if (paths !== null) io.print(`\n${keptText(paths, session)}`);
 }

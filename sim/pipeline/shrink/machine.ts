@@ -8,6 +8,7 @@ import {
   drawMachine,
   editScenario,
   machineBehaviours,
+  nodeKindOf,
 } from '../../scenario/index.ts';
 import type { MachineBehaviour, MachinePlan } from '../../scenario/index.ts';
 import { isSameKind } from '../../shrink/index.ts';
@@ -54,7 +55,7 @@ export function* shrinkMachine(
 ): Work<Failure> {
   const found = drawMachine(failure.subject.scenario, failure.seed);
   const active = behaviourNames.filter((name) => found[name] !== false);
-  if (failure.subject.scenario.programs === undefined || active.length === 0) return failure;
+  if (nodeKindOf(failure.subject).machine === undefined || active.length === 0) return failure;
   let events = 0;
   let best: Run = { failure, plan: found, occasions: [], moments: [], world: null };
   const isSpent = () => events >= budget || isOver();
@@ -116,7 +117,7 @@ export function* shrinkMachine(
 /** Lines for a report: what the machine did in a shrunk run, by behaviour. */
 export function machineNeeds({ subject, seed }: Failure, { events }: Trace): string[] {
   const { scenario } = subject;
-  if (scenario.programs === undefined) return [];
+  if (nodeKindOf(subject).machine === undefined) return [];
   const plan = drawMachine(scenario, seed);
   const all = events.flatMap(({ logs = [] }) => logs.flatMap(({ event }) => occasionsIn(event)));
   return behaviourNames.flatMap((name) => {

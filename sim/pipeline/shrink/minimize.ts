@@ -1,5 +1,5 @@
 /** Makes a failure as short as possible. Every entry point shrinks through this file. */
-import { searchedModelOf } from '../../scenario/index.ts';
+import { nodeKindOf, searchedModelOf } from '../../scenario/index.ts';
 import type { Shrunk } from '../../shrink/index.ts';
 import type { Jobs } from '../../threads/index.ts';
 import { needsTime, shrinkRequestOf, type Failure } from '../failure.ts';
@@ -8,7 +8,7 @@ import { shrinkInThreads, shrinkUntil, type InThreads } from './threads.ts';
 import { shrinkRequests } from './requests.ts';
 import { shrinkTimeline, type TimelineShrink } from './timeline.ts';
 import { asLivenessFailure } from './liveness.ts';
-import { hasPrograms, settlerOf } from '../target.ts';
+import { settlerOf } from '../target.ts';
 
 export interface Minimized {
   /** The result is the failure's `timeline` if it has one, and otherwise the steps of `shrunk`. */
@@ -25,9 +25,6 @@ export interface MinimizeOptions extends Omit<InThreads, 'jobs'> {
   /** Checked before each candidate in this thread. True ends the shrink with the best so far. */
   readonly isOutOfTime?: (() => boolean) | undefined;
 }
-
-/** Event budgets that take about ten seconds. */
-const TIMELINE_BUDGET = { programs: 400_000, protocol: 5_000_000 };
 
 /** Node delivers signals only between ticks of the event loop. */
 const TURN_MS = 100;
@@ -71,9 +68,9 @@ type Work<Result> = Generator<Failure | void, Result, Shrunk | null | void>;
 
 function* minimizing(given: Failure, options: MinimizeOptions): Work<Minimized> {
   const { subject, timeline } = given;
-  const kind = hasPrograms(subject) ? 'programs' : 'protocol';
+  const { budgets } = nodeKindOf(subject);
   const model = searchedModelOf(subject.scenario);
-  const limits = { budget: options.budget ?? TIMELINE_BUDGET[kind], isOver: () => isOver(options) };
+  const limits = { budget: options.budget ?? budgets.shrink, isOver: () => isOver(options) };
   const found = yield* shrinkMachine(given, limits, timeline === undefined);
   const timed = yield* shrinkPlanned(found, limits);
   // Removing an event delays its node, which amounts to a pause. Under a fault model the report

@@ -1,11 +1,9 @@
-/** Removes the requests that a failure of a Maelstrom test does not need. */
+/** Removes the requests that a failure does not need. */
 import { ModuleError, NotSimulatedError } from '../../engine/index.ts';
-import { plannedOperations } from '../../maelstrom/index.ts';
 import { subjectOf } from '../../run/index.ts';
-import { editScenario, prepare, type MaelstromOperation } from '../../scenario/index.ts';
+import { editScenario, nodeKindOf, prepare } from '../../scenario/index.ts';
 import { isSameKind } from '../../shrink/index.ts';
 import { runInSlices } from '../../trace/index.ts';
-import { formatDuration } from '../../values/index.ts';
 import { needsTime, type Failure } from '../failure.ts';
 import { prepareWith } from '../notes.ts';
 import type { TimelineShrink } from './timeline.ts';
@@ -17,21 +15,23 @@ export interface FewerRequests {
   readonly isMinimal: boolean;
 }
 
-/** Delta debugging (Zeller and Hildebrandt 2002). Null for failures of other scenarios. */
+/** Delta debugging (Zeller and Hildebrandt 2002). Null if the nodes have no planned requests. */
 export function* shrinkRequests(
   failure: Failure,
   { budget, isOver }: TimelineShrink,
 ): Generator<void, FewerRequests | null, unknown> {
   const { subject, seed, timeline, violation } = failure;
   const { scenario, catalogue } = subject;
-  const config = scenario.maelstrom;
-  if (config === undefined || timeline === undefined) return null;
+  const { requests } = nodeKindOf(subject);
+  if (requests === undefined || timeline === undefined) return null;
+  let kept = requests.of(scenario, seed);
+  const only = (some: typeof kept) => requests.only(scenario, some);
   let [replays, events] = [0, 0];
   const isSpent = () => events >= budget || isOver();
 
-  function* fails(operations: MaelstromOperation[]): Generator<void, boolean, unknown> {
+  function* fails(some: typeof kept): Generator<void, boolean, unknown> {
     replays++;
-    const changed = { ...scenario, ...(config && { maelstrom: { ...config, operations } }) };
+    const changed = only(some).scenario;
     const candidate = { ...subject, prepare: () => prepare(changed, { seed, catalogue }) };
     try {
       const slices = runInSlices(
@@ -52,7 +52,6 @@ export function* shrinkRequests(
     }
   }
 
-  let kept = plannedOperations(config, seed);
   const begun = needsTime(failure) ? kept : kept.filter(({ at }) => at <= violation.at);
   // Later requests still decide which keys the final reads ask for.
   if (begun.length < kept.length && (yield* fails(begun))) kept = begun;
@@ -65,8 +64,7 @@ export function* shrinkRequests(
     if (size === 1 && kept.length === before) break;
     size = Math.ceil(Math.min(size, kept.length) / 2);
   }
-  const value = kept.map((one) => ({ ...one, at: formatDuration(one.at) }));
-  const text = editScenario(subject.text, [{ path: ['maelstrom', 'operations'], value }]);
+  const text = editScenario(subject.text, [only(kept).edit]);
   const shorter = subjectOf(text, subject.file, catalogue);
   return { failure: { ...failure, subject: shorter }, replays, isMinimal: !isSpent() };
 }

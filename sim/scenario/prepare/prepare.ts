@@ -19,7 +19,6 @@ import { ppm } from '../../values/index.ts';
 import type { InitialNodeConfig } from '../schema/schedule.ts';
 import { chosenIds, knownInvariants } from '../requirements.ts';
 import { parseStep, type ScriptStep } from '../schema/script-grammar.ts';
-import { drawMachine } from './machine.ts';
 import { scriptSteps } from './script.ts';
 import { directorOf, drawnTimeline, faultModelOf, faultOf } from './timeline.ts';
 
@@ -63,7 +62,7 @@ export function prepare(scenario: Scenario, options: PrepareOptions): Prepared {
   const protocolOptions = entry.options(scenario.options, factsOf(scenario), scenario.mutants);
   const client =
     entry.client?.(protocolOptions, scenario.mutants) ?? protocol.client ?? catalogue.defaultClient;
-  const director = withTimeline(directorOf(scenario), drawnTimeline(scenario, seed));
+  const director = withTimeline(directorOf(scenario), drawnTimeline({ scenario, entry }, seed));
   const steps = stepsOf(scenario, entry);
   const prepared: Prepared = {
     scenario,
@@ -71,7 +70,7 @@ export function prepare(scenario: Scenario, options: PrepareOptions): Prepared {
     world: {
       seed,
       protocol,
-      options: scenario.programs === undefined ? protocolOptions : drawMachine(scenario, seed),
+      options: entry.nodeKind?.machine?.(scenario, seed) ?? protocolOptions,
       nodes: scenario.cluster_config.nodes,
       ...(entry.hosts === undefined ? {} : { hosts: entry.hosts }),
       clients: client === null ? null : clientsOf(scenario, client, history),

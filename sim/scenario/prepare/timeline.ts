@@ -20,7 +20,8 @@ import { kindsOf } from '../check/faults.ts';
 import { hasPhases } from '../phases.ts';
 import { parseCondition } from '../schema/condition.ts';
 import { hasRandomByzantineFaults } from '../byzantine.ts';
-import { drawNemesis, withoutServices } from '../maelstrom.ts';
+import { withoutServices } from '../maelstrom.ts';
+import { nodeKindOf, type WithNodes } from '../node-kind.ts';
 import type { Scenario } from '../schema/scenario.ts';
 import type { TimelineEntryConfig } from '../schema/faults.ts';
 
@@ -61,7 +62,7 @@ export function faultModelOf(scenario: Scenario): FaultModel | null {
   const { allowed_faults: stated } = scenario;
   if (stated === undefined) return null;
   const { model } = resolveFaults(stated, clusterOf(scenario));
-  return scenario.maelstrom === undefined ? model : withoutServices(model);
+  return withoutServices(model, scenario.programs);
 }
 
 /** The model of a search. Untimed faults would hit clients and programs that are starting. */
@@ -76,13 +77,15 @@ function clusterOf({ programs, cluster_config: { nodes } }: Scenario): Cluster {
 }
 
 /** The faults of a single run of a scenario whose `faults` is a fault model. */
-export function drawnTimeline(scenario: Scenario, seed: string): TimedFault[] {
+export function drawnTimeline(of: WithNodes, seed: string): TimedFault[] {
+  const { scenario } = of;
   const model = scenario.drawsFaults ? faultModelOf(scenario) : null;
   if (model === null) return [];
   const stream = mixString(0x66_6c74, seed);
   let count = 0;
   const draw = (bound: number) => valueOf(mix(stream, count++), bound);
-  if (scenario.maelstrom !== undefined) return drawNemesis(model, scenario.maelstrom, draw);
+  const { drawFaults } = nodeKindOf(of);
+  if (drawFaults !== undefined) return drawFaults(model, draw);
   return drawTimeline(model, nodesOf(clusterOf(scenario)), scenario.duration * FAULTY_SHARE, draw);
 }
 

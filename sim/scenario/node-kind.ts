@@ -1,0 +1,55 @@
+/** What the search, the shrinker and the reports need to know about the nodes of a scenario. */
+import type { TallyKey, World } from '../engine/index.ts';
+import type { Draw, FaultModel, TimedFault } from '../faults/index.ts';
+import type { MachinePlan } from './schema/machine.ts';
+import type { Scenario } from './schema/scenario.ts';
+import type { Edit } from './write/edit.ts';
+
+export interface NodeKind {
+  /** The engine sees roles, epochs and logs, so abstract states and all probes apply. */
+  readonly showsRoles: boolean;
+  /** What a failure is shrunk and told by when its scenario has no fault model. */
+  readonly failsBy: 'events' | 'faults';
+  /** The number of events that take about ten seconds, and a few tenths of a second. */
+  readonly budgets: { readonly shrink: number; readonly batch: number };
+  /** The machines of one run, which the nodes get in place of options. */
+  readonly machine?: (scenario: Scenario, seed: string) => MachinePlan;
+  /** Draws the faults of one run. A search then leaves their timing to this function. */
+  readonly drawFaults?: (model: FaultModel, draw: Draw) => TimedFault[];
+  readonly requests?: PlannedRequests;
+  /** A coarse hash of a run's last state, in place of the abstract state. */
+  readonly stateOf?: (world: World) => number;
+  /** What a run that has ended adds to the tally. */
+  readonly tally?: (world: World, scenario: Scenario) => (readonly [TallyKey, number])[];
+  /** A node's inputs and outputs so far. If present, two runs of one seed are compared by it. */
+  readonly fingerprint?: (state: object | null) => unknown;
+}
+
+/** Requests that are drawn before a run, so that a shrink can remove any of them. */
+export interface PlannedRequests<Request = { readonly at: number }> {
+  /** In order of time. */
+  of(scenario: Scenario, seed: string): Request[];
+  /** The scenario with only these requests, and the edit that does the same to its text. */
+  only(scenario: Scenario, requests: Request[]): { scenario: Scenario; edit: Edit };
+}
+
+const protocolKind: NodeKind = {
+  showsRoles: true,
+  failsBy: 'events',
+  budgets: { shrink: 5_000_000, batch: 60_000 },
+};
+
+interface Entry {
+  readonly nodeKind?: NodeKind;
+}
+
+/** A prepared run, or a scenario with its catalogue. */
+export type WithNodes = { readonly scenario: Scenario } & (
+  | { readonly entry: Entry }
+  | { readonly catalogue: { readonly protocols: ReadonlyMap<string, Entry> } }
+);
+
+export function nodeKindOf(of: WithNodes): NodeKind {
+  const entry = 'entry' in of ? of.entry : of.catalogue.protocols.get(of.scenario.protocol);
+  return entry?.nodeKind ?? protocolKind;
+}
