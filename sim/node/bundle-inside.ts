@@ -32,7 +32,7 @@ const own: Plugin = {
   name: 'own',
   setup({ onResolve }) {
     onResolve({ filter: /^(?:\.\.\/)+runtime\.[jt]s$/ }, ({ importer }) =>
-      /[\\/]sim[\\/]programs[\\/](?!.*node_modules)/.test(importer)
+      /[\\/]sim[\\/]node[\\/](?!.*node_modules)/.test(importer)
         ? { path: 'schism:runtime', external: true }
         : null,
     );
