@@ -14,8 +14,16 @@ const benches: Readonly<Record<string, Bench>> = {
     what: 'events per CPU second of four protocols beside the bare loop, and of recording',
     run: async () => (await import('./engine.ts')).engineBench(),
   },
+  throughput: {
+    what: 'events per CPU second in timed runs and in the default search, on the same cluster',
+    run: async () => (await import('./throughput.ts')).throughputBench(),
+  },
+  messagepack: {
+    what: "CPU microseconds per event of our MessagePack code and of the library's",
+    run: async () => (await import('./messagepack.ts')).messagePackBench(),
+  },
   search: {
-    what: 'the default search, and what strategies cost beside the bare loop',
+    what: 'what strategies cost beside the bare loop',
     run: async () => (await import('./search.ts')).searchBench(),
   },
   mutants: {

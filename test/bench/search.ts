@@ -1,11 +1,8 @@
 /** The speed of the search: each strategy compared with the bare loop, and complete arms. */
 import { run, timed, type Strategy } from '../../sim/engine/index.ts';
-import { searchOf } from '../../sim/pipeline/index.ts';
 import {
   arms,
-  BLOCK,
   explore,
-  exploreBatch,
   Follow,
   forever,
   SearchContext,
@@ -16,7 +13,6 @@ import {
   Rounds,
   TapeStrategy,
 } from '../../sim/search/index.ts';
-import { cleanProtocol } from '../helpers/clean-protocols.ts';
 import { raftSearch } from '../helpers/raft-search.ts';
 
 const RUNS = 400;
@@ -120,25 +116,12 @@ function armRate(events: number): Record<string, Record<string, number>> {
   );
 }
 
-/** The default search of a clean protocol with two clients: warm, so without its first block. */
-function defaultRate(protocol: string): number {
-  const search = searchOf(cleanProtocol(protocol), { seed: '1' });
-  exploreBatch(search, 0, BLOCK);
-  let events = 0;
-  const seconds = cpuSeconds(() => ({ events } = exploreBatch(search, BLOCK, 3 * BLOCK)));
-  return Math.round(events / seconds);
-}
-
 /**
  * Measures the cost of each strategy and arm. `schism mutants` measures how soon they find bugs.
  */
 export function searchBench(): Record<string, unknown> {
   const entries = Object.entries(strategies);
-  const protocols = ['raft', 'multi-paxos', 'pbft', 'two-phase-commit'];
   return {
-    default_events_per_cpu_second: Object.fromEntries(
-      protocols.map((protocol) => [protocol, defaultRate(protocol)]),
-    ),
     strategies: Object.fromEntries(entries.map(([name, create]) => [name, overhead(create)])),
     arms: armRate(200_000),
   };

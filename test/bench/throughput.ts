@@ -1,0 +1,45 @@
+/** What an event costs in timed runs and in the default search, on the same cluster. */
+import { run, timed, World } from '../../sim/engine/index.ts';
+import { searchOf } from '../../sim/pipeline/index.ts';
+import type { Subject } from '../../sim/run/index.ts';
+import { BLOCK, exploreBatch } from '../../sim/search/index.ts';
+import { cleanProtocol } from '../helpers/clean-protocols.ts';
+
+const TIMED_RUNS = 30;
+const TIMED_EVENTS = 10_000;
+
+/** Events per processor second. `work` returns its number of events. */
+function rate(work: () => number): number {
+  const before = process.cpuUsage();
+  const events = work();
+  const { user, system } = process.cpuUsage(before);
+  return Math.round((1e6 * events) / (user + system));
+}
+
+function timedRuns(subject: Subject): number {
+  let events = 0;
+  for (let seed = 1; seed <= TIMED_RUNS; seed++) {
+    const { world, limits } = subject.prepare(`${seed}`);
+    const result = run(new World(world, timed), { ...limits, maxEvents: TIMED_EVENTS });
+    if (result.violation !== null) throw new Error(result.violation.message);
+    events += result.events;
+  }
+  return events;
+}
+
+/** Both are measured warm: the timed runs on their repetition, the search after its first block. */
+function rates(protocol: string): object {
+  const subject = cleanProtocol(protocol);
+  const search = searchOf(subject, { seed: '1' });
+  exploreBatch(search, 0, BLOCK);
+  timedRuns(subject);
+  return {
+    timed: rate(() => timedRuns(subject)),
+    search: rate(() => exploreBatch(search, BLOCK, 3 * BLOCK).events),
+  };
+}
+
+export function throughputBench(): object {
+  const protocols = ['raft', 'multi-paxos', 'pbft', 'two-phase-commit'];
+  return Object.fromEntries(protocols.map((protocol) => [protocol, rates(protocol)]));
+}
