@@ -1,7 +1,7 @@
 /** Campaigns: resumable searches of many scenarios, on one machine or many. */
 export type { Backend, Listener, OpenBackend } from './backend.ts';
 export { checkCode, engineCode, scenarioCode } from './code.ts';
-export { goneFindings, noveltyOf, type Finding, type Novelty } from './findings.ts';
+export type { Finding } from './findings.ts';
 export { LocalBackend } from './local-backend.ts';
 export { lockHolder } from './lock.ts';
 export { mergedEntries, mergedManifest } from './merge.ts';
@@ -12,6 +12,9 @@ export { CampaignError } from './records.ts';
 export type { Entry, Failure, Job, JobResult, Manifest, BatchResult, Target } from './records.ts';
 export { connect, type Server } from './redis.ts';
 export { Coordinator } from './coordinator.ts';
-export { sampled } from './state-sample.ts';
+export { perform } from './perform.ts';
+export { lostText, Review } from './review.ts';
+export type { Baseline, InconclusiveReason, Reviewed } from './review.ts';
+export { targetOf, yamlIn } from './targets.ts';
 export { campaignsIn, createCampaign, freshIdentity, summaryOf, type Campaign } from './store.ts';
 export { Summary, type Coverage, type Point, type Tally } from './summary.ts';

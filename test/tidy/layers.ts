@@ -142,7 +142,7 @@ export const layers: readonly Layer[] = [
   },
   {
     folder: 'sim/campaign',
-    may: sim('registry scenario'),
+    may: sim('pipeline report story shrink run registry scenario faults io'),
     packages: ['bullmq', 'esbuild', 'ioredis', 'zod'],
   },
   { folder: 'sim/cli/terminal', may: sim('io package'), packages: ['commander'] },

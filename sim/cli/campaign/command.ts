@@ -1,5 +1,5 @@
 /** Dispatches the `schism campaign` subcommands, and implements those that do not search. */
-import { CampaignError, createCampaign, mergedEntries } from '../../campaign/index.ts';
+import { CampaignError, createCampaign, mergedEntries, Review } from '../../campaign/index.ts';
 import { mergedManifest, summaryOf, type Campaign } from '../../campaign/index.ts';
 import { codeOf, ExitCode, makeFolder, UsageError, writingProblem } from '../terminal/index.ts';
 import type { Session } from '../terminal/index.ts';
@@ -8,7 +8,6 @@ import { checkOutputs, conclude, printHead, printReview } from './conclude.ts';
 import { printLine, reviewJson } from './formats.ts';
 import { History, storeOf } from './history.ts';
 import type { CampaignFlags, Run } from './flags.ts';
-import { Review } from './review.ts';
 import { resume, start, work } from './running.ts';
 import { headText, runsText, tallyText } from './text.ts';
 

@@ -1,6 +1,6 @@
 /** Writes a campaign's report files and prints its result. */
 import { dirname, join } from 'node:path';
-import type { Manifest } from '../../campaign/index.ts';
+import type { Manifest, Review } from '../../campaign/index.ts';
 import {
   annotate,
   attempts,
@@ -14,7 +14,6 @@ import type { Output, Session } from '../terminal/index.ts';
 import { annotationsOf, junitOf, printLine, reviewJson, sarifOf } from './formats.ts';
 import type { CampaignFlags } from './flags.ts';
 import { reportPage } from './page.ts';
-import type { Review } from './review.ts';
 import { headText, reviewText } from './text.ts';
 
 /** Throws if an output file is not writable, so that a long campaign fails before it starts. */

@@ -1,11 +1,10 @@
 /** Machine-readable campaign results: JSON, JUnit, SARIF and GitHub annotations. */
 import { coveredBy } from '../../run/index.ts';
-import type { Finding } from '../../campaign/index.ts';
+import type { Finding, Review, Reviewed } from '../../campaign/index.ts';
 import { packageVersion } from '../../package/index.ts';
 import type { Session, UserProblem } from '../terminal/index.ts';
 import { junitText, type TestCase } from '../../report/index.ts';
 import { pathInRepository } from './history.ts';
-import type { Review, Reviewed } from './review.ts';
 import { factsText } from './text.ts';
 
 export function printLine(type: string, fields: object, { exact }: Session): void {

@@ -2,12 +2,9 @@
 import { spawnSync } from 'node:child_process';
 import { join, relative, sep } from 'node:path';
 import { campaignsIn, summaryOf } from '../../campaign/index.ts';
-import type { Campaign, Manifest, Summary } from '../../campaign/index.ts';
+import type { Baseline, Campaign, Manifest, Summary } from '../../campaign/index.ts';
 import { UsageError, type Session } from '../terminal/index.ts';
 import type { CampaignFlags } from './flags.ts';
-
-/** For each scenario, the earlier campaigns whose findings count as known. */
-export type Baseline = ReadonlyMap<string, readonly Summary[]>;
 
 export const storeOf = ({ store }: CampaignFlags): string => store ?? 'out/campaigns';
 

@@ -1,11 +1,10 @@
 /** The HTML report of a campaign: one file without scripts, with the traces embedded. */
 import { basename, relative, sep } from 'node:path';
-import type { Coverage, Point, Summary, Tally } from '../../campaign/index.ts';
+import type { Coverage, Point, Summary, Tally, Review, Reviewed } from '../../campaign/index.ts';
 import { unreachedProbes } from '../../report/index.ts';
 import { number } from '../terminal/index.ts';
 import { chart, colourOf } from './chart.ts';
 import { markup, type Content, type Markup } from './markup.ts';
-import type { Review, Reviewed } from './review.ts';
 import { doubtText, exploredText, factsText, goneText, headText, labelOf } from './text.ts';
 import { tallyText, timeText } from './text.ts';
 

@@ -1,5 +1,12 @@
 /** The campaign commands that run searches: start, resume and work. */
-import { checkCode, connect, createCampaign, engineCode } from '../../campaign/index.ts';
+import {
+  checkCode,
+  connect,
+  createCampaign,
+  engineCode,
+  Review,
+  type Baseline,
+} from '../../campaign/index.ts';
 import {
   freshIdentity,
   LocalBackend,
@@ -26,9 +33,8 @@ import { admittedFiles } from './admit.ts';
 import type { CampaignFlags, Run } from './flags.ts';
 import { checkOutputs, conclude, printHead, resumeCall } from './conclude.ts';
 import { printLine } from './formats.ts';
-import { History, presentCommit, storeOf, type Baseline } from './history.ts';
+import { History, presentCommit, storeOf } from './history.ts';
 import { openMetrics } from './metrics.ts';
-import { Review } from './review.ts';
 import { planOf, queueAddress, settingsOf, type Settings } from './settings.ts';
 import { targetsOf } from './targets.ts';
 import { Watch } from './watch.ts';

@@ -1,21 +1,10 @@
-/** Finds the scenarios that a campaign searches in the given files and folders. */
-import { existsSync, readdirSync } from 'node:fs';
-import { join, relative } from 'node:path';
-import { scenarioCode, type Manifest, type Target } from '../../campaign/index.ts';
-import { boundsText, expectsViolation, searchFor, unsearchable } from '../../pipeline/index.ts';
-import type { Subject } from '../../run/index.ts';
-import { nodeKindOf, type Problem } from '../../scenario/index.ts';
+/** Opens the files and folders that `campaign start` is given. */
+import { relative } from 'node:path';
+import { targetOf, yamlIn, type Manifest, type Target } from '../../campaign/index.ts';
+import { unsearchable } from '../../pipeline/index.ts';
+import type { Problem } from '../../scenario/index.ts';
 import { attempts, isFolder, type Session } from '../terminal/index.ts';
 import { openSubject, scenarioText, withFaultsFlag } from '../input/index.ts';
-
-/**
- * A portfolio divides runs, and gives few to slow strategies. A campaign divides time, so they need
- * more weight.
- */
-const LEAST_WEIGHT = 25;
-/** A timed run is roughly this many times longer than an untimed one. */
-const TIMED = 20;
-const timedArms = ['swarm', 'crashes', 'timelines', 'aimed', 'leader-changes'];
 
 const SCENARIO = /(?:^|^\{.*\b|")(?:protocol|programs?|cluster_config)"?\s*:/m;
 
@@ -60,37 +49,6 @@ export async function targetsOf(
     );
   }
   return { targets, skipped };
-}
-
-async function targetOf(file: string, subject: Subject, seed: string): Promise<Target> {
-  const search = searchFor({ subject, seed });
-  const { arms, blocks } = search.portfolio;
-  return {
-    file,
-    name: subject.scenario.name,
-    code: await scenarioCode(file),
-    expectsViolation: expectsViolation({ subject, seed }),
-    batchEvents: nodeKindOf(subject).budgets.batch,
-    arms: [...arms, ...blocks.map(({ arm }) => ({ arm, weight: 0 }))].map(({ arm, weight }) => ({
-      name: arm.name,
-      weight: Math.max(LEAST_WEIGHT, weight),
-      runEvents: search.scope.horizon * (timedArms.includes(arm.name) ? TIMED : 1),
-    })),
-    probes: (search.probes ?? []).map(({ id, title }) => ({ id, title })),
-    bounds: boundsText(subject, search),
-    scenario: subject.scenario,
-  };
-}
-
-/** Skips node_modules, hidden folders and the output of earlier searches. */
-function yamlIn(folder: string): string[] {
-  if (existsSync(join(folder, 'journal.jsonl'))) return [];
-  return readdirSync(folder, { withFileTypes: true }).flatMap((entry) => {
-    const path = join(folder, entry.name);
-    if (/^(?:\..*|node_modules|out)$/.test(entry.name)) return [];
-    if (entry.isDirectory()) return yamlIn(path);
-    return /\.ya?ml$/i.test(path) ? [path] : [];
-  });
 }
 
 /** A relative path, which is the same in every checkout. */

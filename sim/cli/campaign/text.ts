@@ -1,8 +1,14 @@
 /** Text about a campaign, shared by the terminal and the HTML report. */
 import { addTally, coveredBy, coveredRows, type Tally } from '../../run/index.ts';
-import type { Finding, Manifest, Summary } from '../../campaign/index.ts';
+import type {
+  Finding,
+  Manifest,
+  Summary,
+  InconclusiveReason,
+  Review,
+  Reviewed,
+} from '../../campaign/index.ts';
 import { number, table, type Session } from '../terminal/index.ts';
-import type { InconclusiveReason, Review, Reviewed } from './review.ts';
 
 /** The terminal shows this many reasons for "inconclusive"; the HTML report shows all. */
 const SHOWN = 12;

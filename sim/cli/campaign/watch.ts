@@ -1,9 +1,8 @@
 /** Live output of a running campaign: new findings, the progress line and metrics. */
-import type { Entry, Coordinator } from '../../campaign/index.ts';
+import { lostText, type Review, type Entry, type Coordinator } from '../../campaign/index.ts';
 import { number, type LiveLine, type Session } from '../terminal/index.ts';
 import { findingJson, printLine } from './formats.ts';
 import { metricsText, type MetricsOutlet } from './metrics.ts';
-import { lostText, type Review } from './review.ts';
 import { labelOf, many, runsText, timeText } from './text.ts';
 
 export interface Watched {

@@ -1,7 +1,7 @@
 /** A worker process. It receives the manifest, then performs one job at a time. */
 import { readFileSync } from 'node:fs';
 import { Worker } from 'node:worker_threads';
-import { CampaignError, checkCode } from '../../campaign/index.ts';
+import { CampaignError, checkCode, perform } from '../../campaign/index.ts';
 import type { Job, Manifest, Target, WorkerReply } from '../../campaign/index.ts';
 import { NotSimulatedError, ModuleError } from '../../engine/index.ts';
 import { openScenario, type Subject } from '../../run/index.ts';
@@ -9,7 +9,6 @@ import { catalogue } from '../../registry/index.ts';
 import { formatProblems } from '../../scenario/index.ts';
 import { withFaultsFlag } from '../input/index.ts';
 import { RunError } from '../terminal/index.ts';
-import { perform } from './perform.ts';
 
 const ALIVE_MS = 250;
 

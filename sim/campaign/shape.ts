@@ -2,8 +2,8 @@
  * The shape of a shrunk run is the set of fault kinds that it needs. It leaves out nodes, times and
  * counts, because these vary between runs that hit the same bug.
  */
-import { list, needs, rowOf } from '../../faults/index.ts';
-import type { Shrunk } from '../../shrink/index.ts';
+import { list, needs, rowOf } from '../faults/index.ts';
+import type { Shrunk } from '../shrink/index.ts';
 
 /**
  * Partitions, loss and pauses are ignored: a shrunk run can get the same effect by not delivering a

@@ -1,14 +1,18 @@
 /** The data behind every campaign report: findings compared with earlier ones, and the verdict. */
 import { existsSync, readFileSync } from 'node:fs';
 import { basename, join } from 'node:path';
-import { goneFindings, lockHolder, noveltyOf } from '../../campaign/index.ts';
-import type { Coverage, Finding, Job, Novelty, Summary } from '../../campaign/index.ts';
-import { ExitCode, quoted, type Session } from '../terminal/index.ts';
-import { writeArtifacts } from '../../pipeline/index.ts';
-import type { ArtifactPaths } from '../../report/index.ts';
-import { inconclusiveReasons, messagesOf } from '../../run/index.ts';
-import { count } from '../../story/index.ts';
-import type { Baseline } from './history.ts';
+import { ExitCode, quoted, type Style } from '../io/index.ts';
+import { writeArtifacts } from '../pipeline/index.ts';
+import type { ArtifactPaths } from '../report/index.ts';
+import { inconclusiveReasons, messagesOf } from '../run/index.ts';
+import { count } from '../story/index.ts';
+import { goneFindings, noveltyOf, type Finding, type Novelty } from './findings.ts';
+import { lockHolder } from './lock.ts';
+import type { Job } from './records.ts';
+import type { Coverage, Summary } from './summary.ts';
+
+/** For each scenario, the earlier campaigns whose findings count as known. */
+export type Baseline = ReadonlyMap<string, readonly Summary[]>;
 
 export interface Reviewed extends Finding {
   readonly novelty: Novelty;
@@ -30,18 +34,17 @@ export class Review {
   /** The ids of the campaigns that this one is compared with. */
   readonly since: readonly string[];
   private readonly before: readonly Finding[];
-  private readonly session: Session;
+  private readonly style: Style;
 
-  constructor(folder: string, summary: Summary, baseline: Baseline, session: Session) {
+  constructor(folder: string, summary: Summary, baseline: Baseline, style: Style) {
     this.folder = folder;
     this.summary = summary;
-    this.session = session;
+    this.style = style;
     const earlier = [...new Set([...baseline.values()].flat())];
     this.since = earlier.map(({ manifest }) => manifest.id);
     this.before = earlier.flatMap((campaign) => {
       const { findings, damage } = campaign;
-      if (damage.length > 0)
-        session.io.note(`${damage[0]}: known findings may be reported as new\n`);
+      if (damage.length > 0) style.io.note(`${damage[0]}: known findings may be reported as new\n`);
       return findings.all.filter(({ job }) => baseline.get(job.file)?.includes(campaign));
     });
   }
@@ -111,7 +114,7 @@ export class Review {
       writeArtifacts(
         { ...kept, bytes, ...(kept.tale && { storyData: kept.tale }) },
         place,
-        this.session,
+        this.style,
       );
     }
     return this.reviewed(finding);
@@ -121,7 +124,7 @@ export class Review {
     const paths = this.pathsOf(finding);
     const { job } = finding;
     const search = `search ${quoted(job.file)} ${flagsOf(job, this.summary.manifest.faults)}`;
-    const replay = `${this.session.call} ${paths ? `replay ${quoted(paths.trace)}` : search}`;
+    const replay = `${this.style.call} ${paths ? `replay ${quoted(paths.trace)}` : search}`;
     return { ...finding, novelty: noveltyOf(finding, this.before), paths, replay };
   }
 

@@ -1,14 +1,14 @@
 /**
  * Performs one job: either runs a batch, or shrinks one of its failing runs and writes the story.
  */
-import { sampled } from '../../campaign/index.ts';
-import type { Failure, Job, JobResult, BatchResult, Target } from '../../campaign/index.ts';
-import { plainStyle } from '../../io/index.ts';
-import { describe, find, lengthOf, search } from '../../pipeline/index.ts';
-import { nodeKindOf } from '../../scenario/index.ts';
-import { causeText } from '../../report/index.ts';
-import { mayViolate, type Subject } from '../../run/index.ts';
+import { plainStyle } from '../io/index.ts';
+import { describe, find, lengthOf, search } from '../pipeline/index.ts';
+import { nodeKindOf } from '../scenario/index.ts';
+import { causeText } from '../report/index.ts';
+import { mayViolate, type Subject } from '../run/index.ts';
+import type { Failure, Job, JobResult, BatchResult, Target } from './records.ts';
 import { shapeOf } from './shape.ts';
+import { sampled } from './state-sample.ts';
 
 /** The event budget of a shrink, as a multiple of a batch's events. */
 const SHRINK_BATCHES = 60;
