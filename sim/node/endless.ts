@@ -7,7 +7,7 @@ import { Session, type Profiler } from 'node:inspector';
 import vm from 'node:vm';
 import { EndlessError, NotSimulatedError } from '../engine/index.ts';
 import { abandonBuild } from './code/index.ts';
-import { watchAllocation } from './limits/allocation.ts';
+import { watchAllocation } from './allocation.ts';
 import { runtime } from './runtime.ts';
 
 /**

@@ -7,7 +7,7 @@ import { isDeepStrictEqual } from 'node:util';
 import type { AnyMessage, Effects, LogEvent, NodeId, Plain } from '../engine/index.ts';
 import type { Disk } from './disk/disk.ts';
 import { StoredDisk } from './disk/stored.ts';
-import { HeapWatch } from './limits/heap.ts';
+import { HeapWatch } from './heap.ts';
 import type { Instance } from './inside/instance.ts';
 import type { StartOptions } from './inside/running.ts';
 import type { Datagram, End, HarshReport, Item, Segment, World } from './inside/part.ts';

@@ -15,7 +15,7 @@ import type { Instance } from './inside/instance.ts';
 import { listens } from './inside/net/ports.ts';
 import type { StartOptions } from './inside/running.ts';
 import { isolated } from './patches/isolation.ts';
-import { beginTick, endTick } from './limits/allocation.ts';
+import { beginTick, endTick } from './allocation.ts';
 import { silentWorld, type Realm } from './realm.ts';
 import { reviewRequests } from './requests.ts';
 import { runtime } from './runtime.ts';

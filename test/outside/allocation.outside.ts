@@ -31,7 +31,7 @@ test('the time limit ends a loop, also if it fires during a check of its memory'
     file,
     `import { writeSync } from 'node:fs';
     import vm from 'node:vm';
-    import { beginTick, watchAllocation } from ${source('limits/allocation.ts')};
+    import { beginTick, watchAllocation } from ${source('allocation.ts')};
     import { runtime } from ${source('runtime.ts')};
     watchAllocation();
     // The check reads this first, so it lasts until the time limit.

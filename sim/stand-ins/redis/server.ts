@@ -3,7 +3,7 @@ import { Client, type Wire } from './client.ts';
 import { Database, type DatabaseHost } from './database.ts';
 import { Pause } from './pause.ts';
 import { DumpFile } from './persistence/dump-file.ts';
-import { Replication } from './replication/replicas.ts';
+import { Replication } from './replicas.ts';
 import { maxDelayMs, type Settings } from './settings.ts';
 import type { Reply } from './reply.ts';
 import type { Listener } from './listener.ts';

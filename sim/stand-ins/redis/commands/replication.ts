@@ -3,7 +3,7 @@ import * as read from '../arguments.ts';
 import { other } from '../command.ts';
 import { retry, waitFor } from '../execution.ts';
 import { notSimulated } from '../missing.ts';
-import { PrimaryLink } from '../replication/primary-link.ts';
+import { PrimaryLink } from '../primary-link.ts';
 import { errorReply, nothing, ok, ReplyError, status, type Reply } from '../reply.ts';
 import type { Commands, Run, Server } from '../server.ts';
 import { formatAddress, type Address } from '../settings.ts';

@@ -1,10 +1,10 @@
 /** The primary's side of replication: sends a snapshot, and then every write, asynchronously. */
-import type { Client } from '../client.ts';
-import type { Database } from '../database.ts';
-import type { Listener } from '../listener.ts';
-import { snapshot } from '../persistence/snapshot.ts';
-import { request } from '../requests.ts';
-import { parseAddress, type Address, type Settings } from '../settings.ts';
+import type { Client } from './client.ts';
+import type { Database } from './database.ts';
+import type { Listener } from './listener.ts';
+import { snapshot } from './persistence/snapshot.ts';
+import { request } from './requests.ts';
+import { parseAddress, type Address, type Settings } from './settings.ts';
 
 /** The part of the server that replication uses. */
 interface Server {

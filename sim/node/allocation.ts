@@ -7,7 +7,7 @@
 import { writeSync } from 'node:fs';
 import { isMainThread, Worker } from 'node:worker_threads';
 import { heap, used, usedAfterCollecting, usedAfterLastTick } from './heap.ts';
-import { asHost, runtime } from '../runtime.ts';
+import { asHost, runtime } from './runtime.ts';
 
 const MB = 1024 * 1024;
 /** Below 900 MB, at which a growing array makes Node abort whatever the heap's limit is. */

@@ -1,10 +1,10 @@
 /** The replica's side of replication: loads the primary's data, then applies its writes. */
 import { connect, type Socket } from 'node:net';
-import type { Client } from '../client.ts';
-import { replay, replayAll, silentClient } from '../replay.ts';
-import { ProtocolError, request, Requests } from '../requests.ts';
-import type { Server } from '../server.ts';
-import { formatAddress, type Address } from '../settings.ts';
+import type { Client } from './client.ts';
+import { replay, replayAll, silentClient } from './replay.ts';
+import { ProtocolError, request, Requests } from './requests.ts';
+import type { Server } from './server.ts';
+import { formatAddress, type Address } from './settings.ts';
 import type { Primary } from './replicas.ts';
 
 /** The state of one connection. An unfinished transaction is dropped with the connection. */
