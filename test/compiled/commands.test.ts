@@ -5,7 +5,7 @@ import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { schedules, subject } from 'schism/property';
 import { cli, temporaryFolder } from '../cli/harness.ts';
-import { backup, probe, scenarioFile } from './cores.ts';
+import { backup, probe, scenarioFile } from './modules.ts';
 
 const folder = temporaryFolder();
 const out = ['-o', `${folder}/`];

@@ -7,7 +7,7 @@ import { joined, sized, type Code } from '../../sim/compiled/binary/encoding.ts'
 import { HEADER, InvalidModuleError } from '../../sim/compiled/binary/index.ts';
 import { compile } from '../../sim/compiled/compile.ts';
 import { cli, temporaryFolder } from '../cli/harness.ts';
-import { probe, scenarioFile } from './cores.ts';
+import { probe, scenarioFile } from './modules.ts';
 
 const folder = temporaryFolder();
 const good = readFileSync(probe.protocol);

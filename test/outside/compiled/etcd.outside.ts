@@ -6,7 +6,7 @@ import type { CoreState } from '../../../sim/compiled/process.ts';
 import { run, timed, World, type AnyMessage } from '../../../sim/engine/index.ts';
 import { subject } from '../../../sim/run/index.ts';
 import { cli, temporaryFolder } from '../../cli/harness.ts';
-import { scenarioFile } from '../../compiled/cores.ts';
+import { scenarioFile } from '../../compiled/modules.ts';
 
 const folder = temporaryFolder();
 const protocol = './out/cores/etcd.wasm';

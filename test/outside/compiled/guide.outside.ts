@@ -41,7 +41,7 @@ async function expectReplay(report: string): Promise<void> {
 }
 
 for (const [title, remedy] of Object.entries(missing)) {
-  if (remedy !== null) console.log(`NOTICE: cores in ${title} are not tested: ${remedy}`);
+  if (remedy !== null) console.log(`NOTICE: modules in ${title} are not tested: ${remedy}`);
   test.skipIf(remedy !== null)(
     `the module in ${title} has two leaders until it is fixed`,
     async () => {

@@ -1,4 +1,4 @@
-/** Our own cores are compiled and compared. */
+/** Our own modules are compiled and compared. */
 import { execFileSync } from 'node:child_process';
 import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
@@ -19,7 +19,7 @@ function otherCompiler(): string[] {
   const install = missingFor('c');
   if (install !== null) return [install];
   const isSame = execFileSync('clang', ['--version']).includes('Debian clang version 14.0.6');
-  return isSame ? [] : ["our own cores are built with Debian's clang 14.0.6"];
+  return isSame ? [] : ["our own modules are built with Debian's clang 14.0.6"];
 }
 
 test.skipIf(isSkipped(otherCompiler())).each(ownCores)(

@@ -26,9 +26,9 @@ test.each([...catalogue.protocols.keys()].filter(isPublic))(
   "a module of schism/protocols/%s with the paper's rules runs and is judged as the original",
   async (name) => {
     const path = `schism/protocols/${name}`;
-    const door = (await import(path)) as ProtocolModule;
-    const make = door[name.replaceAll(/-(.)/g, (_all, first: string) => first.toUpperCase())];
-    const protocol = (make as (rules: unknown) => unknown)(door['paperRules']);
+    const exported = (await import(path)) as ProtocolModule;
+    const make = exported[name.replaceAll(/-(.)/g, (_all, first: string) => first.toUpperCase())];
+    const protocol = (make as (rules: unknown) => unknown)(exported['paperRules']);
     const { hash, verdicts } = ran(name);
     expect(ran(`./${name}`, { protocol })).toMatchObject({ hash, verdicts });
   },
