@@ -60,7 +60,7 @@ function isBelow(folder: string, path: string): boolean {
   return ['', ...readdirSync(folder)].some((name) => existsSync(join(folder, name, path)));
 }
 
-/** Paths from the root, and the ends of paths, such as `engine/run.ts`. A user's file is `./app.ts`. */
+/** Paths from the root, and their ends, such as `engine/run.ts`. A user's file is `./app.ts`. */
 function brokenInComments(path: string, text: string): string[] {
   const { comments } = readSource({ path, text });
   const ends = comments.match(/(?<![\w./*<>-])\w[\w./-]*\.(?:tsx?|md)\b/g) ?? [];
