@@ -14,7 +14,7 @@ export { connect, type Server } from './redis.ts';
 export { Coordinator } from './coordinator.ts';
 export { perform } from './perform.ts';
 export { lostText, Review } from './review.ts';
-export type { Baseline, InconclusiveReason, Reviewed } from './review.ts';
+export type { Baseline, Reviewed } from './review.ts';
 export { targetOf, yamlIn } from './targets.ts';
 export { campaignsIn, createCampaign, freshIdentity, summaryOf, type Campaign } from './store.ts';
 export { Summary, type Coverage, type Point, type Tally } from './summary.ts';

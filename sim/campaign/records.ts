@@ -4,6 +4,7 @@
  */
 import { createHash } from 'node:crypto';
 import { z } from 'zod';
+import type { StopCode } from '../engine/index.ts';
 import type { Scenario } from '../scenario/index.ts';
 
 const scenarioParts = z.object({
@@ -122,7 +123,13 @@ const shrunk = z.object({
   kept: kept.nullable(),
 });
 
-const lost = z.object({ type: z.literal('lost'), why: text, isOurs: z.boolean() });
+const lost = z.object({
+  type: z.literal('lost'),
+  why: text,
+  isOurs: z.boolean(),
+  /** The code of the reason, if a run reached something that Schism cannot simulate. */
+  code: z.custom<StopCode>((code) => typeof code === 'string').optional(),
+});
 
 export const outcomeSchema = z.discriminatedUnion('type', [played, shrunk, lost]);
 

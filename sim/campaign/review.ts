@@ -1,15 +1,15 @@
 /** The data behind every campaign report: findings compared with earlier ones, and the verdict. */
 import { existsSync, readFileSync } from 'node:fs';
 import { basename, join } from 'node:path';
-import { ExitCode, quoted, type Style } from '../io/index.ts';
-import { writeArtifacts } from '../pipeline/index.ts';
+import { ExitCode, quoted, VERDICT_CODES, type Style } from '../io/index.ts';
+import { verdictOf, writeArtifacts, type Verdict, type Violated } from '../pipeline/index.ts';
 import type { ArtifactPaths } from '../report/index.ts';
-import { inconclusiveReasons, messagesOf } from '../run/index.ts';
+import { described, type Reason } from '../run/index.ts';
 import { count } from '../story/index.ts';
 import { goneFindings, noveltyOf, type Finding, type Novelty } from './findings.ts';
 import { lockHolder } from './lock.ts';
 import type { Job } from './records.ts';
-import type { Coverage, Summary } from './summary.ts';
+import type { Summary } from './summary.ts';
 
 /** For each scenario, the earlier campaigns whose findings count as known. */
 export type Baseline = ReadonlyMap<string, readonly Summary[]>;
@@ -21,18 +21,14 @@ export interface Reviewed extends Finding {
   readonly replay: string;
 }
 
-/** A reason why a campaign without findings is inconclusive. */
-export interface InconclusiveReason {
-  /** Null if it concerns the whole campaign. */
-  readonly file: string | null;
-  readonly text: string;
-}
+const RETIRED = 'no longer searched, because its batches were abandoned repeatedly';
 
 export class Review {
   readonly folder: string;
   readonly summary: Summary;
   /** The ids of the campaigns that this one is compared with. */
   readonly since: readonly string[];
+  isInterrupted = false;
   private readonly before: readonly Finding[];
   private readonly style: Style;
 
@@ -73,36 +69,41 @@ export class Review {
     return this.summary.isFinished ? 'finished' : 'stopped';
   }
 
-  get doubts(): InconclusiveReason[] {
-    const { manifest, scenarios, lost, damage, isCutShort, findings } = this.summary;
-    const whole = [
+  /** A reason that concerns one scenario has its file in `data.scenario`. */
+  get verdict(): Verdict {
+    const { manifest, scenarios, lost, damage, isCutShort } = this.summary;
+    const { findings, isInterrupted } = this;
+    const incomplete = [
       ...damage,
       ...(manifest.merged?.missingShards ?? []).map((shard) => `shard ${shard} is missing`),
       ...(isCutShort ? ['the campaign is not finished'] : []),
     ];
-    const seen = new Set(
-      findings.all.flatMap(({ isExpected, job }) => (isExpected ? job.file : [])),
-    );
-    return [
-      ...whole.map((text) => ({ file: null, text })),
-      ...lost.map((one) => ({ file: one.job.file, text: lostText(one) })),
-      ...[...scenarios].flatMap(([file, coverage]) => {
-        const text = inconclusiveReason(coverage, seen.has(file));
-        return text === null ? [] : [{ file, text }];
-      }),
+    const ofScenarios = [...scenarios].flatMap(([scenario, coverage]): readonly Reason[] => {
+      const { isRetired, runs, target, happened } = coverage;
+      if (isRetired) return [described('batch-abandoned', RETIRED, { scenario })];
+      const { reasons } = verdictOf({
+        // Journals written by earlier versions have neither the scenario nor its counts.
+        runs: { scenario: target.scenario, tally: { runs, ...happened } },
+        expectsViolation: target.expectsViolation,
+        failures: findings.filter(({ job }) => job.file === scenario).map(violatedOf),
+      });
+      return reasons.map((one) => ({ ...one, data: { ...one.data, scenario } }));
+    });
+    const reasons = [
+      ...incomplete.map((text) => described('campaign-incomplete', text)),
+      ...lost.map((one) =>
+        described(one.code ?? 'batch-abandoned', lostText(one), { scenario: one.job.file }),
+      ),
+      ...ofScenarios,
     ];
-  }
-
-  get outcome(): 'violated' | 'inconclusive' | 'passed' {
-    if (this.summary.findings.all.some(({ isExpected }) => !isExpected)) return 'violated';
-    return this.doubts.length > 0 ? 'inconclusive' : 'passed';
+    return verdictOf({ failures: findings.map(violatedOf), reasons, isInterrupted });
   }
 
   get exitCode(): ExitCode {
-    const { outcome, summary } = this;
-    if (outcome === 'violated') return ExitCode.violated;
-    if (summary.lost.some(({ isOurs }) => isOurs)) return ExitCode.internal;
-    return outcome === 'passed' ? ExitCode.ok : ExitCode.inconclusive;
+    if (this.isInterrupted) return ExitCode.interrupted;
+    const { outcome } = this.verdict;
+    const isOurs = outcome !== 'failed' && this.summary.lost.some((one) => one.isOurs);
+    return isOurs ? ExitCode.internal : VERDICT_CODES[outcome];
   }
 
   /** Writes the trace, scenario and HTML report from the journal, replacing existing files. */
@@ -160,13 +161,6 @@ function flagsOf({ arm, seed }: Job, faults?: string): string {
   return `--strategy ${arm} --seed ${quoted(seed)}${model}`;
 }
 
-function inconclusiveReason(
-  { isRetired, runs, target, happened, failures }: Coverage,
-  isMet: boolean,
-): string | null {
-  if (isRetired) return 'no longer searched, because its batches were abandoned repeatedly';
-  if (runs === 0) return 'no run was completed';
-  if (target.expectsViolation) return isMet ? null : 'the expected violation was not found';
-  if (failures > 0 || target.scenario === undefined) return null;
-  return messagesOf(inconclusiveReasons(target.scenario, happened)).join('; ') || null;
+function violatedOf({ invariant, message, isExpected, paths }: Reviewed): Violated {
+  return { invariant, message, expected: isExpected, trace: paths?.trace ?? null };
 }

@@ -40,7 +40,12 @@ export async function runCli(args: readonly string[], io: Io): Promise<void> {
   try {
     await createProgram(io).parseAsync(args, { from: 'user' });
   } catch (error) {
-    io.exit(reportError(error, args, io));
+    const code = reportError(error, args, io);
+    if (code === ExitCode.inconclusive && args.includes('--json')) {
+      const { stopVerdict } = await import('../pipeline/index.ts');
+      io.print(`${JSON.stringify({ verdict: stopVerdict(error) })}\n`);
+    }
+    io.exit(code);
   }
 }
 

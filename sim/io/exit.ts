@@ -19,6 +19,13 @@ export const ExitCode = {
 } as const;
 export type ExitCode = (typeof ExitCode)[keyof typeof ExitCode];
 
+export const VERDICT_CODES = {
+  passed: ExitCode.ok,
+  failed: ExitCode.violated,
+  inconclusive: ExitCode.inconclusive,
+  interrupted: ExitCode.interrupted,
+} as const;
+
 /** The user's mistake. The message says what is wrong and how to fix it. */
 export class UsageError extends Error {
   /** The same in structured form. */
@@ -35,8 +42,12 @@ export interface UserProblem {
 
 /** An internal error during a run. It names the run, for a bug report. */
 export class RunError extends Error {
-  constructor(cause: unknown, where: string) {
+  /** `trace` is set if the run was saved. */
+  readonly data: { seed?: string; trace?: string };
+
+  constructor(cause: unknown, where: string, data: RunError['data'] = {}) {
     const text = cause instanceof Error ? cause.message : String(cause);
     super(`${text} (${where})`, { cause });
+    this.data = data;
   }
 }

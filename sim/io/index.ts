@@ -1,6 +1,6 @@
 /** Files, errors and text layout that commands and library calls share. Loads no engine. */
 export { attempts } from './attempts.ts';
-export { ExitCode, RunError, UsageError, type UserProblem } from './exit.ts';
+export { ExitCode, RunError, UsageError, VERDICT_CODES, type UserProblem } from './exit.ts';
 export {
   codeOf,
   decodeText,

@@ -1,5 +1,6 @@
 /** Explores a scenario's whole state space within bounds. */
 import { setImmediate } from 'node:timers/promises';
+import type { Violation } from '../engine/index.ts';
 import { BreadthFirst } from '../model-checker/index.ts';
 import type { Exploration, WorldModel, WorldState } from '../model-checker/index.ts';
 import { trySubject } from '../run/index.ts';
@@ -18,8 +19,8 @@ export interface Exhausted {
   readonly exploration: Exploration<WorldState, number>;
   /** A message that the protocol declares inert although it has an effect, or null. */
   readonly falseClaim: string | null;
-  /** The invariant that is violated at the end of the path, or null. */
-  readonly violated: string | null;
+  /** The violation at the end of the path, or null. */
+  readonly violated: Violation | null;
   /** The violating path as an ordinary run. Null if there is none or no schedule reproduces it. */
   readonly shortest: Shortest | null;
 }
@@ -50,7 +51,7 @@ export async function exhaust(
     }
     const { violation } = exploration;
     if (violation !== null) {
-      const violated = model.violationIn(violation.state)?.invariant ?? null;
+      const violated = model.violationIn(violation.state) ?? null;
       const shortest = violated === null ? null : asRun(target, violation.steps);
       return { exploration, falseClaim, violated, shortest };
     }

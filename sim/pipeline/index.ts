@@ -16,7 +16,6 @@ export {
   describe,
   placeOf,
   save,
-  saveLimit,
   stemOf,
   throwWithTrace,
   writeArtifacts,
@@ -26,8 +25,10 @@ export {
 export { DEFAULT_RUNS, search } from './search.ts';
 export { checkStrategy, EXHAUSTIVE, portfolioNamed, strategiesWithinModel } from './strategies.ts';
 export { expectsViolation, searchFor, searchOf, unsearchable, type Target } from './target.ts';
-export { coveredIn, inconclusiveSearchReasons, summaryOf } from './summary.ts';
+export { coveredIn, summaryOf } from './summary.ts';
 export { tuned } from './tuning.ts';
-export { verdictOf, type Verdict, type Violated } from './verdict.ts';
+export { runVerdict, searchVerdict, stopVerdict, verdictOf, violatedIn } from './verdict.ts';
+export { violatedBy, type Verdict, type Violated } from './verdict.ts';
+export { outcomeText, verdictText } from './verdict-text.ts';
 export { variantWorld } from './variants.ts';
 export { lateServersOf } from './target.ts';

@@ -144,12 +144,7 @@ export function save(shortest: Shortest, expecting: Subject, place: Place, style
  * Saves the run in which a search reached one of Schism's limits, and returns the path of its
  * trace. Returns null for any other error, or if the run does not reach the limit again.
  */
-export function saveLimit(
-  error: unknown,
-  target: Target,
-  place: Place,
-  style: Style,
-): string | null {
+function saveLimit(error: unknown, target: Target, place: Place, style: Style): string | null {
   if (!(error instanceof RunError && error.cause instanceof EndlessError)) return null;
   // An untimed run has no timeline, but most limits are also reached without faults.
   const { worldSeed = target.seed, timeline } = runsOfErrors.get(error.cause) ?? {};
@@ -178,6 +173,9 @@ export function saveLimit(
 /** Rethrows an error from a search. If it is about a limit, adds the path of its trace. */
 export function throwWithTrace(error: unknown, target: Target, place: Place, style: Style): never {
   const trace = saveLimit(error, target, place, style);
-  if (trace !== null) (error as Error).message += `\ntrace: ${trace}`;
+  if (trace !== null && error instanceof RunError) {
+    error.message += `\ntrace: ${trace}`;
+    error.data.trace = trace;
+  }
   throw error;
 }

@@ -118,10 +118,10 @@ function blockRunner(
       }
     } catch (error) {
       if (error instanceof UsageError) throw error;
-      const where = input.hasConsecutiveSeeds
-        ? `seed ${search.runSeedOf?.(next)}`
-        : `${input.subject.file}, seed ${input.seed}, run ${next + 1}`;
-      throw new RunError(error, where);
+      const { subject, seed, hasConsecutiveSeeds } = input;
+      const own = String(search.runSeedOf?.(next));
+      if (hasConsecutiveSeeds) throw new RunError(error, `seed ${own}`, { seed: own });
+      throw new RunError(error, `${subject.file}, seed ${seed}, run ${next + 1}`, { seed });
     }
   };
 }

@@ -1,33 +1,29 @@
 /** The result of a search as data: what `schism search --json` prints and `search()` returns. */
-import {
-  countsOf,
-  coveredBy,
-  inconclusiveReasons,
-  messagesOf,
-  type Covered,
-} from '../run/index.ts';
+import { countsOf, coveredBy, messagesOf, type Covered } from '../run/index.ts';
 import { nodeKindOf } from '../scenario/index.ts';
 import { blockStrategyOf } from '../search/index.ts';
 import type { SearchTotals } from './totals.ts';
 import { fastCheckPlace, integerSeed, type FastCheckPlace } from './run-seeds.ts';
 import type { Saved } from './save.ts';
-import { expectsViolation, lateServersOf, searchFor, type Target } from './target.ts';
+import { searchFor, type Target } from './target.ts';
+import type { Verdict } from './verdict.ts';
 
 interface Result {
   readonly totals: SearchTotals;
   readonly saved: Saved | null;
-  readonly isInterrupted: boolean;
+  readonly verdict: Verdict;
 }
 
 /** docs/commands.md describes the fields. */
 export function summaryOf(
   target: Target & { readonly file: string },
-  { totals, saved, isInterrupted }: Result,
+  { totals, saved, verdict }: Result,
 ) {
-  const none = isInterrupted ? 'interrupted' : 'none';
+  const none = verdict.outcome === 'interrupted' ? 'interrupted' : 'none';
   return {
     scenario: target.file,
     outcome: saved === null ? none : 'violated',
+    verdict,
     seed: target.seed,
     runs: totals.runs,
     events: totals.events,
@@ -35,7 +31,7 @@ export function summaryOf(
     arms: Object.fromEntries(totals.arms),
     probes: Object.fromEntries(totals.probes),
     covered: coveredIn(target, totals),
-    doubts: saved === null ? inconclusiveSearchReasons(target, totals) : [],
+    doubts: messagesOf(verdict.reasons),
     fastCheck: placeInFastCheck(target, totals),
     // A released field: no block is lost, because a dead worker's block is run again.
     lost: [],
@@ -53,17 +49,6 @@ export function summaryOf(
       trace: saved.paths?.trace ?? null,
     },
   };
-}
-
-/** Returns the reasons why a search without a violation is inconclusive; none if it passed. */
-export function inconclusiveSearchReasons(target: Target, { runs, tally }: SearchTotals): string[] {
-  if (!expectsViolation(target)) {
-    const late = [...lateServersOf(target.subject)].map(
-      ([name, port]) => `${name} listens only after most faults; give it ready: { port: ${port} }`,
-    );
-    return [...messagesOf(inconclusiveReasons(target.subject.scenario, tally)), ...late];
-  }
-  return [`the expected violation was not found in ${runs} runs of seed ${target.seed}`];
 }
 
 export function coveredIn({ subject }: Target, { runs, tally, lastNewAt }: SearchTotals): Covered {

@@ -1,6 +1,14 @@
 /** Decides whether a test passed. Entry points only format the result of `verdictOf`. */
-import { inconclusiveReasons, reason, type Reason, type Tally } from '../run/index.ts';
-import type { Scenario } from '../scenario/index.ts';
+import { NotSimulatedError, type Violation } from '../engine/index.ts';
+import { RunError } from '../io/index.ts';
+import { described, inconclusiveReasons, mayViolate, reason } from '../run/index.ts';
+import { tallyRun, undecidedIn, wantsViolation, type Reason, type Tally } from '../run/index.ts';
+import type { Expectation, Prepared, Scenario } from '../scenario/index.ts';
+import { count, some } from '../story/index.ts';
+import type { ScenarioRun } from '../trace/index.ts';
+import type { Saved } from './save.ts';
+import { expectsViolation, type Target } from './target.ts';
+import type { SearchTotals } from './totals.ts';
 
 /** The `verdict` of every command's JSON. docs/inconclusive.md describes it. */
 export interface Verdict {
@@ -18,16 +26,12 @@ export interface Violated {
   readonly trace: string | null;
 }
 
-/** The runs of one scenario. */
-interface Runs {
-  readonly scenario: Scenario;
-  readonly tally: Readonly<Tally>;
-  readonly expectsViolation: boolean;
-}
-
-export interface Evidence {
+interface Evidence {
   /** Absent if nothing could run, or if the verdicts of several scenarios are combined. */
-  readonly runs?: Runs;
+  readonly runs?: { readonly scenario: Scenario | undefined; readonly tally: Readonly<Tally> };
+  readonly expectsViolation?: boolean;
+  /** The runs are all that was asked for, as in `schism run`: a missing violation is a failure. */
+  readonly isComplete?: boolean;
   readonly failures?: readonly Violated[];
   /** The reasons that the runs do not show, such as a limit that ended the search. */
   readonly reasons?: readonly Reason[];
@@ -35,16 +39,90 @@ export interface Evidence {
 }
 
 export function verdictOf(evidence: Evidence): Verdict {
-  const { runs, failures = [], isInterrupted = false } = evidence;
+  const { failures = [], isInterrupted, expectsViolation, isComplete } = evidence;
   // A violation ends a search, so what had not happened by then is no reason.
-  const untested = runs === undefined || failures.length > 0 ? [] : untestedIn(runs);
-  const reasons = [...untested, ...(evidence.reasons ?? [])];
-  if (failures.some(({ expected }) => !expected)) return { outcome: 'failed', failures, reasons };
+  const reasons = [...(evidence.reasons ?? []), ...(failures.length > 0 ? [] : untested(evidence))];
+  const isMissing = expectsViolation && isComplete && failures.length === 0;
+  if (isMissing || failures.some(({ expected }) => !expected)) {
+    return { outcome: 'failed', failures, reasons };
+  }
   if (isInterrupted) return { outcome: 'interrupted', failures, reasons };
   return { outcome: reasons.length > 0 ? 'inconclusive' : 'passed', failures, reasons };
 }
 
-function untestedIn({ scenario, tally, expectsViolation }: Runs): Reason[] {
-  if (!expectsViolation) return inconclusiveReasons(scenario, tally);
-  return [reason('expected-violation-missing', { runs: tally.runs ?? 0 })];
+function untested({ runs, expectsViolation }: Evidence): Reason[] {
+  if (runs !== undefined && !runs.tally.runs) return [reason('no-runs', {})];
+  if (expectsViolation) return [reason('expected-violation-missing', {})];
+  return runs?.scenario === undefined ? [] : inconclusiveReasons(runs.scenario, runs.tally);
+}
+
+/** A violation that was not shrunk. */
+export function violatedBy(
+  { invariant, message }: Violation,
+  expectation: Expectation,
+  trace: string | null = null,
+): Violated {
+  return { invariant, message, expected: mayViolate(expectation, invariant), trace };
+}
+
+export function violatedIn({ violation, isExpected, paths }: Saved): Violated {
+  const { invariant, message } = violation;
+  return { invariant, message, expected: isExpected, trace: paths?.trace ?? null };
+}
+
+interface Searched extends Pick<Evidence, 'reasons' | 'isInterrupted'> {
+  readonly totals: SearchTotals;
+  readonly saved: Saved | null;
+  /** The budget of runs. */
+  readonly runs: number;
+}
+
+export function searchVerdict(target: Target, searched: Searched): Verdict {
+  const { totals, saved, runs, reasons = [], isInterrupted = false } = searched;
+  const isShort = saved === null && totals.runs === 1 && runs > 1 && !isInterrupted;
+  return verdictOf({
+    runs: { scenario: target.subject.scenario, tally: totals.tally },
+    expectsViolation: expectsViolation(target),
+    failures: saved === null ? [] : [violatedIn(saved)],
+    reasons: [...reasons, ...(isShort ? [reason('one-run', {})] : [])],
+    isInterrupted,
+  });
+}
+
+/** The verdict of a single run, which must cover everything that its scenario asks for. */
+export function runVerdict(run: ScenarioRun, prepared: Prepared, trace: string | null): Verdict {
+  const { scenario, expectation } = prepared;
+  const failures = run.violation === null ? [] : [violatedBy(run.violation, expectation, trace)];
+  const evidence = {
+    runs: { scenario, tally: tallyRun(prepared, run.world) },
+    expectsViolation: wantsViolation(expectation),
+    isComplete: run.reason !== 'events' && run.reason !== 'interrupted',
+    isInterrupted: run.reason === 'interrupted',
+    failures,
+  };
+  const verdict = verdictOf(evidence);
+  const open = undecidedIn(run, prepared);
+  // Any other reason says better why invariants are untested.
+  if (open.length === 0 || (verdict.outcome !== 'passed' && run.reason !== 'events'))
+    return verdict;
+  const why = described('invariants-untested', untestedText(run, open), { invariants: open });
+  return verdictOf({ ...evidence, reasons: [why] });
+}
+
+/** Invariants that were never evaluated are named first. */
+function untestedText({ reason, events, violation, world }: ScenarioRun, open: readonly string[]) {
+  const never = open.filter((id) => world.unjudged.includes(id));
+  const names = some([...new Set([...never, ...open])], 5);
+  const still = `${names} ${open.length === 1 ? 'is' : 'are'} still untested`;
+  if (violation !== null) return `the run ended when ${violation.invariant} was violated; ${still}`;
+  if (reason === 'events') return `after ${count(events, 'event')} (max_events) ${still}`;
+  return `the run ended before ${names} ${open.length === 1 ? 'was' : 'were'} tested`;
+}
+
+/** The verdict of a test that Schism could not go on with. Rethrows any other error. */
+export function stopVerdict(error: unknown): Verdict {
+  const { cause, data: run } = error instanceof RunError ? error : { cause: error, data: {} };
+  if (!(cause instanceof NotSimulatedError)) throw error;
+  const message = cause.message + (run.trace === undefined ? '' : `\ntrace: ${run.trace}`);
+  return verdictOf({ reasons: [described(cause.reason, message, { ...cause.data, ...run })] });
 }

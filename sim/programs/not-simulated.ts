@@ -75,7 +75,8 @@ export const nothingRefused: Invariant = {
       if (life?.isUserCode !== true || life.refused === null) return null;
       throw new NotSimulatedError(
         `${node?.id} needs what Schism does not simulate: ${life.refused}. It caught that error; ` +
-          `if it works as well without the call, add '${NOTHING_REFUSED}' to skip` +
+          `if it works as well without the call, add '${NOTHING_REFUSED}' to skip, or ` +
+          `pass --skip ${NOTHING_REFUSED} to schism try` +
           others(life, life.refused),
       );
     },

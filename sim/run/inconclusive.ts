@@ -15,7 +15,6 @@ type Check = (scenario: Scenario, tally: Readonly<Tally>) => readonly Reason[];
 export function inconclusiveReasons(scenario: Scenario, tally: Readonly<Tally>): Reason[] {
   const missing = missingRules(scenario);
   if (missing !== null) return [missing];
-  if ((tally.runs ?? 0) === 0) return [reason('no-runs', {})];
   if (tally.cut === tally.runs) return [reason('max-events', { events: scenario.max_events })];
   const checks = [
     operations,

@@ -1,20 +1,12 @@
 /** One scenario, from its text to a verdict. */
 export { coveredBy, coveredRows, type Covered } from './covered.ts';
 export { inconclusiveReasons, missingRules } from './inconclusive.ts';
-export { described, messagesOf, reason, stopReason, type Reason } from './reasons.ts';
+export { described, messagesOf, reason, type Reason } from './reasons.ts';
 export { addTally, countsOf, tallyRun, type Tally } from './tally.ts';
-export {
-  inconclusiveRunReasons,
-  endingOf,
-  mayViolate,
-  undecidedIn,
-  outcomeOf,
-  wantsViolation,
-  type RunEnding,
-} from './outcome.ts';
+export { mayViolate, undecidedIn, wantsViolation } from './outcome.ts';
 export { openScenario } from './open.ts';
 export { obstacleWarning } from './obstacles.ts';
 export { openRepeatable } from './repeatable.ts';
-export { subject, subjectOf, trySubject } from './subject.ts';
+export { readSubject, subject, subjectOf, trySubject } from './subject.ts';
 export type { ProtocolModule, Subject, SubjectInput } from './subject.ts';
 export { requestsText } from './covered.ts';

@@ -1,5 +1,5 @@
 /** Every reason why a test without a violation does not pass. docs/inconclusive.md lists them. */
-import type { NotSimulatedError, StopCode } from '../engine/index.ts';
+import type { StopCode } from '../engine/index.ts';
 import { formatDuration } from '../values/index.ts';
 
 /**
@@ -12,9 +12,9 @@ export const MESSAGES = {
   'one-run': ['there was time for only one run;', 'allow more time'],
   'max-events': ['every run is cut short after {events} events (max_events);',
     'give it a shorter duration'],
-  'expected-violation-missing': ['the expected violation was not found in {runs} runs;',
+  'expected-violation-missing': [
+    'no violation within these bounds, but the scenario expects one;',
     'allow more runs or more faults, or correct `expect`'],
-  'runs-undecided': ['{runs} of the runs ended without a verdict;', 'repeat one with its seed'],
   'no-checkable-operations': ['no run recorded operations that can be checked as {level};',
     'check the host names, and that both writes and reads get a response'],
   'no-operation-confirmed': [
@@ -97,6 +97,8 @@ export const DESCRIBED = {
     'Run that test.'],
   'invariants-untested': ['A single run ended before invariants that it must decide were tested.',
     'Raise the duration or `max_events`.'],
+  'runs-undecided': ['Some runs of `run --runs` ended before their invariants were tested.',
+    'Repeat one with `--seed`: its verdict says why.'],
   'workload-undecided': ['No run of a Maelstrom workload had a history that can be judged.',
     'Correct the reply that the message names, or raise `--time-limit`.'],
   'batch-abandoned': ['A campaign gave up a batch of runs, or a scenario after several batches.',
@@ -106,7 +108,7 @@ export const DESCRIBED = {
 } as const satisfies Record<StopCode, unknown> & Record<string, readonly [string, string]>;
 
 type Templated = keyof typeof MESSAGES;
-export type ReasonCode = Templated | keyof typeof DESCRIBED;
+type ReasonCode = Templated | keyof typeof DESCRIBED;
 type Value = string | number | readonly string[];
 
 /** Programs compare `code` and read `data`. The wording of `message` may change. */
@@ -134,15 +136,7 @@ export function reason<Code extends Templated>(
   return { code, data, message };
 }
 
-export function described(
-  code: keyof typeof DESCRIBED,
-  message: string,
-  data: Reason['data'] = {},
-): Reason {
-  return { code, data, message };
-}
-
-export function stopReason({ reason: code, message, data }: NotSimulatedError): Reason {
+export function described(code: ReasonCode, message: string, data: Reason['data'] = {}): Reason {
   return { code, data, message };
 }
 

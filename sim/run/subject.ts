@@ -54,16 +54,16 @@ export function subjectOf(text: string, file: string, known: Catalogue): Subject
 
 /** Returns the subject, or a description of all problems in the text. */
 export function trySubject(text: string, file: string, known: Catalogue): Subject | string {
-  const loaded = loadScenario(text, { file, catalogue: known });
-  if (!loaded.ok) return formatProblems(loaded.problems);
+  const read = readSubject(text, file, known);
+  return read.ok ? read.open : formatProblems(read.problems);
+}
+
+export function readSubject(text: string, file: string, catalogue: Catalogue): Opened {
+  const loaded = loadScenario(text, { file, catalogue });
+  if (!loaded.ok) return loaded;
   const { scenario } = loaded;
-  return {
-    text,
-    file,
-    scenario,
-    catalogue: known,
-    prepare: (seed) => prepare(scenario, { seed, catalogue: known }),
-  };
+  const prepareRun = (seed: string) => prepare(scenario, { seed, catalogue });
+  return { ok: true, open: { text, file, scenario, catalogue, prepare: prepareRun } };
 }
 
 function named({ name, ...rest }: SubjectInput): ScenarioInput {

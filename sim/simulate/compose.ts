@@ -1,7 +1,7 @@
 /** Turns the services of a test's Compose file into the `programs` option of `simulate`. */
 import { z } from 'zod';
+import { NotSimulatedError } from '../engine/index.ts';
 import { composeConfig } from '../scenario/index.ts';
-import { SimulationError } from './error.ts';
 import { invalidOptionsError, type ProgramOptions, type SimulateOptions } from './options.ts';
 
 export interface ComposeOptions extends Omit<SimulateOptions, 'programs'> {
@@ -50,7 +50,7 @@ export async function withServices(
     return { ...data, programs };
   } catch (error) {
     if (!(error instanceof ComposeError)) throw error;
-    if (error.isUnsupported) throw new SimulationError(`inconclusive: ${error.message}`);
+    if (error.isUnsupported) throw new NotSimulatedError(error.message, 'not-supported');
     throw invalidOptionsError(error.problems);
   }
 }

@@ -1,14 +1,13 @@
-/** Saves the failure of a `simulate` test, and makes the error that the test fails with. */
+/** Saves the failure of a `simulate` test, and words the error that the test fails with. */
 import { readFileSync } from 'node:fs';
 import { basename, dirname, join, relative } from 'node:path';
 import { plainStyle, table, UsageError, writeWhole } from '../io/index.ts';
-import { lengthOf, save, stemOf, type Place, type Shortest } from '../pipeline/index.ts';
+import { save, stemOf, type Place, type Shortest } from '../pipeline/index.ts';
 import type { Saved } from '../pipeline/index.ts';
 import { rulesModule } from '../programs/index.ts';
 import { causeText, keptText, shrinkText } from '../report/index.ts';
 import { subjectOf, type Subject } from '../run/index.ts';
 import { editScenario, type Edit } from '../scenario/index.ts';
-import { SimulationError, type FoundCost } from './error.ts';
 import type { CheckedOptions } from './options.ts';
 
 export const MORE_TIME =
@@ -18,8 +17,6 @@ interface Test {
   readonly options: CheckedOptions;
   readonly caller: string | null;
   readonly runSeed: number;
-  readonly runs: number;
-  readonly cpuMs: number;
 }
 
 export interface Reported {
@@ -27,21 +24,23 @@ export interface Reported {
   readonly saved: Saved;
   /** With this seed, the first run of the test fails. */
   readonly runSeed: number;
+  /** Why files could not be written. */
+  readonly notes: readonly string[];
 }
 
-export async function failureError(
-  shortest: Shortest,
-  test: Test,
-  onSaved: (failure: Reported) => void,
-): Promise<SimulationError> {
-  const { caller, runSeed, runs, cpuMs } = test;
+export async function saveFailure(shortest: Shortest, test: Test): Promise<Reported> {
+  const { caller, runSeed } = test;
   const notes: string[] = [];
   const style = plainStyle(notes);
   const place = { name: fileNameOf(caller, runSeed), out: undefined };
   const subject = await namingTest(shortest.failure.subject, test, place);
   const failure = { ...shortest.failure, subject };
   const saved = save({ ...shortest, failure }, subject, place, style);
-  onSaved({ shortest: { ...shortest, failure }, saved, runSeed });
+  return { shortest: { ...shortest, failure }, saved, runSeed, notes };
+}
+
+export function failureText({ saved, runSeed, notes }: Reported): string {
+  const style = plainStyle();
   const message = [
     causeText(saved, style),
     shrinkText(saved),
@@ -49,12 +48,7 @@ export async function failureError(
     `\n${reproduceText(String(runSeed))}\n`,
     saved.paths === null ? notes.join('') : keptText(saved.paths, style),
   ];
-  const faults = saved.faults?.after ?? 0;
-  const found: FoundCost = { runs, cpuMs, events: lengthOf(shortest), faults };
-  // Not enumerable: runners print the properties of an error.
-  return Object.defineProperty(new SimulationError(message.join('').trimEnd()), 'found', {
-    value: found,
-  });
+  return message.join('').trimEnd();
 }
 
 export function reproduceText(seed: string): string {

@@ -9,4 +9,5 @@ export type { Covered } from '../run/index.ts';
 export type { ClientTools, FinalTools } from '../programs/index.ts';
 export { SimulationError } from './error.ts';
 export type { Reported } from './failure.ts';
-export { openPrograms, simulated, type Simulated } from './simulated.ts';
+export { ClientSource } from './client-source.ts';
+export { openPrograms, testPrograms, type Simulated } from './simulated.ts';

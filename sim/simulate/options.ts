@@ -24,6 +24,7 @@ import type { MachineBehaviour, MachineConfig } from '../scenario/index.ts';
 import { serviceChecks, type ServiceCheck } from '../scenario/index.ts';
 import { composeConfig, isCommand, isFilePath, type ComposeConfig } from '../scenario/index.ts';
 import { duration } from '../values/index.ts';
+import { ClientSource } from './client-source.ts';
 import { SimulationError } from './error.ts';
 
 export interface ProgramOptions {
@@ -138,7 +139,7 @@ export interface CheckedOptions {
   readonly machine?: MachineConfig | undefined;
   /** False: the test names no faults, and has the default ones. */
   readonly hasOwnFaults: boolean;
-  readonly client?: SimulateOptions['client'] | undefined;
+  readonly client?: SimulateOptions['client'] | ClientSource | undefined;
   readonly clients?: number | undefined;
   readonly setup?: string | undefined;
   readonly finally?: Finally | undefined;
@@ -173,9 +174,12 @@ const schema = z.strictObject({
   faults: statedFaults.default([...USUAL_FAULTS]),
   machine: machineConfig.optional(),
   client: z
-    .custom<CheckedOptions['client']>((value) => ['string', 'function'].includes(typeof value), {
-      error: "expected a function, or a file that exports one: './client.ts'",
-    })
+    .custom<CheckedOptions['client']>(
+      (value) => ['string', 'function'].includes(typeof value) || value instanceof ClientSource,
+      {
+        error: "expected a function, or a file that exports one: './client.ts'",
+      },
+    )
     .optional(),
   clients: clientCount.optional(),
   finally: z
@@ -248,7 +252,9 @@ function faultProblems(options: unknown): Located[] {
 
 export function invalidOptionsError(problems: readonly string[]): SimulationError {
   const count = problems.length === 1 ? 'a problem' : `${problems.length} problems`;
-  return new SimulationError(`the options of simulate have ${count}:\n  ${problems.join('\n  ')}`);
+  return new SimulationError(`the options of simulate have ${count}:\n  ${problems.join('\n  ')}`, {
+    problems,
+  });
 }
 
 function eachProgram<From, To>(all: Readonly<Record<string, From>>, change: (one: From) => To) {

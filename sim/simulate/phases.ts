@@ -4,9 +4,10 @@ import { relative, resolve } from 'node:path';
 import { FINAL_CHECK } from '../engine/index.ts';
 import { lateServersOf } from '../pipeline/index.ts';
 import { clientFile } from '../programs/index.ts';
-import { countsOf, type Subject, type Tally } from '../run/index.ts';
+import { countsOf, reason, type Reason, type Subject, type Tally } from '../run/index.ts';
 import type { Scenario } from '../scenario/index.ts';
 import { formatDuration } from '../values/index.ts';
+import { ClientSource } from './client-source.ts';
 import { invalidOptionsError, type CheckedOptions } from './options.ts';
 
 interface PhaseKeys {
@@ -30,8 +31,9 @@ export async function phasesOf(options: CheckedOptions, folder: string): Promise
 }
 
 async function clientPath(client: NonNullable<CheckedOptions['client']>, folder: string) {
+  const source = client instanceof ClientSource ? client.text : String(client);
   const file =
-    typeof client === 'string' ? resolve(folder, client) : await clientFile(String(client), folder);
+    typeof client === 'string' ? resolve(folder, client) : await clientFile(source, folder);
   if (typeof file !== 'string')
     throw invalidOptionsError(file.map((problem) => `client: ${problem}`));
   if (!existsSync(file))
@@ -41,13 +43,13 @@ async function clientPath(client: NonNullable<CheckedOptions['client']>, folder:
 }
 
 /** A note that is always empty may be intended, but not if the client's source lacks its name. */
-export function misspeltNotes({ client }: Scenario, tally: Readonly<Tally>): string[] {
-  const checked = (tally['runs'] ?? 0) - (tally[`open ${FINAL_CHECK}`] ?? 0);
+export function misspeltNotes({ client }: Scenario, tally: Readonly<Tally>): Reason[] {
+  const checked = (tally.runs ?? 0) - (tally[`open ${FINAL_CHECK}`] ?? 0);
   const empty = Object.entries(countsOf(tally, 'unnoted')).filter(([, runs]) => runs === checked);
   const source = client === undefined || empty.length === 0 ? '' : readFileSync(client, 'utf8');
   return empty
     .filter(([name]) => !['"', "'", '`'].some((quote) => source.includes(quote + name + quote)))
-    .map(([name]) => `finally reads noted('${name}'), but no client notes it; check the spelling`);
+    .map(([name]) => reason('note-never-made', { name }));
 }
 
 /**

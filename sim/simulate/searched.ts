@@ -4,18 +4,20 @@ import { chooseSeed, decodeText, plainStyle, readBytes, UsageError } from '../io
 import {
   checkPlace,
   DEFAULT_RUNS,
-  inconclusiveSearchReasons,
   find,
   placeOf,
   save,
+  searchVerdict,
+  stopVerdict,
   summaryOf,
   throwWithTrace,
   unsearchable,
   withFaultModel,
+  type Verdict,
 } from '../pipeline/index.ts';
 import { catalogue } from '../registry/index.ts';
 import { causeText, keptText, shrinkText } from '../report/index.ts';
-import { openScenario, type Covered, type Subject } from '../run/index.ts';
+import { messagesOf, openScenario, type Covered, type Subject } from '../run/index.ts';
 import { formatProblems, hint, shapeProblems, statedFaults } from '../scenario/index.ts';
 import { MOST_JOBS } from '../threads/index.ts';
 import { duration } from '../values/index.ts';
@@ -33,7 +35,18 @@ const schema = z.strictObject({
 });
 
 /** Throws a `SimulationError` or a `UsageError` where the test has to fail. */
-export async function searched(file: string, options: SearchOptions): Promise<Searched> {
+export function searched(file: string, options: SearchOptions): Promise<Searched> {
+  return searchFile(file, options).catch((error: unknown) => {
+    throw inconclusiveError(file, stopVerdict(error));
+  });
+}
+
+function inconclusiveError(file: string, verdict: Verdict): SimulationError {
+  const reasons = messagesOf(verdict.reasons).join('\n');
+  return new SimulationError(`inconclusive: ${file}: ${reasons}`, { verdict });
+}
+
+async function searchFile(file: string, options: SearchOptions): Promise<Searched> {
   const mistakes = shapeProblems(schema, options).map(({ path: [name], at, message }) =>
     at === 'key'
       ? `search has no option "${name}"${hint(String(name), Object.keys(schema.shape))}`
@@ -60,25 +73,25 @@ export async function searched(file: string, options: SearchOptions): Promise<Se
   const until = time === undefined ? Infinity : performance.now() + time / 1000;
   const notes: string[] = [];
   const style = plainStyle(notes);
+  const budget = runs ?? (time === undefined ? DEFAULT_RUNS : Infinity);
   const { totals, shortest } = await find(target, {
-    runs: runs ?? (time === undefined ? DEFAULT_RUNS : Infinity),
+    runs: budget,
     jobs: { threads: jobs ?? 1, isLazy: false },
     isOutOfTime: () => performance.now() >= until,
     ...(signal && { signal }),
   }).catch((error: unknown) => throwWithTrace(error, target, place, style));
   const saved = shortest && save(shortest, subject, place, style);
-  if (saved === null) {
-    signal?.throwIfAborted();
-    const reasons = inconclusiveSearchReasons(target, totals).join('\n');
-    if (reasons !== '') throw new SimulationError(`inconclusive: ${file}: ${reasons}`);
-  } else if (!saved.isExpected) {
+  if (saved === null) signal?.throwIfAborted();
+  const verdict = searchVerdict(target, { totals, saved, runs: budget });
+  if (verdict.outcome === 'inconclusive') throw inconclusiveError(file, verdict);
+  if (saved !== null && verdict.outcome === 'failed') {
     const { invariant, message } = saved.violation;
     const files = saved.paths === null ? notes.join('') : keptText(saved.paths, style);
     const report = `${causeText(saved, style)}${shrinkText(saved)}\n${files}`;
     const head = `${file}: ${invariant} is violated (seed ${seed}): ${message}`;
-    throw new SimulationError(`${head}\n\n${report}`);
+    throw new SimulationError(`${head}\n\n${report}`, { verdict });
   }
-  return summaryOf(target, { totals, saved, isInterrupted: false });
+  return summaryOf(target, { totals, saved, verdict });
 }
 
 async function open(file: string): Promise<Subject> {

@@ -2,21 +2,24 @@
 import { randomInt } from 'node:crypto';
 import { dirname, relative } from 'node:path';
 import { recordedHistory } from '../../invariants/history/index.ts';
-import { ModuleError, NotSimulatedError } from '../engine/index.ts';
+import { ModuleError } from '../engine/index.ts';
 import { plainStyle, RunError } from '../io/index.ts';
 import {
   coveredIn,
-  inconclusiveSearchReasons,
   find,
   integerSeed,
-  saveLimit,
-  type Target,
+  lengthOf,
+  searchVerdict,
+  stopVerdict,
+  throwWithTrace,
+  type Verdict,
 } from '../pipeline/index.ts';
 import { catalogue, movedText, withCluster } from '../registry/index.ts';
 import {
   obstacleWarning,
   openRepeatable,
-  trySubject,
+  messagesOf,
+  readSubject,
   type Covered,
   type Subject,
 } from '../run/index.ts';
@@ -25,7 +28,8 @@ import { count } from '../story/index.ts';
 import { formatDuration } from '../values/index.ts';
 import { withServices } from './compose.ts';
 import { SimulationError } from './error.ts';
-import { reproduceText, failureError, fileNameOf, MORE_TIME, type Reported } from './failure.ts';
+import { failureText, fileNameOf, MORE_TIME, reproduceText, saveFailure } from './failure.ts';
+import type { Reported } from './failure.ts';
 import { invalidOptionsError, readOptions, type CheckedOptions } from './options.ts';
 import { misspeltNotes, phasesOf, withLateServers } from './phases.ts';
 
@@ -43,11 +47,19 @@ const FOR_FILES_MS = 300;
 const FEW_RUNS = 20;
 
 /** For a caller that reports a test in its own way, as `schism try` does. */
-export interface Watcher {
+interface Watcher {
   warn(text: string): void;
   onRun?(run: number): void;
   onSearched?(covered: Covered, hasFound: boolean): void;
-  onFailure?(failure: Reported): void;
+}
+
+interface Tested extends Simulated {
+  readonly verdict: Verdict;
+  readonly failure: Reported | null;
+  /** The budget of runs. */
+  readonly wantedRuns: number;
+  /** Processor time of the search, without loading and shrinking. */
+  readonly cpuMs: number;
 }
 
 const folderOf = (caller: string | null) => (caller === null ? process.cwd() : dirname(caller));
@@ -59,11 +71,46 @@ export async function openPrograms(given: unknown, caller: string): Promise<Subj
   return scenarioOf(readOptions(filled, folder), folder, caller);
 }
 
-export async function simulated(
+/** Formats the verdict for a test runner: throws unless the test passed. */
+export async function simulated(given: unknown, caller: string | null): Promise<Simulated> {
+  const tested = await testPrograms(given, caller, console).catch(throwStopped);
+  const { verdict, failure, runs, seed, covered, cpuMs } = tested;
+  if (failure !== null) {
+    const [events, faults] = [lengthOf(failure.shortest), failure.saved.faults?.after ?? 0];
+    const found = { runs, cpuMs, events, faults };
+    throw new SimulationError(failureText(failure), { verdict, found });
+  }
+  (given as Pick<CheckedOptions, 'signal'>).signal?.throwIfAborted();
+  if (verdict.outcome !== 'passed') {
+    const more = verdict.reasons.some(({ code }) => code === 'one-run') ? [MORE_TIME] : [];
+    const reasons = [...messagesOf(verdict.reasons), ...more].join('\n');
+    throw new SimulationError(`inconclusive: ${reasons}`, { verdict });
+  }
+  if (runs < Math.min(FEW_RUNS, tested.wantedRuns)) {
+    console.warn(`simulate had time for only ${count(runs, 'run')}. ${MORE_TIME}`);
+  }
+  return { runs, seed, covered };
+}
+
+/** A rule that throws, or a program that never returns, fails the test with the run's seed. */
+function throwStopped(error: unknown): never {
+  const { cause, data } = error instanceof RunError ? error : { cause: null, data: {} };
+  const how = data.seed === undefined ? '' : `\n\n${reproduceText(data.seed)}`;
+  if (cause instanceof ModuleError) {
+    throw new SimulationError(cause.message + how, {}, { cause: cause.cause });
+  }
+  const verdict = stopVerdict(error);
+  throw new SimulationError(`inconclusive: ${messagesOf(verdict.reasons).join()}${how}`, {
+    verdict,
+  });
+}
+
+/** Throws for invalid options, and for what `stopVerdict` turns into a verdict. */
+export async function testPrograms(
   given: unknown,
   caller: string | null,
-  watcher: Watcher = console,
-): Promise<Simulated> {
+  watcher: Watcher,
+): Promise<Tested> {
   const called = performance.now();
   const folder = folderOf(caller);
   const { SCHISM_SEED, SCHISM_TIME } = process.env;
@@ -94,24 +141,28 @@ export async function simulated(
       const { user, system } = process.cpuUsage(cpu);
       cpuMs = (user + system) / 1000;
     },
-  }).catch((error: unknown) => withSeed(error, target, caller));
-  if (shortest !== null) {
-    const runSeed = seed + (totals.found?.run ?? 0);
-    const test = { options, caller, runSeed, runs: totals.runs, cpuMs };
-    throw await failureError(shortest, test, (failure) => watcher.onFailure?.(failure));
-  }
-  signal?.throwIfAborted();
+  }).catch((error: unknown) => {
+    const runSeed = Number((error as Partial<RunError>).data?.seed);
+    const place = { name: fileNameOf(caller, runSeed), out: undefined };
+    return throwWithTrace(error, target, place, plainStyle());
+  });
+  const runSeed = seed + (totals.found?.run ?? 0);
+  const failure = shortest && (await saveFailure(shortest, { options, caller, runSeed }));
   // The test did not ask for the default faults, so an unused one does not make it inconclusive.
   const { allowed_faults: _, ...unasked } = subject.scenario;
   const asked = options.hasOwnFaults ? subject : { ...subject, scenario: unasked };
-  const reasons = inconclusiveSearchReasons({ ...target, subject: asked }, totals);
-  reasons.push(...misspeltNotes(subject.scenario, totals.tally));
-  if (totals.runs === 1 && runs > 1) reasons.push(`there was time for only one run. ${MORE_TIME}`);
-  if (reasons.length > 0) throw new SimulationError(`inconclusive: ${reasons.join('\n')}`);
-  if (totals.runs < Math.min(FEW_RUNS, runs)) {
-    watcher.warn(`simulate had time for only ${count(totals.runs, 'run')}. ${MORE_TIME}`);
-  }
-  return { runs: totals.runs, seed, covered: coveredIn(target, totals) };
+  const verdict = searchVerdict(
+    { ...target, subject: asked },
+    {
+      totals,
+      saved: failure?.saved ?? null,
+      runs,
+      reasons: failure === null ? misspeltNotes(subject.scenario, totals.tally) : [],
+      isInterrupted: signal?.aborted === true,
+    },
+  );
+  const covered = coveredIn(target, totals);
+  return { verdict, failure, runs: totals.runs, wantedRuns: runs, seed, covered, cpuMs };
 }
 
 /**
@@ -120,20 +171,6 @@ export async function simulated(
  */
 function defaultTimeMs(loadingMs: number): number {
   return loadingMs < 3500 ? Math.min(4000, 4500 - loadingMs) : 4000;
-}
-
-/** A rule that throws, or a program that never returns, fails the test with the run's seed. */
-function withSeed(error: unknown, target: Target, caller: string | null): never {
-  if (!(error instanceof RunError)) throw error;
-  const { cause, message } = error;
-  if (!(cause instanceof ModuleError || cause instanceof NotSimulatedError)) throw error;
-  const seed = /\(seed (\d+)\)$/.exec(message)?.[1] ?? '';
-  const prefix = cause instanceof NotSimulatedError ? 'inconclusive: ' : '';
-  const place = { name: fileNameOf(caller, Number(seed)), out: undefined };
-  const trace = saveLimit(error, target, place, plainStyle([]));
-  const kept = trace === null ? '' : `\ntrace: ${trace}`;
-  const failed = `${prefix}${cause.message}${kept}\n\n${reproduceText(seed)}`;
-  throw new SimulationError(failed, { cause: cause.cause });
 }
 
 /** SCHISM_TIME applies only if the test sets no `time`. It lets a nightly job search longer. */
@@ -184,13 +221,10 @@ async function scenarioOf(
   const text = movedText(writeYaml(scenario), folder, '.');
   const open = async () => {
     const known = await withCluster(cluster, catalogue).catch(refused);
-    const subject = trySubject(text, 'scenario.yaml', known);
-    if (typeof subject !== 'string') return subject;
+    const read = readSubject(text, 'scenario.yaml', known);
+    if (read.ok) return read.open;
     // The user has never seen this scenario, so its lines mean nothing to them.
-    const problems = [...subject.matchAll(/^scenario\.yaml:[\d:]+ (.*)$/gm)].map(
-      ([, text]) => text ?? '',
-    );
-    throw problems.length > 0 ? invalidOptionsError(problems) : new SimulationError(subject);
+    throw invalidOptionsError(read.problems.map(({ message }) => message));
   };
   // A seed reproduces a run only if the programs are deterministic.
   const opened = await openRepeatable(await open(), open).catch((error: unknown) => {

@@ -1,6 +1,7 @@
 /** Chooses the service that gets the requests, and the requests that it gets. */
 import { isFile, UsageError } from '../io/index.ts';
 import { hint } from '../scenario/index.ts';
+import { described, type Reason } from '../run/index.ts';
 import { count } from '../story/index.ts';
 import { generateRequests, type HttpRequest } from './openapi.ts';
 import { probe, StartError, type Answer, type Probed } from './probe.ts';
@@ -28,7 +29,7 @@ export interface Load {
   /** Set if the service needs more time than it takes to open its first port. */
   readonly ready: { readonly port: number } | { readonly url: string } | null;
   /** Set if no URL or operation succeeded without faults: then a pass would mean little. */
-  readonly doubt: string | null;
+  readonly inconclusiveReason: Reason | null;
 }
 
 const get = (path: string): HttpRequest => ({ method: 'GET', path });
@@ -143,6 +144,7 @@ export async function planLoad(
   const useful = [...urls, ...samples.filter(({ request }) => !isHealth(request.path, healthy))];
   const isInVain = failed.length > 0 && !useful.some(({ answer }) => isSuccess(answer));
   const subject = samples.length === 0 ? 'your URLs' : `the operations of ${document}`;
+  const why = `no request to ${subject} succeeded (${failures.join('; ')})`;
   return {
     service: app.name,
     origin,
@@ -151,8 +153,10 @@ export async function planLoad(
     readyMs: probed.readyMs,
     isIsolated: unused.length > 0 && unused.length === project.standIns.length,
     ready: readyOf(probed, target.port, healthy),
-    doubt: isInVain
-      ? `no request to ${subject} succeeded (${failures.join('; ')})${printed}${remedyFor(failed)}`
+    inconclusiveReason: isInVain
+      ? described('no-request-succeeded', why + printed + remedyFor(failed), {
+          clues: failures.join('; '),
+        })
       : null,
   };
 }

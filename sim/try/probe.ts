@@ -1,11 +1,10 @@
 /** One run without faults: finds out where the programs listen, and what some requests get. */
-import type { PendingEvent, World } from '../engine/index.ts';
+import { NotSimulatedError, type PendingEvent, type World } from '../engine/index.ts';
 import { portOpenedBy, type ProgramState } from '../programs/index.ts';
-import { openPrograms } from '../simulate/index.ts';
+import { ClientSource, openPrograms } from '../simulate/index.ts';
 import { runInSlices } from '../trace/index.ts';
 import { unknownHostsIn } from './cause.ts';
 import type { HttpRequest } from './openapi.ts';
-import { asFunction } from './test-text.ts';
 
 export interface Answer {
   /** 0: there was no response. */
@@ -34,7 +33,9 @@ export interface Probed {
 }
 
 /** A program that fails before it is ready. Nothing has been tested then. */
-export class StartError extends Error {}
+export class StartError extends NotSimulatedError {
+  override readonly reason = 'not-started';
+}
 
 const TIMEOUT_MS = 15_000;
 /** A service may open its main port after another one, or answer 503 while it warms up. */
@@ -76,7 +77,7 @@ export async function probe(
   origin: string,
   requests: readonly HttpRequest[],
 ): Promise<Probed> {
-  const client = asFunction(clientText(origin, requests));
+  const client = new ClientSource(clientText(origin, requests));
   const quiet = { faults: [], machine: 'mild', duration: '3m', clients: 1, client };
   const subject = await openPrograms({ ...options, ...quiet }, caller);
   const listeners = new Map<string, { address: string; port: number }[]>();

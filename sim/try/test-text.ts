@@ -9,10 +9,6 @@ interface Load {
 
 const WIDTH = 100;
 
-/** `simulate` uses only the source of a client function, so nothing has to be evaluated. */
-export const asFunction = (source: string): (() => void) =>
-  Object.assign(() => {}, { toString: () => source });
-
 /** Users' text stays text: every string is escaped, and no template literal is used. */
 function quote(text: string): string {
   const inner = JSON.stringify(text)

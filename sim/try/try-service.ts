@@ -2,18 +2,19 @@
 import { existsSync, mkdirSync, writeFileSync } from 'node:fs';
 import { dirname, resolve } from 'node:path';
 import { ComposeError } from '../compose/index.ts';
-import { NotSimulatedError } from '../engine/index.ts';
 import { codeOf, maskSecrets, UsageError, writingProblem } from '../io/index.ts';
+import { stopVerdict, verdictOf, violatedIn } from '../pipeline/index.ts';
+import type { Verdict, Violated } from '../pipeline/index.ts';
+import { described, reason, type Reason } from '../run/index.ts';
 import { SERVICE_CHECKS } from '../scenario/index.ts';
-import { simulated, SimulationError, type Reported } from '../simulate/index.ts';
+import { ClientSource, SimulationError, testPrograms, type Reported } from '../simulate/index.ts';
 import { detectRunner, runnerNamed, testCommand, testPath } from '../test-runner/index.ts';
 import type { TestRunner } from '../test-runner/index.ts';
 import { causeOf } from './cause.ts';
 import { planLoad, type Wishes } from './load.ts';
-import { StartError } from './probe.ts';
 import { readProject } from './project.ts';
 import { stagesOf, type Stage } from './stages.ts';
-import { asFunction, clientText, testText, type WrittenTest } from './test-text.ts';
+import { clientText, testText, type WrittenTest } from './test-text.ts';
 
 export interface TryOptions extends Wishes {
   readonly compose?: string | undefined;
@@ -33,18 +34,14 @@ export interface Progress {
   onStep(step: string, run?: number): void;
 }
 
-interface Finding {
-  /** The id of the violated invariant. */
-  readonly check: string;
-  readonly message: string;
+interface Finding extends Violated {
   readonly place: string | null;
   readonly seed: number;
-  readonly trace: string | null;
   readonly page: string | null;
 }
 
 export interface Report {
-  verdict: 'passed' | 'failed' | 'inconclusive';
+  readonly verdict: Verdict;
   readonly summary: string[];
   readonly seed: number;
   readyMs: number | null;
@@ -52,36 +49,38 @@ export interface Report {
   /** By HTTP status, or `no answer`. */
   readonly requests: Record<string, number>;
   readonly findings: Finding[];
-  /** Why the result is inconclusive, or why a stage is. */
-  readonly doubts: string[];
   test: { readonly file: string; readonly command: string } | null;
 }
 
-const ISOLATED =
-  'no request reaches a dependency of the service. Name a URL that does, as in: schism try /orders';
+/** A report in the making, with the reasons of all stages. */
+type Draft = Omit<Report, 'verdict'> & { reasons: Reason[] };
 
 /** Tests the project in the current folder. Throws a `UsageError` for the user's mistakes. */
 export async function tryService(options: TryOptions, progress: Progress): Promise<Report> {
-  const report: Report = {
-    verdict: 'inconclusive',
+  const draft: Draft = {
     summary: [],
     seed: options.seed,
     readyMs: null,
     runs: 0,
     requests: {},
     findings: [],
-    doubts: [],
+    reasons: [],
     test: null,
   };
-  try {
-    await work(options, progress, report);
-  } catch (error) {
-    report.doubts.push(doubtIn(error));
-  }
-  return report;
+  await work(options, progress, draft).catch((error) => draft.reasons.push(...reasonsIn(error)));
+  const { reasons: _, ...report } = draft;
+  return { ...report, verdict: combined(draft, options.signal) };
 }
 
-async function work(options: TryOptions, progress: Progress, report: Report): Promise<void> {
+function combined({ findings, reasons }: Draft, signal: AbortSignal): Verdict {
+  return verdictOf({
+    failures: findings.map(({ place: _place, seed: _seed, page: _page, ...failure }) => failure),
+    reasons: [...new Map(reasons.map((one) => [one.message, one])).values()],
+    isInterrupted: signal.aborted,
+  });
+}
+
+async function work(options: TryOptions, progress: Progress, report: Draft): Promise<void> {
   const say = (text: string) => {
     report.summary.push(maskSecrets(text));
     progress.onSummary(maskSecrets(text));
@@ -116,29 +115,32 @@ async function work(options: TryOptions, progress: Progress, report: Report): Pr
     runs,
     time: `${seconds}s`,
   };
-  const client = asFunction(clientText(load));
+  const client = new ClientSource(clientText(load));
   const tests: WrittenTest[] = [];
+  let isUnbroken = false;
   for (const stage of stages) {
     const { title, faults } = stage;
     const given = { ...shared, client, faults, seed: options.seed, signal };
-    const found = signal.aborted ? null : await search(stage, given, file, progress, report);
+    const tested = signal.aborted ? null : await search(stage, given, file, progress, report);
+    const found = tested?.failure ? findingIn(tested.failure, report) : null;
+    if (tested?.failure === null && 'break' in faults) isUnbroken = !tested.covered.faults['break'];
     const comment = found === null ? undefined : `schism try found: ${found.message}`;
     tests.push({ title, comment, options: { faults, ...(found && { seed: found.seed }) } });
     // Without any fault, both stages meet the same bug.
     const isKnown = report.findings.some(
-      (one) => one.check === found?.check && one.place === found.place,
+      (one) => one.invariant === found?.invariant && one.place === found.place,
     );
     if (found !== null && !isKnown) report.findings.push(found);
   }
   // The stages notice the same two problems, but know less about their causes.
-  const isUnbroken = report.doubts.some((one) => /^no fault of these kinds.*\bbreak\b/.test(one));
-  const cause = load.doubt ?? (load.isIsolated && isUnbroken ? ISOLATED : null);
+  const unused = load.isIsolated && isUnbroken ? reason('dependency-unused', {}) : null;
+  const cause = load.inconclusiveReason ?? unused;
   if (cause !== null) {
-    const others = report.doubts.filter((one) => !/^no (?:request of a|fault of these)/.test(one));
-    report.doubts.splice(0, Infinity, maskSecrets(cause), ...others);
+    const vague: Reason['code'][] = ['no-request-succeeded', 'fault-kinds-unused'];
+    report.reasons = [cause, ...report.reasons.filter(({ code }) => !vague.includes(code))];
   }
-  if (report.findings.length === 0 && (report.doubts.length > 0 || signal.aborted)) return;
-  report.verdict = report.findings.length > 0 ? 'failed' : 'passed';
+  const { outcome } = combined(report, signal);
+  if (outcome !== 'passed' && outcome !== 'failed') return;
   // Loading a large service may take a minute or two, and `time` does not include it.
   writeNew(file, testText(runner, shared, load, tests, 1000 * (seconds + 150)));
   report.test = { file, command: testCommand(runner, file) };
@@ -146,66 +148,48 @@ async function work(options: TryOptions, progress: Progress, report: Report): Pr
 
 async function search(
   { title }: Stage,
-  given: { readonly signal: AbortSignal },
+  given: object,
   file: string,
   progress: Progress,
-  report: Report,
-): Promise<Finding | null> {
+  report: Draft,
+) {
   progress.onStep(`checking that ${title}`);
-  let reported: Reported | undefined;
-  try {
-    await simulated(given, resolve(file), {
-      onRun: (run) => progress.onStep(title, run + 1),
-      onSearched({ runs, requests = {} }, hasFound) {
-        report.runs += runs;
-        for (const [status, n] of Object.entries(requests)) {
-          report.requests[status] = (report.requests[status] ?? 0) + n;
-        }
-        if (hasFound) progress.onStep('shrinking the failure');
-      },
-      onFailure: (failure) => (reported = failure),
-      warn() {},
-    });
-  } catch (error) {
-    const doubt = reported !== undefined || error === given.signal.reason ? null : doubtIn(error);
-    if (doubt !== null && !report.doubts.includes(doubt)) report.doubts.push(doubt);
-  }
-  if (reported === undefined) return null;
+  const tested = await testPrograms(given, resolve(file), {
+    onRun: (run) => progress.onStep(title, run + 1),
+    onSearched({ runs, requests = {} }, hasFound) {
+      report.runs += runs;
+      for (const [status, n] of Object.entries(requests)) {
+        report.requests[status] = (report.requests[status] ?? 0) + n;
+      }
+      if (hasFound) progress.onStep('shrinking the failure');
+    },
+    warn() {},
+  }).catch((error: unknown) => void report.reasons.push(...reasonsIn(error)));
+  if (tested?.verdict.outcome === 'inconclusive') report.reasons.push(...tested.verdict.reasons);
+  return tested;
+}
+
+/** Null if the failure may be due to a host that the simulation lacks. That becomes a reason. */
+function findingIn(reported: Reported, report: Draft): Finding | null {
   const { text, place, missingHost } = causeOf(reported);
   if (missingHost !== undefined) {
-    const doubt = maskSecrets(`${text}, but ${missingHost}`);
-    if (!report.doubts.includes(doubt)) report.doubts.push(doubt);
+    report.reasons.push(described('not-supported', `${text}, but ${missingHost}`));
     return null;
   }
-  const { violation, paths } = reported.saved;
-  return {
-    check: violation.invariant,
-    message: maskSecrets(place === null ? text : `${text} (${place})`),
-    place,
-    seed: reported.runSeed,
-    trace: paths?.trace ?? null,
-    page: paths?.page ?? null,
-  };
+  const { saved, runSeed: seed } = reported;
+  const message = maskSecrets(place === null ? text : `${text} (${place})`);
+  return { ...violatedIn(saved), message, place, seed, page: saved.paths?.page ?? null };
 }
 
 /** Why nothing could be tested. Throws for a mistake of the user's, and for one of ours. */
-function doubtIn(error: unknown): string {
-  if (!(error instanceof Error)) throw error;
-  const text = maskSecrets(error.message).replace(/add '(\S+)' to skip/, 'pass --skip $1');
-  const isUnsupported = error instanceof ComposeError && error.isUnsupported;
-  if (isUnsupported || error instanceof StartError || error instanceof NotSimulatedError)
-    return text;
-  if (error instanceof SimulationError && text.startsWith('inconclusive: ')) {
-    return text
-      .slice('inconclusive: '.length)
-      .replace(/\n+ *Reproduce .*/, '')
-      .replace(/For more, set time: .*/, 'Raise --time');
+function reasonsIn(error: unknown): readonly Reason[] {
+  if (error instanceof ComposeError && error.isUnsupported) {
+    return [described('not-supported', error.message)];
   }
-  if (![ComposeError, SimulationError, UsageError].some((type) => error instanceof type))
-    throw error;
-  throw new UsageError(
-    text.replace(/^the options of simulate have .*\n/, '').replaceAll(/^ {2}/gm, ''),
-  );
+  if (error instanceof ComposeError || error instanceof SimulationError) {
+    throw new UsageError(maskSecrets(error.problems?.join('\n') ?? error.message));
+  }
+  return stopVerdict(error).reasons;
 }
 
 function freePath(runner: TestRunner, service: string): string {

@@ -142,7 +142,7 @@ export const layers: readonly Layer[] = [
   },
   {
     folder: 'sim/campaign',
-    may: sim('pipeline report story shrink run registry scenario faults io'),
+    may: sim('pipeline report story shrink run registry scenario faults engine io'),
     packages: ['bullmq', 'esbuild', 'ioredis', 'zod'],
   },
   { folder: 'sim/cli/terminal', may: sim('io package'), packages: ['commander'] },
@@ -163,7 +163,10 @@ export const layers: readonly Layer[] = [
   },
   {
     folder: 'sim/try',
-    may: sim('simulate compose test-runner programs story run trace scenario faults engine io'),
+    may: [
+      ...sim('simulate pipeline report compose test-runner programs story run trace scenario'),
+      ...sim('faults engine io'),
+    ],
     packages: ['fast-check', 'yaml'],
   },
   // What the package exports under its own name.

@@ -1,5 +1,5 @@
 /** Machine-readable campaign results: JSON, JUnit, SARIF and GitHub annotations. */
-import { coveredBy } from '../../run/index.ts';
+import { coveredBy, messagesOf } from '../../run/index.ts';
 import type { Finding, Review, Reviewed } from '../../campaign/index.ts';
 import { packageVersion } from '../../package/index.ts';
 import type { Session, UserProblem } from '../terminal/index.ts';
@@ -34,7 +34,17 @@ function plainJson({ id, job, invariant, message, isExpected, failures, shrunk }
 }
 
 export function reviewJson(review: Review) {
-  const { summary, folder, state, outcome, since, doubts } = review;
+  const { summary, folder, state, verdict, since } = review;
+  const outcome = {
+    passed: 'passed',
+    failed: 'violated',
+    inconclusive: 'inconclusive',
+    interrupted: 'inconclusive',
+  }[verdict.outcome];
+  const doubts = verdict.reasons.map(({ data, message }) => ({
+    file: data['scenario'] ?? null,
+    text: message,
+  }));
   const { id, seed, started, commit, shard, skipped } = summary.manifest;
   const { runs, events, failures } = summary.total;
   const about = { id, folder, seed, started, commit: commit?.hash ?? null, shard, state, outcome };
@@ -57,14 +67,16 @@ export function reviewJson(review: Review) {
     ),
   }));
   const [findings, gone] = [review.findings.map(findingJson), review.gone.map(plainJson)];
-  return { ...about, ...counts, since, findings, gone, doubts, skipped, scenarios };
+  return { ...about, verdict, ...counts, since, findings, gone, doubts, skipped, scenarios };
 }
 
 /** One test case per scenario, so that a CI server can track each scenario over time. */
-export function junitOf({ summary, findings, doubts }: Review): string {
+export function junitOf({ summary, findings, verdict }: Review): string {
   const caseOf = (file: string | null, name: string, seconds: number): TestCase => {
     const failed = findings.filter(({ job, isExpected }) => job.file === file && !isExpected);
-    const errors = doubts.filter((doubt) => doubt.file === file).map(({ text }) => text);
+    const errors = messagesOf(
+      verdict.reasons.filter(({ data }) => (data['scenario'] ?? null) === file),
+    );
     const kind = failed.length > 0 ? 'failure' : errors.length > 0 ? 'error' : 'passed';
     const lines = [...failed.flatMap(linesOf), ...errors];
     return { file: file ?? 'campaign', name, seconds, kind, lines };

@@ -5,14 +5,15 @@ import { unreachedProbes } from '../../report/index.ts';
 import { number } from '../terminal/index.ts';
 import { chart, colourOf } from './chart.ts';
 import { markup, type Content, type Markup } from './markup.ts';
-import { doubtText, exploredText, factsText, goneText, headText, labelOf } from './text.ts';
+import { reasonText, exploredText, factsText, goneText, headText, labelOf } from './text.ts';
 import { tallyText, timeText } from './text.ts';
 
 /** `folder` is where the report will be written; links are relative to it. */
 export function reportPage(review: Review, folder: string): string {
-  const { summary, findings, since, outcome, state } = review;
+  const { summary, findings, since, state } = review;
+  const { outcome, reasons } = review.verdict;
   const { manifest, scenarios } = summary;
-  const verdict = { violated: 'Failed', inconclusive: 'Inconclusive', passed: 'Passed' }[outcome];
+  const verdict = outcome.charAt(0).toUpperCase() + outcome.slice(1);
   const compared =
     since.length === 0
       ? 'No earlier campaign to compare with'
@@ -31,7 +32,7 @@ export function reportPage(review: Review, folder: string): string {
 ${findings.length === 0 ? markup`<p>No run violated an invariant.</p>` : ''}
 ${findings.map((finding) => findingPart(finding, folder))}
 ${listPart('Gone', gone)}
-${listPart('Inconclusive', review.doubts.map(doubtText))}
+${listPart('Inconclusive', reasons.map(reasonText))}
 ${coveragePart(summary)}
 ${listPart('Not reached', unreached)}
 </main></html>
@@ -119,8 +120,8 @@ article{border:1px solid var(--line);border-radius:6px;padding:.8rem 1rem;margin
 pre{font-size:12.5px;background:var(--well);padding:.6rem;margin:.5rem 0;overflow-x:auto}
 .command{white-space:pre-wrap;user-select:all}
 .label{border:1px solid;border-radius:1em;padding:.1em .6em;font-size:.8rem;margin-right:.3em}
-.dim,.expected{color:var(--dim)}.violated,.new{color:var(--bad)}
-.inconclusive,.variant{color:var(--warn)}.passed{color:var(--good)}
+.dim,.expected{color:var(--dim)}.failed,.new{color:var(--bad)}
+.inconclusive,.interrupted,.variant{color:var(--warn)}.passed{color:var(--good)}
 .charts{display:grid;grid-template-columns:repeat(auto-fit,minmax(16rem,1fr));gap:1.5rem}
 figure{margin:0}figcaption{font-weight:600}text{font-size:11px;fill:var(--dim)}
 .axis{stroke:var(--line)}.table{overflow-x:auto;margin:1.2rem 0}

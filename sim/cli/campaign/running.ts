@@ -172,8 +172,8 @@ async function runCampaign(
       throw new UsageError(`${writingProblem(folder, codeOf(error))}\n${advice}`);
     });
     watch.publish();
-    const code = conclude(review, flags, session);
-    return ending === 'interrupted' ? ExitCode.interrupted : code;
+    review.isInterrupted = ending === 'interrupted';
+    return conclude(review, flags, session);
   } finally {
     interruption.ignore();
     metrics?.close();

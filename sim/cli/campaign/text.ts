@@ -1,13 +1,7 @@
 /** Text about a campaign, shared by the terminal and the HTML report. */
-import { addTally, coveredBy, coveredRows, type Tally } from '../../run/index.ts';
-import type {
-  Finding,
-  Manifest,
-  Summary,
-  InconclusiveReason,
-  Review,
-  Reviewed,
-} from '../../campaign/index.ts';
+import { outcomeText } from '../../pipeline/index.ts';
+import { addTally, coveredBy, coveredRows, type Reason, type Tally } from '../../run/index.ts';
+import type { Finding, Manifest, Summary, Review, Reviewed } from '../../campaign/index.ts';
 import { number, table, type Session } from '../terminal/index.ts';
 
 /** The terminal shows this many reasons for "inconclusive"; the HTML report shows all. */
@@ -30,33 +24,30 @@ export function headText({ id, targets, seed, shard, commit, merged }: Manifest)
 export function reviewText(
   review: Review,
   more: readonly (readonly [string, string])[],
-  { paint }: Session,
+  session: Session,
 ): string {
-  const { findings, gone, doubts, summary, since, outcome } = review;
+  const { paint } = session;
+  const { findings, gone, summary, since } = review;
+  const { outcome, reasons } = review.verdict;
   const blocks = findings.map((finding) => {
     const { job, kind, message, replay, isExpected } = finding;
     const label = (isExpected ? paint.dim : paint.bad)(labelOf(finding).padEnd(9));
     const lines = [`${paint.bold(kind)} in ${job.file}`, message, factsText(finding), replay];
     return `  ${label} ${lines.join(`\n${' '.repeat(12)}`)}\n`;
   });
-  const shown = doubts.slice(0, SHOWN).map(doubtText);
-  if (doubts.length > SHOWN) shown.push(`… ${doubts.length - SHOWN} more`);
-  const verdict = {
-    violated: paint.bad(`${paint.no} failed`),
-    inconclusive: paint.warn(`${paint.open} inconclusive`),
-    passed: paint.good(`${paint.yes} passed`),
-  }[outcome];
+  const shown = reasons.slice(0, SHOWN).map(reasonText);
+  if (reasons.length > SHOWN) shown.push(`… ${reasons.length - SHOWN} more`);
   const rows: (readonly [string, string])[] = [['Explored', exploredText(summary)]];
   const all: Tally = {};
   for (const { happened } of summary.scenarios.values()) addTally(all, happened);
   // Journals written by earlier versions have no counts.
-  if (outcome !== 'violated' && 'runs' in all) rows.push(...coveredRows(coveredBy(all)));
+  if (outcome !== 'failed' && 'runs' in all) rows.push(...coveredRows(coveredBy(all)));
   if (since.length > 0) rows.push(['Since', since.join(', ')]);
   return [
     ...blocks,
     table(gone.map((finding) => ['gone', goneText(finding, summary)])),
     shown.map((text) => `  ${paint.warn(paint.open)} ${text}\n`).join(''),
-    `${verdict}: ${tallyText(review)}\n`,
+    `${outcomeText(outcome, session)}: ${tallyText(review)}\n`,
     table([...rows, ...more]),
   ]
     .filter((part) => part !== '')
@@ -96,8 +87,8 @@ export function goneText({ kind, job, shrunk, failures }: Finding, now: Summary)
   return `${kind} in ${job.file}${shape}: not seen in ${runs}; earlier in ${number(failures)}`;
 }
 
-export function doubtText({ file, text }: InconclusiveReason): string {
-  return file === null ? text : `${file}: ${text}`;
+export function reasonText({ data: { scenario }, message }: Reason): string {
+  return scenario === undefined ? message : `${String(scenario)}: ${message}`;
 }
 
 export function exploredText({ total, now, scenarios, atMs, manifest }: Summary): string {

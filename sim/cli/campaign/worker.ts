@@ -47,8 +47,10 @@ async function answer(manifest: Manifest, job: Job): Promise<WorkerReply> {
     const error = thrown instanceof RunError ? thrown.cause : thrown;
     const why = error instanceof Error ? error.message : String(error);
     if (error instanceof CampaignError) return { type: 'refused', why };
-    const isTheirs = error instanceof ModuleError || error instanceof NotSimulatedError;
-    return { type: 'lost', why, isOurs: !isTheirs };
+    if (!(error instanceof NotSimulatedError)) {
+      return { type: 'lost', why, isOurs: !(error instanceof ModuleError) };
+    }
+    return { type: 'lost', why, isOurs: false, code: error.reason };
   }
 }
 

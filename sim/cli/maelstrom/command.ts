@@ -2,14 +2,8 @@
 import { basename } from 'node:path';
 import type { World } from '../../engine/index.ts';
 import { statisticsOf } from '../../maelstrom/index.ts';
-import {
-  checkPlace,
-  inconclusiveSearchReasons,
-  find,
-  integerSeed,
-  save,
-  summaryOf,
-} from '../../pipeline/index.ts';
+import { checkPlace, find, integerSeed, outcomeText, save } from '../../pipeline/index.ts';
+import { searchVerdict, summaryOf, throwWithTrace, verdictText } from '../../pipeline/index.ts';
 import { catalogue } from '../../registry/index.ts';
 import { causeText, keptText, shrinkProgressText, shrinkText } from '../../report/index.ts';
 import { openScenario } from '../../run/index.ts';
@@ -17,7 +11,7 @@ import type { MaelstromConfig } from '../../scenario/index.ts';
 import { count } from '../../story/index.ts';
 import { InputError, MOST_RUNS, wholeNumber } from '../input/index.ts';
 import { attempts, chooseSeed, ExitCode, Interruption, LiveLine } from '../terminal/index.ts';
-import type { Session } from '../terminal/index.ts';
+import { VERDICT_CODES, type Session } from '../terminal/index.ts';
 import type { MaelstromFlags } from './flags.ts';
 import { printLogs, statisticsText } from './report.ts';
 import { scenarioOf } from './scenario.ts';
@@ -57,37 +51,32 @@ export async function maelstromCommand(
     signal: interruption.signal,
     probes: [{ id: 'ended', title: 'a run ends', holds: (world) => Boolean((worlds[0] = world)) }],
     shrink: { onShrink: (progress) => line.show(() => shrinkProgressText(progress)) },
-  }).finally(() => {
-    line.clear();
-    interruption.ignore();
-  });
+  })
+    .finally(() => {
+      line.clear();
+      interruption.ignore();
+    })
+    .catch((error: unknown) => throwWithTrace(error, target, place, session));
   const [last] = worlds;
   if (last !== undefined) printLogs(subject.prepare(last.config.seed), flags, io);
   const statistics = last === undefined ? null : statisticsOf(last, config);
   const saved = shortest && save(shortest, subject, place, session);
-  const doubts = saved === null ? inconclusiveSearchReasons(target, totals) : [];
-  const { isOn: isInterrupted } = interruption;
+  const isInterrupted = interruption.isOn;
+  const verdict = searchVerdict(target, { totals, saved, runs, isInterrupted });
   if (flags.json) {
-    const valid = saved === null ? (doubts.length > 0 || isInterrupted ? 'unknown' : true) : false;
-    const summary = summaryOf(target, { totals, saved, isInterrupted });
+    const valid = { passed: true, failed: false, inconclusive: 'unknown', interrupted: 'unknown' }[
+      verdict.outcome
+    ];
+    const summary = summaryOf(target, { totals, saved, verdict });
     io.print(`${JSON.stringify({ valid, ...summary, statistics })}\n`);
   } else {
     const of = totals.runs > 1 ? `  The last of ${totals.runs} runs:\n` : '';
     if (statistics !== null) io.print(`${of}${statisticsText(statistics)}\n`);
-    if (saved !== null) {
-      io.print(`${causeText(saved, session)}${shrinkText(saved)}\n`);
-      io.print(`${paint.bad(`${paint.no} failed`)}: ${saved.violation.invariant} is violated\n`);
-      if (saved.paths) io.print(`\n${keptText(saved.paths, session)}`);
-    } else if (isInterrupted) io.print(`${paint.warn(`${paint.open} interrupted`)}\n`);
-    else if (doubts.length > 0) {
-      io.print(`${paint.warn(`${paint.open} inconclusive`)}: ${doubts.join('\n')}\n`);
-    } else {
-      const more = runs === 1 ? '; use --test-count 100 to try more seeds' : '';
-      const passed = paint.good(`${paint.yes} passed`);
-      io.print(`${passed}: no violation in ${count(totals.runs, 'run')}${more}\n`);
-    }
+    if (saved !== null) io.print(`${causeText(saved, session)}${shrinkText(saved)}\n`);
+    const more = runs === 1 ? '; use --test-count 100 to try more seeds' : '';
+    const passed = `${outcomeText('passed', session)}: no violation in ${count(totals.runs, 'run')}`;
+    io.print(`${verdictText(verdict, passed + more, session)}\n`);
+    if (saved?.paths) io.print(`\n${keptText(saved.paths, session)}`);
   }
-  if (isInterrupted) return ExitCode.interrupted;
-  if (saved !== null) return ExitCode.violated;
-  return doubts.length > 0 ? ExitCode.inconclusive : ExitCode.ok;
+  return isInterrupted ? ExitCode.interrupted : VERDICT_CODES[verdict.outcome];
 }

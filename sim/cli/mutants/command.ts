@@ -7,13 +7,15 @@ import {
   Interruption,
   LiveLine,
   UsageError,
+  VERDICT_CODES,
   wrapper,
   type Session,
 } from '../terminal/index.ts';
 import { searchMutants, type MutantPlan, type MutantRow, type Wanted } from './search.ts';
 import type { MutantsFlags } from './flags.ts';
 import { jobsOf, milliseconds, wholeNumber } from '../input/index.ts';
-import { portfolioNamed } from '../../pipeline/index.ts';
+import { portfolioNamed, verdictOf } from '../../pipeline/index.ts';
+import { reason } from '../../run/index.ts';
 
 /** In a larger cluster, a search covers almost none of the possible behaviour. */
 const MOST_NODES = 100;
@@ -41,14 +43,20 @@ export async function mutantsCommand(flags: MutantsFlags, session: Session): Pro
     interruption.ignore();
   }
   const score = scoreOf(rows);
+  const accused = rows.filter(({ control, found }) => control && found > 0);
+  const missed = rows.filter(({ control, caught }) => !control && !caught);
+  const verdict = verdictOf({
+    failures: accused.map(({ id, invariant }) => {
+      const message = `the control ${id} has no bug, but a search reported one`;
+      return { invariant: invariant ?? '', message, expected: false, trace: null };
+    }),
+    reasons: missed.map(({ id, nodes }) => reason('mutant-not-caught', { mutant: id, nodes })),
+    isInterrupted: interruption.isOn,
+  });
   if (flags.json === true) {
-    io.print(`${JSON.stringify({ mutants: rows.map(jsonOf), score })}\n`);
+    io.print(`${JSON.stringify({ mutants: rows.map(jsonOf), score, verdict })}\n`);
   } else io.print(`\n${summary(rows, score)}\n`);
-  if (interruption.isOn) return ExitCode.interrupted;
-  if (rows.some(({ control, found }) => control && found > 0)) return ExitCode.violated;
-  return rows.every(({ control, caught }) => control || caught)
-    ? ExitCode.ok
-    : ExitCode.inconclusive;
+  return interruption.isOn ? ExitCode.interrupted : VERDICT_CODES[verdict.outcome];
 }
 
 /** Validates the flags. Throws one UsageError that lists all problems. */

@@ -11,6 +11,7 @@ import {
   keep,
   openOutput,
   UsageError,
+  VERDICT_CODES,
   writeBytes,
   writeWhole,
 } from '../terminal/index.ts';
@@ -215,13 +216,7 @@ function outputPath(flag: string, value: string, name: string, files: readonly s
   );
 }
 
-const codes = {
-  passed: ExitCode.ok,
-  failed: ExitCode.violated,
-  inconclusive: ExitCode.inconclusive,
-  interrupted: ExitCode.interrupted,
-  unusable: ExitCode.usage,
-} as const;
+const codes = { ...VERDICT_CODES, unusable: ExitCode.usage };
 
 /** The first of these outcomes that occurs determines the exit code. */
 const severity = ['interrupted', 'unusable', 'failed', 'inconclusive', 'passed'] as const;

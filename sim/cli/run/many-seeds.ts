@@ -3,10 +3,9 @@ import {
   addTally,
   coveredBy,
   coveredRows,
-  inconclusiveReasons,
+  described,
   messagesOf,
-  endingOf,
-  mayViolate,
+  undecidedIn,
   tallyRun,
   wantsViolation,
   type Covered,
@@ -16,7 +15,7 @@ import {
 import { runInSlices, type ScenarioRun } from '../../trace/index.ts';
 import {
   chooseSeed,
-  ExitCode,
+  type ExitCode,
   Interruption,
   LiveLine,
   noteDeath,
@@ -24,13 +23,15 @@ import {
   RunError,
   table,
   UsageError,
+  VERDICT_CODES,
   type Session,
 } from '../terminal/index.ts';
 import type { RunFlags } from './flags.ts';
 import { scriptText } from './report.ts';
 import { count, some } from '../../story/index.ts';
 import { inOrder, type Jobs, type Perform, type Task } from '../../threads/index.ts';
-import { reopen, sourceOf, type SubjectSource } from '../../pipeline/index.ts';
+import { outcomeText, reopen, sourceOf, verdictOf, violatedBy } from '../../pipeline/index.ts';
+import type { SubjectSource, Verdict, Violated } from '../../pipeline/index.ts';
 
 export const MOST_RUNS = 10_000_000;
 
@@ -51,7 +52,7 @@ export interface Many {
   readonly jobs: Jobs;
 }
 
-interface Violated {
+interface Counts {
   readonly invariant: string;
   readonly expected: boolean;
   runs: number;
@@ -68,7 +69,8 @@ export async function runMany(
   const { io } = session;
   const first = chooseSeed(flags.seed, open.scenario.seed, io.env['SCHISM_SEED']);
   const { expectation } = open.prepare(first);
-  const found = new Map<string, Violated>();
+  const found = new Map<string, Counts>();
+  const failures: Violated[] = [];
   const cutShort: string[] = [];
   const interruption = new Interruption(io, 'counting the runs that have finished');
   let deadline = Infinity;
@@ -91,11 +93,12 @@ export async function runMany(
       unfinished.push(seed);
       continue;
     }
-    const { invariant, isOpen } = ending;
+    const { failure, isOpen } = ending;
     addTally(tally, ending.tally);
     if (isOpen) cutShort.push(seed);
-    if (invariant !== null) {
-      const expected = mayViolate(expectation, invariant);
+    if (failure !== null) {
+      const { invariant, expected } = failure;
+      if (!found.has(invariant)) failures.push(failure);
       const violated = found.get(invariant) ?? { invariant, expected, runs: 0, seeds: [] };
       found.set(invariant, violated);
       violated.runs++;
@@ -107,26 +110,28 @@ export async function runMany(
   line.clear();
   interruption.ignore();
   const violations = [...found.values()].toSorted((a, b) => b.runs - a.runs);
-  const isMissing = violations.length === 0 && wantsViolation(expectation);
-  const doubts =
-    violations.length === 0 ? messagesOf(inconclusiveReasons(open.scenario, tally)) : [];
+  const seeds = some(cutShort.map((seed) => `seed ${seed}`));
+  const early = `${count(cutShort.length, 'run')} ended without a verdict: ${seeds}`;
+  const data = { runs: cutShort.length, seeds: cutShort.slice(0, NAMED) };
+  const verdict = verdictOf({
+    runs: { scenario: open.scenario, tally },
+    expectsViolation: wantsViolation(expectation),
+    failures,
+    reasons: cutShort.length === 0 ? [] : [described('runs-undecided', early, data)],
+    isInterrupted: interruption.isOn,
+  });
   const covered = coveredBy(tally);
   if (flags.json === true) {
-    const result = { scenario: file, runs: done, seed: first, violations, covered, doubts };
-    const early = cutShort.length === 0 ? {} : { inconclusive: cutShort.length };
+    const result = { scenario: file, verdict, runs: done, seed: first, violations, covered };
+    const undecided = cutShort.length === 0 ? {} : { inconclusive: cutShort.length };
     const gaps = unfinished.length === 0 ? {} : { unfinished };
-    io.print(`${JSON.stringify({ ...result, ...early, ...gaps })}\n`);
+    const doubts = messagesOf(verdict.reasons);
+    io.print(`${JSON.stringify({ ...result, doubts, ...undecided, ...gaps })}\n`);
   } else {
-    io.print(
-      textOf(
-        { file, first, done, violations, isMissing, cutShort, unfinished, covered, doubts },
-        session,
-      ),
-    );
+    const counted = { file, first, done, violations, verdict, cutShort, unfinished, covered };
+    io.print(textOf(counted, session));
   }
-  if (violations.some(({ expected }) => !expected)) return ExitCode.violated;
-  if (interruption.isOn) return ExitCode.interrupted;
-  return isMissing || cutShort.length + doubts.length > 0 ? ExitCode.inconclusive : ExitCode.ok;
+  return VERDICT_CODES[verdict.outcome];
 }
 
 /** Consecutive seeds: `7`, `8`, `9`, or `word`, `word-1`, `word-2`. */
@@ -136,8 +141,8 @@ function seedAfter(first: string, steps: number): string {
 }
 
 interface Ending {
-  readonly invariant: string | null;
-  /** The run was inconclusive. */
+  readonly failure: Violated | null;
+  /** The run left open what it had to decide. Other runs may cover what else it lacks. */
   readonly isOpen: boolean;
   readonly tally: Tally;
 }
@@ -190,15 +195,18 @@ async function runSeed(
     if (run.script !== null)
       throw new UsageError(`${file}, seed ${seed}: ${scriptText(open, run)}`);
     if (run.reason === 'interrupted') return null;
-    const isOpen = run.violation === null && endingOf(run, prepared) === 'inconclusive';
+    const { expectation } = prepared;
+    const isUndecided = wantsViolation(expectation)
+      ? run.reason === 'events'
+      : undecidedIn(run, prepared).length > 0;
     return {
-      invariant: run.violation?.invariant ?? null,
-      isOpen,
+      failure: run.violation && violatedBy(run.violation, expectation),
+      isOpen: run.violation === null && isUndecided,
       tally: tallyRun(prepared, run.world),
     };
   } catch (error) {
     if (error instanceof UsageError) throw error;
-    throw new RunError(error, `${file}, seed ${seed}`);
+    throw new RunError(error, `${file}, seed ${seed}`, { seed });
   }
 }
 
@@ -206,19 +214,17 @@ interface Counted {
   readonly file: string;
   readonly first: string;
   readonly done: number;
-  readonly violations: readonly Violated[];
-  /** The scenario expects a violation, and there was none. */
-  readonly isMissing: boolean;
+  readonly violations: readonly Counts[];
+  readonly verdict: Verdict;
   /** The seeds of the inconclusive runs. */
   readonly cutShort: readonly string[];
   /** The seeds of runs that were interrupted. They are not among `done`. */
   readonly unfinished: readonly string[];
   readonly covered: Covered;
-  readonly doubts: readonly string[];
 }
 
 function textOf(counted: Counted, session: Session): string {
-  const { file, first, done, violations, isMissing, cutShort, unfinished } = counted;
+  const { file, first, done, violations, verdict, cutShort, unfinished } = counted;
   const { paint, call } = session;
   const lines = violations.map(({ invariant, expected, runs, seeds }) => {
     const sign = expected ? paint.good(paint.yes) : paint.bad(paint.no);
@@ -228,15 +234,9 @@ function textOf(counted: Counted, session: Session): string {
   });
   const last = seedAfter(first, Math.max(0, done + unfinished.length - 1));
   const head = `${file}: ${count(done, 'run')}, seeds ${first} to ${last}\n`;
-  const nothing = isMissing
-    ? `  ${paint.warn(paint.open)} no invariant is violated, but the scenario expects a violation\n`
-    : `  ${paint.good(paint.yes)} no invariant is violated\n`;
-  const early =
-    `  ${paint.warn(paint.open)} ${count(cutShort.length, 'run')} ended without a verdict: ` +
-    `${some(cutShort.map((seed) => `seed ${seed}`))}\n`;
-  if (cutShort.length > 0) lines.push(early);
-  for (const doubt of counted.doubts)
-    lines.push(`  ${paint.warn(paint.open)} inconclusive: ${doubt}\n`);
+  const nothing = `  ${paint.good(paint.yes)} no invariant is violated\n`;
+  const inconclusive = outcomeText('inconclusive', session);
+  lines.push(...verdict.reasons.map(({ message }) => `  ${inconclusive}: ${message}\n`));
   if (lines.length === 0 && done > 0) lines.push(nothing, table(coveredRows(counted.covered)));
   if (unfinished.length > 0) {
     const seeds = some(unfinished.map((seed) => `seed ${seed}`));

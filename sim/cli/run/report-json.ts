@@ -1,21 +1,22 @@
 /** The result of a run as JSON. */
-import { coveredBy, inconclusiveRunReasons, tallyRun } from '../../run/index.ts';
+import { coveredBy, messagesOf, tallyRun } from '../../run/index.ts';
 import type { RunReport } from './run-one.ts';
 
 /** The format is documented in docs/commands.md. */
-export function jsonOf({ plan, run, outcome, prepared }: RunReport): object {
+export function jsonOf({ plan, run, outcome, verdict, prepared }: RunReport): object {
   const { violation } = run;
   return {
     scenario: plan.file,
     outcome,
+    verdict: outcome === 'unusable' ? null : verdict,
     seed: plan.seed,
     events: run.events,
     virtualMs: run.virtualUs / 1000,
     hash: run.hash,
     trace: plan.trace?.path ?? null,
-    invariants: run.verdicts.map(({ id, outcome: verdict }) => ({ id, outcome: verdict })),
+    invariants: run.verdicts.map((one) => ({ id: one.id, outcome: one.outcome })),
     covered: coveredBy(tallyRun(prepared, run.world)),
-    doubts: inconclusiveRunReasons(run, prepared),
+    doubts: messagesOf(verdict.reasons),
     violation:
       violation === null
         ? null

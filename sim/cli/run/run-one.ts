@@ -2,7 +2,8 @@
 import { readFileSync } from 'node:fs';
 import { EndlessError, type World } from '../../engine/index.ts';
 import { LogWriter, Metrics } from '../../metrics/index.ts';
-import { outcomeOf, type RunEnding, type Subject } from '../../run/index.ts';
+import { runVerdict, type Verdict } from '../../pipeline/index.ts';
+import type { Subject } from '../../run/index.ts';
 import { PROGRAMS, type Prepared } from '../../scenario/index.ts';
 import { joinParts, reopen, runInSlices, runScenario } from '../../trace/index.ts';
 import type { RunObserver, ScenarioRun, Sink, Trace } from '../../trace/index.ts';
@@ -27,7 +28,9 @@ export interface RunReport {
   readonly plan: Plan;
   readonly prepared: Prepared;
   readonly run: ScenarioRun;
-  readonly outcome: RunEnding;
+  readonly verdict: Verdict;
+  /** `unusable` means that a step of the schedule cannot be performed. */
+  readonly outcome: Verdict['outcome'] | 'unusable';
   readonly storyData: StoryData;
   /** Wall-clock time. */
   readonly seconds: number;
@@ -61,22 +64,36 @@ export async function runOne(
     const run = await drain(runInSlices(prepared, options, SLICE), progress);
     reports.end();
     for (const output of [trace, plan.log, plan.metrics]) if (output !== null) keep(output);
-    const outcome = outcomeOf(run, prepared);
+    const verdict = runVerdict(run, prepared, trace?.path ?? null);
+    const outcome = run.script === null ? verdict.outcome : 'unusable';
     const needsTrace = run.violation !== null || flags.verbose > 0;
     // A trace that went to a pipe cannot be read back.
     const isKept = trace !== null && isFile(trace.path);
     const read = () => reopen(isKept ? readFileSync(trace.path) : again());
     const storyData = story.finish();
     const seconds = (io.clock() - began) / 1000;
-    return { plan, prepared, run, outcome, storyData, seconds, trace: needsTrace ? read() : null };
+    return {
+      plan,
+      prepared,
+      run,
+      verdict,
+      outcome,
+      storyData,
+      seconds,
+      trace: needsTrace ? read() : null,
+    };
   } catch (error) {
     if (error instanceof UsageError) throw error;
-    if (error instanceof EndlessError && world !== null && trace !== null) {
+    const isSaved = error instanceof EndlessError && world !== null && trace !== null;
+    if (isSaved) {
       keep(trace);
       io.note(`trace: ${trace.path}\n`);
     }
     const index = (world as World | null)?.eventIndex ?? -1;
-    throw new RunError(error, `${file}, seed ${seed}, event ${index}`);
+    throw new RunError(error, `${file}, seed ${seed}, event ${index}`, {
+      seed,
+      ...(isSaved && { trace: trace.path }),
+    });
   } finally {
     progress.clear();
   }

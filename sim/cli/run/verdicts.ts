@@ -1,16 +1,15 @@
 /** The verdict of each invariant, and the summary line. */
 import { handlersDoNotThrow } from '../../engine/index.ts';
-import { inconclusiveRunReasons, mayViolate, undecidedIn } from '../../run/index.ts';
+import { outcomeText } from '../../pipeline/index.ts';
+import { messagesOf } from '../../run/index.ts';
 import type { RunReport } from './run-one.ts';
 import type { Verdict } from '../../trace/index.ts';
 import { wrapper, type Session } from '../terminal/index.ts';
 import { list, ms } from '../../faults/index.ts';
-import { count, some } from '../../story/index.ts';
+import { count } from '../../story/index.ts';
 
 /** In each group, this many invariants that hold get a full line. The most important come first. */
 const MAX_DESCRIBED = 5;
-/** The most untested invariants that the summary names. */
-const NAMED = 5;
 
 /** One line per invariant: verdict, id and title. If many hold, the rest are only named. */
 export function verdictTable({ prepared, run }: RunReport, session: Session, isWhole: boolean) {
@@ -62,59 +61,28 @@ function abbreviated(
 }
 
 /** `✓ passed: all 13 invariants hold` */
-export function verdictLine(outcome: RunReport, { paint }: Session): string {
-  const why = whyOf(outcome);
-  switch (outcome.outcome) {
-    case 'passed':
-      return `${paint.good(`${paint.yes} passed`)}: ${why}`;
-    case 'failed':
-      return `${paint.bad(`${paint.no} failed`)}: ${why}`;
-    default:
-      return `${paint.warn(`${paint.open} ${outcome.outcome}`)}: ${why}`;
-  }
+export function verdictLine(report: RunReport, session: Session): string {
+  return `${outcomeText(report.outcome, session)}: ${whyOf(report)}`;
 }
 
 /** The reason for the verdict. */
-export function whyOf({ outcome, run, prepared }: RunReport): string {
+export function whyOf({ outcome, verdict, run, prepared }: RunReport): string {
   const { verdicts, events, virtualUs, violation } = run;
-  const ids = (word: string) =>
-    verdicts.filter((verdict) => verdict.outcome === word).map(({ id }) => id);
+  const ids = (word: string) => verdicts.filter((one) => one.outcome === word).map(({ id }) => id);
   switch (outcome) {
     case 'passed':
       if (violation === null) return holding(ids('holds').length, ids('unknown').length);
       return `${violation.invariant} is violated, as the scenario expects`;
-    case 'failed': {
-      const id = violation?.invariant;
-      if (id !== undefined && !mayViolate(prepared.expectation, id)) return `${id} is violated`;
+    case 'failed':
+      if (violation !== null) return `${violation.invariant} is violated`;
       return `the scenario expects ${expected(prepared.expectation)} to be violated, but it is not`;
-    }
-    case 'inconclusive': {
-      const doubts = run.reason === 'events' ? [] : inconclusiveRunReasons(run, prepared);
-      return doubts.join('\n  ') || openText(run, prepared);
-    }
+    case 'inconclusive':
+      return messagesOf(verdict.reasons).join('\n  ');
     case 'interrupted':
       return `after ${count(events, 'event')}, at ${ms(virtualUs)}; these results are not final`;
     case 'unusable':
       return 'its schedule cannot be performed';
   }
-}
-
-/** Says why the run is inconclusive. Invariants that were never evaluated are listed first. */
-function openText(run: RunReport['run'], prepared: RunReport['prepared']): string {
-  const { verdicts, reason, events, violation, world } = run;
-  const open = undecidedIn(prepared, verdicts, reason !== 'events');
-  const never = open.filter((id) => world.unjudged.includes(id));
-  const names = some([...never, ...open.filter((id) => !never.includes(id))], NAMED);
-  const are = open.length === 1 ? 'is' : 'are';
-  if (violation !== null) {
-    return `the run ended when ${violation.invariant} was violated; ${names} ${are} still untested`;
-  }
-  if (reason === 'events') {
-    const nothing =
-      open.length === 0 ? 'no invariant is violated yet' : `${names} ${are} still untested`;
-    return `after ${count(events, 'event')} (max_events) ${nothing}`;
-  }
-  return `the run ended before ${names} ${open.length === 1 ? 'was' : 'were'} tested`;
 }
 
 function holding(holds: number, open: number): string {

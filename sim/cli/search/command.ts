@@ -1,19 +1,13 @@
 /** `schism search`: runs the search pipeline and prints the result. */
-import {
-  checkPlace,
-  inconclusiveSearchReasons,
-  find,
-  placeOf,
-  save,
-  summaryOf,
-} from '../../pipeline/index.ts';
-import { throwWithTrace } from '../../pipeline/index.ts';
-import { ExitCode, Interruption, LiveLine, noteDeath, type Session } from '../terminal/index.ts';
+import { checkPlace, find, placeOf, save, searchVerdict } from '../../pipeline/index.ts';
+import { summaryOf, throwWithTrace } from '../../pipeline/index.ts';
+import { ExitCode, Interruption, LiveLine, noteDeath } from '../terminal/index.ts';
+import { VERDICT_CODES, type Session } from '../terminal/index.ts';
 import { shrinkProgressText } from '../../report/index.ts';
 import type { SearchFlags } from './flags.ts';
 import { planSearch } from './plan.ts';
 import { progressText } from './progress.ts';
-import { printSearch, printSearchHead, type SearchResult } from './report.ts';
+import { printSearch, printSearchHead } from './report.ts';
 
 /** Returns the exit code. */
 export async function searchCommand(
@@ -46,15 +40,10 @@ export async function searchCommand(
     })
     .catch((error: unknown) => throwWithTrace(error, plan, place, session));
   const saved = shortest && save(shortest, plan.subject, place, session);
-  const ending = { isInterrupted: interruption.isOn, isOutOfTime: isOutOfTime() };
-  const result = { plan, totals, saved, ...ending };
+  const isInterrupted = interruption.isOn;
+  const verdict = searchVerdict(plan, { totals, saved, runs: plan.runs, isInterrupted });
+  const result = { plan, totals, saved, verdict };
   if (flags.json === true) io.print(`${JSON.stringify(summaryOf(plan, result))}\n`);
   else printSearch(result, flags, session);
-  return exitCodeOf(result);
-}
-
-function exitCodeOf({ saved, isInterrupted, plan, totals }: SearchResult): ExitCode {
-  if (isInterrupted) return ExitCode.interrupted;
-  if (saved !== null) return saved.isExpected ? ExitCode.ok : ExitCode.violated;
-  return inconclusiveSearchReasons(plan, totals).length > 0 ? ExitCode.inconclusive : ExitCode.ok;
+  return isInterrupted ? ExitCode.interrupted : VERDICT_CODES[verdict.outcome];
 }

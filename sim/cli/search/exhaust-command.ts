@@ -1,10 +1,11 @@
 /** `schism search --strategy exhaustive`: runs the model checker and prints the result. */
 import { checkPlace, exhaust, expectsViolation, placeOf, save } from '../../pipeline/index.ts';
-import { mayViolate } from '../../run/index.ts';
-import { ExitCode, Interruption, LiveLine, number, RunError } from '../terminal/index.ts';
-import { UsageError, type Session } from '../terminal/index.ts';
+import { verdictOf, violatedBy, violatedIn, type Verdict } from '../../pipeline/index.ts';
+import { reason } from '../../run/index.ts';
+import { type ExitCode, Interruption, LiveLine, number, RunError } from '../terminal/index.ts';
+import { UsageError, VERDICT_CODES, type Session } from '../terminal/index.ts';
 import { planModelCheck } from './exhaust-plan.ts';
-import { isIdle, printModelCheck, type ExhaustResult } from './exhaust-report.ts';
+import { printModelCheck, type ExhaustResult } from './exhaust-report.ts';
 import type { SearchFlags } from './flags.ts';
 import { printSearchHead } from './report.ts';
 
@@ -29,8 +30,9 @@ export async function exhaustCommand(
     }).finally(() => line.clear());
     const saved = shortest && save(shortest, plan.subject, place, session);
     const result = { plan, ...explored, saved };
-    printModelCheck(result, flags, session);
-    return exitCodeOf(result, interruption.isOn);
+    const verdict = modelCheckVerdict(result, interruption.isOn);
+    printModelCheck(result, verdict, flags, session);
+    return VERDICT_CODES[verdict.outcome];
   } catch (error) {
     if (error instanceof UsageError) throw error;
     throw new RunError(error, `${plan.file}, exhaustive search`);
@@ -39,13 +41,16 @@ export async function exhaustCommand(
   }
 }
 
-function exitCodeOf(result: ExhaustResult, isInterrupted: boolean): ExitCode {
-  const { plan, violated, exploration } = result;
+function modelCheckVerdict(result: ExhaustResult, isInterrupted: boolean): Verdict {
+  const { plan, violated, exploration, saved } = result;
   if (violated !== null) {
     const { expectation } = plan.subject.prepare(plan.seed);
-    return mayViolate(expectation, violated) ? ExitCode.ok : ExitCode.violated;
+    return verdictOf({ failures: [saved ? violatedIn(saved) : violatedBy(violated, expectation)] });
   }
-  if (isInterrupted) return ExitCode.interrupted;
-  if (exploration.reason !== 'complete' || expectsViolation(plan)) return ExitCode.inconclusive;
-  return isIdle(exploration) ? ExitCode.inconclusive : ExitCode.ok;
+  const { distinct: states } = exploration;
+  // No event is possible in a protocol that accepts only signed requests, for example.
+  const idle = states <= 1 ? [reason('no-event-possible', {})] : [];
+  const reasons =
+    exploration.reason === 'complete' ? idle : [reason('states-unexplored', { states })];
+  return verdictOf({ reasons, isInterrupted, expectsViolation: expectsViolation(plan) });
 }

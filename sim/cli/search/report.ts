@@ -1,14 +1,7 @@
 /** The result of a search as text. */
 import { endingIn } from '../../engine/index.ts';
-import {
-  begin,
-  boundsText,
-  coveredIn,
-  inconclusiveSearchReasons,
-  expectsViolation,
-  searchFor,
-} from '../../pipeline/index.ts';
-import type { SearchTotals, Saved } from '../../pipeline/index.ts';
+import { begin, boundsText, coveredIn, verdictText, searchFor } from '../../pipeline/index.ts';
+import type { SearchTotals, Saved, Verdict } from '../../pipeline/index.ts';
 import { causeText, keptText, shrinkText, unreachedProbes } from '../../report/index.ts';
 import { coveredRows } from '../../run/index.ts';
 import { nodeKindOf } from '../../scenario/index.ts';
@@ -18,12 +11,11 @@ import { count } from '../../story/index.ts';
 import type { SearchFlags } from './flags.ts';
 import type { SearchPlan } from './plan.ts';
 
-export interface SearchResult {
+interface SearchResult {
   readonly plan: SearchPlan;
   readonly totals: SearchTotals;
   readonly saved: Saved | null;
-  readonly isInterrupted: boolean;
-  readonly isOutOfTime: boolean;
+  readonly verdict: Verdict;
 }
 
 /** Printed before the search starts, so that the seed is visible even if the search hangs. */
@@ -54,33 +46,16 @@ export function printSearch(result: SearchResult, flags: SearchFlags, session: S
   const { io } = session;
   const { saved } = result;
   if (saved !== null) io.print(`${causeText(saved, session)}${shrinkText(saved)}\n`);
-  io.print(`${verdict(result, session)}\n`);
+  io.print(`${verdictLine(result.verdict, session)}\n`);
   if (flags.coverage === true) io.print(`\n${coverage(result)}`);
   io.print(`\n${explored(result)}`);
   if (saved?.paths) io.print(`\n${keptText(saved.paths, session)}`);
   io.print(`\n${searchIdLine(result)}\n`);
 }
 
-function verdict(result: SearchResult, { paint }: Session): string {
-  const { saved, plan, isInterrupted, isOutOfTime } = result;
-  if (saved !== null) {
-    const { invariant } = saved.violation;
-    if (saved.isExpected) {
-      const passed = paint.good(`${paint.yes} passed`);
-      return `${passed}: ${invariant} is violated, as the scenario expects`;
-    }
-    return `${paint.bad(`${paint.no} failed`)}: ${invariant} is violated`;
-  }
-  const why = isInterrupted ? 'interrupted' : isOutOfTime ? 'out of time' : '';
-  const nothing = 'no violation within these bounds';
-  if (expectsViolation(plan)) {
-    const text = `${nothing}, but the scenario expects one`;
-    return `${paint.warn(`${paint.open} ${why || 'inconclusive'}`)}: ${text}`;
-  }
-  if (why !== '' && isInterrupted) return `${paint.warn(`${paint.open} ${why}`)}: ${nothing}`;
-  const doubts = inconclusiveSearchReasons(plan, result.totals).join('\n  ');
-  if (doubts !== '') return `${paint.warn(`${paint.open} inconclusive`)}: ${doubts}`;
-  return `${paint.good(paint.yes)} ${nothing}`;
+export function verdictLine(verdict: Verdict, session: Session): string {
+  const passed = `${session.paint.good(session.paint.yes)} no violation within these bounds`;
+  return verdictText(verdict, passed, session);
 }
 
 /** What the search covered, and what it did not. */

@@ -20,6 +20,7 @@ export {
   table,
   TextOutput,
   UsageError,
+  VERDICT_CODES,
   writeBytes,
   writeWhole,
   writingProblem,

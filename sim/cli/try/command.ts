@@ -1,18 +1,13 @@
 /** Runs `schism try`, and prints its progress and its result. */
-import { integerSeed } from '../../pipeline/index.ts';
-import { requestsText } from '../../run/index.ts';
+import { maskSecrets } from '../../io/index.ts';
+import { integerSeed, outcomeText } from '../../pipeline/index.ts';
+import { messagesOf, requestsText, type Reason } from '../../run/index.ts';
 import { count } from '../../story/index.ts';
 import { tryService, type Progress, type Report } from '../../try/index.ts';
 import { InputError, milliseconds, MOST_RUNS, wholeNumber } from '../input/index.ts';
-import { chooseSeed, ExitCode, Interruption, LiveLine, quoted } from '../terminal/index.ts';
-import { UsageError, type Session } from '../terminal/index.ts';
+import { chooseSeed, type ExitCode, Interruption, LiveLine, quoted } from '../terminal/index.ts';
+import { UsageError, VERDICT_CODES, type Session } from '../terminal/index.ts';
 import type { TryFlags } from './flags.ts';
-
-const EXIT_CODES = {
-  passed: ExitCode.ok,
-  failed: ExitCode.violated,
-  inconclusive: ExitCode.inconclusive,
-} as const;
 
 export async function tryCommand(
   urls: readonly string[],
@@ -38,10 +33,9 @@ export async function tryCommand(
   try {
     const options = { ...flags, ...budget, urls, signal: interruption.signal };
     const report = await tryService(options, progress).finally(() => line.clear());
-    if (flags.json === true) exact.print(`${JSON.stringify(report)}\n`);
+    if (flags.json === true) exact.print(`${JSON.stringify(jsonOf(report))}\n`);
     else io.print(reportText(report, session));
-    const isCutShort = interruption.isOn && report.verdict !== 'failed';
-    return isCutShort ? ExitCode.interrupted : EXIT_CODES[report.verdict];
+    return VERDICT_CODES[report.verdict.outcome];
   } finally {
     interruption.ignore();
   }
@@ -66,21 +60,38 @@ function budgetOf(flags: TryFlags, seedOfEnv: string | undefined) {
   return budget;
 }
 
-function reportText(report: Report, { paint, call }: Session): string {
-  const { verdict, readyMs, runs, requests, findings, doubts, test, seed } = report;
+/** `verdict` is a released field that holds a word, so the object is `verdictDetails` here. */
+export function jsonOf({ verdict, findings, ...rest }: Report) {
+  const mask = (_: string, value: unknown) =>
+    typeof value === 'string' ? maskSecrets(value) : value;
+  const reasons = JSON.parse(JSON.stringify(verdict.reasons), mask) as Reason[];
+  return {
+    verdict: verdict.outcome === 'interrupted' ? 'inconclusive' : verdict.outcome,
+    verdictDetails: { ...verdict, reasons },
+    ...rest,
+    findings: findings.map(({ invariant, expected: _, ...one }) => ({ check: invariant, ...one })),
+    doubts: messagesOf(reasons),
+  };
+}
+
+function reportText(report: Report, session: Session): string {
+  const { paint, call } = session;
+  const { verdict, readyMs, runs, requests, findings, test, seed } = report;
   const sent = Object.keys(requests).length === 0 ? '' : `, ${requestsText(requests)}`;
   const ms = readyMs ?? 0;
   const ready = `Ready after ${ms < 1000 ? `${ms} ms` : `${(ms / 1000).toFixed(1)} s`}.`;
   const passed = 'No process exited, the service recovered, no request hung or was dropped.';
   const lines = [
     ...(runs === 0 ? [] : [`${ready} ${count(runs, 'run')}${sent}. Seed ${seed}.`]),
-    ...(verdict === 'passed' ? [`${paint.good(paint.yes)} ${passed}`] : []),
+    ...(verdict.outcome === 'passed' ? [`${paint.good(paint.yes)} ${passed}`] : []),
     ...findings.flatMap(({ message, trace, page }) => [
       `${paint.bad(paint.no)} ${message}`,
       ...(trace === null ? [] : [paint.dim(`  ${call} explain ${quoted(trace)}`)]),
       ...(page === null ? [] : [paint.dim(`  ${page}`)]),
     ]),
-    ...doubts.map((doubt) => `${paint.warn(paint.open)} inconclusive: ${doubt}`),
+    ...verdict.reasons.map(
+      ({ message }) => `${outcomeText('inconclusive', session)}: ${maskSecrets(message)}`,
+    ),
     ...(test === null ? [] : [`Wrote ${test.file}`, `  ${test.command}`]),
   ];
   return lines.map((one) => `${one}\n`).join('');

@@ -3,7 +3,7 @@ import { existsSync, mkdtempSync, readdirSync, readFileSync } from 'node:fs';
 import { symlinkSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { afterAll, expect, test } from 'vitest';
-import type { Report } from '../../../sim/try/index.ts';
+import type { jsonOf } from '../../../sim/cli/try/command.ts';
 import { cli, temporaryFolder } from '../../cli/harness.ts';
 
 const [root, scratch] = [process.cwd(), temporaryFolder()];
@@ -21,6 +21,8 @@ function enter(files: Readonly<Record<string, string>>): void {
 
 const tried = (...args: string[]) =>
   cli(['try', '--seed', '1', '--runs', '12', '--time', '10m', ...args]);
+
+type Report = ReturnType<typeof jsonOf>;
 
 async function reportOf(...args: string[]): Promise<Report & { code: number }> {
   const { out, code } = await tried('--json', ...args);

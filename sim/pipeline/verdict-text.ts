@@ -1,0 +1,23 @@
+/** The line of a report that states its verdict. */
+import type { Style } from '../io/index.ts';
+import { messagesOf } from '../run/index.ts';
+import type { Verdict } from './verdict.ts';
+
+/** `✓ passed` */
+export function outcomeText(outcome: string, { paint }: Style): string {
+  if (outcome === 'passed') return paint.good(`${paint.yes} passed`);
+  if (outcome === 'failed') return paint.bad(`${paint.no} failed`);
+  return paint.warn(`${paint.open} ${outcome}`);
+}
+
+/** `passed` is the whole line for a pass without a violation. */
+export function verdictText(verdict: Verdict, passed: string, style: Style): string {
+  const { outcome, failures, reasons } = verdict;
+  if (outcome === 'passed' && failures.length === 0) return passed;
+  const violated = failures.map(
+    ({ invariant, expected }) =>
+      `${invariant} is violated${expected ? ', as the scenario expects' : ''}`,
+  );
+  const why = outcome === 'inconclusive' ? messagesOf(reasons) : violated;
+  return `${outcomeText(outcome, style)}: ${why.join('\n  ') || 'no violation within these bounds'}`;
+}
