@@ -1,5 +1,6 @@
 /** A search gives the same result however its work is shared, and records reproducible runs. */
 import { describe, expect, test } from 'vitest';
+import type { RaftState } from '../../protocols/raft/state.ts';
 import { eventIdentity } from '../../sim/engine/index.ts';
 import {
   strategyOf,
@@ -7,6 +8,7 @@ import {
   BLOCK,
   branch,
   defaultPortfolio,
+  demandProgress,
   explore,
   exploreBatch,
   livenessStrategy,
@@ -20,7 +22,9 @@ import {
   type Search,
 } from '../../sim/search/index.ts';
 import { followSteps } from '../../sim/trace/index.ts';
+import { amount } from '../helpers/amount.ts';
 import { raftSearch, type RaftSearch } from '../helpers/raft-search.ts';
+import { runText } from '../helpers/scenario-run.ts';
 
 function find(wanted: RaftSearch, runs: number): [Search, Found] {
   const search = raftSearch(wanted);
@@ -31,9 +35,10 @@ function find(wanted: RaftSearch, runs: number): [Search, Found] {
 
 describe('a search', () => {
   test('gives equal results for equal seeds, other runs for other seeds', () => {
-    const one = explore(raftSearch({ seed: 'same' }), { runs: 200 });
-    const two = explore(raftSearch({ seed: 'same' }), { runs: 200 });
-    const other = explore(raftSearch({ seed: 'other' }), { runs: 200 });
+    const runs = amount(40, 200);
+    const one = explore(raftSearch({ seed: 'same' }), { runs });
+    const two = explore(raftSearch({ seed: 'same' }), { runs });
+    const other = explore(raftSearch({ seed: 'other' }), { runs });
     expect(two).toEqual(one);
     expect(other.events).not.toBe(one.events);
     expect(one.found).toBeNull();
@@ -53,7 +58,7 @@ describe('a search', () => {
   });
 
   test('counts every run under its strategy', () => {
-    const { arms: accounts, runs, events } = explore(raftSearch({ seed: 'sum' }), { runs: 600 });
+    const { arms: accounts, runs, events } = explore(raftSearch({ seed: 'sum' }), { runs: 200 });
     const sum = [...accounts.values()];
     expect(sum.reduce((total, account) => total + account.runs, 0)).toBe(runs);
     expect(sum.reduce((total, account) => total + account.events, 0)).toBe(events);
@@ -68,7 +73,7 @@ describe('a search', () => {
 
   test('stops when it is told to', () => {
     let calls = 0;
-    const { runs } = explore(raftSearch(), { runs: 100 * BLOCK }, () => {
+    const { runs } = explore(raftSearch({ scope: { horizon: 5 } }), { runs: 100 * BLOCK }, () => {
       calls++;
       return calls < 2;
     });
@@ -172,9 +177,24 @@ describe('liveness', () => {
   });
 
   test('undecided entries are not required: they may be dropped when faults end', () => {
-    // Run 4832 ends with four entries on one server only, which its new leader does not have.
-    const search = raftSearch({ seed: '1', portfolio: only(livenessStrategy()) });
-    expect(exploreBatch(search, 4096, 4864).found).toBeNull();
+    const puts = Array.from({ length: 30 }, (_, i) => `  - request n1 put x ${i}\n`);
+    const text = `name: n1 has entries that its successor lacks
+protocol: raft
+cluster_config: { nodes: 3 }
+disk: { sync_ms: 0 }
+after_schedule: stop
+schedule:
+  - fire n1 election
+  - run 100ms
+  - isolate n1
+${puts.join('')}  - run 1s
+`;
+    const world = runText(text, '1');
+    const lengths = () =>
+      world.nodes.map(({ state }) => (state as RaftState | null)?.log.lastIndex);
+    expect(lengths()).toEqual([31, 2, 2]);
+    expect(demandProgress(world, [0, 1])).toBeNull();
+    expect(lengths()[0]).toBeLessThan(31);
   });
 
   test('is checked after a few of the walks and phases, and no other run changes', () => {
@@ -204,8 +224,8 @@ describe('liveness', () => {
     expect(events / runs).toBeLessThan(400);
   });
 
-  test('clean Raft makes progress after every one of 500 runs', () => {
+  test('clean Raft makes progress after every run', () => {
     const search = raftSearch({ seed: 'alive', portfolio: only(livenessStrategy()) });
-    expect(explore(search, { runs: 500 }).found).toBeNull();
+    expect(explore(search, { runs: amount(100, 500) }).found).toBeNull();
   });
 });

@@ -85,11 +85,20 @@ after_schedule: stop
 });
 
 test('a liveness check sets no clock back under a lease, which would block voting', () => {
-  const leased = cleanProtocol('raft', {
-    options: { async_storage: true, max_inflight: 4, reads: 'lease' },
-    workload: { clients: 3, operations: 'register' },
-  });
-  const { makeWorld, scope, seed } = searchOf(leased, { seed: '1' });
-  const runs = phasesLiveness.begin(new SearchContext(makeWorld, scope, seed));
-  expect(runs.run(1947).violation).toBeNull();
+  const text = `
+name: all clocks are ahead
+protocol: raft
+options: { reads: lease }
+cluster_config: { nodes: 3 }
+disk: { sync_ms: 0 }
+schedule:
+  - clock-step: { nodes: [n1, n2, n3], by: 60s }
+  - run until leader elected
+  - run 200ms
+after_schedule: stop
+`;
+  const world = runText(text, '1');
+  expect(demandProgress(world, [0, 1, 2])).toBeNull();
+  const aheadUs = world.nodes.map(({ clock }) => clock.read(world.now) - world.now);
+  expect(aheadUs).toEqual([60e6, 60e6, 60e6]);
 });

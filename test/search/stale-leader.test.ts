@@ -9,7 +9,6 @@ import {
   BLOCK,
   Rng,
   explore,
-  exploreBatch,
   SearchContext,
   only,
   StaleLeader,
@@ -17,6 +16,7 @@ import {
   type Search,
 } from '../../sim/search/index.ts';
 import { driftClocks } from '../../sim/search/clocks.ts';
+import { amount, isSoak } from '../helpers/amount.ts';
 import { raftSearch } from '../helpers/raft-search.ts';
 
 /** The world in which a mutant of leases is searched; clean: without the mutant. */
@@ -36,16 +36,17 @@ test('finds a lease that outlives its leader', () => {
   expect(found?.violation.invariant).toBe('history/linearizable');
 });
 
-test('finds a promise that is forgotten at a restart, while the leader counts on it', () => {
-  // One run in 2000 does; the first of this search is in its sixth block.
-  const { found } = exploreBatch(leases('lease-not-reset-on-restart'), 5 * BLOCK, 6 * BLOCK);
+// One run in 2,000 finds it. Without the soak, the mutant's trace in traces/raft shows the bug.
+test.runIf(isSoak)('finds a promise that a restart forgets, while the leader counts on it', () => {
+  const { found } = explore(leases('lease-not-reset-on-restart'), { runs: 20 * BLOCK });
   expect(found?.violation.invariant).toBe('history/linearizable');
 });
 
 test('finds nothing wrong with leases whose clocks stay within the bound', () => {
-  const { found, events } = explore(leases('lease-no-vote-guard', true), { events: 30_000 });
+  const runs = amount(200, BLOCK);
+  const { found, events } = explore(leases('lease-no-vote-guard', true), { runs });
   expect(found).toBeNull();
-  expect(events).toBeGreaterThanOrEqual(30_000);
+  expect(events).toBeGreaterThanOrEqual(30 * runs);
 });
 
 test('clocks drift only if safety depends on them, and only within the bound', () => {

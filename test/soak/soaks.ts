@@ -12,6 +12,7 @@ import { raft } from './raft.ts';
 import { search } from './search.ts';
 import type { Part, Soak } from './soak.ts';
 import { stories } from './stories.ts';
+import { outside, tests } from './suites.ts';
 
 export const soaks: Readonly<Record<string, Soak>> = {
   advice: simulatedAdvice,
@@ -25,6 +26,8 @@ export const soaks: Readonly<Record<string, Soak>> = {
   search,
   stories,
   histories,
+  tests,
+  outside,
 };
 
 export const task: Task<{ name: string; amount: number; first: number }, Part> = {

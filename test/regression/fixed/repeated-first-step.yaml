@@ -1,0 +1,306 @@
+name: a first step that comes again after a crash does not make a transaction lose others
+violated: transactions/validity
+possible: 287
+scenario:
+  cluster_config:
+    nodes: 3
+  protocol: two-phase-commit
+  network_assumptions:
+    latency_ms: 5
+  workload:
+    clients: 4
+    operations: list-append
+  disk:
+    sync_ms: 0
+  options:
+    patience: 1
+seed: 2/3
+steps:
+  - c1 invoke
+  - c1 timeout
+  - c1 retry
+  - n2<-c1 txn#414be1ed
+  - c3 invoke
+  - n2 tick
+  - c3 timeout
+  - c3 retry
+  - n2<-c3 txn#e6425284
+  - n2 tick
+  - c2 invoke
+  - c4 invoke
+  - n1<-c2 txn#cfe5fae9
+  - n2<-c4 txn#02f9bcd8
+  - n2 tick
+  - n2 backoff/n2.1.1
+  - c4 timeout
+  - c4 retry
+  - n1 tick
+  - n2 backoff/n2.1.2
+  - n2 tick
+  - n1<-n2 Abort#e9f9328e
+  - { identity: n1<-n2 Execute#4a9169d1, nth: 1 }
+  - n2 tick
+  - n2 backoff/n2.1.5
+  - n2 tick
+  - n1 tick
+  - n2<-n1 Abort#253471c2
+  - n2 tick
+  - n2 backoff/n2.1.4
+  - n2 tick
+  - n1<-n2 Execute#8cd7e75f
+  - n1 tick
+  - n2<-n1 Inquire#ff86dd63
+  - n2<-n1 Waiting#da3919df
+  - n2 backoff/n2.1.6
+  - n2 backoff/n2.1.3
+  - n1 tick
+  - { identity: n1<-n2 Execute#caa4a9fc, nth: 1 }
+  - n1<-n2 Execute#caa4a9fc
+  - n1<-n2 Execute#7d3ae2ac
+  - c3 timeout
+  - c3 retry
+  - n2<-c3 txn#80235841
+  - { identity: n2<-n1 Executed#87e8dd1d, nth: 1 }
+  - n1 backoff/n1.1.1
+  - c3 timeout
+  - c3 retry
+  - n1 tick
+  - n1 tick
+  - n1 backoff/n1.1.2
+  - n1 tick
+  - n1 tick
+  - c3 timeout
+  - c3 retry
+  - n2<-c3 txn#b914f8e8
+  - n1 backoff/n1.1.3
+  - n2 tick
+  - n1 tick
+  - n2 tick
+  - n2 backoff/n2.1.9
+  - n1 tick
+  - c2 timeout
+  - c2 retry
+  - n1<-c2 txn#27a91d85
+  - n2 tick
+  - n2 backoff/n2.1.8
+  - n1<-n2 Abort#555d8494
+  - n2<-n1 Abort#4b226667
+  - n1 backoff/n1.1.4
+  - n2 tick
+  - n1<-n2 Abort#80a47c64
+  - { identity: n1<-n2 Execute#e53bee0e, nth: 1 }
+  - n2<-n1 Executed#932db978
+  - n1<-n2 Prepare#9ac051c2
+  - n2<-n1 Prepared#9afcadf2
+  - c3<-n2 ok#1bc008cb
+  - c3 invoke
+  - { identity: fault crash#4a0e054f, fault: { kind: crash, nodes: [n2] } }
+  - { identity: fault restart#0a1caab5, fault: { kind: restart, nodes: [n2] } }
+  - n1<-c3 txn#a247e996
+  - n1 backoff/n1.1.6
+  - c4 timeout
+  - c4 retry
+  - n2<-c4 txn#58b00c91
+  - c2 timeout
+  - c2 retry
+  - n2 tick
+  - c1 timeout
+  - c1 retry
+  - n2<-c1 txn#39a3503f
+  - n1 backoff/n1.1.7
+  - n1 tick
+  - n1 tick
+  - c2 timeout
+  - c2 retry
+  - c2 timeout
+  - c2 retry
+  - n1<-c2 txn#7b7e9122
+  - n2 tick
+  - { identity: n1<-n2 Execute#de018c1c, nth: 1 }
+  - n2<-n1 Waiting#e6bd32f2
+  - n1<-n2 Commit#ef68e79e
+  - n2<-n1 Acknowledge#e85f8787
+  - n2<-n1 Refused#b0961799
+  - n1<-n2 Abort#500cb4bc
+  - n2 backoff/n2.2.2
+  - { identity: n2<-n1 Inquire#04abc848, nth: 1 }
+  - n2<-n1 Inquire#9af8aca6
+  - n2<-n1 Inquire#8d0ac7c9
+  - n2<-n1 Inquire#41232e5f
+  - n2<-n1 Abort#865d55bf
+  - n1<-n2 Abort#555d8494
+  - n2<-n1 Execute#ec955ed9
+  - n1<-n2 Executed#c9456a33
+  - n2 backoff/n2.2.1
+  - n1<-n2 Execute#a321cfce
+  - n2<-n1 Executed#bb8c9c17
+  - { identity: n2<-n1 Execute#7cdc061a, nth: 1 }
+  - n1<-n2 Execute#aa0298ae
+  - n2 tick
+  - n1 backoff/n1.1.5
+  - n2<-n1 Execute#ba4cf302
+  - n2 tick
+  - n1<-n2 Abort#bfcdf46b
+  - n1<-n2 Executed#73691078
+  - n1<-n2 Inquire#29a712fb
+  - n2<-n1 Execute#e62a1caf
+  - { identity: n2<-n1 Execute#45e933d1, nth: 1 }
+  - n1<-n2 Executed#bd758f46
+  - n2<-n1 Execute#0b295f49
+  - n1<-n2 Executed#97566aa6
+  - n2 tick
+  - n1<-n2 Inquire#29a712fb
+  - n1<-n2 Inquire#7fc368f0
+  - n2<-n1 Abort#865d55bf
+  - n1<-n2 Inquire#ad06c7b3
+  - n2<-n1 Abort#4b226667
+  - n1<-n2 Execute#0a5634f8
+  - n2<-n1 Executed#5e6bce72
+  - n1 tick
+  - n1 tick
+  - n1<-n2 Execute#de018c1c
+  - n2<-n1 Abort#4d86418d
+  - n2 backoff/n2.2.4
+  - n1<-n2 Execute#eb7dbea0
+  - n2<-n1 Executed#0351a915
+  - n2 tick
+  - n1 backoff/n1.1.8
+  - n2 tick
+  - { identity: n2<-n1 Prepare#04d5da59, nth: 1 }
+  - n1<-n2 Abort#58ff94ad
+  - n1<-n2 Refused#051dac6c
+  - n2 backoff/n2.2.3
+  - n1<-n2 Execute#3754509f
+  - n2<-n1 Refused#9f0e11cb
+  - n1<-n2 Abort#a7d942de
+  - n1 tick
+  - n2<-n1 Inquire#5c84e332
+  - n1<-n2 Abort#500cb4bc
+  - c3<-n1 ok#b6754487
+  - { identity: fault crash#b835d751, fault: { kind: crash, nodes: [n1] } }
+  - { identity: fault restart#5f84be50, fault: { kind: restart, nodes: [n1] } }
+  - n1<-n2 Execute#ae3c67d8
+  - n2 tick
+  - n1<-n2 Execute#8cd7e75f
+  - c3 invoke
+  - n1 tick
+  - n2 backoff/n2.2.5
+  - n1<-n2 Execute#fd3f3789
+  - n2<-n1 Inquire#feecff40
+  - n2<-n1 Inquire#ff86dd63
+  - n2<-n1 Executed#ac01c626
+  - n1<-n2 Abort#7e3e6d3b
+  - n1<-n2 Execute#77800d08
+  - n1<-n2 Abort#80a47c64
+  - n2<-n1 Refused#19afb385
+  - n2 backoff/n2.2.7
+  - n1<-n2 Execute#859c93e5
+  - n2<-n1 Executed#30218661
+  - n1<-n2 Execute#dff2520c
+  - n2<-n1 Executed#6bd00fa8
+  - n1<-n2 Prepare#00114b26
+  - c1 timeout
+  - c1 retry
+  - n2<-c1 txn#59c19ff6
+  - n2<-n1 Prepared#2b6a5afb
+  - n1<-n2 Commit#226f435c
+  - n2<-n1 Acknowledge#15def000
+  - c4<-n2 ok#2e752d39
+  - { identity: fault crash#4a0e054f, fault: { kind: crash, nodes: [n2] } }
+  - { identity: fault restart#0a1caab5, fault: { kind: restart, nodes: [n2] } }
+  - n2 tick
+  - n1<-n2 Commit#226f435c
+  - n2<-n1 Acknowledge#15def000
+  - n2 tick
+  - n2<-n1 Execute#21f429e7
+  - n2 tick
+  - n1<-n2 Inquire#093b784f
+  - n2<-n1 Abort#253471c2
+  - c4 invoke
+  - n3<-c4 txn#c23e91ea
+  - n3 tick
+  - n2<-n3 Execute#d9c4c18f
+  - n3<-n2 Executed#509353cc
+  - n2<-n3 Prepare#9374d57b
+  - n3<-n2 Prepared#61fff2ec
+  - c4<-n3 ok#18a849e6
+  - n3 tick
+  - c4 invoke
+  - n2<-c3 txn#3f6ca776
+  - n1<-n2 Execute#b32f65d8
+  - n2<-n1 Executed#c50137b3
+  - n1<-n2 Prepare#cfe0f474
+  - n2<-n1 Prepared#1b0fe3af
+  - n1 tick
+  - c4 timeout
+  - c4 retry
+  - n2<-c4 txn#10f405cc
+  - c4<-n2 ok#3664319b
+  - c4 invoke
+  - n2<-c4 txn#a325601c
+  - n1<-n2 Execute#e4bb1be8
+  - n2<-n1 Executed#85f78cbf
+  - n1<-n2 Execute#3b452b02
+  - n2<-n1 Executed#d9a26fb0
+  - n1<-n2 Prepare#cf3f5d7b
+  - n2<-n1 Prepared#0764ae10
+  - c4<-n2 ok#8a8cb17b
+  - n1<-n2 Commit#519603ce
+  - n2<-n1 Acknowledge#559f4597
+  - n1 tick
+  - n2 tick
+  - c4 invoke
+  - n3<-c4 txn#cd9f4339
+  - n3 tick
+  - n3 tick
+  - n3 tick
+  - n3 tick
+  - n3 tick
+  - c3<-n2 ok#b39c115e
+  - c3 invoke
+  - n2<-c3 txn#e5993fed
+  - c3<-n2 ok#654d64a0
+  - n2 tick
+  - n3 tick
+  - n3 tick
+  - c3 invoke
+  - n2<-c3 txn#6c054494
+  - c3<-n2 ok#3e0617ec
+  - c3 invoke
+  - n1<-c3 txn#dd87b242
+  - n1 tick
+  - n1 tick
+  - n1 backoff/n1.2.1
+  - n1 tick
+  - n1 tick
+  - n1 backoff/n1.2.2
+  - n2<-n3 Execute#d9c4c18f
+  - n2 tick
+  - n1 tick
+  - n1 tick
+  - n1 backoff/n1.2.3
+  - n2<-n1 Execute#4e7d48a0
+  - n1<-n2 Refused#2b8e62bf
+  - n1 backoff/n1.2.4
+  - n2<-n1 Execute#3c0a55f0
+  - n1<-n2 Refused#544494a1
+  - c2 timeout
+  - c2 retry
+  - n1<-c2 txn#8527fe23
+  - n2<-n1 Execute#13b61836
+  - n1<-n2 Refused#1936672b
+  - n1 backoff/n1.2.6
+  - n1 backoff/n1.2.5
+  - n1 tick
+  - n2 tick
+  - n1 tick
+  - n1 backoff/n1.2.8
+  - n2<-n1 Execute#99499305
+  - { identity: fault crash#4a0e054f, fault: { kind: crash, nodes: [n2] } }
+  - { identity: fault restart#0a1caab5, fault: { kind: restart, nodes: [n2] } }
+  - n1 tick
+  - n2<-n1 Execute#3f9fd6cb
+  - n2<-n1 Execute#99499305
+  - n1<-n2 Executed#610da8ac
+  - n2<-n1 Prepare#e883142a
+  - n1<-n2 Prepared#21329c1d
