@@ -1,7 +1,6 @@
 /** How the tests run: every file under test/ whose name ends in .test.ts, two workers at most. */
 import { fileURLToPath } from 'node:url';
 import { defineConfig } from 'vitest/config';
-import { BaseSequencer, type TestSpecification } from 'vitest/node';
 import manifest from './package.json' with { type: 'json' };
 import { noticeProtocols } from './scripts/protocol-lists.mjs';
 
@@ -19,7 +18,7 @@ const own = Object.entries(manifest.exports).flatMap(([name, target]) => {
 
 const root = fileURLToPath(new URL('.', import.meta.url)).replaceAll('\\', '/');
 const core =
-  'protocols|invariants|sim/(?:engine|values|faults|history|scenario|trace|search|model-checker|shrink|programs|compiled)';
+  'protocols|invariants|sim/(?:engine|values|faults|history|scenario|trace|search|model-checker|shrink|programs|node|stand-ins|compiled)';
 const sources = new RegExp(`^${root.replaceAll(/\W/g, '\\$&')}(?:${core})/`);
 
 /**
@@ -32,23 +31,6 @@ const v8 = [
   '--max-semi-space-size=64',
 ];
 
-/** Long files start first, so that the workers end together. Otherwise vitest sorts by size. */
-const early =
-  `pipeline/fault-model raft/linearizable-runs search/silent raft/faulty-runs search/explore
-  pbft/byzantine-search search/clean search/leases scenario/shipped pipeline/conformance search/fifo
-  cli/search readme/readme simulate/simulate history/differential advisor/requests raft/membership
-  pbft/faulty-runs scenario/load.property`
-    .split(/\s+/)
-    .map((name) => `${root}test/${name}.test.ts`);
-
-class LongFirst extends BaseSequencer {
-  override async sort(files: TestSpecification[]): Promise<TestSpecification[]> {
-    const place = ({ moduleId }: TestSpecification) =>
-      early.includes(moduleId) ? early.indexOf(moduleId) : early.length;
-    return (await super.sort(files)).toSorted((a, b) => place(a) - place(b));
-  }
-}
-
 export default defineConfig({
   resolve: { alias: own },
   test: {
@@ -58,7 +40,6 @@ export default defineConfig({
     execArgv: ['--import', './scripts/sources/register.mjs', ...v8],
     server: { deps: { external: [sources] } },
     maxWorkers: 2,
-    sequence: { sequencer: LongFirst },
     // Modules keep no state that a test could leave behind, so files share what is loaded.
     isolate: false,
     testTimeout: 120_000,
