@@ -5,6 +5,7 @@ import { models, type CheckResult, type Model } from '../../invariants/history/i
 import { check } from '../../invariants/history/check.ts';
 import { readHistory } from '../../sim/history/formats/index.ts';
 import type { History } from '../../sim/history/operation.ts';
+import { findCorpus } from '../helpers/corpora.ts';
 import { listAppendHistory, readWriteHistory, registerHistory } from './histories.ts';
 
 /** The CPU time of one warm pass over a corpus, excluding file reads. */
@@ -28,14 +29,14 @@ interface ScaleRow {
   readonly rssMb: number;
 }
 
-const corporaFolder = '../shared/corpora/porcupine';
 const warmUps = 30;
 const rounds = 5;
 
 /** `npm run bench -- checkers [--json]`: medians of five warm passes. */
 export function checkersBench(): object {
+  const folder = findCorpus('porcupine');
   const corpora = ['etcd', 'kv'].flatMap((name) => {
-    const row = corpusRow(`${corporaFolder}/${name}`);
+    const row = folder === null ? null : corpusRow(`${folder}/${name}`);
     return row === null ? [] : [[name, row] as const];
   });
   return { corpora: Object.fromEntries(corpora), scale: scaleRows() };

@@ -1,13 +1,13 @@
 /** Third-party histories with known verdicts. Skipped with a notice if they are not available. */
-import { existsSync, readFileSync, readdirSync } from 'node:fs';
+import { readFileSync, readdirSync } from 'node:fs';
 import { describe, expect, test } from 'vitest';
 import { models } from '../../invariants/history/index.ts';
 import { check } from '../../invariants/history/check.ts';
 import { readHistory } from '../../sim/history/formats/index.ts';
+import { findCorpus } from '../helpers/corpora.ts';
 
-const folder = '../shared/corpora/porcupine';
-const isHere = existsSync(folder);
-if (!isHere) console.log(`skipped: ${folder} is not here (histories of Porcupine's tests)`);
+const folder = findCorpus('porcupine');
+const isHere = folder !== null;
 
 /** From Porcupine's own test: of 000 to 050 exactly these are linearizable. */
 const linearizable = new Set([

@@ -1,11 +1,11 @@
 /** etcd-raft's test data on quorums and configuration changes. Skipped if it is not installed. */
-import { existsSync, readdirSync, readFileSync } from 'node:fs';
+import { readdirSync, readFileSync } from 'node:fs';
 import { describe, expect, test } from 'vitest';
+import { findCorpus } from '../helpers/corpora.ts';
 import { answerQuorum, Changer, parseDirectives, type Directive } from './etcd-corpora.ts';
 
-const folder = '../shared/corpora/etcd-raft';
-const isHere = existsSync(folder);
-if (!isHere) console.log(`skipped: ${folder} is not here (quorums and configuration changes)`);
+const folder = findCorpus('etcd-raft');
+const isHere = folder !== null;
 
 /** The total in both folders, to make sure that none is skipped. */
 const DIRECTIVES = 185;
