@@ -5,6 +5,7 @@ import { advise, simulateAdvice, verdictOf, type Advice } from '../../sim/adviso
 import { scaleDown } from '../../sim/advisor/simulation/scale-down.ts';
 import { defaultSetup } from '../../sim/advisor/simulation/setups.ts';
 import { consistencyOf } from '../../sim/advisor/simulation/summary.ts';
+import { amount } from '../helpers/amount.ts';
 import { requests } from '../helpers/requests.ts';
 
 /** Applies `problemOf` to the advice for every request, and returns the problems. */
@@ -95,7 +96,7 @@ test('every number in a failure scenario follows from the configuration', () => 
 
 test('a sample of small clusters passes the simulation (seed 1)', () => {
   const small = requests.filter(({ cluster_config: cluster }) => (cluster?.nodes ?? 0) <= 5);
-  const drawn = fc.sample(fc.constantFrom(...small), { seed: 1, numRuns: 5 });
+  const drawn = fc.sample(fc.constantFrom(...small), { seed: 1, numRuns: amount(2, 5) });
   const failed = drawn.flatMap((request) => {
     const simulation = simulateAdvice(advise(request), { seed: '1', runs: 1 });
     const verdict = verdictOf(simulation);

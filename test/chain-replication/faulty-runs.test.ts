@@ -4,6 +4,7 @@ import { describe, expect, test } from 'vitest';
 import { chainMutants } from '../../protocols/chain-replication/mutants.ts';
 import { fingerprintText, run } from '../../sim/engine/index.ts';
 import type { Fault } from '../../sim/faults/index.ts';
+import { amount } from '../helpers/amount.ts';
 import { casesOf, findViolated, limits, worldOf } from '../helpers/random-faults.ts';
 import { survivable } from '../helpers/survivable-faults.ts';
 
@@ -11,7 +12,7 @@ const SEED = 20261128;
 const protocol = 'chain-replication';
 const cases = casesOf('chain', survivable, [1, 2, 3, 4, 5]);
 
-test('loses nothing and is linearizable under every survivable fault (60 runs)', () => {
+test('loses nothing and is linearizable under every survivable fault', () => {
   let answers = 0;
   fc.assert(
     fc.property(cases, (value) => {
@@ -19,7 +20,7 @@ test('loses nothing and is linearizable under every survivable fault (60 runs)',
       expect(run(world, limits).violation).toBeNull();
       answers += world.clients.reduce((sum, { sequence }) => sum + sequence, 0);
     }),
-    { seed: SEED, numRuns: 60 },
+    { seed: SEED, numRuns: amount(15, 60) },
   );
   expect(answers).toBeGreaterThan(1_000);
 });
@@ -38,7 +39,7 @@ test('a run is deterministic, and a fork behaves like its parent', () => {
       expect(fingerprintText(parent)).toBe(fingerprintText(whole));
       expect(fingerprintText(fork)).toBe(fingerprintText(whole));
     }),
-    { seed: SEED, numRuns: 10 },
+    { seed: SEED, numRuns: amount(3, 10) },
   );
 });
 
@@ -70,6 +71,6 @@ describe(`within ${SEEDS} seeds`, () => {
   );
 
   test.each([4, 5])('the correct protocol violates nothing with %i nodes', (nodes) => {
-    expect(findViolated(rough, SEEDS, { protocol, nodes })).toBeNull();
+    expect(findViolated(rough, amount(6, SEEDS), { protocol, nodes })).toBeNull();
   });
 });

@@ -10,11 +10,13 @@ import type { OperationsConfig } from '../../sim/history/workload.ts';
 import { defaultAppend } from '../../sim/history/workloads/append.ts';
 import { defaultCounter } from '../../sim/history/workloads/counter.ts';
 import { defaultMap } from '../../sim/history/workloads/registers.ts';
+import { amount } from '../helpers/amount.ts';
 import { entryWorld, type EntryWorld } from '../helpers/worlds/entry.ts';
 import { casesOf, findViolated, worldOf } from '../helpers/random-faults.ts';
 import { survivable } from '../helpers/survivable-faults.ts';
 
 const SEED = 20261128;
+const RUNS = amount(3, 8);
 const protocol = 'conflict-resolution';
 const leaderless = survivable.filter((fault) => !JSON.stringify(fault).includes('{leader}'));
 const cases = casesOf('conflict', leaderless, [1, 2, 3, 4, 5]);
@@ -35,7 +37,7 @@ const variants = typeNames.flatMap((type) =>
 );
 
 describe.each(variants)('$type by $gossip', (options) => {
-  test('converges under every survivable fault (8 runs)', () => {
+  test('converges under every survivable fault', () => {
     let judged = 0;
     fc.assert(
       fc.property(cases, (value) => {
@@ -49,9 +51,9 @@ describe.each(variants)('$type by $gossip', (options) => {
         expect(run(world, limits).violation).toBeNull();
         if (!world.unjudged.includes('conflict-resolution/liveness')) judged++;
       }),
-      { seed: SEED, numRuns: 8 },
+      { seed: SEED, numRuns: RUNS },
     );
-    expect(judged).toBeGreaterThan(5);
+    expect(judged).toBeGreaterThan((5 / 8) * RUNS);
   });
 });
 
@@ -72,7 +74,7 @@ test('a run is deterministic, and a fork behaves like its parent', () => {
       expect(fingerprintText(parent)).toBe(fingerprintText(whole));
       expect(fingerprintText(fork)).toBe(fingerprintText(whole));
     }),
-    { seed: SEED, numRuns: 10 },
+    { seed: SEED, numRuns: amount(3, 10) },
   );
 });
 
@@ -97,7 +99,7 @@ describe(`within ${SEEDS} seeds`, () => {
   test.each(typeNames)('the correct protocol violates nothing with %s', (type) => {
     const workload = workloadOf(type);
     const wanted = { protocol, options: { type }, history: [], ...(workload && { workload }) };
-    expect(findViolated(rough, SEEDS / 4, wanted)).toBeNull();
+    expect(findViolated(rough, amount(1, 3), wanted)).toBeNull();
   });
 });
 

@@ -109,9 +109,12 @@ export function protocolConformance(
         });
         if (runPrefix(world, prefix) === null && continues) run(world, limits);
       };
-      for (const text of [hostile(entry), ...scenarios]) note(open(text, '1'));
       const types = Object.keys(entry.create([]).onMessage);
-      expect(types.filter((type) => !seen.has(type))).toEqual([]);
+      const missing = () => types.filter((type) => !seen.has(type));
+      for (const text of [hostile(entry), ...scenarios]) {
+        if (missing().length > 0) note(open(text, '1'));
+      }
+      expect(missing()).toEqual([]);
     });
   });
 }

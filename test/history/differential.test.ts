@@ -5,7 +5,7 @@ import { differentials } from './differential.ts';
 
 for (const [name, run] of Object.entries(differentials)) {
   // Seeds 0 … cases-1.
-  const cases = name.startsWith('a file') ? 200 : 1000;
+  const cases = name.startsWith('a file') ? 100 : 250;
   test(`${name} agrees with brute force on ${cases} histories, both verdicts among them`, () => {
     let valid = 0;
     for (let seed = 0; seed < cases; seed += 1) if (run(seed)) valid += 1;

@@ -36,7 +36,9 @@ test('the report says that raft does not promise to tolerate lies', async () => 
   const file = join(folder, 'lies.yaml');
   const workload = { clients: 2, operations: 'register' };
   const scenario = { name: 'lies', protocol: 'raft', cluster_config: { nodes: 4 }, workload };
-  writeFileSync(file, JSON.stringify({ ...scenario, network_assumptions: { byzantine: true } }));
+  const faults = [{ at: '500ms', byzantine: '{leader}', behaviours: ['equivocate'], for: '1s' }];
+  const lying = { network_assumptions: { byzantine: true }, faults, duration: '2s' };
+  writeFileSync(file, JSON.stringify({ ...scenario, ...lying }));
   const { out } = await cli(['run', file, '--seed', '1', '--no-trace', '--no-html']);
   expect(out).toContain('raft does not promise to tolerate Byzantine nodes');
 });

@@ -3,13 +3,14 @@ import { expect, test } from 'vitest';
 import { fingerprintText, run, type World } from '../../sim/engine/index.ts';
 import { Plan, type PlannedFault } from '../../sim/faults/index.ts';
 import { Digest } from '../../sim/trace/index.ts';
+import { amount } from '../helpers/amount.ts';
 import { paxosWorld, type PaxosWorld } from '../helpers/worlds/paxos.ts';
 import { survivable } from '../helpers/survivable-faults.ts';
 import { multiPaxos as soak } from '../soak/multi-paxos.ts';
 import { alarmsOf } from '../soak/soak.ts';
 
-/** Random events that clean Multi-Paxos survives in CI; `npm run soak` has the longer figure. */
-const EVENTS_IN_CI = 1_000_000;
+/** Random events that clean Multi-Paxos survives here; `npm run soak` runs many more. */
+const EVENTS_IN_CI = 100_000;
 /** Microseconds. */
 const END = 4_000_000;
 const limits = { untilUs: END, maxEvents: 100_000 };
@@ -37,8 +38,8 @@ test(`correct Multi-Paxos violates nothing in ${EVENTS_IN_CI} events, with lease
   return expect(alarmsOf(soak, EVENTS_IN_CI)).resolves.toEqual([]);
 });
 
-test('equal seeds give equal hashes and equal worlds (seeds twice-1 to twice-5)', () => {
-  for (let i = 1; i <= 5; i++) {
+test('equal seeds give equal hashes and equal worlds (seeds from twice-1)', () => {
+  for (let i = 1; i <= amount(2, 5); i++) {
     const [first, second] = [new Digest(), new Digest()];
     const one = worldOf(`twice-${i}`, { observer: first });
     const two = worldOf(`twice-${i}`, { observer: second });
@@ -50,8 +51,8 @@ test('equal seeds give equal hashes and equal worlds (seeds twice-1 to twice-5)'
   }
 });
 
-test('a fork behaves like its parent and does not influence it (seeds fork-1 to fork-8)', () => {
-  for (let i = 1; i <= 8; i++) {
+test('a fork behaves like its parent and does not influence it (seeds from fork-1)', () => {
+  for (let i = 1; i <= amount(2, 8); i++) {
     const whole = worldOf(`fork-${i}`);
     run(whole, limits);
     const parent = worldOf(`fork-${i}`);

@@ -10,6 +10,7 @@ import type { MutantEntry, ProtocolEntry } from '../../sim/scenario/index.ts';
 import { writeYaml } from '../../sim/scenario/write/yaml.ts';
 import { explore, only, swarm } from '../../sim/search/index.ts';
 import { shrink } from '../../sim/shrink/index.ts';
+import { amount, isSoak } from '../helpers/amount.ts';
 
 /** All kinds of Byzantine behaviour and random partitions for six seconds, then no faults. */
 function byzantineScenario(nodes: number, kinds: string): string {
@@ -44,25 +45,32 @@ function worldOf(
 const SECOND = 1_000_000;
 const until = (seconds: number) => ({ untilUs: seconds * SECOND, maxEvents: 2_000_000 });
 
-describe.each([
-  [4, 1, 'byzantine, partitions, messages', 2],
+const clusters = [
+  [4, 1, 'byzantine, partitions, messages', amount(1, 2)],
   [7, 2, 'byzantine, messages', 2],
-])('%i replicas, %i of them Byzantine (%s)', (nodes, f, kinds, seeds) => {
-  test(`agree, answer linearizably, and resume once faults end (${seeds} runs)`, () => {
-    for (let seed = 1; seed <= seeds; seed++) {
-      const name = `${nodes} ${kinds} ${seed}`;
-      const { world, lies } = worldOf(byzantineScenario(nodes, kinds), name);
-      expect(world.correctNodes).toHaveLength(nodes - f);
-      expect(run(world, until(9)).violation, name).toBe(null);
-      expect(lies(), name).toBeGreaterThan(20);
-      const before = world.clients.map(({ sequence }) => sequence);
-      expect(run(world, until(14)).violation, name).toBe(null);
-      world.clients.forEach(({ sequence }, client) => {
-        expect(sequence, `${name}: c${client + 1}`).toBeGreaterThan((before[client] as number) + 3);
-      });
-    }
-  });
-});
+] as const;
+
+describe.each(clusters.slice(0, amount(1, 2)))(
+  '%i replicas, %i of them Byzantine (%s)',
+  (nodes, f, kinds, seeds) => {
+    test(`agree, answer linearizably, and resume once faults end (${seeds} runs)`, () => {
+      for (let seed = 1; seed <= seeds; seed++) {
+        const name = `${nodes} ${kinds} ${seed}`;
+        const { world, lies } = worldOf(byzantineScenario(nodes, kinds), name);
+        expect(world.correctNodes).toHaveLength(nodes - f);
+        expect(run(world, until(9)).violation, name).toBe(null);
+        expect(lies(), name).toBeGreaterThan(20);
+        const before = world.clients.map(({ sequence }) => sequence);
+        expect(run(world, until(14)).violation, name).toBe(null);
+        world.clients.forEach(({ sequence }, client) => {
+          expect(sequence, `${name}: c${client + 1}`).toBeGreaterThan(
+            (before[client] as number) + 3,
+          );
+        });
+      }
+    });
+  },
+);
 
 test.each([
   ['pbft-preprepare-any-sender', 'pbft/one-pre-prepare'],
@@ -86,16 +94,19 @@ expect: violates
 beyond_tolerance: true
 `;
 
-test('a search finds that f + 1 Byzantine nodes make correct replicas prepare differently', () => {
-  const subject = subjectOf(twoOfFour, 'two-of-four.yaml', catalogue);
-  const { found } = explore(searchOf(subject, { seed: '1', scope: { lies: 8 } }), { runs: 4096 });
-  expect(found).not.toBe(null);
-  if (found === null) return;
-  const shrunk = shrink(shrinkRequestOf(failureOf(subject, found)));
-  const kinds = shrunk?.steps.flatMap(({ fault }) => (fault === undefined ? [] : [fault.kind]));
-  const byzantine = kinds?.filter((kind) => ['lie', 'twin', 'amnesia'].includes(kind));
-  expect(byzantine?.length).toBeGreaterThan(0);
-});
+test.runIf(isSoak)(
+  'a search finds that f + 1 Byzantine nodes make correct replicas prepare differently',
+  () => {
+    const subject = subjectOf(twoOfFour, 'two-of-four.yaml', catalogue);
+    const { found } = explore(searchOf(subject, { seed: '1', scope: { lies: 8 } }), { runs: 4096 });
+    expect(found).not.toBe(null);
+    if (found === null) return;
+    const shrunk = shrink(shrinkRequestOf(failureOf(subject, found)));
+    const kinds = shrunk?.steps.flatMap(({ fault }) => (fault === undefined ? [] : [fault.kind]));
+    const byzantine = kinds?.filter((kind) => ['lie', 'twin', 'amnesia'].includes(kind));
+    expect(byzantine?.length).toBeGreaterThan(0);
+  },
+);
 
 test('f + 1 colluding nodes break agreement, and the search finds it', () => {
   const text = twoOfFour.replace(', pbft/prepared-unique', '');

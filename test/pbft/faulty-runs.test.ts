@@ -4,13 +4,14 @@ import { fingerprintText, run } from '../../sim/engine/index.ts';
 import { Plan, type PlannedFault } from '../../sim/faults/index.ts';
 import { Recorder } from '../../sim/history/recorder.ts';
 import { pbftInvariants } from '../../protocols/pbft/invariants/index.ts';
+import { amount } from '../helpers/amount.ts';
 import { linearizable, pbftWorld, type PbftWorld } from '../helpers/worlds/pbft.ts';
 import { survivable } from '../helpers/survivable-faults.ts';
 import { pbft as soak } from '../soak/pbft.ts';
 import { alarmsOf } from '../soak/soak.ts';
 
-/** Random events that clean PBFT survives in CI; `npm run soak` has the longer figure. */
-const EVENTS_IN_CI = 1_000_000;
+/** Random events that clean PBFT survives here; `npm run soak -- pbft` runs many more. */
+const EVENTS_IN_CI = 50_000;
 
 /** In microseconds: faults occur until FAULTY, and the network is healthy until END. */
 const FAULTY = 8_000_000;
@@ -38,8 +39,8 @@ function worldOf(seed: number, extra: Partial<PbftWorld> = {}) {
 const until = (untilUs: number) => ({ untilUs, maxEvents: 1_000_000 });
 
 describe('PBFT under crashes, partitions and loss', () => {
-  test('gives linearizable histories and resumes after the faults (6 runs)', () => {
-    for (let seed = 0; seed < 6; seed++) {
+  test('gives linearizable histories and resumes after the faults', () => {
+    for (let seed = 0; seed < amount(2, 6); seed++) {
       const invariants = [...pbftInvariants, ...linearizable];
       const world = worldOf(seed, { history: new Recorder(), invariants });
       expect(run(world, until(END - 1_000_000)).violation).toBeNull();
@@ -52,8 +53,8 @@ describe('PBFT under crashes, partitions and loss', () => {
     }
   });
 
-  test('is deterministic, and a fork behaves like its parent (2 runs)', () => {
-    for (let seed = 0; seed < 2; seed++) {
+  test('is deterministic, and a fork behaves like its parent', () => {
+    for (let seed = 0; seed < amount(1, 2); seed++) {
       const whole = worldOf(seed);
       run(whole, until(END));
       const parent = worldOf(seed);

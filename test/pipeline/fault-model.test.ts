@@ -10,6 +10,7 @@ import { strategiesWithinModel, withFaultModel } from '../../sim/pipeline/index.
 import { subject, subjectOf, type Subject } from '../../sim/run/index.ts';
 import { runScenario } from '../../sim/trace/index.ts';
 import { cli, temporaryFolder } from '../cli/harness.ts';
+import { amount } from '../helpers/amount.ts';
 import * as detector from './detector.ts';
 
 const folder = temporaryFolder();
@@ -97,18 +98,18 @@ test('every reported failure replays as a timed run with allowed faults only', a
       forms[shortest.failure.timeline === undefined ? 'schedule' : 'timeline']++;
     },
   );
-  await fc.assert(property, { seed: 1, numRuns: 100, endOnFailure: true });
+  await fc.assert(property, { seed: 1, numRuns: amount(12, 100), endOnFailure: true });
   expect(Math.min(forms.timeline, forms.schedule)).toBeGreaterThan(0);
 });
 
 describe('a failure detector that is right while heartbeats are on time', () => {
-  const found = async (faults: object, strategy: string) => {
+  const found = async (faults: object, strategy: string, most = 100) => {
     const target = { subject: withFaultModel(watched, faults, 'faults'), seed: '1', strategy };
-    return (await search(target, { runs: 100 })).found;
+    return (await search(target, { runs: most })).found;
   };
 
   test.each(strategiesWithinModel)('passes %s without pauses', async (name) => {
-    expect(await found({ clock: true, duplicate: ['n2'] }, name)).toBeNull();
+    expect(await found({ clock: true, duplicate: ['n2'] }, name, amount(20, 100))).toBeNull();
   });
 
   test.each(['portfolio', 'random-walk', 'aimed'])(
@@ -179,7 +180,7 @@ seed: 1
         '--faults',
         faults,
         '--runs',
-        '60',
+        amount('20', '60'),
         '--jobs',
         '1',
         '--store',
@@ -233,6 +234,6 @@ seed: 1
       ]);
       expect([0, 2]).toContain(code);
     });
-    await fc.assert(property, { seed: 1, numRuns: 60 });
+    await fc.assert(property, { seed: 1, numRuns: amount(25, 60) });
   });
 });

@@ -3,6 +3,7 @@ import { readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect, test } from 'vitest';
 import { cli, temporaryFolder } from '../cli/harness.ts';
+import { amount } from '../helpers/amount.ts';
 import { Drawer } from '../helpers/draw-from-schema.ts';
 
 type Data = Record<string, unknown>;
@@ -11,7 +12,7 @@ const schema = JSON.parse(readFileSync('schema/scenario.schema.json', 'utf8')) a
   properties: Record<string, Data>;
 };
 /** The seeds are 1 to this; SCENARIOS=5000 looks further. */
-const SEEDS = Number(process.env['SCENARIOS'] ?? 60);
+const SEEDS = Number(process.env['SCENARIOS'] ?? amount(20, 60));
 
 const folder = temporaryFolder();
 const file = join(folder, 'drawn.yaml');

@@ -17,6 +17,7 @@ import { subject } from '../../sim/run/subject.ts';
 import { readTrace } from '../../sim/trace/index.ts';
 import { cli } from '../cli/harness.ts';
 import * as lock from '../examples/lock.ts';
+import { amount } from '../helpers/amount.ts';
 
 expect.extend(runMatchers);
 
@@ -39,7 +40,7 @@ const holds = (run: Schedule) => run.holds();
 describe('schedules', () => {
   test('of clean Raft violate nothing', () => {
     const anyRun = schedules(subject(raft), { batch: 8 });
-    fc.assert(fc.property(anyRun, holds), { seed: 11, numRuns: 50 });
+    fc.assert(fc.property(anyRun, holds), { seed: 11, numRuns: amount(10, 50) });
   });
 
   test('are the same for the same seed, and another for another', () => {

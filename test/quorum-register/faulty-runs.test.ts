@@ -4,6 +4,7 @@ import { describe, expect, test } from 'vitest';
 import { registerMutants } from '../../protocols/quorum-register/mutants.ts';
 import { fingerprintText, run, type World } from '../../sim/engine/index.ts';
 import { Plan, type Fault, type PlannedFault } from '../../sim/faults/index.ts';
+import { amount } from '../helpers/amount.ts';
 import { registerWorld, type RegisterWorld } from '../helpers/worlds/register.ts';
 import { survivable } from '../helpers/survivable-faults.ts';
 
@@ -50,7 +51,7 @@ function worldOf({ seed, nodes, faults }: Case, extra: Partial<RegisterWorld> = 
 }
 
 describe('the register with its defaults', () => {
-  test('gives linearizable histories under every survivable fault (100 runs)', () => {
+  test('gives linearizable histories under every survivable fault', () => {
     let answers = 0;
     fc.assert(
       fc.property(cases, (value) => {
@@ -59,7 +60,7 @@ describe('the register with its defaults', () => {
         expect(world.unjudged).toEqual([]);
         answers += world.clients.reduce((sum, { sequence }) => sum + sequence, 0);
       }),
-      { seed: SEED, numRuns: 100 },
+      { seed: SEED, numRuns: amount(25, 100) },
     );
     expect(answers).toBeGreaterThan(5_000);
   });
@@ -78,7 +79,7 @@ describe('the register with its defaults', () => {
         expect(fingerprintText(parent)).toBe(fingerprintText(whole));
         expect(fingerprintText(fork)).toBe(fingerprintText(whole));
       }),
-      { seed: SEED, numRuns: 15 },
+      { seed: SEED, numRuns: amount(4, 15) },
     );
   });
 });
@@ -119,7 +120,7 @@ describe(`within ${MAX_SEEDS} seeds`, () => {
   );
 
   test('the correct register violates nothing', () => {
-    for (let seed = 1; seed <= MAX_SEEDS; seed++)
+    for (let seed = 1; seed <= amount(6, MAX_SEEDS); seed++)
       expect(findViolated([], seed), `hunt-${seed}`).toBeNull();
   });
 });

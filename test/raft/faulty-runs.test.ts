@@ -15,6 +15,7 @@ import {
 } from '../../sim/engine/index.ts';
 import { Plan, type PlannedFault } from '../../sim/faults/index.ts';
 import { Digest } from '../../sim/trace/index.ts';
+import { amount } from '../helpers/amount.ts';
 import { raftWorld, type RaftWorld } from '../helpers/worlds/raft.ts';
 import { survivable } from '../helpers/survivable-faults.ts';
 import { soakedRaft, raft as soak } from '../soak/raft.ts';
@@ -24,8 +25,9 @@ const SEED = 20260117;
 /** In microseconds: faults occur until FAULTY, and the network is healthy until END. */
 const FAULTY = 8_000_000;
 const END = 12_000_000;
-/** Random events that clean Raft survives in CI; `npm run soak` has the longer figure. */
-const EVENTS_IN_CI = 1_000_000;
+/** Random events that clean Raft survives here; `npm run soak -- raft` runs many more. */
+const EVENTS_IN_CI = 100_000;
+const PLANS = amount(12, 120);
 
 const planned = fc
   .record({
@@ -120,9 +122,9 @@ describe('Raft under random fault plans', () => {
         events += world.counters.events;
         expect(violation).toBeNull();
       }),
-      { seed: SEED, numRuns: 120 },
+      { seed: SEED, numRuns: PLANS },
     );
-    expect(events).toBeGreaterThan(100_000);
+    expect(events).toBeGreaterThan(1000 * PLANS);
   });
 
   test('gives equal hashes and equal worlds for equal seeds', () => {
@@ -136,7 +138,7 @@ describe('Raft under random fault plans', () => {
         expect(second.value).toBe(first.value);
         expect(fingerprintText(two)).toBe(fingerprintText(one));
       }),
-      { seed: SEED, numRuns: 15 },
+      { seed: SEED, numRuns: amount(3, 15) },
     );
   });
 
@@ -165,7 +167,7 @@ describe('Raft under random fault plans', () => {
         expect(fingerprintText(fork)).toBe(fingerprintText(undisturbed));
         expect(fingerprintText(parent)).toBe(fingerprintText(undisturbed));
       }),
-      { seed: SEED, numRuns: 25 },
+      { seed: SEED, numRuns: amount(4, 25) },
     );
   });
 

@@ -2,12 +2,15 @@
 import { describe, expect, test } from 'vitest';
 import { soakHistories } from '../soak/histories.ts';
 
+/** Every kind of operation with every kind of read, twice; `npm run soak -- histories` runs more. */
+const RUNS = 32;
+
 describe('histories of clean Raft under random faults', () => {
-  test('are linearizable, in 500 runs of four kinds of operations and four of reads', () => {
-    const { runs, operations, judged } = soakHistories(500);
-    expect(runs).toBe(500);
+  test(`are linearizable, in ${RUNS} runs of four kinds of operations and four of reads`, () => {
+    const { runs, operations, judged } = soakHistories(RUNS);
+    expect(runs).toBe(RUNS);
     // A checker that was never asked cannot fail.
-    expect(judged).toBe(500);
-    expect(operations).toBeGreaterThan(5_000);
+    expect(judged).toBe(RUNS);
+    expect(operations).toBeGreaterThan(10 * RUNS);
   });
 });

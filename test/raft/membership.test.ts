@@ -6,6 +6,7 @@ import { reporter, schedules } from '../../sim/property/index.ts';
 import { subject } from '../../sim/run/subject.ts';
 import type { ScenarioInput } from '../../sim/scenario/index.ts';
 import { runScenario } from '../../sim/trace/run-scenario.ts';
+import { amount } from '../helpers/amount.ts';
 
 const SEED = 20261127;
 const NODES = 6;
@@ -92,7 +93,7 @@ describe('Raft whose membership changes', () => {
     });
     const anyRun = schedules(scenario, { batch: 20, scope: { operations: 8, horizon: 160 } });
     const safe = fc.property(anyRun, (run) => run.holds());
-    fc.assert(safe, { seed: SEED, numRuns: 100, reporter });
+    fc.assert(safe, { seed: SEED, numRuns: amount(10, 100), reporter });
   });
 
   test('need not make progress if the fault-free majority has no votes', () => {

@@ -6,6 +6,7 @@ import { describe, expect, test } from 'vitest';
 import { replicationMutants } from '../../protocols/replication/mutants.ts';
 import { fingerprintText, run } from '../../sim/engine/index.ts';
 import type { Fault } from '../../sim/faults/index.ts';
+import { amount } from '../helpers/amount.ts';
 import { casesOf, findViolated, limits, worldOf } from '../helpers/random-faults.ts';
 import { survivable } from '../helpers/survivable-faults.ts';
 
@@ -16,7 +17,7 @@ const cases = casesOf('replication', survivable, [1, 2, 3, 4, 5]);
 const modes = ['synchronous', 'semi-synchronous'] as const;
 
 describe.each(modes)('%s replication', (acknowledgement) => {
-  test('loses nothing and is linearizable under every survivable fault (60 runs)', () => {
+  test('loses nothing and is linearizable under every survivable fault', () => {
     let answers = 0;
     fc.assert(
       fc.property(cases, (value) => {
@@ -24,7 +25,7 @@ describe.each(modes)('%s replication', (acknowledgement) => {
         expect(run(world, limits).violation).toBeNull();
         answers += world.clients.reduce((sum, { sequence }) => sum + sequence, 0);
       }),
-      { seed: SEED, numRuns: 60 },
+      { seed: SEED, numRuns: amount(15, 60) },
     );
     expect(answers).toBeGreaterThan(1_000);
   });
@@ -44,7 +45,7 @@ test('a run is deterministic, and a fork behaves like its parent', () => {
       expect(fingerprintText(parent)).toBe(fingerprintText(whole));
       expect(fingerprintText(fork)).toBe(fingerprintText(whole));
     }),
-    { seed: SEED, numRuns: 10 },
+    { seed: SEED, numRuns: amount(3, 10) },
   );
 });
 
@@ -77,6 +78,6 @@ describe(`within ${SEEDS} seeds`, () => {
   );
 
   test.each([3, 5])('the correct protocol violates nothing with %i nodes', (nodes) => {
-    expect(findViolated(rough, SEEDS, { protocol, nodes })).toBeNull();
+    expect(findViolated(rough, amount(6, SEEDS), { protocol, nodes })).toBeNull();
   });
 });

@@ -6,6 +6,7 @@ import { expect, test } from 'vitest';
 import { scenarioFiles } from '../../sim/registry/index.ts';
 import { catalogue } from '../../sim/registry/catalogue.ts';
 import { formatProblems, loadScenario } from '../../sim/scenario/index.ts';
+import { amount } from '../helpers/amount.ts';
 
 const root = fileURLToPath(new URL('../..', import.meta.url));
 const malformed = `${root}test/scenario/malformed`;
@@ -36,14 +37,14 @@ test('arbitrary text never makes the loader throw', () => {
     fc.string({ unit: 'binary', maxLength: 200 }),
     fc.string({ maxLength: 200 }),
   );
-  fc.assert(fc.property(text, load), { seed: 20260101, numRuns: 1000 });
+  fc.assert(fc.property(text, load), { seed: 20260101, numRuns: amount(200, 1000) });
 });
 
 test('random words from scenarios never make the loader throw', () => {
   const heap = fc.array(fc.constantFrom(...words, '\n', '\n  ', ': ', '- ', '{', '}', '[', ']'));
   fc.assert(
     fc.property(heap, (parts) => load(parts.join(''))),
-    { seed: 20260102, numRuns: 1000 },
+    { seed: 20260102, numRuns: amount(200, 1000) },
   );
 });
 
@@ -63,7 +64,7 @@ test('a scenario with random typos never makes the loader throw', () => {
       }
       load(edited);
     }),
-    { seed: 20260103, numRuns: 1500 },
+    { seed: 20260103, numRuns: amount(200, 1500) },
   );
 });
 
@@ -78,7 +79,7 @@ test('a value of the wrong type never makes the loader throw', () => {
       if (key !== undefined) lines[index] = `${key} ${JSON.stringify(value)}`;
       load(lines.join('\n'));
     }),
-    { seed: 20260104, numRuns: 1000 },
+    { seed: 20260104, numRuns: amount(150, 1000) },
   );
 });
 

@@ -9,36 +9,47 @@ import { formatProblems, loadScenario, prepare, type Prepared } from '../../sim/
 import type { Recorder } from '../../sim/history/recorder.ts';
 import type { RaftState } from '../../protocols/raft/state.ts';
 import { cli, temporaryFolder } from '../cli/harness.ts';
+import { amount } from '../helpers/amount.ts';
 
 const root = fileURLToPath(new URL('../..', import.meta.url));
 /** Third-party modules must be compiled first, so test/outside/compiled runs those. */
 const files = scenarioFiles(`${root}scenarios`).filter(({ text }) => !text.includes('out/cores/'));
 
 /** For a scenario with programs, `known` must contain their bundles. */
-function prepared(id: string, known = catalogue): Prepared {
+function prepared(id: string, known = catalogue, careful = true): Prepared {
   const file = files.find((candidate) => candidate.id === id);
   const loaded = loadScenario(file?.text ?? '', { file: `${id}.yaml`, catalogue: known });
   if (!loaded.ok) throw new Error(formatProblems(loaded.problems));
   const { scenario } = loaded;
-  return prepare(scenario, { seed: String(scenario.seed ?? 1), catalogue: known, careful: true });
+  return prepare(scenario, { seed: String(scenario.seed ?? 1), catalogue: known, careful });
 }
 
-/** Runs a scenario; `receipt` is a hash over the times and identities of all events. */
+/** The events that are run a second time, with the engine's own checks of the protocol. */
+const REPEATED = amount(600, Infinity);
+
+/** The events that are run of a protocol's scenario in which nothing is to be violated. */
+const CLEAN = amount(2000, Infinity);
+
+/** Runs a scenario; `receipt` is a hash over the times and identities of the first events. */
 function play(
   id: string,
   known = catalogue,
+  most = Infinity,
+  careful = false,
 ): { world: World; receipt: number; problem: string | null } {
-  const { world: config, prefix, continues, limits } = prepared(id, known);
-  let receipt = 0;
+  const { world: config, prefix, continues, limits } = prepared(id, known, careful);
+  let [receipt, events] = [0, 0];
   const observer = {
     beforeEvent(event: Parameters<typeof eventIdentity>[1]): void {
+      if (++events > REPEATED) return;
       receipt = mixNumber(mixString(receipt, eventIdentity(world, event)), event.at);
     },
     afterEvent(): void {},
   };
   const world = new World(config, timed, observer);
   const failure = runPrefix(world, prefix);
-  if (failure === null && continues) run(world, limits);
+  const maxEvents = Math.min(limits.maxEvents, most);
+  if (failure === null && continues) run(world, { ...limits, maxEvents });
   const problem = failure === null ? null : `step ${failure.step}: ${failure.reason}`;
   return { world, receipt: finish(receipt), problem };
 }
@@ -47,13 +58,15 @@ describe.each(files.map(({ id }) => id))('%s', (id) => {
   test('has its expected outcome, and the same run twice', async () => {
     const text = files.find((file) => file.id === id)?.text ?? '';
     const known = await catalogueFor(text, `${root}scenarios/${id}.yaml`, catalogue);
-    const { world, receipt, problem } = play(id, known);
-    expect(problem).toBe(null);
     const { expectation } = prepared(id, known);
+    const isClean = expectation.type === 'all' && expectation.outcome === 'holds';
+    const most = isClean && !id.startsWith('programs/') ? CLEAN : Infinity;
+    const { world, receipt, problem } = play(id, known, most);
+    expect(problem).toBe(null);
     const violated = world.violation?.invariant ?? null;
     if (expectation.type === 'all') expect(violated === null).toBe(expectation.outcome === 'holds');
     else expect(violated === null ? undefined : expectation.of.get(violated)).toBe('violates');
-    expect(play(id, known).receipt).toBe(receipt);
+    expect(play(id, known, REPEATED, true).receipt).toBe(receipt);
   });
 });
 

@@ -2,10 +2,11 @@
 import { expect, test } from 'vitest';
 import { searchOf } from '../../sim/pipeline/index.ts';
 import { explore } from '../../sim/search/index.ts';
+import { amount } from '../helpers/amount.ts';
 import { cleanProtocol, protocols } from '../helpers/clean-protocols.ts';
 
 /** `npm run soak -- clean` does many more, with many options. */
-const RUNS = 200;
+const RUNS = amount(30, 200);
 
 test.each(protocols)('a search finds nothing wrong with clean %s', (protocol) => {
   const { found, runs } = explore(searchOf(cleanProtocol(protocol), { seed: 'clean' }), {

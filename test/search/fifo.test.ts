@@ -6,6 +6,7 @@ import { failureOf, searchOf } from '../../sim/pipeline/index.ts';
 import { subject, type Subject, type SubjectInput } from '../../sim/run/subject.ts';
 import { arms, explore, only, randomWalk, SearchContext } from '../../sim/search/index.ts';
 import { scheduleOf, shrink, variantOf, worldsOf } from '../../sim/shrink/index.ts';
+import { amount } from '../helpers/amount.ts';
 
 interface State {
   sent: number;
@@ -79,15 +80,17 @@ const isOutOfOrder = (heard: readonly number[]) =>
   heard.some((value, i) => value <= (heard[i - 1] ?? 0));
 
 describe.each(arms)('$name', (arm) => {
-  const runs = arm.name === 'swarm' ? 12 : 100;
+  const most = arm.name === 'swarm' ? 12 : 100;
+  /** For the searches that find nothing, and so do not end early. */
+  const clean = amount(most / 12, most);
   const options = { seed: '1', portfolio: only(arm) };
 
   test('reorders or duplicates messages between nodes only without fifo', () => {
-    const search = (scenario: Partial<SubjectInput>) =>
+    const search = (scenario: Partial<SubjectInput>, runs: number) =>
       explore(searchOf(counter(isOutOfOrder, scenario), options), { runs }).found;
-    expect(search(fifo)).toBeNull();
+    expect(search(fifo, Math.ceil(clean))).toBeNull();
     // Without Byzantine nodes, byzantine-rounds delivers in order anyway.
-    expect(search({}) !== null).toBe(arm.name !== 'byzantine-rounds');
+    expect(search({}, most) !== null).toBe(arm.name !== 'byzantine-rounds');
   });
 
   test('keeps the links of clients in order, and finds nothing wrong with Raft', () => {
@@ -113,7 +116,7 @@ describe.each(arms)('$name', (arm) => {
         },
       };
     };
-    for (let i = 0; i < runs / 4; i++) expect(player.run(i, watch).violation).toBeNull();
+    for (let i = 0; i < clean / 4; i++) expect(player.run(i, watch).violation).toBeNull();
     expect(seen.late).toBe(0);
     expect(seen.deliveries).toBeGreaterThan(0);
   });

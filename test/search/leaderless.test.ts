@@ -8,6 +8,7 @@ import type { MutantEntry, ProtocolEntry, ScenarioInput } from '../../sim/scenar
 import { branch, explore, only } from '../../sim/search/index.ts';
 import { raft } from '../../protocols/raft/index.ts';
 import { paperRules } from '../../protocols/raft/rules.ts';
+import { amount } from '../helpers/amount.ts';
 
 test.each(['broadcast-no-context', 'broadcast-no-numbers'])(
   'requests reach nodes that do not lead, and only the mutant fails: %s',
@@ -15,9 +16,9 @@ test.each(['broadcast-no-context', 'broadcast-no-numbers'])(
     const mutant = mutants().find((one) => one.id === id) as MutantEntry;
     const entry = catalogue.protocols.get(mutant.protocol) as ProtocolEntry;
     const scenario = mutantScenario(mutant, entry);
-    const find = (world: ScenarioInput) =>
-      explore(searchOf(subject(world), { seed: '1' }), { runs: 1000 }).found;
-    expect(find({ ...scenario, mutants: [], expect: 'holds' })).toBeNull();
+    const find = (world: ScenarioInput, runs = 1000) =>
+      explore(searchOf(subject(world), { seed: '1' }), { runs }).found;
+    expect(find({ ...scenario, mutants: [], expect: 'holds' }, amount(150, 1000))).toBeNull();
     expect(mutant.violates).toContain(find(scenario)?.violation.invariant);
   },
 );

@@ -8,6 +8,7 @@ import { mutantScenario } from '../../sim/registry/mutant-scenarios.ts';
 import { catalogue } from '../../sim/registry/catalogue.ts';
 import { writeYaml } from '../../sim/scenario/write/yaml.ts';
 import { defaultScope, explore, Follow, ScopedBounds } from '../../sim/search/index.ts';
+import { amount } from '../helpers/amount.ts';
 import { entryWorld } from '../helpers/worlds/entry.ts';
 
 /** A random walk that never chooses the expiry of a lease. */
@@ -29,8 +30,11 @@ interface Subject {
   readonly isBounded?: boolean;
 }
 
-/** The first stale read of 500 runs of 200 events, if any. */
-function staleRead({ protocol, mutants = [], isBounded = true }: Subject): Violation | null {
+/** The first stale read of some runs of 200 events, if any. */
+function staleRead(
+  { protocol, mutants = [], isBounded = true }: Subject,
+  runs = 500,
+): Violation | null {
   const { config } = entryWorld({
     protocol,
     mutants,
@@ -42,7 +46,7 @@ function staleRead({ protocol, mutants = [], isBounded = true }: Subject): Viola
   const unbounded = { ...config.protocol, leaseTimers: [] };
   const chosen = isBounded ? config.protocol : unbounded;
   const fresh = new World({ ...config, protocol: chosen, careful: false }, new LateLeases(0));
-  for (let seed = 1; seed <= 500; seed++) {
+  for (let seed = 1; seed <= runs; seed++) {
     const world = fresh.fork(new LateLeases(seed));
     const choices = new Choices(new ScopedBounds(scope));
     run(world, { untilUs: Number.MAX_SAFE_INTEGER, maxEvents: 200 }, choices);
@@ -60,11 +64,11 @@ test.each([
 });
 
 test.each(['multi-paxos', 'raft'])('%s reads nothing stale under leases in any order', (name) => {
-  expect(staleRead({ protocol: name })).toBeNull();
+  expect(staleRead({ protocol: name }, amount(80, 500))).toBeNull();
 });
 
 /** The search of a mutant of Multi-Paxos; `mutants` may be none of them. */
-function searched(mutants: readonly string[]): Violation | undefined {
+function searched(mutants: readonly string[], runs = 2048): Violation | undefined {
   const entry = catalogue.protocols.get('multi-paxos');
   const mutant = entry?.mutants.find(({ id }) => id === 'paxos-master-lease-skew');
   if (mutant === undefined || entry === undefined) throw new Error('there is no such mutant');
@@ -72,10 +76,10 @@ function searched(mutants: readonly string[]): Violation | undefined {
   const options = { ...scenario.options, reads: 'lease', clock_drift_ppm: 400_000 };
   const text = writeYaml({ ...scenario, options, mutants: [...mutants] });
   const subject = subjectOf(text, 'lease.yaml', catalogue);
-  return explore(searchOf(subject, { seed: '1' }), { runs: 2048 }).found?.violation;
+  return explore(searchOf(subject, { seed: '1' }), { runs }).found?.violation;
 }
 
 test('a search finds that a lease without a margin fails under clock drift', () => {
   expect(searched(['paxos-master-lease-skew'])?.invariant).toBe('history/linearizable');
-  expect(searched([])).toBeUndefined();
+  expect(searched([], amount(150, 2048))).toBeUndefined();
 });

@@ -1,9 +1,11 @@
-/** No false alarm: clean Raft survives two million events of all strategies together. */
+/** No false alarm: clean Raft survives every strategy. */
 import { expect, test } from 'vitest';
 import { arms, explore, only } from '../../sim/search/index.ts';
+import { amount } from '../helpers/amount.ts';
 import { raftSearch, type RaftSearch } from '../helpers/raft-search.ts';
 
-const EVENTS = 2_000_000;
+const EVENTS = amount(100_000, 2_000_000);
+const RUNS = amount(4, 64);
 
 /** Worlds that exercise every part of the protocol. */
 const worlds: readonly RaftSearch[] = [
@@ -20,7 +22,7 @@ test.each(arms.map((arm) => [arm.name, arm] as const))(
     for (let round = 0; events < EVENTS / arms.length; round++) {
       for (const world of worlds) {
         const search = raftSearch({ ...world, seed: `silent ${round}`, portfolio: only(arm) });
-        const result = explore(search, { runs: 64 });
+        const result = explore(search, { runs: RUNS });
         expect(result.found).toBeNull();
         expect(result.events).toBeGreaterThan(0);
         events += result.events;

@@ -4,6 +4,7 @@ import { searchPair, speedupOnHardest, summarize } from '../bench/bugs/measure.t
 import type { Pair } from '../bench/bugs/pair.ts';
 import { pairs } from '../bench/bugs/pairs.ts';
 import { STRESSED } from '../bench/bugs/stress.ts';
+import { amount } from '../helpers/amount.ts';
 
 const named = (name: string) => pairs.find((pair) => pair.name === name) as Pair;
 
@@ -24,7 +25,8 @@ test.each([
   const buggy = await searchPair(named(name), 'buggy', options);
   expect(buggy.error).toContain(rule);
   expect(buggy.found?.faults).toBeGreaterThan(0);
-  expect(await searchPair(named(name), 'fixed', options)).toEqual({ found: null, error: null });
+  const fixed = await searchPair(named(name), 'fixed', { ...options, runs: amount(15, 40) });
+  expect(fixed).toEqual({ found: null, error: null });
 });
 
 const after = (cpuMs: number) => ({ cpuMs, events: 20, faults: 1 });

@@ -9,6 +9,7 @@ import { Packer } from '../../sim/trace/file/packer.ts';
 import { Mirror } from '../../sim/trace/mirror.ts';
 import { contentOf } from '../../sim/trace/part.ts';
 import { STEADY } from '../../sim/trace/compiled-comparer.ts';
+import { amount } from '../helpers/amount.ts';
 
 const nodeOf = (state: object) => ({ status: 'up', incarnation: 0, state }) as NodeView;
 const asWritten = <T>(value: T) => JSON.parse(JSON.stringify(value)) as T;
@@ -128,5 +129,5 @@ test('a snapshot that copies from the last is one that is packed whole (seed 10)
       expect(Buffer.compare(packer.pack(index, roots), whole.take())).toBe(0);
     }
   });
-  fc.assert(property, { seed: 10, numRuns: 150 });
+  fc.assert(property, { seed: 10, numRuns: amount(40, 150) });
 });

@@ -9,6 +9,7 @@ import { readTrace } from '../../sim/trace/file/read.ts';
 import { Recorder } from '../../sim/trace/recorder.ts';
 import { stateAfter, stateAt } from '../../sim/trace/state.ts';
 import { joinParts, writeTrace } from '../../sim/trace/file/write.ts';
+import { amount } from '../helpers/amount.ts';
 import { about, makePinger, pingerWorld, recordPinger, stormy } from '../helpers/worlds/pinger.ts';
 import type { PingerSetup } from '../helpers/worlds/pinger.ts';
 import type { PingerState } from '../helpers/pinger.ts';
@@ -100,7 +101,7 @@ test('patches reproduce every state (seed 13)', () => {
         expect(same(stateAfter(stateAt(trace, i - 1), event), states[i + 1])).toBe(true);
       }
     }),
-    { seed: 13, numRuns: 12 },
+    { seed: 13, numRuns: amount(4, 12) },
   );
 });
 

@@ -4,6 +4,7 @@ import type { Machine } from '../../protocols/common/state-machine.ts';
 import type { TransactionRecord } from '../../protocols/transactions/replicated/record.ts';
 import type { ReplicatedState } from '../../protocols/transactions/replicated/state.ts';
 import type { World } from '../../sim/engine/index.ts';
+import { amount } from '../helpers/amount.ts';
 import { everyFault, runText } from '../helpers/scenario-run.ts';
 
 const scenario = (seconds: number, more: string) => `name: transactions that go on for long
@@ -43,8 +44,8 @@ test('a group has a record for each client, not for each request (seed 1)', () =
   }
 });
 
-test('only a coordinator that crashed leaves something behind in a record (seeds 1 to 8)', () => {
-  for (let seed = 1; seed <= 8; seed++) {
+test('only a coordinator that crashed leaves something behind in a record (seeds from 1)', () => {
+  for (let seed = 1; seed <= amount(2, 8); seed++) {
     const world = runText(scenario(8, `random_faults: { ${everyFault} }`), String(seed));
     expect(world.violation, `seed ${seed}`).toBeNull();
     const crashes = world.nodes.reduce((sum, { incarnation }) => sum + incarnation, 0);

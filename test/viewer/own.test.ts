@@ -1,10 +1,6 @@
 /**
  * A user's own protocol can be forked if it is bundled into the page. Otherwise the page says so.
  */
-import { mkdtempSync, rmSync, writeFileSync } from 'node:fs';
-import { tmpdir } from 'node:os';
-import { join } from 'node:path';
-import { pathToFileURL } from 'node:url';
 import { runInThisContext } from 'node:vm';
 import { expect, test } from 'vitest';
 import { panelFor } from '../../sim/viewer/model/panel.ts';
@@ -12,8 +8,6 @@ import { ownScript } from '../../sim/viewer/own-script.ts';
 import { readTrace } from '../../sim/trace/index.ts';
 import { answer } from '../../sim/viewer/fork/fork.ts';
 import type { ForkRequest } from '../../sim/viewer/fork/request.ts';
-import { cli } from '../cli/harness.ts';
-import { chromiumPath, launch, missing, openPage } from './browser.ts';
 import { recorded } from './examples.ts';
 
 const name = './test/examples/lock.ts';
@@ -23,13 +17,6 @@ cluster_config: { nodes: 3 }
 options: { lease: true }
 duration: 2s
 invariants: [lock/mutual-exclusion]
-`;
-
-const compiled = `name: a primary in C
-protocol: ./scenarios/compiled/backup.wasm
-cluster_config: { nodes: 3 }
-workload: { clients: 1 }
-duration: 300ms
 `;
 
 /** Drops the first Grant. The run then continues with the same seed. */
@@ -65,35 +52,3 @@ test('a missing module is reported, and the page works without it', async () => 
   expect(script).toBeNull();
   expect(note).toMatch(/no-such-protocol\.ts cannot be bundled: .*the viewer shows its runs, but/);
 });
-
-if (chromiumPath === null) console.log(missing);
-test.skipIf(chromiumPath === null).each([
-  { what: 'module', text: scenario, type: 'Grant' },
-  { what: 'compiled core', text: compiled, type: 'Update' },
-])(
-  'a page that `schism view` writes in the folder of a $what forks its run',
-  async ({ text, type }) => {
-    const folder = mkdtempSync(join(tmpdir(), 'schism-own-'));
-    const browser = await launch();
-    try {
-      const [trace, html] = [join(folder, 'lock.msgpack'), join(folder, 'lock.html')];
-      writeFileSync(trace, await recorded(text, '1'));
-      expect((await cli(['view', '--html', html, trace])).code).toBe(0);
-      const { page, complaints } = await openPage(browser, pathToFileURL(html).href);
-      await page.fill('#filter', `type:${type}`);
-      await page.focus('[role=grid]');
-      await page.keyboard.press('Home');
-      await page.click('text=What if it had been lost?');
-      await page.click('#run-fork');
-      await page.waitForSelector('#forked');
-      expect(await page.textContent('#forked')).toMatch(
-        new RegExp(`After step \\d+: drop n\\d<-n1 ${type}`),
-      );
-      expect(await page.locator('[role=grid]').count()).toBe(2);
-      expect(complaints).toEqual([]);
-    } finally {
-      await browser.close();
-      rmSync(folder, { recursive: true, force: true });
-    }
-  },
-);

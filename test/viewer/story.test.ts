@@ -1,30 +1,13 @@
-/** The page starts with the story that the terminal prints. Each line links to its event. */
+/** The page starts with the story that the terminal prints. */
 import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { pathToFileURL } from 'node:url';
-import { expect, onTestFinished, test } from 'vitest';
+import { expect, test } from 'vitest';
 import { replayStory } from '../../sim/report/replay-story.ts';
 import { cli, temporaryFolder } from '../cli/harness.ts';
-import { chromiumPath, launch, missing, openPage } from './browser.ts';
 
 const folder = temporaryFolder();
 const trace = join(folder, 'run.msgpack');
 const html = join(folder, 'run.html');
-
-if (chromiumPath === null) console.log(missing);
-
-test.skipIf(chromiumPath === null)('a run that holds opens with its story', async () => {
-  const { out } = await cli(['scenarios/split-brain.yaml', '--out', trace]);
-  await cli(['view', '--html', html, trace]);
-  const browser = await launch();
-  onTestFinished(() => browser.close());
-  const { page, complaints } = await openPage(browser, pathToFileURL(html).href);
-  const told = [...out.matchAll(/^ +\d+ ms {2}(.*)/gm)].map(([, text]) => text);
-  expect(await page.locator('.story button').allTextContents()).toEqual(told);
-  await page.click('.story button:has-text("n5 becomes leader")');
-  await page.waitForSelector('#spoken:has-text("RequestVoteReply"):has-text("n5")');
-  expect(complaints).toEqual([]);
-});
 
 test('a shrunk trace has its story, and a cut one has none', () => {
   const bytes = readFileSync('traces/raft/commit-old-term.msgpack');

@@ -3,11 +3,13 @@ import * as fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
 import { figure3 } from '../../../protocols/raft/invariants/index.ts';
 import type { Finding, Invariant } from '../../../sim/engine/index.ts';
+import { amount } from '../../helpers/amount.ts';
 import { Naive, type Property } from '../../helpers/naive-raft-invariants.ts';
 import { Cluster, noOp, put } from '../../helpers/raft-cluster.ts';
 
 const SEED = 20260501;
 const SERVERS = 3;
+const RUNS = amount(1000, 3000);
 
 const server = fc.nat(SERVERS - 1);
 const small = fc.nat(3);
@@ -133,9 +135,9 @@ describe(`over random states (seed ${SEED})`, () => {
         expect(ours).toBe(naive);
         if (ours < Infinity) violated++;
       }),
-      { seed: SEED, numRuns: 3000 },
+      { seed: SEED, numRuns: RUNS },
     );
-    expect(violated).toBeGreaterThan(50);
+    expect(violated).toBeGreaterThan(RUNS / 60);
   });
 
   test.each(figure3.map((invariant) => [invariant.id, invariant] as const))(

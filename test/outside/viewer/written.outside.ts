@@ -1,0 +1,68 @@
+/** The pages that `schism view --html` writes, in a real Chromium. */
+import { writeFileSync } from 'node:fs';
+import { join } from 'node:path';
+import { pathToFileURL } from 'node:url';
+import type { Browser } from 'playwright-core';
+import { afterAll, beforeAll, describe, expect, test } from 'vitest';
+import { cli, temporaryFolder } from '../../cli/harness.ts';
+import { chromiumPath, launch, missing, openPage } from '../../viewer/browser.ts';
+import { recorded } from '../../viewer/examples.ts';
+
+const folder = temporaryFolder();
+const [trace, html] = [join(folder, 'run.msgpack'), join(folder, 'run.html')];
+
+const scenario = `name: a lock that n1 lends to the others
+protocol: ./test/examples/lock.ts
+cluster_config: { nodes: 3 }
+options: { lease: true }
+duration: 2s
+invariants: [lock/mutual-exclusion]
+`;
+
+const compiled = `name: a primary in C
+protocol: ./scenarios/compiled/backup.wasm
+cluster_config: { nodes: 3 }
+workload: { clients: 1 }
+duration: 300ms
+`;
+
+if (chromiumPath === null) console.log(missing);
+describe.skipIf(chromiumPath === null)('the page', () => {
+  let browser: Browser;
+  beforeAll(async () => void (browser = await launch()));
+  afterAll(() => browser.close());
+
+  async function view() {
+    expect((await cli(['view', '--html', html, trace])).code).toBe(0);
+    return openPage(browser, pathToFileURL(html).href);
+  }
+
+  test('of a run that holds opens with its story, whose lines link to events', async () => {
+    const { out } = await cli(['scenarios/split-brain.yaml', '--out', trace]);
+    const { page, complaints } = await view();
+    const told = [...out.matchAll(/^ +\d+ ms {2}(.*)/gm)].map(([, text]) => text);
+    expect(await page.locator('.story button').allTextContents()).toEqual(told);
+    await page.click('.story button:has-text("n5 becomes leader")');
+    await page.waitForSelector('#spoken:has-text("RequestVoteReply"):has-text("n5")');
+    expect(complaints).toEqual([]);
+  });
+
+  test.each([
+    { what: 'module', text: scenario, type: 'Grant' },
+    { what: 'compiled core', text: compiled, type: 'Update' },
+  ])('that is written in the folder of a $what forks its run', async ({ text, type }) => {
+    writeFileSync(trace, await recorded(text, '1'));
+    const { page, complaints } = await view();
+    await page.fill('#filter', `type:${type}`);
+    await page.focus('[role=grid]');
+    await page.keyboard.press('Home');
+    await page.click('text=What if it had been lost?');
+    await page.click('#run-fork');
+    await page.waitForSelector('#forked');
+    expect(await page.textContent('#forked')).toMatch(
+      new RegExp(`After step \\d+: drop n\\d<-n1 ${type}`),
+    );
+    expect(await page.locator('[role=grid]').count()).toBe(2);
+    expect(complaints).toEqual([]);
+  });
+});
