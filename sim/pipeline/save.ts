@@ -7,6 +7,7 @@ import { RunError } from '../io/index.ts';
 import { packageVersion } from '../package/index.ts';
 import { movedText } from '../registry/index.ts';
 import {
+  rareNeeds,
   replayStory,
   writeHtmlReport,
   type ArtifactPaths,
@@ -124,6 +125,7 @@ export function describe(shortest: Minimized & Partial<Shortest>, expecting: Sub
     lengths,
     tunedOptions: kept === null ? [] : tunedOptionsIn(subject, kept.text),
     machine: kept === null ? [] : machineNeeds(failure, kept.trace),
+    rare: kept === null ? [] : rareNeeds(kept.trace),
     kept,
     storyData: kept && replayStory(kept.bytes, subject.catalogue),
     paths: null,

@@ -8,7 +8,7 @@ export function programsKind(engines: readonly string[]): NodeKind {
   return {
     showsRoles: false,
     failsBy: 'faults',
-    budgets: { shrink: 400_000, batch: 4000 },
+    budgets: { shrink: 800_000, batch: 4000 },
     machine: drawMachine,
     stateOf: shownState,
     tally: (world, scenario) => [

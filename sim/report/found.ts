@@ -6,6 +6,7 @@ import type { Shrunk } from '../shrink/index.ts';
 import { count, type StoryData } from '../story/index.ts';
 import type { Trace } from '../trace/index.ts';
 import { failureText } from './failure.ts';
+import { rareText, type RareNeed } from './rare.ts';
 import { formatStory } from './story-text.ts';
 
 export interface Reported {
@@ -33,6 +34,8 @@ export interface Reported {
   readonly tunedOptions: readonly string[];
   /** The adverse machine behaviours that the failure needs, one line per occurrence. */
   readonly machine: readonly string[];
+  /** What its run has that Linux rarely shows. */
+  readonly rare: readonly RareNeed[];
   /** Null if no scenario reproduces the violation. */
   readonly kept: { readonly trace: Trace; readonly hasSchedule: boolean } | null;
   readonly storyData: StoryData | null;
@@ -51,11 +54,12 @@ export function causeText(reported: Reported, style: Style): string {
   const { violation, kept, storyData, failsBy, faults, isExpected } = reported;
   if (kept === null) return `${headline(reported)}\n`;
   const story = storyData === null ? '' : `${formatStory(storyData, style)}\n`;
+  const rare = rareText(reported.rare);
   // For a timed run of programs, the story is enough. A schedule also needs its order of events.
   if (failsBy === 'faults' && faults !== undefined && storyData !== null) {
-    return `${headline(reported)}\n\n${story}${factsText(violation)}`;
+    return `${headline(reported)}\n${rare}\n${story}${factsText(violation)}`;
   }
-  return `${story}${failureText(kept.trace, isExpected, style, storyData)}\n`;
+  return `${rare && `${rare}\n`}${story}${failureText(kept.trace, isExpected, style, storyData)}\n`;
 }
 
 /** How it was found and shrunk. */

@@ -2,7 +2,9 @@
 import { readFileSync } from 'node:fs';
 import { embedded, isBuilt, pageOf } from '../viewer/index.ts';
 import { quoted, UsageError, writeWhole, type Style } from '../io/index.ts';
-import type { StoryData } from '../story/index.ts';
+import type { StoryData, StoryLine } from '../story/index.ts';
+import { readTrace } from '../trace/index.ts';
+import { rareLines, rareNeeds, type RareNeed } from './rare.ts';
 import { storyLines } from './story-text.ts';
 
 /**
@@ -13,13 +15,15 @@ export function writeHtmlReport(
   trace: string,
   storyData: StoryData | null,
   { io, call }: Style,
+  rare?: readonly RareNeed[],
 ): string | null {
   // The viewer may not be built if the development dependencies are missing.
   if (!isBuilt()) return null;
   const path = `${trace.replace(/\.msgpack$/, '')}.html`;
   try {
-    const traces = [embedded(trace, readFileSync(trace))];
-    const story = storyData && storyLines(storyData);
+    const bytes = readFileSync(trace);
+    const traces = [embedded(trace, bytes)];
+    const story = storyData && pageStory(storyData, bytes, rare);
     writeWhole(path, pageOf({ traces, story, replay: `${call} replay ${quoted(trace)}` }));
     return path;
   } catch (error) {
@@ -27,4 +31,20 @@ export function writeHtmlReport(
     io.note(`${error.message}\n`);
     return null;
   }
+}
+
+/** The story for a page. Its first line says how real the failure is, and links to that event. */
+export function pageStory(
+  storyData: StoryData,
+  bytes: Uint8Array,
+  known?: readonly RareNeed[],
+): (StoryLine & { readonly isWarning?: true })[] {
+  const trace = known === undefined ? readTrace(bytes).trace : null;
+  const rare = known ?? (trace === null ? [] : rareNeeds(trace));
+  const [first] = rare;
+  const lines = storyLines(storyData);
+  if (first === undefined) return lines;
+  const [text = '', ...details] = rareLines(rare).map((line) => line.trim());
+  const { virtualMs, event } = first;
+  return [{ at: virtualMs * 1000, event, text, details, isWarning: true }, ...lines];
 }

@@ -42,8 +42,14 @@ export {
 export { conditionForms, parseCondition } from './schema/condition.ts';
 export { timelineEntry } from './schema/faults.ts';
 export { jsonSchema } from './schema/json-schema.ts';
-export { behaviourNames, machineBehaviours, machineConfig } from './schema/machine.ts';
-export type { MachineBehaviour, MachineConfig, MachinePlan } from './schema/machine.ts';
+export {
+  behaviourNames,
+  machineBehaviours,
+  machineConfig,
+  machineNames,
+} from './schema/machine.ts';
+export type { MachineBehaviour, MachineConfig, MachineName } from './schema/machine.ts';
+export type { MachinePlan, RareBehaviour } from './schema/machine.ts';
 export { milliseconds } from './schema/options.ts';
 export { composeConfig, isCommand, isFilePath } from './schema/programs.ts';
 export { hostNames, programConfig, programs } from './schema/programs.ts';

@@ -10,7 +10,7 @@ export interface NodeKind {
   readonly showsRoles: boolean;
   /** What a failure is shrunk and told by when its scenario has no fault model. */
   readonly failsBy: 'events' | 'faults';
-  /** The number of events that take about ten seconds, and a few tenths of a second. */
+  /** The number of events that take 10 to 20 seconds, and a few tenths of a second. */
   readonly budgets: { readonly shrink: number; readonly batch: number };
   /** The machines of one run, which the nodes get in place of options. */
   readonly machine?: (scenario: Scenario, seed: string) => MachinePlan;

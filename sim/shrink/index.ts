@@ -1,4 +1,5 @@
 /** The shrinker: reduces a failing run to the few events that matter. */
+export { rangesToRemove } from './delta.ts';
 export { fewer } from './fewer.ts';
 export { resolvedFault } from './passes/world.ts';
 export { polish, type Polished } from './polish.ts';

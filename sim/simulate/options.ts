@@ -75,10 +75,12 @@ export interface SimulateOptions<Name extends string = string> {
   readonly faults?: Faults<NoInfer<Name>>;
   /**
    * Harsh behaviours of a real machine, such as TCP writes that arrive in several chunks. With the
-   * default, `'harsh'`, each run enables some at random. `'mild'` enables none. `{ split_writes:
-   * false }` sets a single one.
+   * default, `'harsh'`, each run enables some at random. `'mild'` enables none. `'linux'`, or
+   * `{ linux: true }` in a variable of this type, has only what Linux does with ext4 and Ethernet.
+   * `{ split_writes: false }` sets a single one.
    */
-  readonly machine?: 'harsh' | 'mild' | { readonly [Behaviour in MachineBehaviour]?: boolean };
+  readonly machine?:
+    'harsh' | 'mild' | { readonly [Behaviour in MachineBehaviour | 'linux']?: boolean };
   /**
    * A file or a command that runs once, with the variables of the first service: `'npm run
    * migrate'`. Every run starts from the databases and files that it leaves.

@@ -1,5 +1,6 @@
 /** `simulate`: runs the user's programs under faults, from a test. */
 import { requestsText } from '../run/index.ts';
+import type { MachineName } from '../scenario/index.ts';
 import { count } from '../story/index.ts';
 import { callerOf } from './caller.ts';
 import type { ComposeOptions } from './compose.ts';
@@ -12,6 +13,14 @@ import { inMainRealm } from './main-realm.ts';
 const work = inMainRealm('./simulated.js', { simulated });
 const errors = inMainRealm('./error.js', { SimulationError });
 
+/** Programs read `SimulateOptions.machine`, so only `simulate` itself takes the further name. */
+type WithMachine<Options> = Omit<Options, 'machine'> & { readonly machine: MachineName };
+
+/** As the other forms, with `machine: 'linux'`. */
+export function simulate(options: WithMachine<ComposeOptions>): Promise<Simulated>;
+export function simulate<const Name extends string>(
+  options: WithMachine<SimulateOptions<Name>>,
+): Promise<Simulated>;
 /**
  * Runs the programs many times, with different faults at different times, until a rule is violated
  * or the time is up. On a violation it rejects with the story of the shrunk run, its seed, and the

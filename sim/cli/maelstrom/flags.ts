@@ -11,6 +11,7 @@ export interface MaelstromFlags extends GlobalOptions {
   readonly latency: string;
   readonly latencyDist: string;
   readonly nemesis?: string;
+  readonly machine?: string;
   readonly nemesisInterval: string;
   readonly topology: string;
   readonly consistencyModels: string;

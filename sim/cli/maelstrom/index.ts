@@ -1,6 +1,6 @@
 /** The options and help of `schism maelstrom test`. The options match Maelstrom's. */
 import type { Command } from 'commander';
-import { helpAfterOptions, sessionOf, type Io } from '../terminal/index.ts';
+import { helpAfterOptions, machineOption, sessionOf, type Io } from '../terminal/index.ts';
 import type { MaelstromFlags } from './flags.ts';
 
 export function registerMaelstrom(program: Command, io: Io): void {
@@ -47,6 +47,7 @@ export function registerMaelstrom(program: Command, io: Io): void {
       '16',
     )
     .option('--availability <share>', 'the share of requests that must succeed: 0.9, or total')
+    .option(...machineOption)
     .option('--test-count <number>', 'number of runs, with consecutive seeds', '1')
     .option('--log-stderr', 'print what nodes write to standard error')
     .option('--log-net-send', 'print messages when they are sent')

@@ -1,5 +1,6 @@
 /** `schism replay`: replays a trace, strictly or leniently. */
 import type { Observer, Violation } from '../../engine/index.ts';
+import { rareNeeds, rareText } from '../../report/index.ts';
 import { missingRules } from '../../run/index.ts';
 import { moduleNamedIn, type Prepared } from '../../scenario/index.ts';
 import { followPrepared, momentOf, replayPrepared, whenText } from '../../trace/index.ts';
@@ -52,8 +53,9 @@ function strict(
   const { divergence, events, hash, violation, notAsked } = report;
   const outcome = divergence !== null ? 'diverged' : isWhole ? 'same' : 'incomplete';
   const { seed } = trace.header;
+  const needs = divergence === null ? rareNeeds(trace) : [];
   if (flags.json === true) {
-    const result = { trace: path, outcome, seed, events, hash, violation, divergence };
+    const result = { trace: path, outcome, seed, events, hash, violation, divergence, needs };
     const open = notAsked === null ? {} : { notEvaluated: notAsked };
     io.print(`${JSON.stringify({ ...result, ...open })}\n`);
   } else if (divergence !== null) {
@@ -72,6 +74,7 @@ function strict(
       const why = missingRules(prepared.scenario)?.message;
       io.print(`  ${why ?? 'the scenario no longer has that rule'}\n`);
     }
+    io.print(rareText(needs));
     io.print(`seed ${seed} · ${count(events, 'event')} · hash ${hash}\n`);
   }
   if (divergence !== null) return ExitCode.diverged;
@@ -100,11 +103,12 @@ function lenient(
   const skipped = followed.skipped.length;
   const { seed } = trace.header;
   const missing = violation === null ? (missingRules(prepared.scenario)?.message ?? null) : null;
+  const needs = violation === null ? [] : rareNeeds(trace);
   if (missing !== null) io.note(`inconclusive: ${missing}\n`);
   if (flags.json === true) {
     const counts = { performed, inexact, skipped };
     const result = { trace: path, outcome: 'followed', seed, events: performed, hash, violation };
-    io.print(`${JSON.stringify({ ...result, followed: counts })}\n`);
+    io.print(`${JSON.stringify({ ...result, followed: counts, needs })}\n`);
   } else {
     const events = trace.events.length;
     io.print(`followed ${performed} of ${count(events, 'event')}: ${skipped} skipped, `);
@@ -112,6 +116,7 @@ function lenient(
     if (violation !== null)
       io.print(`${paint.bad(paint.no)} ${violationText(violation, moment)}\n`);
     else if (missing === null) io.print(`${paint.good(paint.yes)} no invariant is violated\n`);
+    io.print(rareText(needs));
     io.print(`seed ${seed} · ${count(performed, 'event')} · hash ${hash}\n`);
   }
   if (missing !== null) return ExitCode.inconclusive;

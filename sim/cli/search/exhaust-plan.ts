@@ -64,6 +64,7 @@ function inapplicableFlags(flags: SearchFlags): string[] {
     '--shrink-attempts': shrinkAttempts !== '1',
     '--coverage': coverage === true,
     '--faults': flags.faults !== undefined,
+    '--machine': flags.machine !== undefined,
   };
   return Object.entries(given).flatMap(([flag, isGiven]) =>
     isGiven ? [`${flag}: does not apply to an exhaustive search; limit it with --bounds`] : [],

@@ -8,6 +8,7 @@ export interface SearchFlags extends GlobalOptions {
   readonly jobs?: string;
   readonly strategy: string;
   readonly faults?: string;
+  readonly machine?: string;
   readonly bounds?: string;
   readonly seed?: string;
   readonly shrinkAttempts: string;

@@ -4,6 +4,7 @@ import {
   helpAfterOptions,
   faultsOption,
   jobsOption,
+  machineOption,
   sessionOf,
   type Io,
 } from '../terminal/index.ts';
@@ -26,6 +27,7 @@ export function registerSearch(program: Command, io: Io): void {
     .option('--until-fail', 'search without a limit until an invariant is violated')
     .option(...jobsOption)
     .option(...faultsOption)
+    .option(...machineOption)
     .option(
       '--strategy <name>',
       'one search strategy instead of the mix of all; docs/strategies.md lists them',

@@ -11,7 +11,7 @@ import type { Problem } from '../../scenario/index.ts';
 import type { Jobs } from '../../threads/index.ts';
 import { attempts, chooseSeed, UsageError, type Session } from '../terminal/index.ts';
 import { jobsOf, milliseconds, InputError, MOST_RUNS, openSubject } from '../input/index.ts';
-import { wholeNumber, withFaultsFlag } from '../input/index.ts';
+import { wholeNumber, withFaultsFlag, withMachineFlag } from '../input/index.ts';
 import type { SearchFlags } from './flags.ts';
 
 export interface SearchPlan extends Target {
@@ -43,7 +43,8 @@ export async function planSearch(
   );
   const portfolio = attempt(() => portfolioNamed(flags.strategy, [EXHAUSTIVE]));
   const written = await openSubject(file, session, problems, places);
-  const subject = written && attempt(() => withFaultsFlag(written, flags.faults));
+  const onMachine = written && attempt(() => withMachineFlag(written, flags.machine));
+  const subject = written && attempt(() => withFaultsFlag(onMachine ?? written, flags.faults));
   if (subject !== null) attempt(() => checkStrategy(subject, flags.strategy));
   const own = written?.scenario.seed;
   const seed = attempt(() => chooseSeed(flags.seed, own, session.io.env['SCHISM_SEED']));

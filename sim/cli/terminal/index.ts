@@ -30,7 +30,7 @@ export { annotate } from './annotations.ts';
 export { acceptFormerFlags, helpAfterOptions } from './help.ts';
 export { Interruption } from './interruption.ts';
 export type { Io } from './io.ts';
-export { faultsOption, jobsOption, noteDeath } from './jobs.ts';
+export { faultsOption, jobsOption, machineOption, noteDeath } from './jobs.ts';
 export { LiveLine } from './live-line.ts';
 export { processIo } from './process-io.ts';
 export { sessionOf, type GlobalOptions, type Session } from './session.ts';

@@ -11,6 +11,11 @@ export const faultsOption = [
   'inject only these faults, optionally into named nodes: kill:worker,partition',
 ] as const;
 
+export const machineOption = [
+  '--machine <name>',
+  'for programs: harsh (default), linux (only what Linux does with ext4 and Ethernet) or mild',
+] as const;
+
 /** Reports that a worker thread died. `partOf` names its work item, such as `seed 7`. */
 export function noteDeath<Part>(io: Io, partOf: (part: Part) => string) {
   return (why: string, part: Part | null): void => {

@@ -6,7 +6,7 @@ import { moduleNamedIn, stateMachineIn } from '../../scenario/index.ts';
 import { embedded, openStore, pageOf } from '../../viewer/index.ts';
 import { ExitCode, isFile, quoted, readBytes, UsageError, writeWhole } from '../terminal/index.ts';
 import type { Session } from '../terminal/index.ts';
-import { catalogueOf, replayStory, storyLines } from '../../report/index.ts';
+import { catalogueOf, replayStory, pageStory } from '../../report/index.ts';
 import type { ViewFlags } from './flags.ts';
 import { requirePage } from './built-page.ts';
 import { authorizeCode, readTraceBytes, unusableTrace } from '../input/index.ts';
@@ -74,7 +74,7 @@ async function storyOf(
   const catalogue = flags.story === true ? await catalogueOf(bytes()) : undefined;
   return () => {
     const storyData = paths.length === 1 && isFile(path) ? replayStory(bytes(), catalogue) : null;
-    return storyData && storyLines(storyData);
+    return storyData && pageStory(storyData, bytes());
   };
 }
 

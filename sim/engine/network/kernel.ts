@@ -52,8 +52,16 @@ export interface Kernel {
   takes(message: AnyMessage): boolean;
   /** The kernel's reply to such a part, and the message that it queues for the process. */
   whilePaused(message: AnyMessage, state: object): { reply: AnyMessage; queued?: AnyMessage };
-  /** The reply while the process is down and the machine is up. Null means a reset. */
-  whileDown(message: AnyMessage, options: unknown, node: string): AnyMessage | null;
+  /**
+   * The reply while the process is down and the machine is up. Null means a reset. `report` logs
+   * a reply that Linux itself would not give.
+   */
+  whileDown(
+    message: AnyMessage,
+    options: unknown,
+    node: string,
+    report?: (code: string) => void,
+  ): AnyMessage | null;
 }
 
 /** The DNS faults that one node sees. */

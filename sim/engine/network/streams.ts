@@ -86,7 +86,9 @@ export function answerForProcess(world: World, event: PendingEvent, stream: Stre
     send(reply);
     return;
   }
-  const reply = kernel?.whileDown(message, world.options, id) ?? null;
+  const report = (code: string) =>
+    world.log(actor, { event: 'machine', context: { host: id, rare: { code } } });
+  const reply = kernel?.whileDown(message, world.options, id, report) ?? null;
   if (reply === null) refuse(world, event, stream);
   else send(reply);
 }

@@ -2,7 +2,7 @@
  * The disk of one machine together with its page cache. Everything below the top-level object is
  * immutable and shared, so a snapshot (`{ ...disk }`) costs the same for a disk of any size.
  */
-import { cleanData, type FileData } from './file-data.ts';
+import { cleanData, type FileData, type Version } from './file-data.ts';
 import { EMPTY, entriesOf, get, put, type Table } from './table.ts';
 
 export type Kind = 'file' | 'directory' | 'link';
@@ -31,6 +31,8 @@ export interface Inode {
   readonly target: string;
   /** The content of a file. */
   readonly data: FileData;
+  /** Of a file: the last rename by which it replaced another, and its content at that time. */
+  readonly replacing: { readonly change: number; readonly version: Version } | null;
   /** Of a directory: its entries by a hash of their names, and its changes that are not durable. */
   readonly entries: Table<readonly Entry[]>;
   readonly unsynced: Table<true>;
@@ -74,6 +76,8 @@ export interface Disk {
   /** No change before this one is pending. */
   oldestChange: number;
   lastChange: number;
+  /** A sync would have made ext4 commit the changes up to this one. */
+  journaled: number;
   /** The size of the files that only pending changes keep in memory. */
   freedBytes: number;
   /** A hash of all operations so far. Reading changes inode numbers, so they are no part of it. */
@@ -93,6 +97,7 @@ export function newDisk(): Disk {
     changes: EMPTY,
     oldestChange: 1,
     lastChange: 0,
+    journaled: 0,
     freedBytes: 0,
     digest: 0,
   };
@@ -121,6 +126,7 @@ export function addInode(disk: Disk, kind: Kind, now: number, more: Partial<Inod
     namedBy: 0,
     target: '',
     data: NO_DATA,
+    replacing: null,
     entries: EMPTY,
     unsynced: EMPTY,
   };

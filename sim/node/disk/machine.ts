@@ -38,7 +38,7 @@ export function losePower(
   effects: Effects<AnyMessage, string>,
 ): StoredDisk {
   const seed = effects.choose(0x1_0000_0000);
-  const reportHarsh = (report: HarshReport) =>
+  const reportHarsh = (report: HarshReport | Pick<Required<HarshReport>, 'rare'>) =>
     effects.log({ event: 'machine', context: { host: effects.self, ...report } });
   const harsh = new Harsh({
     world: { ...silentWorld, reportHarsh },
@@ -48,12 +48,14 @@ export function losePower(
   // What follows a synchronous sync that is in flight has not happened yet.
   const reached = waiting[harsh.isOn('partial_write_back') ? draw(waiting.length) : 0] ?? written;
   const before = isLying ? (durable?.disk ?? new StoredDisk()).disk : reached;
-  const { disk, losses } = afterPowerCut(before, {
+  const { disk, losses, rare } = afterPowerCut(before, {
     now: effects.monotonic?.() ?? effects.now(),
     isTorn,
+    isExt4: harsh.isOn('linux'),
     draw,
     survivor: (odds) => harsh.occasion('partial_write_back', odds),
   });
+  for (const one of rare) reportHarsh({ rare: one });
   const lie = isLying ? ['has lost what it wrote after the last sync that did not lie'] : [];
   return new StoredDisk(disk, [...lie, ...losses]);
 }

@@ -24,6 +24,10 @@ export function changeNames(
   const freed = replaced.find(({ links }) => links === 0) ?? null;
   disk.changes = put(disk.changes, number, { text, at: now, edits: undo, after, freed });
   disk.lastChange = number;
+  const moved = undo[0]?.inode === 0 ? undefined : get(disk.inodes, edits[0]?.inode ?? 0);
+  if (moved?.kind === 'file') {
+    updateInode(disk, moved.number, { replacing: { change: number, version: moved.data.cached } });
+  }
   disk.freedBytes += sizeOf(freed);
   record(disk, text);
   writeBackNames(disk, now);

@@ -1,7 +1,9 @@
 /** Computes the contents of a disk after a power cut. */
+import type { RareBehaviour } from '../../scenario/index.ts';
 import { shortText } from '../short-text.ts';
 import { BLOCK, bytesOf, SECTOR, type Content } from './content.ts';
 import { inodeOf, pathsOf, record, ROOT, updateInode, type Disk, type Inode } from './disk.ts';
+import { flushedContent, journaledChanges } from './ext4.ts';
 import { cleanData, writtenBack, type FileData } from './file-data.ts';
 import { commitNames, pendingChanges, restoreFreed, undoNames, writeBackNames } from './names.ts';
 import { EMPTY, entriesOf, get, put } from './table.ts';
@@ -12,6 +14,8 @@ export interface PowerCut {
   readonly now: number;
   /** The `torn-write` fault: all names survive, and of each file a prefix of its new bytes. */
   readonly isTorn: boolean;
+  /** `machine: linux`: whatever ext4 would keep is kept. */
+  readonly isExt4: boolean;
   readonly draw: Draw;
   /** Decides whether one more unsynced change reaches the disk: one in `odds` does. */
   survivor(odds: number): Survivor | null;
@@ -26,6 +30,8 @@ export interface Aftermath {
   readonly disk: Disk;
   /** Each continues a sentence about the program: `has lost the rename of …`. */
   readonly losses: readonly string[];
+  /** The losses that ext4 would not have had. */
+  readonly rare: readonly RareBehaviour[];
 }
 
 export function afterPowerCut(before: Disk, cut: PowerCut): Aftermath {
@@ -40,12 +46,20 @@ export function afterPowerCut(before: Disk, cut: PowerCut): Aftermath {
     files.set(number, outcome);
   }
   keepSomeNames(disk, cut);
+  const journaled = journaledChanges(disk, cut.now);
+  if (cut.isExt4) commitNames(disk, [...journaled.keys()]);
+  const rare = cut.isExt4 ? [] : [...journaled.values()];
   const lostNames = undoNames(disk).map(({ text }) => text);
   const paths = pathsOf(disk);
   const losses: string[] = [];
-  for (const [path, { number }] of paths) {
-    const outcome = files.get(number);
+  for (const [path, inode] of paths) {
+    let outcome = files.get(inode.number);
     if (outcome === undefined) continue;
+    const flushed = flushedContent(disk, inode, outcome.data, outcome.left);
+    if (flushed !== null && cut.isExt4) {
+      outcome = { ...outcome, left: flushed };
+      updateInode(disk, inode.number, { data: cleanData(flushed) });
+    } else if (flushed !== null) rare.push({ code: 'rename-before-data', path });
     const loss = lossText(outcome);
     outcome.survivor?.report(
       loss === null
@@ -58,13 +72,12 @@ export function afterPowerCut(before: Disk, cut: PowerCut): Aftermath {
   // A story shows only the first few.
   if (lostNames.length > 0) losses.unshift(lostNamesText(lostNames));
   record(disk, `power cut ${lostNames.join()}`);
-  return { disk: rebuilt(disk, paths), losses };
+  return { disk: rebuilt(disk, paths), losses, rare };
 }
 
 interface FileOutcome {
-  readonly written: Content;
+  readonly data: FileData;
   readonly left: Content;
-  readonly hasFailedSync: boolean;
   readonly survivor: Survivor | null;
 }
 
@@ -74,7 +87,7 @@ function fileAfter(data: FileData, cut: PowerCut): FileOutcome {
   // Drawn even if it is not used, so that the shrinker can remove one survivor alone.
   const mild = isDirty && cut.isTorn ? prefixState(data, cut.draw) : data.durable.content;
   const left = survivor === null ? mild : anyState(data, survivor.draw);
-  return { written: data.cached.content, left, survivor, hasFailedSync: data.dropped.length > 0 };
+  return { data, left, survivor };
 }
 
 function keepSomeNames(disk: Disk, cut: PowerCut): void {
@@ -96,7 +109,8 @@ function keepSomeNames(disk: Disk, cut: PowerCut): void {
 }
 
 /** Returns null if nothing was lost. */
-function lossText({ written, left, hasFailedSync }: FileOutcome): string | null {
+function lossText({ data, left }: FileOutcome): string | null {
+  const written = data.cached.content;
   const sizes = `${left.size} of ${written.size} bytes are on disk`;
   const isOlder = left.size > written.size;
   const parts = left.size === written.size ? [] : [isOlder ? 'it has an old size' : sizes];
@@ -107,13 +121,13 @@ function lossText({ written, left, hasFailedSync }: FileOutcome): string | null 
     const more = ranges.length > 1 ? `, and ${ranges.length - 1} later ranges differ` : '';
     parts.push(`bytes ${first[0]} to ${first[1] - 1} are ${isZeros ? 'zeros' : 'old'}${more}`);
   }
-  if (parts.length > 0 && hasFailedSync) parts.push('an earlier sync had failed');
+  if (parts.length > 0 && data.dropped.length > 0) parts.push('an earlier sync had failed');
   return parts.length === 0 ? null : parts.join('; ');
 }
 
 /** The last bytes of a file whose size has changed. */
-function tail({ written, left }: FileOutcome): string {
-  if (left.size === 0 || left.size === written.size) return '';
+function tail({ data, left }: FileOutcome): string {
+  if (left.size === 0 || left.size === data.cached.content.size) return '';
   const text = bytesOf(left, Math.max(left.size - 60, 0)).toString('latin1');
   return `: ${left.size > 60 ? '…' : ''}${shortText(text, 60)}`;
 }
@@ -150,7 +164,12 @@ function rebuilt(disk: Disk, paths: readonly (readonly [string, Inode])[]): Disk
   for (const [, { number }] of paths) links.set(number, (links.get(number) ?? 0) + 1);
   let inodes: Disk['inodes'] = EMPTY;
   for (const [number, count] of links) {
-    inodes = put(inodes, number, { ...inodeOf(disk, number), links: count, unsynced: EMPTY });
+    inodes = put(inodes, number, {
+      ...inodeOf(disk, number),
+      links: count,
+      unsynced: EMPTY,
+      replacing: null,
+    });
   }
   const pending = { changes: EMPTY, oldestChange: disk.lastChange + 1, freedBytes: 0 };
   return { ...disk, ...pending, inodes, inodeCount: links.size };

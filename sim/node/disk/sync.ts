@@ -1,5 +1,6 @@
 /** What a sync makes durable. */
 import { inodeOf, record, updateInode, type Disk } from './disk.ts';
+import { commitsJournal } from './ext4.ts';
 import { synced } from './file-data.ts';
 import { commitNames, pendingChanges, unsyncedIn } from './names.ts';
 import { entriesOf, get } from './table.ts';
@@ -7,6 +8,12 @@ import { entriesOf, get } from './table.ts';
 interface Process {
   readonly disk: Disk;
   readonly world: { persist(synced: Disk, waiting: Disk | null): void };
+}
+
+interface SyncKind {
+  readonly isStrict: boolean;
+  /** `fdatasync`, which need not save the times of the file. */
+  readonly isDataOnly: boolean;
 }
 
 type Effect = (disk: Disk) => void;
@@ -29,9 +36,9 @@ export class Syncs {
    * Syncs a file or a directory and, unless `isStrict`, every other directory. Without `done` the
    * sync is synchronous: the program continues at once, as if all syncs so far had completed.
    */
-  begin(inode: number, isStrict: boolean, done: (() => void) | null): void {
+  begin(inode: number, kind: SyncKind, done: (() => void) | null): void {
     const { disk, world } = this.process;
-    const effect = effectOf(disk, inode, isStrict);
+    const effect = effectOf(disk, inode, kind);
     this.callbacks.push(done);
     if (done === null) for (const earlier of this.effects.splice(0)) earlier(disk);
     const copy = { ...disk };
@@ -52,11 +59,13 @@ export class Syncs {
 }
 
 /** A sync covers only what had been written when it began. */
-function effectOf(disk: Disk, number: number, isStrict: boolean): Effect {
+function effectOf(disk: Disk, number: number, { isStrict, isDataOnly }: SyncKind): Effect {
   const inode = inodeOf(disk, number);
   const changes = isStrict ? unsyncedIn(inode) : pendingChanges(disk);
   const version = inode.data.cached;
+  const journaled = commitsJournal(disk, inode, isDataOnly) ? disk.lastChange : 0;
   return (later) => {
+    later.journaled = Math.max(later.journaled, journaled);
     commitNames(later, changes);
     const data = get(later.inodes, number)?.data;
     if (data !== undefined) updateInode(later, number, { data: synced(data, version) });

@@ -1,12 +1,12 @@
 /** Decides when a machine shows a harsh but legal behaviour, such as splitting a write. */
-import type { MachineBehaviour, MachinePlan } from '../../scenario/index.ts';
+import type { MachineBehaviour, MachinePlan, RareBehaviour } from '../../scenario/index.ts';
 import { Machine } from './machine.ts';
 import type { World } from './part.ts';
 
 /**
  * One host's behaviours in a run: `true` for any occasion, or the numbers of the allowed occasions.
  */
-export type HostPlan = Readonly<Partial<Record<MachineBehaviour, true | readonly number[]>>>;
+export type HostPlan = Readonly<Partial<Record<keyof MachinePlan, true | readonly number[]>>>;
 
 export function planFor(machine: MachinePlan, host: string): HostPlan {
   const own = Object.entries(machine).map(([behaviour, setting]) => {
@@ -21,7 +21,7 @@ export interface Occasion {
   /** An integer in [0, bound). */
   draw(bound: number): number;
   /** Reports what happened. The shrinker can keep or remove only occasions that were reported. */
-  report(text: string): void;
+  report(text: string, rare?: RareBehaviour): void;
 }
 
 interface Process {
@@ -37,7 +37,7 @@ export class Harsh {
     this.process = process;
   }
 
-  isOn(behaviour: MachineBehaviour): boolean {
+  isOn(behaviour: keyof MachinePlan): boolean {
     return this.process.startOptions.harsh?.[behaviour] !== undefined;
   }
 
@@ -58,7 +58,8 @@ export class Harsh {
     if (draw(odds) !== 0 && setting === true) return null;
     return {
       draw,
-      report: (text) => process.world.reportHarsh({ behaviour, nth, text }),
+      report: (text, rare) =>
+        process.world.reportHarsh({ behaviour, nth, text, ...(rare && { rare }) }),
     };
   }
 }

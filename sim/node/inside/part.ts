@@ -1,5 +1,6 @@
 /** The plain data that programs exchange with each other and with the simulator. */
 import type { LogEvent, NodeId, Plain } from '../../engine/index.ts';
+import type { RareBehaviour } from '../../scenario/index.ts';
 import type { Disk } from '../disk/disk.ts';
 import type { Note, Report } from '../operations.ts';
 
@@ -79,6 +80,8 @@ export type HarshReport = {
   readonly nth: number;
   /** A description of what happened. */
   readonly text: string;
+  /** Set if Linux would not have done it in this form. */
+  readonly rare?: RareBehaviour;
 };
 
 /** The interface from a program to the simulator. */

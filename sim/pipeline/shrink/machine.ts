@@ -1,23 +1,20 @@
 /** Removes the harsh machine behaviours that a failure does not need, and lists the rest. */
-import { ModuleError, NotSimulatedError, timed, World } from '../../engine/index.ts';
-import { EventKind, eventStem, type Observer } from '../../engine/index.ts';
+import { EventKind, eventStem, type Observer, type World } from '../../engine/index.ts';
 import type { TimedFault } from '../../faults/index.ts';
+import { rareIn } from '../../report/index.ts';
 import { subjectOf, type Subject } from '../../run/index.ts';
 import {
   behaviourNames,
-  drawMachine,
   editScenario,
   machineBehaviours,
   nodeKindOf,
 } from '../../scenario/index.ts';
-import type { MachineBehaviour, MachinePlan } from '../../scenario/index.ts';
-import { isSameKind } from '../../shrink/index.ts';
-import { followSteps, runInSlices, type Trace } from '../../trace/index.ts';
+import type { MachineBehaviour, MachineName, MachinePlan } from '../../scenario/index.ts';
+import type { Trace } from '../../trace/index.ts';
 import type { Failure } from '../failure.ts';
-import { prepareWith } from '../notes.ts';
-import type { TimelineShrink } from './timeline.ts';
-import type { Moment } from './simpler-timelines.ts';
 import { realign } from './realign.ts';
+import type { Replayer, Work } from './replay.ts';
+import type { Moment } from './simpler-timelines.ts';
 
 /** One occurrence of a harsh behaviour. */
 interface Occasion {
@@ -30,14 +27,12 @@ interface Occasion {
 interface Run {
   readonly failure: Failure;
   readonly plan: MachinePlan;
-  readonly occasions: readonly Occasion[];
+  readonly occasions: Occasion[];
   /** The run's messages and syncs. Timers are excluded because machine delays add some. */
-  readonly moments: readonly Moment[];
-  /** Null if a rule or a program could not run. */
-  readonly world: World | null;
+  readonly moments: Moment[];
+  /** It has something that Linux rarely shows. Undefined if it has not been run. */
+  hasRare?: boolean;
 }
-
-type Work<Result> = Generator<void, Result, unknown>;
 
 /** A report lists at most this many occurrences of a behaviour. */
 const NAMED = 3;
@@ -45,80 +40,89 @@ const NAMED = 3;
 const MOST_MOVED = 4;
 
 /**
- * Returns the failure on a milder machine, or the same object if no milder one fails. Removes whole
- * behaviours first and then, with `byOccasion`, single occurrences. Yields between runs.
+ * Returns the failure on a milder machine, or the same object if no milder one fails. It prefers
+ * what Linux does, and removes whole behaviours and then, with `byOccasion`, single occurrences.
  */
 export function* shrinkMachine(
   failure: Failure,
-  { budget, isOver }: TimelineShrink,
+  replayer: Replayer,
   byOccasion: boolean,
 ): Work<Failure> {
-  const found = drawMachine(failure.subject.scenario, failure.seed);
-  const active = behaviourNames.filter((name) => found[name] !== false);
-  if (nodeKindOf(failure.subject).machine === undefined || active.length === 0) return failure;
-  let events = 0;
-  let best: Run = { failure, plan: found, occasions: [], moments: [], world: null };
-  const isSpent = () => events >= budget || isOver();
+  const found = nodeKindOf(failure.subject).machine?.(failure.subject.scenario, failure.seed);
+  if (found === undefined) return failure;
+  let best: Run = { failure, plan: found, occasions: [], moments: [] };
 
-  function* attempt(plan: MachinePlan, faults?: readonly TimedFault[]): Work<Run> {
+  function runWith(plan: MachinePlan, faults?: readonly TimedFault[]): Run {
     const { subject, timeline } = best.failure;
     const moved = timeline && faults && { timeline: { ...timeline, faults } };
-    const run = yield* runAgain(
-      { ...best.failure, ...moved, subject: withMachine(subject, plan) },
-      isOver,
-    );
-    events += run.world?.counters.events ?? 0;
-    return { ...run, plan };
+    const candidate = { ...best.failure, ...moved, subject: withMachine(subject, plan) };
+    return { failure: candidate, plan, occasions: [], moments: [], hasRare: false };
   }
-  /** Keeps the plan if the violation still happens with it. */
-  function* accepts(plan: MachinePlan, faults?: readonly TimedFault[]): Work<boolean> {
-    if (isSpent()) return false;
-    const run = yield* attempt(plan, faults);
-    const violation = run.world?.violation;
-    if (!violation || !isSameKind(violation, failure.violation)) return false;
-    best = run;
-    return true;
+  /** Keeps the run if the violation still happens in it. */
+  function* accepts(run: Run, isRequired = false): Work<boolean> {
+    const world = yield* replayer.fails(run.failure, { observer: observerOf(run), isRequired });
+    if (world !== null) best = run;
+    return world !== null;
   }
   function* acceptsWithMovedFaults(plan: MachinePlan): Work<boolean> {
     const faults = best.failure.timeline?.faults ?? [];
-    if (faults.length === 0 || faults.length > MOST_MOVED || isSpent()) return false;
+    if (faults.length === 0 || faults.length > MOST_MOVED || replayer.mustStop()) return false;
     const moved = yield* realign(faults, best.moments, function* (some) {
-      return (yield* attempt(plan, some)).moments;
+      const run = runWith(plan, some);
+      yield* replayer.fails(run.failure, { observer: observerOf(run) });
+      return run.moments;
     });
-    return moved.some(({ atUs }, i) => atUs !== faults[i]?.atUs) && (yield* accepts(plan, moved));
+    const hasMoved = moved.some(({ atUs }, i) => atUs !== faults[i]?.atUs);
+    return hasMoved && (yield* accepts(runWith(plan, moved)));
   }
   const without = (names: readonly MachineBehaviour[]): MachinePlan => ({
     ...best.plan,
     ...Object.fromEntries(names.map((name) => [name, false])),
   });
-  const remaining = () => active.filter((name) => best.plan[name] !== false);
+  const remaining = () => behaviourNames.filter((name) => best.plan[name] !== false);
+  /** Its result is a part of the verdict, so the first try does not depend on the budget. */
+  function* preferLinux(): Work<void> {
+    const { plan, hasRare, failure: before } = best;
+    if (plan.linux === true || hasRare === false) return;
+    if (yield* accepts(runWith(onLinux(plan)), plan.linux === undefined)) return;
+    if (yield* acceptsWithMovedFaults(onLinux(plan))) return;
+    const marked = { ...plan, linux: false };
+    const subject = withMachine(before.subject, marked);
+    best = { ...best, plan: marked, failure: { ...before, subject } };
+  }
 
-  if (!(yield* accepts(without(active))) && active.length > 1) {
-    for (const name of active) yield* accepts(without([name]));
-  }
-  if (!byOccasion || remaining().length === 0) return best.failure;
-  if (best.world === null && !(yield* accepts(found))) return failure;
-  for (const name of remaining()) yield* acceptsWithMovedFaults(without([name]));
-  for (const name of remaining()) {
-    let kept = distinct(best.occasions).filter(({ behaviour }) => behaviour === name);
-    const only = (some: readonly Occasion[]) => ({ ...best.plan, [name]: byHost(some) });
-    if (kept.length === 0 || !(yield* accepts(only(kept)))) continue;
-    for (let size = kept.length >> 1; size > 0; size >>= 1) {
-      for (let from = 0; from < kept.length && size < kept.length && !isSpent();) {
-        const rest = kept.toSpliced(from, size);
-        if (yield* accepts(only(rest))) kept = rest;
-        else from += size;
-      }
+  const isMild = yield* accepts(runWith(without(behaviourNames)));
+  // Even the mild disk may lose what ext4 keeps, where the original run lost something else.
+  if (isMild && best.hasRare === true && found.linux === undefined) {
+    yield* preferLinux();
+    if (best.plan.linux === false) yield* accepts(runWith(onLinux(found)));
+  } else yield* preferLinux();
+  const active = remaining();
+  if (active.length > 1) for (const name of active) yield* accepts(runWith(without([name])));
+  if (byOccasion && (best.hasRare !== undefined || (yield* accepts(runWith(best.plan))))) {
+    for (const name of remaining()) yield* acceptsWithMovedFaults(without([name]));
+    for (const name of remaining()) {
+      const all = distinct(best.occasions).filter(({ behaviour }) => behaviour === name);
+      const acceptsOnly = (some: readonly Occasion[]) =>
+        accepts(runWith({ ...best.plan, [name]: some.length > 0 && byHost(some) }));
+      if (all.length > 0 && (yield* acceptsOnly(all))) yield* replayer.fewest(all, acceptsOnly);
     }
+    yield* preferLinux();
   }
-  return best.failure;
+  const { subject, timeline } = best.failure;
+  const isSame = subject.text === failure.subject.text && timeline === failure.timeline;
+  return isSame ? failure : best.failure;
+}
+
+export function onLinux(plan: MachinePlan): MachinePlan {
+  return { ...plan, proxied_ports: false, linux: true };
 }
 
 /** Lines for a report: what the machine did in a shrunk run, by behaviour. */
 export function machineNeeds({ subject, seed }: Failure, { events }: Trace): string[] {
   const { scenario } = subject;
-  if (nodeKindOf(subject).machine === undefined) return [];
-  const plan = drawMachine(scenario, seed);
+  const plan = nodeKindOf(subject).machine?.(scenario, seed);
+  if (plan === undefined) return [];
   const all = events.flatMap(({ logs = [] }) => logs.flatMap(({ event }) => occasionsIn(event)));
   return behaviourNames.flatMap((name) => {
     // A shrink that has tested a behaviour writes it into the scenario.
@@ -132,44 +136,29 @@ export function machineNeeds({ subject, seed }: Failure, { events }: Trace): str
   });
 }
 
-function withMachine(subject: Subject, plan: MachinePlan): Subject {
-  const value = behaviourNames.every((name) => plan[name] === false) ? 'mild' : plan;
+export function withMachine(subject: Subject, plan: MachinePlan | MachineName): Subject {
+  const isMild =
+    typeof plan === 'object' &&
+    plan.linux === undefined &&
+    behaviourNames.every((name) => plan[name] === false);
+  const value = isMild ? 'mild' : plan;
   const text = editScenario(subject.text, [{ path: ['machine'], value }]);
   return { ...subject, ...subjectOf(text, subject.file, subject.catalogue) };
 }
 
-/** Runs the failure's timeline, or replays its steps. */
-function* runAgain(failure: Failure, interrupted: () => boolean): Work<Omit<Run, 'plan'>> {
-  const { subject, seed, timeline, steps, atEnd } = failure;
-  const seen = { failure, occasions: [] as Occasion[], moments: [] as Moment[] };
-  const observer: Observer = {
+function observerOf(run: Run): Observer {
+  return {
     afterEvent(world, { at, event }) {
       if (event.kind !== EventKind.message && event.kind !== EventKind.disk) return;
       const { isStarting, readyAt } = world as World;
-      if (!isStarting)
-        seen.moments.push({ atUs: at - readyAt, what: eventStem(world as World, event) });
+      if (isStarting) return;
+      run.moments.push({ atUs: at - readyAt, what: eventStem(world as World, event) });
     },
-    onLog: (_node, event) => void seen.occasions.push(...occasionsIn(event)),
+    onLog(_node, event) {
+      run.occasions.push(...occasionsIn(event));
+      run.hasRare ||= rareIn(event) !== null;
+    },
   };
-  const prepared = prepareWith(subject, seed, timeline);
-  try {
-    if (timeline === undefined) {
-      const world = new World(prepared.world, timed, observer);
-      followSteps(world, steps);
-      if (atEnd && world.violation === null) world.finish();
-      yield;
-      return { ...seen, world };
-    }
-    const slices = runInSlices(prepared, { observers: [observer], interrupted }, 512);
-    for (;;) {
-      const { done, value } = slices.next();
-      yield;
-      if (done === true) return { ...seen, world: value.world };
-    }
-  } catch (error) {
-    if (!(error instanceof ModuleError || error instanceof NotSimulatedError)) throw error;
-    return { ...seen, world: null };
-  }
 }
 
 function occasionsIn({ event, context }: { event: string; context?: unknown }): Occasion[] {

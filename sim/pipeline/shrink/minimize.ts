@@ -5,8 +5,9 @@ import type { Jobs } from '../../threads/index.ts';
 import { needsTime, shrinkRequestOf, type Failure } from '../failure.ts';
 import { shrinkMachine } from './machine.ts';
 import { shrinkInThreads, shrinkUntil, type InThreads } from './threads.ts';
+import { Replayer } from './replay.ts';
 import { shrinkRequests } from './requests.ts';
-import { shrinkTimeline, type TimelineShrink } from './timeline.ts';
+import { shrinkTimeline } from './timeline.ts';
 import { asLivenessFailure } from './liveness.ts';
 import { settlerOf } from '../target.ts';
 
@@ -70,9 +71,10 @@ function* minimizing(given: Failure, options: MinimizeOptions): Work<Minimized> 
   const { subject, timeline } = given;
   const { budgets } = nodeKindOf(subject);
   const model = searchedModelOf(subject.scenario);
-  const limits = { budget: options.budget ?? budgets.shrink, isOver: () => isOver(options) };
-  const found = yield* shrinkMachine(given, limits, timeline === undefined);
-  const timed = yield* shrinkPlanned(found, limits);
+  const replayer = new Replayer(options.budget ?? budgets.shrink, () => isOver(options));
+  const found = yield* shrinkMachine(given, replayer, timeline === undefined);
+  // Requests go before faults, because requests are what makes a run long.
+  const timed = yield* shrinkTimed(yield* shrinkRequests(found, replayer), replayer);
   // Removing an event delays its node, which amounts to a pause. Under a fault model the report
   // would list such pauses as if the bug needed them.
   if (timed !== null && (model !== null || isOver(options) || needsTime(found))) return timed;
@@ -83,29 +85,16 @@ function* minimizing(given: Failure, options: MinimizeOptions): Work<Minimized> 
   return { ...byEvents, shrunk: { ...byEvents.shrunk, before, replays } };
 }
 
-/** Shrinks planned requests before faults, because requests are what makes a run long. */
-function* shrinkPlanned(found: Failure, limits: TimelineShrink) {
-  const fewer = yield* shrinkRequests(found, limits);
-  const timed = yield* shrinkTimed(fewer?.failure ?? found, limits);
-  if (fewer === null || timed === null) return timed;
-  const { shrunk } = timed;
-  const isMinimal = shrunk.isMinimal && fewer.isMinimal;
-  return { ...timed, shrunk: { ...shrunk, isMinimal, replays: shrunk.replays + fewer.replays } };
-}
-
 /** Alternates: fewer faults may allow a milder machine, and a milder machine fewer faults. */
-function* shrinkTimed(found: Failure, limits: TimelineShrink) {
-  const first = found.timeline && (yield* shrinkTimeline(found, found.timeline, limits));
-  if (!first) return null;
-  const milder = yield* shrinkMachine(first.failure, limits, true);
-  if (milder === first.failure || milder.timeline === undefined) return first;
-  const second = yield* shrinkTimeline(milder, milder.timeline, limits);
-  if (second === null) return first;
-  const { before, replays } = first.shrunk;
-  return {
-    ...second,
-    shrunk: { ...second.shrunk, before, replays: replays + second.shrunk.replays },
-  };
+function* shrinkTimed(found: Failure, replayer: Replayer) {
+  const first = yield* shrinkTimeline(found, replayer);
+  if (first === null) return null;
+  const milder = yield* shrinkMachine(first.failure, replayer, true);
+  const second = milder === first.failure ? null : yield* shrinkTimeline(milder, replayer);
+  const { failure, shrunk } = second ?? first;
+  const { replays, events, wasCutShort } = replayer;
+  const totals = { before: first.shrunk.before, replays, events, isMinimal: !wasCutShort };
+  return { failure, shrunk: { ...shrunk, ...totals } };
 }
 
 /** Tries both the liveness form and the plain events, starting with the likelier one. */

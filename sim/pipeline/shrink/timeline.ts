@@ -1,20 +1,14 @@
 /** Shrinks a timed run by its faults: fewer, earlier and shorter ones. It stays a timed run. */
-import { NotSimulatedError, EventKind, eventStem, ModuleError } from '../../engine/index.ts';
-import { FINAL_CHECK } from '../../engine/index.ts';
+import { EventKind, eventStem, FINAL_CHECK } from '../../engine/index.ts';
 import type { Observer, Violation, World } from '../../engine/index.ts';
 import { programOf } from '../../faults/index.ts';
 import type { RunTimeline } from '../../search/index.ts';
-import { isSameKind, variantOf, type Shrunk } from '../../shrink/index.ts';
-import { runInSlices, runScenario } from '../../trace/index.ts';
+import { variantOf, type Shrunk } from '../../shrink/index.ts';
+import { runScenario } from '../../trace/index.ts';
 import { needsTime, type Failure } from '../failure.ts';
 import { Notes, prepareWith } from '../notes.ts';
+import type { Replayer, Work } from './replay.ts';
 import { simpler, type Moment } from './simpler-timelines.ts';
-
-export interface TimelineShrink {
-  /** The total number of events that candidates may perform. */
-  readonly budget: number;
-  readonly isOver: () => boolean;
-}
 
 interface Run {
   readonly timeline: RunTimeline;
@@ -26,66 +20,56 @@ interface Run {
 /** With a fault removed, a run may reach the same violation up to this much later. */
 const SLACK_US = 500_000;
 
-/** Yields between slices of runs. Null when the timeline does not lead to the violation. */
+/** Null when the failure has no timeline, or when that does not lead to the violation. */
 export function* shrinkTimeline(
   failure: Failure,
-  found: RunTimeline,
-  { budget, isOver }: TimelineShrink,
-): Generator<void, { readonly failure: Failure; readonly shrunk: Shrunk } | null, unknown> {
-  const { subject, seed } = failure;
+  replayer: Replayer,
+): Work<{ readonly failure: Failure; readonly shrunk: Shrunk } | null> {
+  const { subject, seed, timeline: found } = failure;
+  if (found === undefined) return null;
   // Any liveness check fails if the run is short enough, so the duration must stay.
   const keepsDuration = needsTime(failure);
-  let [replays, events] = [0, 0];
-  const isSpent = () => replays > 1 && (events >= budget || isOver());
 
-  function* attempt(
-    timeline: RunTimeline,
-    moments: Moment[] = [],
-  ): Generator<void, Run | null, unknown> {
-    replays++;
-    const options = { observers: [momentsInto(moments)], interrupted: isSpent };
-    const slices = runInSlices(prepareWith(subject, seed, timeline), options, 512);
-    for (;;) {
-      const { done, value } = slices.next();
-      yield;
-      if (done !== true) continue;
-      events += value.events;
-      const { violation } = value;
-      if (violation === null || !isSameKind(violation, failure.violation)) return null;
-      const endUs = Math.ceil((violation.at - value.world.readyAt + SLACK_US) / 1000) * 1000;
-      return { timeline: keepsDuration ? timeline : until(timeline, endUs), violation, moments };
-    }
+  function* attempt(timeline: RunTimeline, moments: Moment[] = []): Work<Run | null> {
+    const how = { observer: momentsInto(moments), isRequired: timeline === found };
+    const world = yield* replayer.fails({ ...failure, timeline }, how);
+    if (!world?.violation) return null;
+    const { violation, readyAt } = world;
+    const endUs = Math.ceil((violation.at - readyAt + SLACK_US) / 1000) * 1000;
+    return { timeline: keepsDuration ? timeline : until(timeline, endUs), violation, moments };
   }
 
   let best = yield* attempt(found);
   if (best === null) return null;
   const calm: Moment[] = [];
   const faultFree = { ...best.timeline, faults: [] };
-  if (found.faults.length > 0) best = (yield* unlessRefused(attempt(faultFree, calm))) ?? best;
+  if (found.faults.length > 0) best = (yield* attempt(faultFree, calm)) ?? best;
   /** The quiet time of `finally` follows the duration, so a shorter one only removes requests. */
-  function* withLessLoad(run: Run): Generator<void, Run, unknown> {
+  function* withLessLoad(run: Run): Work<Run> {
     if (failure.violation.invariant !== FINAL_CHECK) return run;
     const { faults } = run.timeline;
     const endMs = Math.max(0, ...faults.map(({ atUs, forUs = 0 }) => (atUs + forUs) / 1000));
-    for (let moreMs = 250; !isSpent(); moreMs *= 2) {
+    for (let moreMs = 250; ; moreMs *= 2) {
       const durationUs = 1000 * Math.ceil(endMs + moreMs);
-      if (durationUs >= run.timeline.durationUs) break;
-      const shorter = yield* unlessRefused(attempt({ faults, durationUs }));
+      if (durationUs >= run.timeline.durationUs) return run;
+      const shorter = yield* attempt({ faults, durationUs });
       if (shorter !== null) return shorter;
     }
-    return run;
   }
   if (best.timeline.faults.length > 0) best = yield* withLessLoad(best);
   /** Rejected candidates, which are generated again after each success. */
   const tried = new Set([JSON.stringify([])]);
-  for (let isBetter = true; isBetter && !isSpent();) {
+  for (let isBetter = true; isBetter;) {
     isBetter = false;
     for (const faults of simpler(best.timeline.faults, best.moments, calm)) {
-      if (tried.size === tried.add(JSON.stringify(faults)).size) continue;
-      if (isSpent()) break;
-      const run: Run | null = yield* unlessRefused(attempt({ ...best.timeline, faults }));
+      const key = JSON.stringify(faults);
+      if (tried.has(key)) continue;
+      if (replayer.mustStop()) break;
+      tried.add(key);
+      const run: Run | null = yield* attempt({ ...best.timeline, faults });
       const isFewer: boolean = faults.length < best.timeline.faults.length;
-      if (run === null || !(isFewer || keepsDuration || lengthOf(run) <= lengthOf(best))) continue;
+      if (run === null) continue;
+      if (!isFewer && !keepsDuration && run.moments.length > best.moments.length) continue;
       [best, isBetter] = [run, true];
       break;
     }
@@ -105,27 +89,13 @@ export function* shrinkTimeline(
       violation: world.violation ?? violation,
       variant,
       foundIn: variant,
-      isMinimal: !isSpent(),
+      isMinimal: !replayer.wasCutShort,
       before: failure.steps.length,
-      replays,
-      events,
+      replays: replayer.replays,
+      events: replayer.events,
       passes: [],
     },
   };
-}
-
-function lengthOf({ moments }: Run): number {
-  return moments.length;
-}
-
-/** A rule may throw on a candidate even though it did not in the original run. */
-function* unlessRefused(attempt: Generator<void, Run | null, unknown>) {
-  try {
-    return yield* attempt;
-  } catch (error) {
-    if (error instanceof ModuleError || error instanceof NotSimulatedError) return null;
-    throw error;
-  }
 }
 
 function observerOf(notes: Notes): Observer {

@@ -42,9 +42,10 @@ export const kernel: Kernel = {
     const queued: Message = { ...message, items: items.with(0, { ...syn, isAccepted: true }) };
     return { reply, queued };
   },
-  whileDown(message: Message, machine, node): Message | null {
+  whileDown(message: Message, machine, node, report): Message | null {
     if (!this.takes(message)) return null;
     if (planFor(machine as MachinePlan, node).proxied_ports === undefined) return null;
+    report?.('proxied-port');
     return { type: 'End', stream: reversed(message), items: [true, null], got: 0 };
   },
 };

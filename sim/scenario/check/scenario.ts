@@ -92,7 +92,7 @@ function checkPrograms(sections: Sections): Located[] {
 
 function checkMachine(raw: Record<string, unknown>, { machine, programs }: Sections): Located[] {
   if (machine === undefined) return [];
-  if (raw['programs'] === undefined) {
+  if (raw['programs'] === undefined && raw['maelstrom'] === undefined) {
     return [at(['machine'], '`machine` applies to programs only: remove it')];
   }
   if (typeof machine === 'string' || programs === undefined) return [];

@@ -13,12 +13,15 @@ const ONLY_WITH_MODEL: readonly MachineBehaviour[] = ['late_chunks', 'proxied_po
 /** Each behaviour has its own random key, so adding one does not change the others. */
 export function drawMachine(scenario: Scenario, seed: string): MachinePlan {
   const { machine = 'harsh', allowed_faults: model } = scenario;
+  const { linux, ...settings } = typeof machine === 'string' ? {} : machine;
   const decide = (name: MachineBehaviour) => {
     if (machine === 'mild') return false;
-    const stated = machine === 'harsh' ? undefined : machine[name];
+    const stated = (settings as Partial<MachinePlan>)[name];
+    if (linux === true && name === 'proxied_ports') return stated ?? false;
     if (model === undefined && ONLY_WITH_MODEL.includes(name)) return stated ?? false;
     const key = mixString(mixString(0x6d_6163, seed), name);
     return stated ?? valueOf(key, 1000) < machineBehaviours[name].share * 1000;
   };
-  return Object.fromEntries(behaviourNames.map((name) => [name, decide(name)])) as MachinePlan;
+  const plan = Object.fromEntries(behaviourNames.map((name) => [name, decide(name)]));
+  return { ...plan, ...(linux !== undefined && { linux }) } as MachinePlan;
 }

@@ -64,16 +64,57 @@ const settings = Object.fromEntries(
   ]),
 ) as Record<MachineBehaviour, z.ZodOptional<typeof setting>>;
 
+const mapping = z.strictObject({
+  ...settings,
+  linux: z
+    .boolean()
+    .optional()
+    .describe(
+      'true: the behaviours have only the forms that Linux shows with ext4 and Ethernet. A ' +
+        'shrink writes false if its failure does not occur with true.',
+    ),
+});
+
+export const machineNames = ['harsh', 'linux', 'mild'] as const;
+
+export type MachineName = (typeof machineNames)[number];
+
+type Released<Mapping> = 'harsh' | 'mild' | Mapping;
+
+/** Programs read the types of scenarios, so those know `linux` only as `{ linux: true }`. */
 export const machineConfig = z
-  .union([z.enum(['harsh', 'mild']), z.strictObject(settings)], {
-    error: `expected harsh, mild, or true or false for each of ${behaviourNames.join(', ')}`,
+  .union([z.enum(machineNames), mapping], {
+    error: `expected harsh, linux, mild, or true or false for each of ${behaviourNames.join(', ')}`,
   })
   .describe(
     'How harsh the machines of programs are. harsh (default): the seed decides which behaviours ' +
-      'a run has. mild: none. A mapping sets individual behaviours.',
-  );
+      'a run has. linux: the same, but only what Linux does with ext4 and Ethernet. mild: none. ' +
+      'A mapping sets individual behaviours.',
+  )
+  .transform((value) => (value === 'linux' ? { linux: true } : value)) as z.ZodType<
+  Released<z.output<typeof mapping>>,
+  Released<z.input<typeof mapping>>
+>;
 
 export type MachineConfig = z.output<typeof machineConfig>;
 
 /** The behaviours of one run. */
-export type MachinePlan = Readonly<Record<MachineBehaviour, z.output<typeof setting>>>;
+export type MachinePlan = Readonly<Record<MachineBehaviour, z.output<typeof setting>>> & {
+  readonly linux?: boolean;
+};
+
+/** What the contracts allow and `machine: linux` leaves out. A run logs each occurrence. */
+export type RareBehaviour =
+  | {
+      readonly code: 'split-segment';
+      readonly from: string;
+      readonly bytes: number;
+      readonly cutAfter: number;
+    }
+  | { readonly code: 'proxied-port' }
+  | {
+      readonly code: 'lost-name' | 'reordered-names';
+      /** As stories name it: `creation of /data/log`. */
+      readonly change: string;
+    }
+  | { readonly code: 'rename-before-data'; readonly path: string };

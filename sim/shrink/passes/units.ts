@@ -1,4 +1,5 @@
-/** Delta debugging (Zeller and Hildebrandt, 2002) over units of a run: sets of its positions. */
+/** Delta debugging over units of a run: sets of its positions. */
+import { rangesToRemove } from '../delta.ts';
 import type { Move } from '../move.ts';
 import type { Session } from '../session.ts';
 import { simplifyWorld } from './world.ts';
@@ -9,32 +10,25 @@ export type Unit = readonly number[];
 /** Splits a run into units. They may overlap and need not cover the run. */
 export type Splitter = (moves: readonly Move[], nodes: number) => readonly Unit[];
 
-/**
- * Removes ranges of adjacent units: half of them at once, then a quarter, and finally each alone.
- * It works backwards, so the snapshots before a candidate stay valid. (In measurements, other
- * orders gave runs of the same length.) After each large reduction it tries a simpler world, in
- * which more can be removed.
- */
+/** After each large reduction it tries a simpler world, in which more can be removed. */
 export function removeUnits(session: Session, split: Splitter): void {
   let units = splitNow(session, split);
   let length = session.moves.length;
-  for (let size = Math.ceil(units.length / 2); size >= 1 && !session.isOver;) {
-    for (let end = units.length; end > 0;) {
-      const endOf = (index: number) => Math.max(0, end - index * size);
-      const gone = session.tryEach(Math.ceil(end / size), (index) =>
-        session.probeWithout(union(units.slice(endOf(index + 1), endOf(index)))),
-      );
-      if (gone < 0) break;
-      units = splitNow(session, split);
-      end = Math.min(endOf(gone + 1), units.length);
-    }
-    if (size === 1) return;
-    if (session.moves.length < MUCH * length) {
-      length = session.moves.length;
-      simplifyWorld(session);
-      units = splitNow(session, split);
-    }
-    size = Math.min(Math.ceil(size / 2), Math.max(1, Math.ceil(units.length / 2)));
+  function betweenRounds(): void {
+    if (session.moves.length >= MUCH * length) return;
+    length = session.moves.length;
+    simplifyWorld(session);
+    units = splitNow(session, split);
+  }
+  const list = { length: () => units.length, isOver: () => session.isOver, betweenRounds };
+  for (const range of rangesToRemove(list)) {
+    // Threads share the remaining candidates of the round.
+    const endOf = (index: number) => Math.max(0, range.end - index * range.size);
+    const gone = session.tryEach(Math.ceil(range.end / range.size), (index) =>
+      session.probeWithout(union(units.slice(endOf(index + 1), endOf(index)))),
+    );
+    range.end = gone < 0 ? 0 : endOf(gone);
+    if (gone >= 0) units = splitNow(session, split);
   }
 }
 

@@ -25,6 +25,8 @@ export interface StoryLine {
   /** For an SQL statement: the source line that issued it, and its `id` in `sql.ts`. */
   readonly place?: string;
   readonly statement?: string;
+  /** It qualifies the failure, so the page shows it at once. */
+  readonly isWarning?: true;
 }
 
 export interface PageSource {

@@ -16,7 +16,7 @@ export function Story({ pane }: { pane: TracePane }) {
   const hasLanes = store.summary.sql.rows.length > 0;
   const since = store.first === 0 ? 0 : store.event(store.first).at;
   return (
-    <details class="banner story" open={!hasLanes}>
+    <details class="banner story" open={!hasLanes || lines[0]?.isWarning === true}>
       <summary>What happened</summary>
       <ol>
         {lines.map(({ at, event, text, details, place }, i) => (

@@ -9,13 +9,15 @@ import { afterPowerCut } from '../../../sim/node/disk/power-cut.ts';
 import { Syncs } from '../../../sim/node/disk/sync.ts';
 import { Machine } from '../../../sim/node/inside/machine.ts';
 
+const STRICT = { isStrict: true, isDataOnly: false };
+
 const { addInode, entryOf, inodeOf, newDisk, ROOT } = disks;
 
 function cut(disk: disks.Disk, seed: number): disks.Disk {
   const source = new Machine(seed);
   const draw = (bound: number) => Math.floor(source.random() * bound);
   const survivor = (odds: number) => (draw(odds) === 0 ? { draw, report() {} } : null);
-  return afterPowerCut(disk, { now: 0, isTorn: false, draw, survivor }).disk;
+  return afterPowerCut(disk, { now: 0, isTorn: false, isExt4: false, draw, survivor }).disk;
 }
 
 const place = fc.integer({ min: 0, max: 9000 });
@@ -30,14 +32,14 @@ test('each sector is one that the file had since its last completed sync (seed 1
     const syncs = new Syncs({ disk, world: { persist() {} } });
     const { number } = addInode(disk, 'file', 0, {});
     changeNames(disk, '', [{ directory: ROOT, name: 'f', inode: number }], 0);
-    syncs.begin(ROOT, true, null);
+    syncs.begin(ROOT, STRICT, null);
     syncs.complete();
     const versions = [Buffer.alloc(0)];
     let oldest = 0;
     for (const [kind, at, length] of steps) {
       const { data } = inodeOf(disk, number);
       const latest = versions.length - 1;
-      if (kind === 'begin sync') syncs.begin(number, true, () => (oldest = latest));
+      if (kind === 'begin sync') syncs.begin(number, STRICT, () => (oldest = latest));
       else if (kind === 'end sync') syncs.complete();
       else {
         const bytes = Buffer.alloc(length, versions.length);
@@ -87,7 +89,7 @@ test('each name has an inode that it had since the last sync of its directory (s
     };
     for (const [kind, from, to] of steps) {
       const inode = at(disk, from);
-      if (kind === 'sync') syncs.begin(from.directory, true, null);
+      if (kind === 'sync') syncs.begin(from.directory, STRICT, null);
       else if (kind === 'create') change({ ...from, inode: addInode(disk, 'file', 0, {}).number });
       else if (inode === 0) continue;
       else if (kind === 'unlink') change({ ...from, inode: 0 });

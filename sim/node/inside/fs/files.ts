@@ -168,5 +168,5 @@ export function sync(descriptor: number, syscall: string, done: (() => void) | n
     record(it.disk, 'failed sync');
   }
   expectSpace(syscall);
-  it.syncs.begin(number, isStrict, done);
+  it.syncs.begin(number, { isStrict, isDataOnly: syscall === 'fdatasync' }, done);
 }

@@ -6,6 +6,8 @@ import { setImmediate } from '../timers.ts';
 
 /** Node reads at most this many bytes at once. */
 const CHUNK = 65_536;
+/** The data in one TCP segment with timestamps, for an MTU of 1,500 and of 65,536 bytes. */
+const SEGMENT = { ethernet: 1448, loopback: 65_483 };
 /** Nagle's algorithm holds small writes until an acknowledgement, which Linux delays this long. */
 const HOLD_MS = 40;
 
@@ -27,6 +29,9 @@ export class Inbox {
   private gap: Timer | null = null;
   /** Set while the last entry is held back, to be joined with the next write. */
   private hold: { readonly occasion: Occasion; readonly timer: Timer } | null = null;
+  /** How many bytes of the stream have been delivered, and where the later writes end. */
+  private delivered = 0;
+  private readonly writeEnds: number[] = [];
   /** Whether the peer sent the most recent bytes on this connection. */
   isStreaming = false;
 
@@ -41,6 +46,11 @@ export class Inbox {
   get hasUnread(): boolean {
     if (this.isBetweenChunks || this.hold !== null) return false;
     return this.entries.some((entry) => typeof entry === 'string');
+  }
+
+  /** Announces one write of the peer, before its bytes are added. */
+  noteWrite(length: number): void {
+    this.writeEnds.push((this.writeEnds.at(-1) ?? this.delivered) + length);
   }
 
   /** `nextInMs` is the time until the peer's next segment arrives, if one is in flight. */
@@ -129,6 +139,9 @@ export class Inbox {
         entries[0] = entry.slice(length);
         entry = entry.slice(0, length);
       } else entries.shift();
+      this.delivered += length;
+      const next = this.writeEnds.findIndex((end) => end > this.delivered);
+      this.writeEnds.splice(0, next < 0 ? Infinity : next);
       if (!this.reader.deliverEntry(entry)) this.isPaused = true;
     }
   }
@@ -137,10 +150,16 @@ export class Inbox {
   private cut(length: number): number {
     const occasion = length < 2 ? null : occasionOf('split_writes', 3);
     if (occasion === null) return length;
-    const first = 1 + occasion.draw(length - 1);
+    const drawn = 1 + occasion.draw(length - 1);
+    const onLinux = this.segmentEndNear(drawn, length);
+    const first = running().harsh.isOn('linux') ? onLinux : drawn;
+    if (first === length) return length;
     const gapMs = mayShiftTime() && occasion.draw(2) === 0 ? 1 + occasion.draw(HOLD_MS / 2) : 0;
     const how = `in two chunks${gapMs === 0 ? '' : ` ${gapMs} ms apart`}, cut after ${first}`;
-    occasion.report(`${length} bytes from ${this.reader.peer} arrived ${how}`);
+    const from = this.reader.peer;
+    const rare = { code: 'split-segment', from, bytes: length, cutAfter: first } as const;
+    const text = `${length} bytes from ${from} arrived ${how}`;
+    occasion.report(text, first === onLinux ? undefined : rare);
     this.isBetweenChunks = true;
     const deliverRest = () => {
       this.isBetweenChunks = false;
@@ -150,6 +169,14 @@ export class Inbox {
     if (gapMs === 0) setImmediate(deliverRest);
     else this.gap = running().timers.set(deliverRest, gapMs).unref();
     return first;
+  }
+
+  /** Linux delivers whole segments, which end with a write or when full. `length` if only one. */
+  private segmentEndNear(place: number, length: number): number {
+    const full = this.reader.peer === running().id ? SEGMENT.loopback : SEGMENT.ethernet;
+    const ends = this.writeEnds.map((end) => end - this.delivered).filter((end) => end < length);
+    for (let end = full; end < length; end += full) ends.push(end);
+    return ends.toSorted((a, b) => Math.abs(a - place) - Math.abs(b - place))[0] ?? length;
   }
 }
 

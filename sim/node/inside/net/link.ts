@@ -71,7 +71,9 @@ export class Link {
   private enqueue(item: Item): void {
     const last = this.queued.length - 1;
     const before = this.queued[last];
-    if (typeof item === 'string' && typeof before === 'string') this.queued[last] = before + item;
+    // Linux splits between writes but not at any byte, so the receiver must know where they end.
+    const canJoin = typeof item === 'string' && typeof before === 'string';
+    if (canJoin && !running().harsh.isOn('linux')) this.queued[last] = before + item;
     else this.queued.push(item);
     this.scheduleFlush();
   }
@@ -130,7 +132,14 @@ export class Link {
     this.readByPeer = Math.max(this.readByPeer, segment.got);
     const { items, nextInMs } = segment;
     if (items.length === 0 && !this.isClosed) this.inbox.poke(nextInMs);
-    for (const item of items) this.take(item, item === items.at(-1) ? nextInMs : undefined);
+    let bytes = '';
+    for (const [i, item] of items.entries()) {
+      const isBytes = typeof item === 'string';
+      if (isBytes) this.inbox.noteWrite(item.length);
+      bytes = isBytes ? bytes + item : '';
+      if (isBytes && typeof items[i + 1] === 'string') continue;
+      this.take(isBytes ? bytes : item, i === items.length - 1 ? nextInMs : undefined);
+    }
     this.keepAlive?.restart();
     this.fillWindow();
     if (this.isClosed && this.hasEnded) this.forget();

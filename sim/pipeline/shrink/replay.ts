@@ -1,0 +1,83 @@
+/** Runs the candidates of a timed shrink. Its shrinkers share this loop and its budget. */
+import { ModuleError, NotSimulatedError, timed, World, type Observer } from '../../engine/index.ts';
+import { isSameKind, rangesToRemove } from '../../shrink/index.ts';
+import { followSteps, runInSlices } from '../../trace/index.ts';
+import type { Failure } from '../failure.ts';
+import { prepareWith } from '../notes.ts';
+
+/** Yields between slices of runs, so that the caller can let the event loop turn. */
+export type Work<Result> = Generator<void, Result, unknown>;
+
+interface Attempt {
+  readonly observer?: Observer;
+  /** It runs to its end although the budget is spent. */
+  readonly isRequired?: boolean;
+}
+
+export class Replayer {
+  replays = 0;
+  events = 0;
+  /** True once a candidate was skipped or interrupted. Then minimality has not been shown. */
+  wasCutShort = false;
+  /** The total number of events that candidates may perform. */
+  private readonly budget: number;
+  private readonly isOutOfTime: () => boolean;
+
+  constructor(budget: number, isOutOfTime: () => boolean) {
+    this.budget = budget;
+    this.isOutOfTime = isOutOfTime;
+  }
+
+  /** Ask only with work left to do. A shrinker with a `share` leaves the rest to later ones. */
+  mustStop(share = 1): boolean {
+    const isSpent = this.events >= share * this.budget || this.isOutOfTime();
+    this.wasCutShort ||= isSpent;
+    return isSpent;
+  }
+
+  /** The candidate's last world if it has the same kind of violation, and otherwise null. */
+  *fails(candidate: Failure, { observer, isRequired = false }: Attempt = {}): Work<World | null> {
+    const interrupted = () => !isRequired && this.mustStop();
+    if (interrupted()) return null;
+    this.replays++;
+    try {
+      const world = yield* perform(candidate, interrupted, observer);
+      this.events += world.counters.events;
+      return world.violation && isSameKind(world.violation, candidate.violation) ? world : null;
+    } catch (error) {
+      // A rule may throw on a candidate even though it did not in the original run.
+      if (error instanceof ModuleError || error instanceof NotSimulatedError) return null;
+      throw error;
+    }
+  }
+
+  /** Removes items while `fails` holds, until none can be removed or the `share` is spent. */
+  *fewest<Item>(items: Item[], fails: (some: Item[]) => Work<unknown>, share = 1): Work<Item[]> {
+    let kept = items;
+    const list = { length: () => kept.length, isOver: () => this.mustStop(share) };
+    for (const { end, size } of rangesToRemove({ ...list, untilMinimal: true })) {
+      const fewer = kept.toSpliced(Math.max(0, end - size), Math.min(size, end));
+      if (yield* fails(fewer)) kept = fewer;
+    }
+    return kept;
+  }
+}
+
+/** Runs the failure's timeline, or replays its steps. */
+function* perform(failure: Failure, interrupted: () => boolean, observer?: Observer): Work<World> {
+  const { subject, seed, timeline, steps, atEnd } = failure;
+  const prepared = prepareWith(subject, seed, timeline);
+  if (timeline === undefined) {
+    const world = new World(prepared.world, timed, observer);
+    followSteps(world, steps);
+    if (atEnd && world.violation === null) world.finish();
+    yield;
+    return world;
+  }
+  const slices = runInSlices(prepared, { observers: observer ? [observer] : [], interrupted }, 512);
+  for (;;) {
+    const { done, value } = slices.next();
+    yield;
+    if (done === true) return value.world;
+  }
+}
