@@ -1,4 +1,11 @@
 /** The public names of `schism/programs`. */
+import type { Incarnation, ProgramState as AnyProgramState } from '../programs/index.ts';
+
+/** The state of a node that runs a Node.js program. */
+export interface ProgramState extends AnyProgramState {
+  life: Incarnation;
+}
+
 export {
   alonePackages,
   BundleError,
@@ -13,7 +20,6 @@ export {
 export type {
   Cluster,
   Programs,
-  ProgramState,
   Rule,
   Rules,
   RuleTime,

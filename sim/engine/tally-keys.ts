@@ -15,6 +15,6 @@ export type TallyName =
  */
 export type TallyGroup =
   | ('fault' | 'missed' | 'entry' | 'operation' | 'open' | 'engine' | 'inconclusive')
-  | ('status' | 'unanswered' | 'silent' | 'read' | 'shown' | 'unnoted' | 'lacks');
+  | ('status' | 'unanswered' | 'silent' | 'late' | 'read' | 'shown' | 'unnoted' | 'lacks');
 
 export type TallyKey = TallyName | `${TallyGroup} ${string}`;

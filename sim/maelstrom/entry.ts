@@ -5,7 +5,7 @@ import { fileURLToPath } from 'node:url';
 import { check, ConsistencyError } from '../../invariants/history/index.ts';
 import type { ClientProtocol, NetworkConfig, WorldConfig } from '../engine/index.ts';
 import { Recorder } from '../history/index.ts';
-import { BundleError, programsEntry, type Cluster, type NodeSpec } from '../programs/index.ts';
+import { BundleError, programsEntry, type Cluster } from '../programs/index.ts';
 import { drawNemesis, maelstromServices, serversOf } from '../scenario/index.ts';
 import type { MaelstromConfig, NodeKind, ProtocolEntry } from '../scenario/index.ts';
 import { clientProtocol, loadOf } from './clients.ts';
@@ -31,7 +31,7 @@ export async function maelstromEntry(
       service: { ...plain, run: fileURLToPath(service) },
     },
     arrange: (specs) => {
-      const [node, one] = specs as [NodeSpec, NodeSpec];
+      const [node, one] = specs as [(typeof specs)[0], (typeof specs)[0]];
       const versions = one.versions.map((ready) => ({ ...ready, isStandIn: true as const }));
       return [
         ...serversOf(config).map((id) => ({ ...node, id, pipe: readOutput })),

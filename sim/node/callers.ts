@@ -5,7 +5,7 @@
  */
 import { promiseHooks } from 'node:v8';
 import type { Call } from './inside/timer-queue.ts';
-import type { Incarnation } from './incarnation.ts';
+import type { Process } from './process.ts';
 import { runtime } from './runtime.ts';
 import { callSites, frameOf, isOwn } from './waits.ts';
 
@@ -26,7 +26,7 @@ const MOST_STACKS = 40_000;
 const NONE: Callers = [];
 
 /** Returns one entry for each input of the incarnation, in order. */
-export function findCallers(life: Incarnation): InputCallers[] {
+export function findCallers(life: Process): InputCallers[] {
   const inputs: InputCallers[] = [];
   const origins = new WeakMap<Promise<unknown>, Callers>();
   /** The origin of the promise reaction, `nextTick` callback or timer that is running. */
@@ -84,7 +84,7 @@ export function findCallers(life: Incarnation): InputCallers[] {
   }) as () => void;
   runtime.onSocketUse = onSocketUse;
   try {
-    life.replay(() => {
+    life.replay?.(() => {
       inputs.push({ writes: [], settled: [] });
       isDirect = true;
     });

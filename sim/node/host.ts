@@ -1,9 +1,12 @@
 /** Creates the single realm of this process, and prepares programs to run in it. */
 import type { Step } from '../compose/index.ts';
 import { bundleInside } from './bundle-inside.ts';
-import { codeOf, cwdIn, noteOpened, type Code, type Command } from './code/index.ts';
+import { codeOf, cwdIn, type Code, type Command } from './code/index.ts';
+import type { TickCache } from './history.ts';
+import { Incarnation } from './incarnation.ts';
 import type { Instance } from './inside/instance.ts';
 import type { StartOptions, Shared } from './inside/running.ts';
+import type { Executable, ProcessOptions } from './process.ts';
 import { silentWorld, Realm } from './realm.ts';
 import { alonePackages, EVERY_PACKAGE, noteShared, STATEFUL } from './sharing.ts';
 
@@ -13,22 +16,18 @@ export function getRealm(): Promise<Realm> {
   return realm;
 }
 
-/** A program that can be started on any node. */
-export interface CompiledProgram extends Pick<
-  StartOptions,
-  'program' | 'shared' | 'file' | 'folders' | 'isStandIn' | 'cwd'
-> {
+/** A program for the simulated Node.js. */
+export interface CompiledProgram
+  extends Executable, Pick<StartOptions, 'program' | 'file' | 'cwd'> {
   readonly realm: Realm;
-  /** The variables and arguments from its command, which replace those of its spec. */
-  readonly given?: Pick<StartOptions, 'env' | 'args'>;
-  /** The processes that its command runs before it, as in `migrate && start`. */
+  readonly shared: Shared | null;
   readonly before?: readonly (CompiledProgram & { readonly onFailure: number | undefined })[];
-  /** Whether it records operations as a client. */
-  readonly isClient: boolean;
-  /** Whether it may observe the state of a Raft server. */
-  readonly mayBeRaft: boolean;
-  /** Imports in its own files that cannot run in a simulation, each with its place and remedy. */
-  readonly obstacles: readonly string[];
+}
+
+function start(this: CompiledProgram, options: ProcessOptions, cache: TickCache): Incarnation {
+  const { realm: host, program, shared, file, folders, cwd } = this;
+  const own = { program, shared, file, folders, ...(cwd !== undefined && { cwd }) };
+  return Incarnation.begin(host, cache, { ...own, ...options });
 }
 
 /** Compiles a file. Evaluates the packages that its incarnations share, using `settings`. */
@@ -39,7 +38,6 @@ export async function compileProgram(
 ): Promise<CompiledProgram> {
   const host = await getRealm();
   const code = await codeOf(path, host, command);
-  noteOpened(code, { settings, command });
   const { main, folders, isClient, mayBeRaft, obstacles } = code;
   const shared: Shared = { sources: code, keeper: null, packages: new Set(), watch: null };
   const { preloads } = code;
@@ -56,7 +54,9 @@ export async function compileProgram(
   shared.keeper = host.createKeeper({ ...common, ...settings });
   for (const name of share(host, code, shared)) shared.packages.add(name);
   noteShared(shared.packages);
-  return { ...common, realm: host, isClient, mayBeRaft, obstacles };
+  const name = JSON.stringify([code.file, settings, command]);
+  const inputs = { name, readAt: code.readAt, files: () => code.files };
+  return { ...common, realm: host, start, inputs, isClient, mayBeRaft, obstacles };
 }
 
 /** The last process of a command, with those before it. */

@@ -5,7 +5,7 @@
 import type { Readable } from 'node:stream';
 import { isDeepStrictEqual } from 'node:util';
 import { EndlessError, finish, hashPlain, mix, mixNumber } from '../engine/index.ts';
-import type { Forkable, OpenStream, Plain } from '../engine/index.ts';
+import type { OpenStream, Plain } from '../engine/index.ts';
 import type { Disk } from './disk/disk.ts';
 import { placeOfLoop } from './endless.ts';
 import { Outputs, entryOf, findCached, type Entry, type Input, type TickCache } from './history.ts';
@@ -16,6 +16,7 @@ import { listens } from './inside/net/ports.ts';
 import type { StartOptions } from './inside/running.ts';
 import { isolated } from './patches/isolation.ts';
 import { beginTick, endTick } from './allocation.ts';
+import type { Divergence, Process } from './process.ts';
 import { silentWorld, type Realm } from './realm.ts';
 import { reviewRequests } from './requests.ts';
 import { runtime } from './runtime.ts';
@@ -31,7 +32,7 @@ interface Origin {
   finalTick?: Outputs;
 }
 
-export class Incarnation implements Forkable {
+export class Incarnation implements Process {
   private readonly origin: Origin;
   private last: Entry;
 
@@ -60,14 +61,12 @@ export class Incarnation implements Forkable {
     }
     return lanes[lane === 0 ? 0 : 1];
   }
-  /** The first unsupported call that the program made; null if there was none. */
   get refused(): string | null {
     return this.last.outputs.refused;
   }
   get lastTick(): Outputs {
     return this.last.outputs;
   }
-  /** The tick in which a fork of this process most recently exited. */
   get finalTick(): Outputs | undefined {
     return this.origin.finalTick;
   }
@@ -75,7 +74,6 @@ export class Incarnation implements Forkable {
     return { inputs: this.version };
   }
 
-  /** Gives the program an input, and returns its outputs. */
   take(input: Input, moment: Moment): Outputs {
     const found = runtime.isInspected ? null : findCached(this.last, input, moment);
     if (found !== null) {
@@ -102,7 +100,6 @@ export class Incarnation implements Forkable {
     return outputs;
   }
 
-  /** Its disk, including unsynced writes. */
   written(): Disk {
     const { disk } = this.origin.startOptions;
     // Avoid `withInstance` if possible, because it may have to replay the program.
@@ -110,12 +107,10 @@ export class Incarnation implements Forkable {
     return isUnchanged ? disk : this.withInstance((it) => ({ ...it.disk }));
   }
 
-  /** Its listening servers, by address and port. */
   servers(): ReadonlyMap<string, unknown> {
     return this.withInstance(({ servers }) => servers);
   }
 
-  /** The connections that it has open. */
   streams(): OpenStream[] {
     // Loopback connections are not on the simulated network.
     return this.withInstance(({ id, sockets }) =>
@@ -125,7 +120,6 @@ export class Incarnation implements Forkable {
     );
   }
 
-  /** Replays all inputs on a new instance. Returns the first tick whose outputs differ, or null. */
   findDivergence(): Divergence | null {
     const it = this.create();
     try {
@@ -141,7 +135,6 @@ export class Incarnation implements Forkable {
     }
   }
 
-  /** The same object for all forks of this incarnation, and for no other incarnation. */
   get id(): object {
     return this.origin;
   }
@@ -151,11 +144,9 @@ export class Incarnation implements Forkable {
   get diskAtStart(): Disk {
     return this.origin.startOptions.disk;
   }
-  /** The harsh behaviours of its machine in this run. */
   get harsh(): HostPlan {
     return this.origin.startOptions.harsh ?? {};
   }
-  /** Whether it runs the user's code, not a simulated service. */
   get isUserCode(): boolean {
     return this.origin.startOptions.isStandIn !== true;
   }
@@ -235,12 +226,6 @@ export class Incarnation implements Forkable {
     }
     return it;
   }
-}
-
-/** A tick whose outputs differed in a replay. */
-export interface Divergence {
-  readonly entry: Entry;
-  readonly outputs: Outputs;
 }
 
 /** The entries after `from`, up to `to`. If `from` is null, all of them. */

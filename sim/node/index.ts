@@ -1,9 +1,9 @@
 /** The simulated Node.js: compiles a program, and runs its processes tick by tick. */
 export { findCallers, type Callers } from './callers.ts';
-export { takeCheck } from './code/checked.ts';
 export { layoutOf } from './code/command.ts';
 export { BundleError } from './code/index.ts';
 export { foldersOf } from './code/located.ts';
+export { resultCache, type ResultCache } from './code/results.ts';
 export { rulesModule, asExpression } from './code/rules-module.ts';
 export { bytesOf } from './disk/content.ts';
 export type { Disk } from './disk/disk.ts';
@@ -14,10 +14,10 @@ export { syncAll } from './disk/sync.ts';
 export { takeStepsInTime } from './endless.ts';
 export { type Act, type Outputs, type Input, momentOf, type Moment, TickCache } from './history.ts';
 export { compileCommand, compileProgram, type CompiledProgram } from './host.ts';
-export { type Divergence, Incarnation } from './incarnation.ts';
+export type { Incarnation } from './incarnation.ts';
 export { planFor, type HostPlan } from './inside/harsh.ts';
 export { UNKNOWN_HOST } from './inside/net/errors.ts';
-export { findListener, listens } from './inside/net/ports.ts';
+export { findListener } from './inside/net/ports.ts';
 export {
   type End,
   PROBE,
@@ -32,6 +32,7 @@ export type { Forwarded, Hosts, Shared, StartOptions } from './inside/running.ts
 export { inspectPrograms } from './inspect.ts';
 export { Operations, type Report, type Note } from './operations.ts';
 export { isolated } from './patches/isolation.ts';
+export type { Divergence, Executable, Process } from './process.ts';
 export type { Request } from './requests.ts';
 export { runtime } from './runtime.ts';
 export {

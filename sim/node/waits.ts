@@ -3,7 +3,7 @@
  * the program is replayed after the run, with promise hooks on.
  */
 import { promiseHooks } from 'node:v8';
-import type { Incarnation } from './incarnation.ts';
+import type { Process } from './process.ts';
 import { sourcePlace } from './source-places.ts';
 import { runtime } from './runtime.ts';
 
@@ -51,7 +51,7 @@ interface Mark {
 }
 
 /** `before`: waits that began later, in milliseconds, belong to code that still makes progress. */
-export function findWaits(life: Incarnation, before: number): Waits {
+export function findWaits(life: Process, before: number): Waits {
   // Few marks are left at the end. The first replay finds them, the second captures their stacks.
   const first = replay(life, new Set());
   const left = [...first.pending, ...first.resumed, ...[...first.uses.values()].flat()];
@@ -68,7 +68,7 @@ export function findWaits(life: Incarnation, before: number): Waits {
   };
 }
 
-function replay(life: Incarnation, wanted: ReadonlySet<number>) {
+function replay(life: Process, wanted: ReadonlySet<number>) {
   const pending = new Map<Promise<unknown>, Mark>();
   const uses = new Map<{ readonly key: string }, Mark[]>();
   let resumed: Mark[] = [];
@@ -100,7 +100,7 @@ function replay(life: Incarnation, wanted: ReadonlySet<number>) {
   }) as () => void;
   runtime.onSocketUse = onSocketUse;
   try {
-    life.replay(({ steady }) => {
+    life.replay?.(({ steady }) => {
       since = steady;
       resumed = [];
     });

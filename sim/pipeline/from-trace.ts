@@ -3,7 +3,7 @@ import type { Violation } from '../engine/index.ts';
 import type { TimedFault } from '../faults/index.ts';
 import { UsageError } from '../io/index.ts';
 import { catalogue } from '../registry/index.ts';
-import { openScenario, subjectOf, type Subject } from '../run/index.ts';
+import { openAsWritten, subjectOf, type Subject } from '../run/index.ts';
 import { drawnTimeline, editScenario, faultOf, formatProblems } from '../scenario/index.ts';
 import { nodeKindOf } from '../scenario/index.ts';
 import { stepOf, type Trace } from '../trace/index.ts';
@@ -13,7 +13,7 @@ import { withoutDrawnFaults } from './fault-model.ts';
 /** Opens the scenario stored in a trace. Throws if it is no longer valid. */
 export async function openTrace({ header }: Trace): Promise<Subject> {
   const { file, text } = header.scenario;
-  const opened = await openScenario(text, file, catalogue);
+  const opened = await openAsWritten(text, file, catalogue);
   if (opened.ok) return opened.open;
   const problems = formatProblems(opened.problems).trimEnd();
   throw new UsageError(`the scenario in the trace cannot be used here:\n${problems}`);

@@ -32,4 +32,3 @@ export { runVerdict, searchVerdict, stopVerdict, verdictOf, violatedIn } from '.
 export { violatedBy, type Verdict, type Violated } from './verdict.ts';
 export { outcomeText, verdictText } from './verdict-text.ts';
 export { variantWorld } from './variants.ts';
-export { lateServersOf } from './target.ts';

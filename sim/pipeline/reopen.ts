@@ -1,6 +1,6 @@
 /** Passes a scenario to a worker thread, which loads the user's modules and programs again. */
 import { catalogue } from '../registry/index.ts';
-import { openScenario, type Subject } from '../run/index.ts';
+import { openAsWritten, type Subject } from '../run/index.ts';
 
 export type SubjectSource = Pick<Subject, 'text' | 'file' | 'tunedOptions'>;
 
@@ -9,7 +9,7 @@ export function sourceOf({ text, file, tunedOptions }: Subject): SubjectSource {
 }
 
 export async function reopen(source: SubjectSource): Promise<Subject> {
-  const opened = await openScenario(source.text, source.file, catalogue);
+  const opened = await openAsWritten(source.text, source.file, catalogue);
   if (opened.ok) return { ...opened.open, ...source };
   const problems = opened.problems.map(({ message }) => message).join('; ');
   throw new Error(`the worker cannot load the scenario: ${problems}`);

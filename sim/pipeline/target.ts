@@ -1,6 +1,5 @@
 /** The target of a search: a scenario with its rules and fault model. */
 import { isEventual, nodeName, type Invariant } from '../engine/index.ts';
-import { FAULTY_SHARE } from '../faults/index.ts';
 import { recorderOf } from '../history/index.ts';
 import { tallyRun, wantsViolation, type Subject } from '../run/index.ts';
 import { drawnTimeline, mayLie, nodeKindOf, searchedModelOf } from '../scenario/index.ts';
@@ -163,12 +162,4 @@ export function expectsViolation({ subject, seed }: Target): boolean {
 /** Returns a function that runs pending `finally` checks. Callers await it when a run yields. */
 export function settlerOf({ catalogue, scenario }: Subject): () => Promise<void> | null {
   return catalogue.protocols.get(scenario.protocol)?.settle ?? (() => null);
-}
-
-/** The port of each server that listens only after the faults, unless it has `ready`. */
-export function lateServersOf(subject: Subject): ReadonlyMap<string, number> {
-  const { scenario } = subject;
-  if (nodeKindOf(subject).drawFaults || hasTimeline(subject)) return new Map();
-  const { entry, world } = subject.prepare('1');
-  return entry.lateServers?.(world, scenario, scenario.duration * FAULTY_SHARE) ?? new Map();
 }

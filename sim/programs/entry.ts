@@ -7,7 +7,9 @@ import {
   compileCommand,
   compileProgram,
   type CompiledProgram,
+  type Executable,
   layoutOf,
+  resultCache,
 } from '../node/index.ts';
 import type { Invariant } from '../engine/index.ts';
 import { CLIENT, hostNames, isCommand, isFilePath, PROGRAMS } from '../scenario/index.ts';
@@ -24,8 +26,7 @@ import { FinalCheck } from './phases/final-check.ts';
 import { hostsFor, hostsOf } from './network/hosts.ts';
 import { programsKind } from './kind.ts';
 import { asClient } from './phases/clients.ts';
-import { phasesOf } from './phases/index.ts';
-import { lateServers } from './phases/late-servers.ts';
+import { lateServersAmong, phasesOf } from './phases/index.ts';
 import { roleOf } from './phases/state.ts';
 import type { ServiceCheck } from '../scenario/index.ts';
 import { serviceChecks } from './checks/service/checks.ts';
@@ -56,7 +57,7 @@ export interface Cluster {
   /** Whether faults wait until the programs are ready. */
   readonly hasPhases?: boolean;
   /** Builds the nodes from one spec for each program, in place of `count`. */
-  readonly arrange?: (specs: readonly NodeSpec[]) => NodeSpec[];
+  readonly arrange?: (specs: readonly NodeSpec<CompiledProgram>[]) => NodeSpec<CompiledProgram>[];
 }
 
 interface Runnable {
@@ -155,7 +156,7 @@ export async function programsEntry(cluster: Cluster): Promise<ProtocolEntry> {
     );
     const command = steps.get(program);
     if (engine !== undefined) engines.add(engine);
-    const versions: CompiledProgram[] = [];
+    const versions: Executable[] = [];
     for (const version of [file, ...config.next.map((one) => resolve(folder, one))]) {
       const settings = { env: config.env, args };
       const last = command?.at(-1);
@@ -191,9 +192,14 @@ export async function programsEntry(cluster: Cluster): Promise<ProtocolEntry> {
     }
   }
   const obstacles = collectObstacles(specs);
+  const cache = resultCache(
+    [all, [...containers], cluster.hasPhases, specs.map(({ args, layout }) => [args, layout])],
+    specs.flatMap(({ versions }) => versions),
+  );
   const setupSpec = setup && specs.pop();
   if (cluster.arrange !== undefined) {
-    const arranged = cluster.arrange(specs.splice(0));
+    // The released type of `arrange` names the fields of Node.js programs.
+    const arranged = cluster.arrange(specs.splice(0) as NodeSpec<CompiledProgram>[]);
     const hosts = hostsOf(arranged.map(({ id }) => id));
     specs.push(...arranged.map((spec) => ({ ...spec, hosts })));
   }
@@ -204,17 +210,23 @@ export async function programsEntry(cluster: Cluster): Promise<ProtocolEntry> {
     specs.some(({ versions }) => versions.some(({ mayBeRaft }) => mayBeRaft)),
     cluster.named?.some((id) => id.startsWith('raft/')) === true,
   );
+  const start: Pick<ProtocolEntry, 'configure' | 'awaitReady' | 'lateServers'> =
+    cluster.hasPhases === true
+      ? phasesOf(specs, setupSpec, cluster, cache)
+      : cluster.arrange === undefined
+        ? { lateServers: lateServersAmong(specs, cache) }
+        : {};
   return {
     name: PROGRAMS,
     description: 'ordinary programs, each on its own machine',
-    nodeKind: programsKind([...engines]),
+    nodeKind: programsKind([...engines], cache, start.lateServers),
     create: () => protocol,
     optionsSchema: z.strictObject({}),
     options: () => ({}),
     consistency: 'nothing',
     obstacles,
     hosts: specs.map(({ id }) => id),
-    ...(cluster.hasPhases === true ? phasesOf(specs, setupSpec, cluster) : { lateServers }),
+    ...start,
     ...(last && { settle: () => last.settle() }),
     invariants: [
       nothingRefused,

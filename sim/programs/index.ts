@@ -1,7 +1,6 @@
 /** Runs the user's programs as nodes of a simulated cluster. */
 export {
   BundleError,
-  takeCheck,
   rulesModule,
   bytesOf,
   type Disk,
@@ -17,6 +16,8 @@ export {
   type Callers,
   findWaits,
   type ClientTools,
+  type Incarnation,
+  type Process,
   UNKNOWN_HOST,
 } from '../node/index.ts';
 export { differenceIn } from './difference.ts';
@@ -30,10 +31,10 @@ export type {
   TimedRule,
   TimedRules,
 } from './checks/rules.ts';
-export { writeToInput, type ProgramState, type NodeSpec } from './protocol.ts';
+export { programOn, programStates, writeToInput, type ProgramState } from './protocol.ts';
 export type { Statement } from '../stand-ins/host.ts';
 export type { Item } from '../stand-ins/decoders/index.ts';
 export { clientFile } from './phases/client-file.ts';
 export { findExit } from './checks/service/exit.ts';
 export type { Finally, FinalTools } from './phases/call-finally.ts';
-export { portOpenedBy } from './phases/late-servers.ts';
+export { Listeners } from './discover.ts';

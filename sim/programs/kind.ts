@@ -1,19 +1,34 @@
 /** Programs as a kind of node: what the search, the shrinker and the reports need of them. */
 import { finish, mix, mixString, type Plain, type TallyKey, type World } from '../engine/index.ts';
-import { drawMachine, type NodeKind, type Scenario } from '../scenario/index.ts';
+import type { ResultCache } from '../node/index.ts';
+import {
+  drawMachine,
+  type NodeKind,
+  type ProtocolEntry,
+  type Scenario,
+} from '../scenario/index.ts';
 import { programStates, type ProgramState } from './protocol.ts';
 
 /** `engines`: what runs behind the Postgres stand-ins, such as `Postgres 15.18`. */
-export function programsKind(engines: readonly string[]): NodeKind {
+export function programsKind(
+  engines: readonly string[],
+  cache: ResultCache,
+  lateServers: ProtocolEntry['lateServers'],
+): NodeKind {
+  /** Servers that open their port only after the run. Runs wait for them, except under a timeline. */
+  const missed = ({ config, violation, now }: World, scenario: Scenario) =>
+    (violation === null && lateServers?.(config, scenario, Math.max(now, scenario.duration))) || [];
   return {
     showsRoles: false,
     failsBy: 'faults',
     budgets: { shrink: 800_000, batch: 4000 },
     machine: drawMachine,
     stateOf: shownState,
+    cache,
     tally: (world, scenario) => [
       ...engines.map((engine) => [`engine ${engine}`, 1] as const),
       ...(scenario.client === undefined ? [] : programStates(world).flatMap(clientCounts)),
+      ...[...missed(world, scenario)].map(([name, port]): Count => [`late ${name} ${port}`, 1]),
       ...operationCounts(world, scenario),
     ],
     fingerprint(state) {

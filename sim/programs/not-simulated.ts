@@ -1,12 +1,12 @@
 /** Ends a run that has reached a limit of Schism, before any invariant can blame a program. */
 import { ModuleError, NotSimulatedError, type Invariant } from '../engine/index.ts';
-import type { CompiledProgram, End, Incarnation } from '../node/index.ts';
+import type { Executable, End, Process } from '../node/index.ts';
 
 /** These errors in a stand-in are bugs in Schism. Other exits, as on a full disk, are realistic. */
 const BUG = /^(?:Type|Range|Reference)Error\b.*/;
 
-interface Process {
-  readonly life: Incarnation;
+interface Observed {
+  readonly life: Process;
   readonly shown: Readonly<Record<string, unknown>>;
 }
 
@@ -15,26 +15,26 @@ const obstacles = new WeakMap<object, readonly string[]>();
 
 /** Returns the imports that cannot run in a simulation, and keeps them for later error messages. */
 export function collectObstacles(
-  specs: readonly { readonly program: string; readonly versions: readonly CompiledProgram[] }[],
+  specs: readonly { readonly program: string; readonly versions: readonly Executable[] }[],
 ): string[] {
   const lines = specs.flatMap(({ program, versions }) =>
     versions.flatMap((one) => one.obstacles.map((line) => `${program}, ${line}`)),
   );
   const all = [...new Set(lines)];
   for (const { shared } of specs.flatMap(({ versions }) => versions)) {
-    if (shared !== null) obstacles.set(shared, all);
+    if (shared) obstacles.set(shared, all);
   }
   return all;
 }
 
 /** Lists all obstacles in one error, so that the user does not meet them one at a time. */
-function others({ shared }: Incarnation, refused: string): string {
+function others({ shared }: Process, refused: string): string {
   const all = (shared && obstacles.get(shared)) ?? [];
   if (all.every((line) => line.endsWith(refused))) return '';
   return ['\nThese imports cannot run in a simulation:', ...all].join('\n  ');
 }
 
-export function checkSimulated({ life, shown }: Process, end: End | null, node: string): void {
+export function checkSimulated({ life, shown }: Observed, end: End | null, node: string): void {
   if (end?.refused !== undefined) {
     throw new NotSimulatedError(
       `${node} needs what Schism does not simulate: ${end.refused}${others(life, end.refused)}`,
@@ -71,7 +71,7 @@ export const nothingRefused: Invariant = {
   create: () => ({
     afterEvent({ nodes }, index) {
       const node = nodes[index];
-      const life = (node?.state as Process | null | undefined)?.life;
+      const life = (node?.state as Observed | null | undefined)?.life;
       if (life?.isUserCode !== true || life.refused === null) return null;
       throw new NotSimulatedError(
         `${node?.id} needs what Schism does not simulate: ${life.refused}. It caught that error; ` +

@@ -9,7 +9,7 @@ import {
   StoredDisk,
   takeStepsInTime,
   isolated,
-  type CompiledProgram,
+  type Executable,
   planFor,
   type Hosts,
   needsReset,
@@ -19,7 +19,7 @@ import {
   TickCache,
   momentOf,
   type Input,
-  type Incarnation,
+  type Process,
   Operations,
   type Note,
 } from '../node/index.ts';
@@ -32,12 +32,12 @@ import type { PhaseState, Role } from './phases/state.ts';
 import { beforeSync, serverObservation, type BeforeSync } from './checks/raft.ts';
 
 /** The configuration of the program on one node. */
-export interface NodeSpec {
+export interface NodeSpec<Program = Executable> {
   readonly id: NodeId;
   /** The name of the program. Several nodes may run the same program. */
   readonly program: string;
   /** Its versions, oldest first: an update starts the next one. */
-  readonly versions: readonly CompiledProgram[];
+  readonly versions: readonly Program[];
   /** The delay after which a supervisor restarts it; null if it has no supervisor. */
   readonly restartMs: number | null;
   readonly env: Readonly<Record<string, string>>;
@@ -58,7 +58,7 @@ export interface NodeSpec {
  * and users read them, so `life`, `shown` and `said` cannot be renamed.
  */
 export interface ProgramState extends PhaseState {
-  life: Incarnation;
+  life: Process;
   readonly program: string;
   /** The delay after which a supervisor restarts it; null if it has no supervisor. */
   readonly restartMs: number | null;

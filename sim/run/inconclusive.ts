@@ -19,6 +19,7 @@ export function inconclusiveReasons(scenario: Scenario, tally: Readonly<Tally>):
   const checks = [
     operations,
     clients,
+    lateServers,
     stateMachine,
     faults,
     faultKinds,
@@ -71,6 +72,12 @@ const clients: Check = ({ client }, tally) => {
   ];
   return [reason('no-request-succeeded', { clues: clues.join('; ') })];
 };
+
+const lateServers: Check = (_, tally) =>
+  Object.entries(countsOf(tally, 'late')).flatMap(([key, runs]) => {
+    const [program = '', port] = key.split(' ');
+    return runs === tally.runs ? [reason('late-server', { program, port: Number(port) })] : [];
+  });
 
 const stateMachine: Check = ({ state_machine: machine, cluster_config, workload }, tally) => {
   if (machine === undefined || tally['machine watched'] === undefined) return [];

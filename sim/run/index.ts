@@ -4,7 +4,7 @@ export { inconclusiveReasons, missingRules } from './inconclusive.ts';
 export { described, messagesOf, reason, type Reason } from './reasons.ts';
 export { addTally, countsOf, tallyRun, type Tally } from './tally.ts';
 export { mayViolate, undecidedIn, wantsViolation } from './outcome.ts';
-export { openScenario } from './open.ts';
+export { lateServersOf, openAsWritten, openScenario, withReady } from './open.ts';
 export { obstacleWarning } from './obstacles.ts';
 export { openRepeatable } from './repeatable.ts';
 export { readSubject, subject, subjectOf, trySubject } from './subject.ts';

@@ -22,6 +22,8 @@ export const MESSAGES = {
     'raise the duration or reduce the faults, or write `expect: standstill` if this is intended'],
   'no-request-succeeded': ['no client request succeeded ({clues});',
     'check the host, port and path, and whether the service needs a setup'],
+  'late-server': ['{program} listens only after the run has ended;',
+    'give it ready: { port: {port} }, from which the times of faults then count'],
   'no-command': ['{machine} got no command;', 'add workload: { clients: 3 }'],
   'state-unchanged': ['no command changed the state of {machine};',
     'apply has to change its argument in place'],

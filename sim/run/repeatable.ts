@@ -5,7 +5,7 @@
  * program that still behaves differently is rejected.
  */
 import { NotSimulatedError, type World, type WorldView } from '../engine/index.ts';
-import { drawMachine, loadScenario, nodeKindOf, PROGRAMS } from '../scenario/index.ts';
+import { drawMachine, loadScenario, nodeKindOf, prepare, PROGRAMS } from '../scenario/index.ts';
 import { runInSlices } from '../trace/index.ts';
 import type { Opened, Subject } from './subject.ts';
 
@@ -17,6 +17,22 @@ const ADVICE =
   'built-in object (Array, Object.prototype, process), in a native add-on, or dependent on the ' +
   'garbage collector (WeakRef, FinalizationRegistry)';
 
+interface Checked {
+  /** The packages that must not be shared. */
+  readonly alone: readonly string[];
+  readonly remarks: readonly string[];
+  /** A longer run has events that were not checked. Null if all `EVENTS` were. */
+  readonly upToUs: number | null;
+}
+
+/** The check draws no faults from a model, so only the presence of one matters: for the machine. */
+function keyOf({ scenario }: Subject): object {
+  const { name: _, duration: __, drawsFaults: ___, allowed_faults: model, ...rest } = scenario;
+  // Random faults are spread over the duration.
+  const isSpread = rest.random_faults || rest.network_assumptions.partition_probability > 0;
+  return { ...rest, hasModel: model !== undefined, duration: isSpread && scenario.duration };
+}
+
 /** `again` reopens the scenario with the current set of shared packages. */
 export async function openRepeatable(
   open: Subject,
@@ -26,8 +42,9 @@ export async function openRepeatable(
   const name = `${open.file}\n${open.text}`;
   const shared = runtime.takeSharedPackages();
   const before = runtime.alonePackages();
-  const check = runtime.takeCheck([name, ...before].join('\n'));
   if (runtime.isKnownToRepeat(name)) return { ok: true, open };
+  const { duration } = open.scenario;
+  const cached = nodeKindOf(open).cache?.<Checked>(['repeats', ...before, keyOf(open)]);
 
   const openWith = async (names: readonly string[]) => {
     runtime.setAlonePackages([...before, ...names]);
@@ -36,25 +53,28 @@ export async function openRepeatable(
     } finally {
       runtime.setAlonePackages(before);
       runtime.takeSharedPackages();
-      runtime.takeCheck(name);
     }
   };
-  const accept = async (alone: readonly string[], remarks: readonly string[]): Promise<Opened> => {
+  const accept = async ({ alone, remarks }: Checked): Promise<Opened> => {
     const found = alone.length === 0 ? open : await openWith(alone);
     if (alone.length > 0) runtime.setAlonePackages([...before, ...alone]);
     runtime.rememberThatRepeats(name);
-    check.store({ alone, remarks });
     return { ok: true, open: { ...found, remarks } };
   };
-  const known = check.recall();
-  if (known !== undefined) return accept(known.alone, known.remarks);
+  const known = cached?.recall();
+  if (known !== undefined && duration <= (known.upToUs ?? Infinity)) return accept(known);
   try {
     const truth = beginning(shared.length === 0 ? open : await openWith([runtime.EVERY_PACKAGE]));
+    const conclude = (alone: readonly string[], remarks: readonly string[]) => {
+      const checked = { alone, remarks, upToUs: truth.isFull ? null : duration };
+      cached?.storeIfSlow(checked);
+      return accept(checked);
+    };
     const difference = ({ nodes, course }: Beginning) =>
       runtime.differenceIn(nodes) ??
       (course === truth.course ? null : 'sharing it changes the run');
     const first = difference(shared.length === 0 ? truth : beginning(open));
-    if (first === null) return await accept([], []);
+    if (first === null) return await conclude([], []);
     const own = shared.length === 0 ? first : difference(truth);
     if (own !== null) return refusal(open, own);
 
@@ -64,7 +84,7 @@ export async function openRepeatable(
     );
     const why = `loaded separately for each node, because it keeps state between ticks (${first})`;
     const remarks = stateful.length === 0 ? [] : [`${stateful.join(', ')}: ${why}`];
-    return await accept(stateful, remarks);
+    return await conclude(stateful, remarks);
   } catch (error) {
     // The run itself reaches the same limit at once, and reports it.
     if (error instanceof NotSimulatedError) return { ok: true, open };
@@ -76,6 +96,8 @@ interface Beginning {
   readonly nodes: World['nodes'];
   /** Every input, printed line and observed value of the programs. */
   readonly course: string;
+  /** The limit on events has ended it, before the end of its duration. */
+  readonly isFull: boolean;
 }
 
 /**
@@ -90,7 +112,8 @@ function seedWithDelays({ scenario }: Subject): string {
 
 /** The first events of a run. */
 function beginning(open: Subject): Beginning {
-  const whole = open.prepare(seedWithDelays(open));
+  const { drawsFaults: _, ...scenario } = open.scenario;
+  const whole = prepare(scenario, { seed: seedWithDelays(open), catalogue: open.catalogue });
   // The user's rules and `finally` are called only for the runs that count.
   const prepared = { ...whole, world: { ...whole.world, invariants: [] } };
   const course: unknown[] = [];
@@ -101,7 +124,9 @@ function beginning(open: Subject): Beginning {
   for (;;) {
     const { done, value } = slices.next();
     if (done !== true && value.counters.events < EVENTS) continue;
-    return { nodes: (done === true ? value.world : value).nodes, course: JSON.stringify(course) };
+    const { nodes, now, readyAt, isStarting } = done === true ? value.world : value;
+    const isFull = done !== true && (isStarting || now - readyAt < scenario.duration);
+    return { nodes, course: JSON.stringify(course), isFull };
   }
 }
 

@@ -24,7 +24,8 @@ export {
   type Loaded,
   type LoadOptions,
 } from './load.ts';
-export { nodeKindOf, type NodeKind, type PlannedRequests, type WithNodes } from './node-kind.ts';
+export { nodeKindOf } from './node-kind.ts';
+export type { CachedResult, NodeKind, PlannedRequests, WithNodes } from './node-kind.ts';
 export { drawMachine } from './prepare/machine.ts';
 export { factsOf, prepare } from './prepare/prepare.ts';
 export type { Expectation, Prepared, PrepareOptions } from './prepare/prepare.ts';

@@ -23,6 +23,16 @@ export interface NodeKind {
   readonly tally?: (world: World, scenario: Scenario) => (readonly [TallyKey, number])[];
   /** A node's inputs and outputs so far. If present, two runs of one seed are compared by it. */
   readonly fingerprint?: (state: object | null) => unknown;
+  /** Keeps a result about these nodes on disk, for as long as their code and settings stay. */
+  readonly cache?: <Value>(key: unknown) => CachedResult<Value>;
+}
+
+/** Its key and value are JSON. */
+export interface CachedResult<Value> {
+  recall(): Value | undefined;
+  store(value: Value): void;
+  /** Stores the value unless it took hardly any time since this object was made. */
+  storeIfSlow(value: Value): void;
 }
 
 /** Requests that are drawn before a run, so that a shrink can remove any of them. */

@@ -2,9 +2,9 @@
 import { existsSync, readFileSync } from 'node:fs';
 import { relative, resolve } from 'node:path';
 import { FINAL_CHECK } from '../engine/index.ts';
-import { lateServersOf } from '../pipeline/index.ts';
 import { clientFile } from '../programs/index.ts';
-import { countsOf, reason, type Reason, type Subject, type Tally } from '../run/index.ts';
+import { countsOf, lateServersOf, reason, withReady } from '../run/index.ts';
+import type { Reason, Subject, Tally } from '../run/index.ts';
 import type { Scenario } from '../scenario/index.ts';
 import { formatDuration } from '../values/index.ts';
 import { ClientSource } from './client-source.ts';
@@ -59,12 +59,6 @@ export function misspeltNotes({ client }: Scenario, tally: Readonly<Tally>): Rea
 export function withLateServers(options: CheckedOptions, subject: Subject): CheckedOptions | null {
   const late = lateServersOf(subject);
   if (late.size === 0) return null;
-  const withReady = <Program>(programs: Readonly<Record<string, Program>>) =>
-    Object.fromEntries(
-      Object.entries(programs).map(([name, program]) => {
-        const port = late.get(name);
-        return [name, port === undefined ? program : { ...program, ready: { port } }];
-      }),
-    );
-  return { ...options, written: withReady(options.written), programs: withReady(options.programs) };
+  const { written, programs } = options;
+  return { ...options, written: withReady(written, late), programs: withReady(programs, late) };
 }

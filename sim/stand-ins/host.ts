@@ -2,6 +2,6 @@
 export { missingPeer } from './peers.ts';
 export type { Statement } from './postgres-server/statements.ts';
 export { decode, encode, errorField, int32, textAt } from './postgres/messages.ts';
-export { afterSteps } from './servers/after-setup.ts';
+export { afterSteps, repliesTo } from './servers/after-setup.ts';
 export { choosePostgres } from './servers/index.ts';
 export type { Mail } from './smtp/mailbox.ts';

@@ -2,7 +2,7 @@
 import { stripVTControlCharacters } from 'node:util';
 import type { World } from '../engine/index.ts';
 import { ms } from '../faults/index.ts';
-import { findWaits, type ProgramState } from '../programs/index.ts';
+import { findWaits, programOn, type ProgramState } from '../programs/index.ts';
 import type { Connection } from './connection.ts';
 import { STUCK_US } from './exchange.ts';
 
@@ -31,9 +31,10 @@ export function waitTexts(
   connections: ReadonlyMap<string, Connection>,
   isHang: boolean,
 ): string[] {
-  return nodes.flatMap(({ id, state }, node) => {
+  return nodes.flatMap(({ id }, node) => {
+    const state = programOn(nodes[node]);
     if (state === null) return [];
-    const { life, ended } = state as ProgramState;
+    const { life, ended } = state;
     if (!life.isUserCode) return [];
     if (ended?.error !== undefined) {
       // An error that a library created outside any call from user code has no user frame.

@@ -7,7 +7,7 @@ import type { AnyMessage, EventRecord, FaultAction, LogEvent } from '../engine/i
 import { EventKind, type SendRecord, type Violation, type World } from '../engine/index.ts';
 import { OPERATIONS_END } from '../engine/index.ts';
 import { faultText, list, ms, verb } from '../faults/index.ts';
-import type { ProgramState } from '../programs/index.ts';
+import { programOn, programStates, type ProgramState } from '../programs/index.ts';
 import type { RunObserver } from '../trace/index.ts';
 import { causalPast, type Delivery } from './causes.ts';
 import { Files } from './files.ts';
@@ -68,10 +68,10 @@ export class ProgramStory implements RunObserver {
     this.traffic = new Traffic(this.timeline);
     this.raft = new RaftLines(this.timeline);
     this.sql = new SqlLines(this.timeline);
-    this.programs = nodes.map(({ state }) => (state as ProgramState).program);
+    this.programs = programStates({ nodes }).map(({ program }) => program);
     this.seen = nodes.map(() => DOWN);
     this.files = nodes.map(() => new Files());
-    const first = nodeIds.filter((_, i) => startsAtOnce(nodes[i]?.state as ProgramState));
+    const first = nodeIds.filter((_, i) => startsAtOnce(programOn(nodes[i])));
     const names = first.length > 9 ? `${first.length} nodes` : list(first);
     this.timeline.add('process', [], `${names} ${verb(first.length, 'starts', 'start')}`);
     this.isStarting = world.isStarting;
@@ -168,9 +168,9 @@ export class ProgramStory implements RunObserver {
   private record(actor: number): void {
     const before = this.seen;
     const nodes = [...before.keys()].filter((node) => actor < 0 || node === actor);
-    this.seen = this.world.nodes.map(({ state }): Seen => {
+    this.seen = this.world.nodes.map(programOn).map((state): Seen => {
       if (state === null) return DOWN;
-      const { life, shown, ended } = state as ProgramState;
+      const { life, shown, ended } = state;
       return { process: life.id, shown, ended };
     });
     const hasStopped = (node: number) =>
@@ -192,7 +192,7 @@ export class ProgramStory implements RunObserver {
   private recordChanges(node: number, before: Seen): void {
     const { timeline } = this;
     const name = timeline.name(node);
-    const state = this.world.nodes[node]?.state as ProgramState | null;
+    const state = programOn(this.world.nodes[node]);
     const isStart = state !== null && state.life.id !== before.process;
     for (const change of state === null ? [] : (this.files[node]?.changes(state, isStart) ?? [])) {
       timeline.add('disk', [node], `${name} ${change}`);
@@ -224,7 +224,7 @@ export class ProgramStory implements RunObserver {
   private recordExit(node: number, before: Seen): void {
     const { process, ended } = this.seen[node] ?? DOWN;
     const name = this.timeline.name(node);
-    if (isRoutineEnd(this.world.nodes[node]?.state as ProgramState | null)) return;
+    if (isRoutineEnd(programOn(this.world.nodes[node]))) return;
     if (process === null) {
       // The process exited on SIGTERM. A crash or kill already has its fault's line.
       const hasExited = this.fault === null || this.fault.kind === 'stop';
@@ -260,7 +260,7 @@ export class ProgramStory implements RunObserver {
 const isRunning = ({ process, ended }: Seen = DOWN): boolean => process !== null && ended === null;
 
 /** A job that ran during the setup has ended without receiving any input. */
-const startsAtOnce = ({ life }: ProgramState): boolean => life.version > 0;
+const startsAtOnce = (state: ProgramState | null): boolean => state?.life.version !== 0;
 
 /** A client that has made its last call, or a job of the setup. */
 const isRoutineEnd = (state: ProgramState | null): boolean =>
@@ -279,7 +279,7 @@ function overview(lines: readonly Line[]): Set<Line> {
 /** `all 5 programs are running`, `setup has exited; redis-1 is down` */
 function finalState({ nodes }: World): string {
   const named = (test: (state: ProgramState | null) => boolean) =>
-    nodes.filter(({ state }) => test(state as ProgramState | null)).map(({ id }) => id);
+    nodes.filter((node) => test(programOn(node))).map(({ id }) => id);
   const down = named((state) => state === null);
   const ended = named((state) => state !== null && state.ended !== null && !isRoutineEnd(state));
   const { length } = named((state) => !isRoutineEnd(state));

@@ -2,12 +2,10 @@
 import { stripVTControlCharacters } from 'node:util';
 import type { Violation, World } from '../engine/index.ts';
 import type { TimedFault } from '../faults/index.ts';
-import { findExit, findWaits, UNKNOWN_HOST, type ProgramState } from '../programs/index.ts';
+import { findExit, findWaits, programOn, UNKNOWN_HOST, type Process } from '../programs/index.ts';
 import { subjectOf } from '../run/index.ts';
 import type { Reported } from '../simulate/index.ts';
 import { runScenario } from '../trace/index.ts';
-
-type Incarnation = ProgramState['life'];
 
 export interface Cause {
   readonly text: string;
@@ -31,7 +29,7 @@ export function causeOf(reported: Reported): Cause & { readonly missingHost: str
   return { ...explain(reported, node, life), missingHost };
 }
 
-function explain(reported: Reported, node: string, life: Incarnation | null): Cause {
+function explain(reported: Reported, node: string, life: Process | null): Cause {
   const { violation } = reported.saved;
   const { invariant, message } = violation;
   const { request } = (violation.witness ?? {}) as Record<string, string>;
@@ -72,16 +70,16 @@ function lifeAtEnd(
   violation: Violation,
   id: string,
   advice: string[],
-): Incarnation | null {
+): Process | null {
   if (saved.kept?.hasSchedule !== true) return null;
   const { subject, seed } = shortest.failure;
   const prepared = subjectOf(saved.kept.text, subject.file, subject.catalogue).prepare(seed);
-  let life: Incarnation | null = null;
+  let life: Process | null = null;
   let world: World;
   const observer = {
     begin: (begun: World) => void (world = begun),
     afterEvent() {
-      const state = world.nodes.find((one) => one.id === id)?.state as ProgramState | null;
+      const state = programOn(world.nodes.find((one) => one.id === id));
       life = state?.life ?? life;
       advice.push(...unknownHostsIn(state?.said ?? []));
     },

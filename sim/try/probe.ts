@@ -1,6 +1,6 @@
 /** One run without faults: finds out where the programs listen, and what some requests get. */
-import { NotSimulatedError, type PendingEvent, type World } from '../engine/index.ts';
-import { portOpenedBy, type ProgramState } from '../programs/index.ts';
+import { NotSimulatedError, type Observer, type World } from '../engine/index.ts';
+import { Listeners, programOn, programStates } from '../programs/index.ts';
 import { ClientSource, openPrograms } from '../simulate/index.ts';
 import { runInSlices } from '../trace/index.ts';
 import { unknownHostsIn } from './cause.ts';
@@ -80,34 +80,25 @@ export async function probe(
   const client = new ClientSource(clientText(origin, requests));
   const quiet = { faults: [], machine: 'mild', duration: '3m', clients: 1, client };
   const subject = await openPrograms({ ...options, ...quiet }, caller);
-  const listeners = new Map<string, { address: string; port: number }[]>();
   let answers: Answer[] = [];
   let refusal: Probed['refusal'] = null;
   let errorLine: string | null = null;
-  const [reached, unknownHosts] = [new Set<string>(), new Set<string>()];
+  const [ports, unknownHosts] = [new Listeners(), new Set<string>()];
   let seen: World | undefined;
   const look = (world: World) => {
-    for (const { program, life, reports } of statesOf(world)) {
+    for (const { reports } of programStates(world)) {
       const notes = reports?.since(0).filter(([kind]) => kind === 'note') ?? [];
       const noted = (name: string) => notes.filter((one) => one[1] === name).map((one) => one[2]);
       if (notes.length > 0) {
         answers = noted('answer') as unknown as Answer[];
         refusal = (noted('refusal').at(-1) ?? null) as Probed['refusal'];
       }
-      if (world.isStarting || !life.isUserCode) continue;
-      const bound = [...life.servers().keys()].map((key) => key.split(' '));
-      const all = bound.map(([address = '', port]) => ({ address, port: Number(port) }));
-      const open = all.filter(({ port }) => port > 0);
-      if (open.length > (listeners.get(program)?.length ?? 0)) listeners.set(program, open);
     }
   };
   const interrupted = () => answers.length >= requests.length;
-  let event: PendingEvent;
-  const afterEvent = () => {
-    const world = seen as World;
-    const state = world.nodes[event.actor]?.state as ProgramState | null | undefined;
-    if (!state) return;
-    if (portOpenedBy(event) !== null) reached.add(state.program);
+  const afterEvent: Observer['afterEvent'] = ({ nodes }, { event }) => {
+    const state = programOn(nodes[event.actor]);
+    if (state === null) return;
     for (const line of unknownHostsIn(state.said)) unknownHosts.add(line);
     if (!state.life.isUserCode) return;
     const lines = state.said.flatMap((text) => text.split('\n'));
@@ -118,9 +109,7 @@ export async function probe(
         .slice(0, 200) ?? errorLine;
   };
   const begin = (world: World) => void (seen = world);
-  const observers = [
-    { begin, beforeEvent: (next: PendingEvent) => void (event = next), afterEvent },
-  ];
+  const observers = [ports, { begin, afterEvent }];
   const slices = runInSlices(subject.prepare('1'), { interrupted, observers }, 20);
   for (const world of slices) look(world);
   const world = seen as World;
@@ -129,20 +118,17 @@ export async function probe(
   const readyMs = Math.round(world.readyAt / 1000);
   return {
     readyMs,
-    listeners,
+    listeners: ports.bound,
     answers: answers.slice(0, requests.length),
     refusal,
-    reached,
+    reached: ports.reached,
     errorLine,
     unknownHosts,
   };
 }
 
-const statesOf = ({ nodes }: World) =>
-  nodes.flatMap(({ state }) => (state === null ? [] : [state as ProgramState]));
-
 function startProblem(world: World): string {
-  const failed = statesOf(world).find(({ ended }) => ended !== null && ended.code !== 0);
+  const failed = programStates(world).find(({ ended }) => ended !== null && ended.code !== 0);
   if (!failed?.ended) return world.violation?.message ?? 'the programs do not get ready';
   const { program, ended, lastLine } = failed;
   const said = ended.error ?? (lastLine && `It last printed: ${lastLine}`) ?? '';

@@ -37,13 +37,13 @@ const stat = (path: string) => attempt(() => statSync(path, { throwIfNoEntry: fa
 function stamp(path: string): string {
   const stats = stat(path);
   if (stats?.isFile() === true) return `${stats.size} ${stats.mtimeMs} ${stats.ctimeMs}`;
-  return hash(stats === undefined ? '' : (attempt(() => listing(path)) ?? ''));
+  return stats === undefined ? 'absent' : hash(attempt(() => listing(path)) ?? '');
 }
 
-/** What imports can resolve to. Tools keep changing hidden entries, such as this cache. */
+/** What imports can resolve to. Tools keep changing hidden entries, so only `folder/.` has them. */
 function listing(folder: string): string {
   const visible = readdirSync(folder, { withFileTypes: true }).filter(
-    ({ name }) => name[0] !== '.',
+    ({ name }) => name[0] !== '.' || folder.endsWith('/.'),
   );
   const lines = visible.map((entry) => {
     const path = join(folder, entry.name);
@@ -64,7 +64,7 @@ export async function cached<Value>(
   if (found !== undefined) return found;
   const began = Date.now();
   const made = await make();
-  store(name, made, began, folder);
+  store(name, made, () => began, folder);
   return made.value;
 }
 
@@ -74,17 +74,17 @@ export function recall(name: string, folder: string = ownFolder): unknown {
   return attempt(() => read(folder, keyFor(name)))?.value;
 }
 
-/** `began`: the time before which none of the files was read. */
+/** `readAt`: the time before which a file was not read. */
 export function store(
   name: string,
   { value, files }: { readonly value: unknown; readonly files: readonly string[] },
-  began: number,
+  readAt: (path: string) => number,
   folder: string = ownFolder,
 ): void {
   const key = keyFor(name);
   const entry = { value, files: files.map((path) => [path, stamp(path)] as const) };
   // A file that changed meanwhile may have been read before or after the change.
-  if (files.every((path) => (stat(path)?.ctimeMs ?? 0) < began)) write(folder, key, entry);
+  if (files.every((path) => (stat(path)?.ctimeMs ?? 0) < readAt(path))) write(folder, key, entry);
 }
 
 /** The first line is a checksum, because damaged code may still be valid JSON. */

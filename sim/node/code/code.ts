@@ -52,6 +52,8 @@ export class Code implements Sources {
   private readonly preloaded: readonly string[];
   readonly file: string;
   readonly readAt: number = Date.now();
+  readonly read = new Set<string>();
+  private bundled: readonly string[] = [];
   private readonly realm: Realm;
   /** Schism's own files, which all incarnations share. */
   private readonly ours = new Set([observePath]);
@@ -79,11 +81,12 @@ export class Code implements Sources {
   get isCurrent(): boolean {
     return [...this.changed].every(([path, time]) => changeOf(path) === time);
   }
-  /** The files resolved so far, and the folders in which the program may find more of its own. */
+  /** Everything on disk that its processes have depended on so far. */
   get files(): string[] {
-    const paths = [...this.sources.keys()];
-    const own = paths.filter((path) => packageOf(path, this.folders) === null);
-    return [...paths, ...own.map((path) => dirname(path))];
+    return [
+      ...listInputs([...this.sources.keys(), ...this.bundled], this.folders[0]),
+      ...this.read,
+    ];
   }
   /** These packages, and all that depend on one of them. */
   withDependents(packages: Iterable<string>): Set<string> {
@@ -99,6 +102,7 @@ export class Code implements Sources {
     this.isClient = built.isClient;
     this.mayBeRaft = built.mayBeRaft;
     this.obstacles = built.obstacles;
+    this.bundled = built.bundled;
     for (const [path, text] of built.texts) texts.set(path, text);
     for (const [path, isModern, imports] of built.listed) {
       listed.set(path, { isModern, imports: new Map(imports) });
@@ -116,7 +120,6 @@ export class Code implements Sources {
       if (LOADED_LATE.has(what.package) && who.package !== what.package) this.imported.add(what);
     }
     for (const path of listed.keys()) {
-      this.changed.set(path, changeOf(path));
       const source = this.sourceAt(path);
       // A debugger sets its breakpoints before anything runs.
       if (source.package === null && texts.has(path)) source.compiled();
@@ -145,6 +148,7 @@ export class Code implements Sources {
       mayBeRaft: this.mayBeRaft,
       obstacles: starts.length > 0 ? [] : listObstacles(listed, folders),
       inside: [...inside],
+      bundled,
       texts: [...texts],
       listed: [...listed].map(([path, one]) => [path, one.isModern, [...one.imports]] as const),
     };
@@ -194,6 +198,8 @@ export class Code implements Sources {
       ? decodeURI(new URL(written, `file://${place}`).pathname)
       : null;
     if (simulated !== null && !simulated.startsWith('/app/')) return null;
+    // The module may be missing now, and appear later.
+    if (simulated !== null) this.read.add(real(simulated)).add(dirname(real(simulated)));
     const name = simulated === null || written.startsWith('.') ? written : real(simulated);
     const imported = () => importedPath(name, from, this.folders[0]);
     // Decorator metadata imports names that the import graph treated as types.
@@ -244,6 +250,7 @@ export class Code implements Sources {
       callHasher: (call) => asHost(() => callHasher(path, call)),
     };
     this.sources.set(path, source);
+    this.changed.set(path, changeOf(path));
     this.paths.set(place, path);
     return source;
   }

@@ -24,7 +24,7 @@ export function convertCached(path: string, root: string): Text | undefined {
   const value = convert([path], root).get(path);
   // A conversion resolves no imports, so the contents of folders do not matter.
   const files = [path, ...listInputs([path], root).filter((input) => extname(input) !== '')];
-  if (value !== undefined) store(name, { value, files }, began);
+  if (value !== undefined) store(name, { value, files }, () => began);
   return value;
 }
 

@@ -3,4 +3,3 @@ export { BundleError } from './build.ts';
 export { codeOf, type Code } from './code.ts';
 export { abandonBuild } from './build.ts';
 export { cwdIn, type Command } from './command.ts';
-export { noteOpened } from './checked.ts';

@@ -149,6 +149,8 @@ export interface HashCall {
 
 export interface Sources {
   readonly main: Source;
+  /** The host paths that its processes have looked for, other than those of its modules. */
+  readonly read: Set<string>;
   /** Resolves `name` or `import:name` from the file at `from`. Returns null if it is not found. */
   resolve(name: string, from: string): Source | null;
   /** A CommonJS or JSON file that is not in the project. */

@@ -8,7 +8,7 @@ import {
   type Item,
   type Syn,
   type Segment,
-  type Incarnation,
+  type Process,
 } from '../../node/index.ts';
 
 type Message = AnyMessage & { readonly items?: readonly Item[]; readonly got?: number };
@@ -33,7 +33,7 @@ export const kernel: Kernel = {
   whilePaused(message: Message, state) {
     const { items = [] } = message;
     const syn = synIn(items) as Syn;
-    const { life } = state as { readonly life: Incarnation };
+    const { life } = state as { readonly life: Process };
     const back = reversed(message);
     if (findListener(life.servers(), syn) === undefined) {
       return { reply: { type: 'Reset', stream: { ...back, reset: true } } };

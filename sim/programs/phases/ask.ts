@@ -1,6 +1,6 @@
 /** Queries a fork of a stand-in. This does not affect the run or appear in its trace. */
 import type { Effects, AnyMessage, Plain, World } from '../../engine/index.ts';
-import { momentOf, type Input, type Moment, type Incarnation, isolated } from '../../node/index.ts';
+import { momentOf, type Input, type Moment, type Process, isolated } from '../../node/index.ts';
 import { checkSimulated } from '../not-simulated.ts';
 import type { ProgramState } from '../protocol.ts';
 
@@ -10,7 +10,7 @@ export class QuestionError extends Error {}
 const PATIENCE_MS = 30_000;
 
 export class StandInFork {
-  readonly life: Incarnation;
+  readonly life: Process;
   private readonly id: string;
   private moment: Moment;
 

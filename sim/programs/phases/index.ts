@@ -1,15 +1,17 @@
-/** Adds setup and readiness to the catalogue entry of the programs. */
+/** Adds the setup, the trial start and readiness to the catalogue entry of the programs. */
 import { ModuleError, NotSimulatedError, type WorldConfig } from '../../engine/index.ts';
-import { drawMachine, type ProtocolEntry, type Scenario } from '../../scenario/index.ts';
+import type { ResultCache } from '../../node/index.ts';
+import type { ProtocolEntry } from '../../scenario/index.ts';
+import { discover, plainWorld, type Discovery } from '../discover.ts';
+import { nothingRefused } from '../not-simulated.ts';
 import type { NodeSpec } from '../protocol.ts';
 import { runSetup } from './setup.ts';
-import { neverListening, Startup } from './startup.ts';
+import { Startup } from './startup.ts';
 import type { Prepared, Role } from './state.ts';
 
 interface Learned {
   readonly prepared: ReadonlyMap<string, Prepared>;
-  /** The programs that never listen. */
-  readonly excused: ReadonlySet<string>;
+  readonly silent: Discovery['silent'];
   /** Why the setup failed. Each run throws it, where callers expect the errors of programs. */
   readonly error?: Error;
 }
@@ -17,22 +19,55 @@ interface Learned {
 /** A test opens its programs several times for the determinism check, but the setup runs once. */
 const learned = new WeakMap<object, Learned>();
 
+/** What a start without faults depends on, besides the programs. */
+const keyOf = (what: string, { network, disk, invariants }: WorldConfig) => [
+  what,
+  network,
+  disk,
+  invariants.some(({ id }) => id === nothingRefused.id),
+];
+
+function discovered(specs: readonly NodeSpec[], plain: WorldConfig, cache: ResultCache): Discovery {
+  const entry = cache<Discovery>(keyOf('trial start', plain));
+  const known = entry.recall();
+  if (known !== undefined) return known;
+  const found = discover(specs, plain);
+  entry.storeIfSlow(found);
+  return found;
+}
+
+/** For programs without phases. */
+export function lateServersAmong(
+  specs: readonly NodeSpec[],
+  cache: ResultCache,
+): NonNullable<ProtocolEntry['lateServers']> {
+  let found: Discovery | undefined;
+  return (config, scenario, lateUs) => {
+    // A single program has nobody to refuse.
+    if (specs.length === 1) return new Map();
+    found ??= discovered(specs, plainWorld(config, scenario), cache);
+    const late = found.delays.filter((one) => one.refusedUs <= lateUs && one.listensUs > lateUs);
+    return new Map(late.map(({ program, port }) => [program, port]));
+  };
+}
+
 export function phasesOf(
   specs: readonly NodeSpec[],
   setup: NodeSpec | undefined,
   cluster: object,
+  cache: ResultCache,
 ): Pick<ProtocolEntry, 'configure' | 'awaitReady'> {
   const apply = (prepared: Learned['prepared']) => {
     for (const { id, role } of specs) (role as Role).prepared = prepared.get(id);
   };
   const learn = (plain: WorldConfig): Learned => {
     try {
-      const prepared = runSetup(specs, setup, plain);
+      const prepared = runSetup(specs, setup, plain, cache(keyOf('setup', plain)));
       apply(prepared);
-      return { prepared, excused: neverListening(specs, plain) };
+      return { prepared, silent: discovered(specs, plain, cache).silent };
     } catch (error) {
       if (!(error instanceof NotSimulatedError || error instanceof ModuleError)) throw error;
-      return { prepared: new Map(), excused: new Set(), error };
+      return { prepared: new Map(), silent: [], error };
     }
   };
   let known: Learned | undefined;
@@ -43,7 +78,7 @@ export function phasesOf(
         known = learned.get(cluster) ?? learn(plainWorld(config, scenario));
         learned.set(cluster, known);
         apply(known.prepared);
-        startup = new Startup(specs, known.excused);
+        startup = new Startup(specs, new Set(known.silent));
       }
       // Without its setup a program may fail at once, and that must not count as a violation.
       if (known.error !== undefined) return { ...config, invariants: [] };
@@ -54,11 +89,4 @@ export function phasesOf(
       startup.finish(world);
     },
   };
-}
-
-/** A world without faults or harsh behaviours, which is the same for every seed. */
-export function plainWorld(config: WorldConfig, scenario: Scenario): WorldConfig {
-  const options = drawMachine({ ...scenario, machine: 'mild' }, '');
-  const network = { ...config.network, lossPpm: 0, duplicatePpm: 0 };
-  return { ...config, seed: 'start-up', options, network, director: null };
 }

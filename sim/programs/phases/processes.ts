@@ -5,17 +5,17 @@ import {
   diskAtStart,
   withoutDiskBehaviours,
   type TickCache,
-  type CompiledProgram,
+  type Executable,
   type HostPlan,
   type End,
   type StartOptions,
-  Incarnation,
+  type Process,
 } from '../../node/index.ts';
 import { readyPortOf, type Role } from './state.ts';
 
 /** The fields of a spec that determine what starts. */
 interface NodeSpec extends Pick<StartOptions, 'id' | 'env' | 'args' | 'hosts'> {
-  readonly versions: readonly CompiledProgram[];
+  readonly versions: readonly Executable[];
   readonly role?: Role;
   readonly pipe?: unknown;
 }
@@ -30,43 +30,36 @@ interface Place {
 /** Keyed by the id of an incarnation, because a node's state may hold only data. */
 const places = new WeakMap<
   object,
-  Place & { readonly before: NonNullable<CompiledProgram['before']> }
+  Place & { readonly before: NonNullable<Executable['before']> }
 >();
 
-export const placeOf = (life: Incarnation): Place => places.get(life.id) as Place;
+export const placeOf = (life: Process): Place => places.get(life.id) as Place;
 
 export function begin(
   place: Place,
   disk: Disk,
   plan: HostPlan,
   effects: Effects<AnyMessage, never>,
-): Incarnation {
+): Process {
   const { id, versions, env, hosts, pipe, role } = place.spec;
   const args = role?.prepared?.args ?? place.spec.args;
-  const last = versions[Math.min(effects.version ?? 0, versions.length - 1)] as CompiledProgram;
+  const last = versions[Math.min(effects.version ?? 0, versions.length - 1)] as Executable;
   const { before = [] } = last;
-  const { realm, given, ...ready } = before[place.step] ?? last;
+  const program = before[place.step] ?? last;
+  const { isStandIn, given } = program;
   const seed = effects.choose(0x1_0000_0000);
-  const harsh = ready.isStandIn === true ? withoutDiskBehaviours(plan) : plan;
-  const startOptions = {
-    ...ready,
-    id,
-    env,
-    args,
-    hosts,
-    seed,
-    harsh,
-    disk: diskAtStart(disk, harsh),
-  };
+  const harsh = isStandIn === true ? withoutDiskBehaviours(plan) : plan;
+  const machine = { id, hosts, seed, harsh, disk: diskAtStart(disk, harsh) };
   const { incarnation = 0 } = effects;
-  const more = { ...given, incarnation, isPiped: pipe !== undefined, ...readyPortOf(role) };
-  const life = Incarnation.begin(realm, place.cache, { ...startOptions, ...more });
+  const settings = { env, args, ...given, ...readyPortOf(role), ...(isStandIn && { isStandIn }) };
+  const options = { ...machine, ...settings, incarnation, isPiped: pipe !== undefined };
+  const life = program.start(options, place.cache);
   places.set(life.id, { ...place, before });
   return life;
 }
 
 /** The index of the process that starts after this one has ended; null if the command is over. */
-export function stepAfter(life: Incarnation, { code }: Pick<End, 'code'>): number | null {
+export function stepAfter(life: Process, { code }: Pick<End, 'code'>): number | null {
   const { before = [], step = 0 } = places.get(life.id) ?? {};
   const next = code === 0 ? step + 1 : (before[step]?.onFailure ?? Infinity);
   return next <= before.length ? next : null;

@@ -1,15 +1,11 @@
 /** Starts programs in dependency order, and decides when all of them are ready. */
-import { EventKind, ModuleError, NotSimulatedError } from '../../engine/index.ts';
-import { takeSteps, timed, World } from '../../engine/index.ts';
-import type { PendingEvent, WorldConfig } from '../../engine/index.ts';
+import { EventKind, NotSimulatedError, takeSteps } from '../../engine/index.ts';
+import type { PendingEvent, World } from '../../engine/index.ts';
 import { formatDuration } from '../../values/index.ts';
 import type { ProgramState, NodeSpec } from '../protocol.ts';
 import type { Role } from './state.ts';
 
-/** A program that has run this long without listening is assumed not to be a server. */
-const PATIENCE_US = 60_000_000;
-const MOST_TRIAL_EVENTS = 20_000;
-const LIMITS = { untilUs: 180_000_000, events: 200_000 };
+export const STARTUP_LIMITS = { untilUs: 180_000_000, events: 200_000 };
 
 const stateAt = ({ nodes }: World, i: number) => nodes[i]?.state as ProgramState | undefined;
 
@@ -43,7 +39,7 @@ export class Startup {
   }
 
   /** Runs the world until all are ready, or until a violation. */
-  finish(world: World, limits = LIMITS): void {
+  finish(world: World, limits = STARTUP_LIMITS): void {
     if (runWhileStarting(world, limits)) return;
     const failed = this.unready(world).filter((i) => hasFailed(stateAt(world, i)));
     const causes = (failed.length > 0 ? failed : this.unready(world)).flatMap((i) => {
@@ -52,11 +48,11 @@ export class Startup {
         ? []
         : [whyNotReady(this.specs[i] as NodeSpec, state, world)];
     });
-    throw new NotSimulatedError(causes.join('\n'));
+    throw new NotSimulatedError(causes.join('\n'), 'not-started');
   }
 
   /** The indexes of the nodes that are not ready. */
-  unready(world: World): number[] {
+  private unready(world: World): number[] {
     return world.nodes.flatMap(({ index }) => (this.isReady(world, index) ? [] : [index]));
   }
 
@@ -84,58 +80,22 @@ function hasFailed(state: ProgramState | undefined): boolean {
   return state?.phase === 'starting' && state.restartMs === null && (state.ended?.code ?? 0) !== 0;
 }
 
+/** Performs events up to a time, for as long as the condition holds. */
+export function runWhile(world: World, untilUs: number, holds: () => boolean): void {
+  const canContinue = () => world.violation === null && world.nextTime() <= untilUs && holds();
+  if (!canContinue()) return;
+  takeSteps(world.protocol, () => {
+    world.perform(world.next() as PendingEvent);
+    return canContinue();
+  });
+}
+
 /** False if a program has failed, a limit was reached, or nothing is left to happen. */
-function runWhileStarting(world: World, { untilUs, events }: typeof LIMITS): boolean {
-  const isOver = () => !world.isStarting || world.violation !== null;
-  const canContinue = () =>
-    !isOver() &&
-    world.nextTime() <= untilUs &&
-    world.counters.events < events &&
-    !world.nodes.some((_, i) => hasFailed(stateAt(world, i)));
-  if (canContinue()) {
-    takeSteps(world.protocol, () => {
-      world.perform(world.next() as PendingEvent);
-      return canContinue();
-    });
-  }
-  return isOver();
-}
-
-/** Uses a trial run to find the programs that never listen, so that runs do not wait for them. */
-export function neverListening(specs: readonly NodeSpec[], plain: WorldConfig): Set<string> {
-  const excused = new Set<string>();
-  const isUndecided = ({ role, versions }: NodeSpec) =>
-    role?.ready === 'listens' && versions[0]?.isStandIn !== true;
-  if (!specs.some(isUndecided)) return excused;
-  const startup = new Startup(specs, excused);
-  try {
-    const world = new World(
-      { ...plain, invariants: [], startup: (one) => startup.advance(one) },
-      timed,
-    );
-
-    for (let round = 0; round <= 2 * specs.length; round++) {
-      const before = world.nodes.map((_, i) => runningProcess(stateAt(world, i)));
-      const untilUs = world.now + PATIENCE_US;
-      if (runWhileStarting(world, { untilUs, events: world.counters.events + MOST_TRIAL_EVENTS }))
-        break;
-      for (const i of startup.unready(world)) {
-        const life = runningProcess(stateAt(world, i));
-        const spec = specs[i] as NodeSpec;
-        // Keep waiting for a program that keeps failing, so that a run reports its error.
-        if (isUndecided(spec) && life !== null && life === before[i]) excused.add(spec.program);
-      }
-      if (startup.advance(world)) break;
-    }
-  } catch (error) {
-    // Every run meets the same error, and reports it with its seed.
-    if (!(error instanceof NotSimulatedError || error instanceof ModuleError)) throw error;
-  }
-  return excused;
-}
-
-function runningProcess(state: ProgramState | undefined): object | null {
-  return state?.phase === 'starting' && state.ended === null ? state.life.id : null;
+export function runWhileStarting(world: World, limits: typeof STARTUP_LIMITS): boolean {
+  const isHealthy = () => !world.nodes.some((_, i) => hasFailed(stateAt(world, i)));
+  const isWithin = () => world.counters.events < limits.events;
+  runWhile(world, limits.untilUs, () => world.isStarting && isWithin() && isHealthy());
+  return !world.isStarting || world.violation !== null;
 }
 
 function whyNotReady({ id, role }: NodeSpec, state: ProgramState, world: World): string {

@@ -34,6 +34,19 @@ export function afterSteps(nodes: readonly Node[]): Map<string, readonly string[
   return changed;
 }
 
+/** A digest of what the real servers reply to their steps. */
+export function repliesTo(nodes: readonly Node[]): string {
+  const served = nodes.filter(({ steps }) => steps?.length);
+  return hash(
+    served.map(({ id, args, steps }) => repliesOf(id, settingsIn(args).setup ?? '', steps ?? [])),
+  );
+}
+
+function repliesOf(host: string, setup: string, steps: readonly string[]): string {
+  let state: State | null = null;
+  return repliesIn(steps.map((step) => (state = takeStep(setup, host, state, step)).outcome));
+}
+
 function settingsIn([first = '']: readonly string[]): Partial<ServerSettings> {
   try {
     return Object(JSON.parse(first)) as Partial<ServerSettings>;
@@ -43,10 +56,7 @@ function settingsIn([first = '']: readonly string[]): Partial<ServerSettings> {
 }
 
 function snapshotAfter(host: string, before: string, steps: readonly string[]): string | null {
-  let state: State | null = null;
-  const expected = repliesIn(
-    steps.map((step) => (state = takeStep(before, host, state, step)).outcome),
-  );
+  const expected = repliesOf(host, before, steps);
   const replay = (server: Server) => {
     const replies = repliesIn(steps.map((step) => server.take(JSON.parse(step) as Step)));
     if (replies !== expected) throw new ServerError('the setup gets other replies');

@@ -4,9 +4,6 @@ import { mkdirSync, writeFileSync } from 'node:fs';
 import { dirname, join } from 'node:path';
 import { expect, test, vi } from 'vitest';
 import { simulate } from '../../../sim/index.ts';
-import { noteOpened, takeCheck } from '../../../sim/node/code/checked.ts';
-import { codeOf } from '../../../sim/node/code/index.ts';
-import { getRealm } from '../../../sim/node/host.ts';
 import { temporaryFolder } from '../../cli/harness.ts';
 import { runFile } from '../run-programs.ts';
 
@@ -94,25 +91,4 @@ test('one message names the unsupported imports of all programs', async () => {
     expect(text).not.toContain('kafkajs');
   }
   warn.mockRestore();
-});
-
-test('a cached check is dropped when a file that was loaded at run time changes', async () => {
-  write({ 'late/main.cjs': 'require(process.env.FILE);', 'late/routes/a.cjs': '' });
-  const programs = { one: { run: './late/main.cjs', env: { FILE: './routes/a.cjs' } } };
-  const scenario = JSON.stringify({ name: 'late', programs, duration: '1s' });
-  await runFile(scenario, join(folder, 'test.yaml'), '1');
-  const code = await codeOf(join(folder, 'late/main.cjs'), await getRealm());
-  const open = (settings = {}) => {
-    noteOpened(code, settings);
-    return takeCheck(scenario);
-  };
-  const [check, result] = [open(), { alone: ['counter'], remarks: [] }];
-  // Only slow checks are stored.
-  const clock = vi.spyOn(Date, 'now').mockReturnValue(Date.now() + 1000);
-  check.store(result);
-  clock.mockRestore();
-  expect(open().recall()).toEqual(result);
-  expect(open({ env: { OTHER: '1' } }).recall()).toBe(undefined);
-  write({ 'late/routes/a.cjs': 'changed = true;' });
-  expect(open().recall()).toBe(undefined);
 });

@@ -1,6 +1,11 @@
 /** Faults and the duration count from when all programs are ready. */
-import { expect, test } from 'vitest';
+import { writeFileSync } from 'node:fs';
+import { dirname } from 'node:path';
+import { describe, expect, test } from 'vitest';
 import { simulate } from '../../../sim/index.ts';
+import { catalogue } from '../../../sim/registry/index.ts';
+import { openAsWritten, type Subject } from '../../../sim/run/index.ts';
+import { joinParts, runScenario } from '../../../sim/trace/index.ts';
 import { cli } from '../../cli/harness.ts';
 import { failureOf, project, server } from './project.ts';
 
@@ -103,12 +108,62 @@ test('a server that would miss all faults is waited for, even without `ready`', 
     }),
   );
   expect(message).toMatch(/2000 ms +All programs are ready/);
-  const path = file(
-    'early.yaml',
-    'programs: { api: { run: ./late.mjs }, load: { run: ./load.mjs } }\n' +
-      'duration: 1s\nfaults: [pause]',
+});
+
+describe('a scenario file whose server listens after its duration', () => {
+  file('crashing.mjs', server(4000, '() => { throw new Error("every request") }'));
+  file('fine.mjs', server(4000));
+  file(
+    'caller.mjs',
+    `import { connect } from 'node:net';
+    const ask = () => connect(3000, 'api').on('error', () => setTimeout(ask, 300))
+      .end('GET / HTTP/1.0\\r\\n\\r\\n').resume();
+    ask();`,
   );
-  const { code, out } = await cli(['search', path, '--runs', '4', '--seed', '1']);
-  expect(out).toContain('api listens only after most faults; give it ready: { port: 3000 }');
-  expect(code).toBe(3);
+  const scenario = (api: string, faults: string) =>
+    `programs: { api: { run: ./${api}.mjs }, caller: { run: ./caller.mjs } }
+duration: 2s\nseed: 1\n${faults}`;
+
+  test.each([
+    ['crashing', 'faults: [pause]', 1, 'no-uncaught-error'],
+    ['crashing', '', 1, 'no-uncaught-error'],
+    ['fine', '', 0, ''],
+  ])('%s, with "%s", exits with %d everywhere', async (api, faults, exit, text) => {
+    const path = file('early.yaml', scenario(api, faults));
+    const [out, runs] = [
+      ['--out', `${dirname(path)}/`],
+      ['--runs', '4', '--jobs', '1'],
+    ];
+    const noFiles = ['--no-trace', '--no-html'];
+    for (const args of [
+      ['search', ...runs, ...out],
+      ['run', ...noFiles],
+      ['run', ...runs, ...noFiles],
+    ]) {
+      const result = await cli([...args, path]);
+      expect([args, result.code]).toEqual([args, exit]);
+      expect(result.out).toContain(text);
+    }
+  });
+
+  test('the times of a timeline do not move, so a run that misses it is inconclusive', async () => {
+    const path = file('timed.yaml', scenario('crashing', 'faults: [{ at: 1s, crash: caller }]'));
+    const { code, out } = await cli(['run', path, '--no-trace', '--no-html']);
+    expect([code, out]).toEqual([3, expect.stringContaining('give it ready: { port: 3000 }')]);
+  });
+
+  test('its trace replays, and so does one that was recorded without waiting', async () => {
+    const text = scenario('crashing', '');
+    const path = file('traced.yaml', text);
+    const trace = `${path}.msgpack`;
+    expect((await cli(['run', path, '--out', trace, '--no-html'])).code).toBe(1);
+    expect((await cli(['replay', trace])).out).toContain('the same run');
+
+    const { open } = (await openAsWritten(text, path, catalogue)) as { open: Subject };
+    const about = { engine: '0.1.0', file: open.file, text: open.text, mutants: [] };
+    const parts: Uint8Array[] = [];
+    runScenario(open.prepare('1'), { record: { about, sink: (part) => void parts.push(part) } });
+    writeFileSync(trace, joinParts(parts));
+    expect((await cli(['replay', trace])).out).toContain('the same run');
+  });
 });

@@ -15,6 +15,7 @@ function placesOf(path: string): readonly string[] {
 
 function find(path: string): { readonly place: string; readonly stats: fs.Stats } | null {
   for (const place of placesOf(path)) {
+    running().startOptions.shared?.sources.read.add(place);
     const stats = fs.statSync(place, { throwIfNoEntry: false });
     if (stats !== undefined) return { place, stats };
   }
@@ -42,5 +43,8 @@ export function packagedContent(path: string): Content {
 
 export function packagedNames(path: string): readonly string[] {
   const found = find(`${path}/`);
-  return found?.stats.isDirectory() === true ? fs.readdirSync(found.place) : [];
+  if (found?.stats.isDirectory() !== true) return [];
+  // The final dot makes the cache compare hidden entries too.
+  running().startOptions.shared?.sources.read.add(`${found.place}/.`);
+  return fs.readdirSync(found.place);
 }

@@ -1,6 +1,6 @@
 /** Replays a process to find the line of the user's code that caused its exit. */
 import { EventEmitter } from 'node:events';
-import { type Incarnation, runtime, callSites, frameOf, isOwn } from '../../../node/index.ts';
+import { type Process, runtime, callSites, frameOf, isOwn } from '../../../node/index.ts';
 
 export interface Exit {
   /** What emitted an "error" event without a listener: `pool`, `client`, or a class name. */
@@ -13,7 +13,7 @@ const FRAMES = 30;
 
 type Method = (this: EventEmitter, ...given: unknown[]) => unknown;
 
-export function findExit(life: Incarnation): Exit {
+export function findExit(life: Process): Exit {
   const statics = EventEmitter as unknown as { init: Method };
   const prototype = EventEmitter.prototype as unknown as { emit: Method };
   const [{ init }, { emit }] = [statics, prototype];
@@ -33,7 +33,7 @@ export function findExit(life: Incarnation): Exit {
     exited ??= callSites(record, FRAMES);
   };
   try {
-    life.replay(() => (unheard = undefined));
+    life.replay?.(() => (unheard = undefined));
   } finally {
     statics.init = init;
     prototype.emit = emit;

@@ -1,6 +1,6 @@
 /** The base class of the service checks. It tracks each user process and its open requests. */
 import type { Finding, Monitor, NodeView, World } from '../../../engine/index.ts';
-import type { Incarnation, Request } from '../../../node/index.ts';
+import type { Request } from '../../../node/index.ts';
 import type { ProgramState } from '../../protocol.ts';
 
 /** How long a service gets after the last fault: more than the usual timeouts of 30 and 60 s. */
@@ -17,7 +17,7 @@ export interface Seen extends Request {
 }
 
 export interface Process {
-  readonly life: Incarnation;
+  readonly life: ProgramState['life'];
   readonly version: number;
   readonly open: readonly Seen[];
   readonly hasListened: boolean;
