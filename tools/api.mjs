@@ -1,12 +1,13 @@
-// `npm run api`: writes the names in docs/api.md, and the promised types (test/released/types.txt).
-// With --print it writes nothing and prints the current types.
+// `npm run api`: writes the names in docs/api.md, and fails if a released type has changed.
+// --check only compares the types. --freeze FILE stores the types of a new release.
 
-import { readFileSync, writeFileSync } from 'node:fs';
+import { readdirSync, readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { publicNames, root } from './public-names.mjs';
+import { parseArgs } from 'node:util';
+import { breaks } from './breaks.mjs';
+import { publicNames, publicTypes, root } from './public-names.mjs';
 
 const names = publicNames();
-const types = names.flatMap(({ path, facts }) => facts.map((fact) => `${path} ${fact}\n`)).join('');
 
 const table = (head, rows) =>
   [head, head.map(() => '-'), ...rows]
@@ -25,17 +26,47 @@ function namesOf(path) {
       paths.map((one) => [`\`${one}\``, list(at(one))]),
     );
   }
-  const values = at(path).filter(({ kind }) => kind !== 'type');
-  return `${list(values)}.\n\nTypes: ${list(at(path).filter(({ kind }) => kind === 'type'))}.`;
+  const values = at(path).filter(({ isValue }) => isValue);
+  return `${list(values)}.\n\nTypes: ${list(at(path).filter(({ isValue }) => !isValue))}.`;
 }
 
-if (process.argv.includes('--print')) process.stdout.write(types);
-else {
+function writeNames() {
   const page = join(root, 'docs/api.md');
   const text = readFileSync(page, 'utf8').replaceAll(
     /^(## `(.*)`\n[^]*?\n### Names\n)[^]*?(?=^## |(?![^]))/gm,
     (_all, head, path) => `${head}\n${namesOf(path)}\n\n`,
   );
   writeFileSync(page, text);
-  writeFileSync(join(root, 'test/released/types.txt'), types);
+}
+
+/** The flag `wx` refuses to replace the file of a release. */
+function freeze(file) {
+  writeFileSync(file, `${JSON.stringify(publicTypes()).replaceAll('},{"', '},\n{"')}\n`, {
+    flag: 'wx',
+  });
+}
+
+function check() {
+  const folder = join(root, 'test/released');
+  const known = new Set(readFileSync(join(folder, 'known-breaks.txt'), 'utf8').split('\n'));
+  const today = publicTypes();
+  const releases = readdirSync(folder, { withFileTypes: true }).filter((one) => one.isDirectory());
+  for (const { name } of releases) {
+    const released = JSON.parse(readFileSync(join(folder, name, 'types.json'), 'utf8'));
+    for (const line of breaks(released, today).map((one) => `${name} ${one}`)) {
+      if (known.has(line)) continue;
+      console.log(line);
+      process.exitCode = 1;
+    }
+  }
+  if (process.exitCode) console.error('These changes break programs: see test/released/README.md.');
+}
+
+const { values } = parseArgs({
+  options: { check: { type: 'boolean' }, freeze: { type: 'string' } },
+});
+if (values.freeze !== undefined) freeze(values.freeze);
+else {
+  if (!values.check) writeNames();
+  check();
 }

@@ -4,7 +4,8 @@ import { existsSync, readdirSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import ts from 'typescript';
 
-export const root = join(import.meta.dirname, '..');
+/** The checkout to read: the current folder, so that an earlier release can be read too. */
+export const root = process.cwd();
 
 /** The source of each import path. */
 const sources = Object.entries(JSON.parse(readFileSync(join(root, 'package.json'))).exports)
@@ -35,76 +36,95 @@ const exported = sources.flatMap(([path, file]) =>
       return { path, name: one.name, symbol };
     }),
 );
-const named = new Set(exported.map(({ symbol }) => symbol));
 
-/** Each export: import path, name, kind, and its type as independent facts. */
+/** Each export: its import path, name and kind. */
 export function publicNames() {
-  return exported.map(({ path, name, symbol }) => {
-    const value = symbol.flags & ts.SymbolFlags.Value ? checker.getTypeOfSymbol(symbol) : null;
-    const type =
-      symbol.flags & ts.SymbolFlags.Type ? checker.getDeclaredTypeOfSymbol(symbol) : null;
-    const isClass = symbol.flags & ts.SymbolFlags.Class;
-    const call = value?.getCallSignatures()[0];
-    const kind = isClass ? 'class' : call ? 'function' : value ? 'value' : 'type';
-    const facts = [
-      ...(value ? factsOf(value, name, value.symbol === symbol) : []),
-      ...(type ? factsOf(type, `type ${name}`, true) : []),
-    ];
-    return { path, name, kind, facts: [...new Set(facts)] };
-  });
+  return exported.map(({ path, name, symbol }) => ({
+    path,
+    name,
+    isValue: (symbol.flags & ts.SymbolFlags.Value) !== 0,
+  }));
 }
 
-const FORMAT =
-  ts.TypeFormatFlags.NoTruncation | ts.TypeFormatFlags.UseAliasDefinedOutsideCurrentScope;
-const DEEPEST = 2;
-
 /**
- * A line for each member, signature and alternative, so that an addition changes no line. A type
- * with a public name is spelt out only where it is defined.
+ * The structure of every export. `names` leads from an export to an index in `types`, whose entries
+ * refer to each other by index. An entry is a string (a primitive or a literal), `{ union }`,
+ * `{ name, of }` (an array, a tuple or a type of a library), or an object type. The `at` of an
+ * object type only labels it in messages, so renaming a type changes nothing that is compared.
  */
-function factsOf(type, at, isDefinition, depth = 0) {
-  const text = () => [`${at}: ${checker.typeToString(type, undefined, FORMAT)}`];
-  if (!isDefinition && named.has(type.aliasSymbol ?? type.symbol)) return text();
-  const isWord = type.flags & ts.TypeFlags.Boolean || (!isDefinition && type.aliasSymbol);
-  if (type.isUnion())
-    return isWord ? text() : type.types.flatMap((one) => factsOf(one, at, false, depth));
-  if (checker.isArrayType(type)) {
-    return factsOf(checker.getTypeArguments(type)[0], `${at}[]`, false, depth);
+export function publicTypes() {
+  const [indices, labels, queue] = [new Map(), new Map(), []];
+  const indexOf = (type, at) => {
+    if (!indices.has(type)) indices.set(type, queue.push([type, at]) - 1);
+    return indices.get(type);
+  };
+  const names = {};
+  for (const { path, name, symbol } of exported) {
+    if (symbol.flags & ts.SymbolFlags.Type) {
+      const type = checker.getDeclaredTypeOfSymbol(symbol);
+      if (!labels.has(type)) labels.set(type, name);
+      names[`${path} type ${name}`] = indexOf(type, name);
+    }
+    if (symbol.flags & ts.SymbolFlags.Value) {
+      names[`${path} ${name}`] = indexOf(checker.getTypeOfSymbol(symbol), name);
+    }
   }
-  if (!(type.flags & ts.TypeFlags.StructuredType) || checker.isTupleType(type)) return text();
-  const isAnonymous = type.symbol?.name.startsWith('__') ?? true;
-  // A zod schema's type arguments repeat its output type, which has its own lines.
-  if (type.symbol?.name.startsWith('Zod')) return [`${at}: ${type.symbol.name}`];
-  const calls = [...type.getCallSignatures(), ...type.getConstructSignatures()];
-  if (!isDefinition && !isAnonymous && calls.length === 0) return text();
-  const signatures = calls.flatMap((call) => signaturesOf(call, at));
-  if (depth === DEEPEST) return calls.length > 0 ? signatures : [`${at}: object`];
+  const types = [];
+  // Breadth first, so that a type without a name is labelled by the shortest path to it.
+  for (const [type, at] of queue) {
+    types.push(describe(type, labels.get(type) ?? ownName(type) ?? at, indexOf));
+  }
+  return { names, types };
+}
+
+const isLibrary = (symbol) => symbol?.declarations?.[0]?.getSourceFile().isDeclarationFile === true;
+
+function ownName({ aliasSymbol, symbol }) {
+  if (aliasSymbol && !isLibrary(aliasSymbol)) return aliasSymbol.name;
+  const isNamed = symbol?.flags & (ts.SymbolFlags.Interface | ts.SymbolFlags.Class);
+  return isNamed && !isLibrary(symbol) ? symbol.name : null;
+}
+
+function describe(type, at, indexOf) {
+  if (type.isUnion()) return { at, union: type.types.map((one) => indexOf(one, at)) };
+  // A type parameter, or a type computed from one.
+  if (type.flags & ts.TypeFlags.Instantiable && !(type.flags & ts.TypeFlags.StringLike)) return 'T';
+  if (!(type.flags & ts.TypeFlags.StructuredType)) {
+    return type.isLiteral() ? JSON.stringify(type.value) : checker.typeToString(type);
+  }
+  const primitive = type.isIntersection() && type.types.find((one) => one.intrinsicName);
+  if (primitive) return checker.typeToString(primitive);
+  const isTuple = checker.isTupleType(type);
+  if (isTuple || (isLibrary(type.symbol) && !type.symbol.name.startsWith('__'))) {
+    const name = isTuple ? 'Tuple' : type.symbol.name;
+    // A zod schema's type arguments repeat its output type, which is exported by itself.
+    const hasArguments = type.objectFlags & ts.ObjectFlags.Reference && !/^\$?Zod/.test(name);
+    const count = hasArguments ? (type.target.typeParameters?.length ?? 0) : 0;
+    const of = count === 0 ? [] : checker.getTypeArguments(type).slice(0, count);
+    return { name, of: of.map((one) => indexOf(one, `${at}[]`)) };
+  }
   const members = type
     .getProperties()
     .filter(isPublic)
-    .flatMap((member) => {
-      const place = `${at}.${member.name}${member.flags & ts.SymbolFlags.Optional ? '?' : ''}`;
-      return factsOf(checker.getTypeOfSymbol(member), place, false, depth + 1);
-    });
-  const indices = checker
-    .getIndexInfosOfType(type)
-    .flatMap((index) => factsOf(index.type, `${at}[key]`, false, depth + 1));
-  const all = [...signatures, ...members, ...indices].filter(
-    (fact) => !fact.endsWith('?: undefined'),
-  );
-  return all.length > 0 ? all : text();
-}
-
-/** One for each number of arguments. As declared: the compiler would spell out whole scenarios. */
-function signaturesOf(call, at) {
-  const written = (node, type) =>
-    node?.type?.getText().replaceAll(/\s+/g, ' ') ?? checker.typeToString(type, undefined, FORMAT);
-  const types = call.parameters.map((one) =>
-    written(one.valueDeclaration, checker.getTypeOfSymbol(one)),
-  );
-  const result = written(call.declaration, call.getReturnType());
-  const counts = [...types.keys(), types.length].slice(call.minArgumentCount);
-  return counts.map((count) => `${at}(${types.slice(0, count).join(', ')}): ${result}`);
+    .map((member) => [
+      member.flags & ts.SymbolFlags.Optional ? `${member.name}?` : member.name,
+      indexOf(checker.getTypeOfSymbol(member), `${at}.${member.name}`),
+    ]);
+  const calls = [...type.getCallSignatures(), ...type.getConstructSignatures()].map((call) => ({
+    takes: call.parameters.map((one) =>
+      indexOf(checker.getTypeOfSymbol(one), `${at}(${one.name.replace(/^__\d+$/, 'options')})`),
+    ),
+    needs: call.minArgumentCount,
+    gives: indexOf(call.getReturnType(), `${at}()`),
+  }));
+  const [index] = checker.getIndexInfosOfType(type);
+  return {
+    at,
+    ...(type.symbol?.flags & ts.SymbolFlags.Class ? { isClass: true } : {}),
+    members: Object.fromEntries(members),
+    ...(calls.length > 0 ? { calls } : {}),
+    ...(index ? { index: indexOf(index.type, `${at}[key]`) } : {}),
+  };
 }
 
 function isPublic({ name, valueDeclaration: node }) {

@@ -106,10 +106,8 @@ test('publint and attw find nothing wrong with the tarball', async () => {
   await checkout.run(`${tool('@arethetypeswrong/cli/dist/index.js')} "${tarball}" ${flags}`);
 });
 
-test('no public name has disappeared or changed its type (if meant: npm run api)', async () => {
-  const today = new Set((await checkout.run('node tools/api.mjs --print')).split('\n'));
-  const promised = checkout.read('test/released/types.txt').split('\n');
-  expect(promised.filter((fact) => !today.has(fact))).toEqual([]);
+test('no released name has disappeared or changed its type', async () => {
+  expect(await checkout.run('node tools/api.mjs --check')).toBe('');
 });
 
 test('a protocol in TypeScript runs with nothing else installed', async () => {

@@ -1,0 +1,55 @@
+/** What the releases stored still opens, and replays with the same events. */
+import { cpSync, readFileSync } from 'node:fs';
+import { join } from 'node:path';
+import { expect, test } from 'vitest';
+import { readTrace, writeTrace } from '../../sim/trace/index.ts';
+import { cli, temporaryFolder } from '../cli/harness.ts';
+
+const fileOf = (path: string) => join(import.meta.dirname, path);
+const folder = temporaryFolder();
+
+test.each([
+  ['d006f2f7/account.msgpack', 7, '275ba412be9d3044', 'always/covered'],
+  ['69c25a8/backup.msgpack', 76, 'b599c9e0b59305be', null],
+])('the trace %s opens whole and replays', async (name, events, hash, invariant) => {
+  const bytes = readFileSync(fileOf(name));
+  const { trace, problem } = readTrace(bytes);
+  expect([problem, trace?.events.length]).toEqual([null, events]);
+  expect(trace && Buffer.from(writeTrace(trace)).equals(bytes)).toBe(true);
+  expect((await cli(['explain', fileOf(name)])).out).toContain(invariant ?? 'no invariant');
+  const { code, out } = await cli(['replay', fileOf(name), '--json']);
+  const violation = invariant && { invariant };
+  expect(JSON.parse(out)).toMatchObject({ outcome: 'same', events, hash, violation });
+  expect(code).toBe(0);
+});
+
+test('a trace of programs from 69c25a8 opens whole, and its replay says why it differs', async () => {
+  const path = fileOf('69c25a8/account.msgpack');
+  const { trace, problem } = readTrace(readFileSync(path));
+  expect([problem, trace?.events.length]).toEqual([null, 7]);
+  expect((await cli(['explain', path])).out).toContain('always/covered');
+  // The state of a program has had more fields since d006f2f7.
+  expect(await cli(['replay', path])).toMatchObject({
+    code: 4,
+    out: expect.stringContaining('diverged at the start: '),
+  });
+});
+
+test.each([
+  ['69c25a8', '20261226-182223-4d88', { events: 55_274, failures: 59, states: 187 }, 4],
+  ['d006f2f7', '20261226-182254-fd96', { events: 50_282, failures: 45, states: 186 }, 3],
+])('the campaign of %s has the result that it had', async (release, id, totals, findings) => {
+  const store = join(folder, release);
+  cpSync(fileOf(`${release}/campaign`), join(store, id), { recursive: true });
+  const status = JSON.parse((await cli(['campaign', 'status', '--store', store, '--json'])).out);
+  expect(status).toMatchObject({
+    id,
+    state: 'finished',
+    outcome: 'violated',
+    runs: 200,
+    ...totals,
+  });
+  expect(status.findings).toHaveLength(findings);
+  expect((await cli(['campaign', 'report', '--store', store])).code).toBe(1);
+  expect(readFileSync(join(store, id, 'report.html'), 'utf8')).toContain('raft/election-safety');
+});
