@@ -1,15 +1,48 @@
-// `npm run build`: compiles the sources into dist/, and bundles the command line beside its entry.
+// `npm run build`: writes dist/. With `-- --no-types` it skips the declarations, the slowest part.
 
 import { execSync } from 'node:child_process';
-import { rmSync } from 'node:fs';
+import { chmodSync, renameSync, rmSync } from 'node:fs';
 import { join } from 'node:path';
-import { bundleCli } from './bundle-cli.mjs';
+import { build } from 'esbuild';
+import { readSources, writeBundle } from './bundle/bundle.mjs';
+import { exported, root, write } from './bundle/entries.mjs';
 import { noticeProtocols } from './protocol-lists.mjs';
-import { writeRequireEntries } from './require-entries.mjs';
+
+const dist = join(root, 'dist');
+
+/**
+ * Node runs the bundle. Separate modules are for bundlers: Schism's own, for the code that runs in
+ * the realm and in the viewer, and the user's.
+ * @param {string[]} names
+ */
+async function writeModules(names) {
+  const { outputFiles } = await build({
+    absWorkingDir: root,
+    entryPoints: names.map((name) => `${name}.ts`),
+    outdir: dist,
+    outbase: root,
+    write: false,
+    target: 'es2023',
+    logLevel: 'error',
+  });
+  const specifier = /((?:^(?:import|export|\}).* from |^import |\bimport\()"\.[^"]*)\.ts"/gm;
+  for (const { path, text } of outputFiles) write(path, text.replaceAll(specifier, '$1.js"'));
+  // Vitest resolves an export as a bundler does, but then lets Node load it. So the choice between
+  // the bundle and the separate modules is made one step later, by `imports` in package.json.
+  for (const name of exported().values()) {
+    renameSync(join(dist, `${name}.js`), join(dist, `${name}.separate.js`));
+    write(join(dist, `${name}.js`), `export * from '#entry/${name}';\n`);
+  }
+}
 
 noticeProtocols();
-const root = join(import.meta.dirname, '..');
-rmSync(join(root, 'dist'), { recursive: true, force: true });
-execSync('tsc -p tsconfig.build.json', { cwd: root, stdio: 'inherit' });
-writeRequireEntries(root);
-await bundleCli(join(root, 'dist/sim/cli'));
+rmSync(dist, { recursive: true, force: true });
+const sources = readSources();
+await writeModules([...sources.keys()]);
+await writeBundle(dist, sources, false);
+chmodSync(join(dist, 'sim/cli/main.js'), 0o755);
+if (!process.argv.includes('--no-types')) {
+  // Each further thread would infer the same types again.
+  const tsc = 'tsc -p tsconfig.build.json --emitDeclarationOnly --singleThreaded';
+  execSync(tsc, { cwd: root, stdio: 'inherit' });
+}

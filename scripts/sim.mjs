@@ -1,5 +1,5 @@
-// `npm run sim`: runs the command line from the current sources. Commands with a quick start
-// (sim/cli/quick.ts) run from a bundle, which is rebuilt when a source changes.
+// `npm run sim`: runs the command line from the current sources. It bundles them first, if one has
+// changed.
 
 import { createHash } from 'node:crypto';
 import {
@@ -16,8 +16,8 @@ import { pathToFileURL } from 'node:url';
 
 const root = join(import.meta.dirname, '..');
 const bundles = join(root, '.cache/sim');
-/** An outdated bundle is kept this long, because another process may be about to start it. */
-const KEPT_MS = 600_000;
+/** An outdated bundle is kept this long, because a running process may start workers from it. */
+const KEPT_MS = 3_600_000;
 
 /** Changes with any source or dependency. */
 function stamp() {
@@ -26,7 +26,7 @@ function stamp() {
       .filter((path) => /\.(?:ts|mjs)$/.test(path))
       .map((path) => `${folder}/${path}`),
   );
-  const looks = [...sources, 'node_modules'].map(
+  const looks = [...sources, 'package.json', 'node_modules'].map(
     (path) => `${path} ${statSync(`${root}/${path}`).ctimeMs}`,
   );
   return createHash('sha256').update(looks.join()).digest('hex').slice(0, 16);
@@ -34,38 +34,37 @@ function stamp() {
 
 /** @param {string} folder is created atomically, because several processes may start at once */
 async function make(folder) {
-  const { build } = await import('esbuild');
-  const { bundleCli } = await import('./bundle-cli.mjs');
   mkdirSync(bundles, { recursive: true });
   for (const old of readdirSync(bundles).map((name) => join(bundles, name))) {
     if (Date.now() - statSync(old).mtimeMs > KEPT_MS) rmSync(old, { recursive: true, force: true });
   }
   const unfinished = mkdtempSync(`${folder}-`);
-  await bundleCli(unfinished);
-  await build({ entryPoints: [join(root, 'sim/cli/quick.ts')], outdir: unfinished });
-  renameSync(unfinished, folder);
-}
-
-/** @returns {Promise<{ start(): Promise<void> } | null>} */
-async function quickly() {
   try {
-    let folder = join(bundles, stamp());
-    if (!existsSync(folder)) {
-      (await import('./protocol-lists.mjs')).noticeProtocols();
-      folder = join(bundles, stamp());
-      await make(folder);
-    }
-    const { quickStart } = await import(pathToFileURL(join(folder, 'quick.js')).href);
-    return quickStart(join(folder, 'bundle.cjs'));
-  } catch {
-    // The checkout is read-only, another process won the race, or a source has an error.
-    return null;
+    // Bundling evaluates the modules, and this process must have only one copy of them.
+    const { execFileSync } = await import('node:child_process');
+    const script = join(root, 'scripts/bundle/checkout.mjs');
+    execFileSync(process.execPath, [script, unfinished], { stdio: 'ignore' });
+    renameSync(unfinished, folder);
+  } finally {
+    rmSync(unfinished, { recursive: true, force: true });
   }
 }
 
-async function fromSources() {
-  await import('./sources/register.mjs');
-  return import('../sim/cli/start.ts');
+/** @returns {Promise<string | null>} the folder of the current bundle */
+async function bundled() {
+  let folder = join(bundles, stamp());
+  try {
+    if (existsSync(folder)) return folder;
+    (await import('./protocol-lists.mjs')).noticeProtocols();
+    folder = join(bundles, stamp());
+    await make(folder);
+  } catch {
+    // The checkout is read-only, another process won the race, or a source has an error.
+  }
+  return existsSync(folder) ? folder : null;
 }
 
-await ((await quickly()) ?? (await fromSources())).start();
+const folder = await bundled();
+if (folder === null) await import('./sources/register.mjs');
+const main = folder === null ? join(root, 'sim/cli/main.ts') : join(folder, 'sim/cli/main.js');
+await import(pathToFileURL(main).href);

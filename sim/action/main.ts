@@ -20,13 +20,11 @@ const failures = files.flatMap((file, i) => failureOf(file, `${traces}/${i + 1}/
 process.exitCode = failures[0]?.code ?? ExitCode.ok;
 const report = reportOf({ name, traces, count: files.length, failures });
 append('GITHUB_STEP_SUMMARY', report);
-try {
-  await comment(name, report, failures.length > 0);
-} catch (error) {
+comment(name, report, failures.length > 0).catch((error: unknown) => {
   // A pull request from a fork has no write permission. That must not change the result.
   const [why] = String(error).split('\n');
   console.error(`::warning::no comment was written (${why}); the report is in the job summary`);
-}
+});
 
 function filesAt(path: string): string[] {
   if (!isFolder(path)) return path === '' ? [] : [path];

@@ -1,7 +1,4 @@
-#!/usr/bin/env node
-/** The entry point of the command line. */
-import { quickStart } from './quick.ts';
+/** The command line, from the sources. The build replaces this file with an entry of the bundle. */
+import { start } from './start.ts';
 
-const isBuilt = import.meta.url.endsWith('.js');
-const quick = isBuilt ? quickStart(`${import.meta.dirname}/bundle.cjs`) : null;
-await (quick ?? (await import('./start.ts'))).start();
+await start();

@@ -7,4 +7,4 @@ register();
 // A user's module in a folder without `"type": "module"` is loaded by require.
 registerRequire();
 registerHooks('../../scripts/sources/hooks.mjs', import.meta.url);
-await import('./worker.ts');
+await (await import('./worker.ts')).start();

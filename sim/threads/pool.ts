@@ -1,6 +1,6 @@
 /** The worker threads of one task. */
 import type { Worker } from 'node:worker_threads';
-import { packageRoot } from '../package/index.ts';
+import { entryFile } from '../package/index.ts';
 import type { Reply, Task, WorkerData } from './task.ts';
 
 interface Listener<Result> {
@@ -16,7 +16,7 @@ export class Pool<Input, Result> {
   private readonly listener: Listener<Result>;
 
   constructor(task: Task<Input, Result>, input: Input, count: number, listener: Listener<Result>) {
-    this.data = { url: urlOf(task.module).href, input, count, next: sharedNumber(0) };
+    this.data = { module: task.module, input, count, next: sharedNumber(0) };
     this.listener = listener;
   }
 
@@ -41,7 +41,7 @@ export class Pool<Input, Result> {
     // Loaded lazily, because short tasks do not need it.
     const threads = process.getBuiltinModule('node:worker_threads');
     const workerData: WorkerData = { ...this.data, taken: sharedNumber(reserved ?? -1) };
-    const entry = urlOf(`sim/threads/${isBuilt() ? 'worker.ts' : 'boot.mjs'}`);
+    const entry = entryFile('sim/threads/worker.ts') ?? new URL('boot.mjs', import.meta.url);
     const worker = new threads.Worker(entry, { workerData });
     this.workers.push(worker);
     const { onReply, onDeath } = this.listener;
@@ -96,13 +96,4 @@ export async function firstResult<Input, Result>(
 
 function sharedNumber(value: number): Int32Array {
   return new Int32Array(new SharedArrayBuffer(4)).fill(value);
-}
-
-/** The file's extension would not tell: it may be in a bundle, in dist/ or next to the sources. */
-function isBuilt(): boolean {
-  return import.meta.url.startsWith(new URL('dist/', packageRoot()).href);
-}
-
-function urlOf(source: string): URL {
-  return new URL(isBuilt() ? `dist/${source.replace(/\.ts$/, '.js')}` : source, packageRoot());
 }

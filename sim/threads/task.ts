@@ -15,7 +15,7 @@ export interface Task<Input, Result> {
 export type Perform<Result> = (index: number, tick: () => void) => Result | Promise<Result>;
 
 export interface WorkerData {
-  readonly url: string;
+  readonly module: string;
   readonly input: unknown;
   readonly count: number;
   /** Shared by all threads: the first part that no thread has taken. */

@@ -65,6 +65,7 @@ test('every export has an entry for require, and types that ts-jest can resolve'
     expect(types[path.slice(2)]).toEqual([target.types]);
     // Jest and Node set this condition, bundlers do not. Jest 29 needs the inner `default`.
     const required = target.default.replace(/js$/, 'cjs');
-    expect(target['node-addons']).toEqual({ require: required, default: target.default });
+    const imported = path === './observe' ? target.default : target.default.replace(/js$/, 'mjs');
+    expect(target['node-addons']).toEqual({ require: required, default: imported });
   }
 });

@@ -1,0 +1,146 @@
+// Writes the bundle of all entry points, its source map, its loader and its entry files.
+
+import { readdirSync, readFileSync } from 'node:fs';
+import { createRequire } from 'node:module';
+import { join, relative } from 'node:path';
+import { build } from 'esbuild';
+import { exported, programs, root, write, writeEntries } from './entries.mjs';
+
+/** @returns {Map<string, string>} the text of each source, by its path without the extension */
+export function readSources() {
+  const paths = ['sim', 'protocols', 'invariants']
+    .flatMap((folder) =>
+      readdirSync(join(root, folder), { recursive: true, encoding: 'utf8' }).map(
+        (path) => `${folder}/${path.replaceAll('\\', '/')}`,
+      ),
+    )
+    .filter((path) => /(?<!\.d)\.ts$/.test(path) && !path.startsWith('sim/viewer/page/'));
+  return new Map(paths.map((path) => [path.slice(0, -3), readFileSync(join(root, path), 'utf8')]));
+}
+
+/** @type {import('esbuild').BuildOptions} */
+const common = {
+  absWorkingDir: root,
+  bundle: true,
+  platform: 'node',
+  format: 'cjs',
+  target: 'node20',
+  logLevel: 'error',
+};
+
+/**
+ * @param {string} folder
+ * @param {Map<string, string>} sources
+ * @param {boolean} isCheckout whether the separate modules are the sources, or files in `folder`
+ */
+export async function writeBundle(folder, sources, isCheckout) {
+  const up = `__dirname + ${JSON.stringify(`/${relative(folder, root)}`)}`;
+  const layout = isCheckout
+    ? `modules: ${up}, extension: '.ts', hooks: ${up} + '/scripts/bundle/hooks.mjs'`
+    : "modules: __dirname, extension: '.js'";
+  const contents = `import { Loader } from './sim/package/load.ts';
+    export const loader = new Loader({ folder: __dirname, ${layout} });`;
+  await build({
+    ...common,
+    stdin: { contents, resolveDir: root },
+    footer: { js: 'module.exports = loader;' },
+    outfile: join(folder, 'load.cjs'),
+  });
+  const file = join(folder, 'bundle.cjs');
+  const inputs = await bundle(file, sources);
+  write(join(folder, 'bundle.licences.txt'), licencesOf(inputs));
+  const loader = createRequire(file)('./load.cjs');
+  writeEntries(folder, (name) => Object.keys(loader.load(name)));
+}
+
+/**
+ * The bundle exports a function that takes what `sim/package/load.ts` supplies. zod would compile
+ * a validator for each schema, which is slower overall; the user's zod keeps its own settings.
+ */
+const banner = `module.exports = function (schismBundle, require, __later, __metaOf) {'use strict';
+const module = {}, exports = {}, __first = (one) => one, __zodConfig = { jitless: true };`;
+
+/**
+ * @param {string} outfile
+ * @param {Map<string, string>} sources
+ * @returns {Promise<string[]>} the files in the bundle
+ */
+async function bundle(outfile, sources) {
+  /** @param {RegExp} pattern */
+  const having = (pattern) => [...sources].flatMap(([name, text]) => (pattern.test(text) ? name : []));
+  const names = [...exported().values(), ...Object.values(programs), ...having(/^export const task\b/m)];
+  // Each module is evaluated when it is first required.
+  const entries = names.map((name) => `'${name}': () => require('./${name}.ts'),`);
+  /** @type {{ peerDependencies: object }} */
+  const { peerDependencies } = JSON.parse(readFileSync(join(root, 'package.json'), 'utf8'));
+  const { metafile, outputFiles } = await build({
+    ...common,
+    stdin: { contents: `module.exports = {\n${entries.join('\n')}\n};`, resolveDir: root },
+    outfile,
+    write: false,
+    metafile: true,
+    sourcemap: 'external',
+    legalComments: 'none',
+    mainFields: ['module', 'main'],
+    external: ['esbuild', 'fast-check', 'tsx', ...Object.keys(peerDependencies)],
+    plugins: [adapted(sources, having(/\bimport\.meta\b/))],
+    supported: { 'dynamic-import': false },
+    define: { 'import.meta': '__meta', 'globalThis.__zod_globalConfig': '__zodConfig' },
+    banner: { js: banner },
+    footer: { js: 'return module.exports;\n};\n//# sourceMappingURL=bundle.cjs.map' },
+  });
+  for (const { path, text } of outputFiles) write(path, path === outfile ? finished(text) : text);
+  return Object.keys(metafile.inputs);
+}
+
+/** @param {string} code */
+function finished(code) {
+  // esbuild has turned `import()` into `require`. The same length keeps the source map right.
+  const later = 'Promise.resolve().then(() => ';
+  return (
+    code
+      .replaceAll(`${later}__toESM(require(`, `${later}__first(__later(`)
+      // V8 reads ASCII without decoding and in half the memory. esbuild does not escape regexps.
+      .replaceAll(
+        /[\u0080-\uffff]/g,
+        (sign) => `\\u${sign.charCodeAt(0).toString(16).padStart(4, '0')}`,
+      )
+  );
+}
+
+/**
+ * Gives each module its own `import.meta`, through which it finds the files beside it.
+ * @param {Map<string, string>} sources
+ * @param {string[]} names the modules that use it
+ * @returns {import('esbuild').Plugin}
+ */
+function adapted(sources, names) {
+  const filter = new RegExp(`(?:${names.join('|').replaceAll('/', String.raw`[\\/]`)})\\.ts$`);
+  return {
+    name: 'adapted',
+    setup(bundler) {
+      // zod's messages in other languages are never shown.
+      bundler.onLoad({ filter: /zod.v4.locales.index\.js$/ }, () => ({ contents: '' }));
+      bundler.onLoad({ filter }, ({ path }) => {
+        const name = relative(root, path).replaceAll('\\', '/').slice(0, -3);
+        const contents = `const __meta = __metaOf('${name}');${sources.get(name)}`;
+        return sources.has(name) ? { contents, loader: 'ts' } : null;
+      });
+    },
+  };
+}
+
+/** @param {string[]} inputs */
+function licencesOf(inputs) {
+  const packages = inputs.flatMap((path) => /^.*node_modules\/(?:@[^/]+\/)?[^/]+/.exec(path) ?? []);
+  return [...new Set(packages)].map(licenceOf).join('\n');
+}
+
+/** @param {string} path of a package, whose licence is a file or the end of its README */
+function licenceOf(path) {
+  const file = readdirSync(join(root, path)).find((name) => /^licen[cs]e/i.test(name));
+  const text = readFileSync(join(root, path, file ?? 'README.md'), 'utf8');
+  const from = file === undefined ? text.search(/^\W*licen[cs]e/im) : 0;
+  if (from < 0) throw new Error(`${path} is in the bundle, but its licence was not found`);
+  return `== ${path.replace(/^.*node_modules\//, '')}\n\n${text.slice(from)}`;
+}

@@ -1,0 +1,22 @@
+// Module hooks of `npm run sim`: a user's module that imports Schism gets the running bundle.
+
+import { exported } from './entries.mjs';
+
+const root = new URL('../../', import.meta.url).href;
+/** @type {Map<string, string>} entry files, by specifier and by the URL of their source */
+const entries = new Map([['schism/observe', `${root}sim/node/observe.ts`]]);
+
+/** @type {import('node:module').InitializeHook<string>} */
+export function initialize(folder) {
+  for (const [specifier, name] of exported()) {
+    for (const key of [specifier, `${root}${name}.ts`]) entries.set(key, `${folder}${name}.mjs`);
+  }
+}
+
+/** @type {import('node:module').ResolveHook} */
+export async function resolve(specifier, context, next) {
+  const resolved = await next(entries.get(specifier) ?? specifier, context);
+  // tsx applies the `paths` of tsconfig.json first, and adds a query.
+  const entry = entries.get(resolved.url.replace(/\?.*/, ''));
+  return entry === undefined ? resolved : next(entry, context);
+}
