@@ -67,8 +67,13 @@ const module = {}, exports = {}, __first = (one) => one, __zodConfig = { jitless
  */
 async function bundle(outfile, sources) {
   /** @param {RegExp} pattern */
-  const having = (pattern) => [...sources].flatMap(([name, text]) => (pattern.test(text) ? name : []));
-  const names = [...exported().values(), ...Object.values(programs), ...having(/^export const task\b/m)];
+  const having = (pattern) =>
+    [...sources].flatMap(([name, text]) => (pattern.test(text) ? name : []));
+  const names = [
+    ...exported().values(),
+    ...Object.values(programs),
+    ...having(/^export const task\b/m),
+  ];
   // Each module is evaluated when it is first required.
   const entries = names.map((name) => `'${name}': () => require('./${name}.ts'),`);
   /** @type {{ peerDependencies: object }} */

@@ -74,6 +74,9 @@ export class Loader implements Bundle {
   private external(name: string): unknown {
     if (!['esbuild', 'fast-check'].includes(name)) return this.require(name);
     const get = (_target: object, key: string | symbol): unknown => {
+      // The key of every cache on disk has esbuild's version.
+      if (key === 'version')
+        return Reflect.get(this.require(`${name}/package.json`) as object, key);
       if (!this.packages.has(name)) this.share(name, this.require(name) as object);
       return Reflect.get(this.packages.get(name) as object, key);
     };

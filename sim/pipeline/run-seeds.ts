@@ -37,24 +37,29 @@ export function drawnRunSeeds(searchSeed: string): (run: number) => number {
   return (run) => {
     if (Math.floor(run / BLOCK) !== block) {
       block = Math.floor(run / BLOCK);
+      runSeeds ??= makeRunSeeds();
       seeds = fc.sample(runSeeds, { seed: fastCheckPlace(searchSeed, run).seed, numRuns: BLOCK });
     }
     return seeds[run % BLOCK] as number;
   };
 }
 
-class RunSeeds extends fc.Arbitrary<number> {
-  generate(random: fc.Random): fc.Value<number> {
-    return new fc.Value(drawRunSeed(random), undefined);
-  }
+/** A function, so that a process that draws no seeds does not load fast-check. */
+function makeRunSeeds(): fc.Arbitrary<number> {
+  class RunSeeds extends fc.Arbitrary<number> {
+    generate(random: fc.Random): fc.Value<number> {
+      return new fc.Value(drawRunSeed(random), undefined);
+    }
 
-  canShrinkWithoutContext(_value: unknown): _value is number {
-    return false;
-  }
+    canShrinkWithoutContext(_value: unknown): _value is number {
+      return false;
+    }
 
-  shrink(): fc.Stream<fc.Value<number>> {
-    return fc.Stream.nil();
+    shrink(): fc.Stream<fc.Value<number>> {
+      return fc.Stream.nil();
+    }
   }
+  return new RunSeeds();
 }
 
-const runSeeds = new RunSeeds();
+let runSeeds: fc.Arbitrary<number> | undefined;

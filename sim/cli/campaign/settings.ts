@@ -1,4 +1,5 @@
 /** Validates the flags of a campaign. */
+import { entryFile } from '../../package/index.ts';
 import { availableParallelism } from 'node:os';
 import type { Manifest, PoolOptions } from '../../campaign/index.ts';
 import { attempts, chooseSeed, UsageError, type Session, type Io } from '../terminal/index.ts';
@@ -29,11 +30,12 @@ export function settingsOf(flags: CampaignFlags, problems: string[]): Settings {
   const size = attempt(() => wholeNumber('--jobs', jobs, MOST_JOBS, queue === undefined ? 1 : 0));
   const runTimeoutMs = attempt(() => milliseconds('--run-timeout', runTimeout)) ?? 0;
   if (runTimeoutMs > MOST_RUN_TIMEOUT_MS) problems.push('--run-timeout: expected at most 24h');
-  const isSource = import.meta.url.endsWith('.ts');
-  const entry = new URL(isSource ? './worker.ts' : './worker.js', import.meta.url);
-  const nodeOptions = isSource
-    ? ['--import', new URL('../../../scripts/sources/register.mjs', entry).href]
-    : [];
+  const built = entryFile('sim/cli/campaign/worker.ts');
+  const entry = built ?? new URL('./worker.ts', import.meta.url);
+  const nodeOptions =
+    built === null
+      ? ['--import', new URL('../../../scripts/sources/register.mjs', entry).href]
+      : [];
   if (memory !== undefined) {
     const heap = attempt(() => wholeNumber('--memory', memory, MEMORY_MB.most, MEMORY_MB.least));
     nodeOptions.push(`--max-old-space-size=${heap}`);

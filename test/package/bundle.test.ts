@@ -1,0 +1,75 @@
+/** The bundle behind the entry points: one copy, source lines in stacks, and a robust code cache. */
+import { execFileSync } from 'node:child_process';
+import { mkdirSync, mkdtempSync, readdirSync, readFileSync } from 'node:fs';
+import { rmSync, writeFileSync } from 'node:fs';
+import { join, resolve } from 'node:path';
+import { afterAll, beforeAll, expect, test } from 'vitest';
+import { secondNode } from '../../scripts/second-node.mjs';
+
+// Inside the checkout, where the bundle finds its dependencies.
+mkdirSync('.cache', { recursive: true });
+const folder = resolve(mkdtempSync('.cache/bundle-'));
+afterAll(() => rmSync(folder, { recursive: true, force: true }));
+beforeAll(() => void execFileSync(process.execPath, ['scripts/bundle/checkout.mjs', folder]));
+
+function run(code: string, flags: string[] = [], node = process.execPath): string {
+  const text = `import { createRequire } from 'node:module';
+    const require = createRequire(process.cwd() + '/');
+    ${code}`;
+  const args = [...flags, '--input-type=module', '--eval', text];
+  return execFileSync(node, args, { cwd: folder, encoding: 'utf8' }).trim();
+}
+
+const caches = () => readdirSync(folder).filter((name) => name.endsWith('.cache'));
+
+test("import and require give one copy, which uses the caller's fast-check", () => {
+  const said = run(`
+    const { Arbitrary } = await import('fast-check');
+    const { ScheduleArbitrary } = await import('./sim/api/property.mjs');
+    const { simulate, check } = await import('./sim/index.mjs');
+    console.log(
+      ScheduleArbitrary.prototype instanceof Arbitrary,
+      simulate === require('./sim/index.cjs').simulate,
+      check === require('./sim/api/history.cjs').check,
+      globalThis.__zod_globalConfig?.jitless,
+    );`);
+  expect(said).toBe('true true true undefined');
+});
+
+test.each([[[]], [['--enable-source-maps']]])('a stack names source lines, with %j', (flags) => {
+  const stack = run(
+    `try { require('./sim/stand-ins/index.cjs').redis(7); } catch (error) { console.log(error.stack); }`,
+    flags,
+  );
+  const [, line] = /sim\/stand-ins\/index\.ts:(\d+):/.exec(stack) ?? [];
+  const lines = readFileSync('sim/stand-ins/index.ts', 'utf8').split('\n');
+  expect(lines[Number(line) - 1]).toContain('redisOptions.parse(options)');
+  expect(stack).not.toContain('bundle.cjs');
+});
+
+const LOAD = "console.log(typeof require('./sim/api/history.cjs').check)";
+
+test('a damaged code cache is replaced', () => {
+  for (const name of caches()) rmSync(join(folder, name));
+  run(LOAD);
+  const path = join(folder, String(caches()[0]));
+  const damaged = readFileSync(path).fill(0xff, 1000, 100_000);
+  writeFileSync(path, damaged);
+  expect(run(LOAD)).toBe('function');
+  expect(readFileSync(path).subarray(1000, 100_000).equals(Buffer.alloc(99_000, 0xff))).toBe(false);
+});
+
+test('the bundle starts where nothing can be written', () => {
+  for (const name of caches()) rmSync(join(folder, name));
+  const flag = process.version.startsWith('v20.') ? '--experimental-permission' : '--permission';
+  expect(run(LOAD, [flag, '--allow-fs-read=*', '--no-warnings'])).toBe('function');
+  expect(caches()).toEqual([]);
+});
+
+const other = secondNode();
+test.skipIf(other === null)('another version of Node has its own code cache', () => {
+  run(LOAD);
+  const before = caches().length;
+  expect(run(LOAD, [], other as string)).toBe('function');
+  expect(caches()).toHaveLength(before + 1);
+});
