@@ -32,7 +32,7 @@ export function entryFile(source: string): URL | null {
   return new URL(source.replace(/\.ts$/, '.js'), bundle?.folder ?? new URL('dist/', packageRoot()));
 }
 
-/** Imports a module of Schism by its source path. It must be an entry (scripts/bundle/entries.mjs). */
+/** Imports an entry of the bundle, such as a module that exports a `task`, by its source path. */
 export async function importOwn(source: string): Promise<unknown> {
   if (bundle !== null) return bundle.load(source.replace(/\.ts$/, ''));
   return import(new URL(source, packageRoot()).href);

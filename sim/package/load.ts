@@ -59,7 +59,7 @@ export class Loader implements Bundle {
     return exports;
   }
 
-  /** Uses the caller's instance of a package, which may have one for `import` and one for `require`. */
+  /** Uses the caller's copy of a package: `import` and `require` may give different ones. */
   share(name: string, exports: object): void {
     this.packages.set(name, exports);
   }
@@ -70,7 +70,7 @@ export class Loader implements Bundle {
     return evaluate();
   }
 
-  /** Loads a large package on first use. esbuild's wrapper keeps the prototype, and so the proxy. */
+  /** Loads a large package on first use. The proxy is a prototype, which esbuild keeps. */
   private external(name: string): unknown {
     if (!['esbuild', 'fast-check'].includes(name)) return this.require(name);
     const get = (_target: object, key: string | symbol): unknown => {

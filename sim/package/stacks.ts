@@ -34,7 +34,7 @@ export function mapStacks(file: string): void {
 class Places {
   private readonly sources: readonly string[];
   private readonly lines: readonly string[];
-  /** The last segment before each line that was reached. A segment is relative to the one before. */
+  /** The last segment before each line so far. A segment is relative to the one before it. */
   private readonly starts: Segment[] = [[0, 0, 0, 0]];
 
   constructor(path: string) {

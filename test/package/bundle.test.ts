@@ -1,4 +1,4 @@
-/** The bundle behind the entry points: one copy, source lines in stacks, and a robust code cache. */
+/** The bundle behind the entry points: one copy, source lines in stacks, a robust code cache. */
 import { execFileSync } from 'node:child_process';
 import { mkdirSync, mkdtempSync, readdirSync, readFileSync } from 'node:fs';
 import { rmSync, writeFileSync } from 'node:fs';
@@ -38,7 +38,8 @@ test("import and require give one copy, which uses the caller's fast-check", () 
 
 test.each([[[]], [['--enable-source-maps']]])('a stack names source lines, with %j', (flags) => {
   const stack = run(
-    `try { require('./sim/stand-ins/index.cjs').redis(7); } catch (error) { console.log(error.stack); }`,
+    `try { require('./sim/stand-ins/index.cjs').redis(7); }
+    catch (error) { console.log(error.stack); }`,
     flags,
   );
   const [, line] = /sim\/stand-ins\/index\.ts:(\d+):/.exec(stack) ?? [];
@@ -67,6 +68,7 @@ test('the bundle starts where nothing can be written', () => {
 });
 
 const other = secondNode();
+if (other === null) console.log('NOTICE: no second Node (npm run second-node): test skipped');
 test.skipIf(other === null)('another version of Node has its own code cache', () => {
   run(LOAD);
   const before = caches().length;
