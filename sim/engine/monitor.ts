@@ -60,7 +60,7 @@ export interface Monitor {
   /** False while the run has not exercised the property. Default: true. */
   readonly judged?: boolean;
   /** Replaces `judged` in a monitor of several invariants: the ids of the untested ones. */
-  readonly unjudged?: readonly string[];
+  readonly unjudged?: readonly string[] | undefined;
   /**
    * Called when a search run is over. Returns the time until which the run must continue for the
    * monitor to decide what is still open, or 0 if nothing is open.
@@ -120,6 +120,11 @@ export interface Watcher {
   readonly id: string;
   readonly monitor: Monitor;
   readonly correctOnly: boolean;
+}
+
+/** The ids of the invariants that a monitor has not exercised so far. */
+export function unjudgedBy({ id, monitor }: Watcher): readonly string[] {
+  return monitor.unjudged ?? (monitor.judged === false ? [id] : []);
 }
 
 /** Independent copies, for a world that is forked. */

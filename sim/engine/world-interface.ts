@@ -117,6 +117,8 @@ export interface WorldConfig {
    * caller decides.
    */
   readonly lastsUs?: number;
+  /** The run's budget. With it, a run whose events grow without bound ends early (`storm.ts`). */
+  readonly maxEvents?: number | undefined;
   /** Called at the start and after each event, until it returns true: all nodes are ready. */
   readonly startup?: (world: World) => boolean;
   /** Microseconds that the run continues after its duration, without load or new faults. */

@@ -11,10 +11,10 @@ import { dispatch, threwOn } from './nodes/dispatch.ts';
 import { createStreams, Draws } from './choices/draws.ts';
 import { NodeActions } from './nodes/effects.ts';
 import { clientName, EventKind, nodeName } from './event.ts';
-import type { FaultAction, Payload, PendingEvent } from './event.ts';
+import type { FaultAction, HeldPart, Payload, PendingEvent } from './event.ts';
 import { advanceStartup, startClients, startNode } from './nodes/start.ts';
 import { waitsFor } from './choices/may-happen.ts';
-import { createWatchers, forkWatchers } from './monitor.ts';
+import { createWatchers, forkWatchers, unjudgedBy } from './monitor.ts';
 import type { Finding, Violation, Watcher } from './monitor.ts';
 import { dropOvertaken } from './network/link-order.ts';
 import { Network } from './network/network.ts';
@@ -23,16 +23,11 @@ import type { AnyProtocol, LogEvent, NodeId } from './protocol.ts';
 import { signatureCheck } from './nodes/signatures.ts';
 import { isTimer, PendingEvents } from './pending-events.ts';
 import { NotSimulatedError, takeSteps } from './steps.ts';
-import type { HeldPart } from './event.ts';
 import type { Strategy } from './choices/strategy.ts';
+import { isWorthWatching, StormWatch } from './network/storm.ts';
 import { Transport } from './network/transport.ts';
-import {
-  checkAllNodes,
-  checkAtEnd,
-  checkAfterEvent,
-  statusCodesOf,
-  changedNodeSince,
-} from './check-invariants.ts';
+import { checkAfterEvent, checkAllNodes, checkAtEnd } from './check-invariants.ts';
+import { changedNodeSince, statusCodesOf } from './check-invariants.ts';
 import type { NodeView, Observer } from './view.ts';
 import { isWithholding, LOOK_US } from './choices/withheld.ts';
 
@@ -72,6 +67,7 @@ class Cluster implements World {
   readonly nodeActions: NodeActions;
   private readonly clientActions: ClientActions;
   private readonly transport: Transport;
+  private storm: StormWatch | null = null;
 
   /** `parent`: see `fork`. */
   constructor(
@@ -125,6 +121,7 @@ class Cluster implements World {
       this.draws = parent.draws.fork(strategy);
       this.watchers = forkWatchers(parent.watchers);
       this.violation = parent.violation;
+      this.storm = (parent as Cluster).storm?.fork() ?? null;
     }
   }
 
@@ -193,6 +190,8 @@ class Cluster implements World {
 
   perform(pending: PendingEvent): Violation | null {
     assert(this.violation === null, 'a run ends at its first violation');
+    if (this.storm !== null) this.storm.before(this, pending);
+    else if (isWorthWatching(this)) this.storm = new StormWatch();
     const event = this.take(pending);
     if (event.at > this.now) this.now = event.at;
     if (this.now >= this.nextLookAt) {
@@ -216,9 +215,7 @@ class Cluster implements World {
   }
 
   get unjudged(): readonly string[] {
-    return this.watchers.flatMap(
-      ({ id, monitor }) => monitor.unjudged ?? (monitor.judged === false ? [id] : []),
-    );
+    return this.watchers.flatMap(unjudgedBy);
   }
 
   fork(strategy: Strategy = this.draws.strategy): World {
@@ -302,7 +299,7 @@ class Cluster implements World {
       if (error instanceof AssertionError && this.adversary === null) throw error;
       // An error outside the handlers is not the node's behaviour. `start` counts as a handler.
       if (error instanceof ModuleError && error.what !== 'start') throw error;
-      if (error instanceof NotSimulatedError) throw error;
+      if (error instanceof NotSimulatedError) throw StormWatch.explained(this, error);
       // An exception at a Byzantine node is not a violation.
       if (this.isByzantine(event.actor)) return null;
       this.thrown = error;

@@ -93,7 +93,8 @@ export function replayPrepared(
 ): ReplayReport {
   return replayTrace(
     trace,
-    (strategy, observer) => new World(prepared.world, strategy, everyone([observer, ...observers])),
+    (strategy, observer) =>
+      new World(recorded(prepared), strategy, everyone([observer, ...observers])),
   );
 }
 
@@ -116,11 +117,16 @@ export function followPrepared(trace: Trace, prepared: Prepared): FollowedRun {
   const strategy = new ReplayStrategy(header.order);
   // A draw's key is unique within the run, so all draws can be loaded at once.
   strategy.load([...(start.draws ?? []), ...events.flatMap(({ draws }) => draws ?? [])]);
-  const world = new World(prepared.world, strategy, digest);
+  const world = new World(recorded(prepared), strategy, digest);
   const followed = followSteps(world, events.map(stepOf));
   const isOver = world.violation === null;
   endLike(trace, world);
   return { world, followed, hash: digest.value, atEnd: isOver && world.violation !== null };
+}
+
+/** A recorded run has an end, so it is never stopped as a storm. */
+function recorded({ world }: Prepared): Prepared['world'] {
+  return { ...world, maxEvents: undefined };
 }
 
 /** The script, one step at a time. */

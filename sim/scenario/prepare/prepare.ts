@@ -78,6 +78,7 @@ export function prepare(scenario: Scenario, options: PrepareOptions): Prepared {
       disk: { syncUs: Math.round(scenario.disk.sync_ms * 1000) },
       invariants: invariantsOf(scenario, entry, catalogue),
       lastsUs: scenario.duration,
+      maxEvents: scenario.max_events,
       ...(scenario.quiet !== undefined && { quietUs: scenario.quiet }),
       ...pausableIn(scenario, entry),
       performFault,
