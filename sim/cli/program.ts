@@ -46,7 +46,22 @@ export async function runCli(args: readonly string[], io: Io): Promise<void> {
       io.print(`${JSON.stringify({ verdict: stopVerdict(error) })}\n`);
     }
     io.exit(code);
+  } finally {
+    io.progress?.end();
   }
+}
+
+/** These commands are often over at once, and must not pay for the thread that shows progress. */
+const QUICK = ['run', 'validate', 'list', 'schema', 'init', 'completion'];
+
+function beginProgress(command: Command, io: Io): void {
+  const { quiet, json } = command.opts<{ quiet?: boolean; json?: boolean }>();
+  const name = command.name();
+  // `campaign work` waits for jobs until it is stopped.
+  if (quiet === true || name === 'work') return;
+  const how = { isBlocking: !QUICK.includes(name), isJson: json === true };
+  const group = command.parent?.parent ? `${command.parent.name()} ` : '';
+  io.progress?.begin(`${group}${name}: working`, how);
 }
 
 export function createProgram(io: Io): Command {
@@ -68,6 +83,7 @@ export function createProgram(io: Io): Command {
     .option('--color', 'colour the output, even if it is not a terminal')
     .option('--no-color', 'never colour the output (same as NO_COLOR=1)')
     .option('--debug', 'show the stack trace of an internal error')
+    .hook('preAction', (_program, command) => beginProgress(command, io))
     .addHelpText('after', help);
   registerTry(program, io);
   registerRun(program, io);

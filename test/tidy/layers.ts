@@ -64,7 +64,7 @@ export const layers: readonly Layer[] = [
     ],
   },
   { folder: 'sim/stand-ins/decoders', may: sim('stand-ins node') },
-  { folder: 'sim/stand-ins/servers', may: sim('stand-ins node scenario') },
+  { folder: 'sim/stand-ins/servers', may: sim('stand-ins node scenario io') },
   {
     folder: 'sim/programs',
     may: [...sim('node stand-ins compose scenario values engine'), 'invariants'],

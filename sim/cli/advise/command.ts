@@ -119,7 +119,7 @@ async function simulateWithProgress(
     io,
     'the recommendation is complete, but was not simulated',
   );
-  const line = new LiveLine(io, false);
+  const line = new LiveLine(io);
   const simulation = simulationSteps(advice, options);
   let step = simulation.next();
   while (step.done !== true) {

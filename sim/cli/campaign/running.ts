@@ -134,7 +134,7 @@ async function runCampaign(
 ): Promise<ExitCode> {
   const { manifest, pool, timeMs } = order;
   const isJson = flags.json === true;
-  const line = new LiveLine(session.io, isJson);
+  const line = new LiveLine(session.io);
   const note = (text: string) => {
     line.clear();
     session.io.note(`${text}\n`);

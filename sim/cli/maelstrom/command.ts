@@ -43,13 +43,15 @@ export async function maelstromCommand(
   else io.print(`${paint.bold(head)}\n\n`);
 
   const target = { file, subject, seed, hasConsecutiveSeeds: true };
-  const line = new LiveLine(io, flags.json === true);
+  const line = new LiveLine(io);
   const interruption = new Interruption(io, 'saving the findings so far');
+  line.show(() => 'simulating the nodes');
   const worlds: World[] = [];
   const { totals, shortest } = await find(target, {
     runs,
     signal: interruption.signal,
     probes: [{ id: 'ended', title: 'a run ends', holds: (world) => Boolean((worlds[0] = world)) }],
+    onProgress: (seen) => line.show(() => `${seen.runs} of ${count(runs, 'run')} done`),
     shrink: { onShrink: (progress) => line.show(() => shrinkProgressText(progress)) },
   })
     .finally(() => {

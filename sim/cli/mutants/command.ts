@@ -26,7 +26,7 @@ export async function mutantsCommand(flags: MutantsFlags, session: Session): Pro
   const plan = checked(flags, session);
   const { wanted } = plan;
   const interruption = new Interruption(io, 'reporting the mutants that have finished');
-  const line = new LiveLine(io, flags.json === true);
+  const line = new LiveLine(io);
   const rows: MutantRow[] = [];
   const width = Math.max(...wanted.map(({ id }) => id.length));
   const progress = () => `${wanted[rows.length]?.id}  (${rows.length + 1} of ${wanted.length})`;

@@ -76,7 +76,7 @@ export async function runMany(
   let deadline = Infinity;
   interruption.passOn(() => void (deadline = performance.now() + GRACE_MS));
   const unfinished: string[] = [];
-  const line = new LiveLine(io, flags.quiet === true);
+  const line = new LiveLine(io);
   const input = { subject: sourceOf(open), file, first };
   const endings = inOrder(task, input, {
     count: runs,

@@ -8,10 +8,10 @@ export class Progress {
   private readonly line: LiveLine;
   private readonly since: number;
 
-  constructor(io: Io, untilUs: number, isQuiet: boolean) {
+  constructor(io: Io, untilUs: number) {
     this.io = io;
     this.untilUs = untilUs;
-    this.line = new LiveLine(io, isQuiet);
+    this.line = new LiveLine(io);
     this.since = io.clock();
   }
 

@@ -58,7 +58,7 @@ export async function runOne(
   const reports = reportsOf(plan);
   const observers = [witness, story, ...reports.observers];
   const options = { observers, interrupted, ...(sink === null ? {} : { record: { about, sink } }) };
-  const progress = new Progress(io, prepared.limits.untilUs, flags.quiet === true);
+  const progress = new Progress(io, prepared.limits.untilUs);
   try {
     const began = io.clock();
     const run = await drain(runInSlices(prepared, options, SLICE), progress);

@@ -21,7 +21,7 @@ export async function searchCommand(
   checkPlace(place, file);
   printSearchHead(plan, flags, session);
   const since = io.clock();
-  const line = new LiveLine(io, flags.json === true);
+  const line = new LiveLine(io);
   const interruption = new Interruption(io, 'saving the findings so far');
   const isOutOfTime = () => io.clock() - since >= plan.timeMs;
   const { totals, shortest } = await find(plan, {

@@ -21,7 +21,7 @@ export async function exhaustCommand(
   checkPlace(place, file);
   printSearchHead(plan, flags, session);
   const interruption = new Interruption(io, 'reporting the states explored so far');
-  const line = new LiveLine(io, flags.json === true);
+  const line = new LiveLine(io);
   const until = io.clock() + plan.timeMs;
   try {
     const { shortest, ...explored } = await exhaust(plan, {

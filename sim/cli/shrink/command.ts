@@ -52,7 +52,7 @@ export async function shrinkCommand(
   if (flags.json !== true) io.print(`${path} · ${invariant}\n\n`);
   const interruption = new Interruption(io, 'saving the shortest run so far');
   const { signal } = interruption;
-  const line = new LiveLine(io, flags.json === true);
+  const line = new LiveLine(io);
   const onShrink = (progress: ShrinkProgress) => line.show(() => shrinkProgressText(progress));
   try {
     const first = await minimize(failure, { jobs, signal, onShrink });

@@ -1,5 +1,15 @@
 /** The command line's access to streams, environment and signals. Tests supply a fake. */
 
+/** Shows what a command is busy with, whenever it has been silent for a while. */
+export interface Progress {
+  /**
+   * `fallback` is shown while there is no activity. `isBlocking`: the command may do seconds of
+   * work before its first activity.
+   */
+  begin(fallback: string, how: { readonly isBlocking: boolean; readonly isJson: boolean }): void;
+  end(): void;
+}
+
 export interface Io {
   readonly env: Readonly<Record<string, string | undefined>>;
   /** Whether standard output is a terminal, and its width. */
@@ -8,6 +18,8 @@ export interface Io {
   print(text: string): void;
   /** Writes progress, warnings and errors to standard error. */
   note(text: string): void;
+  /** Absent if progress is not shown. */
+  readonly progress?: Progress;
   /** Reads standard input, stopping soon after `atMost` bytes. */
   readInput(atMost: number): Uint8Array;
   /** Wall-clock milliseconds, for progress only. */

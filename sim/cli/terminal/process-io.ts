@@ -3,6 +3,7 @@ import { constants } from 'node:os';
 import { ExitCode } from '../../io/index.ts';
 import { codeOf, maskSecrets, readOpen, writingProblem } from '../../io/index.ts';
 import type { Io } from './io.ts';
+import { ProgressDisplay } from './progress.ts';
 
 /** Sent by Ctrl-C, by `timeout` or `docker stop`, and by a closed terminal. */
 const endings = ['SIGINT', 'SIGTERM', 'SIGHUP'] as const;
@@ -21,13 +22,31 @@ export function processIo(): Io {
       process.exit(ExitCode.usage);
     });
   }
+  const isLive = stderr.isTTY && (env['CI'] ?? '') === '' && env['TERM'] !== 'dumb';
+  const display = new ProgressDisplay(isLive ? stderr.columns || 80 : 0);
+  // Progress must not land in the middle of a line.
+  const writeTo = (stream: NodeJS.WriteStream) => (text: string) =>
+    display.interrupt(() => stream.write(maskSecrets(text)), /[^\n]$/.test(text.slice(-1)));
   return {
     env,
     out: { isTty: stdout.isTTY, columns: Math.max(stdout.columns ?? 0, 60) },
     err: { isTty: stderr.isTTY },
-    print: (text) => void stdout.write(maskSecrets(text)),
-    note: (text) => void stderr.write(maskSecrets(text)),
-    readInput: (atMost) => readOpen(0, atMost),
+    print: writeTo(stdout),
+    note: writeTo(stderr),
+    progress: {
+      begin(fallback, { isBlocking, isJson }) {
+        if (env['SCHISM_PROGRESS'] === '0' || (isJson && !isLive && areStreamsMerged())) return;
+        display.begin(fallback, isBlocking);
+      },
+      end: () => display.end(),
+    },
+    readInput(atMost) {
+      // The user may be typing.
+      display.interrupt(() => {}, true);
+      const bytes = readOpen(0, atMost);
+      display.interrupt(() => {}, false);
+      return bytes;
+    },
     clock: () => performance.now(),
     onInterrupt(listener) {
       const stop = () => {
@@ -46,4 +65,11 @@ export function processIo(): Io {
       process.exitCode = code === ExitCode.interrupted ? interrupted : code;
     },
   };
+}
+
+/** After `2>&1`, a line of progress would spoil the JSON. */
+function areStreamsMerged(): boolean {
+  const { fstatSync } = process.getBuiltinModule('node:fs');
+  const [out, err] = [fstatSync(1), fstatSync(2)];
+  return out.dev === err.dev && out.ino === err.ino;
 }

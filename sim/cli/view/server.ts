@@ -64,6 +64,7 @@ function listen(flags: ViewFlags, { io }: Session, reply: Answer): Promise<ExitC
       const address = server.address();
       const port = typeof address === 'object' && address !== null ? address.port : 0;
       const url = `http://${HOST}:${port}/`;
+      io.progress?.end();
       io.print(`${url}\n`);
       io.note('press Ctrl-C to stop the server\n');
       if (flags.open && io.out.isTty && io.env['CI'] === undefined) open(url);

@@ -4,6 +4,7 @@
  * after a reset if necessary. The server must give the same replies again.
  */
 import { isDeepStrictEqual } from 'node:util';
+import { during } from '../../io/index.ts';
 import type { Outcome, State, Step, TakeStep } from '../../node/bridge.ts';
 import { EndlessRequest } from './supervisor.ts';
 
@@ -89,7 +90,7 @@ function liveServer(name: string, start: (() => Server) | undefined): Live {
   if (start === undefined) throw new Error('no real server was prepared');
   const [oldest = ''] = live.keys();
   if (live.size >= limits.servers) close(oldest);
-  const started = { server: start(), at: null };
+  const started = { server: during('starting Postgres', start), at: null };
   live.set(name, started);
   return started;
 }
