@@ -178,7 +178,8 @@ class HistoryMonitor implements Monitor {
       };
     }
     const result = this.check(history, kind, { settling: settlingOf(world) });
-    this.isJudged = result.verdict !== 'unknown';
+    // A history without a success is valid whatever the nodes do.
+    this.isJudged = result.verdict !== 'unknown' && history.some(({ outcome }) => outcome === 'ok');
     return result.verdict === 'invalid' ? findingOf(result, history, kind) : null;
   }
 }

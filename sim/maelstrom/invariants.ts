@@ -85,7 +85,7 @@ class HistoryMonitor implements Monitor {
         ? 'faults continued after the time limit, so nodes had no time to recover'
         : workload.check(history, config, finalUs(config));
     this.whyUndecided = typeof verdict === 'string' ? verdict : null;
-    this.judged = this.whyUndecided === null;
+    this.judged = this.whyUndecided === null && whyNoSuccess(history, config) === undefined;
     return verdict === null || typeof verdict === 'string'
       ? null
       : findingOf(verdict, history, config);
@@ -160,20 +160,30 @@ function findingOf(anomaly: Anomaly, history: ClientHistory, config: MaelstromCo
 }
 
 function available(least: number, config: MaelstromConfig): Invariant {
-  const monitor: Monitor = {
+  const create = (judged: boolean): Monitor => ({
+    get judged() {
+      return judged;
+    },
     afterEvent: () => null,
     atEnd(world) {
       // Pending requests have had no time to succeed.
       const history = historyOf(world).filter(({ completeEvent }) => completeEvent !== undefined);
       const positions = [...history.keys()].filter((i) => history[i]?.outcome !== 'ok');
       const ok = history.length - positions.length;
+      judged = history.length > 0;
       if (ok >= least * history.length) return null;
       const percent = Number((100 * least).toFixed(4));
       const message = `${ok} of ${history.length} requests succeeded; expected ${percent} %`;
       return findingOf({ message, positions }, history, config);
     },
-    fork: () => monitor,
-  };
+    fork: () => create(judged),
+  });
   const title = 'enough requests succeed';
-  return { id: 'maelstrom/availability', kind: 'eventually', title, source, create: () => monitor };
+  return {
+    id: 'maelstrom/availability',
+    kind: 'eventually',
+    title,
+    source,
+    create: () => create(false),
+  };
 }

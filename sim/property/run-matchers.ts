@@ -3,19 +3,22 @@
  */
 import type { EndReason, Violation } from '../engine/index.ts';
 
+type Verdicts = readonly { readonly id: string; readonly outcome: string }[];
+
 /** A schedule, a generated scenario, a `ScenarioRun`, or any object with a `violation`. */
 interface Ended {
   readonly violation: Violation | null;
   /** Why the run ended, if known. A generated scenario has it in `run`. */
   readonly reason?: EndReason;
-  readonly run?: { readonly reason: EndReason };
+  readonly verdicts?: Verdicts;
+  readonly run?: { readonly reason: EndReason; readonly verdicts?: Verdicts };
   toString?(): string;
 }
 
 interface RunMatchers {
   /**
    * Asserts that no invariant (or the given one) is violated, and that `max_events` did not end the
-   * run.
+   * run. A given invariant must also have been tested.
    */
   toHold(invariant?: string): void;
   /** Asserts that some invariant (or the given one) is violated. */
@@ -33,6 +36,12 @@ declare global {
 export const runMatchers = {
   toHold: (run: Ended, invariant?: string) => {
     const pass = !isViolated(run, invariant) && !isCutShort(run);
+    if (pass && isUntested(run, invariant)) {
+      return {
+        pass: false,
+        message: () => `Expected ${invariant} to hold, but the run did not test it.`,
+      };
+    }
     return {
       pass,
       message: () => failureMessage(run, `${invariant ?? 'every invariant'} ${to(pass)} hold`),
@@ -49,6 +58,11 @@ export const runMatchers = {
 
 function isViolated({ violation }: Ended, invariant?: string): boolean {
   return violation !== null && (invariant === undefined || violation.invariant === invariant);
+}
+
+function isUntested({ verdicts, run }: Ended, invariant?: string): boolean {
+  const all = verdicts ?? run?.verdicts ?? [];
+  return all.some(({ id, outcome }) => id === invariant && outcome === 'unknown');
 }
 
 /**

@@ -205,6 +205,9 @@ function guardedMonitor(module: string, what: string, monitor: Monitor): Monitor
     get judged() {
       return monitor.judged ?? true;
     },
+    get unjudged() {
+      return monitor.unjudged;
+    },
     get reached() {
       return monitor.reached ?? 0;
     },

@@ -9,7 +9,7 @@ export interface TestCase {
   readonly seconds: number;
   /** An unfinished run or an invalid scenario is an error, not a failure. */
   readonly kind: 'passed' | 'failure' | 'error' | 'skipped';
-  /** The problems, most important first. */
+  /** The problems, most important first. For a pass: what was not tested. */
   readonly lines: readonly string[];
 }
 
@@ -37,8 +37,12 @@ function testCase({ file, name, seconds, kind, lines }: TestCase): string {
   const attributes = { classname: className(file), name, file, time: seconds.toFixed(3) };
   const words = Object.entries(attributes).map(([key, value]) => `${key}="${escaped(value)}"`);
   const head = `    <testcase ${words.join(' ')}`;
-  if (kind === 'passed') return `${head}/>`;
   const body = lines.map(escaped).join('\n');
+  if (kind === 'passed') {
+    return body === ''
+      ? `${head}/>`
+      : `${head}>\n      <system-out>${body}</system-out>\n    </testcase>`;
+  }
   const inside = `<${kind} message="${escaped(lines[0] ?? '')}">${body}</${kind}>`;
   return `${head}>\n      ${inside}\n    </testcase>`;
 }

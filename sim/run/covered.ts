@@ -1,6 +1,7 @@
 /** What the runs covered, as data and as text. It tells the user how much a pass means. */
 import { formatDuration } from '../values/index.ts';
 import { countsOf, type Tally } from './tally.ts';
+import { untestedIn } from './untested.ts';
 
 export interface Covered {
   readonly runs: number;
@@ -12,6 +13,8 @@ export interface Covered {
   readonly operations: Readonly<Record<string, number>>;
   /** The `fetch` calls of `client` by HTTP status or `no answer`; absent without any. */
   readonly requests?: Readonly<Record<string, number>>;
+  /** The ids of the invariants that no run exercised; absent without any. */
+  readonly untested?: readonly string[];
   /** Whether the last tenth of the runs still reached new states; null: not measured. */
   readonly newStates: boolean | null;
   /** The engines and versions that `postgres()` used. Absent without that stand-in. */
@@ -21,12 +24,14 @@ export interface Covered {
 export function coveredBy(tally: Readonly<Tally>, newStates: boolean | null = null): Covered {
   const engines = Object.keys(countsOf(tally, 'engine'));
   const requests = countsOf(tally, 'status');
+  const untested = untestedIn(tally);
   return {
     runs: tally['runs'] ?? 0,
     virtualMs: Math.round((tally['us'] ?? 0) / 1000),
     faults: faultsIn(tally),
     operations: countsOf(tally, 'operation'),
     ...(Object.keys(requests).length > 0 && { requests }),
+    ...(untested.length > 0 && { untested }),
     newStates,
     ...(engines.length > 0 && { engines }),
   };
@@ -44,9 +49,10 @@ export function faultsIn(tally: Readonly<Tally>): Record<string, number> {
 export function requestsText(requests: Readonly<Record<string, number>>): string {
   const counts = Object.entries(requests).toSorted(([, m], [, n]) => n - m);
   const all = counts.reduce((sum, [, n]) => sum + n, 0);
-  const shares = counts.map(
-    ([status, n]) => `${status} × ${Math.round((100 * n) / all) || '<1'} %`,
-  );
+  const shares = counts.map(([status, n]) => {
+    const percent = Math.round((100 * n) / all);
+    return `${status} × ${percent === 100 && n < all ? '>99' : percent || '<1'} %`;
+  });
   return `${all.toLocaleString('en')} ${all === 1 ? 'request' : 'requests'}: ${shares.join(', ')}`;
 }
 
@@ -65,6 +71,7 @@ export function coveredRows(covered: Covered): (readonly [string, string])[] {
     ['Faults', listed(faults) || 'none'],
     ['Requests', listed(operations)],
     ['Clients', covered.requests === undefined ? '' : requestsText(covered.requests)],
+    ['Untested', covered.untested?.join(', ') ?? ''],
     ['Engine', covered.engines?.join(', ') ?? ''],
   ] as const;
   return rows.filter(([, text]) => text !== '');

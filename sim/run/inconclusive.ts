@@ -8,6 +8,7 @@ import { faultsIn, requestsText } from './covered.ts';
 import { raftReasons } from './raft-inconclusive.ts';
 import { described, reason, type Reason } from './reasons.ts';
 import { countsOf, type Tally } from './tally.ts';
+import { namedReasons, serviceReasons } from './untested.ts';
 
 type Check = (scenario: Scenario, tally: Readonly<Tally>) => readonly Reason[];
 
@@ -20,6 +21,7 @@ export function inconclusiveReasons(scenario: Scenario, tally: Readonly<Tally>):
     operations,
     clients,
     lateServers,
+    serviceReasons,
     stateMachine,
     faults,
     faultKinds,
@@ -29,7 +31,9 @@ export function inconclusiveReasons(scenario: Scenario, tally: Readonly<Tally>):
     values,
     raftReasons,
   ];
-  return checks.flatMap((check) => check(scenario, tally));
+  const reasons = checks.flatMap((check) => check(scenario, tally));
+  // Any other reason also says why a named invariant is untested.
+  return reasons.length > 0 ? reasons : namedReasons(scenario, tally);
 }
 
 const operations: Check = (scenario, tally) => {

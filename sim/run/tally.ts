@@ -52,7 +52,9 @@ export function tallyRun(of: WithNodes, world: World, tally: Tally = {}): Tally 
   add(tally, 'operation failed', fail);
   add(tally, 'operation unknown', info);
   for (const { id, monitor } of world.watchers) {
-    if (monitor.judged === false) add(tally, `open ${id}`);
+    if (monitor.unjudged !== undefined)
+      for (const one of monitor.unjudged) add(tally, `open ${one}`);
+    else if (monitor.judged === false) add(tally, `open ${id}`);
     if (monitor.tallied !== undefined)
       for (const mark of monitor.tallied(world)) add(tally, mark as TallyKey);
   }

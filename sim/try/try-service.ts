@@ -48,6 +48,8 @@ export interface Report {
   runs: number;
   /** By HTTP status, or `no answer`. */
   readonly requests: Record<string, number>;
+  /** The service checks that no stage exercised. */
+  untested: readonly string[];
   readonly findings: Finding[];
   test: { readonly file: string; readonly command: string } | null;
 }
@@ -63,6 +65,7 @@ export async function tryService(options: TryOptions, progress: Progress): Promi
     readyMs: null,
     runs: 0,
     requests: {},
+    untested: SERVICE_CHECKS.map((name) => `service/${name}`),
     findings: [],
     reasons: [],
     test: null,
@@ -90,12 +93,13 @@ async function work(options: TryOptions, progress: Progress, report: Draft): Pro
   const runner = detectRunner('.') ?? runnerNamed('node', '.');
   const anyTest = testPath(runner, 'sim');
   const { setup, signal } = options;
+  // A slow exit loses nothing by itself; graceful-shutdown checks the requests.
+  const skip = ['programs/stops-in-time', ...(options.skip ?? [])];
   const programs: Readonly<Record<string, unknown>> = {
     ...project.options(anyTest),
     ...(setup !== undefined && { setup }),
     checks: SERVICE_CHECKS,
-    // A slow exit loses nothing by itself; graceful-shutdown checks the requests.
-    skip: ['programs/stops-in-time', ...(options.skip ?? [])],
+    skip,
   };
   progress.onStep('loading and starting the programs');
   const load = await planLoad(project, options, programs, resolve(anyTest));
@@ -120,7 +124,7 @@ async function work(options: TryOptions, progress: Progress, report: Draft): Pro
   let isUnbroken = false;
   for (const stage of stages) {
     const { title, faults } = stage;
-    const given = { ...shared, client, faults, seed: options.seed, signal };
+    const given = { ...shared, skip, client, faults, seed: options.seed, signal };
     const tested = signal.aborted ? null : await search(stage, given, file, progress, report);
     const found = tested?.failure ? findingIn(tested.failure, report) : null;
     if (tested?.failure === null && 'break' in faults) isUnbroken = !tested.covered.faults['break'];
@@ -148,7 +152,7 @@ async function work(options: TryOptions, progress: Progress, report: Draft): Pro
 
 async function search(
   { title }: Stage,
-  given: object,
+  given: { readonly skip: readonly string[] },
   file: string,
   progress: Progress,
   report: Draft,
@@ -156,7 +160,10 @@ async function search(
   progress.onStep(`checking that ${title}`);
   const tested = await testPrograms(given, resolve(file), {
     onRun: (run) => progress.onStep(title, run + 1),
-    onSearched({ runs, requests = {} }, hasFound) {
+    onSearched({ runs, requests = {}, untested = [] }, hasFound) {
+      const isSkipped = (id: string) => given.skip.includes(id);
+      if (runs > 0)
+        report.untested = report.untested.filter((id) => untested.includes(id) || isSkipped(id));
       report.runs += runs;
       for (const [status, n] of Object.entries(requests)) {
         report.requests[status] = (report.requests[status] ?? 0) + n;

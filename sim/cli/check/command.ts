@@ -9,6 +9,7 @@ import type {
 } from '../../../invariants/history/index.ts';
 import { otherNames, promises } from '../../history/formats/index.ts';
 import { toJson } from '../../history/index.ts';
+import { during } from '../../io/index.ts';
 import { initialOf } from './initial.ts';
 import type { CheckFlags } from './flags.ts';
 import { pageOf } from './page.ts';
@@ -31,10 +32,16 @@ export function checkCommand(
   if (flags.html !== undefined && files.length > 1) {
     throw new UsageError('--html supports only one history: name a single file');
   }
-  const { histories, problems } = readHistories(files, flags.format, flags.model, io);
+  const { histories, problems } = during('reading the histories', () =>
+    readHistories(files, flags.format, flags.model, io),
+  );
   const checked = histories.flatMap((history) => {
     const own: string[] = [];
-    const one = attempts(own)(() => checkOne(history, flags));
+    const one = attempts(own)(() =>
+      during(`checking ${history.file}: ${history.read.history.length} operations`, () =>
+        checkOne(history, flags),
+      ),
+    );
     problems.push(...own.map((text) => (files.length > 1 ? `${history.file}: ${text}` : text)));
     return one ?? [];
   });
@@ -81,7 +88,12 @@ function checkOne({ file, read }: NamedHistory, flags: CheckFlags): Checked {
     const mayContinue = within(cpuMs / 1000 + secondsForCounterexample);
     const detailed = quick.verdict === 'invalid' ? checkWith({ ...request, mayContinue }) : quick;
     // The second check may run out of time. In that case, keep the first verdict.
-    const result = detailed.verdict === quick.verdict ? detailed : quick;
+    const found = detailed.verdict === quick.verdict ? detailed : quick;
+    // A history without a success is valid whatever the system does.
+    const isVacuous =
+      found.verdict === 'valid' && !read.history.some(({ outcome }) => outcome === 'ok');
+    const exhausted = 'no operation succeeded, so nothing was tested';
+    const result: CheckResult = isVacuous ? { ...found, verdict: 'unknown', exhausted } : found;
     return { file, read, model, modelName, consistency, result, cpuMs };
   } catch (error) {
     if (error instanceof ConsistencyError) throw new UsageError(`--consistency ${error.message}`);

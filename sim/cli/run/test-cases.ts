@@ -10,7 +10,10 @@ export function caseOf(outcome: RunReport): TestCase {
   const { plan, run, seconds } = outcome;
   const { name } = plan.open.scenario;
   const common = { file: plan.file, name, seconds };
-  if (outcome.outcome === 'passed') return { ...common, kind: 'passed', lines: [] };
+  if (outcome.outcome === 'passed') {
+    const untested = run.verdicts.filter((one) => one.outcome === 'unknown');
+    return { ...common, kind: 'passed', lines: untested.map(({ id }) => `untested: ${id}`) };
+  }
   const facts = run.violation?.facts.map(({ text }) => text) ?? [];
   const end = [...facts, `seed ${plan.seed}`];
   if (outcome.outcome === 'failed') {

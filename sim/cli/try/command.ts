@@ -74,16 +74,33 @@ export function jsonOf({ verdict, findings, ...rest }: Report) {
   };
 }
 
+/** Claims only what a run has tested. */
+function passedLines({ untested }: Report, { paint }: Session): string[] {
+  const ifTested = (name: string, text: string) =>
+    untested.includes(`service/${name}`) ? [] : [text];
+  const requests = [
+    ...ifTested('no-hang', 'hung'),
+    ...ifTested('graceful-shutdown', 'was dropped'),
+  ];
+  const claims = [
+    ...ifTested('no-exit', 'no process exited'),
+    ...ifTested('recovery', 'the service recovered'),
+    ...(requests.length === 0 ? [] : [`no request ${requests.join(' or ')}`]),
+  ].join(', ');
+  const passed = claims.replace(/^./, (first) => first.toUpperCase()) || 'No violation';
+  const rest = `${paint.warn(paint.open)} Not tested: ${untested.join(', ')}.`;
+  return [`${paint.good(paint.yes)} ${passed}.`, ...(untested.length === 0 ? [] : [rest])];
+}
+
 function reportText(report: Report, session: Session): string {
   const { paint, call } = session;
   const { verdict, readyMs, runs, requests, findings, test, seed } = report;
   const sent = Object.keys(requests).length === 0 ? '' : `, ${requestsText(requests)}`;
   const ms = readyMs ?? 0;
   const ready = `Ready after ${ms < 1000 ? `${ms} ms` : `${(ms / 1000).toFixed(1)} s`}.`;
-  const passed = 'No process exited, the service recovered, no request hung or was dropped.';
   const lines = [
     ...(runs === 0 ? [] : [`${ready} ${count(runs, 'run')}${sent}. Seed ${seed}.`]),
-    ...(verdict.outcome === 'passed' ? [`${paint.good(paint.yes)} ${passed}`] : []),
+    ...(verdict.outcome === 'passed' ? passedLines(report, session) : []),
     ...findings.flatMap(({ message, trace, page }) => [
       `${paint.bad(paint.no)} ${message}`,
       ...(trace === null ? [] : [paint.dim(`  ${call} explain ${quoted(trace)}`)]),

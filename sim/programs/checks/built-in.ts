@@ -5,24 +5,29 @@ import type { ProgramState } from '../protocol.ts';
 
 const stateOf = (node: NodeView | undefined) => (node?.state ?? null) as ProgramState | null;
 
-/** An invariant that checks only the node on which the last event ran. */
+/**
+ * An invariant that checks only the node on which the last event ran. It is untested until
+ * `isExercised` has been true for a node.
+ */
 function atNode(
   about: Pick<Invariant, 'id' | 'title' | 'source'>,
   check: (state: ProgramState, id: string, event: number) => Finding | null,
+  isExercised: (state: ProgramState) => boolean = () => true,
 ): Invariant {
-  return {
-    ...about,
-    create: () => ({
-      afterEvent({ nodes, eventIndex }, node) {
-        const one = nodes[node];
-        const state = stateOf(one);
-        return one === undefined || state === null ? null : check(state, one.id, eventIndex);
-      },
-      fork() {
-        return this;
-      },
-    }),
-  };
+  const create = (judged: boolean): Monitor => ({
+    get judged() {
+      return judged;
+    },
+    afterEvent({ nodes, eventIndex }, node) {
+      const one = nodes[node];
+      const state = stateOf(one);
+      if (one === undefined || state === null) return null;
+      judged ||= isExercised(state);
+      return check(state, one.id, eventIndex);
+    },
+    fork: () => create(judged),
+  });
+  return { ...about, create: () => create(false) };
 }
 
 /** An uncaught error ends a simulated process, as it ends a real one. */
@@ -60,6 +65,7 @@ export const noMisuse = atNode(
       facts: [{ text: misuse, node, event }],
     };
   },
+  ({ life }) => !life.isUserCode && life.lastTick.acts.some(({ kind }) => kind === 'part'),
 );
 
 /** The minimum time that a program gets to recover after the last fault. */
@@ -98,7 +104,11 @@ class CrashLoops implements Monitor {
 
   atEnd({ nodes, now, lastFaultAt, faultsPending }: WorldView): Finding | null {
     if (faultsPending > 0 || now < lastFaultAt + PATIENCE_US) return null;
-    this.judged = nodes.every((one) => (stateOf(one)?.ended?.code ?? 0) === 0);
+    const isRestarted = (one: NodeView) =>
+      typeof stateOf(one)?.restartMs === 'number' &&
+      (one.incarnation > 0 || this.failures.has(one.index));
+    this.judged =
+      nodes.some(isRestarted) && nodes.every((one) => (stateOf(one)?.ended?.code ?? 0) === 0);
     for (const [node, { count, last, lastAt, longestUs }] of this.failures) {
       const isBack = now - lastAt > 2 * longestUs || stateOf(nodes[node])?.ended?.code === 0;
       if (count < LOOP || lastAt < lastFaultAt || isBack) continue;

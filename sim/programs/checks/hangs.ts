@@ -1,6 +1,6 @@
 /** Built-in checks for programs that hang: in a call, or in their shutdown. */
 import type { Finding, Invariant, Monitor, NodeView, World } from '../../engine/index.ts';
-import { LEAST_HANG_US, OPERATIONS_END, type Plain } from '../../engine/index.ts';
+import { LEAST_HANG_US, OPERATIONS_END, type Plain, type TallyKey } from '../../engine/index.ts';
 import type { ProgramState } from '../protocol.ts';
 
 const ms = (us: number) => `${Math.round(us / 1000)} ms`;
@@ -13,6 +13,12 @@ export const isHeldUp = ({ nodes, network }: World): boolean =>
 /** No fault is active or still to come. */
 export const isCalm = (world: World): boolean =>
   world.faultsPending === 0 && !isHeldUp(world) && world.nodes.every((one) => one.state);
+
+/** Whether the last fault has sent SIGTERM to this node. */
+export function isLastStopped({ struck, nodeIds }: World, node: number): boolean {
+  const { kind, nodes } = (struck?.done ?? {}) as { kind?: string; nodes?: readonly string[] };
+  return kind === 'stop' && nodes?.includes(nodeIds[node] as string) === true;
+}
 
 /** A search extends a run if an operation has been open for this long at its end. */
 const SLOW_US = 1_000_000;
@@ -43,6 +49,7 @@ class OpenOperations implements Monitor {
   judged = false;
   /** By node. Replaced, never changed: forks share it. */
   private calls: readonly (Calls | null)[];
+  private hasEnded = false;
 
   constructor(calls: readonly (Calls | null)[]) {
     this.calls = calls;
@@ -59,6 +66,7 @@ class OpenOperations implements Monitor {
     if (read === operations.version) return null;
     let open = before?.process === life.id ? before.open : [];
     for (const { id, input } of operations.since(read)) {
+      this.hasEnded ||= input === null;
       if (input === null) open = open.filter((call) => call.id !== id);
       else if (!mayBlock(input)) open = [...open, { id, input, at, event }];
     }
@@ -88,7 +96,7 @@ class OpenOperations implements Monitor {
     return world.now - since >= SLOW_US && patienceUs < Infinity ? since + patienceUs : 0;
   }
 
-  tallied(world: World): string[] {
+  tallied(world: World): TallyKey[] {
     return this.stalledSince(world) < world.now / 2 ? ['stalled'] : [];
   }
 
@@ -98,7 +106,7 @@ class OpenOperations implements Monitor {
     // The bound grows with the run, so that a longer duration allows for longer timeouts.
     const boundUs = Math.max(LEAST_HANG_US * world.network.lossFactor, now / 3);
     const hadTime = isCalm(world) && now - lastFaultAt >= boundUs;
-    this.judged = hadTime || waiting.length === 0;
+    this.judged = this.hasEnded && (hadTime || waiting.length === 0);
     const hung = hadTime ? waiting.find(({ at }) => now - at > boundUs) : undefined;
     if (hung === undefined) return null;
     const { node, input, at, event } = hung;
@@ -133,14 +141,17 @@ interface Stop {
 class Shutdowns implements Monitor {
   /** By node. Replaced, never changed: forks share it. */
   private stops: readonly (Stop | null)[];
+  private hasExited = false;
+  /** The nodes that run the user's code. They are the same in all forks. */
+  private readonly ownNodes = new Set<number>();
 
   constructor(stops: readonly (Stop | null)[]) {
     this.stops = stops;
   }
 
-  /** A run that ends within a grace period is inconclusive. */
+  /** It takes a program that exited after SIGTERM, and none that is still stopping. */
   get judged(): boolean {
-    return this.stops.every((stop) => stop === null);
+    return this.hasExited && this.stops.every((stop) => stop === null);
   }
 
   overtimeUntil(): number {
@@ -148,7 +159,7 @@ class Shutdowns implements Monitor {
     return Math.max(0, ...ends.filter(Number.isFinite));
   }
 
-  tallied({ now }: World): string[] {
+  tallied({ now }: World): TallyKey[] {
     return this.overtimeUntil() > now ? ['stopping'] : [];
   }
 
@@ -156,6 +167,10 @@ class Shutdowns implements Monitor {
     const state = stateOf(world.nodes[node]);
     const stop = this.stops[node] ?? null;
     if (stop === null) {
+      if (state?.life.isUserCode === true) this.ownNodes.add(node);
+      // A program that exits at once is down before any monitor sees it stopping.
+      else if (state === null && this.ownNodes.has(node))
+        this.hasExited ||= isLastStopped(world, node);
       if (state?.isStopping !== true || !state.life.isUserCode) return null;
       const { now: at, eventIndex: event } = world;
       this.set(node, { process: state.life.id, at, event, graceUs: grantedUs(world) });
@@ -167,6 +182,7 @@ class Shutdowns implements Monitor {
     }
     this.set(node, null);
     const isKilled = world.lastFault?.kind === 'kill' && world.lastFaultAt === world.now;
+    this.hasExited ||= world.lastFaultAt < world.now;
     if (!isKilled || world.now !== stop.at + stop.graceUs) return null;
     const { id } = world.nodes[node] as NodeView;
     return {
@@ -176,7 +192,7 @@ class Shutdowns implements Monitor {
   }
 
   fork(): Shutdowns {
-    return new Shutdowns(this.stops);
+    return Object.assign(new Shutdowns(this.stops), this);
   }
 
   private set(node: number, stop: Stop | null): void {

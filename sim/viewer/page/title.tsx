@@ -1,4 +1,5 @@
 /** The scenario's name and verdict. During a lesson, only the lesson's title. */
+import type { TraceFooter } from '../../trace/index.ts';
 import { lesson, source } from './app-state.ts';
 import { isNarrating } from './lesson-state.ts';
 import type { TracePane } from './pane.ts';
@@ -7,8 +8,7 @@ export function Title({ pane }: { pane: TracePane }) {
   const { header, footer, violation } = pane.store;
   const { file, text } = header.scenario;
   const [, sentence = file] = /^name: *(?![>|])(['"]?)(.+)\1 *$/m.exec(text)?.slice(1) ?? [];
-  const verdict =
-    violation === null ? (footer === null ? '… truncated' : '✓ holds') : `✗ ${violation.invariant}`;
+  const verdict = violation === null ? passText(footer) : `✗ ${violation.invariant}`;
   const playing = lesson.value;
   const minutes = playing?.minutes ?? null;
   return (
@@ -28,4 +28,15 @@ export function Title({ pane }: { pane: TracePane }) {
       )}
     </div>
   );
+}
+
+/** An invariant that the run did not exercise does not hold: it is untested. */
+function passText(footer: TraceFooter | null): string {
+  if (footer === null) return '… truncated';
+  const untested = footer.verdicts.filter(({ outcome }) => outcome === 'unknown').length;
+  if (untested === 0) return '✓ holds';
+  const holding = footer.verdicts.length - untested;
+  return holding === 0
+    ? '○ untested'
+    : `✓ ${holding} of ${footer.verdicts.length} hold, ${untested} untested`;
 }

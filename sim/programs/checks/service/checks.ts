@@ -1,9 +1,9 @@
 /** The checks for HTTP services that `checks` turns on. They need no rule and no `observe`. */
 import type { Finding, Invariant, NodeView, World } from '../../../engine/index.ts';
-import type { ServiceCheck } from '../../../scenario/index.ts';
-import { isCalm, isHeldUp } from '../hangs.ts';
+import { SERVICE_CHECKS, type ServiceCheck } from '../../../scenario/index.ts';
+import { isCalm, isHeldUp, isLastStopped } from '../hangs.ts';
 import { PATIENCE_US, seconds, ServiceMonitor, stateOf } from './monitor.ts';
-import type { Seen } from './monitor.ts';
+import type { Lack, Seen } from './monitor.ts';
 import { Recovery } from './recovery.ts';
 
 /**
@@ -11,6 +11,14 @@ import { Recovery } from './recovery.ts';
  * dependency is down. An uncaught error in a running service is neither.
  */
 class NoExit extends ServiceMonitor {
+  get judged(): boolean {
+    return this.processes.size > 0;
+  }
+
+  protected lack(): null {
+    return null;
+  }
+
   protected afterTick(world: World, node: NodeView): Finding | null {
     const state = stateOf(node);
     const process = this.processes.get(node.index);
@@ -35,6 +43,11 @@ const SLOW_US = 1_000_000;
 class NoHang extends ServiceMonitor {
   judged = false;
 
+  protected lack(): Lack | null {
+    if (this.hasAnswers) return null;
+    return this.hasRequests ? 'answer' : 'request';
+  }
+
   protected afterTick(): null {
     return null;
   }
@@ -57,7 +70,7 @@ class NoHang extends ServiceMonitor {
     const oldest = this.oldest(world);
     const waitedUs = world.now - (oldest?.since ?? world.now);
     const isHung = isCalm(world) && waitedUs >= PATIENCE_US;
-    this.judged = isHung || waitedUs < SLOW_US;
+    this.judged = isHung || (this.hasAnswers && waitedUs < SLOW_US);
     if (oldest === undefined || !isHung) return null;
     const { node, text, at, event } = oldest;
     const when = world.lastFaultAt > at ? 'the last fault' : 'it arrived';
@@ -77,13 +90,28 @@ const DRAIN_US = 5_000_000;
 class GracefulShutdown extends ServiceMonitor {
   /** Makes a search aim faults at the moments at which a request is in flight. */
   reached = 0;
+  /** A request was in flight at a SIGTERM, and has ended since. */
+  judged = false;
+  private wasStopped = false;
 
-  protected afterTick(world: World, { id }: NodeView, requests: readonly Seen[]): Finding | null {
+  /** A service that answers at once never has a request in flight. That is no lack. */
+  protected lack(): Lack | null {
+    if (!this.wasStopped) return 'stop';
+    return this.hasRequests ? null : 'request';
+  }
+
+  protected afterTick(
+    world: World,
+    { id, index }: NodeView,
+    requests: readonly Seen[],
+  ): Finding | null {
     const { now, lastFaultAt, eventIndex } = world;
     if (requests.some((one) => one.outcome === 'open' && one.event === eventIndex)) this.reached++;
-    const fault = world.lastFault as { kind: string; nodes?: readonly string[] } | null;
-    const isStopped = fault?.kind === 'stop' && fault.nodes?.includes(id) === true;
-    if (!isStopped || isHeldUp(world) || now - lastFaultAt >= DRAIN_US) return null;
+    const isStopped = isLastStopped(world, index);
+    this.wasStopped ||= isStopped;
+    if (!isStopped || isHeldUp(world)) return null;
+    this.judged ||= requests.some(({ outcome, at }) => outcome !== 'open' && at < lastFaultAt);
+    if (now - lastFaultAt >= DRAIN_US) return null;
     const lost = requests.find(({ outcome, at }) => outcome === 'dropped' && at < lastFaultAt);
     if (lost === undefined) return null;
     const { text, at, event } = lost;
@@ -103,8 +131,10 @@ const CHECKS = {
 } as const satisfies Record<ServiceCheck, unknown>;
 
 export function serviceChecks(names: readonly ServiceCheck[]): Invariant[] {
+  const isChosen = SERVICE_CHECKS.some((name) => !names.includes(name));
   return [...new Set(names)].map((name) => {
     const [title, Check] = CHECKS[name];
-    return { id: `service/${name}`, title, source: '`checks`', create: () => new Check() };
+    const id = `service/${name}`;
+    return { id, title, source: '`checks`', create: () => new Check(id, isChosen) };
   });
 }

@@ -1,6 +1,6 @@
 /** The base class of the service checks. It tracks each user process and its open requests. */
-import type { Finding, Monitor, NodeView, World } from '../../../engine/index.ts';
 import type { Request } from '../../../node/index.ts';
+import type { Finding, Monitor, NodeView, TallyKey, World } from '../../../engine/index.ts';
 import type { ProgramState } from '../../protocol.ts';
 
 /** How long a service gets after the last fault: more than the usual timeouts of 30 and 60 s. */
@@ -9,6 +9,9 @@ export const PATIENCE_US = 90_000_000;
 export const seconds = (us: number): string => `${Math.round(us / 1_000_000)} s`;
 
 export const stateOf = (node: NodeView | undefined) => (node?.state ?? null) as ProgramState | null;
+
+/** What a run lacked, so that a check had nothing to judge. sim/run/reasons.ts has the remedies. */
+export type Lack = 'request' | 'answer' | 'fault' | 'stop' | 'late-answer';
 
 export interface Seen extends Request {
   /** When the request arrived, and by which event. */
@@ -28,6 +31,28 @@ export interface Process {
 export abstract class ServiceMonitor implements Monitor {
   /** By node: its latest process. Replaced, never changed: forks share it. */
   protected processes: ReadonlyMap<number, Process> = new Map();
+  protected hasRequests = false;
+  protected hasAnswers = false;
+  private readonly id: string;
+  private readonly isChosen: boolean;
+
+  /** `isChosen`: the user picked this check, rather than turning on all of them. */
+  constructor(id: string, isChosen: boolean) {
+    this.id = id;
+    this.isChosen = isChosen;
+  }
+
+  abstract readonly judged: boolean;
+
+  /** Null if the check had something to judge, even if it could not decide. */
+  protected abstract lack(world: World): Lack | null;
+
+  /** With all checks on, one that the test gives no occasion is untested, but not inconclusive. */
+  tallied(world: World): TallyKey[] {
+    const lack = this.lack(world);
+    if (lack === null || (!this.isChosen && lack !== 'answer' && lack !== 'late-answer')) return [];
+    return [`lacks ${this.id} ${lack}`];
+  }
 
   afterEvent(world: World, node: number): Finding | null {
     const before = this.processes.get(node);
@@ -43,6 +68,8 @@ export abstract class ServiceMonitor implements Monitor {
       const known = same?.open.find(({ id }) => id === request.id);
       return { at: world.now, event: world.eventIndex, ...known, ...request };
     });
+    this.hasRequests ||= requests.length > 0;
+    this.hasAnswers ||= requests.some(({ outcome }) => typeof outcome === 'number');
     const process = {
       life: current,
       version,

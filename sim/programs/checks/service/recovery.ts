@@ -1,7 +1,7 @@
 /** The check that a service answers again once the faults are over. */
 import type { Finding, NodeView, World } from '../../../engine/index.ts';
 import { isCalm } from '../hangs.ts';
-import { PATIENCE_US, seconds, ServiceMonitor, stateOf, type Seen } from './monitor.ts';
+import { PATIENCE_US, seconds, ServiceMonitor, stateOf, type Lack, type Seen } from './monitor.ts';
 
 /** A failure this long after the last fault is no longer due to a backoff or a circuit breaker. */
 const LATE_US = 65_000_000;
@@ -36,12 +36,31 @@ function isOutage({ text, outcome, at }: Seen, waits: number, now: number): bool
   return UNAVAILABLE.includes(outcome) || /^GET \D*$/.test(path);
 }
 
+/** Requests that differ only in their ids are of the same kind. */
+const kindOf = (node: number, { text }: Seen): string =>
+  `${node} ${text.replace(/\?.*/, '').replaceAll(/[^/]*\d[^/]*/g, '')}`;
+
 export class Recovery extends ServiceMonitor {
   judged = false;
   /** Replaced, never changed: forks share them. */
   private routes: ReadonlyMap<string, Route> = new Map();
   /** For each node that has ever listened: when it stopped listening, or null while it listens. */
   private closedSince: ReadonlyMap<number, number | null> = new Map();
+  /** When the last request arrived that has succeeded, and the longest time that a success took. */
+  private servedAt = -1;
+  private slowestUs = 0;
+  /** When the last request arrived that has ended with a status, or was dropped. */
+  private askedAt = -1;
+  /** By kind: when a request arrived that succeeded while an older one was open. */
+  private overtakenAt: ReadonlyMap<string, number> = new Map();
+
+  protected lack(world: World): Lack | null {
+    if (!this.hasRequests) return 'request';
+    if (world.lastFault === null) return 'fault';
+    if (this.servedAt >= world.lastFaultAt) return null;
+    const wasAsked = this.askedAt >= world.lastFaultAt;
+    return wasAsked || this.isStuck(world) || this.isInDoubt(world) ? 'late-answer' : 'fault';
+  }
 
   protected afterTick(world: World, node: NodeView, requests: readonly Seen[]): null {
     const { now, lastFaultAt } = world;
@@ -56,8 +75,10 @@ export class Recovery extends ServiceMonitor {
     for (const request of requests) {
       const { text, outcome } = request;
       const key = `${index} ${text}`;
+      if (outcome !== 'open') this.askedAt = Math.max(this.askedAt, request.at);
       const known = this.routes.get(key);
       if (typeof outcome === 'number' && outcome < 500) {
+        this.noteSuccess(index, request, now);
         const hasWaited = now - request.at >= AT_ONCE_US;
         const waits = hasWaited ? Math.min((known?.waits ?? 0) + 1, LEAST_RELIABLE) : 0;
         if (known?.failures.length !== 0 || known.waits !== waits) {
@@ -75,6 +96,26 @@ export class Recovery extends ServiceMonitor {
       }
     }
     return null;
+  }
+
+  private noteSuccess(node: number, request: Seen, now: number): void {
+    this.servedAt = Math.max(this.servedAt, request.at);
+    this.slowestUs = Math.max(this.slowestUs, now - request.at);
+    const [oldest] = this.processes.get(node)?.open ?? [];
+    if (oldest === undefined || now - oldest.at < SOON_US) return;
+    this.overtakenAt = new Map(this.overtakenAt).set(kindOf(node, request), request.at);
+  }
+
+  /** Whether a kind of request is stuck, although others, such as a health check, may succeed. */
+  private isStuck({ now, lastFaultAt }: World): boolean {
+    const patienceUs = Math.max(SOON_US, 2 * this.slowestUs);
+    return [...this.processes].some(([node, { open }]) =>
+      open.some((request) => {
+        const since = Math.max(request.at, lastFaultAt);
+        const overtakenAt = this.overtakenAt.get(kindOf(node, request)) ?? -1;
+        return now - request.at >= patienceUs && overtakenAt < since;
+      }),
+    );
   }
 
   private set(key: string, route: Route): void {
@@ -102,7 +143,8 @@ export class Recovery extends ServiceMonitor {
   atEnd(world: World): Finding | null {
     const { now, lastFaultAt, nodes } = world;
     const hadTime = isCalm(world) && now - lastFaultAt >= LATE_US;
-    this.judged = hadTime || !this.isInDoubt(world);
+    const isServing = this.lack(world) === null && !this.isStuck(world);
+    this.judged = isServing && (hadTime || !this.isInDoubt(world));
     if (!hadTime || !this.isInDoubt(world)) return null;
     const finding = (index: number, text: string): Finding => {
       const { id: node } = nodes[index] as NodeView;
