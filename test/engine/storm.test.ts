@@ -61,8 +61,14 @@ function runWith(system: System) {
 function toAll(effects: Actions, message: Message) {
   for (const to of effects.nodes) if (to !== effects.self) effects.send(to, message);
 }
-const once = (act: (effects: Actions) => void): Tick => (state, effects, ticks) => ticks === 0 && act(effects);
-const answer = (type: string): Receive => (_state, from, _message, effects) => effects.send(from, { type });
+const once =
+  (act: (effects: Actions) => void): Tick =>
+  (_state, effects, ticks) =>
+    ticks === 0 && act(effects);
+const answer =
+  (type: string): Receive =>
+  (_state, from, _message, effects) =>
+    effects.send(from, { type });
 const greet = (effects: Actions) => toAll(effects, { type: 'Hello' });
 const flood: Receive = (_state, _from, message, effects) => toAll(effects, message);
 

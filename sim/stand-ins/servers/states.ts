@@ -41,7 +41,7 @@ let lastId = 0;
 /** Starts the first server of a setup at once, so that its errors come before any run. */
 export function register(setup: string, host: string, start: () => Server): void {
   if (starters.has(setup)) return;
-  liveServer(`${setup} ${host}`, start);
+  during(`starting Postgres for ${host}`, () => liveServer(`${setup} ${host}`, start));
   starters.set(setup, start);
 }
 
@@ -90,7 +90,7 @@ function liveServer(name: string, start: (() => Server) | undefined): Live {
   if (start === undefined) throw new Error('no real server was prepared');
   const [oldest = ''] = live.keys();
   if (live.size >= limits.servers) close(oldest);
-  const started = { server: during('starting Postgres', start), at: null };
+  const started = { server: start(), at: null };
   live.set(name, started);
   return started;
 }
