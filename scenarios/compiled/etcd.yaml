@@ -3,7 +3,7 @@ name: etcd's Raft library takes snapshots and changes its membership
 description: >
   The published Go library, unmodified and compiled to WebAssembly by `npm run build:wasm`. The cluster
   starts with three of four nodes. A search may add the fourth, remove one, and transfer leadership.
-protocol: ../../out/cores/etcd.wasm
+protocol: ../../out/wasm/etcd.wasm
 cluster_config: { nodes: 4 }
 options:
   members: 3

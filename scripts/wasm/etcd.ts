@@ -14,7 +14,7 @@ export function missingForEtcd(): string | null {
 }
 
 export function buildEtcd(): void {
-  const own = join(root, 'out/cores/gopath');
+  const own = join(root, 'out/wasm/gopath');
   rmSync(own, { recursive: true, force: true });
   mkdirSync(join(own, 'src'), { recursive: true });
   cpSync(join(root, 'sim/compiled/go'), join(own, 'src/schism'), { recursive: true });
@@ -27,7 +27,7 @@ export function buildEtcd(): void {
     GO111MODULE: 'off',
     GOTOOLCHAIN: 'local',
   };
-  const out = join(root, 'out/cores/etcd.wasm');
+  const out = join(root, 'out/wasm/etcd.wasm');
   const args = ['build', '-buildmode=c-shared', '-trimpath', '-o', out, 'node'];
   execFileSync('go', args, { env, stdio: 'pipe' });
 }

@@ -28,7 +28,7 @@ function read(path: string): Buffer | string {
   } catch (error) {
     const { code, message } = error as NodeJS.ErrnoException;
     if (code !== 'ENOENT') return message;
-    return /out.cores.etcd\.wasm$/.test(path)
+    return /out.wasm.etcd\.wasm$/.test(path)
       ? 'it is not built yet: run `npm run build:wasm` in a checkout of Schism'
       : `there is no file ${path}: compile it first, or change to the run's folder`;
   }

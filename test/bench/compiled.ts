@@ -46,7 +46,7 @@ function measure(protocol: string, events: number) {
 }
 
 export function compiledBench(): object {
-  const file = './out/cores/etcd.wasm';
+  const file = './out/wasm/etcd.wasm';
   if (!existsSync(file)) return { etcd: 'not built: npm run build:wasm' };
   const [native, etcd] = [measure('raft', 300_000), measure(file, 20_000)];
   const goal: Row = {

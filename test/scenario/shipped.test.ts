@@ -13,7 +13,7 @@ import { amount } from '../helpers/amount.ts';
 
 const root = fileURLToPath(new URL('../..', import.meta.url));
 /** Third-party modules must be compiled first, so test/outside/compiled runs those. */
-const files = scenarioFiles(`${root}scenarios`).filter(({ text }) => !text.includes('out/cores/'));
+const files = scenarioFiles(`${root}scenarios`).filter(({ text }) => !text.includes('out/wasm/'));
 
 /** For a scenario with programs, `known` must contain their bundles. */
 function prepared(id: string, known = catalogue, careful = true): Prepared {

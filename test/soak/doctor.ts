@@ -8,7 +8,7 @@ import { ask } from '../helpers/doctor.ts';
 import type { Soak } from './soak.ts';
 
 /** These modules exist only after `npm run build:wasm`. */
-const files = scenarioFiles('scenarios').filter(({ text }) => !text.includes('out/cores/'));
+const files = scenarioFiles('scenarios').filter(({ text }) => !text.includes('out/wasm/'));
 
 export const doctor: Soak = {
   what: 'scenarios; of each violation the doctor has to name the cause',

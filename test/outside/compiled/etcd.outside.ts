@@ -9,7 +9,7 @@ import { cli, temporaryFolder } from '../../cli/harness.ts';
 import { scenarioFile } from '../../compiled/modules.ts';
 
 const folder = temporaryFolder();
-const protocol = './out/cores/etcd.wasm';
+const protocol = './out/wasm/etcd.wasm';
 const search = (file: string, runs: number) =>
   cli(['search', file, '--runs', String(runs), '--jobs', '1', '-o', `${folder}/`]);
 
