@@ -109,12 +109,10 @@ function sizeOf({ scenario, entry, original }: VariantRunner) {
   }
   const evidence: Evidence[] = broken.map(({ sentence }) => read(sentence));
   if (what !== 'nodes') evidence.push(read(`only the ${members} ${what} count towards a quorum`));
-  if (byzantineCount > 0)
-    evidence.push(
-      seen(
-        `${[...original.monitor.byzantine].join(' and ')} sent Byzantine messages in the original run`,
-      ),
-    );
+  if (byzantineCount > 0) {
+    const names = [...original.monitor.byzantine].join(' and ');
+    evidence.push(seen(`${names} sent Byzantine messages in the original run`));
+  }
   return { isWrong: true, evidence };
 }
 
