@@ -21,14 +21,22 @@ export function breaks(released, today) {
   return [...new Set(found)].toSorted((a, b) => (a < b ? -1 : 1));
 }
 
-/** The types that programs get from an exported function. Such a type may gain members. */
+/**
+ * The types that programs get from exported values, as results or as the arguments of their
+ * callbacks. Such a type may gain members.
+ */
 function madeByUs({ names, types }) {
-  const values = Object.entries(names).filter(([name]) => !name.includes(' type '));
-  const made = new Set(values.map(([, index]) => index));
-  for (const index of made) {
+  const [made, given] = [new Set(), new Set()];
+  const visit = (index, side, other) => {
+    if (side.has(index)) return;
+    side.add(index);
     const { union = [], of = [], members = {}, calls = [] } = types[index];
     const parts = [...union, ...of, ...Object.values(members), ...calls.map(({ gives }) => gives)];
-    for (const part of parts) made.add(part);
+    for (const part of parts) visit(part, side, other);
+    for (const part of calls.flatMap(({ takes }) => takes)) visit(part, other, side);
+  };
+  for (const [name, index] of Object.entries(names)) {
+    if (!name.includes(' type ')) visit(index, made, given);
   }
   return made;
 }

@@ -1,6 +1,13 @@
 /** The five properties for any implementation, checked on copies of what its servers observe. */
 import { clone, mix, ModuleError } from '../../sim/engine/index.ts';
-import type { Finding, Invariant, LogView, Monitor, WorldView } from '../../sim/engine/index.ts';
+import type {
+  Finding,
+  Invariant,
+  LogView,
+  Monitor,
+  TallyKey,
+  WorldView,
+} from '../../sim/engine/index.ts';
 import { Log } from '../../protocols/common/index.ts';
 import { hooksOf, type Hooks } from '../hooks.ts';
 import { nodeIdOf } from '../nodes.ts';
@@ -13,9 +20,18 @@ import type { Before, Checker, Entry, Implementation, Property, Server } from '.
 export interface RaftSource {
   /** Null if the node is down or is not a Raft server. */
   read(world: WorldView, node: number): ServerObservation | null;
-  /** The code may not be a Raft, so a run without a server does not count as untested. */
-  readonly isGuess?: boolean;
+  /** Nobody named the invariants, so the code may not be a Raft. */
+  readonly guess?: Guess;
 }
+
+interface Guess {
+  /** Why the node's observation, which has Raft's fields, does not fit them; or null. */
+  misfit(world: WorldView, node: number): string | null;
+  /** The test checks something else too, so it may pass without a leader or a commit. */
+  readonly hasOtherChecks: boolean;
+}
+
+const ROLES = new Set(['follower', 'candidate', 'leader']);
 
 interface Copied extends Entry {
   readonly command: unknown;
@@ -71,6 +87,8 @@ class Observed implements Monitor {
   private readonly clusters: Map<string, Cluster>;
   /** What has occurred in this run. Replaced, never mutated. */
   private seen: readonly Property['needs'][];
+  /** The first observation that did not fit. It turns the invariants off for the rest of the run. */
+  private misfit: string | null = null;
 
   constructor(
     source: RaftSource,
@@ -87,17 +105,27 @@ class Observed implements Monitor {
   }
 
   get unjudged(): readonly string[] {
+    if (this.misfit !== null) return this.properties.map(({ id }) => id);
     return this.properties.filter(({ needs }) => !this.seen.includes(needs)).map(({ id }) => id);
   }
 
-  tallied(): readonly string[] {
+  tallied(): readonly TallyKey[] {
+    const { guess } = this.source;
+    if (this.misfit !== null) return [`unfit ${this.misfit}`];
     const open = this.properties.filter(({ needs }) => !this.seen.includes(needs));
-    if (this.clusters.size > 0) return open.map(({ id, needs }) => `lacks ${id} ${needs}`);
-    return this.source.isGuess === true ? [] : open.map(({ id }) => `lacks ${id} server`);
+    if (this.clusters.size === 0)
+      return guess ? [] : open.map(({ id }) => `lacks ${id} server` as const);
+    const group = guess?.hasOtherChecks === true ? 'unreached' : 'lacks';
+    return open.map(({ id, needs }) => `${group} ${id} ${needs}` as const);
   }
 
   afterEvent(world: WorldView, node: number): Finding | null {
+    const { guess } = this.source;
+    this.misfit ??= guess?.misfit(world, node) ?? null;
+    if (this.misfit !== null) return null;
     const observation = this.source.read(world, node);
+    // Other replicated logs have the same fields, with roles such as 'primary'.
+    if (guess && this.clusters.size === 0 && !ROLES.has(observation?.role ?? '')) return null;
     const last = this.copies[node];
     if (observation === null) {
       this.copies[node] = undefined;
@@ -120,7 +148,15 @@ class Observed implements Monitor {
     for (const [name, { hooks, checkers }] of this.clusters) {
       clusters.set(name, { hooks, checkers: checkers.map((checker) => checker.fork()) });
     }
-    return new Observed(this.source, this.properties, this.copies.slice(), clusters, this.seen);
+    const copy = new Observed(
+      this.source,
+      this.properties,
+      this.copies.slice(),
+      clusters,
+      this.seen,
+    );
+    copy.misfit = this.misfit;
+    return copy;
   }
 
   hash(place?: (node: number) => number): number {

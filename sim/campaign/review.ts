@@ -78,16 +78,19 @@ export class Review {
       ...(manifest.merged?.missingShards ?? []).map((shard) => `shard ${shard} is missing`),
       ...(isCutShort ? ['the campaign is not finished'] : []),
     ];
+    const warnings: Reason[] = [];
     const ofScenarios = [...scenarios].flatMap(([scenario, coverage]): readonly Reason[] => {
       const { isRetired, runs, target, happened } = coverage;
       if (isRetired) return [described('batch-abandoned', RETIRED, { scenario })];
-      const { reasons } = verdictOf({
+      const { reasons, warnings: own = [] } = verdictOf({
         // Journals written by earlier versions have neither the scenario nor its counts.
         runs: { scenario: target.scenario, tally: { runs, ...happened } },
         expectsViolation: target.expectsViolation,
         failures: findings.filter(({ job }) => job.file === scenario).map(violatedOf),
       });
-      return reasons.map((one) => ({ ...one, data: { ...one.data, scenario } }));
+      const named = (one: Reason) => ({ ...one, data: { ...one.data, scenario } });
+      warnings.push(...own.map(named));
+      return reasons.map(named);
     });
     const reasons = [
       ...incomplete.map((text) => described('campaign-incomplete', text)),
@@ -96,7 +99,7 @@ export class Review {
       ),
       ...ofScenarios,
     ];
-    return verdictOf({ failures: findings.map(violatedOf), reasons, isInterrupted });
+    return verdictOf({ failures: findings.map(violatedOf), reasons, warnings, isInterrupted });
   }
 
   get exitCode(): ExitCode {

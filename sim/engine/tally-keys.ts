@@ -15,6 +15,7 @@ export type TallyName =
  */
 export type TallyGroup =
   | ('fault' | 'missed' | 'entry' | 'operation' | 'open' | 'engine' | 'inconclusive')
-  | ('status' | 'unanswered' | 'silent' | 'late' | 'read' | 'shown' | 'unnoted' | 'lacks');
+  | ('status' | 'unanswered' | 'silent' | 'late' | 'read' | 'shown' | 'unnoted' | 'lacks')
+  | ('coded' | 'unfit' | 'unreached');
 
 export type TallyKey = TallyName | `${TallyGroup} ${string}`;

@@ -30,5 +30,5 @@ export { coveredIn, summaryOf } from './summary.ts';
 export { tuned } from './tuning.ts';
 export { runVerdict, searchVerdict, stopVerdict, verdictOf, violatedIn } from './verdict.ts';
 export { violatedBy, type Verdict, type Violated } from './verdict.ts';
-export { outcomeText, verdictText } from './verdict-text.ts';
+export { outcomeText, verdictText, warningsText } from './verdict-text.ts';
 export { variantWorld } from './variants.ts';

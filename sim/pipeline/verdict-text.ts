@@ -13,11 +13,16 @@ export function outcomeText(outcome: string, { paint }: Style): string {
 /** `passed` is the whole line for a pass without a violation. */
 export function verdictText(verdict: Verdict, passed: string, style: Style): string {
   const { outcome, failures, reasons } = verdict;
-  if (outcome === 'passed' && failures.length === 0) return passed;
+  if (outcome === 'passed' && failures.length === 0) return passed + warningsText(verdict);
   const violated = failures.map(
     ({ invariant, expected }) =>
       `${invariant} is violated${expected ? ', as the scenario expects' : ''}`,
   );
   const why = outcome === 'inconclusive' ? messagesOf(reasons) : violated;
   return `${outcomeText(outcome, style)}: ${why.join('\n  ') || 'no violation within these bounds'}`;
+}
+
+/** A line for each warning, to append to the line of a pass. */
+export function warningsText({ warnings = [] }: Verdict): string {
+  return warnings.map(({ message }) => `\n  warning: ${message}`).join('');
 }

@@ -1,7 +1,7 @@
 /** Decides whether a test passed. Entry points only format the result of `verdictOf`. */
 import { NotSimulatedError, type Violation } from '../engine/index.ts';
 import { RunError } from '../io/index.ts';
-import { described, inconclusiveReasons, mayViolate, reason } from '../run/index.ts';
+import { described, inconclusiveReasons, mayViolate, reason, warningsOf } from '../run/index.ts';
 import { tallyRun, undecidedIn, wantsViolation, type Reason, type Tally } from '../run/index.ts';
 import type { Expectation, Prepared, Scenario } from '../scenario/index.ts';
 import { count, some } from '../story/index.ts';
@@ -17,6 +17,8 @@ export interface Verdict {
   readonly failures: readonly Violated[];
   /** What was not tested. A verdict with a reason is never `passed`. */
   readonly reasons: readonly Reason[];
+  /** What was not tested, but does not keep the test from passing. Absent if there is none. */
+  readonly warnings?: readonly Reason[];
 }
 
 export interface Violated {
@@ -35,6 +37,8 @@ interface Evidence {
   readonly failures?: readonly Violated[];
   /** The reasons that the runs do not show, such as a limit that ended the search. */
   readonly reasons?: readonly Reason[];
+  /** Those of several scenarios, in place of `runs`. */
+  readonly warnings?: readonly Reason[];
   readonly isInterrupted?: boolean;
 }
 
@@ -47,7 +51,11 @@ export function verdictOf(evidence: Evidence): Verdict {
     return { outcome: 'failed', failures, reasons };
   }
   if (isInterrupted) return { outcome: 'interrupted', failures, reasons };
-  return { outcome: reasons.length > 0 ? 'inconclusive' : 'passed', failures, reasons };
+  const outcome = reasons.length > 0 ? 'inconclusive' : 'passed';
+  const { scenario, tally = {} } = evidence.runs ?? {};
+  const own = scenario && failures.length === 0 ? warningsOf(scenario, tally) : [];
+  const { warnings = own } = evidence;
+  return { outcome, failures, reasons, ...(warnings.length > 0 && { warnings }) };
 }
 
 function untested({ runs, expectsViolation }: Evidence): Reason[] {

@@ -206,10 +206,16 @@ export async function programsEntry(cluster: Cluster): Promise<ProtocolEntry> {
   const protocol = programsProtocol(specs);
   const hasOperations = specs.flatMap(({ versions }) => versions).some(({ isClient }) => isClient);
   const last = cluster.finally && new FinalCheck(cluster.finally, programs);
-  const raft = raftInvariants(
-    specs.some(({ versions }) => versions.some(({ mayBeRaft }) => mayBeRaft)),
-    cluster.named?.some((id) => id.startsWith('raft/')) === true,
-  );
+  const rules = [
+    ...always(cluster.always, names),
+    ...eventually(cluster.eventually, names),
+    ...sometimes(cluster.sometimes ?? {}, names),
+  ];
+  const raft = raftInvariants({
+    isDefault: specs.some(({ versions }) => versions.some(({ mayBeRaft }) => mayBeRaft)),
+    isNamed: cluster.named?.some((id) => id.startsWith('raft/')) === true,
+    hasOtherChecks: rules.length > 0 || last !== undefined,
+  });
   const start: Pick<ProtocolEntry, 'configure' | 'awaitReady' | 'lateServers'> =
     cluster.hasPhases === true
       ? phasesOf(specs, setupSpec, cluster, cache)
@@ -230,9 +236,7 @@ export async function programsEntry(cluster: Cluster): Promise<ProtocolEntry> {
     ...(last && { settle: () => last.settle() }),
     invariants: [
       nothingRefused,
-      ...always(cluster.always, names),
-      ...eventually(cluster.eventually, names),
-      ...sometimes(cluster.sometimes ?? {}, names),
+      ...rules,
       ...raft.invariants,
       ...serviceChecks(cluster.checks ?? []),
       noUncaughtError,

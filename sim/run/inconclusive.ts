@@ -2,13 +2,13 @@
  * The single definition of "inconclusive": runs without a violation pass only if everything that
  * the scenario asks for happened in at least one of them.
  */
-import { entriesOf, type FaultName } from '../faults/index.ts';
-import { faultModelOf, faultOf, liarsIn, mayLie, type Scenario } from '../scenario/index.ts';
+import { faultOf, liarsIn, mayLie, type Scenario } from '../scenario/index.ts';
 import { faultsIn, requestsText } from './covered.ts';
 import { raftReasons } from './raft-inconclusive.ts';
 import { described, reason, type Reason } from './reasons.ts';
 import { countsOf, type Tally } from './tally.ts';
 import { namedReasons, serviceReasons } from './untested.ts';
+import { isFaultless, neverObserved, unusedFaultKinds } from './warnings.ts';
 
 type Check = (scenario: Scenario, tally: Readonly<Tally>) => readonly Reason[];
 
@@ -113,18 +113,8 @@ const faults: Check = ({ faults: entries, random_faults: random, duration }, tal
   return [reason('fault-condition-unmet', { entry, when, durationMs })];
 };
 
-/** A single run injects only a few faults of its model, so it need not cover every kind. */
-const faultKinds: Check = (scenario, tally) => {
-  const { runs = 0, searched } = tally;
-  if (runs === 1 || (searched === undefined && scenario.drawsFaults !== true)) return [];
-  const absent = Object.entries(faultModelOf(scenario) ?? {}).filter(([kind, targets]) => {
-    const draft = { kind: kind as FaultName, who: 0, atUs: 1_000_000, forUs: 1_000_000 };
-    const entries = entriesOf(draft, targets, targets);
-    return entries.some(({ fault }) => tally[`fault ${fault.kind}`] === undefined);
-  });
-  if (absent.length === 0) return [];
-  return [reason('fault-kinds-unused', { runs, kinds: absent.map(([kind]) => kind) })];
-};
+const faultKinds: Check = (scenario, tally) =>
+  isFaultless(tally) ? unusedFaultKinds(scenario, tally) : [];
 
 const hangs: Check = ({ duration }, { runs, stalled, stopping }) => [
   ...(stalled === runs ? [reason('operation-pending', { durationMs: duration / 1000 })] : []),
@@ -148,8 +138,7 @@ const rules: Check = (_, tally) =>
   });
 
 const values: Check = (_, tally) => {
-  const read = Object.keys(countsOf(tally, 'read'));
-  const unseen = read.filter((name) => tally[`shown ${name}`] === undefined);
+  const unseen = neverObserved(tally).filter((name) => !(`coded ${name}` in tally));
   return unseen.length === 0 ? [] : [reason('value-never-observed', { names: unseen })];
 };
 

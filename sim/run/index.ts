@@ -10,3 +10,4 @@ export { openRepeatable } from './repeatable.ts';
 export { readSubject, subject, subjectOf, trySubject } from './subject.ts';
 export type { ProtocolModule, Subject, SubjectInput } from './subject.ts';
 export { requestsText } from './covered.ts';
+export { warningsOf } from './warnings.ts';

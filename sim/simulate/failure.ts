@@ -7,7 +7,7 @@ import type { Saved } from '../pipeline/index.ts';
 import { rulesModule } from '../programs/index.ts';
 import { causeText, keptText, shrinkText } from '../report/index.ts';
 import { subjectOf, type Subject } from '../run/index.ts';
-import { editScenario, type Edit } from '../scenario/index.ts';
+import { editScenario, filesNamedIn, type Edit } from '../scenario/index.ts';
 import type { CheckedOptions } from './options.ts';
 
 export const MORE_TIME =
@@ -39,7 +39,7 @@ export async function saveFailure(shortest: Shortest, test: Test): Promise<Repor
   return { shortest: { ...shortest, failure }, saved, runSeed, notes };
 }
 
-export function failureText({ saved, runSeed, notes }: Reported): string {
+export function failureText({ shortest, saved, runSeed, notes }: Reported): string {
   const style = plainStyle();
   const message = [
     causeText(saved, style),
@@ -47,8 +47,17 @@ export function failureText({ saved, runSeed, notes }: Reported): string {
     saved.shrunk?.isMinimal === false ? `  The shrink did not finish. ${MORE_TIME}\n` : '',
     `\n${reproduceText(String(runSeed))}\n`,
     saved.paths === null ? notes.join('') : keptText(saved.paths, style),
+    saved.paths === null ? '' : neededText(shortest.failure.subject, saved.paths.trace),
   ];
   return message.join('').trimEnd();
+}
+
+/** The copies of the test's rules and client, which must travel with the trace. */
+function neededText({ text }: Subject, trace: string): string {
+  const files = [...new Set(filesNamedIn(text).map((name) => relative('.', name)))];
+  const beside = files.filter((file) => relative(dirname(trace), dirname(file)) === '');
+  const what = `${beside.join(', ')} (keep with the trace and the scenario)`;
+  return beside.length === 0 ? '' : table([['Needs', what]]);
 }
 
 export function reproduceText(seed: string): string {

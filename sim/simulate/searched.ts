@@ -91,6 +91,7 @@ async function searchFile(file: string, options: SearchOptions): Promise<Searche
     const head = `${file}: ${invariant} is violated (seed ${seed}): ${message}`;
     throw new SimulationError(`${head}\n\n${report}`, { verdict });
   }
+  for (const message of messagesOf(verdict.warnings ?? [])) console.warn(`warning: ${message}`);
   return summaryOf(target, { totals, saved, verdict });
 }
 

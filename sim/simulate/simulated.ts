@@ -86,6 +86,7 @@ export async function simulated(given: unknown, caller: string | null): Promise<
     const reasons = [...messagesOf(verdict.reasons), ...more].join('\n');
     throw new SimulationError(`inconclusive: ${reasons}`, { verdict });
   }
+  for (const message of messagesOf(verdict.warnings ?? [])) console.warn(`warning: ${message}`);
   if (runs < Math.min(FEW_RUNS, tested.wantedRuns)) {
     console.warn(`simulate had time for only ${count(runs, 'run')}. ${MORE_TIME}`);
   }

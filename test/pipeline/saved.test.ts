@@ -42,6 +42,20 @@ const counter = program(
 );
 const killed = { programs: { counter }, faults: ['kill'] } as const;
 
+test('the failure and the replay name the files that the trace needs', async () => {
+  const { trace, message } = await failure({
+    ...killed,
+    always: { 'it runs once': ({ counter }) => !counter?.some(({ isAgain }) => isAgain) },
+  });
+  const rules = trace.replace('msgpack', 'rules.mjs');
+  expect(/^ +Needs +(\S+)/m.exec(message)?.[1]).toBe(rules);
+  rmSync(rules);
+  expect(await cli(['replay', trace])).toMatchObject({
+    code: 2,
+    err: expect.stringContaining(`the trace needs files that are missing here: ${rules}\n`),
+  });
+});
+
 test('run, replay and shrink judge the rule of the test', async () => {
   const { scenario, trace, message } = await failure({
     ...killed,

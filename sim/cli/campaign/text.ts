@@ -28,7 +28,7 @@ export function reviewText(
 ): string {
   const { paint } = session;
   const { findings, gone, summary, since } = review;
-  const { outcome, reasons } = review.verdict;
+  const { outcome, reasons, warnings = [] } = review.verdict;
   const blocks = findings.map((finding) => {
     const { job, kind, message, replay, isExpected } = finding;
     const label = (isExpected ? paint.dim : paint.bad)(labelOf(finding).padEnd(9));
@@ -37,6 +37,7 @@ export function reviewText(
   });
   const shown = reasons.slice(0, SHOWN).map(reasonText);
   if (reasons.length > SHOWN) shown.push(`… ${reasons.length - SHOWN} more`);
+  shown.push(...warnings.slice(0, SHOWN).map((one) => `warning: ${reasonText(one)}`));
   const rows: (readonly [string, string])[] = [['Explored', exploredText(summary)]];
   const all: Tally = {};
   for (const { happened } of summary.scenarios.values()) addTally(all, happened);

@@ -1,6 +1,8 @@
 /** Reads a trace file, or the intact part of a damaged one. */
-import { relative } from 'node:path';
+import { existsSync } from 'node:fs';
+import { dirname, relative, resolve } from 'node:path';
 import { codeNamedIn, foreignFiles } from '../../registry/index.ts';
+import { filesNamedIn, isWritten } from '../../scenario/index.ts';
 import { foreignFile, readPaged, type Trace } from '../../trace/index.ts';
 import { printable } from '../../values/index.ts';
 import { peek, readBytes, UsageError, type Session, type TrustOptions } from '../terminal/index.ts';
@@ -37,7 +39,22 @@ export async function authorizeCode(
         'your permissions. If you trust it, add --allow-outside.',
     );
   }
+  const missing = missingTestFiles(header.scenario);
+  if (missing.length > 0) {
+    throw new UsageError(
+      `the trace needs files that are missing here: ${list(missing)}\nRun the command in the ` +
+        'folder in which the test ran. The test saves its rules and its client beside the trace: ' +
+        'copy them to these paths, or run the test again with its seed.',
+    );
+  }
   if (files.length > 0) io.note(`loading ${list(files)}\n`);
+}
+
+/** For a trace that `simulate` saved: the files that it names and that do not exist. */
+function missingTestFiles({ text, file }: Trace['header']['scenario']): string[] {
+  if (!isWritten(text, ['test'])) return [];
+  const paths = filesNamedIn(text).map((name) => resolve(dirname(file), name));
+  return [...new Set(paths)].filter((path) => !existsSync(path));
 }
 
 /** Rejects a file that is not a trace by its first bytes, without reading the rest. */

@@ -1,6 +1,6 @@
 /** The verdict of each invariant, and the summary line. */
 import { handlersDoNotThrow } from '../../engine/index.ts';
-import { outcomeText } from '../../pipeline/index.ts';
+import { outcomeText, warningsText } from '../../pipeline/index.ts';
 import { messagesOf } from '../../run/index.ts';
 import type { RunReport } from './run-one.ts';
 import type { Verdict } from '../../trace/index.ts';
@@ -71,7 +71,9 @@ export function whyOf({ outcome, verdict, run, prepared }: RunReport): string {
   const ids = (word: string) => verdicts.filter((one) => one.outcome === word).map(({ id }) => id);
   switch (outcome) {
     case 'passed':
-      if (violation === null) return holding(ids('holds').length, ids('unknown').length);
+      if (violation === null) {
+        return holding(ids('holds').length, ids('unknown').length) + warningsText(verdict);
+      }
       return `${violation.invariant} is violated, as the scenario expects`;
     case 'failed':
       if (violation !== null) return `${violation.invariant} is violated`;

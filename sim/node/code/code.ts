@@ -88,6 +88,13 @@ export class Code implements Sources {
       ...this.read,
     ];
   }
+  get observingFiles(): string[] {
+    const imports = (path: string) => [...(this.listed.get(path)?.imports.values() ?? [])];
+    const isOwn = ({ isOurs, package: name }: Source) => !isOurs && name === null;
+    return [...this.sources].flatMap(([path, source]) =>
+      isOwn(source) || imports(path).includes(observePath) ? [path] : [],
+    );
+  }
   /** These packages, and all that depend on one of them. */
   withDependents(packages: Iterable<string>): Set<string> {
     return withDependents(packages, this.needs);

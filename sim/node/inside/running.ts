@@ -151,6 +151,8 @@ export interface Sources {
   readonly main: Source;
   /** The host paths that its processes have looked for, other than those of its modules. */
   readonly read: Set<string>;
+  /** The paths of the program's own files, and of the package files that import `observe`. */
+  readonly observingFiles: readonly string[];
   /** Resolves `name` or `import:name` from the file at `from`. Returns null if it is not found. */
   resolve(name: string, from: string): Source | null;
   /** A CommonJS or JSON file that is not in the project. */

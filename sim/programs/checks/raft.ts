@@ -60,15 +60,31 @@ export function serverObservation(state: Process): ServerObservation | null {
   return typeof seen === 'string' ? null : seen;
 }
 
-/** `isNamed`: the scenario names a Raft invariant, so an incomplete observation is an error. */
-export function raftInvariants(isDefault: boolean, isNamed: boolean): ReturnType<typeof anyRaft> {
+interface Asked {
+  /** A program may observe the state of a Raft server. */
+  readonly isDefault: boolean;
+  /** The scenario names a Raft invariant, so an observation that does not fit is an error. */
+  readonly isNamed: boolean;
+  readonly hasOtherChecks: boolean;
+}
+
+export function raftInvariants(asked: Asked): ReturnType<typeof anyRaft> {
+  const { isDefault, isNamed, hasOtherChecks } = asked;
+  const observed = ({ nodes }: WorldView, node: number) => {
+    const state = (nodes[node]?.state ?? null) as Process | null;
+    return state && read(state, isNamed ? resemblesRaftState : isRaftState);
+  };
+  const misfit = (world: WorldView, node: number) => {
+    const seen = observed(world, node);
+    return typeof seen === 'string' ? seen : null;
+  };
   return anyRaft(isDefault, {
-    isGuess: !isNamed,
-    read({ nodes, nodeIds }: WorldView, node: number) {
-      const state = (nodes[node]?.state ?? null) as Process | null;
-      const seen = state && read(state, isNamed ? resemblesRaftState : isRaftState);
-      if (typeof seen === 'string') throw new ModuleError(String(nodeIds[node]), 'observe', seen);
-      return seen;
+    ...(!isNamed && { guess: { misfit, hasOtherChecks } }),
+    read(world: WorldView, node: number) {
+      const seen = observed(world, node);
+      if (typeof seen !== 'string') return seen;
+      if (isNamed) throw new ModuleError(String(world.nodeIds[node]), 'observe', seen);
+      return null;
     },
   });
 }

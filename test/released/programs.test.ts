@@ -1,0 +1,20 @@
+/** The program of the latest release runs those of the earlier ones too. */
+import { expect, test } from 'vitest';
+import { program } from './d006f2f7/program.ts';
+
+test('the programs of all releases give the results that they gave', async () => {
+  expect(await program()).toEqual({
+    durationUs: 1_500_000,
+    isRefused: true,
+    searched: { runs: 3, found: null },
+    nodes: 3,
+    ended: 'time',
+    verdict: 'invalid',
+    protocols: 20,
+    quorums: [3, 3],
+    spec: [false, 200, 'a'],
+    outside: [false, 5, 'valid'],
+    simulated: [2, 1],
+    covered: [2, ['kill']],
+  });
+});
