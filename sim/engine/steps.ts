@@ -25,8 +25,14 @@ export class NotSimulatedError extends Error {
 export class EndlessError extends NotSimulatedError {
   override readonly name = 'EndlessError';
 
-  constructor(message: string, reason: StopCode = 'limit', data: NotSimulatedError['data'] = {}) {
-    super(message, reason, data);
+  /** It is public, so it also takes the arguments of `Error`. */
+  constructor(
+    message = '',
+    reason: StopCode | ErrorOptions = 'limit',
+    data: NotSimulatedError['data'] = {},
+  ) {
+    super(message, typeof reason === 'string' ? reason : 'limit', data);
+    if (typeof reason === 'object' && 'cause' in reason) this.cause = reason.cause;
   }
 }
 
