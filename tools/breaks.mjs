@@ -172,9 +172,12 @@ class Direction {
           ? [`${at} ${this.isRead ? 'needs more' : 'gets fewer'} arguments`]
           : []),
         ...(this.isRead && takes.length < call.takes.length ? [`${at} takes fewer arguments`] : []),
-        ...takes
-          .slice(0, call.takes.length)
-          .flatMap((one, i) => this.reverse.fit(call.takes[i], one, `${at}(argument ${i + 1})`)),
+        ...takes.slice(0, call.takes.length).flatMap((one, i) => {
+          const place = `${at}(argument ${i + 1})`;
+          // The type of a parameter with a default value lacks the `undefined` that it takes.
+          const harmless = i >= needs ? `${place} no longer takes undefined` : null;
+          return this.reverse.fit(call.takes[i], one, place).filter((line) => line !== harmless);
+        }),
         ...(this.target[call.gives] === 'void' ? [] : this.fit(gives, call.gives, `${at}()`)),
       ])
       .toSorted((a, b) => a.length - b.length);

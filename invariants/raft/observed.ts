@@ -20,7 +20,7 @@ import type { Before, Checker, Entry, Implementation, Property, Server } from '.
 export interface RaftSource {
   /** Null if the node is down or is not a Raft server. */
   read(world: WorldView, node: number): ServerObservation | null;
-  /** Nobody named the invariants, so the code may not be a Raft. */
+  /** The scenario does not name the invariants, so the code may not be a Raft. */
   readonly guess?: Guess;
 }
 
@@ -87,7 +87,7 @@ class Observed implements Monitor {
   private readonly clusters: Map<string, Cluster>;
   /** What has occurred in this run. Replaced, never mutated. */
   private seen: readonly Property['needs'][];
-  /** The first observation that did not fit. It turns the invariants off for the rest of the run. */
+  /** The first observation that did not fit. It turns the invariants off for this run. */
   private misfit: string | null = null;
 
   constructor(

@@ -22,7 +22,7 @@ export function neverObserved(tally: Readonly<Tally>): string[] {
   return Object.keys(countsOf(tally, 'read')).filter((name) => !(`shown ${name}` in tally));
 }
 
-/** Fewer runs may lack a fault by chance: a `break` strikes only while a connection is open. */
+/** With some seeds, fewer runs have no fault: a `break` strikes only while a connection is open. */
 const ENOUGH_RUNS = 20;
 
 /** Whether many runs had no fault at all. Which kinds struck otherwise depends on the seed. */

@@ -23,7 +23,7 @@ test.each([
   expect(code).toBe(0);
 });
 
-test('a trace of programs from 69c25a8 opens whole, and its replay says why it differs', async () => {
+test('a trace of programs from 69c25a8 opens whole, and replay says why it differs', async () => {
   const path = fileOf('69c25a8/account.msgpack');
   const { trace, problem } = readTrace(readFileSync(path));
   expect([problem, trace?.events.length]).toEqual([null, 7]);

@@ -175,7 +175,13 @@ test.for([
 test('each kind of fault that a test names strikes in enough runs', async () => {
   const faults = ['crash', 'kill', 'pause', 'clock', 'disk'] as const;
   const { covered } = await simulate({ ...options(), faults: [...faults, 'torn-write'], runs: 30 });
-  expect(Object.keys(covered.faults)).toEqual(expect.arrayContaining([...faults]));
+  expect(Object.keys(covered.faults).toSorted()).toEqual([
+    'clock-step',
+    'crash',
+    'disk',
+    'kill',
+    'pause',
+  ]);
   expect(covered.runs).toBe(30);
 });
 
