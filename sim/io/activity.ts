@@ -14,10 +14,10 @@ export function onActivity(next: Listener | null): void {
 export class Activity {
   text = '';
 
-  show(text: string, isBlocking = false): void {
+  show(text: string): void {
     this.text = text;
     if (!open.includes(this)) open.push(this);
-    listener?.(open.at(-1)?.text ?? '', isBlocking);
+    listener?.(open.at(-1)?.text ?? '', false);
   }
 
   clear(): void {
@@ -27,10 +27,15 @@ export class Activity {
   }
 }
 
+/** Announces work that may block this thread for seconds, within the current activity. */
+export function expectBlocking(): void {
+  listener?.(open.at(-1)?.text ?? '', true);
+}
+
 /** Shows `text` until `work` returns or, if it returns a promise, until that settles. */
-export function during<Result>(text: string, work: () => Result, isBlocking = true): Result {
+export function during<Result>(text: string, work: () => Result): Result {
   const activity = new Activity();
-  activity.show(text, isBlocking);
+  activity.show(text);
   let result: Result | undefined;
   try {
     result = work();

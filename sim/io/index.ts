@@ -1,5 +1,5 @@
 /** Files, errors and text layout that commands and library calls share. Loads no engine. */
-export { Activity, during, onActivity } from './activity.ts';
+export { Activity, during, expectBlocking, onActivity } from './activity.ts';
 export { attempts } from './attempts.ts';
 export { ExitCode, RunError, UsageError, VERDICT_CODES, type UserProblem } from './exit.ts';
 export {

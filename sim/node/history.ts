@@ -76,6 +76,8 @@ export class Outputs implements World {
   isListening = false;
   hasServer = false;
   requests: readonly Request[] = NO_REQUESTS;
+  /** When each `fetch` of a test's client began that has no response yet, on the steady clock. */
+  openFetches: readonly number[] | undefined;
   readonly harsh: HarshReport[] = [];
   readonly logs: LogEvent[] = [];
   /** When its next timer is due; null if that has not changed. */

@@ -1,5 +1,7 @@
 /** Creates the single realm of this process, and prepares programs to run in it. */
+import { basename } from 'node:path';
 import type { Step } from '../compose/index.ts';
+import { during, expectBlocking } from '../io/index.ts';
 import { bundleInside } from './bundle-inside.ts';
 import { codeOf, cwdIn, type Code, type Command } from './code/index.ts';
 import type { TickCache } from './history.ts';
@@ -36,8 +38,8 @@ export async function compileProgram(
   settings: Partial<Pick<StartOptions, 'env' | 'args'>> = {},
   command?: Command,
 ): Promise<CompiledProgram> {
-  const host = await getRealm();
-  const code = await codeOf(path, host, command);
+  const host = await during('preparing the simulated Node.js', getRealm);
+  const code = await during(`compiling ${basename(path)}`, () => codeOf(path, host, command));
   const { main, folders, isClient, mayBeRaft, obstacles } = code;
   const shared: Shared = { sources: code, keeper: null, packages: new Set(), watch: null };
   const { preloads } = code;
@@ -52,7 +54,11 @@ export async function compileProgram(
   const cwd = command && { cwd: cwdIn(command, folders) };
   const common = { program: () => program(), shared, file: main.place, folders, ...cwd };
   shared.keeper = host.createKeeper({ ...common, ...settings });
-  for (const name of share(host, code, shared)) shared.packages.add(name);
+  if ([...code.imported].some(({ isOurs }) => !isOurs)) expectBlocking();
+  const loaded = during(`loading the packages of ${basename(path)}`, () =>
+    share(host, code, shared),
+  );
+  for (const name of loaded) shared.packages.add(name);
   noteShared(shared.packages);
   const name = JSON.stringify([code.file, settings, command]);
   const inputs = { name, readAt: code.readAt, files: () => code.files };

@@ -267,6 +267,7 @@ function runTick({ realm, cache }: Origin, it: Instance, input: Input, moment: M
     outputs.isListening = listens(it.servers, it.startOptions.readyPort);
   outputs.hasServer = it.servers.size > 0;
   outputs.requests = reviewRequests(it);
+  outputs.openFetches = it.own.openFetches;
   it.world = silentWorld;
   outputs.refused = it.own.refusedInUse;
   const excess =

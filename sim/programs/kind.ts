@@ -7,7 +7,7 @@ import {
   type ProtocolEntry,
   type Scenario,
 } from '../scenario/index.ts';
-import { programStates, type ProgramState } from './protocol.ts';
+import { programOn, programStates, type ProgramState } from './protocol.ts';
 
 /** `engines`: what runs behind the Postgres stand-ins, such as `Postgres 15.18`. */
 export function programsKind(
@@ -28,6 +28,7 @@ export function programsKind(
     tally: (world, scenario) => [
       ...engines.map((engine) => [`engine ${engine}`, 1] as const),
       ...(scenario.client === undefined ? [] : programStates(world).flatMap(clientCounts)),
+      ...unansweredCounts(world),
       ...[...missed(world, scenario)].map(([name, port]): Count => [`late ${name} ${port}`, 1]),
       ...operationCounts(world, scenario),
     ],
@@ -45,6 +46,20 @@ function clientCounts({ reports, phase, program }: ProgramState): Count[] {
   if (phase === 'starting') return [[`silent ${program}`, 1]];
   const counted = reports?.since(0).filter(([kind]) => kind !== 'note' && kind !== 'health');
   return counted?.map(([kind, text]) => [`${kind} ${text}` as TallyKey, 1]) ?? [];
+}
+
+/** A younger request was merely in flight when the run ended. */
+const UNANSWERED_MS = 1000;
+
+/** A request that hangs never reports its outcome. */
+function unansweredCounts({ nodes, now }: World): Count[] {
+  return nodes.flatMap((node) => {
+    const steady = node.clock.readMonotonic(now) / 1000;
+    const open = programOn(node)?.life.lastTick.openFetches ?? [];
+    return open
+      .filter((at) => steady - at >= UNANSWERED_MS)
+      .map((): Count => ['status no answer', 1]);
+  });
 }
 
 /**

@@ -4,6 +4,7 @@
  * packages through which nodes affect each other, and each node then gets its own copy of those. A
  * program that still behaves differently is rejected.
  */
+import { during } from '../io/index.ts';
 import { NotSimulatedError, type World, type WorldView } from '../engine/index.ts';
 import { drawMachine, loadScenario, nodeKindOf, prepare, PROGRAMS } from '../scenario/index.ts';
 import { runInSlices } from '../trace/index.ts';
@@ -112,6 +113,10 @@ function seedWithDelays({ scenario }: Subject): string {
 
 /** The first events of a run. */
 function beginning(open: Subject): Beginning {
+  return during('checking that the programs are deterministic', () => runBeginning(open));
+}
+
+function runBeginning(open: Subject): Beginning {
   const { drawsFaults: _, ...scenario } = open.scenario;
   const whole = prepare(scenario, { seed: seedWithDelays(open), catalogue: open.catalogue });
   // The user's rules and `finally` are called only for the runs that count.

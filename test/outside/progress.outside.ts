@@ -13,10 +13,11 @@ writeFileSync(
   join(folder, 'block.mts'),
   `import { readFileSync } from 'node:fs';
   import { processIo } from ${source('sim/cli/terminal/process-io.ts')};
-  import { during } from ${source('sim/io/activity.ts')};
+  import { during, expectBlocking } from ${source('sim/io/activity.ts')};
   const io = processIo();
   io.progress.begin('working', { isBlocking: false, isJson: true });
   during('compiling\\napi', () => {
+    expectBlocking();
     const end = Date.now() + Number(process.env.WAIT);
     while (Date.now() < end && readFileSync(${JSON.stringify(log)}, 'utf8') === '')
       Atomics.wait(new Int32Array(new SharedArrayBuffer(4)), 0, 0, 50);

@@ -69,9 +69,10 @@ test.each([
   expect([ran.outcomeOf(id), ran.code]).toEqual([outcome, code]);
 });
 
-test('the summary lists untested checks', async () => {
+test('the summary has untested checks, and requests that hang', async () => {
   const mixed = { checks: all, ...gone, client: './mixed.mjs', clients: 2 };
   const { out } = await run(mixed, ['--runs', '2', '--jobs', '1']);
+  expect(out).toMatch(/200 × 9\d %, no answer × \d %/);
   expect(out).toMatch(/Untested .*service\/recovery/);
 });
 

@@ -48,7 +48,7 @@ export const layers: readonly Layer[] = [
   },
   {
     folder: 'sim/node',
-    may: sim('compose scenario engine'),
+    may: sim('compose scenario engine io'),
     packages: ['esbuild', 'readable-stream', 'undici', 'web-streams-polyfill'],
   },
   {
@@ -67,7 +67,7 @@ export const layers: readonly Layer[] = [
   { folder: 'sim/stand-ins/servers', may: sim('stand-ins node scenario io') },
   {
     folder: 'sim/programs',
-    may: [...sim('node stand-ins compose scenario values engine'), 'invariants'],
+    may: [...sim('node stand-ins compose scenario values engine io'), 'invariants'],
     packages: ['pg-types', 'zod'],
   },
   {
@@ -96,7 +96,7 @@ export const layers: readonly Layer[] = [
   },
   {
     folder: 'sim/run',
-    may: sim('registry programs compiled trace scenario faults history values engine'),
+    may: sim('registry programs compiled trace scenario faults history values engine io'),
   },
   {
     folder: 'sim/story',

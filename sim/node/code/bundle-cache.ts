@@ -7,6 +7,7 @@ import { mkdirSync, readdirSync, readFileSync, readlinkSync, renameSync } from '
 import { rmSync, statSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { fileURLToPath } from 'node:url';
+import { expectBlocking } from '../../io/index.ts';
 import { version } from 'esbuild';
 
 interface Entry<Value> {
@@ -62,6 +63,7 @@ export async function cached<Value>(
 ): Promise<Value> {
   const found = recall(name, folder) as Value | undefined;
   if (found !== undefined) return found;
+  expectBlocking();
   const began = Date.now();
   const made = await make();
   store(name, made, () => began, folder);

@@ -5,6 +5,7 @@
 import { readdirSync } from 'node:fs';
 import { join } from 'node:path';
 import { fileURLToPath } from 'node:url';
+import { expectBlocking } from '../../io/index.ts';
 import type { CachedResult } from '../../scenario/index.ts';
 import type { Executable } from '../process.ts';
 import { runtime } from '../runtime.ts';
@@ -47,7 +48,12 @@ export function resultCache(settings: unknown, programs: readonly Executable[]):
       store(name, { value, files: [...readAt.keys()] }, (path) => readAt.get(path) ?? 0);
     };
     return {
-      recall: () => (isUsable ? (recall(name) as Value | undefined) : undefined),
+      recall() {
+        const known = isUsable ? (recall(name) as Value | undefined) : undefined;
+        // These programs were slow to start, so their runs will be too.
+        if (known !== undefined) expectBlocking();
+        return known;
+      },
       store: keep,
       storeIfSlow: (value) => (Date.now() - began < SLOW_MS ? undefined : keep(value)),
     };

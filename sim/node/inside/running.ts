@@ -208,6 +208,8 @@ export interface Builtins {
   handlers?: Handlers;
   /** Observes each `fetch` call of a test's client. */
   onFetch?: (response: Promise<{ readonly status: number }>) => void;
+  /** When each of those calls began that has no response yet, on the steady clock. */
+  openFetches?: readonly number[];
   /** Callbacks that remove its hooks from Node's real modules when it ends. */
   readonly releases: (() => void)[];
   /** The HTTP requests that it has not answered yet, and how many it has received in all. */

@@ -1,4 +1,5 @@
 /** Adds the setup, the trial start and readiness to the catalogue entry of the programs. */
+import { during } from '../../io/index.ts';
 import { ModuleError, NotSimulatedError, type WorldConfig } from '../../engine/index.ts';
 import type { ResultCache } from '../../node/index.ts';
 import type { ProtocolEntry } from '../../scenario/index.ts';
@@ -31,7 +32,7 @@ function discovered(specs: readonly NodeSpec[], plain: WorldConfig, cache: Resul
   const entry = cache<Discovery>(keyOf('trial start', plain));
   const known = entry.recall();
   if (known !== undefined) return known;
-  const found = discover(specs, plain);
+  const found = during('starting the programs, to see which listen', () => discover(specs, plain));
   entry.storeIfSlow(found);
   return found;
 }
@@ -62,7 +63,9 @@ export function phasesOf(
   };
   const learn = (plain: WorldConfig): Learned => {
     try {
-      const prepared = runSetup(specs, setup, plain, cache(keyOf('setup', plain)));
+      const prepared = during('running the setup', () =>
+        runSetup(specs, setup, plain, cache(keyOf('setup', plain))),
+      );
       apply(prepared);
       return { prepared, silent: discovered(specs, plain, cache).silent };
     } catch (error) {

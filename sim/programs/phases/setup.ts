@@ -3,6 +3,7 @@
  * without faults. Every run starts from the disks that they leave.
  */
 import { deserialize, serialize } from 'node:v8';
+import { expectBlocking } from '../../io/index.ts';
 import { EventKind, NotSimulatedError, timed, World } from '../../engine/index.ts';
 import type { Observer, WorldConfig } from '../../engine/index.ts';
 import { awaitedBy, type CachedResult } from '../../scenario/index.ts';
@@ -64,6 +65,7 @@ export function runSetup(
   const stored = cached.recall();
   const known = stored && (deserialize(Buffer.from(stored, 'base64')) as Result);
   if (known && known.replies === repliesTo(known.nodes)) return preparedBy(known);
+  expectBlocking();
   // Services stay stopped at first, because they may need tables that the setup has yet to create.
   // If the setup connects to one, it starts over with that service running.
   const started = new Set(early);

@@ -4,7 +4,7 @@
  * after a reset if necessary. The server must give the same replies again.
  */
 import { isDeepStrictEqual } from 'node:util';
-import { during } from '../../io/index.ts';
+import { during, expectBlocking } from '../../io/index.ts';
 import type { Outcome, State, Step, TakeStep } from '../../node/bridge.ts';
 import { EndlessRequest } from './supervisor.ts';
 
@@ -41,6 +41,7 @@ let lastId = 0;
 /** Starts the first server of a setup at once, so that its errors come before any run. */
 export function register(setup: string, host: string, start: () => Server): void {
   if (starters.has(setup)) return;
+  expectBlocking();
   during(`starting Postgres for ${host}`, () => liveServer(`${setup} ${host}`, start));
   starters.set(setup, start);
 }

@@ -43,18 +43,27 @@ async function repeat(client: Client): Promise<void> {
   const load = { isOver: false };
   let hasFailedRequest = false;
   it.own.events.on('SIGTERM', () => (load.isOver = true));
-  it.own.onFetch = (response) =>
+  it.own.onFetch = (response) => {
+    const startedAt = it.steady;
+    it.own.openFetches = [...(it.own.openFetches ?? []), startedAt];
+    const settle = () => {
+      const open = it.own.openFetches ?? [];
+      it.own.openFetches = open.toSpliced(open.indexOf(startedAt), 1);
+    };
     void response.then(
       ({ status }) => {
+        settle();
         hasFailedRequest ||= status >= 500;
         it.world.report?.(['status', String(status)]);
       },
       (error: unknown) => {
+        settle();
         hasFailedRequest = true;
         it.world.report?.(['status', 'no answer']);
         it.world.report?.(['unanswered', causeOf(error)]);
       },
     );
+  };
   const pick: ClientTools['pick'] = (...values) => values[Math.floor(it.random() * values.length)];
   const note: ClientTools['note'] = (name, value) =>
     it.world.report?.(['note', name, plain(value, `the note "${name}"`)]);
