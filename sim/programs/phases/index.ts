@@ -44,7 +44,7 @@ export function lateServersAmong(
 ): NonNullable<ProtocolEntry['lateServers']> {
   let found: Discovery | undefined;
   return (config, scenario, lateUs) => {
-    // A single program has nobody to refuse.
+    // No other node can connect to a single program.
     if (specs.length === 1) return new Map();
     found ??= discovered(specs, plainWorld(config, scenario), cache);
     const late = found.delays.filter((one) => one.refusedUs <= lateUs && one.listensUs > lateUs);
