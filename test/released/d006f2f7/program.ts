@@ -160,7 +160,7 @@ export const options: [SearchOptions, SchedulesOptions, FaultPlansOptions] = [
 ];
 
 const client = async ({ id, pick, note }: ClientTools): Promise<void> => {
-  const { status } = await fetch(`http://api/${pick(['a', 'b'])}`);
+  const { status } = await fetch(`http://api/${pick('a', 'b')}`);
   note(id, status);
 };
 
