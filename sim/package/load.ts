@@ -2,14 +2,12 @@
  * Loads the bundle that is behind every entry point (scripts/bundle). Node's own `require` keeps
  * one instance of this module for each thread, so a thread has one copy of Schism.
  */
+import { createRequire, register } from 'node:module';
+import { dirname, join } from 'node:path';
+import { pathToFileURL } from 'node:url';
 import { compile } from './code-cache.ts';
 import type { Bundle } from './index.ts';
 import { mapStacks } from './stacks.ts';
-
-// An import of a built-in module would evaluate all its lazy exports.
-const { createRequire, register } = process.getBuiltinModule('node:module');
-const { dirname, join } = process.getBuiltinModule('node:path');
-const { pathToFileURL } = process.getBuiltinModule('node:url');
 
 /** The modules that can be loaded, by their source paths without the extension. */
 type Modules = Readonly<Record<string, () => unknown>>;

@@ -1,6 +1,6 @@
 /** Makes stack traces name source lines. The source map is read when a stack first needs it. */
-const { readFileSync } = process.getBuiltinModule('node:fs');
-const { dirname, join } = process.getBuiltinModule('node:path');
+import { readFileSync } from 'node:fs';
+import { dirname, join } from 'node:path';
 
 /** The column in the bundle, and the source's index, line and column, all counted from 0. */
 type Segment = [number, number, number, number];
