@@ -15,7 +15,7 @@ export function programsKind(
   cache: ResultCache,
   lateServers: ProtocolEntry['lateServers'],
 ): NodeKind {
-  /** Servers that open their port only after the run. Runs wait for them, except under a timeline. */
+  /** Servers that listen only after the run. Runs wait for them, except under a timeline. */
   const missed = ({ config, violation, now }: World, scenario: Scenario) =>
     (violation === null && lateServers?.(config, scenario, Math.max(now, scenario.duration))) || [];
   return {

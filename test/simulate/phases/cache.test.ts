@@ -49,7 +49,8 @@ async function open(folder: string, scenario: object) {
 
 const project: Files = {
   'package.json': '{}',
-  'api.cjs': `require('schism/observe').observe({ seen: require('fs').readFileSync('seen', 'utf8') });`,
+  'api.cjs': `const seen = require('fs').readFileSync('seen', 'utf8');
+    require('schism/observe').observe({ seen });`,
   'setup.cjs': `const fs = require('fs');
     const attempt = (read) => { try { return read(); } catch { return 'none'; } };
     fs.writeFileSync('seen', [
