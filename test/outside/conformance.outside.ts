@@ -1,0 +1,84 @@
+/** The verdicts of the entry points that start processes or need a project: `campaign`, `try`. */
+import { mkdirSync, writeFileSync } from 'node:fs';
+import { join } from 'node:path';
+import { beforeAll, describe, expect, test } from 'vitest';
+import { verdictOf, type Verdict } from '../../sim/pipeline/index.ts';
+import { cli } from '../cli/harness.ts';
+import { brief, cases, command, folder, inFolder, RUNS, serve } from '../pipeline/verdict-cases.ts';
+
+describe('a campaign', () => {
+  let campaign: Verdict;
+  let findings: { scenario: string }[];
+
+  const start = ['campaign', 'start', '--seed', '1', '--jobs', '1', '--store', `${folder}/store`];
+  /** These may end a whole campaign while it opens its scenarios. */
+  const isStop = (expected: string) => /not-simulated|not-started/.test(expected);
+
+  // One campaign has all other scenarios, because each campaign starts a process.
+  beforeAll(async () => {
+    const paths = cases.filter(({ expected }) => !isStop(expected)).map(({ path }) => path);
+    const runs = ['--runs', String(RUNS * paths.length), '--json'];
+    const { out: lines } = await cli([...start, ...paths, ...runs]);
+    ({ verdict: campaign, findings } = JSON.parse(lines.trim().split('\n').at(-1) ?? ''));
+    expect(findings, lines).toHaveLength(1);
+  });
+
+  function inCampaign(path: string): Verdict {
+    const isOwn = (name: unknown) => String(name).endsWith(path.slice(folder.length));
+    const failures = campaign.failures.filter((_, i) => isOwn(findings[i]?.scenario));
+    const reasons = campaign.reasons.filter(({ data }) => isOwn(data['scenario']));
+    return verdictOf({ failures, reasons });
+  }
+
+  test.each(cases)('says: $expected', async ({ expected, path }) => {
+    const verdict = isStop(expected)
+      ? await command([...start, path, '--runs', '4'])
+      : inCampaign(path);
+    // A campaign also says that it gave up a scenario whose runs were stopped.
+    expect(brief(verdict).replaceAll(/ batch-abandoned| no-runs/g, '')).toBe(expected);
+  });
+});
+
+test.each([
+  ['passed', serve('response.end()')],
+  [
+    'failed service/no-hang no-request-succeeded',
+    serve("if (request.url === '/health') response.end()"),
+  ],
+  ['inconclusive not-simulated', serve("require('node:child_process').execSync('ls')")],
+  ['inconclusive not-started', 'process.exit(4);'],
+  ['inconclusive no-request-succeeded', serve('response.writeHead(500).end()')],
+])('try says: %s', async (expected, text) => {
+  const project = join(folder, expected.replaceAll(/\W/g, '-'));
+  mkdirSync(project);
+  writeFileSync(join(project, 'app.js'), text);
+  writeFileSync(join(project, 'package.json'), '{ "scripts": { "start": "node app.js" } }');
+  const skip = ['--skip', 'service/graceful-shutdown'];
+  const args = ['try', '/a', '--seed', '1', '--runs', '4', '--time', '10m', ...skip];
+  expect(brief(await inFolder(project, () => command(args, 'verdictDetails')))).toBe(expected);
+});
+
+test('a failure that needs a split write says so', async () => {
+  const project = join(folder, 'split');
+  mkdirSync(project);
+  const parse = "request.once('data', (chunk) => response.end(String(JSON.parse(chunk).a)));";
+  writeFileSync(
+    join(project, 'app.js'),
+    serve(`if (request.method === 'GET') response.end(); ${parse}`),
+  );
+  writeFileSync(join(project, 'package.json'), '{ "scripts": { "start": "node app.js" } }');
+  const args = [
+    'try',
+    'POST /echo {"a":1}',
+    '--seed',
+    '1',
+    '--runs',
+    '12',
+    '--time',
+    '10m',
+    '--json',
+  ];
+  const { verdictDetails, findings } = JSON.parse((await inFolder(project, () => cli(args))).out);
+  expect(verdictDetails.failures[0].needs).toMatchObject([{ code: 'split-segment' }]);
+  expect(findings[0].note.join()).toContain('split_writes');
+});

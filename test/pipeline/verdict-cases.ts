@@ -1,0 +1,165 @@
+/** A pass, a failure and each kind of inconclusive result, for the tests of all entry points. */
+import { writeFileSync } from 'node:fs';
+import { join } from 'node:path';
+import { expect } from 'vitest';
+import type { Verdict } from '../../sim/pipeline/index.ts';
+import { writeYaml } from '../../sim/scenario/index.ts';
+import { cli, temporaryFolder } from '../cli/harness.ts';
+
+export const folder = temporaryFolder();
+export const out = `${folder}/out/`;
+export const RUNS = 4;
+export const budget = ['--seed', '1', '--jobs', '1', '--runs', String(RUNS)];
+const EXITS = { passed: 0, failed: 1, inconclusive: 3, interrupted: 130 };
+
+export function file(name: string, text: string): string {
+  writeFileSync(join(folder, name), text);
+  return join(folder, name);
+}
+
+/** The outcome, the violated invariants and the codes of the reasons. */
+export const brief = ({ outcome, failures, reasons }: Verdict) =>
+  [
+    outcome,
+    ...failures.map((one) => one.invariant),
+    ...new Set(reasons.map((one) => one.code)),
+  ].join(' ');
+
+export async function command(args: readonly string[], field = 'verdict'): Promise<Verdict> {
+  const { code, out: json, err } = await cli([...args, '--json']);
+  const verdict: Verdict = JSON.parse(json.trim().split('\n').at(-1) || '{}')[field];
+  expect(code, json + err).toBe(EXITS[verdict?.outcome]);
+  return verdict;
+}
+
+export const serve = (handler: string) =>
+  `require('node:http').createServer((request, response) => { ${handler} }).listen(80);`;
+const idle = 'setInterval(() => {}, 500);';
+const observing = (value: string) => `require('schism/observe').observe(${value}); ${idle}`;
+export const overflow = `fs.writeFileSync('/tmp/a', ''); fs.truncateSync('/tmp/a', 2e9);`;
+const client = file(
+  'client.mjs',
+  `export default async () => (await fetch('http://app/')).text();`,
+);
+const raftNode = (state: string) => observing(`{ term: 1, commitIndex: 0, ${state} }`);
+
+/** The expected verdict, a program, and what the test adds. `simulate` can express these too. */
+const programs: [string, string, Record<string, unknown>?][] = [
+  ['passed', serve('response.end()'), { client }],
+  ['failed always/wrong', observing('{ n: 1 }'), { always: { wrong: () => false } }],
+  ['inconclusive not-simulated', `require('node:child_process').execSync('ls');`],
+  ['inconclusive limit', `const fs = require('node:fs'); setTimeout(() => { ${overflow} }, 50);`],
+  ['inconclusive not-started', idle, { ready: { port: 80 } }],
+  ['inconclusive no-request-succeeded', serve('response.writeHead(500).end()'), { client }],
+  ['inconclusive sometimes-never-true', idle, { sometimes: { never: () => false } }],
+  [
+    'inconclusive eventually-had-no-time',
+    idle,
+    { eventually: { never: () => false }, duration: '500ms' },
+  ],
+  [
+    'inconclusive value-never-observed',
+    observing('{ count: 1 }'),
+    { always: { small: ({ app }: any) => app.every((one: any) => !(one.cuont > 1)) } },
+  ],
+  [
+    'inconclusive no-checkable-operations',
+    `require('schism/observe').operation('write', 'x', 1, () => Promise.reject(new Error('no')))
+      .catch(() => {}); ${idle}`,
+  ],
+];
+
+export const raft = { protocol: 'raft', cluster_config: { nodes: 3 }, duration: '1s' };
+const own = (name: string, text: string) => ({
+  programs: { app: { run: file(`${name}.cjs`, text) } },
+  duration: '1s',
+});
+/** Otherwise a search adds faults of its own, and so has other runs than `run` has. */
+const ownFaultsOnly = { allowed_faults: [] };
+const timeline = (entry: object) => ({ ...raft, ...ownFaultsOnly, faults: [entry] });
+const ownRaft = (name: string, state: string, invariant: string) => ({
+  ...own(name, state === '' ? idle : raftNode(state)),
+  invariants: [`raft/${invariant}`],
+});
+const machine = (name: string, apply: string, clients: number) => ({
+  ...raft,
+  state_machine: file(
+    `${name}.mjs`,
+    `export const initial = { n: 0 }, operation = () => ({ type: 'add' });
+    export function apply(state) { ${apply} }`,
+  ),
+  workload: { clients },
+});
+
+/** What only a scenario file can express. */
+const scenarios: [string, object][] = [
+  ['inconclusive max-events', { ...raft, max_events: 3 }],
+  ['inconclusive no-byzantine-tolerance', { ...raft, network_assumptions: { byzantine: true } }],
+  ['inconclusive fault-matched-no-node', timeline({ at: '1ms', crash: '{leader}' })],
+  [
+    'inconclusive fault-condition-unmet',
+    timeline({ when: 'leader elected', after: '50s', crash: 'n1' }),
+  ],
+  [
+    'inconclusive no-random-fault',
+    { ...raft, ...ownFaultsOnly, random_faults: { kinds: ['crashes'], every: '1h' } },
+  ],
+  [
+    'inconclusive rules-in-test',
+    { ...own('saved', idle), test: { file: 'a.test.ts', rules: ['mine'] } },
+  ],
+  ['inconclusive raft-no-server', ownRaft('server', '', 'election-safety')],
+  [
+    'inconclusive raft-no-leader',
+    ownRaft('leader', "role: 'follower', log: []", 'election-safety'),
+  ],
+  ['inconclusive raft-no-entry', ownRaft('entry', "role: 'leader', log: []", 'log-matching')],
+  [
+    'inconclusive raft-no-commit',
+    ownRaft('commit', "role: 'leader', log: [{ term: 1 }]", 'state-machine-safety'),
+  ],
+  ['inconclusive raft-liveness-untested', ownRaft('live', "role: 'follower', log: []", 'liveness')],
+  [
+    'inconclusive no-operation-confirmed',
+    {
+      ...raft,
+      ...ownFaultsOnly,
+      workload: { clients: 1, operations: 'register' },
+      network_assumptions: { latency_ms: 900 },
+    },
+  ],
+  ['inconclusive no-command', machine('unused', 'state.n++;', 0)],
+  ['inconclusive state-unchanged', machine('constant', 'return 1;', 1)],
+];
+
+export const cases = [
+  ...programs.map(([expected, text, more], i) => {
+    const { ready, ...rest } = more ?? {};
+    const app = { run: file(`app-${i}.cjs`, text), ...(ready !== undefined && { ready }) };
+    const options = { programs: { app }, duration: '2s', ...rest };
+    const rules = ['always', 'sometimes', 'eventually'].flatMap((kind) => {
+      const [[title, rule] = []] = Object.entries(more?.[kind] ?? {});
+      const source = `export const ${kind} = { ${title}: ${String(rule)} };`;
+      return rule === undefined ? [] : [[kind, file(`rules-${i}.mjs`, source)]];
+    });
+    return {
+      expected,
+      options,
+      scenario: { ...options, ...ownFaultsOnly, ...Object.fromEntries(rules) },
+    };
+  }),
+  ...scenarios.map(([expected, scenario]) => ({ expected, options: null, scenario })),
+].map((one, i) => ({
+  ...one,
+  path: file(`case-${i}.yaml`, writeYaml({ name: 'a', ...one.scenario }).replaceAll(folder, '.')),
+}));
+
+export async function inFolder<T>(path: string, work: () => Promise<T>): Promise<T> {
+  const before = process.cwd();
+  process.chdir(path);
+  try {
+    return await work();
+  } finally {
+    process.chdir(before);
+  }
+}
