@@ -51,6 +51,9 @@ const programs: [string, string, Record<string, unknown>?][] = [
   ['inconclusive limit', `const fs = require('node:fs'); setTimeout(() => { ${overflow} }, 50);`],
   ['inconclusive not-started', idle, { ready: { port: 80 } }],
   ['inconclusive no-request-succeeded', serve('response.writeHead(500).end()'), { client }],
+  ['inconclusive check-no-request', serve('response.end()'), { checks: ['no-hang'] }],
+  ['inconclusive check-no-stop', serve('response.end()'), { client, checks: ['graceful-shutdown'] }],
+  ['inconclusive late-server', `setTimeout(() => { ${serve('process.exit(1)')} }, 4000);`],
   ['inconclusive sometimes-never-true', idle, { sometimes: { never: () => false } }],
   [
     'inconclusive eventually-had-no-time',
