@@ -50,6 +50,7 @@ export async function perform(
     before: shrunk?.before ?? shortest.failure.steps.length,
     events: lengthOf(shortest),
     isMinimal: shrunk?.isMinimal ?? false,
+    needs: saved.rare,
     kept: kept && {
       text: kept.text,
       hasSchedule: kept.hasSchedule,

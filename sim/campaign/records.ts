@@ -5,6 +5,7 @@
 import { createHash } from 'node:crypto';
 import { z } from 'zod';
 import type { StopCode } from '../engine/index.ts';
+import type { RareNeed } from '../report/index.ts';
 import type { Scenario } from '../scenario/index.ts';
 
 const scenarioParts = z.object({
@@ -119,6 +120,11 @@ const shrunk = z.object({
   before: whole,
   events: whole,
   isMinimal: z.boolean(),
+  /** Absent in journals of earlier versions. */
+  needs: z
+    .array(z.custom<RareNeed>((need) => typeof need === 'object'))
+    .readonly()
+    .optional(),
   /** Null if no scenario reproduces the shrunk run. */
   kept: kept.nullable(),
 });

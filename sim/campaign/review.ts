@@ -164,6 +164,7 @@ function flagsOf({ arm, seed }: Job, faults?: string): string {
   return `--strategy ${arm} --seed ${quoted(seed)}${model}`;
 }
 
-function violatedOf({ invariant, message, isExpected, paths }: Reviewed): Violated {
-  return { invariant, message, expected: isExpected, trace: paths?.trace ?? null };
+function violatedOf({ invariant, message, isExpected, paths, shrunk }: Reviewed): Violated {
+  const needs = shrunk?.needs ?? [];
+  return { invariant, message, expected: isExpected, trace: paths?.trace ?? null, needs };
 }

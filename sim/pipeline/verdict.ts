@@ -1,6 +1,7 @@
 /** Decides whether a test passed. Entry points only format the result of `verdictOf`. */
 import { NotSimulatedError, type Violation } from '../engine/index.ts';
 import { RunError } from '../io/index.ts';
+import type { RareNeed } from '../report/index.ts';
 import { described, inconclusiveReasons, mayViolate, reason, warningsOf } from '../run/index.ts';
 import { tallyRun, undecidedIn, wantsViolation, type Reason, type Tally } from '../run/index.ts';
 import type { Expectation, Prepared, Scenario } from '../scenario/index.ts';
@@ -26,6 +27,8 @@ export interface Violated {
   readonly message: string;
   readonly expected: boolean;
   readonly trace: string | null;
+  /** What its run has that the contracts allow and Linux rarely shows. */
+  readonly needs: readonly RareNeed[];
 }
 
 interface Evidence {
@@ -64,18 +67,20 @@ function untested({ runs, expectsViolation }: Evidence): Reason[] {
   return runs?.scenario === undefined ? [] : inconclusiveReasons(runs.scenario, runs.tally);
 }
 
+type Recorded = Pick<Violated, 'trace' | 'needs'>;
+
 /** A violation that was not shrunk. */
 export function violatedBy(
   { invariant, message }: Violation,
   expectation: Expectation,
-  trace: string | null = null,
+  { trace, needs }: Recorded = { trace: null, needs: [] },
 ): Violated {
-  return { invariant, message, expected: mayViolate(expectation, invariant), trace };
+  return { invariant, message, expected: mayViolate(expectation, invariant), trace, needs };
 }
 
-export function violatedIn({ violation, isExpected, paths }: Saved): Violated {
+export function violatedIn({ violation, isExpected, paths, rare }: Saved): Violated {
   const { invariant, message } = violation;
-  return { invariant, message, expected: isExpected, trace: paths?.trace ?? null };
+  return { invariant, message, expected: isExpected, trace: paths?.trace ?? null, needs: rare };
 }
 
 interface Searched extends Pick<Evidence, 'reasons' | 'isInterrupted'> {
@@ -98,9 +103,9 @@ export function searchVerdict(target: Target, searched: Searched): Verdict {
 }
 
 /** The verdict of a single run, which must cover everything that its scenario asks for. */
-export function runVerdict(run: ScenarioRun, prepared: Prepared, trace: string | null): Verdict {
+export function runVerdict(run: ScenarioRun, prepared: Prepared, recorded: Recorded): Verdict {
   const { scenario, expectation } = prepared;
-  const failures = run.violation === null ? [] : [violatedBy(run.violation, expectation, trace)];
+  const failures = run.violation === null ? [] : [violatedBy(run.violation, expectation, recorded)];
   const evidence = {
     runs: { scenario, tally: tallyRun(prepared, run.world) },
     expectsViolation: wantsViolation(expectation),

@@ -3,7 +3,7 @@ import { coveredBy, messagesOf } from '../../run/index.ts';
 import type { Finding, Review, Reviewed } from '../../campaign/index.ts';
 import { packageVersion } from '../../package/index.ts';
 import type { Session, UserProblem } from '../terminal/index.ts';
-import { junitText, type TestCase } from '../../report/index.ts';
+import { junitText, rareLines, type TestCase } from '../../report/index.ts';
 import { pathInRepository } from './history.ts';
 import { factsText } from './text.ts';
 
@@ -126,5 +126,6 @@ export function sarifOf(review: Review): string {
 
 function linesOf(finding: Reviewed): string[] {
   const { invariant, novelty, message, replay } = finding;
-  return [`${invariant} is violated (${novelty}): ${message}`, factsText(finding), replay];
+  const rare = rareLines(finding.shrunk?.needs ?? []);
+  return [`${invariant} is violated (${novelty}): ${message}`, ...rare, factsText(finding), replay];
 }

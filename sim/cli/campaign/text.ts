@@ -1,4 +1,5 @@
 /** Text about a campaign, shared by the terminal and the HTML report. */
+import { rareLines } from '../../report/index.ts';
 import { outcomeText } from '../../pipeline/index.ts';
 import { addTally, coveredBy, coveredRows, type Reason, type Tally } from '../../run/index.ts';
 import type { Finding, Manifest, Summary, Review, Reviewed } from '../../campaign/index.ts';
@@ -31,8 +32,15 @@ export function reviewText(
   const { outcome, reasons, warnings = [] } = review.verdict;
   const blocks = findings.map((finding) => {
     const { job, kind, message, replay, isExpected } = finding;
+    const rare = rareLines(finding.shrunk?.needs ?? []);
     const label = (isExpected ? paint.dim : paint.bad)(labelOf(finding).padEnd(9));
-    const lines = [`${paint.bold(kind)} in ${job.file}`, message, factsText(finding), replay];
+    const lines = [
+      `${paint.bold(kind)} in ${job.file}`,
+      message,
+      ...rare,
+      factsText(finding),
+      replay,
+    ];
     return `  ${label} ${lines.join(`\n${' '.repeat(12)}`)}\n`;
   });
   const shown = reasons.slice(0, SHOWN).map(reasonText);

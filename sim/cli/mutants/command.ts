@@ -48,7 +48,7 @@ export async function mutantsCommand(flags: MutantsFlags, session: Session): Pro
   const verdict = verdictOf({
     failures: accused.map(({ id, invariant }) => {
       const message = `the control ${id} has no bug, but a search reported one`;
-      return { invariant: invariant ?? '', message, expected: false, trace: null };
+      return { invariant: invariant ?? '', message, expected: false, trace: null, needs: [] };
     }),
     reasons: missed.map(({ id, nodes }) => reason('mutant-not-caught', { mutant: id, nodes })),
     isInterrupted: interruption.isOn,

@@ -12,7 +12,11 @@ import {
   type Subject,
   type Tally,
 } from '../../run/index.ts';
-import { runInSlices, type ScenarioRun } from '../../trace/index.ts';
+import { packageVersion } from '../../package/index.ts';
+import { rareNeeds, rareText, type RareNeed } from '../../report/index.ts';
+import { nodeKindOf } from '../../scenario/index.ts';
+import { joinParts, reopen as readBack, runInSlices, runScenario } from '../../trace/index.ts';
+import type { ScenarioRun } from '../../trace/index.ts';
 import {
   chooseSeed,
   type ExitCode,
@@ -98,7 +102,7 @@ export async function runMany(
     if (isOpen) cutShort.push(seed);
     if (failure !== null) {
       const { invariant, expected } = failure;
-      if (!found.has(invariant)) failures.push(failure);
+      if (!found.has(invariant)) failures.push({ ...failure, needs: needsOf(open, seed) });
       const violated = found.get(invariant) ?? { invariant, expected, runs: 0, seeds: [] };
       found.set(invariant, violated);
       violated.runs++;
@@ -132,6 +136,15 @@ export async function runMany(
     io.print(textOf(counted, session));
   }
   return VERDICT_CODES[verdict.outcome];
+}
+
+/** Repeats a failing run, because only its trace shows which rare behaviours it has. */
+function needsOf(open: Subject, seed: string): RareNeed[] {
+  if (nodeKindOf(open).failsBy === 'events') return [];
+  const parts: Uint8Array[] = [];
+  const about = { engine: packageVersion(), file: open.file, text: open.text, mutants: [] };
+  runScenario(open.prepare(seed), { record: { about, sink: (part) => void parts.push(part) } });
+  return rareNeeds(readBack(joinParts(parts)));
 }
 
 /** Consecutive seeds: `7`, `8`, `9`, or `word`, `word-1`, `word-2`. */
@@ -230,7 +243,8 @@ function textOf(counted: Counted, session: Session): string {
     const sign = expected ? paint.good(paint.yes) : paint.bad(paint.no);
     const more = runs > seeds.length ? ', …' : '';
     const which = `${seeds.length === 1 ? 'seed' : 'seeds'} ${seeds.join(', ')}${more}`;
-    return `  ${sign} ${invariant} is violated in ${count(runs, 'run')}: ${which}\n`;
+    const rare = rareText(verdict.failures.find((one) => one.invariant === invariant)?.needs ?? []);
+    return `  ${sign} ${invariant} is violated in ${count(runs, 'run')}: ${which}\n${rare}`;
   });
   const last = seedAfter(first, Math.max(0, done + unfinished.length - 1));
   const head = `${file}: ${count(done, 'run')}, seeds ${first} to ${last}\n`;

@@ -3,6 +3,7 @@ import { readFileSync } from 'node:fs';
 import { EndlessError, type World } from '../../engine/index.ts';
 import { LogWriter, Metrics } from '../../metrics/index.ts';
 import { runVerdict, type Verdict } from '../../pipeline/index.ts';
+import { rareNeeds } from '../../report/index.ts';
 import type { Subject } from '../../run/index.ts';
 import { PROGRAMS, type Prepared } from '../../scenario/index.ts';
 import { joinParts, reopen, runInSlices, runScenario } from '../../trace/index.ts';
@@ -64,12 +65,14 @@ export async function runOne(
     const run = await drain(runInSlices(prepared, options, SLICE), progress);
     reports.end();
     for (const output of [trace, plan.log, plan.metrics]) if (output !== null) keep(output);
-    const verdict = runVerdict(run, prepared, trace?.path ?? null);
-    const outcome = run.script === null ? verdict.outcome : 'unusable';
     const needsTrace = run.violation !== null || flags.verbose > 0;
     // A trace that went to a pipe cannot be read back.
     const isKept = trace !== null && isFile(trace.path);
     const read = () => reopen(isKept ? readFileSync(trace.path) : again());
+    const opened = needsTrace ? read() : null;
+    const needs = opened === null ? [] : rareNeeds(opened);
+    const verdict = runVerdict(run, prepared, { trace: trace?.path ?? null, needs });
+    const outcome = run.script === null ? verdict.outcome : 'unusable';
     const storyData = story.finish();
     const seconds = (io.clock() - began) / 1000;
     return {
@@ -80,7 +83,7 @@ export async function runOne(
       outcome,
       storyData,
       seconds,
-      trace: needsTrace ? read() : null,
+      trace: opened,
     };
   } catch (error) {
     if (error instanceof UsageError) throw error;

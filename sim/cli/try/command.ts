@@ -1,6 +1,7 @@
 /** Runs `schism try`, and prints its progress and its result. */
 import { maskSecrets } from '../../io/index.ts';
 import { integerSeed, outcomeText } from '../../pipeline/index.ts';
+import { rareLines } from '../../report/index.ts';
 import { messagesOf, requestsText, type Reason } from '../../run/index.ts';
 import { count } from '../../story/index.ts';
 import { tryService, type Progress, type Report } from '../../try/index.ts';
@@ -69,7 +70,11 @@ export function jsonOf({ verdict, findings, ...rest }: Report) {
     verdict: verdict.outcome === 'interrupted' ? 'inconclusive' : verdict.outcome,
     verdictDetails: { ...verdict, reasons },
     ...rest,
-    findings: findings.map(({ invariant, expected: _, ...one }) => ({ check: invariant, ...one })),
+    findings: findings.map(({ invariant, expected: _, ...one }) => ({
+      check: invariant,
+      ...one,
+      note: rareLines(one.needs),
+    })),
     doubts: messagesOf(reasons),
   };
 }
@@ -101,8 +106,9 @@ function reportText(report: Report, session: Session): string {
   const lines = [
     ...(runs === 0 ? [] : [`${ready} ${count(runs, 'run')}${sent}. Seed ${seed}.`]),
     ...(verdict.outcome === 'passed' ? passedLines(report, session) : []),
-    ...findings.flatMap(({ message, trace, page }) => [
+    ...findings.flatMap(({ message, needs, trace, page }) => [
       `${paint.bad(paint.no)} ${message}`,
+      ...rareLines(needs).map((line) => `  ${line}`),
       ...(trace === null ? [] : [paint.dim(`  ${call} explain ${quoted(trace)}`)]),
       ...(page === null ? [] : [paint.dim(`  ${page}`)]),
     ]),
