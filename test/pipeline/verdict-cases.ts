@@ -52,8 +52,11 @@ const programs: [string, string, Record<string, unknown>?][] = [
   ['inconclusive not-started', idle, { ready: { port: 80 } }],
   ['inconclusive no-request-succeeded', serve('response.writeHead(500).end()'), { client }],
   ['inconclusive check-no-request', serve('response.end()'), { checks: ['no-hang'] }],
-  ['inconclusive check-no-stop', serve('response.end()'), { client, checks: ['graceful-shutdown'] }],
-  ['inconclusive late-server', `setTimeout(() => { ${serve('process.exit(1)')} }, 4000);`],
+  [
+    'inconclusive check-no-stop',
+    serve('response.end()'),
+    { client, checks: ['graceful-shutdown'] },
+  ],
   ['inconclusive sometimes-never-true', idle, { sometimes: { never: () => false } }],
   [
     'inconclusive eventually-had-no-time',
@@ -129,6 +132,14 @@ const scenarios: [string, object][] = [
       ...ownFaultsOnly,
       workload: { clients: 1, operations: 'register' },
       network_assumptions: { latency_ms: 900 },
+    },
+  ],
+  [
+    'inconclusive late-server',
+    {
+      ...own('late', `setTimeout(() => { ${serve('process.exit(1)')} }, 4000);`),
+      faults: [{ at: '100ms', pause: 'app', for: '10ms' }],
+      ...ownFaultsOnly,
     },
   ],
   ['inconclusive no-command', machine('unused', 'state.n++;', 0)],
