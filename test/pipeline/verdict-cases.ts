@@ -3,6 +3,7 @@ import { writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect } from 'vitest';
 import type { Verdict } from '../../sim/pipeline/index.ts';
+import type { Programs } from '../../sim/programs/index.ts';
 import { writeYaml } from '../../sim/scenario/index.ts';
 import { cli, temporaryFolder } from '../cli/harness.ts';
 
@@ -66,7 +67,7 @@ const programs: [string, string, Record<string, unknown>?][] = [
   [
     'inconclusive value-never-observed',
     observing('{ count: 1 }'),
-    { always: { small: ({ app }: any) => app.every((one: any) => !(one.cuont > 1)) } },
+    { always: { small: ({ app }: Programs) => app?.every((one) => one['cuont'] !== 2) } },
   ],
   [
     'inconclusive no-checkable-operations',

@@ -144,7 +144,8 @@ function needsOf(open: Subject, seed: string): RareNeed[] {
   const parts: Uint8Array[] = [];
   const about = { engine: packageVersion(), file: open.file, text: open.text, mutants: [] };
   runScenario(open.prepare(seed), { record: { about, sink: (part) => void parts.push(part) } });
-  return rareNeeds(readBack(joinParts(parts)));
+  const trace = readBack(joinParts(parts));
+  return trace === null ? [] : rareNeeds(trace);
 }
 
 /** Consecutive seeds: `7`, `8`, `9`, or `word`, `word-1`, `word-2`. */

@@ -70,7 +70,7 @@ export function jsonOf({ verdict, findings, ...rest }: Report) {
     verdict: verdict.outcome === 'interrupted' ? 'inconclusive' : verdict.outcome,
     verdictDetails: { ...verdict, reasons },
     ...rest,
-    findings: findings.map(({ invariant, expected: _, ...one }) => ({
+    findings: findings.map(({ invariant, ...one }) => ({
       check: invariant,
       ...one,
       note: rareLines(one.needs),
