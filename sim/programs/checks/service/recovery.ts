@@ -90,9 +90,13 @@ export class Recovery extends ServiceMonitor {
         isOutage(request, isOwnFault ? 0 : known.waits, now)
       ) {
         this.set(key, { ...known, failures: [...known.failures, request] });
-      } else if (known?.waits && outcome !== 'open' && request.at > lastFaultAt + SOON_US) {
+      } else if (known !== undefined && outcome !== 'open') {
+        // An error that is no outage is an answer too.
+        this.noteSuccess(index, request, now);
         // The service asks its dependency again, so it rejects the other requests for their data.
-        this.set(key, { ...known, failures: [], waits: 0 });
+        if (known.waits > 0 && request.at > lastFaultAt + SOON_US) {
+          this.set(key, { ...known, failures: [], waits: 0 });
+        }
       }
     }
     return null;
