@@ -60,7 +60,7 @@ export interface Monitor {
   /** False while the run has not exercised the property. Default: true. */
   readonly judged?: boolean;
   /** Replaces `judged` in a monitor of several invariants: the ids of the untested ones. */
-  readonly unjudged?: readonly string[] | undefined;
+  readonly unjudged?: readonly string[];
   /**
    * Called when a search run is over. Returns the time until which the run must continue for the
    * monitor to decide what is still open, or 0 if nothing is open.

@@ -205,9 +205,6 @@ function guardedMonitor(module: string, what: string, monitor: Monitor): Monitor
     get judged() {
       return monitor.judged ?? true;
     },
-    get unjudged() {
-      return monitor.unjudged;
-    },
     get reached() {
       return monitor.reached ?? 0;
     },
@@ -218,6 +215,9 @@ function guardedMonitor(module: string, what: string, monitor: Monitor): Monitor
         safely(() => monitor.fork()),
       ),
   };
+  if ('unjudged' in monitor) {
+    Object.defineProperty(guarded, 'unjudged', { get: () => monitor.unjudged });
+  }
   if (monitor.afterClient !== undefined) {
     guarded.afterClient = (world) => safely(() => verdictOf(monitor.afterClient?.(world) ?? null));
   }

@@ -1,7 +1,7 @@
 /** The command line's access to streams, environment and signals. Tests supply a fake. */
 
 /** Shows what a command is busy with, whenever it has been silent for a while. */
-export interface Progress {
+interface Progress {
   /**
    * `fallback` is shown while there is no activity. `isBlocking`: the command may do seconds of
    * work before its first activity.
