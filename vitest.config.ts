@@ -31,14 +31,18 @@ const v8 = [
   '--max-semi-space-size=64',
 ];
 
+/** Node loads the core itself: vitest makes every use of an import a call of a getter. */
+export const nativeCore = {
+  execArgv: ['--import', new URL('scripts/sources/register.mjs', import.meta.url).href, ...v8],
+  server: { deps: { external: [sources] } },
+};
+
 export default defineConfig({
   resolve: { alias: own },
   test: {
     include: ['test/**/*.test.ts'],
     pool: 'forks',
-    // Node loads the core itself: vitest makes every use of an import a call of a getter.
-    execArgv: ['--import', './scripts/sources/register.mjs', ...v8],
-    server: { deps: { external: [sources] } },
+    ...nativeCore,
     maxWorkers: 2,
     // Modules keep no state that a test could leave behind, so files share what is loaded.
     isolate: false,

@@ -1,9 +1,9 @@
 /**
- * Builds and packs the package once, before the outside tests. Test files run side by side, so
+ * Builds, packs and installs the package once, before the outside tests. Test files run side by side, so
  * none of them may write to `dist/` or `tools/node_modules`.
  */
 import { execSync } from 'node:child_process';
-import { mkdtempSync, readdirSync, realpathSync, rmSync } from 'node:fs';
+import { mkdirSync, mkdtempSync, readdirSync, realpathSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import type { TestProject } from 'vitest/node';
@@ -11,6 +11,8 @@ import type { TestProject } from 'vitest/node';
 declare module 'vitest' {
   interface ProvidedContext {
     tarball: string;
+    /** A project that has installed nothing but the tarball. Tests copy it. */
+    installed: string;
   }
 }
 
@@ -19,6 +21,13 @@ export function setup(project: TestProject): () => void {
   const options = { cwd: project.config.root, stdio: 'inherit' } as const;
   execSync('npm run --silent tools', options);
   execSync(`npm pack --silent --pack-destination "${folder}"`, options);
-  project.provide('tarball', join(folder, readdirSync(folder)[0] ?? ''));
+  const tarball = join(folder, readdirSync(folder)[0] ?? '');
+  const installed = join(folder, 'installed');
+  mkdirSync(installed);
+  writeFileSync(join(installed, 'package.json'), '{ "name": "mine", "private": true }\n');
+  const flags = '--save-dev --silent --no-audit --no-fund --prefer-offline --prefix .';
+  execSync(`npm install ${flags} "${tarball}"`, { ...options, cwd: installed });
+  project.provide('tarball', tarball);
+  project.provide('installed', installed);
   return () => rmSync(folder, { recursive: true, force: true });
 }

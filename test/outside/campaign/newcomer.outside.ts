@@ -1,18 +1,18 @@
-/** From `npm install` to a report in a browser, with the packed package. */
+/** From the installed package to a report in a browser. */
 import { spawnSync } from 'node:child_process';
 import { readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { pathToFileURL } from 'node:url';
-import { expect, inject, onTestFinished, test } from 'vitest';
+import { expect, onTestFinished, test } from 'vitest';
 import { chromiumPath, launch, missing, openPage } from '../../viewer/browser.ts';
 import { freePort } from '../free-port.ts';
+import { copyInstalled } from '../install/installed.ts';
 import { project, root } from './project.ts';
 
 if (chromiumPath === null) console.warn(missing);
 
 const folder = project();
 const files = {
-  'package.json': '{}',
   'scenarios/counter.yaml': `name: programs that have to begin together
 programs: { counter: { run: ../counter.mjs, count: 3 } }
 always: ../rules.mjs
@@ -34,8 +34,8 @@ function shell(command: string, status: number): string {
   return done.stdout + done.stderr;
 }
 
-test('two commands lead to findings in a protocol and in programs, and each replays', () => {
-  shell(`npm install --save-dev --no-audit '${inject('tarball')}'`, 0);
+test('one command leads to findings in a protocol and in programs, and each replays', () => {
+  copyInstalled(folder);
   const said = shell('npx --no schism campaign start scenarios -n 300 -s 1 -j 2 -o page.html', 1);
   expect(said).toMatch(/new +always\/together.*new +lock\/mutual-exclusion/s);
   const replays = said.match(/npx --no schism replay .*/g) ?? [];

@@ -1,7 +1,9 @@
 /** "Test your core" is followed in each language, with the packed package in an empty folder. */
 import { beforeAll, expect, test } from 'vitest';
 import { debianRust, missingFor, missingGo } from '../../../scripts/wasm/toolchains.ts';
-import { checkout, Project, tarball } from '../install/project.ts';
+import { copyInstalled } from '../install/installed.ts';
+import { checkout, Project } from '../install/project.ts';
+import { amount } from '../../helpers/amount.ts';
 
 const [beginning = '', ...sections] = checkout.read('docs/test-your-core.md').split(/^## /m);
 const sectionOn = (title: string) => sections.find((one) => one.startsWith(`${title}\n`)) ?? '';
@@ -15,8 +17,8 @@ const missing = {
 };
 
 const project = new Project();
-beforeAll(async () => {
-  await project.run(`npm install --save-dev "${tarball}"`);
+beforeAll(() => {
+  copyInstalled(project.folder);
   project.write('.cargo/config.toml', debianRust.config);
 });
 
@@ -51,7 +53,9 @@ for (const [title, remedy] of Object.entries(missing)) {
       expect(found).toContain('core/one-leader-an-epoch violated');
       await expectReplay(found);
       await build(writeFiles(sectionOn(title).replace('// fix: ', '')));
-      expect(await project.run(`${search} --runs 500 --jobs 2`)).toContain('no violation');
+      expect(await project.run(`${search} --runs ${amount(100, 500)} --jobs 2`)).toContain(
+        'no violation',
+      );
     },
   );
 }

@@ -7,7 +7,8 @@ import { join } from 'node:path';
 import { text as textOf } from 'node:stream/consumers';
 import { afterAll, beforeAll, expect, test } from 'vitest';
 import { parse } from 'yaml';
-import { blocks, Project, tarball } from './project.ts';
+import { copyInstalled } from './installed.ts';
+import { blocks, Project } from './project.ts';
 
 interface Action {
   readonly inputs: Record<string, { readonly default: string }>;
@@ -51,7 +52,8 @@ const own = () => comments.slice(OTHERS).map(({ body }) => body);
 const project = new Project();
 beforeAll(async () => {
   await once(host.listen(0, '127.0.0.1'), 'listening');
-  await project.run(`npm install --save-dev "${tarball}" && npx --no schism init --no-ci`);
+  copyInstalled(project.folder);
+  await project.run('npx --no schism init --no-ci');
   project.write('event.json', '{ "pull_request": { "number": 7 } }');
   const text = project.read('scenarios/leader-crash.yaml').replace('#mutants', 'mutants');
   project.write('bad/a $b.YML', text.replace(/^name:.*/m, `name: "\`\`\` @everyone <b>"`));
