@@ -8,7 +8,7 @@ export function testsBench(): { goals: Row[] } {
   const row = {
     what: `npm test on ${availableParallelism()} cores: seconds`,
     measured: wallMs / 1000,
-    goal: { atMost: 300 },
+    goal: { atMost: 180 },
     baseline: `node -e 0: ${figure(costOf(['-e', '0']).wallMs)} ms`,
     limit: 'flat profile: over half is simulated events, no function of ours above 2 %',
   };

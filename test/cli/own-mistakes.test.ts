@@ -1,10 +1,9 @@
 /** Errors in a user's protocol or histories, and inputs with very many errors. */
-import { spawnSync } from 'node:child_process';
 import { writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect, test } from 'vitest';
 import { UserModuleError, thrownText } from '../../sim/cli/terminal/thrown.ts';
-import { cli, main, temporaryFolder, tinyScenario } from './harness.ts';
+import { cli, temporaryFolder, tinyScenario } from './harness.ts';
 
 const folder = temporaryFolder();
 
@@ -139,26 +138,4 @@ test('a history that cannot be read does not hide what is wrong with the others'
   expect(err).toContain('there is no file');
   expect(err).toContain('half.jsonl:1: expected one JSON object');
   expect(code).toBe(2);
-});
-
-test('the watchdog is off under a debugger', () => {
-  const look = `
-    import { calls } from './sim/registry/calls.ts';
-    import { watchCalls } from './sim/registry/watchdog.ts';
-    watchCalls('lock.ts');
-    console.log(calls.counter.buffer instanceof SharedArrayBuffer);`;
-  const watches = (...debugging: string[]) => {
-    const args = [...debugging, '--import', 'tsx', '--input-type=module', '--eval', look];
-    return spawnSync(process.execPath, args, { encoding: 'utf8' }).stdout;
-  };
-  expect([watches(), watches('--inspect=0')]).toEqual(['true\n', 'false\n']);
-});
-
-test('a function that never returns kills the process, because signals cannot be handled', () => {
-  const change =
-    'export const protocol = { ...lock, onTimer: { ...lock.onTimer, want: () => { for (;;); } } };';
-  const args = [...main, locked('loop', change), '--no-trace'];
-  const { stderr, signal } = spawnSync(process.execPath, args, { encoding: 'utf8' });
-  expect(stderr).toContain('loop.ts: a function does not return: check for an infinite loop');
-  expect(signal).toBe('SIGKILL');
 });

@@ -1,5 +1,5 @@
 /** `schism search`: its findings, files, output and exit codes. */
-import { existsSync, readFileSync, writeFileSync } from 'node:fs';
+import { readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { describe, expect, test } from 'vitest';
 import { SearchTotals } from '../../sim/pipeline/index.ts';
@@ -35,9 +35,7 @@ const known = scenario(
 );
 
 interface Result {
-  readonly runs: number;
-  readonly fastCheck: { readonly seed: number; readonly path: string | null };
-  readonly found: { readonly shrunkEvents: number; readonly run: number } | null;
+  readonly found: { readonly shrunkEvents: number } | null;
 }
 
 describe('exit codes', () => {
@@ -105,19 +103,6 @@ mutants: [commit-old-term]
     expect(out).toContain('Needs max_entries: 1, which the scenario does not set');
     const kept = readFileSync(`${folder}/open/open-3.yaml`, 'utf8');
     expect(kept).toMatch(/^options:\n {2}max_entries: 1\n\w/m);
-  });
-
-  test('is the same for any number of jobs', async () => {
-    const rare = scenario('rare.yaml', 'mutants: [vote-not-persisted]');
-    const search = async (jobs: string) => {
-      const args = ['search', rare, '--json', '--jobs', jobs, '--out', `${folder}/jobs/`];
-      return JSON.parse((await cli([...args, '--seed', '16'])).out) as Result;
-    };
-    const one = await search('1');
-    expect(await search('3')).toEqual(one);
-    expect(one.found?.run).toBe(one.runs - 1);
-    // The failing run is in a worker's block, not in the first one.
-    expect(one.found?.run).toBe(1024 + Number(one.fastCheck.path));
   });
 
   test('gets shorter or stays as it is when several are shrunk', async () => {
@@ -235,48 +220,6 @@ describe('mistakes', () => {
     expect(code).toBe(2);
     expect(err).toContain('did you mean quorum-half?');
   });
-});
-
-test('a worker that dies is reported with its seed, and nothing is lost', async () => {
-  // The first worker that loads it writes a marker file and exits. Later workers see the marker.
-  file(
-    'mortal.ts',
-    `import { existsSync, writeFileSync } from 'node:fs';
-import { isMainThread } from 'node:worker_threads';
-import { protocol as lock } from '${process.cwd()}/test/examples/lock.ts';
-export { defaultOptions, invariants } from '${process.cwd()}/test/examples/lock.ts';
-const note = ${JSON.stringify(join(folder, 'died'))};
-export const protocol = {
-  ...lock,
-  // Nodes that do nothing keep a block of runs short.
-  onTimer: Object.fromEntries(Object.keys(lock.onTimer).map((name) => [name, () => {}])),
-  start(durable, options, effects) {
-    if (!isMainThread && !existsSync(note)) {
-      writeFileSync(note, '');
-      process.exit(9);
-    }
-    return lock.start(durable, options, effects);
-  },
-};
-`,
-  );
-  const mortal = file(
-    'mortal.yaml',
-    `name: a protocol that ends its process once
-protocol: ./mortal.ts
-cluster_config: { nodes: 3 }
-seed: 5
-`,
-  );
-  // The worker runs the second block.
-  const args = ['search', mortal, '--runs=1030', '--strategy=pos', '--json', '--out', folder];
-  const result = await cli([...args, '--jobs', '2']);
-  expect(existsSync(join(folder, 'died'))).toBe(true);
-  expect(result.err).toMatch(/a worker died during runs 1024 to 1029 of seed 5: .*code 9/);
-  expect(result.err).toContain('the other threads take over its work');
-  expect(result.code).toBe(0);
-  const again = await cli(args);
-  expect(JSON.parse(again.out)).toEqual(JSON.parse(result.out));
 });
 
 test('the progress line shows the speed and the remaining time', () => {

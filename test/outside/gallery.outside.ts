@@ -6,6 +6,7 @@ import { expect, test } from 'vitest';
 import { always } from '../../scenarios/programs/lock/rules.ts';
 import { simulate } from '../../sim/index.ts';
 import { cli, temporaryFolder } from '../cli/harness.ts';
+import { amount } from '../helpers/amount.ts';
 
 const out = temporaryFolder();
 
@@ -15,7 +16,8 @@ const faults = [
   ['lock-on-disk', 'always/at-most-one-worker-holds-the-lock'],
   ['liferaft', 'always/at-most-one-server-leads-in-a-term'],
 ] as const;
-const searches = faults.flatMap(([name, rule]) => [1, 2, 3].map((seed) => ({ name, rule, seed })));
+const seeds = amount([1], [1, 2, 3]);
+const searches = faults.flatMap(([name, rule]) => seeds.map((seed) => ({ name, rule, seed })));
 
 test.each(searches)('a search of $name finds its fault from seed $seed', async (search) => {
   const { name, rule, seed } = search;

@@ -2,6 +2,7 @@
 import { expect, test } from 'vitest';
 import { cli } from '../cli/harness.ts';
 import { maelstrom, nodeFile, nodeWith, written } from '../maelstrom/harness.ts';
+import { amount } from '../helpers/amount.ts';
 
 const workloads = [
   ['echo', 'simple', 'shouts', 'got "PLEASE ECHO'],
@@ -19,8 +20,12 @@ const workloads = [
 
 test.each(workloads)('%s: %s.ts passes, and its bug %s is found', async (name, file, bug, why) => {
   const flags = `-w ${name} --time-limit 10 --nemesis partition,pause --latency-dist exponential`;
-  const right = await maelstrom(nodeFile(file), `${flags} --test-count 5`);
-  expect([right.code, right.out]).toEqual([0, expect.stringContaining('no violation in 5 runs')]);
+  const count = amount(2, 5);
+  const right = await maelstrom(nodeFile(file), `${flags} --test-count ${count}`);
+  expect([right.code, right.out]).toEqual([
+    0,
+    expect.stringContaining(`no violation in ${count} runs`),
+  ]);
   const wrong = await maelstrom(nodeFile(file), `${flags} --test-count 5 ${bug}`);
   expect([wrong.code, wrong.out]).toEqual([1, expect.stringContaining(why)]);
   expect(wrong.out).toContain(`maelstrom/${name} is violated`);

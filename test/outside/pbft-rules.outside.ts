@@ -8,6 +8,7 @@ import { erase } from '../../sim/engine/index.ts';
 import { describe, find } from '../../sim/pipeline/index.ts';
 import { catalogue } from '../../sim/registry/index.ts';
 import { subjectOf } from '../../sim/run/index.ts';
+import { amount } from '../helpers/amount.ts';
 
 function subjectWith(rules: Partial<PbftRules>, more: string) {
   const entry = { ...pbftEntry, create: () => erase(pbft({ ...paperRules, ...rules })) };
@@ -64,7 +65,7 @@ test('a scenario about a known bug has early warnings only if it lists them', ()
   expect(ids('expect: { pbft/votes-valid: violates }')).toContain('pbft/votes-valid');
 });
 
-test.for(['[n1]', 'true'])(
+test.for(amount(['true'], ['true', '[n1]']))(
   'progress is owed while byzantine: %s keeps misbehaving',
   async (who) => {
     const search = async (rules: Partial<PbftRules>) => {

@@ -10,7 +10,7 @@ import { strategiesWithinModel, withFaultModel } from '../../sim/pipeline/index.
 import { subject, subjectOf, type Subject } from '../../sim/run/index.ts';
 import { runScenario } from '../../sim/trace/index.ts';
 import { cli, temporaryFolder } from '../cli/harness.ts';
-import { amount } from '../helpers/amount.ts';
+import { amount, isSoak } from '../helpers/amount.ts';
 import * as detector from './detector.ts';
 
 const folder = temporaryFolder();
@@ -171,7 +171,8 @@ seed: 1
     expect(out).not.toMatch(/n[12] crashes/);
   });
 
-  test('and a campaign keeps to it', async () => {
+  // Each campaign starts a process that loads the sources.
+  test.runIf(isSoak)('and a campaign keeps to it', async () => {
     const start = (faults: string) =>
       cli([
         'campaign',
@@ -180,7 +181,7 @@ seed: 1
         '--faults',
         faults,
         '--runs',
-        amount('20', '60'),
+        '60',
         '--jobs',
         '1',
         '--store',

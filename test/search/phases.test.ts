@@ -8,6 +8,7 @@ import { explore, faultless, only, SearchContext, StepNotes } from '../../sim/se
 import { demandProgress, worldOf, type Found } from '../../sim/search/index.ts';
 import { phases, phasesLiveness } from '../../sim/search/phases/index.ts';
 import { followSteps } from '../../sim/trace/index.ts';
+import { amount } from '../helpers/amount.ts';
 import { cleanProtocol } from '../helpers/clean-protocols.ts';
 import { errors, subjectWith } from '../helpers/mutant-trial.ts';
 import { runText } from '../helpers/scenario-run.ts';
@@ -17,16 +18,21 @@ function searchFor(id: string, arm = phases) {
   return searchOf(subjectWith(mutant), { seed: '1', portfolio: only(arm) });
 }
 
-test.each([
+const deep = [
   ['pbft-nv-before-state-transfer', 'pbft/checkpoint-agreement'],
   ['pbft-signer-vs-relay', 'pbft/committed-is-prepared'],
-])('phases find %s, in steps that violate %s again', (id, invariant) => {
-  const search = searchFor(id);
-  const found = explore(search, { runs: 1000 }).found as Found;
-  const world = worldOf(search, found);
-  followSteps(world, found.steps);
-  expect(world.violation?.invariant).toBe(invariant);
-});
+] as const;
+
+test.each(deep.slice(0, amount(1, 2)))(
+  'phases find %s, in steps that violate %s again',
+  (id, invariant) => {
+    const search = searchFor(id);
+    const found = explore(search, { runs: 1000 }).found as Found;
+    const world = worldOf(search, found);
+    followSteps(world, found.steps);
+    expect(world.violation?.invariant).toBe(invariant);
+  },
+);
 
 test.each([
   ['paxos-nack-missing', 'multi-paxos/liveness'],

@@ -6,6 +6,7 @@ import { defaultScope, RandomWalk, ScopedBounds } from '../../sim/search/index.t
 import { shrink, variantOf, worldsOf, type ShrinkRequest } from '../../sim/shrink/index.ts';
 import { countOlderTwins } from '../../sim/trace/find.ts';
 import type { Step } from '../../sim/trace/index.ts';
+import { amount } from '../helpers/amount.ts';
 import { lockdWorld } from '../helpers/lockd.ts';
 import { violatingRun } from './runs.ts';
 
@@ -40,19 +41,24 @@ function found(servers: number, seed: number): ShrinkRequest {
  * Two clients must connect, ask, load a script and get the lock. That takes seven events each with
  * one server, and thirteen with a majority of three. A server's restart in between takes two.
  */
-test.each([
+const walks = [
   [1, 1, 90, 16],
   [1, 43, 56, 16],
-  [3, 12, 213, 28],
   [3, 42, 182, 28],
-])('with %i servers (seed %i) %i events become at most %i', (servers, seed, before, most) => {
-  const request = found(servers, seed);
-  expect(request.steps).toHaveLength(before);
-  const shrunk = shrink(request);
-  expect(shrunk?.violation.message).toMatch(/^n\d and n\d hold the lock$/);
-  expect(shrunk?.isMinimal).toBe(true);
-  expect(shrunk?.steps.length).toBeLessThanOrEqual(most);
-});
+  [3, 12, 213, 28],
+] as const;
+
+test.each(walks.slice(0, amount(3, 4)))(
+  'with %i servers (seed %i) %i events become at most %i',
+  (servers, seed, before, most) => {
+    const request = found(servers, seed);
+    expect(request.steps).toHaveLength(before);
+    const shrunk = shrink(request);
+    expect(shrunk?.violation.message).toMatch(/^n\d and n\d hold the lock$/);
+    expect(shrunk?.isMinimal).toBe(true);
+    expect(shrunk?.steps.length).toBeLessThanOrEqual(most);
+  },
+);
 
 test('a run without connections is not rebuilt', () => {
   const shrunk = shrink(violatingRun('prev-index-only', { from: 1 }));

@@ -6,6 +6,7 @@ import parse from 'parse-prometheus-text-format';
 import { afterAll, describe, expect, test } from 'vitest';
 import { freePort } from '../free-port.ts';
 import { isInstalled } from '../redis/real-redis.ts';
+import { amount } from '../../helpers/amount.ts';
 import { ownRedis } from './own-redis.ts';
 import { answerOf, project, schism, SLOW, START, until } from './project.ts';
 
@@ -20,19 +21,19 @@ describe.each(backends)('on %s', (_name, backend) => {
   const start = `${START} --jobs 2 ${backend}`;
   const resume = `campaign resume --json --jobs 2 ${backend}`;
 
-  test('eight workers find what one finds', async () => {
-    const campaign = schism(project(), `${start} --jobs 8`);
+  test('several workers find what one finds', async () => {
+    const campaign = schism(project(), `${start} --jobs ${amount(3, 8)}`);
     expect(answerOf(await campaign.result())).toEqual(expected);
     expect(expected.found[0]).toMatchObject({ invariant: 'lock/mutual-exclusion' });
     expect([await campaign.code, expected.runs]).toEqual([1, 1000]);
   });
 
-  test('a SIGKILL every 5 seconds loses nothing reported, and changes nothing', async () => {
+  test('a SIGKILL every few seconds loses nothing reported, and changes nothing', async () => {
     const folder = project();
-    for (const args of [start, resume, resume]) {
+    for (const args of amount([start, resume], [start, resume, resume])) {
       const campaign = schism(folder, `${args} --jobs 1`, 'export NAP=50');
       await until(() => campaign.lines('started').length);
-      await sleep(5000);
+      await sleep(amount(2500, 5000));
       campaign.child.kill('SIGKILL');
       expect(await campaign.code).toBe(null);
       const { runs, findings, state } = await schism(folder, 'campaign status --json').result();

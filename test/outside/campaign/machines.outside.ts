@@ -5,6 +5,7 @@ import { setTimeout as sleep } from 'node:timers/promises';
 import { Redis } from 'ioredis';
 import { describe, expect, onTestFinished, test } from 'vitest';
 import { isInstalled } from '../redis/real-redis.ts';
+import { amount } from '../../helpers/amount.ts';
 import { ownRedis } from './own-redis.ts';
 import { answerOf, project, schism, SLOW, START, until } from './project.ts';
 
@@ -44,7 +45,7 @@ describe.skipIf(!isInstalled)('over a queue', () => {
     expect(await client.keys('*job*')).toEqual([]);
   });
 
-  test('Redis is down for a minute and restarts empty: the result is the same', async () => {
+  test('Redis is down for a while and restarts empty: the result is the same', async () => {
     const { url, port, kill } = await redisFor();
     const [worker, leaving] = [machine(url, SLOW), machine(url, SLOW)];
     await Promise.all([worker.hasSaid('ready'), leaving.hasSaid('ready')]);
@@ -53,7 +54,8 @@ describe.skipIf(!isInstalled)('over a queue', () => {
     await kill();
     await leaving.hasSaid('is unreachable');
     leaving.child.kill('SIGINT');
-    await sleep(60_000);
+    // Longer than a worker's lock on its job lasts.
+    await sleep(amount(11_000, 60_000));
     expect(await leaving.code).toBe(130);
     await redisFor([], port);
     expect(answerOf(await campaign.result())).toEqual(expected);

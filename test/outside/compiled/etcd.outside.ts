@@ -7,6 +7,7 @@ import { run, timed, World, type AnyMessage } from '../../../sim/engine/index.ts
 import { subject } from '../../../sim/run/index.ts';
 import { cli, temporaryFolder } from '../../cli/harness.ts';
 import { scenarioFile } from '../../compiled/modules.ts';
+import { amount } from '../../helpers/amount.ts';
 
 const folder = temporaryFolder();
 const protocol = './out/wasm/etcd.wasm';
@@ -55,7 +56,7 @@ describe.skipIf(missing !== null)('the Raft of etcd', () => {
   });
 
   test('a search with snapshots and changes of members finds nothing', async () => {
-    expect(await search('scenarios/compiled/etcd.yaml', 120)).toMatchObject({
+    expect(await search('scenarios/compiled/etcd.yaml', amount(40, 120))).toMatchObject({
       code: 0,
       out: expect.stringContaining('no violation'),
     });

@@ -7,6 +7,7 @@ import { search } from '../../../sim/pipeline/index.ts';
 import { catalogue } from '../../../sim/registry/index.ts';
 import { openScenario } from '../../../sim/run/index.ts';
 import { cli, temporaryFolder } from '../../cli/harness.ts';
+import { amount } from '../../helpers/amount.ts';
 import { mistakes } from './mistakes.ts';
 
 /** As in grade.mjs. */
@@ -69,6 +70,6 @@ test.each(mistakes)('a Raft that $name fails stage $stage', async (mistake) => {
   const { stage, part = '', right, wrong, violates } = mistake;
   expect(solution.split(right)).toHaveLength(2);
   const folder = await assignment(`${mistakes.indexOf(mistake)}`, solution.replace(right, wrong));
-  expect(await violationIn(folder, `${stage - 1}`, 20)).toBeNull();
+  expect(await violationIn(folder, `${stage - 1}`, amount(4, 20))).toBeNull();
   expect(await violationIn(folder, `${stage}${part}`, RUNS)).toMatch(violates);
 });

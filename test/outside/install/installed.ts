@@ -10,6 +10,6 @@ export function copyInstalled(folder: string): void {
   cpSync(join(installed, 'node_modules'), join(folder, 'node_modules'), options);
   // npm has recorded the tarball by a path that is relative to the other folder.
   const manifest = readFileSync(join(installed, 'package.json'), 'utf8');
-  const moved = manifest.replace(/"file:.*"/, () => JSON.stringify(`file:${inject('tarball')}`));
+  const moved = manifest.replace(/"file:[^"]*"/, () => JSON.stringify(`file:${inject('tarball')}`));
   writeFileSync(join(folder, 'package.json'), moved);
 }

@@ -2,6 +2,7 @@
 import { delimiter, dirname } from 'node:path';
 import { beforeAll, expect, test } from 'vitest';
 import { fetchSecondNode, versions } from '../../../scripts/second-node.mjs';
+import { isSoak } from '../../helpers/amount.ts';
 import { blocks, checkout, pinned, Project, repository, tarball, tool } from './project.ts';
 
 const page = 'docs/install.md';
@@ -79,14 +80,20 @@ async function findsTwoHolders(project: Project, runner: 'vitest' | 'node:test')
   expect(await project.run(replay)).toMatch(/the same run[^]*one.holder/);
 }
 
-test.each([
-  ['npm', 'tarball', 22, 'vitest'],
+/** One of each layout of `node_modules`, source, version of Node and test runner. */
+const ways = [
   ['pnpm', 'tarball', 20, 'vitest'],
-  ['yarn 1', 'tarball', 22, 'node:test'],
   ['yarn 4', 'tarball', 24, 'node:test'],
+  ['npm', 'git', 22, 'node:test'],
+] as const;
+const otherWays = [
+  ['npm', 'tarball', 22, 'vitest'],
+  ['yarn 1', 'tarball', 22, 'node:test'],
   ['npm', 'git', 20, 'node:test'],
   ['pnpm', 'git', 24, 'node:test'],
-] as const)(
+] as const;
+
+test.each([...ways, ...(isSoak ? otherWays : [])])(
   '%s installs from %s, and all works on Node %i with %s',
   async (manager, source, major, runner) => {
     const project = await installed(manager, source, major);

@@ -8,6 +8,7 @@ import { promisify } from 'node:util';
 import { afterAll, beforeAll, describe, expect, test } from 'vitest';
 import { secondNode } from '../../../scripts/second-node.mjs';
 import type { Told } from '../../programs/run-programs.ts';
+import { amount } from '../../helpers/amount.ts';
 import { clusters } from './clusters.ts';
 
 type Answer = Readonly<Record<'n' | 'square' | 'born' | 'at', number>>;
@@ -32,6 +33,10 @@ async function play(node: string, name: string, ...seeds: string[]): Promise<Tol
 test('the lock of the packages names no registry', () => {
   expect(readFileSync(beside('project/package-lock.json'), 'utf8')).not.toContain('"resolved"');
 });
+
+const names = Object.keys(clusters);
+/** The clusters that are also run under a second version of Node. */
+const compared = names.filter((_, index) => index % amount(4, 1) === 0);
 
 describe.each(Object.entries(clusters))('%s', (name, { prints = [] }) => {
   let runs: Told[] = [];
@@ -63,8 +68,11 @@ describe.each(Object.entries(clusters))('%s', (name, { prints = [] }) => {
     expect(runs[1]?.hash).not.toBe(runs[0]?.hash);
   });
 
-  test('a second version of Node gives the same run', async ({ skip }) => {
-    const node = secondNode() ?? skip('npm run second-node brings one');
-    expect(await play(node, name, '8')).toEqual([runs[1]]);
-  });
+  test.runIf(compared.includes(name))(
+    'a second version of Node gives the same run',
+    async ({ skip }) => {
+      const node = secondNode() ?? skip('npm run second-node brings one');
+      expect(await play(node, name, '8')).toEqual([runs[1]]);
+    },
+  );
 });

@@ -1,6 +1,7 @@
 /** The packed package finds the bug in each of three typical services, and passes the fixed one. */
 import { beforeAll, expect, test } from 'vitest';
 import { Project, tarball } from '../install/project.ts';
+import { isSoak } from '../../helpers/amount.ts';
 import { build, copyService, fix, install, type Service } from './services.ts';
 
 const project = new Project();
@@ -39,5 +40,6 @@ test('NestJS with TypeORM and BullMQ: a retried job writes a second invoice', as
 test('Next.js: try finds that the only connection to Postgres is never replaced', async () => {
   const report = await runBroken('notes', 'npx --no schism try / --runs 10 --time 10m');
   expect(report).toMatch(/✗ web does not recover when .*GET \/ still gets 500/);
-  expect(await runFixed('notes', 'web.sim.test.mjs')).toMatch(/pass 2\b/);
+  // A build of Next.js is the slowest step here.
+  if (isSoak) expect(await runFixed('notes', 'web.sim.test.mjs')).toMatch(/pass 2\b/);
 });

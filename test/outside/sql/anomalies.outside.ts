@@ -7,6 +7,7 @@ import { Client } from 'pg';
 import { afterAll, beforeAll, describe, expect, test } from 'vitest';
 import { simulate } from '../../../sim/index.ts';
 import { isInstalled, startRealPostgres } from '../postgres/real-postgres.ts';
+import { amount } from '../../helpers/amount.ts';
 import { anomalies, LEVELS, SCHEMA, Session } from './anomalies.ts';
 import { hasServer } from './server.ts';
 
@@ -118,11 +119,14 @@ describe.skipIf(!hasServer || !isInstalled)('isolation anomalies', () => {
   test.each(Object.entries(STRICTEST))('%s occurs up to %s', async (name, strictest) => {
     const allowed: string[] = [];
     const found: string[] = [];
-    for (const level of LEVELS) {
+    const last = LEVELS.indexOf(strictest);
+    // The short version tries the level at which it occurs last, and the next.
+    const first = amount(last, 0);
+    for (const level of LEVELS.slice(first, amount(last + 2, LEVELS.length))) {
       if (await isAllowed(name, level)) allowed.push(level);
       if (await isFound(name, level)) found.push(level);
     }
-    expect(allowed).toEqual(LEVELS.slice(0, LEVELS.indexOf(strictest) + 1));
+    expect(allowed).toEqual(LEVELS.slice(first, last + 1));
     expect(found).toEqual(allowed);
   });
 });

@@ -5,6 +5,7 @@ import { join } from 'node:path';
 import { promisify } from 'node:util';
 import { beforeAll, describe, expect, test } from 'vitest';
 import { cli, temporaryFolder } from '../../cli/harness.ts';
+import { amount } from '../../helpers/amount.ts';
 import { hasServer } from './server.ts';
 
 const run = promisify(execFile);
@@ -100,7 +101,7 @@ describe.skipIf(!hasServer)('database libraries', () => {
     const statements = shown.match(/→ db .*?(?=: |$)/gm) ?? [];
     expect(statements.length).toBeGreaterThan(3);
     for (const statement of statements) expect(wrong.text).toContain(statement);
-    const right = await search(file, scenario.replace("'no'", "'yes'"), 20);
+    const right = await search(file, scenario.replace("'no'", "'yes'"), amount(6, 20));
     expect(right.code, right.text).toBe(0);
   });
 });

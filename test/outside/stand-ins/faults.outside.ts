@@ -6,6 +6,7 @@ import { simulate } from '../../../sim/index.ts';
 import { http, mqtt, redis, sentinel } from '../../../sim/stand-ins/index.ts';
 import type { SimulateOptions } from '../../../sim/simulate/options.ts';
 import { runFile } from '../../programs/run-programs.ts';
+import { amount, isSoak } from '../../helpers/amount.ts';
 
 /** RUNS and SEED make the search longer, or another one. */
 const { RUNS = '40', SEED = '1' } = process.env;
@@ -45,7 +46,9 @@ test('Redis with appendfsync always keeps every acknowledged write', async () =>
   await search({ programs: { redis: { run: redis(durable) }, app: client }, always, eventually });
 });
 
-test.each([{ save: '1 1' }, { append_only: 'everysec' } as const])(
+const lossy = [{ append_only: 'everysec' }, { save: '1 1' }] as const;
+
+test.each(lossy.slice(0, amount(1, 2)))(
   'Redis with %j may lose writes, and starts again',
   async (options) => {
     const programs = { redis: { run: redis(options) }, app: client };
@@ -54,11 +57,15 @@ test.each([{ save: '1 1' }, { append_only: 'everysec' } as const])(
   },
 );
 
-test('a failover keeps every write that WAIT has confirmed, and writes resume', async () => {
+test('a failover keeps every write that WAIT has confirmed', async () => {
+  const programs = withSentinels(1);
+  await search({ programs, always, duration: '20s' });
+});
+
+test.runIf(isSoak)('writes resume after a failover', async () => {
   const programs = withSentinels(1);
   // Sentinel knows servers by IP address, so it may never find those that have moved.
   await search({ programs, always, eventually, duration: '70s' }, ['upgrade', 'new-address']);
-  await search({ programs, always, duration: '20s' });
 });
 
 test('without WAIT the search finds a write that a failover loses', async () => {

@@ -10,6 +10,7 @@ import { s3, smtp } from '../../../sim/stand-ins/index.ts';
 import { cli, temporaryFolder } from '../../cli/harness.ts';
 import { runFile } from '../../programs/run-programs.ts';
 import { freePort } from '../free-port.ts';
+import { amount } from '../../helpers/amount.ts';
 
 const run = promisify(execFile);
 const folder = temporaryFolder();
@@ -166,7 +167,7 @@ test('finally reads the mails and the objects', async () => {
 });
 
 test('a confirmed mail is never lost or cut, but a retry can duplicate it', async () => {
-  const search = (check: (subjects: string[]) => void) =>
+  const search = (runs: number, check: (subjects: string[]) => void) =>
     simulate({
       programs: { mail: { run: smtp() }, app: { run: join(folder, 'newsletter.js') } },
       faults: { crash: ['mail'], kill: ['mail'], break: true, partition: true },
@@ -174,10 +175,10 @@ test('a confirmed mail is never lost or cut, but a retry can duplicate it', asyn
         for (const { text } of mail.messages) expect(text).toHaveLength(5000);
         check(mail.messages.map(({ subject }) => subject));
       },
-      runs: 60,
+      runs,
       ...bounds,
     });
-  await search((subjects) => expect(new Set(subjects).size).toBe(10));
-  const exact = search((subjects) => expect(subjects, 'a duplicate').toHaveLength(10));
+  await search(amount(20, 60), (subjects) => expect(new Set(subjects).size).toBe(10));
+  const exact = search(60, (subjects) => expect(subjects, 'a duplicate').toHaveLength(10));
   await expect(exact).rejects.toThrow('a duplicate');
 });

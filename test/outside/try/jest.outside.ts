@@ -1,6 +1,7 @@
 /** The packed package under Jest 29 and 30: CommonJS, ES modules, and ts-jest as NestJS has it. */
 import { beforeAll, describe, expect, test } from 'vitest';
 import { Project, tarball } from '../install/project.ts';
+import { isSoak } from '../../helpers/amount.ts';
 
 const app = `const { observe } = require('schism/observe');
 let count = 0;
@@ -84,14 +85,17 @@ describe.each([
     await project.run(`rm -r ${folder}`);
   }
 
-  test('CommonJS without any configuration', async () => {
+  // The short version tests each way of loading under one version of Jest.
+  const [isPlain, isTyped] = [isSoak || module === 'nodenext', isSoak || module === 'commonjs'];
+
+  test.runIf(isPlain)('CommonJS without any configuration', async () => {
     configure({ devDependencies: { jest: version } });
     project.write('src/required.test.js', `${requiring.join('\n')}${tests}`);
     expect(await project.run('npx --no jest required --testTimeout 60000')).toContain('6 passed');
     await expectInitWorks('shop');
   });
 
-  test('ES modules', async () => {
+  test.runIf(isPlain)('ES modules', async () => {
     configure({ type: 'module', devDependencies: { jest: version } });
     const head = [...importing, "import { jest } from '@jest/globals';"];
     project.write('src/imported.test.js', `${head.join('\n')}${tests}`);
@@ -102,7 +106,7 @@ describe.each([
     await expectInitWorks('shop');
   });
 
-  test(`ts-jest with module ${module} checks the types`, async () => {
+  test.runIf(isTyped)(`ts-jest with module ${module} checks the types`, async () => {
     configure({
       devDependencies: { jest: version, 'ts-jest': '*', '@types/jest': '*' },
       jest: {

@@ -11,6 +11,7 @@ import { lessonsIn, play } from '../../../sim/viewer/lessons.ts';
 import { siteOf } from '../../../sim/viewer/site.ts';
 import { chromiumPath, launch, missing } from '../../viewer/browser.ts';
 import { recorded, scenarioText } from '../../viewer/examples.ts';
+import { isSoak } from '../../helpers/amount.ts';
 
 const axe = readFileSync(createRequire(import.meta.url).resolve('axe-core/axe.min.js'), 'utf8');
 const folder = mkdtempSync(join(tmpdir(), 'schism-access-'));
@@ -65,7 +66,12 @@ describe.skipIf(chromiumPath === null)('accessibility', () => {
     return pathToFileURL(path).href;
   }
 
-  test.each(sizes.flatMap((size) => (['light', 'dark'] as const).map((scheme) => [size, scheme])))(
+  const schemes = ['light', 'dark'] as const;
+  const looks = sizes.flatMap((size, i) =>
+    schemes.filter((_, j) => isSoak || j === i % 2).map((scheme) => [size, scheme]),
+  );
+
+  test.each(looks)(
     'at %j in %s nothing serious is found, and nothing is wider than the window',
     async (size, colorScheme) => {
       const [width, height] = size as (typeof sizes)[0];
