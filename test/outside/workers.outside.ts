@@ -26,7 +26,7 @@ mutants: [vote-not-persisted]
   );
   const search = async (jobs: string) => {
     // One strategy, so that the run stays the same when the portfolio changes.
-    const args = ['search', rare, '--strategy=random-walk', '--seed=1', '--json', '--jobs', jobs];
+    const args = ['search', rare, '--strategy=random-walk', '--seed=3', '--json', '--jobs', jobs];
     const { out } = await cli([...args, '--out', `${folder}/jobs/`]);
     return JSON.parse(out) as {
       runs: number;
