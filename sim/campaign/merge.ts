@@ -77,6 +77,7 @@ function clashesOf(one: Campaign, other: Campaign): string[] {
   const names = changed.map(({ file }) => file);
   if (one.manifest.engine !== other.manifest.engine) names.unshift('Schism');
   if (one.manifest.faults !== other.manifest.faults) names.push('--faults');
+  if (one.manifest.machine !== other.manifest.machine) names.push('--machine');
   if (names.length === 0) return [];
   return [`${one.folder} and ${other.folder} have different versions of ${names.join(', ')}`];
 }

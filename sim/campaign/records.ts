@@ -47,6 +47,8 @@ export const manifestSchema = z.object({
   seed: text,
   /** The text of `--faults`, which replaces the fault models of the scenarios. */
   faults: text.exactOptional(),
+  /** The text of `--machine`. It applies to the scenarios with programs. */
+  machine: text.exactOptional(),
   shard: z.object({ index: whole, count: whole }).nullable(),
   /** The run limit for all scenarios together, or null. */
   runs: whole.nullable(),

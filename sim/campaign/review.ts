@@ -127,7 +127,7 @@ export class Review {
   private reviewed(finding: Finding): Reviewed {
     const paths = this.pathsOf(finding);
     const { job } = finding;
-    const search = `search ${quoted(job.file)} ${flagsOf(job, this.summary.manifest.faults)}`;
+    const search = `search ${quoted(job.file)} ${flagsOf(job, this.summary.manifest)}`;
     const replay = `${this.style.call} ${paths ? `replay ${quoted(paths.trace)}` : search}`;
     return { ...finding, novelty: noveltyOf(finding, this.before), paths, replay };
   }
@@ -159,9 +159,13 @@ export function lostText({ job, why, isOurs }: Summary['lost'][number]): string 
   return `abandoned ${what} of search ${flagsOf(job)}: ${why}${blame}`;
 }
 
-function flagsOf({ arm, seed }: Job, faults?: string): string {
+function flagsOf(
+  { arm, seed }: Job,
+  { faults, machine }: Partial<Summary['manifest']> = {},
+): string {
+  const host = machine === undefined ? '' : ` --machine ${quoted(machine)}`;
   const model = faults === undefined ? '' : ` --faults ${quoted(faults)}`;
-  return `--strategy ${arm} --seed ${quoted(seed)}${model}`;
+  return `--strategy ${arm} --seed ${quoted(seed)}${model}${host}`;
 }
 
 function violatedOf({ invariant, message, isExpected, paths, shrunk }: Reviewed): Violated {

@@ -26,6 +26,8 @@ export interface Failure {
   readonly faultFreeFrom?: number;
   /** Set if the subject, the seed and this timeline are enough to reproduce the run. */
   readonly timeline?: RunTimeline;
+  /** The shrinker found no way to do without behaviour that Linux rarely shows. */
+  readonly hasRare?: boolean;
   /** How the world is simplified compared with the subject. Absent if it is not. */
   readonly variant?: Variant;
 }

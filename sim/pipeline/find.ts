@@ -60,9 +60,15 @@ export async function improve(
     const other = await minimizeFound(target, found, options);
     if (other.shrunk === null) continue;
     lengths.push(lengthOf(other));
-    if (lengthOf(other) < lengthOf(best)) best = other;
+    if (isBetter(other, best)) best = other;
   }
   return { ...best, lengths };
+}
+
+/** A run that needs nothing rare comes before a shorter one. */
+function isBetter(one: Shortest, other: Shortest): boolean {
+  const [isRare, isOtherRare] = [one, other].map(({ failure }) => failure.hasRare === true);
+  return isRare === isOtherRare ? lengthOf(one) < lengthOf(other) : isRare === false;
 }
 
 async function minimizeFound(

@@ -7,6 +7,7 @@ export { find, improve, type Shortest } from './find.ts';
 export { failureIn, openTrace } from './from-trace.ts';
 export { SearchTotals } from './totals.ts';
 export { withMachine } from './shrink/machine.ts';
+export { confirmedNeeds } from './shrink/rare.ts';
 export { lengthOf, minimize, minimizeNow, type Minimized } from './shrink/minimize.ts';
 export { begin, Notes, type RecordedRun } from './notes.ts';
 export { recordFailure, recordWholeRun, replayRecorded, type Recording } from './record.ts';

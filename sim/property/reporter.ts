@@ -3,7 +3,7 @@ import { existsSync, readFileSync } from 'node:fs';
 import * as fc from 'fast-check';
 import { plainStyle } from '../io/index.ts';
 import { stemOf, writeArtifacts, type Recording, type Place } from '../pipeline/index.ts';
-import { causeText, keptText, shrinkText } from '../report/index.ts';
+import { causeText, keptText, rareNeeds, rareText, shrinkText } from '../report/index.ts';
 import { GeneratedScenario } from './generated.ts';
 import { describeSchedule, Schedule } from './schedule.ts';
 
@@ -43,7 +43,9 @@ function runText(run: Schedule | GeneratedScenario, folder: string, seed: number
   const paths = writeArtifacts({ ...kept, catalogue }, place, style);
   return [
     '\n',
-    saved === null ? '' : `${causeText(saved, style)}${saved.shrunk ? shrinkText(saved) : ''}`,
+    saved === null
+      ? rareText(rareNeeds(kept.trace))
+      : `${causeText(saved, style)}${saved.shrunk ? shrinkText(saved) : ''}`,
     'The scenario of the counterexample:',
     `${kept.text.trimEnd().replaceAll(/^/gm, '  ')}\n`,
     paths === null ? notes.join('') : keptText(paths, style),

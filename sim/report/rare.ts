@@ -86,14 +86,14 @@ export function rareLines(needs: readonly RareNeed[]): string[] {
   if (needs.length === 0) return [];
   const isNeeded = needs.every((need) => need.isNeeded);
   const own = needs.flatMap(({ code }) => switches[code] ?? []).map((name) => `${name}: false`);
-  const single = own.length === needs.length ? `, or machine: { ${own.join(', ')} }` : '';
+  const single = own.length === needs.length ? ` or { ${own.join(', ')} }` : '';
   return [
     `This failure ${isNeeded ? 'needs' : 'may need'} behaviour that is allowed, but rare on Linux:`,
     ...needs.flatMap((need) => [
       `  ${happened(need)}${need.count > 1 ? ` (and ${number(need.count - 1)} more)` : ''}.`,
       `  In production, this happens ${inProduction[need.code]}.`,
     ]),
-    `  To test without it: --machine linux, machine: linux${single}`,
+    `  To test without it, pass --machine linux, or set machine: linux${single}`,
   ];
 }
 

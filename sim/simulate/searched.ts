@@ -13,12 +13,14 @@ import {
   throwWithTrace,
   unsearchable,
   withFaultModel,
+  withMachine,
   type Verdict,
 } from '../pipeline/index.ts';
 import { catalogue } from '../registry/index.ts';
 import { causeText, keptText, shrinkText } from '../report/index.ts';
 import { messagesOf, openScenario, type Covered, type Subject } from '../run/index.ts';
 import { formatProblems, hint, shapeProblems, statedFaults } from '../scenario/index.ts';
+import { machineNames, nodeKindOf, type MachineName } from '../scenario/index.ts';
 import { MOST_JOBS } from '../threads/index.ts';
 import { duration } from '../values/index.ts';
 import { SimulationError } from './error.ts';
@@ -31,6 +33,7 @@ const schema = z.strictObject({
   jobs: z.coerce.number().pipe(z.int().min(1).max(MOST_JOBS)).optional(),
   out: z.string().optional(),
   faults: statedFaults.optional(),
+  machine: z.enum(machineNames).optional(),
   signal: z.instanceof(AbortSignal).optional(),
 });
 
@@ -58,8 +61,12 @@ async function searchFile(file: string, options: SearchOptions): Promise<Searche
     return null;
   });
   if (written === null || mistakes.length > 0) throw new UsageError(mistakes.join('\n'));
-  const { runs, time, jobs, out, faults, signal, ...given } = schema.parse(options);
-  const subject = faults === undefined ? written : withFaultModel(written, faults, 'faults');
+  const { runs, time, jobs, out, faults, machine, signal, ...given } = schema.parse(options);
+  if (machine !== undefined && nodeKindOf(written).machine === undefined) {
+    throw new UsageError(`machine: applies to programs only, and ${file} has none`);
+  }
+  const hosted = machine === undefined ? written : withMachine(written, machine);
+  const subject = faults === undefined ? hosted : withFaultModel(hosted, faults, 'faults');
   const seed = chooseSeed(
     given.seed?.toString(),
     subject.scenario.seed,
@@ -116,6 +123,8 @@ export interface SearchOptions {
   readonly out?: string;
   /** The fault model, in place of the scenario's: `{ kill: ['worker'], partition: true }`. */
   readonly faults?: Faults;
+  /** For programs: in place of the scenario's `machine`. */
+  readonly machine?: MachineName;
   /** Ends the search or the shrink early. What was found by then is reported. */
   readonly signal?: AbortSignal;
 }

@@ -6,7 +6,7 @@ import { codeOf, maskSecrets, UsageError, writingProblem } from '../io/index.ts'
 import { stopVerdict, verdictOf, violatedIn } from '../pipeline/index.ts';
 import type { Verdict, Violated } from '../pipeline/index.ts';
 import { described, reason, type Reason } from '../run/index.ts';
-import { SERVICE_CHECKS } from '../scenario/index.ts';
+import { SERVICE_CHECKS, type MachineName } from '../scenario/index.ts';
 import { ClientSource, SimulationError, testPrograms, type Reported } from '../simulate/index.ts';
 import { detectRunner, runnerNamed, testCommand, testPath } from '../test-runner/index.ts';
 import type { TestRunner } from '../test-runner/index.ts';
@@ -20,6 +20,7 @@ export interface TryOptions extends Wishes {
   readonly compose?: string | undefined;
   readonly run?: string | undefined;
   readonly setup?: string | undefined;
+  readonly machine?: MachineName | undefined;
   readonly skip?: readonly string[] | undefined;
   /** The budget of all stages together. */
   readonly runs: number;
@@ -92,7 +93,7 @@ async function work(options: TryOptions, progress: Progress, report: Draft): Pro
   say(project.summary);
   const runner = detectRunner('.') ?? runnerNamed('node', '.');
   const anyTest = testPath(runner, 'sim');
-  const { setup, signal } = options;
+  const { setup, machine, signal } = options;
   // A slow exit loses nothing by itself; graceful-shutdown checks the requests.
   const skip = ['programs/stops-in-time', ...(options.skip ?? [])];
   const programs: Readonly<Record<string, unknown>> = {
@@ -115,6 +116,8 @@ async function work(options: TryOptions, progress: Progress, report: Draft): Pro
   const shared = {
     ...programs,
     ...(ready !== null && { programs: { ...own, [service]: { ...own[service], ready } } }),
+    // The type of the written test's options knows `linux` only in this form.
+    ...(machine && { machine: machine === 'linux' ? { linux: true } : machine }),
     duration: '10s',
     runs,
     time: `${seconds}s`,

@@ -1,33 +1,9 @@
 /** `machine: linux`: for each harsh behaviour, what it leaves out and what it keeps. */
-import { readFileSync, rmSync, writeFileSync } from 'node:fs';
-import { afterAll, describe, expect, test } from 'vitest';
-import { simulate } from '../../sim/index.ts';
-import { behaviourNames } from '../../sim/scenario/index.ts';
-import { cli, temporaryFolder } from '../cli/harness.ts';
+import { describe, expect, test } from 'vitest';
+import { cli } from '../cli/harness.ts';
+import { messages, NET, scenarioFiles, smallSplit, type Case } from './linux-programs.ts';
 
-const folder = temporaryFolder();
-let files = 0;
-
-function file(text: string, ending = 'mjs'): string {
-  const path = `${folder}/${++files}.${ending}`;
-  writeFileSync(path, text);
-  return path;
-}
-
-const NET = `import { connect, createServer } from 'node:net';`;
-
-/** The server throws unless each chunk is one message of this length. */
-function messages(length: number, send: string) {
-  return {
-    server: `${NET} createServer((socket) => socket.on('data', (chunk) => {
-      if (chunk.length !== ${length}) throw new Error('not one message');
-      socket.write('k');
-    })).listen(80);`,
-    client: `${NET} let n = 0;
-      const send = () => { if (n++ < 20) { ${send} } };
-      const socket = connect(80, 'server', send).on('data', send);`,
-  };
-}
+const { folder, scenario } = scenarioFiles();
 
 /** Runs `first` on a new machine, and throws after a crash if `isWrong` holds. */
 function store(first: string, isWrong: string) {
@@ -50,21 +26,6 @@ const outage = (kind: string, atMs = 500) => [
   { at: `${atMs + 500}ms`, restart: 'server' },
 ];
 
-interface Case {
-  readonly programs: Record<string, string>;
-  readonly faults?: object[];
-  /** The behaviours that the runs have. */
-  readonly on: string[];
-  readonly duration?: string;
-}
-
-function scenario({ programs, faults, on, duration = '3s' }: Case, more: object = {}): string {
-  const runs = Object.entries(programs).map(([name, text]) => [name, { run: file(text) }]);
-  const machine = Object.fromEntries(behaviourNames.map((name) => [name, on.includes(name)]));
-  const all = { name: 'linux', programs: Object.fromEntries(runs), duration, faults };
-  return file(JSON.stringify({ ...all, machine: { ...machine, ...more } }), 'yaml');
-}
-
 /** What the first failing run of the seeds 1 to 12 has that Linux has not; null if all pass. */
 async function rareInFailure(path: string): Promise<string[] | null> {
   const trace = `${folder}/run.msgpack`;
@@ -78,8 +39,6 @@ async function rareInFailure(path: string): Promise<string[] | null> {
   }
   return null;
 }
-
-const smallSplit: Case = { programs: messages(7, `socket.write('{"a":1}')`), on: ['split_writes'] };
 
 const onlyByDefault: [string, string, Case][] = [
   ['a split of seven bytes', 'split-segment', smallSplit],
@@ -243,68 +202,5 @@ describe('a port whose process is down', () => {
 
   test('refuses on Linux', async () => {
     expect(await rareInFailure(scenario(dialling(`.on('error', fail)`), onLinux))).toEqual([]);
-  });
-});
-
-describe('reports', () => {
-  const NOTE = /This failure needs behaviour that is allowed, but rare on Linux/;
-  const head = (text: string, lines = 8) => text.split('\n').slice(0, lines).join('\n');
-  const saved: string[] = [];
-  afterAll(() => {
-    for (const stem of saved) {
-      for (const end of ['yaml', 'msgpack', 'html']) rmSync(`${stem}.${end}`, { force: true });
-    }
-  });
-
-  async function simulated(
-    { server, client }: ReturnType<typeof messages>,
-    machine: 'harsh' | 'linux',
-  ) {
-    const text = await simulate({
-      programs: { server: { run: file(server) }, client: { run: file(client) } },
-      always: { 'the names are typed': (all) => all.server.length <= 1 },
-      machine,
-      faults: [],
-      runs: 8,
-      seed: 1,
-      time: '100s',
-    }).then(
-      () => '',
-      (error: Error) => error.message,
-    );
-    const stem = /out\/\S+(?=\.yaml)/.exec(text)?.[0] ?? '';
-    if (stem !== '') saved.push(stem);
-    return { text, stem };
-  }
-
-  test('simulate, replay, explain and the page say that it needs a small split', async () => {
-    const programs = messages(7, `socket.write('{"a":1}')`);
-    const { text, stem } = await simulated(programs, 'harsh');
-    expect(head(text, 5)).toMatch(NOTE);
-    expect(head(text, 5)).toMatch(/7 bytes[^]*In production[^]*machine: linux[^]*split_writes/);
-    for (const command of ['replay', 'explain']) {
-      expect(head((await cli([command, `${stem}.msgpack`])).out)).toMatch(NOTE);
-      const { needs } = JSON.parse((await cli([command, `${stem}.msgpack`, '--json'])).out);
-      expect(needs).toMatchObject([{ code: 'split-segment', bytes: 7, count: 1, isNeeded: true }]);
-    }
-    expect(readFileSync(`${stem}.html`, 'utf8')).toMatch(NOTE);
-    expect((await simulated(programs, 'linux')).text).toBe('');
-  });
-
-  test('the shrinker prefers a split that Linux makes', async () => {
-    const { text } = await simulated(messages(2000, `socket.write('x'.repeat(2000))`), 'harsh');
-    expect(text).toMatch(/Needs split_writes: .* cut after 1448/);
-    expect(text).not.toContain('rare on Linux');
-  });
-
-  test('search says it, and takes --machine', async () => {
-    const search = ['search', scenario(smallSplit), '-s', '1', '--runs', '4', '--jobs', '1'];
-    const args = [...search, '--faults', 'none', '-o', `${folder}/`];
-    expect(head((await cli(args)).out)).toMatch(NOTE);
-    expect(await cli([...args, '--machine', 'linux'])).toMatchObject({ code: 0 });
-    const wrong = await cli([...args, '--machine', 'bsd']);
-    expect(wrong).toMatchObject({ code: 2, err: expect.stringContaining('harsh, linux or mild') });
-    const raft = await cli(['search', 'scenarios/split-brain.yaml', '--machine', 'linux']);
-    expect(raft).toMatchObject({ code: 2, err: expect.stringContaining('programs only') });
   });
 });

@@ -2,6 +2,7 @@
 import {
   allowOutsideOption,
   faultsOption,
+  machineOption,
   type ExitCode,
   type GlobalOptions,
   type Session,
@@ -28,6 +29,7 @@ export const options = {
   ],
   seed: ['-s, --seed <seed>', 'a number or any word (default: SCHISM_SEED, or else random)'],
   faults: faultsOption,
+  machine: machineOption,
   shard: ['--shard <i/n>', 'run shard i of n, counted from 1; "campaign merge" joins the shards'],
   round: ['--round <number>', 'batches per round; use at least one per worker (default: 64)'],
   jobs: ['-j, --jobs <number>', 'worker processes on this machine (default: one per CPU core)'],

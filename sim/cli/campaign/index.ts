@@ -27,7 +27,7 @@ export function registerCampaign(program: Command, io: Io): void {
       io.exit(await campaignCommand(name, command.args, flags, sessionOf(io, flags)));
     });
   };
-  const starting = ['runs', 'seed', 'faults', 'shard', 'round', ...running] as const;
+  const starting = ['runs', 'seed', 'faults', 'machine', 'shard', 'round', ...running] as const;
   const start = add('start', 'search until --runs or --time is reached, or until Ctrl-C', starting);
   start.argument('<scenarios...>', 'scenario files, or folders that contain them');
   add('resume', 'continue a stopped campaign', running).argument(...which);

@@ -3,7 +3,7 @@ import { entryFile } from '../../package/index.ts';
 import { availableParallelism } from 'node:os';
 import type { Manifest, PoolOptions } from '../../campaign/index.ts';
 import { attempts, chooseSeed, UsageError, type Session, type Io } from '../terminal/index.ts';
-import { milliseconds, MOST_RUNS, wholeNumber } from '../input/index.ts';
+import { milliseconds, MOST_RUNS, machineNamed, wholeNumber } from '../input/index.ts';
 import type { CampaignFlags } from './flags.ts';
 import { MOST_JOBS } from '../../threads/index.ts';
 
@@ -48,17 +48,19 @@ export function settingsOf(flags: CampaignFlags, problems: string[]): Settings {
 
 /** The flags that, together with the scenarios, determine a campaign's runs. */
 export function planOf(
-  { runs, seed, faults, shard: part, round = '64' }: CampaignFlags,
+  { runs, seed, faults, machine, shard: part, round = '64' }: CampaignFlags,
   { io }: Session,
   problems: string[],
-): Pick<Manifest, 'seed' | 'faults' | 'shard' | 'runs' | 'roundBatches'> {
+): Pick<Manifest, 'seed' | 'faults' | 'machine' | 'shard' | 'runs' | 'roundBatches'> {
   const attempt = attempts(problems);
   const all = runs === undefined ? null : attempt(() => wholeNumber('--runs', runs, MOST_RUNS));
   const shard = part === undefined ? null : attempt(() => shardOf(part));
+  const name = attempt(() => machineNamed(machine));
   const { index, count } = shard ?? { index: 1, count: 1 };
   return {
     seed: attempt(() => chooseSeed(seed, undefined, io.env['SCHISM_SEED'])) ?? '1',
     ...(faults !== undefined && { faults }),
+    ...(name && { machine: name }),
     shard,
     runs: all === null ? null : Math.floor(all / count) + (index <= all % count ? 1 : 0),
     roundBatches: attempt(() => wholeNumber('--round', round, MOST_ROUND)) ?? 1,

@@ -4,7 +4,7 @@ import { targetOf, yamlIn, type Manifest, type Target } from '../../campaign/ind
 import { unsearchable } from '../../pipeline/index.ts';
 import type { Problem } from '../../scenario/index.ts';
 import { attempts, isFolder, type Session } from '../terminal/index.ts';
-import { openSubject, scenarioText, withFaultsFlag } from '../input/index.ts';
+import { openSubject, scenarioText, withFaultsFlag, withMachineIfAny } from '../input/index.ts';
 
 const SCENARIO = /(?:^|^\{.*\b|")(?:protocol|programs?|cluster_config)"?\s*:/m;
 
@@ -14,7 +14,7 @@ const SCENARIO = /(?:^|^\{.*\b|")(?:protocol|programs?|cluster_config)"?\s*:/m;
  */
 export async function targetsOf(
   paths: readonly string[],
-  { seed, faults }: Pick<Manifest, 'seed' | 'faults'>,
+  { seed, faults, machine }: Pick<Manifest, 'seed' | 'faults' | 'machine'>,
   session: Session,
   { problems, places }: { readonly problems: string[]; readonly places: Problem[] },
 ): Promise<Pick<Manifest, 'targets' | 'skipped'>> {
@@ -33,7 +33,9 @@ export async function targetsOf(
     }
     const written = await openSubject(file, session, problems, places);
     const mistakes: string[] = [];
-    const subject = written && attempts(mistakes)(() => withFaultsFlag(written, faults));
+    const subject =
+      written &&
+      attempts(mistakes)(() => withFaultsFlag(withMachineIfAny(written, machine), faults));
     problems.push(...mistakes.map((mistake) => `${file}: ${mistake}`));
     if (subject === null) continue;
     // The scenario's schedule may depend on the random values of its own seed.

@@ -7,7 +7,7 @@ import { NotSimulatedError, ModuleError } from '../../engine/index.ts';
 import { openScenario, type Subject } from '../../run/index.ts';
 import { catalogue } from '../../registry/index.ts';
 import { formatProblems } from '../../scenario/index.ts';
-import { withFaultsFlag } from '../input/index.ts';
+import { withFaultsFlag, withMachineIfAny } from '../input/index.ts';
 import { RunError } from '../terminal/index.ts';
 
 const ALIVE_MS = 250;
@@ -61,6 +61,7 @@ async function open(manifest: Manifest, target: Target): Promise<Subject> {
   await checkCode(manifest, [target]);
   const text = new TextDecoder().decode(readFileSync(target.file));
   const opened = await openScenario(text, target.file, catalogue);
-  if (opened.ok) return withFaultsFlag(opened.open, manifest.faults);
+  if (opened.ok)
+    return withFaultsFlag(withMachineIfAny(opened.open, manifest.machine), manifest.faults);
   throw new CampaignError(formatProblems(opened.problems).trimEnd());
 }

@@ -2,7 +2,7 @@
 export { InputError } from './input-error.ts';
 export { jobsOf, milliseconds, MOST_RUNS, wholeNumber } from './numbers.ts';
 export { withFaultsFlag } from './faults.ts';
-export { machineNamed, withMachineFlag } from './machine.ts';
+export { machineNamed, withMachineFlag, withMachineIfAny } from './machine.ts';
 export {
   inputErrorOf,
   openEach,

@@ -10,6 +10,11 @@ export function machineNamed(text: string | undefined): MachineName | undefined 
   throw new UsageError(`--machine: expected harsh, linux or mild, found "${text}"`);
 }
 
+/** For a folder of scenarios, which may have some without programs. */
+export function withMachineIfAny(subject: Subject, text: string | undefined): Subject {
+  return nodeKindOf(subject).machine === undefined ? subject : withMachineFlag(subject, text);
+}
+
 export function withMachineFlag(subject: Subject, text: string | undefined): Subject {
   const name = machineNamed(text);
   if (name === undefined) return subject;

@@ -25,10 +25,11 @@ import {
   inputErrorOf,
   openEach,
   wholeNumber,
+  withMachineFlag,
   type Usable,
 } from '../input/index.ts';
 import { jsonOf } from './report-json.ts';
-import { printHead, printResult, reasonOf } from './report.ts';
+import { needsIn, printHead, printResult, reasonOf } from './report.ts';
 import type { RunFlags } from './flags.ts';
 import { runOne, type RunReport, type Plan } from './run-one.ts';
 
@@ -40,7 +41,7 @@ export async function runCommand(
 ): Promise<ExitCode> {
   const { io } = session;
   if (flags.runs !== undefined) return many(files, flags.runs, flags, session);
-  const opened = await openAll(files, session, flags.junit);
+  const opened = await openAll(files, flags, session);
   const { plans, junit } = planAll(opened, flags, session);
   let isInterrupted = false;
   const stopListening = io.onInterrupt(() => {
@@ -116,28 +117,31 @@ async function many(
   const runs = attempts(problems)(() => wholeNumber('--runs', asked, MOST_RUNS));
   const jobs = attempts(problems)(() => jobsOf(flags.jobs));
   if (problems.length > 0 || !runs || !jobs) throw new UsageError(problems.join('\n'));
-  const [{ file, open }] = (await openAll(files, session)) as [Usable];
+  const [{ file, open }] = (await openAll(files, flags, session)) as [Usable];
   return runMany({ file, open, runs, jobs }, flags, session);
 }
 
 /**
  * Writes the HTML report beside the trace, unless the trace went to a pipe and cannot be read back.
  */
-function keepPage({ plan: { trace }, storyData }: RunReport, session: Session): void {
-  const page =
-    trace !== null && isFile(trace.path) ? writeHtmlReport(trace.path, storyData, session) : null;
+function keepPage(outcome: RunReport, session: Session): void {
+  const { trace } = outcome.plan;
+  if (trace === null || !isFile(trace.path)) return;
+  const page = writeHtmlReport(trace.path, outcome.storyData, session, needsIn(outcome));
   if (page !== null) session.io.note(`HTML report: ${page}\n`);
 }
 
 /** Opens all scenarios. If any is invalid, records that in the JUnit file and throws. */
 async function openAll(
   files: readonly string[],
+  { junit, machine }: RunFlags,
   session: Session,
-  junit?: string,
 ): Promise<Usable[]> {
   const attempts = await openEach(files, session);
   const usable = attempts.filter((attempt) => 'open' in attempt);
-  if (usable.length === attempts.length) return usable;
+  if (usable.length === attempts.length) {
+    return usable.map(({ file, open }) => ({ file, open: withMachineFlag(open, machine) }));
+  }
   const mistakes = inputErrorOf(attempts);
   try {
     if (junit !== undefined) writeWhole(junit, junitText(attempts.map(caseNotRun)), files);

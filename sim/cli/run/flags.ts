@@ -13,6 +13,7 @@ export interface RunFlags extends GlobalOptions {
   /** False with --no-html. */
   readonly html: boolean;
   readonly jobs?: string;
+  readonly machine?: string;
   readonly json?: boolean;
   /** The path of the JUnit XML report. */
   readonly junit?: string;

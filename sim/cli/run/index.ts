@@ -2,7 +2,14 @@
 import { existsSync } from 'node:fs';
 import type { Command } from 'commander';
 import { closest, distance } from 'fastest-levenshtein';
-import { helpAfterOptions, jobsOption, sessionOf, UsageError, type Io } from '../terminal/index.ts';
+import {
+  helpAfterOptions,
+  jobsOption,
+  machineOption,
+  sessionOf,
+  UsageError,
+  type Io,
+} from '../terminal/index.ts';
 import type { RunFlags } from './flags.ts';
 
 export function registerRun(program: Command, io: Io): void {
@@ -22,6 +29,7 @@ export function registerRun(program: Command, io: Io): void {
     .option('--log <path>', "write the run's log as JSON lines to this file or folder")
     .option('--metrics <path>', "write the run's metrics in Prometheus's text format")
     .option('--junit <file>', 'write the results as JUnit XML, for CI')
+    .option(...machineOption)
     .option(...jobsOption)
     .option('--json', 'print only the result, as JSON')
     .option('-q, --quiet', 'print one line for each scenario')

@@ -13,7 +13,7 @@ import {
   type Tally,
 } from '../../run/index.ts';
 import { packageVersion } from '../../package/index.ts';
-import { rareNeeds, rareText, type RareNeed } from '../../report/index.ts';
+import { rareText, type RareNeed } from '../../report/index.ts';
 import { nodeKindOf } from '../../scenario/index.ts';
 import { joinParts, reopen as readBack, runInSlices, runScenario } from '../../trace/index.ts';
 import type { ScenarioRun } from '../../trace/index.ts';
@@ -31,10 +31,11 @@ import {
   type Session,
 } from '../terminal/index.ts';
 import type { RunFlags } from './flags.ts';
-import { scriptText } from './report.ts';
+import { machineFlag, scriptText } from './report.ts';
 import { count, some } from '../../story/index.ts';
 import { inOrder, type Jobs, type Perform, type Task } from '../../threads/index.ts';
-import { outcomeText, reopen, sourceOf, verdictOf, violatedBy } from '../../pipeline/index.ts';
+import { confirmedNeeds, outcomeText, reopen, sourceOf } from '../../pipeline/index.ts';
+import { verdictOf, violatedBy } from '../../pipeline/index.ts';
 import type { SubjectSource, Verdict, Violated } from '../../pipeline/index.ts';
 
 export const MOST_RUNS = 10_000_000;
@@ -102,7 +103,8 @@ export async function runMany(
     if (isOpen) cutShort.push(seed);
     if (failure !== null) {
       const { invariant, expected } = failure;
-      if (!found.has(invariant)) failures.push({ ...failure, needs: needsOf(open, seed) });
+      if (!found.has(invariant))
+        failures.push({ ...failure, needs: await needsOf(open, seed, interruption) });
       const violated = found.get(invariant) ?? { invariant, expected, runs: 0, seeds: [] };
       found.set(invariant, violated);
       violated.runs++;
@@ -133,19 +135,20 @@ export async function runMany(
     io.print(`${JSON.stringify({ ...result, doubts, ...undecided, ...gaps })}\n`);
   } else {
     const counted = { file, first, done, violations, verdict, cutShort, unfinished, covered };
-    io.print(textOf(counted, session));
+    io.print(textOf(counted, flags, session));
   }
   return VERDICT_CODES[verdict.outcome];
 }
 
 /** Repeats a failing run, because only its trace shows which rare behaviours it has. */
-function needsOf(open: Subject, seed: string): RareNeed[] {
+async function needsOf(open: Subject, seed: string, stop: Interruption): Promise<RareNeed[]> {
   if (nodeKindOf(open).failsBy === 'events') return [];
   const parts: Uint8Array[] = [];
   const about = { engine: packageVersion(), file: open.file, text: open.text, mutants: [] };
-  runScenario(open.prepare(seed), { record: { about, sink: (part) => void parts.push(part) } });
+  const sink = (part: Uint8Array) => void parts.push(part);
+  const { violation } = runScenario(open.prepare(seed), { record: { about, sink } });
   const trace = readBack(joinParts(parts));
-  return trace === null ? [] : rareNeeds(trace);
+  return trace === null ? [] : confirmedNeeds(open, violation, trace, () => stop.isOn);
 }
 
 /** Consecutive seeds: `7`, `8`, `9`, or `word`, `word-1`, `word-2`. */
@@ -237,7 +240,7 @@ interface Counted {
   readonly covered: Covered;
 }
 
-function textOf(counted: Counted, session: Session): string {
+function textOf(counted: Counted, flags: RunFlags, session: Session): string {
   const { file, first, done, violations, verdict, cutShort, unfinished } = counted;
   const { paint, call } = session;
   const lines = violations.map(({ invariant, expected, runs, seeds }) => {
@@ -258,7 +261,7 @@ function textOf(counted: Counted, session: Session): string {
     lines.push(`  ${paint.warn(paint.open)} interrupted and not counted: ${seeds}\n`);
   }
   const seed = violations[0]?.seeds[0] ?? cutShort[0];
-  const look =
-    seed === undefined ? '' : `\n  Reproduce  ${call} ${quoted(file)} --seed ${quoted(seed)}\n`;
+  const again = `${call} ${quoted(file)} --seed ${quoted(seed ?? '')}${machineFlag(flags)}`;
+  const look = seed === undefined ? '' : `\n  Reproduce  ${again}\n`;
   return `${paint.bold(head.trimEnd())}\n${lines.join('')}${look}`;
 }

@@ -2,7 +2,7 @@
 import { quoted, table, thrownText, type Session } from '../terminal/index.ts';
 import { coveredBy, coveredRows, tallyRun } from '../../run/index.ts';
 import { eventLines } from './event-lines.ts';
-import { failureText, formatStory } from '../../report/index.ts';
+import { failureText, formatStory, rareText, type RareNeed } from '../../report/index.ts';
 import type { RunFlags } from './flags.ts';
 import type { RunReport, Plan } from './run-one.ts';
 import { list, ms } from '../../faults/index.ts';
@@ -29,6 +29,10 @@ export function reasonOf({ run: { violation } }: Pick<RunReport, 'run'>): string
   return `${violation.invariant} is violated: ${violation.message}`;
 }
 
+export function needsIn({ verdict }: RunReport): readonly RareNeed[] {
+  return verdict.failures[0]?.needs ?? [];
+}
+
 export function printResult(outcome: RunReport, flags: RunFlags, session: Session): void {
   const { io, paint } = session;
   const { plan, run, storyData, trace } = outcome;
@@ -36,12 +40,15 @@ export function printResult(outcome: RunReport, flags: RunFlags, session: Sessio
   const thrown = thrownText(run.world.thrown);
   if (thrown !== '' && (flags.json === true || flags.quiet === true)) io.note(thrown.trimStart());
   if (flags.json === true) return;
+  const rare = rareText(needsIn(outcome));
   if (flags.quiet === true) {
     io.print(
       `${verdictLine(outcome, session)}  ${paint.dim(`${plan.file} · ${runIdLine(outcome)}`)}\n`,
     );
+    io.print(rare);
     return;
   }
+  if (rare !== '') io.print(`${rare}\n`);
   if (flags.verbose > 0 && trace !== null) {
     for (const line of eventLines(trace, flags.verbose > 1)) io.print(line);
     io.print('\n');
@@ -70,9 +77,17 @@ function commands({ plan, run }: RunReport, flags: RunFlags, { call }: Session):
     if (run.violation !== null) rows.push(['Explain', `${call} explain ${path}`]);
   } else if (plan.file !== '-') {
     const trace = flags.trace ? '' : ' --no-trace';
-    rows.push(['Repeat', `${call} ${quoted(plan.file)} --seed ${quoted(plan.seed)}${trace}`]);
+    rows.push([
+      'Repeat',
+      `${call} ${quoted(plan.file)} --seed ${quoted(plan.seed)}${machineFlag(flags)}${trace}`,
+    ]);
   }
   return rows.map(([name, text]) => `  ${name.padEnd(8)} ${text}\n`).join('');
+}
+
+/** For a command that repeats the run. */
+export function machineFlag({ machine }: RunFlags): string {
+  return machine === undefined ? '' : ` --machine ${machine}`;
 }
 
 /** The last line of the report, which identifies the run. */

@@ -2,8 +2,7 @@
 import { readFileSync } from 'node:fs';
 import { EndlessError, type World } from '../../engine/index.ts';
 import { LogWriter, Metrics } from '../../metrics/index.ts';
-import { runVerdict, type Verdict } from '../../pipeline/index.ts';
-import { rareNeeds } from '../../report/index.ts';
+import { confirmedNeeds, runVerdict, type Verdict } from '../../pipeline/index.ts';
 import type { Subject } from '../../run/index.ts';
 import { PROGRAMS, type Prepared } from '../../scenario/index.ts';
 import { joinParts, reopen, runInSlices, runScenario } from '../../trace/index.ts';
@@ -70,7 +69,8 @@ export async function runOne(
     const isKept = trace !== null && isFile(trace.path);
     const read = () => reopen(isKept ? readFileSync(trace.path) : again());
     const opened = needsTrace ? read() : null;
-    const needs = opened === null ? [] : rareNeeds(opened);
+    const needs =
+      opened === null ? [] : await confirmedNeeds(open, run.violation, opened, interrupted);
     const verdict = runVerdict(run, prepared, { trace: trace?.path ?? null, needs });
     const outcome = run.script === null ? verdict.outcome : 'unusable';
     const storyData = story.finish();

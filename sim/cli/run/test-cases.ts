@@ -1,9 +1,9 @@
 /** Converts scenario results to JUnit test cases. */
 import type { Attempt } from '../input/index.ts';
-import { reasonOf, scriptText } from './report.ts';
+import { needsIn, reasonOf, scriptText } from './report.ts';
 import type { RunReport } from './run-one.ts';
 import { whyOf } from './verdicts.ts';
-import type { TestCase } from '../../report/index.ts';
+import { rareLines, type TestCase } from '../../report/index.ts';
 
 /** A scenario that was run. */
 export function caseOf(outcome: RunReport): TestCase {
@@ -17,7 +17,11 @@ export function caseOf(outcome: RunReport): TestCase {
   const facts = run.violation?.facts.map(({ text }) => text) ?? [];
   const end = [...facts, `seed ${plan.seed}`];
   if (outcome.outcome === 'failed') {
-    return { ...common, kind: 'failure', lines: [reasonOf(outcome), ...end] };
+    return {
+      ...common,
+      kind: 'failure',
+      lines: [reasonOf(outcome), ...rareLines(needsIn(outcome)), ...end],
+    };
   }
   const why = run.script === null ? whyOf(outcome) : scriptText(plan.open, run);
   return { ...common, kind: 'error', lines: [`${outcome.outcome}: ${why}`, ...end] };

@@ -5,7 +5,7 @@ import { rareLines } from '../../report/index.ts';
 import { messagesOf, requestsText, type Reason } from '../../run/index.ts';
 import { count } from '../../story/index.ts';
 import { tryService, type Progress, type Report } from '../../try/index.ts';
-import { InputError, milliseconds, MOST_RUNS, wholeNumber } from '../input/index.ts';
+import { InputError, machineNamed, milliseconds, MOST_RUNS, wholeNumber } from '../input/index.ts';
 import { chooseSeed, type ExitCode, Interruption, LiveLine, quoted } from '../terminal/index.ts';
 import { UsageError, VERDICT_CODES, type Session } from '../terminal/index.ts';
 import type { TryFlags } from './flags.ts';
@@ -44,15 +44,17 @@ export async function tryCommand(
 
 function budgetOf(flags: TryFlags, seedOfEnv: string | undefined) {
   const problems: string[] = [];
-  const read = (value: () => number) => {
+  const read = <Value>(value: () => Value) => {
     try {
       return value();
     } catch (error) {
       if (!(error instanceof UsageError)) throw error;
-      return problems.push(error.message);
+      problems.push(error.message);
+      return undefined as never;
     }
   };
   const budget = {
+    machine: read(() => machineNamed(flags.machine)),
     runs: read(() => wholeNumber('--runs', flags.runs, MOST_RUNS, 2)),
     timeMs: read(() => milliseconds('--time', flags.time)),
     seed: read(() => integerSeed(chooseSeed(flags.seed, undefined, seedOfEnv)) >>> 0),

@@ -8,6 +8,7 @@ export interface TryFlags extends GlobalOptions {
   readonly openapi?: string;
   readonly setup?: string;
   readonly skip?: readonly string[];
+  readonly machine?: string;
   readonly runs: string;
   readonly time: string;
   readonly seed?: string;

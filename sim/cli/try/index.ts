@@ -1,6 +1,6 @@
 /** The options and help of `schism try`. */
 import { Option, type Command } from 'commander';
-import { helpAfterOptions, sessionOf, type Io } from '../terminal/index.ts';
+import { helpAfterOptions, machineOption, sessionOf, type Io } from '../terminal/index.ts';
 import type { TryFlags } from './flags.ts';
 
 export function registerTry(program: Command, io: Io): void {
@@ -24,6 +24,7 @@ export function registerTry(program: Command, io: Io): void {
       'do not check this invariant; may be repeated',
       (id: string, ids: readonly string[] | undefined) => [...(ids ?? []), id],
     )
+    .option(...machineOption)
     .option('--runs <n>', 'stop after this many runs', '200')
     .option('--time <duration>', 'limit of real time; start-up does not count', '60s')
     .option('-s, --seed <seed>', 'a number or any word (default: random)')

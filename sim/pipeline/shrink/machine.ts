@@ -92,11 +92,10 @@ export function* shrinkMachine(
   }
 
   const isMild = yield* accepts(runWith(without(behaviourNames)));
+  yield* preferLinux();
   // Even the mild disk may lose what ext4 keeps, where the original run lost something else.
-  if (isMild && best.hasRare === true && found.linux === undefined) {
-    yield* preferLinux();
-    if (best.plan.linux === false) yield* accepts(runWith(onLinux(found)));
-  } else yield* preferLinux();
+  if (isMild && best.plan.linux !== found.linux && best.hasRare)
+    yield* accepts(runWith(onLinux(found)));
   const active = remaining();
   if (active.length > 1) for (const name of active) yield* accepts(runWith(without([name])));
   if (byOccasion && (best.hasRare !== undefined || (yield* accepts(runWith(best.plan))))) {
@@ -111,7 +110,9 @@ export function* shrinkMachine(
   }
   const { subject, timeline } = best.failure;
   const isSame = subject.text === failure.subject.text && timeline === failure.timeline;
-  return isSame ? failure : best.failure;
+  return isSame
+    ? failure
+    : { ...best.failure, hasRare: best.plan.linux === false && best.hasRare !== false };
 }
 
 export function onLinux(plan: MachinePlan): MachinePlan {

@@ -76,7 +76,7 @@ export function* shrinkTimeline(
   }
   const { timeline, violation } = yield* withLessLoad(best);
   const notes = new Notes();
-  const watch = { begin: (world: World) => notes.follow(world), ...observerOf(notes) };
+  const watch = Object.assign(notes, { begin: (world: World) => notes.follow(world) });
   const { world } = runScenario(prepareWith(subject, seed, timeline), { observers: [watch] });
   // After the last fault of a liveness failure, time just passes.
   const last = keepsDuration ? notes.steps.findLastIndex(({ fault }) => fault) + 1 : Infinity;
@@ -96,10 +96,6 @@ export function* shrinkTimeline(
       passes: [],
     },
   };
-}
-
-function observerOf(notes: Notes): Observer {
-  return { beforeEvent: (event) => notes.beforeEvent(event), afterEvent: () => notes.afterEvent() };
 }
 
 function momentsInto(moments: Moment[]): Observer {
