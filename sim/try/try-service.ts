@@ -139,11 +139,15 @@ async function work(options: TryOptions, progress: Progress, report: Draft): Pro
     );
     if (found !== null && !isKnown) report.findings.push(found);
   }
-  // The stages notice the same two problems, but know less about their causes.
+  // The stages notice the same problems, but know less about their causes.
   const unused = load.isIsolated && isUnbroken ? reason('dependency-unused', {}) : null;
   const cause = load.inconclusiveReason ?? unused;
   if (cause !== null) {
-    const vague: Reason['code'][] = ['no-request-succeeded', 'fault-kinds-unused'];
+    const vague: Reason['code'][] = [
+      'no-request-succeeded',
+      'check-no-answer-after-fault',
+      'fault-kinds-unused',
+    ];
     report.reasons = [cause, ...report.reasons.filter(({ code }) => !vague.includes(code))];
   }
   const { outcome } = combined(report, signal);

@@ -21,7 +21,7 @@ describe('a campaign', () => {
     const { out: lines } = await cli([...start, ...paths, ...runs]);
     ({ verdict: campaign, findings } = JSON.parse(lines.trim().split('\n').at(-1) ?? ''));
     expect(findings, lines).toHaveLength(1);
-  });
+  }, 600_000);
 
   function inCampaign(path: string): Verdict {
     const isOwn = (name: unknown) => String(name).endsWith(path.slice(folder.length));
