@@ -34,6 +34,8 @@ const v8 = [
 /** Node loads the core itself: vitest makes every use of an import a call of a getter. */
 export const nativeCore = {
   execArgv: ['--import', new URL('scripts/sources/register.mjs', import.meta.url).href, ...v8],
+  // Progress depends on the wall clock, and tests compare standard error.
+  env: { SCHISM_PROGRESS: '0' },
   server: { deps: { external: [sources] } },
 };
 

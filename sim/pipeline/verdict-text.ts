@@ -19,7 +19,8 @@ export function verdictText(verdict: Verdict, passed: string, style: Style): str
       `${invariant} is violated${expected ? ', as the scenario expects' : ''}`,
   );
   const why = outcome === 'inconclusive' ? messagesOf(reasons) : violated;
-  return `${outcomeText(outcome, style)}: ${why.join('\n  ') || 'no violation within these bounds'}`;
+  const text = why.join('\n  ') || 'no violation within these bounds';
+  return `${outcomeText(outcome, style)}: ${text}`;
 }
 
 /** A line for each warning, to append to the line of a pass. */

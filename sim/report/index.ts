@@ -5,6 +5,6 @@ export type { ArtifactPaths, Reported, ShrinkProgress } from './found.ts';
 export { junitText, type TestCase } from './junit.ts';
 export { pageStory, writeHtmlReport } from './html-report.ts';
 export { catalogueOf, replayStory } from './replay-story.ts';
-export { storyLines, formatStory } from './story-text.ts';
+export { formatStory } from './story-text.ts';
 export { unreachedProbes } from './unreached.ts';
 export { rareIn, rareLines, rareNeeds, rareText, type RareNeed } from './rare.ts';

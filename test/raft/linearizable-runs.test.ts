@@ -2,7 +2,7 @@
 import { describe, expect, test } from 'vitest';
 import { soakHistories } from '../soak/histories.ts';
 
-/** Every kind of operation with every kind of read, twice; `npm run soak -- histories` runs more. */
+/** Every kind of operation with every kind of read, twice. The soak runs more. */
 const RUNS = 32;
 
 describe('histories of clean Raft under random faults', () => {

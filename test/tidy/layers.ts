@@ -156,7 +156,7 @@ export const layers: readonly Layer[] = [
     folder: 'sim/simulate',
     may: [
       ...sim('pipeline report story programs compose run registry scenario search faults'),
-      ...sim('values engine threads io'),
+      ...sim('stand-ins values engine threads io'),
       'invariants',
     ],
     packages: ['zod'],

@@ -40,9 +40,10 @@ function checkPurpose({ path, text }: Source): Finding[] {
   return [{ path, line: first + 1, message: 'begin with a comment of one sentence: what for?' }];
 }
 
-/** One way to import a thing: by its name. A plugin of oxlint has to export itself as default. */
+/** One way to import a thing: by its name. oxlint and Vitest load default exports only. */
 function checkExports(file: Source): Finding[] {
-  if (isIn(file.path, 'lint') || isIn(file.path, 'types')) return [];
+  const loaded = ['lint', 'types', 'scripts/slowest-files.mjs'];
+  if (loaded.some((place) => isIn(file.path, place))) return [];
   return find(file, /\bexport\s+default\b|\bas\s+default\b/g, () => 'export it by its name');
 }
 
@@ -60,13 +61,18 @@ function checkBannedWords(file: Source): Finding[] {
   );
 }
 
-/** A test that does not run proves nothing. `skipIf` is honest when it says so on the console. */
+/**
+ * A test that does not run proves nothing. `skipIf` is honest when it says so on the console, as
+ * `findCorpus` does. A test for `isSoak` runs in `npm run soak`.
+ */
 function checkTests(file: Source): Finding[] {
   if (!file.path.endsWith('.test.ts')) return [];
   const asleep = /\b(?:test|it|describe|suite|bench)\b[\w.]*\.(?:only|skip|todo)\b/g;
   const found = find(file, asleep, (word) => `${word}: let it run, or delete it`);
-  if (/\bconsole\.\w+\(/.test(file.code)) return found;
-  return found.concat(find(file, /\.(?:skipIf|runIf)\b/g, () => 'print why the test is skipped'));
+  if (/\b(?:console\.\w+|findCorpus)\(/.test(file.code)) return found;
+  return found.concat(
+    find(file, /\.(?:skipIf|runIf)\b(?!\(isSoak\))/g, () => 'print why the test is skipped'),
+  );
 }
 
 const named = (names: ReadonlyMap<string, string>, before: string, after = '') =>
