@@ -125,7 +125,10 @@ const scenarios: [string, object][] = [
     'inconclusive raft-no-commit',
     ownRaft('commit', "role: 'leader', log: [{ term: 1 }]", 'state-machine-safety'),
   ],
-  ['inconclusive raft-liveness-untested', ownRaft('live', "role: 'follower', log: []", 'liveness')],
+  [
+    'inconclusive raft-liveness-untested',
+    { ...ownRaft('live', "role: 'follower', log: []", 'liveness'), ...ownFaultsOnly },
+  ],
   [
     'inconclusive no-operation-confirmed',
     {
@@ -138,7 +141,11 @@ const scenarios: [string, object][] = [
   [
     'inconclusive late-server',
     {
-      ...own('late', `setTimeout(() => { ${serve('process.exit(1)')} }, 4000);`),
+      programs: {
+        app: { run: file('late.cjs', `setTimeout(() => { ${serve('process.exit(1)')} }, 4000);`) },
+        peer: { run: file('peer.cjs', `require('net').connect(80, 'app').on('error', () => {});`) },
+      },
+      duration: '1s',
       faults: [{ at: '100ms', pause: 'app', for: '10ms' }],
       ...ownFaultsOnly,
     },
