@@ -77,7 +77,6 @@ export async function maelstromCommand(
     if (saved !== null) io.print(`${causeText(saved, session)}${shrinkText(saved)}\n`);
     const more = runs === 1 ? '; use --test-count 100 to try more seeds' : '';
     const done = count(totals.runs, 'run');
-    const done = count(totals.runs, 'run');
     const passed = `${outcomeText('passed', session)}: no violation in ${done}`;
     io.print(`${verdictText(verdict, passed + more, session)}\n`);
     if (saved?.paths) io.print(`\n${keptText(saved.paths, session)}`);
