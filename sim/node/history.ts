@@ -69,6 +69,8 @@ export type Act =
 export class Outputs implements World {
   readonly acts: Act[] = [];
   readonly said: string[] = [];
+  /** Its standard error, byte for byte. */
+  stderr = '';
   /** The operations that it started or finished as a client. */
   readonly notes: Note[] = [];
   readonly reports: Report[] = [];
@@ -112,7 +114,8 @@ export class Outputs implements World {
   wake(at: number): void {
     this.wakeAt = at;
   }
-  print(_stream: string, text: string): void {
+  print(stream: string, text: string, end = '\n'): void {
+    if (stream === 'stderr') this.stderr += text + end;
     this.said.push(text);
   }
   pipe(text: string): void {

@@ -1,6 +1,6 @@
 /** Runs programs as a protocol of the engine. Each node runs one, and its id is its host name. */
 import type { AnyMessage, AnyProtocol, Effects, NodeId } from '../engine/index.ts';
-import type { Observation, Plain, PowerLoss, WorldView } from '../engine/index.ts';
+import type { Plain, PowerLoss, WorldView } from '../engine/index.ts';
 import type { MachinePlan } from '../scenario/index.ts';
 import {
   withLayout,
@@ -29,7 +29,8 @@ import { checkSimulated } from './not-simulated.ts';
 import { begin, placeOf, stepAfter } from './phases/processes.ts';
 import { advancePhase, firstPhase, healthUrlOf } from './phases/state.ts';
 import type { PhaseState, Role } from './phases/state.ts';
-import { beforeSync, serverObservation, type BeforeSync } from './checks/raft.ts';
+import { readReports, type Reporter } from './reports/index.ts';
+import { beforeSync, plainObservation, serverObservation, type BeforeSync } from './checks/raft.ts';
 
 /** The configuration of the program on one node. */
 export interface NodeSpec<Program = Executable> {
@@ -49,6 +50,8 @@ export interface NodeSpec<Program = Executable> {
    * Absent in a scenario without phases: the program then starts at once, and nothing waits for it.
    */
   readonly role?: Role;
+  /** The id of its first process. Default: 1, as in a container. */
+  readonly pid?: number;
   /** Receives its standard output. Without this, the output is logged. */
   pipe?(this: void, state: ProgramState, text: string, effects: Effects<AnyMessage, string>): void;
 }
@@ -82,6 +85,7 @@ export interface ProgramState extends PhaseState {
   ended: End | null;
   /** It has received SIGTERM. When it exits, its node is down. */
   isStopping?: true;
+  reporter?: Reporter;
 }
 
 /** The state of a node that runs a program; null while it is down, or if there is no such node. */
@@ -155,7 +159,7 @@ export function programsProtocol(specs: readonly NodeSpec[]): AnyProtocol {
       }
       take(state, { kind: 'synced' }, effects);
     },
-    observe: (state: ProgramState) => serverObservation(state) ?? observe(state),
+    observe: (state: ProgramState) => serverObservation(state) ?? plainObservation(state),
     takesPuts: false,
     summary: ({ said }: ProgramState) => said.at(-1) ?? '',
     describe: ({ items = [], datagram, stream }: Message) =>
@@ -202,6 +206,7 @@ function replace(state: ProgramState, step: number, effects: Actions): void {
   const { spec, cache } = placeOf(state.life);
   state.life = begin({ spec, cache, step }, state.life.written(), state.life.harsh, effects);
   Object.assign(state, { ended: null, blocked: [], losses: [], shown: NOTHING });
+  delete state.reporter;
   launch(state, spec as NodeSpec, effects);
 }
 
@@ -245,7 +250,8 @@ function take(state: ProgramState, input: Input, effects: Actions): void {
   if (state.ended !== null || state.phase === 'waiting') return;
   const moment = momentOf(effects, state.setupMs);
   const outputs = state.life.take(input, moment);
-  const { acts, said, wakeAt, end, shown, notes, harsh, logs } = outputs;
+  const { acts, wakeAt, end, harsh, logs } = outputs;
+  const { said, shown, notes } = readReports(state, outputs, effects.self);
   if (state.reports !== undefined) advancePhase(state, outputs);
   for (const act of acts) {
     if (act.kind === 'part') effects.send(act.to, act.message);
@@ -293,19 +299,6 @@ function take(state: ProgramState, input: Input, effects: Actions): void {
     const soon = Math.min(Math.max(ms, 0), LONGEST_MS);
     effects.setTimer('wake', soon, soon);
   }
-}
-
-function observe({ shown, program }: ProgramState): Observation {
-  const { role } = shown;
-  return {
-    role: typeof role === 'string' ? role : program,
-    epoch: 0,
-    leads: false,
-    leader: null,
-    decided: 0,
-    applied: 0,
-    log: null,
-  };
 }
 
 function firstDisk({ role, layout }: NodeSpec): StoredDisk {

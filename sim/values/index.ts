@@ -15,3 +15,4 @@ export {
   signedDuration,
 } from './schemas.ts';
 export { loneKey, printable, show } from './show.ts';
+export { parseJson } from './json.ts';

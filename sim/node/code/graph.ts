@@ -51,8 +51,10 @@ export function graphOf(file: string, folders: Folders, external: readonly strin
       files.set(path, { isModern: format === 'esm' && !path.endsWith('.json'), imports });
     }
     const text = outputFiles[0]?.text ?? '';
-    const isClient = /function operation\d*\(\.\.\.given/.test(text);
-    const mayBeRaft = text.includes('schism.program') && /\bcommitIndex\b/.test(text);
+    const printsReports = /\bschism: ?[{$%"'`]/.test(text);
+    const isClient = printsReports || /function operation\d*\(\.\.\.given/.test(text);
+    const mayBeRaft =
+      (printsReports || text.includes('schism.program')) && /\bcommitIndex\b/.test(text);
     return { files, isClient, mayBeRaft };
   } catch (error) {
     const errors = errorsOf(error);

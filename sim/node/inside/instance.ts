@@ -126,7 +126,7 @@ export class Instance extends EventLoop implements Running {
     this.checkLimit('printed', (this.printed += text.length));
     this.checkLimit('lines', ++this.lines);
     if (stream === 'stdout' && this.startOptions.isPiped === true) this.world.pipe?.(text + end);
-    else this.world.print(stream, text);
+    else this.world.print(stream, text, end);
   }
   /** Ends the process from within, and calls its `exit` listeners. */
   finish(end: End): void {

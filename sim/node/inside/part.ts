@@ -90,7 +90,7 @@ export interface World {
   sendDatagram(to: NodeId, datagram: Datagram): void;
   /** Sets the monotonic time at which the program must run next. */
   wake(at: number): void;
-  print(stream: 'stdout' | 'stderr', text: string): void;
+  print(stream: 'stdout' | 'stderr', text: string, end?: string): void;
   /** Receives standard output byte for byte, if `StartOptions.isPiped` is set. */
   pipe?(text: string): void;
   ended(end: End): void;

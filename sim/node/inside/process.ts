@@ -19,6 +19,7 @@ import { coded, expectInteger, expectType, outOfRange, wrongType } from './wrong
 
 const host = process;
 const own = (): Builtins => running().own;
+const ownPid = (): number => runtime.current?.startOptions.pid ?? 1;
 
 function highResolution(before?: [number, number]): [number, number] {
   const now = running().uptime() + 1000;
@@ -68,7 +69,7 @@ function kill(pid: unknown, signal: string | number = 'SIGTERM'): true {
     if (Number.isInteger(signal)) throw signalError('kill', 'EINVAL', -22);
     throw coded('ERR_UNKNOWN_SIGNAL', `Unknown signal: ${signal}`, TypeError);
   }
-  if (Math.abs(Number(pid)) > 1) throw signalError('kill', 'ESRCH', -3);
+  if (![0, 1, ownPid()].includes(Math.abs(Number(pid)))) throw signalError('kill', 'ESRCH', -3);
   if (name === undefined) return true;
   if (/^SIG(?:STOP|TSTP)$/.test(name)) {
     throw refusal(`process.kill with ${name} is not simulated: use the fault pause`);
@@ -177,7 +178,9 @@ const common: Record<PropertyKey, unknown> = {
   argv0: 'node',
   execPath: '/usr/bin/node',
   title: 'node',
-  pid: 1,
+  get pid() {
+    return ownPid();
+  },
   ppid: 0,
   platform: 'linux',
   arch: 'x64',

@@ -103,6 +103,8 @@ export interface StartOptions {
   /** Its files and packages, or null if it has none. */
   readonly shared: Shared | null;
   readonly seed: number;
+  /** Its process id; default 1. */
+  readonly pid?: number;
   /** How often its node has been restarted. */
   readonly incarnation?: number;
   /** The harsh behaviours of its machine, if any. */

@@ -6,7 +6,8 @@ import {
   resemblesRaftState,
 } from '../../../invariants/index.ts';
 import type { ServerObservation } from '../../../invariants/index.ts';
-import { ModuleError, type Forkable, type Plain, type WorldView } from '../../engine/index.ts';
+import { ModuleError } from '../../engine/index.ts';
+import type { Forkable, Observation, Plain, WorldView } from '../../engine/index.ts';
 
 type Shown = Readonly<Record<string, Plain>>;
 
@@ -58,6 +59,13 @@ function read(state: Process, isServer: (shown: Shown) => boolean) {
 export function serverObservation(state: Process): ServerObservation | null {
   const seen = read(state, isRaftState);
   return typeof seen === 'string' ? null : seen;
+}
+
+/** The observation of a program that is no Raft server. */
+export function plainObservation(state: { shown: Shown; program: string }): Observation {
+  const { role } = state.shown;
+  const nothing = { epoch: 0, leads: false, leader: null, decided: 0, applied: 0, log: null };
+  return { role: typeof role === 'string' ? role : state.program, ...nothing };
 }
 
 interface Asked {

@@ -14,7 +14,7 @@ import {
 import { readyPortOf, type Role } from './state.ts';
 
 /** The fields of a spec that determine what starts. */
-interface NodeSpec extends Pick<StartOptions, 'id' | 'env' | 'args' | 'hosts'> {
+interface NodeSpec extends Pick<StartOptions, 'id' | 'env' | 'args' | 'hosts' | 'pid'> {
   readonly versions: readonly Executable[];
   readonly role?: Role;
   readonly pipe?: unknown;
@@ -35,13 +35,16 @@ const places = new WeakMap<
 
 export const placeOf = (life: Process): Place => places.get(life.id) as Place;
 
+/** More than the first process ids of a cluster span, so that a restart takes an unused one. */
+const PIDS_PER_RESTART = 20_000;
+
 export function begin(
   place: Place,
   disk: Disk,
   plan: HostPlan,
   effects: Effects<AnyMessage, never>,
 ): Process {
-  const { id, versions, env, hosts, pipe, role } = place.spec;
+  const { id, versions, env, hosts, pipe, role, pid } = place.spec;
   const args = role?.prepared?.args ?? place.spec.args;
   const last = versions[Math.min(effects.version ?? 0, versions.length - 1)] as Executable;
   const { before = [] } = last;
@@ -53,7 +56,8 @@ export function begin(
   const { incarnation = 0 } = effects;
   const settings = { env, args, ...given, ...readyPortOf(role), ...(isStandIn && { isStandIn }) };
   const options = { ...machine, ...settings, incarnation, isPiped: pipe !== undefined };
-  const life = program.start(options, place.cache);
+  const own = pid === undefined ? {} : { pid: pid + PIDS_PER_RESTART * (incarnation % 200) };
+  const life = program.start({ ...options, ...own }, place.cache);
   places.set(life.id, { ...place, before });
   return life;
 }
