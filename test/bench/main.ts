@@ -40,6 +40,11 @@ const benches: Readonly<Record<string, Bench>> = {
     onRequest: true,
     run: async () => (await import('./bugs/index.ts')).bugsBench(),
   },
+  reports: {
+    what: 'how many failure reports show the guilty event, and how short their runs are',
+    onRequest: true,
+    run: async () => (await import('./reports/index.ts')).reportsBench(values),
+  },
   jobs: {
     what: 'how the work grows with the number of workers',
     run: async () => (await import('./scaling.ts')).scalingBench(),
@@ -118,7 +123,14 @@ const benches: Readonly<Record<string, Bench>> = {
 };
 
 const { values, positionals } = parseArgs({
-  options: { json: { type: 'boolean' } },
+  options: {
+    json: { type: 'boolean' },
+    // The rest is for `reports`.
+    only: { type: 'string' },
+    print: { type: 'boolean' },
+    out: { type: 'string' },
+    time: { type: 'string' },
+  },
   allowPositionals: true,
 });
 

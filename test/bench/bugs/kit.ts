@@ -5,9 +5,6 @@ import { createServer, type Server } from 'node:http';
 import type { Socket } from 'node:net';
 import { json } from 'node:stream/consumers';
 
-/** Each source holds both the bug and its fix. */
-export const FIXED = process.env['FIXED'] === '1';
-
 const role = process.argv[2] ?? '';
 /** Set by the stress test, where all programs share the loopback interface. */
 const ports = JSON.parse(process.env['PORTS'] ?? '{}') as Record<string, number>;

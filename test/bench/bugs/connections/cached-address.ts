@@ -1,7 +1,8 @@
 /** A client looks its server up once, and keeps the address. */
 import { lookup } from 'node:dns/promises';
 import { observe } from 'schism/observe';
-import { call, every, FIXED, serve, start } from '../kit.ts';
+import { call, every, serve, start } from '../kit.ts';
+import { fixed } from '../switch.ts';
 
 start({
   server: () => serve({ ping: () => 'pong' }),
@@ -11,7 +12,7 @@ start({
       known ??= (await lookup('server')).address;
       const isServed = await call(`${known}/ping`, {}, 500).then(Boolean, () => false);
       observe({ served: isServed });
-      if (FIXED && !isServed) known = undefined;
+      if (fixed() && !isServed) known = undefined;
     });
   },
 });

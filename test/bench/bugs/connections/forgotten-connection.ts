@@ -1,7 +1,8 @@
 /** A client keeps one connection, and relies on keep-alive to find out when it is dead. */
 import { connect, createServer } from 'node:net';
 import { observe } from 'schism/observe';
-import { address, FIXED, onLine, sendLine, start } from '../kit.ts';
+import { address, onLine, sendLine, start } from '../kit.ts';
+import { fixed } from '../switch.ts';
 
 start({
   server: () => createServer((socket) => onLine(socket, (id) => sendLine(socket, id))).listen(80),
@@ -11,7 +12,7 @@ start({
     (function open() {
       const socket = connect(address('server'), () => sendLine(socket, 1));
       socket.setKeepAlive(true, 1000);
-      if (FIXED) socket.setTimeout(1000, () => socket.destroy());
+      if (fixed()) socket.setTimeout(1000, () => socket.destroy());
       onLine(socket, (id) => {
         answeredAt = performance.now();
         setTimeout(() => sendLine(socket, Number(id) + 1), 300);

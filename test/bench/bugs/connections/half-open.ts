@@ -1,7 +1,8 @@
 /** A client listens to a price feed and reconnects when the connection closes. */
 import { connect, createServer } from 'node:net';
 import { observe } from 'schism/observe';
-import { address, between, FIXED, onLine, sendLine, start } from '../kit.ts';
+import { address, between, onLine, sendLine, start } from '../kit.ts';
+import { fixed } from '../switch.ts';
 
 start({
   feed: () =>
@@ -13,7 +14,7 @@ start({
     const stale = setTimeout(() => observe({ receiving: false }), 500);
     function open() {
       const socket = connect(address('feed'));
-      if (FIXED) socket.setTimeout(750, () => socket.destroy());
+      if (fixed()) socket.setTimeout(750, () => socket.destroy());
       onLine(socket, () => {
         observe({ receiving: true });
         stale.refresh();

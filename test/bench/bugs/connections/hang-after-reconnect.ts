@@ -1,7 +1,8 @@
 /** A client reconnects and logs in again when its connection closes. */
 import { connect, createServer } from 'node:net';
 import { observe } from 'schism/observe';
-import { address, FIXED, onLine, sendLine, start } from '../kit.ts';
+import { address, onLine, sendLine, start } from '../kit.ts';
+import { fixed } from '../switch.ts';
 
 start({
   server: () =>
@@ -19,7 +20,7 @@ start({
       });
       socket.on('close', () => {
         observe({ ready: false });
-        if (isReconnecting && !FIXED) return;
+        if (isReconnecting && !fixed()) return;
         isReconnecting = true;
         setTimeout(open, 250);
       });

@@ -1,7 +1,8 @@
 /** A client reuses HTTP connections, which a proxy closes after five idle seconds. */
 import { Agent, createServer, get } from 'node:http';
 import { observe } from 'schism/observe';
-import { address, between, FIXED, sleep, start } from '../kit.ts';
+import { address, between, sleep, start } from '../kit.ts';
+import { fixed } from '../switch.ts';
 
 start({
   proxy() {
@@ -21,7 +22,7 @@ start({
           response.resume().on('end', () => resolve('ok'));
         });
         request.on('error', ({ message }) => {
-          resolve(FIXED && request.reusedSocket ? fetchPage() : message);
+          resolve(fixed() && request.reusedSocket ? fetchPage() : message);
         });
       });
     for (;;) {

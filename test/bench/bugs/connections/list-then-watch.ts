@@ -1,7 +1,8 @@
 /** After each connect, a client lists all changes and then watches for new ones. */
 import { connect, createServer, type Socket } from 'node:net';
 import { observe } from 'schism/observe';
-import { address, every, FIXED, onLine, sendLine, start } from '../kit.ts';
+import { address, every, onLine, sendLine, start } from '../kit.ts';
+import { fixed } from '../switch.ts';
 
 start({
   server() {
@@ -27,7 +28,7 @@ start({
       const socket = connect(address('server'), () => sendLine(socket, 'list'));
       onLine(socket, (line) => {
         const [type, revision] = line.split(' ');
-        if (type === 'snapshot') sendLine(socket, FIXED ? `watch ${revision}` : 'watch');
+        if (type === 'snapshot') sendLine(socket, fixed() ? `watch ${revision}` : 'watch');
         else observe({ expected: known + 1, got: Number(revision) });
         known = Number(revision);
       });

@@ -1,7 +1,8 @@
 /** A gateway learns of revoked tokens through a Redis channel. */
 import { Redis } from 'ioredis';
 import { observe } from 'schism/observe';
-import { every, FIXED, retry, start } from '../kit.ts';
+import { every, retry, start } from '../kit.ts';
+import { fixed } from '../switch.ts';
 
 const open = () => new Redis({ host: 'redis', maxRetriesPerRequest: null }).on('error', () => {});
 
@@ -21,6 +22,6 @@ start({
       (await redis.smembers('revoked')).forEach(add);
     }
     subscriber.on('message', (_channel, token) => add(token));
-    subscriber[FIXED ? 'on' : 'once']('ready', () => void retry(synchronize));
+    subscriber[fixed() ? 'on' : 'once']('ready', () => void retry(synchronize));
   },
 });

@@ -1,7 +1,8 @@
 /** A client sends one request at a time over a shared connection. */
 import { connect, createServer } from 'node:net';
 import { observe } from 'schism/observe';
-import { address, every, FIXED, onLine, sendLine, start } from '../kit.ts';
+import { address, every, onLine, sendLine, start } from '../kit.ts';
+import { fixed } from '../switch.ts';
 
 start({
   server: () =>
@@ -24,7 +25,7 @@ start({
         setTimeout(resolve, 1000, null);
       });
       if (reply !== null) observe({ asked: `profile of ${user}`, reply });
-      else if (FIXED) socket.destroy();
+      else if (fixed()) socket.destroy();
     });
   },
 });

@@ -1,7 +1,8 @@
 /** A subscriber connects again after the errors that its author has seen. */
 import { connect, createServer } from 'node:net';
 import { observe } from 'schism/observe';
-import { address, FIXED, onLine, sendLine, start } from '../kit.ts';
+import { address, onLine, sendLine, start } from '../kit.ts';
+import { fixed } from '../switch.ts';
 
 const known = new Set(['ECONNREFUSED', 'ECONNRESET']);
 
@@ -23,7 +24,7 @@ start({
     });
     socket.on('close', () => {
       observe({ subscribed: false });
-      if (FIXED || mayRetry) setTimeout(open, 200);
+      if (fixed() || mayRetry) setTimeout(open, 200);
     });
   },
 });

@@ -1,13 +1,14 @@
 /** A server collects the body of a request as text, chunk by chunk. */
 import { createServer } from 'node:http';
 import { observe } from 'schism/observe';
-import { call, every, FIXED, start } from '../kit.ts';
+import { call, every, start } from '../kit.ts';
+import { fixed } from '../switch.ts';
 
 start({
   server() {
     createServer((request, response) => {
       let body = '';
-      if (FIXED) request.setEncoding('utf8');
+      if (fixed()) request.setEncoding('utf8');
       request.on('data', (chunk: Buffer | string) => (body += chunk.toString()));
       request.on('end', () => {
         observe({ name: (JSON.parse(body) as { name: string }).name });

@@ -1,7 +1,8 @@
 /** A client parses records that a server streams in two chunks. */
 import { connect, createServer } from 'node:net';
 import { observe } from 'schism/observe';
-import { address, between, FIXED, sendLine, sleep, start } from '../kit.ts';
+import { address, between, sendLine, sleep, start } from '../kit.ts';
+import { fixed } from '../switch.ts';
 
 start({
   server: () =>
@@ -17,7 +18,7 @@ start({
   client() {
     let buffer = '';
     function open() {
-      if (FIXED) buffer = '';
+      if (fixed()) buffer = '';
       const socket = connect(address('server'));
       socket.on('data', (chunk) => {
         const records = (buffer + chunk.toString()).split('\n');

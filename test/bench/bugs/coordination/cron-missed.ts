@@ -1,6 +1,7 @@
 /** A scheduler checks every second whether its once-a-minute job is due. */
 import { observe } from 'schism/observe';
-import { FIXED, start } from '../kit.ts';
+import { start } from '../kit.ts';
+import { fixed } from '../switch.ts';
 
 const minuteNow = () => Math.floor(Date.now() / 60_000);
 
@@ -12,7 +13,7 @@ start({
       last = minute;
     }
     setInterval(() => {
-      if (FIXED) for (let due = last + 1; due <= minuteNow(); due++) job(due);
+      if (fixed()) for (let due = last + 1; due <= minuteNow(); due++) job(due);
       else if (new Date().getSeconds() === 0) job(minuteNow());
     }, 1000);
   },

@@ -1,6 +1,7 @@
 /** A scheduler sleeps until the next full minute, and then sends invoices. */
 import { observe } from 'schism/observe';
-import { FIXED, sleep, start } from '../kit.ts';
+import { sleep, start } from '../kit.ts';
+import { fixed } from '../switch.ts';
 
 start({
   async scheduler() {
@@ -8,7 +9,7 @@ start({
     for (;;) {
       const minute = Math.floor(Date.now() / 60_000) + 1;
       await sleep(minute * 60_000 - Date.now());
-      if (FIXED && billed.includes(minute)) continue;
+      if (fixed() && billed.includes(minute)) continue;
       billed.push(minute);
       observe({ billed });
     }

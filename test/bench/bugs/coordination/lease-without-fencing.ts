@@ -1,13 +1,14 @@
 /** Two workers update a stored counter while they hold a lease. */
 import { hostname } from 'node:os';
 import { observe } from 'schism/observe';
-import { call, every, FIXED, serve, sleep, start } from '../kit.ts';
+import { call, every, serve, sleep, start } from '../kit.ts';
+import { fixed } from '../switch.ts';
 
 start({
   storage() {
     let [value, writes, highest] = [0, 0, 0];
     function fence(token: number) {
-      if (FIXED && token < highest) throw new Error('stale token');
+      if (fixed() && token < highest) throw new Error('stale token');
       highest = Math.max(highest, token);
     }
     serve({

@@ -1,7 +1,8 @@
 /** Two nodes renew a lease; the one that holds it leads. */
 import { hostname } from 'node:os';
 import { observe } from 'schism/observe';
-import { call, every, FIXED, start } from '../kit.ts';
+import { call, every, start } from '../kit.ts';
+import { fixed } from '../switch.ts';
 
 start({
   node() {
@@ -12,7 +13,7 @@ start({
       clearTimeout(stepDown);
       observe({ leading: token !== null });
       const leftMs = asked + 1800 - performance.now();
-      if (FIXED) stepDown = setTimeout(() => observe({ leading: false }), leftMs);
+      if (fixed()) stepDown = setTimeout(() => observe({ leading: false }), leftMs);
     });
   },
 });

@@ -2,7 +2,8 @@
 import { hostname } from 'node:os';
 import { Redis } from 'ioredis';
 import { observe } from 'schism/observe';
-import { every, FIXED, sleep, start } from '../kit.ts';
+import { every, sleep, start } from '../kit.ts';
+import { fixed } from '../switch.ts';
 
 const RELEASE = `if redis.call('get', KEYS[1]) == ARGV[1] then
   return redis.call('getdel', KEYS[1])
@@ -14,7 +15,7 @@ start({
     const me = hostname();
     /** Returns the owner of the lock that it deleted. */
     async function release() {
-      if (FIXED) return redis.eval(RELEASE, 1, 'lock', me);
+      if (fixed()) return redis.eval(RELEASE, 1, 'lock', me);
       return (await redis.get('lock')) === me ? redis.getdel('lock') : null;
     }
     void every(500, async () => {

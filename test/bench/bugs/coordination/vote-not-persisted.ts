@@ -2,7 +2,8 @@
 import { createSocket } from 'node:dgram';
 import { hostname } from 'node:os';
 import { observe } from 'schism/observe';
-import { between, FIXED, load, save } from '../kit.ts';
+import { between, load, save } from '../kit.ts';
+import { fixed } from '../switch.ts';
 
 interface Message {
   type: 'request' | 'vote' | 'heartbeat';
@@ -20,7 +21,7 @@ let timer: NodeJS.Timeout | undefined;
 const led = load<number[]>('led.json', []);
 observe({ led });
 
-const persist = () => save('state.json', { term, votedFor: FIXED ? votedFor : '' });
+const persist = () => save('state.json', { term, votedFor: fixed() ? votedFor : '' });
 const send = (type: Message['type'], to: string) =>
   socket.send(JSON.stringify({ type, term, from: me }), 7000, to, () => {});
 

@@ -1,9 +1,10 @@
 /** A leader steps down shortly before its lease expires. */
 import { hostname } from 'node:os';
 import { observe } from 'schism/observe';
-import { call, every, FIXED, start } from '../kit.ts';
+import { call, every, start } from '../kit.ts';
+import { fixed } from '../switch.ts';
 
-const now = () => (FIXED ? performance.now() : Date.now());
+const now = () => (fixed() ? performance.now() : Date.now());
 
 start({
   node() {

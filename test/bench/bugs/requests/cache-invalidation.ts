@@ -1,6 +1,7 @@
 /** A reader fills a cache from a database, and a writer invalidates it. */
 import { observe } from 'schism/observe';
-import { between, call, every, FIXED, retry, serve, start } from '../kit.ts';
+import { between, call, every, retry, serve, start } from '../kit.ts';
+import { fixed } from '../switch.ts';
 
 interface Entry {
   key: number;
@@ -23,7 +24,7 @@ start({
       get: ({ key }: Entry) => entries.get(key),
       set({ key, version }: Entry) {
         const current = invalidated.get(key) ?? 0;
-        if (FIXED && version < current) return;
+        if (fixed() && version < current) return;
         entries.set(key, version);
         observe({ cached: version, current });
       },

@@ -1,6 +1,7 @@
 /** A payment service deduplicates requests and forwards them to a bank. */
 import { observe } from 'schism/observe';
-import { call, every, FIXED, retry, serve, sleep, start } from '../kit.ts';
+import { call, every, retry, serve, sleep, start } from '../kit.ts';
+import { fixed } from '../switch.ts';
 
 start({
   bank() {
@@ -18,7 +19,7 @@ start({
     serve({
       async charge({ order }: { order: number }) {
         if (seen.has(order)) return;
-        if (FIXED) seen.add(order);
+        if (fixed()) seen.add(order);
         await call('bank/debit', { order }, 30_000);
         seen.add(order);
       },

@@ -1,12 +1,13 @@
 /** A payment service writes a ledger, sends a receipt and then answers. */
 import { observe } from 'schism/observe';
-import { call, every, FIXED, load, retry, save, serve, start } from '../kit.ts';
+import { call, every, load, retry, save, serve, start } from '../kit.ts';
+import { fixed } from '../switch.ts';
 
 start({
   mailer: () => serve({ receipt() {} }),
   payments() {
     const charged = load<number[]>('ledger.json', []);
-    const seen = new Set(FIXED ? charged : []);
+    const seen = new Set(fixed() ? charged : []);
     serve({
       async charge({ order }: { order: number }) {
         if (seen.has(order)) return;

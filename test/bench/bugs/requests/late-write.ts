@@ -1,6 +1,7 @@
 /** A device reports its state; a report that timed out is replaced by the next one. */
 import { observe } from 'schism/observe';
-import { call, every, FIXED, serve, start } from '../kit.ts';
+import { call, every, serve, start } from '../kit.ts';
+import { fixed } from '../switch.ts';
 
 start({
   registry() {
@@ -8,7 +9,7 @@ start({
     serve({
       report({ version }: { version: number }) {
         newest = Math.max(newest, version);
-        if (!FIXED || version > stored) stored = version;
+        if (!fixed() || version > stored) stored = version;
         observe({ stored, newest });
       },
     });

@@ -1,6 +1,7 @@
 /** A consumer sends a mail for each message of a queue, and then acknowledges it. */
 import { observe } from 'schism/observe';
-import { call, every, FIXED, retry, serve, start } from '../kit.ts';
+import { call, every, retry, serve, start } from '../kit.ts';
+import { fixed } from '../switch.ts';
 
 start({
   queue() {
@@ -26,7 +27,7 @@ start({
     every(400, async () => {
       const id = await call<number | null>('queue/receive');
       if (id === null) return;
-      const key = FIXED ? `message-${id}` : crypto.randomUUID();
+      const key = fixed() ? `message-${id}` : crypto.randomUUID();
       await retry(() => call('mailer/send', { id, key }));
       await call('queue/ack', { id });
     }),

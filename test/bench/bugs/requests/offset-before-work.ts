@@ -1,6 +1,7 @@
 /** A consumer copies the records of a log into a search index. */
 import { observe } from 'schism/observe';
-import { call, every, FIXED, retry, serve, start } from '../kit.ts';
+import { call, every, retry, serve, start } from '../kit.ts';
+import { fixed } from '../switch.ts';
 
 start({
   log() {
@@ -21,8 +22,8 @@ start({
     every(400, async () => {
       const offset = await call<number | null>('log/poll');
       if (offset === null) return;
-      if (!FIXED) await retry(() => call('log/commit', { offset }));
+      if (!fixed()) await retry(() => call('log/commit', { offset }));
       await retry(() => call('index/put', { offset }));
-      if (FIXED) await retry(() => call('log/commit', { offset }));
+      if (fixed()) await retry(() => call('log/commit', { offset }));
     }),
 });

@@ -1,6 +1,7 @@
 /** An order service stores each order and publishes an event for it. */
 import { observe } from 'schism/observe';
-import { call, every, FIXED, retry, serve, start } from '../kit.ts';
+import { call, every, retry, serve, start } from '../kit.ts';
+import { fixed } from '../switch.ts';
 
 start({
   db() {
@@ -26,11 +27,11 @@ start({
     const publish = (order: number) => retry(() => call('broker/publish', { order }));
     serve({
       async place() {
-        const order = await call<number>('db/insert', { withEvent: FIXED });
-        if (!FIXED) await publish(order);
+        const order = await call<number>('db/insert', { withEvent: fixed() });
+        if (!fixed()) await publish(order);
       },
     });
-    if (!FIXED) return;
+    if (!fixed()) return;
     void every(300, async () => {
       for (const order of await call<number[]>('db/outbox')) {
         await publish(order);

@@ -1,6 +1,7 @@
 /** An API limits its concurrent queries with a pool of four slots. */
 import { observe } from 'schism/observe';
-import { call, FIXED, serve, sleep, start } from '../kit.ts';
+import { call, serve, sleep, start } from '../kit.ts';
+import { fixed } from '../switch.ts';
 
 start({
   db: () => serve({ query: () => sleep(5) }),
@@ -13,9 +14,9 @@ start({
       free--;
       try {
         await call('db/query');
-        if (!FIXED) free++;
+        if (!fixed()) free++;
       } finally {
-        if (FIXED) free++;
+        if (fixed()) free++;
       }
     }
   },

@@ -1,6 +1,7 @@
 /** An application writes to a primary and reads from its replica. */
 import { observe } from 'schism/observe';
-import { call, every, FIXED, retry, serve, sleep, start } from '../kit.ts';
+import { call, every, retry, serve, sleep, start } from '../kit.ts';
+import { fixed } from '../switch.ts';
 
 start({
   primary() {
@@ -26,7 +27,7 @@ start({
       const wrote = await call<number>('primary/write');
       await sleep(300);
       let read = await call<number>('replica/read');
-      if (FIXED && read < wrote) read = await call<number>('primary/read');
+      if (fixed() && read < wrote) read = await call<number>('primary/read');
       observe({ wrote, read });
     }),
 });

@@ -1,13 +1,14 @@
 /** A shop retries a payment until it gets an answer. */
 import { observe } from 'schism/observe';
-import { call, every, FIXED, retry, serve, start } from '../kit.ts';
+import { call, every, retry, serve, start } from '../kit.ts';
+import { fixed } from '../switch.ts';
 
 start({
   payments() {
     const charged: number[] = [];
     serve({
       charge({ order }: { order: number }) {
-        if (!FIXED || !charged.includes(order)) charged.push(order);
+        if (!fixed() || !charged.includes(order)) charged.push(order);
         observe({ charged });
       },
     });

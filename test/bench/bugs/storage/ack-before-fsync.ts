@@ -2,7 +2,8 @@
 import { appendFileSync, existsSync, fsync, openSync, readFileSync } from 'node:fs';
 import { promisify } from 'node:util';
 import { observe } from 'schism/observe';
-import { call, every, FIXED, retry, serve, sleep, start, syncDirectory } from '../kit.ts';
+import { call, every, retry, serve, sleep, start, syncDirectory } from '../kit.ts';
+import { fixed } from '../switch.ts';
 
 start({
   store() {
@@ -17,7 +18,7 @@ start({
         observe({ stored: ids.add(id).size });
         // Group commit: one sync serves all writes of the next 10 ms.
         const synced = sleep(10).then(() => promisify(fsync)(log));
-        if (FIXED) await synced;
+        if (fixed()) await synced;
       },
     });
   },

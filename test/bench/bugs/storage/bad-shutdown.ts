@@ -1,6 +1,7 @@
 /** A collector acknowledges events at once and writes them in batches. */
 import { observe } from 'schism/observe';
-import { call, every, FIXED, load, retry, save, serve, start } from '../kit.ts';
+import { call, every, load, retry, save, serve, start } from '../kit.ts';
+import { fixed } from '../switch.ts';
 
 start({
   collector() {
@@ -10,7 +11,7 @@ start({
     setInterval(flush, 1000);
     serve({ add: ({ id }: { id: number }) => observe({ stored: ids.add(id).size }) });
     process.on('SIGTERM', () => {
-      if (FIXED) flush();
+      if (fixed()) flush();
       process.exit(0);
     });
   },

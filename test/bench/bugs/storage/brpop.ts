@@ -1,7 +1,8 @@
 /** A worker takes jobs from a Redis list. */
 import { Redis } from 'ioredis';
 import { observe } from 'schism/observe';
-import { every, FIXED, sleep, start } from '../kit.ts';
+import { every, sleep, start } from '../kit.ts';
+import { fixed } from '../switch.ts';
 
 start({
   async producer() {
@@ -12,7 +13,7 @@ start({
   async worker() {
     const redis = new Redis({ host: 'redis' });
     const take = async () =>
-      FIXED
+      fixed()
         ? ((await redis.lindex('working', 0)) ?? redis.brpoplpush('jobs', 'working', 1))
         : ((await redis.brpop('jobs', 1))?.[1] ?? null);
     for (;;) {
@@ -20,7 +21,7 @@ start({
       if (job === null) continue;
       await sleep(30);
       await redis.sadd('done', job);
-      if (FIXED) await redis.lrem('working', 1, job);
+      if (fixed()) await redis.lrem('working', 1, job);
     }
   },
 });

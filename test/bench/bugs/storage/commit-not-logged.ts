@@ -1,6 +1,7 @@
 /** A coordinator commits each transaction on two shards, and aborts open ones at a start. */
 import { observe } from 'schism/observe';
-import { call, every, FIXED, load, retry, save, serve, start } from '../kit.ts';
+import { call, every, load, retry, save, serve, start } from '../kit.ts';
+import { fixed } from '../switch.ts';
 
 type Outcome = 'commit' | 'abort';
 
@@ -26,7 +27,7 @@ async function coordinator() {
     const id = log.id + 1;
     record({ id, outcome: 'abort' });
     await onBoth('prepare', { id });
-    if (FIXED) record({ id, outcome: 'commit' });
+    if (fixed()) record({ id, outcome: 'commit' });
     await onBoth('finish', { id, outcome: 'commit' });
     record({ id, outcome: 'commit' });
   });

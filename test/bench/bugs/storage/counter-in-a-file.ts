@@ -2,7 +2,8 @@
 import { writeFileSync } from 'node:fs';
 import { readFile, writeFile } from 'node:fs/promises';
 import { observe } from 'schism/observe';
-import { call, every, FIXED, serve, start } from '../kit.ts';
+import { call, every, serve, start } from '../kit.ts';
+import { fixed } from '../switch.ts';
 
 async function nextNumber(): Promise<number> {
   const number = Number(await readFile('counter', 'utf8')) + 1;
@@ -14,7 +15,7 @@ start({
   server() {
     writeFileSync('counter', '0');
     let queue = Promise.resolve(0);
-    serve({ ticket: () => (FIXED ? (queue = queue.then(nextNumber)) : nextNumber()) });
+    serve({ ticket: () => (fixed() ? (queue = queue.then(nextNumber)) : nextNumber()) });
   },
   client() {
     const numbers: number[] = [];

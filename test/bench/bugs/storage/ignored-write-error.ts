@@ -1,6 +1,7 @@
 /** A store logs a failed write and carries on. */
 import { observe } from 'schism/observe';
-import { call, every, FIXED, load, retry, save, serve, start } from '../kit.ts';
+import { call, every, load, retry, save, serve, start } from '../kit.ts';
+import { fixed } from '../switch.ts';
 
 start({
   store() {
@@ -13,7 +14,7 @@ start({
           save('records.json', [...new Set(ids).add(id)]);
         } catch (error) {
           console.error('could not save', id);
-          if (FIXED) throw error;
+          if (fixed()) throw error;
         }
         observe({ stored: ids.add(id).size });
       },

@@ -1,14 +1,15 @@
 /** Two workers take invoice numbers from a counter in Redis. */
 import { Redis } from 'ioredis';
 import { observe } from 'schism/observe';
-import { every, FIXED, start } from '../kit.ts';
+import { every, start } from '../kit.ts';
+import { fixed } from '../switch.ts';
 
 start({
   worker() {
     const redis = new Redis({ host: 'redis' });
     const numbers: number[] = [];
     async function next() {
-      if (FIXED) return redis.incr('invoice');
+      if (fixed()) return redis.incr('invoice');
       const number = Number(await redis.get('invoice')) + 1;
       await redis.set('invoice', number);
       return number;

@@ -1,7 +1,8 @@
 /** A store replaces its state file atomically before it acknowledges a record. */
 import { renameSync, writeFileSync } from 'node:fs';
 import { observe } from 'schism/observe';
-import { call, every, FIXED, load, retry, serve, start, syncDirectory } from '../kit.ts';
+import { call, every, load, retry, serve, start, syncDirectory } from '../kit.ts';
+import { fixed } from '../switch.ts';
 
 start({
   store() {
@@ -11,7 +12,7 @@ start({
       add({ id }: { id: number }) {
         writeFileSync('ids.tmp', JSON.stringify([...ids.add(id)]), { flush: true });
         renameSync('ids.tmp', 'ids.json');
-        if (FIXED) syncDirectory();
+        if (fixed()) syncDirectory();
         observe({ stored: ids.size });
       },
     });

@@ -1,0 +1,119 @@
+/**
+ * `npm run bench -- reports [--only NAME,SET,…] [--print] [--out FOLDER] [--time 10s]`: whether
+ * failure reports show the guilty event. The sets are `short`, `long` and `further`.
+ */
+import { createHash } from 'node:crypto';
+import { mkdirSync, writeFileSync } from 'node:fs';
+import { join, resolve } from 'node:path';
+import { treeCpuMs } from '../process.ts';
+import type { Row } from '../table.ts';
+import { examine, type Examined } from './examine.ts';
+import type { Pair } from './pair.ts';
+import { pairs } from './pairs.ts';
+
+interface Options {
+  readonly only?: string;
+  /** Prints each report. */
+  readonly print?: boolean;
+  /** Gets a numbered folder for each pair, with its report and its wrong program, and `causes.md`. */
+  readonly out?: string;
+  /** Processor time for the search and the shrink of one pair. */
+  readonly time?: string;
+}
+
+export async function reportsBench({ only, print, out, time = '10s' }: Options) {
+  const chosen = pairsNamed(only?.split(','));
+  // The numbers must not tell a reader which pair is which.
+  const shuffled = chosen.toSorted((a, b) => hashOf(a.name).localeCompare(hashOf(b.name)));
+  const numberOf = (pair: Pair) => String(shuffled.indexOf(pair) + 1).padStart(2, '0');
+  const all: Examined[] = [];
+  await onProcessorTime(async () => {
+    for (const pair of chosen) {
+      const one = await examine(pair, time, out && resolve(out, numberOf(pair)));
+      if (print === true && one.failure) console.error(`\n${one.failure.report}\n`);
+      console.error(lineOf(one));
+      all.push(one);
+    }
+  });
+  if (out !== undefined) {
+    const causes = shuffled.map((pair) => `- ${numberOf(pair)} (${pair.name}): ${pair.cause}\n`);
+    mkdirSync(out, { recursive: true });
+    writeFileSync(join(out, 'causes.md'), causes.join(''));
+  }
+  const listed = (outcome: Examined['outcome']) =>
+    Object.fromEntries(
+      all.filter((one) => one.outcome === outcome).map(({ pair, detail }) => [pair.name, detail]),
+    );
+  return { fails: listed('fails'), doesNotApply: listed('does not apply'), goals: goalsOf(all) };
+}
+
+const hashOf = (name: string) => createHash('sha256').update(name).digest('hex');
+
+function pairsNamed(names: readonly string[] | undefined): readonly Pair[] {
+  if (names === undefined) return pairs;
+  const known = new Set(pairs.flatMap(({ name, set }) => [set, name]));
+  const unknown = names.filter((name) => !known.has(name));
+  if (unknown.length > 0) {
+    console.error(`no such pair: ${unknown.join(', ')}; there are: ${[...known].join(', ')}`);
+    process.exit(2);
+  }
+  return pairs.filter(({ name, set }) => names.includes(name) || names.includes(set));
+}
+
+/**
+ * Lets `performance.now()` count the processor time of this process and its servers. Time limits
+ * then give the same result on a busy host as on an idle one.
+ */
+async function onProcessorTime(work: () => Promise<void>): Promise<void> {
+  const wall = performance.now.bind(performance);
+  let [readAt, ms] = [-Infinity, 0];
+  performance.now = () => {
+    if (wall() - readAt > 100) [readAt, ms] = [wall(), Math.max(ms, treeCpuMs() || wall())];
+    return ms;
+  };
+  await work().finally(() => (performance.now = wall));
+}
+
+function lineOf({ pair, outcome, detail, failure }: Examined): string {
+  if (failure === null) return `${pair.name}: ${outcome}: ${detail}`;
+  const { seed, found, saved, told, shrinkSeconds, storyLines, fixedPasses } = failure;
+  const figures =
+    `seed ${seed}, ${found} events found, ${saved} saved, ${told} told, ` +
+    `${shrinkSeconds.toFixed(1)} s, ${storyLines} lines`;
+  return `${pair.name}: ${outcome} (${figures}${fixedPasses ? '' : ', THE FIXED PROGRAM FAILS'}): ${detail}`;
+}
+
+function goalsOf(all: readonly Examined[]): Row[] {
+  const names = (some: readonly Examined[]) => some.map(({ pair }) => pair.name).join(', ');
+  const score = (what: string, sets: readonly Pair['set'][], atLeast: number): Row[] => {
+    const some = all.filter(({ pair }) => sets.includes(pair.set));
+    const having = (outcome: string) => some.filter((one) => one.outcome === outcome);
+    const [passes, fails] = [having('passes'), having('fails')];
+    const applies = passes.length + fails.length;
+    const row = {
+      what: `${what}: % of reports that show the guilty event`,
+      measured: (100 * passes.length) / applies,
+      goal: { atLeast },
+      baseline: `${passes.length} of ${applies}; does not apply to ${some.length - applies}`,
+      limit: names(fails),
+    };
+    return some.length === 0 ? [] : [row];
+  };
+  const none = (what: string, among: readonly Examined[], isBad: (f: Figures) => boolean): Row => {
+    const told = among.filter(({ failure }) => failure !== null);
+    const bad = told.filter(({ failure }) => isBad(failure as Figures));
+    const baseline = `of ${told.length}`;
+    return { what, measured: bad.length, goal: { atMost: 0 }, baseline, limit: names(bad) };
+  };
+  const rafts = all.filter(({ pair }) => pair.name.startsWith('raft-'));
+  return [
+    ...score('short and long pairs', ['short', 'long'], 95),
+    ...score('long pairs', ['long'], 95),
+    ...score('further pairs', ['further'], 80),
+    none('told runs that the fixed program fails', all, ({ fixedPasses }) => !fixedPasses),
+    none('shrunk runs longer than found', all, (f) => Math.max(f.saved, f.told) > f.found),
+    none('Rafts told in more than 30 events', rafts, ({ told }) => told > 30),
+  ];
+}
+
+type Figures = NonNullable<Examined['failure']>;

@@ -1,0 +1,30 @@
+/** What the measure needs to know of a pair of a wrong and a fixed program. */
+import type { Saved } from '../../../sim/pipeline/index.ts';
+import type { Subject } from '../../../sim/run/index.ts';
+
+export interface Failed {
+  /** The text that the user gets. */
+  readonly report: string;
+  readonly saved: Saved;
+  /** The wrong program. */
+  readonly subject: Subject;
+  /** With this seed the first run fails. */
+  readonly seed: number;
+  /** Seconds from the end of the search until the report was written. */
+  readonly shrinkSeconds: number;
+}
+
+export interface Pair {
+  readonly name: string;
+  /** `further` pairs were written after the reports, which were not tuned on them. */
+  readonly set: 'short' | 'long' | 'further';
+  readonly cause: string;
+  /** The JSON fields, result columns and SQL parameters (`$1`) of its input that the fix reads. */
+  readonly reads: readonly string[];
+  /** Writes the program into `folder`, without its switch and its fix. */
+  writeWrong(folder: string): Promise<void>;
+  /** Searches and shrinks the program in `folder`. Null if no run fails. */
+  fail(folder: string, time: string): Promise<Failed | null>;
+  /** The scenario `text` with a program whose fix applies from this time on. */
+  fixedFrom(ms: number, text: string): Promise<Subject>;
+}

@@ -1,0 +1,4 @@
+import { Raft } from './raft.mjs';
+import { connect } from './transports.mjs';
+
+const raft = new Raft(connect((message) => raft.receive(message)));

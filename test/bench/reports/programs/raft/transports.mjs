@@ -1,0 +1,5 @@
+import * as http from './http.mjs';
+import * as tcp from './tcp.mjs';
+import * as udp from './udp.mjs';
+
+export const { connect } = { http, tcp, udp }[process.env.TRANSPORT];

@@ -1,0 +1,16 @@
+CREATE TABLE products (sku text PRIMARY KEY, name text, price int, stock int);
+INSERT INTO products SELECT 'sku-' || n, 'Product ' || n, 100 * n, 3 FROM generate_series(1, 6) n;
+CREATE TABLE orders (id serial PRIMARY KEY, sku text, customer text, quantity int);
+CREATE TABLE accounts (id text PRIMARY KEY, balance int);
+INSERT INTO accounts SELECT name, 100 FROM unnest(ARRAY['ann', 'bob', 'cat', 'dan', 'eve']) name;
+CREATE TABLE ledger (id serial PRIMARY KEY, account text, amount int);
+CREATE TABLE sessions (token text PRIMARY KEY, customer text, renewals int DEFAULT 0);
+CREATE TABLE couriers (id text PRIMARY KEY);
+INSERT INTO couriers VALUES ('north'), ('south'), ('east');
+CREATE TABLE deliveries (id serial PRIMARY KEY, courier text, starts int, ends int, customer text);
+CREATE TABLE reviews (id text PRIMARY KEY, sku text, stars int);
+CREATE TABLE coupons (code text PRIMARY KEY, uses_left int);
+INSERT INTO coupons VALUES ('WELCOME', 1000), ('SPRING', 4);
+CREATE TABLE subscribers (email text PRIMARY KEY);
+CREATE TABLE payments (id serial PRIMARY KEY, reference text, amount int);
+CREATE TABLE addresses (id text PRIMARY KEY, city text);
