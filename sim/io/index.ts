@@ -13,6 +13,7 @@ export {
   readOpen,
   writingProblem,
 } from './files.ts';
+export { cachedPath, compiledC, NativeError, shortHash } from './native.ts';
 export { discard, keep, openOutput, TextOutput, writeBytes, writeWhole } from './output-file.ts';
 export type { Output } from './output-file.ts';
 export { chooseSeed, parseSeed } from './seed.ts';

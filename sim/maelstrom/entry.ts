@@ -1,5 +1,5 @@
 /** Turns a Maelstrom test into a catalogue entry: programs, with clients and a network. */
-import { existsSync, readFileSync, statSync } from 'node:fs';
+import { existsSync, statSync } from 'node:fs';
 import { resolve } from 'node:path';
 import { fileURLToPath } from 'node:url';
 import { check, ConsistencyError } from '../../invariants/history/index.ts';
@@ -85,7 +85,9 @@ function networkOf({ network, nodes, clients }: WorldConfig, config: MaelstromCo
 /** The problems of a test that its schema cannot detect. */
 export function problemsOf(config: MaelstromConfig, folder: string): string[] {
   const { workload, rate, time_limit: limitUs, operations = [] } = config;
-  const problems = [languageProblem(config.bin, resolve(folder, config.bin))];
+  const path = resolve(folder, config.bin);
+  const isFile = existsSync(path) && statSync(path).isFile();
+  const problems = isFile ? [] : [`there is no file ${config.bin}`];
   if (workload === 'txn-list-append' || workload === 'txn-rw-register') {
     const model = workload === 'txn-list-append' ? 'list-append' : 'rw-register';
     for (const consistency of config.consistency_models) {
@@ -105,22 +107,7 @@ export function problemsOf(config: MaelstromConfig, folder: string): string[] {
     if (requestShapes.safeParse(body).success) continue;
     problems.push(`operation ${i + 1} is not a ${workload} request: ${JSON.stringify(body)}`);
   }
-  return problems.filter((problem) => problem !== null);
+  return problems;
 }
 
 const MOST_REQUESTS = 1_000_000;
-
-function languageProblem(name: string, path: string): string | null {
-  if (!existsSync(path) || !statSync(path).isFile()) return `there is no file ${name}`;
-  if (/\.[cm]?[jt]s$/.test(path)) return null;
-  const [first = ''] = readFileSync(path).subarray(0, 200).toString('latin1').split('\n');
-  if (/^#!.*\b(?:node|nodejs|tsx|ts-node)\b/.test(first)) return null;
-  const wrapper = /^#!.*\b(?:ba|z|da)?sh\b/.test(first)
-    ? ' If this script starts Node.js, name the file that it starts.'
-    : '';
-  return (
-    `${name} is not JavaScript or TypeScript. Schism controls the clock and the scheduling of a ` +
-    `node, which it cannot do for a separate process.${wrapper} Code in C, Rust or Go runs as a ` +
-    'WebAssembly module: see docs/test-your-core.md'
-  );
-}

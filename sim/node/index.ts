@@ -5,14 +5,15 @@ export { BundleError } from './code/index.ts';
 export { foldersOf } from './code/located.ts';
 export { resultCache, type ResultCache } from './code/results.ts';
 export { rulesModule, asExpression } from './code/rules-module.ts';
-export { bytesOf } from './disk/content.ts';
-export type { Disk } from './disk/disk.ts';
+export { bytesOf, type Content } from './disk/content.ts';
+export type { Disk, Inode } from './disk/disk.ts';
+export * as disks from './disk/operations.ts';
 export { withLayout, type Placed } from './disk/layout.ts';
 export { diskAtStart, withoutDiskBehaviours, losePower } from './disk/machine.ts';
 export { filesOf, StoredDisk } from './disk/stored.ts';
 export { syncAll } from './disk/sync.ts';
 export { takeStepsInTime } from './endless.ts';
-export { type Act, type Outputs, type Input, momentOf, type Moment, TickCache } from './history.ts';
+export { type Act, Outputs, type Input, momentOf, type Moment, TickCache } from './history.ts';
 export { compileCommand, compileProgram, type CompiledProgram } from './host.ts';
 export type { Incarnation } from './incarnation.ts';
 export { planFor, type HostPlan } from './inside/harsh.ts';
@@ -32,7 +33,7 @@ export type { Forwarded, Hosts, Shared, StartOptions } from './inside/running.ts
 export { inspectPrograms } from './inspect.ts';
 export { Operations, type Report, type Note } from './operations.ts';
 export { isolated } from './patches/isolation.ts';
-export type { Divergence, Executable, Process } from './process.ts';
+export type { Divergence, Executable, Process, ProcessOptions } from './process.ts';
 export type { Request } from './requests.ts';
 export { runtime } from './runtime.ts';
 export {

@@ -11,6 +11,7 @@ import {
   layoutOf,
   resultCache,
 } from '../node/index.ts';
+import { isForLinux, linuxExecutable } from '../linux/index.ts';
 import type { Invariant } from '../engine/index.ts';
 import { CLIENT, hostNames, isCommand, isFilePath, PROGRAMS } from '../scenario/index.ts';
 import type { ComposeConfig, ProgramConfig, ProgramsConfig } from '../scenario/index.ts';
@@ -167,6 +168,8 @@ export async function programsEntry(cluster: Cluster): Promise<ProtocolEntry> {
         versions.push(
           await compileCommand(version === file ? command : [...command.slice(0, -1), later]),
         );
+      } else if (isFilePath(config.run) && isForLinux(version)) {
+        versions.push(await linuxExecutable(version, folder));
       } else {
         versions.push(
           await (isFilePath(config.run)

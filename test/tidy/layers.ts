@@ -65,9 +65,10 @@ export const layers: readonly Layer[] = [
   },
   { folder: 'sim/stand-ins/decoders', may: sim('stand-ins node') },
   { folder: 'sim/stand-ins/servers', may: sim('stand-ins node scenario io') },
+  { folder: 'sim/linux', may: sim('node engine io') },
   {
     folder: 'sim/programs',
-    may: [...sim('node stand-ins compose scenario values engine io'), 'invariants'],
+    may: [...sim('node linux stand-ins compose scenario values engine io'), 'invariants'],
     packages: ['pg-types', 'zod'],
   },
   {

@@ -16,7 +16,10 @@ export function registerMaelstrom(program: Command, io: Io): void {
         'any failure.',
     )
     .argument('[args...]', 'arguments for the node')
-    .option('--bin <file>', 'the node: a JavaScript or TypeScript file')
+    .option(
+      '--bin <file>',
+      'the node: a Linux executable, a script, or a JavaScript or TypeScript file',
+    )
     .option('-w, --workload <name>', 'the workload; see the list below', 'lin-kv')
     .option('--node-count <number>', 'number of nodes, named n0, n1, …', '5')
     .option('--concurrency <number>', 'number of clients; 2n means two per node', '1n')

@@ -1,0 +1,136 @@
+/** The calls that work on any kind of descriptor. */
+import { E, ints, O, SIG, wordAt } from '../abi.ts';
+import { fail, notModelled } from '../errors.ts';
+import { addDescriptor, closeDescriptor, fileOf, MOST_DESCRIPTORS } from '../files/open-file.ts';
+import { PipeReader } from '../files/pipe.ts';
+import { give, wait, type Calls, type OpenFile, type Result, type Thread } from '../kernel.ts';
+import { raiseInThread, sentBy } from './signals.ts';
+
+const F = { DUPFD: 0, GETFD: 1, SETFD: 2, GETFL: 3, SETFL: 4, DUPFD_CLOEXEC: 1030 };
+const IOCTL = { FIONREAD: 0x541b, FIONBIO: 0x5421, FIONCLEX: 0x5450, FIOCLEX: 0x5451 };
+/** The second byte of the requests for terminals. */
+const TERMINAL = 0x54;
+const [CHANGEABLE_FLAGS, MOST_PARTS] = [O.NONBLOCK | O.APPEND, 1024];
+
+/** Addresses with their lengths. */
+export type Parts = readonly (readonly [address: number, length: number])[];
+
+export function readParts({ process }: Thread, vector: number, count: number): Parts {
+  if (count < 0 || count > MOST_PARTS) fail(E.INVAL);
+  const bytes = process.memory.read(vector, 16 * count);
+  return Array.from({ length: count }, (_, i) => [
+    wordAt(bytes, 16 * i),
+    wordAt(bytes, 16 * i + 8),
+  ]);
+}
+
+export const lengthOf = (parts: Parts): number =>
+  parts.reduce((sum, [, length]) => sum + length, 0);
+
+export function gather({ process }: Thread, parts: Parts): Buffer {
+  const pieces = parts.map(([address, length]) => process.memory.read(address, length));
+  return pieces.length === 1 ? (pieces[0] as Buffer) : Buffer.concat(pieces);
+}
+
+export function scatter({ process }: Thread, parts: Parts, bytes: Uint8Array): number {
+  let done = 0;
+  for (const [address, length] of parts) {
+    process.memory.write(address, bytes.subarray(done, done + length));
+    done += length;
+  }
+  return bytes.length;
+}
+
+/** Fails unless the file was opened for the purpose. */
+export function fileFor(thread: Thread, descriptor: number, purpose: 'read' | 'write'): OpenFile {
+  const file = fileOf(thread, descriptor);
+  return (file.flags & O.ACCMODE) === (purpose === 'read' ? O.WRONLY : O.RDONLY)
+    ? fail(E.BADF)
+    : file;
+}
+
+const blocks = ({ flags }: OpenFile) => (flags & O.NONBLOCK) === 0;
+
+function read(thread: Thread, descriptor: number, parts: Parts): Result {
+  const file = fileFor(thread, descriptor, 'read');
+  const got = file.read(thread, lengthOf(parts));
+  if (typeof got !== 'number') return scatter(thread, parts, got);
+  return got === E.AGAIN && blocks(file) ? wait(thread, 'change') : got;
+}
+
+function write(thread: Thread, descriptor: number, parts: Parts): Result {
+  const file = fileFor(thread, descriptor, 'write');
+  const bytes = gather(thread, parts);
+  const taken = file.write(thread, thread.progress === 0 ? bytes : bytes.subarray(thread.progress));
+  if (taken === E.PIPE) raiseInThread(thread, sentBy(thread.process.pid, SIG.PIPE));
+  if (taken > 0) thread.progress += taken;
+  const hasMore = taken === E.AGAIN || (taken > 0 && thread.progress < bytes.length);
+  return hasMore && blocks(file) ? wait(thread, 'change') : thread.progress || taken;
+}
+
+function duplicateTo(thread: Thread, descriptor: number, to: number, flags: number): number {
+  const file = fileOf(thread, descriptor);
+  if (to < 0 || to >= MOST_DESCRIPTORS) return E.BADF;
+  if ((descriptor | 0) === to) return to;
+  closeDescriptor(thread.kernel, thread.process, to);
+  return addDescriptor(thread.process, file, flags, to);
+}
+
+function pipe(thread: Thread, to: number, flags: number): number {
+  const reader = new PipeReader(flags & O.NONBLOCK);
+  const ends = [reader, reader.writer].map((end) => addDescriptor(thread.process, end, flags));
+  return give(thread, to, ints(...ends));
+}
+
+function control(thread: Thread, descriptor: number, command: number, value: number): number {
+  const entry = thread.process.descriptors.get(descriptor | 0) ?? fail(E.BADF);
+  const { file } = entry;
+  switch (command | 0) {
+    case F.DUPFD:
+    case F.DUPFD_CLOEXEC:
+      return addDescriptor(thread.process, file, command === F.DUPFD ? 0 : O.CLOEXEC, value | 0);
+    case F.GETFD:
+      return Number(entry.closesOnExec);
+    case F.SETFD:
+      entry.closesOnExec = (value & 1) !== 0;
+      return 0;
+    case F.GETFL:
+      return file.flags;
+    case F.SETFL:
+      file.flags = (file.flags & ~CHANGEABLE_FLAGS) | (value & CHANGEABLE_FLAGS);
+      return 0;
+    default:
+      return notModelled(`command ${command | 0} of the system call fcntl`);
+  }
+}
+
+export const descriptorCalls = {
+  read: (thread, descriptor, address, length) => read(thread, descriptor, [[address, length]]),
+  write: (thread, descriptor, address, length) => write(thread, descriptor, [[address, length]]),
+  readv: (thread, descriptor, vector, count) =>
+    read(thread, descriptor, readParts(thread, vector, count | 0)),
+  writev: (thread, descriptor, vector, count) =>
+    write(thread, descriptor, readParts(thread, vector, count | 0)),
+  close: ({ kernel, process }, descriptor) => closeDescriptor(kernel, process, descriptor | 0),
+  dup: (thread, descriptor) => control(thread, descriptor, F.DUPFD, 0),
+  dup2: (thread, descriptor, to) => duplicateTo(thread, descriptor, to | 0, 0),
+  dup3: (thread, descriptor, to, flags) =>
+    descriptor === to ? E.INVAL : duplicateTo(thread, descriptor, to | 0, flags),
+  pipe: (thread, to) => pipe(thread, to, 0),
+  pipe2: pipe,
+  fcntl: (thread, descriptor, command) =>
+    control(thread, descriptor, command, thread.call[3] as number),
+  ioctl(thread, descriptor, request) {
+    const [file, address] = [fileOf(thread, descriptor), thread.call[3] as number];
+    if (request === IOCTL.FIONBIO) {
+      const flag = thread.process.memory.readInt(address) === 0 ? 0 : O.NONBLOCK;
+      return control(thread, descriptor, F.SETFL, (file.flags & ~O.NONBLOCK) | flag);
+    }
+    if (request === IOCTL.FIOCLEX || request === IOCTL.FIONCLEX)
+      return control(thread, descriptor, F.SETFD, Number(request === IOCTL.FIOCLEX));
+    if (request === IOCTL.FIONREAD && file instanceof PipeReader)
+      return give(thread, address, ints(file.size));
+    if (((request >> 8) & 0xff) === TERMINAL) return E.NOTTY;
+    return notModelled(`request 0x${(request >>> 0).toString(16)} of the system call ioctl`);
+  },
+} satisfies Calls;

@@ -1,0 +1,76 @@
+/** Futexes. Each belongs to one process, because processes share no memory. */
+import { E } from '../abi.ts';
+import { notModelled } from '../errors.ts';
+import { finish, wait, type Calls, type Result, type Thread } from '../kernel.ts';
+import { readDuration, timeUntil } from './time.ts';
+
+const [WAIT, WAKE, REQUEUE, CMP_REQUEUE, WAIT_BITSET, WAKE_BITSET] = [0, 1, 3, 4, 9, 10];
+const [OPERATION, CLOCK_REALTIME, ALL_BITS] = [0x7f, 0x100, -1];
+
+/** In the order in which they began to wait. */
+function waiters({ kernel, process }: Thread, address: number, bits: number): Thread[] {
+  const found = kernel.threads.filter(
+    ({ waitsFor, futex, process: owner }) =>
+      waitsFor === 'futex' &&
+      futex.address === address &&
+      owner === process &&
+      (futex.bits & bits) !== 0,
+  );
+  return found.length > 1 ? found.sort((a, b) => a.futex.since - b.futex.since) : found;
+}
+
+/** Like Linux, it wakes one waiter even if `most` is less. */
+export function wakeFutex(thread: Thread, address: number, most: number, bits = ALL_BITS): number {
+  const woken = waiters(thread, address, bits).slice(0, Math.max(most, 1));
+  for (const waiter of woken) finish(waiter, 0);
+  return woken.length;
+}
+
+function waitOn(
+  thread: Thread,
+  address: number,
+  value: number,
+  bits: number,
+  timeout: number,
+): Result {
+  if (thread.process.memory.readInt(address) !== value) return E.AGAIN;
+  const { futex, kernel } = thread;
+  futex.address = address;
+  futex.bits = bits;
+  futex.since = kernel.now;
+  return wait(thread, 'futex', timeout, E.TIMEDOUT);
+}
+
+function requeue(thread: Thread, from: number, to: number, wakes: number, moves: number): number {
+  const woken = wakes === 0 ? 0 : wakeFutex(thread, from, wakes);
+  const moved = waiters(thread, from, ALL_BITS).slice(0, moves);
+  for (const { futex } of moved) futex.address = to;
+  return woken + moved.length;
+}
+
+export const futexCalls = {
+  futex(thread, address, operation, value) {
+    if (thread.waitsFor !== null) return E.TIMEDOUT;
+    // Most operations leave these registers unset, so they must not be hashed.
+    const [, , , , timeout = 0, other = 0, third = 0] = thread.call;
+    const kind = operation & OPERATION;
+    switch (kind) {
+      case WAIT:
+        return waitOn(thread, address, value | 0, ALL_BITS, readDuration(thread, timeout));
+      case WAIT_BITSET: {
+        const left = timeUntil(thread, timeout, (operation & CLOCK_REALTIME) !== 0);
+        return waitOn(thread, address, value | 0, third | 0, left);
+      }
+      case WAKE:
+      case WAKE_BITSET:
+        return wakeFutex(thread, address, value | 0, kind === WAKE ? ALL_BITS : third | 0);
+      case REQUEUE:
+      case CMP_REQUEUE:
+        if (kind === CMP_REQUEUE && thread.process.memory.readInt(address) !== (third | 0))
+          return E.AGAIN;
+        return requeue(thread, address, other, value | 0, timeout >>> 0);
+      default:
+        return notModelled(`operation ${kind} of the system call futex`);
+    }
+  },
+} satisfies Calls;

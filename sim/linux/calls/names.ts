@@ -1,0 +1,144 @@
+/** Directories and the names in them. */
+import { disks } from '../../node/index.ts';
+import { AT, E, roundUp, words } from '../abi.ts';
+import { fail } from '../errors.ts';
+import { DiskFile } from '../files/disk-file.ts';
+import { fileOf } from '../files/open-file.ts';
+import { changeNames, childOf, create, find, locate, namesIn } from '../files/tree.ts';
+import { give, type Calls, type Thread } from '../kernel.ts';
+import { OWN_EXECUTABLE, pathAt, pathFrom } from './paths.ts';
+
+const ENTRY_TYPES = { directory: 4, file: 8, link: 10 };
+/** Offsets in `struct linux_dirent64`. */
+const ENTRY = { length: 16, type: 18, name: 19 };
+
+const entryAt = (thread: Thread, folder: number, name: number) =>
+  locate(thread.kernel, pathAt(thread, folder, name).replace(/(?<=[^/])\/+$/, ''), AT.NOFOLLOW);
+
+function makeDirectory(thread: Thread, folder: number, name: number, mode: number): number {
+  create(thread.kernel, entryAt(thread, folder, name), 'directory', {
+    mode: mode & 0o7777 & ~thread.process.umask,
+  });
+  return 0;
+}
+
+function remove(thread: Thread, folder: number, name: number, flags: number): number {
+  const place = entryAt(thread, folder, name);
+  const { kind, number } = place.inode ?? fail(E.NOENT);
+  if ((flags & AT.REMOVEDIR) === 0) {
+    if (kind === 'directory') return E.ISDIR;
+  } else if (kind !== 'directory') return E.NOTDIR;
+  else if (place.path === '/') return E.BUSY;
+  else if (namesIn(thread.kernel.disk, number).length > 0) return E.NOTEMPTY;
+  changeNames(thread.kernel, `deletion of ${place.path}`, [place, 0]);
+  return 0;
+}
+
+function rename(
+  thread: Thread,
+  folder: number,
+  name: number,
+  newFolder: number,
+  newName: number,
+): number {
+  const [from, to] = [entryAt(thread, folder, name), entryAt(thread, newFolder, newName)];
+  const { kind, number } = from.inode ?? fail(E.NOENT);
+  if (to.inode?.number === number) return 0;
+  if (to.path.startsWith(`${from.path}/`)) return E.INVAL;
+  if (to.inode?.kind === 'directory') {
+    if (kind !== 'directory') return E.ISDIR;
+    if (namesIn(thread.kernel.disk, to.inode.number).length > 0) return E.NOTEMPTY;
+  } else if (to.inode !== null && kind === 'directory') return E.NOTDIR;
+  changeNames(thread.kernel, `rename of ${from.path} to ${to.path}`, [to, number], [from, 0]);
+  return 0;
+}
+
+function link(
+  thread: Thread,
+  folder: number,
+  name: number,
+  newFolder: number,
+  newName: number,
+): number {
+  const [from, to] = [entryAt(thread, folder, name), entryAt(thread, newFolder, newName)];
+  const { kind, number } = from.inode ?? fail(E.NOENT);
+  if (to.inode !== null) return E.EXIST;
+  if (kind === 'directory') return E.PERM;
+  changeNames(thread.kernel, `creation of ${to.path}`, [to, number]);
+  return 0;
+}
+
+function makeLink(thread: Thread, target: number, folder: number, name: number): number {
+  const fields = { target: thread.process.memory.readString(target) || fail(E.NOENT) };
+  create(thread.kernel, entryAt(thread, folder, name), 'link', fields);
+  return 0;
+}
+
+function readLink(thread: Thread, folder: number, name: number, to: number, size: number): number {
+  const { kernel, process } = thread;
+  const path = pathFrom(thread, folder, process.memory.readString(name));
+  const target =
+    path === OWN_EXECUTABLE ? process.executable : find(kernel, path, AT.NOFOLLOW).inode.target;
+  const bytes = Buffer.from(target).subarray(0, size);
+  return target === '' ? E.INVAL : give(thread, to, bytes, bytes.length);
+}
+
+function changeDirectory({ kernel, process }: Thread, to: string): number {
+  const { inode, path } = find(kernel, to);
+  if (inode.kind !== 'directory') return E.NOTDIR;
+  process.cwd = path;
+  return 0;
+}
+
+function list(thread: Thread, descriptor: number, to: number, size: number): number {
+  const { kernel } = thread;
+  const file = fileOf(thread, descriptor);
+  if (!(file instanceof DiskFile) || file.inode(kernel).kind !== 'directory') return E.NOTDIR;
+  if (file.position === 0 || file.listing === null)
+    file.listing = ['.', '..', ...namesIn(kernel.disk, file.number)];
+  let used = 0;
+  for (const name of file.listing.slice(file.position)) {
+    const entry = Buffer.alloc(roundUp(ENTRY.name + Buffer.byteLength(name) + 1, 8));
+    if (used + entry.length > size >>> 0) return used || E.INVAL;
+    const isDots = name === '.' || name === '..';
+    const inode = isDots
+      ? disks.inodeOf(kernel.disk, file.number)
+      : childOf(kernel.disk, file.number, name);
+    file.position++;
+    if (inode === null) continue;
+    entry.set(words(inode.number, file.position));
+    entry.writeUInt16LE(entry.length, ENTRY.length);
+    entry[ENTRY.type] = ENTRY_TYPES[inode.kind];
+    entry.write(name, ENTRY.name);
+    used += give(thread, to + used, entry, entry.length);
+  }
+  return used;
+}
+
+export const nameCalls = {
+  mkdirat: makeDirectory,
+  mkdir: (thread, name, mode) => makeDirectory(thread, AT.FDCWD, name, mode),
+  unlinkat: remove,
+  unlink: (thread, name) => remove(thread, AT.FDCWD, name, 0),
+  rmdir: (thread, name) => remove(thread, AT.FDCWD, name, AT.REMOVEDIR),
+  renameat: rename,
+  rename: (thread, from, to) => rename(thread, AT.FDCWD, from, AT.FDCWD, to),
+  linkat: link,
+  link: (thread, from, to) => link(thread, AT.FDCWD, from, AT.FDCWD, to),
+  symlinkat: makeLink,
+  symlink: (thread, target, name) => makeLink(thread, target, AT.FDCWD, name),
+  readlinkat: readLink,
+  readlink: (thread, name, to, size) => readLink(thread, AT.FDCWD, name, to, size),
+  getdents64: list,
+  chdir: (thread, name) => changeDirectory(thread, pathAt(thread, AT.FDCWD, name)),
+  fchdir: (thread, descriptor) => changeDirectory(thread, pathFrom(thread, descriptor, '.')),
+  getcwd(thread, to, size) {
+    const bytes = Buffer.from(`${thread.process.cwd}\0`);
+    return bytes.length > size ? E.RANGE : give(thread, to, bytes, bytes.length);
+  },
+  umask({ process }, mask) {
+    const before = process.umask;
+    process.umask = mask & 0o777;
+    return before;
+  },
+} satisfies Calls;

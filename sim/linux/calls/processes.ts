@@ -1,0 +1,212 @@
+/** The start and the end of threads and processes. */
+import { E, ints, SIG, USER } from '../abi.ts';
+import { interpreterLine, readElf } from '../elf.ts';
+import { fail, notModelled } from '../errors.ts';
+import { closeDescriptor } from '../files/open-file.ts';
+import { bytesOf, find } from '../files/tree.ts';
+import { give, NO_RESULT, setRegisters, threadsOf, wait, WAITS } from '../kernel.ts';
+import type { Calls, Kernel, Process, Result, Thread } from '../kernel.ts';
+import { checkLimit } from '../limits.ts';
+import { load, type Image, type Invocation } from '../loader.ts';
+import { THREAD_SIZE } from '../stepper.ts';
+import { wakeFutex } from './futex.ts';
+import { absolute } from './paths.ts';
+import { IGNORE, NO_STACK, raiseInProcess } from './signals.ts';
+
+// prettier-ignore
+const CLONE = {
+  VM: 0x100, PIDFD: 0x1000, VFORK: 0x4000, THREAD: 0x1_0000, SETTLS: 0x8_0000,
+  PARENT_SETTID: 0x10_0000, CHILD_CLEARTID: 0x20_0000, CHILD_SETTID: 0x100_0000,
+};
+const [WNOHANG, ARCH_SET_FS, CLD_EXITED, CLD_KILLED, MOST_INTERPRETERS] = [1, 0x1002, 1, 2, 4];
+
+export function addThread(kernel: Kernel, process: Process, id: number, blocked = 0n): Thread {
+  checkLimit('threads', kernel.threads.length + 1);
+  const taken = new Set(threadsOf(kernel, process).map(({ slot }) => slot));
+  let slot = 0;
+  while (taken.has(slot)) slot++;
+  const thread: Thread = {
+    kernel,
+    process,
+    id,
+    slot,
+    registers: process.memory.layout.threads + slot * THREAD_SIZE,
+    call: [0, 0, 0, 0, 0, 0, 0],
+    waitsFor: null,
+    deadline: Infinity,
+    progress: 0,
+    futex: { address: 0, bits: 0, since: 0 },
+    polls: 0,
+    blocked,
+    blockedBefore: null,
+    pending: [],
+    signalStack: NO_STACK,
+    clearOnExit: 0,
+  };
+  kernel.threads.push(thread);
+  return thread;
+}
+
+function removeThreads(kernel: Kernel, ended: readonly Thread[]): void {
+  for (const thread of ended) {
+    thread.waitsFor = 'nothing, it has ended';
+    thread.deadline = Infinity;
+  }
+  kernel.threads = kernel.threads.filter((thread) => !ended.includes(thread));
+}
+
+/** `status`: the exit code times 256, or the fatal signal. */
+export function endProcess(kernel: Kernel, process: Process, status: number): void {
+  process.status = status;
+  process.memory.end();
+  removeThreads(kernel, threadsOf(kernel, process));
+  for (const descriptor of process.descriptors.keys()) closeDescriptor(kernel, process, descriptor);
+  for (const other of kernel.processes) if (other.parent === process) other.parent = null;
+  kernel.processes = kernel.processes.filter(
+    (one, i) => i === 0 || one.status === null || one.parent !== null,
+  );
+  kernel.hasChanged = true;
+  if (process.parent === null) return;
+  const [code, value] = status % 256 === 0 ? [CLD_EXITED, status >> 8] : [CLD_KILLED, status];
+  raiseInProcess(kernel, process.parent, {
+    signal: SIG.CHLD,
+    code,
+    details: ints(process.pid, USER, value),
+  });
+}
+
+function openExecutable({ kernel, process }: Thread, name: string) {
+  const { inode, path } = find(kernel, absolute(process.cwd, name));
+  if (inode.kind !== 'file' || (inode.mode & 0o111) === 0) fail(E.ACCES);
+  return { path, shipped: inode.shipped, bytes: bytesOf(kernel, inode) };
+}
+
+function imageOf({ path, shipped, bytes }: ReturnType<typeof openExecutable>): Image {
+  const elf = readElf(bytes);
+  if ('problem' in elf) return fail(E.NOEXEC);
+  return {
+    elf,
+    path: shipped ?? notModelled(`running ${path}, an executable that it has written`),
+  };
+}
+
+export function execute(thread: Thread, call: Invocation, path = call.name, depth = 0): Result {
+  const { kernel, process } = thread;
+  const file = openExecutable(thread, path);
+  const line = interpreterLine(file.bytes);
+  if (line !== null) {
+    const args = [...line, path, ...call.args.slice(1)];
+    return depth === MOST_INTERPRETERS
+      ? E.LOOP
+      : execute(thread, { ...call, args }, line[0], depth + 1);
+  }
+  const program = imageOf(file);
+  const { interpreter } = program.elf;
+  const linker = interpreter === null ? null : imageOf(openExecutable(thread, interpreter));
+  for (const [descriptor, { closesOnExec }] of process.descriptors)
+    if (closesOnExec) closeDescriptor(kernel, process, descriptor);
+  removeThreads(
+    kernel,
+    threadsOf(kernel, process).filter((other) => other !== thread),
+  );
+  process.actions = process.actions.map((action) =>
+    action?.handler === IGNORE ? action : undefined,
+  );
+  Object.assign(process, { executable: file.path, args: call.args, hasSharedMemory: false });
+  Object.assign(thread, { id: process.pid, signalStack: NO_STACK, clearOnExit: 0 });
+  load(thread, program, linker, call);
+  return NO_RESULT;
+}
+
+function forkProcess({ kernel, process }: Thread, pid: number): Process {
+  checkLimit('processes', kernel.processes.length + 1);
+  const descriptors = new Map(
+    [...process.descriptors].map(([number, one]) => [number, { ...one }]),
+  );
+  for (const { file } of descriptors.values()) file.users++;
+  const own = { pid, parent: process, descriptors, actions: [...process.actions], pending: [] };
+  const child = { ...process, ...own, memory: process.memory.fork() };
+  kernel.processes.push(child);
+  return child;
+}
+
+/** `vfork` is `fork`: its child may only call `execve` or exit. */
+function clone(thread: Thread, flags: number, stack: number): number {
+  const { kernel } = thread;
+  const [, , , parentWord = 0, childWord = 0, threadPointer = 0] = thread.call;
+  const has = (flag: number) => (flags & flag) !== 0;
+  if (has(CLONE.PIDFD)) return E.INVAL;
+  if (has(CLONE.VM) && !has(CLONE.THREAD | CLONE.VFORK))
+    notModelled('processes that share their memory');
+  const registers = thread.process.memory.read(thread.registers, THREAD_SIZE);
+  const id = ++kernel.lastId;
+  const process = has(CLONE.THREAD) ? thread.process : forkProcess(thread, id);
+  const child = addThread(kernel, process, id, thread.blocked);
+  process.memory.write(child.registers, registers);
+  setRegisters(child, {
+    rax: 0,
+    ...(stack !== 0 && { rsp: stack }),
+    ...(has(CLONE.SETTLS) && { threadPointer }),
+  });
+  if (!has(CLONE.THREAD)) child.signalStack = thread.signalStack;
+  if (has(CLONE.PARENT_SETTID)) give(thread, parentWord, ints(id));
+  if (has(CLONE.CHILD_SETTID)) give(child, childWord, ints(id));
+  if (has(CLONE.CHILD_CLEARTID)) child.clearOnExit = childWord;
+  return id;
+}
+
+function readStrings({ process: { memory } }: Thread, list: number): string[] {
+  const strings: string[] = [];
+  for (let at = list; at !== 0 && memory.readWord(at) !== 0; at += 8)
+    strings.push(memory.readString(memory.readWord(at)));
+  return strings;
+}
+
+function exitGroup({ kernel, process }: Thread, code: number): Result {
+  endProcess(kernel, process, (code & 0xff) << 8);
+  return WAITS;
+}
+
+export const processCalls = {
+  clone,
+  fork: (thread) => clone(thread, 0, 0),
+  vfork: (thread) => clone(thread, 0, 0),
+  execve: (thread, name, args, env) =>
+    execute(thread, {
+      name: thread.process.memory.readString(name),
+      args: readStrings(thread, args),
+      env: readStrings(thread, env),
+    }),
+  exit(thread, code) {
+    if (threadsOf(thread.kernel, thread.process).length === 1) return exitGroup(thread, code);
+    removeThreads(thread.kernel, [thread]);
+    give(thread, thread.clearOnExit, ints(0));
+    wakeFutex(thread, thread.clearOnExit, 1);
+    return WAITS;
+  },
+  exit_group: exitGroup,
+  wait4(thread, pid, status, options, usage) {
+    const { kernel, process } = thread;
+    const children = kernel.processes.filter(
+      (one) => one.parent === process && ((pid | 0) <= 0 || one.pid === (pid | 0)),
+    );
+    if (children.length === 0) return E.CHILD;
+    const ended = children.find((one) => one.status !== null);
+    if (ended === undefined) return (options & WNOHANG) === 0 ? wait(thread, 'change') : 0;
+    kernel.processes = kernel.processes.filter((one) => one !== ended);
+    give(thread, usage, Buffer.alloc(144));
+    return give(thread, status, ints(ended.status ?? 0), ended.pid);
+  },
+  set_tid_address(thread, address) {
+    thread.clearOnExit = address;
+    return thread.id;
+  },
+  arch_prctl(thread, request, threadPointer) {
+    if (request !== ARCH_SET_FS) return E.INVAL;
+    setRegisters(thread, { threadPointer });
+    return 0;
+  },
+  getpid: ({ process }) => process.pid,
+  gettid: ({ id }) => id,
+  getppid: ({ process }) => process.parent?.pid ?? 1,
+} satisfies Calls;

@@ -1,0 +1,77 @@
+/** Clocks and sleeps. The clocks of processor time show the monotonic time. */
+import { E, MICROSECOND, MILLISECOND, SECOND, words } from '../abi.ts';
+import { fail } from '../errors.ts';
+import { give, wait, type Calls, type Kernel, type Result, type Thread } from '../kernel.ts';
+import { EPOCH } from '../stepper.ts';
+
+const WALL_CLOCKS = new Set([0, 5, 11]);
+export const TIMER_ABSTIME = 1;
+const [YIELD_TIME, LONGEST_YIELD] = [5 * MICROSECOND, MILLISECOND];
+/** See `nanosleep`. */
+const [GO_MONITOR_NAP, GO_MONITOR_PATIENCE] = [20 * MICROSECOND, 10 * MILLISECOND];
+
+export const isWallClock = (clock: number): boolean => WALL_CLOCKS.has(clock | 0);
+
+/** A `timespec` in nanoseconds, or a `timeval` if `unit` is a microsecond. Infinity for null. */
+export function readDuration({ process }: Thread, address: number, unit = 1, since = 0): number {
+  if (address === 0) return Infinity;
+  const [seconds, part] = [
+    process.memory.readWord(address),
+    process.memory.readWord(address + 8) * unit,
+  ];
+  if (seconds < 0 || part < 0 || part >= SECOND) fail(E.INVAL);
+  return (seconds - since) * SECOND + part;
+}
+
+/** The nanoseconds until the absolute time at `address`. */
+export function timeUntil(thread: Thread, address: number, isWall: boolean): number {
+  const { now, wallOffset } = thread.kernel;
+  return readDuration(thread, address, 1, isWall ? EPOCH : 0) - now - (isWall ? wallOffset : 0);
+}
+
+export function timeBytes(time: number, unit = 1, since = 0): Buffer {
+  const seconds = Math.floor(time / SECOND);
+  return words(since + seconds, Math.floor((time - seconds * SECOND) / unit));
+}
+
+const wallBytes = ({ now, wallOffset }: Kernel, unit = 1) =>
+  timeBytes(now + wallOffset, unit, EPOCH);
+
+const sleep = (thread: Thread, duration: () => number): Result =>
+  thread.waitsFor === null ? wait(thread, 'time', duration()) : 0;
+
+export const timeCalls = {
+  /**
+   * While a thread blocks in a read, Go's monitor polls about 60 times in 10 ms. A sleep may always
+   * take longer, so every second one of its naps takes all that time.
+   */
+  nanosleep: (thread, time) =>
+    sleep(thread, () => {
+      const duration = readDuration(thread, time);
+      return duration === GO_MONITOR_NAP && ++thread.polls % 2 === 0
+        ? GO_MONITOR_PATIENCE
+        : duration;
+    }),
+  clock_nanosleep: (thread, clock, flags, time) =>
+    sleep(thread, () =>
+      (flags & TIMER_ABSTIME) === 0
+        ? readDuration(thread, time)
+        : timeUntil(thread, time, isWallClock(clock)),
+    ),
+  /** A thread that does nothing but yield gets slower, so that waiting in this way is cheap. */
+  sched_yield(thread) {
+    thread.kernel.now += Math.min(YIELD_TIME * ++thread.polls, LONGEST_YIELD);
+    thread.kernel.running = null;
+    return 0;
+  },
+  clock_gettime: (thread, clock, to) =>
+    give(thread, to, isWallClock(clock) ? wallBytes(thread.kernel) : timeBytes(thread.kernel.now)),
+  clock_getres: (thread, _clock, to) => give(thread, to, timeBytes(1)),
+  gettimeofday: (thread, to) => give(thread, to, wallBytes(thread.kernel, MICROSECOND)),
+  time(thread, to) {
+    const seconds = EPOCH + Math.floor((thread.kernel.now + thread.kernel.wallOffset) / SECOND);
+    return give(thread, to, words(seconds), seconds);
+  },
+  times: (thread, to) =>
+    give(thread, to, Buffer.alloc(32), Math.floor(thread.kernel.now / (10 * MILLISECOND))),
+} satisfies Calls;

@@ -1,0 +1,75 @@
+/** The host's files, which nodes may read. They are assumed not to change while a test runs. */
+import { closeSync, lstatSync, openSync, readdirSync, readlinkSync, readSync } from 'node:fs';
+import { E } from '../abi.ts';
+import type { Bytes } from '../elf.ts';
+import { fail } from '../errors.ts';
+
+export interface HostEntry {
+  readonly kind: 'file' | 'directory' | 'link';
+  readonly mode: number;
+  readonly size: number;
+  /** In milliseconds since 1970. Python compares it with the time in a `.pyc` file. */
+  readonly modified: number;
+  readonly target: string;
+}
+
+const entries = new Map<string, HostEntry | null>();
+
+/** A program may have been built again since the last test in this process. */
+export function forgetHostFiles(): void {
+  entries.clear();
+}
+
+/** Null for a path that does not exist, and for devices, sockets and pipes. */
+export function hostEntry(path: string): HostEntry | null {
+  let entry = entries.get(path);
+  if (entry === undefined) entries.set(path, (entry = lookUp(path)));
+  return entry;
+}
+
+function lookUp(path: string): HostEntry | null {
+  try {
+    const stats = lstatSync(path, { throwIfNoEntry: false });
+    if (stats === undefined) return null;
+    if (stats.isDirectory())
+      return { kind: 'directory', mode: 0o755, size: 0, modified: 0, target: '' };
+    if (stats.isSymbolicLink())
+      return { kind: 'link', mode: 0o777, size: 0, modified: 0, target: readlinkSync(path) };
+    const mode = (stats.mode & 0o111) === 0 ? 0o644 : 0o755;
+    const modified = Math.floor(stats.mtimeMs / 1000) * 1000;
+    return stats.isFile() ? { kind: 'file', mode, size: stats.size, modified, target: '' } : null;
+  } catch {
+    return null;
+  }
+}
+
+export function hostNames(path: string): string[] {
+  try {
+    return readdirSync(`${path}/`);
+  } catch {
+    return [];
+  }
+}
+
+/** `path` has no symbolic link. */
+export function hostBytes(path: string): Bytes {
+  const size = hostEntry(path)?.size ?? 0;
+  return {
+    size,
+    read(offset, length) {
+      const bytes = Buffer.allocUnsafe(Math.max(Math.min(length, size - offset), 0));
+      if (bytes.length === 0) return bytes;
+      let descriptor: number;
+      try {
+        descriptor = openSync(path, 'r');
+      } catch {
+        return fail(E.ACCES);
+      }
+      try {
+        return bytes.subarray(0, readSync(descriptor, bytes, 0, bytes.length, offset));
+      } finally {
+        closeSync(descriptor);
+      }
+    },
+  };
+}

@@ -1,0 +1,91 @@
+/** The devices, and the few files of /proc, /sys and /etc that runtimes read. */
+import { E, S, USER } from '../abi.ts';
+import { STACK_SIZE, STACK_TOP } from '../address-space.ts';
+import { PROCESSORS, randomBytes, type OpenFile, type Status, type Thread } from '../kernel.ts';
+import { BaseFile } from './open-file.ts';
+import { HOME } from './tree.ts';
+
+export const MEMORY_KB = 2 * 1024 * 1024;
+const MOST_DEVICE_BYTES = 32 * 1024 * 1024;
+
+export class Device extends BaseFile {
+  private readonly name: string;
+
+  constructor(name: string, flags: number) {
+    super(flags);
+    this.name = name;
+  }
+  override read({ kernel }: Thread, length: number): Uint8Array {
+    const count = this.name === 'null' ? 0 : Math.min(length, MOST_DEVICE_BYTES);
+    return this.name.endsWith('random') ? randomBytes(kernel, count) : Buffer.alloc(count);
+  }
+  override write(_thread: Thread, bytes: Buffer): number {
+    return this.name === 'full' ? E.NOSPC : bytes.length;
+  }
+  override status(): Status {
+    return { mode: S.CHR | 0o666 };
+  }
+}
+
+export class TextFile extends BaseFile {
+  readonly bytes: Buffer;
+  position = 0;
+
+  constructor(text: string, flags: number) {
+    super(flags);
+    this.bytes = Buffer.from(text);
+  }
+  override read(_thread: Thread, length: number): Uint8Array {
+    const bytes = this.bytes.subarray(this.position, this.position + length);
+    this.position += bytes.length;
+    return bytes;
+  }
+  override status(): Status {
+    return { mode: S.REG | 0o444 };
+  }
+}
+
+const hex = (value: number) => value.toString(16);
+const cores = () => `0-${PROCESSORS - 1}\n`;
+const describeCore = (_: unknown, i: number) =>
+  `processor\t: ${i}\nphysical id\t: 0\ncore id\t: ${i}\n\n`;
+
+const texts = new Map<string, (thread: Thread) => string>(
+  Object.entries({
+    '/etc/hosts': ({ kernel: { options } }: Thread) =>
+      `127.0.0.1 localhost\n${options.hosts.address(options.id) ?? '127.0.1.1'} ${options.id}\n`,
+    '/etc/hostname': ({ kernel }: Thread) => `${kernel.options.id}\n`,
+    '/etc/passwd': () => `root:x:0:0::/root:/bin/sh\nnode:x:${USER}:${USER}::${HOME}:/bin/sh\n`,
+    '/etc/group': () => `root:x:0:\nnode:x:${USER}:\n`,
+    '/etc/nsswitch.conf': () => 'passwd: files\ngroup: files\nhosts: files\n',
+    '/proc/cpuinfo': () => Array.from({ length: PROCESSORS }, describeCore).join(''),
+    '/proc/meminfo': () =>
+      `MemTotal: ${MEMORY_KB} kB\nMemFree: ${MEMORY_KB / 2} kB\nMemAvailable: ${MEMORY_KB / 2} kB\n`,
+    '/proc/self/cmdline': ({ process }: Thread) => process.args.map((one) => `${one}\0`).join(''),
+    // The C library finds the main thread's stack here, and Java its start in field 28 of `stat`.
+    '/proc/self/maps': () =>
+      `${hex(STACK_TOP - STACK_SIZE)}-${hex(STACK_TOP)} rw-p 00000000 00:00 0 [stack]\n`,
+    '/proc/self/stat': ({ process }: Thread) =>
+      `${process.pid} (node) R ${'0 '.repeat(24)}${STACK_TOP - 4096}${' 0'.repeat(24)}\n`,
+    '/sys/devices/system/cpu/online': cores,
+    '/sys/devices/system/cpu/possible': cores,
+  }),
+);
+
+const STANDARD = ['/dev/stdin', '/dev/stdout', '/dev/stderr'];
+
+/** Replaces the process's own id in a path of /proc. */
+export const ownPath = ({ process }: Thread, path: string): string =>
+  path.startsWith('/proc/') ? path.replace(`/proc/${process.pid}/`, '/proc/self/') : path;
+
+/** Opens an absolute path if it is made up. Opening has no effect, so `stat` may use it too. */
+export function openMadeUp(thread: Thread, given: string, flags: number): OpenFile | null {
+  const path = ownPath(thread, given);
+  const text = texts.get(path);
+  if (text !== undefined) return new TextFile(text(thread), flags);
+  const [, device] = /^\/dev\/(null|zero|full|u?random)$/.exec(path) ?? [];
+  if (device !== undefined) return new Device(device, flags);
+  const [, descriptor = STANDARD.indexOf(path)] =
+    /^\/(?:dev|proc\/self)\/fd\/(\d+)$/.exec(path) ?? [];
+  return thread.process.descriptors.get(Number(descriptor))?.file ?? null;
+}

@@ -1,0 +1,175 @@
+/**
+ * The file system of a node: its simulated disk, with the host's files beneath it. A host file gets
+ * an inode when it is first looked up, and a private copy when it is first written.
+ */
+import { disks, type Disk, type Inode } from '../../node/index.ts';
+import { AT, E, MILLISECOND, S } from '../abi.ts';
+import type { Bytes } from '../elf.ts';
+import { fail } from '../errors.ts';
+import type { Kernel, Status } from '../kernel.ts';
+import { checkLimit } from '../limits.ts';
+import { EPOCH } from '../stepper.ts';
+import { hostBytes, hostEntry, hostNames } from './host.ts';
+
+const { addInode, entryOf, inodeOf, setEntry, updateInode, ROOT } = disks;
+const [MOST_LINKS, LONGEST_NAME] = [40, 255];
+
+/** What describes the host, not a program on it. `made-up.ts` replaces a few of these. */
+const HIDDEN =
+  /^\/(?:(?:proc|sys|dev|run|home\/node)(?:\/|$)|etc\/(?:resolv\.conf|localtime|timezone|machine-id|hostname|environment)$)/;
+/** Their host entries change all the time, so they can be looked up but are not listed. */
+const UNLISTED = new Set(['/tmp', '/var/tmp']);
+export const HOME = '/home/node';
+
+/** A resolved path: its parent directory, its name there, and its inode if it exists. */
+export interface Place {
+  readonly directory: number;
+  readonly name: string;
+  readonly inode: Inode | null;
+  /** Absolute, without dots and symbolic links. */
+  readonly path: string;
+}
+
+/** `needed`: host paths that must be visible. /data is the node's own unless one lies in it. */
+export function withHostFiles(given: Disk, needed: readonly string[]): Disk {
+  const disk = { ...given };
+  if (inodeOf(disk, ROOT).shipped !== null) return disk;
+  updateInode(disk, ROOT, { shipped: '' });
+  const hasData = needed.some((path) => `${path}/`.startsWith('/data/'));
+  for (const name of ['tmp', 'root', ...(hasData ? ['data'] : [])]) {
+    const number = entryOf(inodeOf(disk, ROOT), name)?.inode;
+    if (number) updateInode(disk, number, { shipped: `/${name}` });
+  }
+  return disks.withLayout(
+    disk,
+    [HOME, '/dev/shm', '/proc', '/sys', '/run'].map((path) => ({ path })),
+  );
+}
+
+/** Resolves an absolute path. `flags` may have `AT_SYMLINK_NOFOLLOW`. */
+export function locate({ disk }: Kernel, path: string, flags = 0): Place {
+  const trail: Place[] = [{ directory: ROOT, name: '', inode: inodeOf(disk, ROOT), path: '/' }];
+  const left = partsOf(path);
+  const follows = (flags & AT.NOFOLLOW) === 0 || path.endsWith('/');
+  let links = 0;
+  for (let name = left.pop(); name !== undefined; name = left.pop()) {
+    const { inode: parent, path: above } = trail.at(-1) as Place;
+    if (parent?.kind !== 'directory') fail(parent === null ? E.NOENT : E.NOTDIR);
+    if (name === '..' && trail.length > 1) trail.pop();
+    if (name === '.' || name === '..') continue;
+    if (name.length > LONGEST_NAME) fail(E.NAMETOOLONG);
+    const inode = childOf(disk, parent.number, name);
+    if (inode?.kind === 'link' && (follows || left.length > 0)) {
+      if (++links > MOST_LINKS) fail(E.LOOP);
+      if (inode.target.startsWith('/')) trail.length = 1;
+      left.push(...partsOf(inode.target));
+    } else {
+      trail.push({
+        directory: parent.number,
+        name,
+        inode,
+        path: `${above === '/' ? '' : above}/${name}`,
+      });
+    }
+  }
+  const place = trail.at(-1) as Place;
+  return path.endsWith('/') && place.inode?.kind === 'file' ? fail(E.NOTDIR) : place;
+}
+
+export function find(kernel: Kernel, path: string, flags = 0): Place & { readonly inode: Inode } {
+  const place = locate(kernel, path, flags);
+  return place.inode === null ? fail(E.NOENT) : (place as Place & { readonly inode: Inode });
+}
+
+/** The components of a path, in reverse order. */
+const partsOf = (path: string): string[] => path.split('/').filter(Boolean).reverse();
+
+export function childOf(disk: Disk, directory: number, name: string): Inode | null {
+  const parent = inodeOf(disk, directory);
+  const entry = entryOf(parent, name);
+  if (entry !== undefined) return entry.inode === 0 ? null : inodeOf(disk, entry.inode);
+  const shipped = `${parent.shipped}/${name}`;
+  const found = parent.shipped === null || HIDDEN.test(shipped) ? null : hostEntry(shipped);
+  if (found === null) return null;
+  const { kind, mode, target, modified } = found;
+  const inode = addInode(disk, kind, modified, { shipped, mode, target, links: 1 });
+  setEntry(disk, directory, name, { name, inode: inode.number, change: 0, isShipped: true });
+  return inode;
+}
+
+export function namesIn(disk: Disk, number: number): string[] {
+  const directory = inodeOf(disk, number);
+  const { shipped } = directory;
+  const isListed = shipped !== null && !HIDDEN.test(shipped) && !UNLISTED.has(shipped);
+  const own = disks.entriesIn(directory).map(({ name }) => name);
+  return [...new Set([...own, ...(isListed ? hostNames(shipped) : [])])]
+    .filter((name) => childOf(disk, number, name) !== null)
+    .toSorted((a, b) => (a < b ? -1 : 1));
+}
+
+export function bytesOf({ hostFiles }: Kernel, { shipped, data }: Inode): Bytes {
+  if (shipped !== null) {
+    hostFiles.add(shipped);
+    return hostBytes(shipped);
+  }
+  const { content } = data.cached;
+  const read = (offset: number, length: number) =>
+    disks.bytesOf(content, offset, Math.min(offset + length, content.size));
+  return { size: content.size, read };
+}
+
+export function statusOf({
+  number,
+  kind,
+  mode,
+  links,
+  modified,
+  shipped,
+  data,
+  target,
+}: Inode): Status {
+  const type = { file: S.REG, directory: S.DIR, link: S.LNK }[kind];
+  const fileSize = () =>
+    shipped === null ? data.cached.content.size : (hostEntry(shipped)?.size ?? 0);
+  const size = kind === 'file' ? fileSize() : kind === 'link' ? Buffer.byteLength(target) : 4096;
+  return { mode: type | mode, inode: number, links, size, modified };
+}
+
+/** The wall clock and the monotonic clock, in the milliseconds of the disk. */
+export const wallMs = ({ now, wallOffset }: Kernel): number =>
+  EPOCH * 1000 + Math.floor((now + wallOffset) / MILLISECOND);
+export const steadyMs = ({ now, bootTime }: Kernel): number => (now - bootTime) / MILLISECOND;
+
+/** Fails while the disk is full or failing. */
+export function expectSpace({ diskError }: Kernel): void {
+  if (diskError !== null) fail(diskError === 'EIO' ? E.IO : E.NOSPC);
+}
+
+export function create(
+  kernel: Kernel,
+  place: Place,
+  kind: Inode['kind'],
+  fields: Partial<Inode>,
+): number {
+  if (place.inode !== null) fail(E.EXIST);
+  expectSpace(kernel);
+  checkLimit('files', kernel.disk.inodeCount + 1);
+  const { number } = addInode(kernel.disk, kind, wallMs(kernel), fields);
+  changeNames(kernel, `creation of ${place.path}`, [place, number]);
+  return number;
+}
+
+/** Atomically points each entry at an inode. Inode 0 removes the entry. */
+export function changeNames(
+  kernel: Kernel,
+  text: string,
+  ...changes: (readonly [Place, number])[]
+): void {
+  const { disk, openInodes } = kernel;
+  const edits = changes.map(([{ directory, name }, inode]) => ({ directory, name, inode }));
+  const freed = disks.changeNames(disk, text, edits, steadyMs(kernel));
+  const time = wallMs(kernel);
+  for (const { directory } of edits)
+    updateInode(disk, directory, { modified: time, changed: time });
+  if (freed !== null && !openInodes.has(freed.number)) disks.dropInode(disk, freed.number);
+}

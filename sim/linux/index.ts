@@ -1,0 +1,3 @@
+/** Runs unmodified Linux executables as nodes, on a model of the kernel. */
+export { linuxExecutable } from './executable.ts';
+export { isForLinux } from './recognize.ts';

@@ -1,0 +1,238 @@
+/**
+ * The state of one node's kernel, and what all calls share. The state holds no closure and no
+ * `#private` field, and a call that waits is simply made again, so `snapshot.ts` can copy it.
+ */
+import type { Disk, Moment, Outputs, ProcessOptions } from '../node/index.ts';
+import { MICROSECOND, words } from './abi.ts';
+import { REG, type Stepper } from './stepper.ts';
+
+export interface Kernel {
+  readonly options: ProcessOptions;
+  /** The monotonic clock in nanoseconds. It may be a little ahead of the engine's. */
+  now: number;
+  /** What `now` shows when the steady clock of the engine shows 0. */
+  readonly bootTime: number;
+  /** `now + wallOffset` is the wall clock, in nanoseconds since `EPOCH`. */
+  wallOffset: number;
+  /** No wait and no timer ends before this time. */
+  deadline: number;
+  /** A call that waits for `change` may now succeed. */
+  hasChanged: boolean;
+  threads: Thread[];
+  /** The first is the node's program. Those that have ended stay until they are waited for. */
+  processes: Process[];
+  timers: Timer[];
+  running: Thread | null;
+  lastId: number;
+  /** Chooses threads and delays. It is seeded anew for each step. */
+  readonly schedule: Random;
+  /** What the program gets as random bytes. */
+  readonly entropy: Random;
+  /** A hash of all calls so far, and their number. */
+  callsHash: number;
+  calls: number;
+  readonly disk: Disk;
+  diskError: Moment['diskError'];
+  /** How often each inode is open. */
+  readonly openInodes: Map<number, number>;
+  bytesWritten: number;
+  /** What the current step has done. */
+  world: Outputs;
+  /** Receives the host paths that the node reads. */
+  readonly hostFiles: HostFiles;
+}
+
+export interface HostFiles {
+  add(path: string): unknown;
+}
+
+export interface Process {
+  readonly pid: number;
+  parent: Process | null;
+  /** The real process. It is closed once `status` is set. */
+  memory: Stepper;
+  /** As `wait4` reports it; null while it runs. */
+  status: number | null;
+  readonly descriptors: Map<number, Descriptor>;
+  /** By signal; absent for the default action. */
+  actions: (SignalAction | undefined)[];
+  /** Signals that any of its threads may take. */
+  pending: PendingSignal[];
+  cwd: string;
+  umask: number;
+  executable: string;
+  args: readonly string[];
+  heapEnd: number;
+  nextMapping: number;
+  /** A fork would share this memory, so no snapshot can be taken. */
+  hasSharedMemory: boolean;
+}
+
+export interface Thread {
+  readonly kernel: Kernel;
+  readonly process: Process;
+  id: number;
+  /** Its index in the stepper, and the address of its saved registers there. */
+  readonly slot: number;
+  readonly registers: number;
+  /** The number and the six arguments of its last call. */
+  readonly call: number[];
+  /** `change`: its call is made again whenever something changes. Otherwise only at `deadline`. */
+  waitsFor: 'change' | 'futex' | 'time' | 'nothing, it has ended' | null;
+  deadline: number;
+  /** What a call that waits has done so far. It is 0 when a call begins. */
+  progress: number;
+  readonly futex: { address: number; bits: number; since: number };
+  /** How many of its calls in a row were polls; see `calls/time.ts`. */
+  polls: number;
+  blocked: bigint;
+  /** The mask to restore after a call that has replaced it for its wait. */
+  blockedBefore: bigint | null;
+  pending: PendingSignal[];
+  signalStack: { readonly base: number; readonly size: number };
+  clearOnExit: number;
+}
+
+export interface SignalAction {
+  readonly handler: number;
+  readonly flags: number;
+  readonly restorer: number;
+  readonly mask: bigint;
+}
+
+export interface PendingSignal {
+  readonly signal: number;
+  /** `si_code`, and the union that follows it in `siginfo_t`. */
+  readonly code: number;
+  readonly details: Buffer;
+  /** The thread's own instruction caused it, so it can be neither blocked nor ignored. */
+  readonly isFault?: true;
+}
+
+export interface Timer {
+  /** Infinity while it is not set. */
+  expiry: number;
+  /** Must move `expiry` past `kernel.now`. */
+  expire(kernel: Kernel): void;
+}
+
+export interface Descriptor {
+  readonly file: OpenFile;
+  closesOnExec: boolean;
+}
+
+/** What a descriptor refers to: a pipe, a file, a socket. `files/open-file.ts` has the defaults. */
+export interface OpenFile {
+  /** The access mode and the status flags of `open`. */
+  flags: number;
+  /** How many descriptors refer to it. */
+  users: number;
+  /** Counts the events that an edge-triggered epoll reports. */
+  readonly edges: number;
+  /** At most `length` bytes, none at the end, or an error such as `E.AGAIN`. Never waits. */
+  read(thread: Thread, length: number): Uint8Array | number;
+  /** Returns how many bytes it took, or an error. Never waits, and may keep `bytes`. */
+  write(thread: Thread, bytes: Buffer): number;
+  /** A set of `POLL` bits. Whoever changes it sets `kernel.hasChanged`. */
+  readiness(): number;
+  status(kernel: Kernel): Status;
+  /** Its last descriptor has been closed. */
+  close(kernel: Kernel): void;
+}
+
+export interface Status {
+  readonly mode: number;
+  readonly inode?: number;
+  readonly links?: number;
+  readonly size?: number;
+  /** In milliseconds since 1970. */
+  readonly modified?: number;
+}
+
+/** The call has not finished: the thread waits, or has ended. */
+export const WAITS = Symbol('waits');
+/** The call has set the registers itself. */
+export const NO_RESULT = Symbol('no result');
+export type Result = number | typeof WAITS | typeof NO_RESULT;
+
+/** Arguments are whole registers, so an `int` needs `| 0`. Only declared ones are hashed. */
+export type Handler = (
+  thread: Thread,
+  a: number,
+  b: number,
+  c: number,
+  d: number,
+  e: number,
+  f: number,
+) => Result;
+export type Calls = Readonly<Record<string, Handler>>;
+
+export const PROCESSORS = 2;
+/** Linux lets a timed wait end this much later (`timer_slack_ns`). */
+const TIMER_SLACK = 50 * MICROSECOND;
+
+export interface Random {
+  state: number;
+}
+
+/** SplitMix32. */
+export function draw(random: Random, bound: number): number {
+  random.state = (random.state + 0x9e37_79b9) | 0;
+  let bits = Math.imul(random.state ^ (random.state >>> 16), 0x21f0_aaad);
+  bits = Math.imul(bits ^ (bits >>> 15), 0x735a_2d97);
+  return ((bits ^ (bits >>> 15)) >>> 0) % bound;
+}
+
+export function randomBytes({ entropy }: Kernel, length: number): Buffer {
+  const bytes = Buffer.allocUnsafe(length);
+  for (let i = 0; i < length; i++) bytes[i] = draw(entropy, 256);
+  return bytes;
+}
+
+/**
+ * Makes the thread wait for at most `timeout` nanoseconds, after which the result is `late`. When
+ * the call is made again, the first deadline stays.
+ */
+export function wait(
+  thread: Thread,
+  reason: 'change' | 'futex' | 'time',
+  timeout = Infinity,
+  late = 0,
+): number | typeof WAITS {
+  const { kernel } = thread;
+  if (thread.waitsFor !== null) return kernel.now >= thread.deadline ? late : WAITS;
+  if (timeout <= 0) return late;
+  thread.waitsFor = reason;
+  thread.deadline = kernel.now + timeout + draw(kernel.schedule, TIMER_SLACK);
+  kernel.deadline = Math.min(kernel.deadline, thread.deadline);
+  return WAITS;
+}
+
+/** Set to list every call with its result; see `test/linux/run.ts`. */
+export const tracing = { onCall: null as ((thread: Thread, result: Result) => void) | null };
+
+/** Ends the thread's call, so that it can run again. */
+export function finish(thread: Thread, result: number | typeof NO_RESULT): void {
+  tracing.onCall?.(thread, result);
+  thread.waitsFor = null;
+  thread.deadline = Infinity;
+  thread.progress = 0;
+  if (result !== NO_RESULT) thread.process.memory.setResult(thread.slot, result);
+}
+
+/** Writes `bytes` to `address` unless that is null, and returns `result`. */
+export function give({ process }: Thread, address: number, bytes: Uint8Array, result = 0): number {
+  if (address !== 0) process.memory.write(address, bytes);
+  return result;
+}
+
+export function setRegisters(
+  thread: Thread,
+  values: Partial<Record<keyof typeof REG, number>>,
+): void {
+  for (const [name, value] of Object.entries(values))
+    thread.process.memory.write(thread.registers + REG[name as keyof typeof REG], words(value));
+}
+
+export const threadsOf = ({ threads }: Kernel, process: Process): Thread[] =>
+  threads.filter((thread) => thread.process === process);

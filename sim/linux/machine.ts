@@ -1,0 +1,187 @@
+/** One running node: turns the inputs of the engine into steps of its kernel. */
+import { mix, mixNumber, mixString } from '../engine/index.ts';
+import type { End, Input, Moment, Outputs, ProcessOptions } from '../node/index.ts';
+import { MILLISECOND, SECOND, SIG, SIGNALS } from './abi.ts';
+import { addThread, endProcess, execute } from './calls/processes.ts';
+import { raiseInProcess, sentBy } from './calls/signals.ts';
+import { endOf } from './ending.ts';
+import { CallError, LimitReached, NotModelled, notModelled } from './errors.ts';
+import { addDescriptor } from './files/open-file.ts';
+import { Output } from './files/output.ts';
+import { PipeReader } from './files/pipe.ts';
+import { HOME, withHostFiles } from './files/tree.ts';
+import { draw, type HostFiles, type Kernel, type Process } from './kernel.ts';
+import { runThreads } from './scheduler.ts';
+import type { Stepper } from './stepper.ts';
+
+/** What all nodes of one program have in common. */
+export interface Program {
+  /** Absolute. */
+  readonly path: string;
+  readonly cwd: string;
+  /** The value of PATH. */
+  readonly searchPath: string;
+  readonly empty: Stepper;
+  readonly hostFiles: HostFiles;
+}
+
+/** A busy node returns to the engine after this long. A start may take longer. */
+const [SLICE, FIRST_SLICE] = [2 * MILLISECOND, 100 * MILLISECOND];
+/** How long the machine has been up when the run begins. */
+const UPTIME = 100 * SECOND;
+/** Each node has its own range of process ids, as if all ran on one machine. */
+const [IDS_PER_NODE, IDS_PER_START] = [4096, 61];
+
+/** These make Rust and Python print a stack trace when they crash. */
+const ENVIRONMENT = { HOME, LANG: 'C.UTF-8', RUST_BACKTRACE: '1', PYTHONFAULTHANDLER: '1' };
+
+export class Machine {
+  readonly kernel: Kernel;
+  private readonly program: Program;
+  private readonly stdin = new PipeReader();
+  private readonly stderr = new Output('stderr');
+  private wakeAt = Infinity;
+  private isOver = false;
+
+  constructor(program: Program, options: ProcessOptions, world: Outputs) {
+    const { id, hosts, incarnation = 0 } = options;
+    const [, , high = 0, low = 1] = hosts.address(id)?.split('.').map(Number) ?? [];
+    this.program = program;
+    this.kernel = {
+      options,
+      now: 0,
+      bootTime: UPTIME,
+      wallOffset: 0,
+      deadline: Infinity,
+      hasChanged: false,
+      threads: [],
+      processes: [],
+      timers: [],
+      running: null,
+      lastId: (256 * high + low) * IDS_PER_NODE + ((incarnation * IDS_PER_START) % IDS_PER_NODE),
+      schedule: { state: 0 },
+      entropy: { state: mixString(options.seed, id) },
+      callsHash: 0,
+      calls: 0,
+      disk: withHostFiles(options.disk, [program.path, program.cwd]),
+      diskError: null,
+      openInodes: new Map(),
+      bytesWritten: 0,
+      world,
+      hostFiles: program.hostFiles,
+    };
+  }
+
+  /** Runs the node until it waits. `outputs` receives what it does. */
+  step(input: Input, moment: Moment, outputs: Outputs): void {
+    const { kernel } = this;
+    kernel.world = outputs;
+    if (!this.isOver) {
+      this.setClocks(moment);
+      try {
+        this.deliver(input);
+        this.run(input, outputs);
+      } catch (error) {
+        if (error instanceof NotModelled) this.end({ code: 1, refused: error.message });
+        else if (error instanceof LimitReached) {
+          outputs.endless = `at ${Math.round(moment.steady)} ms ${kernel.options.id} ${error.message}`;
+          this.dispose();
+        } else throw error;
+      }
+    }
+    outputs.diskDigest = kernel.disk.digest;
+  }
+
+  /** Ends its real processes. */
+  dispose(): void {
+    this.isOver = true;
+    for (const process of this.kernel.processes) {
+      if (process.status === null) process.memory.end();
+      process.status ??= SIG.KILL;
+    }
+  }
+
+  private setClocks({ steady, wall, diskError }: Moment): void {
+    const { kernel } = this;
+    // Only the time of a step decides its order of threads, and not the steps before it.
+    kernel.schedule.state = mix(mixNumber(kernel.options.seed, steady), 1);
+    // The engine counts in microseconds. Two nodes should rarely read the same nanosecond.
+    const time = kernel.bootTime + Math.round(steady * MILLISECOND) + draw(kernel.schedule, 1000);
+    kernel.now = Math.max(kernel.now, time);
+    kernel.wallOffset = Math.round((wall - steady) * MILLISECOND) - kernel.bootTime;
+    kernel.diskError = diskError;
+  }
+
+  private deliver(input: Input): void {
+    const { kernel } = this;
+    const main = kernel.processes[0] as Process;
+    if (input.kind === 'start') this.start();
+    else if (input.kind === 'stdin') this.stdin.push(kernel, Buffer.from(input.text));
+    else if (input.kind === 'signal')
+      raiseInProcess(kernel, main, sentBy(1, SIGNALS.indexOf(input.name)));
+    else if (input.kind === 'hang up') this.end({ code: 128 + SIG.KILL });
+    else if (input.kind === 'wake') {
+      // The engine rounds the times of timers.
+      if (this.wakeAt - kernel.now < MILLISECOND / 100)
+        kernel.now = Math.max(kernel.now, this.wakeAt);
+      this.wakeAt = NaN;
+    } else if (input.kind !== 'synced') notModelled('a connection to a Linux executable');
+  }
+
+  private start(): void {
+    const { kernel, program } = this;
+    const { id, args, env, isPiped } = kernel.options;
+    const process: Process = {
+      pid: ++kernel.lastId,
+      parent: null,
+      memory: program.empty.fork(),
+      status: null,
+      descriptors: new Map(),
+      actions: [],
+      pending: [],
+      cwd: program.cwd,
+      umask: 0o022,
+      executable: program.path,
+      args,
+      heapEnd: 0,
+      nextMapping: 0,
+      hasSharedMemory: false,
+    };
+    kernel.processes.push(process);
+    for (const file of [this.stdin, new Output('stdout'), this.stderr])
+      addDescriptor(process, file);
+    this.stdin.writer.isClosed = isPiped !== true;
+    const variables = { ...ENVIRONMENT, PATH: program.searchPath, HOSTNAME: id, ...env };
+    const call = {
+      name: program.path,
+      args: [program.path, ...args],
+      env: Object.entries(variables).map(([name, value]) => `${name}=${value}`),
+    };
+    try {
+      execute(addThread(kernel, process, process.pid), call);
+    } catch (error) {
+      if (!(error instanceof CallError)) throw error;
+      notModelled(`starting ${program.path}, which fails with ${error.message}`);
+    }
+  }
+
+  private run(input: Input, outputs: Outputs): void {
+    const { kernel } = this;
+    if (this.isOver) return;
+    const due = runThreads(kernel, input.kind === 'start' ? FIRST_SLICE : SLICE);
+    const { status } = kernel.processes[0] as Process;
+    if (status !== null) return this.end(endOf(status, this.stderr.recent));
+    if (due !== this.wakeAt) outputs.wake((due - kernel.bootTime) / MILLISECOND);
+    this.wakeAt = due;
+  }
+
+  /** As in a container, all processes end with the first. */
+  private end(end: End): void {
+    const { kernel } = this;
+    for (const process of kernel.processes) process.parent = null;
+    for (const process of kernel.processes)
+      if (process.status === null) endProcess(kernel, process, SIG.KILL);
+    this.isOver = true;
+    kernel.world.ended(end);
+  }
+}

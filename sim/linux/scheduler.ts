@@ -1,0 +1,113 @@
+/** Runs the threads of one node. Computing takes no virtual time, and threads change at calls. */
+import { MICROSECOND, MILLISECOND } from './abi.ts';
+import { callName } from './call-names.ts';
+import { handlers } from './calls/index.ts';
+import { endProcess } from './calls/processes.ts';
+import { deliverSignal, raiseFault } from './calls/signals.ts';
+import { CallError, notModelled } from './errors.ts';
+import { draw, finish, WAITS, type Kernel, type Result, type Thread } from './kernel.ts';
+import { limitReached } from './limits.ts';
+import { STOP } from './stepper.ts';
+
+/** A call takes a little time, so that a loop that polls comes to an end. */
+const CALL_TIME = MICROSECOND;
+const SPIN_TIME = 5 * MILLISECOND;
+/** Waits that end this soon after the start of a step are a part of it, and no event of their own. */
+const HORIZON = 300 * MICROSECOND;
+/** After a call, the next thread is drawn anew once in this many times. */
+const SWITCH_ODDS = 4;
+
+/**
+ * Runs threads until all wait or `slice` nanoseconds have passed. Returns when the next step is due.
+ */
+export function runThreads(kernel: Kernel, slice: number): number {
+  const [horizon, end] = [kernel.now + HORIZON, kernel.now + slice];
+  while (kernel.processes[0]?.status === null) {
+    while (kernel.hasChanged || kernel.now >= kernel.deadline) retryWaits(kernel);
+    const thread = chooseThread(kernel);
+    if (thread === null) {
+      // The bound is stale if a wait has ended early.
+      if (kernel.deadline < Infinity) kernel.deadline = nextDeadline(kernel);
+      if (kernel.deadline > horizon) return kernel.deadline;
+      kernel.now = kernel.deadline;
+    } else if (kernel.now >= end) return kernel.now;
+    else advance(thread);
+  }
+  return Infinity;
+}
+
+function chooseThread(kernel: Kernel): Thread | null {
+  const { running, schedule, threads } = kernel;
+  if (running?.waitsFor === null && draw(schedule, SWITCH_ODDS) !== 0) return running;
+  let ready = 0;
+  kernel.running = null;
+  for (const thread of threads) {
+    if (thread.waitsFor === null && draw(schedule, ++ready) === 0) kernel.running = thread;
+  }
+  return kernel.running;
+}
+
+function nextDeadline({ threads, timers }: Kernel): number {
+  let next = Infinity;
+  for (const { deadline } of threads) next = Math.min(next, deadline);
+  for (const { expiry } of timers) next = Math.min(next, expiry);
+  return next;
+}
+
+function retryWaits(kernel: Kernel): void {
+  for (const timer of kernel.timers) if (timer.expiry <= kernel.now) timer.expire(kernel);
+  const { hasChanged } = kernel;
+  kernel.hasChanged = false;
+  for (const thread of kernel.threads) {
+    if (kernel.now >= thread.deadline || (hasChanged && thread.waitsFor === 'change'))
+      makeCall(thread);
+  }
+  kernel.deadline = nextDeadline(kernel);
+}
+
+/** Runs a thread as far as its next call. */
+function advance(thread: Thread): void {
+  const { kernel, process, call } = thread;
+  const fatal = deliverSignal(thread);
+  if (fatal !== null) return endProcess(kernel, process, fatal);
+  const before = call[0];
+  kernel.now = process.memory.run(thread.slot, kernel.now, kernel.wallOffset, call) + CALL_TIME;
+  const [what = 0, code = 0, address = 0, instruction = 0] = call;
+  if (what !== before) thread.polls = 0;
+  hashCall(thread);
+  if (what >= 0) makeCall(thread);
+  else if (what === STOP.OUT_OF_MEMORY) limitReached('memory');
+  else if (what === STOP.STUCK) {
+    const place = `thread ${thread.id} of ${process.executable}, at 0x${instruction.toString(16)}`;
+    limitReached(
+      'computing',
+      ` (${place}): is there an infinite loop, or one that waits for another thread?`,
+    );
+  } else if (what === STOP.SPINNING || what === STOP.GAVE_WAY) {
+    if (what === STOP.SPINNING) kernel.now += SPIN_TIME;
+    kernel.running = null;
+  } else raiseFault(thread, -what, code, address);
+}
+
+function hashCall({ kernel, id, call }: Thread): void {
+  // The registers of unused arguments may hold anything, such as the number of the real core.
+  const count = handlers[call[0] as number]?.length ?? 1;
+  let hash = kernel.callsHash ^ id ^ Math.imul(kernel.now | 0, 0x9e37_79b1);
+  for (let i = 0; i < count; i++)
+    hash = Math.imul(hash ^ (call[i] as number), 0x0100_0193) ^ (hash >>> 15);
+  kernel.callsHash = hash;
+  kernel.calls++;
+}
+
+function makeCall(thread: Thread): void {
+  const call = thread.call as [number, number, number, number, number, number, number];
+  const handler = handlers[call[0]] ?? notModelled(`the system call ${callName(call[0])}`);
+  let result: Result;
+  try {
+    result = handler(thread, call[1], call[2], call[3], call[4], call[5], call[6]);
+  } catch (error) {
+    if (!(error instanceof CallError)) throw error;
+    result = error.result;
+  }
+  if (result !== WAITS) finish(thread, result);
+}

@@ -1,0 +1,267 @@
+/** The driver's end of the channel to one stepper process (native/stepper.c). */
+import { closeSync, openSync, readSync, writeSync } from 'node:fs';
+import { E, HIGH, PAGE } from './abi.ts';
+import { callNumber } from './call-names.ts';
+import { fail, LimitReached } from './errors.ts';
+
+const [WRITE, READ, CALL, FORK, RESULT, RUN] = [0, 1, 2, 3, 4, 5];
+/** What a thread reports besides a call (its number) or a fault (its signal, negated). */
+export const STOP = { GAVE_WAY: -100, STUCK: -101, SPINNING: -102, OUT_OF_MEMORY: -103 } as const;
+/** The wall clocks of programs start on 1 January 2026. In seconds. */
+export const EPOCH = 1_767_225_600;
+
+/** The size of the stepper's `struct thread`, and the offsets in it. */
+export const THREAD_SIZE = 4096;
+// prettier-ignore
+export const REG = {
+  rdi: 64, rsi: 72, rbp: 80, rdx: 96, rax: 104, rsp: 120, rip: 128, flags: 136, threadPointer: 184,
+  fpu: 192,
+} as const;
+
+/** Addresses in the stepper's own image, which are the same in all steppers. */
+export interface Layout {
+  readonly threads: number;
+  readonly scratch: number;
+  /** `clock_gettime`, `gettimeofday` and `time`. */
+  readonly clocks: readonly number[];
+}
+
+const [COMMAND_SIZE, HEADER_SIZE, MOST_BYTES] = [72, 80, 32_768];
+/** Where in the scratch area the results go that nobody reads. */
+const UNUSED_RESULT = 8184;
+/** Words beyond ±2^52 keep their low half, which is all that an `int` argument has. */
+const MOST_HIGH = 0x10_0000;
+const [PIPE, OPEN, CLOSE, MMAP] = ['pipe', 'open', 'close', 'mmap'].map(callNumber) as [
+  number,
+  number,
+  number,
+  number,
+];
+
+/** One buffer serves all steppers, because the driver waits for each report. */
+const report = Buffer.allocUnsafeSlow(HEADER_SIZE + MOST_BYTES);
+const header = new Int32Array(report.buffer, 0, HEADER_SIZE / 4);
+const [NOW, FIRST_LENGTH, SECOND_LENGTH] = [7, 8, 9];
+
+function reported(index: number): number {
+  const high = Math.max(-MOST_HIGH, Math.min(header[2 * index + 1] as number, MOST_HIGH));
+  return ((header[2 * index] as number) >>> 0) + high * HIGH;
+}
+
+/** The memory that came with the last report, until a write or another report outdates it. */
+const ahead = { owner: null as Stepper | null, first: 0, second: 0 };
+
+/** For each call, the indexes of the arguments whose memory comes with its report. */
+export type AheadArguments = readonly (readonly number[] | undefined)[];
+
+/** Commands are queued, and sent when an answer is needed. */
+export class Stepper {
+  readonly pid: number;
+  readonly layout: Layout;
+  /** The processor to which it is bound; -1 if none. */
+  core = -1;
+  private readonly aheadArguments: AheadArguments;
+  private readonly commands: number;
+  private readonly reports: number;
+  private readonly queue = Buffer.allocUnsafeSlow(2 * MOST_BYTES);
+  private readonly cells = new Int32Array(this.queue.buffer);
+  private length = 0;
+
+  /** `pipes`: the paths of the far ends of its two pipes. */
+  constructor(
+    pipes: readonly [string, string],
+    from: Pick<Stepper, 'layout'> & { readonly aheadArguments: AheadArguments },
+    start: () => number,
+  ) {
+    this.commands = openSync(pipes[0], 'w');
+    this.reports = openSync(pipes[1], 'r');
+    this.layout = from.layout;
+    this.aheadArguments = from.aheadArguments;
+    this.pid = start();
+  }
+
+  /** If the memory is not writable, the next result of a call becomes `EFAULT`. */
+  write(address: number, bytes: Uint8Array): void {
+    ahead.owner = null;
+    for (let from = 0; from < bytes.length; from += MOST_BYTES) {
+      const part = bytes.length <= MOST_BYTES ? bytes : bytes.subarray(from, from + MOST_BYTES);
+      if (this.length + part.length + 2 * COMMAND_SIZE > this.queue.length) this.flush();
+      this.command(WRITE, address + from, part.length);
+      this.queue.set(part, this.length);
+      this.length += (part.length + 7) & ~7;
+    }
+  }
+
+  /** Fails the call with `EFAULT` unless all of the memory is readable. */
+  read(address: number, length: number): Buffer {
+    if (length < 0 || length > HIGH / 2) fail(E.FAULT);
+    const bytes = Buffer.allocUnsafe(length);
+    for (let done = 0; done < length; done += MOST_BYTES) {
+      const part = Math.min(length - done, MOST_BYTES);
+      const at = this.fetch(address + done, part);
+      report.copy(bytes, done, at, at + part);
+    }
+    return bytes;
+  }
+
+  readInt(address: number): number {
+    return report.readInt32LE(this.fetch(address, 4));
+  }
+
+  readWord(address: number): number {
+    const at = this.fetch(address, 8);
+    return report.readUInt32LE(at) + report.readInt32LE(at + 4) * HIGH;
+  }
+
+  /** The bytes before the next zero, as UTF-8. */
+  readString(address: number): string {
+    if (ahead.owner === this && address === ahead.first) {
+      const bytes = report.subarray(HEADER_SIZE, HEADER_SIZE + reported(FIRST_LENGTH));
+      if (bytes.includes(0)) return bytes.toString('utf8', 0, bytes.indexOf(0));
+    }
+    const parts: Buffer[] = [];
+    for (let at = address; ; at += PAGE - (at % PAGE)) {
+      const page = this.read(at, PAGE - (at % PAGE));
+      if (page.includes(0))
+        return Buffer.concat([...parts, page.subarray(0, page.indexOf(0))]).toString();
+      parts.push(page);
+    }
+  }
+
+  /** Makes a real system call in the stepper. The filter lists the calls that it may make. */
+  call(number: number, ...values: readonly number[]): number {
+    this.command(CALL, 0, number, ...values);
+    return this.receive();
+  }
+
+  /** The same without waiting, for a call that cannot fail. */
+  callLater(number: number, ...values: readonly number[]): void {
+    ahead.owner = null;
+    this.command(CALL, this.layout.scratch + UNUSED_RESULT, number, ...values);
+  }
+
+  /** Calls `use` with a function that maps a part of a host file. */
+  withHostFile<Result>(path: string, use: (map: MapFile) => Result): Result {
+    this.write(this.layout.scratch, Buffer.from(`${path}\0`));
+    const descriptor = this.call(OPEN, this.layout.scratch, 0);
+    if (descriptor < 0) fail(descriptor);
+    try {
+      return use((address, length, protection, flags, offset) =>
+        this.call(MMAP, address, length, protection, flags, descriptor, offset),
+      );
+    } finally {
+      this.callLater(CLOSE, descriptor);
+    }
+  }
+
+  /** Sets what the call of the thread in this slot returns. */
+  setResult(slot: number, result: number): void {
+    this.command(RESULT, slot, result);
+  }
+
+  /**
+   * Runs a thread until it stops. `into` receives the reason and six values. Returns the time, which
+   * each reading of a clock has advanced.
+   */
+  run(slot: number, now: number, wallOffset: number, into: number[]): number {
+    this.command(RUN, slot, now, wallOffset);
+    const what = this.receive();
+    into[0] = what;
+    for (let i = 1; i < NOW; i++) into[i] = reported(i);
+    const indexes = what < 0 ? undefined : this.aheadArguments[what];
+    if (indexes !== undefined) {
+      ahead.owner = this;
+      ahead.first = into[indexes[0] as number] as number;
+      ahead.second = into[indexes[1] ?? 0] as number;
+    }
+    return reported(NOW);
+  }
+
+  /** A copy of the process with all its threads. */
+  fork(): Stepper {
+    const { scratch } = this.layout;
+    if (Math.min(this.call(PIPE, scratch), this.call(PIPE, scratch + 8)) < 0) throw cannotFork();
+    const bytes = this.read(scratch, 16);
+    const ends = [0, 4, 8, 12].map((offset) => bytes.readInt32LE(offset));
+    const paths = [`/proc/${this.pid}/fd/${ends[1]}`, `/proc/${this.pid}/fd/${ends[2]}`] as const;
+    const { layout, aheadArguments } = this;
+    const child = new Stepper(paths, { layout, aheadArguments }, () => {
+      this.command(FORK, ...ends);
+      return this.receive();
+    });
+    child.core = this.core;
+    if (child.pid > 0) return child;
+    child.end();
+    throw cannotFork();
+  }
+
+  /** The process exits when its channel closes. */
+  end(): void {
+    closeSync(this.commands);
+    closeSync(this.reports);
+  }
+
+  /** Sends the queued commands, and returns the first word of the next report. */
+  receive(): number {
+    ahead.owner = null;
+    this.flush();
+    for (let got = 0, size = HEADER_SIZE; got < size;) {
+      const count = readSync(this.reports, report, got, report.length - got, null);
+      if (count === 0) throw lost();
+      got += count;
+      if (got >= HEADER_SIZE) size = HEADER_SIZE + reported(FIRST_LENGTH) + reported(SECOND_LENGTH);
+    }
+    return reported(0);
+  }
+
+  /** Brings memory into `report`, and returns its offset there. */
+  private fetch(address: number, length: number): number {
+    if (ahead.owner === this) {
+      const firstLength = reported(FIRST_LENGTH);
+      if (address >= ahead.first && address + length <= ahead.first + firstLength)
+        return HEADER_SIZE + address - ahead.first;
+      if (address >= ahead.second && address + length <= ahead.second + reported(SECOND_LENGTH))
+        return HEADER_SIZE + firstLength + address - ahead.second;
+    }
+    this.command(READ, address, length);
+    this.receive();
+    return reported(FIRST_LENGTH) < length ? fail(E.FAULT) : HEADER_SIZE;
+  }
+
+  private command(kind: number, ...values: readonly number[]): void {
+    if (this.length + COMMAND_SIZE > this.queue.length) this.flush();
+    const { cells } = this;
+    let at = this.length / 4;
+    cells[at++] = kind;
+    cells[at++] = 0;
+    for (let i = 0; i < COMMAND_SIZE / 8 - 1; i++) {
+      const value = i < values.length ? (values[i] as number) : 0;
+      cells[at++] = value;
+      cells[at++] = Math.floor(value / HIGH);
+    }
+    this.length += COMMAND_SIZE;
+  }
+
+  private flush(): void {
+    try {
+      for (let sent = 0; sent < this.length;)
+        sent += writeSync(this.commands, this.queue, sent, this.length - sent);
+    } catch (error) {
+      throw (error as { code?: string }).code === 'EPIPE' ? lost() : error;
+    }
+    this.length = 0;
+  }
+}
+
+export type MapFile = (
+  address: number,
+  length: number,
+  protection: number,
+  flags: number,
+  offset: number,
+) => number;
+
+const lost = () =>
+  new LimitReached('has lost its process: the host may have run out of memory and killed it');
+const cannotFork = () =>
+  new LimitReached('cannot start a process: the host is out of processes, descriptors or memory');

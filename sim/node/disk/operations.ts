@@ -1,0 +1,8 @@
+/** What another runtime needs to give its programs this disk. */
+export { bytesOf, contentOf, withBytes, withSize } from './content.ts';
+export { addInode, dropInode, entriesIn, entryOf, inodeOf, record, ROOT } from './disk.ts';
+export { setEntry, updateInode } from './disk.ts';
+export { cleanData, withContent, withFailedSync, writtenBack } from './file-data.ts';
+export { withLayout } from './layout.ts';
+export { changeNames } from './names.ts';
+export { Syncs } from './sync.ts';
