@@ -13,6 +13,7 @@ export { diskAtStart, withoutDiskBehaviours, losePower } from './disk/machine.ts
 export { filesOf, StoredDisk } from './disk/stored.ts';
 export { syncAll } from './disk/sync.ts';
 export { takeStepsInTime } from './endless.ts';
+export { findHoldings, type Holdings } from './held/index.ts';
 export { type Act, Outputs, type Input, momentOf, type Moment, TickCache } from './history.ts';
 export { compileCommand, compileProgram, type CompiledProgram } from './host.ts';
 export type { Incarnation } from './incarnation.ts';

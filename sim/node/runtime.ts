@@ -3,7 +3,7 @@
  * they need time, randomness or the network, they look up the current program here.
  */
 import type { Context } from 'node:vm';
-import type { Running } from './inside/running.ts';
+import type { Module, Running, Source } from './inside/running.ts';
 import type { TakeStep } from './bridge.ts';
 
 interface Runtime {
@@ -38,6 +38,9 @@ interface Runtime {
   onSocketUse: ((link: { readonly key: string }) => void) | null;
   /** Called by `process.exit`; set only while `service/exit.ts` replays. */
   onExit: (() => void) | null;
+  /** Called after a file is evaluated, and by `fetch`; set only while `held/` replays. */
+  onEvaluate: ((source: Source, module: Module) => void) | null;
+  onFetch: ((target: unknown) => void) | null;
   /** Cleanup that must wait until no code of a program is on the stack. */
   readonly afterTick: (() => void)[];
 }
@@ -59,6 +62,8 @@ export const runtime: Runtime = {
   sourcePlace: () => null,
   onSocketUse: null,
   onExit: null,
+  onEvaluate: null,
+  onFetch: null,
   afterTick: [],
 };
 

@@ -14,6 +14,8 @@ export {
   takeSharedPackages,
   findCallers,
   type Callers,
+  findHoldings,
+  type Holdings,
   findWaits,
   type ClientTools,
   type Incarnation,

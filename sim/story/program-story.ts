@@ -12,6 +12,7 @@ import type { RunObserver } from '../trace/index.ts';
 import { causalPast, type Delivery } from './causes.ts';
 import { Files } from './files.ts';
 import { fold, joinBroadcasts } from './fold.ts';
+import { Held } from './held/index.ts';
 import { JsonMessages } from './messages.ts';
 import { endText, waitTexts } from './places.ts';
 import { RAFT_FIELDS, RaftLines } from './raft-lines.ts';
@@ -45,6 +46,7 @@ export class ProgramStory implements RunObserver {
   private messages!: JsonMessages;
   private sql!: SqlLines;
   private readonly issuers = new Issuers();
+  private readonly held = new Held();
   private programs: string[] = [];
   private seen: Seen[] = [];
   private files: Files[] = [];
@@ -87,6 +89,7 @@ export class ProgramStory implements RunObserver {
   }
   onSend(send: SendRecord): void {
     this.sends.push(send);
+    this.held.send(send);
   }
   onFault(done: FaultAction): void {
     this.fault = done;
@@ -127,6 +130,8 @@ export class ProgramStory implements RunObserver {
     if (violation?.invariant.startsWith('always/') === true) this.completeStates();
     const lines = joinBroadcasts(timeline.sorted(), timeline.names);
     const kept = violation === null ? overview(lines) : this.explain(lines, violation);
+    const held = violation && this.held.find(world, connections, this.sql, isHang(violation));
+    for (const line of held?.lines ?? []) kept.add(line);
     this.issuers.write(connections, kept);
     const { moments, omitted } = fold(violation === null ? [...kept] : lines, kept);
     const details = [...this.engines.values(), ...stalls(world)];
@@ -138,7 +143,7 @@ export class ProgramStory implements RunObserver {
     } else {
       const text = `violation of ${violation.invariant}: ${violation.message}`;
       moments.push({ at: violation.at, text, details: [] });
-      details.push(...waitTexts(world, connections, isHang(violation)));
+      details.push(...waitTexts(world, connections, isHang(violation)), ...(held?.texts() ?? []));
     }
     const left = violation === null ? lines.length - kept.size : omitted;
     if (left > 0) details.push(`… ${count(left, 'other line')} omitted`);
@@ -207,6 +212,7 @@ export class ProgramStory implements RunObserver {
     this.printed = this.printed.filter((one) => one.node !== node);
     if (state === null) return;
     this.issuers.see(node, state, timeline.event);
+    this.held.see(node, state);
     const seen = this.world.protocol.observe(state);
     this.raft.see(node, seen, isStart);
     if (state.shown === before.shown) return;

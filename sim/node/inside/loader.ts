@@ -204,5 +204,6 @@ export function evaluate(source: Source, parent: string | null): unknown {
   const result = source.compiled()(module.exports, loader.require, module, place, path, loader);
   module.loaded = true;
   removeKnownState(source, module);
+  runtime.onEvaluate?.(source, module);
   return result;
 }

@@ -11,8 +11,20 @@ import { markRace, type Transaction } from './races.ts';
 interface Run {
   readonly holders: Set<Connection>;
   waitsSince: number | null;
+  /** What the server said last about its wait. */
+  wait?: LockWait;
   /** When it ended; this line has a text only after a wait. */
   end: Line | null;
+}
+
+/** A statement that waits for a lock. Times are in microseconds. */
+export interface LockWait {
+  readonly statement: Exchange;
+  readonly connection: Connection;
+  readonly since: number;
+  /** Those that held the lock at `namedAt`, or were ahead in its queue. */
+  readonly holders: readonly Connection[];
+  readonly namedAt: number;
 }
 
 export const statementsOf = ({ exchanges }: Connection): Exchange[] =>
@@ -40,10 +52,9 @@ export class SqlLines {
     const key = `${node} ${logged.connection}`;
     const found = log.event === 'sql' && logged.statement === 1 && find(logged.client);
     if (found) this.connections.set(key, found);
-    const exchange = this.connections
-      .get(key)
-      ?.exchanges.findLast(({ decoded }) => decoded.statement?.statement === logged.statement);
-    if (exchange === undefined) return;
+    const connection = this.connections.get(key);
+    const exchange = connection?.exchanges.findLast(({ decoded }) => decoded.statement?.statement === logged.statement);
+    if (connection === undefined || exchange === undefined) return;
     const { line, from, to } = exchange;
     const run = this.runs.get(exchange) ?? { holders: new Set(), waitsSince: null, end: null };
     this.runs.set(exchange, run);
@@ -54,10 +65,17 @@ export class SqlLines {
       run.waitsSince ??= timeline.now;
       const holders = logged.by.flatMap((one) => this.connections.get(`${node} ${one}`) ?? []);
       for (const holder of holders) run.holders.add(holder);
+      const times = { since: run.waitsSince, namedAt: timeline.now };
+      run.wait = { statement: exchange, connection, holders, ...times };
     } else {
       if (run.waitsSince === null && actsAtItsEnd(logged)) timeline.move(line);
       run.end = timeline.add('message', [from, to], '');
     }
+  }
+
+  /** The waits that have not ended. A script has a result for each command before its wait. */
+  lockWaits(): LockWait[] {
+    return [...this.runs].flatMap(([{ reply }, { wait }]) => (reply === null && wait) || []);
   }
 
   /** Rewrites the lines of statements, after `Exchange.write`. */
@@ -94,7 +112,7 @@ export class SqlLines {
   }
 
   /** `worker-1`, or `worker-1#2` if that node has several connections to the server. */
-  private labels(connections: readonly Connection[]): Map<Connection, string> {
+  labels(connections: readonly Connection[]): Map<Connection, string> {
     const used = connections
       .flatMap((connection) => {
         const [first] = statementsOf(connection);

@@ -11,7 +11,7 @@ import {
   WebSocket,
   fetch as realFetch,
 } from 'undici';
-import { running } from '../../runtime.ts';
+import { running, runtime } from '../../runtime.ts';
 
 /** Each program has a pool of connections of its own. */
 function ownAgent(): Agent {
@@ -26,6 +26,7 @@ function ownAgent(): Agent {
 
 type Fetch = typeof realFetch;
 const fetch: Fetch = (input, init) => {
+  runtime.onFetch?.(input);
   const response = realFetch(input, { dispatcher: ownAgent(), ...init });
   running().own.onFetch?.(response);
   return response;

@@ -1,0 +1,82 @@
+/** Where each emitter was made, and the `error` event that nobody listened to. */
+import { EventEmitter } from 'node:events';
+import type { Running } from '../inside/running.ts';
+import { running } from '../runtime.ts';
+import { frameOf } from '../waits.ts';
+import { ownPlace, type Hooks, type Sites } from './hooks.ts';
+
+export interface UnhandledError {
+  /** The emitter's class. */
+  readonly emitter: string;
+  /** The message of the error that `emit` threw. */
+  readonly message: string;
+  /** The line in a package that made the emitter, if one did: `pg-pool/index.js:240`. */
+  readonly library: string | null;
+  /** The line of the user's code that made it, or that called that package. */
+  readonly place: string | null;
+}
+
+export class Emitters {
+  /** Called before the listeners of each event. */
+  onEvent: (emitter: EventEmitter, event: unknown, value: unknown) => void = () => {};
+  private readonly origins = new WeakMap<object, Sites>();
+  private last: { emitter: EventEmitter; message: string; process: Running } | null = null;
+
+  constructor(hooks: Hooks) {
+    const { origins } = this;
+    hooks.wrap(EventEmitter, 'init', (real) => {
+      return function (...given) {
+        if (!origins.has(this as object)) origins.set(this as object, hooks.sites());
+        return real.apply(this, given);
+      };
+    });
+    const emit = (emitter: EventEmitter, [event, value]: unknown[], call: () => unknown) => {
+      this.onEvent(emitter, event, value);
+      if (event !== 'error' || EventEmitter.prototype.listenerCount.call(emitter, event) > 0) {
+        return call();
+      }
+      try {
+        return call();
+      } catch (error) {
+        this.last = { emitter, message: String((error as Error).message), process: running() };
+        throw error;
+      }
+    };
+    hooks.wrap(EventEmitter.prototype, 'emit', (real) => {
+      return function (...given) {
+        return emit(this as EventEmitter, given, () => real.apply(this, given));
+      };
+    });
+  }
+
+  /** An error that the process survives was caught. */
+  endTick(): void {
+    if (this.last?.process.end === null) this.last = null;
+  }
+
+  placeOf(emitter: object): string | null {
+    return ownPlace(this.origins.get(emitter) ?? []);
+  }
+
+  get unhandled(): UnhandledError | null {
+    if (this.last === null) return null;
+    const { emitter, message } = this.last;
+    const classes = classesOf(emitter);
+    const sites = (this.origins.get(emitter) ?? []).filter(
+      (site) => !classes.includes(site.getFunctionName() ?? ''),
+    );
+    const maker = sites.map(frameOf).find((frame) => frame !== null)?.place ?? '';
+    const library = /.*node_modules\/(.+)/.exec(maker)?.[1] ?? null;
+    return { emitter: classes[0] ?? 'EventEmitter', message, library, place: ownPlace(sites) };
+  }
+}
+
+/** The names of an object's class and of its base classes. */
+function classesOf(object: object): string[] {
+  const names: string[] = [];
+  for (let one = Reflect.getPrototypeOf(object); one !== null; one = Reflect.getPrototypeOf(one)) {
+    const name = (one.constructor as { readonly name?: unknown } | undefined)?.name;
+    if (typeof name === 'string' && name !== '') names.push(name);
+  }
+  return names;
+}
