@@ -38,7 +38,7 @@ export class Emitters {
       try {
         return call();
       } catch (error) {
-        this.last = { emitter, message: String((error as Error).message), process: running() };
+        this.last = { emitter, message: (error as Error).message, process: running() };
         throw error;
       }
     };

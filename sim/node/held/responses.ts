@@ -68,7 +68,7 @@ export class Responses {
   private ofHttp(): UnreadResponse[] {
     return this.received.flatMap(({ request, response, at: since }) => {
       const { readableFlowing, readableDidRead, destroyed, statusCode: status = 0 } = response;
-      const holdsConnection = response.socket?.destroyed === false;
+      const holdsConnection = (response.socket as Socket | null)?.destroyed === false;
       if (readableFlowing !== null || readableDidRead || destroyed) return [];
       // Node itself has one listener for `end`.
       if (!holdsConnection && response.listenerCount('end') < 2) return [];
