@@ -40,6 +40,8 @@ export function heldIn(folder: string, prelude: string) {
     return story
       .finish()
       .ending.details.filter((line) => !/has been waiting at|no reply to|omitted|is P/.test(line))
-      .map((line) => line.replaceAll(/[^\s(]*?(\w+?)\d+\.mjs/g, '$1').replaceAll(/[\d.]+ ms/g, 'T'));
+      .map((line) =>
+        line.replaceAll(/[^\s(]*?(\w+?)\d+\.mjs/g, '$1').replaceAll(/[\d.]+ ms/g, 'T'),
+      );
   };
 }

@@ -56,7 +56,9 @@ describe('an uncaught error event', () => {
     expect(await held({ server: '', client })).toEqual([
       'client had no listener for the "error" event of the Socket made at client:2',
     ]);
-    expect(await held({ server: '', client: `${client} socket.on('error', () => {});` })).toEqual([]);
+    expect(await held({ server: '', client: `${client} socket.on('error', () => {});` })).toEqual(
+      [],
+    );
   });
 
   test('names the package that made the emitter, and the call', async () => {

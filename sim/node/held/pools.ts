@@ -19,7 +19,11 @@ export interface PoolState {
   /** The calls that wait for a connection, the oldest first. */
   readonly waiting: readonly PoolCall[];
   /** Each time that a connection was given back. */
-  readonly returns: readonly { readonly key: string; readonly at: number; place(): string | null }[];
+  readonly returns: readonly {
+    readonly key: string;
+    readonly at: number;
+    place(): string | null;
+  }[];
 }
 
 /** By package: the method that takes a connection, and those that give it back. */

@@ -38,13 +38,15 @@ export class Held {
     sql: SqlLines,
     isHang: boolean,
   ): HeldLines {
-    const clients = new Set([...connections.values()].map(({ exchanges }) => exchanges[0]?.from));
+    const labels = sql.labels([...connections.values()]);
+    // A replay takes time, and outside a hang only the pools of SQL connections matter.
+    const relevant = isHang ? connections.values() : labels.keys();
+    const clients = new Set([...relevant].map(({ exchanges }) => exchanges[0]?.from));
     const holdings = new Map<number, Holdings>();
     world.nodes.map(programOn).forEach((state, node) => {
       if (state?.life.isUserCode !== true || state.ended !== null || !clients.has(node)) return;
       holdings.set(node, findHoldings(state.life));
     });
-    const labels = sql.labels([...connections.values()]);
     const ending: Ending = { world, connections, labels, holdings, isHang };
     const inDatabases = sqlHeld(ending, this.sessions, sql.lockWaits());
     const errors = [...this.failed].flatMap(([node, { life, ended }]) => {
@@ -55,6 +57,9 @@ export class Held {
       return isCurrent || isNamed ? emitterTexts(id, ended?.error ?? '', findHoldings(life)) : [];
     });
     const others = [...redisLockTexts(ending), ...poolTexts(ending), ...unreadTexts(ending)];
-    return { lines: inDatabases.lines, texts: () => [...errors, ...inDatabases.texts(), ...others] };
+    return {
+      lines: inDatabases.lines,
+      texts: () => [...errors, ...inDatabases.texts(), ...others],
+    };
   }
 }

@@ -31,7 +31,8 @@ export function poolTexts(ending: Ending): string[] {
         if (!isOld(ending, Math.max(last.sentAt, at * 1000)) || isListening(connection)) return [];
         const label = labels.get(connection) ?? id;
         const name = label === id ? `a connection to ${world.nodeIds[last.to]}` : label;
-        const use = last.sentAt < at * 1000 - 10 ? 'never used it' : `last used it at ${ms(last.sentAt)}`;
+        const use =
+          last.sentAt < at * 1000 - 10 ? 'never used it' : `last used it at ${ms(last.sentAt)}`;
         const took = `${id} took ${name} from its pool at ${ms(at * 1000)}${placed(place)}`;
         return [`${took}, ${use}, and has not given it back`];
       });
@@ -56,7 +57,9 @@ export function unreadTexts(ending: Ending): string[] {
       .filter(({ since }) => isOld(ending, since * 1000))
       .map(({ request, status, since, place, holdsConnection }) => {
         const response = `the ${status} response to ${shortText(request, 80)}${placed(place)}`;
-        const effect = holdsConnection ? 'it holds its connection' : 'its "end" event does not come';
+        const effect = holdsConnection
+          ? 'it holds its connection'
+          : 'its "end" event does not come';
         const id = ending.world.nodeIds[node];
         return `${id} has left ${response} unread since ${ms(since * 1000)}, so ${effect}`;
       }),

@@ -65,7 +65,9 @@ function openBlock(statements: readonly Exchange[], status: string): Exchange[] 
   const block = statements.slice(
     statements.findLastIndex(({ decoded }) => decoded.statement?.keepsOpen !== true) + 1,
   );
-  const anew = block.findLastIndex(({ decoded }) => BEGINS_ANEW.test(decoded.statement?.text ?? ''));
+  const anew = block.findLastIndex(({ decoded }) =>
+    BEGINS_ANEW.test(decoded.statement?.text ?? ''),
+  );
   const own = block.slice(Math.max(anew, 0));
   // `BEGIN; LOCK t` has no status while it waits, but its wait is reported.
   return status === 'I' || own[0]?.reply === null ? [] : own;

@@ -84,7 +84,9 @@ function returnOf({ holdings }: Ending, { key, transaction: [begin], connection 
 }
 
 const writesOf = ({ transaction }: Session) =>
-  transaction.filter(({ reply }) => /\b(?:INSERT 0|UPDATE|DELETE|MERGE) [1-9]/.test(reply?.text() ?? ''));
+  transaction.filter(({ reply }) =>
+    /\b(?:INSERT 0|UPDATE|DELETE|MERGE) [1-9]/.test(reply?.text() ?? ''),
+  );
 
 const quote = ({ decoded, line }: Exchange) => `${decoded.text()}${placed(line.place)}`;
 

@@ -53,7 +53,9 @@ export class SqlLines {
     const found = log.event === 'sql' && logged.statement === 1 && find(logged.client);
     if (found) this.connections.set(key, found);
     const connection = this.connections.get(key);
-    const exchange = connection?.exchanges.findLast(({ decoded }) => decoded.statement?.statement === logged.statement);
+    const exchange = connection?.exchanges.findLast(
+      ({ decoded }) => decoded.statement?.statement === logged.statement,
+    );
     if (connection === undefined || exchange === undefined) return;
     const { line, from, to } = exchange;
     const run = this.runs.get(exchange) ?? { holders: new Set(), waitsSince: null, end: null };
