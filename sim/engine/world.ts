@@ -299,7 +299,7 @@ class Cluster implements World {
       if (error instanceof AssertionError && this.adversary === null) throw error;
       // An error outside the handlers is not the node's behaviour. `start` counts as a handler.
       if (error instanceof ModuleError && error.what !== 'start') throw error;
-      if (error instanceof NotSimulatedError) throw StormWatch.explained(this, error);
+      if (error instanceof NotSimulatedError) throw StormWatch.explained(this, error, event);
       // An exception at a Byzantine node is not a violation.
       if (this.isByzantine(event.actor)) return null;
       this.thrown = error;

@@ -12,6 +12,7 @@ import { Outputs, entryOf, findCached, type Entry, type Input, type TickCache } 
 import type { Moment } from './history.ts';
 import type { HostPlan } from './inside/harsh.ts';
 import type { Instance } from './inside/instance.ts';
+import { excessText } from './inside/limits.ts';
 import { listens } from './inside/net/ports.ts';
 import type { StartOptions } from './inside/running.ts';
 import { isolated } from './patches/isolation.ts';
@@ -270,13 +271,11 @@ function runTick({ realm, cache }: Origin, it: Instance, input: Input, moment: M
   outputs.openFetches = it.own.openFetches;
   it.world = silentWorld;
   outputs.refused = it.own.refusedInUse;
-  const excess =
-    it.excess === null
-      ? cache.heap.afterTick(it.id)
-      : `${it.id} ${it.excess}, the limit for a program: look for a loop, or shorten the duration`;
+  const excess = it.excess === null ? cache.heap.afterTick(it.id) : excessText(it.id, it.excess);
   if (excess === null) return outputs;
   it.dispose();
-  throw new EndlessError(`at ${Math.round(moment.steady)} ms ${excess}`);
+  const code = it.excess === 'answers' ? 'storm' : 'limit';
+  throw new EndlessError(`at ${Math.round(moment.steady)} ms ${excess}`, code);
 }
 
 function deliver({ inside }: Realm, it: Instance, input: Input): void {

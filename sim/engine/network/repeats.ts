@@ -29,8 +29,9 @@ export function areRepeats(
   const distinct = new Set<string>();
   for (const event of messages) {
     const text = describe(world, event);
-    const content =
-      text !== undefined && text.length < WHOLE_TEXT ? text : hashPlain(0, event.payload);
+    // The same request may come over a new connection each time.
+    const plain = isPerLink ? { ...(event.payload as object), stream: null } : event.payload;
+    const content = text !== undefined && text.length < WHOLE_TEXT ? text : hashPlain(0, plain);
     const link = isPerLink ? `${event.from} ${event.actor}` : '';
     distinct.add(`${link} ${payloadType(event.payload)} ${content}`);
     if (8 * distinct.size > messages.length) return false;

@@ -8,6 +8,7 @@
  */
 import { endOf } from '../check-invariants.ts';
 import { EventKind, type PendingEvent } from '../event.ts';
+import type { AnyMessage } from '../protocol.ts';
 import { EndlessError } from '../steps.ts';
 import type { World } from '../world-interface.ts';
 import { areErrors, areRepeats, repeatedIn } from './repeats.ts';
@@ -15,6 +16,10 @@ import { areErrors, areRepeats, repeatedIn } from './repeats.ts';
 /** A run is watched once it has had this many events, or has this many pending. */
 const WATCH_FROM_EVENTS = 16_384;
 const WATCH_FROM_PENDING = 2048;
+/** An event of a program costs a hundred times more, so its runs are watched earlier. */
+const WATCH_CONNECTED_FROM = 64;
+/** Parts of connections may multiply up to this share of `max_events`, and up to 1,000. */
+const EVENTS_PER_PART = 10_000;
 const LONGEST_GAP = 131_072;
 const LONGEST_WINDOW = 524_288;
 /** A timer of a millisecond or more sets its own pace, so it starts a new chain. */
@@ -34,8 +39,13 @@ interface Sample {
   readonly mostHops: number;
 }
 
-export function isWorthWatching({ eventIndex, schedule }: World): boolean {
-  return eventIndex >= WATCH_FROM_EVENTS || schedule.size >= WATCH_FROM_PENDING;
+const leastPending = ({ protocol }: World) =>
+  protocol.kernel === undefined ? WATCH_FROM_PENDING : WATCH_CONNECTED_FROM;
+
+export function isWorthWatching(world: World): boolean {
+  const { eventIndex, schedule } = world;
+  if (eventIndex >= WATCH_FROM_EVENTS) return true;
+  return schedule.size >= WATCH_CONNECTED_FROM && schedule.size >= leastPending(world);
 }
 
 export class StormWatch {
@@ -81,9 +91,10 @@ export class StormWatch {
     return true;
   }
 
-  private close({ eventIndex, schedule }: World): void {
+  private close(world: World): void {
+    const { eventIndex, schedule } = world;
     this.opensAt = eventIndex + Math.max(this.gap, 8 * this.hops.length);
-    this.opensAtPending = Math.max(WATCH_FROM_PENDING, 2 * schedule.size);
+    this.opensAtPending = Math.max(leastPending(world), 2 * schedule.size);
     this.gap = Math.min(2 * this.gap, LONGEST_GAP);
     this.first = -1;
     [this.hops, this.times, this.recent] = [[], [], []];
@@ -116,7 +127,7 @@ export class StormWatch {
   private review(world: World): boolean {
     const [before, last] = [this.samples.at(-1) as Sample, this.sample(world)];
     this.samples = [...this.samples, last];
-    if (multiplies(world, this.samples)) {
+    if (multiplies(world, this.samples) || requestsMultiply(world, this.samples)) {
       throw stormError(world, 'messages multiply', messagesIn(world));
     }
     const what = last.meanHops < LONG_CHAIN ? null : endlessIn(world, this.samples, this.recent);
@@ -128,10 +139,11 @@ export class StormWatch {
     return false;
   }
 
-  /** Adds the messages in flight to the error of a full queue. */
-  static explained(world: World, error: Error): Error {
-    if (!(error instanceof EndlessError) || world.schedule.size < 1_000_000) return error;
-    const messages = repeatedIn(world, messagesIn(world));
+  /** Names the messages in the error of a full queue, or of a storm that `event`'s node saw. */
+  static explained(world: World, error: Error, event: PendingEvent): Error {
+    if (!(error instanceof EndlessError)) return error;
+    if (error.reason !== 'storm' && world.schedule.size < 1_000_000) return error;
+    const messages = repeatedIn(world, error.reason === 'storm' ? [event] : messagesIn(world));
     if (messages.length === 0) return error;
     const text = [`${error.message}. These messages repeat:`, ...messages].join('\n  ');
     return new EndlessError(text, 'storm', { messages });
@@ -153,6 +165,23 @@ function multiplies(world: World, samples: readonly Sample[]): boolean {
   const links = world.nodes.length * world.nodes.length;
   if (meanHops >= 7 && chains >= Math.max(250_000, 50 * links)) return true;
   return areRepeats(world, messagesIn(world), true);
+}
+
+/**
+ * A burst fills the queue at once, and a rising load fills it slowly. Only where requests cause
+ * more requests does it double whenever the events do, with longer chains each time.
+ */
+function requestsMultiply(world: World, samples: readonly Sample[]): boolean {
+  const last = samples.slice(-4);
+  const most = Math.max(1000, (world.config.maxEvents ?? 0) / EVENTS_PER_PART);
+  if (last.length < 4 || (last[3] as Sample).chains < most) return false;
+  const doubles = last.slice(1).every(({ chains, meanHops }, i) => {
+    const before = last[i] as Sample;
+    return chains >= 1.5 * before.chains && meanHops >= before.meanHops + 0.5;
+  });
+  if (!doubles) return false;
+  const parts = messagesIn(world).filter(({ payload }) => (payload as AnyMessage).stream);
+  return 2 * parts.length >= most && areRepeats(world, parts, true);
 }
 
 /**

@@ -32,7 +32,7 @@ export class Instance extends EventLoop implements Running {
   readonly disk: Disk;
   readonly syncs: Syncs = new Syncs(this);
   /** A description of the resource limit that the process has exceeded, or null. */
-  excess: string | null = null;
+  excess: Limit | null = null;
   stacks: Running['stacks'] = 'captured';
   private printed = 0;
   private lines = 0;
@@ -118,7 +118,7 @@ export class Instance extends EventLoop implements Running {
    */
   checkLimit(limit: Limit, amount: number): void {
     if (amount <= limits[limit].most) return;
-    this.excess ??= limits[limit].words;
+    this.excess ??= limit;
     this.dispose();
     throw EXIT;
   }

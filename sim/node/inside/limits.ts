@@ -7,6 +7,13 @@ export const limits = {
   fileSize: { most: 256 * MB, words: 'writes a file of more than 256 MB' },
   files: { most: 200_000, words: 'has more than 200,000 files on its disk' },
   connections: { most: 20_000, words: 'has more than 20,000 connections open' },
+  answers: { most: 16_384, words: 'and its peer answer each other with ever more writes' },
 } as const;
 
 export type Limit = keyof typeof limits;
+
+export function excessText(node: string, limit: Limit): string {
+  const what = `${node} ${limits[limit].words}`;
+  if (limit === 'answers') return `the run grows without bound: ${what}`;
+  return `${what}, the limit for a program: look for a loop, or shorten the duration`;
+}

@@ -6,6 +6,7 @@ import type { NodeId, OpenStream } from '../../../engine/index.ts';
 import { running } from '../../runtime.ts';
 import { PROBE, type Item, type Syn, type Segment } from '../part.ts';
 import { networkError } from './errors.ts';
+import { Growth } from './growth.ts';
 import { Inbox } from './inbox.ts';
 import type { KeepAlive } from './keep-alive.ts';
 import { transmit } from './loopback.ts';
@@ -19,6 +20,7 @@ type Done = (error?: Error | null) => void;
 export class Link {
   private readonly socket: SocketEnd;
   readonly inbox: Inbox = new Inbox(this);
+  private readonly growth = new Growth();
   /** Empty if not connected. */
   key = '';
   peer: NodeId = '';
@@ -89,6 +91,7 @@ export class Link {
     const items = this.queued;
     this.queued = [];
     this.acknowledged = this.read;
+    this.growth.flushed();
     transmit(this.peer, { key: this.key, up: this.isOpener, items, got: this.read });
   }
   /** Sends a keep-alive probe. Returns false if the connection is gone. */
@@ -101,6 +104,7 @@ export class Link {
   write(bytes: string, done: Done): void {
     if (this.failure !== null) return done(networkError(this.failure, 'write'));
     this.inbox.isStreaming = false;
+    this.growth.wrote();
     this.blocked = { bytes, done };
     this.fillWindow();
   }
@@ -170,6 +174,7 @@ export class Link {
     const { socket } = this;
     if (typeof entry === 'string') {
       this.read += entry.length;
+      this.growth.read(entry.length);
       if (this.read - this.acknowledged >= WINDOW / 4) this.scheduleFlush();
       return socket.deliverBytes(Buffer.from(entry, 'latin1'));
     }
