@@ -17,6 +17,7 @@ const scenarioParts = z.object({
 
 const whole = z.int().min(0);
 const text = z.string();
+const stopCode = z.custom<StopCode>((code) => typeof code === 'string');
 
 const target = z.object({
   /** Relative to the folder in which the campaign runs. */
@@ -55,7 +56,8 @@ export const manifestSchema = z.object({
   timeMs: z.number().nullable(),
   roundBatches: whole,
   targets: z.array(target),
-  skipped: z.array(z.object({ file: text, why: text })),
+  /** With a `code`, the scenario was stopped while it opened: the campaign cannot pass. */
+  skipped: z.array(z.object({ file: text, why: text, code: stopCode.exactOptional() })),
   /** Null unless this campaign is the result of a merge. */
   merged: z.object({ ids: z.array(text), missingShards: z.array(text) }).nullable(),
 });
@@ -136,7 +138,7 @@ const lost = z.object({
   why: text,
   isOurs: z.boolean(),
   /** The code of the reason, if a run reached something that Schism cannot simulate. */
-  code: z.custom<StopCode>((code) => typeof code === 'string').optional(),
+  code: stopCode.optional(),
 });
 
 export const outcomeSchema = z.discriminatedUnion('type', [played, shrunk, lost]);

@@ -8,7 +8,7 @@ import { described, type Reason } from '../run/index.ts';
 import { count } from '../story/index.ts';
 import { goneFindings, noveltyOf, type Finding, type Novelty } from './findings.ts';
 import { lockHolder } from './lock.ts';
-import type { Job } from './records.ts';
+import type { Job, Manifest } from './records.ts';
 import type { Summary } from './summary.ts';
 
 /** For each scenario, the earlier campaigns whose findings count as known. */
@@ -94,8 +94,13 @@ export class Review {
     });
     const reasons = [
       ...incomplete.map((text) => described('campaign-incomplete', text)),
+      ...manifest.skipped.flatMap(({ file, why, code }) =>
+        code === undefined ? [] : [described(code, why, { scenario: file })],
+      ),
       ...lost.map((one) =>
-        described(one.code ?? 'batch-abandoned', lostText(one), { scenario: one.job.file }),
+        described(one.code ?? 'batch-abandoned', lostText(one, manifest), {
+          scenario: one.job.file,
+        }),
       ),
       ...ofScenarios,
     ];
@@ -152,18 +157,20 @@ export class Review {
   }
 }
 
-export function lostText({ job, why, isOurs }: Summary['lost'][number]): string {
+export function lostText(
+  { job, why, isOurs }: Summary['lost'][number],
+  manifest: Manifest,
+): string {
   const what =
     job.shrink === undefined ? count(job.runs, 'run') : `shrinking run ${job.shrink.run + 1}`;
   const blame = isOurs ? ' (internal error in Schism: please report it)' : '';
-  return `abandoned ${what} of search ${flagsOf(job)}: ${why}${blame}`;
+  return `abandoned ${what} of search ${flagsOf(job, manifest)}: ${why}${blame}`;
 }
 
-function flagsOf(
-  { arm, seed }: Job,
-  { faults, machine }: Partial<Summary['manifest']> = {},
-): string {
-  const host = machine === undefined ? '' : ` --machine ${quoted(machine)}`;
+function flagsOf({ file, arm, seed }: Job, { faults, machine, targets }: Manifest): string {
+  // A campaign applies `--machine` only where there is one; `search` refuses it elsewhere.
+  const hasMachine = targets.find((one) => one.file === file)?.scenario?.machine !== undefined;
+  const host = machine !== undefined && hasMachine ? ` --machine ${quoted(machine)}` : '';
   const model = faults === undefined ? '' : ` --faults ${quoted(faults)}`;
   return `--strategy ${arm} --seed ${quoted(seed)}${model}${host}`;
 }

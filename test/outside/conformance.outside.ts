@@ -2,6 +2,7 @@
 import { mkdirSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { beforeAll, describe, expect, test } from 'vitest';
+import { lostText } from '../../sim/campaign/index.ts';
 import { verdictOf, type Verdict } from '../../sim/pipeline/index.ts';
 import { cli } from '../cli/harness.ts';
 import { brief, cases, command, folder, inFolder, RUNS, serve } from '../pipeline/verdict-cases.ts';
@@ -11,12 +12,10 @@ describe('a campaign', () => {
   let findings: { scenario: string }[];
 
   const start = ['campaign', 'start', '--seed', '1', '--jobs', '1', '--store', `${folder}/store`];
-  /** These may end a whole campaign while it opens its scenarios. */
-  const isStop = (expected: string) => /not-simulated|not-started/.test(expected);
 
-  // One campaign has all other scenarios, because each campaign starts a process.
+  // One campaign has all scenarios, because each campaign starts a process.
   beforeAll(async () => {
-    const paths = cases.filter(({ expected }) => !isStop(expected)).map(({ path }) => path);
+    const paths = cases.map(({ path }) => path);
     const runs = ['--runs', String(RUNS * paths.length), '--json'];
     const { out: lines } = await cli([...start, ...paths, ...runs]);
     ({ verdict: campaign, findings } = JSON.parse(lines.trim().split('\n').at(-1) ?? ''));
@@ -30,12 +29,15 @@ describe('a campaign', () => {
     return verdictOf({ failures, reasons });
   }
 
-  test.each(cases)('says: $expected', async ({ expected, path }) => {
-    const verdict = isStop(expected)
-      ? await command([...start, path, '--runs', '4'])
-      : inCampaign(path);
+  test.each(cases)('says: $expected', ({ expected, path }) => {
+    const verdict = inCampaign(path);
     // A campaign also says that it gave up a scenario whose runs were stopped.
     expect(brief(verdict).replaceAll(/ batch-abandoned| no-runs/g, '')).toBe(expected);
+  });
+
+  test('says why its only scenario cannot start', async () => {
+    const only = cases.find(({ expected }) => expected.endsWith('not-started'));
+    expect(brief(await command([...start, only?.path ?? '', '--runs', '4']))).toBe(only?.expected);
   });
 });
 
@@ -81,4 +83,19 @@ test('a failure that needs a split write says so', async () => {
   const { verdictDetails, findings } = JSON.parse((await inFolder(project, () => cli(args))).out);
   expect(verdictDetails.failures[0].needs).toMatchObject([{ code: 'split-segment' }]);
   expect(findings[0].note.join()).toContain('split_writes');
+});
+
+test('the search that repeats a batch has --machine only for programs', () => {
+  const job = { arm: 'timelines', seed: '1', runs: 1, level: 0 };
+  const targets = [
+    { file: 'programs.yaml', scenario: { machine: 'linux' } },
+    { file: 'raft.yaml', scenario: {} },
+  ];
+  const texts = targets.map(({ file }) =>
+    lostText({ type: 'lost', why: 'it hung', isOurs: false, job: { ...job, file } }, {
+      machine: 'linux',
+      targets,
+    } as never),
+  );
+  expect(texts.map((text) => text.includes('--machine linux'))).toEqual([true, false]);
 });

@@ -83,8 +83,8 @@ export function junitOf({ summary, findings, verdict }: Review): string {
   };
   return junitText([
     ...[...summary.scenarios].map(([file, one]) => caseOf(file, one.target.name, one.cpuMs / 1000)),
-    ...summary.manifest.skipped.map(({ file, why }): TestCase => {
-      return { file, name: file, seconds: 0, kind: 'skipped', lines: [why] };
+    ...summary.manifest.skipped.map(({ file, why, code }): TestCase => {
+      return { file, name: file, seconds: 0, kind: code ? 'error' : 'skipped', lines: [why] };
     }),
     caseOf(null, 'the campaign is complete', 0),
   ]);

@@ -1,6 +1,7 @@
 /** Opens the files and folders that `campaign start` is given. */
 import { relative } from 'node:path';
 import { targetOf, yamlIn, type Manifest, type Target } from '../../campaign/index.ts';
+import { NotSimulatedError } from '../../engine/index.ts';
 import { unsearchable } from '../../pipeline/index.ts';
 import type { Problem } from '../../scenario/index.ts';
 import { attempts, isFolder, type Session } from '../terminal/index.ts';
@@ -10,7 +11,7 @@ const SCENARIO = /(?:^|^\{.*\b|")(?:protocol|programs?|cluster_config)"?\s*:/m;
 
 /**
  * An unsearchable file is an error if it was named directly, and is skipped if it was found in a
- * folder.
+ * folder. A scenario that Schism cannot simulate must not keep the others from being searched.
  */
 export async function targetsOf(
   paths: readonly string[],
@@ -24,6 +25,7 @@ export async function targetsOf(
   const found = paths.filter(isFolder).flatMap(yamlIn).map(seenFromHere);
   const targets: Target[] = [];
   const skipped: Manifest['skipped'] = [];
+  let stop: NotSimulatedError | undefined;
   for (const file of [...new Set([...named, ...found])].toSorted()) {
     const text = attempts(problems)(() => scenarioText(file, session));
     if (text === null) continue;
@@ -38,13 +40,20 @@ export async function targetsOf(
       attempts(mistakes)(() => withFaultsFlag(withMachineIfAny(written, machine), faults));
     problems.push(...mistakes.map((mistake) => `${file}: ${mistake}`));
     if (subject === null) continue;
-    // The scenario's schedule may depend on the random values of its own seed.
-    const [why] = unsearchable(subject, String(subject.scenario.seed ?? seed));
-    if (why === undefined) targets.push(await targetOf(file, subject, seed));
-    else if (named.includes(file)) problems.push(`${file}: ${why}`);
-    else skipped.push({ file, why });
+    try {
+      // The scenario's schedule may depend on the random values of its own seed.
+      const [why] = unsearchable(subject, String(subject.scenario.seed ?? seed));
+      if (why === undefined) targets.push(await targetOf(file, subject, seed));
+      else if (named.includes(file)) problems.push(`${file}: ${why}`);
+      else skipped.push({ file, why });
+    } catch (error) {
+      if (!(error instanceof NotSimulatedError)) throw error;
+      stop ??= error;
+      skipped.push({ file, why: error.message, code: error.reason });
+    }
   }
   if (targets.length + problems.length + places.length === 0) {
+    if (stop !== undefined) throw stop;
     problems.push(
       `there is no scenario to search in ${paths.join(', ')}; ${session.call} init writes one`,
       ...skipped.map(({ file, why }) => `${file}: ${why}`),

@@ -40,7 +40,8 @@ export class Watch {
     if (outcome.type === 'lost') {
       const { file, arm: strategy, seed, runs } = job;
       const fields = { scenario: file, strategy, seed, runs, why: outcome.why };
-      this.report('lost', fields, `${file}: ${lostText({ ...outcome, job })}`);
+      const text = lostText({ ...outcome, job }, review.summary.manifest);
+      this.report('lost', fields, `${file}: ${text}`);
       return;
     }
     const shortest = review.summary.findings.all.find(({ shrunk }) => shrunk === outcome);
