@@ -70,6 +70,7 @@ test('every command that passes prints the warning, and has it in its verdict', 
   const few = ['--runs', '2', '--jobs', '1'];
   for (const command of [
     ['run', '--no-trace'],
+    ['run', ...few],
     ['search', ...few],
   ]) {
     const { code, out } = await cli([...command, path]);

@@ -35,7 +35,7 @@ import { machineFlag, scriptText } from './report.ts';
 import { count, some } from '../../story/index.ts';
 import { inOrder, type Jobs, type Perform, type Task } from '../../threads/index.ts';
 import { confirmedNeeds, outcomeText, reopen, sourceOf } from '../../pipeline/index.ts';
-import { verdictOf, violatedBy } from '../../pipeline/index.ts';
+import { verdictOf, violatedBy, warningsText } from '../../pipeline/index.ts';
 import type { SubjectSource, Verdict, Violated } from '../../pipeline/index.ts';
 
 export const MOST_RUNS = 10_000_000;
@@ -252,7 +252,7 @@ function textOf(counted: Counted, flags: RunFlags, session: Session): string {
   });
   const last = seedAfter(first, Math.max(0, done + unfinished.length - 1));
   const head = `${file}: ${count(done, 'run')}, seeds ${first} to ${last}\n`;
-  const nothing = `  ${paint.good(paint.yes)} no invariant is violated\n`;
+  const nothing = `  ${paint.good(paint.yes)} no invariant is violated${warningsText(verdict)}\n`;
   const inconclusive = outcomeText('inconclusive', session);
   lines.push(...verdict.reasons.map(({ message }) => `  ${inconclusive}: ${message}\n`));
   if (lines.length === 0 && done > 0) lines.push(nothing, table(coveredRows(counted.covered)));
