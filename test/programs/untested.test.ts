@@ -86,6 +86,12 @@ test('a history without a success is unknown', async () => {
   expect([await codeOf('fail'), await codeOf('info'), await codeOf('ok')]).toEqual([3, 3, 0]);
 });
 
+test('a rule is untested if no program shows what it reads', async () => {
+  writeFileSync(join(folder, 'rules.mjs'), 'export const few = ({ api }) => !(api[0]?.open > 9);');
+  const { code, outcomeOf } = await run({ always: './rules.mjs', duration: '1s' });
+  expect([outcomeOf('always/few'), code]).toEqual(['untested', 3]);
+});
+
 test('toHold fails for an invariant that was not tested', () => {
   const ended = { violation: null, verdicts: [{ id: 'a/b', outcome: 'unknown' }] };
   expect([runMatchers.toHold(ended).pass, runMatchers.toHold(ended, 'a/b').pass]).toEqual([

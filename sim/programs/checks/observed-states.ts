@@ -34,6 +34,10 @@ export class ObservedStates {
   /** Every `program.field` observed in this run. Replaced, never changed: forks share it. */
   private fields: ReadonlySet<string> = new Set();
 
+  /** Whether no program has observed anything in this run. */
+  get isEmpty(): boolean {
+    return this.fields.size === 0;
+  }
   /** The clock for the next call of the rule. */
   time({ now, lastFaultAt, faultsPending }: WorldView): RuleTime {
     this.clockReadAt = null;

@@ -109,6 +109,8 @@ class Sometimes extends RuleMonitor implements Monitor {
 }
 
 class Always extends RuleMonitor implements Monitor {
+  judged = true;
+
   afterEvent(world: WorldView): Finding | null {
     if (!this.states.update(world)) return null;
     const result = evaluate(this.rule, world, this.names, this.states.time(world));
@@ -118,7 +120,15 @@ class Always extends RuleMonitor implements Monitor {
   }
   /** A program that hangs causes no more events. */
   atStop(world: WorldView): Finding | null {
-    return this.states.isClockStale(world) ? this.afterEvent(world) : null;
+    const finding = this.states.isClockStale(world) ? this.afterEvent(world) : null;
+    this.judged = finding !== null || !this.states.isEmpty || !this.readsUnknownValue(world);
+    return finding;
+  }
+  /** A value that the code shows only on error is known: its absence is what the rule checks. */
+  private readsUnknownValue(world: WorldView): boolean {
+    const keys = this.tallied(world);
+    const countOf = (kind: string) => keys.filter((key) => key.startsWith(kind)).length;
+    return countOf('read ') > countOf('coded ');
   }
   fork(): Always {
     return new Always(this.title, this.rule, this.names, this.states.fork());
