@@ -3,6 +3,7 @@ import { readFileSync } from 'node:fs';
 import { search, simulate } from 'schism';
 import { expect, test } from 'vitest';
 import { pagePath, pageText } from '../../scripts/inconclusive-page.ts';
+import { DESCRIBED, MESSAGES } from '../../sim/run/reasons.ts';
 import { writeYaml } from '../../sim/scenario/index.ts';
 import { cli } from '../cli/harness.ts';
 import { brief, budget, cases, command, file, folder, inFolder } from './verdict-cases.ts';
@@ -72,6 +73,60 @@ test.each([
   const scenario = { name: 'a', ...raft, cluster_config: { nodes: 1 }, ...more };
   const args = ['search', file('small.yaml', writeYaml(scenario)), '--strategy', 'exhaustive'];
   expect(brief(await command([...args, '--out', out, ...flags]))).toBe(expected);
+});
+
+// The commands of this file have a clock that stands still.
+test('a search with time for one run is inconclusive', async () => {
+  const { path = '', options } = cases.find(({ expected }) => expected === 'passed') ?? {};
+  const short = { seed: 1, runs: RUNS, time: '1ms' };
+  const verdicts = [
+    await library(search(path, { ...short, out })),
+    await inFolder(folder, () => library(simulate({ faults: [], ...options, ...short } as never))),
+  ];
+  expect(verdicts).toEqual(verdicts.map(() => 'inconclusive one-run'));
+});
+
+test('a search waits for a program that is still stopping, and a single run says so', async () => {
+  const run = file('deaf.cjs', "process.on('SIGTERM', () => {}); setInterval(() => {}, 500);");
+  const faults = [{ at: '500ms', stop: 'app' }];
+  const scenario = { name: 'a', programs: { app: { run } }, duration: '1s', faults };
+  const path = file('deaf.yaml', writeYaml({ ...scenario, allowed_faults: [] }));
+  expect([
+    brief(await command(['run', path, '--seed', '1', '--no-trace'])),
+    brief(await command(['run', path, ...budget])),
+    brief(await command(['search', path, ...budget, '--out', out])),
+  ]).toEqual([
+    'inconclusive still-stopping',
+    'inconclusive still-stopping',
+    'failed programs/stops-in-time',
+  ]);
+});
+
+/** The codes that `cases` cannot give to every entry point, by the reason why not. */
+const exempt = {
+  'it has a test of its own in this file':
+    'one-run still-stopping expected-violation-missing workload-undecided states-unexplored',
+  'it takes seconds to grow: test/outside/storms.outside.ts': 'storm',
+  'it is a warning: test/simulate/right-passes.test.ts': 'value-only-in-code raft-other-shape',
+  'it takes many runs': 'fault-kinds-unused named-untested',
+  'a search extends the run until it can decide': 'check-no-answer check-no-answer-after-fault',
+  'a search adds what the scenario lacks': 'no-byzantine-fault',
+  'only `simulate` has `finally`': 'finally-never-ran note-never-made',
+  'only `run` has it': 'invariants-untested runs-undecided',
+  'only a campaign has it': 'no-runs batch-abandoned campaign-incomplete',
+  'only `try` has it': 'dependency-unused not-supported',
+  'only an exhaustive search has it': 'no-event-possible',
+  'only `mutants` has it': 'mutant-not-caught',
+  'no small scenario is known that has it in every run':
+    'fault-too-late replicas-not-compared history-undecided',
+};
+
+test('every reason has a case, or an exemption', () => {
+  const given = cases.flatMap(({ expected }) => /^inconclusive (.*)/.exec(expected)?.[1] ?? []);
+  const excused = Object.values(exempt).flatMap((codes) => codes.split(' '));
+  expect([...given, ...excused].toSorted()).toEqual(
+    Object.keys({ ...MESSAGES, ...DESCRIBED }).toSorted(),
+  );
 });
 
 test('mutants has a verdict', async () => {

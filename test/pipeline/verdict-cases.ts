@@ -74,6 +74,19 @@ const programs: [string, string, Record<string, unknown>?][] = [
     `require('schism/observe').operation('write', 'x', 1, () => Promise.reject(new Error('no')))
       .catch(() => {}); ${idle}`,
   ],
+  [
+    'inconclusive operation-pending',
+    `const { operation } = require('schism/observe'); ${idle}
+    operation('write', 'x', 1, async () => {})
+      .then(() => operation('read', 'x', async () => 1))
+      .then(() => operation('write', 'x', 2, () => new Promise(() => {})));`,
+    { duration: '500ms' },
+  ],
+  [
+    'inconclusive check-no-request-after-fault',
+    serve('response.end()'),
+    { client, checks: ['recovery'] },
+  ],
 ];
 
 export const raft = { protocol: 'raft', cluster_config: { nodes: 3 }, duration: '1s' };
