@@ -36,6 +36,8 @@ export interface Kernel {
   /** How often each inode is open. */
   readonly openInodes: Map<number, number>;
   bytesWritten: number;
+  /** The parts of files that live in shared memory; see `calls/memory.ts`. */
+  mappedParts: readonly { inode: number; from: number; to: number }[];
   /** What the current step has done. */
   world: Outputs;
   /** Receives the host paths that the node reads. */
@@ -66,6 +68,16 @@ export interface Process {
   nextMapping: number;
   /** A fork would share this memory, so no snapshot can be taken. */
   hasSharedMemory: boolean;
+  /** Its shared mappings. Processes that have one in common hold the same object. */
+  shared: readonly { from: number; to: number }[];
+  /** After `vfork`: the thread whose memory it uses until it calls `execve` or ends. */
+  lender: Thread | null;
+  group: number;
+  session: number;
+  niceness: number;
+  /** The soft and the hard limit of each resource; -1 is none. */
+  limits: Readonly<Record<number, readonly [number, number]>>;
+  signalsRaised: number;
 }
 
 export interface Thread {
@@ -78,7 +90,7 @@ export interface Thread {
   /** The number and the six arguments of its last call. */
   readonly call: number[];
   /** `change`: its call is made again whenever something changes. Otherwise only at `deadline`. */
-  waitsFor: 'change' | 'futex' | 'time' | 'nothing, it has ended' | null;
+  waitsFor: 'change' | 'futex' | 'time' | 'vfork' | 'nothing, it has ended' | null;
   deadline: number;
   /** What a call that waits has done so far. It is 0 when a call begins. */
   progress: number;
@@ -91,6 +103,7 @@ export interface Thread {
   pending: PendingSignal[];
   signalStack: { readonly base: number; readonly size: number };
   clearOnExit: number;
+  name: string;
 }
 
 export interface SignalAction {
@@ -145,6 +158,8 @@ export interface Status {
   readonly inode?: number;
   readonly links?: number;
   readonly size?: number;
+  /** Of a device: its major and minor number. */
+  readonly device?: number;
   /** In milliseconds since 1970. */
   readonly modified?: number;
 }
@@ -195,7 +210,7 @@ export function randomBytes({ entropy }: Kernel, length: number): Buffer {
  */
 export function wait(
   thread: Thread,
-  reason: 'change' | 'futex' | 'time',
+  reason: 'change' | 'futex' | 'time' | 'vfork',
   timeout = Infinity,
   late = 0,
 ): number | typeof WAITS {

@@ -2,7 +2,7 @@
 import { mix, mixNumber, mixString } from '../engine/index.ts';
 import type { End, Input, Moment, Outputs, ProcessOptions } from '../node/index.ts';
 import { MILLISECOND, SECOND, SIG, SIGNALS } from './abi.ts';
-import { addThread, endProcess, execute } from './calls/processes.ts';
+import { addThread, endProcess, execute, firstSettings } from './calls/processes.ts';
 import { raiseInProcess, sentBy } from './calls/signals.ts';
 import { endOf } from './ending.ts';
 import { CallError, LimitReached, NotModelled, notModelled } from './errors.ts';
@@ -67,6 +67,7 @@ export class Machine {
       diskError: null,
       openInodes: new Map(),
       bytesWritten: 0,
+      mappedParts: [],
       world,
       hostFiles: program.hostFiles,
     };
@@ -96,7 +97,7 @@ export class Machine {
   dispose(): void {
     this.isOver = true;
     for (const process of this.kernel.processes) {
-      if (process.status === null) process.memory.end();
+      if (process.status === null && process.lender === null) process.memory.end();
       process.status ??= SIG.KILL;
     }
   }
@@ -146,6 +147,7 @@ export class Machine {
       heapEnd: 0,
       nextMapping: 0,
       hasSharedMemory: false,
+      ...firstSettings(kernel.lastId),
     };
     kernel.processes.push(process);
     for (const file of [this.stdin, new Output('stdout'), this.stderr])

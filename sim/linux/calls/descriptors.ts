@@ -1,13 +1,23 @@
 /** The calls that work on any kind of descriptor. */
 import { E, ints, O, SIG, wordAt } from '../abi.ts';
+import { LOWEST } from '../address-space.ts';
 import { fail, notModelled } from '../errors.ts';
-import { addDescriptor, closeDescriptor, fileOf, MOST_DESCRIPTORS } from '../files/open-file.ts';
-import { PipeReader } from '../files/pipe.ts';
+import { DiskFile } from '../files/disk-file.ts';
+import { addDescriptor, closeDescriptor, descriptorLimit } from '../files/open-file.ts';
+import { expectFlags, fileOf } from '../files/open-file.ts';
+import { PIPE_CAPACITY, PipeReader, PipeWriter } from '../files/pipe.ts';
+import { Socket } from '../files/socket.ts';
 import { give, wait, type Calls, type OpenFile, type Result, type Thread } from '../kernel.ts';
+import { lockRange } from './locks.ts';
 import { raiseInThread, sentBy } from './signals.ts';
 
-const F = { DUPFD: 0, GETFD: 1, SETFD: 2, GETFL: 3, SETFL: 4, DUPFD_CLOEXEC: 1030 };
+// prettier-ignore
+const F = {
+  DUPFD: 0, GETFD: 1, SETFD: 2, GETFL: 3, SETFL: 4, GETLK: 5, SETLK: 6, SETLKW: 7,
+  DUPFD_CLOEXEC: 1030, GETPIPE_SZ: 1032,
+};
 const IOCTL = { FIONREAD: 0x541b, FIONBIO: 0x5421, FIONCLEX: 0x5450, FIOCLEX: 0x5451 };
+const [SIOCGIFCONF, CLOSE_RANGE_CLOEXEC] = [0x8912, 4];
 /** The second byte of the requests for terminals. */
 const TERMINAL = 0x54;
 const [CHANGEABLE_FLAGS, MOST_PARTS] = [O.NONBLOCK | O.APPEND, 1024];
@@ -44,39 +54,48 @@ export function scatter({ process }: Thread, parts: Parts, bytes: Uint8Array): n
 /** Fails unless the file was opened for the purpose. */
 export function fileFor(thread: Thread, descriptor: number, purpose: 'read' | 'write'): OpenFile {
   const file = fileOf(thread, descriptor);
-  return (file.flags & O.ACCMODE) === (purpose === 'read' ? O.WRONLY : O.RDONLY)
-    ? fail(E.BADF)
-    : file;
+  const isRefused = (file.flags & O.ACCMODE) === (purpose === 'read' ? O.WRONLY : O.RDONLY);
+  return isRefused || (file.flags & O.PATH) !== 0 ? fail(E.BADF) : file;
 }
 
 const blocks = ({ flags }: OpenFile) => (flags & O.NONBLOCK) === 0;
 
-function read(thread: Thread, descriptor: number, parts: Parts): Result {
+export function read(thread: Thread, descriptor: number, parts: Parts, mayWait = true): Result {
   const file = fileFor(thread, descriptor, 'read');
+  // Other bad addresses are noticed only after the bytes have been taken.
+  if (parts.some(([address, length]) => address < LOWEST && length > 0)) return E.FAULT;
   const got = file.read(thread, lengthOf(parts));
   if (typeof got !== 'number') return scatter(thread, parts, got);
-  return got === E.AGAIN && blocks(file) ? wait(thread, 'change') : got;
+  return got === E.AGAIN && mayWait && blocks(file) ? wait(thread, 'change') : got;
 }
 
-function write(thread: Thread, descriptor: number, parts: Parts): Result {
+export function write(
+  thread: Thread,
+  descriptor: number,
+  parts: Parts,
+  mayWait = true,
+  maySignal = true,
+): Result {
   const file = fileFor(thread, descriptor, 'write');
   const bytes = gather(thread, parts);
   const taken = file.write(thread, thread.progress === 0 ? bytes : bytes.subarray(thread.progress));
-  if (taken === E.PIPE) raiseInThread(thread, sentBy(thread.process.pid, SIG.PIPE));
+  if (taken === E.PIPE && maySignal) raiseInThread(thread, sentBy(thread.process.pid, SIG.PIPE));
   if (taken > 0) thread.progress += taken;
   const hasMore = taken === E.AGAIN || (taken > 0 && thread.progress < bytes.length);
-  return hasMore && blocks(file) ? wait(thread, 'change') : thread.progress || taken;
+  return hasMore && mayWait && blocks(file) ? wait(thread, 'change') : thread.progress || taken;
 }
 
 function duplicateTo(thread: Thread, descriptor: number, to: number, flags: number): number {
   const file = fileOf(thread, descriptor);
-  if (to < 0 || to >= MOST_DESCRIPTORS) return E.BADF;
+  if (to < 0 || to >= descriptorLimit(thread.process)) return E.BADF;
   if ((descriptor | 0) === to) return to;
   closeDescriptor(thread.kernel, thread.process, to);
   return addDescriptor(thread.process, file, flags, to);
 }
 
 function pipe(thread: Thread, to: number, flags: number): number {
+  expectFlags(flags, O.NONBLOCK | O.CLOEXEC);
+  if (to < LOWEST) return E.FAULT;
   const reader = new PipeReader(flags & O.NONBLOCK);
   const ends = [reader, reader.writer].map((end) => addDescriptor(thread.process, end, flags));
   return give(thread, to, ints(...ends));
@@ -88,6 +107,7 @@ function control(thread: Thread, descriptor: number, command: number, value: num
   switch (command | 0) {
     case F.DUPFD:
     case F.DUPFD_CLOEXEC:
+      if (value >>> 0 >= descriptorLimit(thread.process)) return E.INVAL;
       return addDescriptor(thread.process, file, command === F.DUPFD ? 0 : O.CLOEXEC, value | 0);
     case F.GETFD:
       return Number(entry.closesOnExec);
@@ -99,9 +119,22 @@ function control(thread: Thread, descriptor: number, command: number, value: num
     case F.SETFL:
       file.flags = (file.flags & ~CHANGEABLE_FLAGS) | (value & CHANGEABLE_FLAGS);
       return 0;
+    case F.GETLK:
+    case F.SETLK:
+    case F.SETLKW:
+      return lockRange(thread, file, value, (command | 0) === F.GETLK);
+    case F.GETPIPE_SZ:
+      return file instanceof PipeReader || file instanceof PipeWriter ? PIPE_CAPACITY : E.BADF;
     default:
       return notModelled(`command ${command | 0} of the system call fcntl`);
   }
+}
+
+function unread({ kernel }: Thread, file: OpenFile): number {
+  if (file instanceof PipeReader) return file.size;
+  if (file instanceof Socket) return file.incoming?.size ?? 0;
+  if (file instanceof DiskFile) return (file.status(kernel).size ?? 0) - file.position;
+  return notModelled('ioctl with FIONREAD on this kind of descriptor');
 }
 
 export const descriptorCalls = {
@@ -112,10 +145,22 @@ export const descriptorCalls = {
   writev: (thread, descriptor, vector, count) =>
     write(thread, descriptor, readParts(thread, vector, count | 0)),
   close: ({ kernel, process }, descriptor) => closeDescriptor(kernel, process, descriptor | 0),
+  close_range({ kernel, process }, first, last, flags) {
+    if (first >>> 0 > last >>> 0) return E.INVAL;
+    if ((flags & ~CLOSE_RANGE_CLOEXEC) !== 0) notModelled('close_range with CLOSE_RANGE_UNSHARE');
+    for (const [descriptor, entry] of process.descriptors) {
+      if (descriptor < first >>> 0 || descriptor > last >>> 0) continue;
+      if ((flags | 0) === 0) closeDescriptor(kernel, process, descriptor);
+      else entry.closesOnExec = true;
+    }
+    return 0;
+  },
   dup: (thread, descriptor) => control(thread, descriptor, F.DUPFD, 0),
   dup2: (thread, descriptor, to) => duplicateTo(thread, descriptor, to | 0, 0),
   dup3: (thread, descriptor, to, flags) =>
-    descriptor === to ? E.INVAL : duplicateTo(thread, descriptor, to | 0, flags),
+    (descriptor | 0) === (to | 0) || (flags & ~O.CLOEXEC) !== 0
+      ? E.INVAL
+      : duplicateTo(thread, descriptor, to | 0, flags),
   pipe: (thread, to) => pipe(thread, to, 0),
   pipe2: pipe,
   fcntl: (thread, descriptor, command) =>
@@ -128,8 +173,9 @@ export const descriptorCalls = {
     }
     if (request === IOCTL.FIOCLEX || request === IOCTL.FIONCLEX)
       return control(thread, descriptor, F.SETFD, Number(request === IOCTL.FIOCLEX));
-    if (request === IOCTL.FIONREAD && file instanceof PipeReader)
-      return give(thread, address, ints(file.size));
+    if (request === IOCTL.FIONREAD) return give(thread, address, ints(unread(thread, file)));
+    // The node has no network interface. Libraries for UUIDs then draw an address.
+    if (request === SIOCGIFCONF && file instanceof Socket) return give(thread, address, ints(0));
     if (((request >> 8) & 0xff) === TERMINAL) return E.NOTTY;
     return notModelled(`request 0x${(request >>> 0).toString(16)} of the system call ioctl`);
   },

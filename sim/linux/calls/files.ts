@@ -1,16 +1,16 @@
 /** Opening files, and the calls that need a file with a position. */
-import { AT, E, HIGH, O, USER, words } from '../abi.ts';
-import { fail } from '../errors.ts';
+import { AT, E, O, words } from '../abi.ts';
+import { fail, notModelled } from '../errors.ts';
 import { DiskFile } from '../files/disk-file.ts';
 import { Device, openMadeUp, TextFile } from '../files/made-up.ts';
 import { addDescriptor, fileOf } from '../files/open-file.ts';
-import { create, find, locate, statusOf } from '../files/tree.ts';
-import { give, type Calls, type OpenFile, type Status, type Thread } from '../kernel.ts';
-import { fileFor, gather, lengthOf, readParts, scatter, type Parts } from './descriptors.ts';
+import { create, expectSpace, locate } from '../files/tree.ts';
+import { give, type Calls, type OpenFile, type Result, type Thread } from '../kernel.ts';
+import { fileFor, gather, lengthOf, read, readParts, scatter, write } from './descriptors.ts';
+import type { Parts } from './descriptors.ts';
 import { pathAt } from './paths.ts';
 
-const [STAT_SIZE, BLOCK, SECTOR, X_OK] = [144, 4096, 512, 1];
-const EXT4 = 0xef53;
+const [RWF_NOWAIT, LAST_ADVICE, MOST_SENT] = [8, 5, 0x10_0000];
 
 function openOnDisk(
   { kernel, process }: Thread,
@@ -46,42 +46,11 @@ function open(thread: Thread, folder: number, name: number, flags: number, mode:
 const onDisk = (file: OpenFile, otherwise: number): DiskFile =>
   file instanceof DiskFile ? file : fail(otherwise);
 
-function statusAt(thread: Thread, folder: number, name: number, flags: number): Status {
-  const { kernel, process } = thread;
-  if ((flags & AT.EMPTY_PATH) !== 0 && (name === 0 || process.memory.readString(name) === '')) {
-    if ((folder | 0) === AT.FDCWD) return statusOf(find(kernel, process.cwd).inode);
-    return fileOf(thread, folder).status(kernel);
-  }
-  const path = pathAt(thread, folder, name);
-  return openMadeUp(thread, path, 0)?.status(kernel) ?? statusOf(find(kernel, path, flags).inode);
-}
-
-function giveStatus(thread: Thread, to: number, status: Status): number {
-  const { mode, inode = 0, links = 1, size = 0, modified = 0 } = status;
-  const time = [Math.floor(modified / 1000), (modified % 1000) * 1e6];
-  const sizes = [size, BLOCK, Math.ceil(size / SECTOR)];
-  const fields = words(
-    1,
-    inode,
-    links,
-    mode + USER * HIGH,
-    USER,
-    0,
-    ...sizes,
-    ...time,
-    ...time,
-    ...time,
-  );
-  return give(thread, to, Buffer.concat([fields], STAT_SIZE));
-}
-
-function access(thread: Thread, folder: number, name: number, mode: number): number {
-  const isExecutable = (statusAt(thread, folder, name, 0).mode & 0o111) !== 0;
-  return (mode & X_OK) !== 0 && !isExecutable ? E.ACCES : 0;
-}
-
 function readAt(thread: Thread, descriptor: number, parts: Parts, position: number): number {
-  const file = onDisk(fileFor(thread, descriptor, 'read'), E.SPIPE);
+  const given = fileFor(thread, descriptor, 'read');
+  if (given instanceof TextFile)
+    return scatter(thread, parts, given.bytes.subarray(position, position + lengthOf(parts)));
+  const file = onDisk(given, E.SPIPE);
   return position < 0
     ? E.INVAL
     : scatter(thread, parts, file.readAt(thread.kernel, position, lengthOf(parts)));
@@ -99,13 +68,34 @@ function sync(thread: Thread, descriptor: number, isDataOnly: boolean): number {
   return 0;
 }
 
-/** 64 GB, of which half is free. */
-const describeDisk = (thread: Thread, _file: number, to: number) =>
-  give(
-    thread,
-    to,
-    words(EXT4, BLOCK, 1 << 24, 1 << 23, 1 << 23, 1 << 20, 1 << 19, 0, 255, BLOCK, 0, 0, 0, 0, 0),
-  );
+/** `preadv2` and `pwritev2`, for which the position -1 is the current one. */
+function transfer(thread: Thread, descriptor: number, parts: Parts, isRead: boolean): Result {
+  const [, , , , position = 0, , given = 0] = thread.call;
+  const flags = given | 0;
+  if ((flags & ~RWF_NOWAIT) !== 0) notModelled(`the flags ${flags} of preadv2 or pwritev2`);
+  if (position === -1) return (isRead ? read : write)(thread, descriptor, parts, flags === 0);
+  return (isRead ? readAt : writeAt)(thread, descriptor, parts, position);
+}
+
+function sendFile(
+  thread: Thread,
+  to: number,
+  from: number,
+  offset: number,
+  length: number,
+): number {
+  const [source, target] = [
+    onDisk(fileFor(thread, from, 'read'), E.INVAL),
+    fileFor(thread, to, 'write'),
+  ];
+  // Callers expect this of some targets, and then read and write.
+  if (!(target instanceof DiskFile) || (target.flags & O.APPEND) !== 0) return E.INVAL;
+  const at = offset === 0 ? source.position : thread.process.memory.readWord(offset);
+  if (at < 0 || length < 0) return E.INVAL;
+  const sent = target.write(thread, source.readAt(thread.kernel, at, Math.min(length, MOST_SENT)));
+  if (offset === 0) source.position += sent;
+  return give(thread, offset, words(at + sent), sent);
+}
 
 export const fileCalls = {
   openat: open,
@@ -124,6 +114,7 @@ export const fileCalls = {
     if (!(file instanceof DiskFile || file instanceof TextFile))
       return file instanceof Device ? 0 : E.SPIPE;
     const from = [0, file.position, file.status(thread.kernel).size ?? 0][whence | 0];
+    if ((whence | 0) === 3 || (whence | 0) === 4) notModelled('lseek with SEEK_DATA or SEEK_HOLE');
     if (from === undefined || from + offset < 0) return E.INVAL;
     file.position = from + offset;
     return file.position;
@@ -136,16 +127,28 @@ export const fileCalls = {
   },
   fsync: (thread, descriptor) => sync(thread, descriptor, false),
   fdatasync: (thread, descriptor) => sync(thread, descriptor, true),
-  fstat: (thread, descriptor, to) =>
-    giveStatus(thread, to, fileOf(thread, descriptor).status(thread.kernel)),
-  newfstatat: (thread, folder, name, to, flags) =>
-    giveStatus(thread, to, statusAt(thread, folder, name, flags)),
-  stat: (thread, name, to) => giveStatus(thread, to, statusAt(thread, AT.FDCWD, name, 0)),
-  lstat: (thread, name, to) =>
-    giveStatus(thread, to, statusAt(thread, AT.FDCWD, name, AT.NOFOLLOW)),
-  access: (thread, name, mode) => access(thread, AT.FDCWD, name, mode),
-  faccessat: access,
-  faccessat2: access,
-  statfs: describeDisk,
-  fstatfs: describeDisk,
+  truncate(thread, name, size) {
+    if (size < 0) return E.INVAL;
+    const file = openOnDisk(thread, pathAt(thread, AT.FDCWD, name), O.WRONLY, 0);
+    file.resize(thread.kernel, size);
+    file.close(thread.kernel);
+    return 0;
+  },
+  fallocate(thread, descriptor, mode, offset, length) {
+    const file = onDisk(fileFor(thread, descriptor, 'write'), E.SPIPE);
+    if (offset < 0 || length <= 0) return E.INVAL;
+    if ((mode | 0) !== 0) return E.OPNOTSUPP;
+    expectSpace(thread.kernel);
+    file.resize(thread.kernel, Math.max(file.status(thread.kernel).size ?? 0, offset + length));
+    return 0;
+  },
+  fadvise64(thread, descriptor, _offset, _length, advice) {
+    onDisk(fileOf(thread, descriptor), E.SPIPE);
+    return advice >>> 0 > LAST_ADVICE ? E.INVAL : 0;
+  },
+  preadv2: (thread, descriptor, vector, count) =>
+    transfer(thread, descriptor, readParts(thread, vector, count | 0), true),
+  pwritev2: (thread, descriptor, vector, count) =>
+    transfer(thread, descriptor, readParts(thread, vector, count | 0), false),
+  sendfile: sendFile,
 } satisfies Calls;

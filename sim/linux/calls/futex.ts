@@ -1,11 +1,16 @@
-/** Futexes. Each belongs to one process, because processes share no memory. */
-import { E } from '../abi.ts';
-import { notModelled } from '../errors.ts';
-import { finish, wait, type Calls, type Result, type Thread } from '../kernel.ts';
+/** Futexes. */
+import { E, ints } from '../abi.ts';
+import { fail, notModelled } from '../errors.ts';
+import { finish, wait, type Calls, type Process, type Result, type Thread } from '../kernel.ts';
 import { readDuration, timeUntil } from './time.ts';
 
-const [WAIT, WAKE, REQUEUE, CMP_REQUEUE, WAIT_BITSET, WAKE_BITSET] = [0, 1, 3, 4, 9, 10];
+const [WAIT, WAKE, REQUEUE, CMP_REQUEUE, WAKE_OP] = [0, 1, 3, 4, 5];
+const [WAIT_BITSET, WAKE_BITSET] = [9, 10];
 const [OPERATION, CLOCK_REALTIME, ALL_BITS] = [0x7f, 0x100, -1];
+
+/** Shared memory is inherited, so it has the same address in both. */
+const share = (a: Process, b: Process, address: number) =>
+  a.shared.some((part) => part.from <= address && address < part.to && b.shared.includes(part));
 
 /** In the order in which they began to wait. */
 function waiters({ kernel, process }: Thread, address: number, bits: number): Thread[] {
@@ -13,7 +18,7 @@ function waiters({ kernel, process }: Thread, address: number, bits: number): Th
     ({ waitsFor, futex, process: owner }) =>
       waitsFor === 'futex' &&
       futex.address === address &&
-      owner === process &&
+      (owner === process || share(owner, process, address)) &&
       (futex.bits & bits) !== 0,
   );
   return found.length > 1 ? found.sort((a, b) => a.futex.since - b.futex.since) : found;
@@ -48,12 +53,32 @@ function requeue(thread: Thread, from: number, to: number, wakes: number, moves:
   return woken + moved.length;
 }
 
+/** Changes the word at `other` as `code` says, and wakes there too if its old value compares. */
+function wakeAndChange(thread: Thread, other: number, most: number, code: number): number {
+  const old = thread.process.memory.readInt(other);
+  const [given, bound] = [(code << 8) >> 20, (code << 20) >> 20];
+  const value = code < 0 ? 1 << given : given;
+  const next = [value, old + value, old | value, old & ~value, old ^ value][(code >> 28) & 7];
+  const holds = [
+    old === bound,
+    old !== bound,
+    old < bound,
+    old <= bound,
+    old > bound,
+    old >= bound,
+  ];
+  thread.process.memory.write(other, ints(next ?? fail(E.NOSYS)));
+  return (holds[(code >> 24) & 15] ?? fail(E.NOSYS)) ? wakeFutex(thread, other, most) : 0;
+}
+
 export const futexCalls = {
   futex(thread, address, operation, value) {
     if (thread.waitsFor !== null) return E.TIMEDOUT;
     // Most operations leave these registers unset, so they must not be hashed.
     const [, , , , timeout = 0, other = 0, third = 0] = thread.call;
     const kind = operation & OPERATION;
+    if (address % 4 !== 0 || (kind >= WAIT_BITSET && kind <= WAKE_BITSET && (third | 0) === 0))
+      return E.INVAL;
     switch (kind) {
       case WAIT:
         return waitOn(thread, address, value | 0, ALL_BITS, readDuration(thread, timeout));
@@ -64,6 +89,11 @@ export const futexCalls = {
       case WAKE:
       case WAKE_BITSET:
         return wakeFutex(thread, address, value | 0, kind === WAKE ? ALL_BITS : third | 0);
+      case WAKE_OP:
+        return (
+          wakeFutex(thread, address, value | 0) +
+          wakeAndChange(thread, other, timeout | 0, third | 0)
+        );
       case REQUEUE:
       case CMP_REQUEUE:
         if (kind === CMP_REQUEUE && thread.process.memory.readInt(address) !== (third | 0))

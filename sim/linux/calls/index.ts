@@ -1,29 +1,27 @@
 /** The table of system calls. A call that is not in it makes the run inconclusive. */
 import { callNumber } from '../call-names.ts';
 import type { Handler } from '../kernel.ts';
+import { childCalls } from './children.ts';
+import { counterCalls } from './counters.ts';
 import { descriptorCalls } from './descriptors.ts';
 import { fileCalls } from './files.ts';
 import { futexCalls } from './futex.ts';
+import { lockCalls } from './locks.ts';
 import { memoryCalls } from './memory.ts';
 import { nameCalls } from './names.ts';
 import { pollCalls } from './poll.ts';
 import { processCalls } from './processes.ts';
-import { signalCalls } from './signals.ts';
+import { signalCalls } from './signal-calls.ts';
+import { socketCalls } from './sockets.ts';
+import { statusCalls } from './status.ts';
 import { systemCalls } from './system.ts';
 import { timeCalls } from './time.ts';
 import { timerCalls } from './timers.ts';
 
+// prettier-ignore
 const subjects = [
-  descriptorCalls,
-  fileCalls,
-  futexCalls,
-  memoryCalls,
-  nameCalls,
-  pollCalls,
-  processCalls,
-  signalCalls,
-  systemCalls,
-  timeCalls,
+  childCalls, counterCalls, descriptorCalls, fileCalls, futexCalls, lockCalls, memoryCalls,
+  nameCalls, pollCalls, processCalls, signalCalls, socketCalls, statusCalls, systemCalls, timeCalls,
   timerCalls,
 ];
 

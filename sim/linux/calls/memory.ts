@@ -1,8 +1,8 @@
 /** Mappings. `mprotect` and `munmap` are real, and do not come here. */
-import { E, MAP, PAGE, PROT, roundUp } from '../abi.ts';
+import { E, MAP, O, PAGE, PROT, roundUp } from '../abi.ts';
 import { HEAP, HEAP_SIZE, LOWEST, reserve, STEPPER_BASE } from '../address-space.ts';
 import { callNumber } from '../call-names.ts';
-import { notModelled } from '../errors.ts';
+import { fail, notModelled } from '../errors.ts';
 import { DiskFile } from '../files/disk-file.ts';
 import { fileOf } from '../files/open-file.ts';
 import { give, type Calls, type Process, type Thread } from '../kernel.ts';
@@ -11,7 +11,9 @@ import type { MapFile } from '../stepper.ts';
 const [MMAP, MREMAP] = [callNumber('mmap'), callNumber('mremap')];
 const [MADVISE, MPROTECT] = [callNumber('madvise'), callNumber('mprotect')];
 const [MREMAP_MAYMOVE, MREMAP_FIXED] = [1, 2];
-const MADV = { DONTNEED: 4, FREE: 8, WIPEONFORK: 18, LAST_HARMLESS: 21 };
+const MADV = { NORMAL: 0, DONTNEED: 4, FREE: 8, REMOVE: 9, WIPEONFORK: 18, LAST_HARMLESS: 21 };
+/** Files that only hold shared memory, such as semaphores and SQLite's index of its log. */
+const VOLATILE = /^\/dev\/shm\/|-shm$/;
 /** More than any runtime reserves at once. */
 const LARGEST_MAPPING = 0x1000_0000_0000;
 
@@ -50,7 +52,12 @@ function mapZeros(process: Process, request: Request): number {
       -1,
       0,
     );
-  return place(process, map, request);
+  const address = place(process, map, request);
+  if (address >= 0 && (request[3] & MAP.SHARED) !== 0) {
+    process.hasSharedMemory = true;
+    process.shared = [...process.shared, { from: address, to: address + request[1] }];
+  }
+  return address;
 }
 
 function mapFile(thread: Thread, descriptor: number, request: Request): number {
@@ -59,11 +66,14 @@ function mapFile(thread: Thread, descriptor: number, request: Request): number {
   const file = fileOf(thread, descriptor);
   if (!(file instanceof DiskFile) || file.inode(kernel).kind !== 'file') return E.NODEV;
   const { shipped } = file.inode(kernel);
-  if ((flags & MAP.SHARED) !== 0 && (shipped === null || (protection & PROT.WRITE) !== 0)) {
-    // Java does without its file of performance counters.
-    if (file.path.includes('/hsperfdata_')) return E.NODEV;
+  const isShared = (flags & MAP.SHARED) !== 0;
+  const writes = isShared && (protection & PROT.WRITE) !== 0;
+  const access = file.flags & O.ACCMODE;
+  if (access === O.WRONLY || (writes && access === O.RDONLY)) return E.ACCES;
+  // Java does without its file of performance counters.
+  if (isShared && file.path.includes('/hsperfdata_')) return E.NODEV;
+  if (shipped === null ? isShared && !VOLATILE.test(file.path) : writes)
     notModelled(`a shared mapping of the file ${file.path}`);
-  }
   if (shipped !== null) {
     kernel.hostFiles.add(shipped);
     return process.memory.withHostFile(shipped, (map) => place(process, map, request));
@@ -71,10 +81,24 @@ function mapFile(thread: Thread, descriptor: number, request: Request): number {
   const bytes = file.readAt(kernel, offset, roundUp(length, PAGE));
   const address = mapZeros(process, [hint, length, PROT.READ | PROT.WRITE, flags, 0]);
   if (address < 0) return address;
+  if (isShared)
+    kernel.mappedParts = [
+      ...kernel.mappedParts,
+      { inode: file.number, from: offset, to: offset + length },
+    ];
   process.memory.write(address, bytes);
   process.memory.callLater(MPROTECT, address, length, protection);
   return address;
 }
+
+/** For a call that changes nothing here: fails unless the range is mapped. */
+function expectMapped({ process }: Thread, address: number, length: number): number {
+  const result = process.memory.call(MADVISE, address, length, MADV.NORMAL);
+  return result < 0 ? fail(result) : 0;
+}
+
+const lock = (thread: Thread, address: number, length: number) =>
+  expectMapped(thread, address - (address % PAGE), length + (address % PAGE));
 
 export const memoryCalls = {
   mmap(thread, hint, length, protection, flags, descriptor, offset) {
@@ -82,7 +106,7 @@ export const memoryCalls = {
     if (length < 0 || length > LARGEST_MAPPING) return E.NOMEM;
     const request = [hint, length, protection | 0, flags | 0, offset] as const;
     if ((flags & MAP.ANONYMOUS) === 0) return mapFile(thread, descriptor, request);
-    if ((flags & MAP.SHARED) !== 0) thread.process.hasSharedMemory = true;
+
     return mapZeros(thread.process, request);
   },
   mremap({ process, call }, old, oldLength, length, flags) {
@@ -101,10 +125,17 @@ export const memoryCalls = {
   },
   /** The host would apply `MADV_FREE` when it likes, and advice about `fork` would spoil snapshots. */
   madvise({ process }, address, length, advice) {
+    if (address % PAGE !== 0) return E.INVAL;
+    if (advice === MADV.REMOVE) return process.memory.call(MADVISE, address, length, advice);
     if (advice === MADV.DONTNEED || advice === MADV.FREE)
       process.memory.callLater(MADVISE, address, length, MADV.DONTNEED);
     return advice === MADV.WIPEONFORK || advice > MADV.LAST_HARMLESS ? E.INVAL : 0;
   },
-  mincore: (thread, _address, length, to) =>
-    give(thread, to, Buffer.alloc(Math.ceil(length / PAGE), 1)),
+  mincore(thread, address, length, to) {
+    expectMapped(thread, address, length);
+    return give(thread, to, Buffer.alloc(Math.ceil(length / PAGE), 1));
+  },
+  msync: expectMapped,
+  mlock: lock,
+  munlock: lock,
 } satisfies Calls;

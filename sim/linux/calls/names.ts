@@ -1,16 +1,18 @@
 /** Directories and the names in them. */
 import { disks } from '../../node/index.ts';
 import { AT, E, roundUp, words } from '../abi.ts';
-import { fail } from '../errors.ts';
+import { fail, notModelled } from '../errors.ts';
 import { DiskFile } from '../files/disk-file.ts';
-import { fileOf } from '../files/open-file.ts';
+import { expectFlags, fileOf, openFiles } from '../files/open-file.ts';
 import { changeNames, childOf, create, find, locate, namesIn } from '../files/tree.ts';
 import { give, type Calls, type Thread } from '../kernel.ts';
-import { OWN_EXECUTABLE, pathAt, pathFrom } from './paths.ts';
+import { linkTarget, pathAt, pathFrom } from './paths.ts';
 
 const ENTRY_TYPES = { directory: 4, file: 8, link: 10 };
 /** Offsets in `struct linux_dirent64`. */
 const ENTRY = { length: 16, type: 18, name: 19 };
+
+const RENAME_NOREPLACE = 1;
 
 const entryAt = (thread: Thread, folder: number, name: number) =>
   locate(thread.kernel, pathAt(thread, folder, name).replace(/(?<=[^/])\/+$/, ''), AT.NOFOLLOW);
@@ -23,6 +25,8 @@ function makeDirectory(thread: Thread, folder: number, name: number, mode: numbe
 }
 
 function remove(thread: Thread, folder: number, name: number, flags: number): number {
+  expectFlags(flags, AT.REMOVEDIR);
+  if (flags !== 0 && /(?:^|\/)\.\/*$/.test(thread.process.memory.readString(name))) return E.INVAL;
   const place = entryAt(thread, folder, name);
   const { kind, number } = place.inode ?? fail(E.NOENT);
   if ((flags & AT.REMOVEDIR) === 0) {
@@ -50,6 +54,12 @@ function rename(
     if (namesIn(thread.kernel.disk, to.inode.number).length > 0) return E.NOTEMPTY;
   } else if (to.inode !== null && kind === 'directory') return E.NOTDIR;
   changeNames(thread.kernel, `rename of ${from.path} to ${to.path}`, [to, number], [from, 0]);
+  // Open directories and working directories are known by their paths.
+  const moved = (path: string) =>
+    `${path}/`.startsWith(`${from.path}/`) ? to.path + path.slice(from.path.length) : path;
+  for (const file of new Set(openFiles(thread.kernel)))
+    if (file instanceof DiskFile) file.path = moved(file.path);
+  for (const process of thread.kernel.processes) process.cwd = moved(process.cwd);
   return 0;
 }
 
@@ -77,9 +87,9 @@ function makeLink(thread: Thread, target: number, folder: number, name: number):
 function readLink(thread: Thread, folder: number, name: number, to: number, size: number): number {
   const { kernel, process } = thread;
   const path = pathFrom(thread, folder, process.memory.readString(name));
-  const target =
-    path === OWN_EXECUTABLE ? process.executable : find(kernel, path, AT.NOFOLLOW).inode.target;
-  const bytes = Buffer.from(target).subarray(0, size);
+  const target = linkTarget(thread, path) ?? find(kernel, path, AT.NOFOLLOW).inode.target;
+  if ((size | 0) <= 0) return E.INVAL;
+  const bytes = Buffer.from(target).subarray(0, size | 0);
   return target === '' ? E.INVAL : give(thread, to, bytes, bytes.length);
 }
 
@@ -123,6 +133,11 @@ export const nameCalls = {
   rmdir: (thread, name) => remove(thread, AT.FDCWD, name, AT.REMOVEDIR),
   renameat: rename,
   rename: (thread, from, to) => rename(thread, AT.FDCWD, from, AT.FDCWD, to),
+  renameat2(thread, folder, name, newFolder, newName, flags) {
+    if (flags >>> 0 > RENAME_NOREPLACE) notModelled(`the flags ${flags | 0} of renameat2`);
+    if ((flags | 0) !== 0 && entryAt(thread, newFolder, newName).inode !== null) return E.EXIST;
+    return rename(thread, folder, name, newFolder, newName);
+  },
   linkat: link,
   link: (thread, from, to) => link(thread, AT.FDCWD, from, AT.FDCWD, to),
   symlinkat: makeLink,

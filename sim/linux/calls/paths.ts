@@ -6,7 +6,14 @@ import { ownPath } from '../files/made-up.ts';
 import { fileOf } from '../files/open-file.ts';
 import type { Thread } from '../kernel.ts';
 
-export const OWN_EXECUTABLE = '/proc/self/exe';
+/** The target of a symbolic link in /proc. */
+export function linkTarget({ process }: Thread, path: string): string | null {
+  if (!path.startsWith('/proc/self/')) return null;
+  if (path === '/proc/self/exe') return process.executable;
+  if (path === '/proc/self/cwd') return process.cwd;
+  const file = process.descriptors.get(Number(/^\/proc\/self\/fd\/(\d+)$/.exec(path)?.[1]))?.file;
+  return file instanceof DiskFile ? file.path : null;
+}
 
 export function absolute(folder: string, name: string): string {
   if (name === '') fail(E.NOENT);
@@ -23,5 +30,5 @@ export function pathFrom(thread: Thread, folder: number, name: string): string {
 
 export function pathAt(thread: Thread, folder: number, address: number): string {
   const path = pathFrom(thread, folder, thread.process.memory.readString(address));
-  return path === OWN_EXECUTABLE ? thread.process.executable : path;
+  return linkTarget(thread, path) ?? path;
 }

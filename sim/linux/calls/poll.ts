@@ -1,8 +1,15 @@
 /** Waiting for several descriptors: `poll`, `select` and epoll. */
-import { E, ints, MICROSECOND, MILLISECOND, POLL } from '../abi.ts';
+import { E, ints, MICROSECOND, MILLISECOND, O, POLL } from '../abi.ts';
 import { fail } from '../errors.ts';
 import { DiskFile } from '../files/disk-file.ts';
-import { addDescriptor, BaseFile, fileOf, MOST_DESCRIPTORS } from '../files/open-file.ts';
+import { TextFile } from '../files/made-up.ts';
+import {
+  addDescriptor,
+  BaseFile,
+  expectFlags,
+  fileOf,
+  MOST_DESCRIPTORS,
+} from '../files/open-file.ts';
 import {
   give,
   wait,
@@ -13,7 +20,7 @@ import {
   type Thread,
 } from '../kernel.ts';
 import { maskDuringWait } from './signals.ts';
-import { readDuration } from './time.ts';
+import { readDuration, timeBytes } from './time.ts';
 
 const [ADD, DELETE, MODIFY] = [1, 2, 3];
 const [ONESHOT, EDGE, EVENT_SIZE] = [1 << 30, 1 << 31, 12];
@@ -30,14 +37,26 @@ interface Watch {
   isSpent: boolean;
 }
 
+/** An epoll has an edge whenever one of its files has. */
+const edgesOf = (file: OpenFile): number =>
+  file instanceof Epoll
+    ? [...file.watches.values()].reduce((sum, watch) => sum + edgesOf(watch.file), file.edges)
+    : file.edges;
+
 function eventsOf({ file, events, reported, isSpent }: Watch): number {
-  if (isSpent || file.users === 0 || ((events & EDGE) !== 0 && reported === file.edges)) return 0;
+  if (isSpent || file.users === 0 || ((events & EDGE) !== 0 && reported === edgesOf(file)))
+    return 0;
   return file.readiness() & (events | ALWAYS);
 }
 
 class Epoll extends BaseFile {
   readonly watches = new Map<number, Watch>();
 
+  reaches(other: OpenFile): boolean {
+    return [...this.watches.values()].some(
+      ({ file }) => file === other || (file instanceof Epoll && file.reaches(other)),
+    );
+  }
   override readiness(): number {
     return [...this.watches.values()].some((watch) => eventsOf(watch) !== 0) ? POLL.IN : 0;
   }
@@ -70,12 +89,18 @@ function epollWait(
 ): Result {
   if ((most | 0) <= 0) return E.INVAL;
   let count = 0;
-  for (const watch of epollOf(thread, descriptor).watches.values()) {
-    const events = count < (most | 0) ? eventsOf(watch) : 0;
+  const { watches } = epollOf(thread, descriptor);
+  for (const [target, watch] of watches) {
+    const events = eventsOf(watch);
     if (events === 0) continue;
     give(thread, to + EVENT_SIZE * count++, Buffer.concat([ints(events), watch.data]));
-    watch.reported = watch.file.edges;
+    watch.reported = edgesOf(watch.file);
     watch.isSpent = (watch.events & ONESHOT) !== 0;
+    if (count < (most | 0)) continue;
+    // The others come first next time.
+    watches.delete(target);
+    watches.set(target, watch);
+    break;
   }
   return waitUnless(count, thread, timeout, mask);
 }
@@ -126,12 +151,32 @@ function select(
   return result;
 }
 
+/** Calls `use` with the timeout at `address`, and writes back what is left of it. */
+function counted(
+  thread: Thread,
+  address: number,
+  unit: number,
+  use: (timeout: number) => Result,
+): Result {
+  const result = use(readDuration(thread, address, unit));
+  if (result === WAITS || address === 0 || thread.waitsFor === null) return result;
+  give(thread, address, timeBytes(Math.max(thread.deadline - thread.kernel.now, 0), unit));
+  return result;
+}
+
 export const pollCalls = {
-  epoll_create: ({ process }) => addDescriptor(process, new Epoll()),
-  epoll_create1: ({ process }, flags) => addDescriptor(process, new Epoll(), flags),
+  epoll_create: ({ process }, size) =>
+    (size | 0) > 0 ? addDescriptor(process, new Epoll()) : E.INVAL,
+  epoll_create1({ process }, flags) {
+    expectFlags(flags, O.CLOEXEC);
+    return addDescriptor(process, new Epoll(), flags);
+  },
   epoll_ctl(thread, descriptor, operation, target, event) {
-    const [{ watches }, file] = [epollOf(thread, descriptor), fileOf(thread, target)];
-    if (file instanceof DiskFile) return E.PERM;
+    const [epoll, file] = [epollOf(thread, descriptor), fileOf(thread, target)];
+    const { watches } = epoll;
+    if (file instanceof DiskFile || file instanceof TextFile) return E.PERM;
+    if (file === epoll) return E.INVAL;
+    if (file instanceof Epoll && file.reaches(epoll)) return E.LOOP;
     if (![ADD, DELETE, MODIFY].includes(operation | 0)) return E.INVAL;
     const isWatched = watches.get(target | 0)?.file === file;
     if (isWatched === ((operation | 0) === ADD)) return isWatched ? E.EXIST : E.NOENT;
@@ -145,7 +190,7 @@ export const pollCalls = {
         reported: -1,
         isSpent: false,
       });
-      thread.kernel.hasChanged = true;
+      epoll.notify(thread.kernel);
     }
     return 0;
   },
@@ -157,11 +202,15 @@ export const pollCalls = {
     epollWait(thread, descriptor, to, most, readDuration(thread, time), mask),
   poll: (thread, list, count, ms) => poll(thread, list, count >>> 0, milliseconds(ms)),
   ppoll: (thread, list, count, time, mask) =>
-    poll(thread, list, count >>> 0, readDuration(thread, time), mask),
+    counted(thread, time, 1, (timeout) => poll(thread, list, count >>> 0, timeout, mask)),
   select: (thread, count, reads, writes, errors, time) =>
-    select(thread, count | 0, [reads, writes, errors], readDuration(thread, time, MICROSECOND)),
+    counted(thread, time, MICROSECOND, (timeout) =>
+      select(thread, count | 0, [reads, writes, errors], timeout),
+    ),
   pselect6(thread, count, reads, writes, errors, time, signals) {
     const mask = signals === 0 ? 0 : thread.process.memory.readWord(signals);
-    return select(thread, count | 0, [reads, writes, errors], readDuration(thread, time), mask);
+    return counted(thread, time, 1, (timeout) =>
+      select(thread, count | 0, [reads, writes, errors], timeout, mask),
+    );
   },
 } satisfies Calls;

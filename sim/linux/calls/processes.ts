@@ -1,28 +1,53 @@
 /** The start and the end of threads and processes. */
-import { E, ints, SIG, USER } from '../abi.ts';
+import { E, ints, words } from '../abi.ts';
+import { STACK_SIZE } from '../address-space.ts';
 import { interpreterLine, readElf } from '../elf.ts';
 import { fail, notModelled } from '../errors.ts';
-import { closeDescriptor } from '../files/open-file.ts';
+import { closeDescriptor, MOST_DESCRIPTORS, RLIMIT_NOFILE } from '../files/open-file.ts';
 import { bytesOf, find } from '../files/tree.ts';
-import { give, NO_RESULT, setRegisters, threadsOf, wait, WAITS } from '../kernel.ts';
+import { finish, give, NO_RESULT, setRegisters, threadsOf, wait, WAITS } from '../kernel.ts';
 import type { Calls, Kernel, Process, Result, Thread } from '../kernel.ts';
 import { checkLimit } from '../limits.ts';
 import { load, type Image, type Invocation } from '../loader.ts';
-import { THREAD_SIZE } from '../stepper.ts';
+import { REG, THREAD_SIZE } from '../stepper.ts';
+import { tellParent } from './children.ts';
 import { wakeFutex } from './futex.ts';
 import { absolute } from './paths.ts';
-import { IGNORE, NO_STACK, raiseInProcess } from './signals.ts';
+import { IGNORE, NO_STACK } from './signals.ts';
+import { deleteTimers } from './timers.ts';
 
 // prettier-ignore
 const CLONE = {
   VM: 0x100, PIDFD: 0x1000, VFORK: 0x4000, THREAD: 0x1_0000, SETTLS: 0x8_0000,
   PARENT_SETTID: 0x10_0000, CHILD_CLEARTID: 0x20_0000, CHILD_SETTID: 0x100_0000,
 };
-const [WNOHANG, ARCH_SET_FS, CLD_EXITED, CLD_KILLED, MOST_INTERPRETERS] = [1, 0x1002, 1, 2, 4];
+/** Processes cannot share their descriptors, directories or handlers, nor have namespaces. */
+const UNKNOWN_TO_PROCESSES = 0x7e02_8e00;
+const ARCH = { SET_GS: 0x1001, SET_FS: 0x1002, GET_FS: 0x1003 };
+const [MOST_INTERPRETERS, RLIMIT_STACK, RLIMIT_CORE] = [4, 3, 4];
+
+/** What the first process starts with, and others inherit. */
+export function firstSettings(pid: number) {
+  const limits = {
+    [RLIMIT_STACK]: [STACK_SIZE, -1],
+    [RLIMIT_CORE]: [0, -1],
+    [RLIMIT_NOFILE]: [MOST_DESCRIPTORS, MOST_DESCRIPTORS],
+  } as Process['limits'];
+  return {
+    shared: [],
+    lender: null,
+    group: pid,
+    session: pid,
+    niceness: 0,
+    limits,
+    signalsRaised: 0,
+  };
+}
 
 export function addThread(kernel: Kernel, process: Process, id: number, blocked = 0n): Thread {
   checkLimit('threads', kernel.threads.length + 1);
-  const taken = new Set(threadsOf(kernel, process).map(({ slot }) => slot));
+  const neighbours = kernel.threads.filter((other) => other.process.memory === process.memory);
+  const taken = new Set(neighbours.map(({ slot }) => slot));
   let slot = 0;
   while (taken.has(slot)) slot++;
   const thread: Thread = {
@@ -42,6 +67,7 @@ export function addThread(kernel: Kernel, process: Process, id: number, blocked 
     pending: [],
     signalStack: NO_STACK,
     clearOnExit: 0,
+    name: '',
   };
   kernel.threads.push(thread);
   return thread;
@@ -55,10 +81,29 @@ function removeThreads(kernel: Kernel, ended: readonly Thread[]): void {
   kernel.threads = kernel.threads.filter((thread) => !ended.includes(thread));
 }
 
+/** Lets the thread that has called `vfork` continue. */
+function returnMemory(process: Process): void {
+  if (process.lender?.waitsFor === 'vfork') finish(process.lender, process.pid);
+  process.lender = null;
+}
+
+/** Before its memory is dropped: neither it nor a child of `vfork` may use the other's. */
+function separate(kernel: Kernel, process: Process): void {
+  const borrowers = kernel.processes.filter(({ lender }) => lender?.process === process);
+  for (const one of process.lender === null ? borrowers : [process]) {
+    one.memory = one.memory.fork();
+    returnMemory(one);
+  }
+}
+
 /** `status`: the exit code times 256, or the fatal signal. */
 export function endProcess(kernel: Kernel, process: Process, status: number): void {
+  if (process.lender === null) {
+    separate(kernel, process);
+    process.memory.end();
+  } else returnMemory(process);
   process.status = status;
-  process.memory.end();
+  deleteTimers(kernel, process, true);
   removeThreads(kernel, threadsOf(kernel, process));
   for (const descriptor of process.descriptors.keys()) closeDescriptor(kernel, process, descriptor);
   for (const other of kernel.processes) if (other.parent === process) other.parent = null;
@@ -66,13 +111,7 @@ export function endProcess(kernel: Kernel, process: Process, status: number): vo
     (one, i) => i === 0 || one.status === null || one.parent !== null,
   );
   kernel.hasChanged = true;
-  if (process.parent === null) return;
-  const [code, value] = status % 256 === 0 ? [CLD_EXITED, status >> 8] : [CLD_KILLED, status];
-  raiseInProcess(kernel, process.parent, {
-    signal: SIG.CHLD,
-    code,
-    details: ints(process.pid, USER, value),
-  });
+  tellParent(kernel, process);
 }
 
 function openExecutable({ kernel, process }: Thread, name: string) {
@@ -103,6 +142,8 @@ export function execute(thread: Thread, call: Invocation, path = call.name, dept
   const program = imageOf(file);
   const { interpreter } = program.elf;
   const linker = interpreter === null ? null : imageOf(openExecutable(thread, interpreter));
+  separate(kernel, process);
+  deleteTimers(kernel, process, false);
   for (const [descriptor, { closesOnExec }] of process.descriptors)
     if (closesOnExec) closeDescriptor(kernel, process, descriptor);
   removeThreads(
@@ -112,35 +153,46 @@ export function execute(thread: Thread, call: Invocation, path = call.name, dept
   process.actions = process.actions.map((action) =>
     action?.handler === IGNORE ? action : undefined,
   );
-  Object.assign(process, { executable: file.path, args: call.args, hasSharedMemory: false });
+  Object.assign(process, {
+    executable: file.path,
+    args: call.args,
+    hasSharedMemory: false,
+    shared: [],
+  });
   Object.assign(thread, { id: process.pid, signalStack: NO_STACK, clearOnExit: 0 });
   load(thread, program, linker, call);
   return NO_RESULT;
 }
 
-function forkProcess({ kernel, process }: Thread, pid: number): Process {
+function forkProcess(thread: Thread, pid: number, borrows: boolean): Process {
+  const { kernel, process } = thread;
   checkLimit('processes', kernel.processes.length + 1);
   const descriptors = new Map(
     [...process.descriptors].map(([number, one]) => [number, { ...one }]),
   );
   for (const { file } of descriptors.values()) file.users++;
   const own = { pid, parent: process, descriptors, actions: [...process.actions], pending: [] };
-  const child = { ...process, ...own, memory: process.memory.fork() };
+  const memory = borrows
+    ? { lender: thread, hasSharedMemory: true }
+    : { lender: null, memory: process.memory.fork() };
+  const child = { ...process, ...own, ...memory };
   kernel.processes.push(child);
   return child;
 }
 
-/** `vfork` is `fork`: its child may only call `execve` or exit. */
-function clone(thread: Thread, flags: number, stack: number): number {
+function clone(thread: Thread, flags: number, stack: number): Result {
   const { kernel } = thread;
   const [, , , parentWord = 0, childWord = 0, threadPointer = 0] = thread.call;
   const has = (flag: number) => (flags & flag) !== 0;
   if (has(CLONE.PIDFD)) return E.INVAL;
   if (has(CLONE.VM) && !has(CLONE.THREAD | CLONE.VFORK))
     notModelled('processes that share their memory');
+  if (!has(CLONE.THREAD) && has(UNKNOWN_TO_PROCESSES))
+    notModelled(`the flags 0x${(flags >>> 0).toString(16)} of clone`);
+  const borrows = has(CLONE.VM) && !has(CLONE.THREAD);
   const registers = thread.process.memory.read(thread.registers, THREAD_SIZE);
   const id = ++kernel.lastId;
-  const process = has(CLONE.THREAD) ? thread.process : forkProcess(thread, id);
+  const process = has(CLONE.THREAD) ? thread.process : forkProcess(thread, id, borrows);
   const child = addThread(kernel, process, id, thread.blocked);
   process.memory.write(child.registers, registers);
   setRegisters(child, {
@@ -152,7 +204,7 @@ function clone(thread: Thread, flags: number, stack: number): number {
   if (has(CLONE.PARENT_SETTID)) give(thread, parentWord, ints(id));
   if (has(CLONE.CHILD_SETTID)) give(child, childWord, ints(id));
   if (has(CLONE.CHILD_CLEARTID)) child.clearOnExit = childWord;
-  return id;
+  return borrows ? wait(thread, 'vfork') : id;
 }
 
 function readStrings({ process: { memory } }: Thread, list: number): string[] {
@@ -170,7 +222,7 @@ function exitGroup({ kernel, process }: Thread, code: number): Result {
 export const processCalls = {
   clone,
   fork: (thread) => clone(thread, 0, 0),
-  vfork: (thread) => clone(thread, 0, 0),
+  vfork: (thread) => clone(thread, CLONE.VM | CLONE.VFORK, 0),
   execve: (thread, name, args, env) =>
     execute(thread, {
       name: thread.process.memory.readString(name),
@@ -185,24 +237,21 @@ export const processCalls = {
     return WAITS;
   },
   exit_group: exitGroup,
-  wait4(thread, pid, status, options, usage) {
-    const { kernel, process } = thread;
-    const children = kernel.processes.filter(
-      (one) => one.parent === process && ((pid | 0) <= 0 || one.pid === (pid | 0)),
-    );
-    if (children.length === 0) return E.CHILD;
-    const ended = children.find((one) => one.status !== null);
-    if (ended === undefined) return (options & WNOHANG) === 0 ? wait(thread, 'change') : 0;
-    kernel.processes = kernel.processes.filter((one) => one !== ended);
-    give(thread, usage, Buffer.alloc(144));
-    return give(thread, status, ints(ended.status ?? 0), ended.pid);
-  },
+
   set_tid_address(thread, address) {
     thread.clearOnExit = address;
     return thread.id;
   },
   arch_prctl(thread, request, threadPointer) {
-    if (request !== ARCH_SET_FS) return E.INVAL;
+    if (request === ARCH.GET_FS)
+      return give(
+        thread,
+        threadPointer,
+        words(thread.process.memory.readWord(thread.registers + REG.threadPointer)),
+      );
+    if (request === ARCH.SET_GS) notModelled('arch_prctl with ARCH_SET_GS');
+    // The others ask for features that a processor may lack.
+    if (request !== ARCH.SET_FS) return E.INVAL;
     setRegisters(thread, { threadPointer });
     return 0;
   },

@@ -1,39 +1,101 @@
-/** What a program can ask about its machine, and the calls that need no state. */
-import { E, ints, SECOND, USER, words } from '../abi.ts';
-import { STACK_SIZE } from '../address-space.ts';
+/** What a program can ask about its machine, and the settings of a process. */
+import { basename } from 'node:path';
+import { E, ints, SECOND, USER, wordAt, words } from '../abi.ts';
+import { fail, notModelled } from '../errors.ts';
 import { MEMORY_KB } from '../files/made-up.ts';
-import { MOST_DESCRIPTORS } from '../files/open-file.ts';
+import { expectFlags } from '../files/open-file.ts';
 import { give, PROCESSORS, randomBytes, type Calls, type Thread } from '../kernel.ts';
+import { processOf } from './children.ts';
 
-const [RLIMIT_STACK, RLIMIT_NOFILE, UNLIMITED] = [3, 7, -1];
-const [PR_SET_NAME, UTS_FIELD, MOST_RANDOM_BYTES] = [15, 65, 32 * 1024 * 1024];
+/**
+ * Older kernels lack these calls, and every runtime that uses one falls back on `ENOSYS`. Any other
+ * call that is not modelled makes the run inconclusive.
+ */
+// prettier-ignore
+export const ABSENT_CALLS = [
+  'clone3', 'rseq', 'statx', 'io_uring_setup', 'pkey_alloc', 'pidfd_open', 'get_mempolicy',
+  'copy_file_range', 'memfd_create', 'openat2',
+];
 
-function giveLimit(thread: Thread, resource: number, to: number): number {
-  const limit =
-    { [RLIMIT_STACK]: STACK_SIZE, [RLIMIT_NOFILE]: MOST_DESCRIPTORS }[resource | 0] ?? UNLIMITED;
-  return give(thread, to, words(limit, limit));
+const PR = {
+  SET_NAME: 15,
+  GET_NAME: 16,
+  SET_THP_DISABLE: 41,
+  GET_THP_DISABLE: 42,
+  SET_VMA: 0x5356_4d41,
+};
+const [UTS_FIELD, NAME_SIZE, MOST_RANDOM_BYTES, ROBUST_LIST_SIZE] = [65, 16, 32 * 1024 * 1024, 24];
+const [LAST_RESOURCE, UNLIMITED, ALL_PROCESSORS] = [15, -1, (1 << PROCESSORS) - 1];
+const [SCHED_FIFO, SCHED_RR, PRIO_PROCESS, PRIO_USER] = [1, 2, 0, 2];
+/** Registering for the expedited private barrier, with and without a sync of the cores, and it. */
+const BARRIERS = 0b111_1000;
+
+const amount = (limit: number) => (limit < 0 ? Infinity : limit);
+
+/** Only the limit on descriptors is enforced. */
+function limit(thread: Thread, pid: number, resource: number, wanted: number, old: number): number {
+  const process = processOf(thread, pid);
+  if (resource >>> 0 > LAST_RESOURCE) return E.INVAL;
+  const before = process.limits[resource | 0] ?? [UNLIMITED, UNLIMITED];
+  if (wanted !== 0) {
+    const bytes = thread.process.memory.read(wanted, 16);
+    const [soft, hard] = [wordAt(bytes), wordAt(bytes, 8)];
+    if (amount(soft) > amount(hard)) return E.INVAL;
+    if (amount(hard) > amount(before[1])) return E.PERM;
+    process.limits = { ...process.limits, [resource | 0]: [soft, hard] };
+  }
+  return give(thread, old, words(...before));
 }
 
-const always = (result: number, names: string): Calls =>
-  Object.fromEntries(names.split(' ').map((name) => [name, () => result]));
+function scheduled(thread: Thread, kind: number, id: number) {
+  if (kind >>> 0 > PRIO_USER) fail(E.INVAL);
+  return (kind | 0) === PRIO_PROCESS
+    ? processOf(thread, id)
+    : notModelled('the priority of a group or a user');
+}
+
+const isRealTime = (policy: number) => (policy | 0) === SCHED_FIFO || (policy | 0) === SCHED_RR;
+const giveIds = (thread: Thread, a: number, b: number, c: number) =>
+  give(thread, a, ints(USER)) + give(thread, b, ints(USER)) + give(thread, c, ints(USER));
+const always = (result: number, names: readonly string[]): Calls =>
+  Object.fromEntries(names.map((name) => [name, () => result]));
 
 export const systemCalls = {
-  ...always(USER, 'getuid geteuid getgid getegid'),
-  // Advice and settings that change nothing that a program can see here.
-  ...always(0, 'set_robust_list setrlimit fadvise64 mlock munlock membarrier getgroups'),
-  ...always(0, 'sched_setaffinity sched_getscheduler setpriority'),
-  // Older kernels lack these, so their callers have another way.
-  ...always(E.NOSYS, 'clone3 rseq statx io_uring_setup pkey_alloc close_range pidfd_open'),
-  ...always(E.NOSYS, 'get_mempolicy copy_file_range renameat2'),
-  getrandom(thread, to, length) {
+  ...always(E.NOSYS, ABSENT_CALLS),
+  ...always(USER, ['getuid', 'geteuid', 'getgid', 'getegid']),
+  ...always(0, ['getgroups', 'sched_getscheduler']),
+  getresuid: giveIds,
+  getresgid: giveIds,
+  set_robust_list: (_thread, _list, size) => (size === ROBUST_LIST_SIZE ? 0 : E.INVAL),
+  /** One thread runs at a time, so there is nothing to order. */
+  membarrier: (_thread, command) =>
+    (command | 0) === 0 ? BARRIERS : (command & ~BARRIERS) === 0 ? 0 : E.INVAL,
+  getrandom(thread, to, length, flags) {
+    expectFlags(flags, 7);
     const count = Math.min(length, MOST_RANDOM_BYTES);
     return give(thread, to, randomBytes(thread.kernel, count), count);
   },
-  sched_getaffinity: (thread, _pid, _size, to) => give(thread, to, words((1 << PROCESSORS) - 1), 8),
+  sched_getaffinity: (thread, _pid, size, to) =>
+    size >>> 0 < 8 || size % 8 !== 0 ? E.INVAL : give(thread, to, words(ALL_PROCESSORS), 8),
+  sched_setaffinity: ({ process }, _pid, _size, set) =>
+    (process.memory.readInt(set) & ALL_PROCESSORS) === 0 ? E.INVAL : 0,
+  sched_getparam: (thread, _pid, to) => give(thread, to, ints(0)),
+  sched_get_priority_min: (_thread, policy) => (isRealTime(policy) ? 1 : 0),
+  sched_get_priority_max: (_thread, policy) => (isRealTime(policy) ? 99 : 0),
+  /** Priorities do not change the order of threads: Linux promises none. */
+  sched_setscheduler: (_thread, _pid, policy) => (isRealTime(policy & 0xff) ? E.PERM : 0),
+  getpriority: (thread, kind, id) => 20 - scheduled(thread, kind, id).niceness,
+  setpriority(thread, kind, id, niceness) {
+    if ((niceness | 0) < 0) return E.ACCES;
+    scheduled(thread, kind, id).niceness = Math.min(niceness | 0, 19);
+    return 0;
+  },
   getcpu: (thread, core, node) => give(thread, core, ints(0)) + give(thread, node, ints(0)),
-  getrlimit: giveLimit,
-  prlimit64: (thread, _pid, resource, _wanted, to) => giveLimit(thread, resource, to),
-  getrusage: (thread, _who, to) => give(thread, to, Buffer.alloc(144)),
+  getrlimit: (thread, resource, to) => limit(thread, 0, resource, 0, to),
+  setrlimit: (thread, resource, wanted) => limit(thread, 0, resource, wanted, 0),
+  prlimit64: limit,
+  getrusage: (thread, who, to) =>
+    Math.abs(who | 0) > 1 ? E.INVAL : give(thread, to, Buffer.alloc(144)),
   sysinfo(thread, to) {
     const [uptime, memory] = [Math.floor(thread.kernel.now / SECOND), MEMORY_KB * 1024];
     return give(thread, to, words(uptime, 0, 0, 0, memory, memory / 2, 0, 0, 0, 0, 1, 0, 0, 1));
@@ -46,5 +108,23 @@ export const systemCalls = {
       Buffer.concat(fields.map((text) => Buffer.concat([Buffer.from(text)], UTS_FIELD))),
     );
   },
-  prctl: (_thread, option) => (option === PR_SET_NAME ? 0 : E.INVAL),
+  prctl(thread, option) {
+    const [{ memory, executable }, address] = [thread.process, thread.call[2] as number];
+    switch (option | 0) {
+      case PR.SET_NAME:
+        thread.name = memory.readString(address);
+        return 0;
+      case PR.GET_NAME: {
+        const name = Buffer.from(thread.name || basename(executable)).subarray(0, NAME_SIZE - 1);
+        return give(thread, address, Buffer.concat([name], NAME_SIZE));
+      }
+      // Linux can be built without huge pages and without names for mappings.
+      case PR.SET_THP_DISABLE:
+      case PR.GET_THP_DISABLE:
+      case PR.SET_VMA:
+        return E.INVAL;
+      default:
+        return notModelled(`option ${option | 0} of the system call prctl`);
+    }
+  },
 } satisfies Calls;

@@ -6,11 +6,14 @@ import { EPOCH } from '../stepper.ts';
 
 const WALL_CLOCKS = new Set([0, 5, 11]);
 export const TIMER_ABSTIME = 1;
+const LAST_CLOCK = 11;
 const [YIELD_TIME, LONGEST_YIELD] = [5 * MICROSECOND, MILLISECOND];
 /** See `nanosleep`. */
 const [GO_MONITOR_NAP, GO_MONITOR_PATIENCE] = [20 * MICROSECOND, 10 * MILLISECOND];
 
-export const isWallClock = (clock: number): boolean => WALL_CLOCKS.has(clock | 0);
+/** Fails for a clock that does not exist. Negative ones are those of a process or a thread. */
+export const isWallClock = (clock: number): boolean =>
+  (clock | 0) > LAST_CLOCK ? fail(E.INVAL) : WALL_CLOCKS.has(clock | 0);
 
 /** A `timespec` in nanoseconds, or a `timeval` if `unit` is a microsecond. Infinity for null. */
 export function readDuration({ process }: Thread, address: number, unit = 1, since = 0): number {
@@ -47,17 +50,19 @@ export const timeCalls = {
    */
   nanosleep: (thread, time) =>
     sleep(thread, () => {
-      const duration = readDuration(thread, time);
+      const duration = readDuration(thread, time || fail(E.FAULT));
       return duration === GO_MONITOR_NAP && ++thread.polls % 2 === 0
         ? GO_MONITOR_PATIENCE
         : duration;
     }),
   clock_nanosleep: (thread, clock, flags, time) =>
-    sleep(thread, () =>
-      (flags & TIMER_ABSTIME) === 0
+    sleep(thread, () => {
+      const isWall = isWallClock(clock);
+      if (time === 0) fail(E.FAULT);
+      return (flags & TIMER_ABSTIME) === 0
         ? readDuration(thread, time)
-        : timeUntil(thread, time, isWallClock(clock)),
-    ),
+        : timeUntil(thread, time, isWall);
+    }),
   /** A thread that does nothing but yield gets slower, so that waiting in this way is cheap. */
   sched_yield(thread) {
     thread.kernel.now += Math.min(YIELD_TIME * ++thread.polls, LONGEST_YIELD);
@@ -66,7 +71,8 @@ export const timeCalls = {
   },
   clock_gettime: (thread, clock, to) =>
     give(thread, to, isWallClock(clock) ? wallBytes(thread.kernel) : timeBytes(thread.kernel.now)),
-  clock_getres: (thread, _clock, to) => give(thread, to, timeBytes(1)),
+  clock_getres: (thread, clock, to) =>
+    (clock | 0) > LAST_CLOCK ? E.INVAL : give(thread, to, timeBytes(1)),
   gettimeofday: (thread, to) => give(thread, to, wallBytes(thread.kernel, MICROSECOND)),
   time(thread, to) {
     const seconds = EPOCH + Math.floor((thread.kernel.now + thread.kernel.wallOffset) / SECOND);

@@ -1,98 +1,206 @@
-/** Descriptors that count: `eventfd` and `timerfd`. */
-import { E, O, POLL, wordAt, words } from '../abi.ts';
-import { addDescriptor, BaseFile, fileOf } from '../files/open-file.ts';
-import { give, type Calls, type Kernel, type Thread, type Timer } from '../kernel.ts';
+/** Timers: those of `timerfd_create` are read, and the others send a signal. */
+import { E, ints, MICROSECOND, O, POLL, SECOND, SIG, words } from '../abi.ts';
+import { fail, notModelled } from '../errors.ts';
+import { addDescriptor, BaseFile, expectFlags, fileOf } from '../files/open-file.ts';
+import { give, threadsOf } from '../kernel.ts';
+import type { Calls, Kernel, PendingSignal, Process, Thread, Timer } from '../kernel.ts';
+import { raiseInProcess, raiseInThread } from './signals.ts';
 import { isWallClock, readDuration, timeBytes, TIMER_ABSTIME, timeUntil } from './time.ts';
 
-const EFD_SEMAPHORE = 1;
+const SIGEV = { NONE: 1, THREAD_ID: 4 };
+const [SI_TIMER, SI_KERNEL, ITIMER_REAL, ITIMER_PROF, CLOCK_MONOTONIC] = [-2, 0x80, 0, 2, 1];
+/** The id of the timer of `alarm` and `setitimer`. */
+const ALARM = -1;
 
-class EventFile extends BaseFile {
-  private count: number;
-  private readonly isSemaphore: boolean;
-
-  constructor(count: number, flags: number) {
-    super(O.RDWR | (flags & O.NONBLOCK));
-    this.count = count;
-    this.isSemaphore = (flags & EFD_SEMAPHORE) !== 0;
-  }
-  override read(_thread: Thread, length: number): Uint8Array | number {
-    if (length < 8) return E.INVAL;
-    if (this.count === 0) return E.AGAIN;
-    const taken = this.isSemaphore ? 1 : this.count;
-    this.count -= taken;
-    return words(taken);
-  }
-  override write({ kernel }: Thread, bytes: Buffer): number {
-    if (bytes.length < 8) return E.INVAL;
-    this.count += wordAt(bytes);
-    this.notify(kernel);
-    return 8;
-  }
-  override readiness(): number {
-    return (this.count > 0 ? POLL.IN : 0) | POLL.OUT;
-  }
-}
-
-class TimerFile extends BaseFile implements Timer {
-  readonly isWall: boolean;
+abstract class Countdown implements Timer {
   expiry = Infinity;
-  period = 0;
-  count = 0;
+  private period = 0;
+  private readonly isWall: boolean;
 
-  constructor(isWall: boolean, flags: number) {
-    super(O.RDWR | (flags & O.NONBLOCK));
-    this.isWall = isWall;
+  constructor(kernel: Kernel, clock: number) {
+    // Computing takes no virtual time.
+    if ((clock | 0) < 0 || [2, 3].includes(clock | 0)) notModelled('a timer of processor time');
+    this.isWall = isWallClock(clock);
+    kernel.timers = [...kernel.timers, this];
   }
+  protected abstract fire(kernel: Kernel, count: number): void;
+
   expire(kernel: Kernel): void {
     const count = this.period === 0 ? 1 : 1 + Math.floor((kernel.now - this.expiry) / this.period);
-    this.count += count;
     this.expiry += count * this.period || Infinity;
-    this.notify(kernel);
+    this.fire(kernel, count);
   }
-  setting({ now }: Kernel): Buffer {
-    return Buffer.concat([
-      timeBytes(this.period),
-      timeBytes(this.expiry === Infinity ? 0 : this.expiry - now),
-    ]);
+  left({ now }: Kernel): number {
+    return this.expiry === Infinity ? 0 : Math.max(this.expiry - now, MICROSECOND);
   }
-  override read(_thread: Thread, length: number): Uint8Array | number {
-    if (length < 8) return E.INVAL;
-    const { count } = this;
-    this.count = 0;
-    return count === 0 ? E.AGAIN : words(count);
+  /** Writes an `itimerspec`, or an `itimerval` if `unit` is a microsecond. */
+  report(thread: Thread, to: number, unit = 1): number {
+    const times = [this.period, this.left(thread.kernel)];
+    return give(thread, to, Buffer.concat(times.map((time) => timeBytes(time, unit))));
   }
-  override readiness(): number {
-    return this.count > 0 ? POLL.IN : 0;
+  start(kernel: Kernel, delay: number, period: number): void {
+    [this.expiry, this.period] = [kernel.now + delay, period];
+    kernel.deadline = Math.min(kernel.deadline, this.expiry);
   }
-  override close(kernel: Kernel): void {
+  /** Takes the setting at `from`, and writes the former one to `old`. */
+  set(thread: Thread, flags: number, from: number, old: number, unit = 1): number {
+    const period = readDuration(thread, from || fail(E.FAULT), unit);
+    const value = readDuration(thread, from + 16, unit);
+    const delay = (flags & TIMER_ABSTIME) === 0 ? value : timeUntil(thread, from + 16, this.isWall);
+    this.report(thread, old, unit);
+    this.start(thread.kernel, value === 0 ? Infinity : delay, period);
+    return 0;
+  }
+  remove(kernel: Kernel): void {
     kernel.timers = kernel.timers.filter((timer) => timer !== this);
   }
 }
 
+class CountingTimer extends Countdown {
+  count = 0;
+  file: BaseFile | null = null;
+
+  protected fire(kernel: Kernel, count: number): void {
+    this.count += count;
+    this.file?.notify(kernel);
+  }
+}
+
+class TimerFile extends BaseFile {
+  readonly timer: CountingTimer;
+
+  constructor(timer: CountingTimer, flags: number) {
+    super(O.RDWR | (flags & O.NONBLOCK));
+    this.timer = timer;
+    timer.file = this;
+  }
+  override read(_thread: Thread, length: number): Uint8Array | number {
+    if (length < 8) return E.INVAL;
+    const { count } = this.timer;
+    this.timer.count = 0;
+    return count === 0 ? E.AGAIN : words(count);
+  }
+  override readiness(): number {
+    return this.timer.count > 0 ? POLL.IN : 0;
+  }
+  override close(kernel: Kernel): void {
+    this.timer.remove(kernel);
+  }
+}
+
+interface Notice {
+  readonly id: number;
+  readonly process: Process;
+  /** 0 for none. */
+  readonly signal: number;
+  readonly value: Buffer;
+  /** The thread that gets the signal, if not any of the process. */
+  readonly thread?: Thread;
+}
+
+class SignalTimer extends Countdown {
+  readonly notice: Notice;
+  /** How many expiries the last signal stands for, beyond the first. */
+  overrun = 0;
+  private sent: PendingSignal | null = null;
+
+  constructor(kernel: Kernel, clock: number, notice: Notice) {
+    super(kernel, clock);
+    this.notice = notice;
+  }
+  protected fire(kernel: Kernel, count: number): void {
+    const { id, process, signal, value, thread } = this.notice;
+    if (signal === 0) return;
+    const holder = [process, ...threadsOf(kernel, process)].find(
+      ({ pending }) => this.sent !== null && pending.includes(this.sent),
+    );
+    this.overrun = holder === undefined ? count - 1 : this.overrun + count;
+    if (holder !== undefined) holder.pending = holder.pending.filter((one) => one !== this.sent);
+    const details = id === ALARM ? ints() : Buffer.concat([ints(id, this.overrun), value]);
+    this.sent = { signal, code: id === ALARM ? SI_KERNEL : SI_TIMER, details };
+    if (thread === undefined) raiseInProcess(kernel, process, this.sent);
+    else if (kernel.threads.includes(thread)) raiseInThread(thread, this.sent);
+  }
+}
+
+const timersOf = ({ timers }: Kernel, process: Process) =>
+  timers.filter(
+    (timer): timer is SignalTimer =>
+      timer instanceof SignalTimer && timer.notice.process === process,
+  );
+
+/** The alarm outlasts `execve`. */
+export function deleteTimers(kernel: Kernel, process: Process, hasEnded: boolean): void {
+  for (const timer of timersOf(kernel, process))
+    if (hasEnded || timer.notice.id !== ALARM) timer.remove(kernel);
+}
+
+const timerOf = ({ kernel, process }: Thread, id: number) =>
+  timersOf(kernel, process).find(({ notice }) => notice.id === id >>> 0) ?? fail(E.INVAL);
+
+function alarmOf({ kernel, process }: Thread, which: number): SignalTimer {
+  if (which >>> 0 > ITIMER_PROF) fail(E.INVAL);
+  if ((which | 0) !== ITIMER_REAL) notModelled('a timer of processor time');
+  const known = timersOf(kernel, process).find(({ notice }) => notice.id === ALARM);
+  return (
+    known ??
+    new SignalTimer(kernel, CLOCK_MONOTONIC, {
+      id: ALARM,
+      process,
+      signal: SIG.ALRM,
+      value: ints(),
+    })
+  );
+}
+
+function timerIn(thread: Thread, descriptor: number): CountingTimer {
+  const file = fileOf(thread, descriptor);
+  return file instanceof TimerFile ? file.timer : fail(E.INVAL);
+}
+
 export const timerCalls = {
-  eventfd: ({ process }, count) => addDescriptor(process, new EventFile(count >>> 0, 0)),
-  eventfd2: ({ process }, count, flags) =>
-    addDescriptor(process, new EventFile(count >>> 0, flags), flags),
   timerfd_create({ kernel, process }, clock, flags) {
-    const timer = new TimerFile(isWallClock(clock), flags);
-    kernel.timers.push(timer);
-    return addDescriptor(process, timer, flags);
+    expectFlags(flags, O.NONBLOCK | O.CLOEXEC);
+    return addDescriptor(process, new TimerFile(new CountingTimer(kernel, clock), flags), flags);
   },
   timerfd_settime(thread, descriptor, flags, setting, old) {
-    const [{ kernel }, timer] = [thread, fileOf(thread, descriptor)];
-    if (!(timer instanceof TimerFile)) return E.INVAL;
-    const before = timer.setting(kernel);
-    const value = readDuration(thread, setting + 16);
-    const left =
-      (flags & TIMER_ABSTIME) === 0 ? value : timeUntil(thread, setting + 16, timer.isWall);
-    timer.period = readDuration(thread, setting);
-    timer.expiry = value === 0 ? Infinity : kernel.now + left;
+    const timer = timerIn(thread, descriptor);
     timer.count = 0;
-    kernel.deadline = Math.min(kernel.deadline, timer.expiry);
-    return give(thread, old, before);
+    return timer.set(thread, flags, setting, old);
   },
-  timerfd_gettime(thread, descriptor, to) {
-    const timer = fileOf(thread, descriptor);
-    return timer instanceof TimerFile ? give(thread, to, timer.setting(thread.kernel)) : E.INVAL;
+  timerfd_gettime: (thread, descriptor, to) => timerIn(thread, descriptor).report(thread, to),
+  alarm(thread, seconds) {
+    const timer = alarmOf(thread, ITIMER_REAL);
+    const left = timer.left(thread.kernel);
+    timer.start(thread.kernel, (seconds >>> 0) * SECOND || Infinity, 0);
+    return left === 0 ? 0 : Math.max(Math.round(left / SECOND), 1);
+  },
+  setitimer: (thread, which, setting, old) =>
+    alarmOf(thread, which).set(thread, 0, setting, old, MICROSECOND),
+  getitimer: (thread, which, to) => alarmOf(thread, which).report(thread, to, MICROSECOND),
+  timer_create(thread, clock, address, to) {
+    const { kernel, process } = thread;
+    const id = Math.max(-1, ...timersOf(kernel, process).map(({ notice }) => notice.id)) + 1;
+    const event = address === 0 ? ints(id, 0, SIG.ALRM, 0, 0) : process.memory.read(address, 20);
+    const [signal = 0, how, target] = [8, 12, 16].map((offset) => event.readInt32LE(offset));
+    if (how !== SIGEV.NONE && (signal < 1 || signal > SIG.LAST)) return E.INVAL;
+    const notice = {
+      id,
+      process,
+      signal: how === SIGEV.NONE ? 0 : signal,
+      value: event.subarray(0, 8),
+    };
+    const only = how === SIGEV.THREAD_ID && {
+      thread: threadsOf(kernel, process).find((one) => one.id === target) ?? fail(E.INVAL),
+    };
+    return give(thread, to, ints(new SignalTimer(kernel, clock, { ...notice, ...only }).notice.id));
+  },
+  timer_settime: (thread, id, flags, setting, old) =>
+    timerOf(thread, id).set(thread, flags, setting, old),
+  timer_gettime: (thread, id, to) => timerOf(thread, id).report(thread, to),
+  timer_getoverrun: (thread, id) => timerOf(thread, id).overrun,
+  timer_delete(thread, id) {
+    timerOf(thread, id).remove(thread.kernel);
+    return 0;
   },
 } satisfies Calls;

@@ -1,7 +1,7 @@
 /** An open file or directory of the node's file system. */
 import { disks, type Content, type Inode } from '../../node/index.ts';
 import { E, O } from '../abi.ts';
-import { fail } from '../errors.ts';
+import { fail, notModelled } from '../errors.ts';
 import type { Kernel, Status, Thread } from '../kernel.ts';
 import { checkLimit } from '../limits.ts';
 import { BaseFile } from './open-file.ts';
@@ -9,10 +9,14 @@ import { bytesOf, expectSpace, statusOf, steadyMs, wallMs } from './tree.ts';
 
 export class DiskFile extends BaseFile {
   readonly number: number;
-  readonly path: string;
+  path: string;
   position = 0;
   /** Of a directory: its names when the listing began. */
   listing: readonly string[] | null = null;
+  /** The lock of `flock`. */
+  lock: 'shared' | 'exclusive' | null = null;
+  /** The process that has taken a lock of `fcntl` through it. */
+  lockedBy: number | null = null;
 
   constructor({ openInodes }: Kernel, number: number, path: string, flags: number) {
     super(flags);
@@ -32,6 +36,7 @@ export class DiskFile extends BaseFile {
   readAt(kernel: Kernel, position: number, length: number): Buffer {
     const inode = this.inode(kernel);
     if (inode.kind === 'directory') fail(E.ISDIR);
+    this.expectUnmapped(kernel, position, position + length);
     // Disk faults do not affect the host's files.
     if (kernel.diskError === 'EIO' && inode.shipped === null) fail(E.IO);
     return bytesOf(kernel, inode).read(position, length);
@@ -48,6 +53,7 @@ export class DiskFile extends BaseFile {
     const content = this.content(kernel);
     const at = (this.flags & O.APPEND) === 0 ? position : content.size;
     checkLimit('fileSize', at + bytes.length);
+    this.expectUnmapped(kernel, at, at + bytes.length);
     checkLimit('written', (kernel.bytesWritten += bytes.length));
     disks.record(kernel.disk, `write ${this.path} ${at}`, bytes);
     this.replace(kernel, content, disks.withBytes(content, at, bytes));
@@ -57,6 +63,7 @@ export class DiskFile extends BaseFile {
 
   resize(kernel: Kernel, size: number): void {
     checkLimit('fileSize', size);
+    this.expectUnmapped(kernel, size, Infinity);
     const content = this.content(kernel);
     disks.record(kernel.disk, `truncate ${size}`);
     if (size !== content.size) this.replace(kernel, content, disks.withSize(content, size));
@@ -82,12 +89,17 @@ export class DiskFile extends BaseFile {
   /** A file without a name exists until it is no longer open. */
   override close(kernel: Kernel): void {
     const { openInodes, disk } = kernel;
+    if (this.lock !== null) kernel.hasChanged = true;
     const count = (openInodes.get(this.number) ?? 1) - 1;
     if (count > 0) openInodes.set(this.number, count);
     else openInodes.delete(this.number);
     if (count === 0 && this.inode(kernel).links === 0) disks.dropInode(disk, this.number);
   }
 
+  private expectUnmapped({ mappedParts }: Kernel, from: number, to: number): void {
+    if (mappedParts.some((part) => part.inode === this.number && part.from < to && from < part.to))
+      notModelled(`using the file ${this.path} beside a shared mapping of it`);
+  }
   private content(kernel: Kernel): Content {
     const inode = this.inode(kernel);
     if (inode.shipped === null) return inode.data.cached.content;

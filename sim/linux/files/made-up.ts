@@ -8,6 +8,14 @@ import { HOME } from './tree.ts';
 export const MEMORY_KB = 2 * 1024 * 1024;
 const MOST_DEVICE_BYTES = 32 * 1024 * 1024;
 
+const DEVICES: Record<string, number> = {
+  null: 0x103,
+  zero: 0x105,
+  full: 0x107,
+  random: 0x108,
+  urandom: 0x109,
+};
+
 export class Device extends BaseFile {
   private readonly name: string;
 
@@ -23,7 +31,7 @@ export class Device extends BaseFile {
     return this.name === 'full' ? E.NOSPC : bytes.length;
   }
   override status(): Status {
-    return { mode: S.CHR | 0o666 };
+    return { mode: S.CHR | 0o666, device: DEVICES[this.name] ?? 0 };
   }
 }
 

@@ -3,7 +3,9 @@ import { E, O, POLL } from '../abi.ts';
 import { fail } from '../errors.ts';
 import type { Kernel, OpenFile, Process, Status, Thread } from '../kernel.ts';
 
-export const MOST_DESCRIPTORS = 16_384;
+export const [MOST_DESCRIPTORS, RLIMIT_NOFILE] = [16_384, 7];
+
+export const descriptorLimit = ({ limits }: Process): number => limits[RLIMIT_NOFILE]?.[0] ?? 0;
 
 export class BaseFile implements OpenFile {
   flags: number;
@@ -34,19 +36,24 @@ export class BaseFile implements OpenFile {
   }
 }
 
+/** Fails with `EINVAL` if `flags` has a bit that is not in `known`. */
+export function expectFlags(flags: number, known: number): void {
+  if ((flags & ~known) !== 0) fail(E.INVAL);
+}
+
+/** All that the node has open; a file may be listed more than once. */
+export const openFiles = ({ processes }: Kernel): OpenFile[] =>
+  processes.flatMap(({ descriptors }) => [...descriptors.values()].map(({ file }) => file));
+
 export const fileOf = ({ process }: Thread, descriptor: number): OpenFile =>
   process.descriptors.get(descriptor | 0)?.file ?? fail(E.BADF);
 
 /** Returns the lowest free descriptor from `lowest` on. Of `flags`, only `O_CLOEXEC` counts. */
-export function addDescriptor(
-  { descriptors }: Process,
-  file: OpenFile,
-  flags = 0,
-  lowest = 0,
-): number {
+export function addDescriptor(process: Process, file: OpenFile, flags = 0, lowest = 0): number {
+  const { descriptors } = process;
   let descriptor = lowest;
   while (descriptors.has(descriptor)) descriptor++;
-  if (descriptor >= MOST_DESCRIPTORS) fail(E.MFILE);
+  if (descriptor >= descriptorLimit(process)) fail(E.MFILE);
   file.users++;
   descriptors.set(descriptor, { file, closesOnExec: (flags & O.CLOEXEC) !== 0 });
   return descriptor;

@@ -3,7 +3,7 @@ import { E, O, POLL, S } from '../abi.ts';
 import type { Kernel, Status, Thread } from '../kernel.ts';
 import { BaseFile } from './open-file.ts';
 
-const CAPACITY = 65_536;
+export const PIPE_CAPACITY = 65_536;
 /** A write of at most this many bytes is not split. */
 const ATOMIC = 4096;
 const NOTHING = Buffer.alloc(0);
@@ -34,7 +34,7 @@ export class PipeReader extends BaseFile {
     const taken = this.chunks.splice(0, count);
     const bytes = count === 1 ? (taken[0] as Buffer) : Buffer.concat(taken);
     if (size > length) this.chunks.unshift(bytes.subarray(length));
-    if (this.size > CAPACITY - ATOMIC) this.writer.notify(kernel);
+    if (this.size > PIPE_CAPACITY - ATOMIC) this.writer.notify(kernel);
     this.size -= Math.min(size, length);
     return size > length ? bytes.subarray(0, length) : bytes;
   }
@@ -60,13 +60,13 @@ export class PipeWriter extends BaseFile {
   }
   override write({ kernel }: Thread, bytes: Buffer): number {
     if (this.reader.isClosed) return E.PIPE;
-    const room = CAPACITY - this.reader.size;
+    const room = PIPE_CAPACITY - this.reader.size;
     if (room < (bytes.length > ATOMIC ? 1 : bytes.length)) return E.AGAIN;
     this.reader.push(kernel, bytes.subarray(0, room));
     return Math.min(room, bytes.length);
   }
   override readiness(): number {
-    const hasRoom = this.reader.size <= CAPACITY - ATOMIC;
+    const hasRoom = this.reader.size <= PIPE_CAPACITY - ATOMIC;
     return (hasRoom ? POLL.OUT : 0) | (this.reader.isClosed ? POLL.ERR : 0);
   }
   override status(): Status {

@@ -42,7 +42,7 @@ export function withHostFiles(given: Disk, needed: readonly string[]): Disk {
   }
   return disks.withLayout(
     disk,
-    [HOME, '/dev/shm', '/proc', '/sys', '/run'].map((path) => ({ path })),
+    [HOME, '/dev/shm', '/proc/self', '/sys', '/run'].map((path) => ({ path })),
   );
 }
 

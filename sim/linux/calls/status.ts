@@ -1,0 +1,124 @@
+/** The attributes of files. Each belongs to the node's user, who may read and write all of them. */
+import { disks, type Inode } from '../../node/index.ts';
+import { AT, E, HIGH, S, USER, wordAt, words } from '../abi.ts';
+import { fail } from '../errors.ts';
+import { openMadeUp } from '../files/made-up.ts';
+import { expectFlags, fileOf } from '../files/open-file.ts';
+import { find, statusOf, wallMs } from '../files/tree.ts';
+import { give, type Calls, type Status, type Thread } from '../kernel.ts';
+import { linkTarget, pathFrom } from './paths.ts';
+
+const [STAT_SIZE, BLOCK, SECTOR, X_OK, EXT4] = [144, 4096, 512, 1, 0xef53];
+const [UTIME_NOW, UTIME_OMIT] = [0x3fff_ffff, 0x3fff_fffe];
+
+function statusAt(thread: Thread, folder: number, name: number, flags = 0): Status {
+  const { kernel, process } = thread;
+  if ((flags & AT.EMPTY_PATH) !== 0 && (name === 0 || process.memory.readString(name) === '')) {
+    if ((folder | 0) === AT.FDCWD) return statusOf(find(kernel, process.cwd).inode);
+    return fileOf(thread, folder).status(kernel);
+  }
+  const given = pathFrom(thread, folder, process.memory.readString(name));
+  const target = linkTarget(thread, given);
+  if (target !== null && (flags & AT.NOFOLLOW) !== 0) return { mode: S.LNK | 0o777 };
+  const path = target ?? given;
+  return openMadeUp(thread, path, 0)?.status(kernel) ?? statusOf(find(kernel, path, flags).inode);
+}
+
+const statusOfOpen = (thread: Thread, descriptor: number) =>
+  fileOf(thread, descriptor).status(thread.kernel);
+
+function giveStatus(thread: Thread, to: number, status: Status): number {
+  const { mode, inode = 0, links = 1, size = 0, modified = 0, device = 0 } = status;
+  const time = [Math.floor(modified / 1000), (modified % 1000) * 1e6];
+  const first = [1, inode, links, mode + USER * HIGH, USER, device];
+  const fields = words(...first, size, BLOCK, Math.ceil(size / SECTOR), ...time, ...time, ...time);
+  return give(thread, to || fail(E.FAULT), Buffer.concat([fields], STAT_SIZE));
+}
+
+function access(thread: Thread, folder: number, name: number, mode: number, flags: number): number {
+  expectFlags(mode, 7);
+  const isExecutable = (statusAt(thread, folder, name, flags).mode & 0o111) !== 0;
+  return (mode & X_OK) !== 0 && !isExecutable ? E.ACCES : 0;
+}
+
+/** Devices and the files of /proc are not the user's. */
+function change({ kernel }: Thread, { inode }: Status, fields: Partial<Inode>): number {
+  disks.updateInode(kernel.disk, inode ?? fail(E.PERM), fields);
+  disks.record(kernel.disk, `attributes of ${inode}: ${JSON.stringify(fields)}`);
+  return 0;
+}
+
+const changeMode = (thread: Thread, status: Status, mode: number) =>
+  change(thread, status, { mode: mode & 0o7777 });
+
+const changeOwner = (_status: Status, ...ids: number[]) =>
+  ids.every((id) => (id | 0) === -1 || (id | 0) === USER) ? 0 : E.PERM;
+
+/** The file system has no extended attributes. */
+const noAttributes = (_status: Status) => E.OPNOTSUPP;
+const attributeOf = (flags: number) => (thread: Thread, name: number) =>
+  noAttributes(statusAt(thread, AT.FDCWD, name, flags));
+const attributeOfOpen = (thread: Thread, descriptor: number) =>
+  noAttributes(statusOfOpen(thread, descriptor));
+
+/** 64 GB, of which half is free. */
+const DISK = [
+  EXT4,
+  BLOCK,
+  1 << 24,
+  1 << 23,
+  1 << 23,
+  1 << 20,
+  1 << 19,
+  0,
+  255,
+  BLOCK,
+  0,
+  0,
+  0,
+  0,
+  0,
+];
+const describeDisk = (thread: Thread, _status: Status, to: number) =>
+  give(thread, to, words(...DISK));
+
+export const statusCalls = {
+  fstat: (thread, descriptor, to) => giveStatus(thread, to, statusOfOpen(thread, descriptor)),
+  newfstatat: (thread, folder, name, to, flags) =>
+    giveStatus(thread, to, statusAt(thread, folder, name, flags)),
+  stat: (thread, name, to) => giveStatus(thread, to, statusAt(thread, AT.FDCWD, name)),
+  lstat: (thread, name, to) =>
+    giveStatus(thread, to, statusAt(thread, AT.FDCWD, name, AT.NOFOLLOW)),
+  access: (thread, name, mode) => access(thread, AT.FDCWD, name, mode, 0),
+  faccessat: (thread, folder, name, mode) => access(thread, folder, name, mode, 0),
+  faccessat2: access,
+  statfs: (thread, name, to) => describeDisk(thread, statusAt(thread, AT.FDCWD, name), to),
+  fstatfs: (thread, descriptor, to) => describeDisk(thread, statusOfOpen(thread, descriptor), to),
+  chmod: (thread, name, mode) => changeMode(thread, statusAt(thread, AT.FDCWD, name), mode),
+  fchmod: (thread, descriptor, mode) => changeMode(thread, statusOfOpen(thread, descriptor), mode),
+  fchmodat: (thread, folder, name, mode) =>
+    changeMode(thread, statusAt(thread, folder, name), mode),
+  chown: (thread, name, user, group) => changeOwner(statusAt(thread, AT.FDCWD, name), user, group),
+  lchown: (thread, name, user, group) =>
+    changeOwner(statusAt(thread, AT.FDCWD, name, AT.NOFOLLOW), user, group),
+  fchown: (thread, descriptor, user, group) =>
+    changeOwner(statusOfOpen(thread, descriptor), user, group),
+  fchownat: (thread, folder, name, user, group, flags) =>
+    changeOwner(statusAt(thread, folder, name, flags), user, group),
+  /** A file has only the time of its last modification, in milliseconds. */
+  utimensat(thread, folder, name, times, flags) {
+    const status =
+      name === 0 ? statusOfOpen(thread, folder) : statusAt(thread, folder, name, flags);
+    const time = times === 0 ? words(0, UTIME_NOW) : thread.process.memory.read(times + 16, 16);
+    const part = wordAt(time, 8);
+    if (part === UTIME_OMIT) return 0;
+    const given = wordAt(time) * 1000 + Math.floor(part / 1e6);
+    return change(thread, status, { modified: part === UTIME_NOW ? wallMs(thread.kernel) : given });
+  },
+  getxattr: attributeOf(0),
+  lgetxattr: attributeOf(AT.NOFOLLOW),
+  fgetxattr: attributeOfOpen,
+  listxattr: attributeOf(0),
+  llistxattr: attributeOf(AT.NOFOLLOW),
+  flistxattr: attributeOfOpen,
+} satisfies Calls;

@@ -1,0 +1,70 @@
+/** One C program makes every modelled system call, and prints the same on Linux and on the model. */
+import { execFileSync } from 'node:child_process';
+import { readdirSync } from 'node:fs';
+import { join } from 'node:path';
+import { beforeAll, describe, expect, test } from 'vitest';
+import { callName, callNumber } from '../../../sim/linux/call-names.ts';
+import { handlers } from '../../../sim/linux/calls/index.ts';
+import { ABSENT_CALLS } from '../../../sim/linux/calls/system.ts';
+import { temporaryFolder } from '../../cli/harness.ts';
+import { runAlone } from '../../linux/run-alone.ts';
+import { isSkipped, missingC } from './nodes.ts';
+
+// prettier-ignore
+const parts = [
+  'files', 'folders', 'pipes', 'polling', 'sockets', 'signals', 'timers', 'threads', 'processes',
+  'memory', 'machine',
+];
+const program = join(temporaryFolder(), 'calls');
+const onLinux = (part: string) =>
+  execFileSync(program, [part], { encoding: 'utf8', timeout: 60_000 });
+
+describe.skipIf(isSkipped('system calls', missingC))('system calls', () => {
+  beforeAll(() => {
+    const cwd = join(import.meta.dirname, 'calls');
+    const sources = readdirSync(cwd).filter((name) => name.endsWith('.c'));
+    execFileSync('gcc', ['-w', '-pthread', ...sources, '-o', program], { cwd });
+  });
+
+  test.each(parts)('%s: the model answers as Linux does, in any order of threads', async (part) => {
+    const expected = onLinux(part);
+    for (const seed of [1, 2, 3]) {
+      const { lines, end } = await runAlone(program, { args: [part], seed });
+      expect([`${lines.join('\n')}\n`, end]).toEqual([expected, { code: 0 }]);
+    }
+  });
+
+  test('the program leaves out no modelled call', () => {
+    const tested = new Set(
+      parts
+        .map(onLinux)
+        .join('')
+        .match(/^\w+(?=\()/gm),
+    );
+    const modelled = handlers.flatMap((handler, number) => (handler ? [callName(number)] : []));
+    expect(
+      modelled.filter((name) => !tested.has(name)).toSorted((a, b) => a.localeCompare(b)),
+    ).toEqual(ABSENT_CALLS.toSorted((a, b) => a.localeCompare(b)));
+  });
+
+  const make = (name: string, ...values: number[]) =>
+    runAlone(program, { args: ['one', ...[callNumber(name), ...values].map(String)] });
+
+  test.each(ABSENT_CALLS)('%s is absent, as in an older kernel', async (name) => {
+    expect((await make(name)).lines).toEqual(['one() = ENOSYS']);
+  });
+
+  test.each([
+    ['inotify_init1', [], 'the system call inotify_init1'],
+    ['listen', [1], 'the system call listen'],
+    ['fcntl', [1, 1024], 'command 1024 of the system call fcntl'],
+    ['ioctl', [1, 0x1234], 'request 0x1234 of the system call ioctl'],
+    ['prctl', [22], 'option 22 of the system call prctl'],
+    ['futex', [0, 6], 'operation 6 of the system call futex'],
+    ['setitimer', [2], 'a timer of processor time'],
+    ['clone', [0x2_0000], 'the flags 0x20000 of clone'],
+  ])('%s with %j gets no answer, and is named', async (name, values, refused) => {
+    const { lines, end } = await make(name, ...values);
+    expect([lines, end]).toEqual([[], expect.objectContaining({ refused })]);
+  });
+});
