@@ -1,7 +1,9 @@
 /** Maelstrom's clients: each talks to one node, waits for a reply or a timeout, never retries. */
+import type { ZodType } from 'zod';
 import { clientName, hashPlain } from '../engine/index.ts';
 import type { ClientProtocol, Completion, Workload as Load } from '../engine/index.ts';
 import { CLIENT_TIMEOUT_US, RECOVERY_US, type MaelstromConfig } from '../scenario/index.ts';
+import { checkedReply } from './messages.ts';
 import { latencyUs, plannedOperations } from './plan.ts';
 import { nodeOf } from './topology.ts';
 import { workloads } from './workloads/index.ts';
@@ -25,9 +27,11 @@ export type ClientState = {
   awaited: number;
   type: string;
   received: number;
-  /** The error message for a malformed reply, or null. */
-  malformed: string | null;
+  /** By the type of the request, the error message for the first malformed reply. */
+  malformed: Record<string, string> | null;
 };
+
+export const MALFORMED = 'malformed reply';
 
 export function clientProtocol(config: MaelstromConfig): ClientProtocol<ClientState> {
   const workload = workloads[config.workload];
@@ -47,30 +51,19 @@ export function clientProtocol(config: MaelstromConfig): ClientProtocol<ClientSt
     onResponse(state, from, sequence, response, effects) {
       state.received++;
       if (sequence !== state.awaited || sequence === 0 || response.type !== 'ok') return;
-      const reply = response.value as Body;
-      const problem = problemWith(reply, state.type, workload);
-      if (problem !== null) state.malformed = `${from}'s reply to ${state.type} ${problem}`;
+      const { type } = state;
+      const reply = checkedReply(response.value as Body, type, workload.replies[type] as ZodType);
       state.awaited = 0;
       effects.cancelTimer('timeout');
-      const unknown = { type: 'info', error: 'malformed reply' } as const;
-      effects.complete(problem === null ? completionOf(reply, state.type, workload) : unknown);
+      if (typeof reply !== 'string') return effects.complete(completionOf(reply, type, workload));
+      state.malformed = { [type]: `${from}'s reply to ${type} ${reply}`, ...state.malformed };
+      effects.complete({ type: 'info', error: MALFORMED });
     },
     onTimer(state, _timer, effects) {
       state.awaited = 0;
       effects.complete({ type: 'info', error: 'timeout' });
     },
   };
-}
-
-function problemWith(reply: Body, asked: string, { replies }: Workload): string | null {
-  if (reply.type === 'error') return null;
-  if (reply.type !== `${asked}_ok`) {
-    return `has the type ${JSON.stringify(reply.type)}; expected "${asked}_ok" or "error"`;
-  }
-  const [issue] = replies[asked]?.safeParse(reply).error?.issues ?? [];
-  if (issue === undefined) return null;
-  const text = JSON.stringify(reply).replace(/(?<=^.{200}).+/, '…');
-  return `is malformed at "${issue.path.join('.')}" (${issue.message}): ${text}`;
 }
 
 function completionOf(reply: Body, asked: string, { answers }: Workload): Completion {

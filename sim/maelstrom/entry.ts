@@ -34,7 +34,7 @@ export async function maelstromEntry(
       const [node, one] = specs as [(typeof specs)[0], (typeof specs)[0]];
       const versions = one.versions.map((ready) => ({ ...ready, isStandIn: true as const }));
       return [
-        ...serversOf(config).map((id) => ({ ...node, id, pipe: readOutput })),
+        ...serversOf(config).map((id, i) => ({ ...node, id, pid: pidOf(i), pipe: readOutput })),
         ...maelstromServices.map((id) => ({ ...one, id, versions, pipe: readOutput })),
       ];
     },
@@ -53,6 +53,9 @@ export async function maelstromEntry(
     configure: (world, scenario) => withClients(world, scenario.maelstrom ?? config),
   };
 }
+
+/** Maelstrom's nodes share a machine. The gap leaves room for threads, and varies the low bits. */
+const pidOf = (node: number): number => 1000 + 101 * node;
 
 function withClients(world: WorldConfig, config: MaelstromConfig): WorldConfig {
   const count = world.clients?.count ?? 0;

@@ -1,11 +1,12 @@
 /** A Maelstrom test checks for well-formed messages, a valid history, and enough successes. */
-import type { Finding, Invariant, Monitor, World, WorldView } from '../engine/index.ts';
+import type { Finding, Invariant, Monitor, WorldView } from '../engine/index.ts';
 import { historyOf, recorderOf, type ClientHistory } from '../history/index.ts';
 import { maelstromServices, RECOVERY_US, type MaelstromConfig } from '../scenario/index.ts';
-import { finalUs, type ClientState } from './clients.ts';
+import { finalUs } from './clients.ts';
 import { bodyText } from './format.ts';
 import type { NodeState } from './protocol.ts';
 import { nodeOf } from './topology.ts';
+import { WellFormed } from './well-formed.ts';
 import { workloads } from './workloads/index.ts';
 import type { Anomaly, Body, Verdict } from './workloads/workload.ts';
 
@@ -14,31 +15,15 @@ const source = 'the documentation of Maelstrom';
 const stdioOf = ({ nodes }: WorldView, node: number) =>
   (nodes[node]?.state as NodeState | null | undefined)?.stdio;
 
-const wellFormed: Monitor = {
-  afterEvent(world, node) {
-    const problem = stdioOf(world, node)?.malformed ?? null;
-    if (problem === null) return null;
-    return { message: `${world.nodeIds[node]} wrote a line that ${problem}`, facts: [] };
-  },
-  afterClient(world) {
-    for (const { state } of (world as World).clients) {
-      const { malformed } = state as ClientState;
-      if (malformed !== null) return { message: malformed, facts: [] };
-    }
-    return null;
-  },
-  fork: () => wellFormed,
-};
-
 export function invariantsFor(config: MaelstromConfig): Invariant[] {
   const { workload, availability } = config;
   const { title, isEventual } = workloads[workload];
   const all: Invariant[] = [
     {
       id: 'maelstrom/protocol',
-      title: 'nodes write only well-formed messages',
+      title: 'nodes keep running, and write only well-formed messages',
       source,
-      create: () => wellFormed,
+      create: () => WellFormed.of(config),
     },
     {
       id: `maelstrom/${workload}`,

@@ -4,8 +4,8 @@ import type { AnyMessage, AnyProtocol, Effects, NodeId, Request } from '../engin
 import { writeToInput, type ProgramState } from '../programs/index.ts';
 import { maelstromServices, serversOf, type MaelstromConfig } from '../scenario/index.ts';
 import { describeLine, shortened } from './format.ts';
+import { checkedReply, envelopeOf, forService, fromService, replyOf, withId } from './messages.ts';
 import { topologyOf } from './topology.ts';
-import type { Body } from './workloads/workload.ts';
 
 /** A message between nodes. The line stays as it was written: its `src` may be a client's. */
 type Message = AnyMessage & { readonly line?: string };
@@ -25,6 +25,7 @@ export interface NodeState extends ProgramState {
 
 /** The client that sets nodes up. Its messages do not cross the network. */
 const SETUP = 'c0';
+const topologyReply = replyOf();
 
 /** A blocking read of the input, or another runtime's API. Neither is a bug in the node. */
 const UNSUPPORTED = /^.*(?:EBADF|\/dev\/(?:stdin|fd\/0)|\b(?:Deno|Bun) is not defined)/;
@@ -37,8 +38,12 @@ export function maelstromProtocol(base: AnyProtocol, config: MaelstromConfig): A
   const servers = serversOf(config);
   const topology = config.workload === 'broadcast' ? topologyOf(config) : null;
   const lineOf = (src: string, dest: string, body: object) => JSON.stringify({ src, dest, body });
-  const write = (state: NodeState, line: string, effects: Actions) =>
-    writeToInput(state, `${line}\n`, effects);
+  function write(state: NodeState, line: string, effects: Actions): void {
+    const { self, nodes } = effects;
+    const id = state.life.version * nodes.length + nodes.indexOf(self);
+    const text = maelstromServices.includes(self) ? forService(line) : withId(line, id);
+    writeToInput(state, `${text}\n`, effects);
+  }
 
   /** Writes the requests that waited for a setup reply. This cannot happen while output is read. */
   function catchUp(state: NodeState, effects: Actions): void {
@@ -67,7 +72,8 @@ export function maelstromProtocol(base: AnyProtocol, config: MaelstromConfig): A
 
   const protocol = {
     ...base,
-    start(durable: object | null, options: unknown, effects: Actions): NodeState {
+    start(durable: object | null, options: unknown, given: Actions): NodeState {
+      const effects = launchedEarlier(given, servers);
       const state = base.start(durable, options, effects) as NodeState;
       const body = { type: 'init', node_id: effects.self, node_ids: servers, msg_id: 1 };
       write(state, lineOf(SETUP, effects.self, body), effects);
@@ -96,54 +102,61 @@ export function maelstromProtocol(base: AnyProtocol, config: MaelstromConfig): A
   return protocol as unknown as AnyProtocol;
 }
 
+/** Not a whole number, so that the times differ in their microseconds too. */
+const LAUNCH_GAP_MS = 1.237;
+
+/**
+ * Real nodes never start at the same instant, and many seed their generators with the time. So
+ * while it starts, each node reads a different time before the run.
+ */
+function launchedEarlier(effects: Actions, servers: readonly string[]): Actions {
+  const earlierMs = effects.incarnation ? 0 : LAUNCH_GAP_MS * (servers.indexOf(effects.self) + 1);
+  return new Proxy(effects, {
+    get(target, key): unknown {
+      if (key === 'now') return () => target.now() - earlierMs;
+      const value: unknown = Reflect.get(target, key);
+      return typeof value === 'function' ? value.bind(target) : value;
+    },
+  });
+}
+
 /** Sends each complete line that a node has written. */
 export function readOutput(state: NodeState, text: string, effects: Actions): void {
   const stdio = stdioOf(state);
   const lines = (stdio.rest + text).split('\n');
   stdio.rest = lines.pop() ?? '';
   for (const line of lines) {
-    const problem = line.trim() === '' ? null : route(state, line, effects);
-    if (problem !== null) stdio.malformed ??= `${problem}: ${shortened(line, 200)}`;
+    const isService = maelstromServices.includes(effects.self);
+    stdio.malformed ??= route(state, isService ? fromService(line) : line, effects);
   }
 }
 
 /** Sends the message in a line. Returns an error message, or null. */
 function route(state: NodeState, line: string, effects: Actions): string | null {
-  const message = parsed(line);
-  if (!isObject(message)) return 'is not a JSON object (logs belong on standard error)';
+  const refused = (why: string) => (line.trim() === '' ? why : `${why}: ${shortened(line, 200)}`);
+  const message = envelopeOf(line);
+  if (typeof message === 'string') return refused(message);
   const { src, dest, body } = message;
-  if (typeof src !== 'string' || typeof dest !== 'string' || !isObject(body)) {
-    return 'lacks one of "src" (a string), "dest" (a string) and "body" (an object)';
-  }
   const { type, in_reply_to: asked } = body;
   const isKnown = (id: string) =>
     /^c\d+$/.test(id) || effects.nodes.includes(id) || maelstromServices.includes(id);
-  if (!isKnown(src)) return 'has a "src" that does not exist (init tells a node its id)';
-  if (!isKnown(dest)) return 'has a "dest" that does not exist';
+  if (!isKnown(src)) return refused('has a "src" that does not exist (init tells a node its id)');
+  if (!isKnown(dest)) return refused('has a "dest" that does not exist');
   if (dest === SETUP) {
     const stdio = stdioOf(state);
     if (stdio.phase === 'init' && type === 'init_ok' && asked === 1)
       stdio.phase = 'topology is due';
-    if (stdio.phase === 'topology' && type === 'topology_ok' && asked === 2) stdio.phase = 'ready';
+    if (stdio.phase !== 'topology' || type !== 'topology_ok' || asked !== 2) return null;
+    const checked = checkedReply(body, 'topology', topologyReply);
+    if (typeof checked === 'string') return checked;
+    stdio.phase = 'ready';
   } else if (effects.nodes.includes(dest)) {
     // The type becomes a word in the names of events.
     const name = typeof type === 'string' ? type.replaceAll(/[^\w.-]/g, '_').slice(0, 40) : '';
     effects.send(dest, { type: name || 'message', line });
   } else {
     const sequence = Number.isSafeInteger(asked) ? (asked as number) : 0;
-    effects.respond({ client: dest, sequence }, { type: 'ok', value: body as Body });
+    effects.respond({ client: dest, sequence }, { type: 'ok', value: body });
   }
   return null;
-}
-
-function parsed(line: string): unknown {
-  try {
-    return JSON.parse(line);
-  } catch {
-    return null;
-  }
-}
-
-function isObject(value: unknown): value is Record<string, unknown> {
-  return typeof value === 'object' && value !== null && !Array.isArray(value);
 }

@@ -78,6 +78,8 @@ export const MESSAGES = {
     'unless that happens only on error, check that the program gets as far as its `observe`'],
   'raft-other-shape': ["Raft's invariants are off, because an observation does not fit them:",
     '{problem}'],
+  'malformed-reply': ['some replies were malformed, so their requests count as indefinite:',
+    '{reply}'],
   'note-never-made': ["finally reads noted('{name}'), but no client notes it;",
     'check the spelling'],
   'raft-no-server': ['no run tested {invariants}:',

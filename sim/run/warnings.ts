@@ -9,10 +9,12 @@ import { countsOf, type Tally } from './tally.ts';
 export function warningsOf(scenario: Scenario, tally: Readonly<Tally>): Reason[] {
   const names = neverObserved(tally).filter((name) => `coded ${name}` in tally);
   const [problem] = Object.keys(countsOf(tally, 'unfit'));
+  const [reply] = Object.keys(countsOf(tally, 'malformed'));
   return [
     ...(isFaultless(tally) ? [] : unusedFaultKinds(scenario, tally)),
     ...(names.length === 0 ? [] : [reason('value-only-in-code', { names })]),
     ...(problem === undefined ? [] : [reason('raft-other-shape', { problem })]),
+    ...(reply === undefined ? [] : [reason('malformed-reply', { reply })]),
     ...raftReasons(scenario, tally, 'unreached'),
   ];
 }

@@ -135,7 +135,7 @@ test('a line of output is sent or refused, wherever it is cut', () => {
     for (const part of [text.slice(0, cut), `${text.slice(cut)}\n`]) {
       readOutput(state, part, effects as never);
     }
-    expect(sent + Number(state.stdio?.malformed !== null)).toBe(text.trim() === '' ? 0 : 1);
+    expect(sent + Number(state.stdio?.malformed !== null)).toBe(1);
   });
   fc.assert(property, { seed: 1, numRuns: 300 });
 });

@@ -1,4 +1,5 @@
 /** Every workload of Maelstrom passes a correct node and catches a wrong one. */
+import { createHash } from 'node:crypto';
 import { expect, test } from 'vitest';
 import { cli } from '../cli/harness.ts';
 import { maelstrom, nodeFile, nodeWith, written } from '../maelstrom/harness.ts';
@@ -55,8 +56,8 @@ test.each([
   ['echo', 'reply({})', 1, 'malformed at "echo"'],
   ['echo', "throw new Error('oops')", 1, 'oops'],
   ['broadcast', '', 3, 'n0 never confirmed topology'],
-  ['g-set', "if (Date.now() % 1e5 < 9e3 || dest !== 'n1') reply({ value: [] })", 1, 'lacks it'],
-  ['g-counter', 'if (Date.now() % 1e5 < 9e3) reply({ value: 0 })', 3, 'final read of n0'],
+  ['g-set', "if (body.type === 'add') reply({}); else if (Date.now() % 1e5 < 9e3 || dest !== 'n1') reply({ value: [] })", 1, 'lacks it'],
+  ['g-counter', "if (body.type === 'add') reply({}); else if (Date.now() % 1e5 < 9e3) reply({ value: 0 })", 3, 'final read of n0'],
   ['txn-rw-register', 'reply({ txn: [] })', 1, 'not its transaction'],
   [
     'echo --availability 0.9',
@@ -71,9 +72,7 @@ test.each([
     'passed',
   ],
 ])('-w %s with a node that does: %s', async (workload, code, exit, text) => {
-  const name = `node-${Buffer.from(workload + code)
-    .toString('base64url')
-    .slice(-40)}`;
+  const name = `node-${createHash('sha1').update(workload + code).digest('hex')}`;
   const result = await maelstrom(nodeWith(name, code), `-w ${workload}`);
   expect([result.code, result.out]).toEqual([exit, expect.stringContaining(text)]);
 });

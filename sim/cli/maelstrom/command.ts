@@ -42,6 +42,11 @@ export async function maelstromCommand(
   if (flags.json) io.note(`${head}\n`);
   else io.print(`${paint.bold(head)}\n\n`);
 
+  // The published command of one challenge has this mistake.
+  for (const word of args.filter((one) => /^[–—]/.test(one))) {
+    const flag = word.replace(/^[–—-]+/, '--');
+    io.note(`warning: ${word} goes to the node, as under Maelstrom; the flag is typed ${flag}\n`);
+  }
   const target = { file, subject, seed, hasConsecutiveSeeds: true };
   const line = new LiveLine(io);
   const interruption = new Interruption(io, 'saving the findings so far');

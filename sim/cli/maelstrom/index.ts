@@ -4,11 +4,22 @@ import { helpAfterOptions, machineOption, sessionOf, type Io } from '../terminal
 import type { MaelstromFlags } from './flags.ts';
 
 export function registerMaelstrom(program: Command, io: Io): void {
-  program
+  const maelstrom = program
     .command('maelstrom')
     .summary('test a JavaScript or TypeScript node that was written for Maelstrom')
     .description("Runs nodes that speak Maelstrom's protocol, on virtual time.")
-    .addHelpText('afterAll', help)
+    .addHelpText('afterAll', help);
+  maelstrom
+    .command('serve', { hidden: true })
+    .allowUnknownOption()
+    .allowExcessArguments()
+    .action((_flags: object, command: Command) =>
+      command.error(
+        'error: there is no server. A test prints its statistics; for a failure it saves a ' +
+          'report in out/, and prints the `schism view` command that opens it',
+      ),
+    );
+  maelstrom
     .command('test')
     .summary('run a workload against a node')
     .description(

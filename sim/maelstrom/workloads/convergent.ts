@@ -2,6 +2,7 @@
 import { z } from 'zod';
 import { check, counter, set } from '../../../invariants/history/index.ts';
 import type { ClientHistory, History } from '../../history/index.ts';
+import { list, replyOf } from '../messages.ts';
 import { nodeOf } from '../topology.ts';
 import { shape, translated, verdictOf } from './checked.ts';
 import type { Body, Workload } from './workload.ts';
@@ -32,8 +33,8 @@ function growingSet(name: string, title: string): Workload {
     title,
     requestShapes: shape('read').or(shape(add, { [element]: z.number().or(z.string()) })),
     replies: {
-      [add]: z.object({}),
-      read: z.object({ [elements]: z.custom(Array.isArray, { error: 'expected an array' }) }),
+      [add]: replyOf(),
+      read: replyOf({ [elements]: list() }),
     },
     requests(_, draw) {
       let next = 0;
@@ -73,7 +74,7 @@ function sum(leastDelta: number): Workload {
   return {
     title: 'eventually every node reads the sum of all additions',
     requestShapes: shape('read').or(shape('add', { delta: z.int() })),
-    replies: { add: z.object({}), read: z.object({ value: z.int() }) },
+    replies: { add: replyOf(), read: replyOf({ value: z.int() }) },
     requests: (_, draw) => () =>
       draw(2) === 0 ? read : { type: 'add', delta: leastDelta + draw(5 - leastDelta) },
     finalRequest: () => read,

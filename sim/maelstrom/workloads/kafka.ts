@@ -1,5 +1,6 @@
 /** kafka: clients that append to logs, poll them, and commit and resume their positions. */
 import { z } from 'zod';
+import { list, replyOf } from '../messages.ts';
 import { anything, shape } from './checked.ts';
 import { checkLogs, type Offsets, type Polled } from './kafka-check.ts';
 import { Keys } from './keys.ts';
@@ -18,10 +19,10 @@ export const kafka: Workload = {
     ),
   ]),
   replies: {
-    send: z.object({ offset: z.int() }),
-    poll: z.object({ msgs: z.record(z.string(), z.array(z.tuple([z.int(), z.unknown()]))) }),
-    commit_offsets: z.object({}),
-    list_committed_offsets: z.object({ offsets }),
+    send: replyOf({ offset: z.int() }),
+    poll: replyOf({ msgs: z.record(z.string(), list(z.tuple([z.int(), z.unknown()]))) }),
+    commit_offsets: replyOf(),
+    list_committed_offsets: replyOf({ offsets }),
   },
   requests({ key_count: count = 4, max_writes_per_key: most }, draw) {
     const keys = new Keys(count, most, draw);

@@ -1,13 +1,13 @@
 /** echo and unique-ids. */
-import { z } from 'zod';
 import { check, models, type Model } from '../../../invariants/history/index.ts';
+import { replyOf } from '../messages.ts';
 import { anything, shape, translated, verdictOf } from './checked.ts';
 import type { Body, Workload } from './workload.ts';
 
 export const echo: Workload = {
   title: 'every reply holds the payload of its request',
   requestShapes: shape('echo', { echo: anything }),
-  replies: { echo: z.object({ echo: anything }) },
+  replies: { echo: replyOf({ echo: anything }) },
   requests: (_, draw) => () => ({ type: 'echo', echo: `Please echo ${draw(128)}` }),
   check(history) {
     for (const [position, { client, input, output }] of history.entries()) {
@@ -23,7 +23,7 @@ export const echo: Workload = {
 export const uniqueIds: Workload = {
   title: 'no id is generated twice',
   requestShapes: shape('generate'),
-  replies: { generate: z.object({ id: anything }) },
+  replies: { generate: replyOf({ id: anything }) },
   requests: () => () => ({ type: 'generate' }),
   check(history) {
     const ids = translated(

@@ -3,6 +3,7 @@ import { z } from 'zod';
 import { check, map, type TransactionModel } from '../../../invariants/history/index.ts';
 import type { Plain } from '../../engine/index.ts';
 import type { ClientHistory } from '../../history/index.ts';
+import { list, replyOf } from '../messages.ts';
 import { anything, shape, translated, verdictOf } from './checked.ts';
 import { Keys } from './keys.ts';
 import type { Anomaly, Body, Workload } from './workload.ts';
@@ -14,7 +15,7 @@ export const linKv: Workload = {
     shape('write', { key: anything, value: anything }),
     shape('cas', { key: anything, from: anything, to: anything }),
   ]),
-  replies: { write: z.object({}), read: z.object({}), cas: z.object({}) },
+  replies: { write: replyOf(), read: replyOf({ value: anything }), cas: replyOf() },
   answers: { read: [20], cas: [20, 22] },
   requests({ key_count: count = 1, max_writes_per_key: most }, draw) {
     const keys = new Keys(count, most, draw);
@@ -46,8 +47,8 @@ export const linKv: Workload = {
 type Step = readonly [kind: string, key: Plain, value: Plain];
 
 const stepsOf = (body: Body) => body['txn'] as readonly Step[];
-const withTextKeys = (body: Body) =>
-  stepsOf(body).map(([kind, key, value]) => [kind, JSON.stringify(key), value]);
+const withTextKeys = (body: Body, initial: Plain = null) =>
+  stepsOf(body).map(([kind, key, value]) => [kind, JSON.stringify(key), value === initial ? null : value]);
 
 function transactions(model: TransactionModel, write: string): Workload {
   const value = model === 'list-append' ? z.array(z.unknown()).nullable() : z.unknown();
@@ -58,7 +59,7 @@ function transactions(model: TransactionModel, write: string): Workload {
   return {
     title: 'transactions satisfy their consistency models',
     requestShapes: shape('txn', { txn: z.array(step) }),
-    replies: { txn: z.object({ txn: z.array(step) }) },
+    replies: { txn: replyOf({ txn: list(step) }) },
     requests({ key_count: count = 10, max_txn_length: length, max_writes_per_key: most }, draw) {
       const keys = new Keys(count, most, draw);
       const next = (): Step => {
@@ -70,10 +71,12 @@ function transactions(model: TransactionModel, write: string): Workload {
     check(history, { consistency_models: levels }) {
       const altered = findAltered(history);
       if (altered !== null) return altered;
+      // Maelstrom lets a register begin with 0, which is what a map of integers gives in Go.
+      const writesZero = history.some(({ input }) => stepsOf(input).some((one) => one[2] === 0));
       const operations = translated(
         history,
         (request) => ({ type: 'txn', ops: withTextKeys(request) }),
-        (_, reply) => withTextKeys(reply),
+        (_, reply) => withTextKeys(reply, writesZero ? null : 0),
       );
       const verdicts = levels.map((consistency) =>
         verdictOf(check(operations, model, { consistency })),

@@ -22,7 +22,7 @@ export interface Workload {
   readonly title: string;
   /** The schema of the requests that a scenario may list. */
   readonly requestShapes: ZodType;
-  /** For each type of request, the fields that its `_ok` reply needs. An update comes first. */
+  /** For each type of request, the schema of its `_ok` reply. An update comes first. */
   readonly replies: Readonly<Record<string, ZodType>>;
   /** Creates the request generator for one run. */
   requests(config: MaelstromConfig, draw: Draw): () => Body;

@@ -43,7 +43,7 @@ function perform(request: Body, held: { readonly value: unknown } | undefined): 
   }
   if (type === 'read') return { reply: { type: 'read_ok', value: held.value } };
   if (canonical(held.value) === canonical(from)) return swapped;
-  return { reply: error(22, `expected ${canonical(from)}, found ${canonical(held.value)}`) };
+  return { reply: error(22, `current value ${canonical(held.value)} is not ${canonical(from)}`) };
 }
 
 /**
