@@ -30,8 +30,9 @@ export async function linuxExecutable(path: string, cwd: string): Promise<Execut
   const nodes = new Map<string, NodeCache>();
   return {
     folders: [dirname(path)],
-    isClient: false,
-    mayBeRaft: false,
+    // A script or an interpreter does not show whether it prints reports. Without any, these are idle.
+    isClient: true,
+    mayBeRaft: true,
     obstacles: [],
     start(options, ticks) {
       const cache = nodes.get(options.id) ?? { histories: [], parked: [] };

@@ -3,7 +3,7 @@ import type { World } from '../engine/index.ts';
 import { historyOf, type ClientHistory, type History } from '../history/index.ts';
 import type { MaelstromConfig } from '../scenario/index.ts';
 import type { ClientState } from './clients.ts';
-import { WellFormed } from './well-formed.ts';
+import { messagesIn } from './well-formed.ts';
 import { asSet, setFields } from './workloads/convergent.ts';
 import type { Body } from './workloads/workload.ts';
 
@@ -34,8 +34,7 @@ export function statisticsOf(world: World, config: MaelstromConfig): Statistics 
   const types = [...new Set(history.map(({ input }) => input.type))].sort();
   const ofType = (type: string) => outcomesOf(history.filter(({ input }) => input.type === type));
   const replies = world.clients.reduce((n, { state }) => n + (state as ClientState).received, 0);
-  const monitor = world.watchers.map((one) => one.monitor).find((one) => one instanceof WellFormed);
-  const [all, clients] = [monitor?.sent ?? world.counters.sent, history.length + replies];
+  const [all, clients] = [messagesIn(world), history.length + replies];
   const each = (count: number) => Math.round((100 * count) / (history.length || 1)) / 100;
   const fields = setFields[config.workload];
   return {

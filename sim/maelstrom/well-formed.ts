@@ -14,9 +14,13 @@ const clientsOf = (world: WorldView) =>
 const malformedIn = (world: WorldView) =>
   clientsOf(world).flatMap(({ malformed }) => Object.entries(malformed ?? {}));
 
+const counted = new WeakMap<WorldView, number>();
+
+/** The messages of a run until Maelstrom would have ended it, which is at the last reply. */
+export const messagesIn = (world: World): number => counted.get(world) ?? world.counters.sent;
+
 export class WellFormed implements Monitor {
-  /** The messages until Maelstrom would have ended the test: with the last reply. */
-  sent = 0;
+  private sent = 0;
   private isAwaited = false;
   private readonly lastRequestUs: number;
 
@@ -46,6 +50,11 @@ export class WellFormed implements Monitor {
   afterClient(world: WorldView): null {
     if (this.isAwaited) this.sent = (world as World).counters.sent;
     this.isAwaited = clientsOf(world).some(({ awaited }) => awaited !== 0);
+    return null;
+  }
+
+  atStop(world: WorldView): null {
+    if (world.now > this.lastRequestUs && !this.isAwaited) counted.set(world, this.sent);
     return null;
   }
 

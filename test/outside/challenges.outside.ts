@@ -1,6 +1,7 @@
 /** The commands of the Gossip Glomers challenges, with their published flags. */
 import { expect, test } from 'vitest';
 import { cli } from '../cli/harness.ts';
+import { amount } from '../helpers/amount.ts';
 import { folder, nodeFile } from '../maelstrom/harness.ts';
 
 const fast = '--concurrency 2n --time-limit 20 --rate 1000';
@@ -27,9 +28,12 @@ test.each([
   ['6c', `${txn(2, 'read-committed')} --availability total –-nemesis partition`, 20_000],
 ])('challenge %s', async (name, flags, requests) => {
   const own = ['--bin', nodeFile('challenges'), '--seed', '1', '--json', '-o', folder];
-  const { code, out, err } = await cli(['maelstrom', 'test', ...own, ...flags.split(' ')]);
+  // Thousands of requests take seconds, so only the soak makes them all.
+  const share = requests > 200 ? amount(0.05, 1) : 1;
+  const timed = flags.replace(/(?<=--time-limit )\d+/, (limit) => String(share * Number(limit)));
+  const { code, out, err } = await cli(['maelstrom', 'test', ...own, ...timed.split(' ')]);
   const { valid, statistics } = JSON.parse(out);
   expect([code, valid]).toEqual([0, true]);
-  expect(statistics.operations.ok).toBeGreaterThan(0.99 * requests);
+  expect(statistics.operations.ok).toBeGreaterThan(0.99 * share * requests);
   expect(err.includes('the flag is typed --nemesis')).toBe(name === '6c');
 });
