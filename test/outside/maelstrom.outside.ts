@@ -56,8 +56,18 @@ test.each([
   ['echo', 'reply({})', 1, 'malformed at "echo"'],
   ['echo', "throw new Error('oops')", 1, 'oops'],
   ['broadcast', '', 3, 'n0 never confirmed topology'],
-  ['g-set', "if (body.type === 'add') reply({}); else if (Date.now() % 1e5 < 9e3 || dest !== 'n1') reply({ value: [] })", 1, 'lacks it'],
-  ['g-counter', "if (body.type === 'add') reply({}); else if (Date.now() % 1e5 < 9e3) reply({ value: 0 })", 3, 'final read of n0'],
+  [
+    'g-set',
+    "if (body.type === 'add') reply({}); else if (Date.now() % 1e5 < 9e3 || dest !== 'n1') reply({ value: [] })",
+    1,
+    'lacks it',
+  ],
+  [
+    'g-counter',
+    "if (body.type === 'add') reply({}); else if (Date.now() % 1e5 < 9e3) reply({ value: 0 })",
+    3,
+    'final read of n0',
+  ],
   ['txn-rw-register', 'reply({ txn: [] })', 1, 'not its transaction'],
   [
     'echo --availability 0.9',
@@ -72,7 +82,9 @@ test.each([
     'passed',
   ],
 ])('-w %s with a node that does: %s', async (workload, code, exit, text) => {
-  const name = `node-${createHash('sha1').update(workload + code).digest('hex')}`;
+  const name = `node-${createHash('sha1')
+    .update(workload + code)
+    .digest('hex')}`;
   const result = await maelstrom(nodeWith(name, code), `-w ${workload}`);
   expect([result.code, result.out]).toEqual([exit, expect.stringContaining(text)]);
 });

@@ -6,7 +6,7 @@ import type { MaelstromFlags } from './flags.ts';
 export function registerMaelstrom(program: Command, io: Io): void {
   const maelstrom = program
     .command('maelstrom')
-    .summary('test a JavaScript or TypeScript node that was written for Maelstrom')
+    .summary('test a node that was written for Maelstrom')
     .description("Runs nodes that speak Maelstrom's protocol, on virtual time.")
     .addHelpText('afterAll', help);
   maelstrom

@@ -48,7 +48,11 @@ type Step = readonly [kind: string, key: Plain, value: Plain];
 
 const stepsOf = (body: Body) => body['txn'] as readonly Step[];
 const withTextKeys = (body: Body, initial: Plain = null) =>
-  stepsOf(body).map(([kind, key, value]) => [kind, JSON.stringify(key), value === initial ? null : value]);
+  stepsOf(body).map(([kind, key, value]) => [
+    kind,
+    JSON.stringify(key),
+    value === initial ? null : value,
+  ]);
 
 function transactions(model: TransactionModel, write: string): Workload {
   const value = model === 'list-append' ? z.array(z.unknown()).nullable() : z.unknown();

@@ -37,7 +37,7 @@ export const maelstromConfig = z
     bin: z
       .string()
       .regex(/^\.{0,2}\//, { error: 'expected a file: ./node.js' })
-      .describe('The JavaScript or TypeScript file of the node.'),
+      .describe('The node: a Linux executable, a script, or a JavaScript or TypeScript file.'),
     args: z.array(z.string().describe('An argument.')).default([]).describe('Its arguments.'),
     workload: z.enum(maelstromWorkloads).default('lin-kv').describe('The Maelstrom workload.'),
     node_count: count(100).default(5).describe('How many nodes run it; they are n0, n1, …'),

@@ -1,0 +1,90 @@
+/** The functions that docs/your-raft.md shows are compiled and run, and their reports are read. */
+import { spawnSync } from 'node:child_process';
+import { readFileSync, writeFileSync } from 'node:fs';
+import { join } from 'node:path';
+import { expect, test } from 'vitest';
+import { checkServer, withReport } from '../../sim/programs/reports/raft-state.ts';
+import { scan } from '../../sim/programs/reports/scan.ts';
+import { temporaryFolder } from '../cli/harness.ts';
+
+const folder = temporaryFolder();
+const page = readFileSync(join(import.meta.dirname, '../../docs/your-raft.md'), 'utf8');
+const shown = (language: string) => page.split(`\`\`\`${language}\n`)[1]?.split('```')[0] ?? '';
+
+// Each reports an empty log, two entries, another second entry, and no change.
+const programs = [
+  {
+    tool: 'go',
+    file: 'main.go',
+    command: 'go run main.go',
+    text: `package main
+      import ("encoding/json"; "log")
+      ${shown('go')}
+      func main() {
+        report("follower", 0, 0, nil, 1)
+        report("follower", 1, 0, []Entry{{1, "5"}, {1, "6"}}, 1)
+        report("leader", 2, 1, []Entry{{1, "5"}, {2, "7"}}, 2)
+        report("leader", 2, 2, []Entry{{1, "5"}, {2, "7"}}, 3)
+      }`,
+  },
+  {
+    tool: 'rustc',
+    file: 'main.rs',
+    command: 'rustc -o rust main.rs && ./rust',
+    text: `${shown('rust')}
+      fn main() {
+        let e = |term, command| Entry { term, command };
+        report("follower", 0, 0, &[], 1);
+        report("follower", 1, 0, &[e(1, 5), e(1, 6)], 1);
+        report("leader", 2, 1, &[e(1, 5), e(2, 7)], 2);
+        report("leader", 2, 2, &[e(1, 5), e(2, 7)], 3);
+      }`,
+  },
+  {
+    tool: 'python3',
+    file: 'main.py',
+    command: 'python3 main.py',
+    text: [
+      'import json, sys',
+      shown('python'),
+      'e = lambda term, command: {"term": term, "command": command}',
+      'report("follower", 0, 0, [], 1)',
+      'report("follower", 1, 0, [e(1, 5), e(1, 6)], 1)',
+      'report("leader", 2, 1, [e(1, 5), e(2, 7)], 2)',
+      'report("leader", 2, 2, [e(1, 5), e(2, 7)], 3)',
+    ].join('\n'),
+  },
+  {
+    tool: 'javac',
+    file: 'Main.java',
+    command: 'java Main.java',
+    text: `import java.util.*;
+      public class Main {
+        ${shown('java')}
+        public static void main(String[] args) {
+          report("follower", 0, 0, List.of(), 1);
+          report("follower", 1, 0, List.of(new Entry(1, 5), new Entry(1, 6)), 1);
+          report("leader", 2, 1, List.of(new Entry(1, 5), new Entry(2, 7)), 2);
+          report("leader", 2, 2, List.of(new Entry(1, 5), new Entry(2, 7)), 3);
+        }
+      }`,
+  },
+];
+
+for (const { tool, file, command, text } of programs) {
+  const isMissing = spawnSync(`command -v ${tool}`, { shell: true }).status !== 0;
+  if (isMissing) console.log(`NOTICE: the reports of ${file} are not tested: install ${tool}`);
+  test.skipIf(isMissing)(`the reports of ${file} add up to its state`, () => {
+    writeFileSync(join(folder, file), text);
+    const { status, stderr } = spawnSync(command, { cwd: folder, shell: true, encoding: 'utf8' });
+    expect([status, stderr]).toEqual([0, expect.stringContaining('schism: ')]);
+    let state = {};
+    for (const report of scan(stderr).reports) {
+      state = withReport(state, report.fields, report.text);
+      checkServer(state, report.text);
+    }
+    const entry = (term: number, n: number) => ({ term, command: tool === 'go' ? String(n) : n });
+    const log = [entry(1, 5), entry(2, 7)];
+    expect(state).toEqual({ role: 'leader', term: 2, commitIndex: 2, log });
+  });
+}
