@@ -18,7 +18,7 @@ async function verdictOf(name: string, code: string, command = ['run', '--no-tra
 /** b sends `first`. Both answer each line as `answer` says. */
 const lines = (first: string, answer: string) => `const net = require('node:net');
   const talk = (socket) => require('node:readline').createInterface({ input: socket })
-    .on('line', (line) => { ${answer} });
+    .on('error', () => {}).on('line', (line) => { ${answer} });
   if (peer === 'b') net.createServer(talk).listen(7000);
   else setTimeout(() => { const socket = net.connect(7000, peer); talk(socket); ${first} }, 100);`;
 
