@@ -33,3 +33,4 @@ export { checkSession, sessionGuarantees } from './session.ts';
 export { checkListAppend, type TransactionResult } from './transactions/check-list-append.ts';
 export { checkRwRegister } from './transactions/check-rw-register.ts';
 export { levels } from './transactions/levels.ts';
+export { findLostElement } from './eventual/index.ts';

@@ -13,13 +13,16 @@ interface Known {
 
 const typeOf = ({ input }: Operation): string => (input as { readonly type: string }).type;
 
-/** The last read must hold every element that was acknowledged or seen before it began. */
-export function findLostElement(history: History, model: Model): Finding {
+/**
+ * The last read must hold every element that was acknowledged or seen before it began. The finding
+ * calls that read `name`.
+ */
+export function findLostElement(history: History, model: Model, name = 'the last read'): Finding {
   const other = history.map(typeOf).find((type) => type !== 'add' && type !== 'read');
   if (other !== undefined) return `the check for convergent sets does not support ${other}`;
   const last = history.findLastIndex((each) => typeOf(each) === 'read' && each.outcome === 'ok');
   if (last < 0) return 'the history has no read';
-  return findUnexpected(history, model) ?? findMissing(history, model, last);
+  return findUnexpected(history, model) ?? findMissing(history, model, last, name);
 }
 
 /** Every element must be dequeued at least once. This is decidable once the queue was empty. */
@@ -49,7 +52,7 @@ export function findUndelivered(history: History, model: Model): Finding {
 
 const mostNamed = 5;
 
-function findMissing(history: History, model: Model, last: number): Finding {
+function findMissing(history: History, model: Model, last: number, name: string): Finding {
   const final = item(history, last);
   const held = seenBy([final], model);
   for (const { value, by } of knownIn(history, model)) {
@@ -59,7 +62,7 @@ function findMissing(history: History, model: Model, last: number): Finding {
       witness === undefined
         ? 'was there at first'
         : `${typeOf(witness) === 'add' ? 'was added' : 'had been read'} by ${witness.client}`;
-    const because = [`${show(value)} ${how}, and the last read lacks it.`];
+    const because = [`${show(value)} ${how}, and ${name} lacks it.`];
     return { positions: by < 0 ? [last] : [by, last], because };
   }
   return null;

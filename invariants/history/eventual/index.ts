@@ -9,13 +9,15 @@ import { findLostElement, findUndelivered } from './elements.ts';
 import type { Finder } from './finding.ts';
 import { findWrongSum, findWrongTotal } from './sums.ts';
 
+export { findLostElement };
+
 interface FinalValueOptions extends CheckOptions {
   /** For counters: the time after which no update was in flight. Default: unknown. */
   readonly quiescentAt?: number;
 }
 
 const finders: Readonly<Record<string, Finder>> = {
-  set: findLostElement,
+  set: (history, model) => findLostElement(history, model),
   queue: findUndelivered,
   'unordered-queue': findUndelivered,
   counter: findWrongSum,

@@ -1,6 +1,6 @@
 /** broadcast, g-set, g-counter and pn-counter: eventually every node has every update. */
 import { z } from 'zod';
-import { check, counter, set } from '../../../invariants/history/index.ts';
+import { check, counter, findLostElement, set } from '../../../invariants/history/index.ts';
 import type { ClientHistory, History } from '../../history/index.ts';
 import { list, replyOf } from '../messages.ts';
 import { nodeOf } from '../topology.ts';
@@ -48,10 +48,11 @@ function growingSet(name: string, title: string): Workload {
       // The checker treats the last read as the final one.
       const upTo = operations.slice(0, worst + 1);
       if (worst < 0) return 'no final read succeeded';
-      const verdict = verdictOf(check(upTo, set(), { consistency: 'eventual' }));
-      if (verdict === null || typeof verdict === 'string') return verdict;
       const reader = `the final read of n${nodeOf(history[worst]?.client ?? '', config)}`;
-      return { ...verdict, message: verdict.message.replace('the last read', reader) };
+      const found = findLostElement(upTo, set(), reader);
+      if (found === null || typeof found === 'string') return found;
+      const positions = found.positions.toSorted((a, b) => a - b);
+      return { message: found.because.join(' '), positions };
     },
   };
 }
