@@ -57,6 +57,7 @@ export function observedProperties(source: RaftSource): Invariant[] {
       id,
       title,
       source: paper,
+      isIndependentOfTime: true,
       create: (world) => together(world, [invariant]),
       together,
     };

@@ -101,6 +101,11 @@ export interface Invariant {
    * a known bug (by `mutants`, or by naming invariants in `expect`) checks it only if it lists it.
    */
   readonly isEarlyWarning?: boolean;
+  /**
+   * Correct code keeps it however slow its nodes and messages are, so a failure may be told by its
+   * events in any order. Whatever rests on a lease or a timeout is not. Default: false.
+   */
+  readonly isIndependentOfTime?: boolean;
   create(world: WorldView): Monitor;
   /**
    * Creates one monitor for all invariants that share this function, so that an event's changes are

@@ -269,6 +269,7 @@ function runTick({ realm, cache }: Origin, it: Instance, input: Input, moment: M
   outputs.hasServer = it.servers.size > 0;
   outputs.requests = reviewRequests(it);
   outputs.openFetches = it.own.openFetches;
+  outputs.calls = it.own.calls;
   it.world = silentWorld;
   outputs.refused = it.own.refusedInUse;
   const excess = it.excess === null ? cache.heap.afterTick(it.id) : excessText(it.id, it.excess);

@@ -3,13 +3,13 @@ import { endingIn, EventKind, isEventual, run, timed } from '../engine/index.ts'
 import type { FaultAction, Violation, World } from '../engine/index.ts';
 import { permits, probe, PROBE_US, type Fault } from '../faults/index.ts';
 import type { Subject } from '../run/index.ts';
-import { faultModelOf } from '../scenario/index.ts';
+import { searchedModelOf } from '../scenario/index.ts';
 import { UnderSearch, type Found, type RunTimeline } from '../search/index.ts';
-import { variantOf, type ShrinkRequest, type Variant } from '../shrink/index.ts';
+import { variantOf, type MakeWorld, type ShrinkRequest, type Variant } from '../shrink/index.ts';
 import type { Step } from '../trace/index.ts';
 import { begin } from './notes.ts';
 import { tuned } from './tuning.ts';
-import { variantWorld } from './variants.ts';
+import { readyWorld, variantWorld } from './variants.ts';
 
 export interface Failure {
   readonly subject: Subject;
@@ -30,6 +30,8 @@ export interface Failure {
   readonly hasRare?: boolean;
   /** How the world is simplified compared with the subject. Absent if it is not. */
   readonly variant?: Variant;
+  /** Its events happened when they were due, and so must those of every candidate. */
+  readonly isPunctual?: boolean;
 }
 
 /** The end of a liveness failure, which is the same for every candidate of a shrink. */
@@ -109,21 +111,27 @@ export function passTime(world: World, phase: FaultFreePhase, id: string): Viola
 
 /** Builds the shrink request for a failure. Callers add progress and interruption. */
 export function shrinkRequestOf(failure: Failure): ShrinkRequest {
-  const { subject, seed, steps, violation, atEnd, faultFree } = failure;
+  const { subject, seed, steps, violation, atEnd, faultFree, isPunctual = false } = failure;
   const { world } = subject.prepare(seed);
-  const model = faultModelOf(subject.scenario);
+  const model = searchedModelOf(subject.scenario);
   // The scenario's own faults need not be in its model.
   const own = new Set(steps.map(({ fault }) => JSON.stringify([fault?.kind, fault?.['nodes']])));
   const allows = (fault: FaultAction) =>
     permits(model ?? {}, fault as Fault) || own.has(JSON.stringify([fault.kind, fault['nodes']]));
-  return {
+  const isAsynchronous = model === null && !isPunctual;
+  const mayDuplicate =
+    isAsynchronous || model?.duplicate !== undefined || world.network.duplicatePpm > 0;
+  const isPossible = ({ nodes, weather }: Variant) =>
     // The actions that end the faults name nodes, so no node can be removed.
-    makeWorld: (variant, observer) =>
-      faultFree !== undefined && variant.nodes !== world.nodes
-        ? null
-        : variantWorld(subject, variant, seed, violation, observer),
+    (faultFree === undefined || nodes === world.nodes) && (weather !== 'doubled' || mayDuplicate);
+  const makeWorld: MakeWorld = (variant, observer) =>
+    isPossible(variant)
+      ? variantWorld(subject, variant, seed, violation, observer, isPunctual)
+      : null;
+  return {
+    makeWorld,
     variant: failure.variant ?? variantOf(world),
-    steps,
+    steps: subject.scenario.slow_nodes ? steps.slice(startupOf(failure)) : steps,
     violation,
     ...(model && { allows }),
     ...(atEnd ? { settle: (ended: World) => ended.finish() } : {}),
@@ -132,4 +140,9 @@ export function shrinkRequestOf(failure: Failure): ShrinkRequest {
       settle: (ended: World) => passTime(ended, faultFree, violation.invariant),
     }),
   };
+}
+
+/** The number of events before the programs are ready. */
+function startupOf({ subject, seed }: Failure): number {
+  return readyWorld(subject.prepare(seed)).counters.events;
 }

@@ -10,7 +10,7 @@ export interface FindOptions extends SearchOptions {
   /** Shrink this many failures of the same invariant and keep the shortest; default 1. */
   readonly attempts?: number;
   /** Limits for shrinking. The search's `isOutOfTime` does not apply to it. */
-  readonly shrink?: Pick<MinimizeOptions, 'budget' | 'isOutOfTime' | 'onShrink'>;
+  readonly shrink?: Pick<MinimizeOptions, 'budget' | 'isOutOfTime' | 'until' | 'onShrink'>;
   /** Called between the search and the shrink. */
   readonly onSearched?: (totals: SearchTotals) => void;
 }

@@ -7,6 +7,7 @@ export { find, improve, type Shortest } from './find.ts';
 export { failureIn, openTrace } from './from-trace.ts';
 export { SearchTotals } from './totals.ts';
 export { withMachine } from './shrink/machine.ts';
+export { limitsLateness } from './shrink/punctual.ts';
 export { confirmedNeeds } from './shrink/rare.ts';
 export { lengthOf, minimize, minimizeNow, type Minimized } from './shrink/minimize.ts';
 export { begin, Notes, type RecordedRun } from './notes.ts';
@@ -21,6 +22,7 @@ export {
   stemOf,
   throwWithTrace,
   writeArtifacts,
+  writeSaved,
   type Place,
   type Saved,
 } from './save.ts';

@@ -33,7 +33,7 @@ import {
 } from '../trace/index.ts';
 import { begin, Notes } from './notes.ts';
 import { subjectOf, trySubject, type Subject } from '../run/index.ts';
-import { variantText, variantWorld } from './variants.ts';
+import { readyWorld, variantText, variantWorld } from './variants.ts';
 
 export interface Recording {
   /** The scenario. It has the steps as its `schedule` if a schedule can express them. */
@@ -236,7 +236,7 @@ function recordAsSchedule(subject: Subject, run: Run, seed: string): Recording |
   const bare = write([]);
   if (typeof bare === 'string') return null;
   const steps = withPauses(bare.prepare(seed).world, run.steps);
-  const fresh = new World(bare.prepare(seed).world, timed);
+  const fresh = readyWorld(bare.prepare(seed));
   const schedule = scheduleOf(fresh, nameable(fresh, steps));
   const scheduled = schedule === null ? null : write(schedule);
   // A step may name a node that the variant has removed, which makes the schedule invalid.

@@ -1,6 +1,6 @@
 /** Saves a failed run: its trace, its scenario and its HTML report. */
 import { basename, dirname, join } from 'node:path';
-import { EndlessError } from '../engine/index.ts';
+import { EndlessError, FINAL_CHECK, type Violation } from '../engine/index.ts';
 import { familyOf, type TimedFault } from '../faults/index.ts';
 import { discard, isFolder, openOutput, UsageError, writeWhole, type Style } from '../io/index.ts';
 import { RunError } from '../io/index.ts';
@@ -12,6 +12,7 @@ import {
   writeHtmlReport,
   type ArtifactPaths,
   type Reported,
+  type Told,
 } from '../report/index.ts';
 import { mayViolate, type Subject } from '../run/index.ts';
 import { nodeKindOf, type Catalogue } from '../scenario/index.ts';
@@ -21,7 +22,7 @@ import { joinParts, runScenario } from '../trace/index.ts';
 import { withoutDrawnFaults } from './fault-model.ts';
 import type { Shortest } from './find.ts';
 import type { Minimized } from './shrink/minimize.ts';
-import { recordFailure, withTimeline, type Recording } from './record.ts';
+import { recordFailure, recordRun, withTimeline, type Recording } from './record.ts';
 import { machineNeeds } from './shrink/machine.ts';
 import type { Target } from './target.ts';
 import { tunedOptionsIn } from './tuning.ts';
@@ -92,6 +93,7 @@ export function placeOf(file: string, seed: string, out: string | undefined): Pl
 export interface Saved extends Reported {
   readonly found: Found | null;
   readonly kept: Recording | null;
+  readonly told?: Told & { readonly kept: Recording };
   readonly paths: ArtifactPaths | null;
 }
 
@@ -128,18 +130,45 @@ export function describe(shortest: Minimized & Partial<Shortest>, expecting: Sub
     rare: kept === null ? [] : rareNeeds(kept.trace),
     kept,
     storyData: kept && replayStory(kept.bytes, subject.catalogue),
+    ...(shortest.hasLongerWithLess && { hasLongerWithLess: true }),
+    ...(kept && toldOf(shortest)),
     paths: null,
   };
+}
+
+/** A run in any order is told only if its own scenario reproduces it. */
+function toldOf({ anyOrder }: Minimized): Pick<Saved, 'told'> {
+  if (anyOrder === undefined) return {};
+  const { failure, shrunk } = anyOrder;
+  const kept = recordRun(failure.subject, shrunk, failure.seed);
+  const storyData = kept?.hasSchedule && replayStory(kept.bytes, failure.subject.catalogue);
+  const violation = kept?.trace.footer?.violation as Violation | undefined;
+  return storyData && violation ? { told: { violation, shrunk, kept, storyData } } : {};
 }
 
 /** Writes the trace, scenario and HTML report. The `expect` of `expecting` applies. */
 export function save(shortest: Shortest, expecting: Subject, place: Place, style: Style): Saved {
   const saved = describe(shortest, expecting);
-  const { kept, storyData } = saved;
-  return {
-    ...saved,
-    paths: kept && writeArtifacts({ ...kept, ...(storyData && { storyData }) }, place, style),
-  };
+  return { ...saved, paths: writeSaved(saved, shortest.failure.subject, place, style) };
+}
+
+/** Writes the files of a failure, and beside them those of the run that is told. */
+export function writeSaved(
+  { kept, storyData, told, shrunk, violation }: Saved,
+  { scenario, catalogue }: Subject,
+  place: Place,
+  style: Style,
+): ArtifactPaths | null {
+  const paths = kept && writeArtifacts({ ...kept, catalogue, ...(storyData && { storyData }) }, place, style);
+  if (paths === null) return null;
+  const beside = { name: '', out: `${stemOf(place)}.told.msgpack` };
+  const short = told && writeArtifacts({ ...told.kept, storyData: told.storyData }, beside, style);
+  const unfinished =
+    short && !told.shrunk.isMinimal ? short.trace : shrunk?.isMinimal === false && paths.trace;
+  // Only the test can evaluate a rule that could not be copied.
+  const isInTest = /^(?:always|eventually)\//.test(violation.invariant) || violation.invariant === FINAL_CHECK;
+  const canContinue = !isInTest || (scenario.test?.rules.length ?? 0) === 0;
+  return { ...paths, ...(short && { told: short }), ...(unfinished && canContinue && { unfinished }) };
 }
 
 /**

@@ -1,7 +1,8 @@
 /** Simplified variants of a subject: fewer nodes and clients, fewer link faults, faster disks. */
-import { timed, World, type Observer, type Violation } from '../engine/index.ts';
+import { timed, World, type Observer, type Violation, type WorldConfig } from '../engine/index.ts';
 import { UnderSearch } from '../search/index.ts';
 import { editScenario, liarsIn, mayLie, type Edit, type Scenario } from '../scenario/index.ts';
+import type { Prepared } from '../scenario/index.ts';
 import type { WrittenStep } from '../faults/index.ts';
 import { shrunkScenario, type Variant } from '../shrink/index.ts';
 import { trySubject, type Subject } from '../run/index.ts';
@@ -81,12 +82,27 @@ export function variantWorld(
   seed: string,
   violation: Expected,
   observer: Observer | null = null,
+  isPunctual = false,
 ): World | null {
   if (changesTolerance(subject, variant)) return null;
   const found = variantOfSubject(subject, variant, violation);
   if (found === null) return null;
-  const world = new World(found.prepare(seed).world, timed, observer);
+  const prepared = found.prepare(seed);
+  const config = isPunctual ? punctual(prepared.world) : prepared.world;
+  const world = readyWorld({ ...prepared, world: config }, observer);
   // As in a search, idle time alone must not count as a liveness violation.
   world.director = new UnderSearch(world.director);
+  return world;
+}
+
+/** No event may overtake one that is due earlier. */
+export function punctual(config: WorldConfig): WorldConfig {
+  return { ...config, pausable: config.pausable ?? [] };
+}
+
+/** A world before its first step. A run in any order begins when the programs are ready. */
+export function readyWorld(prepared: Prepared, observer: Observer | null = null): World {
+  const world = new World(prepared.world, timed, observer);
+  if (prepared.scenario.slow_nodes === true) prepared.entry.awaitReady?.(world);
   return world;
 }

@@ -24,6 +24,7 @@ export {
 } from '../node/index.ts';
 export { differenceIn } from './difference.ts';
 export { programsEntry, type Cluster } from './entry.ts';
+export { always as alwaysInvariants } from './checks/rules.ts';
 export type {
   Programs,
   Rule,

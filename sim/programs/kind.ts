@@ -21,8 +21,13 @@ export function programsKind(
   return {
     showsRoles: false,
     failsBy: 'faults',
-    budgets: { shrink: 800_000, batch: 4000 },
+    // In any order, most candidates start their programs again.
+    budgets: { shrink: 800_000, batch: 4000, anyOrder: 20_000 },
     machine: drawMachine,
+    calls: ({ nodes }) =>
+      nodes.flatMap((node) =>
+        (programOn(node)?.life.lastTick.calls ?? []).map((call) => ({ ...call, host: node.id })),
+      ),
     stateOf: shownState,
     cache,
     tally: (world, scenario) => [

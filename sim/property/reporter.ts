@@ -2,7 +2,7 @@
 import { existsSync, readFileSync } from 'node:fs';
 import * as fc from 'fast-check';
 import { plainStyle } from '../io/index.ts';
-import { stemOf, writeArtifacts, type Recording, type Place } from '../pipeline/index.ts';
+import { stemOf, writeArtifacts, writeSaved, type Recording, type Place } from '../pipeline/index.ts';
 import { causeText, keptText, rareNeeds, rareText, shrinkText } from '../report/index.ts';
 import { GeneratedScenario } from './generated.ts';
 import { describeSchedule, Schedule } from './schedule.ts';
@@ -40,7 +40,9 @@ function runText(run: Schedule | GeneratedScenario, folder: string, seed: number
   const style = plainStyle(notes);
   const { file, catalogue } = run.subject;
   const place = freePlace(`${file.replace(/\.ya?ml$/, '')}-${seed}`, folder, kept);
-  const paths = writeArtifacts({ ...kept, catalogue }, place, style);
+  const paths = saved
+    ? writeSaved(saved, run.subject, place, style)
+    : writeArtifacts({ ...kept, catalogue }, place, style);
   return [
     '\n',
     saved === null

@@ -5,7 +5,7 @@
 import * as fc from 'fast-check';
 import { timed } from '../engine/index.ts';
 import { begin, drawRunSeed, minimizeNow, Notes, searchOf, tuned } from '../pipeline/index.ts';
-import { withFaultModel, type RecordedRun } from '../pipeline/index.ts';
+import { limitsLateness, withFaultModel, type RecordedRun } from '../pipeline/index.ts';
 import type { Subject } from '../run/index.ts';
 import type { StatedFaults } from '../scenario/index.ts';
 import { randomStrategyOf, SearchContext, SHARED_SEED } from '../search/index.ts';
@@ -105,8 +105,8 @@ function* candidates(value: Schedule): Generator<fc.Value<Schedule>> {
   const failure = value.caught();
   const shortest = failure && scheduleOf(minimizeNow(failure));
   if (shortest !== null) yield new fc.Value(shortest, 'shrunk' satisfies Context);
-  // Removing events from a run delays them, which a fault model may not allow.
-  if (value.subject.scenario.allowed_faults !== undefined) return;
+  // Removing events from a run delays them, which a fault model or a protocol may not allow.
+  if (limitsLateness(value.subject)) return;
   const { steps } = value;
   for (let size = steps.length >> 1; size >= 1; size >>= 1) {
     for (let end = steps.length; end > 0; end -= size) {

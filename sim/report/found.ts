@@ -39,6 +39,18 @@ export interface Reported {
   /** Null if no scenario reproduces the violation. */
   readonly kept: { readonly trace: Trace; readonly hasSchedule: boolean } | null;
   readonly storyData: StoryData | null;
+  /** It also fails with fewer faults or a milder machine, but in more events than were found. */
+  readonly hasLongerWithLess?: boolean;
+  /** The run that the report tells, if it is not `kept`. */
+  readonly told?: Told;
+}
+
+/** A shorter run with the same violation, in which nodes and messages may be slow. */
+export interface Told {
+  readonly violation: Violation;
+  readonly shrunk: Shrunk;
+  readonly kept: { readonly trace: Trace; readonly hasSchedule: boolean };
+  readonly storyData: StoryData;
 }
 
 export interface ArtifactPaths {
@@ -47,13 +59,19 @@ export interface ArtifactPaths {
   readonly trace: string;
   /** Null when the viewer is not built. */
   readonly page: string | null;
+  /** The files of the run that is told, if that is another one. */
+  readonly told?: ArtifactPaths;
+  /** The trace from which `shrink` continues, if the shrink stopped early. */
+  readonly unfinished?: string;
 }
 
 /** What was violated and why. */
-export function causeText(reported: Reported, style: Style): string {
+export function causeText(given: Reported, style: Style): string {
+  const reported = { ...given, ...given.told };
   const { violation, kept, storyData, failsBy, faults, isExpected } = reported;
   if (kept === null) return `${headline(reported)}\n`;
-  const story = storyData === null ? '' : `${formatStory(storyData, style)}\n`;
+  const slow = given.told ? '  In this run, nodes and messages may be slow.\n' : '';
+  const story = storyData === null ? '' : `${slow}${formatStory(storyData, style)}\n`;
   const rare = rareText(reported.rare);
   // For a timed run of programs, the story is enough. A schedule also needs its order of events.
   if (failsBy === 'faults' && faults !== undefined && storyData !== null) {
@@ -66,9 +84,11 @@ export function causeText(reported: Reported, style: Style): string {
 export function shrinkText(reported: Reported): string {
   const { found, kept, lengths, tunedOptions, violation } = reported;
   // A shrink that was cut short has not tried to remove every behaviour.
-  const needs = reported.shrunk?.isMinimal === false ? 'May need' : 'Needs';
+  const isOpen = reported.shrunk?.isMinimal === false || reported.hasLongerWithLess === true;
+  const needs = isOpen ? 'May need' : 'Needs';
   const lines = [
     shrunkLine(reported),
+    reported.told && toldLine(reported.told),
     found && `Found in run ${number(found.run + 1)} (strategy: ${found.arm})`,
     lengths.length > 1 && `Lengths of ${lengths.length} violations: ${lengths.join(' ')}`,
     kept?.hasSchedule === false &&
@@ -97,15 +117,17 @@ export function shrinkProgressText({ before, now, replays }: ShrinkProgress): st
 }
 
 /** The paths of the saved files, and commands that are ready to copy. */
-export function keptText({ scenario, trace, page }: ArtifactPaths, { call }: Style): string {
+export function keptText(paths: ArtifactPaths, { call }: Style): string {
+  const { scenario, trace, told, unfinished } = paths;
   const path = quoted(trace);
   const rows = [
     ['Trace', trace],
     ['Scenario', scenario],
-    ['HTML', page],
+    ['HTML', (told ?? paths).page],
     ['Replay', `${call} replay ${path}`],
-    ['Explain', `${call} explain ${path}`],
+    ['Explain', `${call} explain ${quoted((told ?? paths).trace)}`],
     ['Test', scenario && `${call} trace export --format vitest ${path}`],
+    ['Continue', unfinished === undefined ? null : `${call} shrink ${quoted(unfinished)}`],
   ] as const;
   return table(rows.flatMap(([name, text]) => (text === null ? [] : [[name, text] as const])));
 }
@@ -122,7 +144,15 @@ function factsText({ invariant, facts }: Violation): string {
   return `${facts.map(({ text }) => `${text.replaceAll(/^/gm, '  ')}\n`).join('')}\n`;
 }
 
-function shrunkLine({ shrunk, faults, hasOwnFaults, requests, endsFaultFree }: Reported): string {
+const STOPPED = 'stopped early, so a shorter run may exist';
+
+function toldLine({ shrunk: { steps, isMinimal } }: Told): string {
+  const result = isMinimal ? 'each event is needed' : STOPPED;
+  return `Told in ${count(steps.length, 'event')}, with slow nodes; ${result}`;
+}
+
+function shrunkLine(reported: Reported): string {
+  const { shrunk, faults, hasOwnFaults, requests, endsFaultFree, hasLongerWithLess } = reported;
   if (shrunk === null) return 'Not shrunk: the run could not be reproduced from its events';
   const { before, steps, replays, isMinimal } = shrunk;
   const events = requests
@@ -136,9 +166,10 @@ function shrunkLine({ shrunk, faults, hasOwnFaults, requests, endsFaultFree }: R
   const noStep = endsFaultFree ? 'it needs only time' : 'the initial state already violates it';
   const noFault = hasOwnFaults ? "the scenario's own faults suffice" : 'it fails without any fault';
   const none = faults ? noFault : noStep;
-  const each = faults ? 'each fault is needed' : 'each event is needed';
+  const eachFault = hasLongerWithLess ? 'a longer run may need fewer' : 'each fault is needed';
+  const each = faults ? eachFault : 'each event is needed';
   const least = (faults?.after ?? steps.length) === 0 ? none : each;
   const tries = `${number(replays)} ${replays === 1 ? 'try' : 'tries'}`;
-  const result = isMinimal ? least : 'stopped early, so a shorter run may exist';
+  const result = isMinimal ? least : STOPPED;
   return `Shrunk ${what} (${tries}); ${result}`;
 }

@@ -11,12 +11,19 @@ export interface NodeKind {
   /** What a failure is shrunk and told by when its scenario has no fault model. */
   readonly failsBy: 'events' | 'faults';
   /** The number of events that take 10 to 20 seconds, and a few tenths of a second. */
-  readonly budgets: { readonly shrink: number; readonly batch: number };
+  readonly budgets: {
+    readonly shrink: number;
+    readonly batch: number;
+    /** Those that take about 5 seconds in any order, if that makes events much slower. */
+    readonly anyOrder?: number;
+  };
   /** The machines of one run, which the nodes get in place of options. */
   readonly machine?: (scenario: Scenario, seed: string) => MachinePlan;
   /** Draws the faults of one run. A search then leaves their timing to this function. */
   readonly drawFaults?: (model: FaultModel, draw: Draw) => TimedFault[];
   readonly requests?: PlannedRequests;
+  /** The calls that the clients of a run have begun, if a scenario's `calls` can select them. */
+  readonly calls?: (world: World) => ClientCall[];
   /** A coarse hash of a run's last state, in place of the abstract state. */
   readonly stateOf?: (world: World) => number;
   /** What a run that has ended adds to the tally. */
@@ -25,6 +32,13 @@ export interface NodeKind {
   readonly fingerprint?: (state: object | null) => unknown;
   /** Keeps a result about these nodes on disk, for as long as their code and settings stay. */
   readonly cache?: <Value>(key: unknown) => CachedResult<Value>;
+}
+
+/** One call of a test's client function. See `calls` in the schema. */
+export interface ClientCall {
+  readonly host: string;
+  readonly at: number;
+  readonly draws: number;
 }
 
 /** Its key and value are JSON. */

@@ -41,6 +41,8 @@ export interface Move {
   readonly epoch: number;
   /** `c1/4`: the operation of a client that it belongs to, or ''. */
   readonly operation: string;
+  /** How many events earlier it was caused. 0 until the move is part of an accepted run. */
+  readonly sinceCause: number;
   /** For a fault: what it did. */
   readonly done: FaultAction | null;
   /** For a fault: its earliest virtual time, in microseconds. 0 means immediately. */
@@ -64,6 +66,7 @@ export function moveOf(world: World, event: PendingEvent): Move {
     target: targetOf(world, event),
     epoch: -1,
     operation: '',
+    sinceCause: 0,
     done: null,
     at: 0,
   };
@@ -183,10 +186,21 @@ function countYounger(world: World, event: PendingEvent): number {
 
 function whatOf(world: World, event: PendingEvent): string {
   const { kind, payload, name, key } = event;
-  if (kind === EventKind.message) return (payload as AnyMessage).type;
+  if (kind === EventKind.message) return topicOf(world, payload as AnyMessage);
   if (kind === EventKind.timer || kind === EventKind.clientTimer) {
     return key === '' ? name : `${name}/${key}`;
   }
   const stem = eventStem(world, event);
   return stem.slice(stem.indexOf(' ') + 1);
+}
+
+const topics = new WeakMap<AnyMessage, string>();
+
+/** All datagrams have one type, so the first words of their descriptions tell them apart. */
+function topicOf({ protocol }: World, message: AnyMessage): string {
+  if (!('datagram' in message)) return message.type;
+  const words = () => protocol.describe?.(message).match(/[a-z_]{3,}/gi) ?? [];
+  const topic = topics.get(message) ?? [message.type, ...words().slice(0, 2)].join(' ');
+  topics.set(message, topic);
+  return topic;
 }

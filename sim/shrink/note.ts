@@ -3,7 +3,7 @@ import { assert, EventKind, type Answer, type FaultAction } from '../engine/inde
 import type { PendingEvent, Request, World } from '../engine/index.ts';
 import { findMove, moveOf, type Move } from './move.ts';
 
-/** Returns the move with its epoch and operation, and for a fault with its result and time. */
+/** Returns the move with its epoch, operation and cause, and for a fault with its result and time. */
 export function performNoted(world: World, move: Move): Move {
   const event = findMove(world, move);
   assert(event !== null, 'a run that was performed can be performed again');
@@ -15,7 +15,8 @@ export function performNoted(world: World, move: Move): Move {
       done = action;
     },
   };
-  const noted = { ...moveOf(world, event), operation, at: move.at };
+  const sinceCause = world.counters.events - event.cause;
+  const noted = { ...moveOf(world, event), operation, sinceCause, at: move.at };
   world.perform(event);
   world.observer = null;
   return { ...noted, epoch: epochOf(world, event.actor), done };

@@ -3,7 +3,7 @@ import { EventKind } from '../engine/index.ts';
 import type { FaultAction, PendingEvent, Violation, World } from '../engine/index.ts';
 import { followSteps, type Step } from '../trace/index.ts';
 import { moveOf, stepOfMove, type Move } from './move.ts';
-import { lastPass, passes, type Pass } from './passes/index.ts';
+import { brief, thorough, type Pass } from './passes/index.ts';
 import { atOnce, resolved } from './passes/world.ts';
 import { Session } from './session.ts';
 import type { MakeWorld, Variant } from './variant.ts';
@@ -27,6 +27,8 @@ export interface ShrinkRequest {
   readonly allows?: (fault: FaultAction) => boolean;
   /** Events that all candidates together may perform. Default 50 million. */
   readonly budget?: number;
+  /** Leaves out the passes that try pairs and slices of the run. Default: false. */
+  readonly isBrief?: boolean;
   readonly onProgress?: (progress: Progress) => void;
   /** Polled before each candidate. True ends the shrink with the best run so far. */
   readonly interrupted?: () => boolean;
@@ -100,9 +102,10 @@ export function shrink(request: ShrinkRequest): Shrunk | null {
     if (gone > 0) removed.set(name, (removed.get(name) ?? 0) + gone);
     return gone > 0;
   };
+  const { passes, last: costly } = request.isBrief === true ? brief : thorough;
+  // With `settle`, every candidate costs a whole run, so detours are not tried.
+  const last = costly.filter(({ name }) => name !== 'detours' || request.settle === undefined);
   do {
-    // With `settle`, every candidate costs a whole run, so the expensive pass is skipped.
-    const last = request.settle === undefined ? [lastPass] : [];
     const isShorter = passes.map(perform).includes(true) || last.some(perform);
     if (!isShorter) needs = whyNeeded(session);
   } while (needs === null && !session.isOver);

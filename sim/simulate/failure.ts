@@ -35,7 +35,12 @@ export async function saveFailure(shortest: Shortest, test: Test): Promise<Repor
   const place = { name: fileNameOf(caller, runSeed), out: undefined };
   const subject = await namingTest(shortest.failure.subject, test, place);
   const failure = { ...shortest.failure, subject };
-  const saved = save({ ...shortest, failure }, subject, place, style);
+  const { anyOrder } = shortest;
+  const told = anyOrder && {
+    ...anyOrder,
+    failure: { ...anyOrder.failure, subject: await namingTest(anyOrder.failure.subject, test, place) },
+  };
+  const saved = save({ ...shortest, failure, ...(told && { anyOrder: told }) }, subject, place, style);
   return { shortest: { ...shortest, failure }, saved, runSeed, notes };
 }
 

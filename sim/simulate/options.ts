@@ -113,6 +113,11 @@ export interface SimulateOptions<Name extends string = string> {
   /** Ids of built-in checks to turn off, such as `'programs/no-uncaught-error'`. */
   readonly skip?: readonly string[];
   /**
+   * Titles of `always` rules, or ids of checks, that must hold however slow programs and messages
+   * are. Their failures are told in far fewer events. Whatever rests on a lease does not qualify.
+   */
+  readonly independentOfTime?: readonly string[];
+  /**
    * The real time for searching and shrinking, not counting loading. Default: SCHISM_TIME, or up to
    * 4s, because Vitest stops a test after 5s.
    */
@@ -152,6 +157,7 @@ export interface CheckedOptions {
   readonly consistency: z.output<typeof consistencyRequirement>;
   readonly checks: readonly ServiceCheck[];
   readonly skip: readonly string[];
+  readonly independentOfTime: readonly string[];
   /** Null: the default. */
   readonly timeMs: number | null;
   readonly runs: number;
@@ -197,6 +203,7 @@ const schema = z.strictObject({
   consistency: consistencyRequirement.default('linearizable'),
   checks: serviceChecks.default([]),
   skip: z.array(z.string()).default([]),
+  independentOfTime: z.array(z.string()).default([]),
   time: duration.optional(),
   runs: z.int().min(1).default(Number.MAX_SAFE_INTEGER),
   duration: duration.optional(),

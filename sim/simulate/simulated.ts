@@ -14,6 +14,7 @@ import {
   throwWithTrace,
   type Verdict,
 } from '../pipeline/index.ts';
+import { alwaysInvariants } from '../programs/index.ts';
 import { catalogue, movedText, withCluster } from '../registry/index.ts';
 import {
   obstacleWarning,
@@ -135,7 +136,7 @@ export async function testPrograms(
     runs,
     isOutOfTime,
     ...(signal && { signal }),
-    shrink: { isOutOfTime },
+    shrink: { until },
     isWanted: (run) => (watcher.onRun?.(run), true),
     onSearched(searched) {
       watcher.onSearched?.(coveredIn(target, searched), searched.found !== null);
@@ -207,6 +208,10 @@ async function scenarioOf(
     sometimes,
     histories: recordedHistory(consistency),
   };
+  const rules = alwaysInvariants(always, []);
+  const timeless = options.independentOfTime.map(
+    (name) => rules.find(({ title }) => title === name)?.id ?? name,
+  );
   const scenario = {
     name: `the programs of ${caller === null ? 'a test' : relative('.', caller)}`,
     ...(options.compose !== undefined && { compose: options.compose }),
@@ -217,6 +222,7 @@ async function scenarioOf(
     allowed_faults: faults,
     ...(options.machine !== undefined && { machine: options.machine }),
     ...(options.checks.length > 0 && { checks: options.checks }),
+    ...(options.independentOfTime.length > 0 && { independent_of_time: timeless }),
     ...(options.skip.length > 0 && { skip: options.skip }),
   };
   const text = movedText(writeYaml(scenario), folder, '.');

@@ -19,9 +19,10 @@ import { transferOfWholeLog, transferTarget } from './transfer.ts';
 import { raftInvariant } from './watch.ts';
 
 /** Figure 3 of the extended paper. */
-export const figure3: readonly Invariant[] = raftProperties.map((property) =>
-  raftInvariant(property, (world) => property.check(shipped, world)),
-);
+export const figure3: readonly Invariant[] = raftProperties.map((property) => ({
+  ...raftInvariant(property, (world) => property.check(shipped, world)),
+  isIndependentOfTime: true,
+}));
 
 /** Invariants of a single server's state. Many bugs show up here first. */
 export const internal: readonly Invariant[] = [

@@ -6,7 +6,16 @@ import type { World } from './part.ts';
 /**
  * One host's behaviours in a run: `true` for any occasion, or the numbers of the allowed occasions.
  */
-export type HostPlan = Readonly<Partial<Record<keyof MachinePlan, true | readonly number[]>>>;
+export type HostPlan = Readonly<Partial<Record<keyof MachinePlan, true | readonly number[]>>> & {
+  /** The only calls that a test's client on this host makes. */
+  readonly calls?: readonly Call[];
+};
+
+/** A call of a client function: the client's uptime in microseconds, and its `draws`. */
+export interface Call {
+  readonly at: number;
+  readonly draws: number;
+}
 
 export function planFor(machine: MachinePlan, host: string): HostPlan {
   const own = Object.entries(machine).map(([behaviour, setting]) => {

@@ -5,6 +5,8 @@
  */
 const FREE_CLOCK_READS = 10_000;
 
+const STEP = 0x9e3779b9;
+
 export class Machine {
   /** Milliseconds since 1970 on the wall clock, which may jump. */
   wall = 0;
@@ -12,6 +14,8 @@ export class Machine {
   steady = 0;
   started = 0;
   startedSteady = 0;
+  /** How many random numbers it has drawn. */
+  draws = 0;
   protected clockReads = 0;
   private state: number;
 
@@ -19,8 +23,15 @@ export class Machine {
     this.state = seed >>> 0 || 1;
   }
 
+  /** Never goes back, because ids that were drawn already would be drawn again. */
+  skipDrawsTo(draws: number): void {
+    if (draws <= this.draws) return;
+    this.state = (this.state + Math.imul(draws - this.draws, STEP)) | 0;
+    this.draws = draws;
+  }
   random32(): number {
-    let z = (this.state = (this.state + 0x9e3779b9) | 0);
+    this.draws++;
+    let z = (this.state = (this.state + STEP) | 0);
     z = Math.imul(z ^ (z >>> 16), 0x21f0aaad);
     z = Math.imul(z ^ (z >>> 15), 0x735a2d97);
     return (z ^ (z >>> 15)) >>> 0;

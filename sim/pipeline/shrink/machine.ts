@@ -60,7 +60,10 @@ export function* shrinkMachine(
   }
   /** Keeps the run if the violation still happens in it. */
   function* accepts(run: Run, isRequired = false): Work<boolean> {
-    const world = yield* replayer.fails(run.failure, { observer: observerOf(run), isRequired });
+    // A run that Linux shows comes before a shorter one.
+    const isAnyLength = run.plan.linux === true && best.plan.linux !== true;
+    const how = { observer: observerOf(run), isRequired, isAnyLength };
+    const world = yield* replayer.fails(run.failure, how);
     if (world !== null) best = run;
     return world !== null;
   }

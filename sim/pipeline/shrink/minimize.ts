@@ -3,19 +3,28 @@ import { nodeKindOf, searchedModelOf } from '../../scenario/index.ts';
 import type { Shrunk } from '../../shrink/index.ts';
 import type { Jobs } from '../../threads/index.ts';
 import { needsTime, shrinkRequestOf, type Failure } from '../failure.ts';
-import { shrinkMachine } from './machine.ts';
-import { shrinkInThreads, shrinkUntil, type InThreads } from './threads.ts';
-import { Replayer } from './replay.ts';
-import { shrinkRequests } from './requests.ts';
-import { shrinkTimeline } from './timeline.ts';
-import { asLivenessFailure } from './liveness.ts';
 import { settlerOf } from '../target.ts';
+import { inAnyOrder, isIndependentOfTime, SHORT_ENOUGH } from './any-order.ts';
+import { asLivenessFailure } from './liveness.ts';
+import { withinAssumptions } from './punctual.ts';
+import { Replayer } from './replay.ts';
+import { shrinkInThreads, shrinkUntil, type EventShrink, type InThreads } from './threads.ts';
+import { shrinkTimed, type Effort } from './timed.ts';
 
 export interface Minimized {
   /** The result is the failure's `timeline` if it has one, and otherwise the steps of `shrunk`. */
   readonly failure: Failure;
   /** Null if the run could not be reproduced for shrinking. */
   readonly shrunk: Shrunk | null;
+  /** It also fails with fewer faults or a milder machine, but in more events than were found. */
+  readonly hasLongerWithLess?: boolean;
+  /** A shorter run with the same violation, in which nodes may be slow. It is only told. */
+  readonly anyOrder?: ByEvents;
+}
+
+interface ByEvents {
+  readonly failure: Failure;
+  readonly shrunk: Shrunk;
 }
 
 export interface MinimizeOptions extends Omit<InThreads, 'jobs'> {
@@ -25,6 +34,8 @@ export interface MinimizeOptions extends Omit<InThreads, 'jobs'> {
   readonly budget?: number;
   /** Checked before each candidate in this thread. True ends the shrink with the best so far. */
   readonly isOutOfTime?: (() => boolean) | undefined;
+  /** The value of `performance.now()` at which the shrink ends with the best so far. */
+  readonly until?: number | undefined;
 }
 
 /** Node delivers signals only between ticks of the event loop. */
@@ -45,7 +56,7 @@ export async function minimize(failure: Failure, options: MinimizeOptions): Prom
     }
     const asked = next.value;
     if (asked === undefined) next = work.next();
-    else if (jobs === undefined) next = work.next(shrinkHere(asked, options));
+    else if (jobs === undefined) next = work.next(shrinkHere(asked));
     else next = work.next(await shrinkInThreads(asked, { ...options, jobs }));
   }
 }
@@ -55,7 +66,7 @@ export function minimizeNow(failure: Failure, options: MinimizeOptions = {}): Mi
   const work = minimizing(failure, options);
   for (let next = work.next(); ;) {
     if (next.done === true) return next.value;
-    next = work.next(next.value === undefined ? undefined : shrinkHere(next.value, options));
+    next = work.next(next.value === undefined ? undefined : shrinkHere(next.value));
   }
 }
 
@@ -65,60 +76,83 @@ export function lengthOf({ shrunk, failure }: Minimized): number {
 }
 
 /** Yields `undefined` to let the event loop run, or a failure to have it shrunk by events. */
-type Work<Result> = Generator<Failure | void, Result, Shrunk | null | void>;
+type Work<Result> = Generator<EventShrink | void, Result, Shrunk | null | void>;
 
-function* minimizing(given: Failure, options: MinimizeOptions): Work<Minimized> {
-  const { subject, timeline } = given;
-  const { budgets } = nodeKindOf(subject);
-  const model = searchedModelOf(subject.scenario);
-  const replayer = new Replayer(options.budget ?? budgets.shrink, () => isOver(options));
-  const found = yield* shrinkMachine(given, replayer, timeline === undefined);
-  // Requests go before faults, because requests are what makes a run long.
-  const timed = yield* shrinkTimed(yield* shrinkRequests(found, replayer), replayer);
-  // Removing an event delays its node, which amounts to a pause. Under a fault model the report
-  // would list such pauses as if the bug needed them.
-  if (timed !== null && (model !== null || isOver(options) || needsTime(found))) return timed;
-  const byEvents = yield* shrinkEvents(timed?.failure ?? found, options);
-  if (byEvents === null) return timed ?? { failure: found, shrunk: null };
-  const before = found.steps.length;
-  const replays = byEvents.shrunk.replays + (timed?.shrunk.replays ?? 0);
-  return { ...byEvents, shrunk: { ...byEvents.shrunk, before, replays } };
+/** The part of the time that the first shrink gets if a second one follows. */
+const FIRST_SHARE = 0.3;
+const SECOND_EVENTS = 1_000_000;
+/** Ends the second shrink for nodes whose events are much slower than their budget assumes. */
+const SECOND_MS = 30_000;
+
+function* minimizing(found: Failure, options: MinimizeOptions): Work<Minimized> {
+  const given = withinAssumptions(found);
+  const whole = { before: found.steps.length, onlyRemoves: false };
+  if (!keepsTime(given) || !isIndependentOfTime(given))
+    return yield* shrinkOnce(given, whole, options);
+  const { until = Infinity, budget = Infinity } = options;
+  const brief = { ...whole, onlyRemoves: true };
+  const share = (1 - FIRST_SHARE) * performance.now() + FIRST_SHARE * until;
+  const first = yield* shrinkOnce(given, brief, { ...options, until: share });
+  const wasShareSpent = first.shrunk?.isMinimal === false && performance.now() > share;
+  const limits = {
+    ...options,
+    budget: Math.min(budget, nodeKindOf(given.subject).budgets.anyOrder ?? SECOND_EVENTS),
+    until: Math.min(until, performance.now() + SECOND_MS),
+  };
+  const isLong = lengthOf(first) > SHORT_ENOUGH && !isOver(options);
+  const second = isLong ? yield* shrinkEvents(inAnyOrder(first), limits, true) : null;
+  const isShorter = (one: Minimized) => second !== null && lengthOf(second) < lengthOf(one);
+  const isDone = isShorter(first) ? !wasShareSpent : first.failure.timeline === undefined;
+  const effort = isShorter(first) ? brief : whole;
+  const last =
+    isDone || isOver(options)
+      ? first
+      : after(first, yield* shrinkOnce(first.failure, effort, options));
+  return second !== null && isShorter(last) ? { ...last, anyOrder: second } : last;
 }
 
-/** Alternates: fewer faults may allow a milder machine, and a milder machine fewer faults. */
-function* shrinkTimed(found: Failure, replayer: Replayer) {
-  const first = yield* shrinkTimeline(found, replayer);
-  if (first === null) return null;
-  const milder = yield* shrinkMachine(first.failure, replayer, true);
-  const second = milder === first.failure ? null : yield* shrinkTimeline(milder, replayer);
-  const { failure, shrunk } = second ?? first;
-  const { replays, events, wasCutShort } = replayer;
-  const totals = { before: first.shrunk.before, replays, events, isMinimal: !wasCutShort };
-  return { failure, shrunk: { ...shrunk, ...totals } };
+/** Whether nodes may be late only as far as a fault model or the protocol allows. */
+function keepsTime({ subject: { scenario }, isPunctual }: Failure): boolean {
+  return isPunctual === true || (searchedModelOf(scenario) !== null && !scenario.slow_nodes);
+}
+
+function* shrinkOnce(given: Failure, effort: Effort, options: MinimizeOptions): Work<Minimized> {
+  const { budgets } = nodeKindOf(given.subject);
+  const replayer = new Replayer(options.budget ?? budgets.shrink, () => isOver(options));
+  const timed = yield* shrinkTimed(given, replayer, effort);
+  // Removing an event delays its node, which amounts to a pause. Under a fault model the report
+  // would list such pauses as if the bug needed them.
+  if (timed.shrunk !== null && (keepsTime(given) || isOver(options) || needsTime(given))) return timed;
+  const byEvents = yield* shrinkEvents(timed.failure, options);
+  return byEvents === null ? timed : after(timed, byEvents);
+}
+
+/** The later result, with the totals of both. */
+function after(earlier: Minimized, later: Minimized): Minimized {
+  if (earlier.shrunk === null) return later;
+  if (later.shrunk === null) return earlier;
+  const { before, replays } = earlier.shrunk;
+  return { ...later, shrunk: { ...later.shrunk, before, replays: replays + later.shrunk.replays } };
 }
 
 /** Tries both the liveness form and the plain events, starting with the likelier one. */
-function* shrinkEvents(
-  given: Failure,
-  { signal }: MinimizeOptions,
-): Work<{ readonly failure: Failure; readonly shrunk: Shrunk } | null> {
+function* shrinkEvents(given: Failure, options: MinimizeOptions, isBrief = false): Work<ByEvents | null> {
   const { timeline: _, ...found } = given;
+  const { budget } = options;
+  const limits = { effort: { ...(budget && { budget }), isBrief }, isOutOfTime: () => isOver(options) };
   for (const isLiveness of needsTime(found) ? [true, false] : [false, true]) {
     const failure = isLiveness ? asLivenessFailure(found) : found;
-    const shrunk = failure && (yield failure);
+    const shrunk = failure && (yield { failure, ...limits });
     if (failure && shrunk) return { failure, shrunk };
-    if (signal?.aborted === true) break;
+    if (options.signal?.aborted === true) break;
   }
   return null;
 }
 
-function shrinkHere(failure: Failure, options: MinimizeOptions): Shrunk | null {
-  const { budget } = options;
-  return shrinkUntil({ ...shrinkRequestOf(failure), ...(budget && { budget }) }, () =>
-    isOver(options),
-  );
+function shrinkHere({ failure, effort, isOutOfTime }: EventShrink): Shrunk | null {
+  return shrinkUntil({ ...shrinkRequestOf(failure), ...effort }, isOutOfTime);
 }
 
-function isOver({ signal, isOutOfTime }: MinimizeOptions): boolean {
-  return isOutOfTime?.() === true || signal?.aborted === true;
+function isOver({ signal, isOutOfTime, until = Infinity }: MinimizeOptions): boolean {
+  return isOutOfTime?.() === true || signal?.aborted === true || performance.now() > until;
 }

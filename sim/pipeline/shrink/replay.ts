@@ -12,6 +12,10 @@ interface Attempt {
   readonly observer?: Observer;
   /** It runs to its end although the budget is spent. */
   readonly isRequired?: boolean;
+  /** It may be longer than `longest`. */
+  readonly isAnyLength?: boolean;
+  /** Its message must read like this one, apart from numbers. */
+  readonly like?: string;
 }
 
 export class Replayer {
@@ -19,6 +23,8 @@ export class Replayer {
   events = 0;
   /** True once a candidate was skipped or interrupted. Then minimality has not been shown. */
   wasCutShort = false;
+  /** A failing candidate with more events than this is rejected. */
+  longest = Infinity;
   /** The total number of events that candidates may perform. */
   private readonly budget: number;
   private readonly isOutOfTime: () => boolean;
@@ -36,14 +42,25 @@ export class Replayer {
   }
 
   /** The candidate's last world if it has the same kind of violation, and otherwise null. */
-  *fails(candidate: Failure, { observer, isRequired = false }: Attempt = {}): Work<World | null> {
-    const interrupted = () => !isRequired && this.mustStop();
+  *fails(candidate: Failure, how: Attempt = {}): Work<World | null> {
+    const world = yield* this.run(candidate, how);
+    const violation = world?.violation ?? null;
+    if (world === null || violation === null) return null;
+    if (!isSameKind(violation, candidate.violation)) return null;
+    if (how.like !== undefined && wordsOf(violation.message) !== wordsOf(how.like)) return null;
+    return world.counters.events <= this.longest || how.isAnyLength === true ? world : null;
+  }
+
+  /** The candidate's last world. Null if it did not reach its end. */
+  *run(candidate: Failure, { observer, isRequired = false }: Attempt = {}): Work<World | null> {
+    let isStopped = false;
+    const interrupted = () => (isStopped ||= !isRequired && this.mustStop());
     if (interrupted()) return null;
     this.replays++;
     try {
       const world = yield* perform(candidate, interrupted, observer);
       this.events += world.counters.events;
-      return world.violation && isSameKind(world.violation, candidate.violation) ? world : null;
+      return isStopped && world.violation === null ? null : world;
     } catch (error) {
       // A rule may throw on a candidate even though it did not in the original run.
       if (error instanceof ModuleError || error instanceof NotSimulatedError) return null;
@@ -61,6 +78,11 @@ export class Replayer {
     }
     return kept;
   }
+}
+
+/** Counts, times, ids and the numbers of hosts differ between runs with the same failure. */
+function wordsOf(message: string): string {
+  return (message.split('\n')[0] ?? '').replaceAll(/[\w-]*\d[\w-]*/g, '0');
 }
 
 /** Runs the failure's timeline, or replays its steps. */

@@ -27,9 +27,11 @@ export function* simpler(
   faults: Faults,
   moments: readonly Moment[],
   calm: readonly Moment[],
+  onlyRemoves = false,
 ): Generator<Faults> {
   const byTime = groupsOf(faults);
   for (const groups of fewer(byTime)) yield groups.flat();
+  if (onlyRemoves) return yield* fewer(faults);
   // A fault is often needed only because it shifts the event at which a later one is aimed.
   for (let kept = 1; kept <= Math.min(TAIL, byTime.length - 1); kept++) {
     const tail = byTime.slice(-kept).flat();

@@ -12,7 +12,15 @@ export interface InThreads {
   readonly onShrink?: ((progress: ShrinkProgress) => void) | undefined;
 }
 
+/** A failure to shrink by its events, and the limits of that. */
+export interface EventShrink {
+  readonly failure: Failure;
+  readonly effort: Pick<ShrinkRequest, 'budget' | 'isBrief'>;
+  readonly isOutOfTime: () => boolean;
+}
+
 interface Input extends Omit<Failure, 'subject'> {
+  readonly effort: EventShrink['effort'];
   readonly subject: SubjectSource;
   readonly verdicts: Int32Array;
   /** Shared; indexed by `Status`. */
@@ -39,28 +47,30 @@ const MOST_EVENTS_HELD = 1_000_000;
 
 /** Null when the steps do not lead to the violation again. */
 export async function shrinkInThreads(
-  failure: Failure,
+  { failure, effort, isOutOfTime }: EventShrink,
   { jobs, signal, onShrink }: InThreads,
 ): Promise<Shrunk | null> {
   const { length } = failure.steps;
   const verdicts = sharedVerdicts();
-  const request = { ...shrinkRequestOf(failure), verdicts };
+  const request = { ...shrinkRequestOf(failure), ...effort, verdicts };
   const until = performance.now() + HERE_MS;
   const here = () => shrinkUntil(request, () => performance.now() > until);
   const first = length > LONGEST_HERE ? undefined : here();
   if (first === null || first?.isMinimal === true) return first;
+  if (first !== undefined && first.events >= (effort.budget ?? Infinity)) return first;
   const status = new Int32Array(new SharedArrayBuffer(12));
   status[Status.length] = length;
   const giveUp = new AbortController();
   const timer = setInterval(() => {
     const [now, replays] = [Status.length, Status.replays].map((at) => Atomics.load(status, at));
     onShrink?.({ before: length, now: now ?? length, replays: replays ?? 0 });
-    if (signal?.aborted !== true || Atomics.exchange(status, Status.interrupted, 1) === 1) return;
+    const isOver = signal?.aborted === true || isOutOfTime();
+    if (!isOver || Atomics.exchange(status, Status.interrupted, 1) === 1) return;
     setTimeout(() => giveUp.abort(), GRACE_MS).unref();
   }, 100);
   try {
     const threads = Math.min(jobs.threads, MOST_THREADS, Math.ceil(MOST_EVENTS_HELD / length));
-    const input = { ...failure, subject: sourceOf(failure.subject), verdicts, status };
+    const input = { ...failure, subject: sourceOf(failure.subject), effort, verdicts, status };
     const reply = await firstResult(task, input, threads, giveUp.signal);
     if (reply === null && giveUp.signal.aborted) return first ?? null;
     // If the workers failed, shrinking in this thread throws the original error.
@@ -88,9 +98,10 @@ export function shrinkUntil(request: ShrinkRequest, isOver: () => boolean): Shru
 /** @public The worker task. Every worker runs the whole shrink. */
 export const task: Task<Input, Shrunk | null> = {
   module: 'sim/pipeline/shrink/threads.ts',
-  async open({ subject, verdicts, status, ...run }) {
+  async open({ subject, effort, verdicts, status, ...run }) {
     const request: ShrinkRequest = {
       ...shrinkRequestOf({ ...run, subject: await reopen(subject) }),
+      ...effort,
       verdicts,
       onProgress({ now, replays }) {
         if (replays < Atomics.load(status, Status.replays)) return;

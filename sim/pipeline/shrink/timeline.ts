@@ -20,23 +20,33 @@ interface Run {
 /** With a fault removed, a run may reach the same violation up to this much later. */
 const SLACK_US = 500_000;
 
+/** A failure with a timeline, and its run as steps. */
+export interface Timed {
+  readonly failure: Failure;
+  readonly shrunk: Shrunk;
+}
+
 /** Null when the failure has no timeline, or when that does not lead to the violation. */
 export function* shrinkTimeline(
   failure: Failure,
   replayer: Replayer,
-): Work<{ readonly failure: Failure; readonly shrunk: Shrunk } | null> {
+  onFailing: (failure: Failure, events: number) => void,
+  onlyRemoves: boolean,
+): Work<Timed | null> {
   const { subject, seed, timeline: found } = failure;
   if (found === undefined) return null;
-  // Any liveness check fails if the run is short enough, so the duration must stay.
   const keepsDuration = needsTime(failure);
 
   function* attempt(timeline: RunTimeline, moments: Moment[] = []): Work<Run | null> {
-    const how = { observer: momentsInto(moments), isRequired: timeline === found };
+    const isRequired = timeline === found;
+    const how = { observer: momentsInto(moments), isRequired, isAnyLength: isRequired };
     const world = yield* replayer.fails({ ...failure, timeline }, how);
     if (!world?.violation) return null;
     const { violation, readyAt } = world;
     const endUs = Math.ceil((violation.at - readyAt + SLACK_US) / 1000) * 1000;
-    return { timeline: keepsDuration ? timeline : until(timeline, endUs), violation, moments };
+    const ended = keepsDuration ? timeline : until(timeline, endUs);
+    onFailing({ ...failure, timeline: ended }, world.counters.events);
+    return { timeline: ended, violation, moments };
   }
 
   let best = yield* attempt(found);
@@ -61,7 +71,7 @@ export function* shrinkTimeline(
   const tried = new Set([JSON.stringify([])]);
   for (let isBetter = true; isBetter;) {
     isBetter = false;
-    for (const faults of simpler(best.timeline.faults, best.moments, calm)) {
+    for (const faults of simpler(best.timeline.faults, best.moments, calm, onlyRemoves)) {
       const key = JSON.stringify(faults);
       if (tried.has(key)) continue;
       if (replayer.mustStop()) break;
@@ -73,8 +83,13 @@ export function* shrinkTimeline(
       [best, isBetter] = [run, true];
       break;
     }
+    if (isBetter) continue;
+    // With less load, a fault that was needed may no longer be.
+    const lighter: Run = yield* withLessLoad(best);
+    [best, isBetter] = [lighter, lighter !== best];
+    tried.clear();
   }
-  const { timeline, violation } = yield* withLessLoad(best);
+  const { timeline, violation } = best;
   const notes = new Notes();
   const watch = Object.assign(notes, { begin: (world: World) => notes.follow(world) });
   const { world } = runScenario(prepareWith(subject, seed, timeline), { observers: [watch] });

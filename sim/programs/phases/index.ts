@@ -85,7 +85,10 @@ export function phasesOf(
       }
       // Without its setup a program may fail at once, and that must not count as a violation.
       if (known.error !== undefined) return { ...config, invariants: [] };
-      return { ...config, startup: (world) => startup.advance(world) };
+      // The options of programs are the plans of their machines, by host.
+      const { calls } = scenario;
+      const options = calls ? { ...(config.options as object), calls } : config.options;
+      return { ...config, options, startup: (world) => startup.advance(world) };
     },
     awaitReady(world) {
       if (known?.error !== undefined) throw known.error;

@@ -117,7 +117,7 @@ function afterStartup({ awaitReady }: ProtocolEntry, steps: PrefixStep[]): Prefi
 
 function pausableIn(scenario: Scenario, { hosts }: ProtocolEntry): Pick<WorldConfig, 'pausable'> {
   const model = faultModelOf(scenario);
-  if (model === null) return {};
+  if (model === null || scenario.slow_nodes === true) return {};
   const isPausable = (_: unknown, i: number) =>
     model.pause?.includes(hosts?.[i] ?? nodeName(i)) === true;
   return { pausable: Array.from({ length: scenario.cluster_config.nodes }, isPausable) };

@@ -108,6 +108,21 @@ export const setupCommand = z
 
 export const clientCount = z.int().min(1).max(100).describe('How many clients run. Default 2.');
 
+export const clientCalls = z
+  .record(
+    z.string().describe('The host of a client.'),
+    z.array(
+      z.strictObject({
+        at: duration.describe('When the call starts, counted from the start of the client.'),
+        draws: z
+          .int()
+          .min(0)
+          .describe('The position in the random numbers of the client, which decides its picks.'),
+      }),
+    ),
+  )
+  .describe('Written by a shrink: the only calls that these clients make.');
+
 export const SERVICE_CHECKS = ['no-exit', 'recovery', 'no-hang', 'graceful-shutdown'] as const;
 export type ServiceCheck = (typeof SERVICE_CHECKS)[number];
 

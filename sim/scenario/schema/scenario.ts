@@ -16,7 +16,7 @@ import { machineConfig } from './machine.ts';
 import { maelstromConfig } from './maelstrom.ts';
 import { randomFaults } from './random-faults.ts';
 import { retryConfig } from './retry.ts';
-import { serviceChecks } from './programs.ts';
+import { clientCalls, serviceChecks } from './programs.ts';
 import { setupCommand } from './programs.ts';
 import { clientCount, clientModule, composeConfig, programs, rulesModule } from './programs.ts';
 import { initial, schedule } from './schedule.ts';
@@ -86,6 +86,7 @@ export const scenarioSchema = z
     setup: setupCommand.optional(),
     client: clientModule.optional(),
     clients: clientCount.optional(),
+    calls: clientCalls.optional(),
     checks: serviceChecks.optional(),
     quiet: duration
       .optional()
@@ -117,6 +118,10 @@ export const scenarioSchema = z
         'The fault model of a scenario whose `faults` is a timeline. It limits what a search or ' +
           'a shrink may add; a single run injects the timeline only.',
       ),
+    slow_nodes: z
+      .boolean()
+      .optional()
+      .describe('Written by a shrink: any node or message may be late, despite the fault model.'),
     random_faults: randomFaults.optional(),
     mutants: z
       .array(z.string())
@@ -131,6 +136,13 @@ export const scenarioSchema = z
       .array(z.string())
       .optional()
       .describe('Ids of invariants that are not checked, such as `programs/no-uncaught-error`.'),
+    independent_of_time: z
+      .array(z.string())
+      .optional()
+      .describe(
+        'Ids of invariants that must hold however slow nodes and messages are. A failure of one ' +
+          'is also shrunk by its events in any order, which gives a much shorter story.',
+      ),
     expect: z
       .union(
         [

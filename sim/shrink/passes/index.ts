@@ -1,5 +1,6 @@
 /** The passes in the order in which they run. Those that remove the most come first. */
 import type { Session } from '../session.ts';
+import { eachExchange, eachValue } from './carried.ts';
 import { fewerNodes } from './cluster.ts';
 import { rebuildFromDecisions } from './decisions.ts';
 import { replaceDetours } from './detours.ts';
@@ -19,7 +20,13 @@ export interface Pass {
   readonly run: (session: Session) => void;
 }
 
-export const passes: readonly Pass[] = [
+/** Passes that repeat until they remove nothing, and then those that cost too much for that. */
+export interface Plan {
+  readonly passes: readonly Pass[];
+  readonly last: readonly Pass[];
+}
+
+const larger: readonly Pass[] = [
   { name: 'world', run: simplifyWorld },
   { name: 'decisions', run: rebuildFromDecisions },
   units('faults', eachFault),
@@ -28,15 +35,28 @@ export const passes: readonly Pass[] = [
   units('nodes', eachNode),
   units('terms', eachTerm),
   units('pairs of faults', faultPairs),
+];
+
+const smaller: readonly Pass[] = [
   units('events', eachEvent),
   { name: 'cluster', run: fewerNodes },
   { name: 'lies', run: smallerLies },
   { name: 'values', run: simplifyValues },
-  { name: 'pairs of events', run: removePairs },
 ];
 
-/** Runs only when nothing more can be removed, because it costs more than all other passes. */
-export const lastPass: Pass = { name: 'detours', run: replaceDetours };
+const pairs: Pass = { name: 'pairs of events', run: removePairs };
+const carried = units('carried values', eachValue);
+
+export const thorough: Plan = {
+  passes: [...larger, ...smaller, pairs],
+  last: [carried, { name: 'detours', run: replaceDetours }],
+};
+
+/** For a small budget: only passes whose number of candidates is linear. */
+export const brief: Plan = {
+  passes: [...larger, ...smaller],
+  last: [units('exchanges', eachExchange), carried],
+};
 
 function units(name: string, split: Splitter): Pass {
   return { name, run: (session) => removeUnits(session, split) };

@@ -1,6 +1,7 @@
 /** Calls a test's client function repeatedly, and reports the outcomes of its requests. */
 import { running } from '../../runtime.ts';
 import { plain } from '../bridge.ts';
+import type { Call } from '../harsh.ts';
 import { evaluate } from '../loader.ts';
 import type { Source } from '../running.ts';
 
@@ -19,6 +20,9 @@ type Client = (tools: ClientTools) => unknown;
 const TICK_MS = 500;
 /** Each call is delayed by up to one of these, so that requests interleave in different ways. */
 const SPREADS_MS = [0, 0, 10, 50, 250];
+
+/** The longest delay of a timer. */
+const FOR_EVER_MS = 0x7fff_ffff;
 
 const NETWORK_CODE =
   /^(?:E(?:CONN\w+|PIPE|TIMEDOUT|NOTFOUND|AI_AGAIN|\w+UNREACH)|UND_ERR_\w+|57P0\d)$/;
@@ -68,7 +72,11 @@ async function repeat(client: Client): Promise<void> {
   const note: ClientTools['note'] = (name, value) =>
     it.world.report?.(['note', name, plain(value, `the note "${name}"`)]);
   it.world.report?.(['call', 'first']);
+  const planned = it.startOptions.harsh?.calls?.values();
   while (!load.isOver) {
+    if (planned !== undefined && !(await reaches(planned.next().value))) break;
+    const call = { at: Math.round(1000 * it.uptime()), draws: it.draws };
+    it.own.calls = [...(it.own.calls ?? []), call];
     hasFailedRequest = false;
     try {
       await client({ pick, note, id: it.id });
@@ -79,11 +87,27 @@ async function repeat(client: Client): Promise<void> {
       if (!isNetworkError(error) && !(hasFailedRequest && isMisread)) throw error;
       if (!hasFailedRequest) it.world.report?.(['unanswered', causeOf(error)]);
     }
+    if (planned !== undefined) continue;
     const toTickMs = TICK_MS - (it.uptime() % TICK_MS);
     const pauseMs = toTickMs + Math.floor(it.random() * pick(...SPREADS_MS));
     await new Promise((resolve) => it.timers.set(resolve, pauseMs));
   }
   it.finish({ code: 0, isDone: true });
+}
+
+/** Waits for a call that a shrink has kept. False if the load ends first. */
+async function reaches(call: Call | undefined): Promise<boolean> {
+  const it = running();
+  const inMs = call === undefined ? FOR_EVER_MS : call.at / 1000 - it.uptime();
+  const isDue =
+    inMs < 0.001 ||
+    (await new Promise<boolean>((resolve) => {
+      const stop = () => resolve(false);
+      it.own.events.once('SIGTERM', stop);
+      it.timers.set(() => (it.own.events.off('SIGTERM', stop), resolve(true)), inMs);
+    }));
+  if (call !== undefined) it.skipDrawsTo(call.draws);
+  return isDue && call !== undefined;
 }
 
 function isNetworkError(error: unknown): boolean {

@@ -1,0 +1,49 @@
+/** Removes whole clients, and the calls of a client function that a failure does not need. */
+import type { World } from '../../engine/index.ts';
+import { subjectOf, type Subject } from '../../run/index.ts';
+import { editScenario, nodeKindOf, prepare, type ClientCall } from '../../scenario/index.ts';
+import { formatDuration } from '../../values/index.ts';
+import { needsTime, type Failure } from '../failure.ts';
+import type { Replayer, Work } from './replay.ts';
+
+/** The time that each call gets when they are made one after another. */
+const SLOT_US = 500_000;
+
+/** Returns the same object if no call can be removed. */
+export function* shrinkCalls(failure: Failure, replayer: Replayer): Work<Failure> {
+  const { subject, seed, timeline, violation } = failure;
+  const { scenario, catalogue } = subject;
+  const { calls: callsIn } = nodeKindOf(subject);
+  if (callsIn === undefined || timeline === undefined || scenario.client === undefined)
+    return failure;
+  const whole: World | null = yield* replayer.fails(failure, { isAnyLength: true });
+  const all = (whole === null ? [] : callsIn(whole)).toSorted((a, b) => a.at - b.at);
+  const hosts = [...new Set([...Object.keys(scenario.calls ?? {}), ...all.map(({ host }) => host)])];
+  const byHost = <Call>(some: readonly ClientCall[], write: (call: ClientCall) => Call) =>
+    Object.fromEntries(hosts.map((id) => [id, some.filter(({ host }) => host === id).map(write)]));
+  const only = (some: readonly ClientCall[]): Subject => {
+    const calls = byHost(some, ({ at, draws }) => ({ at, draws }));
+    return { ...subject, prepare: () => prepare({ ...scenario, calls }, { seed, catalogue }) };
+  };
+  const checksTheEnd = needsTime(failure);
+
+  function* fails(some: ClientCall[]): Work<boolean> {
+    const fewer = { ...failure, subject: only(some) };
+    if ((yield* replayer.fails(fewer, { like: violation.message })) === null) return false;
+    if (!checksTheEnd) return true;
+    // A check at the end may count on the removed calls. Then it fails the correct program too,
+    // and also fails if the remaining calls meet neither each other nor a fault.
+    const apart = only(some.map((call, i) => ({ ...call, at: i * SLOT_US })));
+    const durationUs = Math.max(timeline?.durationUs ?? 0, some.length * SLOT_US);
+    const calm = { ...failure, subject: apart, timeline: { faults: [], durationUs } };
+    return (yield* replayer.run(calm))?.violation === null;
+  }
+
+  const of = (some: readonly string[]) => all.filter(({ host }) => some.includes(host));
+  const needed = yield* replayer.fewest(hosts, (some) => fails(of(some)));
+  const kept = yield* replayer.fewest(of(needed), fails);
+  if (kept.length === all.length) return failure;
+  const value = byHost(kept, ({ at, draws }) => ({ at: formatDuration(at), draws }));
+  const text = editScenario(subject.text, [{ path: ['calls'], value }]);
+  return { ...failure, subject: subjectOf(text, subject.file, catalogue) };
+}

@@ -1,0 +1,69 @@
+/** The order in which a timed run loses its faults, requests, calls and machine behaviours. */
+import { needsTime, type Failure } from '../failure.ts';
+import { searchAgain } from './again.ts';
+import { shrinkCalls } from './calls.ts';
+import { shrinkMachine } from './machine.ts';
+import type { Replayer, Work } from './replay.ts';
+import { shrinkRequests } from './requests.ts';
+import { shrinkTimeline, type Timed } from './timeline.ts';
+
+type Result =
+  | (Timed & { readonly hasLongerWithLess?: boolean })
+  | { readonly failure: Failure; readonly shrunk: null };
+
+export interface Effort {
+  /** The number of events that were found. The result has no more. */
+  readonly before: number;
+  /** Another run will be told, so no time is spent on moving faults or on other seeds. */
+  readonly onlyRemoves: boolean;
+}
+
+/** `shrunk` is null if the failure has no timeline that reproduces it. */
+export function* shrinkTimed(found: Failure, replayer: Replayer, effort: Effort): Work<Result> {
+  const { before, onlyRemoves } = effort;
+  /** The last failing run that is not longer than the one found. */
+  let fallback = found;
+  const onFailing = (failure: Failure, events: number) => {
+    if (events <= before) fallback = failure;
+  };
+  const timeline = (failure: Failure) => shrinkTimeline(failure, replayer, onFailing, onlyRemoves);
+
+  /** Alternates: fewer faults may allow less of everything else, and that fewer faults. */
+  function* settle(first: Timed): Work<Timed> {
+    const fewer = yield* shrinkCalls(first.failure, replayer);
+    const milder = yield* shrinkMachine(fewer, replayer, true);
+    return (milder === first.failure ? null : yield* timeline(milder)) ?? first;
+  }
+
+  const calm = yield* withoutFaults(found, replayer);
+  const mild = yield* shrinkMachine(calm, replayer, found.timeline === undefined);
+  // Requests go before faults, because requests are what makes a run long.
+  const start = yield* shrinkRequests(mild, replayer);
+  const first = yield* timeline(start);
+  if (first === null) return { failure: start, shrunk: null };
+  const other = onlyRemoves ? null : yield* searchAgain(first.failure, before, replayer);
+  let best = yield* settle((other && (yield* timeline(other))) ?? first);
+  // Most faults suppress events, so the way to a short run often leads through longer ones. Only
+  // if it also ends in one is length made a condition.
+  if (best.shrunk.steps.length > before) {
+    replayer.longest = before;
+    const capped = yield* timeline(yield* shrinkMachine(fallback, replayer, false));
+    if (capped !== null) best = yield* settle(capped);
+  }
+  const { replays, events, wasCutShort, longest } = replayer;
+  return {
+    failure: best.failure,
+    shrunk: { ...best.shrunk, before, replays, events, isMinimal: !wasCutShort },
+    ...(longest < Infinity && { hasLongerWithLess: true }),
+  };
+}
+
+/** An idle fault misleads more than anything else, so this try does not depend on the budget. */
+function* withoutFaults(found: Failure, replayer: Replayer): Work<Failure> {
+  const { timeline, violation } = found;
+  if (timeline === undefined || timeline.faults.length === 0) return found;
+  const soonUs = needsTime(found) ? Infinity : 1000 * Math.ceil(violation.at / 1000 + 500);
+  const durationUs = Math.min(timeline.durationUs, soonUs);
+  const calm = { ...found, timeline: { faults: [], durationUs } };
+  return (yield* replayer.fails(calm, { isRequired: true })) === null ? found : calm;
+}
