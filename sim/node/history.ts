@@ -4,7 +4,7 @@
  * program does not run.
  */
 import { isDeepStrictEqual } from 'node:util';
-import type { Call } from './inside/harsh.ts';
+import type { PlannedCall } from './inside/harsh.ts';
 import type { AnyMessage, Effects, LogEvent, NodeId, Plain } from '../engine/index.ts';
 import type { Disk } from './disk/disk.ts';
 import { StoredDisk } from './disk/stored.ts';
@@ -82,7 +82,7 @@ export class Outputs implements World {
   /** When each `fetch` of a test's client began that has no response yet, on the steady clock. */
   openFetches: readonly number[] | undefined;
   /** The calls that a test's client has begun. */
-  calls: readonly Call[] | undefined;
+  calls: readonly PlannedCall[] | undefined;
   readonly harsh: HarshReport[] = [];
   readonly logs: LogEvent[] = [];
   /** When its next timer is due; null if that has not changed. */

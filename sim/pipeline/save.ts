@@ -159,16 +159,22 @@ export function writeSaved(
   place: Place,
   style: Style,
 ): ArtifactPaths | null {
-  const paths = kept && writeArtifacts({ ...kept, catalogue, ...(storyData && { storyData }) }, place, style);
+  const paths =
+    kept && writeArtifacts({ ...kept, catalogue, ...(storyData && { storyData }) }, place, style);
   if (paths === null) return null;
   const beside = { name: '', out: `${stemOf(place)}.told.msgpack` };
   const short = told && writeArtifacts({ ...told.kept, storyData: told.storyData }, beside, style);
   const unfinished =
     short && !told.shrunk.isMinimal ? short.trace : shrunk?.isMinimal === false && paths.trace;
   // Only the test can evaluate a rule that could not be copied.
-  const isInTest = /^(?:always|eventually)\//.test(violation.invariant) || violation.invariant === FINAL_CHECK;
+  const isInTest =
+    /^(?:always|eventually)\//.test(violation.invariant) || violation.invariant === FINAL_CHECK;
   const canContinue = !isInTest || (scenario.test?.rules.length ?? 0) === 0;
-  return { ...paths, ...(short && { told: short }), ...(unfinished && canContinue && { unfinished }) };
+  return {
+    ...paths,
+    ...(short && { told: short }),
+    ...(unfinished && canContinue && { unfinished }),
+  };
 }
 
 /**

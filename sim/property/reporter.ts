@@ -2,7 +2,13 @@
 import { existsSync, readFileSync } from 'node:fs';
 import * as fc from 'fast-check';
 import { plainStyle } from '../io/index.ts';
-import { stemOf, writeArtifacts, writeSaved, type Recording, type Place } from '../pipeline/index.ts';
+import {
+  stemOf,
+  writeArtifacts,
+  writeSaved,
+  type Recording,
+  type Place,
+} from '../pipeline/index.ts';
 import { causeText, keptText, rareNeeds, rareText, shrinkText } from '../report/index.ts';
 import { GeneratedScenario } from './generated.ts';
 import { describeSchedule, Schedule } from './schedule.ts';

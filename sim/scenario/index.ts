@@ -25,7 +25,13 @@ export {
   type LoadOptions,
 } from './load.ts';
 export { nodeKindOf } from './node-kind.ts';
-export type { CachedResult, ClientCall, NodeKind, PlannedRequests, WithNodes } from './node-kind.ts';
+export type {
+  CachedResult,
+  ClientCall,
+  NodeKind,
+  PlannedRequests,
+  WithNodes,
+} from './node-kind.ts';
 export { drawMachine } from './prepare/machine.ts';
 export { factsOf, prepare } from './prepare/prepare.ts';
 export type { Expectation, Prepared, PrepareOptions } from './prepare/prepare.ts';

@@ -38,9 +38,17 @@ export async function saveFailure(shortest: Shortest, test: Test): Promise<Repor
   const { anyOrder } = shortest;
   const told = anyOrder && {
     ...anyOrder,
-    failure: { ...anyOrder.failure, subject: await namingTest(anyOrder.failure.subject, test, place) },
+    failure: {
+      ...anyOrder.failure,
+      subject: await namingTest(anyOrder.failure.subject, test, place),
+    },
   };
-  const saved = save({ ...shortest, failure, ...(told && { anyOrder: told }) }, subject, place, style);
+  const saved = save(
+    { ...shortest, failure, ...(told && { anyOrder: told }) },
+    subject,
+    place,
+    style,
+  );
   return { shortest: { ...shortest, failure }, saved, runSeed, notes };
 }
 

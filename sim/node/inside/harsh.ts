@@ -8,11 +8,11 @@ import type { World } from './part.ts';
  */
 export type HostPlan = Readonly<Partial<Record<keyof MachinePlan, true | readonly number[]>>> & {
   /** The only calls that a test's client on this host makes. */
-  readonly calls?: readonly Call[];
+  readonly calls?: readonly PlannedCall[];
 };
 
 /** A call of a client function: the client's uptime in microseconds, and its `draws`. */
-export interface Call {
+export interface PlannedCall {
   readonly at: number;
   readonly draws: number;
 }

@@ -7,7 +7,7 @@ import type { Syncs } from '../disk/sync.ts';
 import type { Handlers } from '../bridge.ts';
 import type { EventEmitter } from 'node:events';
 import type { ServerResponse } from 'node:http';
-import type { Call, Harsh, HostPlan } from './harsh.ts';
+import type { Harsh, HostPlan, PlannedCall } from './harsh.ts';
 import type { Limit } from './limits.ts';
 import type { Machine } from './machine.ts';
 import type { End, Segment, World } from './part.ts';
@@ -213,7 +213,7 @@ export interface Builtins {
   /** When each of those calls began that has no response yet, on the steady clock. */
   openFetches?: readonly number[];
   /** The calls that a test's client has begun. */
-  calls?: readonly Call[];
+  calls?: readonly PlannedCall[];
   /** Callbacks that remove its hooks from Node's real modules when it ends. */
   readonly releases: (() => void)[];
   /** The HTTP requests that it has not answered yet, and how many it has received in all. */

@@ -2,9 +2,10 @@
  * A timed run carries every heartbeat and timeout that falls into it. If its invariant does not
  * depend on time, the few events that matter show the same bug in any order.
  */
+import { FINAL_CHECK, isEventual } from '../../engine/index.ts';
 import { subjectOf } from '../../run/index.ts';
 import { editScenario } from '../../scenario/index.ts';
-import { needsTime, type Failure } from '../failure.ts';
+import type { Failure } from '../failure.ts';
 import type { Shrunk } from '../../shrink/index.ts';
 
 /** A timed run of this many events is told as it is. */
@@ -14,28 +15,25 @@ export const SHORT_ENOUGH = 30;
 export function isIndependentOfTime(failure: Failure): boolean {
   const { subject, seed, violation } = failure;
   const { invariants } = subject.prepare(seed).world;
-  const isDeclared =
-    subject.scenario.independent_of_time?.includes(violation.invariant) === true ||
-    invariants.some(({ id, isIndependentOfTime: is }) => id === violation.invariant && is);
-  return isDeclared && !needsTime(failure);
+  const invariant = invariants.find(({ id }) => id === violation.invariant);
+  if (invariant === undefined || isEventual(invariant) || invariant.id === FINAL_CHECK)
+    return false;
+  const { independent_of_time: declared = [] } = subject.scenario;
+  return invariant.isIndependentOfTime === true || declared.includes(invariant.id);
 }
 
 /** The shrunk run in a world whose nodes may be slow. Its other faults stay within the model. */
-export function inAnyOrder(first: { readonly failure: Failure; readonly shrunk: Shrunk | null }): Failure {
+export function inAnyOrder(first: {
+  readonly failure: Failure;
+  readonly shrunk: Shrunk | null;
+}): Failure {
   const { timeline, isPunctual: _, ...failure } = first.failure;
   const { subject, violation } = failure;
-  const isKnown = subject.prepare(failure.seed).world.invariants.some(
-    ({ id }) => id === violation.invariant,
-  );
   const text = editScenario(subject.text, [
     { path: ['slow_nodes'], value: true },
     // The other invariants may depend on time.
-    ...(isKnown
-      ? [
-          { path: ['invariants'], value: [violation.invariant] },
-          ...['skip', 'expect'].map((key) => ({ path: [key], value: undefined })),
-        ]
-      : []),
+    { path: ['invariants'], value: [violation.invariant] },
+    ...['skip', 'expect'].map((key) => ({ path: [key], value: undefined })),
   ]);
   const slow = { ...failure, subject: subjectOf(text, subject.file, subject.catalogue) };
   if (timeline !== undefined || first.shrunk === null) return slow;

@@ -3,7 +3,7 @@ import type { World } from '../../engine/index.ts';
 import { subjectOf, type Subject } from '../../run/index.ts';
 import { editScenario, nodeKindOf, prepare, type ClientCall } from '../../scenario/index.ts';
 import { formatDuration } from '../../values/index.ts';
-import { needsTime, type Failure } from '../failure.ts';
+import type { Failure } from '../failure.ts';
 import type { Replayer, Work } from './replay.ts';
 
 /** The time that each call gets when they are made one after another. */
@@ -18,14 +18,16 @@ export function* shrinkCalls(failure: Failure, replayer: Replayer): Work<Failure
     return failure;
   const whole: World | null = yield* replayer.fails(failure, { isAnyLength: true });
   const all = (whole === null ? [] : callsIn(whole)).toSorted((a, b) => a.at - b.at);
-  const hosts = [...new Set([...Object.keys(scenario.calls ?? {}), ...all.map(({ host }) => host)])];
+  const hosts = [
+    ...new Set([...Object.keys(scenario.calls ?? {}), ...all.map(({ host }) => host)]),
+  ];
   const byHost = <Call>(some: readonly ClientCall[], write: (call: ClientCall) => Call) =>
     Object.fromEntries(hosts.map((id) => [id, some.filter(({ host }) => host === id).map(write)]));
   const only = (some: readonly ClientCall[]): Subject => {
     const calls = byHost(some, ({ at, draws }) => ({ at, draws }));
     return { ...subject, prepare: () => prepare({ ...scenario, calls }, { seed, catalogue }) };
   };
-  const checksTheEnd = needsTime(failure);
+  const checksTheEnd = failure.atEnd;
 
   function* fails(some: ClientCall[]): Work<boolean> {
     const fewer = { ...failure, subject: only(some) };

@@ -99,9 +99,9 @@ function* minimizing(found: Failure, options: MinimizeOptions): Work<Minimized> 
     budget: Math.min(budget, nodeKindOf(given.subject).budgets.anyOrder ?? SECOND_EVENTS),
     until: Math.min(until, performance.now() + SECOND_MS),
   };
-  const isLong = lengthOf(first) > SHORT_ENOUGH && !isOver(options);
+  const isLong = eventsIn(first) > SHORT_ENOUGH && !isOver(options);
   const second = isLong ? yield* shrinkEvents(inAnyOrder(first), limits, true) : null;
-  const isShorter = (one: Minimized) => second !== null && lengthOf(second) < lengthOf(one);
+  const isShorter = (one: Minimized) => second !== null && eventsIn(second) < eventsIn(one);
   const isDone = isShorter(first) ? !wasShareSpent : first.failure.timeline === undefined;
   const effort = isShorter(first) ? brief : whole;
   const last =
@@ -109,6 +109,11 @@ function* minimizing(found: Failure, options: MinimizeOptions): Work<Minimized> 
       ? first
       : after(first, yield* shrinkOnce(first.failure, effort, options));
   return second !== null && isShorter(last) ? { ...last, anyOrder: second } : last;
+}
+
+/** Unlike `lengthOf`, it counts the events of a timeline after its last fault. */
+function eventsIn(one: Minimized): number {
+  return one.failure.timeline === undefined ? lengthOf(one) : one.failure.steps.length;
 }
 
 /** Whether nodes may be late only as far as a fault model or the protocol allows. */
@@ -122,7 +127,8 @@ function* shrinkOnce(given: Failure, effort: Effort, options: MinimizeOptions): 
   const timed = yield* shrinkTimed(given, replayer, effort);
   // Removing an event delays its node, which amounts to a pause. Under a fault model the report
   // would list such pauses as if the bug needed them.
-  if (timed.shrunk !== null && (keepsTime(given) || isOver(options) || needsTime(given))) return timed;
+  if (timed.shrunk !== null && (keepsTime(given) || isOver(options) || needsTime(given)))
+    return timed;
   const byEvents = yield* shrinkEvents(timed.failure, options);
   return byEvents === null ? timed : after(timed, byEvents);
 }
@@ -136,11 +142,19 @@ function after(earlier: Minimized, later: Minimized): Minimized {
 }
 
 /** Tries both the liveness form and the plain events, starting with the likelier one. */
-function* shrinkEvents(given: Failure, options: MinimizeOptions, isBrief = false): Work<ByEvents | null> {
+function* shrinkEvents(
+  given: Failure,
+  options: MinimizeOptions,
+  isBrief = false,
+): Work<ByEvents | null> {
   const { timeline: _, ...found } = given;
   const { budget } = options;
-  const limits = { effort: { ...(budget && { budget }), isBrief }, isOutOfTime: () => isOver(options) };
-  for (const isLiveness of needsTime(found) ? [true, false] : [false, true]) {
+  const limits = {
+    effort: { ...(budget && { budget }), isBrief },
+    isOutOfTime: () => isOver(options),
+  };
+  const forms = needsTime(found) ? [true, false] : [false, true];
+  for (const isLiveness of found.subject.scenario.slow_nodes ? [false] : forms) {
     const failure = isLiveness ? asLivenessFailure(found) : found;
     const shrunk = failure && (yield { failure, ...limits });
     if (failure && shrunk) return { failure, shrunk };

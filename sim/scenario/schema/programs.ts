@@ -1,6 +1,6 @@
 /** The schema of `programs`: what runs on each node, in how many copies and which environment. */
 import { z } from 'zod';
-import { duration } from '../../values/index.ts';
+import { duration, pause } from '../../values/index.ts';
 
 const word = z
   .union([z.string(), z.number(), z.boolean()], { error: 'expected text, a number, true or false' })
@@ -113,7 +113,7 @@ export const clientCalls = z
     z.string().describe('The host of a client.'),
     z.array(
       z.strictObject({
-        at: duration.describe('When the call starts, counted from the start of the client.'),
+        at: pause.describe('When the call starts, counted from the start of the client.'),
         draws: z
           .int()
           .min(0)

@@ -1,7 +1,7 @@
 /** Calls a test's client function repeatedly, and reports the outcomes of its requests. */
 import { running } from '../../runtime.ts';
 import { plain } from '../bridge.ts';
-import type { Call } from '../harsh.ts';
+import type { PlannedCall } from '../harsh.ts';
 import { evaluate } from '../loader.ts';
 import type { Source } from '../running.ts';
 
@@ -96,7 +96,7 @@ async function repeat(client: Client): Promise<void> {
 }
 
 /** Waits for a call that a shrink has kept. False if the load ends first. */
-async function reaches(call: Call | undefined): Promise<boolean> {
+async function reaches(call: PlannedCall | undefined): Promise<boolean> {
   const it = running();
   const inMs = call === undefined ? FOR_EVER_MS : call.at / 1000 - it.uptime();
   const isDue =

@@ -1,0 +1,147 @@
+/** A failure of programs loses the calls, clients and events that it does not need. */
+import { mkdirSync, writeFileSync } from 'node:fs';
+import { join } from 'node:path';
+import { describe, expect, test } from 'vitest';
+import { timed, World } from '../../sim/engine/index.ts';
+import { plainStyle } from '../../sim/io/index.ts';
+import { failureIn, lengthOf, minimize, recordWholeRun, save } from '../../sim/pipeline/index.ts';
+import type { Failure } from '../../sim/pipeline/index.ts';
+import { catalogue } from '../../sim/registry/index.ts';
+import { causeText, keptText, shrinkText } from '../../sim/report/index.ts';
+import { openScenario, subjectOf, type Subject } from '../../sim/run/index.ts';
+import { followSteps, runScenario, stepOf } from '../../sim/trace/index.ts';
+import { temporaryFolder } from '../cli/harness.ts';
+
+const folder = temporaryFolder();
+const style = plainStyle();
+
+const files = {
+  'package.json': '{}',
+  // It fails on the third `b`, whatever else it gets.
+  'api.cjs': `let seen = 0;
+    require('http').createServer((request, response) => {
+      if (request.url === '/b' && ++seen === 3) throw new Error('the third b');
+      response.end();
+    }).listen(80);`,
+  'client.cjs': `module.exports = async ({ pick }) => {
+      await (await fetch('http://api/' + pick('a', 'a', 'a', 'a', 'b'))).text();
+    };`,
+  // Each node pings the other. The wrong one counts a pong of an earlier round after round 5.
+  'ping.cjs': `const socket = require('dgram').createSocket('udp4').bind(7);
+    const peer = require('os').hostname() === 'node-1' ? 'node-2' : 'node-1';
+    const send = (type, round) => socket.send(JSON.stringify({ type, round }), 7, peer);
+    let round = 0;
+    setInterval(() => send('ping', ++round), 100);
+    socket.on('message', (bytes) => {
+      const message = JSON.parse(bytes);
+      if (message.type === 'ping') return send('pong', message.round);
+      if (message.round !== round && (process.env.FIXED || round <= 5)) return;
+      require('schism/observe').observe({ isStale: message.round !== round });
+    });`,
+  'rules.mjs': `export const always = {
+      'no stale pong': ({ node }) => node.every(({ isStale }) => !isStale),
+    };`,
+  // The server is busy while it is up, so a run with the crash has fewer events than one without.
+  'busy.cjs': `setInterval(() => {}, 10);`,
+  'late.cjs': `setTimeout(() => { throw new Error('late'); }, 900);`,
+};
+mkdirSync(folder, { recursive: true });
+for (const [name, text] of Object.entries(files)) writeFileSync(join(folder, name), text);
+
+async function open(scenario: object | string): Promise<Subject> {
+  const text = typeof scenario === 'string' ? scenario : JSON.stringify(scenario);
+  const opened = await openScenario(text, join(folder, 'test.yaml'), catalogue);
+  if (!opened.ok) throw new Error(opened.problems.map(({ message }) => message).join('\n'));
+  return opened.open;
+}
+
+async function failing(scenario: object): Promise<Failure> {
+  const kept = recordWholeRun(await open({ machine: 'mild', ...scenario }), '1');
+  return (await failureIn(kept!.trace)) as Failure;
+}
+
+async function shrunk(failure: Failure, name: string, options = {}) {
+  const shortest = { ...(await minimize(failure, options)), found: null, lengths: [] };
+  return { shortest, saved: save(shortest, failure.subject, { name, out: `${folder}/` }, style) };
+}
+
+test('a service keeps only the calls that matter, with their picks', async () => {
+  const failure = await failing({
+    programs: { api: { run: './api.cjs' } },
+    client: './client.cjs',
+    clients: 2,
+    allowed_faults: ['pause'],
+  });
+  const { shortest, saved } = await shrunk(failure, 'calls');
+  const { calls = {} } = shortest.failure.subject.scenario;
+  expect(Object.values(calls).flat()).toHaveLength(3);
+  expect(lengthOf(shortest)).toBeLessThan(failure.steps.length);
+  const { text, trace } = saved.kept!;
+  const again = subjectOf(text, failure.subject.file, failure.subject.catalogue);
+  expect(runScenario(again.prepare(trace.header.seed)).violation?.message).toContain('third b');
+});
+
+describe('a rule that is independent of time', () => {
+  const pings = {
+    programs: { node: { run: './ping.cjs', count: 2 } },
+    always: './rules.mjs',
+    allowed_faults: ['pause'],
+    faults: [{ at: '1201ms', pause: 'node-2', for: '250ms' }],
+    duration: '2s',
+  };
+  const declared = { ...pings, independent_of_time: ['always/no-stale-pong'] };
+
+  test('is told in any order, and the timed run stays the regression test', async () => {
+    const { saved } = await shrunk(await failing(declared), 'told');
+    const { told, kept, paths } = saved;
+    expect(told?.shrunk.steps.at(-1)?.label).toContain('pong');
+    expect(told?.kept.trace.events.length).toBeLessThanOrEqual(10);
+    expect(kept?.text).toContain('pause');
+    expect(kept?.text).not.toContain('schedule');
+    expect(causeText(saved, style)).toContain('nodes and messages may be slow');
+    expect(shrinkText(saved)).toContain(
+      `Told in ${told?.kept.trace.events.length} events, with slow nodes; each event is needed`,
+    );
+    expect(keptText(paths!, style)).toMatch(/explain \S+told\.told\.msgpack/);
+
+    const programs = { node: { ...pings.programs.node, env: { FIXED: '1' } } };
+    const fixed = await open({ ...declared, programs, faults: [], machine: 'mild' });
+    const world = new World(fixed.prepare('1').world, timed);
+    expect(followSteps(world, told!.kept.trace.events.map(stepOf)).skipped).toEqual([]);
+    expect(world.violation).toBeNull();
+  });
+
+  test('has to be declared', async () => {
+    expect((await shrunk(await failing(pings), 'timed')).saved.told).toBeUndefined();
+    await expect(open({ ...pings, independent_of_time: ['always/no-stale'] })).rejects.toThrow(
+      'there is no invariant "always/no-stale"',
+    );
+  });
+
+  test('out of time, claims nothing and names the command that continues', async () => {
+    const { saved } = await shrunk(await failing(declared), 'cut', { until: 0 });
+    expect(shrinkText(saved)).toContain('stopped early');
+    expect(keptText(saved.paths!, style)).toMatch(/Continue +.* shrink \S+cut\.msgpack/);
+  });
+});
+
+describe('an idle fault', () => {
+  const idle = (run: string) => ({
+    programs: { late: { run: './late.cjs' }, other: { run } },
+    allowed_faults: ['crash'],
+    faults: [{ at: '5ms', crash: 'other' }],
+    invariants: ['programs/no-uncaught-error'],
+  });
+
+  test('goes even if there is no time at all', async () => {
+    const { saved } = await shrunk(await failing(idle('redis')), 'idle', { until: 0 });
+    expect(saved.faults?.after).toBe(0);
+  });
+
+  test('stays if the run would grow without it, and is then not called needed', async () => {
+    const failure = await failing(idle('./busy.cjs'));
+    const { shortest, saved } = await shrunk(failure, 'busy');
+    expect(lengthOf(shortest)).toBeLessThanOrEqual(failure.steps.length);
+    expect(shrinkText(saved)).toMatch(/→ 1 fault,.*a longer run may need fewer/);
+  });
+});
