@@ -125,6 +125,8 @@ export interface Effects<Message, Timer extends string> extends NetworkEffects {
   readonly version?: number;
   /** The incarnation of this node, which increases with every restart. */
   readonly incarnation?: number;
+  /** The seed of the run. Draw with `choose`, which a search can steer and a trace records. */
+  readonly runSeed?: string;
   /** Why this node's disk currently refuses writes, or null if it accepts them. */
   diskRefusal?(): DiskRefusal | null;
   /** Ends the process after this event. Its machine then runs `onKill`. */
@@ -230,11 +232,10 @@ export interface Protocol<
   ): Partial<State> | undefined;
   /** The number of program versions, for rolling upgrades. Default: 1. */
   readonly versions?: number;
-  /**
-   * Calls `step` until it returns false, and throws an `EndlessError` if a step never returns.
-   * Default: a plain loop, because ordinary handlers always return.
-   */
+  /** Calls `step` until it returns false. Throws an `EndlessError` if a step never returns. */
   takeSteps?(step: () => boolean): void;
+  /** What a node has read from the host, such as hashes of files. A trace records it. */
+  hostFacts?(state: object): Readonly<Record<string, string>> | undefined;
   /** The engine signs scripted requests, which have no client to sign them. */
   readonly signsRequests?: true;
   /** How a client of this protocol behaves; default in protocols/common/client.ts. */

@@ -2,7 +2,8 @@
 import type { AnyProtocol } from './protocol.ts';
 
 /** The codes of sim/run/reasons.ts that can end a run. */
-export type StopCode = 'not-simulated' | 'limit' | 'storm' | 'not-started' | 'not-supported';
+export type StopCode =
+  'not-simulated' | 'limit' | 'storm' | 'not-started' | 'not-supported' | 'not-deterministic';
 
 /** A limit of Schism ends the run. That is neither a violation nor a pass. */
 export class NotSimulatedError extends Error {

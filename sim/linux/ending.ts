@@ -1,26 +1,49 @@
 /** Describes how a program has ended, with the stack trace that it has printed. */
 import type { End } from '../node/index.ts';
-import { SIGNALS } from './abi.ts';
+import { SIG, SIGNALS } from './abi.ts';
+import { callNumber } from './call-names.ts';
+import type { Kernel, Thread } from './kernel.ts';
+import { functionsOnStack } from './symbols.ts';
 
-/** The first line of a crash in Go, Rust, Python, Java, Ruby, Deno and C++. */
-const CRASH =
-  /^(?:panic: |fatal error: |SIG[A-Z]+: |thread '.*' (?:\(\d+\) )?(?:panicked|has overflowed)|Traceback \(most|Fatal Python error|Exception in thread |\S+:\d+:in [`'].*\(\w[\w:]*\)$|error: Uncaught|terminate called)/;
-const [MOST_LINES, LAST_LINES] = [60, 5];
+/** The first line of a crash in Go, Rust, Python, Java, Ruby, Deno, Bun and C++. */
+const CRASH = new RegExp(
+  [
+    /panic: |fatal error: |SIG[A-Z]+: /,
+    /thread '.*' (?:\(\d+\) )?(?:panicked|has overflowed)|Error: /,
+    /Traceback \(most recent|Fatal Python error/,
+    /Exception in thread "/,
+    /\S+:\d+:in [`'].*\([A-Z][\w:]*\)$|error: |terminate called/,
+  ]
+    .map(({ source }) => `^(?:${source})`)
+    .join('|'),
+);
+/** Something that the program needs is not installed, which says nothing about its logic. */
+const NOT_INSTALLED =
+  /: (?:command )?not found$|^\S*env: .*No such file|error while loading shared libraries|^ModuleNotFoundError|\(LoadError\)$|Could not find or load main class|Unable to access jarfile|can't open file|UnsupportedClassVersionError/;
+const [MOST_LINES, LAST_LINES, MOST_THREADS] = [60, 5, 8];
+const WAITS_FOR_CHILD = new Set(['wait4', 'waitid'].map(callNumber));
 
 /** `status`: as `wait4` reports it. `printed`: the last lines of its standard error. */
-export function endOf(status: number, printed: readonly string[]): End {
+export function endOf(status: number, printed: readonly string[], stack: readonly string[]): End {
   if (status === 0) return { code: 0 };
-  const signal = status % 256;
+  const signal = status % 128;
   const code = signal === 0 ? status >> 8 : 128 + signal;
-  const trace = stackTraceIn(printed);
   const how =
-    signal === 0 ? `exit code ${code}` : `killed by ${SIGNALS[signal] ?? `signal ${signal}`}`;
-  const lines = trace ?? [how, ...printed.slice(-LAST_LINES)];
-  return { code, error: lines.join('\n') };
+    signal === 0
+      ? `exited with code ${code}`
+      : `was killed by ${SIGNALS[signal] ?? `signal ${signal}`}`;
+  const trace = stackTraceIn(printed);
+  const lines = trace ?? [...printed.slice(-LAST_LINES), ...stack];
+  const cause = trace?.[0] ?? (signal === 0 ? printed.at(-1) : undefined);
+  const summary = cause === undefined ? how : `${how}: ${cause.slice(0, 300)}`;
+  return { code, summary, error: lines.length === 0 ? how : lines.join('\n') };
 }
 
+export const missingPartIn = (printed: readonly string[]): string | undefined =>
+  printed.slice(-LAST_LINES).find((line) => NOT_INSTALLED.test(line));
+
 /** The last crash among the lines. Its first line says what went wrong. */
-export function stackTraceIn(printed: readonly string[]): string[] | null {
+function stackTraceIn(printed: readonly string[]): string[] | null {
   const start = printed.findLastIndex((line) => CRASH.test(line));
   if (start < 0) return null;
   const [first = '', ...rest] = printed.slice(start);
@@ -31,4 +54,35 @@ export function stackTraceIn(printed: readonly string[]): string[] | null {
   if (first.startsWith('thread ') && first.endsWith(':'))
     return [`${first} ${shown[0] ?? ''}`, ...shown.slice(1)];
   return [first, ...shown];
+}
+
+export function stackOf(thread: Thread): string[] {
+  const names = functionsOnStack(thread);
+  return names.length === 0
+    ? []
+    : [`thread ${thread.id} has on its stack:`, ...names.map((name) => `  ${name}`)];
+}
+
+/**
+ * Call it when no wait has a deadline. A thread that waits for input or for a signal can still go
+ * on. So can a program without input that waits for SIGTERM.
+ */
+export function isDeadlocked({ threads, processes, options }: Kernel): boolean {
+  const isStuck = ({ waitsFor, call }: Thread) =>
+    waitsFor === 'futex' || WAITS_FOR_CHILD.has(call[0] as number);
+  const awaitsSignal = () =>
+    options.isPiped !== true && processes.some(({ actions }) => actions[SIG.TERM]?.handler);
+  return threads.every(isStuck) && !awaitsSignal();
+}
+
+/** `dump`: what the program has printed on the signal that asks for its stacks. */
+export function deadlockOf(
+  threads: number,
+  stacks: readonly string[][],
+  dump: readonly string[],
+): End {
+  const who = threads === 1 ? 'its only thread waits' : `all of its ${threads} threads wait`;
+  const summary = `is deadlocked: ${who} for a lock or for another thread, with no timeout`;
+  const lines = dump.length > 1 ? dump.slice(1, MOST_LINES) : stacks.slice(0, MOST_THREADS).flat();
+  return { code: 128 + SIG.ABRT, summary, error: ['deadlock', ...lines].join('\n') };
 }

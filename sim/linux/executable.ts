@@ -2,42 +2,80 @@
 import { realpathSync } from 'node:fs';
 import { dirname } from 'node:path';
 import { NativeError } from '../io/index.ts';
-import { BundleError, type Executable } from '../node/index.ts';
-import { forgetHostFiles } from './files/host.ts';
-import { Incarnation, type NodeCache } from './incarnation.ts';
+import { BundleError, Outputs, StoredDisk, type Executable } from '../node/index.ts';
+import { readElf } from './elf.ts';
+import { forgetHostFiles, hostBytes } from './files/host.ts';
+import { Incarnation } from './incarnation.ts';
 import { emptyStepper } from './launch.ts';
-import type { Program } from './machine.ts';
+import { Machine, type Program } from './machine.ts';
+import { NodeCache } from './node-cache.ts';
+import { fileProblem, platformProblem, searchPathFor } from './problems.ts';
 
-/** `cwd`: its working directory. Throws a `BundleError` if it cannot run on this machine. */
-export async function openProgram(path: string, cwd: string): Promise<Program> {
+type Variables = Readonly<Record<string, string>>;
+
+/** `name`: the path as the user wrote it. Throws a `BundleError` if it cannot run here. */
+export async function openProgram(path: string, name = path): Promise<Program> {
   forgetHostFiles();
+  const problem = platformProblem(name) ?? fileProblem(name, path);
+  if (problem !== null) throw new BundleError(problem);
   try {
-    const searchPath = '/usr/local/bin:/usr/bin:/bin';
-    return {
-      path,
-      cwd: realpathSync(cwd),
-      searchPath,
-      empty: await emptyStepper(),
-      hostFiles: new Set(),
-    };
+    const cwd = realpathSync(dirname(path));
+    return { path, cwd, searchPath: searchPathFor(path), empty: await emptyStepper() };
   } catch (error) {
     throw error instanceof NativeError ? new BundleError(error.message) : error;
   }
 }
 
-export async function linuxExecutable(path: string, cwd: string): Promise<Executable> {
-  const program = await openProgram(path, cwd);
+export async function linuxExecutable(
+  path: string,
+  name: string,
+  env: Variables,
+): Promise<Executable> {
+  const program = await openProgram(path, name);
+  const missing = missingLibraries(program, env);
+  if (missing.length > 0) {
+    throw new BundleError(
+      `${name} needs ${missing.join(' and ')}, which the dynamic linker does not find: install ` +
+        'that, or link it statically. A node does not inherit LD_LIBRARY_PATH',
+    );
+  }
+  NodeCache.emptyAll();
   const nodes = new Map<string, NodeCache>();
   return {
-    folders: [dirname(path)],
+    folders: [program.cwd],
     // A script or an interpreter does not show whether it prints reports. Without any, these are idle.
     isClient: true,
     mayBeRaft: true,
     obstacles: [],
-    start(options, ticks) {
-      const cache = nodes.get(options.id) ?? { histories: [], parked: [] };
+    checksItself: true,
+    start(options, { nameOf }) {
+      const cache = nodes.get(options.id) ?? new NodeCache(program, nameOf);
       nodes.set(options.id, cache);
-      return Incarnation.begin(program, options, cache, ticks);
+      return new Incarnation({ cache, history: cache.historyFor(options) });
     },
   };
+}
+
+/** Asks the GNU linker on the model, as `ldd` does on the host. The program does not run. */
+function missingLibraries(program: Program, env: Variables): string[] {
+  const elf = readElf(hostBytes(realpathSync(program.path)));
+  if ('problem' in elf || elf.interpreter?.includes('ld-linux') !== true) return [];
+  const hosts = { address: () => null, node: () => null };
+  const listing = { ...env, LD_TRACE_LOADED_OBJECTS: '1' };
+  const options = {
+    id: 'ldd',
+    hosts,
+    seed: 0,
+    disk: new StoredDisk().disk,
+    args: [],
+    env: listing,
+  };
+  const outputs = new Outputs(() => '');
+  const machine = new Machine(program, options, outputs);
+  machine.step({ kind: 'start' }, { wall: 0, steady: 0, diskError: null, dns: null }, outputs);
+  machine.dispose();
+  const names = outputs.said.map((line) =>
+    /(\S+) => not found|version `(\S+)' not found/.exec(line),
+  );
+  return [...new Set(names.flatMap((found) => found?.[1] ?? found?.[2] ?? []))];
 }

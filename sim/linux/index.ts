@@ -1,3 +1,4 @@
 /** Runs unmodified Linux executables as nodes, on a model of the kernel. */
 export { linuxExecutable } from './executable.ts';
+export { hostDifferences } from './host-facts.ts';
 export { isForLinux } from './recognize.ts';

@@ -7,7 +7,7 @@ import { MICROSECOND, words } from './abi.ts';
 import { REG, type Stepper } from './stepper.ts';
 
 export interface Kernel {
-  readonly options: ProcessOptions;
+  options: ProcessOptions;
   /** The monotonic clock in nanoseconds. It may be a little ahead of the engine's. */
   now: number;
   /** What `now` shows when the steady clock of the engine shows 0. */
@@ -31,6 +31,12 @@ export interface Kernel {
   /** A hash of all calls so far, and their number. */
   callsHash: number;
   calls: number;
+  /** While two machines are compared: the number of each call, and the hash after it. */
+  callLog: number[] | null;
+  /** How many steps in a row have ended while threads still ran. */
+  busySteps: number;
+  /** The functions of the thread that a signal has most recently killed. */
+  fatalStack: readonly string[];
   readonly disk: Disk;
   diskError: Moment['diskError'];
   /** How often each inode is open. */
@@ -41,11 +47,7 @@ export interface Kernel {
   /** What the current step has done. */
   world: Outputs;
   /** Receives the host paths that the node reads. */
-  readonly hostFiles: HostFiles;
-}
-
-export interface HostFiles {
-  add(path: string): unknown;
+  readonly hostFiles: Set<string>;
 }
 
 export interface Process {
@@ -66,6 +68,8 @@ export interface Process {
   args: readonly string[];
   heapEnd: number;
   nextMapping: number;
+  /** What has been added to the addresses in its executable. */
+  imageBase: number;
   /** A fork would share this memory, so no snapshot can be taken. */
   hasSharedMemory: boolean;
   /** Its shared mappings. Processes that have one in common hold the same object. */
@@ -97,6 +101,8 @@ export interface Thread {
   readonly futex: { address: number; bits: number; since: number };
   /** How many of its calls in a row were polls; see `calls/time.ts`. */
   polls: number;
+  /** Set while it spins or yields: it is not chosen before this time. */
+  restsUntil?: number;
   blocked: bigint;
   /** The mask to restore after a call that has replaced it for its wait. */
   blockedBefore: bigint | null;

@@ -13,7 +13,7 @@ export const limits = {
   written: { most: 1024 * MB, words: 'writes more than 1,024 MB to its disk' },
   files: { most: 200_000, words: 'has more than 200,000 files on its disk' },
   /** Processor seconds without a system call. */
-  computing: { most: 10, words: 'computes for more than 10 s without a system call' },
+  computing: { most: 5, words: 'computes for more than 5 s without a system call' },
 };
 
 export type Limit = keyof typeof limits;

@@ -46,6 +46,7 @@ export function load(thread: Thread, program: Image, linker: Image | null, call:
   mapZeros(VDSO, PAGE);
   memory.write(VDSO, vdsoImage(memory.layout.clocks));
   const base = mapImage(process, program);
+  process.imageBase = base;
   const linkerBase = linker === null ? 0 : mapImage(process, linker);
   const { entry, headers, headerCount } = program.elf;
   const rsp = buildStack(thread, call, [

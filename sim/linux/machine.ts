@@ -1,16 +1,17 @@
 /** One running node: turns the inputs of the engine into steps of its kernel. */
-import { mix, mixNumber, mixString } from '../engine/index.ts';
+import { mix, mixNumber, mixString, type StopCode } from '../engine/index.ts';
 import type { End, Input, Moment, Outputs, ProcessOptions } from '../node/index.ts';
 import { MILLISECOND, SECOND, SIG, SIGNALS } from './abi.ts';
 import { addThread, endProcess, execute, firstSettings } from './calls/processes.ts';
 import { raiseInProcess, sentBy } from './calls/signals.ts';
-import { endOf } from './ending.ts';
+import { shareCore } from './core.ts';
+import { deadlockOf, endOf, isDeadlocked, missingPartIn, stackOf } from './ending.ts';
 import { CallError, LimitReached, NotModelled, notModelled } from './errors.ts';
 import { addDescriptor } from './files/open-file.ts';
 import { Output } from './files/output.ts';
 import { PipeReader } from './files/pipe.ts';
 import { HOME, withHostFiles } from './files/tree.ts';
-import { draw, type HostFiles, type Kernel, type Process } from './kernel.ts';
+import { draw, type Kernel, type Process } from './kernel.ts';
 import { runThreads } from './scheduler.ts';
 import type { Stepper } from './stepper.ts';
 
@@ -22,7 +23,12 @@ export interface Program {
   /** The value of PATH. */
   readonly searchPath: string;
   readonly empty: Stepper;
-  readonly hostFiles: HostFiles;
+}
+
+/** Why a run cannot go on, and has no verdict. */
+export interface Stop {
+  readonly reason: StopCode;
+  readonly message: string;
 }
 
 /** A busy node returns to the engine after this long. A start may take longer. */
@@ -35,17 +41,31 @@ const [IDS_PER_NODE, IDS_PER_START] = [4096, 61];
 /** These make Rust and Python print a stack trace when they crash. */
 const ENVIRONMENT = { HOME, LANG: 'C.UTF-8', RUST_BACKTRACE: '1', PYTHONFAULTHANDLER: '1' };
 
+/** Runs with this many consecutive seeds start alike, so that they can share a snapshot. */
+const SEEDS_PER_START = 8;
+
+/** Decides the random bytes and the order of threads in the first step. */
+export function startSeedOf({ runSeed = '', seed, incarnation }: ProcessOptions): number {
+  return incarnation || !/^-?\d{1,15}$/.test(runSeed)
+    ? seed
+    : Math.floor(Number(runSeed) / SEEDS_PER_START);
+}
+
 export class Machine {
   readonly kernel: Kernel;
-  private readonly program: Program;
+  readonly program: Program;
+  stop: Stop | null = null;
   private readonly stdin = new PipeReader();
   private readonly stderr = new Output('stderr');
   private wakeAt = Infinity;
+  private lastStepMs = NaN;
   private isOver = false;
 
   constructor(program: Program, options: ProcessOptions, world: Outputs) {
     const { id, hosts, incarnation = 0 } = options;
     const [, , high = 0, low = 1] = hosts.address(id)?.split('.').map(Number) ?? [];
+    const firstId =
+      (256 * high + low) * IDS_PER_NODE + ((incarnation * IDS_PER_START) % IDS_PER_NODE);
     this.program = program;
     this.kernel = {
       options,
@@ -58,18 +78,21 @@ export class Machine {
       processes: [],
       timers: [],
       running: null,
-      lastId: (256 * high + low) * IDS_PER_NODE + ((incarnation * IDS_PER_START) % IDS_PER_NODE),
+      lastId: (options.pid ?? firstId) - 1,
       schedule: { state: 0 },
-      entropy: { state: mixString(options.seed, id) },
+      entropy: { state: 0 },
       callsHash: 0,
       calls: 0,
+      callLog: null,
+      busySteps: 0,
+      fatalStack: [],
       disk: withHostFiles(options.disk, [program.path, program.cwd]),
       diskError: null,
       openInodes: new Map(),
       bytesWritten: 0,
       mappedParts: [],
       world,
-      hostFiles: program.hostFiles,
+      hostFiles: new Set(),
     };
   }
 
@@ -78,19 +101,31 @@ export class Machine {
     const { kernel } = this;
     kernel.world = outputs;
     if (!this.isOver) {
-      this.setClocks(moment);
+      this.prepare(input, moment);
       try {
+        shareCore(this.program.empty, kernel.processes);
         this.deliver(input);
         this.run(input, outputs);
       } catch (error) {
         if (error instanceof NotModelled) this.end({ code: 1, refused: error.message });
         else if (error instanceof LimitReached) {
-          outputs.endless = `at ${Math.round(moment.steady)} ms ${kernel.options.id} ${error.message}`;
-          this.dispose();
+          const message = `at ${Math.round(moment.steady)} ms ${kernel.options.id} ${error.message}`;
+          this.halt({ reason: 'limit', message });
         } else throw error;
       }
     }
     outputs.diskDigest = kernel.disk.digest;
+  }
+
+  /** For the copy of a snapshot: `options` differ only in what the start does not depend on. */
+  continuedWith(options: ProcessOptions): this {
+    this.kernel.options = options;
+    return this;
+  }
+
+  halt(stop: Stop): void {
+    this.stop ??= stop;
+    this.dispose();
   }
 
   /** Ends its real processes. */
@@ -102,10 +137,20 @@ export class Machine {
     }
   }
 
-  private setClocks({ steady, wall, diskError }: Moment): void {
+  private prepare({ kind }: Input, { steady, wall, diskError }: Moment): void {
     const { kernel } = this;
-    // Only the time of a step decides its order of threads, and not the steps before it.
-    kernel.schedule.state = mix(mixNumber(kernel.options.seed, steady), 1);
+    const { options } = kernel;
+    // The draws of a step depend on its time, and not on the steps before it. So when the shrinker
+    // removes an event, later steps keep their order of threads.
+    const seed =
+      kind === 'start' ? mixString(mixNumber(1, startSeedOf(options)), options.id) : options.seed;
+    kernel.schedule.state = mix(mixNumber(seed, steady), 1);
+    // Steps may have the same time, and must not get the same random bytes.
+    kernel.entropy.state = mix(
+      mixNumber(seed, steady),
+      steady === this.lastStepMs ? kernel.entropy.state : 2,
+    );
+    this.lastStepMs = steady;
     // The engine counts in microseconds. Two nodes should rarely read the same nanosecond.
     const time = kernel.bootTime + Math.round(steady * MILLISECOND) + draw(kernel.schedule, 1000);
     kernel.now = Math.max(kernel.now, time);
@@ -146,10 +191,12 @@ export class Machine {
       args,
       heapEnd: 0,
       nextMapping: 0,
+      imageBase: 0,
       hasSharedMemory: false,
       ...firstSettings(kernel.lastId),
     };
     kernel.processes.push(process);
+    shareCore(program.empty, kernel.processes);
     for (const file of [this.stdin, new Output('stdout'), this.stderr])
       addDescriptor(process, file);
     this.stdin.writer.isClosed = isPiped !== true;
@@ -172,9 +219,36 @@ export class Machine {
     if (this.isOver) return;
     const due = runThreads(kernel, input.kind === 'start' ? FIRST_SLICE : SLICE);
     const { status } = kernel.processes[0] as Process;
-    if (status !== null) return this.end(endOf(status, this.stderr.recent));
+    if (status !== null) return this.exit(status);
+    if (due === Infinity && isDeadlocked(kernel)) return this.end(this.describeDeadlock());
     if (due !== this.wakeAt) outputs.wake((due - kernel.bootTime) / MILLISECOND);
     this.wakeAt = due;
+  }
+
+  private exit(status: number): void {
+    const { options, fatalStack } = this.kernel;
+    const missing = status === 0 ? undefined : missingPartIn(this.stderr.recent);
+    if (missing === undefined) return this.end(endOf(status, this.stderr.recent, fatalStack));
+    const remedy =
+      'A node inherits no variable, such as HOME or PYTHONPATH: install what is missing for the interpreter that it names, or set the variable in a script';
+    this.halt({
+      reason: 'not-started',
+      message: `${options.id} cannot start: ${missing}. ${remedy}`,
+    });
+  }
+
+  /** Go prints its stacks on SIGQUIT, and Python on SIGABRT. */
+  private describeDeadlock(): End {
+    const { kernel, stderr } = this;
+    const [count, stacks] = [kernel.threads.length, kernel.threads.map(stackOf)];
+    const process = kernel.processes.findLast(({ status }) => status === null) as Process;
+    const signal = [SIG.QUIT, SIG.ABRT].find((one) => (process.actions[one]?.handler ?? 0) > 1);
+    stderr.recent.length = 0;
+    if (signal !== undefined) {
+      raiseInProcess(kernel, process, sentBy(1, signal));
+      runThreads(kernel, FIRST_SLICE);
+    }
+    return deadlockOf(count, stacks, stderr.recent);
   }
 
   /** As in a container, all processes end with the first. */

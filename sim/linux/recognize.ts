@@ -1,20 +1,57 @@
 /** Tells the programs for the simulated Node.js from those that need the model of Linux. */
-import { closeSync, openSync, readSync } from 'node:fs';
+import { accessSync, closeSync, constants, openSync, readSync, statSync } from 'node:fs';
+import { delimiter, extname, isAbsolute, join } from 'node:path';
 
-/** A file that cannot be read counts as JavaScript, whose compiler reports that. */
-export function isForLinux(path: string): boolean {
-  const head = Buffer.alloc(256);
+const JAVASCRIPT = /^\.(?:[cm]?[jt]sx?|json)$/;
+const HEAD_SIZE = 65_536;
+
+/** The start of a file as latin1 text; null if it cannot be read. */
+export function headOf(path: string): string | null {
   try {
-    const descriptor = openSync(path, 'r');
+    const [head, descriptor] = [Buffer.alloc(HEAD_SIZE), openSync(path, 'r')];
     try {
-      readSync(descriptor, head);
+      return head.toString('latin1', 0, readSync(descriptor, head));
     } finally {
       closeSync(descriptor);
     }
   } catch {
+    return null;
+  }
+}
+
+export function isExecutable(path: string): boolean {
+  try {
+    accessSync(path, constants.X_OK);
+    return statSync(path).isFile();
+  } catch {
     return false;
   }
-  const [first = ''] = head.toString('latin1').split('\n');
+}
+
+export const hostPath = (): string[] =>
+  (process.env['PATH'] ?? '').split(delimiter).filter(isAbsolute);
+
+export const folderWith = (command: string, folders: readonly string[]): string | undefined =>
+  folders.find((folder) => isExecutable(join(folder, command)));
+
+/** `problems.ts` explains why one that is for Linux cannot run. */
+export function isForLinux(path: string): boolean {
+  const [head, ending] = [headOf(path), extname(path)];
+  // The compiler of JavaScript reports a missing file.
+  if (head === null) return !JAVASCRIPT.test(ending) && isExecutable(path);
+  const [first = ''] = head.split('\n');
   if (/^#!.*\b(?:node|nodejs|tsx|ts-node)\b/.test(first)) return false;
-  return /\.[cm]?[jt]sx?$/.test(path) ? /^#!.*\b(?:deno|bun)\b/.test(first) : true;
+  if (JAVASCRIPT.test(ending)) {
+    const [, runtime] = /^#!.*\b(deno|bun)\b/.exec(first) ?? [];
+    const isInstalled =
+      runtime !== undefined &&
+      (!/\benv\b/.test(first) || folderWith(runtime, hostPath()) !== undefined);
+    return isInstalled && !/['"]schism['"/]/.test(head);
+  }
+  return (
+    first.startsWith('#!') ||
+    head.includes('\0') ||
+    ending !== '' ||
+    !/\b(?:require|import)\b/.test(head)
+  );
 }

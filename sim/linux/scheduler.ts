@@ -1,9 +1,10 @@
 /** Runs the threads of one node. Computing takes no virtual time, and threads change at calls. */
 import { MICROSECOND, MILLISECOND } from './abi.ts';
-import { callName } from './call-names.ts';
+import { callName, callNumber } from './call-names.ts';
 import { handlers } from './calls/index.ts';
 import { endProcess } from './calls/processes.ts';
 import { deliverSignal, raiseFault } from './calls/signals.ts';
+import { stackOf } from './ending.ts';
 import { CallError, notModelled } from './errors.ts';
 import { draw, finish, WAITS, type Kernel, type Result, type Thread } from './kernel.ts';
 import { limitReached } from './limits.ts';
@@ -11,7 +12,13 @@ import { STOP } from './stepper.ts';
 
 /** A call takes a little time, so that a loop that polls comes to an end. */
 const CALL_TIME = MICROSECOND;
-const SPIN_TIME = 5 * MILLISECOND;
+/** A node that stays busy for this many steps gets slower, down to `SLOWEST_CALL`. */
+const [PATIENT_STEPS, SLOWEST_CALL] = [5, 100 * MICROSECOND];
+/** A thread that only spins or yields rests, each time twice as long. */
+const [FIRST_REST, LONGEST_REST] = [10 * MICROSECOND, 10 * MILLISECOND];
+const SCHED_YIELD = callNumber('sched_yield');
+/** Larger arguments are not hashed. Addresses change with the length of the program's path. */
+const LARGEST_HASHED = 0x10_0000;
 /** Waits that end this soon after the start of a step are a part of it, and no event of their own. */
 const HORIZON = 300 * MICROSECOND;
 /** After a call, the next thread is drawn anew once in this many times. */
@@ -28,10 +35,15 @@ export function runThreads(kernel: Kernel, slice: number): number {
     if (thread === null) {
       // The bound is stale if a wait has ended early.
       if (kernel.deadline < Infinity) kernel.deadline = nextDeadline(kernel);
-      if (kernel.deadline > horizon) return kernel.deadline;
+      if (kernel.deadline > horizon) {
+        kernel.busySteps = 0;
+        return kernel.deadline;
+      }
       kernel.now = kernel.deadline;
-    } else if (kernel.now >= end) return kernel.now;
-    else advance(thread);
+    } else if (kernel.now >= end) {
+      kernel.busySteps++;
+      return kernel.now;
+    } else advance(thread);
   }
   return Infinity;
 }
@@ -42,14 +54,16 @@ function chooseThread(kernel: Kernel): Thread | null {
   let ready = 0;
   kernel.running = null;
   for (const thread of threads) {
-    if (thread.waitsFor === null && draw(schedule, ++ready) === 0) kernel.running = thread;
+    if (thread.waitsFor !== null || (thread.restsUntil ?? 0) > kernel.now) continue;
+    if (draw(schedule, ++ready) === 0) kernel.running = thread;
   }
   return kernel.running;
 }
 
-function nextDeadline({ threads, timers }: Kernel): number {
+function nextDeadline({ threads, timers, now }: Kernel): number {
   let next = Infinity;
-  for (const { deadline } of threads) next = Math.min(next, deadline);
+  for (const { deadline, restsUntil = 0 } of threads)
+    next = Math.min(next, restsUntil > now ? restsUntil : deadline);
   for (const { expiry } of timers) next = Math.min(next, expiry);
   return next;
 }
@@ -69,12 +83,20 @@ function retryWaits(kernel: Kernel): void {
 function advance(thread: Thread): void {
   const { kernel, process, call } = thread;
   const fatal = deliverSignal(thread);
-  if (fatal !== null) return endProcess(kernel, process, fatal);
+  if (fatal !== null) {
+    kernel.fatalStack = stackOf(thread);
+    return endProcess(kernel, process, fatal);
+  }
+  const slowness = Math.min(
+    Math.max(kernel.busySteps - PATIENT_STEPS, 1) * CALL_TIME,
+    SLOWEST_CALL,
+  );
   const before = call[0];
-  kernel.now = process.memory.run(thread.slot, kernel.now, kernel.wallOffset, call) + CALL_TIME;
+  kernel.now = process.memory.run(thread.slot, kernel.now, kernel.wallOffset, call) + slowness;
   const [what = 0, code = 0, address = 0, instruction = 0] = call;
   if (what !== before) thread.polls = 0;
   hashCall(thread);
+  if (what === SCHED_YIELD || what === STOP.SPINNING || what === STOP.GAVE_WAY) rest(thread);
   if (what >= 0) makeCall(thread);
   else if (what === STOP.OUT_OF_MEMORY) limitReached('memory');
   else if (what === STOP.STUCK) {
@@ -83,20 +105,30 @@ function advance(thread: Thread): void {
       'computing',
       ` (${place}): is there an infinite loop, or one that waits for another thread?`,
     );
-  } else if (what === STOP.SPINNING || what === STOP.GAVE_WAY) {
-    if (what === STOP.SPINNING) kernel.now += SPIN_TIME;
-    kernel.running = null;
-  } else raiseFault(thread, -what, code, address);
+  } else if (what > STOP.GAVE_WAY) raiseFault(thread, -what, code, address);
+}
+
+/** Others may run, and time may pass without more work for the host. */
+function rest(thread: Thread): void {
+  const { kernel } = thread;
+  // To find out that a thread spins takes the host long, so that starts with the longest rest.
+  const rounds = thread.call[0] === STOP.SPINNING ? Infinity : thread.polls++ / 2;
+  thread.restsUntil = kernel.now + Math.min(FIRST_REST << Math.min(rounds, 16), LONGEST_REST);
+  kernel.deadline = Math.min(kernel.deadline, thread.restsUntil);
+  kernel.running = null;
 }
 
 function hashCall({ kernel, id, call }: Thread): void {
   // The registers of unused arguments may hold anything, such as the number of the real core.
   const count = handlers[call[0] as number]?.length ?? 1;
   let hash = kernel.callsHash ^ id ^ Math.imul(kernel.now | 0, 0x9e37_79b1);
-  for (let i = 0; i < count; i++)
-    hash = Math.imul(hash ^ (call[i] as number), 0x0100_0193) ^ (hash >>> 15);
+  for (let i = 0; i < count; i++) {
+    const value = call[i] as number;
+    hash = Math.imul(hash ^ (value > LARGEST_HASHED ? 0 : value), 0x0100_0193) ^ (hash >>> 15);
+  }
   kernel.callsHash = hash;
   kernel.calls++;
+  kernel.callLog?.push(call[0] as number, hash);
 }
 
 function makeCall(thread: Thread): void {

@@ -9,7 +9,13 @@ import type { HostPlan } from './inside/harsh.ts';
 import type { Shared, StartOptions } from './inside/running.ts';
 
 /** The machine and the settings of one process. */
-export type ProcessOptions = Omit<StartOptions, 'program' | 'shared' | 'file' | 'folders' | 'cwd'>;
+export type ProcessOptions = Omit<
+  StartOptions,
+  'program' | 'shared' | 'file' | 'folders' | 'cwd'
+> & {
+  /** The seed of the whole run; absent in the trial start. */
+  readonly runSeed?: string;
+};
 
 /** A program that can be started on any node. */
 export interface Executable extends Pick<StartOptions, 'folders' | 'isStandIn'> {
@@ -25,6 +31,8 @@ export interface Executable extends Pick<StartOptions, 'folders' | 'isStandIn'> 
   readonly mayBeRaft: boolean;
   /** What it contains that cannot run in a simulation, each with its place and remedy. */
   readonly obstacles: readonly string[];
+  /** Its processes check that they are deterministic, so no run before the first need do it. */
+  readonly checksItself?: true;
   /** Without it, no result about a cluster with this program is cached on disk. */
   readonly inputs?: {
     /** Identifies the program and its command. */
@@ -62,6 +70,8 @@ export interface Process extends Forkable {
   servers(): ReadonlyMap<string, unknown>;
   /** The connections that it has open on the simulated network. */
   streams(): OpenStream[];
+  /** What it has read from the host, if a trace should record that. */
+  hostFacts?(): Readonly<Record<string, string>>;
   /** Replays all inputs on a new instance. Returns the first tick whose outputs differ, or null. */
   findDivergence(): Divergence | null;
   /** Node.js only: the packages that it shares with other processes. */

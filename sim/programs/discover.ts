@@ -3,6 +3,7 @@ import { EventKind, ModuleError, NotSimulatedError, timed, World } from '../engi
 import type { Observer, PendingEvent, WorldConfig, WorldView } from '../engine/index.ts';
 import type { Segment } from '../node/index.ts';
 import { drawMachine, type Scenario } from '../scenario/index.ts';
+import { TRIAL_SEED } from './phases/processes.ts';
 import { runWhile, runWhileStarting, Startup, STARTUP_LIMITS } from './phases/startup.ts';
 import { programOn, type NodeSpec, type ProgramState } from './protocol.ts';
 
@@ -78,7 +79,7 @@ export class Listeners implements Observer {
 export function plainWorld(config: WorldConfig, scenario: Scenario): WorldConfig {
   const options = drawMachine({ ...scenario, machine: 'mild' }, '');
   const network = { ...config.network, lossPpm: 0, duplicatePpm: 0 };
-  return { ...config, seed: 'start-up', options, network, director: null };
+  return { ...config, seed: TRIAL_SEED, options, network, director: null };
 }
 
 const mayBeSilent = ({ role, versions }: NodeSpec) =>

@@ -169,7 +169,9 @@ export async function programsEntry(cluster: Cluster): Promise<ProtocolEntry> {
           await compileCommand(version === file ? command : [...command.slice(0, -1), later]),
         );
       } else if (isFilePath(config.run) && isForLinux(version)) {
-        versions.push(await linuxExecutable(version, folder));
+        versions.push(
+          await linuxExecutable(version, version === file ? config.run : version, config.env),
+        );
       } else {
         versions.push(
           await (isFilePath(config.run)
@@ -225,10 +227,13 @@ export async function programsEntry(cluster: Cluster): Promise<ProtocolEntry> {
       : cluster.arrange === undefined
         ? { lateServers: lateServersAmong(specs, cache) }
         : {};
+  const { fingerprint, ...kind } = programsKind([...engines], cache, start.lateServers);
+  const own = specs.flatMap(({ versions }) => versions).filter(({ isStandIn }) => !isStandIn);
+  const isCheckedFirst = fingerprint && (own.length === 0 || own.some((one) => !one.checksItself));
   return {
     name: PROGRAMS,
     description: 'ordinary programs, each on its own machine',
-    nodeKind: programsKind([...engines], cache, start.lateServers),
+    nodeKind: isCheckedFirst ? { ...kind, fingerprint } : kind,
     create: () => protocol,
     optionsSchema: z.strictObject({}),
     options: () => ({}),

@@ -22,6 +22,7 @@ export {
   type Process,
   UNKNOWN_HOST,
 } from '../node/index.ts';
+export { hostDifferences } from '../linux/index.ts';
 export { differenceIn } from './difference.ts';
 export { programsEntry, type Cluster } from './entry.ts';
 export { always as alwaysInvariants } from './checks/rules.ts';

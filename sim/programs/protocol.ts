@@ -196,6 +196,7 @@ export function programsProtocol(specs: readonly NodeSpec[]): AnyProtocol {
           () => cache.explainTimeout?.() ?? 'a step of this run does not finish',
         ),
       ),
+    hostFacts: ({ life }: ProgramState) => life.hostFacts?.(),
     streams: ({ life }: ProgramState) => life.streams(),
   };
   return protocol as unknown as AnyProtocol;

@@ -115,6 +115,8 @@ export const DESCRIBED = {
     'Correct its command, environment or `ready`; the message has its output.'],
   'not-supported': ['The Compose file has a service that Schism cannot run, or lacks one.',
     'Add the service, leave it out with `without`, or replace it with a stand-in.'],
+  'not-deterministic': ['A Linux executable did different things in two runs with the same inputs.',
+    'Take random numbers from the kernel, not from the processor.'],
   'rules-in-test': ['A saved scenario has rules that use variables of the test that saved it.',
     'Run that test.'],
   'invariants-untested': ['A single run ended before invariants that it must decide were tested.',

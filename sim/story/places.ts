@@ -13,7 +13,11 @@ const UNSETTLED = 13;
 const MOST_WAITS = 3;
 
 /** `exits with code 2`, `exits with an uncaught TypeError: no id (at worker.ts:12)` */
-export function endText({ code, error }: End): string {
+export function endText({ code, error, summary }: End): string {
+  if (summary !== undefined)
+    return stripVTControlCharacters(summary)
+      .replace(/^exited/, 'exits')
+      .replace(/^was/, 'is');
   if (error === undefined) return code === 0 ? 'exits' : `exits with code ${code}`;
   const [first = ''] = stripVTControlCharacters(error).split('\n');
   const place = ownFrame(error);

@@ -177,6 +177,8 @@ export const footerSchema = z.strictObject({
   }),
   /** The rolling hash after the last event. */
   hash: hash64,
+  /** For Linux executables: the processor's model, and the SHA-256 of each host file they read. */
+  host: z.record(z.string(), z.string()).optional(),
 });
 
 export type TraceHeader = z.infer<typeof headerSchema>;

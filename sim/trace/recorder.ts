@@ -43,6 +43,7 @@ export class Recorder implements Observer {
   private readonly rolling = new Rolling();
   private readonly messages = new Messages();
   private readonly snapshots = new SnapshotPacker();
+  private readonly hostFacts = new Set<Readonly<Record<string, string>>>();
   private writer: FrameWriter | null = null;
   private world!: World; // `begin` sets it before the first event.
   private mirrors: Mirror[] = [];
@@ -73,6 +74,7 @@ export class Recorder implements Observer {
     this.listening = false;
     indexLinks(world);
     this.mirrors = world.nodes.map((node) => new Mirror(node));
+    world.nodes.forEach((_, node) => this.noteHostFacts(node));
     this.last = Array.from({ length: world.actors + 1 }, () => -1);
     const { file, text, engine, mutants } = this.about;
     const header: TraceHeader = {
@@ -183,9 +185,18 @@ export class Recorder implements Observer {
         byKind: Object.fromEntries(kindNames.map((kind, i) => [kind, count(i)])),
       },
       hash: this.rolling.value,
+      ...(this.hostFacts.size > 0 && {
+        host: Object.fromEntries([...this.hostFacts].flatMap((facts) => Object.entries(facts))),
+      }),
     };
     writer.value(FrameType.footer, footer);
     return footer.hash;
+  }
+
+  private noteHostFacts(node: number): void {
+    const state = this.world.nodes[node]?.state;
+    const facts = state && this.world.protocol.hostFacts?.(state);
+    if (facts) this.hostFacts.add(facts);
   }
 
   private snapshot(writer: FrameWriter): void {
@@ -215,6 +226,7 @@ export class Recorder implements Observer {
     for (let node = isFault ? 0 : actor; node < to; node++) {
       const patches = this.mirrors[node]?.update(this.world.nodes[node] as NodeView) ?? null;
       if (patches === null) continue;
+      this.noteHostFacts(node);
       if (changes === undefined) changes = [{ node, patches }];
       else changes.push({ node, patches });
       this.last[node] = index;

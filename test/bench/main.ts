@@ -100,6 +100,11 @@ const benches: Readonly<Record<string, Bench>> = {
     onRequest: true,
     run: async () => (await import('./services/index.ts')).servicesBench(),
   },
+  linux: {
+    what: 'Go nodes on the model of Linux, beside the same nodes in real time',
+    onRequest: true,
+    run: async () => (await import('./linux.ts')).linuxBench(values),
+  },
   checkers: {
     what: 'CPU milliseconds of the history checkers',
     run: async () => (await import('./checkers.ts')).checkersBench(),
@@ -125,7 +130,7 @@ const benches: Readonly<Record<string, Bench>> = {
 const { values, positionals } = parseArgs({
   options: {
     json: { type: 'boolean' },
-    // The rest is for `reports`.
+    // The rest is for `reports`, and `only` also for `linux`.
     only: { type: 'string' },
     print: { type: 'boolean' },
     out: { type: 'string' },

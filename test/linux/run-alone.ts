@@ -28,12 +28,12 @@ export async function runAlone(path: string, settings: Settings = {}) {
     isPiped: stdin !== undefined,
   };
   let outputs = new Outputs(() => '');
-  const machine = new Machine(await openProgram(path, process.cwd()), options, outputs);
+  const machine = new Machine(await openProgram(path), options, outputs);
   const inputs: Input[] = [{ kind: 'start' }];
   if (stdin !== undefined) inputs.push({ kind: 'stdin', text: stdin });
   const lines: string[] = [];
   let [ms, wakeAt] = [0, Infinity];
-  while (outputs.end === null && outputs.endless === null) {
+  while (outputs.end === null && machine.stop === null) {
     if (inputs.length === 0 && wakeAt > 1000 * seconds) break;
     if (inputs.length === 0) ms = wakeAt;
     outputs = new Outputs(() => '');
@@ -50,5 +50,5 @@ export async function runAlone(path: string, settings: Settings = {}) {
   }
   machine.dispose();
   const { calls, callsHash: hash } = machine.kernel;
-  return { lines, end: outputs.end, limit: outputs.endless, ms, calls, hash };
+  return { lines, end: outputs.end, limit: machine.stop?.message ?? null, ms, calls, hash };
 }

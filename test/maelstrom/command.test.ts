@@ -42,7 +42,7 @@ test('all mistakes of the flags are reported at once', async () => {
   expect(err).toMatch(/--workload: .*\n--rate: .*\n--nemesis: .*partition.*\n--test-count: /);
 });
 
-test('a node in another language is pointed to WebAssembly', async () => {
-  const { code, err } = await maelstrom(written('node.rb', '#!/usr/bin/env ruby\n'), '-w echo');
-  expect([code, err]).toEqual([2, expect.stringMatching(/not JavaScript.*WebAssembly module/)]);
+test('a source file in another language gets the command that builds it', async () => {
+  const { code, err } = await maelstrom(written('main.go', 'package main\n'), '-w echo');
+  expect([code, err]).toEqual([2, expect.stringMatching(/go build -o |needs Linux on x64/)]);
 });

@@ -12,6 +12,7 @@ import { count } from '../../story/index.ts';
 import { openTrace } from '../../pipeline/index.ts';
 import { authorizeCode, readTraceFile } from '../input/index.ts';
 import { packageVersion } from '../../package/index.ts';
+import { printable } from '../../values/index.ts';
 
 /** Returns the exit code. */
 export async function replayCommand(
@@ -26,6 +27,8 @@ export async function replayCommand(
     session.io.note(`the trace was recorded by schism ${header.engine}; this is ${version}\n`);
   }
   await authorizeCode(trace, flags, session);
+  if (flags.lenient !== true && (await isOtherHost(path, trace, flags, session)))
+    return ExitCode.diverged;
   const inspection = flags.inspect === true ? await inspect(trace, flags, session) : null;
   if (flags.at !== undefined && inspection === null) {
     throw new UsageError('--at: sets the event at which the debugger stops; add --inspect');
@@ -38,6 +41,38 @@ export async function replayCommand(
   } finally {
     inspection?.end();
   }
+}
+
+/** Reports the executables, host files and processor that differ from those in the trace. */
+async function isOtherHost(
+  path: string,
+  { header, footer }: Trace,
+  flags: ReplayFlags,
+  { io, paint }: Session,
+): Promise<boolean> {
+  if (footer?.host === undefined) return false;
+  const { hostDifferences } = await import('../../programs/index.ts');
+  const host = hostDifferences(footer.host);
+  if (host.length === 0) return false;
+  const lines = host.map(({ name, recorded, actual }) => {
+    if (name === 'processor') return printable(`the processor was ${recorded}, and is ${actual}`);
+    return `${printable(name)} ${actual === null ? 'is missing' : 'has changed'}`;
+  });
+  if (flags.json === true) {
+    const divergence = { index: -1, message: lines.join('; ') };
+    const result = {
+      trace: path,
+      outcome: 'diverged',
+      seed: header.seed,
+      events: 0,
+      violation: null,
+    };
+    io.print(`${JSON.stringify({ ...result, divergence, host })}\n`);
+  } else {
+    io.print(`${paint.bad(`${paint.no} diverged`)} since the trace was recorded:\n`);
+    io.print(`  ${lines.join('\n  ')}\nAdd --lenient to follow its events anyway.\n`);
+  }
+  return true;
 }
 
 function strict(

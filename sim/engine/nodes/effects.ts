@@ -108,6 +108,10 @@ export class NodeActions implements Effects<AnyMessage, string> {
     return this.node.version;
   }
 
+  get runSeed(): string {
+    return this.world.config.seed;
+  }
+
   get incarnation(): number {
     return this.node.incarnation;
   }

@@ -7,7 +7,6 @@ import { EPOCH } from '../stepper.ts';
 const WALL_CLOCKS = new Set([0, 5, 11]);
 export const TIMER_ABSTIME = 1;
 const LAST_CLOCK = 11;
-const [YIELD_TIME, LONGEST_YIELD] = [5 * MICROSECOND, MILLISECOND];
 /** See `nanosleep`. */
 const [GO_MONITOR_NAP, GO_MONITOR_PATIENCE] = [20 * MICROSECOND, 10 * MILLISECOND];
 
@@ -63,12 +62,8 @@ export const timeCalls = {
         ? readDuration(thread, time)
         : timeUntil(thread, time, isWall);
     }),
-  /** A thread that does nothing but yield gets slower, so that waiting in this way is cheap. */
-  sched_yield(thread) {
-    thread.kernel.now += Math.min(YIELD_TIME * ++thread.polls, LONGEST_YIELD);
-    thread.kernel.running = null;
-    return 0;
-  },
+  /** The scheduler lets the thread rest. */
+  sched_yield: () => 0,
   clock_gettime: (thread, clock, to) =>
     give(thread, to, isWallClock(clock) ? wallBytes(thread.kernel) : timeBytes(thread.kernel.now)),
   clock_getres: (thread, clock, to) =>

@@ -64,6 +64,8 @@ export interface End {
   readonly code: number;
   /** The stack of the uncaught error. */
   readonly error?: string;
+  /** How a Linux executable has failed, as the words after its name: `was killed by SIGSEGV`. */
+  readonly summary?: string;
   /**
    * Set if the program used an unsupported feature, so that `error` is no bug of the program. The
    * text names the feature.

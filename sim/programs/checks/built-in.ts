@@ -39,12 +39,10 @@ export const noUncaughtError = atNode(
   },
   ({ ended, restartMs }, node, event) => {
     if (ended === null || ended.code === 0 || restartMs !== null) return null;
-    const { code, error } = ended;
+    const { code, error, summary } = ended;
     const [first = ''] = (error ?? '').split('\n');
-    const message =
-      error === undefined
-        ? `${node} exited with code ${code}`
-        : `${node} exited with an uncaught error: ${first}`;
+    const how = error === undefined ? `with code ${code}` : `with an uncaught error: ${first}`;
+    const message = `${node} ${summary ?? `exited ${how}`}`;
     return { message, facts: [{ text: error ?? `exit code ${code}`, node, event }] };
   },
 );

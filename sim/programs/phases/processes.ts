@@ -35,6 +35,8 @@ const places = new WeakMap<
 
 export const placeOf = (life: Process): Place => places.get(life.id) as Place;
 
+export const TRIAL_SEED = 'start-up';
+
 /** More than the first process ids of a cluster span, so that a restart takes an unused one. */
 const PIDS_PER_RESTART = 20_000;
 
@@ -57,7 +59,9 @@ export function begin(
   const settings = { env, args, ...given, ...readyPortOf(role), ...(isStandIn && { isStandIn }) };
   const options = { ...machine, ...settings, incarnation, isPiped: pipe !== undefined };
   const own = pid === undefined ? {} : { pid: pid + PIDS_PER_RESTART * (incarnation % 200) };
-  const life = program.start({ ...options, ...own }, place.cache);
+  const { runSeed = TRIAL_SEED } = effects;
+  const run = program.checksItself && runSeed !== TRIAL_SEED && { runSeed };
+  const life = program.start({ ...options, ...own, ...run }, place.cache);
   places.set(life.id, { ...place, before });
   return life;
 }

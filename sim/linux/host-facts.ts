@@ -1,0 +1,69 @@
+/** What a run has taken from the host. A trace records it, so that `replay` can say what differs. */
+import { createHash } from 'node:crypto';
+import { realpathSync } from 'node:fs';
+import { cpus } from 'node:os';
+import { relative } from 'node:path';
+import { hostBytes, hostEntry } from './files/host.ts';
+
+/** The model of the processor, and the SHA-256 of each file by its path. */
+type Facts = Readonly<Record<string, string>>;
+
+/** Libraries and compilers choose their code by the processor. No path has this form. */
+const PROCESSOR = 'processor';
+const CHUNK = 1 << 20;
+const digests = new WeakMap<object, string>();
+const facts = new WeakMap<object, Facts>();
+let processor: string | undefined;
+
+const processorModel = () => (processor ??= cpus()[0]?.model.trim() ?? 'unknown');
+
+/** Null if the file is missing or cannot be read. */
+function digestOf(given: string): string | null {
+  try {
+    const path = realpathSync(given);
+    const entry = hostEntry(path);
+    if (entry?.kind !== 'file') return null;
+    if (!digests.has(entry)) {
+      const [bytes, hash] = [hostBytes(path), createHash('sha256')];
+      for (let at = 0; at < bytes.size; at += CHUNK) hash.update(bytes.read(at, CHUNK));
+      digests.set(entry, hash.digest('hex'));
+    }
+    return digests.get(entry) ?? null;
+  } catch {
+    return null;
+  }
+}
+
+/** Files of the project are named as in its scenarios, so that the project can move. */
+function nameOf(path: string): string {
+  const here = realpathSync('.');
+  return path.startsWith(`${here}/`) ? `./${relative(here, path)}` : path;
+}
+
+/** The same list gives the same object. */
+export function hostFactsOf(files: readonly string[]): Facts {
+  const known = facts.get(files) ?? {
+    [PROCESSOR]: processorModel(),
+    ...Object.fromEntries(files.map((path) => [nameOf(path), digestOf(path) ?? 'unreadable'])),
+  };
+  facts.set(files, known);
+  return known;
+}
+
+export interface HostDifference {
+  /** `processor`, or the path of a file. */
+  readonly name: string;
+  readonly recorded: string;
+  /** Null for a file that is missing. */
+  readonly actual: string | null;
+}
+
+export function hostDifferences(recorded: Facts): HostDifference[] {
+  return Object.entries(recorded)
+    .map(([name, value]) => ({
+      name,
+      recorded: value,
+      actual: name === PROCESSOR ? processorModel() : digestOf(name),
+    }))
+    .filter(({ recorded: value, actual }) => value !== (actual ?? 'unreadable'));
+}

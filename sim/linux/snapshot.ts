@@ -1,0 +1,44 @@
+/** Copies a machine. Each process has one real thread, so `fork` copies all of it. */
+import type { Machine } from './machine.ts';
+
+export const canCopy = ({ kernel }: Machine): boolean =>
+  kernel.processes.every(({ hasSharedMemory }) => !hasSharedMemory);
+
+export function copyOf(machine: Machine): Machine {
+  const { options, world, disk, processes } = machine.kernel;
+  const shared = [machine.program, options, world];
+  const copies = new Map<unknown, unknown>(shared.map((one) => [one, one]));
+  // Everything below the top of a disk is immutable.
+  copies.set(disk, { ...disk });
+  for (const { memory } of processes) copies.set(memory, memory);
+  for (const memory of new Set(processes.flatMap((one) => (one.status === null ? one.memory : []))))
+    copies.set(memory, memory.fork());
+  return copy(machine, copies) as Machine;
+}
+
+/** Buffers are shared, because the model never changes one that it has stored. */
+function copy(value: unknown, copies: Map<unknown, unknown>): unknown {
+  if (typeof value !== 'object' || value === null || value instanceof Uint8Array) return value;
+  if (copies.has(value)) return copies.get(value);
+  const begin = <Copy>(empty: Copy): Copy => {
+    copies.set(value, empty);
+    return empty;
+  };
+  if (value instanceof Map) {
+    const map = begin(new Map());
+    for (const [key, item] of value) map.set(copy(key, copies), copy(item, copies));
+    return map;
+  }
+  if (value instanceof Set) {
+    const set = begin(new Set());
+    for (const item of value) set.add(copy(item, copies));
+    return set;
+  }
+  const fields = value as Record<string, unknown>;
+  const empty: unknown = Array.isArray(value)
+    ? []
+    : Object.create(Object.getPrototypeOf(value) as object);
+  const result = begin(empty as Record<string, unknown>);
+  for (const name of Object.keys(fields)) result[name] = copy(fields[name], copies);
+  return result;
+}
