@@ -19,7 +19,8 @@ export function verdictText(verdict: Verdict, passed: string, style: Style): str
       `${invariant} is violated${expected ? ', as the scenario expects' : ''}`,
   );
   const why = outcome === 'inconclusive' ? messagesOf(reasons) : violated;
-  const text = why.join('\n  ') || 'no violation within these bounds';
+  const none = `no violation ${outcome === 'interrupted' ? 'so far' : 'within these bounds'}`;
+  const text = why.join('\n  ') || none;
   return `${outcomeText(outcome, style)}: ${text}`;
 }
 

@@ -70,7 +70,7 @@ describe('exit codes', () => {
   test('130 when it is interrupted, with partial results', async () => {
     const { code, out } = await cli(['search', clean, '--until-fail'], { interrupt: true });
     expect(code).toBe(130);
-    expect(out).toContain('interrupted: no violation within these bounds');
+    expect(out).toContain('interrupted: no violation so far');
     expect(out).toMatch(/Explored {2}1 run,/);
   });
 });

@@ -113,6 +113,7 @@ describe('schism mutants', () => {
         },
       ],
       score: 1,
+      verdict: { outcome: 'passed', failures: [], reasons: [] },
     });
   });
 
@@ -173,6 +174,10 @@ describe('schism mutants', () => {
   test('stops between two blocks when it is interrupted', async () => {
     const { code, out } = await cli(['mutants', '--json'], { interrupt: true });
     expect(code).toBe(130);
-    expect(JSON.parse(out)).toEqual({ mutants: [], score: null });
+    expect(JSON.parse(out)).toEqual({
+      mutants: [],
+      score: null,
+      verdict: { outcome: 'interrupted', failures: [], reasons: [] },
+    });
   });
 });

@@ -34,7 +34,13 @@ expectVerdicts([
   [
     'an old log with an error',
     'valid',
-    logged(old, '0 :invoke :cas [1,2]', '0 :fail :cas [1,2] :down'),
+    logged(
+      old,
+      '0 :invoke :cas [1,2]',
+      '0 :fail :cas [1,2] :down',
+      '0 :invoke :read nil',
+      '0 :ok :read nil',
+    ),
   ],
   ['an old log of another model', 'for the model mutex', logged(old, ...stale), '--model=mutex'],
   ['an answer under another key', 'completes with the key 8', inTurn('0 read [7 nil] => [8 nil]')],

@@ -98,7 +98,7 @@ test('every reported failure replays as a timed run with allowed faults only', a
       forms[shortest.failure.timeline === undefined ? 'schedule' : 'timeline']++;
     },
   );
-  await fc.assert(property, { seed: 1, numRuns: amount(12, 100), endOnFailure: true });
+  await fc.assert(property, { seed: 1, numRuns: amount(40, 100), endOnFailure: true });
   expect(Math.min(forms.timeline, forms.schedule)).toBeGreaterThan(0);
 });
 

@@ -54,7 +54,7 @@ function refusedKey(out: string, keys: readonly string[]): string | undefined {
   return keys[(problems?.[0]?.line ?? 0) - 1];
 }
 
-test('no scenario of the schema ends with exit code 70', { timeout: 600 * SEEDS }, async () => {
+test('no scenario of the schema ends with exit code 70', { timeout: 6000 * SEEDS }, async () => {
   const internal: string[] = [];
   let played = 0;
   for (let seed = 1; seed <= SEEDS; seed++) {

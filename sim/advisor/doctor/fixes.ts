@@ -81,7 +81,10 @@ export function runIfFixed(
   // that no longer occurs.
   const isAsked =
     failing.violated !== null && runner.invariantsOf(scenario).includes(failing.violated);
-  return verdict?.outcome === 'holds' || (verdict === undefined && !isAsked) ? run : null;
+  // A history without a success is untested, but it no longer has the wrong answer.
+  const isUnanswered = verdict?.id.startsWith('history/') && judged.measured.served.length === 0;
+  const holds = verdict?.outcome === 'holds' || isUnanswered === true;
+  return holds || (verdict === undefined && !isAsked) ? run : null;
 }
 
 /** Finds a minimal set of options to reset, for when no single option is enough. */
