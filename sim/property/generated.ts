@@ -8,6 +8,7 @@ import type { ProtocolModule, Subject, SubjectInput } from '../run/index.ts';
 import { formatProblems } from '../scenario/index.ts';
 import { runScenario, type ScenarioRun } from '../trace/index.ts';
 import { recordWholeRun, type Recording } from '../pipeline/index.ts';
+import { holdsIn } from './holds.ts';
 
 export class GeneratedScenario {
   readonly subject: Subject;
@@ -52,8 +53,7 @@ export class GeneratedScenario {
 
   /** Whether no invariant is violated or, given an id, whether that invariant holds. */
   holds(invariant?: string): boolean {
-    const { violation } = this;
-    return violation === null || (invariant !== undefined && violation.invariant !== invariant);
+    return holdsIn(this.subject, this.violation, invariant);
   }
 
   /** The scenario, and a trace of its run. */

@@ -2,6 +2,8 @@
  * Vitest matchers for runs: `expect(run).toHold()`, `expect(run).toViolate('raft/log-matching')`.
  */
 import type { EndReason, Violation } from '../engine/index.ts';
+import { GeneratedScenario } from './generated.ts';
+import { Schedule } from './schedule.ts';
 
 type Verdicts = readonly { readonly id: string; readonly outcome: string }[];
 
@@ -35,7 +37,8 @@ declare global {
 /** Register these once with `expect.extend(runMatchers)`, in a setup file or a test file. */
 export const runMatchers = {
   toHold: (run: Ended, invariant?: string) => {
-    const pass = !isViolated(run, invariant) && !isCutShort(run);
+    const isOwn = run instanceof Schedule || run instanceof GeneratedScenario;
+    const pass = (isOwn ? run.holds(invariant) : !isViolated(run, invariant)) && !isCutShort(run);
     if (pass && isUntested(run, invariant)) {
       return {
         pass: false,

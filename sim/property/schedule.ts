@@ -7,6 +7,7 @@ import type { Failure, Recording, Minimized, RecordedRun, Saved } from '../pipel
 import type { Subject } from '../run/index.ts';
 import { variantOf, type Variant } from '../shrink/index.ts';
 import { followSteps, type Step } from '../trace/index.ts';
+import { holdsIn } from './holds.ts';
 
 /** The outcome of a run. Its events are recorded only on demand. */
 export interface Ended {
@@ -73,8 +74,7 @@ export class Schedule {
 
   /** Whether no invariant is violated or, given an id, whether that invariant holds. */
   holds(invariant?: string): boolean {
-    const { violation } = this;
-    return violation === null || (invariant !== undefined && violation.invariant !== invariant);
+    return holdsIn(this.subject, this.violation, invariant);
   }
 
   /** The run as input for the shrinker, or null if no invariant is violated. */

@@ -222,4 +222,7 @@ test('the matchers say what is violated, and what was asked', () => {
   expect(() => expect(run).toHold()).toThrow(/raft\/election-safety is violated: n\d and n\d/);
   expect(() => expect(run).toViolate('raft/log-matching')).toThrow(/Expected raft\/log-matching/);
   expect(run).toHold('raft/log-matching');
+  const misspelt = /no invariant "raft\/log-maching".*raft\/log-matching/;
+  expect(() => run.holds('raft/log-maching')).toThrow(misspelt);
+  expect(() => expect(run).toHold('raft/log-maching')).toThrow(misspelt);
 });
