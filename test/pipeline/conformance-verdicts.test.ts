@@ -75,7 +75,7 @@ test.each([
   expect(brief(await command([...args, '--out', out, ...flags]))).toBe(expected);
 });
 
-// The commands of this file have a clock that stands still.
+// Only the library reads the real clock here: the harness gives commands a fixed one.
 test('a search with time for one run is inconclusive', async () => {
   const { path = '', options } = cases.find(({ expected }) => expected === 'passed') ?? {};
   const short = { seed: 1, runs: RUNS, time: '1ms' };
