@@ -16,9 +16,8 @@ export interface Examined {
   readonly failure: Figures | null;
 }
 
-interface Figures extends Pick<Failed, 'report' | 'seed' | 'shrinkSeconds'> {
-  /** The events of the run that was found, of the one that is saved, and of the one that is told. */
-  readonly found: number;
+interface Figures extends Pick<Failed, 'report' | 'seed' | 'found' | 'shrinkSeconds'> {
+  /** The events of the run that is saved, and of the one that is told. */
   readonly saved: number;
   readonly told: number;
   readonly storyLines: number;
@@ -39,14 +38,14 @@ const SCRATCH = resolve(import.meta.dirname, '../../../out');
 const toldIn = (saved: Saved & { told?: Recording | null }) => saved.told ?? saved.kept;
 
 /** With `out`, leaves the report and the wrong program there. */
-export async function examine(pair: Pair, time: string, out?: string): Promise<Examined> {
+export async function examine(pair: Pair, seconds: number, out?: string): Promise<Examined> {
   mkdirSync(SCRATCH, { recursive: true });
   const [before, folder] = [process.cwd(), mkdtempSync(join(SCRATCH, 'pair-'))];
   try {
     await pair.writeWrong(folder);
     if (out !== undefined) cpSync(folder, out, { recursive: true });
     process.chdir(folder);
-    const failed = await pair.fail(folder, time);
+    const failed = await pair.fail(folder, seconds);
     if (failed && out !== undefined) writeFileSync(join(out, 'report.txt'), `${failed.report}\n`);
     return await measure(pair, failed);
   } finally {
@@ -61,17 +60,17 @@ async function measure(pair: Pair, failed: Failed | null): Promise<Examined> {
     const detail = failed ? 'no run was saved' : 'no run failed in time';
     return { pair, outcome: 'does not apply', detail, failure: null };
   }
-  const { report, seed, shrinkSeconds, saved, subject } = failed;
+  const { report, seed, found, shrinkSeconds, saved, subject } = failed;
   const { wrong, fixedViolates, blame } = await bisect(
     told,
     subjectOf(told.text, subject.file, subject.catalogue),
-    (ms) => pair.fixedFrom(ms, told.text),
+    await pair.switched(told.text),
   );
   const failure = {
     report,
     seed,
     shrinkSeconds,
-    found: saved.found?.steps.length ?? NaN,
+    found,
     saved: saved.kept?.trace.events.length ?? NaN,
     told: told.trace.events.length,
     storyLines: storyIn(report).length,

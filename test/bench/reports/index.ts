@@ -1,5 +1,5 @@
 /**
- * `npm run bench -- reports [--only NAME,SET,…] [--print] [--out FOLDER] [--time 10s]`: whether
+ * `npm run bench -- reports [--only NAME,SET,…] [--print] [--out FOLDER] [--time 10]`: whether
  * failure reports show the guilty event. The sets are `short`, `long` and `further`.
  */
 import { createHash } from 'node:crypto';
@@ -17,11 +17,11 @@ interface Options {
   readonly print?: boolean;
   /** Gets a numbered folder for each pair, with its report and its wrong program, and `causes.md`. */
   readonly out?: string;
-  /** Processor time for the search and the shrink of one pair. */
+  /** Processor seconds for the search and the shrink of each pair, in place of its own limit. */
   readonly time?: string;
 }
 
-export async function reportsBench({ only, print, out, time = '10s' }: Options) {
+export async function reportsBench({ only, print, out, time }: Options) {
   const chosen = pairsNamed(only?.split(','));
   // The numbers must not tell a reader which pair is which.
   const shuffled = chosen.toSorted((a, b) => hashOf(a.name).localeCompare(hashOf(b.name)));
@@ -29,7 +29,8 @@ export async function reportsBench({ only, print, out, time = '10s' }: Options) 
   const all: Examined[] = [];
   await onProcessorTime(async () => {
     for (const pair of chosen) {
-      const one = await examine(pair, time, out && resolve(out, numberOf(pair)));
+      const seconds = time === undefined ? pair.seconds : Number.parseFloat(time);
+      const one = await examine(pair, seconds, out && resolve(out, numberOf(pair)));
       if (print === true && one.failure) console.error(`\n${one.failure.report}\n`);
       console.error(lineOf(one));
       all.push(one);

@@ -10,6 +10,8 @@ export interface Failed {
   readonly subject: Subject;
   /** With this seed the first run fails. */
   readonly seed: number;
+  /** The events of the run before it was shrunk. */
+  readonly found: number;
   /** Seconds from the end of the search until the report was written. */
   readonly shrinkSeconds: number;
 }
@@ -21,10 +23,12 @@ export interface Pair {
   readonly cause: string;
   /** The JSON fields, result columns and SQL parameters (`$1`) of its input that the fix reads. */
   readonly reads: readonly string[];
+  /** The limit on its processor time. */
+  readonly seconds: number;
   /** Writes the program into `folder`, without its switch and its fix. */
   writeWrong(folder: string): Promise<void>;
   /** Searches and shrinks the program in `folder`. Null if no run fails. */
-  fail(folder: string, time: string): Promise<Failed | null>;
-  /** The scenario `text` with a program whose fix applies from this time on. */
-  fixedFrom(ms: number, text: string): Promise<Subject>;
+  fail(folder: string, seconds: number): Promise<Failed | null>;
+  /** For a time, the scenario `text` with a program whose fix applies from then on. */
+  switched(text: string): Promise<(ms: number) => Promise<Subject>>;
 }

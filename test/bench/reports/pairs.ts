@@ -1,6 +1,7 @@
 /** All pairs of the measure. They are model-written, after kinds of mistakes that are well known. */
 import { join } from 'node:path';
 import { pairs as small } from '../bugs/pairs.ts';
+import { goRafts } from './go-rafts.ts';
 import type { Pair } from './pair.ts';
 import { rafts } from './rafts.ts';
 import { services } from './services.ts';
@@ -23,9 +24,10 @@ const short = small.map(({ name, cause, ...test }) =>
     set: 'short',
     cause,
     reads: READS[name] ?? [],
+    seconds: 2,
     sources: join(import.meta.dirname, '../bugs'),
     test: { ...test, seed: 1_000_000 },
   }),
 );
 
-export const pairs: readonly Pair[] = [...short, ...rafts, ...services];
+export const pairs: readonly Pair[] = [...short, ...rafts, ...goRafts, ...services];

@@ -1,31 +1,55 @@
 /** Mistakes in a Raft for Node, which runs over UDP, TCP or HTTP. */
-import { join } from 'node:path';
-import type { Faults } from '../../../sim/simulate/index.ts';
+import { join, relative } from 'node:path';
 import type { Pair } from './pair.ts';
-import { simulatedPair } from './simulated.ts';
+import { edited, failScenario } from './scenario.ts';
+import { copyWrong } from './strip.ts';
 
-interface RaftPair extends Pick<Pair, 'name' | 'cause' | 'reads'> {
+const SOURCES = join(import.meta.dirname, 'programs/raft');
+
+export interface RaftPair extends Pick<Pair, 'name' | 'cause' | 'reads'> {
   readonly transport: 'udp' | 'tcp' | 'http';
-  readonly servers?: number;
-  readonly faults: Faults;
+  /** A timeline, or the kinds of faults that a search draws. */
+  readonly faults: object;
+  /** The mean latency of a slow network, on which it varies from zero to twice as much. */
+  readonly latencyMs?: number;
   readonly seed: number;
 }
 
-function raftPair(set: Pair['set'], pair: RaftPair): Pair {
-  const { transport, servers = 3, faults, seed, ...about } = pair;
-  const names = Array.from({ length: servers }, (_, i) => `raft-${i + 1}`);
-  const env = { TRANSPORT: transport, SERVERS: names.join() };
-  const programs = {
-    raft: { run: './server.mjs', count: servers, env },
-    client: { run: './client.mjs', env },
+export function raftPair(set: Pair['set'], pair: RaftPair): Pair {
+  const { transport, faults, latencyMs, seed, ...about } = pair;
+  const env = { TRANSPORT: transport, SERVERS: 'raft-1,raft-2,raft-3' };
+  const scenario = {
+    name: 'a Raft',
+    programs: {
+      raft: { run: './server.mjs', count: 3, env },
+      client: { run: './client.mjs', env: { ...env } },
+    },
+    faults,
+    ...(Array.isArray(faults) && { allowed_faults: { kill: ['raft'], partition: true } }),
+    ...(latencyMs && { network_assumptions: { latency_ms: latencyMs, spread: 1 } }),
+    duration: '5s',
   };
-  return simulatedPair({
+  return {
     ...about,
     set,
-    sources: join(import.meta.dirname, 'programs/raft'),
-    test: { programs, faults, seed, duration: '4s' },
-  });
+    seconds: 10,
+    writeWrong: (folder) => copyWrong(['server.mjs', 'client.mjs'], SOURCES, folder, pair.name),
+    fail: (_folder, seconds) => failScenario(scenario, seed, seconds),
+    switched: async (told) => (ms) =>
+      edited(told, [
+        { path: ['programs', 'raft', 'run'], value: relative('.', join(SOURCES, 'server.mjs')) },
+        { path: ['programs', 'raft', 'env', 'MISTAKE'], value: pair.name },
+        { path: ['programs', 'raft', 'env', 'FIXED_FROM'], value: String(ms) },
+      ]),
+  };
 }
+
+/** raft-1 collects entries alone. The others commit without it, and then it meets one of them. */
+export const DIVERGED = [
+  { at: '600ms', kill: ['raft-2', 'raft-3'], for: '1400ms' },
+  { at: '2000ms', kill: 'raft-1', for: '1100ms' },
+  { at: '3100ms', kill: '{leader}' },
+];
 
 const long: readonly RaftPair[] = [
   {
@@ -33,7 +57,15 @@ const long: readonly RaftPair[] = [
     cause: 'A leader commits an entry of an earlier term by counting its copies.',
     reads: ['success', 'matchIndex'],
     transport: 'udp',
-    faults: { kill: ['raft'], partition: true },
+    faults: [
+      { at: '700ms', kill: ['raft-2', 'raft-3'], for: '600ms' },
+      { at: '1300ms', kill: 'raft-1', for: '1300ms' },
+      { at: '1250ms', isolate: 'client', for: '700ms' },
+      { at: '1950ms', kill: 'raft-3', for: '650ms' },
+      { at: '2550ms', isolate: 'client', for: '2400ms' },
+      { at: '2600ms', kill: 'raft-2', for: '1200ms' },
+      { at: '3800ms', kill: 'raft-1' },
+    ],
     seed: 1,
   },
   {
@@ -41,7 +73,8 @@ const long: readonly RaftPair[] = [
     cause: 'A candidate counts a vote that was granted in an earlier term.',
     reads: ['term', 'voteGranted'],
     transport: 'udp',
-    faults: { delay: true, pause: ['raft'] },
+    faults: { delay: true },
+    latencyMs: 120,
     seed: 1,
   },
   {
@@ -50,14 +83,15 @@ const long: readonly RaftPair[] = [
     reads: ['success', 'matchIndex'],
     transport: 'tcp',
     faults: { kill: ['raft'], partition: true },
-    seed: 1,
+    latencyMs: 60,
+    seed: 3,
   },
   {
     name: 'raft-longer-log-wins',
     cause: 'A voter compares only the lengths of the logs, and not their last terms.',
     reads: ['lastLogIndex', 'lastLogTerm'],
     transport: 'tcp',
-    faults: { kill: ['raft'], partition: true },
+    faults: DIVERGED,
     seed: 1,
   },
   {
@@ -66,14 +100,15 @@ const long: readonly RaftPair[] = [
     reads: ['prevLogIndex', 'entries'],
     transport: 'http',
     faults: { delay: true, partition: true },
-    seed: 1,
+    latencyMs: 30,
+    seed: 2,
   },
   {
     name: 'raft-previous-term-unchecked',
     cause: 'A follower checks that it has an entry at prevLogIndex, but not the term of it.',
     reads: ['prevLogIndex', 'prevLogTerm'],
     transport: 'http',
-    faults: { kill: ['raft'], partition: true },
+    faults: DIVERGED,
     seed: 1,
   },
 ];

@@ -40,12 +40,9 @@ const long: readonly ShopPair[] = [
     cause: 'Two opposite transfers lock their accounts in opposite orders, and deadlock.',
     reads: ['from', 'to', '$1'],
     seed: 1,
-    visit: async ({ call, account }) => {
-      const { status } = await call('POST /transfers', {
-        from: account(),
-        to: account(),
-        amount: 5,
-      });
+    visit: async ({ call, account, pick }) => {
+      const [from, to] = pick([account(), 'eve'], ['ann', 'bob'], ['bob', 'ann']);
+      const { status } = await call('POST /transfers', { from, to, amount: 5 });
       if (status !== 200) throw new Error(`a transfer was answered with ${status}`);
     },
   },

@@ -66,5 +66,5 @@ export function shopPair(set: Pair['set'], pair: ShopPair): Pair {
     }),
     ...rest,
   };
-  return simulatedPair({ name, set, cause, reads, sources, test: test as typeof test & {} });
+  return simulatedPair({ name, set, cause, reads, seconds: 5, sources, test });
 }

@@ -1,12 +1,15 @@
 /** A pair of Node programs, tested as `simulate` tests them. */
 import { join } from 'node:path';
+import { timed, World } from '../../../sim/engine/index.ts';
+import { programStates } from '../../../sim/programs/index.ts';
+import { placeOf } from '../../../sim/programs/phases/processes.ts';
 import { subjectOf } from '../../../sim/run/index.ts';
 import { failureText } from '../../../sim/simulate/failure.ts';
 import { openPrograms, testPrograms, type SimulateOptions } from '../../../sim/simulate/index.ts';
 import type { Pair } from './pair.ts';
 import { copyWrong } from './strip.ts';
 
-export interface SimulatedPair extends Pick<Pair, 'name' | 'set' | 'cause' | 'reads'> {
+export interface SimulatedPair extends Pick<Pair, 'name' | 'set' | 'cause' | 'reads' | 'seconds'> {
   /** The folder to which the paths of the test are relative. */
   readonly sources: string;
   /** The search begins with `seed`, which fails in its first run while the search is unchanged. */
@@ -21,23 +24,35 @@ export function simulatedPair({ sources, test, ...about }: SimulatedPair): Pair 
   return {
     ...about,
     writeWrong: (folder) => copyWrong(files, sources, folder, about.name),
-    async fail(folder, time) {
+    async fail(folder, seconds) {
       let searched = NaN;
+      const time = `${seconds}s`;
       const watcher = { warn() {}, onSearched: () => void (searched = performance.now()) };
       const { failure } = await testPrograms({ ...test, time }, join(folder, 'test.mjs'), watcher);
       if (failure === null) return null;
       const { saved, shortest, runSeed: seed } = failure;
       const [report, { subject }] = [failureText(failure), shortest.failure];
-      return { report, saved, subject, seed, shrinkSeconds: (performance.now() - searched) / 1000 };
+      const found = saved.found?.steps.length ?? NaN;
+      return { report, saved, subject, seed, found, shrinkSeconds: (performance.now() - searched) / 1000 };
     },
-    async fixedFrom(ms, text) {
-      const switched = programs.map(([name, one]) => {
-        const env = { ...one.env, MISTAKE: about.name, FIXED_FROM: String(ms) };
+    async switched(text) {
+      const withSwitch = programs.map(([name, one]) => {
+        const env = { ...one.env, MISTAKE: about.name };
         return [name, typeof one.run === 'string' ? { ...one, env } : one];
       });
-      const options = { ...test, programs: Object.fromEntries(switched) };
+      const options = { ...test, programs: Object.fromEntries(withSwitch) };
       const { file, catalogue } = await openPrograms(options, join(sources, 'test.mjs'));
-      return subjectOf(text, file, catalogue);
+      const subject = subjectOf(text, file, catalogue);
+      const states = programStates(new World(subject.prepare('1').world, timed));
+      // To open the programs anew for each time would cost several times as much as the runs.
+      return async (ms) => {
+        for (const { spec, cache } of states.map(({ life }) => placeOf(life))) {
+          if ('MISTAKE' in spec.env) Object.assign(spec.env, { FIXED_FROM: String(ms) });
+          // After a few unrelated runs, the cache forgets what the programs did.
+          for (let run = 0; run < 3; run++) cache.beginRun();
+        }
+        return subject;
+      };
     },
   };
 }

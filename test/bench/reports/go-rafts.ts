@@ -1,0 +1,113 @@
+/** Mistakes in a Raft that is written in Go, tested as `schism maelstrom test` tests it. */
+import { execFileSync } from 'node:child_process';
+import { cpSync, readdirSync, readFileSync, writeFileSync } from 'node:fs';
+import { join, resolve } from 'node:path';
+import type { Pair } from './pair.ts';
+import { edited, failScenario } from './scenario.ts';
+
+const SOURCES = resolve(import.meta.dirname, '../../outside/go-raft');
+
+/** Replaces the file that names the mistakes. The second argument is the time of the switch. */
+const SWITCH = `package main
+
+import (
+	"os"
+	"strconv"
+	"time"
+)
+
+var fixedFrom, _ = strconv.ParseFloat(os.Args[2], 64)
+
+func checkMistake() {}
+
+func wrong(name string) bool {
+	since := time.Now().UnixMilli() - time.Date(2026, 1, 1, 0, 0, 0, 0, time.UTC).UnixMilli()
+	return os.Args[1] == name && float64(since) < fixedFrom
+}
+`;
+
+/** Knows the forms in which the sources call `wrong`. The compiler rejects any other. */
+function withoutSwitch(source: string, mistake: string): string {
+  const own = `wrong\\("${mistake}"\\)`;
+  const [, unused] = new RegExp(`\\((\\w+) \\|\\| ${own}\\)`).exec(source) ?? [];
+  const block = (test: string) => new RegExp(`^(\\t+)if ${test} \\{\\n([^]*?)^\\1\\}\\n`, 'gm');
+  return source
+    .replace(new RegExp(`^\\t+(?:${unused} := .*|\\(${unused} \\|\\| .* &&|checkMistake.*)\\n`, 'gm'), '')
+    .replace(block(own), (_all, _indent, body: string) => body.replaceAll(/^\t/gm, ''))
+    .replace(new RegExp(`${own} && `), '')
+    .replace(block('wrong\\(.*'), '')
+    .replaceAll(/\((\w+) \|\| wrong\("[^"]+"\)\)/g, '$1')
+    .replaceAll(/ && !wrong\("[^"]+"\)/g, '');
+}
+
+function build(folder: string, executable: string): void {
+  const env = { ...process.env, CGO_ENABLED: '0' };
+  const flags = ['-trimpath', '-buildvcs=false', '-ldflags=-s -w'];
+  execFileSync('go', ['build', ...flags, '-o', resolve(executable), '.'], { cwd: folder, env });
+}
+
+interface GoPair extends Pick<Pair, 'cause' | 'reads'> {
+  readonly mistake: string;
+  readonly seed: number;
+}
+
+function goPair({ mistake, seed, ...about }: GoPair): Pair {
+  const maelstrom = { bin: './raft', node_count: 3, time_limit: '6s', rate: 10 };
+  const scenario = {
+    name: 'lin-kv of raft',
+    maelstrom: { ...maelstrom, latency: 40, latency_dist: 'exponential', nemesis_interval: '1s' },
+    faults: ['partition'],
+  };
+  return {
+    ...about,
+    name: `raft-go-${mistake}`,
+    set: 'long',
+    seconds: 10,
+    async writeWrong(folder) {
+      for (const file of readdirSync(SOURCES).filter((name) => name !== 'mistakes.go')) {
+        const source = readFileSync(join(SOURCES, file), 'utf8');
+        writeFileSync(join(folder, file), withoutSwitch(source, mistake));
+      }
+    },
+    fail(folder, seconds) {
+      build(folder, 'raft');
+      return failScenario(scenario, seed, seconds);
+    },
+    async switched(told) {
+      cpSync(SOURCES, 'switched', { recursive: true });
+      writeFileSync('switched/mistakes.go', SWITCH);
+      build('switched', 'switched/raft');
+      return (ms) => edited(told, [
+          { path: ['maelstrom', 'bin'], value: './switched/raft' },
+          { path: ['maelstrom', 'args'], value: [mistake, String(ms)] },
+        ]);
+    },
+  };
+}
+
+export const goRafts = [
+  goPair({
+    mistake: 'votes-twice',
+    cause: 'A server grants its vote although it has voted for another in this term.',
+    reads: ['term'],
+    seed: 1,
+  }),
+  goPair({
+    mistake: 'drops-timed-out-entry',
+    cause: 'A leader removes the entry of a request that has timed out from its log.',
+    reads: [],
+    seed: 1,
+  }),
+  goPair({
+    mistake: 'commits-unchecked',
+    cause: 'A follower commits up to the end of its own log, and not of the entries it was sent.',
+    reads: ['prev_index', 'commit', 'entries'],
+    seed: 1,
+  }),
+  goPair({
+    mistake: 'commits-on-minority',
+    cause: 'A leader commits an entry that has one copy fewer than a majority.',
+    reads: ['success', 'next'],
+    seed: 1,
+  }),
+];

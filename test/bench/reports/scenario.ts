@@ -1,0 +1,80 @@
+/** A pair whose test is a scenario, searched as `schism search` or `schism maelstrom test` does. */
+import { plainStyle } from '../../../sim/io/index.ts';
+import { failureIn, find, minimize, recordWholeRun, save } from '../../../sim/pipeline/index.ts';
+import type { Failure, Recording, Shortest } from '../../../sim/pipeline/index.ts';
+import { catalogue, catalogueFor } from '../../../sim/registry/index.ts';
+import { causeText, shrinkText } from '../../../sim/report/index.ts';
+import { openScenario, subjectOf, type Subject } from '../../../sim/run/index.ts';
+import { editScenario, writeYaml, type Edit } from '../../../sim/scenario/index.ts';
+import { runScenario } from '../../../sim/trace/index.ts';
+import type { Failed } from './pair.ts';
+
+const FILE = 'scenario.yaml';
+
+interface Found {
+  readonly shortest: Shortest | null;
+  readonly run: number;
+  /** The length of the run before it was shrunk. */
+  readonly events: number;
+}
+
+interface Limits {
+  isOutOfTime(this: void): boolean;
+  onSearched(this: void): void;
+}
+
+/** Paths are relative to the working directory. The first run has `seed`. */
+export async function failScenario(
+  scenario: object,
+  seed: number,
+  seconds: number,
+): Promise<Failed | null> {
+  const opened = await openScenario(writeYaml(scenario), FILE, catalogue);
+  if (!opened.ok) throw new Error(opened.problems.map(({ message }) => message).join('\n'));
+  const subject = opened.open;
+  let since = performance.now();
+  const { shortest, run, events } = await (subject.scenario.faults.length > 0 ? played : searched)(subject, seed, {
+    isOutOfTime: () => performance.now() > since + 1000 * seconds,
+    onSearched: () => void (since = performance.now()),
+  });
+  if (shortest === null) return null;
+  const style = plainStyle();
+  const saved = save(shortest, subject, { name: 'raft', out: undefined }, style);
+  return {
+    report: causeText(saved, style) + shrinkText(saved),
+    saved,
+    subject: shortest.failure.subject,
+    seed: seed + run,
+    found: events,
+    shrinkSeconds: (performance.now() - since) / 1000,
+  };
+}
+
+async function searched(subject: Subject, seed: number, limits: Limits): Promise<Found> {
+  const { totals, shortest } = await find(
+    { subject, seed: String(seed), hasConsecutiveSeeds: true },
+    { ...limits, runs: Number.MAX_SAFE_INTEGER, shrink: { isOutOfTime: limits.isOutOfTime } },
+  );
+  return { shortest, run: totals.found?.run ?? 0, events: totals.found?.steps.length ?? 0 };
+}
+
+/** A stored timeline saves a long search. It is shrunk as `schism shrink` shrinks its trace. */
+async function played(subject: Subject, seed: number, limits: Limits): Promise<Found> {
+  const { isOutOfTime, onSearched } = limits;
+  for (let run = 0; !isOutOfTime(); run++) {
+    const runSeed = String(seed + run);
+    const { violation, events } = runScenario(subject.prepare(runSeed));
+    if (violation === null) continue;
+    const failure = await failureIn((recordWholeRun(subject, runSeed) as Recording).trace);
+    onSearched();
+    const minimized = await minimize(failure as Failure, { isOutOfTime });
+    return { shortest: { ...minimized, found: null, lengths: [] }, run, events };
+  }
+  return { shortest: null, run: 0, events: 0 };
+}
+
+/** Opens a scenario without the check for determinism, which costs several runs. */
+export async function edited(text: string, edits: readonly Edit[]): Promise<Subject> {
+  const changed = editScenario(text, edits);
+  return subjectOf(changed, FILE, await catalogueFor(changed, FILE, catalogue));
+}
