@@ -1,7 +1,7 @@
 /** Measures one pair. */
 import { cpSync, mkdirSync, mkdtempSync, rmSync, writeFileSync } from 'node:fs';
 import { join, resolve } from 'node:path';
-import type { Recording, Saved } from '../../../sim/pipeline/index.ts';
+import type { Saved } from '../../../sim/pipeline/index.ts';
 import { subjectOf } from '../../../sim/run/index.ts';
 import { bisect } from './guilty.ts';
 import { judge, storyIn } from './judge.ts';
@@ -14,6 +14,8 @@ export interface Examined {
   readonly detail: string;
   /** Null if no run failed. */
   readonly failure: Figures | null;
+  /** What another report of the same run would lack. */
+  readonly judgeAgain?: (report: string) => readonly string[] | null;
 }
 
 interface Figures extends Pick<Failed, 'report' | 'seed' | 'found' | 'shrinkSeconds'> {
@@ -35,7 +37,7 @@ const NO_BLAME = {
 const SCRATCH = resolve(import.meta.dirname, '../../../out');
 
 /** The run that the report's story tells. */
-const toldIn = (saved: Saved & { told?: Recording | null }) => saved.told ?? saved.kept;
+const toldIn = (saved: Saved) => (saved.told ?? saved).kept;
 
 /** With `out`, leaves the report and the wrong program there. */
 export async function examine(pair: Pair, seconds: number, out?: string): Promise<Examined> {
@@ -81,6 +83,7 @@ async function measure(pair: Pair, failed: Failed | null): Promise<Examined> {
   if ('none' in blame) return result('does not apply', NO_BLAME[blame.none]);
   const { guilty, lacks } = judge(report, wrong, blame.guilty, pair.reads);
   if (lacks === null) return result('does not apply', `${guilty} does nothing visible`);
-  if (lacks.length === 0) return result('passes', guilty);
+  const judgeAgain = (other: string) => judge(other, wrong, blame.guilty, pair.reads).lacks;
+  if (lacks.length === 0) return { ...result('passes', guilty), judgeAgain };
   return result('fails', `${guilty}; missing: ${lacks.join(', ')}`);
 }

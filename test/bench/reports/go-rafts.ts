@@ -42,7 +42,7 @@ function withoutSwitch(source: string, mistake: string): string {
 
 function build(folder: string, executable: string): void {
   const env = { ...process.env, CGO_ENABLED: '0' };
-  const flags = ['-trimpath', '-buildvcs=false', '-ldflags=-s -w'];
+  const flags = ['-buildvcs=false', '-ldflags=-s -w'];
   execFileSync('go', ['build', ...flags, '-o', resolve(executable), '.'], { cwd: folder, env });
 }
 

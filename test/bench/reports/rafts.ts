@@ -25,7 +25,7 @@ export function raftPair(set: Pair['set'], pair: RaftPair): Pair {
       client: { run: './client.mjs', env: { ...env } },
     },
     faults,
-    ...(Array.isArray(faults) && { allowed_faults: { kill: ['raft'], partition: true } }),
+    ...(Array.isArray(faults) && { allowed_faults: { kill: ['raft'], partition: true, delay: true, pause: true } }),
     ...(latencyMs && { network_assumptions: { latency_ms: latencyMs, spread: 1 } }),
     duration: '5s',
   };
@@ -43,6 +43,9 @@ export function raftPair(set: Pair['set'], pair: RaftPair): Pair {
       ]),
   };
 }
+
+/** The others start late, so that raft-1 is the first candidate. */
+export const FIRST_LEADS = { at: '0ms', kill: ['raft-2', 'raft-3'], for: '150ms' };
 
 /** raft-1 collects entries alone. The others commit without it, and then it meets one of them. */
 export const DIVERGED = [
@@ -66,15 +69,18 @@ const long: readonly RaftPair[] = [
       { at: '2600ms', kill: 'raft-2', for: '1200ms' },
       { at: '3800ms', kill: 'raft-1' },
     ],
-    seed: 1,
+    seed: 36,
   },
   {
     name: 'raft-stale-vote',
     cause: 'A candidate counts a vote that was granted in an earlier term.',
     reads: ['term', 'voteGranted'],
     transport: 'udp',
-    faults: { delay: true },
-    latencyMs: 120,
+    faults: [
+      FIRST_LEADS,
+      { at: '0ms', delay: { median: '1500ms', to: 'raft-1' }, for: '450ms' },
+      { at: '450ms', isolate: 'raft-1' },
+    ],
     seed: 1,
   },
   {

@@ -1,13 +1,5 @@
 /** Mistakes in a web shop on Postgres. */
-import { shopPair, type ShopPair } from './shop.ts';
-
-/** A check that fails with the first row that the query returns. */
-const noRow =
-  (problem: string, sql: string): NonNullable<ShopPair['check']> =>
-  async (query) => {
-    const [row] = await query(sql);
-    return row && `${problem}: ${JSON.stringify(row)}`;
-  };
+import { noRow, shopPair, type ShopPair } from './shop.ts';
 
 const ledgerAgrees = noRow(
   'a balance differs from its ledger',
@@ -21,7 +13,7 @@ const long: readonly ShopPair[] = [
     name: 'shop-oversold',
     cause: 'An order checks the stock without locking the row, so two orders take the last items.',
     reads: ['$1'],
-    seed: 1,
+    seed: 4,
     visit: ({ call, sku, id, pick }) =>
       call('POST /orders', { sku: sku(), customer: id, quantity: pick(1, 1, 2) }),
     check: noRow('stock is negative', 'SELECT sku, stock FROM products WHERE stock < 0 ORDER BY 1'),
@@ -39,7 +31,7 @@ const long: readonly ShopPair[] = [
     name: 'shop-lock-order',
     cause: 'Two opposite transfers lock their accounts in opposite orders, and deadlock.',
     reads: ['from', 'to', '$1'],
-    seed: 1,
+    seed: 2,
     visit: async ({ call, account, pick }) => {
       const [from, to] = pick([account(), 'eve'], ['ann', 'bob'], ['bob', 'ann']);
       const { status } = await call('POST /transfers', { from, to, amount: 5 });
@@ -77,7 +69,7 @@ const long: readonly ShopPair[] = [
     name: 'shop-locks-no-row',
     cause: 'FOR UPDATE locks nothing while a slot is free, so two overlapping bookings both pass.',
     reads: ['$1'],
-    seed: 1,
+    seed: 7,
     visit: ({ call, id, pick }) =>
       call('POST /deliveries', {
         courier: pick('north', 'south', 'east'),

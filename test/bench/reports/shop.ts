@@ -29,6 +29,14 @@ export interface ShopPair
   ) => Promise<string | undefined>;
 }
 
+/** A check that fails with the first row that the query returns. */
+export const noRow =
+  (problem: string, sql: string): NonNullable<ShopPair['check']> =>
+  async (query) => {
+    const [row] = await query(sql);
+    return row && `${problem}: ${JSON.stringify(row)}`;
+  };
+
 async function browseAnd(visit: ShopPair['visit'], tools: ClientTools): Promise<void> {
   const call: Customer['call'] = async (route, fields) => {
     const [method = '', path] = route.split(' ');
