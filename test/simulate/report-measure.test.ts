@@ -13,10 +13,15 @@ test('a report fails without the guilty input, without its field, or if it is lo
   expect(detail).toMatch(/receives shop → payments charge order=\d+$/);
   expect(outcome).toBe('passes');
 
-  const lacksAfter = (from: RegExp, to: string) => judgeAgain?.(failure?.report.replace(from, to) ?? '');
+  const lacksAfter = (from: RegExp, to: string) =>
+    judgeAgain?.(failure?.report.replace(from, to) ?? '');
   expect(lacksAfter(/^.*charge\b.*order.*\n/gm, '')).toEqual(['a line with that message']);
-  expect(lacksAfter(/order"?[:=]\d+/g, 'ord…')).toEqual([expect.stringMatching(/^the field order=/)]);
-  expect(lacksAfter(/^ +0 ms .*\n/m, '$&'.repeat(41))).toEqual([expect.stringMatching(/too long$/)]);
+  expect(lacksAfter(/order"?[:=]\d+/g, 'ord…')).toEqual([
+    expect.stringMatching(/^the field order=/),
+  ]);
+  expect(lacksAfter(/^ +0 ms .*\n/m, '$&'.repeat(41))).toEqual([
+    expect.stringMatching(/too long$/),
+  ]);
 }, 120_000);
 
 test('the wrong program keeps no trace of the switch, the fix or other mistakes', async () => {

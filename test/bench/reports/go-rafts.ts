@@ -32,31 +32,37 @@ function withoutSwitch(source: string, mistake: string): string {
   const [, unused] = new RegExp(`\\((\\w+) \\|\\| ${own}\\)`).exec(source) ?? [];
   const block = (test: string) => new RegExp(`^(\\t+)if ${test} \\{\\n([^]*?)^\\1\\}\\n`, 'gm');
   return source
-    .replace(new RegExp(`^\\t+(?:${unused} := .*|\\(${unused} \\|\\| .* &&|checkMistake.*)\\n`, 'gm'), '')
+    .replace(
+      new RegExp(`^\\t+(?:${unused} := .*|\\(${unused} \\|\\| .* &&|checkMistake.*)\\n`, 'gm'),
+      '',
+    )
     .replace(block(own), (_all, _indent, body: string) => body.replaceAll(/^\t/gm, ''))
     .replace(new RegExp(`${own} && `), '')
+    .replace(block(`.* && !${own}`), '')
     .replace(block('wrong\\(.*'), '')
     .replaceAll(/\((\w+) \|\| wrong\("[^"]+"\)\)/g, '$1')
     .replaceAll(/ && !wrong\("[^"]+"\)/g, '');
 }
 
 function build(folder: string, executable: string): void {
-  const env = { ...process.env, CGO_ENABLED: '0' };
-  const flags = ['-buildvcs=false', '-ldflags=-s -w'];
+  const env = { ...process.env, CGO_ENABLED: '0', GOTOOLCHAIN: 'local' };
+  const flags = ['-trimpath', '-buildvcs=false', '-ldflags=-s -w'];
   execFileSync('go', ['build', ...flags, '-o', resolve(executable), '.'], { cwd: folder, env });
 }
 
 interface GoPair extends Pick<Pair, 'cause' | 'reads'> {
   readonly mistake: string;
   readonly seed: number;
+  /** In milliseconds. */
+  readonly latency?: number;
 }
 
-function goPair({ mistake, seed, ...about }: GoPair): Pair {
-  const maelstrom = { bin: './raft', node_count: 3, time_limit: '6s', rate: 10 };
+function goPair({ mistake, seed, latency = 10, ...about }: GoPair): Pair {
   const scenario = {
     name: 'lin-kv of raft',
-    maelstrom: { ...maelstrom, latency: 40, latency_dist: 'exponential', nemesis_interval: '1s' },
-    faults: ['partition'],
+    maelstrom: { bin: './raft', node_count: 3, time_limit: '4s', rate: 15, latency },
+    faults: [{ at: '1200ms', isolate: '{leader}', for: '1300ms' }],
+    allowed_faults: { partition: true },
   };
   return {
     ...about,
@@ -77,7 +83,8 @@ function goPair({ mistake, seed, ...about }: GoPair): Pair {
       cpSync(SOURCES, 'switched', { recursive: true });
       writeFileSync('switched/mistakes.go', SWITCH);
       build('switched', 'switched/raft');
-      return (ms) => edited(told, [
+      return (ms) =>
+        edited(told, [
           { path: ['maelstrom', 'bin'], value: './switched/raft' },
           { path: ['maelstrom', 'args'], value: [mistake, String(ms)] },
         ]);
@@ -90,6 +97,7 @@ export const goRafts = [
     mistake: 'votes-twice',
     cause: 'A server grants its vote although it has voted for another in this term.',
     reads: ['term'],
+    latency: 90,
     seed: 1,
   }),
   goPair({
@@ -99,9 +107,9 @@ export const goRafts = [
     seed: 1,
   }),
   goPair({
-    mistake: 'commits-unchecked',
-    cause: 'A follower commits up to the end of its own log, and not of the entries it was sent.',
-    reads: ['prev_index', 'commit', 'entries'],
+    mistake: 'ignores-previous-term',
+    cause: 'A follower checks that its log reaches prev_index, but not the term there.',
+    reads: ['prev_index', 'prev_term'],
     seed: 1,
   }),
   goPair({

@@ -77,10 +77,10 @@ async function onProcessorTime(work: () => Promise<void>): Promise<void> {
 
 function lineOf({ pair, outcome, detail, failure }: Examined): string {
   if (failure === null) return `${pair.name}: ${outcome}: ${detail}`;
-  const { seed, found, saved, told, shrinkSeconds, storyLines, fixedPasses } = failure;
+  const { report, seed, found, saved, told, shrinkSeconds, storyLines, fixedPasses } = failure;
   const figures =
     `seed ${seed}, ${found} events found, ${saved} saved, ${told} told, ` +
-    `${shrinkSeconds.toFixed(1)} s, ${storyLines} lines`;
+    `${shrinkSeconds.toFixed(1)} s, ${storyLines} of ${report.trim().split('\n').length} lines`;
   return `${pair.name}: ${outcome} (${figures}${fixedPasses ? '' : ', THE FIXED PROGRAM FAILS'}): ${detail}`;
 }
 

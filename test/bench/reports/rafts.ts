@@ -25,7 +25,9 @@ export function raftPair(set: Pair['set'], pair: RaftPair): Pair {
       client: { run: './client.mjs', env: { ...env } },
     },
     faults,
-    ...(Array.isArray(faults) && { allowed_faults: { kill: ['raft'], partition: true, delay: true, pause: true } }),
+    ...(Array.isArray(faults) && {
+      allowed_faults: { kill: ['raft'], partition: true, delay: true, pause: true },
+    }),
     ...(latencyMs && { network_assumptions: { latency_ms: latencyMs, spread: 1 } }),
     duration: '5s',
   };
@@ -78,7 +80,8 @@ const long: readonly RaftPair[] = [
     transport: 'udp',
     faults: [
       FIRST_LEADS,
-      { at: '0ms', delay: { median: '1500ms', to: 'raft-1' }, for: '450ms' },
+      { at: '160ms', pause: ['raft-2', 'raft-3'], for: '250ms' },
+      { at: '400ms', delay: { median: '1800ms', between: 'raft-1' }, for: '50ms' },
       { at: '450ms', isolate: 'raft-1' },
     ],
     seed: 1,

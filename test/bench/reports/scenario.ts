@@ -18,9 +18,9 @@ interface Found {
   readonly events: number;
 }
 
-interface Limits {
+interface Limit {
+  readonly until: number;
   isOutOfTime(this: void): boolean;
-  onSearched(this: void): void;
 }
 
 /** Paths are relative to the working directory. The first run has `seed`. */
@@ -32,11 +32,12 @@ export async function failScenario(
   const opened = await openScenario(writeYaml(scenario), FILE, catalogue);
   if (!opened.ok) throw new Error(opened.problems.map(({ message }) => message).join('\n'));
   const subject = opened.open;
-  let since = performance.now();
-  const { shortest, run, events } = await (subject.scenario.faults.length > 0 ? played : searched)(subject, seed, {
-    isOutOfTime: () => performance.now() > since + 1000 * seconds,
-    onSearched: () => void (since = performance.now()),
-  });
+  const limit = { until: 0, isOutOfTime: () => performance.now() > limit.until };
+  // The search and the shrink get the same time each.
+  const restart = () => void (limit.until = performance.now() + 1000 * seconds);
+  restart();
+  const how = subject.scenario.faults.length > 0 ? played : searched;
+  const { shortest, run, events } = await how(subject, seed, limit, restart);
   if (shortest === null) return null;
   const style = plainStyle();
   const saved = save(shortest, subject, { name: 'raft', out: undefined }, style);
@@ -46,28 +47,37 @@ export async function failScenario(
     subject: shortest.failure.subject,
     seed: seed + run,
     found: events,
-    shrinkSeconds: (performance.now() - since) / 1000,
+    shrinkSeconds: seconds + (performance.now() - limit.until) / 1000,
   };
 }
 
-async function searched(subject: Subject, seed: number, limits: Limits): Promise<Found> {
+async function searched(
+  subject: Subject,
+  seed: number,
+  limit: Limit,
+  onSearched: () => void,
+): Promise<Found> {
   const { totals, shortest } = await find(
     { subject, seed: String(seed), hasConsecutiveSeeds: true },
-    { ...limits, runs: Number.MAX_SAFE_INTEGER, shrink: { isOutOfTime: limits.isOutOfTime } },
+    { runs: Number.MAX_SAFE_INTEGER, isOutOfTime: limit.isOutOfTime, shrink: limit, onSearched },
   );
   return { shortest, run: totals.found?.run ?? 0, events: totals.found?.steps.length ?? 0 };
 }
 
 /** A stored timeline saves a long search. It is shrunk as `schism shrink` shrinks its trace. */
-async function played(subject: Subject, seed: number, limits: Limits): Promise<Found> {
-  const { isOutOfTime, onSearched } = limits;
-  for (let run = 0; !isOutOfTime(); run++) {
+async function played(
+  subject: Subject,
+  seed: number,
+  limit: Limit,
+  onSearched: () => void,
+): Promise<Found> {
+  for (let run = 0; !limit.isOutOfTime(); run++) {
     const runSeed = String(seed + run);
     const { violation, events } = runScenario(subject.prepare(runSeed));
     if (violation === null) continue;
     const failure = await failureIn((recordWholeRun(subject, runSeed) as Recording).trace);
     onSearched();
-    const minimized = await minimize(failure as Failure, { isOutOfTime });
+    const minimized = await minimize(failure as Failure, limit);
     return { shortest: { ...minimized, found: null, lengths: [] }, run, events };
   }
   return { shortest: null, run: 0, events: 0 };

@@ -58,12 +58,14 @@ const sources = join(import.meta.dirname, 'programs/shop');
 
 export function shopPair(set: Pair['set'], pair: ShopPair): Pair {
   const { name, cause, reads, visit, check, faults = [], ...rest } = pair;
-  const schema = readFileSync(join(sources, 'schema.sql'), 'utf8');
+  const [program, more] = set === 'further' ? ['back-office', ['back-office']] : ['api', []];
+  const tables = ['schema', ...more].map((file) => join(sources, `${file}.sql`));
+  const schema = tables.map((file) => readFileSync(file, 'utf8')).join('');
   const client = `(tools) => (${String(browseAnd)})(${String(visit)}, tools)`;
   const test = {
     programs: {
       db: { run: postgres({ engine: 'server', schema }) },
-      api: { run: './api.mjs', env: { DATABASE_URL: 'postgres://shop@db/shop' } },
+      api: { run: `./${program}.mjs`, env: { DATABASE_URL: 'postgres://shop@db/shop' } },
     },
     client: new ClientSource(client) as never,
     clients: 3,

@@ -33,7 +33,14 @@ export function simulatedPair({ sources, test, ...about }: SimulatedPair): Pair 
       const { saved, shortest, runSeed: seed } = failure;
       const [report, { subject }] = [failureText(failure), shortest.failure];
       const found = saved.found?.steps.length ?? NaN;
-      return { report, saved, subject, seed, found, shrinkSeconds: (performance.now() - searched) / 1000 };
+      return {
+        report,
+        saved,
+        subject,
+        seed,
+        found,
+        shrinkSeconds: (performance.now() - searched) / 1000,
+      };
     },
     async switched(text) {
       const withSwitch = programs.map(([name, one]) => {
