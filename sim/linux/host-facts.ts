@@ -3,7 +3,7 @@ import { createHash } from 'node:crypto';
 import { realpathSync } from 'node:fs';
 import { cpus } from 'node:os';
 import { relative } from 'node:path';
-import { hostBytes, hostEntry } from './files/host.ts';
+import { forgetHostFiles, hostBytes, hostEntry } from './files/host.ts';
 
 /** The model of the processor, and the SHA-256 of each file by its path. */
 type Facts = Readonly<Record<string, string>>;
@@ -59,6 +59,7 @@ export interface HostDifference {
 }
 
 export function hostDifferences(recorded: Facts): HostDifference[] {
+  forgetHostFiles();
   return Object.entries(recorded)
     .map(([name, value]) => ({
       name,

@@ -28,7 +28,7 @@ async function printed(faults: string, args = '[]') {
   const { code, out, err } = await cli([
     'run',
     written('counter.yaml', text),
-    '--trace',
+    '-o',
     trace,
     '--no-html',
   ]);
@@ -91,7 +91,7 @@ describe.skipIf(!canRun)('a Linux executable', () => {
     const order = async (seed: number) =>
       (await runAlone(node, { args: ['race'], stdin: request, seed })).lines[0];
     const orders = [];
-    for (const seed of [1, 2, 3, 4, 5, 6, 1]) orders.push(await order(seed));
+    for (const seed of [...Array(20).keys(), 0]) orders.push(await order(seed));
     expect(orders.at(-1)).toBe(orders[0]);
     expect(new Set(orders).size).toBeGreaterThan(2);
   });

@@ -70,7 +70,8 @@ int main(int count, char **arguments) {
   char line[4096], self[16], peer[16];
   while (fgets(line, sizeof line, stdin)) {
     int is_init = strstr(line, "\"init\"") != NULL;
-    sscanf(line, "{\"src\":\"%15[^\"]\",\"dest\":\"%15[^\"]", peer, self);
+    sscanf(strstr(line, "\"src\":") + 7, "%15[^\"]", peer);
+    sscanf(strstr(line, "\"dest\":") + 8, "%15[^\"]", self);
     if (!is_init && count > 1) misbehave(arguments[1], arguments[2]);
     const char *echo = strstr(line, "\"echo\":");
     printf("{\"src\":\"%s\",\"dest\":\"%s\",\"body\":{\"type\":\"%s_ok\",", self, peer, is_init ? "init" : "echo");
