@@ -26,7 +26,7 @@ func wrong(name string) bool {
 }
 `;
 
-/** Knows the forms in which the sources call `wrong`. The compiler rejects any other. */
+/** Knows the forms in which the sources call `wrong`. */
 function withoutSwitch(source: string, mistake: string): string {
   const own = `wrong\\("${mistake}"\\)`;
   const [, unused] = new RegExp(`\\((\\w+) \\|\\| ${own}\\)`).exec(source) ?? [];
@@ -44,10 +44,16 @@ function withoutSwitch(source: string, mistake: string): string {
     .replaceAll(/ && !wrong\("[^"]+"\)/g, '');
 }
 
-function build(folder: string, executable: string): void {
+/**
+ * The Go runtime schedules another executable differently, so the one with the switch is tested.
+ * A report cannot look into it.
+ */
+function build(): void {
+  cpSync(SOURCES, 'switched', { recursive: true });
+  writeFileSync('switched/mistakes.go', SWITCH);
   const env = { ...process.env, CGO_ENABLED: '0', GOTOOLCHAIN: 'local' };
-  const flags = ['-trimpath', '-buildvcs=false', '-ldflags=-s -w'];
-  execFileSync('go', ['build', ...flags, '-o', resolve(executable), '.'], { cwd: folder, env });
+  const flags = ['-trimpath', '-buildvcs=false', '-ldflags=-s -w', '-o', resolve('raft')];
+  execFileSync('go', ['build', ...flags], { cwd: 'switched', env });
 }
 
 interface GoPair extends Pick<Pair, 'cause' | 'reads'> {
@@ -60,8 +66,15 @@ interface GoPair extends Pick<Pair, 'cause' | 'reads'> {
 function goPair({ mistake, seed, latency = 10, ...about }: GoPair): Pair {
   const scenario = {
     name: 'lin-kv of raft',
-    maelstrom: { bin: './raft', node_count: 3, time_limit: '4s', rate: 15, latency },
-    faults: [{ at: '1200ms', isolate: '{leader}', for: '1300ms' }],
+    maelstrom: {
+      bin: './raft',
+      args: [mistake, 'Infinity'],
+      node_count: 3,
+      time_limit: '3s',
+      rate: 10,
+      latency,
+    },
+    faults: [{ at: '900ms', isolate: '{leader}', for: '1300ms' }],
     allowed_faults: { partition: true },
   };
   return {
@@ -75,20 +88,12 @@ function goPair({ mistake, seed, latency = 10, ...about }: GoPair): Pair {
         writeFileSync(join(folder, file), withoutSwitch(source, mistake));
       }
     },
-    fail(folder, seconds) {
-      build(folder, 'raft');
+    fail(_folder, seconds) {
+      build();
       return failScenario(scenario, seed, seconds);
     },
-    async switched(told) {
-      cpSync(SOURCES, 'switched', { recursive: true });
-      writeFileSync('switched/mistakes.go', SWITCH);
-      build('switched', 'switched/raft');
-      return (ms) =>
-        edited(told, [
-          { path: ['maelstrom', 'bin'], value: './switched/raft' },
-          { path: ['maelstrom', 'args'], value: [mistake, String(ms)] },
-        ]);
-    },
+    switched: async (told) => (ms) =>
+      edited(told, [{ path: ['maelstrom', 'args'], value: [mistake, String(ms)] }]),
   };
 }
 
