@@ -10,46 +10,55 @@ import { runtime } from './runtime.ts';
 import { callSites, frameOf, isOwn } from './waits.ts';
 
 /** Places such as `worker.ts:12`, the innermost first; empty: no code of the user is involved. */
-export type Callers = readonly string[];
+type Callers = readonly string[];
+
+export interface Origin {
+  readonly callers: Callers;
+  /** The number of the input with which this chain of promises and timers began; -1: unknown. */
+  readonly task: number;
+}
 
 /** What a program did with one input. */
 export interface InputCallers {
   /** For each write to a socket, its connection key and its origin. */
-  readonly writes: { readonly key: string; readonly callers: Callers }[];
+  readonly writes: (Origin & { readonly key: string })[];
   /** The origins of the promises that the input settled directly, as a driver does with a reply. */
-  readonly settled: Callers[];
+  readonly settled: Origin[];
 }
 
 const FRAMES = 30;
 /** Each stack costs about 50 µs. Later requests have no place. */
 const MOST_STACKS = 40_000;
-const NONE: Callers = [];
+const NONE: Origin = { callers: [], task: -1 };
 
 /** Returns one entry for each input of the incarnation, in order. */
 export function findCallers(life: Process): InputCallers[] {
   const inputs: InputCallers[] = [];
-  const origins = new WeakMap<Promise<unknown>, Callers>();
+  const origins = new WeakMap<Promise<unknown>, Origin>();
   /** The origin of the promise reaction, `nextTick` callback or timer that is running. */
   let context = NONE;
   let isDirect = true;
   let stacks = 0;
   let bound: unknown = null;
 
-  const origin = (above: (...given: never[]) => void): Callers => {
-    if (++stacks > MOST_STACKS) return NONE;
+  const origin = (above: (...given: never[]) => void): Origin => {
+    const task = context.task < 0 ? inputs.length - 1 : context.task;
+    if (++stacks > MOST_STACKS) return { callers: [], task };
     const callers: string[] = [];
     for (const site of callSites(above, FRAMES)) {
       // A pool that gets a connection back runs the next caller's request on this stack.
       if (callers.length === 0 && /^_?release$/.test(site.getFunctionName() ?? '')) return NONE;
       // The call that started this work is more informative than an outer `await`.
-      if (callers.length === 0 && context !== NONE && site.isAsync()) break;
+      if (callers.length === 0 && context.callers.length > 0 && site.isAsync()) break;
       const frame = frameOf(site);
       if (isOwn(frame)) callers.push(frame.place);
     }
-    return callers.length > 0 ? callers : context;
+    return { callers: callers.length > 0 ? callers : context.callers, task };
   };
-  const withContext = (call: Call): Call => {
-    const kept = origin(withContext);
+  const withContext = (call: Call, type?: string): Call => {
+    const made = origin(withContext);
+    // What a socket receives is new work, whoever has opened it.
+    const kept = type === 'TCPWRAP' ? { ...made, task: -1 } : made;
     return (...given) => {
       context = kept;
       try {
@@ -65,10 +74,10 @@ export function findCallers(life: Process): InputCallers[] {
     origins.set(promise, origin(init));
     if (it.bound === bound) return;
     const inner = it.bound.bind(it);
-    bound = it.bound = (call, ...rest) => inner(withContext(call), ...rest);
+    bound = it.bound = (call, ...rest) => inner(withContext(call, rest[0]), ...rest);
   };
   const onSocketUse = ({ key }: { readonly key: string }) => {
-    inputs.at(-1)?.writes.push({ key, callers: origin(onSocketUse) });
+    inputs.at(-1)?.writes.push({ key, ...origin(onSocketUse) });
   };
   const stop = promiseHooks.createHook({
     init,
@@ -78,8 +87,8 @@ export function findCallers(life: Process): InputCallers[] {
     },
     after: () => void (context = NONE),
     settled(promise) {
-      const callers = origins.get(promise);
-      if (isDirect && callers !== undefined) inputs.at(-1)?.settled.push(callers);
+      const known = origins.get(promise);
+      if (isDirect && known !== undefined) inputs.at(-1)?.settled.push(known);
     },
   }) as () => void;
   runtime.onSocketUse = onSocketUse;

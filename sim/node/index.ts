@@ -1,5 +1,5 @@
 /** The simulated Node.js: compiles a program, and runs its processes tick by tick. */
-export { findCallers, type Callers } from './callers.ts';
+export { findCallers, type Origin } from './callers.ts';
 export { layoutOf } from './code/command.ts';
 export { BundleError } from './code/index.ts';
 export { foldersOf } from './code/located.ts';

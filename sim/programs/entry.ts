@@ -20,6 +20,7 @@ import type { ProtocolEntry, SetupProgram } from '../scenario/index.ts';
 import type { Resolved } from '../compose/index.ts';
 import { operationsEnd, stopsInTime } from './checks/hangs.ts';
 import { always, eventually, sometimes, type TimedRules } from './checks/rules.ts';
+import { withDescribe, type Describe } from './describe.ts';
 import { collectObstacles, nothingRefused } from './not-simulated.ts';
 import { comesBack, noUncaughtError, noMisuse } from './checks/built-in.ts';
 import type { Finally } from './phases/call-finally.ts';
@@ -45,6 +46,7 @@ export interface Cluster {
   readonly always: TimedRules;
   readonly eventually: TimedRules;
   readonly sometimes?: TimedRules;
+  readonly describe?: Describe | undefined;
   /** Checks the operations that programs record as clients. */
   readonly histories: Invariant;
   /** The ids of the invariants that the scenario names. */
@@ -208,7 +210,7 @@ export async function programsEntry(cluster: Cluster): Promise<ProtocolEntry> {
     const hosts = hostsOf(arranged.map(({ id }) => id));
     specs.push(...arranged.map((spec) => ({ ...spec, hosts })));
   }
-  const protocol = programsProtocol(specs);
+  const protocol = withDescribe(programsProtocol(specs), cluster.describe);
   const hasOperations = specs.flatMap(({ versions }) => versions).some(({ isClient }) => isClient);
   const last = cluster.finally && new FinalCheck(cluster.finally, programs);
   const rules = [

@@ -13,9 +13,9 @@ export {
   setAlonePackages,
   takeSharedPackages,
   findCallers,
-  type Callers,
   findHoldings,
   type Holdings,
+  type Origin,
   findWaits,
   type ClientTools,
   type Incarnation,
@@ -23,6 +23,8 @@ export {
   UNKNOWN_HOST,
 } from '../node/index.ts';
 export { hostDifferences } from '../linux/index.ts';
+export { fieldsReadBy } from './checks/rules.ts';
+export { describeOf, type Describe } from './describe.ts';
 export { differenceIn } from './difference.ts';
 export { programsEntry, type Cluster } from './entry.ts';
 export { always as alwaysInvariants } from './checks/rules.ts';

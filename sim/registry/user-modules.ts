@@ -6,7 +6,7 @@ import type { AnyProtocol, Invariant } from '../engine/index.ts';
 import { guardedEntry, guardedInvariants, guardedProtocol } from './guard.ts';
 import { editScenario, isWritten, moduleNamedIn, programsIn, PROGRAMS } from '../scenario/index.ts';
 import type { Catalogue, ProgramsSection, ProtocolEntry } from '../scenario/index.ts';
-import type { Cluster, TimedRules } from '../programs/index.ts';
+import type { Cluster, Describe, TimedRules } from '../programs/index.ts';
 import { recordedHistory } from '../../invariants/history/index.ts';
 import { movedSetup, projectPathsIn } from './compose.ts';
 import { loadModule, type Module } from './load-module.ts';
@@ -66,8 +66,14 @@ async function withPrograms(
     const found =
       module === undefined ? {} : await loadRules(name, module, resolve(folder, module));
     if (typeof found === 'string') return failed(found);
-    rules[name] = found;
+    // One module may hold both the rules and `describe`.
+    const isRule = ([title]: [string, unknown]) =>
+      title !== 'describe' || module !== section.describe;
+    rules[name] = Object.fromEntries(Object.entries(found).filter(isRule));
   }
+  const describe =
+    section.describe === undefined ? undefined : await loadDescribe(section.describe, folder);
+  if (typeof describe === 'string') return failed(describe);
   try {
     const { always: all = {}, eventually: last = {}, sometimes: once = {} } = rules;
     const histories = recordedHistory(level);
@@ -81,6 +87,7 @@ async function withPrograms(
         named: section.invariants,
         client: section.client,
         setup: section.setup,
+        describe,
         checks: section.checks,
         compose: section.compose,
         hasPhases: hasPhases(section),
@@ -119,6 +126,14 @@ export async function withCluster(
   return { ...catalogue, protocols: new Map([...catalogue.protocols, [PROGRAMS, guarded]]) };
 }
 
+async function loadDescribe(module: string, folder: string): Promise<Describe | string> {
+  const exported = await loadModule(module, resolve(folder, module));
+  if (typeof exported === 'string') return exported;
+  const found = exported['describe'] ?? exported['default'];
+  if (typeof found === 'function') return found as Describe;
+  return `the module ${module} exports no function describe: export const describe = (bytes) => 'Vote'`;
+}
+
 /** Loads a module's rules: the export called `name`, or else all exported functions. */
 async function loadRules(name: string, module: string, path: string): Promise<TimedRules | string> {
   const exported = await loadModule(module, path);
@@ -151,13 +166,13 @@ function filesIn(text: string): { path: string[]; value: string | string[] }[] {
   if (machine !== null) return [{ path: ['state_machine'], value: machine }];
   const cluster = programsIn(text);
   if (cluster === null) return [];
-  const { programs, always, eventually, sometimes, client, setup } = cluster;
+  const { programs, always, eventually, sometimes, describe, client, setup } = cluster;
   const isShort = !isWritten(text, ['programs']);
   const named = Object.entries(programs).flatMap(([name, { run, next }]) => [
     { path: isShort ? ['program'] : ['programs', name, 'run'], value: run },
     { path: ['programs', name, 'next'], value: next },
   ]);
-  const rules = Object.entries({ always, eventually, sometimes, client, setup }).flatMap(
+  const rules = Object.entries({ always, eventually, sometimes, describe, client, setup }).flatMap(
     ([name, value]) => (value === undefined ? [] : [{ path: [name], value }]),
   );
   const isRelative = (value: string | string[]) => /^\.{1,2}\//.test(String(value));

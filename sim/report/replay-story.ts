@@ -15,7 +15,8 @@ export function replayStory(bytes: Uint8Array, catalogue: Catalogue = shipped): 
   const { seed, scenario } = store.header;
   const loaded = loadScenario(scenario.text, { file: scenario.file, catalogue });
   if (!loaded.ok) return null;
-  const story = loaded.scenario.protocol === PROGRAMS ? new ProgramStory() : new Story();
+  const story =
+    loaded.scenario.protocol === PROGRAMS ? new ProgramStory(loaded.scenario) : new Story();
   const prepared = prepare(loaded.scenario, { seed, catalogue });
   // The trace may come from a long run that was interrupted.
   const maxEvents = Math.min(prepared.limits.maxEvents, store.count + 1);

@@ -98,6 +98,7 @@ export function filesNamedIn(text: string): string[] {
     always,
     eventually,
     sometimes,
+    describe,
     client,
     setup = '',
   } = programsIn(text) ?? {};
@@ -110,6 +111,7 @@ export function filesNamedIn(text: string): string[] {
     always,
     eventually,
     sometimes,
+    describe,
     client,
     ...files,
   ].flatMap((name) => name ?? []);

@@ -52,6 +52,7 @@ const section = z.object({
   always: rulesModule.optional().catch(undefined),
   eventually: rulesModule.optional().catch(undefined),
   sometimes: rulesModule.optional().catch(undefined),
+  describe: rulesModule.optional().catch(undefined),
   client: clientModule.optional().catch(undefined),
   checks: serviceChecks.catch([]),
   setup: setupCommand.optional().catch(undefined),

@@ -1,16 +1,13 @@
 /** The options of `simulate`: their types, defaults and validation. */
-import { existsSync, readdirSync } from 'node:fs';
-import { basename, dirname, relative, resolve } from 'node:path';
 import { z } from 'zod';
 import type { FaultName } from '../faults/index.ts';
 import { strategiesWithinModel } from '../pipeline/index.ts';
-import type { ClientTools, Finally, FinalTools } from '../programs/index.ts';
+import type { Describe, ClientTools, Finally, FinalTools } from '../programs/index.ts';
 import type { RuleTime, Shown, TimedRule } from '../programs/index.ts';
 import { standIns, type StandIn } from '../stand-ins/index.ts';
 import {
   consistencyRequirement,
   machineConfig,
-  nearest,
   programConfig,
   programs,
   resolveFaults,
@@ -22,10 +19,11 @@ import { clientCount, phaseProblems, USUAL_FAULTS, withClients } from '../scenar
 import type { Located, ProgramsConfig, ScenarioInput, StatedFaults } from '../scenario/index.ts';
 import type { MachineBehaviour, MachineConfig } from '../scenario/index.ts';
 import { serviceChecks, type ServiceCheck } from '../scenario/index.ts';
-import { composeConfig, isCommand, isFilePath, type ComposeConfig } from '../scenario/index.ts';
+import { composeConfig, type ComposeConfig } from '../scenario/index.ts';
 import { duration } from '../values/index.ts';
 import { ClientSource } from './client-source.ts';
 import { SimulationError } from './error.ts';
+import { missingFiles, missingSetup } from './missing-files.ts';
 
 export interface ProgramOptions {
   /** A file relative to the test (`./worker.ts`), a command (`npm start`), or a stand-in. */
@@ -106,6 +104,8 @@ export interface SimulateOptions<Name extends string = string> {
   readonly eventually?: Readonly<Record<string, RuleOf<NoInfer<Name>>>>;
   /** Rules that must be true at some moment of at least one run, or the test is inconclusive. */
   readonly sometimes?: Readonly<Record<string, RuleOf<NoInfer<Name>>>>;
+  /** Turns a binary message into text for the report: `(bytes) => 'Vote term=3'`. */
+  readonly describe?: Describe;
   /** The consistency model for the history that `operation` records; default linearizable. */
   readonly consistency?: ScenarioInput['consistency_requirement'];
   /** Checks for HTTP services that need no rule; `schism try` uses all four. */
@@ -154,6 +154,7 @@ export interface CheckedOptions {
   readonly always: Readonly<Record<string, TimedRule>>;
   readonly eventually: Readonly<Record<string, TimedRule>>;
   readonly sometimes: Readonly<Record<string, TimedRule>>;
+  readonly describe?: Describe | undefined;
   readonly consistency: z.output<typeof consistencyRequirement>;
   readonly checks: readonly ServiceCheck[];
   readonly skip: readonly string[];
@@ -200,6 +201,11 @@ const schema = z.strictObject({
   always: rules,
   eventually: rules,
   sometimes: rules,
+  describe: z
+    .custom<Describe>((value) => typeof value === 'function', {
+      error: "expected a function: (bytes) => 'Vote term=3'",
+    })
+    .optional(),
   consistency: consistencyRequirement.default('linearizable'),
   checks: serviceChecks.default([]),
   skip: z.array(z.string()).default([]),
@@ -286,36 +292,4 @@ function withStandInName<Program extends { readonly run: string | StandIn }>(pro
 /** `programs.worker.run: ` */
 function placeOf(path: readonly (string | number)[]): string {
   return path.length === 0 ? '' : `${path.join('.')}: `;
-}
-
-/** Reports programs whose files do not exist, and suggests the closest name. */
-function missingFiles(options: unknown, folder: string): string[] {
-  const shape = z.object({ programs: z.record(z.string(), z.unknown()) }).safeParse(options);
-  return Object.entries(shape.data?.programs ?? {}).flatMap(([name, program]) => {
-    const run = z.object({ run: z.string() }).safeParse(program).data?.run;
-    const why = run === undefined ? null : whyMissing(run, folder);
-    return why === null ? [] : [`programs.${name}.run: ${why}`];
-  });
-}
-
-function missingSetup(options: unknown, folder: string): string[] {
-  const setup = z.object({ setup: setupCommand }).safeParse(options).data?.setup;
-  const why = setup === undefined ? null : whyMissing(setup, folder);
-  return why === null ? [] : [`setup: ${why}`];
-}
-
-function whyMissing(run: string, folder: string): string | null {
-  const isFile = isFilePath(run);
-  if (isCommand(run) || Object.hasOwn(standIns, run)) return null;
-  const path = resolve(folder, run);
-  if (existsSync(path))
-    return isFile ? null : `the path of a file must start with ./; did you mean ./${run}?`;
-  if (!isFile) {
-    const known = Object.keys(standIns).join(', ');
-    return `there is no stand-in "${run}": use one of ${known}, or a path that starts with ./`;
-  }
-  const beside = existsSync(dirname(path)) ? readdirSync(dirname(path)) : [];
-  const near = nearest(basename(path), beside);
-  const advice = near === null ? '' : `; did you mean ${near}?`;
-  return `there is no file ${relative('.', path)}${advice}`;
 }

@@ -200,6 +200,7 @@ async function scenarioOf(
     setup: phases.setup,
     checks: options.checks,
     finally: options.finally,
+    describe: options.describe,
     compose: options.compose,
     hasPhases: hasPhases({ programs, ...phases }),
     folder,

@@ -2,7 +2,11 @@
 import type { AnyMessage, StreamPart } from '../engine/index.ts';
 import { ms } from '../faults/index.ts';
 import type { Item } from '../programs/index.ts';
-import { StreamDecoder, type DecodedMessage } from '../stand-ins/decoders/index.ts';
+import {
+  StreamDecoder,
+  type BinaryText,
+  type DecodedMessage,
+} from '../stand-ins/decoders/index.ts';
 import { Exchange } from './exchange.ts';
 import type { Line, Timeline } from './timeline.ts';
 
@@ -27,6 +31,10 @@ interface Side {
   isGone: boolean;
   /** It has received the other side's close. */
   isNotified: boolean;
+  /** Describes the binary data that it sends. */
+  readonly binaryText: BinaryText;
+  /** The exchange in which it last began a message or a reply. */
+  last?: Exchange;
   /** When it last sent or received data. */
   activeAt: number;
 }
@@ -63,9 +71,15 @@ export class Connection {
   /** When it was first closed, broken or lost by either side. */
   endedAt = Infinity;
 
-  constructor(timeline: Timeline, client: number, server: number) {
-    const side = (node: number): Side => ({
+  constructor(
+    timeline: Timeline,
+    client: number,
+    server: number,
+    describe: (from: number, to: number) => BinaryText,
+  ) {
+    const side = (node: number, peer: number): Side => ({
       node,
+      binaryText: describe(node, peer),
       inFlight: [],
       hasClosed: false,
       isGone: false,
@@ -73,8 +87,8 @@ export class Connection {
       activeAt: timeline.now,
     });
     this.timeline = timeline;
-    this.client = side(client);
-    this.server = side(server);
+    this.client = side(client, server);
+    this.server = side(server, client);
   }
 
   /** `isExiting`: the sender's process ends in this event, which closes its sockets. */
@@ -85,15 +99,21 @@ export class Connection {
     sender.inFlight.push(sent);
     for (const decoded of (items ?? []).flatMap((item) => this.decode(item, stream.up))) {
       sender.activeAt = this.timeline.now;
-      const request = decoded.part === 'answer' ? this.unanswered.shift() : undefined;
-      if (request !== undefined) {
-        request.reply = decoded;
-        sent.answered.push(request);
-        continue;
+      const isRest = decoded.part === 'rest';
+      const begun = isRest ? sender.last : decoded.part === 'answer' && this.unanswered.shift();
+      if (begun) {
+        const isReply = !isRest || (sender === this.server && begun.reply !== null);
+        if (!isRest) begun.reply = decoded;
+        if (isReply) begun.events.replied = this.timeline.event;
+        begun.piecesDue++;
+        (isReply ? sent.answered : sent.messages).push(begun);
+        sender.last = begun;
       }
+      if (begun || isRest) continue;
       const exchange = new Exchange(this.timeline, sender.node, receiver.node, decoded);
       this.exchanges.push(exchange);
       sent.messages.push(exchange);
+      sender.last = exchange;
       if (exchange.isRequest) this.unanswered.push(exchange);
     }
     const isReset = stream.reset === true;
@@ -180,7 +200,7 @@ export class Connection {
   }
 
   private decode(item: Item, up: boolean): readonly DecodedMessage[] {
-    if (typeof item === 'string') return this.decoder.read(item, up);
+    if (typeof item === 'string') return this.decoder.read(item, up, this.sides(up)[0].binaryText);
     if (item === null) return [];
     if (item !== true) return [step('Connect', 'connect', 'ask', true)];
     this.isAccepted = true;
@@ -224,10 +244,12 @@ export class Connection {
     // A client that disconnects from Postgres outside a transaction is routine.
     const isDone = exchanges.at(-1)?.decoded.statement?.keepsOpen === false;
     if (isDone && !isHang && closing?.nodes[0] === this.client.node) closing.text = '';
-    // HTTP opens and closes connections all the time. That matters if it cuts off a request, or a
-    // response that comes in pieces.
+    // HTTP opens and closes connections all the time. That matters if it cuts off a request, a
+    // response or a stream of events.
     if (decoder.isShortLived) {
-      const isCut = exchanges.some((one) => !one.isAnswered && (decoder.isHttp || one.isRequest));
+      const isCut = exchanges.some(
+        (one) => one.isCut || (!one.isAnswered && (decoder.isHttp || one.isRequest)),
+      );
       if (closing !== null && !isCut) closing.text = '';
       return;
     }

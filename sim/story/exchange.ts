@@ -1,10 +1,8 @@
 /** One message between two programs, its outcome, and its story line. */
 import { ms } from '../faults/index.ts';
 import type { DecodedMessage } from '../stand-ins/decoders/index.ts';
-import type { Line, Timeline } from './timeline.ts';
+import { LATE_US, type Line, type Timeline } from './timeline.ts';
 
-/** A message or reply that takes this long is reported as late. */
-const LATE_US = 100_000;
 /**
  * In a hang, a shorter wait at the end of the run counts as one iteration of a loop, not as stuck.
  */
@@ -18,13 +16,23 @@ export class Exchange {
   readonly sentAt: number;
   /** What the server replied, whether or not the client got it. */
   reply: DecodedMessage | null = null;
-  /** The indexes of the events in which it was sent and answered. */
-  readonly events: { readonly sent: number; answered?: number };
+  /** The indexes of the events in which it was sent, its pieces arrived, the reply was sent, and that arrived. */
+  readonly events: {
+    readonly sent: number;
+    readonly arrived: number[];
+    replied?: number;
+    answered?: number;
+  };
+  /** The pieces of it and of its reply that have been sent and not received. */
+  piecesDue = 1;
   private readonly timeline: Timeline;
-  private readonly text: string;
   private hasArrived = false;
   /** The line of a late arrival. */
   private arrival: Line | null = null;
+  /** The line of a reply that comes long after its request. */
+  private lateReply: Line | null = null;
+  /** When it was sent, if that is worth saying. */
+  private age = '';
   private answeredAt: number | null = null;
   private failure: string | null = null;
 
@@ -33,10 +41,9 @@ export class Exchange {
     this.from = from;
     this.to = to;
     this.decoded = decoded;
-    this.text = decoded.text();
     this.sentAt = timeline.now;
-    this.events = { sent: timeline.event };
-    this.line = timeline.add('message', [from, to], decoded.isRoutine === true ? '' : this.text);
+    this.events = { sent: timeline.event, arrived: [] };
+    this.line = timeline.add('message', [from, to], decoded.isRoutine === true ? '' : decoded.name);
   }
 
   get isRequest(): boolean {
@@ -49,23 +56,52 @@ export class Exchange {
   get isAnswered(): boolean {
     return this.answeredAt !== null;
   }
+  /** Whether it or its reply has arrived only in part. */
+  get isCut(): boolean {
+    const last = this.isAnswered ? this.reply : this.hasArrived ? this.decoded : null;
+    return (
+      last !== null &&
+      (last.isPartial?.() === true ||
+        (this.piecesDue > 0 && (this.isAnswered || this.reply === null)))
+    );
+  }
   get hasFailed(): boolean {
     return this.answeredAt === null ? this.failure !== null : this.reply?.isError === true;
   }
 
+  /** It has arrived, or a further piece of it. */
   arrive(): void {
-    const { timeline, from, to } = this;
+    const { timeline, line, from, to, decoded, hasArrived } = this;
     this.hasArrived = true;
-    if (this.decoded.isRoutine === true) return;
+    this.piecesDue--;
+    this.events.arrived.push(timeline.event);
+    if (!this.isRequest && decoded.isRoutine !== true) {
+      this.age = timeline.deliver(line, this.sentAt);
+      return;
+    }
+    line.inputs.push(timeline.event);
+    if (decoded.isRoutine === true) return;
     // What an SQL statement sees depends on when the server gets it.
-    if (this.decoded.statement !== undefined) timeline.move(this.line);
-    else if (timeline.now - this.sentAt >= LATE_US || this.failure !== null) {
-      this.arrival = timeline.add('message', [to, from], this.text);
-    } else timeline.receive(this.line, to);
+    if (decoded.statement !== undefined) timeline.move(line);
+    else if (!hasArrived && (timeline.now - this.sentAt >= LATE_US || this.failure !== null)) {
+      this.arrival = Object.assign(timeline.add('message', [to, from], decoded.name), {
+        request: line,
+      });
+      line.isSingle = true;
+    } else if (this.arrival === null) timeline.receive(line, to);
+    this.arrival?.inputs.push(timeline.event);
   }
+  /** The reply has arrived, or a further piece of it. */
   answer(): void {
-    this.answeredAt = this.timeline.now;
-    this.events.answered = this.timeline.event;
+    const { timeline, line, from, to, decoded } = this;
+    this.piecesDue--;
+    this.answeredAt = timeline.now;
+    this.events.answered = timeline.event;
+    line.inputs.push(timeline.event);
+    if (decoded.isRoutine === true || decoded.statement !== undefined) return;
+    if (timeline.isOutdated(line) || timeline.now - (this.arrival ?? line).at >= LATE_US) {
+      this.lateReply = timeline.add('message', [from, to], '');
+    }
   }
   /** The first reason counts: a client that gave up does not see the reset that follows. */
   fail(reason: string): void {
@@ -74,23 +110,31 @@ export class Exchange {
 
   /** Writes its lines, now that the outcome is known. */
   write(isHang: boolean): void {
-    const { timeline, line, arrival, reply, text, sentAt } = this;
+    const { timeline, line, arrival, lateReply, reply, sentAt } = this;
+    const text = this.decoded.text();
     const [from, to] = [timeline.name(this.from), timeline.name(this.to)];
     const isWaiting = this.isRequest ? this.isOpen : this.isOpen && !this.hasArrived;
     line.isUnfinished = isWaiting && timeline.now - sentAt < (isHang ? STUCK_US : LATE_US);
     const isLost = this.isRequest ? this.answeredAt === null : !this.hasArrived;
-    const isLate = (this.answeredAt ?? sentAt) - sentAt >= LATE_US;
+    const isLate = (this.answeredAt ?? (this.isRequest ? sentAt : line.at)) - sentAt >= LATE_US;
     // Redis clients expect these errors: they ignore one, and send the script after the other.
     const isExpected = this.decoded.name === 'CLIENT' || reply?.text().startsWith('NOSCRIPT ');
     const isRefused = this.hasFailed && (isLost || isExpected !== true);
+    line.hasFailed = isRefused;
     line.isTrouble = isRefused || isLate || (isLost && !line.isUnfinished);
     if (!line.isTrouble && (this.decoded.isRoutine === true || (isExpected === true && !isLost))) {
       line.text = '';
       return;
     }
     const outcome = this.isRequest ? this.outcome(to) : this.deliveryText();
-    line.text = `${from} → ${to} ${text}${outcome}`;
+    line.text = `${from} → ${to} ${text}${outcome}${this.isCut ? ' (incomplete)' : ''}`;
+    line.said = `${text}\n${reply?.text() ?? ''}`;
     line.tag = `${reply?.name} ${reply?.text() === '0'}`;
+    // The line of the request is far above the change that its reply makes.
+    if (lateReply !== null && timeline.changes.has(lateReply.event)) {
+      lateReply.text = `${from} receives the reply of ${to} to ${text}, sent at ${ms(sentAt)}: ${reply?.text()}`;
+      lateReply.inputs[0] = lateReply.event;
+    }
     if (arrival === null) return;
     const replies = reply !== null && isLost ? `, and replies ${reply.text()}` : '';
     arrival.text = `${to} receives ${text} from ${from}, sent at ${ms(sentAt)}${replies}`;
@@ -98,7 +142,7 @@ export class Exchange {
   }
 
   private deliveryText(): string {
-    if (this.hasArrived) return '';
+    if (this.hasArrived) return this.age;
     return this.line.isUnfinished === true ? ' (in flight)' : ' (not received)';
   }
 

@@ -1,13 +1,14 @@
 /** Folds lines that repeat: polling, heartbeats, and one request sent to several servers. */
 import { list, ms } from '../faults/index.ts';
 import type { StoryLine } from './story-data.ts';
-import type { Line } from './timeline.ts';
+import type { Line, Timeline } from './timeline.ts';
 
 /** Requests to several servers within this time were sent together. */
 const TOGETHER_US = 20_000;
 
 /** Where a long value is truncated depends on its numbers, so only its start is compared. */
 const COMPARED = 50;
+const LONGEST = 300;
 
 /**
  * Each line without its counters, ids and times. The iterations of a loop have the same pattern.
@@ -16,7 +17,10 @@ export function patternsOf(lines: readonly Line[]): Map<Line, string> {
   // Finding lists is slow, and most lines are the same once their numbers are gone.
   const known = new Map<string, string>();
   const patternOf = ({ nodes, tag = '', text }: Line) => {
-    const general = text.replaceAll(/[\da-f]{8}-[\da-f-]{27}|-?\b[a-z]*\d[\w.]*/gi, '#');
+    const whole = text
+      .replace(/ \(sent at [^)]*\)$/, '')
+      .replaceAll(/[\da-f]{8}-[\da-f-]{27}|-?\b[a-z]*\d[\w.]*/gi, '#');
+    const general = whole.slice(0, LONGEST);
     const pattern = known.get(general) ?? withoutLists(general);
     known.set(general, pattern);
     return `${nodes[0]} ${tag} ${pattern}`;
@@ -32,16 +36,20 @@ function withoutLists(text: string): string {
 }
 
 /** `worker → redis-1 and redis-2 GET x: nil` for the same request with the same outcome. */
-export function joinBroadcasts(lines: readonly Line[], names: readonly string[]): Line[] {
+export function joinBroadcasts(timeline: Timeline): Line[] {
+  const { names, changes } = timeline;
+  // A message stays at the time of the change that it makes.
+  const isFixed = ({ transaction, isSingle, inputs: [arrival = -1] }: Line) =>
+    transaction !== undefined || isSingle === true || changes.has(arrival);
   const head = ([from = 0, ...to]: readonly number[]) =>
     `${names[from]} → ${list(to.map((node) => String(names[node])))} `;
   const rest = ({ text, nodes }: Line) =>
     text.startsWith(head(nodes)) ? text.slice(head(nodes).length) : null;
   const joined: Line[] = [];
-  for (const line of lines) {
+  for (const line of timeline.sorted()) {
     const [from = 0, to = 0] = line.nodes;
-    const said = line.kind === 'message' && line.transaction === undefined ? rest(line) : null;
-    const isTwin = (one: Line) => one.nodes[0] === from && rest(one) === said;
+    const said = line.kind === 'message' && !isFixed(line) ? rest(line) : null;
+    const isTwin = (one: Line) => one.nodes[0] === from && rest(one) === said && !isFixed(one);
     // Never move a line above another line about its receiver, which would misstate the order that
     // the receiver saw.
     const place = joined.findLastIndex(
@@ -52,7 +60,12 @@ export function joinBroadcasts(lines: readonly Line[], names: readonly string[])
     const isNear = twin !== undefined && line.at - twin.at <= TOGETHER_US;
     if (said !== null && isNear && !twin.nodes.includes(to) && isTwin(twin)) {
       const nodes = [from, ...[...twin.nodes.slice(1), to].sort((a, b) => a - b)];
-      joined[place] = { ...twin, nodes, text: `${head(nodes)}${said}` };
+      joined[place] = {
+        ...twin,
+        nodes,
+        inputs: [...twin.inputs, ...line.inputs],
+        text: `${head(nodes)}${said}`,
+      };
     } else joined.push(line);
   }
   return joined;
@@ -65,6 +78,7 @@ export function joinBroadcasts(lines: readonly Line[], names: readonly string[])
 export function fold(
   lines: readonly Line[],
   kept: ReadonlySet<Line>,
+  shorten: (line: Line) => string,
 ): { moments: StoryLine[]; omitted: number } {
   const groups: Line[][] = [];
   const latest = new Map<string, Line[]>();
@@ -74,17 +88,27 @@ export function fold(
     const pattern = patterns.get(line) ?? '';
     const group = latest.get(pattern);
     const isEcho = line.text === lines[i - 1]?.text && line.kind !== 'fault';
-    if (kept.has(line) && !(isEcho && group?.[0]?.text === line.text && group === groups.at(-1))) {
+    if (
+      kept.has(line) &&
+      !(
+        isEcho &&
+        line.isFollowed !== true &&
+        group?.[0]?.text === line.text &&
+        group === groups.at(-1)
+      )
+    ) {
       groups.push([line]);
       latest.set(pattern, groups.at(-1) as Line[]);
-    } else if (group === undefined) omitted++;
+    } else if (group === undefined || group[0]?.isFollowed === true) omitted++;
     else group.push(line);
   });
-  return { moments: groups.map(momentOf), omitted };
+  return { moments: groups.map((group) => momentOf(group, shorten)), omitted };
 }
 
-function momentOf(group: readonly Line[]): StoryLine {
-  const { at, text, place, statement } = group[0] as Line;
+function momentOf(group: readonly Line[], shorten: (line: Line) => string): StoryLine {
+  const first = group[0] as Line;
+  const { at, place, statement } = first;
+  const text = shorten(first);
   const moment = {
     at,
     text,
@@ -93,7 +117,7 @@ function momentOf(group: readonly Line[]): StoryLine {
     ...(statement && { statement }),
   };
   if (group.length === 1) return moment;
-  const isSame = group.every((line) => line.text === text);
+  const isSame = group.every((line) => line.text === first.text);
   const times = isSame ? `${group.length} times` : `and ${group.length - 1} similar`;
   const end = group.at(-1)?.at ?? at;
   return { ...moment, text: `${text} (${times}${end === at ? '' : `, until ${ms(end)}`})` };

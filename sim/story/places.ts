@@ -3,6 +3,7 @@ import { stripVTControlCharacters } from 'node:util';
 import type { World } from '../engine/index.ts';
 import { ms } from '../faults/index.ts';
 import { findWaits, programOn, type ProgramState } from '../programs/index.ts';
+import { cut } from '../stand-ins/decoders/index.ts';
 import type { Connection } from './connection.ts';
 import { STUCK_US } from './exchange.ts';
 
@@ -11,6 +12,8 @@ type End = NonNullable<ProgramState['ended']>;
 /** Node's exit code for a top-level `await` that nothing can settle any more. */
 const UNSETTLED = 13;
 const MOST_WAITS = 3;
+/** The request also has a line of its own. */
+const LONGEST_QUOTE = 120;
 
 /** `exits with code 2`, `exits with an uncaught TypeError: no id (at worker.ts:12)` */
 export function endText({ code, error, summary }: End): string {
@@ -64,7 +67,9 @@ export function waitTexts(
       const halfOpen = connection.halfOpenText();
       if (halfOpen !== null) return [`${halfOpen}${used}`];
       if (request === undefined || place === undefined) return [];
-      return [`${id} has no reply to ${request.decoded.text()} on its connection${used}`];
+      return [
+        `${id} has no reply to ${cut(request.decoded.text(), LONGEST_QUOTE)} on its connection${used}`,
+      ];
     });
     return [...awaits.slice(0, MOST_WAITS), ...stuck.slice(0, MOST_WAITS)];
   });

@@ -7,16 +7,21 @@ import type { AnyMessage, EventRecord, FaultAction, LogEvent } from '../engine/i
 import { EventKind, type SendRecord, type Violation, type World } from '../engine/index.ts';
 import { OPERATIONS_END } from '../engine/index.ts';
 import { faultText, list, ms, verb } from '../faults/index.ts';
-import { programOn, programStates, type ProgramState } from '../programs/index.ts';
+import { describeOf, programOn, programStates, type ProgramState } from '../programs/index.ts';
 import type { RunObserver } from '../trace/index.ts';
-import { causalPast, type Delivery } from './causes.ts';
+import { Describer } from './describer.ts';
+import type { Connection } from './connection.ts';
 import { Files } from './files.ts';
+import { finalState, isRoutineEnd, stalls, startsAtOnce } from './final-state.ts';
 import { fold, joinBroadcasts } from './fold.ts';
 import { Held } from './held/index.ts';
 import { JsonMessages } from './messages.ts';
 import { endText, waitTexts } from './places.ts';
 import { RAFT_FIELDS, RaftLines } from './raft-lines.ts';
+import { linkRequests } from './requests.ts';
 import { selectLines } from './select.ts';
+import { shortener } from './shorten.ts';
+import { Sources } from './sources.ts';
 import { shownText, unchangedText, type View } from './state-changes.ts';
 import { Issuers } from './sql/issuers.ts';
 import { SqlLines } from './sql/lines.ts';
@@ -25,6 +30,7 @@ import { tallyLines, type Tally } from './tally.ts';
 import { Timeline, type Line } from './timeline.ts';
 import { Traffic } from './traffic.ts';
 import { count } from './format.ts';
+import { namedBy } from './words.ts';
 
 /** A passing run with more lines than this shows only faults and exits. */
 const PAGE = 40;
@@ -45,6 +51,8 @@ export class ProgramStory implements RunObserver {
   private raft!: RaftLines;
   private messages!: JsonMessages;
   private sql!: SqlLines;
+  private sources!: Sources;
+  private describer!: Describer;
   private readonly issuers = new Issuers();
   private readonly held = new Held();
   private programs: string[] = [];
@@ -53,7 +61,6 @@ export class ProgramStory implements RunObserver {
   private readonly lastStates = new Map<number, { line: Line; before: View; now: View }>();
   /** By node: `db is Postgres 15.18`. */
   private readonly engines = new Map<number, string>();
-  private readonly deliveries: Delivery[] = [];
   private readonly tally: Tally = { errorExits: [], restarts: [] };
   /** What the current event has done so far. Programs start before `begin` is called. */
   private fault: FaultAction | null = null;
@@ -62,14 +69,23 @@ export class ProgramStory implements RunObserver {
   private sends: SendRecord[] = [];
   private isStarting = false;
 
+  private readonly hasSlowNodes: boolean;
+
+  /** In a scenario with `slow_nodes`, an overdue timer is nothing to report. */
+  constructor({ slow_nodes }: { readonly slow_nodes?: boolean | undefined } = {}) {
+    this.hasSlowNodes = slow_nodes === true;
+  }
+
   begin(world: World): void {
     const { nodes, nodeIds } = world;
     this.world = world;
     this.timeline = new Timeline([...nodeIds, ...world.clients.map(({ id }) => id)]);
     this.messages = new JsonMessages(this.timeline, world);
-    this.traffic = new Traffic(this.timeline);
+    this.describer = new Describer(describeOf(world));
+    this.traffic = new Traffic(this.timeline, this.describer);
     this.raft = new RaftLines(this.timeline);
     this.sql = new SqlLines(this.timeline);
+    this.sources = new Sources(this.timeline, this.raft, this.messages);
     this.programs = programStates({ nodes }).map(({ program }) => program);
     this.seen = nodes.map(() => DOWN);
     this.files = nodes.map(() => new Files());
@@ -95,13 +111,13 @@ export class ProgramStory implements RunObserver {
     this.fault = done;
   }
 
-  afterEvent(_world: unknown, { event, index }: EventRecord): void {
-    const { kind, actor, from, cause, name, payload } = event;
+  afterEvent(_world: unknown, record: EventRecord): void {
+    const { kind, actor, name, payload } = record.event;
     this.timeline.now = this.world.now;
-    this.timeline.event = index;
+    this.timeline.event = record.index;
+    this.sources.seeEvent(record);
     this.messages.arrive(payload, actor);
     if (kind === EventKind.message) {
-      this.deliveries.push({ from, to: actor, sent: cause, received: index });
       this.traffic.arrive(payload as AnyMessage, isRunning(this.seen[actor]), this.sends);
     }
     for (const { node, log } of this.statements.splice(0)) {
@@ -128,13 +144,19 @@ export class ProgramStory implements RunObserver {
     const connections = this.traffic.write(violation !== null && isHang(violation));
     this.sql.write(connections.values());
     if (violation?.invariant.startsWith('always/') === true) this.completeStates();
-    const lines = joinBroadcasts(timeline.sorted(), timeline.names);
+    if (violation !== null) this.linkRequests(connections);
+    const lines = joinBroadcasts(timeline);
     const kept = violation === null ? overview(lines) : this.explain(lines, violation);
     const held = violation && this.held.find(world, connections, this.sql, isHang(violation));
     for (const line of held?.lines ?? []) kept.add(line);
     this.issuers.write(connections, kept);
-    const { moments, omitted } = fold(violation === null ? [...kept] : lines, kept);
-    const details = [...this.engines.values(), ...stalls(world)];
+    const shorten = shortener(lines, violation === null ? new Set() : namedBy(violation));
+    const { moments, omitted } = fold(violation === null ? [...kept] : lines, kept, shorten);
+    const details = [
+      ...this.describer.problems,
+      ...this.engines.values(),
+      ...(this.hasSlowNodes ? [] : stalls(world)),
+    ];
     if (violation === null) {
       const exchanges = [...connections.values()].flatMap((connection) => connection.exchanges);
       // The tally counts connections, which Maelstrom's nodes do not have.
@@ -159,14 +181,18 @@ export class ProgramStory implements RunObserver {
   }
 
   private explain(lines: readonly Line[], violation: Violation): Set<Line> {
-    if (violation.invariant.startsWith('raft/')) return this.raft.select(lines, violation);
-    const essential = this.messages.essential(violation);
-    const selected = selectLines(lines, {
-      message: violation.message,
-      isHang: isHang(violation),
-      isInCausalPast: causalPast(violation, this.deliveries, this.world.nodeIds),
+    return selectLines(
+      lines,
+      this.sources.question(this.world, violation, lines, isHang(violation)),
+    );
+  }
+
+  private linkRequests(connections: ReadonlyMap<string, Connection>): void {
+    linkRequests(connections.values(), {
+      isUserCode: (node) => this.issuers.knows(node),
+      taskOf: (call) => this.issuers.taskOf(call, connections),
+      name: (node) => this.timeline.name(node),
     });
-    return new Set([...selected, ...lines.filter(({ order }) => essential.has(order))]);
   }
 
   /** Records what the event has done. `actor`: the node that it happened to; -1 for a fault. */
@@ -216,6 +242,7 @@ export class ProgramStory implements RunObserver {
     const seen = this.world.protocol.observe(state);
     this.raft.see(node, seen, isStart);
     if (state.shown === before.shown) return;
+    this.sources.seeState(node, isStart ? {} : before.shown, state.shown);
     const engine = state.life.isUserCode ? undefined : state.shown['engine'];
     if (typeof engine === 'string') this.engines.set(node, `${name} is ${engine}`);
     const omitted = seen.log !== null ? RAFT_FIELDS : engine === undefined ? [] : ['engine'];
@@ -265,13 +292,6 @@ export class ProgramStory implements RunObserver {
 
 const isRunning = ({ process, ended }: Seen = DOWN): boolean => process !== null && ended === null;
 
-/** A job that ran during the setup has ended without receiving any input. */
-const startsAtOnce = (state: ProgramState | null): boolean => state?.life.version !== 0;
-
-/** A client that has made its last call, or a job of the setup. */
-const isRoutineEnd = (state: ProgramState | null): boolean =>
-  state?.ended?.code === 0 && (!startsAtOnce(state) || state.reports?.since(0)[0]?.[0] === 'call');
-
 /** These invariants are checked at the end of the run, but the cause may be much earlier. */
 const isHang = ({ invariant }: Violation): boolean =>
   invariant.startsWith('eventually/') ||
@@ -280,29 +300,4 @@ const isHang = ({ invariant }: Violation): boolean =>
 function overview(lines: readonly Line[]): Set<Line> {
   const isMajor = ({ kind }: Line) => kind === 'fault' || kind === 'process';
   return new Set(lines.length <= PAGE ? lines : lines.filter(isMajor));
-}
-
-/** `all 5 programs are running`, `setup has exited; redis-1 is down` */
-function finalState({ nodes }: World): string {
-  const named = (test: (state: ProgramState | null) => boolean) =>
-    nodes.filter((node) => test(programOn(node))).map(({ id }) => id);
-  const down = named((state) => state === null);
-  const ended = named((state) => state !== null && state.ended !== null && !isRoutineEnd(state));
-  const { length } = named((state) => !isRoutineEnd(state));
-  const parts = [
-    ended.length === 0 ? '' : `${list(ended)} ${verb(ended.length, 'has', 'have')} exited`,
-    down.length === 0 ? '' : `${list(down)} ${verb(down.length, 'is', 'are')} down`,
-  ].filter((part) => part !== '');
-  if (parts.length > 0) return parts.join('; ');
-  if (length === 1) return `${named((state) => !isRoutineEnd(state))[0]} is running`;
-  return `${length === 2 ? 'both' : `all ${length}`} programs are running`;
-}
-
-/** A search can delay a program without injecting a fault, so no other line would show it. */
-function stalls({ nodes, now }: World): string[] {
-  return nodes.flatMap(({ id, status, timers }) => {
-    const late = [...timers.values()].find(({ armed, deadline }) => armed && deadline < now - 1000);
-    if (status !== 'up' || late === undefined) return [];
-    return [`${id} is stalled: one of its timers has been due since ${ms(late.deadline)}`];
-  });
 }

@@ -1,15 +1,32 @@
 /** Story lines for programs that implement Raft: terms, leaders and logs instead of raw JSON. */
 import type { LogView, Observation, Violation } from '../engine/index.ts';
-import type { Line, Timeline } from './timeline.ts';
+import { list } from '../faults/index.ts';
+import type { Timeline } from './timeline.ts';
 
 /** The fields of `observe` that these lines replace. */
 export const RAFT_FIELDS = ['role', 'term', 'commitIndex', 'lastApplied', 'log', 'snapshot'];
 
-/** Limits for Raft lines and for final messages. Faults and conflicting facts do not count. */
-const [MOST_LINES, MOST_MESSAGES] = [26, 3];
+interface Change {
+  readonly verb:
+    'starts' | 'leads' | 'follows' | 'stands' | 'drops' | 'appends' | 'commits' | 'compacts';
+  readonly text: string;
+  /** The first and last index of the entries that it is about. */
+  readonly entries?: readonly [number, number];
+}
 
-/** How much a line helps to explain a violation. */
-const RANK = { routine: 0, candidate: 1, lastOfTerm: 2, change: 3 } as const;
+/** How much a change, and the input behind it, helps to explain a violation. */
+const SCORE = {
+  ofTheEntry: 175,
+  leads: 150,
+  drops: 140,
+  starts: 140,
+  last: 135,
+  follows: 80,
+  stands: 70,
+  appends: 90,
+  commits: 75,
+  compacts: 90,
+} as const;
 
 export class RaftLines {
   private readonly timeline: Timeline;
@@ -17,74 +34,85 @@ export class RaftLines {
   private readonly seen: (Observation | undefined)[] = [];
   /** Nodes whose new process has observed nothing yet. */
   private readonly starting = new Set<number>();
-  private readonly ranks = new Map<Line, number>();
-  /** By node, term and verb: the latest such line. */
-  private readonly latest = new Map<string, Line>();
+  private readonly changes: (Change & { readonly node: number; readonly event: number })[] = [];
 
   constructor(timeline: Timeline) {
     this.timeline = timeline;
   }
 
+  /** Adds one line for all that an event has changed. */
   see(node: number, now: Observation, isStart: boolean): void {
-    const { log, epoch, decided, role } = now;
+    const { timeline } = this;
+    const { log, epoch } = now;
     const before = this.seen[node];
     if (isStart) this.starting.add(node);
     if (log === null || (now === before && !isStart)) return;
     this.seen[node] = now;
-    if (this.starting.delete(node) || !before?.log) {
-      const isEmpty = epoch === 0 && log.lastIndex === 0;
-      if (before === undefined && isEmpty) return;
-      this.add(node, `starts in term ${epoch} with ${logText(log)}`, RANK.change);
-      return;
-    }
-    if (now.leads && !(before.leads && before.epoch === epoch)) {
-      this.add(node, `becomes leader of term ${epoch} with ${logText(log)}`, RANK.change);
-    } else if (before.leads && !now.leads) {
-      this.add(node, `steps down in term ${epoch}`, RANK.change);
-    } else if (role === 'candidate' && epoch !== before.epoch) {
-      this.add(node, `becomes candidate in term ${epoch}`, RANK.candidate);
-    }
-    this.logChanges(node, epoch, before.log, log);
-    if (decided > before.decided) this.repeat(node, epoch, 'commits', `up to entry ${decided}`);
+    const isNew = this.starting.delete(node) || !before?.log;
+    if (before === undefined && epoch === 0 && log.lastIndex === 0) return;
+    const changes: Change[] = isNew
+      ? [{ verb: 'starts', text: `starts in term ${epoch} with ${logText(log)}` }]
+      : [...roleChange(before, now, log), ...logChanges(before.log, log), ...commit(before, now)];
+    if (changes.length === 0) return;
+    timeline.add(
+      'state',
+      [node],
+      `${timeline.name(node)} ${list(changes.map(({ text }) => text))}`,
+    );
+    this.changes.push(...changes.map((change) => ({ ...change, node, event: timeline.event })));
   }
 
-  /** Keeps only the last few messages, because hundreds of heartbeats explain nothing. */
-  select(lines: readonly Line[], { facts, event }: Violation): Set<Line> {
-    const events = new Set([event, ...facts.map((fact) => fact.event)]);
-    const own = lines.filter((line) => this.ranks.has(line));
-    const rankOf = (line: Line) => this.ranks.get(line) ?? 0;
-    const ranked = own.toSorted((a, b) => rankOf(b) - rankOf(a) || b.order - a.order);
-    const messages = lines.filter((line) => line.kind === 'message' && line.isUnfinished !== true);
-    return new Set([
-      ...lines.filter(({ kind }) => kind === 'fault' || kind === 'process'),
-      ...own.filter((line) => events.has(line.event)),
-      ...ranked.slice(0, MOST_LINES),
-      ...messages.slice(-MOST_MESSAGES),
-    ]);
+  /** The events that changed a server, each with a score for this violation. */
+  roots({ message, facts }: Violation): [event: number, score: number][] {
+    const index = Number(/\bindex (\d+)/.exec(message)?.[1]);
+    const named = new Set(facts.map(({ node }) => node));
+    const last = new Map(this.changes.map((one) => [`${one.node} ${one.verb}`, one]));
+    return this.changes.map((change) => {
+      const { node, event, verb, entries: [from, to] = [0, -1] } = change;
+      if (from <= index && index <= to) return [event, SCORE.ofTheEntry];
+      const isLast = last.get(`${node} ${verb}`) === change && named.has(this.timeline.name(node));
+      return [event, Math.max(SCORE[verb], isLast && to >= 0 ? SCORE.last : 0)];
+    });
   }
+}
 
-  private logChanges(node: number, term: number, old: LogView, log: LogView): void {
-    if (log.firstIndex > old.firstIndex) {
-      this.repeat(node, term, 'has', `a snapshot up to entry ${log.firstIndex - 1}`);
-    }
-    let next = Math.max(old.firstIndex, log.firstIndex);
-    while (next <= old.lastIndex && old.termAt(next) === log.termAt(next)) next++;
-    if (next <= old.lastIndex) this.add(node, `drops ${entriesText(old, next)}`, RANK.change);
-    if (next <= log.lastIndex) this.repeat(node, term, 'appends', entriesText(log, next));
+function roleChange(before: Observation, now: Observation, log: LogView): Change[] {
+  const { epoch, leads, role } = now;
+  if (leads && !(before.leads && before.epoch === epoch)) {
+    return [{ verb: 'leads', text: `becomes leader of term ${epoch} with ${logText(log)}` }];
   }
+  if (before.leads && !leads) return [{ verb: 'follows', text: `steps down in term ${epoch}` }];
+  if (role === 'candidate' && epoch !== before.epoch) {
+    return [{ verb: 'stands', text: `becomes candidate in term ${epoch}` }];
+  }
+  return [];
+}
 
-  private repeat(node: number, term: number, verb: string, what: string): void {
-    const key = `${node} ${term} ${verb}`;
-    const earlier = this.latest.get(key);
-    if (earlier !== undefined) this.ranks.set(earlier, RANK.routine);
-    this.latest.set(key, this.add(node, `${verb} ${what}`, RANK.lastOfTerm));
+function logChanges(old: LogView, log: LogView): Change[] {
+  const changes: Change[] = [];
+  if (log.firstIndex > old.firstIndex) {
+    const text = `has a snapshot up to entry ${log.firstIndex - 1}`;
+    changes.push({ verb: 'compacts', text, entries: [old.firstIndex, log.firstIndex - 1] });
   }
+  let next = Math.max(old.firstIndex, log.firstIndex);
+  while (next <= old.lastIndex && old.termAt(next) === log.termAt(next)) next++;
+  for (const [verb, one] of [
+    ['drops', old],
+    ['appends', log],
+  ] as const) {
+    if (next > one.lastIndex) continue;
+    changes.push({
+      verb,
+      text: `${verb} ${entriesText(one, next)}`,
+      entries: [next, one.lastIndex],
+    });
+  }
+  return changes;
+}
 
-  private add(node: number, text: string, rank: number): Line {
-    const line = this.timeline.add('state', [node], `${this.timeline.name(node)} ${text}`);
-    this.ranks.set(line, rank);
-    return line;
-  }
+function commit({ decided: before }: Observation, { decided }: Observation): Change[] {
+  const text = `commits up to entry ${decided}`;
+  return decided > before ? [{ verb: 'commits', text, entries: [before + 1, decided] }] : [];
 }
 
 function logText(log: LogView): string {

@@ -3,25 +3,34 @@
  * lines with the best scores are shown. A line that no rule names is a repetition.
  */
 import { patternsOf } from './fold.ts';
+import { followValues, type Clues } from './follow.ts';
+import { newsAmong, type Rate } from './provenance.ts';
 import { beforeRace, completeTransactions } from './sql/races.ts';
 import type { Line } from './timeline.ts';
+import { groupBy } from './words.ts';
 
-export interface Question {
+export interface Question extends Clues {
   /** The violation's message, which often names the key or id that went wrong. */
   readonly message: string;
   /** For a hang, the cause lies where progress stopped, not at the end of the run. */
   readonly isHang: boolean;
   readonly isInCausalPast: (line: Line) => boolean;
+  /** Rates the lines that the facts come from. */
+  readonly rateSources: (rate: Rate) => void;
+  /** Those say what matters, and rules about repetitions and recency would only add noise. */
+  readonly knowsEveryChange: boolean;
 }
 
-/** A story of at most this many lines is shown whole. */
-const SHORT = 16;
+/** With the violation and the final state, a story fits in 40 lines. A shorter run is shown whole. */
+const PAGE = 36;
 /** Lines with low scores fill the story of a safety violation up to this length. */
 const CONTEXT = 20;
-/** The most lines besides faults, and the most with them. */
-const [MOST_LINES, PAGE] = [28, 43];
+/** The lines besides faults: the least, and the most that rules of thumb may choose. */
+const [FEWEST_LINES, MOST_LINES] = [16, 28];
 /** The number of lines before a safety violation, and on each side of a fault, that count. */
 const [RECENT, AROUND_FAULT] = [14, 5];
+/** The former, when a value has been followed. */
+const VERY_RECENT = 2;
 /** A value that occurs in more lines than this identifies nothing. */
 const MOST_MENTIONS = 10;
 
@@ -38,6 +47,7 @@ const SCORE = {
   lastProgress: 70,
   sameValue: 64,
   rare: 60,
+  news: 55,
   lastOfLoop: 50,
   firstOfLoop: 40,
   shortLoop: 30,
@@ -46,12 +56,62 @@ const SCORE = {
 } as const;
 
 export function selectLines(lines: readonly Line[], question: Question): Set<Line> {
-  if (lines.length <= SHORT) return new Set(lines);
-  const { isHang, isInCausalPast, message } = question;
-  const scores = new Map<Line, number>();
-  const rate = (line: Line | undefined, score: number) => {
+  if (lines.length <= PAGE) return new Set(lines);
+  const { isHang, isInCausalPast, knowsEveryChange } = question;
+  const [known, guessed] = [new Map<Line, number>(), new Map<Line, number>()];
+  const rate = raterOf(known);
+  const faults = lines.filter(({ kind }) => kind === 'fault');
+  for (const fault of faults) rate(fault, SCORE.fault);
+  question.rateSources(rate);
+  const isFollowed = !isHang && followValues(lines, question, rate);
+  if (knowsEveryChange) {
+    for (const line of lines) if (line.kind === 'process') rate(line, SCORE.fault);
+    for (const line of newsAmong(lines)) if (isInCausalPast(line)) rate(line, SCORE.news);
+  } else rateByRules(lines, question, isFollowed, guessed);
+  for (const [line, score] of guessed) {
+    const isRelated = isHang || line.nodes.length === 0 || isInCausalPast(line);
+    rate(line, isRelated ? score : score - SCORE.unrelated);
+  }
+
+  const ranked = lines
+    .map((line) => ({ line, score: known.get(line) ?? 0 }))
+    .filter(({ score }) => score > 0)
+    .sort((a, b) => b.score - a.score || (a.line.order - b.line.order) * (isHang ? 1 : -1));
+  const room = Math.max(PAGE, FEWEST_LINES + faults.length);
+  /** Up to which length a story takes a line with this score. */
+  const limitOf = (score: number) => {
+    if (knowsEveryChange || score > SCORE.finalState) return room;
+    // A safety violation has its cause near the end or near a fault; the rest is only context.
+    const most = isHang || score > SCORE.rare ? MOST_LINES : isFollowed ? 0 : CONTEXT;
+    return Math.min(most + faults.length, room);
+  };
+  const kept = new Set<Line>();
+  for (const { line, score } of ranked) {
+    const added = withRequests(line).filter((one) => !kept.has(one));
+    if (score < SCORE.fault && kept.size + added.length > limitOf(score)) continue;
+    for (const one of added) kept.add(one);
+  }
+  return completeTransactions(kept, room);
+}
+
+const raterOf =
+  (scores: Map<Line, number>): Rate =>
+  (line, score) => {
     if (line !== undefined) scores.set(line, Math.max(scores.get(line) ?? 0, score));
   };
+
+/** A statement is never shown without the request behind it. */
+const withRequests = (line: Line): Line[] =>
+  line.request === undefined ? [line] : [line, ...withRequests(line.request)];
+
+/** Rules of thumb: what is rare, recent, or near a fault. */
+function rateByRules(
+  lines: readonly Line[],
+  { isHang, isInCausalPast, message, events }: Question,
+  isFollowed: boolean,
+  scores: Map<Line, number>,
+): void {
+  const rate = raterOf(scores);
   const patterns = patternsOf(lines);
   /**
    * Takes the first lines, at most two per pattern, so that heartbeats do not crowd out the rest.
@@ -70,7 +130,7 @@ export function selectLines(lines: readonly Line[], question: Question): Set<Lin
   for (const loop of groupBy(finished, (line) => [patterns.get(line)]).values()) {
     const [first, last] = [loop[0] as Line, loop.at(-1) as Line];
     if (loop.length <= FEW_ROUNDS) for (const line of loop) rate(line, SCORE.shortLoop);
-    const isTrouble = first.isTrouble === true || first.kind === 'process';
+    const isTrouble = (first.isTrouble === true && !isFollowed) || first.kind === 'process';
     rate(first, isTrouble ? SCORE.trouble : loop.length <= 2 ? SCORE.rare : SCORE.firstOfLoop);
     if (loop.length <= 2) rate(last, isTrouble ? SCORE.trouble : SCORE.rare);
     else if (!isHang) rate(last, isTrouble ? SCORE.trouble : SCORE.lastOfLoop);
@@ -82,13 +142,16 @@ export function selectLines(lines: readonly Line[], question: Question): Set<Lin
     rate(own.at(-1), SCORE.finalState);
   }
 
-  const recent = isHang ? [] : varied(lines.filter(isInCausalPast).reverse(), RECENT);
+  const recent =
+    isHang || (isFollowed && events.size === 0)
+      ? []
+      : varied(lines.filter(isInCausalPast).reverse(), isFollowed ? VERY_RECENT : RECENT);
   recent.forEach((line, distance) => rate(line, SCORE.recent - 2 * distance));
 
-  for (const line of lines) if (line.isRace === true && !isHang) rate(line, SCORE.race);
+  for (const line of lines)
+    if (line.isRace === true && !isHang && !isFollowed) rate(line, SCORE.race);
 
   const faults = lines.filter(({ kind }) => kind === 'fault');
-  for (const fault of faults) rate(fault, SCORE.fault);
   // Only the last faults get context, because the story has no room for more.
   for (const fault of faults.slice(-MOST_LINES)) {
     const hit = finished.filter((line) => line.kind !== 'fault' && isHitBy(fault, line));
@@ -115,20 +178,6 @@ export function selectLines(lines: readonly Line[], question: Question): Set<Lin
       }
     }
   });
-
-  const ranked = [...scores]
-    .map(([line, score]) => {
-      const isRelated = isHang || line.nodes.length === 0 || isInCausalPast(line);
-      return { line, score: isRelated ? score : score - SCORE.unrelated };
-    })
-    .filter(({ score }) => score > 0)
-    .sort((a, b) => b.score - a.score || (a.line.order - b.line.order) * (isHang ? 1 : -1));
-  const room = Math.max(Math.min(MOST_LINES, PAGE - faults.length), SHORT) + faults.length;
-  // A safety violation has its cause near the end or near a fault; the rest is only context.
-  const isKept = (score: number, rank: number) =>
-    isHang || score > SCORE.rare || rank < CONTEXT + faults.length;
-  const kept = ranked.slice(0, room).filter(({ score }, rank) => isKept(score, rank));
-  return completeTransactions(new Set(kept.map(({ line }) => line)), room);
 }
 
 const isLost = ({ kind, isTrouble }: Line): boolean => kind === 'message' && isTrouble === true;
@@ -147,19 +196,4 @@ function hasStopped(loop: readonly Line[], end: number): boolean {
 function valuesIn(text: string): string[] {
   const words = text.replaceAll(/[\d.]+ ms\b/g, '').match(/[\w-]+/g) ?? [];
   return [...new Set(words.filter((word) => /\d/.test(word)))];
-}
-
-function groupBy<Key>(
-  lines: readonly Line[],
-  keysOf: (line: Line) => readonly Key[],
-): Map<Key, Line[]> {
-  const groups = new Map<Key, Line[]>();
-  for (const line of lines) {
-    for (const key of keysOf(line)) {
-      const group = groups.get(key);
-      if (group === undefined) groups.set(key, [line]);
-      else group.push(line);
-    }
-  }
-  return groups;
 }

@@ -1,4 +1,9 @@
 /** All candidate lines for the story of a run of programs, in time order. */
+import { ms } from '../faults/index.ts';
+import type { Touch } from './touches.ts';
+
+/** A message or reply that takes this long is reported as late. */
+export const LATE_US = 100_000;
 
 export interface Line {
   /** In microseconds. */
@@ -7,15 +12,29 @@ export interface Line {
   order: number;
   /** The index of the event in which it happened; -1 is the start. */
   readonly event: number;
+  /** The events in which its message, and then the reply, arrived. */
+  readonly inputs: number[];
   readonly kind: 'fault' | 'process' | 'message' | 'connection' | 'log' | 'state' | 'disk';
   /** The nodes that it is about, the acting one first. */
   readonly nodes: readonly number[];
   /** An empty line is not shown. */
   text: string;
+  /** For a message: its content, and that of its reply on a second line. */
+  said?: string;
+  /** The request that its sender was serving. */
+  request?: Line;
+  /** Others refer to it, so it is never joined with an equal message to another node. */
+  isSingle?: boolean;
+  /** For a message to a database or another stand-in. */
+  touch?: Touch | undefined;
   /** Distinguishes lines that differ only in a significant number, such as an HTTP status. */
   tag?: string;
   /** Something failed, was lost or came late. */
   isTrouble?: boolean;
+  /** Its request got an error, or no reply. */
+  hasFailed?: boolean;
+  /** It is shown as part of one request, and does not stand for similar lines of others. */
+  isFollowed?: boolean;
   /** The run ended while its message was in flight, which says nothing about the programs. */
   isUnfinished?: boolean;
   /** For an SQL statement: all lines of its transaction, including this one. */
@@ -31,10 +50,15 @@ export class Timeline {
   readonly names: readonly string[];
   now = 0;
   event = -1;
-  private readonly lines: Line[] = [];
+  /** In the order in which they were added, including those without text. */
+  readonly lines: Line[] = [];
+  /** The events that changed the observed state of a node. */
+  readonly changes = new Set<number>();
   private orders = 0;
   /** For each node, the order of the latest line about something that it did or received. */
   private readonly latest: number[] = [];
+  /** For each node, the last event that changed its observed state. */
+  private readonly changedIn: number[] = [];
 
   constructor(names: readonly string[]) {
     this.names = names;
@@ -45,14 +69,44 @@ export class Timeline {
   }
 
   add(kind: Line['kind'], nodes: readonly number[], text: string): Line {
-    const line = { at: this.now, order: ++this.orders, event: this.event, kind, nodes, text };
+    const { now: at, event } = this;
+    const line: Line = { at, order: ++this.orders, event, inputs: [], kind, nodes, text };
     this.lines.push(line);
     if (nodes[0] !== undefined) this.latest[nodes[0]] = line.order;
+    if (kind === 'state' && nodes[0] !== undefined) {
+      this.changes.add(event);
+      this.changedIn[nodes[0]] = event;
+    }
     return line;
   }
 
+  /** Whether the sender of a line's message has changed its observed state since it sent it. */
+  isOutdated({ nodes: [from = -1], event }: Line): boolean {
+    return (this.changedIn[from] ?? -1) > event;
+  }
+
   /**
-   * A message is listed where it was sent, unless its receiver did something else in the meantime.
+   * A message that expects no reply is listed when it arrives, just above its effects. Returns
+   * ` (sent at 20 ms)` if it is late or outdated, and '' otherwise.
+   */
+  deliver(line: Line, sentAt: number): string {
+    const took = this.now - sentAt;
+    const isOld = took >= LATE_US || (took >= 1000 && this.isOutdated(line));
+    this.move(line);
+    this.receive(line, line.nodes[1] ?? -1);
+    line.inputs.push(this.event);
+    return isOld ? ` (sent at ${ms(sentAt)})` : '';
+  }
+
+  /** A copy of a message that has arrived before arrives now. */
+  repeat({ nodes, event }: Line, said: string): void {
+    const [from, to] = nodes.map((node) => this.name(node));
+    const line = this.add('message', nodes, `${from} → ${to} ${said} (a duplicate)`);
+    Object.assign(line, { event, said, inputs: [this.event], isTrouble: true });
+  }
+
+  /**
+   * A request is listed where it was sent, unless its receiver did something else in the meantime.
    * Then it moves to its arrival, so that a story shows the order in which a server saw requests.
    */
   receive(line: Line, node: number): void {

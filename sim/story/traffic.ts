@@ -1,7 +1,8 @@
 /** All traffic between programs: connections and datagrams. */
 import type { AnyMessage, SendRecord } from '../engine/index.ts';
-import { shortText } from '../stand-ins/decoders/index.ts';
+import { payloadText } from '../stand-ins/decoders/index.ts';
 import { Connection, type Chunk } from './connection.ts';
+import type { Describer } from './describer.ts';
 import { Exchange } from './exchange.ts';
 import type { Timeline } from './timeline.ts';
 
@@ -14,26 +15,30 @@ export class Traffic {
   private readonly connections = new Map<string, Connection>();
   private readonly byClient = new Map<string, Connection>();
   private readonly datagrams = new Map<Message, Exchange>();
+  private readonly describer: Describer;
 
-  constructor(timeline: Timeline) {
+  constructor(timeline: Timeline, describer: Describer) {
+    this.describer = describer;
     this.timeline = timeline;
   }
 
   /** `isExiting`: the sender's process ends in this event. `isBreak`: a `break` fault sent it. */
   send({ from, to, payload }: SendRecord, isExiting: boolean, isBreak: boolean): void {
     const { stream, datagram } = payload as Message;
+    const describe = (port: number) => (sender: number, receiver: number) =>
+      this.describer.between(this.timeline.name(sender), this.timeline.name(receiver), port);
     if (datagram !== undefined) {
-      const text = () => `UDP :${datagram.port} ${shortText(datagram.data, 100)}`;
+      const text = () => payloadText(datagram.data, describe(datagram.port)(from, to)) || '0 bytes';
       const decoded = { name: 'Datagram', words: '', text, part: 'notice' } as const;
       this.datagrams.set(payload as Message, new Exchange(this.timeline, from, to, decoded));
     }
     if (stream === undefined) return;
     if (stream.up && !this.connections.has(stream.key)) {
-      const opened = new Connection(this.timeline, from, to);
       const [opening] = (payload as Chunk).items ?? [];
-      const port = typeof opening === 'object' ? opening?.from : undefined;
+      const ports = typeof opening === 'object' ? opening : null;
+      const opened = new Connection(this.timeline, from, to, describe(Number(ports?.port)));
       this.connections.set(stream.key, opened);
-      this.byClient.set(`${to} ${this.timeline.name(from)}:${port}`, opened);
+      this.byClient.set(`${to} ${this.timeline.name(from)}:${ports?.from}`, opened);
     }
     const connection = this.connections.get(stream.key);
     if (isBreak) connection?.break();
@@ -43,7 +48,13 @@ export class Traffic {
   /** A message has reached a node. `sends`: what the node sent in response. */
   arrive(message: Message, isRunning: boolean, sends: readonly SendRecord[]): void {
     const { stream } = message;
-    if (isRunning) this.datagrams.get(message)?.arrive();
+    const sent = this.datagrams.get(message);
+    if (isRunning && sent !== undefined) {
+      // The network has duplicated it.
+      const isCopy = sent.line.inputs.length > 0;
+      if (isCopy) this.timeline.repeat(sent.line, sent.decoded.text());
+      else sent.arrive();
+    }
     if (stream === undefined) return;
     const isRejected = sends.some(({ payload }) => {
       const sent = (payload as Message).stream;

@@ -50,6 +50,7 @@ export type { Divergence, MakeWorld, ReplayReport } from './replay.ts';
 export { followPrepared, replayPrepared, runInSlices, runScenario } from './run-scenario.ts';
 export type { RunObserver, ScenarioRun } from './run-scenario.ts';
 export { stateAfter, stateAt, type ClusterState } from './state.ts';
+export { jsonTypeOf, shownLabel } from './text/json-label.ts';
 export { changedFields, consequences, eventLine, resolvedLabel } from './text/line.ts';
 export {
   mermaidMessages,

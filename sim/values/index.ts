@@ -1,5 +1,7 @@
-/** Values as scenarios write them: durations, probabilities, names of nodes. */
+/** Values as scenarios and programs write them: durations, probabilities, names, JSON messages. */
 export { durationAdvice, formatDuration, parseDuration } from './duration.ts';
+export { jsonFrames } from './json-frames.ts';
+export { jsonMessage, jsonMessageText, parseExactly, readJsonMessage } from './json-message.ts';
 export {
   commandValue,
   duration,

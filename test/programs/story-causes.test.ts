@@ -1,58 +1,10 @@
-/** The story of a failure shows its cause. Every run has seed 1 and a latency of 5 ms. */
-import { writeFileSync } from 'node:fs';
-import { join } from 'node:path';
+/** The story of a failure shows its cause. */
 import { describe, expect, test } from 'vitest';
-import { catalogue } from '../../sim/registry/catalogue.ts';
-import { openScenario } from '../../sim/run/open.ts';
 import { ProgramStory } from '../../sim/story/index.ts';
 import { runScenario } from '../../sim/trace/run-scenario.ts';
-import { temporaryFolder } from '../cli/harness.ts';
+import { line, matching, NEVER, SAFE, storyTeller } from './story-lines.ts';
 
-const folder = temporaryFolder();
-let runs = 0;
-
-/** On the first line, so that line numbers are those of the program's text. */
-const PRELUDE =
-  "import http from 'node:http'; import net from 'node:net'; import fs from 'node:fs'; " +
-  "import { observe } from 'schism/observe'; " +
-  'const sleep = (ms) => new Promise((done) => setTimeout(done, ms));';
-const SAFE =
-  'export const always = { ok: (all) => !Object.values(all).flat().some((p) => p.bad) };';
-const NEVER = 'export const eventually = { done: () => false };';
-
-async function run(programs: Record<string, string>, rules: string, faults: object[] = []) {
-  const id = ++runs;
-  const named = Object.entries(programs).map(([name, text]) => {
-    writeFileSync(join(folder, `${name}${id}.mjs`), `${PRELUDE}${text}`);
-    return [name, { run: `./${name}${id}.mjs` }];
-  });
-  writeFileSync(join(folder, `rules${id}.mjs`), rules);
-  const scenario = {
-    name: 'a failure',
-    programs: Object.fromEntries(named) as object,
-    [rules === NEVER ? 'eventually' : 'always']: `./rules${id}.mjs`,
-    duration: '10s',
-    network_assumptions: { latency_ms: 5 },
-    beyond_tolerance: true,
-    faults,
-  };
-  const opened = await openScenario(JSON.stringify(scenario), join(folder, 'a.yaml'), catalogue);
-  if (!opened.ok) throw new Error(opened.problems.map(({ message }) => message).join('\n'));
-  return opened.open;
-}
-
-/** The lines without their times; file names lose the number of the run. */
-async function story(...given: Parameters<typeof run>): Promise<string[]> {
-  const observer = new ProgramStory();
-  runScenario((await run(...given)).prepare('1'), { observers: [observer] });
-  const { moments, ending } = observer.finish();
-  const lines = [...moments.map(({ text }) => text), ...ending.details];
-  return lines.map((line) => line.replace(/\d+\.mjs/, '.mjs'));
-}
-
-const line = (pattern: RegExp): unknown => expect.stringMatching(pattern);
-const matching = (lines: readonly string[], pattern: RegExp) =>
-  lines.filter((one) => pattern.test(one));
+const { run, story } = storyTeller();
 
 const server = `
   let value = '0';
@@ -98,7 +50,7 @@ describe('selection', () => {
       }`;
     const server = 'net.createServer((socket) => socket.resume()).listen(80);';
     const lines = await story({ server, client }, NEVER);
-    expect(matching(lines, /→/)).toEqual([line(/"last":0.*\(and 19\d similar/)]);
+    expect(matching(lines, /→/)).toEqual([line(/last=0 .*\(and 19\d similar/)]);
     expect(matching(lines, /state/)).toHaveLength(2);
   });
 

@@ -63,7 +63,7 @@ export const layers: readonly Layer[] = [
       'zod',
     ],
   },
-  { folder: 'sim/stand-ins/decoders', may: sim('stand-ins node') },
+  { folder: 'sim/stand-ins/decoders', may: sim('stand-ins node values') },
   { folder: 'sim/stand-ins/servers', may: sim('stand-ins node scenario io') },
   { folder: 'sim/linux', may: sim('node engine io') },
   {
@@ -83,7 +83,7 @@ export const layers: readonly Layer[] = [
   },
   {
     folder: 'sim/trace',
-    may: ['type sim/scenario', 'sim/history', 'sim/engine'],
+    may: ['type sim/scenario', ...sim('history values engine')],
     packages: ['@msgpack/msgpack', 'immer', 'zod'],
   },
   {
@@ -101,7 +101,7 @@ export const layers: readonly Layer[] = [
   },
   {
     folder: 'sim/story',
-    may: sim('registry programs stand-ins maelstrom trace scenario faults history engine'),
+    may: sim('registry programs stand-ins maelstrom trace scenario faults history values engine'),
   },
   { folder: 'sim/search', may: sim('trace faults engine') },
   { folder: 'sim/model-checker', may: sim('engine') },

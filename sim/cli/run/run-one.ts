@@ -52,7 +52,7 @@ export async function runOne(
   const about = { engine: packageVersion(), file, text: open.text, mutants: open.scenario.mutants };
   const memory: Uint8Array[] = [];
   const sink = sinkOf(plan, flags.verbose > 0 ? memory : null);
-  const story = open.scenario.protocol === PROGRAMS ? new ProgramStory() : new Story();
+  const story = open.scenario.protocol === PROGRAMS ? new ProgramStory(open.scenario) : new Story();
   let world: World | null = null;
   const witness = { begin: (made: World) => void (world = made), afterEvent() {} };
   const reports = reportsOf(plan);

@@ -1,9 +1,16 @@
 /** Turns the user's `always`, `eventually` and `sometimes` rules into invariants. */
 import { types } from 'node:util';
-import type { Finding, Invariant, Monitor, TallyKey, WorldView } from '../../engine/index.ts';
+import type {
+  Finding,
+  Invariant,
+  Monitor,
+  TallyKey,
+  World,
+  WorldView,
+} from '../../engine/index.ts';
 import type { Programs, RuleTime, Shown, TimedRule } from './observed-states.ts';
 import { isRunning, ObservedStates, stateOf } from './observed-states.ts';
-import { nonVacuous, programsMissed } from './values-read.ts';
+import { fieldsRead, nonVacuous, programsMissed } from './values-read.ts';
 
 export type { Programs, RuleTime, Shown, TimedRule };
 /** A rule that does not read the time. */
@@ -203,10 +210,19 @@ function invariantsOf(
       let id = first;
       for (let n = 2; taken.has(id); n++) id = `${first}-${n}`;
       taken.add(id);
-      return { id, title, source: SOURCE, create: () => new RuleKind(title, rule, names) };
+      const reads = (world: WorldView) =>
+        fieldsRead((all) => rule(all, new ObservedStates().time(world)), observedBy(world, names));
+      return { id, title, source: SOURCE, reads, create: () => new RuleKind(title, rule, names) };
     });
   };
 }
 export const always = invariantsOf('always', Always);
 export const eventually = invariantsOf('eventually', Eventually);
 export const sometimes = invariantsOf('sometimes', Sometimes);
+
+/** The hosts and fields that a rule reads in this state. Null for an invariant that is no rule. */
+export function fieldsReadBy(world: World, id: string): [host: string, field: string][] | null {
+  const invariant = world.config.invariants.find((one) => one.id === id);
+  type Reader = { readonly reads?: (world: WorldView) => [string, string][] } | undefined;
+  return (invariant as Reader)?.reads?.(world) ?? null;
+}

@@ -18,6 +18,24 @@ export function valuesMissed(rule: Rule, programs: Lists): string[] {
   return [...missed];
 }
 
+/** The fields that the rule reads, each with the `id` of its state. */
+export function fieldsRead(
+  rule: Rule,
+  programs: Readonly<Record<string, readonly { readonly id: string }[]>>,
+): [id: string, field: string][] {
+  const read: [string, string][] = [];
+  const spy = (shown: { readonly id: string }) =>
+    new Proxy(shown, {
+      get(target, name): unknown {
+        if (typeof name === 'string') read.push([shown.id, name]);
+        return Reflect.get(target, name);
+      },
+    });
+  const lists = Object.entries(programs).map(([program, list]) => [program, list.map(spy)]);
+  tryRule(rule, Object.fromEntries(lists) as object);
+  return read;
+}
+
 /** The program names that the rule reads and that do not exist. */
 export function programsMissed(rule: Rule, programs: Lists): string[] {
   const missed = new Set<string>();

@@ -59,6 +59,9 @@ export const scenarioSchema = z
     sometimes: rulesModule
       .optional()
       .describe('A module whose `sometimes` says what must be true in at least one run.'),
+    describe: rulesModule
+      .optional()
+      .describe('A module whose `describe` turns a binary message into text for reports.'),
     test: z
       .strictObject({
         file: z.string().describe('The test file.'),

@@ -1,5 +1,6 @@
 /** Decodes HTTP/1: the method, path and body of a request, the status and body of a response. */
-import { bytesText, joined, LONGEST_BODY, shortText, type Reader } from './message.ts';
+import { bytesText, joined, shortText, type Reader } from './message.ts';
+import { documentText, type BinaryText } from './payload.ts';
 
 const LONGEST_PATH = 80;
 const MOST_HEADERS = 3;
@@ -23,7 +24,7 @@ export const readHttp: Reader = (data, up) => {
     const status = /^HTTP\/1\.\d (\d{3})(?: (.*))?$/.exec(line);
     if (status === null) return null;
     const [, code = '', reason = ''] = status;
-    const text = () => joined(code, contentText(data));
+    const text = () => joined(code, contentText(...headAndBody(data)));
     const isError = Number(code) >= 400;
     return [{ name: code, words: shortText(reason, 40), text, part: 'answer', isError }];
   }
@@ -33,21 +34,20 @@ export const readHttp: Reader = (data, up) => {
   const length = /\r\ncontent-length: *(\d{1,10})\r\n/i.exec(data)?.[1] ?? '0';
   const words = shortText(path, LONGEST_PATH);
   const body = length === '0' ? '' : ` (${bytesText(Number(length))})`;
-  const text = () => joined(method, words, contentText(data));
+  const text = () => joined(method, words, contentText(...headAndBody(data)));
   return [{ name: method, words: `${words}${body}`, text, part: 'ask' }];
 };
 
 /** The application's own headers and the body: `[idempotency-key: 7] {"amount":5}`. */
-function contentText(data: string): string {
-  const [head, body] = headAndBody(data);
+export function contentText(head: string, body: string, binaryText?: BinaryText): string {
   const headers = head
     .split('\r\n')
     .slice(1)
     .filter((header) => !HIDDEN.test(header.split(':', 1)[0] ?? '') && !WEAK_ETAG.test(header))
     .slice(0, MOST_HEADERS)
-    .map((header) => shortText(header, 60));
+    .map((header) => shortText(header, 200));
   const own = headers.length === 0 ? '' : `[${headers.join(', ')}]`;
-  return joined(own, isUpgrade(data) ? '' : bodyText(body));
+  return joined(own, isUpgrade(head) ? '' : bodyText(body, binaryText));
 }
 
 export const isUpgrade = (data: string): boolean => /^HTTP\/1\.\d 101\b/.test(data);
@@ -58,7 +58,7 @@ export function headAndBody(data: string): [string, string] {
 }
 
 /** A body, or a later piece of one, without the framing of chunked encoding. */
-export function bodyText(data: string): string {
+export function bodyText(data: string, binaryText?: BinaryText): string {
   const size = /(?:\r\n)?([\da-f]{1,8})\r\n/iy;
   let [body, place] = ['', 0];
   for (let found = size.exec(data); found !== null; found = size.exec(data)) {
@@ -67,5 +67,5 @@ export function bodyText(data: string): string {
     size.lastIndex = place;
   }
   const isChunked = place > 0 && place <= data.length && data.slice(place).trim() === '';
-  return shortText(isChunked ? body : data, LONGEST_BODY);
+  return documentText(isChunked ? body : data, binaryText);
 }

@@ -1,5 +1,6 @@
 /** Decodes simulated HTTP/2. Responses come in any order, so each frame shows its stream. */
 import { LONGEST_BODY, shortText, type Reader, type DecodedMessage } from './message.ts';
+import { documentText } from './payload.ts';
 
 const FRAME = /^\{"type":"(SETTINGS|HEADERS|DATA|TRAILERS|RST_STREAM|PING|PONG|GOAWAY)",/;
 const FIELD = /\["(?::method|:path|:status|(grpc-status))","([^"]*)"\]/g;
@@ -24,7 +25,7 @@ export const readHttp2: Reader = (data, _up, most) => {
 
 function dataText(frame: string): string {
   try {
-    return shortText(String((JSON.parse(frame) as { data: unknown }).data), LONGEST_BODY);
+    return documentText(String((JSON.parse(frame) as { data: unknown }).data));
   } catch {
     // A program may write anything to a socket.
     return shortText(frame, LONGEST_BODY);

@@ -1,4 +1,5 @@
 /** Decodes the data on a connection, for the most common wire protocols. */
-export { shortText, type DecodedMessage } from './message.ts';
+export { cut, shortText, type DecodedMessage } from './message.ts';
+export { payloadText, type BinaryText } from './payload.ts';
 export { StreamDecoder } from './stream.ts';
 export { describePart, nameOfPart, type Item } from './parts.ts';

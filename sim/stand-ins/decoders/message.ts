@@ -14,8 +14,10 @@ export interface DecodedMessage {
    * which stored schedules refer to, it is free to change.
    */
   readonly text: () => string;
-  /** An `ask` expects an `answer`. A `notice` expects no reply. */
-  readonly part: 'ask' | 'answer' | 'notice';
+  /** An `ask` expects an `answer`. A `notice` expects no reply. See also `REST`. */
+  readonly part: 'ask' | 'answer' | 'notice' | 'rest';
+  /** Whether its sender has yet to write its end. */
+  readonly isPartial?: () => boolean;
   /** It only maintains the connection: a handshake, ping or acknowledgement. */
   readonly isRoutine?: boolean;
   /** The SQL statement of a request to Postgres. */
@@ -30,8 +32,15 @@ export interface DecodedMessage {
  */
 export type Reader = (data: string, up: boolean, most: number) => readonly DecodedMessage[] | null;
 
-/** How many characters of a body, payload or row a story shows. */
-export const LONGEST_BODY = 100;
+/** A further piece of the last message in the same direction, whose text now includes it. */
+export const REST: DecodedMessage = { name: 'Data', words: '', text: () => '', part: 'rest' };
+
+export function notice(text: string): DecodedMessage[] {
+  return text === '' ? [] : [{ name: 'Data', words: text, text: () => text, part: 'notice' }];
+}
+
+/** How many characters of a body, payload or row a story gets. It shortens its lines itself. */
+export const LONGEST_BODY = 2000;
 
 /** The parts that are not empty, with spaces between them. */
 export const joined = (...parts: string[]): string => parts.filter((one) => one !== '').join(' ');

@@ -1,7 +1,7 @@
 /** A whole Postgres connection for a story: one request and one reply for each statement. */
 import { Statements, type Statement, type StatementResult } from '../postgres-server/statements.ts';
 import { errorField, MessageReader, textAt } from '../postgres/messages.ts';
-import { resultText } from '../postgres-server/texts.ts';
+import { IN_STORY, resultText } from '../postgres-server/texts.ts';
 import { readPostgres } from './postgres.ts';
 import { cut, joined, LONGEST_BODY, type DecodedMessage } from './message.ts';
 
@@ -11,10 +11,15 @@ export const opensPostgres = (data: string): boolean =>
 export class PostgresStream {
   private phase: 'greeting' | 'login' | 'ready' | 'replicating' = 'greeting';
   private readonly reader = new MessageReader();
-  private readonly statements = new Statements(0, '', (event, context) => {
-    if (event === 'sql') this.begun.push(context);
-    else this.results.get(context.statement)?.push(context as StatementResult);
-  });
+  private readonly statements = new Statements(
+    0,
+    '',
+    (event, context) => {
+      if (event === 'sql') this.begun.push(context);
+      else this.results.get(context.statement)?.push(context as StatementResult);
+    },
+    IN_STORY,
+  );
   private readonly begun: Statement[] = [];
   /** The results so far of each statement that has no reply yet, by its number. */
   private readonly results = new Map<number, StatementResult[]>();

@@ -5,6 +5,8 @@ import type { Reader, DecodedMessage } from './message.ts';
 const LONGEST_WORD = 24;
 const LONGEST_VALUE = 40;
 const MOST_WORDS = 9;
+/** Arguments of a command, or items of a reply. */
+const MOST_IN_STORY = 40;
 /** Commands for the handshake and for health checks. */
 const routine = new Set(['CLIENT', 'HELLO', 'AUTH', 'INFO', 'PING', 'COMMAND']);
 
@@ -54,23 +56,28 @@ function headAt(data: string, place: number, sign: string): [number, number] {
 function decodeOne(command: string, given: readonly string[]): DecodedMessage {
   const name = /^[\w.-]{1,30}$/.test(command) ? command.toUpperCase() : 'Command';
   const isRoutine = routine.has(name);
-  const shown = (longest: number) => argumentsText(name, given, longest);
   const hasPassword = name === 'AUTH' || name === 'HELLO';
-  const text = () => joined(shortText(command, LONGEST_WORD), hasPassword ? '' : shown(60));
-  return { name, words: shown(LONGEST_WORD), text, part: 'ask', isRoutine };
+  const text = () =>
+    joined(
+      shortText(command, LONGEST_WORD),
+      hasPassword ? '' : argumentsText(name, given, LONGEST_BODY),
+    );
+  return { name, words: argumentsText(name, given, LONGEST_WORD), text, part: 'ask', isRoutine };
 }
 
 function argumentsText(name: string, given: readonly string[], longest: number): string {
-  const shown = given.slice(0, MOST_WORDS).map((word) => shortWord(word, longest));
+  const most = longest === LONGEST_BODY ? MOST_IN_STORY : MOST_WORDS;
+  const shown = given.slice(0, most).map((word) => shortWord(word, longest));
   // The keys of a script are more informative than its source.
   if (name === 'EVAL' && shown.length > 0) shown[0] = '…';
-  if (given.length > MOST_WORDS) shown.push(`… ${given.length - MOST_WORDS} more`);
+  if (given.length > most) shown.push(`… ${given.length - most} more`);
   return shown.join(' ');
 }
 
-/** Tokens and digests are cut to their first four characters. */
+/** Tokens and digests are cut to their first four characters, unless those look like a number. */
 function shortWord(word: string, longest: number): string {
-  if (/^[\da-f]{20,}$/i.test(word)) return word.slice(0, 4);
+  const isCounter = longest === LONGEST_BODY && /^\d+$|^0000/.test(word);
+  if (/^[\da-f]{20,}$/i.test(word) && !isCounter) return word.slice(0, 4);
   return word === '' ? '""' : shortText(word, longest);
 }
 
@@ -99,7 +106,7 @@ function replies(data: string, most: number): DecodedMessage[] | null {
 }
 
 /** `OK` and `7` without the type prefixes of the wire format. */
-const plain = (text: string) => cut(text.replace(/^[-+:]/, ''), 2 * LONGEST_BODY);
+const plain = (text: string) => cut(text.replace(/^[-+:]/, ''), LONGEST_BODY);
 
 interface Value {
   readonly text: string;
@@ -151,6 +158,7 @@ function listAt(
   depth: number,
   longest: number,
 ): Value | null {
+  const most = longest === LONGEST_BODY ? MOST_IN_STORY : MOST_ITEMS;
   const items: string[] = [];
   let next = start;
   for (let i = 0; i < count; i++) {
@@ -160,9 +168,9 @@ function listAt(
       next = data.length;
       break;
     }
-    if (i < MOST_ITEMS) items.push(value.text);
+    if (i < most) items.push(value.text);
     next = value.next;
   }
-  if (count > MOST_ITEMS) items.push(`… ${count - MOST_ITEMS} more`);
+  if (count > most) items.push(`… ${count - most} more`);
   return { text: `[${items.join(', ')}]`, next };
 }

@@ -1,10 +1,13 @@
 /** Decodes one connection for a story. Earlier data determines how later data is read. */
-import { bodyText, headAndBody, isUpgrade, readHttp } from './http.ts';
+import { HttpStream } from './http-stream.ts';
+import { headAndBody, isUpgrade, readHttp } from './http.ts';
+import type { BinaryText } from './payload.ts';
+import { PlainStream } from './plain-stream.ts';
 import { opensPostgres, PostgresStream } from './postgres-stream.ts';
 import { decodeMessages } from './read.ts';
 import { isFromRedisServer, readBetweenServers } from './redis-servers.ts';
 import { opensS3, S3Stream } from './s3-stream.ts';
-import { LONGEST_BODY, shortText, textOf, type DecodedMessage } from './message.ts';
+import type { DecodedMessage } from './message.ts';
 import { opensSmtp, SmtpStream } from './smtp-stream.ts';
 import { readWebSocket } from './web-socket.ts';
 
@@ -15,6 +18,8 @@ export class StreamDecoder {
   private protocol: 'http' | 'websocket' | 'redis servers' | 'known' | 'unknown' | null = null;
   /** The decoder of a protocol that needs state of its own. */
   private stream: PostgresStream | S3Stream | SmtpStream | null = null;
+  private readonly http = new HttpStream();
+  private readonly plain = new PlainStream();
   /** The directions in which a line of a handshake is not complete. */
   private readonly inHandshake = new Set<boolean>();
 
@@ -27,27 +32,28 @@ export class StreamDecoder {
   }
 
   /** The messages in some data; `up`: the client sent it. */
-  read(sent: string, up: boolean): readonly DecodedMessage[] {
+  read(sent: string, up: boolean, binaryText?: BinaryText): readonly DecodedMessage[] {
     const data = this.withoutHandshake(sent, up);
     if (data === '') return [];
     if (this.protocol === null) this.stream ??= streamOf(data, up);
     if (this.stream !== null) return this.stream.read(data, up);
     this.protocol ??= protocolOf(data, up);
     switch (this.protocol) {
-      case 'http':
-        return this.http(data, up);
+      case 'http': {
+        const decoded = this.http.read(data, up, binaryText);
+        if (!isUpgrade(data)) return decoded;
+        this.protocol = 'websocket';
+        return [...decoded, ...this.read(headAndBody(data)[1], up, binaryText)];
+      }
       case 'websocket':
-        return readWebSocket(data, up, ALL) ?? [];
+        return readWebSocket(data, up, ALL, binaryText) ?? [];
       case 'redis servers':
         return readBetweenServers(data, up, ALL);
       case 'known':
         // What cannot be decoded is the rest of a long message.
         return decodeMessages(data, up, ALL) ?? [];
       case 'unknown':
-        // Requests and replies cannot be matched, so each line is a separate message.
-        return (textOf(data) === null ? [data] : data.split('\n')).flatMap((line) =>
-          notice(shortText(line, LONGEST_BODY)),
-        );
+        return this.plain.read(data, up, binaryText);
     }
   }
 
@@ -57,17 +63,6 @@ export class StreamDecoder {
     const end = data.indexOf('\n');
     if (end < 0) this.inHandshake.add(up);
     return end < 0 ? '' : data.slice(end + 1);
-  }
-
-  private http(data: string, up: boolean): readonly DecodedMessage[] {
-    const decoded = readHttp(data, up, ALL);
-    if (decoded === null) return notice(bodyText(data));
-    if (isUpgrade(data)) {
-      this.protocol = 'websocket';
-      return [...decoded, ...this.read(headAndBody(data)[1], up)];
-    }
-    // `100 Continue` comes before the real response.
-    return decoded.filter(({ name }) => !name.startsWith('1'));
   }
 }
 
@@ -83,8 +78,4 @@ function protocolOf(data: string, up: boolean): 'http' | 'redis servers' | 'know
   const [first] = decodeMessages(data, up, 1) ?? [];
   // In all known protocols the client begins with a request, except in HTTP/2.
   return (up && first?.part === 'ask') || first?.name === 'SETTINGS' ? 'known' : 'unknown';
-}
-
-function notice(text: string): DecodedMessage[] {
-  return text === '' ? [] : [{ name: 'Data', words: text, text: () => text, part: 'notice' }];
 }

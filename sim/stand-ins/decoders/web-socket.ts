@@ -1,6 +1,7 @@
 /** Frames of WebSocket (RFC 6455), by opcode and content. */
-import { bytesText, joined, LONGEST_BODY, numberAt, shortText } from './message.ts';
-import type { Reader, DecodedMessage } from './message.ts';
+import { bytesText, joined, numberAt, shortText } from './message.ts';
+import type { DecodedMessage } from './message.ts';
+import { payloadText, type BinaryText } from './payload.ts';
 
 const opcodes: Readonly<Record<number, string>> = {
   0: 'continuation',
@@ -11,7 +12,12 @@ const opcodes: Readonly<Record<number, string>> = {
   10: 'pong',
 };
 
-export const readWebSocket: Reader = (data, up, most) => {
+export function readWebSocket(
+  data: string,
+  up: boolean,
+  most: number,
+  binaryText?: BinaryText,
+): DecodedMessage[] | null {
   const all: DecodedMessage[] = [];
   let place = 0;
   while (place < data.length) {
@@ -24,20 +30,20 @@ export const readWebSocket: Reader = (data, up, most) => {
     const text = () =>
       isCompressed
         ? `WebSocket ${name} (${words}, compressed)`
-        : frameText(name, payloadOf(data, next - length, next, up));
+        : frameText(name, payloadOf(data, next - length, next, up), binaryText);
     if (all.length < most) {
       all.push({ name, words, text, part: 'notice', isRoutine: opcode === 0 || opcode > 8 });
     }
     place = next;
   }
   return place === data.length && all.length > 0 ? all : null;
-};
+}
 
-function frameText(name: string, payload: string): string {
+function frameText(name: string, payload: string, binaryText?: BinaryText): string {
   if (name === 'close' && payload.length >= 2) {
     return joined(`WebSocket close ${numberAt(payload, 0, 2)}`, shortText(payload.slice(2), 60));
   }
-  return joined('WebSocket', name === 'text' ? '' : name, shortText(payload, LONGEST_BODY));
+  return joined('WebSocket', name === 'text' ? '' : name, payloadText(payload, binaryText));
 }
 
 /** A client masks its payload with the four bytes before it. */

@@ -1,7 +1,8 @@
 /** Parses the messages of one connection, and logs its statements for reports. */
 import { bridge } from '../../node/bridge.ts';
 import { errorField, MessageReader, textAt, type Message } from '../postgres/messages.ts';
-import { cut, resultText, statementText, type Result, type Values } from './texts.ts';
+import { cut, IN_TRACE, resultText, statementText } from './texts.ts';
+import type { Limits, Result, Values } from './texts.ts';
 
 /** The context of the events `sql`, `sql_wait` and `sql_result`. */
 export interface Statement {
@@ -32,7 +33,7 @@ const toTrace: Log = (event, context) => {
   log(event, { ...context, client: context.client.replace(/[\d.]+(?=:\d+$)/, hostOf) });
 };
 
-const [LONGEST_TEXT, LONGEST_VALUE, MOST_VALUES, MOST_ROWS] = [1000, 60, 12, 3];
+const LONGEST_TEXT = 1000;
 
 const QUOTED = /'[^']*'|--.*|\/\*[^]*?\*\/|(\$\w*\$)[^]*?\1/g;
 const BLOCK_COMMANDS =
@@ -48,6 +49,7 @@ export class Statements {
   private readonly connection: number;
   private readonly client: string;
   private readonly log: Log;
+  private readonly limits: Limits;
   private readonly readers = { up: new MessageReader(), down: new MessageReader() };
   private readonly prepared = new Map<string, string>();
   private readonly portals = new Map<string, { text: string; parameters: Values }>();
@@ -58,7 +60,8 @@ export class Statements {
   private lastAnswered: Statement | null = null;
   private rows: Values[] = [];
 
-  constructor(connection: number, client: string, log: Log = toTrace) {
+  constructor(connection: number, client: string, log: Log = toTrace, limits = IN_TRACE) {
+    this.limits = limits;
     this.log = log;
     this.connection = connection;
     this.client = client;
@@ -84,7 +87,11 @@ export class Statements {
       else if (type === 'P') this.prepared.set(first.text, second.text);
       else if (type === 'E') this.begin(this.portals.get(first.text), false);
       else {
-        const parameters = valuesAt(body, second.end + 2 + 2 * countAt(body, second.end));
+        const parameters = valuesAt(
+          body,
+          second.end + 2 + 2 * countAt(body, second.end),
+          this.limits,
+        );
         this.portals.set(first.text, { text: this.prepared.get(second.text) ?? '', parameters });
       }
     }
@@ -94,7 +101,8 @@ export class Statements {
   fromServer(bytes: Buffer): Message[] {
     const messages = this.readers.down.read(bytes);
     for (const { type, body } of messages) {
-      if (type === 'D' && this.rows.length < MOST_ROWS) this.rows.push(valuesAt(body, 0));
+      if (type === 'D' && this.rows.length < this.limits.rows)
+        this.rows.push(valuesAt(body, 0, this.limits));
       else if (type === 'C') this.end({ tag: textAt(body).text });
       else if (type === 'I' || type === 's') this.end({ tag: '' });
       else if (type === 'E') {
@@ -122,7 +130,10 @@ export class Statements {
   private begin(sql: Pick<Statement, 'text' | 'parameters'> | undefined, isSync: boolean): void {
     const { connection, client } = this;
     const { text: whole = '', parameters = [] } = sql ?? {};
-    const [text, summary] = [cut(whole, LONGEST_TEXT), statementText(whole, parameters)];
+    const [text, summary] = [
+      cut(whole, LONGEST_TEXT),
+      statementText(whole, parameters, this.limits),
+    ];
     const last = [...whole.replaceAll(QUOTED, '').matchAll(BLOCK_COMMANDS)].at(-1);
     if (last !== undefined) this.isInBlock = last[1] !== undefined;
     const [number, keepsOpen] = [++this.count, this.isInBlock];
@@ -145,7 +156,7 @@ export class Statements {
     this.rows = [];
     if (this.requests[0]?.isSync === false) this.requests.shift();
     if (current === null) return;
-    const outcome = resultText({ ...ending, rows });
+    const outcome = resultText({ ...ending, rows }, this.limits);
     const result: StatementResult = { ...current, ...ending, rows, outcome };
     this.log('sql_result', result);
   }
@@ -154,14 +165,14 @@ export class Statements {
 const countAt = (body: Buffer, at: number) => (at + 2 <= body.length ? body.readUInt16BE(at) : 0);
 
 /** Decodes a count followed by length-prefixed values. Binary values are shown in hexadecimal. */
-function valuesAt(body: Buffer, start: number): Values {
+function valuesAt(body: Buffer, start: number, limits: Limits): Values {
   const values: (string | null)[] = [];
-  const count = Math.min(countAt(body, start), MOST_VALUES);
+  const count = Math.min(countAt(body, start), limits.values);
   for (let at = start + 2; values.length < count && at + 4 <= body.length;) {
     const length = body.readInt32BE(at);
-    const bytes = body.subarray(at + 4, at + 4 + Math.min(Math.max(length, 0), 4 * LONGEST_VALUE));
+    const bytes = body.subarray(at + 4, at + 4 + Math.min(Math.max(length, 0), 4 * limits.value));
     const text = bytes.some((byte) => byte < 9) ? `\\x${bytes.toString('hex')}` : bytes.toString();
-    values.push(length < 0 ? null : cut(text, LONGEST_VALUE));
+    values.push(length < 0 ? null : cut(text, limits.value));
     at += 4 + Math.max(length, 0);
   }
   return values;

@@ -1,6 +1,7 @@
 /** Formats an event and its state changes as one line. */
 import { describeCommand, type Command, type FaultAction } from '../../engine/index.ts';
-import { labelOf, nameOf, type Change, type TraceEvent, type TraceHeader } from '../format.ts';
+import { nameOf, type Change, type TraceEvent, type TraceHeader } from '../format.ts';
+import { shownLabel } from './json-label.ts';
 import { programWords } from './program-line.ts';
 import { milliseconds, pathText, dropReasonText, valueText } from './format.ts';
 
@@ -17,7 +18,7 @@ export function eventLine(header: TraceHeader, event: TraceEvent): string {
  */
 export function resolvedLabel(event: TraceEvent): string {
   const { fault } = event;
-  if (fault === undefined) return labelOf(event);
+  if (fault === undefined) return shownLabel(event);
   return `fault ${describeCommand({ ...(fault as FaultAction), type: fault.kind })}`;
 }
 

@@ -1,5 +1,6 @@
 /** The arrows of the space-time diagram that a window of rows shows. */
 import { EventKind } from '../../engine/index.ts';
+import { jsonTypeOf } from '../../trace/index.ts';
 import { Flag } from './packed/columns.ts';
 import type { Effects } from './causes.ts';
 import type { Store } from './store.ts';
@@ -107,19 +108,16 @@ function sortOf({ columns }: Store, sender: number): Arrow['sort'] {
   return columns.kind[sender] === EventKind.fault ? 'forged' : 'plain';
 }
 
-function arrival(
-  { columns, stems }: Store,
-  sender: number,
-  index: number,
-  sort: Arrow['sort'],
-): Arrow {
+function arrival(store: Store, sender: number, index: number, sort: Arrow['sort']): Arrow {
+  const { columns, stems } = store;
+  const type = stems.texts[columns.stem[index] as number]?.split(' ')[1] ?? '';
   const isLost = ((columns.flags[index] as number) & Flag.lost) !== 0;
   return {
     fromEvent: sender,
     toEvent: index,
     from: columns.from[index] as number,
     to: columns.actor[index] as number,
-    type: stems.texts[columns.stem[index] as number]?.split(' ')[1] ?? '',
+    type: type.startsWith('Data') ? (jsonTypeOf(store.event(index)) ?? type) : type,
     fate: isLost ? 'lost' : 'arrived',
     sort,
   };

@@ -1,6 +1,6 @@
 /** The one filter box: `node:n3 type:AppendEntries term>2 kind:drop "text" /re/`. */
 import { exactText, kindNames } from '../../engine/index.ts';
-import { consequences, labelOf, nameOf } from '../../trace/index.ts';
+import { consequences, nameOf, shownLabel } from '../../trace/index.ts';
 import { Flag } from './packed/columns.ts';
 import type { Store } from './store.ts';
 
@@ -142,7 +142,7 @@ function textTest(wanted: string): Test {
 
 function textOf(store: Store, index: number): string {
   const event = store.event(index);
-  return [labelOf(event), ...consequences(store.header, event)].join(' ');
+  return [shownLabel(event), ...consequences(store.header, event)].join(' ');
 }
 
 function typeOf({ columns, stems }: Store, index: number): string {

@@ -1,0 +1,111 @@
+/** The story of a long run follows the facts in conflict, and the values that they name. */
+import { expect, test } from 'vitest';
+import { line, matching, SAFE, storyTeller } from './story-lines.ts';
+
+const { story } = storyTeller();
+
+const UDP = `const socket = dgram.createSocket('udp4').bind(7000);
+  const send = (to, body) => socket.send(JSON.stringify(body), 7000, to);
+  const on = (handle) => socket.on('message', (data) => handle(JSON.parse(data)));`;
+
+test('the vote behind each election is shown, however long ago it came', async () => {
+  const server = (name: string, ms: number) => `${UDP}
+    const show = (role) => observe({ role, term: 1, commitIndex: 0, log: [] });
+    on(({ type }) => type === 'Vote' && show('leader'));
+    show('follower');
+    setTimeout(() => send('voter', { type: 'Ask', from: '${name}' }), ${ms});`;
+  const voter = `${UDP} let n = 0;
+    on(({ from }) => send(from, { type: 'Vote', term: 1 }));
+    setInterval(() => ['a', 'b'].forEach((to) => send(to, { type: 'Beat', n: n++ })), 20);`;
+  const programs = { a: server('a', 305), b: server('b', 2005), voter };
+  const lines = await story(programs, SAFE, [], { invariants: ['raft/election-safety'] });
+  expect(matching(lines, /Ask|Vote |becomes/)).toEqual(
+    ['a', 'b'].flatMap((name) => [
+      `${name} → voter Ask from=${name}`,
+      `voter → ${name} Vote term=1`,
+      `${name} becomes leader of term 1 with an empty log`,
+    ]),
+  );
+  expect(lines.length).toBeLessThan(40);
+});
+
+test('the input that last changed a value that the rule read is shown', async () => {
+  const store = `${UDP} on(({ n }) => observe({ seen: n, ...(n === 41 && { limit: 1 }), used: n > 150 ? 2 : 0 }));`;
+  const feed = `${UDP} let n = 0; setInterval(() => send('store', { type: 'Tick', n: n++ }), 20);`;
+  const rules = 'export const always = { ok: ({ store: [s] }) => !(s?.used > s?.limit) };';
+  const lines = await story({ store, feed }, rules);
+  expect(lines).toContainEqual(line(/^feed → store Tick n=41\b/));
+  expect(lines).toContainEqual(line(/^store state: seen = 41, limit = 1/));
+});
+
+test('a late message is one line at its arrival, with the time at which it was sent', async () => {
+  const a = `${UDP} await sleep(200); send('b', { type: 'Vote' });`;
+  const b = `${UDP} on(() => observe({ bad: true }));`;
+  const lines = await story({ a, b }, SAFE, [{ at: '100ms', pause: 'b', for: '1s' }]);
+  expect(lines.slice(2, 5)).toEqual([
+    'b resumes',
+    'a → b Vote (sent at 200 ms)',
+    'b state: bad = true',
+  ]);
+});
+
+test('a late reply has a line of its own above the change that it makes', async () => {
+  const server =
+    "http.createServer((_, answer) => setTimeout(() => answer.end('yes'), 300)).listen(80);";
+  const client = `setTimeout(() => observe({ term: 2 }), 100);
+    await fetch('http://server/vote'); observe({ bad: true });`;
+  expect((await story({ server, client }, SAFE)).slice(2, 5)).toEqual([
+    'client state: term = 2',
+    line(/^client receives the reply of server to GET \/vote, sent at \d+ ms: 200 yes$/),
+    line(/^client state: bad = true/),
+  ]);
+});
+
+/** Counts in Redis without a lock. Its requests wait for a timer between the read and the write. */
+const api = `const socket = net.connect(6379, 'redis'); const waiting = [];
+  (await import('node:readline')).createInterface({ input: socket, crlfDelay: Infinity })
+    .on('line', (one) => /^\\$\\d/.test(one) || waiting.shift()(Number(one) || 0));
+  const ask = (...words) => new Promise((done) => {
+    waiting.push(done);
+    socket.write('*' + words.length + '\\r\\n' + words.map((w) => '$' + w.length + '\\r\\n' + w + '\\r\\n').join(''));
+  });
+  http.createServer(async ({ url }, answer) => {
+    const [, key, ms] = url.split('/');
+    const n = await ask('GET', key);
+    await sleep(Number(ms));
+    await ask('SET', key, String(n + 1));
+    answer.end();
+  }).listen(80);`;
+const visitor = (name: string, raceAt: number, ms: number) => `
+  const add = (key, ms) => fetch('http://api/' + key + '/' + ms, { method: 'POST' });
+  for (let i = 0; i < 6; i++) await add('${name}' + i, 20);
+  await sleep(${raceAt} - performance.now());
+  await add('hits', ${ms});
+  for (let i = 6; i < 12; i++) await add('${name}' + i, 20);`;
+const counters = {
+  api,
+  a: visitor('a', 500, 90),
+  b: `${visitor('b', 520, 30)} await sleep(500); observe({ bad: true });`,
+};
+const standIns = { redis: { run: 'redis' } };
+
+test('two requests that interleave on one key are shown, each behind its commands', async () => {
+  const lines = await story(counters, SAFE, [], { standIns });
+  expect(matching(lines, /hits/).map((one) => one.replace(/, after \d+ ms/, ''))).toEqual([
+    'a → api POST /hits/90: 200',
+    'api → redis GET hits: nil (for a)',
+    'b → api POST /hits/30: 200',
+    'api → redis GET hits: nil (for b)',
+    'api → redis SET hits 1: OK (for b)',
+    'api → redis SET hits 1: OK (for a)',
+  ]);
+});
+
+test('the id that a violation names is followed through its request', async () => {
+  const rules = "export const always = { ok: ({ b }) => !b[0]?.bad || 'a7 is wrong' };";
+  expect(matching(await story(counters, rules, [], { standIns }), /→.*\ba7\b/)).toEqual([
+    line(/^a → api POST \/a7\/20: 200/),
+    line(/^api → redis GET a7: nil/),
+    line(/^api → redis SET a7 1: OK/),
+  ]);
+});
