@@ -7,6 +7,8 @@ import { readTrace } from '../trace/index.ts';
 import { rareLines, rareNeeds, type RareNeed } from './rare.ts';
 import { storyLines } from './story-text.ts';
 
+export const pagePathOf = (trace: string): string => `${trace.replace(/\.msgpack$/, '')}.html`;
+
 /**
  * Call this after `trace` is written. Returns the report's path, or null if it could not be
  * written.
@@ -19,7 +21,7 @@ export function writeHtmlReport(
 ): string | null {
   // The viewer may not be built if the development dependencies are missing.
   if (!isBuilt()) return null;
-  const path = `${trace.replace(/\.msgpack$/, '')}.html`;
+  const path = pagePathOf(trace);
   try {
     const bytes = readFileSync(trace);
     const traces = [embedded(trace, bytes)];

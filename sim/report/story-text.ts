@@ -1,5 +1,5 @@
 /** Formats a story as text, with times on the left and events on the right. */
-import type { Style } from '../io/index.ts';
+import { plainStyle, type Style } from '../io/index.ts';
 import { capital, type StoryLine, type StoryData } from '../story/index.ts';
 
 /** A story with more lines than this is printed without its middle. */
@@ -14,8 +14,15 @@ export function storyLines({ moments, ending, nodeIds }: StoryData): StoryLine[]
   return all.map((moment) => ({ ...moment, text: capital(moment.text, nodeIds) }));
 }
 
-export function formatStory(storyData: StoryData, { paint }: Style): string {
-  const all = storyLines(storyData);
+export const formatStory = (storyData: StoryData, style: Style): string =>
+  formatLines(storyLines(storyData), style);
+
+/** The field `story` of JSON output: the lines as a terminal shows them, without colours. */
+export function storyJson(lines: readonly StoryLine[] | null): string[] | null {
+  return lines && formatLines(lines, plainStyle()).trimEnd().split('\n');
+}
+
+export function formatLines(all: readonly StoryLine[], { paint }: Style): string {
   const width = Math.max(...all.map(({ at }) => time(at).length));
   const placed = all.filter(({ place, text }) => place !== undefined && text.length <= ALIGNED);
   const column = Math.max(0, ...placed.map(({ text }) => text.length));

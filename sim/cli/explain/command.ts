@@ -1,19 +1,21 @@
 /** Prints why an invariant is violated in a trace. */
-import { rareNeeds, rareText } from '../../report/index.ts';
+import { formatLines, rareNeeds, rareText, savedStory, storyJson } from '../../report/index.ts';
 import { explain, explainText } from '../../trace/index.ts';
 import { ExitCode, type Session } from '../terminal/index.ts';
 import type { ExplainFlags } from './flags.ts';
 import { readTraceFile } from '../input/index.ts';
 
 export function explainCommand(path: string, flags: ExplainFlags, session: Session): ExitCode {
-  const { trace, isWhole } = readTraceFile(path, session);
+  const { trace, bytes, isWhole } = readTraceFile(path, session);
   const needs = rareNeeds(trace);
+  const found = explain(trace);
+  const lines = found && savedStory(path, bytes);
   if (flags.json === true) {
-    const found = explain(trace);
-    session.io.print(`${JSON.stringify(found && { ...found, needs })}\n`);
+    session.io.print(`${JSON.stringify(found && { ...found, needs, story: storyJson(lines) })}\n`);
   } else {
-    // The first line names the violation.
-    const text = explainText(trace, flags.limit);
+    // The first line names the violation, and the first empty line ends its message.
+    const story = lines === null ? '' : `${formatLines(lines, session)}\n`;
+    const text = explainText(trace, flags.limit).replace('\n\n', () => `\n\n${story}`);
     session.io.print(text.replace('\n', () => `\n${rareText(needs)}`));
   }
   return isWhole ? ExitCode.ok : ExitCode.usage;

@@ -8,7 +8,7 @@ export function registerExplain(program: Command, io: Io): void {
     .command('explain')
     .summary('show why a trace violates an invariant')
     .description(
-      'Shows the conflicting facts behind a violation, and the chain of events that caused them.',
+      'Shows the story of a violation, its conflicting facts, and the events that caused them.',
     )
     .argument('<trace>', 'a trace file (.msgpack)')
     .option('-n, --limit <lines>', 'show at most this many events of the chain', wholeNumber, 40)

@@ -9,16 +9,18 @@ import { peek, readBytes, UsageError, type Session, type TrustOptions } from '..
 
 export interface TraceFile {
   readonly trace: Trace;
+  readonly bytes: Uint8Array;
   /** False if the file is damaged. The warning has already been printed. */
   readonly isWhole: boolean;
 }
 
 /** Throws if no part of the file is usable. */
 export function readTraceFile(path: string, session: Session): TraceFile {
-  const { trace, problem } = readPaged(readTraceBytes(path, session));
+  const bytes = readTraceBytes(path, session);
+  const { trace, problem } = readPaged(bytes);
   if (trace === null) throw unusableTrace(path, problem, session);
   if (problem !== null) session.io.note(`${path}: ${problem}\n`);
-  return { trace, isWhole: problem === null };
+  return { trace, bytes, isWhole: problem === null };
 }
 
 /**

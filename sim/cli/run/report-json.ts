@@ -1,9 +1,10 @@
 /** The result of a run as JSON. */
+import { storyJson, storyLines } from '../../report/index.ts';
 import { coveredBy, messagesOf, tallyRun } from '../../run/index.ts';
 import type { RunReport } from './run-one.ts';
 
 /** The format is documented in docs/commands.md. */
-export function jsonOf({ plan, run, outcome, verdict, prepared }: RunReport): object {
+export function jsonOf({ plan, run, outcome, verdict, prepared, storyData }: RunReport): object {
   const { violation } = run;
   return {
     scenario: plan.file,
@@ -17,6 +18,7 @@ export function jsonOf({ plan, run, outcome, verdict, prepared }: RunReport): ob
     invariants: run.verdicts.map((one) => ({ id: one.id, outcome: one.outcome })),
     covered: coveredBy(tallyRun(prepared, run.world)),
     doubts: messagesOf(verdict.reasons),
+    story: violation && storyJson(storyLines(storyData)),
     violation:
       violation === null
         ? null

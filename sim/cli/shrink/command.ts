@@ -2,7 +2,7 @@
 import { basename } from 'node:path';
 import { checkPlace, failureIn, improve, lengthOf, minimize, save } from '../../pipeline/index.ts';
 import type { Failure, Saved, Target } from '../../pipeline/index.ts';
-import { causeText, keptText, shrinkProgressText, shrinkText } from '../../report/index.ts';
+import { causeText, keptText, shrinkProgressText, shrinkText, toldStory } from '../../report/index.ts';
 import type { ShrinkProgress } from '../../report/index.ts';
 import { missingRules, trySubject } from '../../run/index.ts';
 import { editScenario } from '../../scenario/index.ts';
@@ -110,6 +110,7 @@ function report(
       replays: shrunk.replays,
       lengths,
       steps: storyOf(shrunk).lines.map(({ label, without }) => ({ label, needed: without })),
+      story: toldStory(saved),
       shrunk: paths?.trace ?? null,
       scenario: paths?.scenario ?? null,
     };

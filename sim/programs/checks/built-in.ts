@@ -2,6 +2,7 @@
 import type { Finding, Invariant, Monitor, NodeView, WorldView } from '../../engine/index.ts';
 import type { End } from '../../node/index.ts';
 import type { ProgramState } from '../protocol.ts';
+import { uncaughtAssertionText } from './assertions.ts';
 
 const stateOf = (node: NodeView | undefined) => (node?.state ?? null) as ProgramState | null;
 
@@ -42,7 +43,9 @@ export const noUncaughtError = atNode(
     const { code, error, summary } = ended;
     const [first = ''] = (error ?? '').split('\n');
     const how = error === undefined ? `with code ${code}` : `with an uncaught error: ${first}`;
-    const message = `${node} ${summary ?? `exited ${how}`}`;
+    const assertion = uncaughtAssertionText(error ?? '');
+    const what = assertion === null ? `exited ${how}` : `failed its assertion ${assertion}`;
+    const message = `${node} ${summary ?? what}`;
     return { message, facts: [{ text: error ?? `exit code ${code}`, node, event }] };
   },
 );

@@ -1,11 +1,13 @@
 /**
  * Calls `finally` with the stand-ins of a finished run, and turns what it throws into a finding.
  */
+import { readFileSync } from 'node:fs';
 import { relative } from 'node:path';
 import { fileURLToPath } from 'node:url';
 import { inspect, stripVTControlCharacters } from 'node:util';
 import { NotSimulatedError, type Fact, type Finding, type World } from '../../engine/index.ts';
 import { hostNames, type ProgramsConfig } from '../../scenario/index.ts';
+import { assertionText, type Thrown } from '../checks/assertions.ts';
 import type { ProgramState } from '../protocol.ts';
 import { StandInFork, QuestionError } from './ask.ts';
 import { hasView, viewOf, type StandInView } from './views.ts';
@@ -85,7 +87,7 @@ const LONGEST = 1000;
 const MOST_LINES = 20;
 
 function findingOf(error: unknown): Finding {
-  const thrown = Object(error) as Partial<Error> & { actual?: unknown; expected?: unknown };
+  const thrown = Object(error) as Thrown;
   const text = stripVTControlCharacters(thrown.message ?? String(error)).slice(0, LONGEST);
   const [first = '', ...more] = text.split('\n').filter((line) => line.trim() !== '');
   // Vitest shortens the values in its message; Jest and node:assert print them on further lines.
@@ -101,8 +103,19 @@ function findingOf(error: unknown): Finding {
   const place = placeOf(thrown.stack ?? '');
   const texts = [...values, place === null ? '' : `finally fails at ${place}`];
   const facts = texts.filter((one) => one !== '').map((one): Fact => ({ text: one }));
+  const message = assertionText(thrown, first, place === null ? '' : lineAt(place));
   // The witness makes the shrinker keep the same failing assertion.
-  return { message: first, facts, ...(place !== null && { witness: place }) };
+  return { message: message ?? first, facts, ...(place !== null && { witness: place }) };
+}
+
+/** Empty if the file cannot be read, as for evaluated code. */
+function lineAt(place: string): string {
+  const [, file = '', line] = /^(.*):(\d+)$/.exec(place) ?? [];
+  try {
+    return readFileSync(file, 'utf8').split('\n')[Number(line) - 1] ?? '';
+  } catch {
+    return '';
+  }
 }
 
 /** The first frame in the user's own files: `api.test.ts:12`. */
