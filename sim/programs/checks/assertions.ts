@@ -111,7 +111,7 @@ function subjectIn(source: string): string | null {
  */
 export function uncaughtAssertionText(stack: string): string | null {
   const [first = '', ...rest] = stack.split('\n');
-  if (!/^AssertionError\b.*?: (?:Expected .*(?:equal|unequal)\b.*|The expression eval.*):$/.test(first)) {
+  if (!/^AssertionError\b.*?: (?:Expected (?:values|"actual") |The expression evaluated )/.test(first)) {
     return null;
   }
   const frames = rest.flatMap((line) => /^ {4}at (?:.* \()?(.+:\d+):\d+\)?$/.exec(line)?.[1] ?? []);

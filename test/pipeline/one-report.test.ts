@@ -1,0 +1,142 @@
+/** A failure has one report: every output shows the same lines, and a property shows them once. */
+import { readFileSync, rmSync, writeFileSync } from 'node:fs';
+import { join } from 'node:path';
+import * as fc from 'fast-check';
+import { describe, expect, test } from 'vitest';
+import { simulate } from '../../sim/index.ts';
+import { reportingTo, runMatchers, scenarios, schedules } from '../../sim/property/index.ts';
+import type { Schedule } from '../../sim/property/index.ts';
+import { subject } from '../../sim/run/index.ts';
+import type { StoryLine } from '../../sim/story/index.ts';
+import { isBuilt } from '../../sim/viewer/index.ts';
+import { cli, temporaryFolder } from '../cli/harness.ts';
+import { failureOf } from '../simulate/phases/project.ts';
+
+expect.extend(runMatchers);
+const folder = temporaryFolder();
+const squeezed = (lines: readonly string[]) => lines.map((line) => line.trim().split(/ +/).join(' '));
+
+/** From the first line with a time to the next empty line. */
+const storyIn = (text: string) => squeezed(/^ +\d+ ms {2}[^]*?(?=\n\n)/m.exec(text)?.[0].split('\n') ?? []);
+
+function storyInPage(trace: string): string[] {
+  const page = readFileSync(trace.replace(/msgpack$/, 'html'), 'utf8');
+  const source = /id="schism-source" type="application\/json">([^<]*)/.exec(page)?.[1] ?? '';
+  const lines = (JSON.parse(source) as { story: StoryLine[] }).story.flatMap(
+    ({ at, text, place = '', details }) => [`${Math.round(at / 1000)} ms ${text} ${place}`, ...details],
+  );
+  return squeezed(lines);
+}
+
+async function expectEverywhere(report: string): Promise<string> {
+  const story = storyIn(report);
+  const trace = /explain (\S+)/.exec(report)?.[1] ?? '';
+  expect(story.length).toBeGreaterThan(3);
+  expect(storyInPage(trace)).toEqual(story);
+  expect(storyIn((await cli(['explain', trace])).out)).toEqual(story);
+  expect(squeezed(JSON.parse((await cli(['explain', trace, '--json'])).out).story)).toEqual(story);
+  return trace;
+}
+
+describe.skipIf(!isBuilt())('the terminal, the page, explain and JSON show the same lines', () => {
+  test.each([
+    ['run', 'scenarios/lessons/quorum-of-half.yaml'],
+    ['search', 'scenarios/raft/hidden-error.yaml', '-j1'],
+  ])('of %s', async (...command) => {
+    const args = [...command, '--out', join(folder, `${command[0]}.msgpack`)];
+    const { out } = await cli(args);
+    const trace = await expectEverywhere(out);
+    expect(squeezed(JSON.parse((await cli([...args, '--json'])).out).story)).toEqual(storyIn(out));
+    rmSync(trace.replace(/msgpack$/, 'html'));
+    expect(storyIn((await cli(['explain', trace])).out)).toEqual(storyIn(out));
+  });
+
+  test("of a test's finally, which no command can evaluate", async () => {
+    const run = join(folder, 'api.mjs');
+    writeFileSync(
+      run,
+      `import http from 'node:http'; http.createServer((_, response) => response.end()).listen(80);`,
+    );
+    const report = await failureOf(
+      simulate({
+        programs: { api: { run } },
+        clients: 1,
+        async client({ note }) {
+          note('status', (await fetch('http://api/')).status);
+        },
+        finally({ noted }) {
+          const [status] = noted('status');
+          expect(status).toBe(201);
+        },
+        ...({ faults: [], seed: 1, runs: 1, time: '100s', duration: '100ms' } as const),
+      }),
+    );
+    expect(report.split('\n')[0]).toBe('status is 200, but should be 201');
+    const trace = await expectEverywhere(report);
+    // The page of another run is not believed.
+    const other = join(folder, 'other.msgpack');
+    await cli(['scenarios/lessons/quorum-of-half.yaml', '--out', other]);
+    writeFileSync(trace.replace(/msgpack$/, 'html'), readFileSync(other.replace(/msgpack$/, 'html')));
+    expect(JSON.parse((await cli(['explain', trace, '--json'])).out).story).toBeNull();
+    for (const ending of ['msgpack', 'yaml', 'html']) rmSync(trace.replace(/msgpack$/, ending));
+  });
+});
+
+describe('a failed property', () => {
+  const base = { protocol: 'raft', mutants: ['vote-not-persisted'] };
+  const anyRun = schedules(subject({ ...base, cluster_config: { nodes: 3 } }));
+  const options = { seed: 1, numRuns: 1000, reporter: reportingTo(folder) };
+  function errorOf<Values>(property: fc.IProperty<Values>, more: object = {}): Error {
+    try {
+      fc.assert(property, { ...options, ...more });
+    } catch (error) {
+      return error as Error;
+    }
+    throw new Error('it passed');
+  }
+
+  test('tells its run once, with one seed and a line that does not shrink again', () => {
+    let calls = 0;
+    const property = fc.property(anyRun, (run: Schedule) => {
+      calls++;
+      expect(run).toHold();
+    });
+    const { message, cause } = errorOf(property);
+    const lines = message.split('\n');
+    expect(lines[0]).toMatch(/^n\d and n\d were both elected leader of term \d$/);
+    expect(lines.length).toBeLessThan(50);
+    expect(message).not.toMatch(/Counterexample|schedule:|world run/);
+    expect(cause).toBeUndefined();
+    const [line, ...others] = lines.filter((one) => /seed/i.test(one));
+    expect(others).toEqual([]);
+    const [, seed, path] = /\{ seed: (\d+), path: "(\d+)", endOnFailure: true \}/.exec(line ?? '') ?? [];
+    calls = 0;
+    const again = errorOf(property, { seed: Number(seed), path, endOnFailure: true });
+    expect(again.message).toContain('raft/election-safety');
+    expect(again.message).not.toContain('Shrunk');
+    expect(calls).toBe(1);
+  });
+
+  test('keeps an error of its own, its other values, and a run without a violation', () => {
+    const own = new Error('too few leaders');
+    const property = fc.property(anyRun, fc.constant('extra'), () => {
+      throw own;
+    });
+    const { message, cause } = errorOf(property);
+    expect(message.split('\n')[0]).toBe('too few leaders');
+    expect(message).toContain('no invariant is violated');
+    expect(message).toMatch(/With +"extra"/);
+    expect(cause).toBe(own);
+  });
+
+  test('of scenarios shows the scenario and its story', () => {
+    const anyScenario = scenarios({ base: { protocol: 'raft', mutants: ['quorum-half'] } });
+    const { message } = errorOf(fc.property(anyScenario, (run) => run.holds()));
+    expect(message.match(/^ +protocol: raft$/gm)).toHaveLength(1);
+    expect(message).toContain(`: ${message.split('\n')[0]}\n`);
+  });
+
+  test('without a run has the report of fast-check', () => {
+    expect(errorOf(fc.property(fc.nat(), () => false)).message).toContain('Counterexample: [0]');
+  });
+});
