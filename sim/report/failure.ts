@@ -20,18 +20,21 @@ const SHOWN = 12;
 
 /**
  * Empty if there is no violation. `isWanted` means that the scenario expects it, so it is not shown
- * in red.
+ * in red. `isMinimal`: each event is needed, so a short run is listed whole.
  */
 export function failureText(
   trace: Trace,
   isWanted: boolean,
   { paint, io }: Style,
   storyData: StoryData | null = null,
+  { hasHeadline = false, isMinimal = false } = {},
 ): string {
   const found = explain(trace);
   if (found === null) return '';
-  const { violation, chain } = found;
+  const { violation } = found;
   const { events } = trace;
+  const isWhole = isMinimal && events.length <= SHOWN && found.chain.length < events.length;
+  const chain = isWhole ? events.map(({ index }) => index) : found.chain;
   const alarm = isWanted ? paint.bold : paint.bad;
   const where = violation.node === null ? '' : ` (${violation.node})`;
   const moment = momentOf(trace, violation);
@@ -62,10 +65,10 @@ export function failureText(
       `  ${violation.invariant} violated ${whenText(violation, moment)}, ` +
         `${ms(violation.at)}${where}`,
     ),
-    `    ${violation.message}`,
+    ...(hasHeadline ? [] : [`    ${violation.message}`]),
     ...byzantineNote(trace),
     ...(facts.length === 0 ? [] : ['', '  Facts in conflict', ...facts]),
-    ...(hasChain ? ['', `  Why  (${beforeText(trace, found)})`, ...earlier, ...lines] : []),
+    ...(hasChain ? ['', `  Why  (${beforeText(trace, { ...found, chain })})`, ...earlier, ...lines] : []),
     ...cycleLines(trace),
     '',
   ].join('\n');

@@ -7,7 +7,7 @@ import { count, type StoryData } from '../story/index.ts';
 import type { Trace } from '../trace/index.ts';
 import { failureText } from './failure.ts';
 import { rareText, type RareNeed } from './rare.ts';
-import { formatStory } from './story-text.ts';
+import { formatStory, storyJson, storyLines } from './story-text.ts';
 
 export interface Reported {
   readonly violation: Violation;
@@ -65,19 +65,26 @@ export interface ArtifactPaths {
   readonly unfinished?: string;
 }
 
-/** What was violated and why. */
+/** What was violated, in the first line, and why. */
 export function causeText(given: Reported, style: Style): string {
   const reported = { ...given, ...given.told };
   const { violation, kept, storyData, failsBy, faults, isExpected } = reported;
   if (kept === null) return `${headline(reported)}\n`;
   const slow = given.told ? '  In this run, nodes and messages may be slow.\n' : '';
   const story = storyData === null ? '' : `${slow}${formatStory(storyData, style)}\n`;
-  const rare = rareText(reported.rare);
+  const head = `${headline(reported)}\n${rareText(reported.rare)}\n${story}`;
   // For a timed run of programs, the story is enough. A schedule also needs its order of events.
   if (failsBy === 'faults' && faults !== undefined && storyData !== null) {
-    return `${headline(reported)}\n${rare}\n${story}${factsText(violation)}`;
+    return `${head}${factsText(violation)}`;
   }
-  return `${rare && `${rare}\n`}${story}${failureText(kept.trace, isExpected, style, storyData)}\n`;
+  const shown = { hasHeadline: true, isMinimal: reported.shrunk?.isMinimal === true };
+  return `${head}${failureText(kept.trace, isExpected, style, storyData, shown)}\n`;
+}
+
+/** The story in `causeText`, for JSON output. */
+export function toldStory(reported: Reported): string[] | null {
+  const { storyData } = reported.told ?? reported;
+  return storyData && storyJson(storyLines(storyData));
 }
 
 /** How it was found and shrunk. */

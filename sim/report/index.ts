@@ -1,10 +1,11 @@
 /** Reports of a run for commands and tests: story, failure, HTML and JUnit. */
 export { failureText } from './failure.ts';
-export { causeText, keptText, shrinkProgressText, shrinkText } from './found.ts';
+export { causeText, keptText, shrinkProgressText, shrinkText, toldStory } from './found.ts';
 export type { ArtifactPaths, Told, Reported, ShrinkProgress } from './found.ts';
 export { junitText, type TestCase } from './junit.ts';
 export { pageStory, writeHtmlReport } from './html-report.ts';
 export { catalogueOf, replayStory } from './replay-story.ts';
-export { formatStory } from './story-text.ts';
+export { savedStory } from './saved-story.ts';
+export { formatLines, formatStory, storyJson, storyLines } from './story-text.ts';
 export { unreachedProbes } from './unreached.ts';
 export { rareIn, rareLines, rareNeeds, rareText, type RareNeed } from './rare.ts';

@@ -92,11 +92,10 @@ async function searchFile(file: string, options: SearchOptions): Promise<Searche
   const verdict = searchVerdict(target, { totals, saved, runs: budget });
   if (verdict.outcome === 'inconclusive') throw inconclusiveError(file, verdict);
   if (saved !== null && verdict.outcome === 'failed') {
-    const { invariant, message } = saved.violation;
     const files = saved.paths === null ? notes.join('') : keptText(saved.paths, style);
-    const report = `${causeText(saved, style)}${shrinkText(saved)}\n${files}`;
-    const head = `${file}: ${invariant} is violated (seed ${seed}): ${message}`;
-    throw new SimulationError(`${head}\n\n${report}`, { verdict });
+    const which = `  ${file}: ${saved.violation.invariant} is violated (seed ${seed})\n`;
+    const report = `${causeText(saved, style)}${which}${shrinkText(saved)}\n${files}`;
+    throw new SimulationError(report, { verdict });
   }
   for (const message of messagesOf(verdict.warnings ?? [])) console.warn(`warning: ${message}`);
   return summaryOf(target, { totals, saved, verdict });

@@ -41,7 +41,7 @@ async function expectEverywhere(report: string): Promise<string> {
 describe.skipIf(!isBuilt())('the terminal, the page, explain and JSON show the same lines', () => {
   test.each([
     ['run', 'scenarios/lessons/quorum-of-half.yaml'],
-    ['search', 'scenarios/raft/hidden-error.yaml', '-j1'],
+    ['search', 'scenarios/lessons/quorum-of-half.yaml', '-j1'],
   ])('of %s', async (...command) => {
     const args = [...command, '--out', join(folder, `${command[0]}.msgpack`)];
     const { out } = await cli(args);

@@ -107,7 +107,7 @@ describe('schedules', () => {
 });
 
 describe('a failed property', () => {
-  test('prints seed, path, scenario and replay line, and leaves a trace that replays', async () => {
+  test('prints seed, path, steps and replay line, and leaves a trace that replays', async () => {
     const leased = subject(
       {
         protocol: './test/examples/lock.ts',
@@ -119,8 +119,8 @@ describe('a failed property', () => {
     const property = fc.property(schedules(leased), holds);
     const failing = () => fc.assert(property, { seed: 1, reporter: reportingTo(folder) });
     const trace = join(folder, 'lock-1.msgpack');
-    expect(failing).toThrow(/seed: 1, path: "[\d:]+", endOnFailure: true/);
-    expect(failing).toThrow(/schedule:\n( +- (fire|deliver) n\d.*\n)+/);
+    expect(failing).toThrow(/seed: 1, path: "\d+", endOnFailure: true/);
+    expect(failing).toThrow(/ms {2}n1 lease\n/);
     expect(failing).toThrow(`npx --no schism replay ${trace}`);
     expect(readTrace(readFileSync(trace)).trace?.footer?.violation?.invariant).toBe(
       'lock/mutual-exclusion',

@@ -21,6 +21,11 @@ export const isOld = ({ world }: Ending, us: number): boolean => world.now - us 
 /** ` (api.ts:12)` */
 export const placed = (place: string | null | undefined): string => (place ? ` (${place})` : '');
 
+const LONGEST = 200;
+
+export const cut = (text: string): string =>
+  text.length > LONGEST ? `${text.slice(0, LONGEST)}…` : text;
+
 const MOST = 3;
 
 /** A leak repeats itself, so lines that differ only in times and counts are told once. */

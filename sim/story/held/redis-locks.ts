@@ -2,7 +2,7 @@
 import { ms } from '../../faults/index.ts';
 import type { Exchange } from '../exchange.ts';
 import { count, some } from '../format.ts';
-import { fewOf, isOld, type Ending } from './ending.ts';
+import { cut, fewOf, isOld, type Ending } from './ending.ts';
 
 const TAKES = /^(?:setnx (\S+) |set (\S+) .* nx\b)/i;
 const READS = /^(?:get|exists|p?ttl|watch) /i;
@@ -41,7 +41,7 @@ export function redisLockTexts(ending: Ending): string[] {
     const others = some([...new Set(refused.map(({ from }) => name(from)))]);
     const holds = `${name(taken.from)} took a lock in ${name(taken.to)} at ${ms(taken.sentAt)}`;
     const waits = `${others} asked for it ${count(refused.length, 'time')} in vain`;
-    return [`${holds} (${taken.decoded.text()}); ${waits}, last at ${ms(last.sentAt)}`];
+    return [`${holds} (${cut(taken.decoded.text())}); ${waits}, last at ${ms(last.sentAt)}`];
   });
   return fewOf(texts, 'locks');
 }

@@ -4,7 +4,7 @@ import type { Connection } from '../connection.ts';
 import { STUCK_US, type Exchange } from '../exchange.ts';
 import { count } from '../format.ts';
 import type { LockWait } from '../sql/lines.ts';
-import { fewOf, isOld, placed, type Ending } from './ending.ts';
+import { cut, fewOf, isOld, placed, type Ending } from './ending.ts';
 import type { HeldLines } from './index.ts';
 import type { Session, Sessions } from './sessions.ts';
 
@@ -88,7 +88,7 @@ const writesOf = ({ transaction }: Session) =>
     /\b(?:INSERT 0|UPDATE|DELETE|MERGE) [1-9]/.test(reply?.text() ?? ''),
   );
 
-const quote = ({ decoded, line }: Exchange) => `${decoded.text()}${placed(line.place)}`;
+const quote = ({ decoded, line }: Exchange) => `${cut(decoded.text())}${placed(line.place)}`;
 
 function transactionText(ending: Ending, session: Session): string {
   const { connection, transaction, isAlive, hasFailed } = session;
