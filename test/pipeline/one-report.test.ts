@@ -14,6 +14,11 @@ import { failureOf } from '../simulate/phases/project.ts';
 
 expect.extend(runMatchers);
 const folder = temporaryFolder();
+const halves = join(folder, 'halves.yaml');
+writeFileSync(
+  halves,
+  '{ name: halves, protocol: raft, mutants: [quorum-half], cluster_config: { nodes: 4 }, seed: 1 }',
+);
 const squeezed = (lines: readonly string[]) => lines.map((line) => line.trim().split(/ +/).join(' '));
 
 /** From the first line with a time to the next empty line. */
@@ -41,7 +46,7 @@ async function expectEverywhere(report: string): Promise<string> {
 describe.skipIf(!isBuilt())('the terminal, the page, explain and JSON show the same lines', () => {
   test.each([
     ['run', 'scenarios/lessons/quorum-of-half.yaml'],
-    ['search', 'scenarios/lessons/quorum-of-half.yaml', '-j1'],
+    ['search', halves, '-j1'],
   ])('of %s', async (...command) => {
     const args = [...command, '--out', join(folder, `${command[0]}.msgpack`)];
     const { out } = await cli(args);
