@@ -68,7 +68,9 @@ export function failureText(
     ...(hasHeadline ? [] : [`    ${violation.message}`]),
     ...byzantineNote(trace),
     ...(facts.length === 0 ? [] : ['', '  Facts in conflict', ...facts]),
-    ...(hasChain ? ['', `  Why  (${beforeText(trace, { ...found, chain })})`, ...earlier, ...lines] : []),
+    ...(hasChain
+      ? ['', `  Why  (${beforeText(trace, { ...found, chain })})`, ...earlier, ...lines]
+      : []),
     ...cycleLines(trace),
     '',
   ].join('\n');

@@ -94,7 +94,7 @@ async function searchFile(file: string, options: SearchOptions): Promise<Searche
   if (saved !== null && verdict.outcome === 'failed') {
     const files = saved.paths === null ? notes.join('') : keptText(saved.paths, style);
     const which = `  ${file}: ${saved.violation.invariant} is violated (seed ${seed})\n`;
-    const report = `${causeText(saved, style)}${which}${shrinkText(saved)}\n${files}`;
+    const report = `${causeText(saved, style)}${shrinkText(saved)}${which}\n${files}`;
     throw new SimulationError(report, { verdict });
   }
   for (const message of messagesOf(verdict.warnings ?? [])) console.warn(`warning: ${message}`);

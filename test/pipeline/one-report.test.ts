@@ -19,16 +19,21 @@ writeFileSync(
   halves,
   '{ name: halves, protocol: raft, mutants: [quorum-half], cluster_config: { nodes: 4 }, seed: 1 }',
 );
-const squeezed = (lines: readonly string[]) => lines.map((line) => line.trim().split(/ +/).join(' '));
+const squeezed = (lines: readonly string[]) =>
+  lines.map((line) => line.trim().split(/ +/).join(' '));
 
 /** From the first line with a time to the next empty line. */
-const storyIn = (text: string) => squeezed(/^ +\d+ ms {2}[^]*?(?=\n\n)/m.exec(text)?.[0].split('\n') ?? []);
+const storyIn = (text: string) =>
+  squeezed(/^ +\d+ ms {2}[^]*?(?=\n\n)/m.exec(text)?.[0].split('\n') ?? []);
 
 function storyInPage(trace: string): string[] {
   const page = readFileSync(trace.replace(/msgpack$/, 'html'), 'utf8');
   const source = /id="schism-source" type="application\/json">([^<]*)/.exec(page)?.[1] ?? '';
   const lines = (JSON.parse(source) as { story: StoryLine[] }).story.flatMap(
-    ({ at, text, place = '', details }) => [`${Math.round(at / 1000)} ms ${text} ${place}`, ...details],
+    ({ at, text, place = '', details }) => [
+      `${Math.round(at / 1000)} ms ${text} ${place}`,
+      ...details,
+    ],
   );
   return squeezed(lines);
 }
@@ -81,7 +86,10 @@ describe.skipIf(!isBuilt())('the terminal, the page, explain and JSON show the s
     // The page of another run is not believed.
     const other = join(folder, 'other.msgpack');
     await cli(['scenarios/lessons/quorum-of-half.yaml', '--out', other]);
-    writeFileSync(trace.replace(/msgpack$/, 'html'), readFileSync(other.replace(/msgpack$/, 'html')));
+    writeFileSync(
+      trace.replace(/msgpack$/, 'html'),
+      readFileSync(other.replace(/msgpack$/, 'html')),
+    );
     expect(JSON.parse((await cli(['explain', trace, '--json'])).out).story).toBeNull();
     for (const ending of ['msgpack', 'yaml', 'html']) rmSync(trace.replace(/msgpack$/, ending));
   });
@@ -114,7 +122,8 @@ describe('a failed property', () => {
     expect(cause).toBeUndefined();
     const [line, ...others] = lines.filter((one) => /seed/i.test(one));
     expect(others).toEqual([]);
-    const [, seed, path] = /\{ seed: (\d+), path: "(\d+)", endOnFailure: true \}/.exec(line ?? '') ?? [];
+    const [, seed, path] =
+      /\{ seed: (\d+), path: "(\d+)", endOnFailure: true \}/.exec(line ?? '') ?? [];
     calls = 0;
     const again = errorOf(property, { seed: Number(seed), path, endOnFailure: true });
     expect(again.message).toContain('raft/election-safety');

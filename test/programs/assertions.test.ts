@@ -16,7 +16,10 @@ describe('finally', () => {
     ['Math.max(1, 2) is 2, but should be 1', () => expect(Math.max(1, 2)).toBe(1)],
     ['rows lacks 3, 4, 5 and 1 more', () => expect(rows).toEqual([1, 2, 2, 3, 4, 5, 6])],
     ['rows[0]: expected 1 to be less than 0', () => expect(rows[0]).toBeLessThan(0)],
-    ['the books do not balance', () => assert.equal(account.balance, 0, 'the books do not balance')],
+    [
+      'the books do not balance',
+      () => assert.equal(account.balance, 0, 'the books do not balance'),
+    ],
     ['no rows', () => Promise.reject(new Error('no rows'))],
   ])('%s', async (text, check) => expect(await firstLine(check)).toBe(text));
 

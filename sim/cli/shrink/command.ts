@@ -2,7 +2,13 @@
 import { basename } from 'node:path';
 import { checkPlace, failureIn, improve, lengthOf, minimize, save } from '../../pipeline/index.ts';
 import type { Failure, Saved, Target } from '../../pipeline/index.ts';
-import { causeText, keptText, shrinkProgressText, shrinkText, toldStory } from '../../report/index.ts';
+import {
+  causeText,
+  keptText,
+  shrinkProgressText,
+  shrinkText,
+  toldStory,
+} from '../../report/index.ts';
 import type { ShrinkProgress } from '../../report/index.ts';
 import { missingRules, trySubject } from '../../run/index.ts';
 import { editScenario } from '../../scenario/index.ts';

@@ -63,7 +63,8 @@ const isPlain = (value: unknown): value is Record<string, unknown> =>
   Object.prototype.toString.call(value) === '[object Object]';
 
 /** Under Jest the two values may come from different realms, whose prototypes differ. */
-const isSame = (a: unknown, b: unknown): boolean => isDeepStrictEqual(a, b) || keyOf(a) === keyOf(b);
+const isSame = (a: unknown, b: unknown): boolean =>
+  isDeepStrictEqual(a, b) || keyOf(a) === keyOf(b);
 
 const WHOLE = { depth: 20, maxArrayLength: null, maxStringLength: null, sorted: true };
 const keyOf = (value: unknown): string => inspect(value, WHOLE);
@@ -91,7 +92,9 @@ const shown = (value: unknown) =>
 
 /** The first argument of the line's only assertion, if it ends on that line. */
 function subjectIn(source: string): string | null {
-  const calls = [...source.matchAll(/\b(?:assert(?:\.\w+)*|expect)\(|(?<![.\w])(?:\w*[eE]qual|ok)\(/g)];
+  const calls = [
+    ...source.matchAll(/\b(?:assert(?:\.\w+)*|expect)\(|(?<![.\w])(?:\w*[eE]qual|ok)\(/g),
+  ];
   const [call] = calls;
   if (call === undefined || calls.length > 1) return null;
   const rest = source.slice(call.index + call[0].length);
@@ -99,7 +102,14 @@ function subjectIn(source: string): string | null {
   for (const { 0: token, index } of rest.matchAll(/(['"`])(?:\\.|(?!\1).)*\1|[()[\]{},]/g)) {
     if ('([{'.includes(token)) depth++;
     else if (depth === 0 && '),'.includes(token)) {
-      return cut(rest.slice(0, index).trim().replace(/^await /, '')) || null;
+      return (
+        cut(
+          rest
+            .slice(0, index)
+            .trim()
+            .replace(/^await /, ''),
+        ) || null
+      );
     } else if (')]}'.includes(token)) depth--;
   }
   return null;
@@ -111,7 +121,9 @@ function subjectIn(source: string): string | null {
  */
 export function uncaughtAssertionText(stack: string): string | null {
   const [first = '', ...rest] = stack.split('\n');
-  if (!/^AssertionError\b.*?: (?:Expected (?:values|"actual") |The expression evaluated )/.test(first)) {
+  if (
+    !/^AssertionError\b.*?: (?:Expected (?:values|"actual") |The expression evaluated )/.test(first)
+  ) {
     return null;
   }
   const frames = rest.flatMap((line) => /^ {4}at (?:.* \()?(.+:\d+):\d+\)?$/.exec(line)?.[1] ?? []);
