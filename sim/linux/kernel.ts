@@ -99,10 +99,12 @@ export interface Thread {
   /** What a call that waits has done so far. It is 0 when a call begins. */
   progress: number;
   readonly futex: { address: number; bits: number; since: number };
-  /** How many of its calls in a row were polls; see `calls/time.ts`. */
+  /** How many of its calls in a row were yields. */
   polls: number;
   /** Set while it spins or yields: it is not chosen before this time. */
   restsUntil?: number;
+  /** Only for Go's monitor: how many of its next sleeps end on time. */
+  shortNaps?: number;
   blocked: bigint;
   /** The mask to restore after a call that has replaced it for its wait. */
   blockedBefore: bigint | null;

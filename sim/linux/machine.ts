@@ -39,7 +39,13 @@ const UPTIME = 100 * SECOND;
 const [IDS_PER_NODE, IDS_PER_START] = [4096, 61];
 
 /** These make Rust and Python print a stack trace when they crash. */
-const ENVIRONMENT = { HOME, LANG: 'C.UTF-8', RUST_BACKTRACE: '1', PYTHONFAULTHANDLER: '1' };
+const ENVIRONMENT = {
+  HOME,
+  LANG: 'C.UTF-8',
+  TZ: 'UTC',
+  RUST_BACKTRACE: '1',
+  PYTHONFAULTHANDLER: '1',
+};
 
 /** Runs with this many consecutive seeds start alike, so that they can share a snapshot. */
 const SEEDS_PER_START = 8;

@@ -6,6 +6,7 @@ import { endProcess } from './calls/processes.ts';
 import { deliverSignal, raiseFault } from './calls/signals.ts';
 import { stackOf } from './ending.ts';
 import { CallError, notModelled } from './errors.ts';
+import { isMonitor, wakeMonitors } from './go-monitor.ts';
 import { draw, finish, WAITS, type Kernel, type Result, type Thread } from './kernel.ts';
 import { limitReached } from './limits.ts';
 import { STOP } from './stepper.ts';
@@ -16,7 +17,7 @@ const CALL_TIME = MICROSECOND;
 const [PATIENT_STEPS, SLOWEST_CALL] = [5, 100 * MICROSECOND];
 /** A thread that only spins or yields rests, each time twice as long. */
 const [FIRST_REST, LONGEST_REST] = [10 * MICROSECOND, 10 * MILLISECOND];
-const SCHED_YIELD = callNumber('sched_yield');
+const [READ, SCHED_YIELD] = [callNumber('read'), callNumber('sched_yield')];
 /** Larger arguments are not hashed. Addresses change with the length of the program's path. */
 const LARGEST_HASHED = 0x10_0000;
 /** Waits that end this soon after the start of a step are a part of it, and no event of their own. */
@@ -29,10 +30,17 @@ const SWITCH_ODDS = 4;
  */
 export function runThreads(kernel: Kernel, slice: number): number {
   const [horizon, end] = [kernel.now + HORIZON, kernel.now + slice];
+  // The thread that has run so far, while it is the only one.
+  let alone: Thread | null | undefined;
   while (kernel.processes[0]?.status === null) {
     while (kernel.hasChanged || kernel.now >= kernel.deadline) retryWaits(kernel);
     const thread = chooseThread(kernel);
-    if (thread === null) {
+    if (thread !== null && !isMonitor(thread))
+      alone = alone === undefined || alone === thread ? thread : null;
+    if (thread === null && alone?.call[0] === READ) {
+      alone = null;
+      wakeMonitors(kernel);
+    } else if (thread === null) {
       // The bound is stale if a wait has ended early.
       if (kernel.deadline < Infinity) kernel.deadline = nextDeadline(kernel);
       if (kernel.deadline > horizon) {
@@ -113,6 +121,7 @@ function rest(thread: Thread): void {
   const { kernel } = thread;
   // To find out that a thread spins takes the host long, so that starts with the longest rest.
   const rounds = thread.call[0] === STOP.SPINNING ? Infinity : thread.polls++ / 2;
+  if (rounds === Infinity) wakeMonitors(kernel);
   thread.restsUntil = kernel.now + Math.min(FIRST_REST << Math.min(rounds, 16), LONGEST_REST);
   kernel.deadline = Math.min(kernel.deadline, thread.restsUntil);
   kernel.running = null;

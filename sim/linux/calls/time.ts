@@ -1,14 +1,13 @@
 /** Clocks and sleeps. The clocks of processor time show the monotonic time. */
 import { E, MICROSECOND, MILLISECOND, SECOND, words } from '../abi.ts';
 import { fail } from '../errors.ts';
+import { sleepOf } from '../go-monitor.ts';
 import { give, wait, type Calls, type Kernel, type Result, type Thread } from '../kernel.ts';
 import { EPOCH } from '../stepper.ts';
 
 const WALL_CLOCKS = new Set([0, 5, 11]);
 export const TIMER_ABSTIME = 1;
 const LAST_CLOCK = 11;
-/** See `nanosleep`. */
-const [GO_MONITOR_NAP, GO_MONITOR_PATIENCE] = [20 * MICROSECOND, 10 * MILLISECOND];
 
 /** Fails for a clock that does not exist. Negative ones are those of a process or a thread. */
 export const isWallClock = (clock: number): boolean =>
@@ -43,17 +42,8 @@ const sleep = (thread: Thread, duration: () => number): Result =>
   thread.waitsFor === null ? wait(thread, 'time', duration()) : 0;
 
 export const timeCalls = {
-  /**
-   * While a thread blocks in a read, Go's monitor polls about 60 times in 10 ms. A sleep may always
-   * take longer, so every second one of its naps takes all that time.
-   */
   nanosleep: (thread, time) =>
-    sleep(thread, () => {
-      const duration = readDuration(thread, time || fail(E.FAULT));
-      return duration === GO_MONITOR_NAP && ++thread.polls % 2 === 0
-        ? GO_MONITOR_PATIENCE
-        : duration;
-    }),
+    sleep(thread, () => (time === 0 ? fail(E.FAULT) : sleepOf(thread, readDuration(thread, time)))),
   clock_nanosleep: (thread, clock, flags, time) =>
     sleep(thread, () => {
       const isWall = isWallClock(clock);
