@@ -40,10 +40,13 @@ export function* searchAgain(
       if (replayer.events >= last || replayer.mustStop()) return null;
       const other = { ...best, subject: pinned, seed: `${seed}+${++tries}` };
       const candidate = { ...other, timeline: { faults: [], durationUs } };
+      const spent = replayer.events;
       const world = yield* replayer.fails(candidate, { like: violation.message });
       // If a final check fails in the very first try, it may only be missing the later requests.
       if (world !== null && i === 0 && violation.invariant === FINAL_CHECK) break;
       if (world !== null && world.counters.events <= most) return candidate;
+      // Runs of this duration are already longer than the best.
+      if (!hasFaults && replayer.events - spent > 2 * most) return null;
     }
   }
   return null;

@@ -41,8 +41,12 @@ export function* shrinkTimed(found: Failure, replayer: Replayer, effort: Effort)
   const start = yield* shrinkRequests(mild, replayer);
   const first = yield* timeline(start);
   if (first === null) return { failure: start, shrunk: null };
-  const other = onlyRemoves ? null : yield* searchAgain(first.failure, before, replayer);
-  let best = yield* settle((other && (yield* timeline(other))) ?? first);
+  let best = yield* settle(first);
+  // What `settle` writes into the scenario belongs to its seed.
+  const unsettled = { ...best.failure, subject: first.failure.subject };
+  const other = onlyRemoves ? null : yield* searchAgain(unsettled, before, replayer);
+  const again = other && (yield* timeline(other));
+  if (again !== null) best = yield* settle(again);
   // Most faults suppress events, so the way to a short run often leads through longer ones. Only
   // if it also ends in one is length made a condition.
   if (best.shrunk.steps.length > before) {

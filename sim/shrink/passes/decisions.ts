@@ -8,8 +8,6 @@ import type { FaultAction, PendingEvent, World } from '../../engine/index.ts';
 import { findMove, moveOf, type Move } from '../move.ts';
 import type { Session } from '../session.ts';
 
-/** The pass ends after this many failed attempts in a row. Each is shorter than the run. */
-const MOST_FAILURES = 400;
 /** Longer random sequences would rarely reproduce the violation. */
 const MOST_DECISIONS = 8;
 
@@ -17,9 +15,10 @@ type Draw = (bound: number) => number;
 /** A timer, or a fault together with its end. */
 type Decision = readonly Move[];
 
-export function rebuildFromDecisions(session: Session): void {
+/** Ends after `mostFailures` failed attempts in a row. Each is shorter than the run. */
+export function rebuildFromDecisions(session: Session, mostFailures: number): void {
   if (!session.moves.some((move) => streamOf(move) !== null)) return;
-  for (let failed = 0, number = 0; failed < MOST_FAILURES && !session.isOver; number++) {
+  for (let failed = 0, number = 0; failed < mostFailures && !session.isOver; number++) {
     const seed = finish(mix(number, session.moves.length));
     let count = 0;
     const draw: Draw = (bound) => valueOf(mix(seed, count++), bound);

@@ -26,9 +26,9 @@ export interface Plan {
   readonly last: readonly Pass[];
 }
 
-const larger: readonly Pass[] = [
+const larger = (attempts: number): readonly Pass[] => [
   { name: 'world', run: simplifyWorld },
-  { name: 'decisions', run: rebuildFromDecisions },
+  { name: 'decisions', run: (session) => rebuildFromDecisions(session, attempts) },
   units('faults', eachFault),
   units('clients', eachClient),
   units('operations', eachOperation),
@@ -48,13 +48,13 @@ const pairs: Pass = { name: 'pairs of events', run: removePairs };
 const carried = units('carried values', eachValue);
 
 export const thorough: Plan = {
-  passes: [...larger, ...smaller, pairs],
+  passes: [...larger(400), ...smaller, pairs],
   last: [carried, { name: 'detours', run: replaceDetours }],
 };
 
 /** For a small budget: only passes whose number of candidates is linear. */
 export const brief: Plan = {
-  passes: [...larger, ...smaller],
+  passes: [...larger(40), ...smaller],
   last: [units('exchanges', eachExchange), carried],
 };
 

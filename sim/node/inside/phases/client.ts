@@ -73,6 +73,8 @@ async function repeat(client: Client): Promise<void> {
     it.world.report?.(['note', name, plain(value, `the note "${name}"`)]);
   it.world.report?.(['call', 'first']);
   const planned = it.startOptions.harsh?.calls?.values();
+  // The timers of planned calls do not keep the process alive.
+  if (planned !== undefined) it.timers.set(() => {}, FOR_EVER_MS);
   while (!load.isOver) {
     if (planned !== undefined && !(await reaches(planned.next().value))) break;
     const call = { at: Math.round(1000 * it.uptime()), draws: it.draws };
@@ -104,7 +106,8 @@ async function reaches(call: PlannedCall | undefined): Promise<boolean> {
     (await new Promise<boolean>((resolve) => {
       const stop = () => resolve(false);
       it.own.events.once('SIGTERM', stop);
-      it.timers.set(() => (it.own.events.off('SIGTERM', stop), resolve(true)), inMs);
+      // Unlike `set`, this keeps fractions of a millisecond, on which a race may depend.
+      it.timers.soon(() => (it.own.events.off('SIGTERM', stop), resolve(true)), inMs);
     }));
   if (call !== undefined) it.skipDrawsTo(call.draws);
   return isDue && call !== undefined;
