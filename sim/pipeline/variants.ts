@@ -102,7 +102,9 @@ export function punctual(config: WorldConfig): WorldConfig {
 
 /** A world before its first step. A run in any order begins when the programs are ready. */
 export function readyWorld(prepared: Prepared, observer: Observer | null = null): World {
-  const world = new World(prepared.world, timed, observer);
-  if (prepared.scenario.slow_nodes === true) prepared.entry.awaitReady?.(world);
+  if (prepared.scenario.slow_nodes !== true) return new World(prepared.world, timed, observer);
+  const world = new World(prepared.world, timed);
+  prepared.entry.awaitReady?.(world);
+  world.observer = observer;
   return world;
 }

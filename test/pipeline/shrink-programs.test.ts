@@ -111,6 +111,17 @@ describe('a rule that is independent of time', () => {
     expect(world.violation).toBeNull();
   });
 
+  test('begins when the programs are ready, and can be shrunk further from its trace', async () => {
+    const programs = {
+      api: { run: './api.cjs' },
+      node: { ...pings.programs.node, after: ['api'] },
+    };
+    const { told } = (await shrunk(await failing({ ...declared, programs }), 'phases')).saved;
+    expect(told?.shrunk.steps.length).toBeLessThanOrEqual(10);
+    const further = await minimize((await failureIn(told!.kept.trace)) as Failure, {});
+    expect(further.shrunk?.steps.length).toBeLessThanOrEqual(10);
+  });
+
   test('has to be declared', async () => {
     expect((await shrunk(await failing(pings), 'timed')).saved.told).toBeUndefined();
     await expect(open({ ...pings, independent_of_time: ['always/no-stale'] })).rejects.toThrow(

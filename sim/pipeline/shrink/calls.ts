@@ -6,8 +6,10 @@ import { formatDuration } from '../../values/index.ts';
 import type { Failure } from '../failure.ts';
 import type { Replayer, Work } from './replay.ts';
 
-/** The time that each call gets when they are made one after another. */
+/** Clients begin a round of calls at this interval. */
 const SLOT_US = 500_000;
+/** The number of rounds that are tried alone. */
+const ROUNDS = 6;
 
 /** Returns the same object if no call can be removed. */
 export function* shrinkCalls(failure: Failure, replayer: Replayer): Work<Failure> {
@@ -41,11 +43,32 @@ export function* shrinkCalls(failure: Failure, replayer: Replayer): Work<Failure
     return (yield* replayer.run(calm))?.violation === null;
   }
 
-  const of = (some: readonly string[]) => all.filter(({ host }) => some.includes(host));
-  const needed = yield* replayer.fewest(hosts, (some) => fails(of(some)));
+  let start = all;
+  for (const some of likelyCalls(all, checksTheEnd)) {
+    if (!(yield* fails(some))) continue;
+    start = some;
+    break;
+  }
+  const of = (some: readonly string[]) => start.filter(({ host }) => some.includes(host));
+  const active = hosts.filter((host) => of([host]).length > 0);
+  const needed = yield* replayer.fewest(active, (some) => fails(of(some)));
   const kept = yield* replayer.fewest(of(needed), fails);
   if (kept.length === all.length) return failure;
   const value = byHost(kept, ({ at, draws }) => ({ at: formatDuration(at), draws }));
   const text = editScenario(subject.text, [{ path: ['calls'], value }]);
   return { ...failure, subject: subjectOf(text, subject.file, catalogue) };
+}
+
+/**
+ * The last rounds, each alone, and then ever more of them together. Most races lie within a round,
+ * and these runs cost a fraction of one that lacks only some calls.
+ */
+function* likelyCalls(all: readonly ClientCall[], isSeenLate: boolean): Generator<ClientCall[]> {
+  // A timer may fire up to a millisecond before its round.
+  const roundOf = ({ at }: ClientCall) => Math.floor((at + 1000) / SLOT_US);
+  const rounds = [...new Set(all.map(roundOf))];
+  const within = (some: readonly number[]) => all.filter((call) => some.includes(roundOf(call)));
+  if (rounds.length < 2) return;
+  for (const round of rounds.slice(isSeenLate ? -ROUNDS : -1).toReversed()) yield within([round]);
+  for (let last = 2; 2 * last < rounds.length; last *= 2) yield within(rounds.slice(-last));
 }
