@@ -25,7 +25,11 @@ export function variantText(
   ]);
   const foundIn = { ...variant, nodes: subject.scenario.cluster_config.nodes };
   const shrunk = { variant, foundIn, violation: { invariant } };
-  const text = shrunkScenario(whole, shrunk, schedule, seed);
+  const implied = subject.scenario.maelstrom ? ['workload', 'network_assumptions'] : [];
+  const text = editScenario(
+    shrunkScenario(whole, shrunk, schedule, seed),
+    implied.map((key) => ({ path: [key], value: undefined })),
+  );
   const known = subject.prepare(seed).world.invariants.some(({ id }) => id === invariant);
   if (known) return text;
   // A handler that throws violates an invariant that a scenario cannot name.
@@ -52,6 +56,12 @@ export function withNamedByzantineNodes(scenario: Scenario): Edit[] {
 function changesTolerance({ scenario }: Subject, { nodes }: Variant): boolean {
   const { network_assumptions: network, cluster_config: cluster } = scenario;
   return mayLie(network) && !scenario.beyond_tolerance && nodes !== cluster.nodes;
+}
+
+/** A `maelstrom` section implies the clients and the network, and they cannot be written. */
+function changesImplied({ scenario }: Subject, { clients, weather }: Variant): boolean {
+  const isOther = clients !== scenario.workload?.clients || weather === 'doubled';
+  return scenario.maelstrom !== undefined && isOther;
 }
 
 /** A cache by variant and expectation. Null marks an invalid scenario. */
@@ -84,7 +94,7 @@ export function variantWorld(
   observer: Observer | null = null,
   isPunctual = false,
 ): World | null {
-  if (changesTolerance(subject, variant)) return null;
+  if (changesTolerance(subject, variant) || changesImplied(subject, variant)) return null;
   const found = variantOfSubject(subject, variant, violation);
   if (found === null) return null;
   const prepared = found.prepare(seed);

@@ -3,7 +3,7 @@ import { assert, EventKind, type Answer, type FaultAction } from '../engine/inde
 import type { PendingEvent, Request, World } from '../engine/index.ts';
 import { findMove, moveOf, type Move } from './move.ts';
 
-/** Returns the move with its epoch, operation and cause, and for a fault with its result and time. */
+/** Returns the move with its epoch, operation and cause, and for a fault with its result. */
 export function performNoted(world: World, move: Move): Move {
   const event = findMove(world, move);
   assert(event !== null, 'a run that was performed can be performed again');

@@ -41,6 +41,14 @@ const files = {
   'rules.mjs': `export const always = {
       'no stale pong': ({ node }) => node.every(({ isStale }) => !isStale),
     };`,
+  'echo.cjs': `let count = 0;
+    setInterval(() => {}, 20);
+    require('readline').createInterface({ input: process.stdin }).on('line', (line) => {
+      const { src, dest, body } = JSON.parse(line);
+      if (body.type === 'echo' && ++count === 3) throw new Error('the third echo');
+      const reply = { type: body.type + '_ok', in_reply_to: body.msg_id, echo: body.echo };
+      console.log(JSON.stringify({ src: dest, dest: src, body: reply }));
+    });`,
   // The server is busy while it is up, so a run with the crash has fewer events than one without.
   'busy.cjs': `setInterval(() => {}, 10);`,
   'late.cjs': `setTimeout(() => { throw new Error('late'); }, 900);`,
@@ -120,6 +128,16 @@ describe('a rule that is independent of time', () => {
     expect(told?.shrunk.steps.length).toBeLessThanOrEqual(10);
     const further = await minimize((await failureIn(told!.kept.trace)) as Failure, {});
     expect(further.shrunk?.steps.length).toBeLessThanOrEqual(10);
+  });
+
+  test('is told for a Maelstrom node too', async () => {
+    const failure = await failing({
+      maelstrom: { workload: 'echo', bin: './echo.cjs', node_count: 2, time_limit: '3s' },
+      independent_of_time: ['programs/no-uncaught-error'],
+    });
+    const { told } = (await shrunk(failure, 'echo')).saved;
+    expect(told?.violation.message).toContain('the third echo');
+    expect(told?.shrunk.steps.length).toBeLessThanOrEqual(20);
   });
 
   test('has to be declared', async () => {
