@@ -27,8 +27,25 @@ export interface NodeState extends ProgramState {
 const SETUP = 'c0';
 const topologyReply = replyOf();
 
-/** A blocking read of the input, or another runtime's API. Neither is a bug in the node. */
-const UNSUPPORTED = /^.*(?:EBADF|\/dev\/(?:stdin|fd\/0)|\b(?:Deno|Bun) is not defined)/;
+/** Errors of the simulated Node.js that are no bug in the node, each with its cause and remedy. */
+const UNSUPPORTED: readonly (readonly [RegExp, string, string])[] = [
+  [
+    /EBADF|\/dev\/(?:stdin|fd\/0)/,
+    'reads its input in a way that Schism does not simulate',
+    'use process.stdin of Node.js',
+  ],
+  [
+    /\b(?:Deno|Bun) is not defined|Cannot find \w+ '(?:https?:|jsr:|npm:|bun[:'])/,
+    'is written for Deno or Bun',
+    'install that runtime, and name it in the #! line of the file',
+  ],
+];
+
+function checkSupported({ ended }: NodeState, node: NodeId): void {
+  const [error = ''] = ended?.error?.split('\n') ?? [];
+  const [, cause, remedy] = UNSUPPORTED.find(([pattern]) => pattern.test(error)) ?? [];
+  if (cause !== undefined) throw new NotSimulatedError(`${node} ${cause} (${error}): ${remedy}`);
+}
 
 const stdioOf = (state: NodeState) =>
   (state.stdio ??= { phase: 'init', requests: [], rest: '', malformed: null });
@@ -48,12 +65,7 @@ export function maelstromProtocol(base: AnyProtocol, config: MaelstromConfig): A
   /** Writes the requests that waited for a setup reply. This cannot happen while output is read. */
   function catchUp(state: NodeState, effects: Actions): void {
     const stdio = stdioOf(state);
-    if (stdio.phase === 'init' && UNSUPPORTED.test(state.ended?.error ?? '')) {
-      throw new NotSimulatedError(
-        `${effects.self} reads its input in a way that Schism does not simulate ` +
-          `(${state.ended?.error?.split('\n')[0]}): use process.stdin of Node.js`,
-      );
-    }
+    if (stdio.phase === 'init') checkSupported(state, effects.self);
     if (stdio.phase === 'topology is due') {
       const isSent = topology !== null && servers.includes(effects.self);
       stdio.phase = isSent ? 'topology' : 'ready';

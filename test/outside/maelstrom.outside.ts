@@ -128,6 +128,12 @@ test('a blocking read of the input is not simulated, and is no failure', async (
   expect([code, err]).toEqual([3, expect.stringContaining('use process.stdin')]);
 });
 
+test('a node for Deno that does not name it is not accused', async () => {
+  const node = written('deno.js', "import 'https://example.invalid/lines.ts';");
+  const { code, err } = await maelstrom(node, '-w echo');
+  expect([code, err]).toEqual([3, expect.stringContaining('written for Deno or Bun')]);
+});
+
 test('a crash loses what was acknowledged before it was synced', async () => {
   const node = nodeWith(
     'disk',
