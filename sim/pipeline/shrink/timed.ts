@@ -12,7 +12,7 @@ type Result =
   | { readonly failure: Failure; readonly shrunk: null };
 
 export interface Effort {
-  /** The number of events that were found. The result has no more. */
+  /** The number of events that were found. The result has no more, idle clients aside. */
   readonly before: number;
   /** Another run will be told, so no time is spent on moving faults or on other seeds. */
   readonly onlyRemoves: boolean;
@@ -47,9 +47,11 @@ export function* shrinkTimed(found: Failure, replayer: Replayer, effort: Effort)
   const other = onlyRemoves ? null : yield* searchAgain(unsettled, before, replayer);
   const again = other && (yield* timeline(other));
   if (again !== null) best = yield* settle(again);
+  // A client whose planned requests were all removed has one event, in which it does nothing.
+  const idle = start === mild ? 0 : (start.subject.scenario.workload?.clients ?? 0);
   // Most faults suppress events, so the way to a short run often leads through longer ones. Only
   // if it also ends in one is length made a condition.
-  if (best.shrunk.steps.length > before) {
+  if (best.shrunk.steps.length > before + idle) {
     replayer.longest = before;
     const capped = yield* timeline(yield* shrinkMachine(fallback, replayer, false));
     if (capped !== null) best = yield* settle(capped);
