@@ -5,7 +5,7 @@ import {
   beforeText,
   cycleOf,
   explain,
-  labelOf,
+  shownLabel,
   momentOf,
   whenText,
   type Trace,
@@ -50,7 +50,7 @@ export function failureText(
   const room = io.out.isTty ? Math.max(40, io.out.columns - width - 24) : 200;
   const lines = shown.map((index) => {
     const event = events[index] as TraceEvent;
-    const label = labelOf(event);
+    const label = shownLabel(event);
     const text = label.length > room ? `${label.slice(0, room - 1)}…` : label;
     const mark = marks.get(index);
     const end = mark === undefined ? '' : paint.warn(`   ← ${mark}`);
@@ -91,7 +91,7 @@ function cycleLines(trace: Trace): string[] {
   if (cycle === null) return [];
   const { events, rounds, lastUs } = cycle;
   const head = `  Repeating cycle (${rounds} times; the last one took ${ms(lastUs)})`;
-  const shown = events.slice(0, SHOWN).map((event) => `    ${labelOf(event)}`);
+  const shown = events.slice(0, SHOWN).map((event) => `    ${shownLabel(event)}`);
   const left = events.length - shown.length;
   return ['', head, ...shown, ...(left > 0 ? [`    … ${left} more`] : [])];
 }
