@@ -48,6 +48,8 @@ async function expectEverywhere(report: string): Promise<string> {
   return trace;
 }
 
+if (!isBuilt()) console.log('NOTICE: the viewer is not built, so its lines are not compared');
+
 describe.skipIf(!isBuilt())('the terminal, the page, explain and JSON show the same lines', () => {
   test.each([
     ['run', 'scenarios/lessons/quorum-of-half.yaml'],
@@ -65,7 +67,8 @@ describe.skipIf(!isBuilt())('the terminal, the page, explain and JSON show the s
     const run = join(folder, 'api.mjs');
     writeFileSync(
       run,
-      `import http from 'node:http'; http.createServer((_, response) => response.end()).listen(80);`,
+      `import http from 'node:http';
+      http.createServer((_, response) => response.end()).listen(80);`,
     );
     const report = await failureOf(
       simulate({

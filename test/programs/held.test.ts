@@ -22,24 +22,27 @@ describe('responses', () => {
       const agent = new http.Agent({ keepAlive: true, maxSockets: 1 });
       for (const path of ['/a', '/b']) http.get('http://server' + path, { agent }, ${read});`;
     expect(await held({ server, client: client('() => {}') })).toEqual([
-      'client has left the 200 response to GET /a (client:3) unread since T, so it holds its connection',
+      'client has left the 200 response to GET /a (client:3) unread since T, ' +
+        'so it holds its connection',
     ]);
     expect(await held({ server, client: client('(response) => response.resume()') })).toEqual([]);
   });
 
   test('whose end is awaited after the connection has closed', async () => {
-    const client = `http.get('http://server/a', { agent: false }, (got) => got.on('end', () => {}));`;
+    const client = `http.get('http://server/a', { agent: false },
+      (got) => got.on('end', () => {}));`;
     expect(await held({ server, client })).toEqual([
       expect.stringMatching(/^client has left the 200 response to GET \/a \(client:1\) unread/),
     ]);
   });
 
-  test('of fetch, but not a small one, which holds nothing, nor one that is read slowly', async () => {
+  test('of fetch, but not a small one, nor one that is read slowly', async () => {
     const client = `
       globalThis.kept = [await fetch('http://server/small')];
       kept.push(await fetch('http://server/big'));`;
     expect(await held({ server, client })).toEqual([
-      'client has left the 200 response to GET /big (client:3) unread since T, so it holds its connection',
+      'client has left the 200 response to GET /big (client:3) unread since T, ' +
+        'so it holds its connection',
     ]);
     expect(await held({ server, client: `${client} await kept[1].text();` })).toEqual([]);
     const stream = `http.createServer((_, response) =>
@@ -66,10 +69,12 @@ describe('an uncaught error event', () => {
     writeFileSync(
       join(folder, 'node_modules/feed/index.js'),
       `class Feed extends require('node:events') {}
-      exports.open = () => { const feed = new Feed(); setTimeout(() => feed.emit('error', 'no'), 9); };`,
+      exports.open = () => { const feed = new Feed();
+        setTimeout(() => feed.emit('error', 'no'), 9); };`,
     );
     expect(await held({ a: `import feed from 'feed';\nfeed.open();` })).toEqual([
-      'a had no listener for the "error" event of the Feed made at feed/index.js:2 for the call at a:2',
+      'a had no listener for the "error" event of the Feed ' +
+        'made at feed/index.js:2 for the call at a:2',
     ]);
   });
 

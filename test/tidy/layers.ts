@@ -118,6 +118,7 @@ export const layers: readonly Layer[] = [
   {
     folder: 'sim/report',
     may: sim('viewer story shrink registry trace scenario faults engine io'),
+    packages: ['zod'],
   },
   {
     folder: 'sim/pipeline',

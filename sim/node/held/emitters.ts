@@ -1,4 +1,4 @@
-/** Where each emitter was made, and the `error` event that nobody listened to. */
+/** Where each emitter was made, and the `error` event that had no listener. */
 import { EventEmitter } from 'node:events';
 import type { Running } from '../inside/running.ts';
 import { running } from '../runtime.ts';

@@ -3,6 +3,7 @@ import type { World } from '../../engine/index.ts';
 import type { Holdings } from '../../programs/index.ts';
 import type { Connection } from '../connection.ts';
 import { STUCK_US } from '../exchange.ts';
+import type { Line } from '../timeline.ts';
 
 export interface Ending {
   readonly world: World;
@@ -13,6 +14,13 @@ export interface Ending {
   /** By node, for the user's programs that are running. */
   readonly holdings: ReadonlyMap<number, Holdings>;
   readonly isHang: boolean;
+}
+
+export interface HeldLines {
+  /** The lines of the story that the texts refer to. */
+  readonly lines: readonly Line[];
+  /** Call this when those lines have their places. */
+  texts(): string[];
 }
 
 /** What began later belongs to work that was still going on. */

@@ -3,19 +3,11 @@ import type { SendRecord, World } from '../../engine/index.ts';
 import { findHoldings, programOn, type Holdings, type ProgramState } from '../../programs/index.ts';
 import type { Connection } from '../connection.ts';
 import type { SqlLines } from '../sql/lines.ts';
-import type { Line } from '../timeline.ts';
-import type { Ending } from './ending.ts';
+import type { Ending, HeldLines } from './ending.ts';
 import { emitterTexts, poolTexts, unreadTexts } from './process-texts.ts';
 import { redisLockTexts } from './redis-locks.ts';
 import { Sessions } from './sessions.ts';
 import { sqlHeld } from './sql-texts.ts';
-
-export interface HeldLines {
-  /** The lines of the story that the texts refer to. */
-  readonly lines: readonly Line[];
-  /** Call this when those lines have their places. */
-  texts(): string[];
-}
 
 export class Held {
   private readonly sessions = new Sessions();

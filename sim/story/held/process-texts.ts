@@ -1,4 +1,4 @@
-/** What a process holds: connections from its pools and unread responses. And who emitted its error. */
+/** A process's pooled connections, its unread responses, and the emitter of its error. */
 import { ms, verb } from '../../faults/index.ts';
 import type { Holdings } from '../../programs/index.ts';
 import { shortText } from '../../stand-ins/decoders/index.ts';
@@ -38,7 +38,8 @@ export function poolTexts(ending: Ending): string[] {
       });
       const leaks = fewOf(unused, 'connections');
       if (first === undefined) return leaks;
-      const calls = `${count(stuck.length, 'call')} of ${id} ${verb(stuck.length, 'waits', 'wait')}`;
+      const wait = verb(stuck.length, 'waits', 'wait');
+      const calls = `${count(stuck.length, 'call')} of ${id} ${wait}`;
       const since = `${stuck.length > 1 ? 'the first ' : ''}since ${ms(first.at * 1000)}`;
       const pool = `a pool with ${count(taken.size, 'connection')} taken`;
       return [...leaks, `${calls} for ${pool}, ${since}${placed(first.place)}`];

@@ -19,7 +19,7 @@ export interface Session {
   readonly advisoryLocks: readonly Exchange[];
 }
 
-/** ReadyForQuery, without its last byte: `I` for idle, `T` in a transaction, `E` in a failed one. */
+/** ReadyForQuery, without its last byte: `I` idle, `T` in a transaction, `E` in a failed one. */
 const READY = 'Z\0\0\0\x05';
 const BEGINS_ANEW = /\b(?:commit|rollback|end|abort)\b(?:\s*;\s*(?:begin|start)\b|.*\band chain)/i;
 

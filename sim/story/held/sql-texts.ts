@@ -4,8 +4,7 @@ import type { Connection } from '../connection.ts';
 import { STUCK_US, type Exchange } from '../exchange.ts';
 import { count } from '../format.ts';
 import type { LockWait } from '../sql/lines.ts';
-import { cut, fewOf, isOld, placed, type Ending } from './ending.ts';
-import type { HeldLines } from './index.ts';
+import { cut, fewOf, isOld, placed, type Ending, type HeldLines } from './ending.ts';
 import type { Session, Sessions } from './sessions.ts';
 
 export function sqlHeld(ending: Ending, told: Sessions, allWaits: readonly LockWait[]): HeldLines {
@@ -36,7 +35,8 @@ export function sqlHeld(ending: Ending, told: Sessions, allWaits: readonly LockW
     const names = blockers(wait).map((one) => ending.labels.get(one) ?? 'another connection');
     const behind = names.length === 0 ? '' : ` behind ${list(names)}`;
     const who = ending.labels.get(wait.connection);
-    return `${who} has waited for a lock${behind} since ${ms(wait.since)}: ${quote(wait.statement)}`;
+    const since = ms(wait.since);
+    return `${who} has waited for a lock${behind} since ${since}: ${quote(wait.statement)}`;
   };
   const lockText = ({ session, statement }: (typeof locks)[number]) =>
     `${ending.labels.get(session.connection)} has held an advisory lock since ` +
@@ -100,14 +100,19 @@ function transactionText(ending: Ending, session: Session): string {
   const pool =
     back === undefined
       ? ''
-      : `; the connection went back to its pool with it at ${ms(back.at * 1000)}${placed(back.place())}`;
+      : '; the connection went back to its pool with it ' +
+        `at ${ms(back.at * 1000)}${placed(back.place())}`;
   if (!isAlive) {
     const lost = `${count(writes, 'write')} ${writes === 1 ? 'was' : 'were'} rolled back`;
-    return `${who} never committed the transaction that it began at ${began}: ${lost} when the connection ended${pool}`;
+    return (
+      `${who} never committed the transaction that it began at ${began}: ` +
+      `${lost} when the connection ended${pool}`
+    );
   }
   const uncommitted = writes === 0 ? '' : `, with ${count(writes, 'uncommitted write')}`;
   const state = hasFailed ? ', which has failed and was not rolled back' : uncommitted;
-  return `${who} has an open transaction, begun at ${began}${state}${pool}${orphanText(ending, session)}`;
+  const orphan = orphanText(ending, session);
+  return `${who} has an open transaction, begun at ${began}${state}${pool}${orphan}`;
 }
 
 function orphanText({ world }: Ending, { connection, server }: Session): string {

@@ -24,10 +24,13 @@ describe.skipIf(!hasServer)('what is held', () => {
 
   test('a transaction that goes back to the pool, also after the pool has closed it', async () => {
     expect(await held({ a: forgets('') })).toEqual([
-      'a has an open transaction, begun at T (a:3), with 1 uncommitted write; the connection went back to its pool with it at T (a:4)',
+      'a has an open transaction, begun at T (a:3), with 1 uncommitted write; ' +
+        'the connection went back to its pool with it at T (a:4)',
     ]);
     expect(await held({ a: forgets('', 'idleTimeoutMillis: 500') })).toEqual([
-      'a never committed the transaction that it began at T (a:3): 1 write was rolled back when the connection ended; the connection went back to its pool with it at T (a:4)',
+      'a never committed the transaction that it began at T (a:3): ' +
+        '1 write was rolled back when the connection ended; ' +
+        'the connection went back to its pool with it at T (a:4)',
     ]);
     expect(await held({ a: forgets(`await client.query('COMMIT');`) })).toEqual([]);
   });
@@ -79,14 +82,17 @@ describe.skipIf(!hasServer)('what is held', () => {
         await db.query('SELECT 1'); ${end}
       }`;
     expect(await held({ a: a('') })).toEqual([
-      'a took a#2 from its pool at T (a:4), last used it at T, and has not given it back (and 1 similar)',
+      'a took a#2 from its pool at T (a:4), last used it at T, ' +
+        'and has not given it back (and 1 similar)',
       '1 call of a waits for a pool with 2 connections taken, since T (a:4)',
     ]);
     expect(await held({ a: a('db.release();') })).toEqual([]);
   });
 
-  const create = `async () => { const db = new pg.Client({ host: 'db' }); await db.connect(); return db; }`;
-  const factory = `{ create: ${create}, destroy: (db) => db.end(), validate: () => true, min: 0, max: 1 }`;
+  const create =
+    `async () => { const db = new pg.Client({ host: 'db' }); await db.connect();` + ' return db; }';
+  const factory =
+    `{ create: ${create}, destroy: (db) => db.end(), ` + 'validate: () => true, min: 0, max: 1 }';
   test.each([
     ['tarn', `new pools.Pool(${factory})`, '.promise'],
     ['sequelize-pool', `new pools.Pool(${factory})`, ''],
@@ -96,7 +102,8 @@ describe.skipIf(!hasServer)('what is held', () => {
       const pool = ${make};
       const db = await pool.acquire()${promise}; ${end}`;
     expect(await held({ a: a('') })).toEqual([
-      'a took a connection to db from its pool at T (a:3), never used it, and has not given it back',
+      'a took a connection to db from its pool at T (a:3), never used it, ' +
+        'and has not given it back',
     ]);
     expect(await held({ a: a('pool.release(db);') })).toEqual([]);
   });
