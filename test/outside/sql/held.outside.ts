@@ -89,10 +89,9 @@ describe.skipIf(!hasServer)('what is held', () => {
     expect(await held({ a: a('db.release();') })).toEqual([]);
   });
 
-  const create =
-    `async () => { const db = new pg.Client({ host: 'db' }); await db.connect();` + ' return db; }';
-  const factory =
-    `{ create: ${create}, destroy: (db) => db.end(), ` + 'validate: () => true, min: 0, max: 1 }';
+  const connect = `const db = new pg.Client({ host: 'db' }); await db.connect(); return db;`;
+  const rest = 'destroy: (db) => db.end(), validate: () => true, min: 0, max: 1';
+  const factory = `{ create: async () => { ${connect} }, ${rest} }`;
   test.each([
     ['tarn', `new pools.Pool(${factory})`, '.promise'],
     ['sequelize-pool', `new pools.Pool(${factory})`, ''],
