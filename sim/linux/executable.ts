@@ -43,7 +43,7 @@ export async function linuxExecutable(
   const nodes = new Map<string, NodeCache>();
   return {
     folders: [program.cwd],
-    // A script or an interpreter does not show whether it prints reports. Without any, these are idle.
+    // An executable does not show whether it prints reports. Without any, these checks are idle.
     isClient: true,
     mayBeRaft: true,
     obstacles: [],

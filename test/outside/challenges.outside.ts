@@ -9,10 +9,14 @@ const wide = '-w broadcast --node-count 25 --time-limit 20 --rate 100 --latency 
 const txn = (nodes: number, model: string) =>
   `-w txn-rw-register --node-count ${nodes} ${fast} --consistency-models ${model}`;
 
-// prettier-ignore
 test.each([
   ['1', '-w echo --node-count 1 --time-limit 10', 50],
-  ['2', '-w unique-ids --time-limit 30 --rate 1000 --node-count 3 --availability total --nemesis partition', 30_000],
+  [
+    '2',
+    '-w unique-ids --time-limit 30 --rate 1000 --node-count 3 ' +
+      '--availability total --nemesis partition',
+    30_000,
+  ],
   ['3a', '-w broadcast --node-count 1 --time-limit 20 --rate 10', 200],
   ['3b', '-w broadcast --node-count 5 --time-limit 20 --rate 10', 200],
   ['3c', '-w broadcast --node-count 5 --time-limit 20 --rate 10 --nemesis partition', 200],
@@ -23,7 +27,11 @@ test.each([
   ['5b and 5c', `-w kafka --node-count 2 ${fast}`, 20_000],
   ['6a', `${txn(1, 'read-uncommitted')} --availability total`, 20_000],
   ['6b', txn(2, 'read-uncommitted'), 20_000],
-  ['6b under partitions', `${txn(2, 'read-uncommitted')} --availability total --nemesis partition`, 20_000],
+  [
+    '6b under partitions',
+    `${txn(2, 'read-uncommitted')} --availability total --nemesis partition`,
+    20_000,
+  ],
   // As published, with a dash that is no hyphen.
   ['6c', `${txn(2, 'read-committed')} --availability total –-nemesis partition`, 20_000],
 ])('challenge %s', async (name, flags, requests) => {

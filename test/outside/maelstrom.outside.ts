@@ -58,7 +58,8 @@ test.each([
   ['broadcast', '', 3, 'n0 never confirmed topology'],
   [
     'g-set',
-    "if (body.type === 'add') reply({}); else if (Date.now() % 1e5 < 9e3 || dest !== 'n1') reply({ value: [] })",
+    "if (body.type === 'add') reply({}); " +
+      "else if (Date.now() % 1e5 < 9e3 || dest !== 'n1') reply({ value: [] })",
     1,
     'lacks it',
   ],

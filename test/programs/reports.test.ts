@@ -80,10 +80,12 @@ test('changes and snapshots add up to the log that the server has', () => {
   fc.assert(property, { seed: 1, numRuns: 200 });
 });
 
+const textOf = (one: object | string) => (typeof one === 'string' ? one : JSON.stringify(one));
+
 /** Writes each report in two pieces, 10 ms apart. */
 const reporting = (...reports: (object | string)[]) => `
   const pause = () => new Promise((resolve) => setTimeout(resolve, 10));
-  for (const text of ${JSON.stringify(reports.map((one) => (typeof one === 'string' ? one : JSON.stringify(one))))}) {
+  for (const text of ${JSON.stringify(reports.map(textOf))}) {
     process.stderr.write('schism: ' + text.slice(0, 5));
     await pause();
     process.stderr.write(text.slice(5) + '\\n');
