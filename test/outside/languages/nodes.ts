@@ -29,8 +29,6 @@ export interface TestNode extends Toolchain {
   readonly file: string;
   /** A frame of the stack trace that the variant `panic` prints. */
   readonly frame: RegExp;
-  /** Whether it has the variant `habits`. */
-  readonly hasHabits?: true;
 }
 
 const cache = process.env['XDG_CACHE_HOME'] ?? join(homedir(), '.cache');
@@ -59,20 +57,20 @@ const go = {
   missing: missingGo(),
   file: 'node',
   frame: /main\.readValues/,
-  hasHabits: true,
+
 } as const;
 const rust = {
   sources: 'rust',
   missing: hasCrates ? null : `apt-get install cargo ${crates.join(' ')}`,
   build: 'cargo build -q && mv target/debug/threads target/debug/tokio . && rm -r target',
   frame: /src\/lib\.rs:\d+/,
-  hasHabits: true,
+
 } as const;
 const python = {
   sources: 'python',
   missing: lacks('python3', 'apt-get install python3'),
   frame: /line \d+, in read_values/,
-  hasHabits: true,
+
 } as const;
 const web = { sources: 'web', frame: /at readValues .*state\.js/ };
 
