@@ -174,7 +174,7 @@ export const descriptorCalls = {
     if (request === IOCTL.FIOCLEX || request === IOCTL.FIONCLEX)
       return control(thread, descriptor, F.SETFD, Number(request === IOCTL.FIOCLEX));
     if (request === IOCTL.FIONREAD) return give(thread, address, ints(unread(thread, file)));
-    // The node has no network interface. Libraries for UUIDs then draw an address.
+    // Only netlink lists interfaces. libuuid asks in this way, and then draws an address.
     if (request === SIOCGIFCONF && file instanceof Socket) return give(thread, address, ints(0));
     if (((request >> 8) & 0xff) === TERMINAL) return E.NOTTY;
     return notModelled(`request 0x${(request >>> 0).toString(16)} of the system call ioctl`);

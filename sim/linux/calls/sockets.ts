@@ -5,24 +5,27 @@
 import { AT, E, ints, O, wordAt } from '../abi.ts';
 import { fail, notModelled } from '../errors.ts';
 import { addDescriptor, expectFlags, fileOf } from '../files/open-file.ts';
+import { Netlink } from '../files/netlink.ts';
 import { PipeReader } from '../files/pipe.ts';
-import { SOCK, Socket } from '../files/socket.ts';
+import { AF, SOCK, Socket } from '../files/socket.ts';
 import { find } from '../files/tree.ts';
-import { give, type Calls, type Result, type Thread } from '../kernel.ts';
+import { give, type Calls, type OpenFile, type Result, type Thread } from '../kernel.ts';
 import { lengthOf, read, readParts, scatter, write, type Parts } from './descriptors.ts';
 import { pathFrom } from './paths.ts';
 
-const AF = { UNIX: 1, INET: 2, INET6: 10 };
+
 const MSG = { PEEK: 2, DONTWAIT: 0x40, NOSIGNAL: 0x4000, CMSG_CLOEXEC: 0x4000_0000 };
 const SO = { LEVEL: 1, TYPE: 3, ERROR: 4, SNDBUF: 7, RCVBUF: 8, PROTOCOL: 38, DOMAIN: 39 };
 /** Offsets in `struct msghdr`. */
 const HEADER = { nameLength: 8, vector: 16, count: 24, controlLength: 40, size: 56 };
-const [SHUT_RD, SHUT_WR, SHUT_RDWR, BUFFER_SIZE] = [0, 1, 2, 212_992];
+const [SHUT_RD, SHUT_WR, SHUT_RDWR, BUFFER_SIZE, NETLINK_ROUTE] = [0, 1, 2, 212_992, 0];
+
+const isForNetwork = (file: OpenFile) => file instanceof Socket && (file.family === AF.INET || file.family === AF.INET6);
 
 function socketOf(thread: Thread, descriptor: number, call: string): Socket {
   const file = fileOf(thread, descriptor);
   if (!(file instanceof Socket)) return fail(E.NOTSOCK);
-  return file.family === AF.UNIX ? file : notModelled(`a network socket (the system call ${call})`);
+  return isForNetwork(file) ? notModelled(`a network socket (the system call ${call})`) : file;
 }
 
 function expectKnown(flags: number, known: number): void {
@@ -40,9 +43,9 @@ function receive(thread: Thread, descriptor: number, parts: Parts, flags: number
 }
 
 function send(thread: Thread, descriptor: number, parts: Parts, flags: number, to: number): Result {
-  socketOf(thread, descriptor, 'send');
+  const { family } = socketOf(thread, descriptor, 'send');
   expectKnown(flags, MSG.DONTWAIT | MSG.NOSIGNAL);
-  if (to !== 0) notModelled('a message to the address of a socket');
+  if (to !== 0 && family !== AF.NETLINK) notModelled('a message to the address of a socket');
   return write(
     thread,
     descriptor,
@@ -62,12 +65,16 @@ function giveSized(thread: Thread, to: number, sizeAt: number, bytes: Buffer): n
 }
 
 const UNNAMED = Buffer.of(AF.UNIX, 0);
+const netlinkAddress = (port: number) => ints(AF.NETLINK, port, 0);
+
+/** The address from which a socket receives: the kernel's, or none. */
+const senderTo = (thread: Thread, descriptor: number) => fileOf(thread, descriptor) instanceof Netlink ? netlinkAddress(0) : ints();
 
 export const socketCalls = {
-  socket({ process }, family, type) {
+  socket({ process }, family, type, protocol) {
     expectFlags(type, SOCK.TYPE | O.NONBLOCK | O.CLOEXEC);
-    // Without netlink, callers find no network interface, and the node has none.
-    if (!Object.values(AF).includes(family | 0)) return E.AFNOSUPPORT;
+    if ((family | 0) === AF.NETLINK && (protocol | 0) === NETLINK_ROUTE) return addDescriptor(process, new Netlink(type, process.pid), type);
+    if (![AF.UNIX, AF.INET, AF.INET6].includes(family | 0)) notModelled(`a socket of family ${family | 0}`);
     return addDescriptor(process, new Socket(family | 0, type), type);
   },
   socketpair(thread, family, type, _protocol, to) {
@@ -79,6 +86,11 @@ export const socketCalls = {
       new Socket(AF.UNIX, type, [b, a.writer]),
     ];
     return give(thread, to, ints(...ends.map((end) => addDescriptor(thread.process, end, type))));
+  },
+  bind(thread, descriptor, address) {
+    const isNetlink = socketOf(thread, descriptor, 'bind') instanceof Netlink;
+    if (!isNetlink) notModelled('a socket with a name (the system call bind)');
+    return thread.process.memory.readInt(address + 8) === 0 ? 0 : notModelled('the events of netlink');
   },
   /** Nothing listens. The C library asks the name service cache in this way, and does without. */
   connect(thread, descriptor, address, size) {
@@ -93,14 +105,16 @@ export const socketCalls = {
   },
   recvfrom(thread, descriptor, address, length, flags, from, sizeAt) {
     const result = receive(thread, descriptor, [[address, length]], flags);
-    if (from !== 0 && typeof result === 'number' && result >= 0) give(thread, sizeAt, ints(0));
+    if (from !== 0 && typeof result === 'number' && result >= 0) giveSized(thread, from, sizeAt, senderTo(thread, descriptor));
     return result;
   },
   recvmsg(thread, descriptor, address, flags) {
     const header = thread.process.memory.read(address, HEADER.size);
     const result = receive(thread, descriptor, partsOf(thread, header), flags);
     if (typeof result !== 'number' || result < 0) return result;
-    header.writeInt32LE(0, HEADER.nameLength);
+    const sender = senderTo(thread, descriptor);
+give(thread, wordAt(header), sender.subarray(0, header.readInt32LE(HEADER.nameLength)));
+header.writeInt32LE(sender.length, HEADER.nameLength);
     return give(thread, address, header.fill(0, HEADER.controlLength), result);
   },
   sendto: (thread, descriptor, address, length, flags, to) =>
@@ -119,8 +133,8 @@ export const socketCalls = {
     return 0;
   },
   getsockname(thread, descriptor, to, sizeAt) {
-    socketOf(thread, descriptor, 'getsockname');
-    return giveSized(thread, to, sizeAt, UNNAMED);
+    const socket = socketOf(thread, descriptor, 'getsockname');
+return giveSized(thread, to, sizeAt, socket instanceof Netlink ? netlinkAddress(socket.port) : UNNAMED);
   },
   getpeername: (thread, descriptor, to, sizeAt) =>
     socketOf(thread, descriptor, 'getpeername').incoming === null
@@ -144,9 +158,10 @@ export const socketCalls = {
       ints(value ?? notModelled(`option ${option | 0} of getsockopt`)),
     );
   },
-  /** The size of a buffer is only a wish. */
+  /** The size of a buffer is only a wish, and a network socket is never used. */
   setsockopt(thread, descriptor, level, option) {
-    socketOf(thread, descriptor, 'setsockopt');
+    if (isForNetwork(fileOf(thread, descriptor))) return 0;
+socketOf(thread, descriptor, 'setsockopt');
     const isSize = (level | 0) === SO.LEVEL && [SO.SNDBUF, SO.RCVBUF].includes(option | 0);
     return isSize ? 0 : notModelled(`option ${option | 0} of setsockopt`);
   },

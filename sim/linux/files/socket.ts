@@ -4,6 +4,7 @@ import { notModelled } from '../errors.ts';
 import type { Kernel, OpenFile, Status, Thread } from '../kernel.ts';
 import { PIPE_CAPACITY, type PipeReader, type PipeWriter } from './pipe.ts';
 
+export const AF = { UNIX: 1, INET: 2, INET6: 10, NETLINK: 16 };
 export const SOCK = { STREAM: 1, DGRAM: 2, SEQPACKET: 5, TYPE: 0xf } as const;
 
 export class Socket implements OpenFile {

@@ -58,7 +58,7 @@ int main(int count, char **arguments) {
   if (!strcmp(arguments[1], "one")) { // one NUMBER ARGUMENT…
     long values[7] = {0};
     for (int i = 2; i < count; i++) values[i - 2] = atol(arguments[i]);
-    return report("one", "", 1, RAW(values[0], values[1], values[2])), 0;
+    return report("one", "", 1, RAW(values[0], values[1], values[2], values[3])), 0;
   }
   char folder[] = "/tmp/calls-XXXXXX";
   self = realpath("/proc/self/exe", 0);

@@ -1,4 +1,6 @@
 #include "calls.h"
+#include <arpa/inet.h>
+#include <ifaddrs.h>
 #include <sys/epoll.h>
 #include <sys/eventfd.h>
 #include <sys/ioctl.h>
@@ -95,7 +97,20 @@ void polling(void) {
   epolls();
 }
 
+static void interfaces(void) {
+  struct ifaddrs *one = 0;
+  SHOW(getifaddrs(&one));
+  for (; one; one = one->ifa_next) {
+    if (strcmp(one->ifa_name, "lo") || one->ifa_addr->sa_family != AF_INET) continue;
+    TEXT(inet_ntoa(((struct sockaddr_in *)one->ifa_addr)->sin_addr)), SHOW(one->ifa_flags & 0xff);
+  }
+  int netlink = socket(AF_NETLINK, SOCK_RAW, 0), network = socket(AF_INET, SOCK_STREAM, 0);
+  CALL(bind, netlink, ((int[]){AF_NETLINK, 0, 0}), 12), CALL(setsockopt, network, SOL_SOCKET, SO_REUSEPORT, &(int){1}, 4);
+  close(netlink), close(network);
+}
+
 void sockets(void) {
+  interfaces();
   socklen_t size = sizeof number;
   struct stat status;
   CALL(socketpair, AF_UNIX, SOCK_STREAM | SOCK_CLOEXEC, 0, p), CALL(fcntl, p[0], F_GETFL), CALL(fstat, p[0], &status), SHOW(S_ISSOCK(status.st_mode));

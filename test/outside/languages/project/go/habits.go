@@ -33,9 +33,10 @@ func expect[T comparable](actual, expected T) {
 func habits() {
 	id := make([]byte, 16)
 	must(rand.Read(id))
-	// Libraries for UUIDs look for a hardware address, and do without.
-	interfaces, _ := net.Interfaces()
-	me, _ := user.Current()
+	// Generators of ids look for a hardware address or a private IP address.
+	interfaces := must(net.Interfaces())
+	expect(len(must(interfaces[1].Addrs())) > 0 && len(interfaces[1].HardwareAddr) == 6, true)
+	me := must(user.Current())
 	slog.Info("start", "id", id, "host", must(os.Hostname()), "pid", os.Getpid(), "user", me,
 		"interfaces", interfaces, "cpus", runtime.NumCPU(), "file", must(os.Executable()))
 	expect(time.Unix(0, 0).In(must(time.LoadLocation("Asia/Tokyo"))).Hour(), 9)

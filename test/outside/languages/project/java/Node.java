@@ -1,10 +1,12 @@
 import java.io.*;
+import java.net.InetAddress;
+import java.nio.file.*;
 import java.util.*;
 import java.util.concurrent.*;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.regex.*;
 
-/** A broadcast node. Its argument selects a variant: no-retry or panic. */
+/** A broadcast node. Its argument selects a variant: no-retry, panic or habits. */
 public class Node {
   static final Set<Integer> seen = ConcurrentHashMap.newKeySet();
   static final Map<String, Runnable> unconfirmed = new ConcurrentHashMap<>();
@@ -58,6 +60,11 @@ public class Node {
 
   public static void main(String[] arguments) throws IOException {
     variants = List.of(arguments);
+    if (variants.contains("habits")) {
+      Path log = Files.createTempFile("node", ".log");
+      Files.writeString(log, UUID.randomUUID() + " on " + InetAddress.getLocalHost());
+      System.err.println(Files.readString(log));
+    }
     Thread.setDefaultUncaughtExceptionHandler((thread, error) -> {
       error.printStackTrace();
       System.exit(1);

@@ -22,6 +22,7 @@ import zoneinfo
 files = [logging.FileHandler("/tmp/node.log"), logging.FileHandler("node.log")]
 logging.basicConfig(level=logging.INFO, handlers=[logging.StreamHandler(), *files])
 logging.info([uuid.uuid1(), uuid.uuid4(), secrets.token_hex(), socket.gethostname(), os.cpu_count()])
+logging.info([socket.gethostbyname(socket.gethostname()), uuid.getnode()])
 assert "UUID" in pathlib.Path("node.log").resolve().read_text()
 assert datetime.datetime.fromtimestamp(0, zoneinfo.ZoneInfo("Asia/Tokyo")).hour == 9
 

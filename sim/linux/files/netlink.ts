@@ -1,0 +1,59 @@
+/** A netlink socket, which lists the node's network interfaces. Generators of ids ask for them. */
+import { ints, roundUp } from '../abi.ts';
+import { notModelled } from '../errors.ts';
+import type { Thread } from '../kernel.ts';
+import { PipeReader } from './pipe.ts';
+import { AF, Socket } from './socket.ts';
+
+const MESSAGE = { DONE: 3, NEWLINK: 16, GETLINK: 18, NEWADDR: 20, GETADDR: 22 };
+const [HEADER_SIZE, MULTIPART, DUMP] = [16, 2, 0x300];
+const LINK = { ADDRESS: 1, NAME: 3, MTU: 4 };
+const ADDRESS = { PEER: 1, LOCAL: 2, LABEL: 3 };
+
+function interfacesOf({ kernel: { options } }: Thread) {
+  const ip = (options.hosts.address(options.id) ?? '127.0.1.1').split('.').map(Number);
+  const loopback = { ip: [127, 0, 0, 1], mac: [0, 0, 0, 0, 0, 0], type: 772, flags: 0x49 };
+  return [
+    { name: 'lo\0', mtu: 65_536, scope: 254, ...loopback },
+    { name: 'eth0\0', mtu: 1500, scope: 0, ip, mac: [2, 0, ...ip], type: 1, flags: 0x1043 },
+  ];
+}
+
+function attribute(kind: number, value: Buffer): Buffer {
+  const length = 4 + value.length;
+  return Buffer.concat([ints(length | (kind << 16)), value], roundUp(length, 4));
+}
+
+export class Netlink extends Socket {
+  /** Its address: the id of the process that has made it. */
+  readonly port: number;
+
+  constructor(type: number, port: number) {
+    const replies = new PipeReader();
+    super(AF.NETLINK, type, [replies, replies.writer]);
+    this.port = port;
+  }
+  override write(thread: Thread, request: Buffer): number {
+    const padded = Buffer.concat([request], HEADER_SIZE + 1);
+    const [kind, flags, family] = [padded.readUInt16LE(4), padded.readUInt16LE(6), padded[HEADER_SIZE]];
+    if ((kind !== MESSAGE.GETLINK && kind !== MESSAGE.GETADDR) || (flags & DUMP) === 0)
+      notModelled(`request ${kind} of netlink`);
+    const reply = (type: number, ...parts: Buffer[]) => {
+      const body = Buffer.concat(parts);
+      const header = ints(HEADER_SIZE + body.length, type | (MULTIPART << 16), padded.readInt32LE(8), this.port);
+      this.incoming?.push(thread.kernel, Buffer.concat([header, body]));
+    };
+    interfacesOf(thread).forEach((one, i) => {
+      const [name, ip] = [Buffer.from(one.name), Buffer.from(one.ip)];
+      if (kind === MESSAGE.GETLINK) {
+        const details = [attribute(LINK.MTU, ints(one.mtu)), attribute(LINK.ADDRESS, Buffer.from(one.mac))];
+        reply(MESSAGE.NEWLINK, ints(one.type << 16, i + 1, one.flags, 0), attribute(LINK.NAME, name), ...details);
+      } else if (family !== AF.INET6) {
+        const details = [attribute(ADDRESS.PEER, ip), attribute(ADDRESS.LOCAL, ip), attribute(ADDRESS.LABEL, name)];
+        reply(MESSAGE.NEWADDR, Buffer.of(AF.INET, 8, 0, one.scope), ints(i + 1), ...details);
+      }
+    });
+    reply(MESSAGE.DONE, ints(0));
+    return request.length;
+  }
+}
