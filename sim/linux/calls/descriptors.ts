@@ -1,5 +1,5 @@
 /** The calls that work on any kind of descriptor. */
-import { E, ints, O, SIG, wordAt } from '../abi.ts';
+import { E, ints, MICROSECOND, MILLISECOND, O, SIG, wordAt } from '../abi.ts';
 import { LOWEST } from '../address-space.ts';
 import { fail, notModelled } from '../errors.ts';
 import { DiskFile } from '../files/disk-file.ts';
@@ -58,6 +58,17 @@ export function fileFor(thread: Thread, descriptor: number, purpose: 'read' | 'w
   return isRefused || (file.flags & O.PATH) !== 0 ? fail(E.BADF) : file;
 }
 
+const [QUICK_POLLS, POLL_TIME, LONGEST_POLL] = [32, 50 * MICROSECOND, 10 * MILLISECOND];
+
+/**
+ * How long a call may wait that should return at once, but has found nothing. A thread that does
+ * nothing but poll rests like one that yields, except that input ends its rest.
+ */
+export function pollDelay(thread: Thread): number {
+  if (thread.waitsFor !== null || ++thread.polls <= QUICK_POLLS) return 0;
+  return Math.min(POLL_TIME * (thread.polls - QUICK_POLLS), LONGEST_POLL);
+}
+
 const blocks = ({ flags }: OpenFile) => (flags & O.NONBLOCK) === 0;
 
 export function read(thread: Thread, descriptor: number, parts: Parts, mayWait = true): Result {
@@ -66,7 +77,8 @@ export function read(thread: Thread, descriptor: number, parts: Parts, mayWait =
   if (parts.some(([address, length]) => address < LOWEST && length > 0)) return E.FAULT;
   const got = file.read(thread, lengthOf(parts));
   if (typeof got !== 'number') return scatter(thread, parts, got);
-  return got === E.AGAIN && mayWait && blocks(file) ? wait(thread, 'change') : got;
+  if (got !== E.AGAIN) return got;
+return wait(thread, 'change', mayWait && blocks(file) ? Infinity : pollDelay(thread), got);
 }
 
 export function write(

@@ -19,6 +19,7 @@ import {
   type Result,
   type Thread,
 } from '../kernel.ts';
+import { pollDelay } from './descriptors.ts';
 import { maskDuringWait } from './signals.ts';
 import { readDuration, timeBytes } from './time.ts';
 
@@ -76,7 +77,8 @@ function waitUnless(
   mask: number,
 ): number | typeof WAITS {
   if (ready > 0) return ready;
-  return maskDuringWait(thread, mask) ? E.INTR : wait(thread, 'change', timeout);
+  if (maskDuringWait(thread, mask)) return E.INTR;
+return wait(thread, 'change', timeout === 0 ? pollDelay(thread) : timeout);
 }
 
 function epollWait(

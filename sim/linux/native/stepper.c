@@ -197,7 +197,7 @@ static int emulate_rdtsc(greg_t *r) {
 // A thread that computes for long is single-stepped for a while. If its registers are the same whenever it passes the
 // lowest address of a loop, it only waits for another thread. Stopping it there gives the same state whenever the
 // watch began, so the run stays deterministic.
-enum { WATCHED_STEPS = 400, EQUAL_ROUNDS = 8 };
+enum { WATCHED_STEPS_PER_TICK = 400, EQUAL_ROUNDS = 8 };
 static struct { long steps_left, rounds; unsigned long lowest, state; } watch;
 
 static int is_spinning(const greg_t *r, const long *fpu) {
@@ -220,7 +220,7 @@ static long on_tick(greg_t *r) {
   if (usage.ru_maxrss > settings.most_kilobytes) return OUT_OF_MEMORY;
   if (++ticks > settings.most_ticks) return STUCK;
   if (ticks > 1 && (ticks & (ticks - 1)) == 0) {
-    watch.steps_left = WATCHED_STEPS, watch.lowest = -1;
+    watch.steps_left = WATCHED_STEPS_PER_TICK * ticks, watch.lowest = -1; // A round may be long.
     r[REG_EFL] |= TRAP_FLAG;
   }
   return 0;

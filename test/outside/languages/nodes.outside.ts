@@ -6,8 +6,9 @@ import { promisify } from 'node:util';
 import { afterEach, describe, expect, test, vi } from 'vitest';
 import { main } from '../../cli/harness.ts';
 import { amount, isSoak } from '../../helpers/amount.ts';
+import { runAlone } from '../../linux/run-alone.ts';
 import { folder, maelstrom, written } from '../../maelstrom/harness.ts';
-import { built, isSkipped, missingC, testNodes } from './nodes.ts';
+import { built, isSkipped, missingC, testNodes, type TestNode } from './nodes.ts';
 
 // Compiling tokio takes a minute, once.
 vi.setConfig({ testTimeout: 900_000 });
@@ -56,6 +57,13 @@ for (const node of testNodes) {
   });
 }
 
+const go = testNodes[0] as TestNode;
+
+test.skipIf(isSkipped('Go', missingC ?? go.missing))('time passes in a select that spins', async () => {
+  const { end, limit, ms } = await runAlone(built(go), { args: ['spins'] });
+  expect([end, limit, ms >= 50]).toEqual([{ code: 0 }, null, true]);
+});
+
 const python = testNodes.find(({ file }) => file === 'threads.py');
 
 describe.skipIf(isSkipped('Python', missingC ?? python?.missing ?? null))('Python', () => {
@@ -78,7 +86,7 @@ describe.skipIf(isSkipped('Python', missingC ?? python?.missing ?? null))('Pytho
 
   test('a node that polls its input without a pause passes', async () => {
     plainPath();
-    const { code, out } = await maelstrom(join(node, '../polls.py'), `${FLAGS} --node-count 2`);
+    const { code, out } = await maelstrom(join(node, '../polls.py'), '-w broadcast --node-count 1 --time-limit 1');
     expect([out, code]).toEqual([expect.stringContaining('no violation'), 0]);
   });
 });

@@ -61,3 +61,15 @@ func habits() {
 	expect(string(must(exec.Command("echo", "child").Output())), "child\n")
 	runtime.GC()
 }
+
+// spin waits for a timer without ever blocking.
+func spin() {
+	timer := time.NewTimer(50 * time.Millisecond)
+	for {
+		select {
+		case <-timer.C:
+			return
+		default:
+		}
+	}
+}

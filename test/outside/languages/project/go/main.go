@@ -1,4 +1,4 @@
-// A broadcast node. Its argument selects a variant: no-retry, panic or habits.
+// A broadcast node. Its argument selects a variant: no-retry, panic, habits or spins.
 package main
 
 import (
@@ -66,6 +66,9 @@ func handle(m Message) {
 }
 
 func main() {
+	if is("spins") {
+		spin()
+	}
 	if is("habits") {
 		habits()
 	}
