@@ -18,7 +18,7 @@ const plainPath = () => vi.stubEnv('PATH', `/usr/bin:${process.env['PATH']}`);
 const FLAGS = '-w broadcast --time-limit 3 --nemesis partition --nemesis-interval 1';
 
 async function hashInNewProcess(scenario: string): Promise<string> {
-  const args = [...main, 'run', scenario, '--seed', '1', '--json', '--allow-outside'];
+  const args = [...main, 'run', scenario, '--seed', '1', '--json'];
   const { stdout } = await promisify(execFile)(process.execPath, args, { cwd: folder });
   return (JSON.parse(stdout) as { hash: string }).hash;
 }

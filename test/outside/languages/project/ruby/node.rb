@@ -13,7 +13,9 @@ class Node
   def run
     Thread.new { loop { resend } } unless ARGV.include?('no-retry')
     $stdin.each_line do |line|
-      Thread.new { @lock.synchronize { handle(JSON.parse(line, symbolize_names: true)) } }
+      message = JSON.parse(line, symbolize_names: true)
+      handler = Thread.new { @lock.synchronize { handle(message) } }
+      handler.join unless @id
     end
   end
 
