@@ -78,7 +78,7 @@ export function read(thread: Thread, descriptor: number, parts: Parts, mayWait =
   const got = file.read(thread, lengthOf(parts));
   if (typeof got !== 'number') return scatter(thread, parts, got);
   if (got !== E.AGAIN) return got;
-return wait(thread, 'change', mayWait && blocks(file) ? Infinity : pollDelay(thread), got);
+  return wait(thread, 'change', mayWait && blocks(file) ? Infinity : pollDelay(thread), got);
 }
 
 export function write(

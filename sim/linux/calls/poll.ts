@@ -78,7 +78,7 @@ function waitUnless(
 ): number | typeof WAITS {
   if (ready > 0) return ready;
   if (maskDuringWait(thread, mask)) return E.INTR;
-return wait(thread, 'change', timeout === 0 ? pollDelay(thread) : timeout);
+  return wait(thread, 'change', timeout === 0 ? pollDelay(thread) : timeout);
 }
 
 function epollWait(

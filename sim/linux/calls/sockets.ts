@@ -13,14 +13,14 @@ import { give, type Calls, type OpenFile, type Result, type Thread } from '../ke
 import { lengthOf, read, readParts, scatter, write, type Parts } from './descriptors.ts';
 import { pathFrom } from './paths.ts';
 
-
 const MSG = { PEEK: 2, DONTWAIT: 0x40, NOSIGNAL: 0x4000, CMSG_CLOEXEC: 0x4000_0000 };
 const SO = { LEVEL: 1, TYPE: 3, ERROR: 4, SNDBUF: 7, RCVBUF: 8, PROTOCOL: 38, DOMAIN: 39 };
 /** Offsets in `struct msghdr`. */
 const HEADER = { nameLength: 8, vector: 16, count: 24, controlLength: 40, size: 56 };
 const [SHUT_RD, SHUT_WR, SHUT_RDWR, BUFFER_SIZE, NETLINK_ROUTE] = [0, 1, 2, 212_992, 0];
 
-const isForNetwork = (file: OpenFile) => file instanceof Socket && (file.family === AF.INET || file.family === AF.INET6);
+const isForNetwork = (file: OpenFile) =>
+  file instanceof Socket && (file.family === AF.INET || file.family === AF.INET6);
 
 function socketOf(thread: Thread, descriptor: number, call: string): Socket {
   const file = fileOf(thread, descriptor);
@@ -68,13 +68,16 @@ const UNNAMED = Buffer.of(AF.UNIX, 0);
 const netlinkAddress = (port: number) => ints(AF.NETLINK, port, 0);
 
 /** The address from which a socket receives: the kernel's, or none. */
-const senderTo = (thread: Thread, descriptor: number) => fileOf(thread, descriptor) instanceof Netlink ? netlinkAddress(0) : ints();
+const senderTo = (thread: Thread, descriptor: number) =>
+  fileOf(thread, descriptor) instanceof Netlink ? netlinkAddress(0) : ints();
 
 export const socketCalls = {
   socket({ process }, family, type, protocol) {
     expectFlags(type, SOCK.TYPE | O.NONBLOCK | O.CLOEXEC);
-    if ((family | 0) === AF.NETLINK && (protocol | 0) === NETLINK_ROUTE) return addDescriptor(process, new Netlink(type, process.pid), type);
-    if (![AF.UNIX, AF.INET, AF.INET6].includes(family | 0)) notModelled(`a socket of family ${family | 0}`);
+    if ((family | 0) === AF.NETLINK && (protocol | 0) === NETLINK_ROUTE)
+      return addDescriptor(process, new Netlink(type, process.pid), type);
+    if (![AF.UNIX, AF.INET, AF.INET6].includes(family | 0))
+      notModelled(`a socket of family ${family | 0}`);
     return addDescriptor(process, new Socket(family | 0, type), type);
   },
   socketpair(thread, family, type, _protocol, to) {
@@ -90,7 +93,9 @@ export const socketCalls = {
   bind(thread, descriptor, address) {
     const isNetlink = socketOf(thread, descriptor, 'bind') instanceof Netlink;
     if (!isNetlink) notModelled('a socket with a name (the system call bind)');
-    return thread.process.memory.readInt(address + 8) === 0 ? 0 : notModelled('the events of netlink');
+    return thread.process.memory.readInt(address + 8) === 0
+      ? 0
+      : notModelled('the events of netlink');
   },
   /** Nothing listens. The C library asks the name service cache in this way, and does without. */
   connect(thread, descriptor, address, size) {
@@ -105,7 +110,8 @@ export const socketCalls = {
   },
   recvfrom(thread, descriptor, address, length, flags, from, sizeAt) {
     const result = receive(thread, descriptor, [[address, length]], flags);
-    if (from !== 0 && typeof result === 'number' && result >= 0) giveSized(thread, from, sizeAt, senderTo(thread, descriptor));
+    if (from !== 0 && typeof result === 'number' && result >= 0)
+      giveSized(thread, from, sizeAt, senderTo(thread, descriptor));
     return result;
   },
   recvmsg(thread, descriptor, address, flags) {
@@ -113,8 +119,8 @@ export const socketCalls = {
     const result = receive(thread, descriptor, partsOf(thread, header), flags);
     if (typeof result !== 'number' || result < 0) return result;
     const sender = senderTo(thread, descriptor);
-give(thread, wordAt(header), sender.subarray(0, header.readInt32LE(HEADER.nameLength)));
-header.writeInt32LE(sender.length, HEADER.nameLength);
+    give(thread, wordAt(header), sender.subarray(0, header.readInt32LE(HEADER.nameLength)));
+    header.writeInt32LE(sender.length, HEADER.nameLength);
     return give(thread, address, header.fill(0, HEADER.controlLength), result);
   },
   sendto: (thread, descriptor, address, length, flags, to) =>
@@ -134,7 +140,12 @@ header.writeInt32LE(sender.length, HEADER.nameLength);
   },
   getsockname(thread, descriptor, to, sizeAt) {
     const socket = socketOf(thread, descriptor, 'getsockname');
-return giveSized(thread, to, sizeAt, socket instanceof Netlink ? netlinkAddress(socket.port) : UNNAMED);
+    return giveSized(
+      thread,
+      to,
+      sizeAt,
+      socket instanceof Netlink ? netlinkAddress(socket.port) : UNNAMED,
+    );
   },
   getpeername: (thread, descriptor, to, sizeAt) =>
     socketOf(thread, descriptor, 'getpeername').incoming === null
@@ -161,7 +172,7 @@ return giveSized(thread, to, sizeAt, socket instanceof Netlink ? netlinkAddress(
   /** The size of a buffer is only a wish, and a network socket is never used. */
   setsockopt(thread, descriptor, level, option) {
     if (isForNetwork(fileOf(thread, descriptor))) return 0;
-socketOf(thread, descriptor, 'setsockopt');
+    socketOf(thread, descriptor, 'setsockopt');
     const isSize = (level | 0) === SO.LEVEL && [SO.SNDBUF, SO.RCVBUF].includes(option | 0);
     return isSize ? 0 : notModelled(`option ${option | 0} of setsockopt`);
   },

@@ -35,21 +35,42 @@ export class Netlink extends Socket {
   }
   override write(thread: Thread, request: Buffer): number {
     const padded = Buffer.concat([request], HEADER_SIZE + 1);
-    const [kind, flags, family] = [padded.readUInt16LE(4), padded.readUInt16LE(6), padded[HEADER_SIZE]];
+    const [kind, flags, family] = [
+      padded.readUInt16LE(4),
+      padded.readUInt16LE(6),
+      padded[HEADER_SIZE],
+    ];
     if ((kind !== MESSAGE.GETLINK && kind !== MESSAGE.GETADDR) || (flags & DUMP) === 0)
       notModelled(`request ${kind} of netlink`);
     const reply = (type: number, ...parts: Buffer[]) => {
       const body = Buffer.concat(parts);
-      const header = ints(HEADER_SIZE + body.length, type | (MULTIPART << 16), padded.readInt32LE(8), this.port);
+      const header = ints(
+        HEADER_SIZE + body.length,
+        type | (MULTIPART << 16),
+        padded.readInt32LE(8),
+        this.port,
+      );
       this.incoming?.push(thread.kernel, Buffer.concat([header, body]));
     };
     interfacesOf(thread).forEach((one, i) => {
       const [name, ip] = [Buffer.from(one.name), Buffer.from(one.ip)];
       if (kind === MESSAGE.GETLINK) {
-        const details = [attribute(LINK.MTU, ints(one.mtu)), attribute(LINK.ADDRESS, Buffer.from(one.mac))];
-        reply(MESSAGE.NEWLINK, ints(one.type << 16, i + 1, one.flags, 0), attribute(LINK.NAME, name), ...details);
+        const details = [
+          attribute(LINK.MTU, ints(one.mtu)),
+          attribute(LINK.ADDRESS, Buffer.from(one.mac)),
+        ];
+        reply(
+          MESSAGE.NEWLINK,
+          ints(one.type << 16, i + 1, one.flags, 0),
+          attribute(LINK.NAME, name),
+          ...details,
+        );
       } else if (family !== AF.INET6) {
-        const details = [attribute(ADDRESS.PEER, ip), attribute(ADDRESS.LOCAL, ip), attribute(ADDRESS.LABEL, name)];
+        const details = [
+          attribute(ADDRESS.PEER, ip),
+          attribute(ADDRESS.LOCAL, ip),
+          attribute(ADDRESS.LABEL, name),
+        ];
         reply(MESSAGE.NEWADDR, Buffer.of(AF.INET, 8, 0, one.scope), ints(i + 1), ...details);
       }
     });

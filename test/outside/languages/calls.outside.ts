@@ -61,7 +61,7 @@ describe.skipIf(isSkipped('system calls', missingC))('system calls', () => {
     ['ioctl', [1, 0x1234], 'request 0x1234 of the system call ioctl'],
     ['prctl', [22], 'option 22 of the system call prctl'],
     ['socket', [17, 3], 'a socket of family 17'],
-['futex', [0, 6], 'operation 6 of the system call futex'],
+    ['futex', [0, 6], 'operation 6 of the system call futex'],
     ['setitimer', [2], 'a timer of processor time'],
     ['clone', [0x2_0000], 'the flags 0x20000 of clone'],
   ])('%s with %j gets no answer, and is named', async (name, values, refused) => {

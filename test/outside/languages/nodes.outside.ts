@@ -44,7 +44,10 @@ for (const node of testNodes) {
     test('a crash is a violation with its own stack trace', async () => {
       const bin = built(node);
       plainPath();
-      const { code, out } = await maelstrom(bin, '-w broadcast --node-count 1 --time-limit 1 panic');
+      const { code, out } = await maelstrom(
+        bin,
+        '-w broadcast --node-count 1 --time-limit 1 panic',
+      );
       expect([out, code]).toEqual([expect.stringMatching(node.frame), 1]);
     });
 
@@ -59,10 +62,13 @@ for (const node of testNodes) {
 
 const go = testNodes[0] as TestNode;
 
-test.skipIf(isSkipped('Go', missingC ?? go.missing))('time passes in a select that spins', async () => {
-  const { end, limit, ms } = await runAlone(built(go), { args: ['spins'] });
-  expect([end, limit, ms >= 50]).toEqual([{ code: 0 }, null, true]);
-});
+test.skipIf(isSkipped('Go', missingC ?? go.missing))(
+  'time passes in a select that spins',
+  async () => {
+    const { end, limit, ms } = await runAlone(built(go), { args: ['spins'] });
+    expect([end, limit, ms >= 50]).toEqual([{ code: 0 }, null, true]);
+  },
+);
 
 const python = testNodes.find(({ file }) => file === 'threads.py');
 
@@ -78,7 +84,9 @@ describe.skipIf(isSkipped('Python', missingC ?? python?.missing ?? null))('Pytho
     mkdirSync(join(folder, 'shims'));
     const shim = `#!/usr/bin/env bash\nexec "$(dirname "$0")/../venv/bin/\${0##*/}" "$@"\n`;
     writeFileSync(join(folder, 'shims/python3'), shim, { mode: 0o755 });
-    writeFileSync(join(folder, 'in-venv'), '#!/usr/bin/env python3\nimport threads\n', { mode: 0o755 });
+    writeFileSync(join(folder, 'in-venv'), '#!/usr/bin/env python3\nimport threads\n', {
+      mode: 0o755,
+    });
     vi.stubEnv('PATH', `${join(folder, 'shims')}:${process.env['PATH']}`);
     const { code, out } = await maelstrom(join(folder, 'in-venv'), '-w broadcast --node-count 1');
     expect([out, code]).toEqual([expect.stringContaining('no violation'), 0]);
@@ -86,7 +94,10 @@ describe.skipIf(isSkipped('Python', missingC ?? python?.missing ?? null))('Pytho
 
   test('a node that polls its input without a pause passes', async () => {
     plainPath();
-    const { code, out } = await maelstrom(join(node, '../polls.py'), '-w broadcast --node-count 1 --time-limit 1');
+    const { code, out } = await maelstrom(
+      join(node, '../polls.py'),
+      '-w broadcast --node-count 1 --time-limit 1',
+    );
     expect([out, code]).toEqual([expect.stringContaining('no violation'), 0]);
   });
 });

@@ -57,20 +57,17 @@ const go = {
   missing: missingGo(),
   file: 'node',
   frame: /main\.readValues/,
-
 } as const;
 const rust = {
   sources: 'rust',
   missing: hasCrates ? null : `apt-get install cargo ${crates.join(' ')}`,
   build: 'cargo build -q && mv target/debug/threads target/debug/tokio . && rm -r target',
   frame: /src\/lib\.rs:\d+/,
-
 } as const;
 const python = {
   sources: 'python',
   missing: lacks('python3', 'apt-get install python3'),
   frame: /line \d+, in read_values/,
-
 } as const;
 const web = { sources: 'web', frame: /at readValues .*state\.js/ };
 
