@@ -1,5 +1,5 @@
 /** A shrunk run accuses only the bug: it keeps the assumptions of the correct protocol. */
-import { expect, test } from 'vitest';
+import { assert, expect, test } from 'vitest';
 import { threePhaseCommit } from '../../protocols/transactions/commit/index.ts';
 import { threePhaseCommitEntry } from '../../protocols/transactions/commit/entry.ts';
 import { threePhaseRules } from '../../protocols/transactions/commit/rules.ts';
@@ -23,11 +23,13 @@ const wrong = subjectOf(text, 'test.yaml', { ...catalogue, protocols });
 
 test('the correct three-phase commit passes a shrunk run', async () => {
   const { shortest } = await find({ subject: wrong, seed: '2' }, { runs: 2000 });
-  const { kept } = describe(shortest!, wrong);
-  const { events, header } = kept!.trace;
-  expect(events.length).toBeLessThanOrEqual(shortest!.found!.steps.length);
+  assert(shortest?.found);
+  const { kept } = describe(shortest, wrong);
+  assert(kept);
+  const { events, header } = kept.trace;
+  expect(events.length).toBeLessThanOrEqual(shortest.found.steps.length);
 
-  const saved = subjectOf(kept!.text, 'test.yaml', wrong.catalogue).prepare(header.seed);
+  const saved = subjectOf(kept.text, 'test.yaml', wrong.catalogue).prepare(header.seed);
   const world = new World({ ...saved.world, pausable: [] }, timed);
   let late = 0;
   world.observer = {
@@ -37,6 +39,6 @@ test('the correct three-phase commit passes a shrunk run', async () => {
   followSteps(world, events.map(stepOf));
   expect(late).toBe(0);
 
-  const right = subjectOf(kept!.text, 'test.yaml', catalogue).prepare(header.seed);
+  const right = subjectOf(kept.text, 'test.yaml', catalogue).prepare(header.seed);
   expect(runScenario(right).violation).toBeNull();
 });

@@ -1,7 +1,7 @@
 /** A failure of programs loses the calls, clients and events that it does not need. */
 import { mkdirSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { describe, expect, test } from 'vitest';
+import { assert, describe, expect, test } from 'vitest';
 import { timed, World } from '../../sim/engine/index.ts';
 import { plainStyle } from '../../sim/io/index.ts';
 import { failureIn, lengthOf, minimize, recordWholeRun, save } from '../../sim/pipeline/index.ts';
@@ -65,7 +65,8 @@ async function open(scenario: object | string): Promise<Subject> {
 
 async function failing(scenario: object): Promise<Failure> {
   const kept = recordWholeRun(await open({ machine: 'mild', ...scenario }), '1');
-  return (await failureIn(kept!.trace)) as Failure;
+  assert(kept);
+  return (await failureIn(kept.trace)) as Failure;
 }
 
 async function shrunk(failure: Failure, name: string, options = {}) {
@@ -84,7 +85,8 @@ test('a service keeps only the calls that matter, with their picks', async () =>
   const { calls = {} } = shortest.failure.subject.scenario;
   expect(Object.values(calls).flat()).toHaveLength(3);
   expect(lengthOf(shortest)).toBeLessThan(failure.steps.length);
-  const { text, trace } = saved.kept!;
+  assert(saved.kept);
+  const { text, trace } = saved.kept;
   const again = subjectOf(text, failure.subject.file, failure.subject.catalogue);
   expect(runScenario(again.prepare(trace.header.seed)).violation?.message).toContain('third b');
 });
@@ -102,20 +104,21 @@ describe('a rule that is independent of time', () => {
   test('is told in any order, and the timed run stays the regression test', async () => {
     const { saved } = await shrunk(await failing(declared), 'told');
     const { told, kept, paths } = saved;
-    expect(told?.shrunk.steps.at(-1)?.label).toContain('pong');
-    expect(told?.kept.trace.events.length).toBeLessThanOrEqual(10);
-    expect(kept?.text).toContain('pause');
-    expect(kept?.text).not.toContain('schedule');
+    assert(told && kept && paths);
+    expect(told.shrunk.steps.at(-1)?.label).toContain('pong');
+    expect(told.kept.trace.events.length).toBeLessThanOrEqual(10);
+    expect(kept.text).toContain('pause');
+    expect(kept.text).not.toContain('schedule');
     expect(causeText(saved, style)).toContain('nodes and messages may be slow');
     expect(shrinkText(saved)).toContain(
-      `Told in ${told?.kept.trace.events.length} events, with slow nodes; each event is needed`,
+      `Told in ${told.kept.trace.events.length} events, with slow nodes; each event is needed`,
     );
-    expect(keptText(paths!, style)).toMatch(/explain \S+told\.told\.msgpack/);
+    expect(keptText(paths, style)).toMatch(/explain \S+told\.told\.msgpack/);
 
     const programs = { node: { ...pings.programs.node, env: { FIXED: '1' } } };
     const fixed = await open({ ...declared, programs, faults: [], machine: 'mild' });
     const world = new World(fixed.prepare('1').world, timed);
-    expect(followSteps(world, told!.kept.trace.events.map(stepOf)).skipped).toEqual([]);
+    expect(followSteps(world, told.kept.trace.events.map(stepOf)).skipped).toEqual([]);
     expect(world.violation).toBeNull();
   });
 
@@ -126,7 +129,8 @@ describe('a rule that is independent of time', () => {
     };
     const { told } = (await shrunk(await failing({ ...declared, programs }), 'phases')).saved;
     expect(told?.shrunk.steps.length).toBeLessThanOrEqual(10);
-    const further = await minimize((await failureIn(told!.kept.trace)) as Failure, {});
+    assert(told);
+    const further = await minimize((await failureIn(told.kept.trace)) as Failure, {});
     expect(further.shrunk?.steps.length).toBeLessThanOrEqual(10);
   });
 
@@ -150,7 +154,8 @@ describe('a rule that is independent of time', () => {
   test('out of time, claims nothing and names the command that continues', async () => {
     const { saved } = await shrunk(await failing(declared), 'cut', { until: 0 });
     expect(shrinkText(saved)).toContain('stopped early');
-    expect(keptText(saved.paths!, style)).toMatch(/Continue +.* shrink \S+cut\.msgpack/);
+    assert(saved.paths);
+    expect(keptText(saved.paths, style)).toMatch(/Continue +.* shrink \S+cut\.msgpack/);
   });
 });
 

@@ -1,14 +1,16 @@
 /** An entry of a log goes only together with its copies and their replies. */
 import { readFileSync } from 'node:fs';
-import { expect, test } from 'vitest';
+import { assert, expect, test } from 'vitest';
 import { failureIn, recordWholeRun, shrinkRequestOf } from '../../sim/pipeline/index.ts';
 import { subject } from '../../sim/run/index.ts';
 import { shrink } from '../../sim/shrink/index.ts';
 
 test('requests that have no part in a violation are removed', async () => {
   const idle = subject(readFileSync('test/shrink/idle-requests.yaml', 'utf8'));
-  const failure = await failureIn(recordWholeRun(idle, 'run/3')!.trace);
-  const shrunk = shrink(shrinkRequestOf(failure!));
+  const kept = recordWholeRun(idle, 'run/3');
+  const failure = kept && (await failureIn(kept.trace));
+  assert(failure);
+  const shrunk = shrink(shrinkRequestOf(failure));
   expect(shrunk).toMatchObject({ before: 80, isMinimal: true });
   // The same elections without any put take 25 events.
   expect(shrunk?.steps.length).toBeLessThanOrEqual(25);

@@ -21,7 +21,7 @@ export interface Pass {
 }
 
 /** Passes that repeat until they remove nothing, and then those that cost too much for that. */
-export interface Plan {
+interface Plan {
   readonly passes: readonly Pass[];
   readonly last: readonly Pass[];
 }
