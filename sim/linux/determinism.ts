@@ -45,7 +45,9 @@ export function notDeterministic(
   { steady }: Moment,
   difference = 'it made different system calls',
 ): Stop {
-  const when = `${kernel.options.id} is not deterministic: in two runs with the same inputs, by ${Math.round(steady)} ms`;
+  const when =
+    `${kernel.options.id} is not deterministic: in two runs with the same inputs, ` +
+    `by ${Math.round(steady)} ms`;
   return { reason: 'not-deterministic', message: `${when} ${difference}. ${ADVICE}` };
 }
 

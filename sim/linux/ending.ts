@@ -18,8 +18,11 @@ const CRASH = new RegExp(
     .join('|'),
 );
 /** Something that the program needs is not installed, which says nothing about its logic. */
-const NOT_INSTALLED =
-  /: (?:command )?not found$|^\S*env: .*No such file|error while loading shared libraries|^ModuleNotFoundError|\(LoadError\)$|Could not find or load main class|Unable to access jarfile|can't open file|UnsupportedClassVersionError/;
+const NOT_INSTALLED = [
+  /: (?:command )?not found$|^\S*env: .*No such file|error while loading shared libraries/,
+  /^ModuleNotFoundError|can't open file|\(LoadError\)$/,
+  /Could not find or load main class|Unable to access jarfile|UnsupportedClassVersionError/,
+];
 const [MOST_LINES, LAST_LINES, MOST_THREADS] = [60, 5, 8];
 const WAITS_FOR_CHILD = new Set(['wait4', 'waitid'].map(callNumber));
 
@@ -40,7 +43,7 @@ export function endOf(status: number, printed: readonly string[], stack: readonl
 }
 
 export const missingPartIn = (printed: readonly string[]): string | undefined =>
-  printed.slice(-LAST_LINES).find((line) => NOT_INSTALLED.test(line));
+  printed.slice(-LAST_LINES).find((line) => NOT_INSTALLED.some((pattern) => pattern.test(line)));
 
 /** The last crash among the lines. Its first line says what went wrong. */
 function stackTraceIn(printed: readonly string[]): string[] | null {

@@ -9,7 +9,7 @@ import { Incarnation } from './incarnation.ts';
 import { emptyStepper } from './launch.ts';
 import { Machine, type Program } from './machine.ts';
 import { NodeCache } from './node-cache.ts';
-import { fileProblem, platformProblem, searchPathFor } from './problems.ts';
+import { fileProblem, platformProblem, variablesFor } from './problems.ts';
 
 type Variables = Readonly<Record<string, string>>;
 
@@ -20,7 +20,7 @@ export async function openProgram(path: string, name = path): Promise<Program> {
   if (problem !== null) throw new BundleError(problem);
   try {
     const cwd = realpathSync(dirname(path));
-    return { path, cwd, searchPath: searchPathFor(path), empty: await emptyStepper() };
+    return { path, cwd, env: variablesFor(path), empty: await emptyStepper() };
   } catch (error) {
     throw error instanceof NativeError ? new BundleError(error.message) : error;
   }

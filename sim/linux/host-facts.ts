@@ -1,4 +1,4 @@
-/** What a run has taken from the host. A trace records it, so that `replay` can say what differs. */
+/** What a run took from the host. A trace records it, so that `replay` can say what differs. */
 import { createHash } from 'node:crypto';
 import { realpathSync } from 'node:fs';
 import { cpus } from 'node:os';

@@ -154,7 +154,7 @@ export interface OpenFile {
   read(thread: Thread, length: number): Uint8Array | number;
   /** Returns how many bytes it took, or an error. Never waits, and may keep `bytes`. */
   write(thread: Thread, bytes: Buffer): number;
-  /** A set of `POLL` bits. Whoever changes it sets `kernel.hasChanged`. */
+  /** A set of `POLL` bits. A change must set `kernel.hasChanged`. */
   readiness(): number;
   status(kernel: Kernel): Status;
   /** Its last descriptor has been closed. */

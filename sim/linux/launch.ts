@@ -59,7 +59,8 @@ async function launch(): Promise<Stepper> {
     'stepper',
     FLAGS,
     (why) =>
-      `a Linux executable needs a C compiler once (${why}): apt-get install gcc libc6-dev, or set CC`,
+      `a Linux executable needs a C compiler once (${why}): ` +
+      'apt-get install gcc libc6-dev, or set CC',
   );
   const child = spawn(path, [], { stdio: ['pipe', 'pipe', 'ignore'], env: {} });
   const greeting = await new Promise<Buffer>((resolve, reject) => {

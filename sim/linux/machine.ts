@@ -20,8 +20,8 @@ export interface Program {
   /** Absolute. */
   readonly path: string;
   readonly cwd: string;
-  /** The value of PATH. */
-  readonly searchPath: string;
+  /** PATH, and whatever else its interpreter needs to be found. */
+  readonly env: Readonly<Record<string, string>>;
   readonly empty: Stepper;
 }
 
@@ -115,7 +115,8 @@ export class Machine {
       } catch (error) {
         if (error instanceof NotModelled) this.end({ code: 1, refused: error.message });
         else if (error instanceof LimitReached) {
-          const message = `at ${Math.round(moment.steady)} ms ${kernel.options.id} ${error.message}`;
+          const who = `at ${Math.round(moment.steady)} ms ${kernel.options.id}`;
+          const message = `${who} ${error.message}`;
           this.halt({ reason: 'limit', message });
         } else throw error;
       }
@@ -206,7 +207,7 @@ export class Machine {
     for (const file of [this.stdin, new Output('stdout'), this.stderr])
       addDescriptor(process, file);
     this.stdin.writer.isClosed = isPiped !== true;
-    const variables = { ...ENVIRONMENT, PATH: program.searchPath, HOSTNAME: id, ...env };
+    const variables = { ...ENVIRONMENT, ...program.env, HOSTNAME: id, ...env };
     const call = {
       name: program.path,
       args: [program.path, ...args],
@@ -236,7 +237,8 @@ export class Machine {
     const missing = status === 0 ? undefined : missingPartIn(this.stderr.recent);
     if (missing === undefined) return this.end(endOf(status, this.stderr.recent, fatalStack));
     const remedy =
-      'A node inherits no variable, such as HOME or PYTHONPATH: install what is missing for the interpreter that it names, or set the variable in a script';
+      'A node inherits no variable, such as HOME or PYTHONPATH: install what is missing ' +
+      'for the interpreter that it names, or set the variable in a script';
     this.halt({
       reason: 'not-started',
       message: `${options.id} cannot start: ${missing}. ${remedy}`,

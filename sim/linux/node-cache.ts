@@ -1,4 +1,4 @@
-/** What is kept of one node between runs: its steps, its idle machines and a snapshot of its start. */
+/** What is kept of one node between runs: its steps, idle machines and a snapshot of its start. */
 import { isDeepStrictEqual } from 'node:util';
 import { Outputs, type Disk, type Input, type Moment } from '../node/index.ts';
 import type { ProcessOptions, TickCache } from '../node/index.ts';

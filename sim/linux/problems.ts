@@ -1,6 +1,7 @@
 /** Finds out, before any run, why a file cannot be a node on this machine. */
 import { existsSync, realpathSync } from 'node:fs';
-import { basename, dirname, extname, isAbsolute } from 'node:path';
+import { homedir } from 'node:os';
+import { basename, dirname, extname, isAbsolute, join } from 'node:path';
 import { interpreterLine, readElf, type ElfProblem } from './elf.ts';
 import { hostBytes } from './files/host.ts';
 import { folderWith, headOf, hostPath, isExecutable } from './recognize.ts';
@@ -8,7 +9,8 @@ import { folderWith, headOf, hostPath, isExecutable } from './recognize.ts';
 const USUAL_PATH = ['/usr/local/bin', '/usr/bin', '/bin'];
 const MOST_INTERPRETERS = 4;
 const BUILD_FOR_LINUX =
-  'build it for Linux x64, as with GOOS=linux GOARCH=amd64 go build, or cargo build --target x86_64-unknown-linux-gnu';
+  'build it for Linux x64, as with GOOS=linux GOARCH=amd64 go build, ' +
+  'or cargo build --target x86_64-unknown-linux-gnu';
 
 const withScript = (command: string) =>
   `name a script with the two lines "#!/bin/sh" and "exec ${command}"`;
@@ -17,7 +19,8 @@ const withScript = (command: string) =>
 const BUILDS: Readonly<Record<string, (name: string, out: string) => string>> = {
   '.go': (name, out) => `build it with "go build -o ${out} ${name}", and name ${out}`,
   '.rs': (name, out) =>
-    `build it with "cargo build --release" or "rustc -O -o ${out} ${name}", and name the executable`,
+    `build it with "cargo build --release" or "rustc -O -o ${out} ${name}", ` +
+    'and name the executable',
   '.c': (name, out) => `build it with "cc -O2 -o ${out} ${name}", and name ${out}`,
   '.cpp': (name, out) => `build it with "c++ -O2 -o ${out} ${name}", and name ${out}`,
   '.zig': (name) => `build it with "zig build-exe ${name}", and name the executable`,
@@ -38,8 +41,9 @@ export function platformProblem(
   const remedy =
     platform === 'win32' && arch === 'x64' ? 'WSL 2' : 'a virtual machine or CI runner';
   return (
-    `${name} is not JavaScript, so it needs Linux on x64, and this is ${system} on ${arch}: run the test in ` +
-    `${remedy} with an x64 processor. Nodes in JavaScript and WebAssembly run anywhere`
+    `${name} is not JavaScript, so it needs Linux on x64, and this is ${system} on ${arch}: ` +
+    `run the test in ${remedy} with an x64 processor. ` +
+    'Nodes in JavaScript and WebAssembly run anywhere'
   );
 }
 
@@ -56,7 +60,10 @@ export function fileProblem(name: string, path: string, depth = 0): string | nul
   if (line !== null) return scriptProblem(name, line, depth);
   const linker = elf?.interpreter ?? null;
   if (linker === null || existsSync(linker)) return null;
-  return `${name} needs the dynamic linker ${linker}, which is not installed: build it on this machine, or link it statically`;
+  return (
+    `${name} needs the dynamic linker ${linker}, which is not installed: ` +
+    'build it on this machine, or link it statically'
+  );
 }
 
 function formatProblem(name: string, head: string, found: ElfProblem): string {
@@ -85,7 +92,10 @@ function otherFormat(name: string, head: string): string {
     return 'is a WebAssembly module, which runs as a protocol: see docs/test-your-core.md';
   if (head.startsWith('!<arch>'))
     return 'is a library: name an executable. In Go, that needs "package main"';
-  return 'is neither an executable nor JavaScript: build it, or begin a script with a line such as "#!/bin/sh"';
+  return (
+    'is neither an executable nor JavaScript: ' +
+    'build it, or begin a script with a line such as "#!/bin/sh"'
+  );
 }
 
 /** The command that `#!/usr/bin/env` looks for. */
@@ -120,12 +130,18 @@ function scriptProblem(name: string, line: readonly string[], depth: number): st
  * A node does not inherit PATH. But a script gets those folders of it that hold the commands which
  * it names, so that it finds the same interpreter as in the user's shell.
  */
-export function searchPathFor(path: string): string {
-  const head = headOf(path) ?? '';
+function searchPathFor(head: string): string {
   const [first = ''] = head.split('\n');
   const text = !first.startsWith('#!') ? '' : /\b(?:ba|da|z|k)?sh\b/.test(first) ? head : first;
   const folders = [...new Set(hostPath())];
   const commands = [...new Set(text.match(/\w[\w.+-]*/g))];
   const needed = new Set(commands.map((command) => folderWith(command, folders)));
   return [...new Set([...folders.filter((folder) => needed.has(folder)), ...USUAL_PATH])].join(':');
+}
+
+/** A Python script also finds what `pip install --user` has installed. */
+export function variablesFor(path: string): Record<string, string> {
+  const [head, userBase] = [headOf(path) ?? '', join(homedir(), '.local')];
+  const hasPackages = /^#![^]*python/.test(head) && existsSync(join(userBase, 'lib'));
+  return { PATH: searchPathFor(head), ...(hasPackages && { PYTHONUSERBASE: userBase }) };
 }

@@ -20,13 +20,13 @@ const [FIRST_REST, LONGEST_REST] = [10 * MICROSECOND, 10 * MILLISECOND];
 const [READ, SCHED_YIELD] = [callNumber('read'), callNumber('sched_yield')];
 /** Larger arguments are not hashed. Addresses change with the length of the program's path. */
 const LARGEST_HASHED = 0x10_0000;
-/** Waits that end this soon after the start of a step are a part of it, and no event of their own. */
+/** Waits that end this soon after the start of a step are a part of it, not separate events. */
 const HORIZON = 300 * MICROSECOND;
 /** After a call, the next thread is drawn anew once in this many times. */
 const SWITCH_ODDS = 4;
 
 /**
- * Runs threads until all wait or `slice` nanoseconds have passed. Returns when the next step is due.
+ * Runs threads until all wait or `slice` nanoseconds have passed. Returns the next step's time.
  */
 export function runThreads(kernel: Kernel, slice: number): number {
   const [horizon, end] = [kernel.now + HORIZON, kernel.now + slice];

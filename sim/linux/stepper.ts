@@ -27,7 +27,7 @@ export interface Layout {
 }
 
 const [COMMAND_SIZE, HEADER_SIZE, MOST_BYTES] = [72, 80, 32_768];
-/** Where in the scratch area the results go that nobody reads. */
+/** Where in the scratch area the results go that are not needed. */
 const UNUSED_RESULT = 8184;
 /** Words beyond ±2^52 keep their low half, which is all that an `int` argument has. */
 const MOST_HIGH = 0x10_0000;
@@ -160,8 +160,8 @@ export class Stepper {
   }
 
   /**
-   * Runs a thread until it stops. `into` receives the reason and six values. Returns the time, which
-   * each reading of a clock has advanced.
+   * Runs a thread until it stops. `into` receives the reason and six values. Returns the time,
+   * which each reading of a clock has advanced.
    */
   run(slot: number, now: number, wallOffset: number, into: number[]): number {
     this.command(RUN, slot, now, wallOffset);

@@ -32,7 +32,7 @@ import { lateServersAmong, phasesOf } from './phases/index.ts';
 import { roleOf } from './phases/state.ts';
 import type { ServiceCheck } from '../scenario/index.ts';
 import { serviceChecks } from './checks/service/checks.ts';
-import { programsProtocol, type NodeSpec } from './protocol.ts';
+import { isAllLinux, programsProtocol, type NodeSpec } from './protocol.ts';
 import { raftInvariants } from './checks/raft.ts';
 import { choosePostgres, missingPeer } from '../stand-ins/host.ts';
 import { standIns } from '../stand-ins/index.ts';
@@ -230,8 +230,7 @@ export async function programsEntry(cluster: Cluster): Promise<ProtocolEntry> {
         ? { lateServers: lateServersAmong(specs, cache) }
         : {};
   const { fingerprint, ...kind } = programsKind([...engines], cache, start.lateServers);
-  const own = specs.flatMap(({ versions }) => versions).filter(({ isStandIn }) => !isStandIn);
-  const isCheckedFirst = fingerprint && (own.length === 0 || own.some((one) => !one.checksItself));
+  const isCheckedFirst = fingerprint && !isAllLinux(specs);
   return {
     name: PROGRAMS,
     description: 'ordinary programs, each on its own machine',

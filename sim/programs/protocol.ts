@@ -107,6 +107,11 @@ type Actions = Effects<Message, 'wake' | 'restart' | 'retransmit' | 'begin' | 'q
 const LONGEST_MS = 7_200_000;
 const NOTHING = Object.freeze({});
 
+export function isAllLinux(specs: readonly NodeSpec[]): boolean {
+  const own = specs.flatMap(({ versions }) => versions).filter(({ isStandIn }) => !isStandIn);
+  return own.length > 0 && own.every(({ checksItself }) => checksItself);
+}
+
 export function programsProtocol(specs: readonly NodeSpec[]): AnyProtocol {
   const byId = new Map(specs.map((spec) => [spec.id, spec]));
   const cache = new TickCache(specs.length, nameOfPart);
@@ -190,12 +195,15 @@ export function programsProtocol(specs: readonly NodeSpec[]): AnyProtocol {
       return { disk: losePower(cached, loss, effects) };
     },
     takeSteps: (step: () => boolean) =>
-      isolated(() =>
-        takeStepsInTime(
-          step,
-          () => cache.explainTimeout?.() ?? 'a step of this run does not finish',
-        ),
-      ),
+      isolated(() => {
+        // Linux executables are limited in processor time, and a step may replay a whole process.
+        if (isAllLinux(specs)) while (step());
+        else
+          takeStepsInTime(
+            step,
+            () => cache.explainTimeout?.() ?? 'a step of this run does not finish',
+          );
+      }),
     hostFacts: ({ life }: ProgramState) => life.hostFacts?.(),
     streams: ({ life }: ProgramState) => life.streams(),
   };

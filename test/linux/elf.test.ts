@@ -98,7 +98,10 @@ const cases: [name: string, content: string | Buffer, message: RegExp, mode?: nu
   ['unknown', '#!/usr/bin/env -S no-such-ruby -w\n', /no-such-ruby, which is not on PATH/],
 ];
 
-test.skipIf(process.platform === 'win32').each(cases)(
+const isWindows = process.platform === 'win32';
+if (isWindows) console.warn('The messages for executables are skipped: Windows has no chmod');
+
+test.skipIf(isWindows).each(cases)(
   '%s gets its cause and a remedy',
   (name, content, message, mode = 0o755) => {
     const path = join(folder, name);

@@ -23,7 +23,9 @@ const request = '{"src":"c1","dest":"n1","body":{"type":"echo","echo":1,"msg_id"
 
 /** The lines that the counter prints under these faults. */
 async function printed(faults: string, args = '[]') {
-  const text = `programs: { counter: { run: ./counter, args: ${args} } }\nmachine: mild\nduration: 1s\nfaults: ${faults}\n`;
+  const text =
+    `programs: { counter: { run: ./counter, args: ${args} } }\n` +
+    `machine: mild\nduration: 1s\nfaults: ${faults}\n`;
   const trace = join(folder, 'counter.msgpack');
   const { code, out, err } = await cli([
     'run',
@@ -60,7 +62,7 @@ describe.skipIf(!canRun)('a Linux executable', () => {
   });
 
   const hasRdrand = canRun && readFileSync('/proc/cpuinfo', 'utf8').includes('rdrand');
-  test.each([
+  test.each<readonly [string, RegExp]>([
     ...(hasRdrand
       ? [['rdrand', /n0 is not deterministic: .* it printed "\d+" and "\d+"/] as const]
       : []),

@@ -123,7 +123,7 @@ export const memoryCalls = {
     process.heapEnd = end;
     return end;
   },
-  /** The host would apply `MADV_FREE` when it likes, and advice about `fork` would spoil snapshots. */
+  /** The host applies `MADV_FREE` when it likes, and advice about `fork` would spoil snapshots. */
   madvise({ process }, address, length, advice) {
     if (address % PAGE !== 0) return E.INVAL;
     if (advice === MADV.REMOVE) return process.memory.call(MADVISE, address, length, advice);

@@ -68,7 +68,8 @@ const texts = new Map<string, (thread: Thread) => string>(
     '/etc/nsswitch.conf': () => 'passwd: files\ngroup: files\nhosts: files\n',
     '/proc/cpuinfo': () => Array.from({ length: PROCESSORS }, describeCore).join(''),
     '/proc/meminfo': () =>
-      `MemTotal: ${MEMORY_KB} kB\nMemFree: ${MEMORY_KB / 2} kB\nMemAvailable: ${MEMORY_KB / 2} kB\n`,
+      `MemTotal: ${MEMORY_KB} kB\nMemFree: ${MEMORY_KB / 2} kB\n` +
+      `MemAvailable: ${MEMORY_KB / 2} kB\n`,
     '/proc/self/cmdline': ({ process }: Thread) => process.args.map((one) => `${one}\0`).join(''),
     // The C library finds the main thread's stack here, and Java its start in field 28 of `stat`.
     '/proc/self/maps': () =>

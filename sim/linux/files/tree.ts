@@ -15,8 +15,10 @@ const { addInode, entryOf, inodeOf, setEntry, updateInode, ROOT } = disks;
 const [MOST_LINKS, LONGEST_NAME] = [40, 255];
 
 /** What describes the host, not a program on it. `made-up.ts` replaces a few of these. */
-const HIDDEN =
-  /^\/(?:(?:proc|sys|dev|run|home\/node)(?:\/|$)|etc\/(?:resolv\.conf|localtime|timezone|machine-id|hostname|environment)$)/;
+const HIDDEN = new RegExp(
+  '^/(?:(?:proc|sys|dev|run|home/node)(?:/|$)|' +
+    'etc/(?:resolv\\.conf|localtime|timezone|machine-id|hostname|environment)$)',
+);
 /** Their host entries change all the time, so they can be looked up but are not listed. */
 const UNLISTED = new Set(['/tmp', '/var/tmp']);
 export const HOME = '/home/node';
