@@ -88,7 +88,11 @@ export class Exchange {
         request: line,
       });
       line.isSingle = true;
-    } else if (this.arrival === null) timeline.receive(line, to);
+    } else if (this.arrival === null) {
+      timeline.receive(line, to);
+      if (line.at > this.sentAt && timeline.isOutdated(line))
+        this.age = ` (sent at ${ms(this.sentAt)})`;
+    }
     this.arrival?.inputs.push(timeline.event);
   }
   /** The reply has arrived, or a further piece of it. */
@@ -126,7 +130,13 @@ export class Exchange {
       line.text = '';
       return;
     }
-    const outcome = this.isRequest ? this.outcome(to) : this.deliveryText();
+    // An outdated request is worth noting only if it changes something.
+    const age = line.inputs.some(
+      (event) => event !== this.events.answered && timeline.changes.has(event),
+    )
+      ? this.age
+      : '';
+    const outcome = this.isRequest ? `${this.outcome(to)}${age}` : this.deliveryText();
     line.text = `${from} → ${to} ${text}${outcome}${this.isCut ? ' (incomplete)' : ''}`;
     line.said = `${text}\n${reply?.text() ?? ''}`;
     line.tag = `${reply?.name} ${reply?.text() === '0'}`;

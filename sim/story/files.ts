@@ -7,6 +7,8 @@ type Contents = ReadonlyMap<string, Buffer>;
 /** Comparing a larger disk after every event would slow the run down. */
 const [MOST_FILES, MOST_BYTES] = [100, 100_000];
 const MOST_CHANGES = 3;
+/** `shorten.ts` decides what remains of a long write. */
+const LONGEST = 2000;
 const EMPTY = Buffer.alloc(0);
 
 /** The disk of one node. */
@@ -61,6 +63,6 @@ export class Files {
 function writeText(path: string, old: Buffer, bytes: Buffer): string {
   if (bytes.length === 0) return `${old.length === 0 ? 'creates' : 'truncates'} ${path}`;
   const isAppend = old.length > 0 && bytes.subarray(0, old.length).equals(old);
-  const text = shortText(bytes.subarray(isAppend ? old.length : 0).toString('latin1'), 80);
+  const text = shortText(bytes.subarray(isAppend ? old.length : 0).toString('latin1'), LONGEST);
   return `${isAppend ? 'appends to' : 'writes'} ${path}: ${text}`;
 }

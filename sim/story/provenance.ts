@@ -16,7 +16,7 @@ interface Step {
 /** What a score loses on the way to the sender of a message, and to a node's earlier input. */
 const [TO_SENDER, TO_EARLIER] = [30, 45];
 /** Log lines and file writes accompany an event, and matter less than its change of state. */
-const SIDE_EFFECT = 40;
+const [SIDE_EFFECT, BEST_SIDE_EFFECT] = [40, 90];
 const LOWEST = 40;
 /** A timer that fires this soon continues the work of the event before it. */
 const AT_ONCE_US = 5000;
@@ -48,7 +48,12 @@ export class Provenance {
       if (step === undefined || score < LOWEST || score <= (best.get(event) ?? 0)) return;
       best.set(event, score);
       for (const line of effects.get(event) ?? []) {
-        rate(line, line.kind === 'log' || line.kind === 'disk' ? score - SIDE_EFFECT : score);
+        rate(
+          line,
+          line.kind === 'log' || line.kind === 'disk'
+            ? Math.min(score - SIDE_EFFECT, BEST_SIDE_EFFECT)
+            : score,
+        );
       }
       const own = inputs.get(event) ?? [];
       for (const line of own) {

@@ -44,11 +44,13 @@ export class RaftLines {
   see(node: number, now: Observation, isStart: boolean): void {
     const { timeline } = this;
     const { log, epoch } = now;
-    const before = this.seen[node];
+    // A server may report nothing until its first election.
+    const isFirstChange = !isStart && this.seen[node] === undefined && log?.lastIndex === 0;
+    const before = isFirstChange ? { ...now, epoch: 0, leads: false } : this.seen[node];
     if (isStart) this.starting.add(node);
     if (log === null || (now === before && !isStart)) return;
     this.seen[node] = now;
-    const isNew = this.starting.delete(node) || !before?.log;
+    const isNew = (this.starting.delete(node) && !isFirstChange) || !before?.log;
     if (before === undefined && epoch === 0 && log.lastIndex === 0) return;
     const changes: Change[] = isNew
       ? [{ verb: 'starts', text: `starts in term ${epoch} with ${logText(log)}` }]
