@@ -2,7 +2,7 @@
 import type { AnyProtocol } from '../engine/index.ts';
 
 /** Where a message travels. */
-export interface Route {
+interface Route {
   /** Host names. */
   readonly from: string;
   readonly to: string;
@@ -10,7 +10,9 @@ export interface Route {
   readonly port: number;
 }
 
-/** Gets a datagram, an HTTP body, a WebSocket frame, or what a program wrote to a socket at once. */
+/**
+ * Gets a datagram, an HTTP body, a WebSocket frame, or what a program wrote to a socket at once.
+ */
 export type Describe = (bytes: Buffer, route: Route) => string;
 
 export const withDescribe = (protocol: AnyProtocol, describe: Describe | undefined): AnyProtocol =>

@@ -131,7 +131,7 @@ async function loadDescribe(module: string, folder: string): Promise<Describe | 
   if (typeof exported === 'string') return exported;
   const found = exported['describe'] ?? exported['default'];
   if (typeof found === 'function') return found as Describe;
-  return `the module ${module} exports no function describe: export const describe = (bytes) => 'Vote'`;
+  return `the module ${module} exports no function describe, such as (bytes) => 'Vote'`;
 }
 
 /** Loads a module's rules: the export called `name`, or else all exported functions. */

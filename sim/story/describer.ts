@@ -29,7 +29,8 @@ export class Describer {
       } catch (error) {
         what = `threw ${errorText(error)}`;
       }
-      this.problems[0] ??= `describe ${what} for a message from ${from} to ${to}; such messages are shown as bytes`;
+      const where = `for a message from ${from} to ${to}`;
+      this.problems[0] ??= `describe ${what} ${where}; such messages are shown as bytes`;
       return null;
     };
     return (bytes) => {

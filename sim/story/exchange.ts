@@ -16,7 +16,10 @@ export class Exchange {
   readonly sentAt: number;
   /** What the server replied, whether or not the client got it. */
   reply: DecodedMessage | null = null;
-  /** The indexes of the events in which it was sent, its pieces arrived, the reply was sent, and that arrived. */
+  /**
+   * The indexes of the events in which it was sent, its pieces arrived, the reply was sent, and
+   * that arrived.
+   */
   readonly events: {
     readonly sent: number;
     readonly arrived: number[];
@@ -142,7 +145,8 @@ export class Exchange {
     line.tag = `${reply?.name} ${reply?.text() === '0'}`;
     // The line of the request is far above the change that its reply makes.
     if (lateReply !== null && timeline.changes.has(lateReply.event)) {
-      lateReply.text = `${from} receives the reply of ${to} to ${text}, sent at ${ms(sentAt)}: ${reply?.text()}`;
+      const request = `${text}, sent at ${ms(sentAt)}`;
+      lateReply.text = `${from} receives the reply of ${to} to ${request}: ${reply?.text()}`;
       lateReply.inputs[0] = lateReply.event;
     }
     if (arrival === null) return;

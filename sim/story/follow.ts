@@ -1,6 +1,6 @@
 /**
- * The story of a service. It follows the id or row in question through the requests that touched it,
- * and shows each of them with its statements.
+ * The story of a service. It follows the id or row in question through the requests that touched
+ * it, and shows each of them with its statements.
  */
 import type { Rate } from './provenance.ts';
 import type { Line } from './timeline.ts';
@@ -159,7 +159,9 @@ function racesAmong(
     .sort((a, b) => b.score - a.score);
 }
 
-/** Highest if `other` writes what `work` has seen, and `work` then writes as if it were unchanged. */
+/**
+ * Highest if `other` writes what `work` has seen, and `work` then writes as if it were unchanged.
+ */
 function harmOf(work: Work, other: Work): number {
   const lastWrite = work.calls.findLast(isWrite);
   const harms = work.calls.flatMap((seen) =>

@@ -12,7 +12,9 @@ export class JsonMessages {
   private readonly timeline: Timeline;
   private readonly world: World;
   private readonly sent = new Map<unknown, Line>();
-  /** Messages between nodes: by sender, receiver and id; the latest of each link; by their replies. */
+  /**
+   * Messages between nodes: by sender, receiver and id; the latest of each link; by their replies.
+   */
   private readonly requests = new Map<string, Line>();
   private readonly lastRequests = new Map<string, Line>();
   private readonly requestOf = new Map<Line, Line>();

@@ -67,9 +67,8 @@ export function waitTexts(
       const halfOpen = connection.halfOpenText();
       if (halfOpen !== null) return [`${halfOpen}${used}`];
       if (request === undefined || place === undefined) return [];
-      return [
-        `${id} has no reply to ${cut(request.decoded.text(), LONGEST_QUOTE)} on its connection${used}`,
-      ];
+      const quote = cut(request.decoded.text(), LONGEST_QUOTE);
+      return [`${id} has no reply to ${quote} on its connection${used}`];
     });
     return [...awaits.slice(0, MOST_WAITS), ...stuck.slice(0, MOST_WAITS)];
   });

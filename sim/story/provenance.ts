@@ -76,11 +76,13 @@ export class Provenance {
   }
 }
 
+const IDS = /\b(?:msg_id|in_reply_to|id|seq|rpcId|requestId)=\S+/g;
+
 /** The messages that told their receiver something new: a heartbeat counts only the first time. */
 export function newsAmong(lines: readonly Line[]): Set<Line> {
   const received = lines.filter(({ inputs, text }) => inputs.length > 0 && text !== '');
   const same = groupBy(received, ({ nodes, said = '' }) => [
-    `${nodes.join()} ${said.replaceAll(/\b(?:msg_id|in_reply_to|id|seq|rpcId|requestId)=\S+/g, '')}`,
+    `${nodes.join()} ${said.replaceAll(IDS, '')}`,
   ]);
   return new Set([...same.values()].map(([first]) => first as Line));
 }

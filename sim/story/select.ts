@@ -21,7 +21,9 @@ export interface Question extends Clues {
   readonly knowsEveryChange: boolean;
 }
 
-/** With the violation and the final state, a story fits in 40 lines. A shorter run is shown whole. */
+/**
+ * With the violation and the final state, a story fits in 40 lines. A shorter run is shown whole.
+ */
 const PAGE = 36;
 /** Lines with low scores fill the story of a safety violation up to this length. */
 const CONTEXT = 20;

@@ -1,15 +1,20 @@
 /**
  * Shortens long lines. It removes what a line has in common with the others of its kind, and keeps
- * what differs, what the violation names, the fields of a message and the conditions of a statement.
+ * what differs, what the violation names, the fields of a message and a WHERE clause.
  */
 import type { Line } from './timeline.ts';
 import { groupBy, wordsIn } from './words.ts';
 
 /** A longer line loses columns and items that are alike. */
 const WIDTH = 160;
-/** A longer line also loses other words, and then the middle of what differs, as in a list of a hundred ids. */
+/**
+ * A longer line also loses other words, and then the middle of what differs, as in a list of a
+ * hundred ids.
+ */
 const WIDEST = 280;
-/** The characters at the start, the pieces at the end, and the first differences that always stay. */
+/**
+ * The characters at the start, the pieces at the end, and the first differences that always stay.
+ */
 const [KEPT_START, KEPT_LAST, KEPT_DIFFERENCES] = [48, 2, 6];
 const MOST_COMPARED = 50;
 
@@ -105,7 +110,8 @@ function distinct(word: string, all: readonly string[]): string {
     while (shared < word.length && word[shared] === other[shared]) shared++;
   }
   if (shared < 16) return `${word.slice(0, Math.max(8, shared + 2))}…`;
-  return `${word.slice(0, 8)}…${word.slice(shared - 2, shared + 6)}${shared + 6 < word.length ? '…' : ''}`;
+  const end = shared + 6 < word.length ? '…' : '';
+  return `${word.slice(0, 8)}…${word.slice(shared - 2, shared + 6)}${end}`;
 }
 
 /** Replaces the middle of the longest runs of this rank with `…`, until the line fits. */

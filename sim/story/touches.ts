@@ -11,8 +11,10 @@ export interface Touch {
 
 const TABLE = /\b(?:from|into|join|(?<!\b(?:for|do) )update) +(?:"?\w+"?\.)?"?(\w+)/gi;
 const VALUE = /\$(\d+)|'([^']*)'|(?<![\w$.])(\d+)\b/g;
-const REDIS_READ =
-  /^(?:[HM]?GET\w*(?<!SET|DEL)|HMGET|H?EXISTS|P?TTL|TYPE|WATCH|\w+LEN|\w+CARD|\w+RANGE\w*|\w*MEMBERS?|ZSCORE|H?KEYS|HVALS|LINDEX|\w?SCAN)$/;
+const REDIS_READ = new RegExp(
+  '^(?:(?:H|M|HM)?GET\\w*(?<!SET|DEL)|H?EXISTS|P?TTL|TYPE|WATCH|ZSCORE|H?KEYS|HVALS|LINDEX|' +
+    '\\w+(?:LEN|CARD)|(?!ZREM)\\w+RANGE\\w*|\\w*MEMBERS?|\\w?SCAN)$',
+);
 
 export function touchOf({ statement, name, text }: DecodedMessage): Touch | undefined {
   if (statement === undefined) {

@@ -1,4 +1,6 @@
-/** The content of a message as text. It stays long here, because only a story knows what is alike. */
+/**
+ * The content of a message as text. It stays long here, because only a story knows what is alike.
+ */
 import { jsonFrames, jsonMessageText, readJsonMessage } from '../../values/index.ts';
 import { bytesText, cut, LONGEST_BODY, textOf } from './message.ts';
 
