@@ -8,7 +8,7 @@ import { INITIAL_FLAGS } from '../loader.ts';
 import { REG, THREAD_SIZE } from '../stepper.ts';
 import { timeBytes } from './time.ts';
 
-export const [DEFAULT, IGNORE] = [0, 1];
+export const [IGNORE, SS_DISABLE] = [1, 2];
 export const NO_STACK = { base: 0, size: 0 };
 export const SA = {
   NOCLDWAIT: 2,
@@ -17,8 +17,7 @@ export const SA = {
   NODEFER: 0x4000_0000,
   RESETHAND: 0x8000_0000,
 };
-export const [SI_USER, SS_DISABLE] = [0, 2];
-const FIRST_REAL_TIME = 32;
+const [DEFAULT, SI_USER, FIRST_REAL_TIME] = [0, 0, 32];
 const IGNORED_BY_DEFAULT = new Set<number>([SIG.CHLD, SIG.CONT, SIG.URG, SIG.WINCH]);
 const STOPPING = new Set<number>([SIG.STOP, SIG.TSTP, SIG.TTIN, SIG.TTOU]);
 const RESTARTABLE = new Set(

@@ -1,4 +1,4 @@
-/** One C program makes every modelled system call, and prints the same on Linux and on the model. */
+/** One C program makes every modelled system call. Linux and the model must print the same. */
 import { execFileSync } from 'node:child_process';
 import { readdirSync } from 'node:fs';
 import { join } from 'node:path';

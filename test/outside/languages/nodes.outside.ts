@@ -75,7 +75,7 @@ const python = testNodes.find(({ file }) => file === 'threads.py');
 describe.skipIf(isSkipped('Python', missingC ?? python?.missing ?? null))('Python', () => {
   const node = join(import.meta.dirname, 'project/python/threads.py');
 
-  test('a shim on PATH leads to a virtual environment, whose packages the node imports', async () => {
+  test('a shim on PATH leads to a virtual environment with its packages', async () => {
     const venv = join(folder, 'venv');
     execFileSync('python3', ['-m', 'venv', '--without-pip', venv]);
     const ask = ['-c', 'import site; print(site.getsitepackages()[0], end="")'];
