@@ -26,6 +26,11 @@ export async function reportsBench({ only, print, out, time }: Options) {
   // The numbers must not tell a reader which pair is which.
   const shuffled = chosen.toSorted((a, b) => hashOf(a.name).localeCompare(hashOf(b.name)));
   const numberOf = (pair: Pair) => String(shuffled.indexOf(pair) + 1).padStart(2, '0');
+  if (out !== undefined) {
+    const causes = shuffled.map((pair) => `- ${numberOf(pair)} (${pair.name}): ${pair.cause}\n`);
+    mkdirSync(out, { recursive: true });
+    writeFileSync(join(out, 'causes.md'), causes.join(''));
+  }
   const all: Examined[] = [];
   await onProcessorTime(async () => {
     for (const pair of chosen) {
@@ -36,11 +41,6 @@ export async function reportsBench({ only, print, out, time }: Options) {
       all.push(one);
     }
   });
-  if (out !== undefined) {
-    const causes = shuffled.map((pair) => `- ${numberOf(pair)} (${pair.name}): ${pair.cause}\n`);
-    mkdirSync(out, { recursive: true });
-    writeFileSync(join(out, 'causes.md'), causes.join(''));
-  }
   const listed = (outcome: Examined['outcome']) =>
     Object.fromEntries(
       all.filter((one) => one.outcome === outcome).map(({ pair, detail }) => [pair.name, detail]),
@@ -58,7 +58,8 @@ function pairsNamed(names: readonly string[] | undefined): readonly Pair[] {
     console.error(`no such pair: ${unknown.join(', ')}; there are: ${[...known].join(', ')}`);
     process.exit(2);
   }
-  return pairs.filter(({ name, set }) => names.includes(name) || names.includes(set));
+  const named = names.flatMap((word) => pairs.filter(({ name, set }) => [name, set].includes(word)));
+  return [...new Set(named)];
 }
 
 /**
@@ -93,7 +94,7 @@ function goalsOf(all: readonly Examined[]): Row[] {
     const applies = passes.length + fails.length;
     const row = {
       what: `${what}: % of reports that show the guilty event`,
-      measured: (100 * passes.length) / applies,
+      measured: (100 * passes.length) / Math.max(applies, 1),
       goal: { atLeast },
       baseline: `${passes.length} of ${applies}; does not apply to ${some.length - applies}`,
       limit: names(fails),

@@ -44,20 +44,22 @@ export function judge(report: string, run: Run, index: number, reads: readonly s
     .map((one) => ({ one, lacks: lacking(one, lines) }))
     .toSorted((a, b) => a.lacks.rank - b.lacks.rank);
   const at = `event ${index} at ${Math.round(event.at / 1000)} ms`;
-  if (nearest !== undefined) {
-    const guilty = `${at} ${inputs.length > 0 ? 'receives' : 'sends'} ${wantedText(nearest.one)}`;
-    return { guilty, lacks: [...nearest.lacks.what, ...tooLong] };
-  }
-  const guilty = `${at}: ${event.move.label}`;
-  const isShown = lines.some(
+  const own = lines.filter(
     ({ ms, text }) =>
       isBetween(ms, event.input?.sentAt ?? event.at, event.at) &&
       event.nodes.some((node) => hasWord(text, node)),
   );
-  if (!isShown && !event.hasChanged && !event.input && event.sent.length === 0) {
-    return { guilty, lacks: null };
+  // The last lines of every story have the time of its last event.
+  const about = own.filter(({ text }) => !/ms {2}(?:Violation|Final state)/.test(text));
+  const showsChange = event.hasChanged && about.some(({ text }) => !text.includes('→'));
+  if (nearest !== undefined && (inputs.length > 0 || !showsChange)) {
+    const guilty = `${at} ${inputs.length > 0 ? 'receives' : 'sends'} ${wantedText(nearest.one)}`;
+    return { guilty, lacks: [...nearest.lacks.what, ...tooLong] };
   }
-  return { guilty, lacks: [...(isShown ? [] : ['any line of the event']), ...tooLong] };
+  const guilty = `${at}: ${event.move.label}`;
+  if (about.length > 0) return { guilty, lacks: tooLong };
+  const isSilent = !event.hasChanged && !event.input && event.sent.length === 0;
+  return { guilty, lacks: isSilent ? null : ['any line of the event', ...tooLong] };
 }
 
 interface Wanted extends Message {

@@ -1,8 +1,9 @@
 /** All pairs of the measure. They are model-written, after kinds of mistakes that are well known. */
+import { further } from './further.ts';
 import { goRafts } from './go-rafts.ts';
 import type { Pair } from './pair.ts';
 import { rafts } from './rafts.ts';
 import { services } from './services.ts';
 import { short } from './short.ts';
 
-export const pairs: readonly Pair[] = [...short, ...rafts, ...goRafts, ...services];
+export const pairs: readonly Pair[] = [...short, ...rafts, ...goRafts, ...services, ...further];

@@ -101,7 +101,7 @@ const long: readonly RaftPair[] = [
     reads: ['lastLogIndex', 'lastLogTerm'],
     transport: 'tcp',
     faults: DIVERGED,
-    seed: 1,
+    seed: 4,
   },
   {
     name: 'raft-truncates-always',

@@ -55,8 +55,10 @@ export class Raft {
   }
 
   stepDown(term) {
-    if (this.role === 'leader') this.resetElectionTimer();
-    this.role = 'follower';
+    if (!mistake('raft-role-kept')) {
+      if (this.role === 'leader') this.resetElectionTimer();
+      this.role = 'follower';
+    }
     this.term = term;
     this.votedFor = null;
     this.persist();
@@ -65,7 +67,7 @@ export class Raft {
   campaign() {
     this.role = 'candidate';
     this.term++;
-    this.votedFor = this.id;
+    this.votedFor = mistake('raft-own-vote-forgotten') ? null : this.id;
     this.votes = new Set([this.id]);
     this.persist();
     this.resetElectionTimer();
@@ -129,7 +131,7 @@ export class Raft {
   onAppendEntries(request) {
     const { prevLogIndex, entries, leaderCommit } = request;
     const refusal = { type: 'AppendEntriesReply', term: this.term, success: false };
-    if (request.term < this.term) return refusal;
+    if (!mistake('raft-old-leader-obeyed') && request.term < this.term) return refusal;
     this.role = 'follower';
     this.resetElectionTimer();
     if (prevLogIndex > this.log.length) return refusal;
@@ -141,11 +143,13 @@ export class Raft {
     }
     if (mistake('raft-truncates-always')) {
       this.log = [...this.log.slice(0, prevLogIndex), ...entries];
+    } else if (mistake('raft-conflict-kept')) {
+      this.log = [...this.log, ...entries.slice(this.log.length - prevLogIndex)];
     } else {
       const fresh = entries.findIndex(({ term }, i) => this.termAt(prevLogIndex + i + 1) !== term);
       if (fresh >= 0) this.log = [...this.log.slice(0, prevLogIndex), ...entries];
     }
-    this.persist();
+    if (!mistake('raft-entries-not-persisted')) this.persist();
     const matchIndex = prevLogIndex + entries.length;
     this.commitIndex = Math.max(this.commitIndex, Math.min(leaderCommit, matchIndex));
     return { type: 'AppendEntriesReply', term: this.term, success: true, matchIndex };
