@@ -34,7 +34,7 @@ const rafts: readonly RaftPair[] = [
     transport: 'udp',
     faults: { delay: true },
     latencyMs: 80,
-    seed: 1,
+    seed: 8,
   },
   {
     name: 'raft-conflict-kept',
@@ -71,7 +71,7 @@ const services: readonly ShopPair[] = [
     name: 'shop-conflict-ignored',
     cause: 'An optimistic UPDATE matches no row, and the handler reports success all the same.',
     reads: ['$1', '$3'],
-    seed: 1,
+    seed: 2,
     visit: async ({ call, note, pick }) => {
       const item = crypto.randomUUID().slice(0, 6);
       const { status } = await call('POST /cart-items', { cart: pick('ann', 'bob'), item });

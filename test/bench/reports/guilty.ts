@@ -83,7 +83,7 @@ class Recorder implements Observer {
     const clocks = world.nodes
       .filter(({ id }) => nodes.includes(id))
       .map((node) => Math.floor(node.clock.read(at) / 1000 + (programOn(node)?.setupMs ?? 0)));
-    const messages = sent.map(({ to, payload }) => [to, contentHash(payload)]);
+    const messages = sent.map(({ to, payload }) => [to, payload && contentHash(payload)]);
     const timers = programs.map((one) => one?.life.lastTick.wakeAt);
     const did = JSON.stringify([move.identity, messages, states, timers]);
     const hasChanged = states !== this.states;
@@ -166,8 +166,10 @@ export async function bisect(
   let guilty = differsAt(cured);
   if (guilty < 0) return { ...result, blame: { none: 'nothing differs' } };
   // A program that waited for a sync goes on with the input that started it.
-  for (let one; (one = events[guilty])?.move.kind === EventKind.disk && one.cause >= 0;) {
+  let one = events[guilty];
+  while (one?.move.kind === EventKind.disk && one.cause >= 0) {
     guilty = one.cause;
+    one = events[guilty];
   }
   return { ...result, blame: { guilty } };
 }

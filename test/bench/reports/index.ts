@@ -58,7 +58,9 @@ function pairsNamed(names: readonly string[] | undefined): readonly Pair[] {
     console.error(`no such pair: ${unknown.join(', ')}; there are: ${[...known].join(', ')}`);
     process.exit(2);
   }
-  const named = names.flatMap((word) => pairs.filter(({ name, set }) => [name, set].includes(word)));
+  const named = names.flatMap((word) =>
+    pairs.filter(({ name, set }) => [name, set].includes(word)),
+  );
   return [...new Set(named)];
 }
 

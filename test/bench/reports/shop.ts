@@ -5,7 +5,7 @@ import { postgres } from 'schism/stand-ins';
 import { ClientSource } from '../../../sim/simulate/index.ts';
 import type { ClientTools, FinalTools, SimulateOptions } from '../../../sim/simulate/index.ts';
 import type { Pair } from './pair.ts';
-import { simulatedPair } from './simulated.ts';
+import { simulatedPair, type Test } from './simulated.ts';
 
 export interface Customer extends ClientTools {
   /** `call('POST /orders', { sku })`. A GET sends the fields as its query. */
@@ -76,5 +76,5 @@ export function shopPair(set: Pair['set'], pair: ShopPair): Pair {
     }),
     ...rest,
   };
-  return simulatedPair({ name, set, cause, reads, seconds: 5, sources, test });
+  return simulatedPair({ name, set, cause, reads, seconds: 5, sources, test: test as Test });
 }

@@ -1,7 +1,7 @@
 /** The pairs of the bench `bugs`. Most of their runs are short enough to be printed whole. */
 import { join } from 'node:path';
 import { pairs as small } from '../bugs/pairs.ts';
-import { simulatedPair } from './simulated.ts';
+import { simulatedPair, type Test } from './simulated.ts';
 
 /** The short pairs whose fix reads a field of a JSON message. */
 const READS: Readonly<Record<string, readonly string[]>> = {
@@ -22,6 +22,6 @@ export const short = small.map(({ name, cause, ...test }) =>
     reads: READS[name] ?? [],
     seconds: 2,
     sources: join(import.meta.dirname, '../bugs'),
-    test: { ...test, seed: 1_000_000 },
+    test: { ...test, seed: 1_000_000 } as Test,
   }),
 );

@@ -9,11 +9,13 @@ import { openPrograms, testPrograms, type SimulateOptions } from '../../../sim/s
 import type { Pair } from './pair.ts';
 import { copyWrong } from './strip.ts';
 
-export interface SimulatedPair extends Pick<Pair, 'name' | 'set' | 'cause' | 'reads' | 'seconds'> {
+export type Test = SimulateOptions & { readonly seed: number };
+
+interface SimulatedPair extends Pick<Pair, 'name' | 'set' | 'cause' | 'reads' | 'seconds'> {
   /** The folder to which the paths of the test are relative. */
   readonly sources: string;
   /** The search begins with `seed`, which fails in its first run while the search is unchanged. */
-  readonly test: SimulateOptions & { readonly seed: number };
+  readonly test: Test;
 }
 
 export function simulatedPair({ sources, test, ...about }: SimulatedPair): Pair {

@@ -2,6 +2,7 @@ import { createServer } from 'node:http';
 import { json } from 'node:stream/consumers';
 import pg from 'pg';
 
+// oxlint-disable-next-line import/no-named-as-default-member
 export const pool = new pg.Pool({ connectionString: process.env.DATABASE_URL, max: 4 });
 pool.on('error', (error) => console.error('idle connection failed:', error.message));
 pool.on('connect', (client) => client.on('error', () => {}));
