@@ -52,7 +52,7 @@ const numbered = (first: number, names: string) =>
     .split(/\s+/)
     .map((name, i) => [name, first + i] as const);
 
-export const CALL_NUMBERS: ReadonlyMap<string, number> = new Map([
+const CALL_NUMBERS: ReadonlyMap<string, number> = new Map([
   ...numbered(0, FROM_0),
   ...numbered(424, FROM_424),
 ]);

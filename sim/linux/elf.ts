@@ -2,7 +2,7 @@
 import { PAGE } from './abi.ts';
 import { HEAP, LOWEST } from './address-space.ts';
 
-export interface Segment {
+interface Segment {
   /** `PROT_READ`, `PROT_WRITE` and `PROT_EXEC`. */
   readonly protection: number;
   readonly offset: number;

@@ -137,7 +137,7 @@ export interface Timer {
   expire(kernel: Kernel): void;
 }
 
-export interface Descriptor {
+interface Descriptor {
   readonly file: OpenFile;
   closesOnExec: boolean;
 }

@@ -57,7 +57,7 @@ export function findCallers(life: Process): InputCallers[] {
   };
   const withContext = (call: Call, type?: string): Call => {
     const made = origin(withContext);
-    // What a socket receives is new work, whoever has opened it.
+    // What a socket receives is new work, even if a request opened it.
     const kept = type === 'TCPWRAP' ? { ...made, task: -1 } : made;
     return (...given) => {
       context = kept;

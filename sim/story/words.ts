@@ -1,7 +1,7 @@
 /** The words of a text that may identify something: an id, a key, a name. */
 import type { Violation } from '../engine/index.ts';
 
-/** Words of English, of SQL and of assertions, which a violation and a line share by chance. */
+/** Words of English, of SQL and of assertions, which do not relate a line to a violation. */
 const COMMON = new Set(
   `actual and are assert assertionerror but deep equal error expected fails false finally for from
   has have into its not null returned row rows set strictly that the true undefined value values

@@ -30,7 +30,8 @@ test('the vote behind each election is shown, however long ago it came', async (
 });
 
 test('the input that last changed a value that the rule read is shown', async () => {
-  const store = `${UDP} on(({ n }) => observe({ seen: n, ...(n === 41 && { limit: 1 }), used: n > 150 ? 2 : 0 }));`;
+  const store = `${UDP} on(({ n }) =>
+    observe({ seen: n, ...(n === 41 && { limit: 1 }), used: n > 150 ? 2 : 0 }));`;
   const feed = `${UDP} let n = 0; setInterval(() => send('store', { type: 'Tick', n: n++ }), 20);`;
   const rules = 'export const always = { ok: ({ store: [s] }) => !(s?.used > s?.limit) };';
   const lines = await story({ store, feed }, rules);
@@ -67,7 +68,8 @@ const api = `const socket = net.connect(6379, 'redis'); const waiting = [];
     .on('line', (one) => /^\\$\\d/.test(one) || waiting.shift()(Number(one) || 0));
   const ask = (...words) => new Promise((done) => {
     waiting.push(done);
-    socket.write('*' + words.length + '\\r\\n' + words.map((w) => '$' + w.length + '\\r\\n' + w + '\\r\\n').join(''));
+    socket.write('*' + words.length + '\\r\\n' +
+      words.map((w) => '$' + w.length + '\\r\\n' + w + '\\r\\n').join(''));
   });
   http.createServer(async ({ url }, answer) => {
     const [, key, ms] = url.split('/');

@@ -8,7 +8,7 @@ import type { Work } from '../patches/swap.ts';
 import { keyOf, ownPlace, type Hooks, type Sites } from './hooks.ts';
 
 /** A call of a pool. `at` is in milliseconds. */
-export interface PoolCall {
+interface PoolCall {
   readonly at: number;
   readonly place: string | null;
 }
