@@ -125,7 +125,7 @@ async function play(subject: Subject, told: Recording, moves?: readonly Move[]):
   }
 }
 
-export type Blame =
+type Blame =
   | { readonly guilty: number }
   | { readonly none: 'not replayed' | 'switch changes the run' | 'not cured' | 'nothing differs' };
 

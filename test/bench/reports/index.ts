@@ -15,7 +15,7 @@ interface Options {
   readonly only?: string;
   /** Prints each report. */
   readonly print?: boolean;
-  /** Gets a numbered folder for each pair, with its report and its wrong program, and `causes.md`. */
+  /** Gets a numbered folder with each pair's report and wrong program, and a list of causes. */
   readonly out?: string;
   /** Processor seconds for the search and the shrink of each pair, in place of its own limit. */
   readonly time?: string;
@@ -84,7 +84,8 @@ function lineOf({ pair, outcome, detail, failure }: Examined): string {
   const figures =
     `seed ${seed}, ${found} events found, ${saved} saved, ${told} told, ` +
     `${shrinkSeconds.toFixed(1)} s, ${storyLines} of ${report.trim().split('\n').length} lines`;
-  return `${pair.name}: ${outcome} (${figures}${fixedPasses ? '' : ', THE FIXED PROGRAM FAILS'}): ${detail}`;
+  const alarm = fixedPasses ? '' : ', THE FIXED PROGRAM FAILS';
+  return `${pair.name}: ${outcome} (${figures}${alarm}): ${detail}`;
 }
 
 function goalsOf(all: readonly Examined[]): Row[] {

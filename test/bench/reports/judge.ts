@@ -2,7 +2,7 @@
 import type { Happened, Run, Sent } from './guilty.ts';
 import { messagesIn, type Message } from './messages.ts';
 
-export const MOST_LINES = 40;
+const MOST_LINES = 40;
 
 interface Line {
   readonly ms: number;
@@ -28,7 +28,7 @@ export function storyIn(report: string): { lines: Line[]; length: number } {
 export interface Judged {
   /** The guilty event, in words. */
   readonly guilty: string;
-  /** What the report lacks. Null if the event has no input and does nothing that a line could show. */
+  /** What the report lacks. Null if the event has no input and no effect that a line shows. */
   readonly lacks: readonly string[] | null;
 }
 

@@ -2,7 +2,7 @@
 import { Parser } from 'pg-protocol/dist/parser.js';
 import type { Run, Sent } from './guilty.ts';
 
-export type Fields = Readonly<Record<string, unknown>>;
+type Fields = Readonly<Record<string, unknown>>;
 
 export interface Message {
   /** What tells it from other messages: its type, its path, or how its statement begins. */

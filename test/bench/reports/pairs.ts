@@ -1,4 +1,4 @@
-/** All pairs of the measure. They are model-written, after kinds of mistakes that are well known. */
+/** All pairs of the measure. They are model-written, after well-known kinds of mistakes. */
 import { further } from './further.ts';
 import { goRafts } from './go-rafts.ts';
 import type { Pair } from './pair.ts';

@@ -86,7 +86,8 @@ const long: readonly ShopPair[] = [
   {
     name: 'shop-left-open',
     cause:
-      'A refused coupon returns its connection to the pool inside a transaction, so later writes on it are never committed.',
+      'A refused coupon returns its connection to the pool inside a transaction, so later ' +
+      'writes on it are never committed.',
     reads: ['$1'],
     seed: 1,
     visit: async ({ call, sku, note, pick }) => {

@@ -7,7 +7,7 @@ import type { ClientTools, FinalTools, SimulateOptions } from '../../../sim/simu
 import type { Pair } from './pair.ts';
 import { simulatedPair, type Test } from './simulated.ts';
 
-export interface Customer extends ClientTools {
+interface Customer extends ClientTools {
   /** `call('POST /orders', { sku })`. A GET sends the fields as its query. */
   call(this: void, route: string, fields: object): Promise<{ status: number; body: Answer }>;
   sku(this: void): string;
@@ -76,5 +76,13 @@ export function shopPair(set: Pair['set'], pair: ShopPair): Pair {
     }),
     ...rest,
   };
-  return simulatedPair({ name, set, cause, reads, seconds: 5, sources, test: test as Test });
+  return simulatedPair({
+    name,
+    set,
+    cause,
+    reads,
+    seconds: 5,
+    sources,
+    test: test as unknown as Test,
+  });
 }

@@ -1,4 +1,4 @@
-/** Writes the wrong program of a pair as its author would have it: without switch, fix or comment. */
+/** Writes a pair's wrong program as its author would have it: without switch, fix or comment. */
 import { mkdirSync, readFileSync, writeFileSync } from 'node:fs';
 import { dirname, join } from 'node:path';
 import { format, type ParserOptions } from 'prettier';

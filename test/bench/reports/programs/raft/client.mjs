@@ -1,3 +1,4 @@
+// A client that sends commands to the Raft servers.
 import { connect } from './transports.mjs';
 
 const servers = process.env.SERVERS.split(',');

@@ -1,3 +1,4 @@
+// Messages as HTTP requests.
 import { createServer, request } from 'node:http';
 import { json } from 'node:stream/consumers';
 

@@ -1,3 +1,4 @@
+// A Raft server, in which a switch selects one mistake.
 import { existsSync, readFileSync, renameSync, writeFileSync } from 'node:fs';
 import { hostname } from 'node:os';
 import { observe } from 'schism/observe';

@@ -1,3 +1,4 @@
+// Starts a Raft server on its transport.
 import { Raft } from './raft.mjs';
 import { connect } from './transports.mjs';
 

@@ -1,3 +1,4 @@
+// Messages as lines on TCP connections.
 import { createConnection, createServer } from 'node:net';
 
 export function connect(receive) {

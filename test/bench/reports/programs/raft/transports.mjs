@@ -1,3 +1,4 @@
+// Chooses the transport.
 import * as http from './http.mjs';
 import * as tcp from './tcp.mjs';
 import * as udp from './udp.mjs';

@@ -1,3 +1,4 @@
+// Messages as datagrams.
 import { createSocket } from 'node:dgram';
 
 export function connect(receive) {

@@ -1,3 +1,4 @@
+// A shop's routes for customers, in which a switch selects one mistake.
 import { mistake } from '../../../bugs/switch.ts';
 import { HttpError, pool, route, transaction } from './framework.mjs';
 

@@ -1,3 +1,4 @@
+// A shop's further routes, in which a switch selects one mistake.
 import { mistake } from '../../../bugs/switch.ts';
 import { HttpError, pool, route, transaction } from './framework.mjs';
 
@@ -51,7 +52,8 @@ route('POST /tickets', ({ id, author, topic }) =>
 route('POST /tracking', async ({ parcel, status, step }) => {
   await pool.query(
     mistake('shop-events-out-of-order')
-      ? 'INSERT INTO parcels VALUES ($1, $2, $3) ON CONFLICT (id) DO UPDATE SET status = $2, step = $3'
+      ? 'INSERT INTO parcels VALUES ($1, $2, $3) ' +
+          'ON CONFLICT (id) DO UPDATE SET status = $2, step = $3'
       : `INSERT INTO parcels VALUES ($1, $2, $3)
          ON CONFLICT (id) DO UPDATE SET status = $2, step = $3 WHERE parcels.step < $3`,
     [parcel, status, step],

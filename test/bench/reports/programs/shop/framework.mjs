@@ -1,3 +1,4 @@
+// The shop's router, pool and transactions.
 import { createServer } from 'node:http';
 import { json } from 'node:stream/consumers';
 import pg from 'pg';
