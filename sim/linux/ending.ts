@@ -17,12 +17,23 @@ const CRASH = new RegExp(
     .map(({ source }) => `^(?:${source})`)
     .join('|'),
 );
-/** Something that the program needs is not installed, which says nothing about its logic. */
-const NOT_INSTALLED = [
-  /: (?:command )?not found$|^\S*env: .*No such file|error while loading shared libraries/,
-  /^ModuleNotFoundError|can't open file|\(LoadError\)$/,
-  /Could not find or load main class|Unable to access jarfile|UnsupportedClassVersionError/,
-];
+/**
+ * Something that the program needs is not installed, which says nothing about its logic. Only the
+ * words of runtimes and their launchers count: a node may itself log "key 7: not found".
+ */
+const NOT_INSTALLED = new RegExp(
+  [
+    /^ModuleNotFoundError|^\S*python[\d.]*: can't open file|^pyenv: /,
+    /\((?:LoadError|Bundler::GemNotFound)\)$|^Could not locate Gemfile/,
+    /^Error: (?:Could not find or load main class|Unable to access jarfile)/,
+    /java\.lang\.(?:UnsupportedClassVersionError|ClassNotFoundException)/,
+    /^error: (?:rustup could not|could not find `Cargo\.toml`)|^go: (?:go\.mod|cannot find main)/,
+  ]
+    .map(({ source }) => source)
+    .join('|'),
+);
+/** How a shell, `env` and the dynamic linker end if they cannot find something. */
+const [NOT_FOUND_STATUS, NOT_FOUND] = [127 << 8, /not found|No such file/];
 const [MOST_LINES, LAST_LINES, MOST_THREADS] = [60, 5, 8];
 const WAITS_FOR_CHILD = new Set(['wait4', 'waitid'].map(callNumber));
 
@@ -42,8 +53,15 @@ export function endOf(status: number, printed: readonly string[], stack: readonl
   return { code, summary, error: lines.length === 0 ? how : lines.join('\n') };
 }
 
-export const missingPartIn = (printed: readonly string[]): string | undefined =>
-  printed.slice(-LAST_LINES).find((line) => NOT_INSTALLED.some((pattern) => pattern.test(line)));
+/** The line that says what is not installed, if that is why the program has ended. */
+export function missingPartIn(status: number, printed: readonly string[]): string | undefined {
+  if (status === 0) return undefined;
+  return printed
+    .slice(-LAST_LINES)
+    .find(
+      (line) => NOT_INSTALLED.test(line) || (status === NOT_FOUND_STATUS && NOT_FOUND.test(line)),
+    );
+}
 
 /** The last crash among the lines. Its first line says what went wrong. */
 function stackTraceIn(printed: readonly string[]): string[] | null {

@@ -234,7 +234,7 @@ export class Machine {
 
   private exit(status: number): void {
     const { options, fatalStack } = this.kernel;
-    const missing = status === 0 ? undefined : missingPartIn(this.stderr.recent);
+    const missing = missingPartIn(status, this.stderr.recent);
     if (missing === undefined) return this.end(endOf(status, this.stderr.recent, fatalStack));
     const remedy =
       'A node inherits no variable, such as HOME or PYTHONPATH: install what is missing ' +
