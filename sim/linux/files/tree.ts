@@ -14,14 +14,18 @@ import { hostBytes, hostEntry, hostNames } from './host.ts';
 const { addInode, entryOf, inodeOf, setEntry, updateInode, ROOT } = disks;
 const [MOST_LINKS, LONGEST_NAME] = [40, 255];
 
-/** What describes the host, not a program on it. `made-up.ts` replaces a few of these. */
+/**
+ * What describes the host, not a program on it. `made-up.ts` replaces a few of these. In /run,
+ * desktops mount disks and NixOS keeps its commands.
+ */
 const HIDDEN = new RegExp(
-  '^/(?:(?:proc|sys|dev|run|home/node)(?:/|$)|' +
+  '^/(?:(?:proc|sys|dev|run(?!/media|/current-system))(?:/|$)|' +
     'etc/(?:resolv\\.conf|localtime|timezone|machine-id|hostname|environment)$)',
 );
 /** Their host entries change all the time, so they can be looked up but are not listed. */
 const UNLISTED = new Set(['/tmp', '/var/tmp']);
-export const HOME = '/home/node';
+/** A folder in /home would hide that of a real user: Docker's image of Node.js has /home/node. */
+export const HOME = '/run/home';
 
 /** A resolved path: its parent directory, its name there, and its inode if it exists. */
 export interface Place {
@@ -44,7 +48,7 @@ export function withHostFiles(given: Disk, needed: readonly string[]): Disk {
   }
   return disks.withLayout(
     disk,
-    [HOME, '/dev/shm', '/proc/self', '/sys', '/run'].map((path) => ({ path })),
+    [HOME, '/dev/shm', '/proc/self', '/sys'].map((path) => ({ path })),
   );
 }
 

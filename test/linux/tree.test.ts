@@ -1,0 +1,16 @@
+/** Which of the host's folders a node sees. */
+import { expect, onTestFinished, test, vi } from 'vitest';
+import * as host from '../../sim/linux/files/host.ts';
+import { HOME, locate, withHostFiles } from '../../sim/linux/files/tree.ts';
+import { StoredDisk } from '../../sim/node/index.ts';
+
+test('a project is visible wherever users keep one, and the state of the host is not', () => {
+  const folder = { kind: 'directory', mode: 0o755, size: 0, modified: 0, target: '' } as const;
+  const everythingExists = vi.spyOn(host, 'hostEntry').mockReturnValue(folder);
+  onTestFinished(() => everythingExists.mockRestore());
+  const kernel = { disk: withHostFiles(new StoredDisk().disk, []) } as never;
+  const isSeen = (path: string) => locate(kernel, path).inode !== null;
+  const projects = ['/home/node/app', '/run/media/disk', '/run/current-system/sw', '/app/x'];
+  expect(projects.filter((path) => !isSeen(path))).toEqual([]);
+  expect(['/run/secrets', '/proc/1', `${HOME}/x`, '/data/x'].filter(isSeen)).toEqual([]);
+});
