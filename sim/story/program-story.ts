@@ -101,7 +101,7 @@ export class ProgramStory implements RunObserver {
     if (/^sql(?:_wait|_result)?$/.test(event)) this.statements.push({ node, log });
     const text = context?.['text'];
     if (event !== 'printed' || typeof text !== 'string') return;
-    if (!this.messages?.repeats(text)) this.printed.push({ node, text });
+    this.printed.push({ node, text });
   }
   onSend(send: SendRecord): void {
     this.sends.push(send);
@@ -228,7 +228,10 @@ export class ProgramStory implements RunObserver {
     for (const change of state === null ? [] : (this.files[node]?.changes(state, isStart) ?? [])) {
       timeline.add('disk', [node], `${name} ${change}`);
     }
+    // An executable prints its own stack trace, which the report shows below the story.
+    const stack = state?.ended?.summary === undefined ? '' : `\n${state.ended.error}\n`;
     for (const { text } of this.printed.filter((one) => one.node === node)) {
+      if (this.messages.repeats(text) || stack.includes(`\n${text}\n`)) continue;
       const [first, ...rest] = stripVTControlCharacters(text)
         .trim()
         .split(/\s*\n\s*/);

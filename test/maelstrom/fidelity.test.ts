@@ -110,3 +110,11 @@ test('messages are counted until the last reply', async () => {
   const { statistics } = JSON.parse((await maelstrom(nodeWith('gossip', gossip), flags)).out);
   expect(statistics.messages.servers).toBe(2 * 150);
 });
+
+test('a story leaves out logs that repeat a message, also while nodes start', async () => {
+  const start = `console.error('Received {"type":"init"}'); console.error('warming up');`;
+  const node = nodeWith('chatty', 'reply({ echo: 0 });', start);
+  const { out } = await maelstrom(node, '-w echo --node-count 1 --time-limit 1');
+  expect(out).toContain('n0 logs: warming up');
+  expect(out).not.toContain('Received');
+});

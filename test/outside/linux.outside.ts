@@ -1,6 +1,13 @@
 /** Linux executables under the engine: verdicts, determinism, faults, limits and containment. */
 import { execFileSync, spawn, spawnSync } from 'node:child_process';
-import { appendFileSync, copyFileSync, readdirSync, readFileSync, rmSync } from 'node:fs';
+import {
+  appendFileSync,
+  chmodSync,
+  copyFileSync,
+  readdirSync,
+  readFileSync,
+  rmSync,
+} from 'node:fs';
 import { availableParallelism } from 'node:os';
 import { join } from 'node:path';
 import { beforeAll, describe, expect, test, vi } from 'vitest';
@@ -59,6 +66,16 @@ describe.skipIf(!canRun)('a Linux executable', () => {
   ])('fails by a %s, with its stack', async (how, message) => {
     const { code, out } = await echo(how);
     expect([code, out]).toEqual([1, expect.stringMatching(message)]);
+  });
+
+  test('has its stack trace printed once', async () => {
+    const script = written(
+      'panics',
+      "#!/bin/sh\nread a\necho 'panic: no\n main.go:7' >&2\nexit 2\n",
+    );
+    chmodSync(script, 0o755);
+    const { code, out } = await echo('', script);
+    expect([code, out.match(/main\.go:7/g)]).toEqual([1, ['main.go:7']]);
   });
 
   const hasRdrand = canRun && readFileSync('/proc/cpuinfo', 'utf8').includes('rdrand');
