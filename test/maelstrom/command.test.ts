@@ -33,6 +33,7 @@ test('messages per operation and stable latencies follow from the topology', asy
 test('a node that answers nothing is inconclusive', async () => {
   const { code, out } = await maelstrom(nodeWith('mute', ''), '-w lin-kv');
   expect([code, out]).toEqual([3, expect.stringContaining('no write request succeeded')]);
+  expect(out).toContain('--log-stderr');
 });
 
 test('all mistakes of the flags are reported at once', async () => {

@@ -84,6 +84,9 @@ export async function maelstromCommand(
     const done = count(totals.runs, 'run');
     const passed = `${outcomeText('passed', session)}: no violation in ${done}`;
     io.print(`${verdictText(verdict, passed + more, session)}\n`);
+    // An error that ends only one thread or task shows as a timeout.
+    if (verdict.outcome === 'inconclusive' && flags.logStderr === undefined)
+      io.print('  --log-stderr prints what the nodes log, such as the error of a handler\n');
     if (saved?.paths) io.print(`\n${keptText(saved.paths, session)}`);
   }
   return isInterrupted ? ExitCode.interrupted : VERDICT_CODES[verdict.outcome];
