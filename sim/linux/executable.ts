@@ -9,7 +9,8 @@ import { Incarnation } from './incarnation.ts';
 import { emptyStepper } from './launch.ts';
 import { Machine, type Program } from './machine.ts';
 import { NodeCache } from './node-cache.ts';
-import { fileProblem, platformProblem, variablesFor } from './problems.ts';
+import { fileProblem, platformProblem } from './problems.ts';
+import { variablesFor } from './variables.ts';
 
 type Variables = Readonly<Record<string, string>>;
 

@@ -1,12 +1,11 @@
 /** Finds out, before any run, why a file cannot be a node on this machine. */
 import { existsSync, realpathSync } from 'node:fs';
-import { homedir } from 'node:os';
-import { basename, dirname, extname, isAbsolute, join } from 'node:path';
+import { basename, dirname, extname, isAbsolute } from 'node:path';
 import { interpreterLine, readElf, type ElfProblem } from './elf.ts';
 import { hostBytes } from './files/host.ts';
 import { folderWith, headOf, hostPath, isExecutable } from './recognize.ts';
+import { USUAL_PATH } from './variables.ts';
 
-const USUAL_PATH = ['/usr/local/bin', '/usr/bin', '/bin'];
 const MOST_INTERPRETERS = 4;
 const BUILD_FOR_LINUX =
   'build it for Linux x64, as with GOOS=linux GOARCH=amd64 go build, ' +
@@ -124,24 +123,4 @@ function scriptProblem(name: string, line: readonly string[], depth: number): st
     return `${name} needs the interpreter ${missing}: install it, or correct the #! line`;
   }
   return fileProblem(`the interpreter ${interpreter} of ${name}`, interpreter, depth + 1);
-}
-
-/**
- * A node does not inherit PATH. But a script gets those folders of it that hold the commands which
- * it names, so that it finds the same interpreter as in the user's shell.
- */
-function searchPathFor(head: string): string {
-  const [first = ''] = head.split('\n');
-  const text = !first.startsWith('#!') ? '' : /\b(?:ba|da|z|k)?sh\b/.test(first) ? head : first;
-  const folders = [...new Set(hostPath())];
-  const commands = [...new Set(text.match(/\w[\w.+-]*/g))];
-  const needed = new Set(commands.map((command) => folderWith(command, folders)));
-  return [...new Set([...folders.filter((folder) => needed.has(folder)), ...USUAL_PATH])].join(':');
-}
-
-/** A Python script also finds what `pip install --user` has installed. */
-export function variablesFor(path: string): Record<string, string> {
-  const [head, userBase] = [headOf(path) ?? '', join(homedir(), '.local')];
-  const hasPackages = /^#![^]*python/.test(head) && existsSync(join(userBase, 'lib'));
-  return { PATH: searchPathFor(head), ...(hasPackages && { PYTHONUSERBASE: userBase }) };
 }

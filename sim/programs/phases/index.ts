@@ -5,7 +5,7 @@ import type { ResultCache } from '../../node/index.ts';
 import type { ProtocolEntry } from '../../scenario/index.ts';
 import { discover, plainWorld, type Discovery } from '../discover.ts';
 import { nothingRefused } from '../not-simulated.ts';
-import type { NodeSpec } from '../protocol.ts';
+import { isAllLinux, type NodeSpec } from '../protocol.ts';
 import { runSetup } from './setup.ts';
 import { Startup } from './startup.ts';
 import type { Prepared, Role } from './state.ts';
@@ -44,8 +44,8 @@ export function lateServersAmong(
 ): NonNullable<ProtocolEntry['lateServers']> {
   let found: Discovery | undefined;
   return (config, scenario, lateUs) => {
-    // No other node can connect to a single program.
-    if (specs.length === 1) return new Map();
+    // No other node can connect to a single program, and a Linux executable has no port.
+    if (specs.length === 1 || isAllLinux(specs)) return new Map();
     found ??= discovered(specs, plainWorld(config, scenario), cache);
     const late = found.delays.filter((one) => one.refusedUs <= lateUs && one.listensUs > lateUs);
     return new Map(late.map(({ program, port }) => [program, port]));
