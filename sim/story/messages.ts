@@ -88,7 +88,7 @@ export class JsonMessages {
 
   /** Many nodes log every message that they send or receive, which the story already shows. */
   repeats(log: string): boolean {
-    return this.world.clients.length > 0 && /\b(?:src|dest|msg_id|type)\\?"?:/.test(log);
+    return this.world.clients.length > 0 && /\b(?:src|dest|msg_id|type)\\?["']?:/.test(log);
   }
 
   /** The requests and replies that the violation refers to, and all others if they are few. */
