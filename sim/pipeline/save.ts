@@ -126,7 +126,7 @@ export function describe(shortest: Minimized & Partial<Shortest>, expecting: Sub
     endsFaultFree: failure.faultFree !== undefined,
     lengths,
     tunedOptions: kept === null ? [] : tunedOptionsIn(subject, kept.text),
-    machine: kept === null ? [] : machineNeeds(failure, kept.trace),
+    machine: kept === null ? [] : machineNeeds(failure, kept.trace, shrunk?.isMinimal !== false),
     rare: kept === null ? [] : rareNeeds(kept.trace),
     kept,
     storyData: kept && replayStory(kept.bytes, subject.catalogue),

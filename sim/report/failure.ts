@@ -11,6 +11,7 @@ import {
   type Trace,
   type TraceEvent,
 } from '../trace/index.ts';
+import { printable } from './story-text.ts';
 import type { Style } from '../io/index.ts';
 import type { StoryData } from '../story/index.ts';
 import { ms } from '../faults/index.ts';
@@ -65,7 +66,7 @@ export function failureText(
       `  ${violation.invariant} violated ${whenText(violation, moment)}, ` +
         `${ms(violation.at)}${where}`,
     ),
-    ...(hasHeadline ? [] : [`    ${violation.message}`]),
+    ...(hasHeadline ? [] : [`    ${printable(violation.message)}`]),
     ...byzantineNote(trace),
     ...(facts.length === 0 ? [] : ['', '  Facts in conflict', ...facts]),
     ...(hasChain

@@ -7,7 +7,7 @@ import { count, type StoryData } from '../story/index.ts';
 import type { Trace } from '../trace/index.ts';
 import { failureText } from './failure.ts';
 import { rareText, type RareNeed } from './rare.ts';
-import { formatStory, storyJson, storyLines } from './story-text.ts';
+import { formatStory, printable, storyJson, storyLines } from './story-text.ts';
 
 export interface Reported {
   readonly violation: Violation;
@@ -70,8 +70,7 @@ export function causeText(given: Reported, style: Style): string {
   const reported = { ...given, ...given.told };
   const { violation, kept, storyData, failsBy, faults, isExpected } = reported;
   if (kept === null) return `${headline(reported)}\n`;
-  const slow = given.told ? '  In this run, nodes and messages may be slow.\n' : '';
-  const story = storyData === null ? '' : `${slow}${formatStory(storyData, style)}\n`;
+  const story = storyData === null ? '' : `${formatStory(storyData, style)}\n`;
   const head = `${headline(reported)}\n${rareText(reported.rare)}\n${story}`;
   // For a timed run of programs, the story is enough. A schedule also needs its order of events.
   if (failsBy === 'faults' && faults !== undefined && storyData !== null) {
@@ -142,13 +141,13 @@ export function keptText(paths: ArtifactPaths, { call }: Style): string {
 /** Prefixes the rule's title, because a user's message may not name its rule. */
 function headline({ violation: { invariant, message }, title }: Reported): string {
   const isNamed = title === null || message.includes(title) || !invariant.startsWith('always/');
-  return isNamed ? message : `${title}: ${message}`;
+  return printable(isNamed ? message : `${title}: ${message}`);
 }
 
 /** Details that the story omits, such as an error's stack or the conflicting operations. */
 function factsText({ invariant, facts }: Violation): string {
   if (invariant.startsWith('always/') || facts.length === 0) return '';
-  return `${facts.map(({ text }) => `${text.replaceAll(/^/gm, '  ')}\n`).join('')}\n`;
+  return `${facts.map(({ text }) => `${printable(text).replaceAll(/^/gm, '  ')}\n`).join('')}\n`;
 }
 
 const STOPPED = 'stopped early, so a shorter run may exist';

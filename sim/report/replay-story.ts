@@ -3,7 +3,7 @@ import { catalogue as shipped, catalogueFor } from '../registry/index.ts';
 import { loadScenario, prepare, PROGRAMS, type Catalogue } from '../scenario/index.ts';
 import { runScenario } from '../trace/index.ts';
 import { openStore } from '../viewer/index.ts';
-import { ProgramStory, Story, type StoryData } from '../story/index.ts';
+import { ProgramStory, Story, type StoryData, type StoryLine } from '../story/index.ts';
 
 /** Replaying more events than this would noticeably delay the viewer. */
 const MOST_EVENTS = 100_000;
@@ -22,7 +22,17 @@ export function replayStory(bytes: Uint8Array, catalogue: Catalogue = shipped): 
   const maxEvents = Math.min(prepared.limits.maxEvents, store.count + 1);
   const bounded = { ...prepared, limits: { ...prepared.limits, maxEvents } };
   const { hash } = runScenario(bounded, { observers: [story] });
-  return hash === store.footer.hash ? story.finish() : null;
+  if (hash !== store.footer.hash) return null;
+  return loaded.scenario.slow_nodes === true ? withSlowNodes(story.finish()) : story.finish();
+}
+
+/** It is part of the first line, so that the page, `explain` and JSON say it too. */
+function withSlowNodes(story: StoryData): StoryData {
+  const noted = (line: StoryLine) => ({
+    ...line,
+    text: `${line.text}; in this run, nodes and messages may be slow`,
+  });
+  return { ...story, moments: story.moments.map((line, i) => (i === 0 ? noted(line) : line)) };
 }
 
 /**

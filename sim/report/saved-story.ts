@@ -9,8 +9,7 @@ import { storyLines } from './story-text.ts';
 
 const SOURCE = /<script id="schism-source" type="application\/json">(\{[^<]*)<\/script>/;
 
-/** The file may come from another machine, and its text goes to a terminal. */
-const text = z.string().transform((given) => given.replaceAll(/\p{Cc}/gu, ' '));
+const text = z.string();
 const schema = z.object({
   traces: z.tuple([z.object({ data: z.string() })]),
   story: z.array(

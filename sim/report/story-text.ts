@@ -8,6 +8,10 @@ const HEAD = 30;
 /** Source positions are aligned in one column after lines up to this length. */
 const ALIGNED = 80;
 
+/** A program's text must not steer the terminal. Line breaks and tabs stay. */
+export const printable = (text: string): string =>
+  text.replaceAll(/[^\P{Cc}\n\t]|\p{Bidi_Control}/gu, ' ');
+
 /** All lines of the story, for both the terminal and the viewer. */
 export function storyLines({ moments, ending, nodeIds }: StoryData): StoryLine[] {
   const all = [...moments, { ...ending, text: `final state: ${ending.text}` }];
@@ -31,9 +35,9 @@ export function formatLines(all: readonly StoryLine[], { paint }: Style): string
     const from =
       place === undefined
         ? ''
-        : `${' '.repeat(Math.max(column - words.length, 0))}  ${paint.dim(place)}`;
-    const first = `  ${paint.dim(time(at).padStart(width))}  ${words}${from}`;
-    return [first, ...details.map((line) => `${margin}${line}`)]
+        : `${' '.repeat(Math.max(column - words.length, 0))}  ${paint.dim(printable(place))}`;
+    const first = `  ${paint.dim(time(at).padStart(width))}  ${printable(words)}${from}`;
+    return [first, ...details.map((line) => `${margin}${printable(line)}`)]
       .map((line) => `${line}\n`)
       .join('');
   };

@@ -10,8 +10,12 @@ import { subjectOf, type Subject } from '../run/index.ts';
 import { editScenario, filesNamedIn, type Edit } from '../scenario/index.ts';
 import type { CheckedOptions } from './options.ts';
 
-export const MORE_TIME =
-  "For more, set time: '30s', and raise the timeout of the test: test(name, fn, 40_000)";
+/** Advises a time that is clearly more than the test had. */
+export function moreTimeText(timeMs: number | null): string {
+  const seconds = 30 * Math.max(1, Math.ceil((timeMs ?? 0) / 10_000));
+  const timeout = `test(name, fn, ${seconds + 10}_000)`;
+  return `For more, set time: '${seconds}s', and raise the timeout of the test: ${timeout}`;
+}
 
 interface Test {
   readonly options: CheckedOptions;
@@ -24,6 +28,8 @@ export interface Reported {
   readonly saved: Saved;
   /** With this seed, the first run of the test fails. */
   readonly runSeed: number;
+  /** The test's `time`; null for the default. */
+  readonly timeMs: number | null;
   /** Why files could not be written. */
   readonly notes: readonly string[];
 }
@@ -49,15 +55,15 @@ export async function saveFailure(shortest: Shortest, test: Test): Promise<Repor
     place,
     style,
   );
-  return { shortest: { ...shortest, failure }, saved, runSeed, notes };
+  return { shortest: { ...shortest, failure }, saved, runSeed, timeMs: test.options.timeMs, notes };
 }
 
-export function failureText({ shortest, saved, runSeed, notes }: Reported): string {
+export function failureText({ shortest, saved, runSeed, timeMs, notes }: Reported): string {
   const style = plainStyle();
   const message = [
     causeText(saved, style),
     shrinkText(saved),
-    saved.shrunk?.isMinimal === false ? `  The shrink did not finish. ${MORE_TIME}\n` : '',
+    saved.shrunk?.isMinimal === false ? `  The shrink did not finish. ${moreTimeText(timeMs)}\n` : '',
     `\n${reproduceText(String(runSeed))}\n`,
     saved.paths === null ? notes.join('') : keptText(saved.paths, style),
     saved.paths === null ? '' : neededText(shortest.failure.subject, saved.paths.trace),
@@ -83,10 +89,10 @@ export function reproduceText(seed: string): string {
  * `shrink` check the same rules. The scenario lists the rules that cannot be copied.
  */
 async function namingTest(subject: Subject, test: Test, place: Place): Promise<Subject> {
-  const { always, eventually } = test.options;
+  const { always, eventually, describe } = test.options;
   const file = test.caller === null ? 'a test' : relative('.', test.caller).replaceAll('\\', '/');
   const path = `./${stemOf(place).replaceAll('\\', '/')}.rules.mjs`;
-  const copy = await rulesModule({ always, eventually }, file);
+  const copy = await rulesModule({ always, eventually }, file, describe);
   const isWritten = copy.exported.length > 0 && tryToWrite(path, copy.text);
   const left = isWritten ? copy.left : Object.keys({ ...always, ...eventually });
   const rules = test.options.finally === undefined ? left : [...left, 'finally'];

@@ -29,7 +29,7 @@ import { count } from '../story/index.ts';
 import { formatDuration } from '../values/index.ts';
 import { withServices } from './compose.ts';
 import { SimulationError } from './error.ts';
-import { failureText, fileNameOf, MORE_TIME, reproduceText, saveFailure } from './failure.ts';
+import { failureText, fileNameOf, moreTimeText, reproduceText, saveFailure } from './failure.ts';
 import type { Reported } from './failure.ts';
 import { invalidOptionsError, readOptions, type CheckedOptions } from './options.ts';
 import { misspeltNotes, phasesOf, withLateServers } from './phases.ts';
@@ -59,6 +59,8 @@ interface Tested extends Simulated {
   readonly failure: Reported | null;
   /** The budget of runs. */
   readonly wantedRuns: number;
+  /** The option `time`; null for the default. */
+  readonly timeMs: number | null;
   /** Processor time of the search, without loading and shrinking. */
   readonly cpuMs: number;
 }
@@ -75,7 +77,7 @@ export async function openPrograms(given: unknown, caller: string): Promise<Subj
 /** Formats the verdict for a test runner: throws unless the test passed. */
 export async function simulated(given: unknown, caller: string | null): Promise<Simulated> {
   const tested = await testPrograms(given, caller, console).catch(throwStopped);
-  const { verdict, failure, runs, seed, covered, cpuMs } = tested;
+  const { verdict, failure, runs, seed, covered, cpuMs, timeMs } = tested;
   if (failure !== null) {
     const [events, faults] = [lengthOf(failure.shortest), failure.saved.faults?.after ?? 0];
     const found = { runs, cpuMs, events, faults };
@@ -83,13 +85,13 @@ export async function simulated(given: unknown, caller: string | null): Promise<
   }
   (given as Pick<CheckedOptions, 'signal'>).signal?.throwIfAborted();
   if (verdict.outcome !== 'passed') {
-    const more = verdict.reasons.some(({ code }) => code === 'one-run') ? [MORE_TIME] : [];
+    const more = verdict.reasons.some(({ code }) => code === 'one-run') ? [moreTimeText(timeMs)] : [];
     const reasons = [...messagesOf(verdict.reasons), ...more].join('\n');
     throw new SimulationError(`inconclusive: ${reasons}`, { verdict });
   }
   for (const message of messagesOf(verdict.warnings ?? [])) console.warn(`warning: ${message}`);
   if (runs < Math.min(FEW_RUNS, tested.wantedRuns)) {
-    console.warn(`simulate had time for only ${count(runs, 'run')}. ${MORE_TIME}`);
+    console.warn(`simulate had time for only ${count(runs, 'run')}. ${moreTimeText(timeMs)}`);
   }
   return { runs, seed, covered };
 }
@@ -164,7 +166,8 @@ export async function testPrograms(
     },
   );
   const covered = coveredIn(target, totals);
-  return { verdict, failure, runs: totals.runs, wantedRuns: runs, seed, covered, cpuMs };
+  const { timeMs } = options;
+  return { verdict, failure, runs: totals.runs, wantedRuns: runs, seed, covered, cpuMs, timeMs };
 }
 
 /**

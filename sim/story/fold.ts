@@ -23,7 +23,9 @@ export function patternsOf(lines: readonly Line[]): Map<Line, string> {
     const general = whole.slice(0, LONGEST);
     const pattern = known.get(general) ?? withoutLists(general);
     known.set(general, pattern);
-    return `${nodes[0]} ${tag} ${pattern}`;
+    // The first byte of a binary message is usually its type.
+    const type = / bytes? <(\w\w)/.exec(text)?.[1] ?? '';
+    return `${nodes[0]} ${tag}${type} ${pattern}`;
   };
   return new Map(lines.map((line) => [line, patternOf(line)]));
 }

@@ -7,7 +7,7 @@ import { plainStyle } from '../../sim/io/index.ts';
 import { failureIn, lengthOf, minimize, recordWholeRun, save } from '../../sim/pipeline/index.ts';
 import type { Failure } from '../../sim/pipeline/index.ts';
 import { catalogue } from '../../sim/registry/index.ts';
-import { causeText, keptText, shrinkText } from '../../sim/report/index.ts';
+import { causeText, keptText, shrinkText, toldStory } from '../../sim/report/index.ts';
 import { openScenario, subjectOf, type Subject } from '../../sim/run/index.ts';
 import { followSteps, runScenario, stepOf } from '../../sim/trace/index.ts';
 import { temporaryFolder } from '../cli/harness.ts';
@@ -110,6 +110,7 @@ describe('a rule that is independent of time', () => {
     expect(kept.text).toContain('pause');
     expect(kept.text).not.toContain('schedule');
     expect(causeText(saved, style)).toContain('nodes and messages may be slow');
+    expect(toldStory(saved)?.[0]).toContain('nodes and messages may be slow');
     expect(shrinkText(saved)).toContain(
       `Told in ${told.kept.trace.events.length} events, with slow nodes; each event is needed`,
     );

@@ -1,5 +1,6 @@
 /** Prints why an invariant is violated in a trace. */
-import { formatLines, rareNeeds, rareText, savedStory, storyJson } from '../../report/index.ts';
+import { formatLines, printable, rareNeeds, rareText } from '../../report/index.ts';
+import { savedStory, storyJson } from '../../report/index.ts';
 import { explain, explainText } from '../../trace/index.ts';
 import { ExitCode, type Session } from '../terminal/index.ts';
 import type { ExplainFlags } from './flags.ts';
@@ -15,7 +16,7 @@ export function explainCommand(path: string, flags: ExplainFlags, session: Sessi
   } else {
     // The first line names the violation, and the first empty line ends its message.
     const story = lines === null ? '' : `${formatLines(lines, session)}\n`;
-    const text = explainText(trace, flags.limit).replace('\n\n', () => `\n\n${story}`);
+    const text = printable(explainText(trace, flags.limit)).replace('\n\n', () => `\n\n${story}`);
     session.io.print(text.replace('\n', () => `\n${rareText(needs)}`));
   }
   return isWhole ? ExitCode.ok : ExitCode.usage;

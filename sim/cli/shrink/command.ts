@@ -123,8 +123,8 @@ function report(
     io.print(`${JSON.stringify(result)}\n`);
     return;
   }
-  const byStep =
-    faults === undefined && failsBy === 'events' && shrunk.steps.length <= MAX_LISTED_STEPS;
+  const isShort = saved.told === undefined && shrunk.steps.length <= MAX_LISTED_STEPS;
+  const byStep = faults === undefined && failsBy === 'events' && isShort;
   io.print(`${byStep ? `${storyText(shrunk)}\n` : causeText(saved, session)}${shrinkText(saved)}`);
   if (paths !== null) io.print(`\n${keptText(paths, session)}`);
 }

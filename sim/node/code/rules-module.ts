@@ -6,16 +6,20 @@ type Rules = Readonly<Record<string, (...given: never[]) => unknown>>;
 
 export interface RulesModule {
   readonly text: string;
-  /** The names of the exports that have a rule. */
+  /** The names of the exports that have a function. */
   readonly exported: readonly string[];
   /** The titles of the rules that use variables of their file, and so were not copied. */
   readonly left: readonly string[];
 }
 
-/** `groups`: the rules by the name of their export. */
+/** The module runs in Node, and a function that describes bytes often needs these. */
+const FOR_BYTES = ['Buffer', 'TextDecoder'];
+
+/** `groups`: the rules by the name of their export. `describe` is copied if it stands alone. */
 export async function rulesModule(
   groups: Readonly<Record<string, Rules>>,
   from: string,
+  describe?: Rules[string],
 ): Promise<RulesModule> {
   const lines = [`// A copy of rules in ${JSON.stringify(from)}, for the scenario beside it.`];
   const [exported, left]: [string[], string[]] = [[], []];
@@ -29,6 +33,11 @@ export async function rulesModule(
     if (entries.length === 0) continue;
     exported.push(name);
     lines.push(`export const ${name} = {`, ...entries, '};');
+  }
+  const describer = describe && (await asExpression(String(describe)));
+  if (describer?.free.every((name) => FOR_BYTES.includes(name)) === true) {
+    exported.push('describe');
+    lines.push(`export const describe = ${describer.expression};`);
   }
   return { text: `${lines.join('\n')}\n`, exported, left };
 }

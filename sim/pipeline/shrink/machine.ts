@@ -122,22 +122,28 @@ export function onLinux(plan: MachinePlan): MachinePlan {
   return { ...plan, proxied_ports: false, linux: true };
 }
 
-/** Lines for a report: what the machine did in a shrunk run, by behaviour. */
-export function machineNeeds({ subject, seed }: Failure, { events }: Trace): string[] {
+/**
+ * Lines for a report: what the machine did in a shrunk run, by behaviour. After a shrink that
+ * stopped early, the behaviours of which the run shows nothing share one line.
+ */
+export function machineNeeds({ subject, seed }: Failure, { events }: Trace, isFinished: boolean): string[] {
   const { scenario } = subject;
   const plan = nodeKindOf(subject).machine?.(scenario, seed);
   if (plan === undefined) return [];
   const all = events.flatMap(({ logs = [] }) => logs.flatMap(({ event }) => occasionsIn(event)));
-  return behaviourNames.flatMap((name) => {
+  const unseen: string[] = [];
+  const lines = behaviourNames.flatMap((name) => {
     // A shrink that has tested a behaviour writes it into the scenario.
     const isTested = typeof scenario.machine === 'object' && scenario.machine[name] !== undefined;
     if (plan[name] === false || !isTested) return [];
     const own = all.filter(({ behaviour }) => behaviour === name);
     const texts = own.slice(0, NAMED).map(({ host, text }) => `${host}: ${text}`);
     if (own.length > NAMED) texts.push(`and ${own.length - NAMED} more`);
-    if (own.length === 0) texts.push(machineBehaviours[name].description);
+    if (own.length === 0 && isFinished) texts.push(machineBehaviours[name].description);
+    else if (own.length === 0) unseen.push(name);
     return texts.map((text) => `${name}: ${text}`);
   });
+  return unseen.length === 0 ? lines : [...lines, `harsh behaviours of the machine: ${unseen.join(', ')}`];
 }
 
 export function withMachine(subject: Subject, plan: MachinePlan | MachineName): Subject {

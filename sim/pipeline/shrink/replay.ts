@@ -1,5 +1,6 @@
 /** Runs the candidates of a timed shrink. Its shrinkers share this loop and its budget. */
-import { ModuleError, NotSimulatedError, timed, World, type Observer } from '../../engine/index.ts';
+import { FINAL_CHECK, ModuleError, NotSimulatedError, timed, World } from '../../engine/index.ts';
+import type { Observer, Violation } from '../../engine/index.ts';
 import { isSameKind, rangesToRemove } from '../../shrink/index.ts';
 import { followSteps, runInSlices } from '../../trace/index.ts';
 import type { Failure } from '../failure.ts';
@@ -14,7 +15,7 @@ interface Attempt {
   readonly isRequired?: boolean;
   /** It may be longer than `longest`. */
   readonly isAnyLength?: boolean;
-  /** Its message must read like this one, apart from numbers. */
+  /** Its message must read like this one, apart from its values. */
   readonly like?: string;
 }
 
@@ -47,7 +48,7 @@ export class Replayer {
     const violation = world?.violation ?? null;
     if (world === null || violation === null) return null;
     if (!isSameKind(violation, candidate.violation)) return null;
-    if (how.like !== undefined && wordsOf(violation.message) !== wordsOf(how.like)) return null;
+    if (how.like !== undefined && !readsLike(violation, how.like)) return null;
     return world.counters.events <= this.longest || how.isAnyLength === true ? world : null;
   }
 
@@ -80,9 +81,18 @@ export class Replayer {
   }
 }
 
-/** Counts, times, ids and the numbers of hosts differ between runs with the same failure. */
-function wordsOf(message: string): string {
-  return (message.split('\n')[0] ?? '').replaceAll(/[\w-]*\d[\w-]*/g, '0');
+/**
+ * Counts, times, ids and the numbers of hosts differ between runs with the same failure. So do the
+ * rows that an assertion lists, which become fewer with the calls.
+ */
+function readsLike({ invariant, message }: Violation, other: string): boolean {
+  const wordsOf = (text: string) => {
+    const first = (text.split('\n')[0] ?? '').replaceAll(/[\w-]*\d[\w-]*/g, '0');
+    if (invariant !== FINAL_CHECK) return first;
+    const words = first.replaceAll(/(?<!\w)'[^']*'| and 0 more/g, '').match(/\p{L}+/gu);
+    return [...new Set(words)].join(' ');
+  };
+  return wordsOf(message) === wordsOf(other);
 }
 
 /** Runs the failure's timeline, or replays its steps. */

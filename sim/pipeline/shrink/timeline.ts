@@ -36,11 +36,15 @@ export function* shrinkTimeline(
   const { subject, seed, timeline: found } = failure;
   if (found === undefined) return null;
   const keepsDuration = needsTime(failure);
+  // A `finally` that returns its complaint has no line to tell its checks apart. With less load it
+  // may make another one, such as "too few orders", which correct programs would get too.
+  const { invariant, witness, message } = failure.violation;
+  const sameText = witness === undefined ? { like: message } : {};
 
-  function* attempt(timeline: RunTimeline, moments: Moment[] = []): Work<Run | null> {
+  function* attempt(timeline: RunTimeline, moments: Moment[] = [], more = {}): Work<Run | null> {
     const isRequired = timeline === found;
     const how = { observer: momentsInto(moments), isRequired, isAnyLength: isRequired };
-    const world = yield* replayer.fails({ ...failure, timeline }, how);
+    const world = yield* replayer.fails({ ...failure, timeline }, { ...how, ...more });
     if (!world?.violation) return null;
     const { violation, readyAt } = world;
     const endUs = Math.ceil((violation.at - readyAt + SLACK_US) / 1000) * 1000;
@@ -56,13 +60,13 @@ export function* shrinkTimeline(
   if (found.faults.length > 0) best = (yield* attempt(faultFree, calm)) ?? best;
   /** The quiet time of `finally` follows the duration, so a shorter one only removes requests. */
   function* withLessLoad(run: Run): Work<Run> {
-    if (failure.violation.invariant !== FINAL_CHECK) return run;
+    if (invariant !== FINAL_CHECK) return run;
     const { faults } = run.timeline;
     const endMs = Math.max(0, ...faults.map(({ atUs, forUs = 0 }) => (atUs + forUs) / 1000));
     for (let moreMs = 250; ; moreMs *= 2) {
       const durationUs = 1000 * Math.ceil(endMs + moreMs);
       if (durationUs >= run.timeline.durationUs) return run;
-      const shorter = yield* attempt({ faults, durationUs });
+      const shorter = yield* attempt({ faults, durationUs }, [], sameText);
       if (shorter !== null) return shorter;
     }
   }

@@ -47,7 +47,7 @@ function differenceText(subject: string, actual: unknown, expected: unknown): st
     const [missing, extra] = [without(expected, actual), without(actual, expected)];
     const parts = [
       ...(missing.length > 0 ? [`lacks ${itemsText(missing)}`] : []),
-      ...(extra.length > 0 ? [`has ${itemsText(extra)} too many`] : []),
+      ...(extra.length > 0 ? [`has the extra items [${itemsText(extra)}]`] : []),
     ];
     if (parts.length > 0) return `${subject} ${parts.join(', and ')}`;
   } else if (isPlain(actual) && isPlain(expected)) {
