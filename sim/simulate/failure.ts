@@ -63,7 +63,9 @@ export function failureText({ shortest, saved, runSeed, timeMs, notes }: Reporte
   const message = [
     causeText(saved, style),
     shrinkText(saved),
-    saved.shrunk?.isMinimal === false ? `  The shrink did not finish. ${moreTimeText(timeMs)}\n` : '',
+    saved.shrunk?.isMinimal === false
+      ? `  The shrink did not finish. ${moreTimeText(timeMs)}\n`
+      : '',
     `\n${reproduceText(String(runSeed))}\n`,
     saved.paths === null ? notes.join('') : keptText(saved.paths, style),
     saved.paths === null ? '' : neededText(shortest.failure.subject, saved.paths.trace),

@@ -85,7 +85,9 @@ export async function simulated(given: unknown, caller: string | null): Promise<
   }
   (given as Pick<CheckedOptions, 'signal'>).signal?.throwIfAborted();
   if (verdict.outcome !== 'passed') {
-    const more = verdict.reasons.some(({ code }) => code === 'one-run') ? [moreTimeText(timeMs)] : [];
+    const more = verdict.reasons.some(({ code }) => code === 'one-run')
+      ? [moreTimeText(timeMs)]
+      : [];
     const reasons = [...messagesOf(verdict.reasons), ...more].join('\n');
     throw new SimulationError(`inconclusive: ${reasons}`, { verdict });
   }

@@ -71,7 +71,10 @@ test('`describe` is saved for `shrink`, and text of programs has no control char
   const text = await report({
     programs: { node: { run: './sender.cjs', count: 2 } },
     describe: (bytes) => `Vote term=${Buffer.from(bytes).readUInt16BE(1)}`,
-    always: { quiet: ({ node }) => node.find(({ got }) => got)?.['got'] ?? true },
+    always: {
+      quiet: ({ node = [] }) =>
+        node.flatMap(({ got }) => (typeof got === 'string' ? got : []))[0] ?? true,
+    },
   });
   expect(text).toContain('Vote term=7');
   expect(text).toMatch(/^quiet: .*red/);

@@ -126,7 +126,11 @@ export function onLinux(plan: MachinePlan): MachinePlan {
  * Lines for a report: what the machine did in a shrunk run, by behaviour. After a shrink that
  * stopped early, the behaviours of which the run shows nothing share one line.
  */
-export function machineNeeds({ subject, seed }: Failure, { events }: Trace, isFinished: boolean): string[] {
+export function machineNeeds(
+  { subject, seed }: Failure,
+  { events }: Trace,
+  isFinished: boolean,
+): string[] {
   const { scenario } = subject;
   const plan = nodeKindOf(subject).machine?.(scenario, seed);
   if (plan === undefined) return [];
@@ -143,7 +147,9 @@ export function machineNeeds({ subject, seed }: Failure, { events }: Trace, isFi
     else if (own.length === 0) unseen.push(name);
     return texts.map((text) => `${name}: ${text}`);
   });
-  return unseen.length === 0 ? lines : [...lines, `harsh behaviours of the machine: ${unseen.join(', ')}`];
+  return unseen.length === 0
+    ? lines
+    : [...lines, `harsh behaviours of the machine: ${unseen.join(', ')}`];
 }
 
 export function withMachine(subject: Subject, plan: MachinePlan | MachineName): Subject {
