@@ -1,6 +1,6 @@
 /** The container of one service: its image, environment, command and files. */
 import { join, posix, relative, resolve } from 'node:path';
-import { isFolder } from '../io/index.ts';
+import { isFolder, rememberSecretFile } from '../io/index.ts';
 import { splitWords } from './command/words.ts';
 import { missingEnvFile, readEnvFile } from './file/env-file.ts';
 import type { Project } from './file/project.ts';
@@ -127,10 +127,11 @@ function secretsOf(service: Service, { files, found }: Context): Mount[] {
   return (service.secrets ?? []).flatMap(({ source = '', target = source }) => {
     const file = files.get(`secrets.${source}`);
     const text = file === undefined ? null : readText(file);
-    if (text === null) {
+    if (file === undefined || text === null) {
       found.notes.add(`the secret ${source} is not applied, since it has no file`);
       return [];
     }
+    rememberSecretFile(file);
     found.variables.push(['SECRET', text.replaceAll('\r', '').trim()]);
     return [{ path: posix.resolve('/run/secrets', target), source: file }];
   });

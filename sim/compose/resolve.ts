@@ -1,6 +1,5 @@
 /** Applies `compose` and command lines to the programs of a test or a scenario. */
 import { dirname, join, resolve } from 'node:path';
-import { parseEnv } from 'node:util';
 import { isFolder, passwordsIn, rememberSecrets, secretsAmong } from '../io/index.ts';
 import { isCommand, isFilePath, schemaPathOf, type SetupProgram } from '../scenario/index.ts';
 import type { ComposeConfig, ProgramConfig, ProgramsConfig } from '../scenario/index.ts';
@@ -9,8 +8,9 @@ import type { Launch, Step } from './command/state.ts';
 import { waitFile } from './command/waiting.ts';
 import { joinWords } from './command/words.ts';
 import type { Mount } from './container.ts';
+import { readDotenv } from './file/env-file.ts';
 import { isMapping, merged } from './file/service.ts';
-import { ComposeError, Findings, own, readText, shown, type Env } from './findings.ts';
+import { ComposeError, Findings, own, shown } from './findings.ts';
 import { scriptsAt } from './image/sql-folder.ts';
 import { schemaOf } from './image/sql.ts';
 import type { ComposeProgram } from './program.ts';
@@ -91,7 +91,7 @@ export function resolvePrograms(
   const steps = new Map([...launches].map(([name, launch]) => [name, launch.steps.map(waitless)]));
   const all = [...steps.values()].flat();
   // Many services load this file themselves.
-  const loaded = all.map(({ cwd }) => parseEnv(readText(join(cwd, '.env')) ?? '') as Env);
+  const loaded = all.map(({ cwd }) => readDotenv(join(cwd, '.env')));
   const variables = [...found.variables, ...loaded.flatMap((env) => Object.entries(env))];
   rememberSecrets(secretsAmong(variables, Object.keys(programs)));
   rememberSecrets(all.flatMap(({ env }) => Object.values(env).flatMap(passwordsIn)));

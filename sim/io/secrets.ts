@@ -12,6 +12,9 @@ const FILE = /(?<=^|\s)([\w./-]+\.(?:msgpack|html|yaml))(?=\s|$)/;
 
 /** The secrets of every project that this process has read. */
 const known = new Set<string>();
+const files = new Set<string>();
+/** A text may be cut anywhere, so this much of the beginning of a secret is masked too. */
+const BEGINNING = 12;
 
 /** The values that are masked. `hosts` are the names of the programs, which stay readable. */
 export function secretsAmong(
@@ -44,15 +47,50 @@ export function rememberSecrets(secrets: Iterable<string>): void {
   for (const one of secrets) known.add(one);
 }
 
+export function rememberSecretFile(path: string): void {
+  files.add(path);
+}
+
+/** The secrets of all projects that were read, and the files that they may come from. */
+export const knownSecrets = () => ({ values: [...known], files: [...files] });
+
+/** The ways in which programs and protocols write a secret. */
+export function formsOf(secret: string) {
+  const bytes = Buffer.from(secret);
+  const escaped = (text: string) => JSON.stringify(text).slice(1, -1);
+  return {
+    plain: secret,
+    json: escaped(secret),
+    component: encodeURIComponent(bytes.toString()),
+    form: new URLSearchParams({ p: secret }).toString().slice(2),
+    query: Object.assign(new URL('http://_'), { search: `_${secret}` }).search.slice(2),
+    path: Object.assign(new URL('http://_'), { pathname: `_${secret}` }).pathname.slice(2),
+    uri: encodeURI(bytes.toString()),
+    // A trace stores each byte of a packet as one character.
+    bytes: bytes.toString('latin1'),
+    jsonBytes: escaped(bytes.toString('latin1')),
+  };
+}
+
 /** Returns a function that masks these secrets; by default those of all projects that were read. */
 export function secretMask(secrets: Iterable<string> = known): (text: string) => string {
-  const all = [...secrets].flatMap((one) => [
-    one,
-    JSON.stringify(one).slice(1, -1),
-    new URLSearchParams({ p: one }).toString().slice(2),
-  ]);
+  const all = [...secrets].flatMap((one) => Object.values(formsOf(one)).filter(Boolean));
   const forms = [...new Set(all)].toSorted((a, b) => b.length - a.length);
   const anySecret = new RegExp(forms.map(patternOf).join('|'), 'g');
+  // URLs and paths begin like many that are no secret.
+  const long = forms.filter((form) => form.length > BEGINNING && !/^(?:\w+:|\.*)\//.test(form));
+  const maskBeginnings = (text: string) => {
+    let rest = text;
+    for (const form of long) {
+      const head = form.slice(0, BEGINNING);
+      for (let at = rest.indexOf(head); at >= 0; at = rest.indexOf(head, at + 1)) {
+        let length = BEGINNING;
+        while (length < form.length && rest[at + length] === form[length]) length++;
+        rest = rest.slice(0, at) + MASK + rest.slice(at + length);
+      }
+    }
+    return rest;
+  };
   // Reports cut long lines, possibly in the middle of a secret.
   const beforeCut = (piece: string) => {
     for (let length = Math.min(piece.length, forms[0]?.length ?? 0); length >= 4; length--) {
@@ -66,6 +104,7 @@ export function secretMask(secrets: Iterable<string> = known): (text: string) =>
       .replaceAll(anySecret, MASK)
       .split('…')
       .map((piece, index, { length }) => (index < length - 1 ? beforeCut(piece) : piece))
+      .map(maskBeginnings)
       .join('…');
   return (text) => {
     const parts = forms.length === 0 ? [] : text.split(FILE);
@@ -75,7 +114,7 @@ export function secretMask(secrets: Iterable<string> = known): (text: string) =>
 }
 
 /** A short secret is masked only as a whole word, and digits not where JSON has a number. */
-function patternOf(secret: string): string {
+export function patternOf(secret: string): string {
   const escaped = secret.replaceAll(/[$()*+.?[\\\]^{|}]/g, '\\$&');
   if (/^\d+$/.test(secret)) return String.raw`(?<![\w.]|(?:":|[[,])\s{0,40})${escaped}(?!\w)`;
   return secret.length < 8 ? String.raw`(?<!\w)${escaped}(?!\w)` : escaped;

@@ -5,6 +5,7 @@ export {
   bytesOf,
   type Disk,
   filesOf,
+  foldersOf,
   inspectPrograms,
   alonePackages,
   EVERY_PACKAGE,

@@ -2,6 +2,7 @@
 import { stripVTControlCharacters } from 'node:util';
 import type { Violation, World } from '../engine/index.ts';
 import type { TimedFault } from '../faults/index.ts';
+import { maskSecrets } from '../io/index.ts';
 import { findExit, findWaits, programOn, UNKNOWN_HOST, type Process } from '../programs/index.ts';
 import { subjectOf } from '../run/index.ts';
 import type { Reported } from '../simulate/index.ts';
@@ -60,7 +61,7 @@ function explain(reported: Reported, node: string, life: Process | null): Cause 
   const own = frames
     .map((frame) => /^ {4}at (?:.* \()?(.+:\d+):\d+\)?$/.exec(frame)?.[1])
     .find((one) => one?.includes('node_modules/') === false);
-  const text = `${head}: uncaught ${first.slice(0, 200)}`;
+  const text = `${head}: uncaught ${maskSecrets(first).slice(0, 200)}`;
   return { text, place: own ?? findWaits(life, Infinity).resumed };
 }
 

@@ -7,7 +7,7 @@ import { generateRequests, type HttpRequest } from './openapi.ts';
 import { probe, StartError, type Answer, type Probed } from './probe.ts';
 import type { App, Project } from './project.ts';
 import { DOCUMENT_PATHS, documentIn, findDocumentFile, HEALTH_PATHS } from './requests.ts';
-import { parseRequest, readDocument, withoutSecrets, type GivenRequest } from './requests.ts';
+import { parseRequest, readDocument, type GivenRequest } from './requests.ts';
 
 export interface Wishes {
   readonly service?: string | undefined;
@@ -94,7 +94,7 @@ export async function planLoad(
   const urls = paired(given, answers);
   const samples = paired(generated.requests, ofGenerated?.answers);
   const all = [...checks, ...urls, ...samples].map(({ request, answer }) => ({
-    ...withoutSecrets(request),
+    ...withoutHost(request),
     ...(answer?.leaves === true && { redirect: 'manual' as const }),
   }));
   const requests = [...new Map(all.map((one) => [JSON.stringify(one), one])).values()];
@@ -160,6 +160,8 @@ export async function planLoad(
       : null,
   };
 }
+
+const withoutHost = ({ host: _host, port: _port, ...request }: GivenRequest) => request;
 
 type Tried = readonly [Target, Probed];
 

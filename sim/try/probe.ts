@@ -1,5 +1,6 @@
 /** One run without faults: finds out where the programs listen, and what some requests get. */
 import { NotSimulatedError, type Observer, type World } from '../engine/index.ts';
+import { maskSecrets } from '../io/index.ts';
 import { Listeners, programOn, programStates } from '../programs/index.ts';
 import { ClientSource, openPrograms } from '../simulate/index.ts';
 import { runInSlices } from '../trace/index.ts';
@@ -102,11 +103,8 @@ export async function probe(
     for (const line of unknownHostsIn(state.said)) unknownHosts.add(line);
     if (!state.life.isUserCode) return;
     const lines = state.said.flatMap((text) => text.split('\n'));
-    errorLine =
-      lines
-        .findLast((line) => ERROR_LINE.test(line))
-        ?.trim()
-        .slice(0, 200) ?? errorLine;
+    const line = lines.findLast((one) => ERROR_LINE.test(one));
+    if (line !== undefined) errorLine = maskSecrets(line).trim().slice(0, 200);
   };
   const begin = (world: World) => void (seen = world);
   const observers = [ports, { begin, afterEvent }];

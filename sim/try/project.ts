@@ -1,9 +1,7 @@
 /** Works out the programs of the project in the current folder, from what it already says. */
-import { readFileSync } from 'node:fs';
 import { relative, resolve } from 'node:path';
-import { parseEnv } from 'node:util';
-import { findComposeFile, readCompose } from '../compose/index.ts';
-import { decodeText, isFile, UsageError } from '../io/index.ts';
+import { findComposeFile, readCompose, readDotenv } from '../compose/index.ts';
+import { isFile, UsageError } from '../io/index.ts';
 import { rememberSecrets, secretsAmong } from '../io/index.ts';
 import { importPath, readManifest } from '../test-runner/index.ts';
 import { impliedBy } from './implied.ts';
@@ -92,10 +90,7 @@ function fromCommand(given: string | undefined, servers: Servers | null): Projec
   // `run` takes a single word for a stand-in, and a path for a file without arguments.
   const line = /^[^./].* /s.test(command) ? command : `exec ${command}`;
   const hasEnv = isFile('.env');
-  const variables = parseEnv(hasEnv ? decodeText(readFileSync('.env')) : '') as Record<
-    string,
-    string
-  >;
+  const variables = readDotenv('.env');
   const implied = impliedBy(servers === null ? variables : {});
   const standIns = servers?.standIns ?? [...implied.standIns.keys()];
   const after = servers?.all ?? standIns;

@@ -2,7 +2,7 @@
 import { readFileSync } from 'node:fs';
 import { posix } from 'node:path';
 import { parse } from 'yaml';
-import { decodeText, isFile, maskSecrets, UsageError } from '../io/index.ts';
+import { decodeText, isFile, UsageError } from '../io/index.ts';
 import { isOpenApi, type HttpRequest } from './openapi.ts';
 
 export interface GivenRequest extends HttpRequest {
@@ -46,30 +46,12 @@ export function parseRequest(text: string): GivenRequest | string {
   };
 }
 
-function jsonIn(text: string, reviver?: (key: string, value: unknown) => unknown): unknown {
+function jsonIn(text: string): unknown {
   try {
-    return JSON.parse(text, reviver);
+    return JSON.parse(text);
   } catch {
     return undefined;
   }
-}
-
-/**
- * Requests go into a test, so secrets are masked before they are sent. Names and ordinary paths
- * stay, because a value such as `POSTGRES_DB=bookings` counts as a secret too.
- */
-export function withoutSecrets({ method, path, headers, body }: HttpRequest): HttpRequest {
-  const values = (text: string) => text.replaceAll(/(?<==)[^&]+/g, (one) => maskSecrets(one));
-  const json = jsonIn(body ?? '', (_, one) => (typeof one === 'string' ? maskSecrets(one) : one));
-  const masked = Object.entries(headers ?? {}).map(
-    ([name, value]) => [name, name === 'content-type' ? value : maskSecrets(value)] as const,
-  );
-  return {
-    method,
-    path: values(path.replaceAll(/[^/?&=]{16,}/g, (one) => maskSecrets(one))),
-    ...(headers && { headers: Object.fromEntries(masked) }),
-    ...(body !== undefined && { body: json === undefined ? values(body) : JSON.stringify(json) }),
-  };
 }
 
 /** Null unless the text is an OpenAPI document. */

@@ -1,6 +1,7 @@
 /** The source of the client, and of the test that repeats what `schism try` has run. */
 import { testFileText, type TestRunner } from '../test-runner/index.ts';
 import type { HttpRequest } from './openapi.ts';
+import { READERS, secretSplitter } from './secrets.ts';
 
 interface Load {
   readonly origin: string;
@@ -22,29 +23,53 @@ const keyOf = (key: string) =>
   key === '__proto__' ? `[${quote(key)}]` : /^[a-z_$][\w$]*$/i.test(key) ? key : quote(key);
 
 /** Plain data as JavaScript, in one line if that is at most `room` long. */
-function literal(value: unknown, room: number): string {
-  if (typeof value === 'string') return quote(value);
+function literal(value: unknown, room: number, write = quote): string {
+  if (typeof value === 'string') return write(value);
   if (typeof value !== 'object' || value === null) return String(value);
   if (Array.isArray(value)) return `[${value.map((one) => literal(one, Infinity)).join(', ')}]`;
-  const line = `{ ${fields(value, Infinity).join(', ')} }`;
-  return line.length <= room ? line : `{\n${indented(fields(value, room - 2))}\n}`;
+  const line = `{ ${fields(value, Infinity, write).join(', ')} }`;
+  return line.length <= room ? line : `{\n${indented(fields(value, room - 2, write))}\n}`;
 }
 
-function fields(value: object, room: number): string[] {
+function fields(value: object, room: number, write = quote): string[] {
   return Object.entries(value).map(
-    ([key, one]) => `${keyOf(key)}: ${literal(one, room - key.length - 3)}`,
+    ([key, one]) => `${keyOf(key)}: ${literal(one, room - key.length - 3, write)}`,
   );
 }
 
 const indented = (items: readonly string[], by = '  ') =>
   items.map((item) => `${item},`.replaceAll(/^/gm, by)).join('\n');
 
-export function clientText({ origin, requests }: Load): string {
+interface Client {
+  /** What runs. It has a secret only if no file has it. */
+  readonly source: string;
+  /** What a test gets: the same, with `***` for such a secret. */
+  readonly shown: string;
+}
+
+/** `root`: the folder of the project, as the clients see it. */
+export function clientOf(load: Load, root: string): Client {
+  const split = secretSplitter(root, quote);
+  const withUnread = (unread: (text: string) => string) =>
+    clientText(load, (text) => {
+      const parts = split(text).filter((one, _, { length }) => one !== '' || length === 1);
+      return parts
+        .map((one) => (typeof one === 'string' ? quote(one) : (one.code ?? quote(unread(one.text)))))
+        .join(' + ');
+    });
+  return { source: withUnread(String), shown: withUnread(() => '***') };
+}
+
+function clientText({ origin, requests }: Load, write: typeof quote): string {
   const items = requests.map(({ method, path, ...rest }) =>
-    literal({ method, url: origin + path, ...rest }, WIDTH - 7),
+    literal({ method, url: origin + path, ...rest }, WIDTH - 7, write),
   );
+  const uses = (name: string) => items.some((item) => item.includes(`${name}('`));
+  const { fileText, envFile } = READERS;
+  const readers = uses('envFile') ? [...fileText, ...envFile] : uses('fileText') ? fileText : [];
   return [
     'async client({ pick }) {',
+    ...readers.map((line) => `  ${line}`),
     '  const request = pick(',
     indented(items, '    '),
     '  );',
@@ -65,13 +90,13 @@ export interface WrittenTest {
 export function testText(
   runner: TestRunner,
   shared: object,
-  load: Load,
+  client: string,
   tests: readonly WrittenTest[],
   timeoutMs: number,
 ): string {
   const type = 'compose' in shared ? 'ComposeOptions' : 'SimulateOptions';
   const isTyped = runner.suffix.endsWith('.ts');
-  const all = [...fields(shared, WIDTH - 2), clientText(load)];
+  const all = [...fields(shared, WIDTH - 2), client];
   return testFileText(runner, {
     comment: ['Written by `schism try`. Edit `client`, and add `finally` to check your data.'],
     imports: { schism: ['simulate', ...(isTyped ? [`type ${type}`] : [])] },

@@ -1,8 +1,9 @@
 /** Works out the options of `simulate` for a project, runs them, and writes them into a test. */
-import { existsSync, mkdirSync, writeFileSync } from 'node:fs';
-import { dirname, resolve } from 'node:path';
+import { existsSync, mkdirSync, realpathSync, writeFileSync } from 'node:fs';
+import { dirname, join, resolve } from 'node:path';
 import { ComposeError } from '../compose/index.ts';
 import { codeOf, maskSecrets, UsageError, writingProblem } from '../io/index.ts';
+import { foldersOf } from '../programs/index.ts';
 import { stopVerdict, verdictOf, violatedIn } from '../pipeline/index.ts';
 import type { Verdict, Violated } from '../pipeline/index.ts';
 import { described, reason, type Reason } from '../run/index.ts';
@@ -14,7 +15,7 @@ import { causeOf } from './cause.ts';
 import { planLoad, type Wishes } from './load.ts';
 import { readProject } from './project.ts';
 import { stagesOf, type Stage } from './stages.ts';
-import { clientText, testText, type WrittenTest } from './test-text.ts';
+import { clientOf, testText, type WrittenTest } from './test-text.ts';
 
 export interface TryOptions extends Wishes {
   readonly compose?: string | undefined;
@@ -122,7 +123,9 @@ async function work(options: TryOptions, progress: Progress, report: Draft): Pro
     runs,
     time: `${seconds}s`,
   };
-  const client = new ClientSource(clientText(load));
+  const { source, shown } = clientOf(load, clientRoot(file));
+  if (source !== shown) say('  the test has *** for a secret that it cannot read from a file: fill it in');
+  const client = new ClientSource(source);
   const tests: WrittenTest[] = [];
   let isUnbroken = false;
   for (const stage of stages) {
@@ -153,7 +156,7 @@ async function work(options: TryOptions, progress: Progress, report: Draft): Pro
   const { outcome } = combined(report, signal);
   if (outcome !== 'passed' && outcome !== 'failed') return;
   // Loading a large service may take a minute or two, and `time` does not include it.
-  writeNew(file, testText(runner, shared, load, tests, 1000 * (seconds + 150)));
+  writeNew(file, testText(runner, shared, shown, tests, 1000 * (seconds + 150)));
   report.test = { file, command: testCommand(runner, file) };
 }
 
@@ -204,6 +207,13 @@ function reasonsIn(error: unknown): readonly Reason[] {
     throw new UsageError(maskSecrets(error.problems?.join('\n') ?? error.message));
   }
   return stopVerdict(error).reasons;
+}
+
+/** A client sees the project whose node_modules has its module, and that folder may be a link. */
+function clientRoot(test: string): string {
+  const [root] = foldersOf(resolve(test));
+  const modules = join(root, 'node_modules');
+  return existsSync(modules) ? foldersOf(realpathSync(modules))[0] : root;
 }
 
 function freePath(runner: TestRunner, service: string): string {

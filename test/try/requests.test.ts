@@ -3,11 +3,10 @@ import { runInNewContext } from 'node:vm';
 import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { z } from 'zod';
-import { rememberSecrets } from '../../sim/io/index.ts';
 import { impliedBy } from '../../sim/try/implied.ts';
 import { generateRequests } from '../../sim/try/openapi.ts';
-import { parseRequest, withoutSecrets } from '../../sim/try/requests.ts';
-import { clientText } from '../../sim/try/test-text.ts';
+import { parseRequest } from '../../sim/try/requests.ts';
+import { clientOf } from '../../sim/try/test-text.ts';
 
 const posting = (schema: unknown, more = {}) => ({
   openapi: '3.1.0',
@@ -100,7 +99,7 @@ test('any text of a request stays text in the client', () => {
   const text = fc.string({ unit: fc.constantFrom(...'\'"`\\\n\r\u2028${}a'.split('')) });
   const property = fc.asyncProperty(text, async (body) => {
     const request = { method: 'POST', path: `/${body}`, headers: { [body]: body }, body };
-    const source = clientText({ origin: 'http://api', requests: [request] });
+    const { source } = clientOf({ origin: 'http://api', requests: [request] }, '.');
     let sent: unknown;
     const fetch = (_: string, init: unknown) => ((sent = init), { text() {} });
     await runInNewContext(`({ ${source} }).client({ pick: (one) => one })`, { fetch });
@@ -121,16 +120,6 @@ test('a request is a path, a URL, or a method with a body', () => {
   expect(parseRequest('POST /a {b}')).toContain('not valid JSON');
   expect(parseRequest('GET /a b=1')).toContain('has no body');
   expect(parseRequest('orders')).toContain('is no request');
-});
-
-test('secrets are masked in values, and names that equal one stay', () => {
-  rememberSecrets(['bookings', 'tok-0123456789abcdef']);
-  const path = '/bookings/tok-0123456789abcdef?bookings=bookings';
-  expect(withoutSecrets({ method: 'PUT', path, body: '{"bookings":"bookings"}' })).toEqual({
-    method: 'PUT',
-    path: '/bookings/***?bookings=***',
-    body: '{"bookings":"***"}',
-  });
 });
 
 test('local addresses are forwarded, and other hosts are replaced', () => {

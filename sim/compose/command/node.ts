@@ -2,10 +2,9 @@
 import { existsSync } from 'node:fs';
 import { createRequire } from 'node:module';
 import { join, resolve, sep } from 'node:path';
-import { parseEnv } from 'node:util';
 import { isFile } from '../../io/index.ts';
-import { missingEnvFile } from '../file/env-file.ts';
-import { readText, shown, type Env } from '../findings.ts';
+import { missingEnvFile, readDotenv } from '../file/env-file.ts';
+import { shown, type Env } from '../findings.ts';
 import { takeFlags, valuesOf } from './flags.ts';
 import type { Call, Shell } from './state.ts';
 import { manifestIn, runPackageScript } from './packages.ts';
@@ -69,7 +68,7 @@ export function envFileOf(path: string, call: Call, shell: Shell, isRequired: bo
     if (isRequired) throw new CommandError(missingEnvFile(place));
     return {};
   }
-  const env = parseEnv(readText(file) ?? '') as Env;
+  const env = readDotenv(file);
   shell.found.variables.push(...Object.entries(env));
   return env;
 }

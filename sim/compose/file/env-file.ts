@@ -2,8 +2,9 @@
  * Env files in the format of Compose. The dotenv package cannot read them: it drops the quotes that
  * decide about substitution, cuts values at any `#`, and skips a bad line in silence.
  */
-import { basename, dirname, join } from 'node:path';
-import { isFile } from '../../io/index.ts';
+import { basename, dirname, join, resolve } from 'node:path';
+import { parseEnv } from 'node:util';
+import { isFile, rememberSecretFile } from '../../io/index.ts';
 import { own, readText, shown, type Env, type Findings } from '../findings.ts';
 import { substitute } from './substitute.ts';
 
@@ -64,12 +65,22 @@ function quotedIn(text: string, quote: string): string | null {
 export function readEnvFile(path: string, outer: Env, found: Findings, isRaw = false): Env | null {
   const text = readText(path);
   if (text === null) return null;
+  rememberSecretFile(path);
   const pairs = () => [...text.matchAll(/^([^#=\s]+)=(.*)$/gm)].map((one) => one.slice(1));
   const env = isRaw
     ? (Object.fromEntries(pairs()) as Env)
     : parseEnvFile(text, outer, (line, why) => found.problem(`${shown(path)}:${line}`, why));
   found.variables.push(...Object.entries(env));
   return env;
+}
+
+/** A file in the format of dotenv and Node, which substitute nothing. Empty if there is none. */
+export function readDotenv(path: string): Env {
+  const text = readText(path);
+  if (text === null) return {};
+  rememberSecretFile(resolve(path));
+  // Node 20 takes a line of spaces, or an indented comment, for a part of the next name.
+  return parseEnv(text.replaceAll(/^[ \t]+(?=#|$)/gm, '')) as Env;
 }
 
 /** Projects commit an example and leave the real file out. */

@@ -1,6 +1,6 @@
 /** `schism try` in small projects: what it finds, what it passes, and what it cannot tell. */
 import { existsSync, mkdtempSync, readdirSync, readFileSync } from 'node:fs';
-import { symlinkSync, writeFileSync } from 'node:fs';
+import { symlinkSync, unlinkSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { afterAll, expect, test } from 'vitest';
 import type { jsonOf } from '../../../sim/cli/try/command.ts';
@@ -117,6 +117,16 @@ test('no secret is printed or written', async () => {
   for (const text of [out, err, ...paths.map((path) => readFileSync(path, 'utf8'))]) {
     expect(text).not.toMatch(/hunter2|cache\.example/);
   }
+});
+
+test('a key of .env is sent as it is, and the test reads it from there', async () => {
+  const app = `require('node:http').createServer(({ url }, out) =>
+    out.writeHead(url.endsWith(process.env.API_TOKEN) ? 200 : 401).end()).listen(3000);`;
+  enter({ 'app.js': app, '.env': `API_TOKEN=${PASSWORD}` });
+  unlinkSync('node_modules');
+  const { requests, code } = await reportOf('--runs', '4', `/a?key=${PASSWORD}`);
+  expect([requests['401'], code]).toEqual([undefined, 0]);
+  expect(readFileSync('app.sim.test.mjs', 'utf8')).toContain("envFile('.env', 'API_TOKEN')");
 });
 
 const answering = (status: number) =>

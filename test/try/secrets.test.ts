@@ -1,0 +1,74 @@
+/** Masking changes what is shown, and nothing that is sent. */
+import { readFileSync } from 'node:fs';
+import { join } from 'node:path';
+import { parseEnv } from 'node:util';
+import { runInNewContext } from 'node:vm';
+import * as fc from 'fast-check';
+import { expect, test } from 'vitest';
+import { readDotenv } from '../../sim/compose/index.ts';
+import { maskSecrets, rememberSecrets, secretsAmong } from '../../sim/io/index.ts';
+import { SimulationError } from '../../sim/simulate/index.ts';
+import type { HttpRequest } from '../../sim/try/openapi.ts';
+import { parseRequest } from '../../sim/try/requests.ts';
+import { clientOf } from '../../sim/try/test-text.ts';
+import { maskedValue } from '../../sim/viewer/masked.ts';
+import { project, useProjects } from '../compose/project.ts';
+
+useProjects();
+
+function withEnv(text: string): string {
+  const folder = project({ '.env': text });
+  rememberSecrets(secretsAmong(Object.entries(readDotenv(join(folder, '.env')))));
+  return folder;
+}
+
+async function sentBy(source: string, folder: string): Promise<unknown> {
+  let sent: unknown;
+  const modules = { parseEnv, readFileSync: (file: string) => readFileSync(join(folder, file), 'utf8') };
+  await runInNewContext(`({ ${source} }).client({ pick: (one) => one })`, {
+    fetch: (_: string, init: unknown) => ((sent = init), { text() {} }),
+    process: { getBuiltinModule: () => modules },
+    URL,
+    URLSearchParams,
+  });
+  return sent;
+}
+
+const MARK = 'Zq7Xw';
+const tail = fc.string({ unit: fc.constantFrom(...Array.from('aB3 "$&+/=%é€{')), maxLength: 150 });
+const secrets = fc.tuple(fc.nat(), tail).map(([n, text]) => `${MARK}${n}-key-${text}end`);
+
+test('a drawn secret is sent as it is, and is in no text that is shown', () => {
+  const holds = async (secret: string, cut: number) => {
+    const folder = withEnv(`API_KEY='${secret}'\n`);
+    const typed = secret.replaceAll(' ', '%20');
+    const query = `a=${encodeURIComponent(secret)}&${String(new URLSearchParams({ b: secret }))}`;
+    const line = `POST /a?${query}${typed === secret ? `&c=${secret}` : ''} ${JSON.stringify({ secret })}`;
+    const { path, body } = parseRequest(line) as HttpRequest;
+    const request = { method: 'POST', path, body: body ?? '', headers: { key: secret } };
+    const { source, shown } = clientOf({ origin: 'http://api', requests: [request] }, folder);
+    expect(source).toBe(shown);
+    const { path: _, ...rest } = request;
+    expect(await sentBy(shown, folder)).toEqual({ ...rest, url: `http://api${path}` });
+    const packet = Buffer.from(`${path} ${body} ${secret}`).toString('latin1');
+    const printed = [secret, path, packet, `${secret.slice(0, cut)})`, `${secret.slice(0, 6)}…`];
+    const outputs = printed.flatMap((text) => [
+      maskSecrets(text),
+      new SimulationError(text).message,
+      maskedValue({ said: [text] }).said[0],
+    ]);
+    expect([shown, ...outputs].join('\n')).not.toContain(MARK);
+  };
+  const property = fc.asyncProperty(secrets, fc.integer({ min: 12, max: 200 }), holds);
+  return fc.assert(property, { seed: 1, numRuns: 15 });
+});
+
+test('names and paths that equal a value stay, and a secret without a file is only sent', async () => {
+  const folder = withEnv('DB=bookings\n  # note\nURL=redis://:hunter2-2@cache');
+  rememberSecrets(['tok-0123456789abcdef']);
+  const requests = [{ method: 'GET', path: '/bookings/tok-0123456789abcdef?bookings=bookings' }];
+  const { source, shown } = clientOf({ origin: '', requests }, folder);
+  expect(shown).toContain("'/bookings/' + '***' + '?bookings=' + envFile('.env', 'DB')");
+  expect(await sentBy(source, folder)).toMatchObject({ url: requests[0]?.path });
+  expect(maskSecrets('hunter2-2')).toBe('***');
+});
