@@ -35,8 +35,6 @@ export interface Container {
 
 export interface Context extends Project {
   readonly folder: string;
-  /** The variables of the project's `.env`. */
-  readonly env: Env;
   readonly found: Findings;
 }
 
@@ -79,7 +77,7 @@ export function containerOf(service: Service, context: Context): Container {
   };
 }
 
-function builtBy(service: Service, { folder, env, found }: Context): Stage | undefined {
+function builtBy(service: Service, { folder, found }: Context): Stage | undefined {
   const { context = folder, dockerfile = 'Dockerfile', target, ...build } = service.build ?? {};
   const place = placeOf(service, 'build');
   // A context that is a URL has been resolved like a path.
@@ -90,7 +88,7 @@ function builtBy(service: Service, { folder, env, found }: Context): Stage | und
   const stage =
     text === null
       ? `there is no ${isFolder(context) ? `file ${file}` : `folder ${shown(context)}`}`
-      : readDockerfile(text, { file, context, target, args: valuesOf(build.args, env) }, found);
+      : readDockerfile(text, { file, context, target, args: valuesOf(build.args, service.scope) }, found);
   if (typeof stage !== 'string') return stage;
   found.problem(place, stage);
   return undefined;
@@ -102,22 +100,25 @@ function valuesOf(variables: Service['environment'] = {}, env: Env): Env {
   return Object.fromEntries(entries.filter(([, value]) => value !== undefined)) as Env;
 }
 
-function envOf(service: Service, { env, found }: Context): Env {
+function envOf(service: Service, { found }: Context): Env {
+  const written = valuesOf(service.environment, service.scope);
   let fromFiles: Env = {};
   for (const { path, required, format } of service.env_file ?? []) {
-    const read = readEnvFile(path, { ...fromFiles, ...env }, found, format === 'raw');
+    const how = { isRaw: format === 'raw', earlier: fromFiles };
+    const read = readEnvFile(path, { ...written, ...service.scope }, found, how);
     if (read !== null) fromFiles = { ...fromFiles, ...read };
     else if (required) found.problem(placeOf(service, 'env_file'), missingEnvFile(path));
   }
-  return { ...fromFiles, ...valuesOf(service.environment, env) };
+  return { ...fromFiles, ...written };
 }
 
-function mountsOf(service: Service, { files }: Context): Copied[] {
+function mountsOf(service: Service, { files, found }: Context): Copied[] {
   const bound = (service.volumes ?? []).flatMap(({ source, target }) =>
     source === null ? [] : [{ source, target: posix.resolve('/', target) }],
   );
   const configs = (service.configs ?? []).flatMap(({ source = '', target = source }) => {
     const file = files.get(`configs.${source}`);
+    if (file === undefined) found.notes.add(`the config ${source} is not applied, since it has no file`);
     return file === undefined ? [] : [{ source: file, target: posix.resolve('/', target) }];
   });
   return [...bound, ...configs];

@@ -25,6 +25,8 @@ export class Findings {
   readonly notes = new Set<string>();
   /** Variables that env files define. */
   readonly variables: [name: string, value: string][] = [];
+  /** The env files that commands load. */
+  readonly envFiles = new Set<string>();
 
   /** `place` is `file:line`, or the key of an option. */
   problem(place: string, message: string): void {

@@ -4,7 +4,7 @@ import { maskSecrets, passwordsIn, rememberSecrets, secretsAmong } from '../io/i
 import { hint, type ComposeConfig } from '../scenario/index.ts';
 import { placeOf, type Context } from './container.ts';
 import { missingEnvFile, readEnvFile } from './file/env-file.ts';
-import { readProject, withOverride } from './file/project.ts';
+import { filesWith, projectName, readProject } from './file/project.ts';
 import { isMapping, type Service } from './file/service.ts';
 import { ComposeError, Findings, own, shown } from './findings.ts';
 import { programOf, type ComposeProgram, type LeftOut } from './program.ts';
@@ -36,16 +36,16 @@ export function readCompose(
     env_file: envFile,
   } = typeof config === 'string' ? { file: config } : config;
   const found = new Findings();
-  const files =
-    typeof file === 'string'
-      ? withOverride(resolve(folder, file))
-      : file.map((one) => resolve(folder, one));
-  const [first = ''] = files;
-  const envPath = envFile === undefined ? join(dirname(first), '.env') : resolve(folder, envFile);
+  const given = [file].flat().map((one) => resolve(folder, one));
+  const [named = ''] = given;
+  const envPath = envFile === undefined ? join(dirname(named), '.env') : resolve(folder, envFile);
   const read = readEnvFile(envPath, {}, found);
   if (read === null && envFile !== undefined) found.problem('compose', missingEnvFile(envPath));
-  const env = { PWD: dirname(first), ...read };
-  const context = { ...readProject(files, env, found), folder: dirname(first), env, found };
+  const files = typeof file === 'string' ? filesWith(named, read ?? {}) : given;
+  const [first = ''] = files;
+  const variables = { PWD: dirname(named), ...read };
+  const env = { ...variables, COMPOSE_PROJECT_NAME: projectName(files, variables) };
+  const context = { ...readProject(files, env, found), folder: dirname(first), found };
   const { services } = context;
   const names = [...services.keys()];
   if (names.length + found.problems.size === 0) found.problem(shown(first), 'it has no services');

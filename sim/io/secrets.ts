@@ -24,6 +24,7 @@ export function secretsAmong(
   const isPublic = (value: string) =>
     [...ORDINARY, ...hosts, '127.0.0.1'].includes(value.replaceAll(/^\w+:\/\/|(?::\d+)?\/?$/g, ''));
   const secrets = [...variables].flatMap(([name, value]) => {
+    if (name === 'COMPOSE_FILE') return [];
     const isAmount = /^\d+[a-z]{0,2}$/.test(value) && !/(?:pass\w*|secret|key)$/i.test(name);
     const least = SENSITIVE.test(name) && !isAmount ? 4 : 8;
     return [...value.split('\n').filter((line) => line.length >= least), ...passwordsIn(value)];

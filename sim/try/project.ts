@@ -1,6 +1,6 @@
 /** Works out the programs of the project in the current folder, from what it already says. */
 import { relative, resolve } from 'node:path';
-import { findComposeFile, readCompose, readDotenv } from '../compose/index.ts';
+import { findComposeFile, readCompose, readDotenv, readStartCommand } from '../compose/index.ts';
 import { isFile, UsageError } from '../io/index.ts';
 import { rememberSecrets, secretsAmong } from '../io/index.ts';
 import { importPath, readManifest } from '../test-runner/index.ts';
@@ -87,8 +87,7 @@ function fromCommand(given: string | undefined, servers: Servers | null): Projec
   }
   const usual = isFile('package.json') ? 'npm start' : 'node server.js';
   const command = given?.replace(/^(?=\S+\.[cm]?[jt]s$)/, 'node ') ?? usual;
-  // `run` takes a single word for a stand-in, and a path for a file without arguments.
-  const line = /^[^./].* /s.test(command) ? command : `exec ${command}`;
+  const { line, notes: skipped } = readStartCommand(command, '.');
   const hasEnv = isFile('.env');
   const variables = readDotenv('.env');
   const implied = impliedBy(servers === null ? variables : {});
@@ -100,7 +99,7 @@ function fromCommand(given: string | undefined, servers: Servers | null): Projec
   const simulated = `; ${new Intl.ListFormat('en-GB').format(standIns)} ${verb} simulated`;
   const own = `${name} (${command}${hasEnv ? ', with .env' : ''})`;
   const example = ['.env.example', '.env.sample'].find((one) => !hasEnv && isFile(one));
-  const notes = [...implied.notes, ...(example ? [`there is no .env: copy ${example} to it`] : [])];
+  const notes = [...skipped, ...implied.notes, ...(example ? [`there is no .env: copy ${example} to it`] : [])];
   const first = servers
     ? `${servers.summary}\npackage.json: ${own}`
     : `package.json: ${own}${standIns.length > 0 ? simulated : ''}`;
@@ -112,8 +111,7 @@ function fromCommand(given: string | undefined, servers: Servers | null): Projec
     isLocal: true,
     options(test) {
       const app = {
-        // Schism reads the file as dotenv-cli would; that package need not be installed.
-        run: hasEnv ? `dotenv -- ${command}` : line,
+        run: line,
         cwd: importPath(test, '.'),
         hosts: ['localhost'],
         ...(Object.keys(implied.env).length > 0 && { env: implied.env }),

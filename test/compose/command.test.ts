@@ -27,6 +27,7 @@ const folder = project({
   'print.js': 'console.log(JSON.stringify([process.argv.slice(2), process.env.V ?? null]))',
   'src/main.ts': '',
   'a.env': '\uFEFFV="from file" # note\r\nW=2\r\n',
+  'c.env': '# note\nV="pa$word"\n',
   'apps/web/package.json': '{ "name": "@shop/web", "scripts": { "start": "node web" } }',
   'apps/web/web.js': '',
   'node_modules/knex/cli.js': '',
@@ -96,6 +97,7 @@ test.each([
   ['node --env-file a.env server.js', { V: 'own' }, 'own'],
   ['dotenv -e a.env -- node server.js', { V: 'own' }, 'own'],
   ['env-cmd -f a.env node server.js', { V: 'own' }, 'from file'],
+  ['dotenv --no-expand -e c.env -- node server.js', {}, 'pa$word'],
   ['node --env-file-if-exists=no.env server.js', {}, undefined],
 ])('the variable of %s with %o', (run, env, value) =>
   expect(stepsOf(run, env)[0]?.env['V']).toBe(value),
@@ -106,6 +108,8 @@ test.each([
   'V=1; node print.js ${V:+set} ${U:-a b} "${U-}" $U',
   'export V=${U:-2} && V=$V$V node print.js $V # comment',
   'set -- a "b c"; shift; f() { node print.js "$@" $#; }; f "$@" d',
+  "export $(grep -v '^#' c.env | xargs) && node print.js",
+  ': "${V:=4000}"; export V; node print.js ${U:=1} $U',
   'V=1; export V; (V=2); [ -n "$U" ] || test $V != 2 && node print.js',
 ])('as in sh: %s', (line) => {
   const env = { PATH: process.env['PATH'] };

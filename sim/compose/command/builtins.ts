@@ -1,9 +1,10 @@
 /** The commands that a shell carries out itself. */
 import { existsSync } from 'node:fs';
 import { resolve } from 'node:path';
-import { isFile, isFolder } from '../../io/index.ts';
-import { assign, type Frame, type Shell } from './state.ts';
-import { CommandError, expectKnown } from './words.ts';
+import { isFile, isFolder, rememberSecretFile } from '../../io/index.ts';
+import { readText } from '../findings.ts';
+import type { Frame, Shell } from './state.ts';
+import { CommandError, expectKnown, splitWords, unknownIn } from './words.ts';
 
 /** Whether the command succeeds; null if it is no builtin. */
 export function builtin(words: readonly string[], frame: Frame, shell: Shell): boolean | null {
@@ -27,9 +28,9 @@ export function builtin(words: readonly string[], frame: Frame, shell: Shell): b
     case 'export':
     case 'local':
     case 'readonly':
-      for (const word of args) {
+      for (const word of args.flatMap((one) => assignmentsIn(one, frame, shell))) {
         const [, variable = word, value] = /^(\w+)=(.*)$/s.exec(word) ?? [];
-        if (value !== undefined) assign(frame, variable, value);
+        if (value !== undefined) frame.assign(variable, value);
         if (name === 'export') frame.local.delete(variable);
       }
       return true;
@@ -61,11 +62,34 @@ export function builtin(words: readonly string[], frame: Frame, shell: Shell): b
     case '[':
     case 'test':
       return holds(name === '[' ? args.slice(0, -1) : args, places);
+    case 'trap':
+      return shell.skip(name, []);
     case 'false':
       return false;
     default:
-      return /^(?::|true|echo|printf|trap|umask|ulimit|wait|pwd)$/.test(name ?? '') || null;
+      return /^(?::|true|echo|printf|umask|ulimit|wait|pwd)$/.test(name ?? '') || null;
   }
+}
+
+/** `$(cat .env | xargs)`, `$(grep -v '^#' .env | xargs)` and `$(xargs < .env)`. */
+const LISTS_FILE = /^(?:\$\(|`)\s*(?:cat|e?grep -v ['"]?\^?#['"]?|xargs\s*<)\s*([\w./-]+)\s*(?:\|\s*e?grep -v ['"]?\^?#['"]?\s*)?(?:\|\s*xargs\s*)?[)`]$/;
+
+/** The words that an argument of `export` stands for. */
+function assignmentsIn(word: string, frame: Frame, shell: Shell): string[] {
+  const source = /^\w+=/.test(word) ? undefined : unknownIn([word]);
+  if (source === undefined) return [word];
+  const file = shell.find(LISTS_FILE.exec(source)?.[1] ?? '', frame);
+  if (file === undefined) {
+    shell.found.notes.add(`\`export ${source}\` is not run, so it sets no variable`);
+    return [];
+  }
+  const text = (readText(file) ?? '').replaceAll(/^#.*/gm, '');
+  // xargs removes quotes, and the shell then splits at every space.
+  const unquoted = source.includes('xargs') ? (splitWords(text) ?? []).join(' ') : text;
+  const words = unquoted.split(/\s+/).filter((one) => /^\w+=/.test(one));
+  rememberSecretFile(file);
+  shell.found.variables.push(...words.map((one) => one.split(/=(.*)/s, 2) as [string, string]));
+  return words;
 }
 
 function holds(args: readonly string[], places: (path: string) => string[]): boolean {

@@ -69,6 +69,7 @@ export function envFileOf(path: string, call: Call, shell: Shell, isRequired: bo
     return {};
   }
   const env = readDotenv(file);
+  shell.found.envFiles.add(file);
   shell.found.variables.push(...Object.entries(env));
   return env;
 }

@@ -5,7 +5,7 @@ import { argumentsOf, CommandError, expectKnown, valueOf, wordsOf } from './word
 import { matchesPattern } from '../image/files.ts';
 import { isWait } from './waiting.ts';
 import { builtin } from './builtins.ts';
-import { assign, type Frame, type Shell } from './state.ts';
+import type { Frame, Shell } from './state.ts';
 
 /** Where a script is written: `file:line` for each of its lines. */
 type Origin = (line: number) => string;
@@ -118,7 +118,7 @@ export function runScript(text: string, origin: Origin, frame: Frame, shell: She
         return runScript(`[ ${source.slice(2, -2)} ]`, () => placeOf(node), frame, shell);
       case 'For':
         for (const item of node.wordlist?.flatMap((word) => wordsOf(word, frame)) ?? []) {
-          assign(frame, node.name.value, item);
+          frame.assign(node.name.value, item);
           if (!iterate(node.body)) break;
         }
         return true;
@@ -155,7 +155,7 @@ export function runScript(text: string, origin: Origin, frame: Frame, shell: She
     for (const one of command.prefix) {
       if (one.type !== 'Assignment' || one.value.type !== 'Word') continue;
       assigned[one.name] = valueOf(one.value, { ...frame, env: { ...frame.env, ...assigned } });
-      if (words.length === 0) assign(frame, one.name, assigned[one.name] as string);
+      if (words.length === 0) frame.assign(one.name, assigned[one.name] as string);
     }
     const [name] = words;
     const socket = /\/dev\/tcp\/\S+/.exec(

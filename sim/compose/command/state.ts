@@ -71,6 +71,7 @@ export interface Frame {
   env: Env;
   cwd: string;
   params: readonly string[];
+  readonly assign: (name: string, value: string) => void;
   /** Variables that are assigned but not exported. */
   readonly local: Set<string>;
   readonly functions: Map<string, SyntaxNode>;
@@ -82,18 +83,20 @@ export interface Frame {
   leaving: 'exit' | 'return' | 'break' | 'continue' | null;
 }
 
-export const frameOf = (env: Env, cwd: string, params: readonly string[]): Frame => ({
-  env,
-  cwd,
-  params,
-  local: new Set(),
-  functions: new Map(),
-  stopsOnError: false,
-  exportsAll: false,
-  leaving: null,
-});
-
-export function assign(frame: Frame, name: string, value: string): void {
-  if (!Object.hasOwn(frame.env, name) && !frame.exportsAll) frame.local.add(name);
-  frame.env = { ...frame.env, [name]: value };
+export function frameOf(env: Env, cwd: string, params: readonly string[]): Frame {
+  const frame: Frame = {
+    env,
+    cwd,
+    params,
+    assign(name, value) {
+      if (!Object.hasOwn(frame.env, name) && !frame.exportsAll) frame.local.add(name);
+      frame.env = { ...frame.env, [name]: value };
+    },
+    local: new Set(),
+    functions: new Map(),
+    stopsOnError: false,
+    exportsAll: false,
+    leaving: null,
+  };
+  return frame;
 }

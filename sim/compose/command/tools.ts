@@ -57,8 +57,9 @@ const dotenv: Tool = (args, call, shell) => {
   const overrides = valuesOf(flags, /^(?:-o|--over\w+)$/).length > 0;
   const env = overrides ? { ...call.env, ...read } : { ...read, ...call.env };
   const how = { lookUp: (name: string) => own(env, name), problem() {} };
+  const expands = valuesOf(flags, /^--no-expand$/).length === 0;
   for (const [name, value] of Object.entries(read)) {
-    if (env[name] === value) env[name] = substitute(value, how);
+    if (expands && env[name] === value) env[name] = substitute(value, how);
   }
   return withVariables([...valuesOf(flags, /^-v$/), ...words], { ...call, env }, shell);
 };

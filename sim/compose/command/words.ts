@@ -11,6 +11,8 @@ export interface Scope {
   readonly cwd: string;
   /** `$0`, `$1`, ... */
   readonly params: readonly string[];
+  /** Carries out the assignment of `${NAME:=value}`. */
+  readonly assign: (name: string, value: string) => void;
 }
 
 /** Separates words in a text under expansion; no argument can contain it. */
@@ -21,8 +23,12 @@ const EMPTY = '\u0001';
 /** Encloses what only a real shell could expand. That is a problem only if the value is needed. */
 const UNKNOWN = '\u0002';
 
+/** The first part of these texts that only a real shell could expand. */
+export const unknownIn = (texts: readonly string[]): string | undefined =>
+  texts.join(' ').split(UNKNOWN)[1];
+
 export function expectKnown(texts: readonly string[]): void {
-  const [, source] = texts.join(' ').split(UNKNOWN);
+  const source = unknownIn(texts);
   if (source !== undefined) throw new CommandError(`${source} needs a real shell: write its value`);
 }
 
@@ -65,6 +71,7 @@ function textOf(part: WordPart, scope: Scope, isQuoted: boolean): string {
       const isSet = value !== undefined && (value !== '' || !operator.startsWith(':'));
       if (operator.endsWith('+')) return isSet ? split(valueOf(operand, scope)) : '';
       if (!isSet && operator.endsWith('?')) throw new CommandError(`${parameter} is not set`);
+      if (!isSet && operator.endsWith('=')) scope.assign(parameter, valueOf(operand, scope));
       return split(isSet ? value : valueOf(operand, scope));
     }
     case 'CommandExpansion': {

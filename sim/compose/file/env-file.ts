@@ -11,11 +11,12 @@ import { substitute } from './substitute.ts';
 const NAME = /^\s*(?:export\s+)?([\p{L}\p{N}_.[\]-]+)\s*(?:[=:]|$)/u;
 const ESCAPES: Env = { n: '\n', r: '\r', t: '\t', $: '$$', '"': '"', '\\': '\\' };
 
-/** `outer` has the variables that the file may refer to, beside its own. */
+/** A name means the variable of `outer`, else that of the file, else that of an `earlier` file. */
 export function parseEnvFile(
   text: string,
   outer: Env,
   problem: (line: number, message: string) => void,
+  earlier: Env = {},
 ): Env {
   const values = new Map<string, string>();
   const lines = text.split('\n');
@@ -30,7 +31,7 @@ export function parseEnvFile(
     }
     const expand = (value: string) =>
       substitute(value, {
-        lookUp: (one) => values.get(one) ?? own(outer, one),
+        lookUp: (one) => own(outer, one) ?? values.get(one) ?? own(earlier, one),
         problem: (message) => problem(number, message),
       });
     const rest = line.slice(head.length);
@@ -62,14 +63,14 @@ function quotedIn(text: string, quote: string): string | null {
 }
 
 /** Null if there is no such file. `isRaw`: values are taken as they stand (`format: raw`). */
-export function readEnvFile(path: string, outer: Env, found: Findings, isRaw = false): Env | null {
+export function readEnvFile(path: string, outer: Env, found: Findings, { isRaw = false, earlier = {} }: { isRaw?: boolean; earlier?: Env } = {}): Env | null {
   const text = readText(path);
   if (text === null) return null;
   rememberSecretFile(path);
   const pairs = () => [...text.matchAll(/^([^#=\s]+)=(.*)$/gm)].map((one) => one.slice(1));
   const env = isRaw
     ? (Object.fromEntries(pairs()) as Env)
-    : parseEnvFile(text, outer, (line, why) => found.problem(`${shown(path)}:${line}`, why));
+    : parseEnvFile(text, outer, (line, why) => found.problem(`${shown(path)}:${line}`, why), earlier);
   found.variables.push(...Object.entries(env));
   return env;
 }

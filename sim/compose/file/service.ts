@@ -92,6 +92,8 @@ type Keys = z.output<ReturnType<typeof serviceSchema>>;
 export interface Service extends Keys {
   /** `file:line` of each key; that of the service itself is under ''. */
   readonly places: Readonly<Record<string, string>>;
+  /** The variables of its project, which may be an included one. */
+  readonly scope: Readonly<Record<string, string>>;
 }
 
 /** `[ip:][published:]target[/protocol]` */
@@ -116,18 +118,23 @@ export const IGNORED = `annotations attach blkio_config cap_add cap_drop cgroup 
   credential_spec develop device_cgroup_rules devices dns dns_opt dns_search domainname expose
   external_links gpus group_add init ipc isolation label_file labels logging mac_address mem_limit
   mem_reservation mem_swappiness memswap_limit oom_kill_disable oom_score_adj pid pids_limit
-  platform privileged pull_policy read_only runtime security_opt shm_size stdin_open storage_opt
+  platform privileged pull_policy pull_refresh_after
+  read_only runtime security_opt shm_size stdin_open storage_opt
   sysctls tmpfs tty ulimits use_api_socket user userns_mode uts`.split(/\s+/);
 
 /** Keys that would change a run, and are not simulated. */
 export const NOT_APPLIED = `extra_hosts models post_start pre_stop provider
   stop_grace_period stop_signal volumes_from`.split(/\s+/);
 
-/** Later mappings add to earlier ones, and so do lists, except commands. */
+/** Later mappings add to earlier ones, and so do lists, except commands and equal mount points. */
 export function merged<T>(base: T, later: T, key = ''): T {
   if (later === undefined) return base;
   if (Array.isArray(base) && Array.isArray(later)) {
-    return ['command', 'entrypoint', 'test'].includes(key) ? later : ([...base, ...later] as T);
+    if (['command', 'entrypoint', 'test'].includes(key)) return later;
+    const all: unknown[] = [...base, ...later];
+    if (!['volumes', 'configs', 'secrets'].includes(key)) return all as T;
+    const mounts = all as { target?: string; source?: string }[];
+    return [...new Map(mounts.map((one) => [one.target ?? one.source, one])).values()] as T;
   }
   if (!isMapping(base) || !isMapping(later)) return later;
   const entries = Object.entries(later).map(([name, one]) => [name, merged(base[name], one, name)]);

@@ -1,6 +1,7 @@
 /** One Compose file as data: anchors resolved, variables substituted, and lines kept for errors. */
-import { isAlias, isMap, isScalar, isSeq, parseDocument, visit, type Document } from 'yaml';
+import { isAlias, isMap, isScalar, isSeq, parseAllDocuments, visit, type Document } from 'yaml';
 import { lineAt, own, shown, type Env, type Findings } from '../findings.ts';
+import { withIndentedContinuations } from './continued.ts';
 import { substitute } from './substitute.ts';
 
 export type Path = readonly PropertyKey[];
@@ -14,16 +15,35 @@ export interface YamlFile {
   tagOf(path: Path): string | undefined;
 }
 
-/** Null if the text is not YAML. */
-export function parseYaml(text: string, file: string, env: Env, found: Findings): YamlFile | null {
-  const placeAt = (offset: number) => `${shown(file)}:${lineAt(text, offset)}`;
-  // Compose accepts several `<<` keys in one mapping.
+function documentsIn(text: string) {
+  // Compose accepts several `<<` keys in one mapping, and a comment right after a quote.
   const uniqueKeys = (a: unknown, b: unknown) =>
     isScalar(a) && isScalar(b) && a.value === b.value && a.source !== '<<';
   const options = { merge: true, prettyErrors: false, logLevel: 'error', uniqueKeys } as const;
-  const document = parseDocument(text, options);
-  for (const { pos, message } of document.errors) found.problem(placeAt(pos[0]), message);
-  if (document.errors.length > 0) return null;
+  const documents: Document[] = parseAllDocuments(text, options);
+  const errors = documents
+    .flatMap((one) => one.errors)
+    .filter(({ code, pos }) => code !== 'MISSING_CHAR' || text[pos[0]] !== '#');
+  return { text, documents, errors };
+}
+
+/** The documents of a file, which Compose merges like files. None if the text is not YAML. */
+export function parseYaml(written: string, file: string, env: Env, found: Findings): YamlFile[] {
+  const strict = documentsIn(written);
+  const lenient = strict.errors.length > 0 ? documentsIn(withIndentedContinuations(written)) : strict;
+  const { text, documents, errors } = lenient.errors.length === 0 ? lenient : strict;
+  const placeAt = (offset: number) => `${shown(file)}:${lineAt(text, offset)}`;
+  for (const { pos, message } of errors) found.problem(placeAt(pos[0]), message);
+  if (errors.length > 0) return [];
+  return documents.flatMap((document) => dataOf(document, placeAt, env, found) ?? []);
+}
+
+function dataOf(
+  document: Document,
+  placeAt: (offset: number) => string,
+  env: Env,
+  found: Findings,
+): YamlFile | null {
   let hasBadAlias = false;
   visit(document, {
     Alias(_key, node, above) {
