@@ -1,4 +1,5 @@
 /** The container of one service: its image, environment, command and files. */
+import { constants } from 'node:os';
 import { join, posix, relative, resolve } from 'node:path';
 import { isFolder, rememberSecretFile } from '../io/index.ts';
 import { splitWords } from './command/words.ts';
@@ -19,6 +20,9 @@ export interface Mount {
 export interface Container {
   /** The image that it runs, or that its Dockerfile starts from. */
   readonly image: string;
+  /** Whether a service of the project builds it. */
+  readonly isBuilt: boolean;
+  readonly stopSignal: string | undefined;
   readonly env: Env;
   /** The working directory, as a path of the container. */
   readonly cwd: string;
@@ -62,6 +66,8 @@ export function containerOf(service: Service, context: Context): Container {
   const { test, disable } = service.healthcheck ?? {};
   return {
     image: stage.base,
+    isBuilt: builder !== undefined,
+    stopSignal: signalOf(service, stage, context.found),
     env: { ...stage.env, ...envOf(service, context) },
     cwd,
     command: commandOf(service, stage, context.found),
@@ -75,6 +81,18 @@ export function containerOf(service: Service, context: Context): Container {
     exposed: stage.exposed,
     healthcheck: disable === true ? '' : [test ?? stage.healthcheck?.value ?? ''].flat().join(' '),
   };
+}
+
+/** Docker takes `SIGINT`, `INT` and `2`. */
+function signalOf(service: Service, stage: Stage, found: Findings): string | undefined {
+  const written = (service.stop_signal || stage.stopSignal)?.toUpperCase();
+  if (written === undefined) return undefined;
+  const [name] =
+    Object.entries(constants.signals).find(([one, number]) =>
+      [one, one.slice(3), String(number)].includes(written),
+    ) ?? [];
+  if (name === undefined) found.notes.add(`the stop signal ${written} is not applied`);
+  return name;
 }
 
 function builtBy(service: Service, { folder, found }: Context): Stage | undefined {

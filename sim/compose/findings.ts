@@ -12,8 +12,12 @@ export class ComposeError extends Error {
   /** The files are right, but need a server that Schism does not simulate. */
   readonly isUnsupported: boolean;
 
-  constructor(problems: readonly string[], isUnsupported = false) {
+  /** The services with problems that no other service needs, each with its first problem. */
+  readonly dispensable: ReadonlyMap<string, string>;
+
+  constructor(problems: readonly string[], isUnsupported = false, dispensable: ReadonlyMap<string, string> = new Map()) {
     super(problems.join('\n'));
+    this.dispensable = dispensable;
     this.problems = problems;
     this.isUnsupported = isUnsupported;
   }

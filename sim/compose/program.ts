@@ -3,11 +3,13 @@ import { basename } from 'node:path';
 import { maskSecrets, secretsAmong } from '../io/index.ts';
 import { readLaunch } from './command/launch.ts';
 import type { Launch } from './command/state.ts';
+import { isWait } from './command/waiting.ts';
 import { joinWords } from './command/words.ts';
 import { containerOf, placeOf, type Container, type Context } from './container.ts';
 import { NOT_APPLIED, type Service } from './file/service.ts';
 import { Findings, own, type Env } from './findings.ts';
 import { repositoryOf, standInFor, unsupportedIn } from './image/stand-ins.ts';
+import { ownBuilds } from './image/own-image.ts';
 import type { Options } from './image/server.ts';
 
 /** The keys of a program that hold no secrets, and so may stand in a saved scenario. */
@@ -34,6 +36,8 @@ export interface ComposeProgram {
   readonly container: Container | null;
   /** Null for a stand-in, or if `programs` gives it another `run`. */
   readonly launch: Launch | null;
+  /** Undefined for SIGTERM. */
+  readonly stopSignal: string | undefined;
 }
 
 export interface LeftOut {
@@ -45,7 +49,31 @@ export interface LeftOut {
 
 /** Docker waits 100 ms at first and longer each time. */
 const RESTART = '1s';
-const NODE_TOOLS = /\b(?:node|npm|npx|yarn|pnpm|tsx)\b/;
+const NODE_TOOLS = /(?<![\w-])(?:(?:ts-)?node|npm|npx|yarn|pnpm|tsx)(?![\w-])/;
+const MIGRATES = /\b(?:migrate|migrations?|seeds?)\b/;
+
+/** The service as the project's own code, if it names the image that the project publishes. */
+export function ownProgramOf(
+  name: string,
+  service: Service,
+  context: Context,
+  run: unknown,
+): ComposeProgram | LeftOut | null {
+  const isBuilt = [...context.services.values()].some((one) => one.build && one.image === service.image);
+  let problem: string | undefined;
+  for (const build of isBuilt ? [] : ownBuilds(service, context.folder)) {
+    const found = new Findings();
+    found.variables.push(...context.found.variables);
+    const tried = programOf(name, { ...service, build }, { ...context, found }, undefined);
+    problem ??= [...found.problems][0];
+    if ('reason' in tried || found.problems.size > 0) continue;
+    if (run !== undefined && run !== tried.outline.run) return null;
+    context.found.notes.add(`${name}: the project's folder runs in place of ${service.image}`);
+    return programOf(name, { ...service, build }, context, run);
+  }
+  if (problem === undefined || run !== undefined) return null;
+  return { name, reason: `the project's folder cannot run in its place: ${maskSecrets(problem)}` };
+}
 
 /** `run` is what `programs` gives for this service, if anything. */
 export function programOf(
@@ -87,15 +115,19 @@ export function programOf(
   for (const key of NOT_APPLIED.filter((one) => one in service.places)) {
     found.notes.add(`${key} is not applied`);
   }
+  const signal = hasCode ? stopSignalOf(container, launch) : undefined;
+  if (signal !== undefined) found.notes.add(`it is stopped by ${signal}, which traces call SIGTERM`);
   for (const note of found.notes) {
     context.found.notes.add(note.startsWith(`${name}: `) ? note : `${name}: ${note}`);
   }
   context.found.variables.push(...found.variables);
-  const ready = known === undefined ? readyOf(container) : undefined;
   const policy = service.deploy?.restart_policy?.condition ?? service.restart ?? 'no';
   const hosts = hostsOf(name, service, context);
   const published = (service.ports ?? []).map(({ target }) => Number(target));
   const ports = [...published, Number(env['PORT']), ...container.exposed];
+  const mayEnd = published.length === 0 && /^(?:no|none|false|on-failure.*|)$/.test(policy);
+  const isJob = mayEnd && launch !== null && endsInMigration(launch);
+  const ready = isJob ? 'exit' : known === undefined ? readyOf(container) : undefined;
   return {
     outline: {
       run: usual,
@@ -110,7 +142,20 @@ export function programOf(
     health: healthUrlOf(container),
     container: hasCode ? container : null,
     launch,
+    stopSignal: signal,
   };
+}
+
+/** Undefined for SIGTERM. */
+export function stopSignalOf(container: Container | null | undefined, launch: Launch | null) {
+  const signal = launch?.stopSignal ?? container?.stopSignal;
+  return signal === 'SIGTERM' ? undefined : signal;
+}
+
+function endsInMigration({ steps, sql }: Launch): boolean {
+  const last = steps.findLast((step) => !isWait(step));
+  if (last === undefined) return sql.length > 0 && !steps.some(({ args }) => Number(args[0]) > 60);
+  return last === steps.at(-1) && MIGRATES.test(`${basename(last.file)} ${last.args.filter((one) => !one.startsWith('-')).join(' ')}`);
 }
 
 interface Read extends Pick<ComposeProgram, 'launch' | 'options'> {
@@ -123,6 +168,11 @@ function whyLeftOut({ container, launch, isClient, options, found }: Read): stri
   const { image, copies } = container;
   if (isClient) return 'it runs a native client';
   if (launch?.frontEnd !== undefined) return `${launch.frontEnd} is a server for development`;
+  const [problem] = found.problems;
+  const isForeign = !container.isBuilt && !repositoryOf(image).startsWith('node');
+  if (isForeign && launch !== null && problem !== undefined) {
+    return `${image} cannot run: ${maskSecrets(problem)}`;
+  }
   if (options !== null || (found.problems.size > 0 && (launch !== null || image === '')))
     return null;
   if (launch === null) {

@@ -1,13 +1,13 @@
 /** Reads a Compose project into programs. It needs no Docker, and executes nothing. */
 import { dirname, join, resolve } from 'node:path';
 import { maskSecrets, passwordsIn, rememberSecrets, secretsAmong } from '../io/index.ts';
-import { hint, type ComposeConfig } from '../scenario/index.ts';
+import { hint, isCommand, type ComposeConfig } from '../scenario/index.ts';
 import { placeOf, type Context } from './container.ts';
 import { missingEnvFile, readEnvFile } from './file/env-file.ts';
 import { filesWith, projectName, readProject } from './file/project.ts';
 import { isMapping, type Service } from './file/service.ts';
 import { ComposeError, Findings, own, shown } from './findings.ts';
-import { programOf, type ComposeProgram, type LeftOut } from './program.ts';
+import { ownProgramOf, programOf, type ComposeProgram, type LeftOut } from './program.ts';
 
 export interface Compose {
   readonly programs: Readonly<Record<string, ComposeProgram>>;
@@ -55,26 +55,39 @@ export function readCompose(
   const active = activeIn(context, profiles ?? own(env, 'COMPOSE_PROFILES')?.split(',') ?? []);
   const kept = new Map<string, ComposeProgram>();
   const leftOut: LeftOut[] = [];
+  const runOf = (change: unknown) => (isMapping(change) ? change['run'] : undefined);
+  // A command beside the services already runs the project's code.
+  const runsBeside = Object.entries(changed).some(
+    ([name, change]) => !services.has(name) && isCommand(String(runOf(change))),
+  );
+  const broken = new Map<string, string>();
   for (const [name, service] of services) {
     const change = own(changed, name);
+    const before = found.problems.size;
     const one = without.includes(name)
       ? { name, reason: 'by `without`' }
       : active.has(name) || change !== undefined
-        ? programOf(name, service, context, isMapping(change) ? change['run'] : undefined)
+        ? ((runsBeside ? null : ownProgramOf(name, service, context, runOf(change))) ?? programOf(name, service, context, runOf(change)))
         : { name, reason: `the profile ${service.profiles?.join(' or ')} is off` };
     if ('reason' in one) leftOut.push(one);
     else kept.set(name, one);
+    const problem = [...found.problems][before];
+    if (problem !== undefined) broken.set(name, problem);
   }
   const mistakes = found.problems.size;
-  const programs = inOrder(kept, leftOut, context);
+  const programs = inOrder(kept, leftOut, context, broken);
   const values = Object.values(programs).flatMap((one) => Object.values(one.env));
   const secrets = [...secretsAmong(found.variables, names), ...values.flatMap(passwordsIn)];
   rememberSecrets(secrets);
   if (found.problems.size > 0) {
     const problems = [...found.problems].map((one) => maskSecrets(one, []));
+    const needed = Object.entries(programs).flatMap(([name, { outline }]) =>
+      broken.has(name) ? [] : (outline.after ?? []),
+    );
     throw new ComposeError(
       problems,
       mistakes === 0 && problems.every((one) => UNSUPPORTED.test(one)),
+      new Map([...broken].filter(([name]) => !needed.includes(name))),
     );
   }
   const notes = [...found.notes, ...sharedVolumeNotes(kept, context)];
@@ -125,6 +138,7 @@ function inOrder(
   kept: ReadonlyMap<string, ComposeProgram>,
   leftOut: readonly LeftOut[],
   { services, found }: Context,
+  broken: Map<string, string>,
 ): Record<string, ComposeProgram> {
   const isJob = (name: string) =>
     [...services.values()].some(
@@ -139,6 +153,7 @@ function inOrder(
         const near = hint(other, [...services.keys()]);
         found.problem(place, `${name} depends on "${other}", which is no service${near}`);
       } else if (isRequired && unsupported !== undefined) {
+        broken.set(name, `it depends on ${other}, and ${unsupported} is not supported`);
         found.problem(
           place,
           `${name} depends on ${other}, and ${unsupported} is not supported: give ${other} a ` +

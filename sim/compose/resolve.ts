@@ -13,7 +13,7 @@ import { isMapping, merged } from './file/service.ts';
 import { ComposeError, Findings, own, shown } from './findings.ts';
 import { scriptsAt } from './image/sql-folder.ts';
 import { schemaOf } from './image/sql.ts';
-import type { ComposeProgram } from './program.ts';
+import { stopSignalOf, type ComposeProgram } from './program.ts';
 import { readCompose } from './read.ts';
 
 type Written = Readonly<Record<string, unknown>>;
@@ -43,6 +43,8 @@ export interface Resolved {
   /** The programs whose `localhost` is only their own container. */
   readonly containers: ReadonlySet<string>;
   readonly mounts: ReadonlyMap<string, readonly Mount[]>;
+  /** The programs that are stopped by another signal than SIGTERM. */
+  readonly stopSignals?: ReadonlyMap<string, string | undefined>;
   readonly notes: readonly string[];
 }
 
@@ -102,7 +104,10 @@ export function resolvePrograms(
   const mounts = new Map(
     Object.entries(services).map(([name, { container }]) => [name, container?.mounts ?? []]),
   );
-  return { programs, steps, containers: new Set(containers), mounts, notes: [...found.notes] };
+  const stopSignals = new Map(
+    [...launches].map(([name, one]) => [name, stopSignalOf(own(services, name)?.container, one)]),
+  );
+  return { programs, steps, containers: new Set(containers), mounts, stopSignals, notes: [...found.notes] };
 }
 
 /** The entry files and preloads of the project that the commands run. */

@@ -10,6 +10,9 @@ const LOADER = /"(?:dotenv(?:-(?!cli)[\w-]+)?|@dotenvx\/dotenvx|@nestjs\/config|
 interface StartCommand {
   /** The command, after what loads `.env` for a service that has no loader of its own. */
   readonly line: string;
+  /** The command alone, as a `run`. */
+  readonly plain: string;
+  readonly stopSignal: string | undefined;
   /** What is skipped. */
   readonly notes: readonly string[];
 }
@@ -18,7 +21,7 @@ interface StartCommand {
 export function readStartCommand(command: string, folder: string): StartCommand {
   const found = new Findings();
   const start = { env: {}, cwd: resolve(folder) };
-  readLaunch({ value: command, place: 'the command' }, start, found);
+  const { stopSignal } = readLaunch({ value: command, place: 'the command' }, start, found);
   const file = join(folder, '.env');
   const hasLoader = LOADER.test(readText(join(folder, 'package.json')) ?? '');
   const isLoaded = hasLoader || found.envFiles.has(resolve(file)) || !isFile(file);
@@ -26,5 +29,5 @@ export function readStartCommand(command: string, folder: string): StartCommand 
   const flag = readText(file)?.includes('${') === true ? '' : ' --no-expand';
   // `run` takes a single word for a stand-in, and a path for a file without arguments.
   const plain = /^[^./].* /s.test(command) ? command : `exec ${command}`;
-  return { line: isLoaded ? plain : `dotenv${flag} -- ${command}`, notes: [...found.notes] };
+  return { plain, line: isLoaded ? plain : `dotenv${flag} -- ${command}`, notes: [...found.notes], stopSignal };
 }

@@ -83,6 +83,8 @@ export class Outputs implements World {
   openFetches: readonly number[] | undefined;
   /** The calls that a test's client has begun. */
   calls: readonly PlannedCall[] | undefined;
+  /** The names that it has looked up, and that the cluster does not have. */
+  unknownHosts: readonly string[] | undefined;
   readonly harsh: HarshReport[] = [];
   readonly logs: LogEvent[] = [];
   /** When its next timer is due; null if that has not changed. */
@@ -135,6 +137,9 @@ export class Outputs implements World {
   }
   report(report: Report): void {
     this.reports.push(report);
+  }
+  lacksHost(hostname: string): void {
+    this.unknownHosts = [...(this.unknownHosts ?? []), hostname];
   }
   reportHarsh(report: HarshReport): void {
     this.harsh.push(report);

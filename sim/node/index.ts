@@ -18,7 +18,7 @@ export { type Act, Outputs, type Input, momentOf, type Moment, TickCache } from 
 export { compileCommand, compileProgram, type CompiledProgram } from './host.ts';
 export type { Incarnation } from './incarnation.ts';
 export { planFor, type HostPlan } from './inside/harsh.ts';
-export { UNKNOWN_HOST } from './inside/net/errors.ts';
+export { unknownHostText } from './inside/net/errors.ts';
 export { findListener } from './inside/net/ports.ts';
 export {
   type End,

@@ -143,7 +143,7 @@ export async function programsEntry(cluster: Cluster): Promise<ProtocolEntry> {
   const { folder } = cluster;
   const setup =
     cluster.setup === undefined ? undefined : setupProgram(cluster.programs, cluster.setup);
-  const { programs: all, steps, containers, mounts } = await resolved(cluster, setup);
+  const { programs: all, steps, containers, mounts, stopSignals } = await resolved(cluster, setup);
   const { [setup?.name ?? '']: _, ...programs } = all;
   const names = Object.keys(programs);
   const specs: NodeSpec[] = [];
@@ -194,6 +194,7 @@ export async function programsEntry(cluster: Cluster): Promise<ProtocolEntry> {
         args,
         hosts,
         ...(layout.length > 0 && { layout }),
+        stopSignal: stopSignals?.get(program),
       };
       specs.push(cluster.hasPhases === true ? { ...spec, role: roleOf(config) } : spec);
     }

@@ -21,7 +21,7 @@ export {
   type ClientTools,
   type Incarnation,
   type Process,
-  UNKNOWN_HOST,
+  unknownHostText,
 } from '../node/index.ts';
 export { hostDifferences } from '../linux/index.ts';
 export { fieldsReadBy } from './checks/rules.ts';

@@ -1,9 +1,10 @@
 /** Says in one line what failed, under which fault, and where in the user's code. */
+import { constants } from 'node:os';
 import { stripVTControlCharacters } from 'node:util';
 import type { Violation, World } from '../engine/index.ts';
 import type { TimedFault } from '../faults/index.ts';
 import { maskSecrets } from '../io/index.ts';
-import { findExit, findWaits, programOn, UNKNOWN_HOST, type Process } from '../programs/index.ts';
+import { findExit, findWaits, programOn, type Process } from '../programs/index.ts';
 import { subjectOf } from '../run/index.ts';
 import type { Reported } from '../simulate/index.ts';
 import { runScenario } from '../trace/index.ts';
@@ -14,27 +15,23 @@ export interface Cause {
   readonly place: string | null;
 }
 
-/** The lines in which a program was told that a host is not in the cluster. */
-export const unknownHostsIn = (lines: readonly string[]): string[] =>
-  lines.filter((line) => line.startsWith(UNKNOWN_HOST));
-
 /** `missingHost`: set if the failure may be only due to a host that exists in production. */
-export function causeOf(reported: Reported): Cause & { readonly missingHost: string | undefined } {
+export function causeOf(reported: Reported, signal = 'SIGTERM'): Cause & { readonly missingHost: string | undefined; readonly hasFaults: boolean } {
   const { violation } = reported.saved;
   const { node = violation.node ?? '' } = (violation.witness ?? {}) as Record<string, string>;
-  const advice: string[] = [];
-  const life = lifeAtEnd(reported, violation, node, advice);
+  const hosts: string[] = [];
+  const life = lifeAtEnd(reported, violation, node, hosts);
   const hasFaults = (reported.shortest.failure.timeline?.faults.length ?? 0) > 0;
   const isUnrelated = !/ENOTFOUND|fetch failed/.test(life?.lastTick.end?.error ?? 'ENOTFOUND');
-  const missingHost = hasFaults || isUnrelated ? undefined : advice.at(-1);
-  return { ...explain(reported, node, life), missingHost };
+  const missingHost = hasFaults || isUnrelated ? undefined : hosts.at(-1);
+  return { ...explain(reported, node, life, signal), missingHost, hasFaults };
 }
 
-function explain(reported: Reported, node: string, life: Process | null): Cause {
+function explain(reported: Reported, node: string, life: Process | null, signal: string): Cause {
   const { violation } = reported.saved;
   const { invariant, message } = violation;
-  const { request } = (violation.witness ?? {}) as Record<string, string>;
-  const when = whenText(reported.shortest.failure.timeline?.faults ?? []);
+  const { request, symptom } = (violation.witness ?? {}) as Record<string, string>;
+  const when = whenText(reported.shortest.failure.timeline?.faults ?? [], signal);
   if (life === null) return { text: `${message}, ${when}`, place: null };
   if (invariant === 'service/no-hang') {
     const { pending, sockets } = findWaits(life, violation.at / 1000 - 60_000);
@@ -46,11 +43,14 @@ function explain(reported: Reported, node: string, life: Process | null): Cause 
   if (invariant === 'service/graceful-shutdown') {
     const place = end === null ? null : findExit(life).place;
     const how = end === null ? 'closes the connection' : 'exits';
-    const isUnhandled = end?.code === 143 && place === null;
-    const why = isUnhandled ? 'it has no SIGTERM handler' : `it ${how} before it has answered`;
-    return { text: `${node} drops ${request} on SIGTERM: ${why}`, place };
+    const isUnhandled = end?.code === 128 + constants.signals[signal as 'SIGTERM'] && place === null;
+    const why = isUnhandled ? `it has no ${signal} handler` : `it ${how} before it has answered`;
+    return { text: `${node} drops ${request} on ${signal}: ${why}`, place };
   }
-  if (end === null) return { text: message.replace(/(?=: )|$/, ` ${when}`), place: null };
+  if (end === null) {
+    const text = symptom === undefined ? `${message}, ${when}` : `${node} does not recover ${when}: ${symptom}`;
+    return { text, place: null };
+  }
   const { emitter, place } = findExit(life);
   const head = `${node} exits ${when}`;
   if (end.error === undefined) {
@@ -65,12 +65,12 @@ function explain(reported: Reported, node: string, life: Process | null): Cause 
   return { text, place: own ?? findWaits(life, Infinity).resumed };
 }
 
-/** Repeats the shrunk run, and returns a node's latest process. Adds unknown hosts to `advice`. */
+/** Repeats the shrunk run, and returns a node's latest process. Adds unknown hosts to `hosts`. */
 function lifeAtEnd(
   { saved, shortest }: Reported,
   violation: Violation,
   id: string,
-  advice: string[],
+  hosts: string[],
 ): Process | null {
   if (saved.kept?.hasSchedule !== true) return null;
   const { subject, seed } = shortest.failure;
@@ -82,26 +82,26 @@ function lifeAtEnd(
     afterEvent() {
       const state = programOn(world.nodes.find((one) => one.id === id));
       life = state?.life ?? life;
-      advice.push(...unknownHostsIn(state?.said ?? []));
+      hosts.push(...(state?.life.lastTick.unknownHosts ?? []));
     },
   };
   const run = runScenario(prepared, { observers: [observer] });
   return run.violation?.invariant === violation.invariant ? life : null;
 }
 
-const EVENTS: Readonly<Record<string, (names: string) => string>> = {
+const EVENTS: Readonly<Record<string, (names: string, signal: string) => string>> = {
   kill: (names) => `${names} restarts`,
-  stop: (names) => `${names} receives SIGTERM`,
+  stop: (names, signal) => `${names} receives ${signal}`,
   crash: (names) => `${names} crashes`,
   break: (names) => `the connections of ${names} are reset`,
 };
 
-function whenText(faults: readonly TimedFault[]): string {
+function whenText(faults: readonly TimedFault[], signal: string): string {
   const events = faults
     .filter(({ fault }) => !/^(?:restart|heal|resume)$/.test(fault.kind))
     .map(({ fault }) => {
       const names = 'nodes' in fault ? [fault.nodes].flat().join(' and ') : '';
-      return EVENTS[fault.kind]?.(names) ?? 'the network splits';
+      return EVENTS[fault.kind]?.(names, signal) ?? 'the network splits';
     });
   return events.length === 0 ? 'even without faults' : `when ${[...new Set(events)].join(' and ')}`;
 }

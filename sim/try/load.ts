@@ -1,5 +1,6 @@
 /** Chooses the service that gets the requests, and the requests that it gets. */
 import { isFile, UsageError } from '../io/index.ts';
+import { unknownHostText } from '../programs/index.ts';
 import { hint } from '../scenario/index.ts';
 import { described, type Reason } from '../run/index.ts';
 import { count } from '../story/index.ts';
@@ -23,6 +24,7 @@ export interface Load {
   readonly requests: readonly HttpRequest[];
   /** Where the requests come from, and what is left out. */
   readonly summary: string;
+  readonly unknownHosts: ReadonlySet<string>;
   readonly readyMs: number;
   /** Whether the project has stand-ins, and nothing connects to any of them. */
   readonly isIsolated: boolean;
@@ -99,11 +101,13 @@ export async function planLoad(
   }));
   const requests = [...new Map(all.map((one) => [JSON.stringify(one), one])).values()];
   const printed = printedText(ofGenerated?.errorLine ?? probed.errorLine);
+  const unknownHosts = new Set([...probed.unknownHosts, ...(ofGenerated?.unknownHosts ?? [])]);
   if (requests.length === 0) {
-    throw new StartError(
+    const error = new StartError(
       `${app.name} listens on port ${target.port}, but no request succeeded (GET /: ` +
         `${resultOf(ofHealth.at(-1))}). Name some URLs, as in: schism try /orders${printed}`,
     );
+    throw Object.assign(error, { unknownHosts });
   }
   const document = file ?? `GET ${served[index]}`;
   const operations = `${count(generated.operations, 'operation')} of ${document}`;
@@ -134,7 +138,7 @@ export async function planLoad(
       .map(
         (one) => `port ${one.port} gets no requests; a URL such as ${originOf(one)}/ changes that`,
       ),
-    ...new Set([...probed.unknownHosts, ...(ofGenerated?.unknownHosts ?? [])]),
+    ...[...unknownHosts].map(unknownHostText),
     ...unused.map(
       (name) =>
         `nothing connects to ${name}, so its failures are not tested: name a URL that uses it`,
@@ -150,6 +154,7 @@ export async function planLoad(
     origin,
     requests,
     summary: [`Requests to ${origin}: ${sources.join(', ')}`, ...notes].join('\n  '),
+    unknownHosts,
     readyMs: probed.readyMs,
     isIsolated: unused.length > 0 && unused.length === project.standIns.length,
     ready: readyOf(probed, target.port, healthy),

@@ -1,10 +1,9 @@
 /** One run without faults: finds out where the programs listen, and what some requests get. */
 import { NotSimulatedError, type Observer, type World } from '../engine/index.ts';
 import { maskSecrets } from '../io/index.ts';
-import { Listeners, programOn, programStates } from '../programs/index.ts';
+import { Listeners, programOn, programStates, unknownHostText } from '../programs/index.ts';
 import { ClientSource, openPrograms } from '../simulate/index.ts';
 import { runInSlices } from '../trace/index.ts';
-import { unknownHostsIn } from './cause.ts';
 import type { HttpRequest } from './openapi.ts';
 
 export interface Answer {
@@ -29,13 +28,16 @@ export interface Probed {
   readonly reached: ReadonlySet<string>;
   /** The last line about an error that the user's code printed. */
   readonly errorLine: string | null;
-  /** A line for each host that a program looked up in vain. */
+  /** The hosts that programs looked up in vain, until the last answer. */
   readonly unknownHosts: ReadonlySet<string>;
 }
 
 /** A program that fails before it is ready. Nothing has been tested then. */
 export class StartError extends NotSimulatedError {
   override readonly reason = 'not-started';
+  /** The program that has exited, if that is the cause. */
+  program?: string | undefined;
+  unknownHosts?: ReadonlySet<string>;
 }
 
 const TIMEOUT_MS = 15_000;
@@ -100,7 +102,11 @@ export async function probe(
   const afterEvent: Observer['afterEvent'] = ({ nodes }, { event }) => {
     const state = programOn(nodes[event.actor]);
     if (state === null) return;
-    for (const line of unknownHostsIn(state.said)) unknownHosts.add(line);
+    for (const host of state.life.lastTick.unknownHosts ?? []) {
+      // How long the run goes on after the last answer depends on the speed of this machine.
+      look(seen as World);
+      if (!interrupted()) unknownHosts.add(host);
+    }
     if (!state.life.isUserCode) return;
     const lines = state.said.flatMap((text) => text.split('\n'));
     const line = lines.findLast((one) => ERROR_LINE.test(one));
@@ -112,7 +118,11 @@ export async function probe(
   for (const world of slices) look(world);
   const world = seen as World;
   look(world);
-  if (world.isStarting) throw new StartError([startProblem(world), ...unknownHosts].join('\n  '));
+  if (world.isStarting) {
+    const lines = [startProblem(world), ...[...unknownHosts].map(unknownHostText)];
+    const program = failedIn(world)?.program;
+    throw Object.assign(new StartError(lines.join('\n  ')), { program, unknownHosts });
+  }
   const readyMs = Math.round(world.readyAt / 1000);
   return {
     readyMs,
@@ -125,8 +135,11 @@ export async function probe(
   };
 }
 
+const failedIn = (world: World) =>
+  programStates(world).find(({ ended }) => ended !== null && ended.code !== 0);
+
 function startProblem(world: World): string {
-  const failed = programStates(world).find(({ ended }) => ended !== null && ended.code !== 0);
+  const failed = failedIn(world);
   if (!failed?.ended) return world.violation?.message ?? 'the programs do not get ready';
   const { program, ended, lastLine } = failed;
   const said = ended.error ?? (lastLine && `It last printed: ${lastLine}`) ?? '';

@@ -1,7 +1,8 @@
 /** Works out the programs of the project in the current folder, from what it already says. */
 import { relative, resolve } from 'node:path';
-import { findComposeFile, readCompose, readDotenv, readStartCommand } from '../compose/index.ts';
-import { isFile, UsageError } from '../io/index.ts';
+import { ComposeError, findComposeFile, readCompose } from '../compose/index.ts';
+import { readDotenv, readStartCommand } from '../compose/index.ts';
+import { isFile, isFolder, UsageError } from '../io/index.ts';
 import { rememberSecrets, secretsAmong } from '../io/index.ts';
 import { importPath, readManifest } from '../test-runner/index.ts';
 import { impliedBy } from './implied.ts';
@@ -14,6 +15,8 @@ export interface App {
   /** The path of its health check. */
   readonly health: string | null;
   readonly after: readonly string[];
+  /** Undefined for SIGTERM. */
+  readonly stopSignal: string | undefined;
 }
 
 export interface Project {
@@ -27,20 +30,73 @@ export interface Project {
   options(test: string): Readonly<Record<string, unknown>>;
 }
 
-interface Wanted {
+export interface Wanted {
   readonly compose?: string | undefined;
   readonly run?: string | undefined;
+  readonly service?: string | undefined;
+  readonly without?: readonly string[] | undefined;
+  /** Each is `service=folder`. */
+  readonly folder?: readonly string[] | undefined;
 }
 
-export function readProject({ compose, run }: Wanted): Project {
-  const file = run === undefined ? (compose ?? findComposeFile('.')) : null;
+/** Leaves out the services that cannot run, if no other needs them and one with a port remains. */
+export function readProject(wanted: Wanted): Project {
+  const { compose, run, service, without = [], folder = [] } = wanted;
+  const isForCompose = without.length + folder.length > 0;
+  const file = compose ?? (run === undefined || isForCompose ? findComposeFile('.') : null);
+  if (file === null && isForCompose) {
+    throw new UsageError('--without and --folder need a Compose file: pass --compose');
+  }
   if (file === null) return fromCommand(run, null);
   const path = relative('.', resolve(file)).replaceAll('\\', '/');
-  const { programs, summary } = readCompose(path);
+  try {
+    return fromCompose(path, wanted);
+  } catch (error) {
+    if (!(error instanceof ComposeError) || error.dispensable.has(service ?? '')) throw error;
+    try {
+      const rest = fromCompose(path, { ...wanted, without: [...without, ...error.dispensable.keys()] });
+      const notes = [...error.dispensable].map(([name, why]) => `${name} cannot run: ${why}`);
+      if (!rest.isLocal && rest.apps.some(({ ports }) => ports.length > 0)) {
+        return { ...rest, summary: [rest.summary, ...notes].join('\n  ') };
+      }
+    } catch (again) {
+      if (!(again instanceof ComposeError || again instanceof UsageError)) throw again;
+    }
+    throw error;
+  }
+}
+
+type Changes = Record<string, { readonly run: string; readonly cwd?: string }>;
+
+function changesOf({ run, service, folder = [] }: Wanted): Changes {
+  const changes: Changes = {};
+  for (const text of folder) {
+    const [name = '', cwd = ''] = text.split(/=(.*)/s);
+    if (name === '' || !isFolder(cwd)) {
+      throw new UsageError(`--folder ${text}: expected a service and a folder that exists, as in api=./api`);
+    }
+    changes[name] = { run: 'npm start', cwd };
+  }
+  if (run !== undefined && service !== undefined) {
+    changes[service] = { ...changes[service], run: readStartCommand(withNode(run), '.').plain };
+  }
+  return changes;
+}
+
+const withNode = (command: string) => command.replace(/^(?=\S+\.[cm]?[jt]s$)/, 'node ');
+
+function fromCompose(path: string, wanted: Wanted): Project {
+  const { run, service, without = [] } = wanted;
+  const configOf = (file: string) => (without.length === 0 ? file : { file, without: [...without] });
+  const changes = changesOf(wanted);
+  const { programs, summary } = readCompose(configOf(path), '.', changes);
+  const unknown = Object.keys(changes).find((name) => !Object.hasOwn(programs, name));
+  if (unknown !== undefined) throw new UsageError(`${path} has no service "${unknown}" that runs`);
+  const composeFor = (test: string) => configOf(importPath(test, path));
   const all = Object.entries(programs);
   const apps = all
     .filter(([, { options, outline }]) => options === null && outline.ready !== 'exit')
-    .map(([name, { ports, health, outline }]) => {
+    .map(([name, { ports, health, outline, stopSignal }]) => {
       const url = health === null ? null : new URL(health);
       const checked = url === null ? [] : [Number(url.port || 80)];
       const { after = [] } = outline;
@@ -49,22 +105,34 @@ export function readProject({ compose, run }: Wanted): Project {
         ports: [...ports, ...checked],
         health: url && url.pathname + url.search,
         after,
+        stopSignal,
       };
     });
   const standIns = all.filter(([, { options }]) => options !== null).map(([name]) => name);
   // Many projects keep only their databases in Compose, and start the service by npm.
   if (apps.length === 0)
-    return fromCommand(undefined, { path, summary, standIns, all: Object.keys(programs) });
+    return fromCommand(run, { path, composeFor, summary, standIns, all: Object.keys(programs) });
+  if (run !== undefined && service === undefined) {
+    if (apps.length === 1) return fromCompose(path, { ...wanted, service: apps[0]?.name });
+    const names = apps.map(({ name }) => name).join(', ');
+    throw new UsageError(`--run replaces the command of one service: pass --service with one of ${names}`);
+  }
   return {
     summary,
     apps,
     standIns,
     isLocal: false,
-    options: (test) => ({ compose: importPath(test, path) }),
+    options(test) {
+      const changed = Object.entries(changes).map(
+        ([name, one]) => [name, { ...one, ...(one.cwd && { cwd: importPath(test, one.cwd) }) }] as const,
+      );
+      return { compose: composeFor(test), ...(changed.length > 0 && { programs: Object.fromEntries(changed) }) };
+    },
   };
 }
 
 interface Servers {
+  composeFor(test: string): unknown;
   readonly path: string;
   readonly summary: string;
   readonly standIns: readonly string[];
@@ -86,8 +154,8 @@ function fromCommand(given: string | undefined, servers: Servers | null): Projec
     );
   }
   const usual = isFile('package.json') ? 'npm start' : 'node server.js';
-  const command = given?.replace(/^(?=\S+\.[cm]?[jt]s$)/, 'node ') ?? usual;
-  const { line, notes: skipped } = readStartCommand(command, '.');
+  const command = withNode(given ?? usual);
+  const { line, notes: skipped, stopSignal } = readStartCommand(command, '.');
   const hasEnv = isFile('.env');
   const variables = readDotenv('.env');
   const implied = impliedBy(servers === null ? variables : {});
@@ -106,7 +174,7 @@ function fromCommand(given: string | undefined, servers: Servers | null): Projec
   const ports = [Number(variables['PORT'] ?? variables['APP_PORT'])].filter(Boolean);
   return {
     summary: [first, ...notes].join('\n  '),
-    apps: [{ name, ports, health: null, after }],
+    apps: [{ name, ports, health: null, after, stopSignal }],
     standIns,
     isLocal: true,
     options(test) {
@@ -121,7 +189,7 @@ function fromCommand(given: string | undefined, servers: Servers | null): Projec
         ([run, hosts]) => [run, { run, ...(hosts.length > 0 && { hosts }) }] as const,
       );
       return {
-        ...(servers && { compose: importPath(test, servers.path) }),
+        ...(servers && { compose: servers.composeFor(test) }),
         programs: { [name]: app, ...Object.fromEntries(others) },
       };
     },

@@ -3,7 +3,7 @@ import { existsSync, mkdirSync, realpathSync, writeFileSync } from 'node:fs';
 import { dirname, join, resolve } from 'node:path';
 import { ComposeError } from '../compose/index.ts';
 import { codeOf, maskSecrets, UsageError, writingProblem } from '../io/index.ts';
-import { foldersOf } from '../programs/index.ts';
+import { foldersOf, unknownHostText } from '../programs/index.ts';
 import { stopVerdict, verdictOf, violatedIn } from '../pipeline/index.ts';
 import type { Verdict, Violated } from '../pipeline/index.ts';
 import { described, reason, type Reason } from '../run/index.ts';
@@ -12,14 +12,13 @@ import { ClientSource, SimulationError, testPrograms, type Reported } from '../s
 import { detectRunner, runnerNamed, testCommand, testPath } from '../test-runner/index.ts';
 import type { TestRunner } from '../test-runner/index.ts';
 import { causeOf } from './cause.ts';
-import { planLoad, type Wishes } from './load.ts';
-import { readProject } from './project.ts';
+import type { Wishes } from './load.ts';
+import type { Wanted } from './project.ts';
 import { stagesOf, type Stage } from './stages.ts';
+import { startProject } from './start.ts';
 import { clientOf, testText, type WrittenTest } from './test-text.ts';
 
-export interface TryOptions extends Wishes {
-  readonly compose?: string | undefined;
-  readonly run?: string | undefined;
+export interface TryOptions extends Wishes, Wanted {
   readonly setup?: string | undefined;
   readonly machine?: MachineName | undefined;
   readonly skip?: readonly string[] | undefined;
@@ -90,21 +89,18 @@ async function work(options: TryOptions, progress: Progress, report: Draft): Pro
     report.summary.push(maskSecrets(text));
     progress.onSummary(maskSecrets(text));
   };
-  const project = readProject(options);
-  say(project.summary);
   const runner = detectRunner('.') ?? runnerNamed('node', '.');
   const anyTest = testPath(runner, 'sim');
   const { setup, machine, signal } = options;
   // A slow exit loses nothing by itself; graceful-shutdown checks the requests.
   const skip = ['programs/stops-in-time', ...(options.skip ?? [])];
-  const programs: Readonly<Record<string, unknown>> = {
-    ...project.options(anyTest),
+  const rest = {
     ...(setup !== undefined && { setup }),
     checks: SERVICE_CHECKS,
     skip,
   };
   progress.onStep('loading and starting the programs');
-  const load = await planLoad(project, options, programs, resolve(anyTest));
+  const { project, programs, load, answered } = await startProject(options, rest, anyTest, say);
   report.readyMs = load.readyMs;
   say(load.summary);
 
@@ -126,13 +122,14 @@ async function work(options: TryOptions, progress: Progress, report: Draft): Pro
   const { source, shown } = clientOf(load, clientRoot(file));
   if (source !== shown) say('  the test has *** for a secret that it cannot read from a file: fill it in');
   const client = new ClientSource(source);
+  const { stopSignal } = project.apps.find(({ name }) => name === service) ?? {};
   const tests: WrittenTest[] = [];
   let isUnbroken = false;
   for (const stage of stages) {
     const { title, faults } = stage;
     const given = { ...shared, skip, client, faults, seed: options.seed, signal };
     const tested = signal.aborted ? null : await search(stage, given, file, progress, report);
-    const found = tested?.failure ? findingIn(tested.failure, report) : null;
+    const found = tested?.failure ? findingIn(tested.failure, report, answered, stopSignal) : null;
     if (tested?.failure === null && 'break' in faults) isUnbroken = !tested.covered.faults['break'];
     const comment = found === null ? undefined : `schism try found: ${found.message}`;
     tests.push({ title, comment, options: { faults, ...(found && { seed: found.seed }) } });
@@ -187,10 +184,14 @@ async function search(
 }
 
 /** Null if the failure may be due to a host that the simulation lacks. That becomes a reason. */
-function findingIn(reported: Reported, report: Draft): Finding | null {
-  const { text, place, missingHost } = causeOf(reported);
-  if (missingHost !== undefined) {
-    report.reasons.push(described('not-supported', `${text}, but ${missingHost}`));
+function findingIn(reported: Reported, report: Draft, answered: readonly string[], signal?: string): Finding | null {
+  const { text, place, missingHost, hasFaults } = causeOf(reported, signal);
+  if (missingHost !== undefined || (!hasFaults && answered.length > 0)) {
+    const why =
+      missingHost === undefined
+        ? `it gets only a default answer from ${answered.join(', ')}: write a test with the real ones (run: http)`
+        : unknownHostText(missingHost);
+    report.reasons.push(described('not-supported', `${text}, but ${why}`));
     return null;
   }
   const { saved, runSeed: seed } = reported;

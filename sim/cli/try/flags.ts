@@ -4,6 +4,8 @@ import type { GlobalOptions } from '../terminal/index.ts';
 export interface TryFlags extends GlobalOptions {
   readonly compose?: string;
   readonly run?: string;
+  readonly without?: readonly string[];
+  readonly folder?: readonly string[];
   readonly service?: string;
   readonly openapi?: string;
   readonly setup?: string;

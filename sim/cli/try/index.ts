@@ -1,7 +1,9 @@
 /** The options and help of `schism try`. */
-import { Option, type Command } from 'commander';
+import type { Command } from 'commander';
 import { helpAfterOptions, machineOption, sessionOf, type Io } from '../terminal/index.ts';
 import type { TryFlags } from './flags.ts';
+
+const collect = (one: string, all: readonly string[] | undefined) => [...(all ?? []), one];
 
 export function registerTry(program: Command, io: Io): void {
   program
@@ -13,16 +15,16 @@ export function registerTry(program: Command, io: Io): void {
     )
     .argument('[urls...]', `requests to send: /orders, or 'POST /orders {"id":1}'`)
     .option('--compose <file>', 'the Compose file (default: the one in this folder)')
-    .addOption(
-      new Option('--run <command>', 'start the service by this command').conflicts('compose'),
-    )
+    .option('--run <command>', 'start the service by this command')
+    .option('--without <service>', 'leave this service of Compose out; may be repeated', collect)
+    .option('--folder <service=path>', 'run `npm start` there for it; may be repeated', collect)
     .option('--service <name>', 'the service that gets the requests')
     .option('--openapi <file>', 'the OpenAPI document, or the path at which it is served')
     .option('--setup <command>', "run this first, such as 'npm run migrate'")
     .option(
       '--skip <invariant>',
       'do not check this invariant; may be repeated',
-      (id: string, ids: readonly string[] | undefined) => [...(ids ?? []), id],
+      collect,
     )
     .option(...machineOption)
     .option('--runs <n>', 'stop after this many runs', '200')

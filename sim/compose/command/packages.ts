@@ -1,12 +1,13 @@
 /** What npm, Yarn and pnpm would run: scripts of package.json, and programs of packages. */
-import { readdirSync, realpathSync } from 'node:fs';
+import { realpathSync } from 'node:fs';
 import { dirname, join, relative, resolve } from 'node:path';
-import { isFile, isFolder } from '../../io/index.ts';
+import { isFile } from '../../io/index.ts';
 import { hint } from '../../scenario/index.ts';
 import { lineAt, own, readText, shown } from '../findings.ts';
 import type { Call, Shell } from './state.ts';
 import { takeFlags, valuesOf } from './flags.ts';
 import { CommandError, joinWords } from './words.ts';
+import { findWorkspace } from './workspaces.ts';
 
 interface Manifest {
   readonly name?: unknown;
@@ -82,20 +83,9 @@ export function runManager(manager: string, args: readonly string[], given: Call
   return runPackageScript(name, rest, call, shell, { hasHooks: true });
 }
 
-/** Looks two levels deep, which covers `api` and `apps/api`. */
 function workspaceIn(name: string, call: Call, shell: Shell): string {
-  const below = (folder: string) =>
-    readdirSync(folder)
-      .filter((one) => !/^(?:\.|node_modules$)/.test(one))
-      .map((one) => join(folder, one))
-      .filter(isFolder);
-  for (const root of shell.folders(call).filter(isFolder)) {
-    const found = below(root)
-      .flatMap((one) => [one, ...below(one)])
-      .find((one) => {
-        const named = manifestIn(join(one, 'package.json'))?.name;
-        return one === resolve(root, name) || named === name || String(named).endsWith(`/${name}`);
-      });
+  for (const root of shell.folders(call)) {
+    const found = findWorkspace(name, root);
     if (found !== undefined) return resolve(call.cwd, relative(root, found));
   }
   throw new CommandError(`there is no workspace ${name}`);

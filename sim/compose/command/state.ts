@@ -31,6 +31,8 @@ export interface Launch {
   readonly sql: (Script & { readonly url?: string | undefined })[];
   /** The tool, if the command serves a front end. */
   frontEnd?: string;
+  /** Set if a process manager stops the process by a signal of its own choice. */
+  stopSignal?: string;
 }
 
 /** The methods that return a boolean say whether the command succeeds if each Node process does. */

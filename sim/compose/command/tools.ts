@@ -186,6 +186,7 @@ export const tools: Readonly<Record<string, Tool>> = {
     if (/config\.c?js$|\.(?:json|ya?ml)$/.test(file)) {
       throw new CommandError(`${file} is not read: give the service's command as \`run\``);
     }
+    shell.stopSignal = own(call.env, 'PM2_KILL_SIGNAL') ?? 'SIGINT';
     const rest = args.includes('--') ? args.slice(args.indexOf('--') + 1) : [];
     return shell.run([...(/^(?:npm|yarn)$/.test(file) ? [] : ['node']), file, ...rest], call);
   },

@@ -57,6 +57,7 @@ export function serviceSchema(folder: string) {
     command: words,
     entrypoint: words,
     working_dir: text,
+    stop_signal: text,
     environment: variables,
     env_file: long(list(long(envFile, (one) => ({ path: one }))), (one) => [one]),
     depends_on: byName(mapping({ condition, required: flag }).nullable(), (name) => [name, null]),
@@ -124,7 +125,7 @@ export const IGNORED = `annotations attach blkio_config cap_add cap_drop cgroup 
 
 /** Keys that would change a run, and are not simulated. */
 export const NOT_APPLIED = `extra_hosts models post_start pre_stop provider
-  stop_grace_period stop_signal volumes_from`.split(/\s+/);
+  stop_grace_period volumes_from`.split(/\s+/);
 
 /** Later mappings add to earlier ones, and so do lists, except commands and equal mount points. */
 export function merged<T>(base: T, later: T, key = ''): T {

@@ -2,6 +2,7 @@
 import { posix, resolve } from 'node:path';
 import { DockerfileParser, Keyword } from 'dockerfile-ast';
 import type { Copy, Env as EnvLine, Instruction } from 'dockerfile-ast';
+import { findWorkspace } from '../command/workspaces.ts';
 import { substitute } from '../file/substitute.ts';
 import { own, type Env, type Findings } from '../findings.ts';
 
@@ -31,6 +32,7 @@ export interface Stage {
   command?: Written | undefined;
   entrypoint?: Written | undefined;
   healthcheck?: Written | undefined;
+  stopSignal?: string;
 }
 
 export const stageOf = (base: string): Stage => ({
@@ -88,6 +90,7 @@ export function readDockerfile(text: string, build: Build, found: Findings): Sta
       const { workdir, folders } = stage;
       const paths = keyword === 'VOLUME' ? words() : foldersMadeBy(expand(rest));
       stage.folders = [...folders, ...paths.map((path) => posix.resolve(workdir, path))];
+      stage.copies = [...stage.copies, ...prunedBy(expand(rest), stage, build.context)];
     } else if (keyword === 'EXPOSE') {
       stage.exposed = [...stage.exposed, ...words().map((one) => Number.parseInt(one))];
     } else if (keyword === 'CMD') {
@@ -98,8 +101,9 @@ export function readDockerfile(text: string, build: Build, found: Findings): Sta
       // ENTRYPOINT clears an inherited CMD.
       if (!hasOwnCommand) stage.command = undefined;
     } else if (keyword === 'HEALTHCHECK') stage.healthcheck = { value: rest, place };
+    else if (keyword === 'STOPSIGNAL') stage.stopSignal = expand(rest);
     else if (keyword === 'COPY' || keyword === 'ADD') {
-      const name = keyword === 'COPY' ? (instruction as Copy).getFromFlag()?.getValue() : null;
+      const name = (instruction as Copy).getFlags().find((flag) => flag.getName() === 'from')?.getValue();
       const from = name ? (stages.get(expand(name).toLowerCase()) ?? stageOf(name)) : undefined;
       stage.copies = [...stage.copies, ...copiesOf(words(), stage, from, build.context)];
     }
@@ -114,6 +118,19 @@ function foldersMadeBy(line: string): string[] {
   const calls = line.replace(/\bcd\s.*/s, '').matchAll(/\bmkdir\s([^;&|<>\n]*)/g);
   const words = [...calls].flatMap(([, all = '']) => all.replace(/-\w*m\s+\S+/, '').split(/\s+/));
   return words.filter((word) => /^[\w./][\w./@-]*$/.test(word));
+}
+
+/** `turbo prune` and `pnpm deploy` copy workspaces into a folder that later stages copy from. */
+function prunedBy(line: string, stage: Stage, context: string): Copied[] {
+  const at = (path: string) => posix.resolve(stage.workdir, path);
+  if (/\bturbo(?:@\S+)?\s+prune\b/.test(line)) {
+    return [{ source: context, target: at(line.includes('--docker') ? 'out/full' : 'out') }];
+  }
+  const deploy = /\bpnpm\s[^;&|]*\bdeploy\b[^;&|]*/.exec(line)?.[0] ?? '';
+  const [filter = '', name] = /(?:--filter|-F)[=\s]+(\S+)/.exec(deploy) ?? [];
+  const target = deploy.replace(filter, '').split(/\s+/).findLast((word) => /^[^-\\]/.test(word));
+  const source = name === undefined ? undefined : findWorkspace(name, context);
+  return source === undefined || target === undefined ? [] : [{ source, target: at(target) }];
 }
 
 function copiesOf(words: string[], stage: Stage, from: Stage | undefined, context: string) {

@@ -13,7 +13,7 @@ import { asHost } from '../runtime.ts';
 import { BundleError, observePath, withHiddenImports, type Text } from './build.ts';
 import { bundleWaiting, bundleWhole } from './bundle.ts';
 import { foldersFor, type Command } from './command.ts';
-import { convert, convertCached } from './convert.ts';
+import { convert, convertCached, redeclaresParameter } from './convert.ts';
 import { graphOf, importedPath, withDependents, type Listed } from './graph.ts';
 import { callHasher } from './hash-thread.ts';
 import { listInputs } from './inputs.ts';
@@ -181,7 +181,7 @@ export class Code implements Sources {
     return paths.filter((path) => !this.texts.has(path));
   }
   private isPlain(path: string): boolean {
-    return /\.c?js$/.test(path) && packageOf(path, this.folders) !== null;
+    return /\.c?js$/.test(path) && (packageOf(path, this.folders) !== null || redeclaresParameter(path));
   }
 
   resolve(name: string, from: string): Source | null {

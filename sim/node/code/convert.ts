@@ -2,10 +2,17 @@
 import type { BuildOptions } from 'esbuild';
 import { readFileSync } from 'node:fs';
 import { basename, dirname, extname, resolve } from 'node:path';
+import { isFile } from '../../io/index.ts';
 import { build, errorsOf, optionsIn, refusalOf, toRun, withInterop, type Text } from './build.ts';
 import { recall, store } from './bundle-cache.ts';
 import { withMetadata } from './decorators.ts';
 import { listInputs } from './inputs.ts';
+
+/** In Node these names are parameters, which a `var` shares. esbuild would rename the `var`. */
+export const redeclaresParameter = (path: string): boolean =>
+  /\bvar\s+(?:[^;]{0,200},\s*)?(?:exports|module|require)\s*[=;,]/.test(readText(path));
+
+const readText = (path: string) => (isFile(path) ? readFileSync(path, 'utf8') : '');
 
 /** Files with a top-level await cannot be converted, and are missing from the result. */
 export function convert(paths: readonly string[], root: string): Map<string, Text> {

@@ -26,19 +26,22 @@ const following = {
   alias: { schism: observePath, 'schism/observe': observePath },
 } as const;
 
+const NOT_STRICT = /with the "esm" output format due to strict mode/;
+
 /** Imports that match `external` are not followed. */
-export function graphOf(file: string, folders: Folders, external: readonly string[]): Graph {
+export function graphOf(file: string, folders: Folders, external: readonly string[], format: 'esm' | 'cjs' = 'esm'): Graph {
   const [root] = folders;
   try {
     const { metafile, outputFiles } = build({
       ...optionsIn(root),
       ...following,
+      format,
       entryPoints: [file],
       // esbuild knows these two modules of Node only with their prefix.
       external: ['*.node', '*.wasm', 'readline/promises', 'inspector/promises', ...external],
     });
     const files = new Map<string, Listed>();
-    for (const [input, { format, imports: all }] of Object.entries(metafile.inputs)) {
+    for (const [input, { format: system, imports: all }] of Object.entries(metafile.inputs)) {
       const found = all.filter((one) => one.external !== true);
       const imports = new Map(
         found.map(({ kind, path, original = path }) => [
@@ -48,7 +51,7 @@ export function graphOf(file: string, folders: Folders, external: readonly strin
       );
       const path = pathIn(root, input);
       // esbuild calls JSON a module when it is imported with attributes.
-      files.set(path, { isModern: format === 'esm' && !path.endsWith('.json'), imports });
+      files.set(path, { isModern: system === 'esm' && !path.endsWith('.json'), imports });
     }
     const text = outputFiles[0]?.text ?? '';
     const printsReports = /\bschism: ?[{$%"'`]/.test(text);
@@ -58,9 +61,13 @@ export function graphOf(file: string, folders: Folders, external: readonly strin
     return { files, isClient, mayBeRaft };
   } catch (error) {
     const errors = errorsOf(error);
+    // Only `esm` has top-level await, and only `cjs` has code that is not strict.
+      const isOwn = ({ text, location }: Message) =>
+        NOT_STRICT.test(text) && packageOf(resolve(root, location?.file ?? ''), folders) === null;
+      if (format === 'esm' && errors.some(isOwn)) return graphOf(file, folders, external, 'cjs');
     const more = errors.flatMap((one) => leftToNode(one, folders) ?? []);
     if (more.every((name) => external.includes(name))) throw refusalOf(errors, root);
-    return graphOf(file, folders, [...new Set([...external, ...more])]);
+    return graphOf(file, folders, [...new Set([...external, ...more])], format);
   }
 }
 

@@ -102,6 +102,8 @@ export interface World {
   note(note: Note): void;
   /** Passes a result to the test, such as a client's HTTP status or a health check's outcome. */
   report?(report: Report): void;
+  /** A lookup has failed, because the cluster has no such host. */
+  lacksHost?(hostname: string): void;
   reportHarsh(report: HarshReport): void;
   /** Adds a structured event to the trace. Stand-ins use it, for example for SQL statements. */
   log(event: LogEvent): void;

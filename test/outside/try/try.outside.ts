@@ -219,6 +219,39 @@ test('a Compose file with only servers is used with npm start', async () => {
   expect(code).toBe(0);
 });
 
+const image = 'FROM node\nWORKDIR /srv\nCOPY . .\nSTOPSIGNAL SIGINT\nCMD node app.js';
+
+test('starting: the signal of the image is sent, and side services that fail are left out', async () => {
+  const app = `const server = require('node:http')
+    .createServer((_, out) => setTimeout(() => out.end(), 300)).listen(3000);
+    process.on('SIGINT', () => server.close());`;
+  const compose = `services:
+  api: { build: ., ports: ['3000:3000'], command: node old.js }
+  web: { build: ., command: node dist/web.js }
+  cron: { build: ., command: node cron.js }
+  mail: { build: ., command: node gone.js }`;
+  enter({ 'app.js': app, 'cron.js': 'process.exit(1)', Dockerfile: image, 'compose.yaml': compose });
+  const flags = ['--service', 'api', '--run', 'app.js', '--without', 'mail'];
+  const { summary, findings, untested, code } = await reportOf(...flags);
+  expect(summary.join()).toMatch(/web cannot run: .*dist\/web.js[^]*cron is left out/);
+  expect([findings, code]).toEqual([[], 0]);
+  expect(untested).not.toContain('service/graceful-shutdown');
+});
+
+test('starting: --folder, an outside host, and CommonJS that is not strict', async () => {
+  const app = `function protected(_, out) {
+      fetch(process.env.RATES).then((one) => one.json()).then(() => out.end(), () => out.writeHead(502).end());
+    }
+    const server = require('node:http').createServer(protected).listen(require('./port.js').port);
+    process.on('SIGTERM', () => server.close());`;
+  const port = "if (typeof module === 'undefined') { var exports = {}; }\nexports.port = 3000;";
+  const compose = "services: { api: { image: other, environment: ['RATES=https://rates.example/'] } }";
+  enter({ 'app.js': app, 'port.js': port, 'compose.yaml': compose });
+  const { summary, requests, doubts } = await reportOf('--runs', '4', '--folder', 'api=.');
+  expect(summary.join()).toContain('rates.example is an outside host');
+  expect([doubts, requests['200']]).toEqual([[], expect.any(Number)]);
+});
+
 test('mistakes are listed together, and requests go to no other host', async () => {
   enter({ 'app.js': answering(200), 'openapi.yaml': 'openapi: 3.0.0\npaths: [\n' });
   const { err, code } = await tried('orders', 'http://other/a');

@@ -1,5 +1,6 @@
 /** Network errors, with the same fields as in Node. */
 import { advise } from '../refusal.ts';
+import { running } from '../../runtime.ts';
 
 const numbers: Readonly<Record<string, number>> = {
   EADDRINUSE: -98,
@@ -48,10 +49,13 @@ export function lookupError(code: string, hostname: string, syscall = 'getaddrin
   return Object.assign(error, { errno: numbers[code], code, syscall, hostname });
 }
 
-export const UNKNOWN_HOST = 'the cluster has no host named';
+export function unknownHostText(hostname: string): string {
+  const advice = 'add a program of that name, or a stand-in for it (run: http)';
+  return `the cluster has no host named ${hostname}: ${advice}`;
+}
 
 export function notFound(hostname: string): NetworkError {
-  const advice = 'add a program of that name, or a stand-in for it (run: http)';
-  advise(`${UNKNOWN_HOST} ${hostname}: ${advice}`);
+  running().world.lacksHost?.(hostname);
+  advise(unknownHostText(hostname));
   return lookupError('ENOTFOUND', hostname);
 }

@@ -1,0 +1,84 @@
+/** Starts the project. It goes on without a side service that fails, and answers for outside hosts. */
+import { resolve } from 'node:path';
+import { maskSecrets } from '../io/index.ts';
+import { planLoad, type Load, type Wishes } from './load.ts';
+import { StartError } from './probe.ts';
+import { readProject, type Project, type Wanted } from './project.ts';
+
+type Options = Readonly<Record<string, unknown>>;
+
+interface Started {
+  readonly project: Project;
+  /** The options of `simulate` that say what runs. */
+  readonly programs: Options;
+  readonly load: Load;
+  /** The outside hosts that get a default answer. */
+  readonly answered: readonly string[];
+}
+
+const DEFAULT_ANSWER = {
+  run: { standIn: 'http', options: {
+    routes: [{ method: '*', path: '/*', headers: { 'content-type': 'application/json' }, body: '{}' }],
+  } },
+};
+
+/** Each start may reveal a further host, and takes seconds. */
+const MOST_STARTS = 4;
+
+/** A host that is a secret stays unknown, because its name would be written into the test. */
+const isOutside = (host: string) =>
+  /^[a-z\d][\w.-]*\.[a-z]{2,}$/i.test(host) && maskSecrets(host) === host;
+
+/** `rest`: further options of `simulate`, for a test at the path `test`. */
+export async function startProject(
+  given: Wishes & Wanted,
+  rest: Options,
+  test: string,
+  say: (text: string) => void,
+): Promise<Started> {
+  let wishes = given;
+  let project = readProject(wishes);
+  say(project.summary);
+  const answered: string[] = [];
+  const answer = (hosts: Iterable<string> = []) => {
+    const fresh = [...hosts].filter((host) => isOutside(host) && !answered.includes(host));
+    for (const host of fresh) say(`  ${host} is an outside host, and answers 200 with {} to every request`);
+    answered.push(...fresh);
+    return fresh.length > 0;
+  };
+  for (let starts = 1; ; starts++) {
+    const programs = { ...withAnswers(project, test, answered), ...rest };
+    const isLast = starts === MOST_STARTS;
+    try {
+      const load = await planLoad(project, wishes, programs, resolve(test));
+      if (isLast || !answer(load.unknownHosts)) return { project, programs, load, answered };
+    } catch (error) {
+      if (!(error instanceof StartError) || isLast) throw error;
+      if (answer(error.unknownHosts)) continue;
+      const { program = '', message } = error;
+      if (!isDispensable(program, project, wishes)) throw error;
+      say(`  ${message}\n  ${program} is left out`);
+      wishes = { ...wishes, without: [...(wishes.without ?? []), program] };
+      project = readProject(wishes);
+    }
+  }
+}
+
+/** Nothing depends on it, and another service is meant to get the requests. */
+function isDispensable(name: string, { apps }: Project, { service }: Wishes): boolean {
+  const app = apps.find((one) => one.name === name);
+  if (app === undefined || apps.some(({ after }) => after.includes(name))) return false;
+  if (service !== undefined) return service !== name;
+  return app.ports.length === 0 && apps.some(({ ports }) => ports.length > 0);
+}
+
+function withAnswers(project: Project, test: string, hosts: readonly string[]): Options {
+  const options = project.options(test);
+  if (hosts.length === 0) return options;
+  const programs = { ...(options['programs'] as Record<string, object> | undefined) };
+  for (const { name, after } of project.apps) {
+    programs[name] = { ...programs[name], after: [...after, ...hosts] };
+  }
+  for (const host of hosts) programs[host] = DEFAULT_ANSWER;
+  return { ...options, programs };
+}
