@@ -14,10 +14,18 @@ export const CASES: readonly (readonly [string, Files, Record<string, string>])[
   [
     'an override file of the other family, with !reset of one variable',
     {
-      'compose.yaml': `${usual}    environment: [A=1, B=1]`,
+      'compose.yaml': `${usual}    environment: { A: 1, B: 1 }`,
       'docker-compose.override.yml': sets('{ A: 2, B: !reset null }'),
     },
     { A: '2' },
+  ],
+  [
+    '!reset of one variable of a list',
+    {
+      'compose.yaml': `${usual}    environment: [B=1]`,
+      'compose.override.yml': sets('{ B: !reset null }'),
+    },
+    { B: '1' },
   ],
   [
     'COMPOSE_FILE, in place of the override file',

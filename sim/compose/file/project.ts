@@ -144,7 +144,10 @@ function untagged(value: unknown, yaml: YamlFile, at: Path, tags: readonly strin
 
 function over(base: Service | undefined, service: Service, yaml: YamlFile, name: string): Service {
   const kept = untagged(base ?? {}, yaml, ['services', name], ['!reset', '!override']);
-  return merged(kept as Service, service);
+  // Compose looks a reset variable up by its key, which a list does not have.
+  const { hasListedVariables, environment } = base ?? {};
+  const listed = hasListedVariables && (kept as Service).environment && { environment };
+  return merged({ ...(kept as Service), ...listed }, service);
 }
 
 const servicesOf = ({ data }: YamlFile): Record<string, unknown> =>
@@ -177,7 +180,7 @@ function serviceIn(
     Object.assign(keys, check(schema, { [key]: value }, yaml, at, found));
     places[key] = place;
   }
-  const { extends: parent, ...service } = { ...keys, places, scope: reading.env } as Service;
+  const { extends: parent, ...service } = { ...keys, places, scope: reading.env, ...(isMapping(written) && Array.isArray(written['environment']) && { hasListedVariables: true }) } as Service;
   if (parent === undefined) return service;
   const place = places['extends'] as string;
   const other = parent.file === undefined ? yaml : open(parent.file, place, reading)[0];

@@ -93,6 +93,8 @@ type Keys = z.output<ReturnType<typeof serviceSchema>>;
 export interface Service extends Keys {
   /** `file:line` of each key; that of the service itself is under ''. */
   readonly places: Readonly<Record<string, string>>;
+  /** Whether its `environment` is written as a list. */
+  readonly hasListedVariables?: boolean;
   /** The variables of its project, which may be an included one. */
   readonly scope: Readonly<Record<string, string>>;
 }
