@@ -120,7 +120,7 @@ async function work(options: TryOptions, progress: Progress, report: Draft): Pro
     time: `${seconds}s`,
   };
   const { source, shown } = clientOf(load, clientRoot(file));
-  if (source !== shown) say('  the test has *** for a secret that it cannot read from a file: fill it in');
+  if (source !== shown) say('  a client cannot read a secret of these requests from a file: the test has *** for it, and the client beside a trace its value');
   const client = new ClientSource(source);
   const { stopSignal } = project.apps.find(({ name }) => name === service) ?? {};
   const tests: WrittenTest[] = [];

@@ -110,6 +110,7 @@ test('no secret is printed or written', async () => {
   }).listen(3000);`;
   const remote = `REDIS_URL=redis://:${PASSWORD}@cache.example.com\n`;
   enter({ 'app.js': app, '.env': `API_TOKEN=${PASSWORD}\n${remote}` });
+  unlinkSync('node_modules');
   const { out, err } = await tried(`POST /a?token=${PASSWORD} {"token":"${PASSWORD}"}`, '/b');
   expect(out).toContain('✗ app exits even without faults: uncaught Error: bad *** (app.js:2)');
   const files = readdirSync('out').filter((name) => !name.endsWith('.msgpack'));
