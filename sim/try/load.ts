@@ -7,6 +7,7 @@ import { count } from '../story/index.ts';
 import { generateRequests, type HttpRequest } from './openapi.ts';
 import { probe, StartError, type Answer, type Probed } from './probe.ts';
 import type { App, Project } from './project.ts';
+import { reachedBy, shallowReason, type Attempt, type Reached } from './reached.ts';
 import { DOCUMENT_PATHS, documentIn, findDocumentFile, HEALTH_PATHS } from './requests.ts';
 import { parseRequest, readDocument, type GivenRequest } from './requests.ts';
 
@@ -24,13 +25,14 @@ export interface Load {
   readonly requests: readonly HttpRequest[];
   /** Where the requests come from, and what is left out. */
   readonly summary: string;
+  readonly reached: Reached;
   readonly unknownHosts: ReadonlySet<string>;
   readonly readyMs: number;
   /** Whether the project has stand-ins, and nothing connects to any of them. */
   readonly isIsolated: boolean;
   /** Set if the service needs more time than it takes to open its first port. */
   readonly ready: { readonly port: number } | { readonly url: string } | null;
-  /** Set if no URL or operation succeeded without faults: then a pass would mean little. */
+  /** Set if too little succeeded without faults: then a pass would mean little. */
   readonly inconclusiveReason: Reason | null;
 }
 
@@ -149,7 +151,17 @@ export async function planLoad(
   const isInVain = failed.length > 0 && !useful.some(({ answer }) => isSuccess(answer));
   const subject = samples.length === 0 ? 'your URLs' : `the operations of ${document}`;
   const why = `no request to ${subject} succeeded (${failures.join('; ')})`;
+  const attempt = (source: Attempt['source'], { request, answer }: Sent, name?: string): Attempt => ({
+    operation: name ?? `${request.method} ${request.path.replace(/\?.*/, '')}`,
+    status: answer?.status ?? 0,
+    source: request.method === 'GET' && isHealth(request.path, healthy) ? 'health' : source,
+  });
+  const attempts = [
+    ...[...checks, ...urls].map((one) => attempt('url', one)),
+    ...samples.map((one, i) => attempt('document', one, generated.names[i])),
+  ];
   return {
+    reached: reachedBy(attempts, [...probed.tables, ...(ofGenerated?.tables ?? [])]),
     service: app.name,
     origin,
     requests,
@@ -162,7 +174,7 @@ export async function planLoad(
       ? described('no-request-succeeded', why + printed + remedyFor(failed), {
           clues: failures.join('; '),
         })
-      : null,
+      : shallowReason(attempts),
   };
 }
 

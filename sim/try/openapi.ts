@@ -14,6 +14,8 @@ export interface HttpRequest {
 
 export interface Generated {
   readonly requests: readonly HttpRequest[];
+  /** The operation of each request: `GET /orders/{id}`. */
+  readonly names: readonly string[];
   /** How many operations have requests. */
   readonly operations: number;
   /** The other operations, each with the reason. */
@@ -39,18 +41,20 @@ export function generateRequests(document: unknown, seed: number): Generated {
       return METHODS.filter((method) => method in item && path.startsWith('/')).flatMap((name) => {
         const method = name.toUpperCase();
         const made = operationArbitrary(document, item, fieldsOf(item[name]), { method, path });
-        if (typeof made !== 'string') return [made];
+        if (typeof made !== 'string') return [{ made, operation: `${method} ${path}` }];
         skipped.push(`${method} ${path} (${made})`);
         return [];
       });
     },
   );
   const each = Math.min(MOST_EACH, Math.max(1, Math.floor(WANTED / arbitraries.length)));
-  const requests = arbitraries.flatMap((arbitrary, i) => {
-    const samples = fc.sample(arbitrary, { seed: seed + i, numRuns: 2 * each, unbiased: true });
-    return [...new Map(samples.map((one) => [JSON.stringify(one), one])).values()].slice(0, each);
+  const all = arbitraries.flatMap(({ made, operation }, i) => {
+    const samples = fc.sample(made, { seed: seed + i, numRuns: 2 * each, unbiased: true });
+    const distinct = [...new Map(samples.map((one) => [JSON.stringify(one), one])).values()];
+    return distinct.slice(0, each).map((request) => ({ request, operation }));
   });
-  return { requests, operations: arbitraries.length, skipped };
+  const [requests, names] = [all.map((one) => one.request), all.map((one) => one.operation)];
+  return { requests, names, operations: arbitraries.length, skipped };
 }
 
 /** A text if no request can be generated: it says why. */
@@ -69,6 +73,7 @@ function operationArbitrary(
   // A later parameter replaces an earlier one of the same name.
   const named = [...undeclared, ...declared]
     .map((one) => resolved(one, document))
+    .map((one): Fields => ({ ...one, schema: withExamples(one, one['schema'], document) }))
     .map((one) => [JSON.stringify([one['in'], one['name']]), one] as const);
   const parameters = [...new Map(named).values()];
   const body = method === 'GET' ? null : bodyOf(document, operation, parameters);
@@ -133,7 +138,15 @@ function bodyOf(document: unknown, operation: Fields, parameters: readonly Field
   const type =
     types.find((one) => /json/.test(one)) ?? types.find((one) => one === FORM) ?? types[0];
   if (type === undefined) return null;
-  return { type, schema: fieldsOf(content[type])['schema'] ?? { type: 'object' } };
+  const media = fieldsOf(content[type]);
+  return { type, schema: withExamples(media, media['schema'] ?? { type: 'object' }, document) };
+}
+
+/** OpenAPI 3 has the examples of a body or a parameter beside its schema. */
+function withExamples({ example, examples }: Fields, schema: unknown, document: unknown): unknown {
+  const named = Object.values(fieldsOf(examples)).map((one) => resolved(one, document)['value']);
+  const all = [example, ...named].filter((one) => one !== undefined);
+  return all.length === 0 ? schema : { ...fieldsOf(schema), examples: all };
 }
 
 /** Only the path of a server's URL is used: requests always go to the simulated service. */

@@ -5,6 +5,7 @@ import { Listeners, programOn, programStates, unknownHostText } from '../program
 import { ClientSource, openPrograms } from '../simulate/index.ts';
 import { runInSlices } from '../trace/index.ts';
 import type { HttpRequest } from './openapi.ts';
+import { tableWrittenBy } from './reached.ts';
 
 export interface Answer {
   /** 0: there was no response. */
@@ -26,6 +27,8 @@ export interface Probed {
   readonly refusal: 'port' | 'status' | null;
   /** The programs to which something has connected. */
   readonly reached: ReadonlySet<string>;
+  /** The tables that were written after the start. */
+  readonly tables: ReadonlySet<string>;
   /** The last line about an error that the user's code printed. */
   readonly errorLine: string | null;
   /** The hosts that programs looked up in vain, until the last answer. */
@@ -87,6 +90,7 @@ export async function probe(
   let refusal: Probed['refusal'] = null;
   let errorLine: string | null = null;
   const [ports, unknownHosts] = [new Listeners(), new Set<string>()];
+  const tables = new Set<string>();
   let seen: World | undefined;
   const look = (world: World) => {
     for (const { reports } of programStates(world)) {
@@ -106,6 +110,12 @@ export async function probe(
       // How long the run goes on after the last answer depends on the speed of this machine.
       look(seen as World);
       if (!interrupted()) unknownHosts.add(host);
+    }
+    for (const { event: name, context } of state.life.lastTick.logs) {
+      if (name !== 'sql_result' || seen?.isStarting !== false) continue;
+      const { text = '', tag = '' } = context as Readonly<Record<string, string>>;
+      const table = tableWrittenBy(text, tag);
+      if (table !== undefined) tables.add(table);
     }
     if (!state.life.isUserCode) return;
     const lines = state.said.flatMap((text) => text.split('\n'));
@@ -130,6 +140,7 @@ export async function probe(
     answers: answers.slice(0, requests.length),
     refusal,
     reached: ports.reached,
+    tables,
     errorLine,
     unknownHosts,
   };

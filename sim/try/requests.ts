@@ -57,7 +57,7 @@ function jsonIn(text: string): unknown {
 /** Null unless the text is an OpenAPI document. */
 export function documentIn(text: string): unknown {
   try {
-    const document = jsonIn(text) ?? (parse(text, { logLevel: 'error' }) as unknown);
+    const document = jsonIn(text) ?? (parse(text, { logLevel: 'error', merge: true }) as unknown);
     return isOpenApi(document) ? document : null;
   } catch {
     return null;
@@ -77,7 +77,7 @@ export function readDocument(file: string): unknown {
   const text = decodeText(readFileSync(file));
   let document: unknown;
   try {
-    document = jsonIn(text) ?? parse(text, { logLevel: 'error' });
+    document = jsonIn(text) ?? parse(text, { logLevel: 'error', merge: true });
   } catch (error) {
     const { message, linePos } = error as Error & { linePos?: readonly { line: number }[] };
     const line = linePos?.[0] === undefined ? '' : `:${linePos[0].line}`;

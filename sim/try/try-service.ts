@@ -14,6 +14,7 @@ import type { TestRunner } from '../test-runner/index.ts';
 import { causeOf } from './cause.ts';
 import type { Wishes } from './load.ts';
 import type { Wanted } from './project.ts';
+import type { Reached } from './reached.ts';
 import { stagesOf, type Stage } from './stages.ts';
 import { startProject } from './start.ts';
 import { clientOf, testText, type WrittenTest } from './test-text.ts';
@@ -46,6 +47,8 @@ export interface Report {
   readonly summary: string[];
   readonly seed: number;
   readyMs: number | null;
+  /** What one run without faults reached. */
+  reached: Reached | null;
   runs: number;
   /** By HTTP status, or `no answer`. */
   readonly requests: Record<string, number>;
@@ -64,6 +67,7 @@ export async function tryService(options: TryOptions, progress: Progress): Promi
     summary: [],
     seed: options.seed,
     readyMs: null,
+    reached: null,
     runs: 0,
     requests: {},
     untested: SERVICE_CHECKS.map((name) => `service/${name}`),
@@ -102,6 +106,7 @@ async function work(options: TryOptions, progress: Progress, report: Draft): Pro
   progress.onStep('loading and starting the programs');
   const { project, programs, load, answered } = await startProject(options, rest, anyTest, say);
   report.readyMs = load.readyMs;
+  report.reached = load.reached;
   say(load.summary);
 
   const file = freePath(runner, load.service);

@@ -71,11 +71,19 @@ test('parameters and base paths of OpenAPI 3 and Swagger 2 are used, but no host
   expect(linesOf(swagger)).toEqual(['PUT /api/f n=a+b']);
 });
 
+test('the examples beside a schema are sent', () => {
+  const json = { schema: { type: 'object' }, example: { sku: 'A-100' } };
+  const id = { in: 'path', name: 'id', schema: {}, examples: { a: { value: 'x7' } } };
+  const post = { parameters: [id], requestBody: { content: { 'application/json': json } } };
+  expect(linesOf({ paths: { '/{id}': { post } } })).toContain('POST /x7 {"sku":"A-100"}');
+});
+
 test('operations without requests are named', () => {
   const get = { responses: { 200: { content: { 'text/event-stream': {} } } } };
   const post = { requestBody: { content: { 'multipart/form-data': {} } } };
   expect(generateRequests({ paths: { '/x': { get, post } } }, 1)).toEqual({
     requests: [],
+    names: [],
     operations: 0,
     skipped: ['GET /x (an event stream)', 'POST /x (multipart/form-data)'],
   });

@@ -4,7 +4,7 @@ import { integerSeed, outcomeText } from '../../pipeline/index.ts';
 import { rareLines } from '../../report/index.ts';
 import { messagesOf, requestsText, type Reason } from '../../run/index.ts';
 import { count } from '../../story/index.ts';
-import { tryService, type Progress, type Report } from '../../try/index.ts';
+import { failedTexts, tryService, type Progress, type Report } from '../../try/index.ts';
 import { InputError, machineNamed, milliseconds, MOST_RUNS, wholeNumber } from '../input/index.ts';
 import { chooseSeed, type ExitCode, Interruption, LiveLine, quoted } from '../terminal/index.ts';
 import { UsageError, VERDICT_CODES, type Session } from '../terminal/index.ts';
@@ -99,6 +99,16 @@ function passedLines({ untested }: Report, { paint }: Session): string[] {
   return [`${paint.good(paint.yes)} ${passed}.`, ...(untested.length === 0 ? [] : [rest])];
 }
 
+function reachedLines({ reached }: Report): string[] {
+  if (reached === null) return [];
+  const { succeeded, failed, tables } = reached;
+  return [
+    `  Succeeded without faults: ${succeeded.join(', ')}`,
+    ...(failed.length === 0 ? [] : [`  Did not succeed: ${failedTexts(failed).join(', ')}`]),
+    ...(tables.length === 0 ? [] : [`  Tables written: ${tables.join(', ')}`]),
+  ];
+}
+
 function reportText(report: Report, session: Session): string {
   const { paint, call } = session;
   const { verdict, readyMs, runs, requests, findings, test, seed } = report;
@@ -107,7 +117,7 @@ function reportText(report: Report, session: Session): string {
   const ready = `Ready after ${ms < 1000 ? `${ms} ms` : `${(ms / 1000).toFixed(1)} s`}.`;
   const lines = [
     ...(runs === 0 ? [] : [`${ready} ${count(runs, 'run')}${sent}. Seed ${seed}.`]),
-    ...(verdict.outcome === 'passed' ? passedLines(report, session) : []),
+    ...(verdict.outcome === 'passed' ? [...passedLines(report, session), ...reachedLines(report)] : []),
     ...findings.flatMap(({ message, needs, trace, page }) => [
       `${paint.bad(paint.no)} ${message}`,
       ...rareLines(needs).map((line) => `  ${line}`),

@@ -67,7 +67,8 @@ test('a right service passes, and gets a starter test beside the one that exists
   const { out, err, code } = await tried();
   expect(out).toContain('package.json: app (npm start, with .env); redis is simulated');
   expect(out).toContain('Requests to http://localhost:4100: 2 operations of GET /docs-json');
-  expect(out).toMatch(/12 runs, [\d,]+ requests: 200 .*\n✓ .*\nWrote app-2.sim.test.mjs/);
+  expect(out).toMatch(/12 runs, [\d,]+ requests: 200 .*\n✓ .*\n.*\nWrote app-2.sim.test.mjs/);
+  expect(out).toContain('Succeeded without faults: GET /count, POST /count/{id}');
   expect(err).toContain('checking that app shuts down gracefully');
   expect(code).toBe(0);
   expect(readFileSync('app.sim.test.mjs', 'utf8')).toBe('mine');
@@ -157,6 +158,25 @@ test('a health check does not make up for operations that all fail', async () =>
   expect(doubts[0]).toMatch(/^no request to the operations.* 500.*\n.*"counts".*\n.*--setup/);
   expect(summary.join()).toContain('nothing connects to redis');
   expect(code).toBe(3);
+});
+
+test('reached: operations behind a login are inconclusive, although others succeed', async () => {
+  const app = `require('node:http').createServer(({ method }, out) =>
+    out.writeHead(method === 'GET' ? 200 : 401).end()).listen(3000);`;
+  enter({ 'app.js': app, 'openapi.json': JSON.stringify(document) });
+  const { doubts, code } = await reportOf('--runs', '2');
+  expect([doubts[0], code]).toEqual([expect.stringContaining('login: POST /count/{id} (401)'), 3]);
+});
+
+test('reached: the tables that requests write are named', async () => {
+  const app = `const pool = new (require('pg').Pool)({ connectionString: process.env.DATABASE_URL });
+    pool.on('error', () => {});
+    pool.query('create table if not exists a (n int); create table if not exists b (n int); insert into a values (1)')
+      .then(() => require('node:http').createServer((_, out) =>
+        pool.query('insert into b values (1)').then(() => out.end(), () => out.writeHead(500).end())).listen(3000));`;
+  enter({ 'app.js': app, '.env': 'DATABASE_URL=postgres://postgres@localhost/postgres' });
+  const { reached } = await reportOf('--runs', '2', 'POST /b');
+  expect(reached).toEqual({ succeeded: ['POST /b'], failed: [], tables: ['b'] });
 });
 
 const serve = `const serve = (port, status, headers) => require('node:http')

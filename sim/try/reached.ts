@@ -1,0 +1,64 @@
+/** What the requests reach in a run without faults, and whether a pass would mean anything. */
+import { maskSecrets } from '../io/index.ts';
+import { reason, type Reason } from '../run/index.ts';
+
+export interface Attempt {
+  /** `GET /orders/{id}` */
+  readonly operation: string;
+  /** 0: there was no response. */
+  readonly status: number;
+  /** `health`: a health check or the home page, whoever named it. */
+  readonly source: 'health' | 'url' | 'document';
+}
+
+export interface Reached {
+  readonly succeeded: readonly string[];
+  /** The operations that never succeeded. */
+  readonly failed: readonly { readonly operation: string; readonly statuses: readonly number[] }[];
+  /** The tables of Postgres in which a statement changed rows. */
+  readonly tables: readonly string[];
+}
+
+const succeeds = ({ status }: Attempt) => status > 0 && status < 400;
+
+export function reachedBy(attempts: readonly Attempt[], tables: Iterable<string> = []): Reached {
+  const operations = [...new Set(attempts.map(({ operation }) => operation))].map((name) => ({
+    operation: maskSecrets(name),
+    own: attempts.filter(({ operation }) => operation === name),
+  }));
+  return {
+    succeeded: operations.filter(({ own }) => own.some(succeeds)).map(({ operation }) => operation),
+    failed: operations
+      .filter(({ own }) => !own.some(succeeds))
+      .map(({ operation, own }) => ({ operation, statuses: [...new Set(own.map(({ status }) => status))] })),
+    tables: [...new Set(tables)].map((one) => maskSecrets(one)),
+  };
+}
+
+export const failedTexts = (failed: Reached['failed']): string[] =>
+  failed.map(({ operation, statuses }) => `${operation} (${statuses.map((one) => one || 'no answer').join(', ')})`);
+
+/** These refuse a generated password, and protect nothing. */
+const LOGS_IN = /(?:log-?in|sign-?in|sessions?|token|refresh|auth\w*)\/?$/i;
+
+/** Null if a request got past the health check and the login, or if no other route is known. */
+export function shallowReason(attempts: readonly Attempt[]): Reason | null {
+  const deep = attempts.filter(({ source }) => source !== 'health');
+  // The user has chosen these, and they may carry a key.
+  if (deep.some((one) => one.source === 'url' && succeeds(one))) return null;
+  const { succeeded, failed } = reachedBy(deep);
+  const locked = failed.filter(
+    ({ operation, statuses }) => statuses.some((one) => one === 401 || one === 403) && !LOGS_IN.test(operation),
+  );
+  if (locked.length > 0) return reason('behind-login', { operations: failedTexts(locked) });
+  if (succeeded.length > 0 || failed.length === 0) return null;
+  return reason('only-health-check', { operations: failedTexts(failed) });
+}
+
+const WRITES = /\b(?:insert\s+into|(?<!\b(?:for|do|key)\s+)update|delete\s+from)\s+(?:only\s+)?([\w."]+)/i;
+
+/** The table in which a statement has changed rows. `tag`: as Postgres reports it, `UPDATE 2`. */
+export function tableWrittenBy(text: string, tag: string): string | undefined {
+  if (!/^(?:INSERT \d+|UPDATE|DELETE) [1-9]/.test(tag)) return undefined;
+  return WRITES.exec(text)?.[1]?.replaceAll('"', '').replace(/^public\./, '');
+}
