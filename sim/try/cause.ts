@@ -30,7 +30,7 @@ export function causeOf(reported: Reported, signal = 'SIGTERM'): Cause & { reado
 function explain(reported: Reported, node: string, life: Process | null, signal: string): Cause {
   const { violation } = reported.saved;
   const { invariant, message } = violation;
-  const { request, symptom } = (violation.witness ?? {}) as Record<string, string>;
+  const { request } = (violation.witness ?? {}) as Record<string, string>;
   const when = whenText(reported.shortest.failure.timeline?.faults ?? [], signal);
   if (life === null) return { text: `${message}, ${when}`, place: null };
   if (invariant === 'service/no-hang') {
@@ -47,10 +47,7 @@ function explain(reported: Reported, node: string, life: Process | null, signal:
     const why = isUnhandled ? `it has no ${signal} handler` : `it ${how} before it has answered`;
     return { text: `${node} drops ${request} on ${signal}: ${why}`, place };
   }
-  if (end === null) {
-    const text = symptom === undefined ? `${message}, ${when}` : `${node} does not recover ${when}: ${symptom}`;
-    return { text, place: null };
-  }
+  if (end === null) return { text: `${message}, ${when}`, place: null };
   const { emitter, place } = findExit(life);
   const head = `${node} exits ${when}`;
   if (end.error === undefined) {

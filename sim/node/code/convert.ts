@@ -10,7 +10,7 @@ import { listInputs } from './inputs.ts';
 
 /** In Node these names are parameters, which a `var` shares. esbuild would rename the `var`. */
 export const redeclaresParameter = (path: string): boolean =>
-  /\bvar\s+(?:[^;]{0,200},\s*)?(?:exports|module|require)\s*[=;,]/.test(readText(path));
+  /\bvar (?:exports|module|require)\b/.test(readText(path));
 
 const readText = (path: string) => (isFile(path) ? readFileSync(path, 'utf8') : '');
 

@@ -39,7 +39,7 @@ test('NestJS with TypeORM and BullMQ: a retried job writes a second invoice', as
 
 test('Next.js: try finds that the only connection to Postgres is never replaced', async () => {
   const report = await runBroken('notes', 'npx --no schism try / --runs 10 --time 10m');
-  expect(report).toMatch(/✗ web does not recover when .*GET \/ still gets 500/);
+  expect(report).toMatch(/✗ web does not recover: .*GET \/ still gets 500.*, when /);
   // A build of Next.js is the slowest step here.
   if (isSoak) expect(await runFixed('notes', 'web.sim.test.mjs')).toMatch(/pass 2\b/);
 });

@@ -87,7 +87,7 @@ test.each([
   [
     'recovery',
     { options: `${right.options}, retryStrategy: null` },
-    /^app does not recover when .*redis.*POST \/count\S* still gets 500/,
+    /^app does not recover: .*POST \/count\S* still gets 500.*, when .*redis/,
   ],
   ['no-exit', { onError: '() => process.exit(4)' }, /^app exits when .* is 4.* \(app.js:3\)$/],
   [
@@ -269,8 +269,8 @@ test('starting: --folder, an outside host, and CommonJS that is not strict', asy
   const compose = "services: { api: { image: other, environment: ['RATES=https://rates.example/'] } }";
   enter({ 'app.js': app, 'port.js': port, 'compose.yaml': compose });
   const { summary, requests, doubts } = await reportOf('--runs', '4', '--folder', 'api=.');
-  expect(summary.join()).toContain('rates.example is an outside host');
   expect([doubts, requests['200']]).toEqual([[], expect.any(Number)]);
+  expect(summary.join()).toContain('rates.example is an outside host');
 });
 
 test('mistakes are listed together, and requests go to no other host', async () => {

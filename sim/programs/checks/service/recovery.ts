@@ -154,7 +154,7 @@ export class Recovery extends ServiceMonitor {
       const { id: node } = nodes[index] as NodeView;
       const when = `${seconds(now - lastFaultAt)} after the last fault`;
       const message = `${node} does not recover: ${when}, ${text}`;
-      return { message, facts: [], witness: { node, symptom: `${when}, ${text}` } };
+      return { message, facts: [], witness: { node } };
     };
     const notListening = this.notListening().find(
       (node) => now - (this.closedSince.get(node) ?? now) >= LATE_US,
