@@ -106,7 +106,11 @@ function builtBy(service: Service, { folder, found }: Context): Stage | undefine
   const stage =
     text === null
       ? `there is no ${isFolder(context) ? `file ${file}` : `folder ${shown(context)}`}`
-      : readDockerfile(text, { file, context, target, args: valuesOf(build.args, service.scope) }, found);
+      : readDockerfile(
+          text,
+          { file, context, target, args: valuesOf(build.args, service.scope) },
+          found,
+        );
   if (typeof stage !== 'string') return stage;
   found.problem(place, stage);
   return undefined;
@@ -136,7 +140,8 @@ function mountsOf(service: Service, { files, found }: Context): Copied[] {
   );
   const configs = (service.configs ?? []).flatMap(({ source = '', target = source }) => {
     const file = files.get(`configs.${source}`);
-    if (file === undefined) found.notes.add(`the config ${source} is not applied, since it has no file`);
+    if (file === undefined)
+      found.notes.add(`the config ${source} is not applied, since it has no file`);
     return file === undefined ? [] : [{ source: file, target: posix.resolve('/', target) }];
   });
   return [...bound, ...configs];

@@ -15,7 +15,11 @@ export class ComposeError extends Error {
   /** The services with problems that no other service needs, each with its first problem. */
   readonly dispensable: ReadonlyMap<string, string>;
 
-  constructor(problems: readonly string[], isUnsupported = false, dispensable: ReadonlyMap<string, string> = new Map()) {
+  constructor(
+    problems: readonly string[],
+    isUnsupported = false,
+    dispensable: ReadonlyMap<string, string> = new Map(),
+  ) {
     super(problems.join('\n'));
     this.dispensable = dispensable;
     this.problems = problems;

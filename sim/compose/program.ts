@@ -59,7 +59,9 @@ export function ownProgramOf(
   context: Context,
   run: unknown,
 ): ComposeProgram | LeftOut | null {
-  const isBuilt = [...context.services.values()].some((one) => one.build && one.image === service.image);
+  const isBuilt = [...context.services.values()].some(
+    (one) => one.build && one.image === service.image,
+  );
   let problem: string | undefined;
   for (const build of isBuilt ? [] : ownBuilds(service, context.folder)) {
     const found = new Findings();
@@ -116,7 +118,8 @@ export function programOf(
     found.notes.add(`${key} is not applied`);
   }
   const signal = hasCode ? stopSignalOf(container, launch) : undefined;
-  if (signal !== undefined) found.notes.add(`it is stopped by ${signal}, which traces call SIGTERM`);
+  if (signal !== undefined)
+    found.notes.add(`it is stopped by ${signal}, which traces call SIGTERM`);
   for (const note of found.notes) {
     context.found.notes.add(note.startsWith(`${name}: `) ? note : `${name}: ${note}`);
   }
@@ -155,7 +158,12 @@ export function stopSignalOf(container: Container | null | undefined, launch: La
 function endsInMigration({ steps, sql }: Launch): boolean {
   const last = steps.findLast((step) => !isWait(step));
   if (last === undefined) return sql.length > 0 && !steps.some(({ args }) => Number(args[0]) > 60);
-  return last === steps.at(-1) && MIGRATES.test(`${basename(last.file)} ${last.args.filter((one) => !one.startsWith('-')).join(' ')}`);
+  return (
+    last === steps.at(-1) &&
+    MIGRATES.test(
+      `${basename(last.file)} ${last.args.filter((one) => !one.startsWith('-')).join(' ')}`,
+    )
+  );
 }
 
 interface Read extends Pick<ComposeProgram, 'launch' | 'options'> {

@@ -67,7 +67,8 @@ export function readCompose(
     const one = without.includes(name)
       ? { name, reason: 'by `without`' }
       : active.has(name) || change !== undefined
-        ? ((runsBeside ? null : ownProgramOf(name, service, context, runOf(change))) ?? programOf(name, service, context, runOf(change)))
+        ? ((runsBeside ? null : ownProgramOf(name, service, context, runOf(change))) ??
+          programOf(name, service, context, runOf(change)))
         : { name, reason: `the profile ${service.profiles?.join(' or ')} is off` };
     if ('reason' in one) leftOut.push(one);
     else kept.set(name, one);

@@ -107,7 +107,14 @@ export function resolvePrograms(
   const stopSignals = new Map(
     [...launches].map(([name, one]) => [name, stopSignalOf(own(services, name)?.container, one)]),
   );
-  return { programs, steps, containers: new Set(containers), mounts, stopSignals, notes: [...found.notes] };
+  return {
+    programs,
+    steps,
+    containers: new Set(containers),
+    mounts,
+    stopSignals,
+    notes: [...found.notes],
+  };
 }
 
 /** The entry files and preloads of the project that the commands run. */

@@ -29,5 +29,10 @@ export function readStartCommand(command: string, folder: string): StartCommand 
   const flag = readText(file)?.includes('${') === true ? '' : ' --no-expand';
   // `run` takes a single word for a stand-in, and a path for a file without arguments.
   const plain = /^[^./].* /s.test(command) ? command : `exec ${command}`;
-  return { plain, line: isLoaded ? plain : `dotenv${flag} -- ${command}`, notes: [...found.notes], stopSignal };
+  return {
+    plain,
+    line: isLoaded ? plain : `dotenv${flag} -- ${command}`,
+    notes: [...found.notes],
+    stopSignal,
+  };
 }

@@ -112,8 +112,12 @@ export class Realm {
   private factory(code: string, file: string, names: readonly string[], end = ''): Factory {
     // The innermost function lets a file declare names that it is also given.
     // As in Node, a `var` of such a name starts with the given value.
-    const declared = new Set(code.match(/\bvar (?:exports|require|module)\b/g)?.map((one) => one.slice(4)));
-    const kept = [...declared].filter((name) => !new RegExp(`\\b(?:const|let) ${name}\\b`).test(code));
+    const declared = new Set(
+      code.match(/\bvar (?:exports|require|module)\b/g)?.map((one) => one.slice(4)),
+    );
+    const kept = [...declared].filter(
+      (name) => !new RegExp(`\\b(?:const|let) ${name}\\b`).test(code),
+    );
     const bound = ['exports', ...kept].join();
     const text = `return (${given.join()}) => function (${kept.join()}) {${code}\n}.bind(${bound})${end}`;
     // Unlike a script, this does not run microtasks, which matters in the middle of a tick.

@@ -176,7 +176,11 @@ export function programsProtocol(specs: readonly NodeSpec[]): AnyProtocol {
     versions: Math.max(...specs.map(({ versions }) => versions.length)),
     onStop(state: ProgramState, effects: Actions): void {
       state.isStopping = true;
-      take(state, { kind: 'signal', name: byId.get(effects.self)?.stopSignal ?? 'SIGTERM' }, effects);
+      take(
+        state,
+        { kind: 'signal', name: byId.get(effects.self)?.stopSignal ?? 'SIGTERM' },
+        effects,
+      );
       if (state.ended !== null) effects.exit?.();
     },
     onKill(state: ProgramState, effects: Actions): void {

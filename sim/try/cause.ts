@@ -16,7 +16,10 @@ export interface Cause {
 }
 
 /** `missingHost`: set if the failure may be only due to a host that exists in production. */
-export function causeOf(reported: Reported, signal = 'SIGTERM'): Cause & { readonly missingHost: string | undefined; readonly hasFaults: boolean } {
+export function causeOf(
+  reported: Reported,
+  signal = 'SIGTERM',
+): Cause & { readonly missingHost: string | undefined; readonly hasFaults: boolean } {
   const { violation } = reported.saved;
   const { node = violation.node ?? '' } = (violation.witness ?? {}) as Record<string, string>;
   const hosts: string[] = [];
@@ -43,7 +46,8 @@ function explain(reported: Reported, node: string, life: Process | null, signal:
   if (invariant === 'service/graceful-shutdown') {
     const place = end === null ? null : findExit(life).place;
     const how = end === null ? 'closes the connection' : 'exits';
-    const isUnhandled = end?.code === 128 + constants.signals[signal as 'SIGTERM'] && place === null;
+    const isUnhandled =
+      end?.code === 128 + constants.signals[signal as 'SIGTERM'] && place === null;
     const why = isUnhandled ? `it has no ${signal} handler` : `it ${how} before it has answered`;
     return { text: `${node} drops ${request} on ${signal}: ${why}`, place };
   }

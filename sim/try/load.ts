@@ -151,7 +151,11 @@ export async function planLoad(
   const isInVain = failed.length > 0 && !useful.some(({ answer }) => isSuccess(answer));
   const subject = samples.length === 0 ? 'your URLs' : `the operations of ${document}`;
   const why = `no request to ${subject} succeeded (${failures.join('; ')})`;
-  const attempt = (source: Attempt['source'], { request, answer }: Sent, name?: string): Attempt => ({
+  const attempt = (
+    source: Attempt['source'],
+    { request, answer }: Sent,
+    name?: string,
+  ): Attempt => ({
     operation: name ?? `${request.method} ${request.path.replace(/\?.*/, '')}`,
     status: answer?.status ?? 0,
     source: request.method === 'GET' && isHealth(request.path, healthy) ? 'health' : source,

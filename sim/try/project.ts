@@ -54,7 +54,10 @@ export function readProject(wanted: Wanted): Project {
   } catch (error) {
     if (!(error instanceof ComposeError) || error.dispensable.has(service ?? '')) throw error;
     try {
-      const rest = fromCompose(path, { ...wanted, without: [...without, ...error.dispensable.keys()] });
+      const rest = fromCompose(path, {
+        ...wanted,
+        without: [...without, ...error.dispensable.keys()],
+      });
       const notes = [...error.dispensable].map(([name, why]) => `${name} cannot run: ${why}`);
       if (!rest.isLocal && rest.apps.some(({ ports }) => ports.length > 0)) {
         return { ...rest, summary: [rest.summary, ...notes].join('\n  ') };
@@ -73,7 +76,9 @@ function changesOf({ run, service, folder = [] }: Wanted): Changes {
   for (const text of folder) {
     const [name = '', cwd = ''] = text.split(/=(.*)/s);
     if (name === '' || !isFolder(cwd)) {
-      throw new UsageError(`--folder ${text}: expected a service and a folder that exists, as in api=./api`);
+      throw new UsageError(
+        `--folder ${text}: expected a service and a folder that exists, as in api=./api`,
+      );
     }
     changes[name] = { run: 'npm start', cwd };
   }
@@ -87,7 +92,8 @@ const withNode = (command: string) => command.replace(/^(?=\S+\.[cm]?[jt]s$)/, '
 
 function fromCompose(path: string, wanted: Wanted): Project {
   const { run, service, without = [] } = wanted;
-  const configOf = (file: string) => (without.length === 0 ? file : { file, without: [...without] });
+  const configOf = (file: string) =>
+    without.length === 0 ? file : { file, without: [...without] };
   const changes = changesOf(wanted);
   const { programs, summary } = readCompose(configOf(path), '.', changes);
   const unknown = Object.keys(changes).find((name) => !Object.hasOwn(programs, name));
@@ -115,7 +121,9 @@ function fromCompose(path: string, wanted: Wanted): Project {
   if (run !== undefined && service === undefined) {
     if (apps.length === 1) return fromCompose(path, { ...wanted, service: apps[0]?.name });
     const names = apps.map(({ name }) => name).join(', ');
-    throw new UsageError(`--run replaces the command of one service: pass --service with one of ${names}`);
+    throw new UsageError(
+      `--run replaces the command of one service: pass --service with one of ${names}`,
+    );
   }
   return {
     summary,
@@ -124,9 +132,13 @@ function fromCompose(path: string, wanted: Wanted): Project {
     isLocal: false,
     options(test) {
       const changed = Object.entries(changes).map(
-        ([name, one]) => [name, { ...one, ...(one.cwd && { cwd: importPath(test, one.cwd) }) }] as const,
+        ([name, one]) =>
+          [name, { ...one, ...(one.cwd && { cwd: importPath(test, one.cwd) }) }] as const,
       );
-      return { compose: composeFor(test), ...(changed.length > 0 && { programs: Object.fromEntries(changed) }) };
+      return {
+        compose: composeFor(test),
+        ...(changed.length > 0 && { programs: Object.fromEntries(changed) }),
+      };
     },
   };
 }
@@ -167,7 +179,11 @@ function fromCommand(given: string | undefined, servers: Servers | null): Projec
   const simulated = `; ${new Intl.ListFormat('en-GB').format(standIns)} ${verb} simulated`;
   const own = `${name} (${command}${hasEnv ? ', with .env' : ''})`;
   const example = ['.env.example', '.env.sample'].find((one) => !hasEnv && isFile(one));
-  const notes = [...skipped, ...implied.notes, ...(example ? [`there is no .env: copy ${example} to it`] : [])];
+  const notes = [
+    ...skipped,
+    ...implied.notes,
+    ...(example ? [`there is no .env: copy ${example} to it`] : []),
+  ];
   const first = servers
     ? `${servers.summary}\npackage.json: ${own}`
     : `package.json: ${own}${standIns.length > 0 ? simulated : ''}`;

@@ -30,13 +30,19 @@ export function reachedBy(attempts: readonly Attempt[], tables: Iterable<string>
     succeeded: operations.filter(({ own }) => own.some(succeeds)).map(({ operation }) => operation),
     failed: operations
       .filter(({ own }) => !own.some(succeeds))
-      .map(({ operation, own }) => ({ operation, statuses: [...new Set(own.map(({ status }) => status))] })),
+      .map(({ operation, own }) => ({
+        operation,
+        statuses: [...new Set(own.map(({ status }) => status))],
+      })),
     tables: [...new Set(tables)].map((one) => maskSecrets(one)),
   };
 }
 
 export const failedTexts = (failed: Reached['failed']): string[] =>
-  failed.map(({ operation, statuses }) => `${operation} (${statuses.map((one) => one || 'no answer').join(', ')})`);
+  failed.map(
+    ({ operation, statuses }) =>
+      `${operation} (${statuses.map((one) => one || 'no answer').join(', ')})`,
+  );
 
 /** These refuse a generated password, and protect nothing. */
 const LOGS_IN = /(?:log-?in|sign-?in|sessions?|token|refresh|auth\w*)\/?$/i;
@@ -48,17 +54,21 @@ export function shallowReason(attempts: readonly Attempt[]): Reason | null {
   if (deep.some((one) => one.source === 'url' && succeeds(one))) return null;
   const { succeeded, failed } = reachedBy(deep);
   const locked = failed.filter(
-    ({ operation, statuses }) => statuses.some((one) => one === 401 || one === 403) && !LOGS_IN.test(operation),
+    ({ operation, statuses }) =>
+      statuses.some((one) => one === 401 || one === 403) && !LOGS_IN.test(operation),
   );
   if (locked.length > 0) return reason('behind-login', { operations: failedTexts(locked) });
   if (succeeded.length > 0 || failed.length === 0) return null;
   return reason('only-health-check', { operations: failedTexts(failed) });
 }
 
-const WRITES = /\b(?:insert\s+into|(?<!\b(?:for|do|key)\s+)update|delete\s+from)\s+(?:only\s+)?([\w."]+)/i;
+const WRITES =
+  /\b(?:insert\s+into|(?<!\b(?:for|do|key)\s+)update|delete\s+from)\s+(?:only\s+)?([\w."]+)/i;
 
 /** The table in which a statement has changed rows. `tag`: as Postgres reports it, `UPDATE 2`. */
 export function tableWrittenBy(text: string, tag: string): string | undefined {
   if (!/^(?:INSERT \d+|UPDATE|DELETE) [1-9]/.test(tag)) return undefined;
-  return WRITES.exec(text)?.[1]?.replaceAll('"', '').replace(/^public\./, '');
+  return WRITES.exec(text)?.[1]
+    ?.replaceAll('"', '')
+    .replace(/^public\./, '');
 }

@@ -15,8 +15,14 @@ type Quote = (text: string) => string;
 
 /** The lines that `Secret.code` needs. They suit both module systems, and TypeScript too. */
 export const READERS = {
-  fileText: ["const { readFileSync } = process.getBuiltinModule('node:fs');", "const fileText = (file = '') => readFileSync(file, 'utf8').trim();"],
-  envFile: ["const { parseEnv } = process.getBuiltinModule('node:util');", "const envFile = (file = '', name = '') => parseEnv(fileText(file))[name] ?? '';"],
+  fileText: [
+    "const { readFileSync } = process.getBuiltinModule('node:fs');",
+    "const fileText = (file = '') => readFileSync(file, 'utf8').trim();",
+  ],
+  envFile: [
+    "const { parseEnv } = process.getBuiltinModule('node:util');",
+    "const envFile = (file = '', name = '') => parseEnv(fileText(file))[name] ?? '';",
+  ],
 };
 
 /** The expression for each value that a client can read. `root`: the folder that it sees. */
@@ -29,7 +35,10 @@ function readable(root: string, quote: Quote): Map<string, string> {
     const variables = Object.entries(parseEnv(text)).flatMap(([name, value = '']) => {
       const code = `envFile(${quote(file)}, ${quote(name)})`;
       const password = URL.parse(value)?.password ?? '';
-      return [[password, `new URL(${code}).password`] as [string, string], [value, code] as [string, string]];
+      return [
+        [password, `new URL(${code}).password`] as [string, string],
+        [value, code] as [string, string],
+      ];
     });
     return [...variables, [text, `fileText(${quote(file)})`]];
   });
@@ -61,7 +70,9 @@ export function secretSplitter(root: string, quote: Quote): (text: string) => (s
   // `POSTGRES_DB=bookings` counts as a secret too, but not as a path or as the name of a field.
   const patterns = [...all.keys()]
     .toSorted((a, b) => b.length - a.length)
-    .map((one) => (/^[a-z_]{1,15}$/.test(one) ? `(?<!/)${patternOf(one)}(?!=|":)` : patternOf(one)));
+    .map((one) =>
+      /^[a-z_]{1,15}$/.test(one) ? `(?<!/)${patternOf(one)}(?!=|":)` : patternOf(one),
+    );
   const any = new RegExp(`(${patterns.join('|')})`);
   return (whole) =>
     whole.split(any).map((text, i) => (i % 2 === 0 ? text : { text, code: all.get(text) ?? null }));

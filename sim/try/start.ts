@@ -17,9 +17,14 @@ interface Started {
 }
 
 const DEFAULT_ANSWER = {
-  run: { standIn: 'http', options: {
-    routes: [{ method: '*', path: '/*', headers: { 'content-type': 'application/json' }, body: '{}' }],
-  } },
+  run: {
+    standIn: 'http',
+    options: {
+      routes: [
+        { method: '*', path: '/*', headers: { 'content-type': 'application/json' }, body: '{}' },
+      ],
+    },
+  },
 };
 
 /** Each start may reveal a further host, and takes seconds. */
@@ -42,7 +47,8 @@ export async function startProject(
   const answered: string[] = [];
   const answer = (hosts: Iterable<string> = []) => {
     const fresh = [...hosts].filter((host) => isOutside(host) && !answered.includes(host));
-    for (const host of fresh) say(`  ${host} is an outside host, and answers 200 with {} to every request`);
+    for (const host of fresh)
+      say(`  ${host} is an outside host, and answers 200 with {} to every request`);
     answered.push(...fresh);
     return fresh.length > 0;
   };

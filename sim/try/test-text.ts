@@ -54,7 +54,9 @@ export function clientOf(load: Load, root: string): Client {
     clientText(load, (text) => {
       const parts = split(text).filter((one, _, { length }) => one !== '' || length === 1);
       return parts
-        .map((one) => (typeof one === 'string' ? quote(one) : (one.code ?? quote(unread(one.text)))))
+        .map((one) =>
+          typeof one === 'string' ? quote(one) : (one.code ?? quote(unread(one.text))),
+        )
         .join(' + ');
     });
   return { source: withUnread(String), shown: withUnread(() => '***') };

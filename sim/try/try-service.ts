@@ -125,7 +125,10 @@ async function work(options: TryOptions, progress: Progress, report: Draft): Pro
     time: `${seconds}s`,
   };
   const { source, shown } = clientOf(load, clientRoot(file));
-  if (source !== shown) say('  a client cannot read a secret of these requests from a file: the test has *** for it, and the client beside a trace its value');
+  if (source !== shown)
+    say(
+      '  a client cannot read a secret of these requests from a file: the test has *** for it, and the client beside a trace its value',
+    );
   const client = new ClientSource(source);
   const { stopSignal } = project.apps.find(({ name }) => name === service) ?? {};
   const tests: WrittenTest[] = [];
@@ -189,7 +192,12 @@ async function search(
 }
 
 /** Null if the failure may be due to a host that the simulation lacks. That becomes a reason. */
-function findingIn(reported: Reported, report: Draft, answered: readonly string[], signal?: string): Finding | null {
+function findingIn(
+  reported: Reported,
+  report: Draft,
+  answered: readonly string[],
+  signal?: string,
+): Finding | null {
   const { text, place, missingHost, hasFaults } = causeOf(reported, signal);
   if (missingHost !== undefined || (!hasFaults && answered.length > 0)) {
     const why =

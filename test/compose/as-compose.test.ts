@@ -13,10 +13,17 @@ test.each(CASES)('%s', (_name, files, env) => {
 });
 
 test('a later volume replaces one with the same target', () => {
-  const volume = (name: string) => `services: { db: { image: postgres, volumes: ['./${name}:/docker-entrypoint-initdb.d'] } }`;
+  const volume = (name: string) =>
+    `services: { db: { image: postgres, volumes: ['./${name}:/docker-entrypoint-initdb.d'] } }`;
   const files = { 'a/1.sql': 'SELECT 1', 'b/2.sql': 'SELECT 2' };
-  const folder = project({ ...files, 'compose.yaml': volume('a'), 'compose.override.yml': volume('b') });
-  expect(readCompose('compose.yaml', folder).programs['db']?.options?.['schema']).toMatch(/^SELECT 2/);
+  const folder = project({
+    ...files,
+    'compose.yaml': volume('a'),
+    'compose.override.yml': volume('b'),
+  });
+  expect(readCompose('compose.yaml', folder).programs['db']?.options?.['schema']).toMatch(
+    /^SELECT 2/,
+  );
 });
 
 test.each([

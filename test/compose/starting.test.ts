@@ -1,6 +1,11 @@
 /** A service starts as its repository starts it. */
 import { expect, test } from 'vitest';
-import { ComposeError, fillPrograms, readCompose, resolvePrograms } from '../../sim/compose/index.ts';
+import {
+  ComposeError,
+  fillPrograms,
+  readCompose,
+  resolvePrograms,
+} from '../../sim/compose/index.ts';
 import { programs } from '../../sim/scenario/index.ts';
 import { linesOf, project, useProjects, type Files } from './project.ts';
 
@@ -55,10 +60,13 @@ test.each([
   expect(read(`a: { build: ., command: '${command}' }`).programs['a']?.outline.ready).toBe(ready);
 });
 
-test.each(['/store --single-node', 'node /opt/store.js'])('a foreign image with %s is left out', (command) => {
-  const store = `s: { image: store, volumes: ['./b.js:/etc/b'], command: ${command} }`;
-  expect(read(`a: { build: . }, ${store}`)).toMatchObject({ leftOut: [{ name: 's' }] });
-});
+test.each(['/store --single-node', 'node /opt/store.js'])(
+  'a foreign image with %s is left out',
+  (command) => {
+    const store = `s: { image: store, volumes: ['./b.js:/etc/b'], command: ${command} }`;
+    expect(read(`a: { build: . }, ${store}`)).toMatchObject({ leftOut: [{ name: 's' }] });
+  },
+);
 
 test('of the services that cannot run, only those that nothing needs are dispensable', () => {
   const broken = '{ build: ., command: node gone.js }';
@@ -66,5 +74,7 @@ test('of the services that cannot run, only those that nothing needs are dispens
   const folder = project({ Dockerfile, 'api.js': '', 'compose.yaml': services });
   const dispensable = new Map([['c', expect.stringContaining('lost.js')]]);
   expect(() => readCompose('compose.yaml', folder)).toThrow(ComposeError);
-  expect(() => readCompose('compose.yaml', folder)).toThrow(expect.objectContaining({ dispensable }));
+  expect(() => readCompose('compose.yaml', folder)).toThrow(
+    expect.objectContaining({ dispensable }),
+  );
 });

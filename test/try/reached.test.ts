@@ -3,7 +3,11 @@ import { expect, test } from 'vitest';
 import { shallowReason, tableWrittenBy, type Attempt } from '../../sim/try/reached.ts';
 
 const health: Attempt = { operation: 'GET /health', status: 200, source: 'health' };
-const got = (operation: string, status: number, source: Attempt['source'] = 'document') => ({ operation, status, source });
+const got = (operation: string, status: number, source: Attempt['source'] = 'document') => ({
+  operation,
+  status,
+  source,
+});
 
 test.each<[string | undefined, Attempt[]]>([
   [undefined, []],
@@ -16,7 +20,11 @@ test.each<[string | undefined, Attempt[]]>([
 ])('%s: %j', (code, attempts) => expect(shallowReason([health, ...attempts])?.code).toBe(code));
 
 test.each([
-  ['INSERT INTO "public"."User" (a) VALUES (1) ON CONFLICT DO UPDATE SET a = 1', 'INSERT 0 1', 'User'],
+  [
+    'INSERT INTO "public"."User" (a) VALUES (1) ON CONFLICT DO UPDATE SET a = 1',
+    'INSERT 0 1',
+    'User',
+  ],
   ['with j as (select 1 from a for update skip locked) update jobs set b = 1', 'UPDATE 2', 'jobs'],
   ['delete from a', 'DELETE 0', undefined],
 ])('the table that %s writes', (text, tag, table) => expect(tableWrittenBy(text, tag)).toBe(table));

@@ -24,7 +24,10 @@ function withEnv(text: string): string {
 
 async function sentBy(source: string, folder: string): Promise<unknown> {
   let sent: unknown;
-  const modules = { parseEnv, readFileSync: (file: string) => readFileSync(join(folder, file), 'utf8') };
+  const modules = {
+    parseEnv,
+    readFileSync: (file: string) => readFileSync(join(folder, file), 'utf8'),
+  };
   await runInNewContext(`({ ${source} }).client({ pick: (one) => one })`, {
     fetch: (_: string, init: unknown) => ((sent = init), { text() {} }),
     process: { getBuiltinModule: () => modules },

@@ -117,7 +117,9 @@ function reportText(report: Report, session: Session): string {
   const ready = `Ready after ${ms < 1000 ? `${ms} ms` : `${(ms / 1000).toFixed(1)} s`}.`;
   const lines = [
     ...(runs === 0 ? [] : [`${ready} ${count(runs, 'run')}${sent}. Seed ${seed}.`]),
-    ...(verdict.outcome === 'passed' ? [...passedLines(report, session), ...reachedLines(report)] : []),
+    ...(verdict.outcome === 'passed'
+      ? [...passedLines(report, session), ...reachedLines(report)]
+      : []),
     ...findings.flatMap(({ message, needs, trace, page }) => [
       `${paint.bad(paint.no)} ${message}`,
       ...rareLines(needs).map((line) => `  ${line}`),

@@ -21,11 +21,7 @@ export function registerTry(program: Command, io: Io): void {
     .option('--service <name>', 'the service that gets the requests')
     .option('--openapi <file>', 'the OpenAPI document, or the path at which it is served')
     .option('--setup <command>', "run this first, such as 'npm run migrate'")
-    .option(
-      '--skip <invariant>',
-      'do not check this invariant; may be repeated',
-      collect,
-    )
+    .option('--skip <invariant>', 'do not check this invariant; may be repeated', collect)
     .option(...machineOption)
     .option('--runs <n>', 'stop after this many runs', '200')
     .option('--time <duration>', 'limit of real time; start-up does not count', '60s')

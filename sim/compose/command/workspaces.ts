@@ -12,7 +12,9 @@ const below = (folder: string): string[] =>
 
 function nameIn(folder: string): string {
   try {
-    return String((JSON.parse(readText(join(folder, 'package.json')) ?? '') as { name?: string }).name);
+    return String(
+      (JSON.parse(readText(join(folder, 'package.json')) ?? '') as { name?: string }).name,
+    );
   } catch {
     return '';
   }

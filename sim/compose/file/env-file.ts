@@ -63,14 +63,24 @@ function quotedIn(text: string, quote: string): string | null {
 }
 
 /** Null if there is no such file. `isRaw`: values are taken as they stand (`format: raw`). */
-export function readEnvFile(path: string, outer: Env, found: Findings, { isRaw = false, earlier = {} }: { isRaw?: boolean; earlier?: Env } = {}): Env | null {
+export function readEnvFile(
+  path: string,
+  outer: Env,
+  found: Findings,
+  { isRaw = false, earlier = {} }: { isRaw?: boolean; earlier?: Env } = {},
+): Env | null {
   const text = readText(path);
   if (text === null) return null;
   rememberSecretFile(path);
   const pairs = () => [...text.matchAll(/^([^#=\s]+)=(.*)$/gm)].map((one) => one.slice(1));
   const env = isRaw
     ? (Object.fromEntries(pairs()) as Env)
-    : parseEnvFile(text, outer, (line, why) => found.problem(`${shown(path)}:${line}`, why), earlier);
+    : parseEnvFile(
+        text,
+        outer,
+        (line, why) => found.problem(`${shown(path)}:${line}`, why),
+        earlier,
+      );
   found.variables.push(...Object.entries(env));
   return env;
 }

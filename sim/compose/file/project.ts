@@ -42,7 +42,10 @@ export function projectName(files: readonly string[], env: Env): string {
     .map(({ data }) => (isMapping(data) ? data['name'] : undefined))
     .findLast((name): name is string => typeof name === 'string' && name !== '');
   const name = own(env, 'COMPOSE_PROJECT_NAME') || (written ?? basename(dirname(files[0] ?? '')));
-  return name.toLowerCase().replaceAll(/[^\w-]/g, '').replace(/^[_-]+/, '');
+  return name
+    .toLowerCase()
+    .replaceAll(/[^\w-]/g, '')
+    .replace(/^[_-]+/, '');
 }
 
 export interface Project {
@@ -100,7 +103,8 @@ function check<T>(schema: z.ZodType<T>, value: unknown, yaml: YamlFile, at: Path
 
 /** Relative paths in `file` start at `folder`. */
 function addFile(file: string, folder: string, place: string, reading: Reading): void {
-  if (reading.above.includes(file)) return reading.found.problem(place, `${shown(file)} includes itself`);
+  if (reading.above.includes(file))
+    return reading.found.problem(place, `${shown(file)} includes itself`);
   const inner = { ...reading, above: [...reading.above, file] };
   for (const yaml of open(file, place, reading)) addDocument(yaml, folder, inner);
 }
@@ -109,7 +113,9 @@ function addDocument(yaml: YamlFile, folder: string, reading: Reading): void {
   const { services, found } = reading;
   const top = check(topLevel, yaml.data ?? {}, yaml, [], found);
   if (!top) return;
-  for (const [index, { path, env_file: named, project_directory: base }] of (top.include ?? []).entries()) {
+  for (const [index, { path, env_file: named, project_directory: base }] of (
+    top.include ?? []
+  ).entries()) {
     const home = resolve(folder, base ?? dirname(path[0] ?? ''));
     const at = yaml.placeOf(['include', index]);
     let env: Env = {};
@@ -138,8 +144,12 @@ function addDocument(yaml: YamlFile, folder: string, reading: Reading): void {
 /** A value without the keys that have one of these tags in the file, at any depth. */
 function untagged(value: unknown, yaml: YamlFile, at: Path, tags: readonly string[]): unknown {
   if (!isMapping(value)) return value;
-  const kept = Object.entries(value).filter(([key]) => !tags.includes(yaml.tagOf([...at, key]) ?? ''));
-  return Object.fromEntries(kept.map(([key, one]) => [key, untagged(one, yaml, [...at, key], tags)]));
+  const kept = Object.entries(value).filter(
+    ([key]) => !tags.includes(yaml.tagOf([...at, key]) ?? ''),
+  );
+  return Object.fromEntries(
+    kept.map(([key, one]) => [key, untagged(one, yaml, [...at, key], tags)]),
+  );
 }
 
 function over(base: Service | undefined, service: Service, yaml: YamlFile, name: string): Service {
@@ -180,7 +190,13 @@ function serviceIn(
     Object.assign(keys, check(schema, { [key]: value }, yaml, at, found));
     places[key] = place;
   }
-  const { extends: parent, ...service } = { ...keys, places, scope: reading.env, ...(isMapping(written) && Array.isArray(written['environment']) && { hasListedVariables: true }) } as Service;
+  const { extends: parent, ...service } = {
+    ...keys,
+    places,
+    scope: reading.env,
+    ...(isMapping(written) &&
+      Array.isArray(written['environment']) && { hasListedVariables: true }),
+  } as Service;
   if (parent === undefined) return service;
   const place = places['extends'] as string;
   const other = parent.file === undefined ? yaml : open(parent.file, place, reading)[0];

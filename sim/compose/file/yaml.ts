@@ -30,7 +30,8 @@ function documentsIn(text: string) {
 /** The documents of a file, which Compose merges like files. None if the text is not YAML. */
 export function parseYaml(written: string, file: string, env: Env, found: Findings): YamlFile[] {
   const strict = documentsIn(written);
-  const lenient = strict.errors.length > 0 ? documentsIn(withIndentedContinuations(written)) : strict;
+  const lenient =
+    strict.errors.length > 0 ? documentsIn(withIndentedContinuations(written)) : strict;
   const { text, documents, errors } = lenient.errors.length === 0 ? lenient : strict;
   const placeAt = (offset: number) => `${shown(file)}:${lineAt(text, offset)}`;
   for (const { pos, message } of errors) found.problem(placeAt(pos[0]), message);

@@ -103,7 +103,10 @@ export function readDockerfile(text: string, build: Build, found: Findings): Sta
     } else if (keyword === 'HEALTHCHECK') stage.healthcheck = { value: rest, place };
     else if (keyword === 'STOPSIGNAL') stage.stopSignal = expand(rest);
     else if (keyword === 'COPY' || keyword === 'ADD') {
-      const name = (instruction as Copy).getFlags().find((flag) => flag.getName() === 'from')?.getValue();
+      const name = (instruction as Copy)
+        .getFlags()
+        .find((flag) => flag.getName() === 'from')
+        ?.getValue();
       const from = name ? (stages.get(expand(name).toLowerCase()) ?? stageOf(name)) : undefined;
       stage.copies = [...stage.copies, ...copiesOf(words(), stage, from, build.context)];
     }
@@ -128,7 +131,10 @@ function prunedBy(line: string, stage: Stage, context: string): Copied[] {
   }
   const deploy = /\bpnpm\s[^;&|]*\bdeploy\b[^;&|]*/.exec(line)?.[0] ?? '';
   const [filter = '', name] = /(?:--filter|-F)[=\s]+(\S+)/.exec(deploy) ?? [];
-  const target = deploy.replace(filter, '').split(/\s+/).findLast((word) => /^[^-\\]/.test(word));
+  const target = deploy
+    .replace(filter, '')
+    .split(/\s+/)
+    .findLast((word) => /^[^-\\]/.test(word));
   const source = name === undefined ? undefined : findWorkspace(name, context);
   return source === undefined || target === undefined ? [] : [{ source, target: at(target) }];
 }

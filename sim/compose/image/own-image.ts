@@ -9,7 +9,9 @@ const BY_NPM = 'FROM node\nWORKDIR /app\nCOPY . .\nCMD ["npm", "start"]';
 
 /** `shop` of `@acme/shop-server`, and of `https://example.com/acme/shop.git`. */
 const stemOf = (name: string): string =>
-  repositoryOf(name.replace(/^@/, '')).replace(/\.git$/, '').replace(/-(?:server|api|backend|app|monorepo)$/, '');
+  repositoryOf(name.replace(/^@/, ''))
+    .replace(/\.git$/, '')
+    .replace(/-(?:server|api|backend|app|monorepo)$/, '');
 
 function namesIn(folder: string): string[] {
   try {
@@ -31,5 +33,8 @@ export function ownBuilds({ image, build }: Service, folder: string): Service['b
   const context = isFile(join(folder, 'package.json')) ? folder : dirname(folder);
   const stem = stemOf(image.replace(/\/(?:server|api|backend|app)(?=[:@]|$)/, ''));
   if (![stem, stemOf(image)].some((one) => namesIn(context).includes(one))) return [];
-  return [...(isFile(join(context, 'Dockerfile')) ? [{ context }] : []), { context, dockerfile_inline: BY_NPM }];
+  return [
+    ...(isFile(join(context, 'Dockerfile')) ? [{ context }] : []),
+    { context, dockerfile_inline: BY_NPM },
+  ];
 }

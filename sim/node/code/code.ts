@@ -181,7 +181,9 @@ export class Code implements Sources {
     return paths.filter((path) => !this.texts.has(path));
   }
   private isPlain(path: string): boolean {
-    return /\.c?js$/.test(path) && (packageOf(path, this.folders) !== null || redeclaresParameter(path));
+    return (
+      /\.c?js$/.test(path) && (packageOf(path, this.folders) !== null || redeclaresParameter(path))
+    );
   }
 
   resolve(name: string, from: string): Source | null {

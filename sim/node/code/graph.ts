@@ -29,7 +29,12 @@ const following = {
 const NOT_STRICT = /with the "esm" output format due to strict mode/;
 
 /** Imports that match `external` are not followed. */
-export function graphOf(file: string, folders: Folders, external: readonly string[], format: 'esm' | 'cjs' = 'esm'): Graph {
+export function graphOf(
+  file: string,
+  folders: Folders,
+  external: readonly string[],
+  format: 'esm' | 'cjs' = 'esm',
+): Graph {
   const [root] = folders;
   try {
     const { metafile, outputFiles } = build({
@@ -62,9 +67,9 @@ export function graphOf(file: string, folders: Folders, external: readonly strin
   } catch (error) {
     const errors = errorsOf(error);
     // Only `esm` has top-level await, and only `cjs` has code that is not strict.
-      const isOwn = ({ text, location }: Message) =>
-        NOT_STRICT.test(text) && packageOf(resolve(root, location?.file ?? ''), folders) === null;
-      if (format === 'esm' && errors.some(isOwn)) return graphOf(file, folders, external, 'cjs');
+    const isOwn = ({ text, location }: Message) =>
+      NOT_STRICT.test(text) && packageOf(resolve(root, location?.file ?? ''), folders) === null;
+    if (format === 'esm' && errors.some(isOwn)) return graphOf(file, folders, external, 'cjs');
     const more = errors.flatMap((one) => leftToNode(one, folders) ?? []);
     if (more.every((name) => external.includes(name))) throw refusalOf(errors, root);
     return graphOf(file, folders, [...new Set([...external, ...more])], format);

@@ -251,7 +251,12 @@ test('starting: the signal of the image is sent, and side services that fail are
   web: { build: ., command: node dist/web.js }
   cron: { build: ., command: node cron.js }
   mail: { build: ., command: node gone.js }`;
-  enter({ 'app.js': app, 'cron.js': 'process.exit(1)', Dockerfile: image, 'compose.yaml': compose });
+  enter({
+    'app.js': app,
+    'cron.js': 'process.exit(1)',
+    Dockerfile: image,
+    'compose.yaml': compose,
+  });
   const flags = ['--service', 'api', '--run', 'app.js', '--without', 'mail'];
   const { summary, findings, untested, code } = await reportOf(...flags);
   expect(summary.join()).toMatch(/web cannot run: .*dist\/web.js[^]*cron is left out/);
@@ -266,7 +271,8 @@ test('starting: --folder, an outside host, and CommonJS that is not strict', asy
     const server = require('node:http').createServer(protected).listen(require('./port.js').port);
     process.on('SIGTERM', () => server.close());`;
   const port = "if (typeof module === 'undefined') { var exports = {}; }\nexports.port = 3000;";
-  const compose = "services: { api: { image: other, environment: ['RATES=https://rates.example/'] } }";
+  const compose =
+    "services: { api: { image: other, environment: ['RATES=https://rates.example/'] } }";
   enter({ 'app.js': app, 'port.js': port, 'compose.yaml': compose });
   const { summary, requests, doubts } = await reportOf('--runs', '4', '--folder', 'api=.');
   expect([doubts, requests['200']]).toEqual([[], expect.any(Number)]);
