@@ -44,7 +44,6 @@ export interface NodeSpec<Program = Executable> {
   readonly env: Readonly<Record<string, string>>;
   readonly args: readonly string[];
   readonly hosts: Hosts;
-  /** What `stop` sends. Default: SIGTERM. */
   readonly stopSignal?: string | undefined;
   /** What its container adds to a new disk. */
   readonly layout?: readonly Placed[];
@@ -176,11 +175,8 @@ export function programsProtocol(specs: readonly NodeSpec[]): AnyProtocol {
     versions: Math.max(...specs.map(({ versions }) => versions.length)),
     onStop(state: ProgramState, effects: Actions): void {
       state.isStopping = true;
-      take(
-        state,
-        { kind: 'signal', name: byId.get(effects.self)?.stopSignal ?? 'SIGTERM' },
-        effects,
-      );
+      const name = byId.get(effects.self)?.stopSignal ?? 'SIGTERM';
+      take(state, { kind: 'signal', name }, effects);
       if (state.ended !== null) effects.exit?.();
     },
     onKill(state: ProgramState, effects: Actions): void {
