@@ -158,12 +158,8 @@ export function stopSignalOf(container: Container | null | undefined, launch: La
 function endsInMigration({ steps, sql }: Launch): boolean {
   const last = steps.findLast((step) => !isWait(step));
   if (last === undefined) return sql.length > 0 && !steps.some(({ args }) => Number(args[0]) > 60);
-  return (
-    last === steps.at(-1) &&
-    MIGRATES.test(
-      `${basename(last.file)} ${last.args.filter((one) => !one.startsWith('-')).join(' ')}`,
-    )
-  );
+  const words = [basename(last.file), ...last.args.filter((one) => !one.startsWith('-'))];
+  return last === steps.at(-1) && MIGRATES.test(words.join(' '));
 }
 
 interface Read extends Pick<ComposeProgram, 'launch' | 'options'> {

@@ -119,7 +119,8 @@ export class Realm {
       (name) => !new RegExp(`\\b(?:const|let) ${name}\\b`).test(code),
     );
     const bound = ['exports', ...kept].join();
-    const text = `return (${given.join()}) => function (${kept.join()}) {${code}\n}.bind(${bound})${end}`;
+    const head = `return (${given.join()}) => function (${kept.join()})`;
+    const text = `${head} {${code}\n}.bind(${bound})${end}`;
     // Unlike a script, this does not run microtasks, which matters in the middle of a tick.
     const how = { filename: file, parsingContext: this.context };
     const outer = vm.compileFunction(text, [...names], how) as Factory;

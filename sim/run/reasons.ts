@@ -99,7 +99,8 @@ export const MESSAGES = {
     'raise the bounds'],
   'dependency-unused': ['no request reaches a dependency of the service.',
     'Name a URL that does, as in: schism try /orders'],
-  'only-health-check': ['nothing but the health check or the home page succeeded: {operations} did not.',
+  'only-health-check': [
+    'nothing but the health check or the home page succeeded: {operations} did not.',
     'Name a request that does, with valid data, as in: schism try /orders/1'],
   'behind-login': ['no request got past the login: {operations}.',
     "Name the URLs to test, with a key if they take one, as in: schism try '/orders?key=…'"],

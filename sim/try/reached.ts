@@ -7,7 +7,7 @@ export interface Attempt {
   readonly operation: string;
   /** 0: there was no response. */
   readonly status: number;
-  /** `health`: a health check or the home page, whoever named it. */
+  /** `health`: a health check or the home page, also if the user named it. */
   readonly source: 'health' | 'url' | 'document';
 }
 

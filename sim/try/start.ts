@@ -1,4 +1,4 @@
-/** Starts the project. It goes on without a side service that fails, and answers for outside hosts. */
+/** Starts the project, without side services that fail and with answers for outside hosts. */
 import { resolve } from 'node:path';
 import { maskSecrets } from '../io/index.ts';
 import { planLoad, type Load, type Wishes } from './load.ts';

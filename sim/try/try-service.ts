@@ -127,7 +127,8 @@ async function work(options: TryOptions, progress: Progress, report: Draft): Pro
   const { source, shown } = clientOf(load, clientRoot(file));
   if (source !== shown)
     say(
-      '  a client cannot read a secret of these requests from a file: the test has *** for it, and the client beside a trace its value',
+      '  a client cannot read a secret of these requests from a file: ' +
+        'the test has *** for it, and the client beside a trace its value',
     );
   const client = new ClientSource(source);
   const { stopSignal } = project.apps.find(({ name }) => name === service) ?? {};
@@ -202,7 +203,8 @@ function findingIn(
   if (missingHost !== undefined || (!hasFaults && answered.length > 0)) {
     const why =
       missingHost === undefined
-        ? `it gets only a default answer from ${answered.join(', ')}: write a test with the real ones (run: http)`
+        ? `it gets only a default answer from ${answered.join(', ')}: ` +
+          'write a test with the real ones (run: http)'
         : unknownHostText(missingHost);
     report.reasons.push(described('not-supported', `${text}, but ${why}`));
     return null;

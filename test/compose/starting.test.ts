@@ -36,7 +36,8 @@ test.each([
   ['COPY . .\nRUN turbo prune api --docker', 'COPY --from=0 /b/out/full /srv\nWORKDIR apps/api'],
 ])('files are followed through stages: %j, %j', (first, last) => {
   const { lines } = read('a: { build: . }', {
-    Dockerfile: `FROM node\nWORKDIR /b\n${first}\nFROM node\nWORKDIR /srv\n${last}\nCMD node main.js`,
+    Dockerfile:
+      `FROM node\nWORKDIR /b\n${first}\nFROM node\nWORKDIR /srv\n${last}\n` + 'CMD node main.js',
     'apps/api/package.json': '{ "name": "@acme/api" }',
     'apps/api/main.js': '',
   });
@@ -70,7 +71,8 @@ test.each(['/store --single-node', 'node /opt/store.js'])(
 
 test('of the services that cannot run, only those that nothing needs are dispensable', () => {
   const broken = '{ build: ., command: node gone.js }';
-  const services = `services: { a: { build: ., depends_on: [b] }, b: ${broken}, c: ${broken.replace('gone', 'lost')} }`;
+  const lost = broken.replace('gone', 'lost');
+  const services = `services: { a: { build: ., depends_on: [b] }, b: ${broken}, c: ${lost} }`;
   const folder = project({ Dockerfile, 'api.js': '', 'compose.yaml': services });
   const dispensable = new Map([['c', expect.stringContaining('lost.js')]]);
   expect(() => readCompose('compose.yaml', folder)).toThrow(ComposeError);

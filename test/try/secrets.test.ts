@@ -46,7 +46,8 @@ test('a drawn secret is sent as it is, and is in no text that is shown', () => {
     const folder = withEnv(`API_KEY='${secret}'\n`);
     const typed = secret.replaceAll(' ', '%20');
     const query = `a=${encodeURIComponent(secret)}&${String(new URLSearchParams({ b: secret }))}`;
-    const line = `POST /a?${query}${typed === secret ? `&c=${secret}` : ''} ${JSON.stringify({ secret })}`;
+    const plain = typed === secret ? `&c=${secret}` : '';
+    const line = `POST /a?${query}${plain} ${JSON.stringify({ secret })}`;
     const { path, body } = parseRequest(line) as HttpRequest;
     const request = { method: 'POST', path, body: body ?? '', headers: { key: secret } };
     const { source, shown } = clientOf({ origin: 'http://api', requests: [request] }, folder);
@@ -66,7 +67,7 @@ test('a drawn secret is sent as it is, and is in no text that is shown', () => {
   return fc.assert(property, { seed: 1, numRuns: 15 });
 });
 
-test('names and paths that equal a value stay, and a secret without a file is only sent', async () => {
+test('names that equal a value stay, and a secret without a file is only sent', async () => {
   const folder = withEnv('DB=bookings\n  # note\nURL=redis://:hunter2-2@cache');
   rememberSecrets(['tok-0123456789abcdef']);
   const requests = [{ method: 'GET', path: '/bookings/tok-0123456789abcdef?bookings=bookings' }];

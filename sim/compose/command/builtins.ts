@@ -72,8 +72,14 @@ export function builtin(words: readonly string[], frame: Frame, shell: Shell): b
 }
 
 /** `$(cat .env | xargs)`, `$(grep -v '^#' .env | xargs)` and `$(xargs < .env)`. */
-const LISTS_FILE =
-  /^(?:\$\(|`)\s*(?:cat|e?grep -v ['"]?\^?#['"]?|xargs\s*<)\s*([\w./-]+)\s*(?:\|\s*e?grep -v ['"]?\^?#['"]?\s*)?(?:\|\s*xargs\s*)?[)`]$/;
+const LISTS_FILE = new RegExp(
+  [
+    /^(?:\$\(|`)\s*(?:cat|e?grep -v ['"]?\^?#['"]?|xargs\s*<)\s*([\w./-]+)\s*/,
+    /(?:\|\s*e?grep -v ['"]?\^?#['"]?\s*)?(?:\|\s*xargs\s*)?[)`]$/,
+  ]
+    .map(({ source }) => source)
+    .join(''),
+);
 
 /** The words that an argument of `export` stands for. */
 function assignmentsIn(word: string, frame: Frame, shell: Shell): string[] {

@@ -169,11 +169,14 @@ test('reached: operations behind a login are inconclusive, although others succe
 });
 
 test('reached: the tables that requests write are named', async () => {
-  const app = `const pool = new (require('pg').Pool)({ connectionString: process.env.DATABASE_URL });
+  const app = `const pool = new (require('pg').Pool)({
+      connectionString: process.env.DATABASE_URL });
     pool.on('error', () => {});
-    pool.query('create table if not exists a (n int); create table if not exists b (n int); insert into a values (1)')
+    pool.query('create table if not exists a (n int); create table if not exists b (n int);' +
+      'insert into a values (1)')
       .then(() => require('node:http').createServer((_, out) =>
-        pool.query('insert into b values (1)').then(() => out.end(), () => out.writeHead(500).end())).listen(3000));`;
+        pool.query('insert into b values (1)')
+          .then(() => out.end(), () => out.writeHead(500).end())).listen(3000));`;
   enter({ 'app.js': app, '.env': 'DATABASE_URL=postgres://postgres@localhost/postgres' });
   const { reached } = await reportOf('--runs', '2', 'POST /b');
   expect(reached).toEqual({ succeeded: ['POST /b'], failed: [], tables: ['b'] });
@@ -242,7 +245,7 @@ test('a Compose file with only servers is used with npm start', async () => {
 
 const image = 'FROM node\nWORKDIR /srv\nCOPY . .\nSTOPSIGNAL SIGINT\nCMD node app.js';
 
-test('starting: the signal of the image is sent, and side services that fail are left out', async () => {
+test('starting: the stop signal is sent, and side services that fail are left out', async () => {
   const app = `const server = require('node:http')
     .createServer((_, out) => setTimeout(() => out.end(), 300)).listen(3000);
     process.on('SIGINT', () => server.close());`;
@@ -266,7 +269,8 @@ test('starting: the signal of the image is sent, and side services that fail are
 
 test('starting: --folder, an outside host, and CommonJS that is not strict', async () => {
   const app = `function protected(_, out) {
-      fetch(process.env.RATES).then((one) => one.json()).then(() => out.end(), () => out.writeHead(502).end());
+      fetch(process.env.RATES).then((one) => one.json())
+        .then(() => out.end(), () => out.writeHead(502).end());
     }
     const server = require('node:http').createServer(protected).listen(require('./port.js').port);
     process.on('SIGTERM', () => server.close());`;
