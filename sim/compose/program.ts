@@ -209,8 +209,8 @@ const expandIn = (text: string, env: Env): string =>
   );
 
 function healthUrlOf({ healthcheck, env }: Container): string | null {
-  const local =
-    /(https?:\/\/)?(?:localhost|127\.0\.0\.1|0\.0\.0\.0|\[::1?\])(:\d+)?(\/(?:(?!&&)[^\s'"`)|;])*)?/;
+  const origin = /(https?:\/\/)?(?:localhost|127\.0\.0\.1|0\.0\.0\.0|\[::1?\])(:\d+)?/;
+  const local = new RegExp(origin.source + /(\/(?:(?!&&)[^\s'"`)|;])*)?/.source);
   const [all, scheme = 'http://', port = '', path = '/'] =
     local.exec(expandIn(healthcheck, env)) ?? [];
   // A check in JavaScript may compute its port.
