@@ -42,7 +42,9 @@ export interface Running extends Machine {
   fail(error: unknown): void;
   rejected(reason: unknown, promise: unknown): void;
   exit(code: number): never;
-  checkLimit(limit: Limit, amount: number): void;
+  checkLimit(limit: Exclude<Limit, 'answers'>, amount: number): void;
+  /** Apart from the other limits, whose names are part of a released type. */
+  checkAnswers(writes: number): void;
   /** `end`: the line break that belongs after the text, if any. */
   print(stream: 'stdout' | 'stderr', text: string, end?: string): void;
   finish(end: End): void;
