@@ -32,7 +32,9 @@ import { Traffic } from './traffic.ts';
 import { count } from './format.ts';
 import { namedBy } from './words.ts';
 
-/** A passing run with more lines than this shows only faults and exits. */
+type Connections = ReadonlyMap<string, Connection>;
+
+/** The lines of a story. A passing run with more shows only faults and exits. */
 const PAGE = 40;
 
 interface Seen {
@@ -146,17 +148,15 @@ export class ProgramStory implements RunObserver {
     if (violation?.invariant.startsWith('always/') === true) this.completeStates();
     if (violation !== null) this.linkRequests(connections);
     const lines = joinBroadcasts(timeline);
-    const kept = violation === null ? overview(lines) : this.explain(lines, violation);
-    const held = violation && this.held.find(world, connections, this.sql, isHang(violation));
-    for (const line of held?.lines ?? []) kept.add(line);
-    this.issuers.write(connections, kept);
+    const details = [...this.describer.problems, ...this.engines.values()];
+    if (!this.hasSlowNodes) details.push(...stalls(world));
+    const { kept, ending } =
+      violation === null
+        ? { kept: overview(lines), ending: [] }
+        : this.explain(lines, violation, connections, details.length);
+    if (violation === null) this.issuers.write(connections, kept);
     const shorten = shortener(lines, violation === null ? new Set() : namedBy(violation));
     const { moments, omitted } = fold(violation === null ? [...kept] : lines, kept, shorten);
-    const details = [
-      ...this.describer.problems,
-      ...this.engines.values(),
-      ...(this.hasSlowNodes ? [] : stalls(world)),
-    ];
     if (violation === null) {
       const exchanges = [...connections.values()].flatMap((connection) => connection.exchanges);
       // The tally counts connections, which Maelstrom's nodes do not have.
@@ -165,7 +165,7 @@ export class ProgramStory implements RunObserver {
     } else {
       const text = `violation of ${violation.invariant}: ${violation.message}`;
       moments.push({ at: violation.at, text, details: [] });
-      details.push(...waitTexts(world, connections, isHang(violation)), ...(held?.texts() ?? []));
+      details.push(...ending);
     }
     const left = violation === null ? lines.length - kept.size : omitted;
     if (left > 0) details.push(`… ${count(left, 'other line')} omitted`);
@@ -180,14 +180,24 @@ export class ProgramStory implements RunObserver {
     this.lastStates.clear();
   }
 
-  private explain(lines: readonly Line[], violation: Violation): Set<Line> {
-    return selectLines(
-      lines,
-      this.sources.question(this.world, violation, lines, isHang(violation)),
-    );
+  /** The lines of a failure, and what waits or is held. `notes`: other lines of its final state. */
+  private explain(lines: Line[], violation: Violation, all: Connections, notes: number) {
+    const [{ world }, hangs] = [this, isHang(violation)];
+    const question = this.sources.question(world, violation, lines, hangs);
+    const held = this.held.find(world, all, this.sql, hangs);
+    const select = (page?: number) => {
+      const kept = new Set([...selectLines(lines, question, page), ...held.lines]);
+      this.issuers.write(all, kept);
+      return kept;
+    };
+    const first = select();
+    const ending = [...waitTexts(world, all, hangs), ...held.texts()];
+    // The violation, the final state and the count of omitted lines have one line each.
+    const room = PAGE - 3 - notes - ending.length;
+    return { kept: first.size > room ? select(room - held.lines.length) : first, ending };
   }
 
-  private linkRequests(connections: ReadonlyMap<string, Connection>): void {
+  private linkRequests(connections: Connections): void {
     linkRequests(connections.values(), {
       isUserCode: (node) => this.issuers.knows(node),
       taskOf: (call) => this.issuers.taskOf(call, connections),

@@ -57,7 +57,8 @@ const SCORE = {
   unrelated: 55,
 } as const;
 
-export function selectLines(lines: readonly Line[], question: Question): Set<Line> {
+/** `page`: to how many lines a longer run is cut. */
+export function selectLines(lines: readonly Line[], question: Question, page = PAGE): Set<Line> {
   if (lines.length <= PAGE) return new Set(lines);
   const { isHang, isInCausalPast, knowsEveryChange } = question;
   const [known, guessed] = [new Map<Line, number>(), new Map<Line, number>()];
@@ -79,7 +80,7 @@ export function selectLines(lines: readonly Line[], question: Question): Set<Lin
     .map((line) => ({ line, score: known.get(line) ?? 0 }))
     .filter(({ score }) => score > 0)
     .sort((a, b) => b.score - a.score || (a.line.order - b.line.order) * (isHang ? 1 : -1));
-  const room = Math.max(PAGE, FEWEST_LINES + faults.length);
+  const room = Math.max(page, FEWEST_LINES + faults.length);
   /** Up to which length a story takes a line with this score. */
   const limitOf = (score: number) => {
     if (knowsEveryChange || score > SCORE.finalState) return room;

@@ -1,6 +1,6 @@
 /** The story of a long run follows the facts in conflict, and the values that they name. */
 import { expect, test } from 'vitest';
-import { line, matching, SAFE, storyTeller } from './story-lines.ts';
+import { line, matching, NEVER, SAFE, storyTeller } from './story-lines.ts';
 
 const { story } = storyTeller();
 
@@ -110,4 +110,15 @@ test('the id that a violation names is followed through its request', async () =
     line(/^api → redis GET a7: nil/),
     line(/^api → redis SET a7 1: OK/),
   ]);
+});
+
+test('a long final state takes its room from the other lines', async () => {
+  const stuck = 'net.createServer().listen(80); await new Promise(() => {});';
+  const programs = Object.fromEntries(Array.from({ length: 12 }, (_, i) => [`p${i}`, stuck]));
+  const talker = `for (const a of 'abcdefgh') for (const b of 'abcdefgh') {
+    console.log(a + b); await sleep(10); }`;
+  const lines = await story({ ...programs, talker }, NEVER);
+  expect(matching(lines, /has been waiting/)).toHaveLength(12);
+  // The final state itself is the fortieth.
+  expect(lines).toHaveLength(39);
 });

@@ -67,7 +67,7 @@ test('less load does not turn one complaint of `finally` into another', async ()
   expect(text).toMatch(/^finally returned "sold twice"/);
 });
 
-test('`describe` is saved for `shrink`, and text of programs has no control characters', async () => {
+test('`describe` is saved for `shrink`, and a report has no control characters', async () => {
   const text = await report({
     programs: { node: { run: './sender.cjs', count: 2 } },
     describe: (bytes) => `Vote term=${Buffer.from(bytes).readUInt16BE(1)}`,
