@@ -1,4 +1,4 @@
-/** The variables that let a script find the same interpreter and packages as in the user's shell. */
+/** Lets a script find the same interpreter and packages as in the user's shell. */
 import { spawnSync } from 'node:child_process';
 import { existsSync } from 'node:fs';
 import { homedir } from 'node:os';
@@ -23,7 +23,7 @@ function behindShim(folder: string, command: string, cwd: string): string {
   return isAbsolute(real) && isExecutable(real) ? dirname(real) : folder;
 }
 
-/** A node does not inherit PATH. A script gets those folders of it that hold commands which it names. */
+/** A node does not inherit PATH. A script gets those folders that hold the commands it names. */
 function searchPathFor(head: string, cwd: string): string {
   const [first = ''] = head.split('\n');
   const text = !first.startsWith('#!') ? '' : /\b(?:ba|da|z|k)?sh\b/.test(first) ? head : first;

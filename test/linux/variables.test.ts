@@ -13,7 +13,10 @@ function script(name: string, text = '#!/bin/sh\n') {
   return join(folder, name);
 }
 
-test.runIf(process.platform === 'linux')('a shim is replaced by the version of the shell', () => {
+const isLinux = process.platform === 'linux';
+if (!isLinux) console.warn('The test of shims is skipped: it needs Linux');
+
+test.runIf(isLinux)('a shim is replaced by the version of the shell', () => {
   const shims = dirname(script('.rbenv/shims/ruby'));
   const real = dirname(script('.rbenv/versions/3.3/ruby'));
   script('.rbenv/bin/rbenv', `#!/bin/sh\necho "${folder}/.rbenv/versions/$RBENV_VERSION/$2"\n`);
