@@ -116,14 +116,14 @@ export class Instance extends EventLoop implements Running {
   /**
    * If a limit is exceeded, ends the process and its run at once, without calling `exit` listeners.
    */
-  checkAnswers(writes: number): void {
-    this.checkLimit('answers', writes);
-  }
   checkLimit(limit: Limit, amount: number): void {
     if (amount <= limits[limit].most) return;
     this.excess ??= limit;
     this.dispose();
     throw EXIT;
+  }
+  checkAnswers(writes: number): void {
+    this.checkLimit('answers', writes);
   }
   print(stream: 'stdout' | 'stderr', text: string, end = '\n'): void {
     this.checkLimit('printed', (this.printed += text.length));
