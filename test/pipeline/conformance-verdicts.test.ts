@@ -108,6 +108,8 @@ const exempt = {
     'one-run still-stopping expected-violation-missing workload-undecided states-unexplored',
   'it takes seconds to grow: test/outside/storms.outside.ts': 'storm',
   'it is a warning: test/simulate/right-passes.test.ts': 'value-only-in-code raft-other-shape',
+  'it needs a compiler: test/outside/linux.outside.ts': 'not-deterministic',
+  'it is a warning: test/maelstrom/fidelity.test.ts': 'malformed-reply',
   'it takes many runs': 'fault-kinds-unused named-untested',
   'a search extends the run until it can decide': 'check-no-answer check-no-answer-after-fault',
   'a search adds what the scenario lacks': 'no-byzantine-fault',

@@ -1,4 +1,5 @@
 /** Standard output and standard error: pipes that the engine empties at once, line by line. */
+import { stripVTControlCharacters } from 'node:util';
 import { O, POLL, S } from '../abi.ts';
 import type { Kernel, Status, Thread } from '../kernel.ts';
 import { checkLimit } from '../limits.ts';
@@ -51,7 +52,8 @@ export class Output extends BaseFile {
     if (this.stream === 'stdout' && options.isPiped === true) return world.pipe(text);
     for (const line of lines) {
       world.print(this.stream, line);
-      recent.push(line);
+      // Deno colours a stack trace although it goes to a pipe.
+      recent.push(line.includes('\u001b') ? stripVTControlCharacters(line) : line);
     }
     if (recent.length > 2 * RECENT_LINES) recent.splice(0, recent.length - RECENT_LINES);
   }
