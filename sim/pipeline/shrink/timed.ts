@@ -1,4 +1,5 @@
 /** The order in which a timed run loses its faults, requests, calls and machine behaviours. */
+import { nodeKindOf, type MachineBehaviour, type MachinePlan } from '../../scenario/index.ts';
 import { needsTime, type Failure } from '../failure.ts';
 import { searchAgain } from './again.ts';
 import { shrinkCalls } from './calls.ts';
@@ -51,17 +52,31 @@ export function* shrinkTimed(found: Failure, replayer: Replayer, effort: Effort)
   const idle = start === mild ? 0 : (start.subject.scenario.workload?.clients ?? 0);
   // Most faults suppress events, so the way to a short run often leads through longer ones. Only
   // if it also ends in one is length made a condition.
+  const unlimited = best;
   if (best.shrunk.steps.length > before + idle) {
     replayer.longest = before;
     const capped = yield* timeline(yield* shrinkMachine(fallback, replayer, false));
     if (capped !== null) best = yield* settle(capped);
   }
-  const { replays, events, wasCutShort, longest } = replayer;
+  const { replays, events, wasCutShort } = replayer;
+  const [least, kept] = [adversityOf(unlimited.failure), adversityOf(best.failure)];
   return {
     failure: best.failure,
     shrunk: { ...best.shrunk, before, replays, events, isMinimal: !wasCutShort },
-    ...(longest < Infinity && { hasLongerWithLess: true }),
+    ...((least.faults < kept.faults || least.occasions < kept.occasions) && {
+      hasLongerWithLess: true,
+    }),
   };
+}
+
+/** A behaviour of the machine that is not limited to some occasions may have any number. */
+function adversityOf({ subject, seed, timeline }: Failure) {
+  const { linux: _, ...plan } = nodeKindOf(subject).machine?.(subject.scenario, seed) ?? {};
+  const counts = Object.values<MachinePlan[MachineBehaviour]>(plan).map((setting) => {
+    if (typeof setting === 'boolean') return setting ? Infinity : 0;
+    return Object.values(setting).flat().length;
+  });
+  return { faults: timeline?.faults.length ?? 0, occasions: counts.reduce((a, b) => a + b, 0) };
 }
 
 /** An idle fault misleads more than anything else, so this try does not depend on the budget. */
