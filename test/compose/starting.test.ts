@@ -36,8 +36,7 @@ test.each([
   ['COPY . .\nRUN turbo prune api --docker', 'COPY --from=0 /b/out/full /srv\nWORKDIR apps/api'],
 ])('files are followed through stages: %j, %j', (first, last) => {
   const { lines } = read('a: { build: . }', {
-    Dockerfile:
-      `FROM node\nWORKDIR /b\n${first}\nFROM node\nWORKDIR /srv\n${last}\n` + 'CMD node main.js',
+    Dockerfile: `FROM node\nWORKDIR /b\n${first}\nFROM node\nWORKDIR /srv\n${last}\nCMD node main.js`,
     'apps/api/package.json': '{ "name": "@acme/api" }',
     'apps/api/main.js': '',
   });
