@@ -9,7 +9,8 @@ export default defineConfig({
     ...nativeCore,
     globalSetup: 'test/outside/setup.ts',
     maxWorkers: 2,
-    testTimeout: 120_000,
-    hookTimeout: 120_000,
+    // Only a guard against hangs: installs and builds are slow on a busy host.
+    testTimeout: 400_000,
+    hookTimeout: 400_000,
   },
 });
