@@ -36,7 +36,13 @@ test.each([
   ['COPY . .\nRUN turbo prune api --docker', 'COPY --from=0 /b/out/full /srv\nWORKDIR apps/api'],
 ])('files are followed through stages: %j, %j', (first, last) => {
   const { lines } = read('a: { build: . }', {
-    Dockerfile: `FROM node\nWORKDIR /b\n${first}\nFROM node\nWORKDIR /srv\n${last}\nCMD node main.js`,
+    Dockerfile: [
+      'FROM node\nWORKDIR /b',
+      first,
+      'FROM node\nWORKDIR /srv',
+      last,
+      'CMD node main.js',
+    ].join('\n'),
     'apps/api/package.json': '{ "name": "@acme/api" }',
     'apps/api/main.js': '',
   });
