@@ -31,8 +31,9 @@ export async function linuxExecutable(
   path: string,
   name: string,
   env: Variables,
+  own: Partial<Omit<Program, 'path' | 'empty'>> = {},
 ): Promise<Executable> {
-  const program = await openProgram(path, name);
+  const program = { ...(await openProgram(path, name)), ...own };
   const missing = missingLibraries(program, env);
   if (missing.length > 0) {
     throw new BundleError(

@@ -3,6 +3,7 @@ import { createHash } from 'node:crypto';
 import { realpathSync } from 'node:fs';
 import { cpus } from 'node:os';
 import { relative } from 'node:path';
+import { sourceOf } from '../node/index.ts';
 import { forgetHostFiles, hostBytes, hostEntry } from './files/host.ts';
 
 /** The model of the processor, and the SHA-256 of each file by its path. */
@@ -44,7 +45,9 @@ function nameOf(path: string): string {
 export function hostFactsOf(files: readonly string[]): Facts {
   const known = facts.get(files) ?? {
     [PROCESSOR]: processorModel(),
-    ...Object.fromEntries(files.map((path) => [nameOf(path), digestOf(path) ?? 'unreadable'])),
+    ...Object.fromEntries(
+      files.map(sourceOf).map((path) => [nameOf(path), digestOf(path) ?? 'unreadable']),
+    ),
   };
   facts.set(files, known);
   return known;

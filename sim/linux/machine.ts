@@ -1,5 +1,6 @@
 /** One running node: turns the inputs of the engine into steps of its kernel. */
 import { mix, mixNumber, mixString, type StopCode } from '../engine/index.ts';
+import { withLayout, type Placed } from '../node/index.ts';
 import type { End, Input, Moment, Outputs, ProcessOptions } from '../node/index.ts';
 import { MILLISECOND, SECOND, SIG, SIGNALS } from './abi.ts';
 import { addThread, endProcess, execute, firstSettings } from './calls/processes.ts';
@@ -23,6 +24,15 @@ export interface Program {
   /** PATH, and whatever else its interpreter needs to be found. */
   readonly env: Readonly<Record<string, string>>;
   readonly empty: Stepper;
+  /** What its container adds to the disk. */
+  readonly layout?: readonly Placed[];
+  /** For a runtime that reports how it ends. `printed`: the last lines of its standard error. */
+  readonly explainExit?: (code: number, printed: readonly string[]) => End | Missing | null;
+}
+
+/** What a program needs, and is not installed. */
+export interface Missing {
+  readonly missing: string;
 }
 
 /** Why a run cannot go on, and has no verdict. */
@@ -72,6 +82,7 @@ export class Machine {
     const [, , high = 0, low = 1] = hosts.address(id)?.split('.').map(Number) ?? [];
     const firstId =
       (256 * high + low) * IDS_PER_NODE + ((incarnation * IDS_PER_START) % IDS_PER_NODE);
+    const { layout = [] } = program;
     this.program = program;
     this.kernel = {
       options,
@@ -92,7 +103,7 @@ export class Machine {
       callLog: null,
       busySteps: 0,
       fatalStack: [],
-      disk: withHostFiles(options.disk, [program.path, program.cwd]),
+      disk: withLayout(withHostFiles(options.disk, [program.path, program.cwd]), layout),
       diskError: null,
       openInodes: new Map(),
       bytesWritten: 0,
@@ -234,6 +245,12 @@ export class Machine {
 
   private exit(status: number): void {
     const { options, fatalStack } = this.kernel;
+    const known = status % 128 === 0 && this.program.explainExit?.(status >> 8, this.stderr.recent);
+    if (known && 'code' in known) return this.end(known);
+    if (known) {
+      const message = `${options.id} cannot start: ${known.missing}`;
+      return this.halt({ reason: 'not-started', message });
+    }
     const missing = missingPartIn(status, this.stderr.recent);
     if (missing === undefined) return this.end(endOf(status, this.stderr.recent, fatalStack));
     const remedy =

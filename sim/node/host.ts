@@ -68,7 +68,7 @@ export async function compileProgram(
 /** The last process of a command, with those before it. */
 export async function compileCommand(steps: readonly Step[]): Promise<CompiledProgram> {
   const all = [];
-  for (const { file, env, args, onFailure, ...command } of steps) {
+  for (const { file, env, args, onFailure, flags: _, ...command } of steps) {
     const given = { env, args };
     all.push({ ...(await compileProgram(file, given, command)), given, onFailure });
   }

@@ -40,8 +40,10 @@ const DOCUMENT = [
   /^content-type: *(?:application\/(?:\S+\+)?(?:json|xml)|text\/(?:html|csv|xml))(?![\w-])/im,
 ];
 
+export const isDocument = (head: string): boolean => DOCUMENT.some((header) => header.test(head));
+
 /** A document that still grows this long after its head is a stream, such as a feed of changes. */
-const STREAM_MS = 30_000;
+export const STREAM_MS = 30_000;
 
 interface Body {
   readonly beganAt: number;
@@ -63,7 +65,7 @@ function isAnswered(response: ServerResponse, now: number): boolean {
   // A response to HEAD has no body, nor has one with status 204 or 304.
   if (response.writableEnded || Reflect.get(response, '_hasBody') === false) return true;
   const head = String(Reflect.get(response, '_header'));
-  if (!DOCUMENT.some((header) => header.test(head))) return true;
+  if (!isDocument(head)) return true;
   const { bytesWritten: bytes } = response.req.socket;
   const { beganAt = now, bytes: before = bytes } = bodies.get(response) ?? {};
   bodies.set(response, { beganAt, bytes, isBlocked: response.writableLength > 0 });

@@ -4,14 +4,12 @@ import { fileURLToPath } from 'node:url';
 import { z, type ZodType } from 'zod';
 import {
   BundleError,
-  compileCommand,
   compileProgram,
   type CompiledProgram,
   type Executable,
   layoutOf,
   resultCache,
 } from '../node/index.ts';
-import { isForLinux, linuxExecutable } from '../linux/index.ts';
 import type { Invariant } from '../engine/index.ts';
 import { CLIENT, hostNames, isCommand, isFilePath, PROGRAMS } from '../scenario/index.ts';
 import type { ComposeConfig, ProgramConfig, ProgramsConfig } from '../scenario/index.ts';
@@ -27,6 +25,7 @@ import type { Finally } from './phases/call-finally.ts';
 import { FinalCheck } from './phases/final-check.ts';
 import { hostsFor, hostsOf } from './network/hosts.ts';
 import { programsKind } from './kind.ts';
+import { ownExecutable } from './runtimes.ts';
 import { asClient } from './phases/clients.ts';
 import { lateServersAmong, phasesOf } from './phases/index.ts';
 import { roleOf } from './phases/state.ts';
@@ -86,6 +85,8 @@ function runnable(
       `there is no stand-in "${run}": use one of ${known}, or a path that starts with ./`,
     );
   }
+  if (config.runtime !== undefined)
+    throw new BundleError(`${host}: a stand-in has no runtime; remove that key`);
   const checked = schema.safeParse(options);
   if (!checked.success) {
     const [issue] = checked.error.issues;
@@ -160,30 +161,24 @@ export async function programsEntry(cluster: Cluster): Promise<ProtocolEntry> {
     const command = steps.get(program);
     if (engine !== undefined) engines.add(engine);
     const versions: Executable[] = [];
+    const mounted = mounts.get(program) ?? [];
     for (const version of [file, ...config.next.map((one) => resolve(folder, one))]) {
-      const settings = { env: config.env, args };
-      const last = command?.at(-1);
+      // A later version replaces the command's last file.
+      const own = command?.map((step) =>
+        version !== file && step === command.at(-1) ? { ...step, file: version } : step,
+      );
+      const name = version === file ? config.run : version;
+      const given = { program, config, file: version, name, steps: own, mounts: mounted };
       if (config.run === CLIENT) versions.push(asClient(await compileProgram(version)));
-      else if (command !== undefined && last !== undefined) {
-        // A later version replaces the command's last file.
-        const later = { ...last, file: version };
-        versions.push(
-          await compileCommand(version === file ? command : [...command.slice(0, -1), later]),
-        );
-      } else if (isFilePath(config.run) && isForLinux(version)) {
-        versions.push(
-          await linuxExecutable(version, version === file ? config.run : version, config.env),
-        );
-      } else {
-        versions.push(
-          await (isFilePath(config.run)
-            ? compileProgram(version, settings)
-            : compileStandIn(version)),
-        );
-      }
+      else if (isFilePath(config.run) || isCommand(config.run))
+        versions.push(await ownExecutable(given));
+      else versions.push(await compileStandIn(version));
     }
     const restartMs = restartOf(config);
-    const layout = layoutOf(mounts.get(program) ?? [], versions[0]?.folders[0] ?? '');
+    // A Linux machine lays its mounts over the host's files itself.
+    const layout = versions[0]?.checksItself
+      ? []
+      : layoutOf(mounted, versions[0]?.folders[0] ?? '');
     for (const id of ids) {
       const spec = {
         id,
@@ -195,6 +190,7 @@ export async function programsEntry(cluster: Cluster): Promise<ProtocolEntry> {
         hosts,
         ...(layout.length > 0 && { layout }),
         stopSignal: stopSignals?.get(program),
+        ...(cluster.checks?.length && versions[0]?.checksItself && { watchesHttp: true }),
       };
       specs.push(cluster.hasPhases === true ? { ...spec, role: roleOf(config) } : spec);
     }

@@ -24,6 +24,7 @@ import {
   type Note,
 } from '../node/index.ts';
 import { describePart, nameOfPart, shortText } from '../stand-ins/decoders/index.ts';
+import { takeInput } from './checks/service/wire.ts';
 import { kernel, timeoutOf } from './network/kernel.ts';
 import { checkSimulated } from './not-simulated.ts';
 import { begin, placeOf, stepAfter } from './phases/processes.ts';
@@ -260,7 +261,7 @@ function onMessage(state: ProgramState, from: NodeId, message: Message, effects:
 function take(state: ProgramState, input: Input, effects: Actions): void {
   if (state.ended !== null || state.phase === 'waiting') return;
   const moment = momentOf(effects, state.setupMs);
-  const outputs = state.life.take(input, moment);
+  const outputs = takeInput(state.life, input, moment);
   const { acts, wakeAt, end, harsh, logs } = outputs;
   const { said, shown, notes } = readReports(state, outputs, effects.self);
   if (state.reports !== undefined) advancePhase(state, outputs);

@@ -93,13 +93,14 @@ export function setupProgram(programs: ProgramsConfig, run: string): SetupProgra
   const own = Object.entries(programs).filter(
     ([, one]) => isFilePath(one.run) || isCommand(one.run),
   );
-  const [like, { env = {}, cwd } = {}] =
+  const [like, { env = {}, cwd, runtime } = {}] =
     own.find(([, { ready }]) => ready !== 'exit') ?? own[0] ?? [];
   const config = programConfig.parse({
     run,
     env,
     ready: 'exit',
     ...(cwd !== undefined && { cwd }),
+    ...(runtime !== undefined && { runtime }),
   });
   return { name: freeName('setup', programs), like, config };
 }

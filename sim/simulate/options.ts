@@ -28,6 +28,11 @@ import { missingFiles, missingSetup } from './missing-files.ts';
 export interface ProgramOptions {
   /** A file relative to the test (`./worker.ts`), a command (`npm start`), or a stand-in. */
   readonly run: string | StandIn;
+  /**
+   * `'node'` runs it on the real `node` executable, with native add-ons, worker threads and child
+   * processes. That is slower than the default, the simulated Node.js, and needs Linux on x64.
+   */
+  readonly runtime?: 'node';
   /** Its working directory, relative to the test. */
   readonly cwd?: string;
   /**

@@ -22,6 +22,9 @@ const COMPILERS = new RegExp(
     '|@swc-node/register|@swc/register|@babel/register|@esbuild-kit/[\\w-]+)(?:/|$)',
 );
 
+/** Flags that are applied here, or are for development. */
+const NOT_PASSED = /^-(?:r\b|-(?:require|import|(?:experimental-)?loader|env-file|watch|inspect))/;
+
 const ENDINGS = ['', '.js', '.json', '.ts', '.mjs', '.cjs', '/index.js', '/index.ts'];
 
 /** `known` is the entry file, if the caller has found it on this machine already. */
@@ -49,7 +52,7 @@ export function runNode(args: readonly string[], call: Call, shell: Shell, known
   if (cwd === undefined) throw new CommandError(`the project has no folder for ${call.cwd}`);
   for (const [name] of flags) {
     if (/^(?:-C|--(?:conditions|unhandled-rejections))$/.test(name)) {
-      shell.found.notes.add(`the flag ${name} of node is not applied`);
+      shell.found.notes.add(`the flag ${name} of node is applied only by runtime: 'node'`);
     }
   }
   const loaders = valuesOf(flags, /loader$/).filter((name) => !COMPILERS.test(name));
@@ -57,7 +60,19 @@ export function runNode(args: readonly string[], call: Call, shell: Shell, known
   const preloads = [...valuesOf(flags, /^(?:-r|--require)$/), ...valuesOf(flags, /^--import$/)]
     .filter((name) => !COMPILERS.test(name.replace(/^.*node_modules\//, '')))
     .map((name) => (/^[./]/.test(name) ? moduleAt(name, call, shell) : packageAt(name, cwd)));
-  shell.steps.push({ file, args: rest, env, preloads, cwd });
+  const kept = flags
+    .map(([name, value]) =>
+      value === '' ? name : `${name === '-C' ? '--conditions' : name}=${value}`,
+    )
+    .filter((flag) => !NOT_PASSED.test(flag) && process.allowedNodeEnvironmentFlags.has(flag));
+  shell.steps.push({
+    file,
+    args: rest,
+    env,
+    preloads,
+    cwd,
+    ...(kept.length > 0 && { flags: kept }),
+  });
 }
 
 /** An env file in the format of Node and dotenv. */

@@ -11,6 +11,8 @@ export interface Step {
   readonly env: Env;
   /** Modules of `--require` and `--import`, as paths. */
   readonly preloads: readonly string[];
+  /** The other flags of `node`, which only the real one applies. */
+  readonly flags?: readonly string[];
   readonly cwd: string;
   /** The index of the step that follows if this one fails; left out, the command fails. */
   onFailure?: number;

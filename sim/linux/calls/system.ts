@@ -29,6 +29,7 @@ const [LAST_RESOURCE, UNLIMITED, ALL_PROCESSORS] = [15, -1, (1 << PROCESSORS) - 
 const [SCHED_FIFO, SCHED_RR, PRIO_PROCESS, PRIO_USER] = [1, 2, 0, 2];
 /** Registering for the expedited private barrier, with and without a sync of the cores, and it. */
 const BARRIERS = 0b111_1000;
+const CAPABILITY_VERSIONS = [0x1998_0330, 0x2007_1026, 0x2008_0522];
 
 const amount = (limit: number) => (limit < 0 ? Infinity : limit);
 
@@ -64,6 +65,13 @@ export const systemCalls = {
   ...always(E.NOSYS, ABSENT_CALLS),
   ...always(USER, ['getuid', 'geteuid', 'getgid', 'getegid']),
   ...always(0, ['getgroups', 'sched_getscheduler']),
+  /** A node has no capabilities. The header begins with the version, and the first has one set. */
+  capget(thread, header, to) {
+    const version = thread.process.memory.readInt(header);
+    if (CAPABILITY_VERSIONS.includes(version))
+      return give(thread, to, Buffer.alloc(version === CAPABILITY_VERSIONS[0] ? 12 : 24));
+    return give(thread, header, ints(CAPABILITY_VERSIONS[2] as number), to === 0 ? 0 : E.INVAL);
+  },
   getresuid: giveIds,
   getresgid: giveIds,
   set_robust_list: (_thread, _list, size) => (size === ROBUST_LIST_SIZE ? 0 : E.INVAL),

@@ -1,5 +1,6 @@
 /** The host's files, which nodes may read. They are assumed not to change while a test runs. */
 import { closeSync, lstatSync, openSync, readdirSync, readlinkSync, readSync } from 'node:fs';
+import { derivedText, sourceOf } from '../../node/index.ts';
 import { E } from '../abi.ts';
 import type { Bytes } from '../elf.ts';
 import { fail } from '../errors.ts';
@@ -11,6 +12,8 @@ export interface HostEntry {
   /** In milliseconds since 1970. Python compares it with the time in a `.pyc` file. */
   readonly modified: number;
   readonly target: string;
+  /** The content of a file that Schism derives from a host file, such as compiled TypeScript. */
+  readonly derived?: Buffer;
 }
 
 const entries = new Map<string, HostEntry | null>();
@@ -28,6 +31,12 @@ export function hostEntry(path: string): HostEntry | null {
 }
 
 function lookUp(path: string): HostEntry | null {
+  if (sourceOf(path) !== path) {
+    const text = hostEntry(sourceOf(path))?.kind === 'file' ? derivedText(path) : null;
+    if (text === null) return null;
+    const derived = Buffer.from(text);
+    return { kind: 'file', mode: 0o644, size: derived.length, modified: 0, target: '', derived };
+  }
   try {
     const stats = lstatSync(path, { throwIfNoEntry: false });
     if (stats === undefined) return null;
@@ -53,10 +62,11 @@ export function hostNames(path: string): string[] {
 
 /** `path` has no symbolic link. */
 export function hostBytes(path: string): Bytes {
-  const size = hostEntry(path)?.size ?? 0;
+  const { size = 0, derived } = hostEntry(path) ?? {};
   return {
     size,
     read(offset, length) {
+      if (derived !== undefined) return derived.subarray(offset, offset + length);
       const bytes = Buffer.allocUnsafe(Math.max(Math.min(length, size - offset), 0));
       if (bytes.length === 0) return bytes;
       let descriptor: number;

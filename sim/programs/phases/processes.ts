@@ -18,6 +18,8 @@ interface NodeSpec extends Pick<StartOptions, 'id' | 'env' | 'args' | 'hosts' | 
   readonly versions: readonly Executable[];
   readonly role?: Role;
   readonly pipe?: unknown;
+  /** Its HTTP requests are read from its connections, because its runtime does not report them. */
+  readonly watchesHttp?: boolean;
 }
 
 interface Place {

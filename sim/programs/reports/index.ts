@@ -1,6 +1,6 @@
 /** `observe` and `operation` for programs in any language, as lines on standard error. */
 import { ModuleError } from '../../engine/index.ts';
-import type { Note, Operations, Outputs } from '../../node/index.ts';
+import { EXIT, OBSERVED, type Note, type Operations, type Outputs } from '../../node/index.ts';
 import { checkServer, withReport } from './raft-state.ts';
 import { BadReport, hasReport, scan, type Fields } from './scan.ts';
 
@@ -44,7 +44,10 @@ function read(state: Reporting, outputs: Outputs): Tick {
   let last: string | null = null;
   for (const { fields, text } of reports) {
     if ('operation' in fields) notes.push(noteOf(fields, next, text));
-    else [shown, last] = [withReport(shown ?? state.shown, fields, text), text];
+    else if (OBSERVED in fields)
+      shown = { ...(shown ?? state.shown), ...(fields[OBSERVED] as Fields) };
+    else if (!(EXIT in fields))
+      [shown, last] = [withReport(shown ?? state.shown, fields, text), text];
   }
   if (shown !== null && last !== null) checkServer(shown, last);
   state.reporter = Object.freeze(next);
@@ -52,7 +55,7 @@ function read(state: Reporting, outputs: Outputs): Tick {
   return { said, notes, shown: shown && Object.freeze(shown) };
 }
 
-const OPERATION_FIELDS = ['operation', 'input', 'outcome', 'output'];
+const OPERATION_FIELDS = ['operation', 'input', 'outcome', 'output', 'noData'];
 const OPERATION_EXAMPLE =
   'Begin with {"operation":1,"input":{"type":"read","key":"x"}}, and end with ' +
   '{"operation":1,"outcome":"ok","output":7}';
@@ -62,7 +65,7 @@ function noteOf(
   reporter: { begun: number; readonly open: Record<string, number> },
   text: string,
 ): Note {
-  const { operation, input = null, outcome = null, output = null } = fields;
+  const { operation, input = null, outcome = null, output = null, noData } = fields;
   const bad = (problem: string) => new BadReport(`${problem}. ${OPERATION_EXAMPLE}`, text);
   const unknown = Object.keys(fields).find((name) => !OPERATION_FIELDS.includes(name));
   if (unknown !== undefined) throw bad(`an operation has no field ${unknown}`);
@@ -84,5 +87,5 @@ function noteOf(
   }
   if (id === undefined) throw bad(`operation ${key} is not open`);
   delete reporter.open[key];
-  return { id, input: null, outcome, output };
+  return { id, input: null, outcome, output, ...(typeof noData === 'string' && { noData }) };
 }

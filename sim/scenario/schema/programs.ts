@@ -31,6 +31,10 @@ export const programConfig = z
       .string()
       .min(1)
       .describe('A file (./worker.ts), a command (npm start), or a stand-in (redis).'),
+    runtime: z
+      .literal('node', { error: "expected 'node', or no runtime for the simulated Node.js" })
+      .optional()
+      .describe('`node`: the real executable runs it, with add-ons, threads and child processes.'),
     cwd: z.string().min(1).optional().describe('The folder in which it runs.'),
     hosts: z
       .array(z.string().regex(HOST, { error: 'expected a host name, or localhost:5433:5432' }))

@@ -129,6 +129,8 @@ void machine(void) {
   CALL(setrlimit, RLIMIT_NOFILE, &((struct rlimit){5, 4})), CALL(prlimit64, 0, RLIMIT_NOFILE, &((struct rlimit){20, 30}), 0);
   CALL(getrlimit, RLIMIT_NOFILE, &limit), SHOW(limit.rlim_cur), SHOW(limit.rlim_max), CALL(getrlimit, 99, &limit);
   CALL(dup2, 1, 20), CALL(fcntl, 1, F_DUPFD, 19), CALL(fcntl, 1, F_DUPFD, 19);
+  int header[2] = {7, 0};
+  CALL(capget, header, text), SHOW(header[0]), CALL(capget, header, text), CALL(capget, BAD, text);
   CALL(getrusage, RUSAGE_SELF, text), CALL(getrusage, 9, text), CALL(getcpu, &core, 0);
   TRY(sched_getaffinity, 0, 128, empty()), SHOW(CPU_ISSET(core, (cpu_set_t *)text)), CALL(sched_getaffinity, 0, 1, text);
   CALL(sched_setaffinity, 0, 128, text), CALL(sched_setaffinity, 0, 128, empty());

@@ -1,0 +1,101 @@
+/**
+ * Runs first in each process and thread of a real `node`. It prints what `observe` and `operation`
+ * get, and how the program ends, as the reports that any executable may print.
+ */
+import { readFileSync, writeSync } from 'node:fs';
+import Module from 'node:module';
+import { inspect } from 'node:util';
+import { isMainThread, threadId } from 'node:worker_threads';
+import { DOOR, type Door } from '../observe.ts';
+import { plain } from '../plain.ts';
+import { compiled, imported } from './ask-host.ts';
+import { EXIT, FIRST_PROCESS, OBSERVED, OWN_MODULE, type Exit } from './names.ts';
+
+function report(fields: object): void {
+  const line = Buffer.from(`schism: ${JSON.stringify(fields)}\n`);
+  try {
+    for (let at = 0; at < line.length;) at += writeSync(2, line, at);
+  } catch {
+    // The parent of this process has closed its standard error, or does not read it.
+  }
+}
+
+let operations = 0;
+const nameOf = (id: number) => `${process.pid}.${threadId}.${id}`;
+
+const door: Door = {
+  observe: (view) => report({ [OBSERVED]: plain(view, 'observed') }),
+  begin(input) {
+    report({ operation: nameOf(++operations), input: plain(input, 'the operation') });
+    return operations;
+  },
+  end(id, outcome, output) {
+    try {
+      report({ operation: nameOf(id), outcome, output: plain(output, 'the answer') });
+    } catch (error) {
+      // Do not throw: the program would mistake it for a failed operation. The checker reports it.
+      report({ operation: nameOf(id), outcome, noData: (error as Error).message });
+    }
+  },
+};
+if (!(DOOR in globalThis)) Object.defineProperty(globalThis, DOOR, { value: door });
+
+/** Node looks both up on `process` at each use, so that they can be wrapped. */
+interface Exits {
+  reallyExit: (code: number) => never;
+  /** Calls the program's handlers, and then its `exit` listeners. False: the process must end. */
+  _fatalException: (error: unknown, isRejection: boolean) => boolean;
+}
+
+/** The exit code alone does not tell a crash from a deliberate exit. */
+function reportExits(): void {
+  const exits = process as unknown as Exits;
+  const { reallyExit, _fatalException: handle } = exits;
+  const tell = (exit: Exit) => report({ [EXIT]: exit });
+  process.on('exit', () => tell({ isDone: true }));
+  exits.reallyExit = (code) => {
+    tell({});
+    return reallyExit.call(process, code);
+  };
+  exits._fatalException = (error, isRejection) => {
+    if (handle.call(process, error, isRejection)) return true;
+    const { stack = inspect(error), code } = Object(error) as { stack?: unknown; code?: unknown };
+    tell({ error: String(stack), ...(typeof code === 'string' && { errorCode: code }) });
+    // Node would also print the error, and the report would show it twice.
+    return reallyExit.call(process, Number(process.exitCode ?? 1));
+  };
+}
+
+if (isMainThread && FIRST_PROCESS in process.env) {
+  delete process.env[FIRST_PROCESS];
+  reportExits();
+}
+
+interface Loader {
+  _extensions: object;
+  _resolveFilename: (name: string, parent?: { filename?: string }, ...rest: unknown[]) => string;
+}
+
+const loader = Module as unknown as Loader;
+const resolveInNode = loader._resolveFilename;
+
+loader._resolveFilename = function resolve(name, parent, ...rest) {
+  const onHost = () => imported(name, parent?.filename ?? '');
+  try {
+    return (OWN_MODULE.test(name) && onHost()) || resolveInNode.call(this, name, parent, ...rest);
+  } catch (error) {
+    const path = onHost();
+    if (path === null) throw error;
+    return path;
+  }
+};
+
+function loadTypeScript(module: { _compile(code: string, file: string): void }, file: string) {
+  module._compile(compiled(file, 'cjs') ?? readFileSync(file, 'utf8'), file);
+}
+
+// Not enumerable, so that Node does not try these endings for the imports of packages.
+for (const ending of ['.ts', '.cts', '.mts', '.tsx', '.jsx']) {
+  const property = { value: loadTypeScript, enumerable: false, writable: true, configurable: true };
+  Object.defineProperty(loader._extensions, ending, property);
+}

@@ -1,0 +1,108 @@
+/** Chooses what runs a user's program: the simulated Node.js, the real one, or only Linux. */
+import { existsSync, realpathSync } from 'node:fs';
+import { dirname, join } from 'node:path';
+import type { Step } from '../compose/index.ts';
+import { isForLinux, linuxExecutable, USUAL_PATH, type Missing } from '../linux/index.ts';
+import { BundleError, compileCommand, compileProgram, EXIT, foldersOf } from '../node/index.ts';
+import { layoutOf, nodeOptionsFor, sourceOf } from '../node/index.ts';
+import type { End, Executable, Exit, Placed } from '../node/index.ts';
+import { isFilePath, type ProgramConfig } from '../scenario/index.ts';
+
+type Mounts = Parameters<typeof layoutOf>[0];
+
+interface Own {
+  readonly program: string;
+  readonly config: ProgramConfig;
+  readonly file: string;
+  /** The file as messages name it. */
+  readonly name: string;
+  /** Set for a command, and for a file with a `cwd` or a container. */
+  readonly steps: readonly Step[] | undefined;
+  readonly mounts: Mounts;
+}
+
+export async function ownExecutable(own: Own): Promise<Executable> {
+  const { program, config, file, name, steps, mounts } = own;
+  const { env, args, runtime } = config;
+  if (isFilePath(config.run) && isForLinux(file)) {
+    if (runtime !== undefined)
+      throw new BundleError(`${program}: ${name} is not JavaScript, so it has no runtime`);
+    const [step] = steps ?? [];
+    if (step === undefined) return linuxExecutable(file, name, env);
+    const cwd = realpathSync(step.cwd);
+    const place = { cwd, layout: hostLayout(mounts, cwd) };
+    return { ...(await linuxExecutable(file, name, env, place)), given: { env, args: step.args } };
+  }
+  if (runtime === undefined)
+    return steps === undefined ? compileProgram(file, { env, args }) : compileCommand(steps);
+  const all = [];
+  for (const step of steps ?? [{ file, args, env, preloads: [], cwd: foldersOf(file)[0] }])
+    all.push({ ...(await onRealNode(step, program, mounts)), onFailure: step.onFailure });
+  return { ...(all.pop() as Executable), before: all };
+}
+
+/** On Linux a project stays at its own path, and `/app` is a link to it. */
+function hostLayout(mounts: Mounts, root: string): Placed[] {
+  const real = (one: Placed) =>
+    one.target === undefined ? one : { ...one, target: root + one.target.slice('/app'.length) };
+  // A link must not hide the project, which may itself lie below a path such as /app.
+  const hides = ({ path, target }: Placed) =>
+    target !== undefined && `${root}/`.startsWith(`${path}/`);
+  return [...layoutOf(mounts, root), { path: '/app', target: '/app' }]
+    .map(real)
+    .filter((one) => !hides(one));
+}
+
+/** It is the `node` that runs Schism, for which the project's add-ons were installed. */
+async function onRealNode(step: Step, program: string, mounts: Mounts): Promise<Executable> {
+  if (!existsSync(step.file)) throw new BundleError(`Could not resolve "${step.file}"`);
+  const cwd = realpathSync(step.cwd);
+  const [root] = foldersOf(join(cwd, 'index.js'));
+  const given = nodeOptionsFor({ ...step, cwd });
+  const folders = [join(root, 'node_modules/.bin'), dirname(process.execPath), ...USUAL_PATH];
+  const executable = await linuxExecutable(
+    process.execPath,
+    `${program}, with runtime: 'node',`,
+    {},
+    {
+      cwd,
+      env: { PATH: [...new Set(folders)].join(':') },
+      layout: hostLayout(mounts, root),
+      explainExit: (code, printed) => endOf(code, printed, root),
+    },
+  );
+  return { ...executable, given };
+}
+
+const EXIT_REPORT = `schism: {"${EXIT}":`;
+const NOT_INSTALLED = /^(?:(?:ERR_)?MODULE_NOT_FOUND|ERR_DLOPEN_FAILED)$/;
+/** Packages that search for their add-on throw errors of their own. */
+const NO_ADD_ON =
+  /Could not locate the bindings file|No native build was found|Cannot find native binding|Could not load the "sharp"/;
+
+/** The same `End` as in the simulated Node.js; null if `node` has ended without a report. */
+function endOf(code: number, printed: readonly string[], root: string): End | Missing | null {
+  const line = printed.findLast((one) => one.includes(EXIT_REPORT));
+  if (line === undefined) return null;
+  const json = line.slice(line.indexOf(EXIT_REPORT) + EXIT_REPORT.length, -1);
+  const { error, errorCode = '', isDone } = parsed(json);
+  if (error === undefined) return { code, ...(isDone && { isDone }) };
+  const lines = error
+    .replaceAll(/file:\/\/(?=\/)/g, '')
+    .replaceAll(`${root}/`, '')
+    .split('\n')
+    .filter((one) => !/^ +at .*\bnode:/.test(one) && sourceOf(one) === one);
+  if (!NOT_INSTALLED.test(errorCode) && !NO_ADD_ON.test(error))
+    return { code, error: lines.join('\n') };
+  const remedy = `Install the project's packages with Node.js ${process.version}, and their scripts`;
+  return { missing: `${lines[0]?.replace(/\.?(?: Tried:)?$/, '')}. ${remedy}` };
+}
+
+/** A program may print anything. */
+function parsed(json: string): Exit {
+  try {
+    return Object(JSON.parse(json)) as Exit;
+  } catch {
+    return {};
+  }
+}
