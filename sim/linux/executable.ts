@@ -1,5 +1,5 @@
 /** Prepares a Linux executable or a `#!` script to run as a node. */
-import { realpathSync } from 'node:fs';
+import { realpathSync, statSync } from 'node:fs';
 import { dirname } from 'node:path';
 import { NativeError } from '../io/index.ts';
 import { BundleError, Outputs, StoredDisk, type Executable } from '../node/index.ts';
@@ -62,22 +62,34 @@ export async function linuxExecutable(
 function missingLibraries(program: Program, env: Variables): string[] {
   const elf = readElf(hostBytes(realpathSync(program.path)));
   if ('problem' in elf || elf.interpreter?.includes('ld-linux') !== true) return [];
-  const hosts = { address: () => null, node: () => null };
-  const listing = { ...env, LD_TRACE_LOADED_OBJECTS: '1' };
-  const options = {
-    id: 'ldd',
-    hosts,
-    seed: 0,
-    disk: new StoredDisk().disk,
-    args: [],
-    env: listing,
-  };
-  const outputs = new Outputs(() => '');
-  const machine = new Machine(program, options, outputs);
-  machine.step({ kind: 'start' }, { wall: 0, steady: 0, diskError: null, dns: null }, outputs);
-  machine.dispose();
-  const names = outputs.said.map((line) =>
+  const names = linesOf(program, [], { ...env, LD_TRACE_LOADED_OBJECTS: '1' }).map((line) =>
     /(\S+) => not found|version `(\S+)' not found/.exec(line),
   );
   return [...new Set(names.flatMap((found) => found?.[1] ?? found?.[2] ?? []))];
+}
+
+const printed = new Map<string, string>();
+
+/** What a short command prints on the model, such as `--version`. */
+export async function outputOf(path: string, args: string[], env: Variables): Promise<string> {
+  const key = JSON.stringify([path, statSync(path).mtimeMs, args, env]);
+  if (!printed.has(key)) printed.set(key, linesOf(await openProgram(path), args, env).join('\n'));
+  return printed.get(key) as string;
+}
+
+const MOST_STEPS = 200;
+
+function linesOf(program: Program, args: string[], env: Variables): string[] {
+  const hosts = { address: () => null, node: () => null };
+  const options = { id: 'host', hosts, seed: 0, disk: new StoredDisk().disk, args, env };
+  const outputs = new Outputs(() => '');
+  const machine = new Machine(program, options, outputs);
+  for (let step = 0; step < MOST_STEPS && outputs.end === null; step++) {
+    const steady = step === 0 ? 0 : (outputs.wakeAt ?? Infinity);
+    if (steady === Infinity) break;
+    const moment = { wall: steady, steady, diskError: null, dns: null };
+    machine.step({ kind: step === 0 ? 'start' : 'wake' }, moment, outputs);
+  }
+  machine.dispose();
+  return outputs.said;
 }

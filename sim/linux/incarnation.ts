@@ -16,7 +16,6 @@ interface Origin {
 }
 
 export class Incarnation implements Process {
-  readonly isUserCode = true;
   /** A call that is not modelled ends the process, so none can be caught. */
   readonly refused = null;
   private readonly origin: Origin;
@@ -45,6 +44,9 @@ export class Incarnation implements Process {
   }
   get id(): object {
     return this.origin;
+  }
+  get isUserCode(): boolean {
+    return this.origin.history.options.isStandIn !== true;
   }
   get harsh(): HostPlan {
     return this.origin.history.options.harsh ?? {};

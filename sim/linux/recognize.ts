@@ -1,6 +1,6 @@
 /** Tells the programs for the simulated Node.js from those that need the model of Linux. */
 import { accessSync, closeSync, constants, openSync, readSync, statSync } from 'node:fs';
-import { delimiter, extname, isAbsolute, join } from 'node:path';
+import { delimiter, extname, isAbsolute, join, resolve } from 'node:path';
 
 const JAVASCRIPT = /^\.(?:[cm]?[jt]sx?|json)$/;
 const HEAD_SIZE = 65_536;
@@ -33,6 +33,12 @@ export const hostPath = (): string[] =>
 
 export const folderWith = (command: string, folders: readonly string[]): string | undefined =>
   folders.find((folder) => isExecutable(join(folder, command)));
+
+/** A name with a slash is relative to `folder`. Servers often lie outside a user's `PATH`. */
+export function installedCommand(name: string, folder: string): string | undefined {
+  const folders = name.includes('/') ? [folder] : [...hostPath(), '/usr/local/sbin', '/usr/sbin'];
+  return folders.map((one) => resolve(one, name)).find(isExecutable);
+}
 
 /** `problems.ts` explains why one that is for Linux cannot run. */
 export function isForLinux(path: string): boolean {

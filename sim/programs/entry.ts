@@ -13,7 +13,7 @@ import {
 import type { Invariant } from '../engine/index.ts';
 import { CLIENT, hostNames, isCommand, isFilePath, PROGRAMS } from '../scenario/index.ts';
 import type { ComposeConfig, ProgramConfig, ProgramsConfig } from '../scenario/index.ts';
-import { schemaPathOf, setupProgram } from '../scenario/index.ts';
+import { isServer, schemaPathOf, setupProgram } from '../scenario/index.ts';
 import type { ProtocolEntry, SetupProgram } from '../scenario/index.ts';
 import type { Resolved } from '../compose/index.ts';
 import { operationsEnd, stopsInTime } from './checks/hangs.ts';
@@ -32,6 +32,7 @@ import { roleOf } from './phases/state.ts';
 import type { ServiceCheck } from '../scenario/index.ts';
 import { serviceChecks } from './checks/service/checks.ts';
 import { isAllLinux, programsProtocol, type NodeSpec } from './protocol.ts';
+import { serverSpecs, type LoadModule } from './servers/prepare.ts';
 import { raftInvariants } from './checks/raft.ts';
 import { choosePostgres, missingPeer } from '../stand-ins/host.ts';
 import { standIns } from '../stand-ins/index.ts';
@@ -140,7 +141,7 @@ function restartOf({ run, restart }: ProgramConfig): number | null {
 }
 
 /** Compiles every program. Throws a `BundleError` if one of them is invalid. */
-export async function programsEntry(cluster: Cluster): Promise<ProtocolEntry> {
+export async function programsEntry(cluster: Cluster, load?: LoadModule): Promise<ProtocolEntry> {
   const { folder } = cluster;
   const setup =
     cluster.setup === undefined ? undefined : setupProgram(cluster.programs, cluster.setup);
@@ -152,12 +153,18 @@ export async function programsEntry(cluster: Cluster): Promise<ProtocolEntry> {
   // Sequential, because all programs evaluate their packages in the same realm.
   for (const [program, config] of Object.entries(all)) {
     const ids = hostNames({ [program]: config });
-    const { file, args, engine } = runnable(config, { ...cluster, programs }, ids[0] ?? program);
     const hosts = hostsFor(
       program,
       program === setup?.name ? all : programs,
       containers.has(program),
     );
+    if (isServer(config)) {
+      const made = await serverSpecs(program, config, { folder, programs, hosts, load });
+      engines.add(made[0]?.role?.server?.title ?? program);
+      specs.push(...made);
+      continue;
+    }
+    const { file, args, engine } = runnable(config, { ...cluster, programs }, ids[0] ?? program);
     const command = steps.get(program);
     if (engine !== undefined) engines.add(engine);
     const versions: Executable[] = [];

@@ -2,35 +2,20 @@
 import type { AnyMessage, AnyProtocol, Effects, NodeId } from '../engine/index.ts';
 import type { Plain, PowerLoss, WorldView } from '../engine/index.ts';
 import type { MachinePlan } from '../scenario/index.ts';
-import {
-  withLayout,
-  type Placed,
-  losePower,
-  StoredDisk,
-  takeStepsInTime,
-  isolated,
-  type Executable,
-  planFor,
-  type Hosts,
-  needsReset,
-  type Datagram,
-  type End,
-  type Segment,
-  TickCache,
-  momentOf,
-  type Input,
-  type Process,
-  Operations,
-  type Note,
-} from '../node/index.ts';
+import { isolated, losePower, momentOf, needsReset, Operations, planFor } from '../node/index.ts';
+import { StoredDisk, takeStepsInTime, TickCache } from '../node/index.ts';
+import type { Datagram, End, Executable, Hosts, Input, Note } from '../node/index.ts';
+import type { Placed, Process, Segment } from '../node/index.ts';
 import { describePart, nameOfPart, shortText } from '../stand-ins/decoders/index.ts';
 import { takeInput } from './checks/service/wire.ts';
 import { kernel, timeoutOf } from './network/kernel.ts';
 import { checkSimulated } from './not-simulated.ts';
-import { begin, placeOf, stepAfter } from './phases/processes.ts';
+import { begin, firstDisk, placeOf, serverOf, stepAfter } from './phases/processes.ts';
 import { advancePhase, firstPhase, healthUrlOf } from './phases/state.ts';
 import type { PhaseState, Role } from './phases/state.ts';
 import { readReports, type Reporter } from './reports/index.ts';
+import { localSegments, receiveLocal } from './servers/local.ts';
+import { failedStart, readLog } from './servers/running.ts';
 import { beforeSync, plainObservation, serverObservation, type BeforeSync } from './checks/raft.ts';
 
 /** The configuration of the program on one node. */
@@ -104,7 +89,7 @@ type Message = AnyMessage & {
   readonly got?: number;
   readonly datagram?: Datagram;
 };
-type Actions = Effects<Message, 'wake' | 'restart' | 'retransmit' | 'begin' | 'quiet'>;
+type Actions = Effects<Message, 'wake' | 'restart' | 'retransmit' | 'begin' | 'quiet' | 'probe'>;
 
 const LONGEST_MS = 7_200_000;
 const NOTHING = Object.freeze({});
@@ -130,7 +115,7 @@ export function programsProtocol(specs: readonly NodeSpec[]): AnyProtocol {
       if (spec === specs[0] && effects.incarnation === 0) cache.beginRun();
       const disk = durable?.disk ?? firstDisk(spec);
       const state: ProgramState = {
-        life: begin({ spec, cache, step: 0 }, disk.disk, planFor(machine, spec.id), effects),
+        life: begin({ spec, cache }, disk.disk, planFor(machine, spec.id), effects),
         program: spec.program,
         restartMs: spec.restartMs,
         disk,
@@ -145,13 +130,18 @@ export function programsProtocol(specs: readonly NodeSpec[]): AnyProtocol {
       if (state.phase !== 'waiting') launch(state, spec, effects);
       return state;
     },
-    onMessage: handlersOfEveryName(onMessage),
+    // A message is named after its content (`GET`, `EVALSHA`), so one handler serves every name.
+    onMessage: new Proxy(
+      {},
+      { get: (_, name) => (typeof name === 'string' ? onMessage : undefined) },
+    ),
     kernel,
     onTimer: {
       retransmit: (state: ProgramState, effects: Actions, direction: string) =>
         take(state, { kind: 'part', from: effects.self, part: timeoutOf(direction) }, effects),
       wake: (state: ProgramState, effects: Actions) => take(state, { kind: 'wake' }, effects),
-      restart: (state: ProgramState, effects: Actions) => replace(state, 0, effects),
+      restart: (state: ProgramState, effects: Actions) => replace(state, undefined, effects),
+      probe,
       begin(state: ProgramState, effects: Actions): void {
         state.phase = 'starting';
         launch(state, byId.get(effects.self) as NodeSpec, effects);
@@ -214,7 +204,7 @@ export function programsProtocol(specs: readonly NodeSpec[]): AnyProtocol {
 }
 
 /** Starts a process of the node's command in place of the one that has ended. */
-function replace(state: ProgramState, step: number, effects: Actions): void {
+function replace(state: ProgramState, step: number | undefined, effects: Actions): void {
   const { spec, cache } = placeOf(state.life);
   state.life = begin({ spec, cache, step }, state.life.written(), state.life.harsh, effects);
   Object.assign(state, { ended: null, blocked: [], losses: [], shown: NOTHING });
@@ -225,22 +215,18 @@ function replace(state: ProgramState, step: number, effects: Actions): void {
 function launch(state: ProgramState, { role }: NodeSpec, effects: Actions): void {
   const isLast = stepAfter(state.life, { code: 0 }) === null;
   take(state, { kind: 'start' }, effects);
+  if (isLast && role?.server !== undefined) return probe(state, effects);
   const url = isLast ? healthUrlOf(role) : null;
   if (state.phase === 'starting' && url !== null) take(state, { kind: 'health', url }, effects);
 }
 
-export function writeToInput(state: ProgramState, text: string, effects: Actions): void {
-  take(state, { kind: 'stdin', text }, effects);
+function probe(state: ProgramState, effects: Actions): void {
+  for (const part of localSegments(state, serverOf(state.life)?.probes ?? [], effects))
+    take(state, { kind: 'part', from: effects.self, part }, effects);
 }
 
-/** A message is named after its content (`GET`, `EVALSHA`), so one handler serves every name. */
-function handlersOfEveryName(
-  handler: typeof onMessage,
-): Readonly<Record<string, typeof onMessage>> {
-  return new Proxy(
-    {},
-    { get: (_target, name) => (typeof name === 'string' ? handler : undefined) },
-  );
+export function writeToInput(state: ProgramState, text: string, effects: Actions): void {
+  take(state, { kind: 'stdin', text }, effects);
 }
 
 function onMessage(state: ProgramState, from: NodeId, message: Message, effects: Actions): void {
@@ -261,11 +247,15 @@ function onMessage(state: ProgramState, from: NodeId, message: Message, effects:
 function take(state: ProgramState, input: Input, effects: Actions): void {
   if (state.ended !== null || state.phase === 'waiting') return;
   const moment = momentOf(effects, state.setupMs);
-  const outputs = takeInput(state.life, input, moment);
+  const { life } = state;
+  const outputs = takeInput(life, input, moment);
   const { acts, wakeAt, end, harsh, logs } = outputs;
-  const { said, shown, notes } = readReports(state, outputs, effects.self);
+  const { said: lines, shown, notes } = readReports(state, outputs, effects.self);
+  const server = life.isUserCode ? undefined : serverOf(life);
+  const said = server === undefined ? lines : readLog(state, server, lines);
   if (state.reports !== undefined) advancePhase(state, outputs);
   for (const act of acts) {
+    if (receiveLocal(state, act)) continue;
     if (act.kind === 'part') effects.send(act.to, act.message);
     else if (act.kind === 'stdout')
       (placeOf(state.life).spec as NodeSpec).pipe?.(state, act.text, effects);
@@ -296,6 +286,7 @@ function take(state: ProgramState, input: Input, effects: Actions): void {
       if (end.error !== undefined) effects.log({ event: 'printed', context: { text: end.error } });
       return replace(state, next, effects);
     }
+    if (server !== undefined && state.phase === 'starting') throw failedStart(state, server, end);
     state.ended = end;
     // A program that has finished its work successfully is not restarted.
     const isOver = input.kind !== 'hang up' && (end.isDone !== true || end.code !== 0);
@@ -311,9 +302,4 @@ function take(state: ProgramState, input: Input, effects: Actions): void {
     const soon = Math.min(Math.max(ms, 0), LONGEST_MS);
     effects.setTimer('wake', soon, soon);
   }
-}
-
-function firstDisk({ role, layout }: NodeSpec): StoredDisk {
-  const stored = role?.prepared?.disk?.fork() ?? new StoredDisk();
-  return layout === undefined ? stored : new StoredDisk(withLayout(stored.disk, layout));
 }

@@ -116,7 +116,7 @@ export async function withCluster(
 ): Promise<Catalogue> {
   const { programsEntry } = await import('../programs/index.ts');
   const entry = await (maelstrom === undefined
-    ? programsEntry(cluster)
+    ? programsEntry(cluster, loadModule)
     : (await import('../maelstrom/entry.ts')).maelstromEntry(maelstrom, cluster));
   // These invariants report errors against the program themselves, so do not blame the rules.
   const invariants = entry.invariants.flatMap((one) =>
@@ -168,7 +168,11 @@ function filesIn(text: string): { path: string[]; value: string | string[] }[] {
   if (cluster === null) return [];
   const { programs, always, eventually, sometimes, describe, client, setup } = cluster;
   const isShort = !isWritten(text, ['programs']);
-  const named = Object.entries(programs).flatMap(([name, { run, next }]) => [
+  const named = Object.entries(programs).flatMap(([name, { run, next, options }]) => [
+    {
+      path: ['programs', name, 'options', 'bin'],
+      value: z.string().catch('').parse(options['bin']),
+    },
     { path: isShort ? ['program'] : ['programs', name, 'run'], value: run },
     { path: ['programs', name, 'next'], value: next },
   ]);

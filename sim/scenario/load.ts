@@ -7,7 +7,7 @@ import { shapeProblems, type Located } from './check/issues.ts';
 import { sortProblems, type Problem } from './check/problems.ts';
 import { scenarioSchema, type Scenario } from './schema/scenario.ts';
 import { timelineEntry } from './schema/faults.ts';
-import { isCommand } from './schema/programs.ts';
+import { isCommand, isServer } from './schema/programs.ts';
 import { beat } from './schema/lesson.ts';
 import { initialNode, scheduleStep } from './schema/schedule.ts';
 import { show } from '../values/index.ts';
@@ -104,7 +104,11 @@ export function filesNamedIn(text: string): string[] {
   } = programsIn(text) ?? {};
   const runs = Object.values(programs).flatMap(({ run, next }) => [run, ...next]);
   const schemas = Object.values(programs).flatMap((one) => schemaPathOf(one) ?? []);
-  const files = [...runs, setup, ...schemas].filter((run) => /[\\/]/.test(run) && !isCommand(run));
+  const bins = Object.values(programs)
+    .filter(isServer)
+    .map(({ options }) => options['bin']);
+  const named = [...runs, setup, ...schemas, ...bins.filter((bin) => typeof bin === 'string')];
+  const files = named.filter((run) => /[\\/]/.test(run) && !isCommand(run));
   return [
     moduleNamedIn(text),
     stateMachineIn(text),

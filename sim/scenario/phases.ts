@@ -1,6 +1,6 @@
 /** The keys that divide a run of programs into phases: `setup`, `ready`, `client` and others. */
 import type { Located } from './check/issues.ts';
-import { clientCount, isCommand, isFilePath, programConfig } from './schema/programs.ts';
+import { clientCount, isCommand, isFilePath, isServer, programConfig } from './schema/programs.ts';
 import type { ProgramConfig, ProgramsConfig } from './schema/programs.ts';
 import { hint } from './suggest.ts';
 
@@ -16,10 +16,11 @@ interface Keys {
   readonly quiet?: unknown;
 }
 
-/** Without any of these keys, faults count from time 0, as in stored traces. */
+/** Without any of these keys or a real server, faults count from time 0, as in stored traces. */
 export function hasPhases({ programs = {}, setup, client, quiet }: Keys): boolean {
   const own = Object.values(programs).flatMap(({ ready, after }) => [ready, after]);
-  return [...own, setup, client, quiet].some((value) => value !== undefined);
+  const hasKey = [...own, setup, client, quiet].some((value) => value !== undefined);
+  return hasKey || Object.values(programs).some(isServer);
 }
 
 /** Adds a program for the clients, so that their machines are ordinary nodes. */
@@ -91,7 +92,7 @@ export interface SetupProgram {
 /** The setup as a job on a machine like that of the first service. */
 export function setupProgram(programs: ProgramsConfig, run: string): SetupProgram {
   const own = Object.entries(programs).filter(
-    ([, one]) => isFilePath(one.run) || isCommand(one.run),
+    ([, one]) => (isFilePath(one.run) || isCommand(one.run)) && !isServer(one),
   );
   const [like, { env = {}, cwd, runtime } = {}] =
     own.find(([, { ready }]) => ready !== 'exit') ?? own[0] ?? [];

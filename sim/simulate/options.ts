@@ -33,6 +33,10 @@ export interface ProgramOptions {
    * processes. That is slower than the default, the simulated Node.js, and needs Linux on x64.
    */
   readonly runtime?: 'node';
+  /** `run` names a module that says how to run an installed server. */
+  readonly server?: true;
+  /** The options for that module. */
+  readonly options?: Readonly<Record<string, unknown>>;
   /** Its working directory, relative to the test. */
   readonly cwd?: string;
   /**

@@ -2,10 +2,14 @@
 import { httpOptions, type HttpRoutes } from './http/options.ts';
 import { mqttOptions, type MqttOptions } from './mqtt/options.ts';
 import { postgresOptions, type PostgresOptions } from './postgres/options.ts';
+import { etcdOptions, type EtcdOptions } from './real/etcd.ts';
+import { natsOptions, type NatsOptions } from './real/nats.ts';
 import { redisOptions, type RedisOptions } from './redis/options.ts';
 import { s3Options, type S3Options } from './s3/options.ts';
 import { sentinelOptions, type SentinelOptions } from './sentinel/options.ts';
 import { smtpOptions, type SmtpOptions } from './smtp/options.ts';
+
+export type { Exchange, Launch, Probe, Server, ServerNode, ViewTools } from './real/server.ts';
 
 export interface StandIn {
   readonly standIn: string;
@@ -15,8 +19,10 @@ export interface StandIn {
 
 /** The schema of each service's options, by the name that a scenario uses. */
 export const standIns = {
+  etcd: etcdOptions,
   http: httpOptions,
   mqtt: mqttOptions,
+  nats: natsOptions,
   postgres: postgresOptions,
   redis: redisOptions,
   s3: s3Options,
@@ -24,7 +30,7 @@ export const standIns = {
   smtp: smtpOptions,
 } as const;
 
-/** A Redis server. */
+/** Redis: an imitation that needs no install, or with `engine: 'server'` the installed one. */
 export const redis = (options: RedisOptions = {}): StandIn => ({
   standIn: 'redis',
   options: redisOptions.parse(options),
@@ -64,4 +70,16 @@ export const smtp = (options: SmtpOptions = {}): StandIn => ({
 export const s3 = (options: S3Options = {}): StandIn => ({
   standIn: 's3',
   options: s3Options.parse(options),
+});
+
+/** The installed etcd. With `count`, a cluster. */
+export const etcd = (options: EtcdOptions = {}): StandIn => ({
+  standIn: 'etcd',
+  options: etcdOptions.parse(options),
+});
+
+/** The installed NATS server, with JetStream. With `count`, a cluster. */
+export const nats = (options: NatsOptions = {}): StandIn => ({
+  standIn: 'nats',
+  options: natsOptions.parse(options),
 });

@@ -12,8 +12,10 @@ import { cli, temporaryFolder } from '../cli/harness.ts';
 import { amount } from '../helpers/amount.ts';
 
 const root = fileURLToPath(new URL('../..', import.meta.url));
-/** Third-party modules must be compiled first, so test/outside/compiled runs those. */
-const files = scenarioFiles(`${root}scenarios`).filter(({ text }) => !text.includes('out/wasm/'));
+/** test/outside runs those that need a compiled third-party module or an installed server. */
+const files = scenarioFiles(`${root}scenarios`).filter(
+  ({ id, text }) => !text.includes('out/wasm/') && !id.startsWith('servers/'),
+);
 
 /** For a scenario with programs, `known` must contain their bundles. */
 function prepared(id: string, known = catalogue, careful = true): Prepared {

@@ -7,8 +7,10 @@ import { wantsViolation } from '../../sim/run/outcome.ts';
 import { ask } from '../helpers/doctor.ts';
 import type { Soak } from './soak.ts';
 
-/** These modules exist only after `npm run build:wasm`. */
-const files = scenarioFiles('scenarios').filter(({ text }) => !text.includes('out/wasm/'));
+/** Some need a module of `npm run build:wasm`, or an installed server. */
+const files = scenarioFiles('scenarios').filter(
+  ({ id, text }) => !text.includes('out/wasm/') && !id.startsWith('servers/'),
+);
 
 export const doctor: Soak = {
   what: 'scenarios; of each violation the doctor has to name the cause',

@@ -1,7 +1,10 @@
 /** The invariants that are checked for all programs, without any rule from the user. */
+import { NotSimulatedError } from '../../engine/index.ts';
 import type { Finding, Invariant, Monitor, NodeView, WorldView } from '../../engine/index.ts';
 import type { End } from '../../node/index.ts';
+import { serverOf } from '../phases/processes.ts';
 import type { ProgramState } from '../protocol.ts';
+import { logText } from '../servers/running.ts';
 import { uncaughtAssertionText } from './assertions.ts';
 
 const stateOf = (node: NodeView | undefined) => (node?.state ?? null) as ProgramState | null;
@@ -66,7 +69,8 @@ export const noMisuse = atNode(
       facts: [{ text: misuse, node, event }],
     };
   },
-  ({ life }) => !life.isUserCode && life.lastTick.acts.some(({ kind }) => kind === 'part'),
+  ({ life }) =>
+    !life.isUserCode && !serverOf(life) && life.lastTick.acts.some(({ kind }) => kind === 'part'),
 );
 
 /** The minimum time that a program gets to recover after the last fault. */
@@ -115,6 +119,13 @@ class CrashLoops implements Monitor {
       if (count < LOOP || lastAt < lastFaultAt || isBack) continue;
       const { id } = nodes[node] as NodeView;
       const when = lastFaultAt > 0 ? ' since the last fault' : '';
+      const state = stateOf(nodes[node]);
+      const server = state && serverOf(state.life);
+      // The cause may be the server or our model of Linux, but it is not the user's code.
+      if (server) {
+        const what = `${id}, ${server.title}, has failed ${count} times${when}`;
+        throw new NotSimulatedError(what + logText(state, last));
+      }
       this.judged = true;
       return {
         message: `${id} is in a crash loop: it has failed ${count} times${when}`,

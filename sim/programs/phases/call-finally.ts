@@ -8,9 +8,11 @@ import { inspect, stripVTControlCharacters } from 'node:util';
 import { NotSimulatedError, type Fact, type Finding, type World } from '../../engine/index.ts';
 import { hostNames, type ProgramsConfig } from '../../scenario/index.ts';
 import { assertionText, type Thrown } from '../checks/assertions.ts';
-import type { ProgramState } from '../protocol.ts';
+import { programOn, type ProgramState } from '../protocol.ts';
+import { serverView } from '../servers/view.ts';
 import { StandInFork, QuestionError } from './ask.ts';
-import { hasView, viewOf, type StandInView } from './views.ts';
+import { serverOf } from './processes.ts';
+import { strict, viewOf, type StandInView } from './views.ts';
 
 /** TypeScript cannot know the names in a Compose file. These need no check for `undefined`. */
 type UsualName =
@@ -72,9 +74,16 @@ export async function callFinally(
 
 function viewsIn(world: World, programs: ProgramsConfig): Record<string, object> {
   const views = Object.entries(programs).flatMap(([name, config]) =>
-    (hasView(config.run) ? hostNames({ [name]: config }) : []).map((host) => {
-      const asked = new StandInFork(world, world.nodeIds.indexOf(host));
-      return [host, viewOf(config.run, host, (...question) => asked.ask(...question))] as const;
+    hostNames({ [name]: config }).flatMap((host) => {
+      const index = world.nodeIds.indexOf(host);
+      const life = programOn(world.nodes[index])?.life;
+      const server = life && serverOf(life);
+      const asking = () => {
+        const fork = new StandInFork(world, index);
+        return fork.ask.bind(fork);
+      };
+      const view = server ? serverView(world, server) : viewOf(config.run, asking);
+      return view === null ? [] : [[host, strict(view, host)] as const];
     }),
   );
   return Object.fromEntries(views);

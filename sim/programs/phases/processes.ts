@@ -9,14 +9,19 @@ import {
   type HostPlan,
   type End,
   type StartOptions,
+  type Placed,
   type Process,
+  StoredDisk,
+  withLayout,
 } from '../../node/index.ts';
+import { asInitialised, isInitialised, type RunningServer } from '../servers/running.ts';
 import { readyPortOf, type Role } from './state.ts';
 
 /** The fields of a spec that determine what starts. */
 interface NodeSpec extends Pick<StartOptions, 'id' | 'env' | 'args' | 'hosts' | 'pid'> {
   readonly versions: readonly Executable[];
   readonly role?: Role;
+  readonly layout?: readonly Placed[];
   readonly pipe?: unknown;
   /** Its HTTP requests are read from its connections, because its runtime does not report them. */
   readonly watchesHttp?: boolean;
@@ -25,8 +30,8 @@ interface NodeSpec extends Pick<StartOptions, 'id' | 'env' | 'args' | 'hosts' | 
 interface Place {
   readonly spec: NodeSpec;
   readonly cache: TickCache;
-  /** The index of the process in its command. */
-  readonly step: number;
+  /** The index of the process in its command. Default: the first that is due. */
+  readonly step?: number | undefined;
 }
 
 /** Keyed by the id of an incarnation, because a node's state may hold only data. */
@@ -36,6 +41,9 @@ const places = new WeakMap<
 >();
 
 export const placeOf = (life: Process): Place => places.get(life.id) as Place;
+
+export const serverOf = (life: Process): RunningServer | undefined =>
+  places.get(life.id)?.spec.role?.server;
 
 export const TRIAL_SEED = 'start-up';
 
@@ -52,19 +60,22 @@ export function begin(
   const args = role?.prepared?.args ?? place.spec.args;
   const last = versions[Math.min(effects.version ?? 0, versions.length - 1)] as Executable;
   const { before = [] } = last;
-  const program = before[place.step] ?? last;
+  const hasInit = role?.server !== undefined && before.length > 0;
+  const step = place.step ?? (hasInit && isInitialised(disk) ? before.length : 0);
+  const program = before[step] ?? last;
+  const own = hasInit && program === last ? asInitialised(disk) : disk;
   const { isStandIn, given } = program;
   const seed = effects.choose(0x1_0000_0000);
   const harsh = isStandIn === true ? withoutDiskBehaviours(plan) : plan;
-  const machine = { id, hosts, seed, harsh, disk: diskAtStart(disk, harsh) };
+  const machine = { id, hosts, seed, harsh, disk: diskAtStart(own, harsh) };
   const { incarnation = 0 } = effects;
   const settings = { env, args, ...given, ...readyPortOf(role), ...(isStandIn && { isStandIn }) };
   const options = { ...machine, ...settings, incarnation, isPiped: pipe !== undefined };
-  const own = pid === undefined ? {} : { pid: pid + PIDS_PER_RESTART * (incarnation % 200) };
+  const ids = pid === undefined ? {} : { pid: pid + PIDS_PER_RESTART * (incarnation % 200) };
   const { runSeed = TRIAL_SEED } = effects;
   const run = program.checksItself && runSeed !== TRIAL_SEED && { runSeed };
-  const life = program.start({ ...options, ...own, ...run }, place.cache);
-  places.set(life.id, { ...place, before });
+  const life = program.start({ ...options, ...ids, ...run }, place.cache);
+  places.set(life.id, { ...place, step, before });
   return life;
 }
 
@@ -73,4 +84,9 @@ export function stepAfter(life: Process, { code }: Pick<End, 'code'>): number | 
   const { before = [], step = 0 } = places.get(life.id) ?? {};
   const next = code === 0 ? step + 1 : (before[step]?.onFailure ?? Infinity);
   return next <= before.length ? next : null;
+}
+
+export function firstDisk({ role, layout }: NodeSpec): StoredDisk {
+  const stored = role?.prepared?.disk?.fork() ?? new StoredDisk();
+  return layout === undefined ? stored : new StoredDisk(withLayout(stored.disk, layout));
 }

@@ -3,6 +3,8 @@ import { EventKind, NotSimulatedError, takeSteps } from '../../engine/index.ts';
 import type { PendingEvent, World } from '../../engine/index.ts';
 import { formatDuration } from '../../values/index.ts';
 import type { ProgramState, NodeSpec } from '../protocol.ts';
+import { probeText } from '../servers/local.ts';
+import { logText } from '../servers/running.ts';
 import type { Role } from './state.ts';
 
 export const STARTUP_LIMITS = { untilUs: 180_000_000, events: 200_000 };
@@ -70,7 +72,7 @@ export class Startup {
   }
 }
 
-function arm(world: World, index: number, timer: string, inUs: number): void {
+export function arm(world: World, index: number, timer: string, inUs: number): void {
   const { schedule, now, eventIndex } = world;
   schedule.arm(EventKind.timer, world.own(index).timers, index, timer, '', now + inUs, eventIndex);
 }
@@ -100,7 +102,7 @@ export function runWhileStarting(world: World, limits: typeof STARTUP_LIMITS): b
 
 function whyNotReady({ id, role }: NodeSpec, state: ProgramState, world: World): string {
   const { ended, lastLine, reports, life } = state;
-  const { ready } = role as Role;
+  const { ready, server } = role as Role;
   const ports = () => [...life.servers().keys()].map((key) => key.split(' ').at(-1)).join(', ');
   let why = 'it does not listen';
   if (ended !== null) {
@@ -116,5 +118,7 @@ function whyNotReady({ id, role }: NodeSpec, state: ProgramState, world: World):
   const isFinal = hasFailed(state) || world.next() === null;
   const never = ready === 'exit' ? 'does not succeed' : 'never becomes ready';
   const when = isFinal ? never : `is not ready after ${waited}`;
+  if (server !== undefined)
+    return `${id}, ${server.title}, ${when}: ${probeText(state, server.probes)}${logText(state, null)}`;
   return `${id} ${when}: ${why}${lastLine === undefined ? '' : `. It last printed: ${lastLine}`}`;
 }

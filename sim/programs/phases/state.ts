@@ -8,11 +8,15 @@ import {
   Operations,
   type Report,
 } from '../../node/index.ts';
+import type { LocalState } from '../servers/local.ts';
+import type { RunningServer, ServerLog } from '../servers/running.ts';
 
 export interface Role {
   /** `listens`: the default. A client starts when all others are ready. */
   readonly ready: NonNullable<ProgramConfig['ready']> | 'listens' | 'client';
   readonly after: readonly string[];
+  /** A real server is ready when its probes have passed, whatever `ready` says. */
+  readonly server?: RunningServer;
   /** Set once, when the setup has run. */
   prepared?: Prepared | undefined;
 }
@@ -29,7 +33,7 @@ export interface Prepared {
 }
 
 /** These fields are absent in a scenario without phases, so its traces stay the same. */
-export interface PhaseState {
+export interface PhaseState extends LocalState, ServerLog {
   phase?: 'waiting' | 'starting' | 'ready';
   readonly reports?: Operations<Report>;
   /** The last line that it printed while it was starting. */
@@ -59,6 +63,7 @@ export function firstPhase(
 }
 
 export function readyPortOf(role: Role | undefined): Pick<StartOptions, 'readyPort'> {
+  if (role?.server !== undefined) return {};
   if (role?.ready === 'listens') return { readyPort: 0 };
   return typeof role?.ready === 'object' && 'port' in role.ready
     ? { readyPort: role.ready.port }

@@ -1,5 +1,6 @@
 /** The objects that `finally` gets for the stand-ins. They call `stand-ins/questions.ts`. */
 import type { Plain } from '../../engine/index.ts';
+import { redisView, type EtcdView, type NatsView } from '../../stand-ins/host.ts';
 import { QuestionError } from './ask.ts';
 import { s3View, smtpView, type S3View, type SmtpView } from './mail-and-s3-views.ts';
 import { postgresView, type PostgresView } from './postgres-view.ts';
@@ -29,35 +30,22 @@ interface RedisView {
 }
 
 /** A host name does not determine its stand-in, so this type has the members of all of them. */
-export type StandInView = PostgresView & S3View & RedisView & SmtpView;
-
-function redisView(ask: Ask): object {
-  const call = async (...words: Word[]) => ask('command', ...words.flat().map(String));
-  const hgetall = async (key: string) => {
-    const list = (await call('hgetall', key)) as string[];
-    return Object.fromEntries(list.flatMap((one, i) => (i % 2 === 0 ? [[one, list[i + 1]]] : [])));
-  };
-  const own: Record<string | symbol, unknown> = { call, hgetall };
-  return new Proxy(own, {
-    get: (_, name) =>
-      name in own || typeof name === 'symbol' || name === 'then'
-        ? own[name]
-        : (...all: Word[]) => call(name, ...all),
-  });
-}
+export type StandInView = PostgresView & S3View & RedisView & SmtpView & EtcdView & NatsView;
 
 /** By the name of the stand-in. */
 const views: Readonly<Record<string, (ask: Ask) => object>> = {
   postgres: postgresView,
-  redis: redisView,
+  redis: (ask) => redisView((words) => ask('command', ...words)),
   s3: s3View,
   smtp: smtpView,
 };
 
-export const hasView = (standIn: string): boolean => Object.hasOwn(views, standIn);
+/** Null if the stand-in has no view. `asking` is called only if it has one. */
+export const viewOf = (standIn: string, asking: () => Ask): object | null =>
+  Object.hasOwn(views, standIn) ? (views[standIn]?.(asking()) ?? null) : null;
 
-export function viewOf(standIn: string, host: string, ask: Ask): object {
-  const view = views[standIn]?.(ask) ?? {};
+/** Reading a member that the view lacks is a mistake of the test. */
+export function strict(view: object, host: string): object {
   return new Proxy(view, {
     get(_, name) {
       const member: unknown = Reflect.get(view, name);

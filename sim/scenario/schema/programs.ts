@@ -35,6 +35,10 @@ export const programConfig = z
       .literal('node', { error: "expected 'node', or no runtime for the simulated Node.js" })
       .optional()
       .describe('`node`: the real executable runs it, with add-ons, threads and child processes.'),
+    server: z
+      .literal(true)
+      .optional()
+      .describe('`run` names a module that says how to run an installed server.'),
     cwd: z.string().min(1).optional().describe('The folder in which it runs.'),
     hosts: z
       .array(z.string().regex(HOST, { error: 'expected a host name, or localhost:5433:5432' }))
@@ -155,3 +159,11 @@ export function hostNames(
 export const isFilePath = (run: string): boolean => /^\.{0,2}\//.test(run);
 
 export const isCommand = (run: string): boolean => !isFilePath(run) && /\s/.test(run);
+
+const ALWAYS_REAL = new Set(['etcd', 'mongodb', 'mysql', 'nats']);
+
+/** Whether it is an installed server that runs on the model of Linux. */
+export function isServer({ run = '', server, options }: Partial<ProgramConfig>): boolean {
+  const isChosen = (run === 'redis' || run === 'sentinel') && options?.['engine'] === 'server';
+  return server === true || isChosen || ALWAYS_REAL.has(run);
+}

@@ -26,10 +26,12 @@ export interface Probe {
 export interface Launch {
   readonly args?: readonly string[];
   readonly env?: Readonly<Record<string, string>>;
-  /** By absolute path, the files on its new disk. A path that ends with a slash is a folder. */
+  /** Its new disk, by paths below /data, /run or /tmp. A final slash makes a folder. */
   readonly files?: Readonly<Record<string, string | Uint8Array>>;
   /** Commands that run once, before its first start. Each begins with an absolute path. */
   readonly init?: readonly (readonly string[])[];
+  /** It starts when these hosts are ready. */
+  readonly after?: readonly string[];
   /** It is ready when these have passed, in this order. Each is repeated until it passes. */
   readonly ready: readonly Probe[];
 }

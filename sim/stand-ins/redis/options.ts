@@ -1,5 +1,6 @@
 /** The options of the Redis server. */
 import { z } from 'zod';
+import { bin, engine } from '../real/options.ts';
 import { defaults, parseAddress, SAVE_POINTS } from './settings.ts';
 
 export const address = z
@@ -11,6 +12,8 @@ const whole = (least: number, usual: number, meaning: string) =>
   z.int32().min(least).default(usual).describe(meaning);
 
 export const redisOptions = z.strictObject({
+  engine,
+  bin,
   port: z.int().min(1).max(65_535).default(defaults.port).describe('The port to listen on.'),
   databases: z
     .int()

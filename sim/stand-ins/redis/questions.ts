@@ -4,16 +4,8 @@ import { answerQuestions } from '../questions.ts';
 import { parseReply } from '../sentinel/replies.ts';
 import { receive } from './execution.ts';
 import { snapshot } from './persistence/snapshot.ts';
-import { isError, type Reply } from './reply.ts';
 import type { Server } from './server.ts';
-
-const asBytes = (text: string) => Buffer.from(text).toString('latin1');
-
-function asText(reply: Reply): unknown {
-  if (isError(reply)) throw new Error(reply.text);
-  if (typeof reply === 'string') return Buffer.from(reply, 'latin1').toString();
-  return Array.isArray(reply) ? reply.map(asText) : reply;
-}
+import { asBytes, asText } from './view.ts';
 
 /**
  * The file with the data of `setup`, for a server without persistence. Only the first start reads

@@ -1,8 +1,11 @@
 /** The options of a Redis Sentinel. */
 import { z } from 'zod';
+import { bin, engine } from '../real/options.ts';
 import { address } from '../redis/options.ts';
 
 export const sentinelOptions = z.strictObject({
+  engine,
+  bin,
   name: z
     .string()
     .regex(/^[\w.-]+$/, 'letters, digits, dots, dashes and underscores')

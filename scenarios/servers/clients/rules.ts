@@ -1,0 +1,10 @@
+/** A number that a server has confirmed is never given out again, unless a write was lost. */
+import type { Rules } from 'schism/programs';
+
+export const always: Rules = {
+  'no number is confirmed twice': ({ app = [] }) => {
+    const all = app.flatMap(({ booked = [] }) => booked as number[]);
+    const twice = all.find((number, i) => all.indexOf(number) < i);
+    return twice === undefined || `number ${twice} is confirmed twice`;
+  },
+};

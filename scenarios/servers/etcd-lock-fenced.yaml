@@ -1,0 +1,9 @@
+# yaml-language-server: $schema=../../schema/scenario.schema.json
+name: a fencing token makes a lock in etcd safe
+description: Each write is a transaction that requires the revision at which its lock was created.
+programs:
+  etcd: { run: etcd }
+  app: { run: ./clients/lock-worker.ts, count: 2, after: [etcd], env: { FENCED: 1 } }
+always: ./clients/rules.ts
+faults: [partition, pause]
+duration: 8s

@@ -1,0 +1,11 @@
+# yaml-language-server: $schema=../../schema/scenario.schema.json
+name: a lock in etcd without a fencing token has two holders
+description: >
+  The lock is a key with a lease. The lease of a paused holder expires, another worker takes the
+  lock, and both book the same number. etcd-lock-fenced.yaml has the fix.
+programs:
+  etcd: { run: etcd }
+  app: { run: ./clients/lock-worker.ts, count: 2, after: [etcd] }
+always: ./clients/rules.ts
+faults: [partition, pause]
+duration: 8s
