@@ -5,6 +5,8 @@ import { LimitReached } from './errors.ts';
 /** A program may choose addresses from here to `HEAP` itself. */
 export const LOWEST = 0x1_0000;
 export const [HEAP, HEAP_SIZE] = [0x2000_0000_0000, 0x1_0000_0000];
+/** Shared mappings of files lie from here to `HEAP`. The stepper's filter knows both addresses. */
+export const FILE_MAPPINGS = 0x1800_0000_0000;
 export const MAPPINGS = HEAP + HEAP_SIZE;
 export const [STACK_TOP, STACK_SIZE] = [0x4fff_0000_0000, 8 * 1024 * 1024];
 export const VDSO = STACK_TOP + PAGE;

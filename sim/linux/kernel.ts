@@ -42,8 +42,7 @@ export interface Kernel {
   /** How often each inode is open. */
   readonly openInodes: Map<number, number>;
   bytesWritten: number;
-  /** The parts of files that live in shared memory; see `calls/memory.ts`. */
-  mappedParts: readonly { inode: number; from: number; to: number }[];
+  locks: readonly FileLock[];
   /** What the current step has done. */
   world: Outputs;
   /** Receives the host paths that the node reads. */
@@ -72,7 +71,8 @@ export interface Process {
   imageBase: number;
   /** A fork would share this memory, so no snapshot can be taken. */
   hasSharedMemory: boolean;
-  /** Its shared mappings. Processes that have one in common hold the same object. */
+  mappings: readonly Mapping[];
+  /** Its shared memory. Processes that have one in common hold the same object. */
   shared: readonly { from: number; to: number }[];
   /** After `vfork`: the thread whose memory it uses until it calls `execve` or ends. */
   lender: Thread | null;
@@ -99,6 +99,8 @@ export interface Thread {
   /** What a call that waits has done so far. It is 0 when a call begins. */
   progress: number;
   readonly futex: { address: number; bits: number; since: number };
+  /** What its call waits for, if that is a lock of `fcntl`. */
+  wantedLock?: FileLock | undefined;
   /** How many of its calls in a row were yields. */
   polls: number;
   /** Set while it spins or yields: it is not chosen before this time. */
@@ -112,6 +114,29 @@ export interface Thread {
   signalStack: { readonly base: number; readonly size: number };
   clearOnExit: number;
   name: string;
+}
+
+/** A shared mapping of a file, between two addresses. */
+export interface Mapping {
+  readonly inode: number;
+  readonly path: string;
+  readonly from: number;
+  readonly to: number;
+  readonly offset: number;
+  readonly protection: number;
+  /** Whether the file was open for writing. */
+  readonly mayWrite: boolean;
+}
+
+export interface FileLock {
+  readonly inode: number;
+  /** An open file, or the id of a process. */
+  readonly owner: OpenFile | number;
+  /** The locks of `flock` and of `fcntl` do not see each other. */
+  readonly isFlock: boolean;
+  readonly isExclusive: boolean;
+  readonly from: number;
+  readonly to: number;
 }
 
 export interface SignalAction {
@@ -157,6 +182,8 @@ export interface OpenFile {
   /** A set of `POLL` bits. A change must set `kernel.hasChanged`. */
   readiness(): number;
   status(kernel: Kernel): Status;
+  /** One of its descriptors is being closed. */
+  release?(kernel: Kernel, process: Process): void;
   /** Its last descriptor has been closed. */
   close(kernel: Kernel): void;
 }
@@ -240,6 +267,7 @@ export function finish(thread: Thread, result: number | typeof NO_RESULT): void 
   thread.waitsFor = null;
   thread.deadline = Infinity;
   thread.progress = 0;
+  thread.wantedLock &&= undefined;
   if (result !== NO_RESULT) thread.process.memory.setResult(thread.slot, result);
 }
 

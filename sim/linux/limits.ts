@@ -9,7 +9,7 @@ export const limits = {
   processes: { most: 64, words: 'has more than 64 processes' },
   printed: { most: 128 * MB, words: 'prints more than 128 MB' },
   lines: { most: 1_000_000, words: 'prints more than 1,000,000 lines' },
-  fileSize: { most: 256 * MB, words: 'writes a file of more than 256 MB' },
+  fileSize: { most: 65_536 * MB, words: 'writes a file of more than 64 GB' },
   written: { most: 1024 * MB, words: 'writes more than 1,024 MB to its disk' },
   files: { most: 200_000, words: 'has more than 200,000 files on its disk' },
   /** Processor seconds without a system call. */

@@ -8,6 +8,7 @@ import { raiseInProcess, sentBy } from './calls/signals.ts';
 import { shareCore } from './core.ts';
 import { deadlockOf, endOf, isDeadlocked, missingPartIn, stackOf } from './ending.ts';
 import { CallError, LimitReached, NotModelled, notModelled } from './errors.ts';
+import { collectStores } from './files/mappings.ts';
 import { addDescriptor } from './files/open-file.ts';
 import { Output } from './files/output.ts';
 import { PipeReader } from './files/pipe.ts';
@@ -107,7 +108,7 @@ export class Machine {
       diskError: null,
       openInodes: new Map(),
       bytesWritten: 0,
-      mappedParts: [],
+      locks: [],
       world,
       hostFiles: new Set(),
     };
@@ -123,6 +124,7 @@ export class Machine {
         shareCore(this.program.empty, kernel.processes);
         this.deliver(input);
         this.run(input, outputs);
+        if (!this.isOver) collectStores(kernel);
       } catch (error) {
         if (error instanceof NotModelled) this.end({ code: 1, refused: error.message });
         else if (error instanceof LimitReached) {

@@ -6,6 +6,7 @@ import { endProcess } from './calls/processes.ts';
 import { deliverSignal, raiseFault } from './calls/signals.ts';
 import { stackOf } from './ending.ts';
 import { CallError, notModelled } from './errors.ts';
+import { collectStores } from './files/mappings.ts';
 import { isMonitor, wakeMonitors } from './go-monitor.ts';
 import { draw, finish, WAITS, type Kernel, type Result, type Thread } from './kernel.ts';
 import { limitReached } from './limits.ts';
@@ -90,6 +91,7 @@ function retryWaits(kernel: Kernel): void {
 /** Runs a thread as far as its next call. */
 function advance(thread: Thread): void {
   const { kernel, process, call } = thread;
+  if (kernel.processes.length > 1) collectStores(kernel, process);
   const fatal = deliverSignal(thread);
   if (fatal !== null) {
     kernel.fatalStack = stackOf(thread);

@@ -1,6 +1,7 @@
 /** The driver's end of the channel to one stepper process (native/stepper.c). */
 import { closeSync, openSync, readSync, writeSync } from 'node:fs';
-import { E, HIGH, PAGE } from './abi.ts';
+import { E, HIGH, PAGE, PROT } from './abi.ts';
+import { FILE_MAPPINGS, HEAP } from './address-space.ts';
 import { callNumber } from './call-names.ts';
 import { fail, LimitReached } from './errors.ts';
 
@@ -37,6 +38,7 @@ const [PIPE, OPEN, CLOSE, MMAP] = ['pipe', 'open', 'close', 'mmap'].map(callNumb
   number,
   number,
 ];
+const MPROTECT = callNumber('mprotect');
 
 /** One buffer serves all steppers, because the driver waits for each report. */
 const report = Buffer.allocUnsafeSlow(HEADER_SIZE + MOST_BYTES);
@@ -60,6 +62,8 @@ export class Stepper {
   readonly layout: Layout;
   /** The processor to which it is bound; -1 if none. */
   core = -1;
+  /** The pages of mapped files that may have changed; see `files/mappings.ts`. */
+  readonly stored = new Set<number>();
   private readonly aheadArguments: AheadArguments;
   private readonly commands: number;
   private readonly reports: number;
@@ -82,6 +86,7 @@ export class Stepper {
 
   /** If the memory is not writable, the next result of a call becomes `EFAULT`. */
   write(address: number, bytes: Uint8Array): void {
+    if (address >= FILE_MAPPINGS && address < HEAP) this.allowStores(address, bytes.length);
     ahead.owner = null;
     for (let from = 0; from < bytes.length; from += MOST_BYTES) {
       const part = bytes.length <= MOST_BYTES ? bytes : bytes.subarray(from, from + MOST_BYTES);
@@ -90,6 +95,12 @@ export class Stepper {
       this.queue.set(part, this.length);
       this.length += (part.length + 7) & ~7;
     }
+  }
+
+  allowStores(address: number, length: number): void {
+    const first = address - (address % PAGE);
+    this.callLater(MPROTECT, first, address + length - first, PROT.READ | PROT.WRITE);
+    for (let page = first; page < address + length; page += PAGE) this.stored.add(page);
   }
 
   /** Fails the call with `EFAULT` unless all of the memory is readable. */

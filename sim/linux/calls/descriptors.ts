@@ -8,19 +8,18 @@ import { expectFlags, fileOf } from '../files/open-file.ts';
 import { PIPE_CAPACITY, PipeReader, PipeWriter } from '../files/pipe.ts';
 import { Socket } from '../files/socket.ts';
 import { give, wait, type Calls, type OpenFile, type Result, type Thread } from '../kernel.ts';
-import { lockRange } from './locks.ts';
+import { F_GETLK, F_OFD_GETLK, lockRange } from './locks.ts';
 import { raiseInThread, sentBy } from './signals.ts';
 
 // prettier-ignore
 const F = {
-  DUPFD: 0, GETFD: 1, SETFD: 2, GETFL: 3, SETFL: 4, GETLK: 5, SETLK: 6, SETLKW: 7,
-  DUPFD_CLOEXEC: 1030, GETPIPE_SZ: 1032,
+  DUPFD: 0, GETFD: 1, SETFD: 2, GETFL: 3, SETFL: 4, DUPFD_CLOEXEC: 1030, GETPIPE_SZ: 1032,
 };
 const IOCTL = { FIONREAD: 0x541b, FIONBIO: 0x5421, FIONCLEX: 0x5450, FIOCLEX: 0x5451 };
 const [SIOCGIFCONF, CLOSE_RANGE_CLOEXEC] = [0x8912, 4];
 /** The second byte of the requests for terminals. */
 const TERMINAL = 0x54;
-const [CHANGEABLE_FLAGS, MOST_PARTS] = [O.NONBLOCK | O.APPEND, 1024];
+const [CHANGEABLE_FLAGS, MOST_PARTS] = [O.NONBLOCK | O.APPEND | O.DIRECT, 1024];
 
 /** Addresses with their lengths. */
 export type Parts = readonly (readonly [address: number, length: number])[];
@@ -113,9 +112,11 @@ function pipe(thread: Thread, to: number, flags: number): number {
   return give(thread, to, ints(...ends));
 }
 
-function control(thread: Thread, descriptor: number, command: number, value: number): number {
+function control(thread: Thread, descriptor: number, command: number, value: number): Result {
   const entry = thread.process.descriptors.get(descriptor | 0) ?? fail(E.BADF);
   const { file } = entry;
+  if ([F_GETLK, F_OFD_GETLK].some((first) => (command - first) >>> 0 < 3))
+    return lockRange(thread, file, command | 0, value);
   switch (command | 0) {
     case F.DUPFD:
     case F.DUPFD_CLOEXEC:
@@ -131,10 +132,6 @@ function control(thread: Thread, descriptor: number, command: number, value: num
     case F.SETFL:
       file.flags = (file.flags & ~CHANGEABLE_FLAGS) | (value & CHANGEABLE_FLAGS);
       return 0;
-    case F.GETLK:
-    case F.SETLK:
-    case F.SETLKW:
-      return lockRange(thread, file, value, (command | 0) === F.GETLK);
     case F.GETPIPE_SZ:
       return file instanceof PipeReader || file instanceof PipeWriter ? PIPE_CAPACITY : E.BADF;
     default:

@@ -1,16 +1,18 @@
 /** Opening files, and the calls that need a file with a position. */
 import { AT, E, O, words } from '../abi.ts';
 import { fail, notModelled } from '../errors.ts';
-import { DiskFile } from '../files/disk-file.ts';
+import { DiskFile, syncDisk, syncFile } from '../files/disk-file.ts';
 import { Device, openMadeUp, TextFile } from '../files/made-up.ts';
-import { addDescriptor, fileOf } from '../files/open-file.ts';
+import { addDescriptor, expectFlags, fileOf } from '../files/open-file.ts';
 import { create, expectSpace, locate } from '../files/tree.ts';
 import { give, type Calls, type OpenFile, type Result, type Thread } from '../kernel.ts';
 import { fileFor, gather, lengthOf, read, readParts, scatter, write } from './descriptors.ts';
 import type { Parts } from './descriptors.ts';
 import { pathAt } from './paths.ts';
 
-const [RWF_NOWAIT, LAST_ADVICE, MOST_SENT] = [8, 5, 0x10_0000];
+const [LAST_ADVICE, MOST_SENT, SEEK_DATA, SEEK_HOLE] = [5, 0x10_0000, 3, 4];
+const RWF = { DSYNC: 2, SYNC: 4, NOWAIT: 8 };
+const FALLOC = { KEEP_SIZE: 1, PUNCH_HOLE: 3, ZERO_RANGE: 16 };
 
 function openOnDisk(
   { kernel, process }: Thread,
@@ -64,7 +66,7 @@ function writeAt(thread: Thread, descriptor: number, parts: Parts, position: num
 }
 
 function sync(thread: Thread, descriptor: number, isDataOnly: boolean): number {
-  onDisk(fileOf(thread, descriptor), E.INVAL).sync(thread.kernel, isDataOnly);
+  syncFile(thread.kernel, onDisk(fileOf(thread, descriptor), E.INVAL).number, isDataOnly);
   return 0;
 }
 
@@ -72,9 +74,15 @@ function sync(thread: Thread, descriptor: number, isDataOnly: boolean): number {
 function transfer(thread: Thread, descriptor: number, parts: Parts, isRead: boolean): Result {
   const [, , , , position = 0, , given = 0] = thread.call;
   const flags = given | 0;
-  if ((flags & ~RWF_NOWAIT) !== 0) notModelled(`the flags ${flags} of preadv2 or pwritev2`);
-  if (position === -1) return (isRead ? read : write)(thread, descriptor, parts, flags === 0);
-  return (isRead ? readAt : writeAt)(thread, descriptor, parts, position);
+  const syncs = flags & (RWF.DSYNC | RWF.SYNC);
+  if ((flags & ~RWF.NOWAIT) !== syncs) notModelled(`the flags ${flags} of preadv2 or pwritev2`);
+  const result =
+    position === -1
+      ? (isRead ? read : write)(thread, descriptor, parts, flags === syncs)
+      : (isRead ? readAt : writeAt)(thread, descriptor, parts, position);
+  if (syncs !== 0 && !isRead && fileOf(thread, descriptor) instanceof DiskFile)
+    sync(thread, descriptor, syncs === RWF.DSYNC);
+  return result;
 }
 
 function sendFile(
@@ -113,8 +121,10 @@ export const fileCalls = {
     const file = fileOf(thread, descriptor);
     if (!(file instanceof DiskFile || file instanceof TextFile))
       return file instanceof Device ? 0 : E.SPIPE;
-    const from = [0, file.position, file.status(thread.kernel).size ?? 0][whence | 0];
-    if ((whence | 0) === 3 || (whence | 0) === 4) notModelled('lseek with SEEK_DATA or SEEK_HOLE');
+    const { size = 0 } = file.status(thread.kernel);
+    // A file system may report all of a file as data.
+    const from = [0, file.position, size, 0, size - offset][whence | 0];
+    if ([SEEK_DATA, SEEK_HOLE].includes(whence | 0) && (offset < 0 || offset >= size)) return E.NXIO;
     if (from === undefined || from + offset < 0) return E.INVAL;
     file.position = from + offset;
     return file.position;
@@ -137,9 +147,31 @@ export const fileCalls = {
   fallocate(thread, descriptor, mode, offset, length) {
     const file = onDisk(fileFor(thread, descriptor, 'write'), E.SPIPE);
     if (offset < 0 || length <= 0) return E.INVAL;
-    if ((mode | 0) !== 0) return E.OPNOTSUPP;
-    expectSpace(thread.kernel);
-    file.resize(thread.kernel, Math.max(file.status(thread.kernel).size ?? 0, offset + length));
+    const [{ kernel }, how] = [thread, mode & ~FALLOC.KEEP_SIZE];
+    if (how !== 0 && how !== FALLOC.ZERO_RANGE && (mode | 0) !== FALLOC.PUNCH_HOLE)
+      return E.OPNOTSUPP;
+    expectSpace(kernel);
+    if (how !== 0) file.punchHole(kernel, offset, offset + length);
+    if ((mode & FALLOC.KEEP_SIZE) === 0)
+      file.resize(kernel, Math.max(file.status(kernel).size ?? 0, offset + length));
+    return 0;
+  },
+  /** It flushes neither the drive's cache nor the size of the file, so nothing becomes durable. */
+  sync_file_range(thread, descriptor, offset, length, flags) {
+    onDisk(fileOf(thread, descriptor), E.SPIPE);
+    expectFlags(flags, 7);
+    return offset < 0 || length < 0 ? E.INVAL : 0;
+  },
+  sync({ kernel }) {
+    if (kernel.diskError === null) syncDisk(kernel);
+    return 0;
+  },
+  syncfs(thread, descriptor) {
+    if (fileOf(thread, descriptor) instanceof DiskFile) syncDisk(thread.kernel);
+    return 0;
+  },
+  readahead(thread, descriptor) {
+    onDisk(fileFor(thread, descriptor, 'read'), E.INVAL);
     return 0;
   },
   fadvise64(thread, descriptor, _offset, _length, advice) {

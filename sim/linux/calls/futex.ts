@@ -1,6 +1,7 @@
 /** Futexes. */
 import { E, ints } from '../abi.ts';
 import { fail, notModelled } from '../errors.ts';
+import { isSameByte } from '../files/mappings.ts';
 import { finish, wait, type Calls, type Process, type Result, type Thread } from '../kernel.ts';
 import { readDuration, timeUntil } from './time.ts';
 
@@ -17,8 +18,8 @@ function waiters({ kernel, process }: Thread, address: number, bits: number): Th
   const found = kernel.threads.filter(
     ({ waitsFor, futex, process: owner }) =>
       waitsFor === 'futex' &&
-      futex.address === address &&
-      (owner === process || share(owner, process, address)) &&
+      ((futex.address === address && (owner === process || share(owner, process, address))) ||
+        (owner !== process && isSameByte(process, address, owner, futex.address))) &&
       (futex.bits & bits) !== 0,
   );
   return found.length > 1 ? found.sort((a, b) => a.futex.since - b.futex.since) : found;

@@ -1,19 +1,20 @@
-/** Mappings. `mprotect` and `munmap` are real, and do not come here. */
-import { E, MAP, O, PAGE, PROT, roundUp } from '../abi.ts';
-import { HEAP, HEAP_SIZE, LOWEST, reserve, STEPPER_BASE } from '../address-space.ts';
+/** Mappings. `mprotect` and `munmap` come here only among the shared mappings of files. */
+import { disks } from '../../node/index.ts';
+import { E, HIGH, MAP, O, PAGE, PROT, roundUp } from '../abi.ts';
+import { FILE_MAPPINGS, HEAP, HEAP_SIZE, LOWEST, reserve, STEPPER_BASE } from '../address-space.ts';
 import { callNumber } from '../call-names.ts';
 import { fail, notModelled } from '../errors.ts';
-import { DiskFile } from '../files/disk-file.ts';
-import { fileOf } from '../files/open-file.ts';
-import { give, type Calls, type Process, type Thread } from '../kernel.ts';
+import { DiskFile, syncFile } from '../files/disk-file.ts';
+import { collectStores, fill, mappingAt, mappingsIn, replaceMappings } from '../files/mappings.ts';
+import { expectFlags, fileOf } from '../files/open-file.ts';
+import { give, type Calls, type Mapping, type Process, type Thread } from '../kernel.ts';
 import type { MapFile } from '../stepper.ts';
 
-const [MMAP, MREMAP] = [callNumber('mmap'), callNumber('mremap')];
+const [MMAP, MREMAP, MUNMAP] = [callNumber('mmap'), callNumber('mremap'), callNumber('munmap')];
 const [MADVISE, MPROTECT] = [callNumber('madvise'), callNumber('mprotect')];
 const [MREMAP_MAYMOVE, MREMAP_FIXED] = [1, 2];
 const MADV = { NORMAL: 0, DONTNEED: 4, FREE: 8, REMOVE: 9, WIPEONFORK: 18, LAST_HARMLESS: 21 };
-/** Files that only hold shared memory, such as semaphores and SQLite's index of its log. */
-const VOLATILE = /^\/dev\/shm\/|-shm$/;
+const MS = { ASYNC: 1, INVALIDATE: 2, SYNC: 4 };
 /** More than any runtime reserves at once. */
 const LARGEST_MAPPING = 0x1000_0000_0000;
 
@@ -60,34 +61,70 @@ function mapZeros(process: Process, request: Request): number {
   return address;
 }
 
+/** `wanted` lacks its addresses. */
+function mapShared({ kernel, process }: Thread, wanted: Mapping, request: Request): number {
+  const [hint, length, , flags] = request;
+  const fixed = flags & (MAP.FIXED | MAP.FIXED_NOREPLACE);
+  const mapAt = (address: number, how: number) =>
+    mapZeros(process, [address, length, 0, MAP.PRIVATE | how, 0]);
+  if (fixed !== 0 && (hint < FILE_MAPPINGS || hint + length > HEAP))
+    notModelled(`a shared mapping of the file ${wanted.path} at a fixed address`);
+  let from = fixed === 0 ? E.EXIST : mapAt(hint, fixed);
+  // The program may have put other memory there.
+  let free = Math.max(FILE_MAPPINGS, ...process.mappings.map(({ to }) => to + PAGE));
+  for (; fixed === 0 && from === E.EXIST; free += HIGH)
+    from = free + length > HEAP ? E.NOMEM : mapAt(free, MAP.FIXED_NOREPLACE);
+  if (from < 0) return from;
+  const mapping = { ...wanted, from, to: from + roundUp(length, PAGE) };
+  fill(kernel, process, mapping, disks.NO_CONTENT);
+  replaceMappings(kernel, process, [from, mapping.to], [mapping]);
+  return from;
+}
+
 function mapFile(thread: Thread, descriptor: number, request: Request): number {
   const { kernel, process } = thread;
   const [hint, length, protection, flags, offset] = request;
   const file = fileOf(thread, descriptor);
   if (!(file instanceof DiskFile) || file.inode(kernel).kind !== 'file') return E.NODEV;
   const { shipped } = file.inode(kernel);
-  const isShared = (flags & MAP.SHARED) !== 0;
-  const writes = isShared && (protection & PROT.WRITE) !== 0;
-  const access = file.flags & O.ACCMODE;
-  if (access === O.WRONLY || (writes && access === O.RDONLY)) return E.ACCES;
+  const [isShared, access] = [(flags & MAP.SHARED) !== 0, file.flags & O.ACCMODE];
+  const mayWrite = isShared && access === O.RDWR;
+  // Only persistent memory has it.
+  if (isShared && (flags & MAP.SYNC) !== 0) return E.OPNOTSUPP;
+  if (access === O.WRONLY || (isShared && !mayWrite && (protection & PROT.WRITE) !== 0))
+    return E.ACCES;
   // Java does without its file of performance counters.
   if (isShared && file.path.includes('/hsperfdata_')) return E.NODEV;
-  if (shipped === null ? isShared && !VOLATILE.test(file.path) : writes)
-    notModelled(`a shared mapping of the file ${file.path}`);
-  if (shipped !== null) {
+  if (shipped !== null && !mayWrite) {
     kernel.hostFiles.add(shipped);
     return process.memory.withHostFile(shipped, (map) => place(process, map, request));
   }
-  const bytes = file.readAt(kernel, offset, roundUp(length, PAGE));
-  const address = mapZeros(process, [hint, length, PROT.READ | PROT.WRITE, flags, 0]);
-  if (address < 0) return address;
-  if (isShared)
-    kernel.mappedParts = [
-      ...kernel.mappedParts,
-      { inode: file.number, from: offset, to: offset + length },
-    ];
-  process.memory.write(address, bytes);
-  process.memory.callLater(MPROTECT, address, length, protection);
+  file.content(kernel);
+  const wanted = { inode: file.number, path: file.path, offset, protection, mayWrite };
+  if (isShared) return mapShared(thread, { ...wanted, from: 0, to: 0 }, request);
+  const from = mapZeros(process, [hint, length, PROT.READ | PROT.WRITE, flags, 0]);
+  if (from < 0) return from;
+  fill(kernel, process, { ...wanted, from, to: from + length }, disks.NO_CONTENT);
+  process.memory.callLater(MPROTECT, from, length, protection);
+  return from;
+}
+
+function unmap({ kernel, process }: Thread, address: number, length: number): number {
+  collectStores(kernel);
+  const result = process.memory.call(MUNMAP, address, length);
+  if (result === 0) replaceMappings(kernel, process, [address, address + roundUp(length, PAGE)]);
+  return result;
+}
+
+function remapShared(thread: Thread, old: Mapping, length: number, flags: number): number {
+  const end = old.from + roundUp(length, PAGE);
+  if ((flags & ~MREMAP_MAYMOVE) !== 0) notModelled(`the flags ${flags} of mremap for a file`);
+  if (end < old.to) unmap(thread, end, old.to - end);
+  if (end <= old.to) return old.from;
+  if (flags === 0) return E.NOMEM;
+  collectStores(thread.kernel);
+  const address = mapShared(thread, old, [0, length, 0, 0, 0]);
+  if (address >= 0) unmap(thread, old.from, old.to - old.from);
   return address;
 }
 
@@ -105,11 +142,28 @@ export const memoryCalls = {
     if (length === 0 || offset % PAGE !== 0) return E.INVAL;
     if (length < 0 || length > LARGEST_MAPPING) return E.NOMEM;
     const request = [hint, length, protection | 0, flags | 0, offset] as const;
-    if ((flags & MAP.ANONYMOUS) === 0) return mapFile(thread, descriptor, request);
-
-    return mapZeros(thread.process, request);
+    if ((flags & MAP.FIXED) !== 0 && mappingsIn(thread.process, hint, hint + length).length > 0)
+      unmap(thread, hint, length);
+    return (flags & MAP.ANONYMOUS) === 0
+      ? mapFile(thread, descriptor, request)
+      : mapZeros(thread.process, request);
   },
-  mremap({ process, call }, old, oldLength, length, flags) {
+  munmap: unmap,
+  mprotect({ kernel, process }, address, length, protection) {
+    const range = [address, address + roundUp(length, PAGE)] as const;
+    const parts = mappingsIn(process, ...range);
+    if ((protection & PROT.WRITE) !== 0 && parts.some(({ mayWrite }) => !mayWrite)) return E.ACCES;
+    collectStores(kernel);
+    const result = process.memory.call(MPROTECT, address, length, protection);
+    const changed = parts.map((part) => ({ ...part, protection: protection | 0 }));
+    if (result !== E.INVAL) replaceMappings(kernel, process, range, changed);
+    return result;
+  },
+  mremap(thread, old, oldLength, length, flags) {
+    const { process, call } = thread;
+    const [shared] = mappingsIn(process, old, old + roundUp(oldLength, PAGE));
+    if (shared !== undefined)
+      return old % PAGE === 0 ? remapShared(thread, shared, length, flags | 0) : E.INVAL;
     const remap = (how: number, to: number) =>
       process.memory.call(MREMAP, old, oldLength, length, how, to);
     if (length <= oldLength || (flags & MREMAP_FIXED) !== 0) return remap(flags, call[5] as number);
@@ -126,6 +180,8 @@ export const memoryCalls = {
   /** The host applies `MADV_FREE` when it likes, and advice about `fork` would spoil snapshots. */
   madvise({ process }, address, length, advice) {
     if (address % PAGE !== 0) return E.INVAL;
+    if (mappingAt(process, address) !== undefined)
+      return advice === MADV.REMOVE ? notModelled('madvise with MADV_REMOVE on a file') : 0;
     if (advice === MADV.REMOVE) return process.memory.call(MADVISE, address, length, advice);
     if (advice === MADV.DONTNEED || advice === MADV.FREE)
       process.memory.callLater(MADVISE, address, length, MADV.DONTNEED);
@@ -135,7 +191,14 @@ export const memoryCalls = {
     expectMapped(thread, address, length);
     return give(thread, to, Buffer.alloc(Math.ceil(length / PAGE), 1));
   },
-  msync: expectMapped,
+  msync(thread, address, length, flags) {
+    expectFlags(flags, MS.ASYNC | MS.INVALIDATE | MS.SYNC);
+    if ((flags & MS.ASYNC) !== 0 && (flags & MS.SYNC) !== 0) return E.INVAL;
+    expectMapped(thread, address, length);
+    const parts = (flags & MS.SYNC) === 0 ? [] : mappingsIn(thread.process, address, address + length);
+    for (const number of new Set(parts.map(({ inode }) => inode))) syncFile(thread.kernel, number, true);
+    return 0;
+  },
   mlock: lock,
   munlock: lock,
 } satisfies Calls;

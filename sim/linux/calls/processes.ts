@@ -3,6 +3,7 @@ import { E, ints, words } from '../abi.ts';
 import { STACK_SIZE } from '../address-space.ts';
 import { interpreterLine, readElf } from '../elf.ts';
 import { fail, notModelled } from '../errors.ts';
+import { collectStores, unmapFiles } from '../files/mappings.ts';
 import { closeDescriptor, MOST_DESCRIPTORS, RLIMIT_NOFILE } from '../files/open-file.ts';
 import { bytesOf, find } from '../files/tree.ts';
 import { finish, give, NO_RESULT, setRegisters, threadsOf, wait, WAITS } from '../kernel.ts';
@@ -34,6 +35,7 @@ export function firstSettings(pid: number) {
     [RLIMIT_NOFILE]: [MOST_DESCRIPTORS, MOST_DESCRIPTORS],
   } as Process['limits'];
   return {
+    mappings: [],
     shared: [],
     lender: null,
     group: pid,
@@ -98,6 +100,7 @@ function separate(kernel: Kernel, process: Process): void {
 
 /** `status`: the exit code times 256, or the fatal signal. */
 export function endProcess(kernel: Kernel, process: Process, status: number): void {
+  unmapFiles(kernel, process);
   if (process.lender === null) {
     separate(kernel, process);
     process.memory.end();
@@ -142,6 +145,7 @@ export function execute(thread: Thread, call: Invocation, path = call.name, dept
   const program = imageOf(file);
   const { interpreter } = program.elf;
   const linker = interpreter === null ? null : imageOf(openExecutable(thread, interpreter));
+  unmapFiles(kernel, process);
   separate(kernel, process);
   deleteTimers(kernel, process, false);
   for (const [descriptor, { closesOnExec }] of process.descriptors)
@@ -167,6 +171,7 @@ export function execute(thread: Thread, call: Invocation, path = call.name, dept
 function forkProcess(thread: Thread, pid: number, borrows: boolean): Process {
   const { kernel, process } = thread;
   checkLimit('processes', kernel.processes.length + 1);
+  collectStores(kernel);
   const descriptors = new Map(
     [...process.descriptors].map(([number, one]) => [number, { ...one }]),
   );

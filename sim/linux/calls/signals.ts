@@ -2,12 +2,14 @@
 import { E, ints, MICROSECOND, setWord, SIG, SIGNALS, USER, wordAt, words } from '../abi.ts';
 import { callNumber } from '../call-names.ts';
 import { CallError, notModelled } from '../errors.ts';
+import { classifyFault } from '../files/mappings.ts';
 import { finish, give, setRegisters, threadsOf } from '../kernel.ts';
 import type { Kernel, PendingSignal, Process, SignalAction, Thread } from '../kernel.ts';
 import { INITIAL_FLAGS } from '../loader.ts';
 import { REG, THREAD_SIZE } from '../stepper.ts';
 import { timeBytes } from './time.ts';
 
+const BUS_ADRERR = 2;
 export const [IGNORE, SS_DISABLE] = [1, 2];
 export const NO_STACK = { base: 0, size: 0 };
 export const SA = {
@@ -81,7 +83,10 @@ export function raiseInProcess(kernel: Kernel, process: Process, pending: Pendin
 }
 
 export function raiseFault(thread: Thread, signal: number, code: number, address: number): void {
-  thread.pending.unshift({ signal, code, details: words(address), isFault: true });
+  const cause = signal === SIG.SEGV ? classifyFault(thread.kernel, thread.process, address) : null;
+  if (cause === 'first store') return;
+  const kind = cause === 'past the end' ? { signal: SIG.BUS, code: BUS_ADRERR } : { signal, code };
+  thread.pending.unshift({ ...kind, details: words(address), isFault: true });
 }
 
 /** Ends a wait with `EINTR`, or makes the thread repeat its call after the handler. */

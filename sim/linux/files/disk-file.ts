@@ -1,11 +1,38 @@
 /** An open file or directory of the node's file system. */
-import { disks, type Content, type Inode } from '../../node/index.ts';
+import { disks, syncAll, type Content, type Inode } from '../../node/index.ts';
 import { E, O } from '../abi.ts';
-import { fail, notModelled } from '../errors.ts';
-import type { Kernel, Status, Thread } from '../kernel.ts';
+import { fail } from '../errors.ts';
+import type { Kernel, Process, Status, Thread } from '../kernel.ts';
 import { checkLimit } from '../limits.ts';
-import { BaseFile } from './open-file.ts';
-import { bytesOf, expectSpace, statusOf, steadyMs, wallMs } from './tree.ts';
+import { changeFile, collectStores } from './mappings.ts';
+import { BaseFile, releaseLocks } from './open-file.ts';
+import { bytesOf, dropIfUnused, expectSpace, statusOf, steadyMs } from './tree.ts';
+
+/** `O_DIRECT` transfers whole sectors. It bypasses the page cache, but not that of the drive. */
+const SECTOR = 512;
+
+/** The thread continues at once. The engine holds back the node's output until the sync ends. */
+export function syncFile(kernel: Kernel, number: number, isDataOnly: boolean): void {
+  collectStores(kernel);
+  const isStrict = kernel.options.harsh?.strict_sync !== undefined;
+  if (isStrict && kernel.diskError === 'EIO') {
+    const { data } = disks.inodeOf(kernel.disk, number);
+    const failed = disks.withFailedSync(disks.writtenBack(data, steadyMs(kernel)));
+    disks.updateInode(kernel.disk, number, { data: failed });
+    disks.record(kernel.disk, 'failed sync');
+  }
+  expectSpace(kernel);
+  new disks.Syncs(kernel).begin(number, { isStrict, isDataOnly }, null);
+}
+
+export function syncDisk(kernel: Kernel): void {
+  collectStores(kernel);
+  expectSpace(kernel);
+  const before = { ...kernel.disk };
+  syncAll(kernel.disk);
+  disks.record(kernel.disk, 'sync');
+  kernel.world.persist({ ...kernel.disk }, before);
+}
 
 export class DiskFile extends BaseFile {
   readonly number: number;
@@ -13,10 +40,6 @@ export class DiskFile extends BaseFile {
   position = 0;
   /** Of a directory: its names when the listing began. */
   listing: readonly string[] | null = null;
-  /** The lock of `flock`. */
-  lock: 'shared' | 'exclusive' | null = null;
-  /** The process that has taken a lock of `fcntl` through it. */
-  lockedBy: number | null = null;
 
   constructor({ openInodes }: Kernel, number: number, path: string, flags: number) {
     super(flags);
@@ -34,9 +57,10 @@ export class DiskFile extends BaseFile {
     return bytes;
   }
   readAt(kernel: Kernel, position: number, length: number): Buffer {
+    collectStores(kernel);
     const inode = this.inode(kernel);
     if (inode.kind === 'directory') fail(E.ISDIR);
-    this.expectUnmapped(kernel, position, position + length);
+    if (position < (this.status(kernel).size ?? 0)) this.expectAligned(position, length);
     // Disk faults do not affect the host's files.
     if (kernel.diskError === 'EIO' && inode.shipped === null) fail(E.IO);
     return bytesOf(kernel, inode).read(position, length);
@@ -53,69 +77,59 @@ export class DiskFile extends BaseFile {
     const content = this.content(kernel);
     const at = (this.flags & O.APPEND) === 0 ? position : content.size;
     checkLimit('fileSize', at + bytes.length);
-    this.expectUnmapped(kernel, at, at + bytes.length);
+    this.expectAligned(at, bytes.length);
     checkLimit('written', (kernel.bytesWritten += bytes.length));
     disks.record(kernel.disk, `write ${this.path} ${at}`, bytes);
-    this.replace(kernel, content, disks.withBytes(content, at, bytes));
-    if ((this.flags & O.DSYNC) !== 0) this.sync(kernel, true);
+    changeFile(kernel, this.number, disks.withBytes(content, at, bytes), [at, at + bytes.length]);
+    if ((this.flags & O.DSYNC) !== 0)
+      syncFile(kernel, this.number, (this.flags & O.SYNC) !== O.SYNC);
     return at + bytes.length;
   }
 
   resize(kernel: Kernel, size: number): void {
     checkLimit('fileSize', size);
-    this.expectUnmapped(kernel, size, Infinity);
     const content = this.content(kernel);
     disks.record(kernel.disk, `truncate ${size}`);
-    if (size !== content.size) this.replace(kernel, content, disks.withSize(content, size));
+    if (size !== content.size)
+      changeFile(kernel, this.number, disks.withSize(content, size), [size, Infinity]);
   }
 
-  /** The thread continues at once. The engine holds back the node's output until the sync ends. */
-  sync(kernel: Kernel, isDataOnly: boolean): void {
-    const isStrict = kernel.options.harsh?.strict_sync !== undefined;
-    if (isStrict && kernel.diskError === 'EIO') {
-      const data = disks.withFailedSync(
-        disks.writtenBack(this.inode(kernel).data, steadyMs(kernel)),
-      );
-      disks.updateInode(kernel.disk, this.number, { data });
-      disks.record(kernel.disk, 'failed sync');
-    }
-    expectSpace(kernel);
-    new disks.Syncs(kernel).begin(this.number, { isStrict, isDataOnly }, null);
+  punchHole(kernel: Kernel, from: number, to: number): void {
+    const content = disks.withHole(this.content(kernel), from, to);
+    disks.record(kernel.disk, `hole ${this.path} ${from} ${to}`);
+    changeFile(kernel, this.number, content, [from, to]);
+  }
+
+  /** For a change: a file of the host is copied to the node's disk first. */
+  content(kernel: Kernel): Content {
+    collectStores(kernel);
+    const inode = this.inode(kernel);
+    if (inode.shipped === null) return inode.data.cached.content;
+    const bytes = bytesOf(kernel, inode);
+    checkLimit('written', (kernel.bytesWritten += bytes.size));
+    const content = disks.contentOf(bytes.read(0, bytes.size));
+    disks.updateInode(kernel.disk, this.number, { data: disks.cleanData(content), shipped: null });
+    return content;
   }
 
   override status(kernel: Kernel): Status {
     return statusOf(this.inode(kernel));
   }
-  /** A file without a name exists until it is no longer open. */
+  /** POSIX: a process loses its locks on a file when it closes any descriptor of that file. */
+  release(kernel: Kernel, { pid }: Process): void {
+    releaseLocks(kernel, ({ owner, inode }) => owner === pid && inode === this.number);
+  }
   override close(kernel: Kernel): void {
-    const { openInodes, disk } = kernel;
-    if (this.lock !== null) kernel.hasChanged = true;
+    const { openInodes } = kernel;
+    releaseLocks(kernel, ({ owner }) => owner === this);
     const count = (openInodes.get(this.number) ?? 1) - 1;
     if (count > 0) openInodes.set(this.number, count);
     else openInodes.delete(this.number);
-    if (count === 0 && this.inode(kernel).links === 0) disks.dropInode(disk, this.number);
+    dropIfUnused(kernel, this.number);
   }
 
-  private expectUnmapped({ mappedParts }: Kernel, from: number, to: number): void {
-    if (mappedParts.some((part) => part.inode === this.number && part.from < to && from < part.to))
-      notModelled(`using the file ${this.path} beside a shared mapping of it`);
-  }
-  private content(kernel: Kernel): Content {
-    const inode = this.inode(kernel);
-    if (inode.shipped === null) return inode.data.cached.content;
-    const bytes = bytesOf(kernel, inode);
-    checkLimit('fileSize', bytes.size);
-    return disks.contentOf(bytes.read(0, bytes.size));
-  }
-  private replace(kernel: Kernel, before: Content, after: Content): void {
-    const inode = this.inode(kernel);
-    const old = inode.shipped === null ? inode.data : disks.cleanData(before);
-    const [data, time] = [disks.withContent(old, after, steadyMs(kernel)), wallMs(kernel)];
-    disks.updateInode(kernel.disk, this.number, {
-      data,
-      shipped: null,
-      modified: time,
-      changed: time,
-    });
+  private expectAligned(position: number, length: number): void {
+    if ((this.flags & O.DIRECT) !== 0 && (position % SECTOR !== 0 || length % SECTOR !== 0))
+      fail(E.INVAL);
   }
 }

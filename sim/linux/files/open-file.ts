@@ -1,7 +1,7 @@
 /** The table of descriptors, and the behaviour that kinds of open file share. */
 import { E, O, POLL } from '../abi.ts';
 import { fail } from '../errors.ts';
-import type { Kernel, OpenFile, Process, Status, Thread } from '../kernel.ts';
+import type { FileLock, Kernel, OpenFile, Process, Status, Thread } from '../kernel.ts';
 
 export const [MOST_DESCRIPTORS, RLIMIT_NOFILE] = [16_384, 7];
 
@@ -41,6 +41,12 @@ export function expectFlags(flags: number, known: number): void {
   if ((flags & ~known) !== 0) fail(E.INVAL);
 }
 
+export function releaseLocks(kernel: Kernel, isReleased: (lock: FileLock) => boolean): void {
+  if (!kernel.locks.some(isReleased)) return;
+  kernel.locks = kernel.locks.filter((lock) => !isReleased(lock));
+  kernel.hasChanged = true;
+}
+
 /** All that the node has open; a file may be listed more than once. */
 export const openFiles = ({ processes }: Kernel): OpenFile[] =>
   processes.flatMap(({ descriptors }) => [...descriptors.values()].map(({ file }) => file));
@@ -61,12 +67,14 @@ export function addDescriptor(process: Process, file: OpenFile, flags = 0, lowes
 
 export function closeDescriptor(
   kernel: Kernel,
-  { descriptors }: Process,
+  process: Process,
   descriptor: number,
 ): number {
+  const { descriptors } = process;
   const file = descriptors.get(descriptor)?.file;
   if (file === undefined) return E.BADF;
   descriptors.delete(descriptor);
+  file.release?.(kernel, process);
   if (--file.users === 0) file.close(kernel);
   return 0;
 }

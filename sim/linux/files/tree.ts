@@ -2,7 +2,7 @@
  * The file system of a node: its simulated disk, with the host's files beneath it. A host file gets
  * an inode when it is first looked up, and a private copy when it is first written.
  */
-import { disks, type Disk, type Inode } from '../../node/index.ts';
+import { disks, type Content, type Disk, type Inode } from '../../node/index.ts';
 import { AT, E, MILLISECOND, S } from '../abi.ts';
 import type { Bytes } from '../elf.ts';
 import { fail } from '../errors.ts';
@@ -171,11 +171,26 @@ export function changeNames(
   text: string,
   ...changes: (readonly [Place, number])[]
 ): void {
-  const { disk, openInodes } = kernel;
+  const { disk } = kernel;
   const edits = changes.map(([{ directory, name }, inode]) => ({ directory, name, inode }));
   const freed = disks.changeNames(disk, text, edits, steadyMs(kernel));
   const time = wallMs(kernel);
   for (const { directory } of edits)
     updateInode(disk, directory, { modified: time, changed: time });
-  if (freed !== null && !openInodes.has(freed.number)) disks.dropInode(disk, freed.number);
+  if (freed !== null) dropIfUnused(kernel, freed.number);
+}
+
+/** A file without a name exists for as long as it is open or mapped. */
+export function dropIfUnused({ disk, openInodes, processes }: Kernel, number: number): void {
+  if (inodeOf(disk, number).links > 0 || openInodes.has(number)) return;
+  if (!processes.some(({ mappings }) => mappings.some(({ inode }) => inode === number)))
+    disks.dropInode(disk, number);
+}
+
+/** Returns the content that it replaces. */
+export function setContent(kernel: Kernel, number: number, content: Content): Content {
+  const [{ data: old }, time] = [inodeOf(kernel.disk, number), wallMs(kernel)];
+  const data = disks.withContent(old, content, steadyMs(kernel));
+  updateInode(kernel.disk, number, { data, modified: time, changed: time });
+  return old.cached.content;
 }

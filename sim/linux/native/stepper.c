@@ -287,15 +287,17 @@ static void catch_signals(void) {
 #define UNLESS(value, action) BPF_JUMP(BPF_JMP | BPF_JEQ, value, 1, 0), RETURN(action)
 #define ALLOW(name) BPF_JUMP(BPF_JMP | BPF_JEQ, SYS_##name, 0, 1), RETURN(ALLOW)
 
-// The program's own mprotect and munmap are real. All other real calls come from `real_call`, and none of them can
-// make a socket, start a program or open a file for writing.
+// The program's own mprotect and munmap are real, except among the mappings of files (../address-space.ts). All other
+// real calls come from `real_call`, and none of them can make a socket, start a program or open a file for writing.
 static long install_filter(void) {
   struct sock_filter filter[] = {
       LOAD(arch, 0), UNLESS(AUDIT_ARCH_X86_64, KILL_PROCESS),
+      LOAD(args, 4), BPF_STMT(BPF_ALU | BPF_AND, ~0x7ffu), BPF_JUMP(BPF_JMP | BPF_JEQ, 0x1800, 5, 0),
       LOAD(nr, 0), ALLOW(mprotect), ALLOW(munmap),
       LOAD(instruction_pointer, 0), UNLESS((unsigned)(long)after_real_call, TRAP),
       LOAD(instruction_pointer, 4), UNLESS((long)after_real_call >> 32, TRAP),
       LOAD(nr, 0), ALLOW(read), ALLOW(write), ALLOW(rt_sigreturn), ALLOW(arch_prctl), ALLOW(mmap), ALLOW(mremap),
+      ALLOW(mprotect), ALLOW(munmap),
       ALLOW(madvise), ALLOW(close), ALLOW(pipe), ALLOW(dup2), ALLOW(fork), ALLOW(setitimer), ALLOW(poll),
       ALLOW(getrusage), ALLOW(getcpu), ALLOW(sched_getaffinity), ALLOW(sched_setaffinity), ALLOW(exit_group),
       UNLESS(SYS_open, KILL_PROCESS), LOAD(args, 8), UNLESS(0 /* O_RDONLY */, KILL_PROCESS), RETURN(ALLOW),

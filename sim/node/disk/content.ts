@@ -1,5 +1,5 @@
 /** The bytes of a file, as immutable blocks that its versions share. */
-import { EMPTY, get, put, type Table } from './table.ts';
+import { changedKeys, EMPTY, get, put, type Table } from './table.ts';
 
 export const BLOCK = 4096;
 /** A disk writes this many bytes atomically. */
@@ -56,14 +56,24 @@ export function withBytes(content: Content, position: number, bytes: Uint8Array)
   return { size: Math.max(content.size, position + bytes.length), blocks };
 }
 
+/** The indexes of the blocks that may differ. The cost does not depend on the size of the file. */
+export const changedBlocks = (a: Content, b: Content): number[] => changedKeys(a.blocks, b.blocks);
+
 export function withSize(content: Content, size: number): Content {
   if (size === 0) return NO_CONTENT;
+  return { size, blocks: (size < content.size ? withHole(content, size) : content).blocks };
+}
+
+/** With zeros between two positions, and the same size. */
+export function withHole(content: Content, from: number, to = Infinity): Content {
   let { blocks } = content;
-  for (let index = Math.floor(size / BLOCK); index * BLOCK < content.size; index++) {
-    const kept = size - index * BLOCK;
-    const block = get(blocks, index);
-    if (block === undefined || block.length <= kept) continue;
-    blocks = put(blocks, index, kept > 0 ? block.subarray(0, kept) : undefined);
+  for (const index of changedBlocks(content, NO_CONTENT)) {
+    const block = get(blocks, index) as Uint8Array;
+    const [start, end] = [Math.max(from - index * BLOCK, 0), to - index * BLOCK];
+    if (start >= block.length || end <= 0) continue;
+    const rest =
+      end < block.length ? Uint8Array.from(block).fill(0, start, end) : block.subarray(0, start);
+    blocks = put(blocks, index, rest.length > 0 ? rest : undefined);
   }
-  return { size, blocks };
+  return { size: content.size, blocks };
 }

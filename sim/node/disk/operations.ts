@@ -1,5 +1,6 @@
 /** What another runtime needs to give its programs this disk. */
-export { bytesOf, contentOf, withBytes, withSize } from './content.ts';
+export { bytesOf, changedBlocks, contentOf, NO_CONTENT } from './content.ts';
+export { withBytes, withHole, withSize } from './content.ts';
 export { addInode, dropInode, entriesIn, entryOf, inodeOf, record, ROOT } from './disk.ts';
 export { setEntry, updateInode } from './disk.ts';
 export { cleanData, withContent, withFailedSync, writtenBack } from './file-data.ts';

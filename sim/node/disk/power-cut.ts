@@ -1,7 +1,7 @@
 /** Computes the contents of a disk after a power cut. */
 import type { RareBehaviour } from '../../scenario/index.ts';
 import { shortText } from '../short-text.ts';
-import { BLOCK, bytesOf, SECTOR, type Content } from './content.ts';
+import { BLOCK, bytesOf, changedBlocks, SECTOR, type Content } from './content.ts';
 import { inodeOf, pathsOf, record, ROOT, updateInode, type Disk, type Inode } from './disk.ts';
 import { flushedContent, journaledChanges } from './ext4.ts';
 import { cleanData, writtenBack, type FileData } from './file-data.ts';
@@ -136,9 +136,10 @@ function tail({ data, left }: FileOutcome): string {
 function differingRanges(a: Content, b: Content): [from: number, to: number][] {
   const ranges: [number, number][] = [];
   const size = Math.min(a.size, b.size);
-  for (let at = 0; at < size; at += SECTOR) {
-    const index = Math.floor(at / BLOCK);
-    if (get(a.blocks, index) === get(b.blocks, index)) continue;
+  const sectorsOf = (index: number) =>
+    Array.from({ length: BLOCK / SECTOR }, (_, i) => index * BLOCK + i * SECTOR);
+  for (const at of changedBlocks(a, b).flatMap(sectorsOf)) {
+    if (at >= size) break;
     const end = Math.min(at + SECTOR, size);
     const other = bytesOf(b, at, end);
     const offset = bytesOf(a, at, end).findIndex((byte, i) => byte !== other[i]);

@@ -62,3 +62,19 @@ export function entriesOf<Value>(table: Table<Value>): [number, Value][] {
   if (table.root !== undefined) walk(table.root, table.shift, 0);
   return found;
 }
+
+/** The keys whose values are not the same objects in both, in ascending order. */
+export function changedKeys<Value>(a: Table<Value>, b: Table<Value>): number[] {
+  const found: number[] = [];
+  const top = Math.max(a.shift, b.shift);
+  const raised = ({ shift, root }: Table<Value>): unknown =>
+    shift === top ? root : raised({ shift: shift + BITS, root: root && [root] });
+  const walk = (one: unknown, other: unknown, shift: number, prefix: number): void => {
+    if (one === other) return;
+    if (shift < 0) return void found.push(prefix);
+    const [x, y] = [one, other] as (Branch<Value> | undefined)[];
+    for (let at = 0; at <= MASK; at++) walk(x?.[at], y?.[at], shift - BITS, prefix | (at << shift));
+  };
+  walk(raised(a), raised(b), top, 0);
+  return found;
+}

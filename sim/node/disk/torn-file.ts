@@ -1,7 +1,7 @@
 /** What a power cut may leave of a file with unsynced writes (Pillai et al., OSDI 2014). */
-import { BLOCK, bytesOf, SECTOR, withBytes, withSize, type Content } from './content.ts';
+import { BLOCK, bytesOf, changedBlocks, SECTOR, withBytes, withSize } from './content.ts';
+import type { Content } from './content.ts';
 import { writable, type FileData, type Version } from './file-data.ts';
-import { get } from './table.ts';
 
 /** An integer in [0, bound). */
 export type Draw = (bound: number) => number;
@@ -27,9 +27,9 @@ export function anyState(data: FileData, draw: Draw): Content {
     .map(({ content }) => writable(data, content));
   const pick = () => (draw(2) === 0 ? base : (sources[draw(sources.length)] ?? base));
   let result = base;
-  for (let start = 0; start < size; start += BLOCK) {
-    const block = get(base.blocks, start / BLOCK);
-    if (sources.every(({ blocks }) => get(blocks, start / BLOCK) === block)) continue;
+  const changed = new Set(sources.flatMap((source) => changedBlocks(base, source)));
+  for (const start of [...changed].map((index) => index * BLOCK).toSorted((a, b) => a - b)) {
+    if (start >= size) break;
     const unit = draw(4) === 0 ? SECTOR : BLOCK;
     for (let at = start; at < Math.min(start + BLOCK, size); at += unit) {
       const source = pick();
@@ -44,12 +44,25 @@ export function anyState(data: FileData, draw: Draw): Content {
 export function prefixState(data: FileData, draw: Draw): Content {
   const latest = data.dirty.at(-1) as Version;
   const base = beneath(data, latest);
-  const [old, bytes] = [bytesOf(base), bytesOf(writable(data, latest.content))];
-  const first = bytes.findIndex((byte, at) => byte !== old[at]);
-  if (first < 0) return base;
-  const place = first + draw(bytes.length - first);
-  const cut = place < old.length ? place - (place % SECTOR) : place;
-  return cut > first ? withBytes(base, first, bytes.subarray(first, cut)) : base;
+  const written = writable(data, latest.content);
+  const starts = changedBlocks(base, written).map((index) => index * BLOCK);
+  let first = base.size;
+  for (const start of starts) {
+    if (start >= first) break;
+    const old = bytesOf(base, start, start + BLOCK);
+    const at = bytesOf(written, start, start + BLOCK).findIndex((byte, i) => byte !== old[i]);
+    if (at >= 0) first = Math.min(first, start + at);
+  }
+  if (first >= written.size) return base;
+  const place = first + draw(written.size - first);
+  const cut = place < base.size ? place - (place % SECTOR) : place;
+  if (cut <= first) return base;
+  let result = withSize(base, Math.max(base.size, cut));
+  for (const start of starts) {
+    if (start >= cut) break;
+    result = withBytes(result, start, bytesOf(written, start, Math.min(start + BLOCK, cut)));
+  }
+  return result;
 }
 
 /** The durable bytes that the writes of a version overwrite. */

@@ -13,7 +13,7 @@ import { isSkipped, missingC } from './nodes.ts';
 // prettier-ignore
 const parts = [
   'files', 'folders', 'pipes', 'polling', 'sockets', 'signals', 'timers', 'threads', 'processes',
-  'memory', 'machine',
+  'memory', 'machine', 'disk',
 ];
 const program = join(temporaryFolder(), 'calls');
 const onLinux = (part: string) =>
