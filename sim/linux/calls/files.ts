@@ -124,7 +124,8 @@ export const fileCalls = {
     const { size = 0 } = file.status(thread.kernel);
     // A file system may report all of a file as data.
     const from = [0, file.position, size, 0, size - offset][whence | 0];
-    if ([SEEK_DATA, SEEK_HOLE].includes(whence | 0) && (offset < 0 || offset >= size)) return E.NXIO;
+    if ([SEEK_DATA, SEEK_HOLE].includes(whence | 0) && (offset < 0 || offset >= size))
+      return E.NXIO;
     if (from === undefined || from + offset < 0) return E.INVAL;
     file.position = from + offset;
     return file.position;

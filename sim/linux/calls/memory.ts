@@ -69,11 +69,13 @@ function mapShared({ kernel, process }: Thread, wanted: Mapping, request: Reques
     mapZeros(process, [address, length, 0, MAP.PRIVATE | how, 0]);
   if (fixed !== 0 && (hint < FILE_MAPPINGS || hint + length > HEAP))
     notModelled(`a shared mapping of the file ${wanted.path} at a fixed address`);
-  let from = fixed === 0 ? E.EXIST : mapAt(hint, fixed);
-  // The program may have put other memory there.
-  let free = Math.max(FILE_MAPPINGS, ...process.mappings.map(({ to }) => to + PAGE));
-  for (; fixed === 0 && from === E.EXIST; free += HIGH)
-    from = free + length > HEAP ? E.NOMEM : mapAt(free, MAP.FIXED_NOREPLACE);
+  const mapFrom = (free: number): number => {
+    const result = free + length > HEAP ? E.NOMEM : mapAt(free, MAP.FIXED_NOREPLACE);
+    // The program may have put other memory there.
+    return result === E.EXIST ? mapFrom(free + HIGH) : result;
+  };
+  const last = Math.max(FILE_MAPPINGS, ...process.mappings.map(({ to }) => to + PAGE));
+  const from = fixed === 0 ? mapFrom(last) : mapAt(hint, fixed);
   if (from < 0) return from;
   const mapping = { ...wanted, from, to: from + roundUp(length, PAGE) };
   fill(kernel, process, mapping, disks.NO_CONTENT);
@@ -195,8 +197,10 @@ export const memoryCalls = {
     expectFlags(flags, MS.ASYNC | MS.INVALIDATE | MS.SYNC);
     if ((flags & MS.ASYNC) !== 0 && (flags & MS.SYNC) !== 0) return E.INVAL;
     expectMapped(thread, address, length);
-    const parts = (flags & MS.SYNC) === 0 ? [] : mappingsIn(thread.process, address, address + length);
-    for (const number of new Set(parts.map(({ inode }) => inode))) syncFile(thread.kernel, number, true);
+    const parts =
+      (flags & MS.SYNC) === 0 ? [] : mappingsIn(thread.process, address, address + length);
+    for (const number of new Set(parts.map(({ inode }) => inode)))
+      syncFile(thread.kernel, number, true);
     return 0;
   },
   mlock: lock,

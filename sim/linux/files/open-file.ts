@@ -65,11 +65,7 @@ export function addDescriptor(process: Process, file: OpenFile, flags = 0, lowes
   return descriptor;
 }
 
-export function closeDescriptor(
-  kernel: Kernel,
-  process: Process,
-  descriptor: number,
-): number {
+export function closeDescriptor(kernel: Kernel, process: Process, descriptor: number): number {
   const { descriptors } = process;
   const file = descriptors.get(descriptor)?.file;
   if (file === undefined) return E.BADF;
