@@ -29,6 +29,7 @@ export class CheckedMachine extends Machine {
     const difference =
       differentText('printed', outputs.said, second.world.said) ??
       differentText('wrote', piped(outputs), piped(second.world)) ??
+      differentText('sent', sent(outputs), sent(second.world)) ??
       (first.callsHash === second.callsHash ? null : differentCall(...calls)) ??
       (first.disk.digest === second.disk.digest ? null : 'it wrote different bytes to its disk');
     if (difference !== null) this.halt(notDeterministic(this, moment, difference));
@@ -52,6 +53,12 @@ export function notDeterministic(
 }
 
 const piped = ({ acts }: Outputs) => acts.flatMap((act) => (act.kind === 'stdout' ? act.text : []));
+
+const sent = ({ acts }: Outputs) =>
+  acts.flatMap((act) => {
+    if (act.kind === 'datagram') return act.datagram.data;
+    return act.kind === 'part' ? act.message.items.filter((item) => typeof item === 'string') : [];
+  });
 
 function firstDifference<Item>(first: ArrayLike<Item>, second: ArrayLike<Item>): number | null {
   for (let i = 0; i < Math.max(first.length, second.length); i++)

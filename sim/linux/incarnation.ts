@@ -64,10 +64,10 @@ export class Incarnation implements Process {
     return this.last?.disk ?? this.diskAtStart;
   }
   servers(): ReadonlyMap<string, unknown> {
-    return new Map();
+    return this.last?.servers ?? new Map();
   }
   streams(): OpenStream[] {
-    return [];
+    return [...(this.last?.streams ?? [])];
   }
   hostFacts(): Readonly<Record<string, string>> {
     return hostFactsOf(this.last?.hostFiles ?? []);

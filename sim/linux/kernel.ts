@@ -43,10 +43,19 @@ export interface Kernel {
   readonly openInodes: Map<number, number>;
   bytesWritten: number;
   locks: readonly FileLock[];
+  network: KernelNetwork;
   /** What the current step has done. */
   world: Outputs;
   /** Receives the host paths that the node reads. */
   readonly hostFiles: Set<string>;
+}
+
+/** What the rest of the kernel needs of `net/network.ts`. */
+export interface KernelNetwork extends Timer {
+  /** Delivers the traffic on the loopback interface. */
+  settle(): void;
+  /** Sends what the sockets have written to other nodes. Call it before a sync holds that back. */
+  flush(): void;
 }
 
 export interface Process {

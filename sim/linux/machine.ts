@@ -14,6 +14,8 @@ import { Output } from './files/output.ts';
 import { PipeReader } from './files/pipe.ts';
 import { HOME, withHostFiles } from './files/tree.ts';
 import { draw, type Kernel, type Process } from './kernel.ts';
+import { HealthCheck } from './net/health.ts';
+import { Network, networkOf } from './net/network.ts';
 import { runThreads } from './scheduler.ts';
 import type { Stepper } from './stepper.ts';
 
@@ -111,7 +113,9 @@ export class Machine {
       locks: [],
       world,
       hostFiles: new Set(),
+      network: null as never,
     };
+    this.kernel.timers.push((this.kernel.network = new Network(this.kernel)));
   }
 
   /** Runs the node until it waits. `outputs` receives what it does. */
@@ -135,6 +139,7 @@ export class Machine {
       }
     }
     outputs.diskDigest = kernel.disk.digest;
+    networkOf(kernel).endStep();
   }
 
   /** For the copy of a snapshot: `options` differ only in what the start does not depend on. */
@@ -157,7 +162,7 @@ export class Machine {
     }
   }
 
-  private prepare({ kind }: Input, { steady, wall, diskError }: Moment): void {
+  private prepare({ kind }: Input, { steady, wall, diskError, dns }: Moment): void {
     const { kernel } = this;
     const { options } = kernel;
     // The draws of a step depend on its time, and not on the steps before it. So when the shrinker
@@ -176,12 +181,17 @@ export class Machine {
     kernel.now = Math.max(kernel.now, time);
     kernel.wallOffset = Math.round((wall - steady) * MILLISECOND) - kernel.bootTime;
     kernel.diskError = diskError;
+    networkOf(kernel).dns = dns;
+    if (kind === 'start') networkOf(kernel).startedMs = steady;
   }
 
   private deliver(input: Input): void {
     const { kernel } = this;
     const main = kernel.processes[0] as Process;
     if (input.kind === 'start') this.start();
+    else if (input.kind === 'part') networkOf(kernel).receive(input.from, input.part);
+    else if (input.kind === 'datagram') networkOf(kernel).receiveDatagram(input.from, input.datagram);
+    else if (input.kind === 'health') new HealthCheck(networkOf(kernel), input.url).poll();
     else if (input.kind === 'stdin') this.stdin.push(kernel, Buffer.from(input.text));
     else if (input.kind === 'signal')
       raiseInProcess(kernel, main, sentBy(1, SIGNALS.indexOf(input.name)));
@@ -191,7 +201,7 @@ export class Machine {
       if (this.wakeAt - kernel.now < MILLISECOND / 100)
         kernel.now = Math.max(kernel.now, this.wakeAt);
       this.wakeAt = NaN;
-    } else if (input.kind !== 'synced') notModelled('a connection to a Linux executable');
+    } else if (input.kind !== 'synced') notModelled(`the input "${input.kind}" of a Linux executable`);
   }
 
   private start(): void {

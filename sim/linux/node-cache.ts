@@ -4,6 +4,7 @@ import { Outputs, type Disk, type Input, type Moment } from '../node/index.ts';
 import type { ProcessOptions, TickCache } from '../node/index.ts';
 import { CheckedMachine, notDeterministic } from './determinism.ts';
 import { Machine, startSeedOf, type Program, type Stop } from './machine.ts';
+import { networkOf, type Network } from './net/network.ts';
 import { canCopy, copyOf } from './snapshot.ts';
 
 export interface Step {
@@ -20,6 +21,8 @@ export interface Step {
   readonly disk: Disk;
   /** The host files that have been read up to its end. */
   readonly hostFiles: readonly string[];
+  readonly servers: Network['servers'];
+  readonly streams: Network['streams'];
   /** The steps that have followed it, in all runs so far. */
   readonly next: Step[];
   /** Two hashes of all inputs up to here, computed on demand. */
@@ -113,6 +116,8 @@ export class NodeCache {
       calls,
       disk: disk.digest === earlier.digest ? earlier : { ...disk },
       hostFiles: before?.hostFiles.length === hostFiles.size ? before.hostFiles : [...hostFiles],
+      servers: networkOf(machine.kernel).servers,
+      streams: networkOf(machine.kernel).streams,
       next: [],
       lanes: null,
     };

@@ -79,6 +79,7 @@ function nextDeadline({ threads, timers, now }: Kernel): number {
 
 function retryWaits(kernel: Kernel): void {
   for (const timer of kernel.timers) if (timer.expiry <= kernel.now) timer.expire(kernel);
+  kernel.network.settle();
   const { hasChanged } = kernel;
   kernel.hasChanged = false;
   for (const thread of kernel.threads) {

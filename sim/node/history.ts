@@ -54,6 +54,7 @@ interface PartMessage {
   readonly stream: Omit<Segment, 'items' | 'got'>;
   readonly items: readonly Item[];
   readonly got: number;
+  readonly givesUpMs?: number;
 }
 
 /** Names the event that delivers a chunk, after the protocol that the chunk speaks. */
@@ -104,10 +105,11 @@ export class Outputs implements World {
     this.nameOf = nameOf;
   }
   send(to: NodeId, segment: Segment): void {
-    const { key, up, reset, items, got } = segment;
+    const { key, up, reset, items, got, givesUpMs } = segment;
     const stream = reset === true ? { key, up, reset } : { key, up };
     const type = this.nameOf(segment);
-    this.acts.push({ kind: 'part', to, message: { type, stream, items, got } });
+    const message = { type, stream, items, got, ...(givesUpMs !== undefined && { givesUpMs }) };
+    this.acts.push({ kind: 'part', to, message });
   }
   sendDatagram(to: NodeId, datagram: Datagram): void {
     this.acts.push({ kind: 'datagram', to, datagram });

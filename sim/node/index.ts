@@ -17,11 +17,12 @@ export { findHoldings, type Holdings } from './held/index.ts';
 export { type Act, Outputs, type Input, momentOf, type Moment, TickCache } from './history.ts';
 export { compileCommand, compileProgram, type CompiledProgram } from './host.ts';
 export type { Incarnation } from './incarnation.ts';
-export { planFor, type HostPlan } from './inside/harsh.ts';
+export { Harsh, planFor, type HostPlan } from './inside/harsh.ts';
 export { unknownHostText } from './inside/net/errors.ts';
-export { findListener } from './inside/net/ports.ts';
+export * as tcp from './inside/net/shared.ts';
 export {
   type End,
+  HEALTH,
   PROBE,
   type Item,
   type Syn,

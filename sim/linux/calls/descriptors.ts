@@ -1,14 +1,14 @@
 /** The calls that work on any kind of descriptor. */
-import { E, ints, MICROSECOND, MILLISECOND, O, SIG, wordAt } from '../abi.ts';
+import { E, ints, MICROSECOND, MILLISECOND, O, POLL, SIG, wordAt } from '../abi.ts';
 import { LOWEST } from '../address-space.ts';
 import { fail, notModelled } from '../errors.ts';
 import { DiskFile } from '../files/disk-file.ts';
 import { addDescriptor, closeDescriptor, descriptorLimit } from '../files/open-file.ts';
 import { expectFlags, fileOf } from '../files/open-file.ts';
 import { PIPE_CAPACITY, PipeReader, PipeWriter } from '../files/pipe.ts';
-import { Socket } from '../files/socket.ts';
 import { give, wait, type Calls, type OpenFile, type Result, type Thread } from '../kernel.ts';
 import { F_GETLK, F_OFD_GETLK, lockRange } from './locks.ts';
+import { OPTION, Socket } from '../net/socket.ts';
 import { raiseInThread, sentBy } from './signals.ts';
 
 // prettier-ignore
@@ -68,16 +68,20 @@ export function pollDelay(thread: Thread): number {
   return Math.min(POLL_TIME * (thread.polls - QUICK_POLLS), LONGEST_POLL);
 }
 
-const blocks = ({ flags }: OpenFile) => (flags & O.NONBLOCK) === 0;
+export const blocks = ({ flags }: OpenFile): boolean => (flags & O.NONBLOCK) === 0;
 
-export function read(thread: Thread, descriptor: number, parts: Parts, mayWait = true): Result {
+const patienceOf = (file: OpenFile, option: Parameters<Socket['patience']>[0]) =>
+  file instanceof Socket ? file.patience(option) : Infinity;
+
+export function read(thread: Thread, descriptor: number, parts: Parts): Result {
   const file = fileFor(thread, descriptor, 'read');
   // Other bad addresses are noticed only after the bytes have been taken.
   if (parts.some(([address, length]) => address < LOWEST && length > 0)) return E.FAULT;
   const got = file.read(thread, lengthOf(parts));
   if (typeof got !== 'number') return scatter(thread, parts, got);
   if (got !== E.AGAIN) return got;
-  return wait(thread, 'change', mayWait && blocks(file) ? Infinity : pollDelay(thread), got);
+  const timeout = blocks(file) ? patienceOf(file, OPTION.RCVTIMEO) : pollDelay(thread);
+  return wait(thread, 'change', timeout, got);
 }
 
 export function write(
@@ -86,14 +90,19 @@ export function write(
   parts: Parts,
   mayWait = true,
   maySignal = true,
+  put?: (bytes: Buffer) => number,
 ): Result {
   const file = fileFor(thread, descriptor, 'write');
+  const waitMore = () =>
+    wait(thread, 'change', patienceOf(file, OPTION.SNDTIMEO), thread.progress || E.AGAIN);
+  if (thread.waitsFor !== null && (file.readiness() & ~POLL.IN) === 0) return waitMore();
   const bytes = gather(thread, parts);
-  const taken = file.write(thread, thread.progress === 0 ? bytes : bytes.subarray(thread.progress));
+  const rest = thread.progress === 0 ? bytes : bytes.subarray(thread.progress);
+  const taken = put === undefined ? file.write(thread, rest) : put(rest);
   if (taken === E.PIPE && maySignal) raiseInThread(thread, sentBy(thread.process.pid, SIG.PIPE));
   if (taken > 0) thread.progress += taken;
   const hasMore = taken === E.AGAIN || (taken > 0 && thread.progress < bytes.length);
-  return hasMore && mayWait && blocks(file) ? wait(thread, 'change') : thread.progress || taken;
+  return hasMore && mayWait && blocks(file) ? waitMore() : thread.progress || taken;
 }
 
 function duplicateTo(thread: Thread, descriptor: number, to: number, flags: number): number {
@@ -141,7 +150,7 @@ function control(thread: Thread, descriptor: number, command: number, value: num
 
 function unread({ kernel }: Thread, file: OpenFile): number {
   if (file instanceof PipeReader) return file.size;
-  if (file instanceof Socket) return file.incoming?.size ?? 0;
+  if (file instanceof Socket) return file.unread;
   if (file instanceof DiskFile) return (file.status(kernel).size ?? 0) - file.position;
   return notModelled('ioctl with FIONREAD on this kind of descriptor');
 }

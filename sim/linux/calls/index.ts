@@ -8,10 +8,12 @@ import { fileCalls } from './files.ts';
 import { futexCalls } from './futex.ts';
 import { lockCalls } from './locks.ts';
 import { memoryCalls } from './memory.ts';
+import { messageCalls } from './messages.ts';
 import { nameCalls } from './names.ts';
 import { pollCalls } from './poll.ts';
 import { processCalls } from './processes.ts';
 import { signalCalls } from './signal-calls.ts';
+import { socketOptionCalls } from './socket-options.ts';
 import { socketCalls } from './sockets.ts';
 import { statusCalls } from './status.ts';
 import { systemCalls } from './system.ts';
@@ -22,7 +24,7 @@ import { timerCalls } from './timers.ts';
 const subjects = [
   childCalls, counterCalls, descriptorCalls, fileCalls, futexCalls, lockCalls, memoryCalls,
   nameCalls, pollCalls, processCalls, signalCalls, socketCalls, statusCalls, systemCalls, timeCalls,
-  timerCalls,
+  timerCalls, messageCalls, socketOptionCalls,
 ];
 
 /** By the number of the call. */

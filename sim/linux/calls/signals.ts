@@ -23,8 +23,9 @@ const [DEFAULT, SI_USER, FIRST_REAL_TIME] = [0, 0, 32];
 const IGNORED_BY_DEFAULT = new Set<number>([SIG.CHLD, SIG.CONT, SIG.URG, SIG.WINCH]);
 const STOPPING = new Set<number>([SIG.STOP, SIG.TSTP, SIG.TTIN, SIG.TTOU]);
 const RESTARTABLE = new Set(
-  'read readv write writev recvfrom recvmsg sendto sendmsg wait4 waitid futex flock'
-    .split(' ')
+  `read readv write writev recvfrom recvmsg recvmmsg sendto sendmsg sendmmsg accept accept4 connect
+  wait4 waitid futex flock`
+    .split(/\s+/)
     .map(callNumber),
 );
 

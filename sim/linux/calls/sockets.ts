@@ -1,179 +1,102 @@
-/**
- * Pairs of local sockets, which event loops use to wake themselves. Other sockets can be made,
- * because runtimes probe with them, but using one for the network makes the run inconclusive.
- */
-import { AT, E, ints, O, wordAt } from '../abi.ts';
+/** The calls that make, name and connect sockets. */
+import { E, ints, O } from '../abi.ts';
 import { fail, notModelled } from '../errors.ts';
 import { addDescriptor, expectFlags, fileOf } from '../files/open-file.ts';
-import { Netlink } from '../files/netlink.ts';
-import { PipeReader } from '../files/pipe.ts';
-import { AF, SOCK, Socket } from '../files/socket.ts';
-import { find } from '../files/tree.ts';
-import { give, type Calls, type OpenFile, type Result, type Thread } from '../kernel.ts';
-import { lengthOf, read, readParts, scatter, write, type Parts } from './descriptors.ts';
-import { pathFrom } from './paths.ts';
+import { give, wait, type Calls, type Result, type Thread } from '../kernel.ts';
+import { Netlink } from '../net/netlink.ts';
+import { networkOf } from '../net/network.ts';
+import { AF, OPTION, SOCK, Socket } from '../net/socket.ts';
+import { TcpSocket } from '../net/tcp.ts';
+import { UdpSocket } from '../net/udp.ts';
+import { UnixSocket } from '../net/unix.ts';
+import { blocks, pollDelay } from './descriptors.ts';
 
-const MSG = { PEEK: 2, DONTWAIT: 0x40, NOSIGNAL: 0x4000, CMSG_CLOEXEC: 0x4000_0000 };
-const SO = { LEVEL: 1, TYPE: 3, ERROR: 4, SNDBUF: 7, RCVBUF: 8, PROTOCOL: 38, DOMAIN: 39 };
-/** Offsets in `struct msghdr`. */
-const HEADER = { nameLength: 8, vector: 16, count: 24, controlLength: 40, size: 56 };
-const [SHUT_RD, SHUT_WR, SHUT_RDWR, BUFFER_SIZE, NETLINK_ROUTE] = [0, 1, 2, 212_992, 0];
+const [SHUT_RD, SHUT_WR, SHUT_RDWR] = [0, 1, 2];
+const [NETLINK_ROUTE, IPPROTO_TCP, IPPROTO_UDP, LONGEST_ADDRESS] = [0, 6, 17, 128];
 
-const isForNetwork = (file: OpenFile) =>
-  file instanceof Socket && (file.family === AF.INET || file.family === AF.INET6);
-
-function socketOf(thread: Thread, descriptor: number, call: string): Socket {
+export function socketOf(thread: Thread, descriptor: number): Socket {
   const file = fileOf(thread, descriptor);
-  if (!(file instanceof Socket)) return fail(E.NOTSOCK);
-  return isForNetwork(file) ? notModelled(`a network socket (the system call ${call})`) : file;
+  return file instanceof Socket ? file : fail(E.NOTSOCK);
 }
-
-function expectKnown(flags: number, known: number): void {
-  if ((flags & ~known) !== 0)
-    notModelled(`the flags 0x${(flags >>> 0).toString(16)} of a message on a socket`);
-}
-
-function receive(thread: Thread, descriptor: number, parts: Parts, flags: number): Result {
-  const { incoming, type } = socketOf(thread, descriptor, 'recv');
-  expectKnown(flags, MSG.PEEK | MSG.DONTWAIT | MSG.NOSIGNAL | MSG.CMSG_CLOEXEC);
-  if ((flags & MSG.PEEK) === 0 || incoming === null || incoming.size === 0)
-    return read(thread, descriptor, parts, (flags & MSG.DONTWAIT) === 0);
-  const chunks = incoming.chunks.slice(0, type === SOCK.STREAM ? Infinity : 1);
-  return scatter(thread, parts, Buffer.concat(chunks).subarray(0, lengthOf(parts)));
-}
-
-function send(thread: Thread, descriptor: number, parts: Parts, flags: number, to: number): Result {
-  const { family } = socketOf(thread, descriptor, 'send');
-  expectKnown(flags, MSG.DONTWAIT | MSG.NOSIGNAL);
-  if (to !== 0 && family !== AF.NETLINK) notModelled('a message to the address of a socket');
-  return write(
-    thread,
-    descriptor,
-    parts,
-    (flags & MSG.DONTWAIT) === 0,
-    (flags & MSG.NOSIGNAL) === 0,
-  );
-}
-
-const partsOf = (thread: Thread, header: Buffer) =>
-  readParts(thread, wordAt(header, HEADER.vector), wordAt(header, HEADER.count));
 
 /** Writes as much of `bytes` as the length at `sizeAt` allows, and their length there. */
-function giveSized(thread: Thread, to: number, sizeAt: number, bytes: Buffer): number {
-  give(thread, to, bytes.subarray(0, thread.process.memory.readInt(sizeAt)));
+export function giveSized(thread: Thread, to: number, sizeAt: number, bytes: Buffer): number {
+  const size = thread.process.memory.readInt(sizeAt);
+  if (size < 0) fail(E.INVAL);
+  give(thread, to, bytes.subarray(0, size));
   return give(thread, sizeAt, ints(bytes.length));
 }
 
-const UNNAMED = Buffer.of(AF.UNIX, 0);
-const netlinkAddress = (port: number) => ints(AF.NETLINK, port, 0);
+export const addressAt = ({ process }: Thread, address: number, size: number): Buffer =>
+  size >>> 0 > LONGEST_ADDRESS ? fail(E.INVAL) : process.memory.read(address, size >>> 0);
 
-/** The address from which a socket receives: the kernel's, or none. */
-const senderTo = (thread: Thread, descriptor: number) =>
-  fileOf(thread, descriptor) instanceof Netlink ? netlinkAddress(0) : ints();
+function newSocket(thread: Thread, family: number, flags: number, protocol: number): Socket {
+  expectFlags(flags, SOCK.TYPE | O.NONBLOCK | O.CLOEXEC);
+  const [type, { pid }] = [flags & SOCK.TYPE, thread.process];
+  if (family === AF.NETLINK && protocol === NETLINK_ROUTE) return new Netlink(flags, pid);
+  if (family === AF.UNIX) {
+    const isKnown = type === SOCK.STREAM || type === SOCK.DGRAM || type === SOCK.SEQPACKET;
+    return isKnown ? new UnixSocket(flags, pid) : fail(E.SOCKTNOSUPPORT);
+  }
+  if (family !== AF.INET && family !== AF.INET6) notModelled(`a socket of family ${family}`);
+  const network = networkOf(thread.kernel);
+  if (type === SOCK.STREAM && [0, IPPROTO_TCP].includes(protocol))
+    return new TcpSocket(network, family, flags);
+  if (type === SOCK.DGRAM && [0, IPPROTO_UDP].includes(protocol))
+    return new UdpSocket(network, family, flags);
+  // As without privileges, and without MPTCP, which Go tries first.
+  return fail(type === SOCK.RAW ? E.PERM : E.PROTONOSUPPORT);
+}
+
+function accept(thread: Thread, descriptor: number, to: number, sizeAt: number, flags = 0): Result {
+  expectFlags(flags, O.NONBLOCK | O.CLOEXEC);
+  const listener = socketOf(thread, descriptor);
+  if (listener.type === SOCK.DGRAM) return E.OPNOTSUPP;
+  const [socket] = listener.backlog ?? fail(E.INVAL);
+  if (socket === undefined) {
+    if (listener.isReadShut && blocks(listener)) return E.INVAL;
+    const timeout = blocks(listener) ? listener.patience(OPTION.RCVTIMEO) : pollDelay(thread);
+    return wait(thread, 'change', timeout, E.AGAIN);
+  }
+  const accepted = addDescriptor(thread.process, socket, flags);
+  listener.backlog?.shift();
+  socket.flags |= flags & O.NONBLOCK;
+  if (to !== 0) giveSized(thread, to, sizeAt, socket.peerName as Buffer);
+  return accepted;
+}
 
 export const socketCalls = {
-  socket({ process }, family, type, protocol) {
-    expectFlags(type, SOCK.TYPE | O.NONBLOCK | O.CLOEXEC);
-    if ((family | 0) === AF.NETLINK && (protocol | 0) === NETLINK_ROUTE)
-      return addDescriptor(process, new Netlink(type, process.pid), type);
-    if (![AF.UNIX, AF.INET, AF.INET6].includes(family | 0))
-      notModelled(`a socket of family ${family | 0}`);
-    return addDescriptor(process, new Socket(family | 0, type), type);
+  socket: (thread, family, type, protocol) =>
+    addDescriptor(thread.process, newSocket(thread, family | 0, type | 0, protocol | 0), type),
+  socketpair(thread, family, type, protocol, to) {
+    const [a, b] = [0, 1].map(() => newSocket(thread, family | 0, type | 0, protocol | 0));
+    if (!(a instanceof UnixSocket && b instanceof UnixSocket)) return E.OPNOTSUPP;
+    a.pairWith(b);
+    return give(thread, to, ints(...[a, b].map((end) => addDescriptor(thread.process, end, type))));
   },
-  socketpair(thread, family, type, _protocol, to) {
-    expectFlags(type, SOCK.TYPE | O.NONBLOCK | O.CLOEXEC);
-    if ((family | 0) !== AF.UNIX) return E.OPNOTSUPP;
-    const [a, b] = [new PipeReader(), new PipeReader()];
-    const ends = [
-      new Socket(AF.UNIX, type, [a, b.writer]),
-      new Socket(AF.UNIX, type, [b, a.writer]),
-    ];
-    return give(thread, to, ints(...ends.map((end) => addDescriptor(thread.process, end, type))));
-  },
-  bind(thread, descriptor, address) {
-    const isNetlink = socketOf(thread, descriptor, 'bind') instanceof Netlink;
-    if (!isNetlink) notModelled('a socket with a name (the system call bind)');
-    return thread.process.memory.readInt(address + 8) === 0
-      ? 0
-      : notModelled('the events of netlink');
-  },
-  /** Nothing listens. The C library asks the name service cache in this way, and does without. */
+  bind: (thread, descriptor, address, size) =>
+    socketOf(thread, descriptor).bind(thread, addressAt(thread, address, size)),
+  listen: (thread, descriptor) => socketOf(thread, descriptor).listen(thread),
+  accept: (thread, descriptor, to, sizeAt) => accept(thread, descriptor, to, sizeAt),
+  accept4: (thread, descriptor, to, sizeAt, flags) =>
+    accept(thread, descriptor, to, sizeAt, flags | 0),
   connect(thread, descriptor, address, size) {
-    socketOf(thread, descriptor, 'connect');
-    const [name = ''] = thread.process.memory
-      .read(address, size >>> 0)
-      .subarray(2)
-      .toString()
-      .split('\0');
-    if (name !== '') find(thread.kernel, pathFrom(thread, AT.FDCWD, name));
-    return E.CONNREFUSED;
-  },
-  recvfrom(thread, descriptor, address, length, flags, from, sizeAt) {
-    const result = receive(thread, descriptor, [[address, length]], flags);
-    if (from !== 0 && typeof result === 'number' && result >= 0)
-      giveSized(thread, from, sizeAt, senderTo(thread, descriptor));
-    return result;
-  },
-  recvmsg(thread, descriptor, address, flags) {
-    const header = thread.process.memory.read(address, HEADER.size);
-    const result = receive(thread, descriptor, partsOf(thread, header), flags);
-    if (typeof result !== 'number' || result < 0) return result;
-    const sender = senderTo(thread, descriptor);
-    give(thread, wordAt(header), sender.subarray(0, header.readInt32LE(HEADER.nameLength)));
-    header.writeInt32LE(sender.length, HEADER.nameLength);
-    return give(thread, address, header.fill(0, HEADER.controlLength), result);
-  },
-  sendto: (thread, descriptor, address, length, flags, to) =>
-    send(thread, descriptor, [[address, length]], flags, to),
-  sendmsg(thread, descriptor, address, flags) {
-    const header = thread.process.memory.read(address, HEADER.size);
-    if (wordAt(header, HEADER.controlLength) > 0)
-      notModelled('passing descriptors through a socket');
-    return send(thread, descriptor, partsOf(thread, header), flags, wordAt(header));
+    const socket = socketOf(thread, descriptor);
+    const result = socket.connect(thread, addressAt(thread, address, size));
+    return (result === E.INPROGRESS || result === E.ALREADY) && blocks(socket)
+      ? wait(thread, 'change', socket.patience(OPTION.SNDTIMEO), E.INPROGRESS)
+      : result;
   },
   shutdown(thread, descriptor, how) {
-    const { incoming, outgoing } = socketOf(thread, descriptor, 'shutdown');
+    const socket = socketOf(thread, descriptor);
     if (how >>> 0 > SHUT_RDWR) return E.INVAL;
-    if ((how | 0) !== SHUT_WR) incoming?.close(thread.kernel);
-    if ((how | 0) !== SHUT_RD) outgoing?.close(thread.kernel);
-    return 0;
+    return socket.shutdown(thread.kernel, (how | 0) !== SHUT_WR, (how | 0) !== SHUT_RD);
   },
-  getsockname(thread, descriptor, to, sizeAt) {
-    const socket = socketOf(thread, descriptor, 'getsockname');
-    return giveSized(
-      thread,
-      to,
-      sizeAt,
-      socket instanceof Netlink ? netlinkAddress(socket.port) : UNNAMED,
-    );
-  },
-  getpeername: (thread, descriptor, to, sizeAt) =>
-    socketOf(thread, descriptor, 'getpeername').incoming === null
-      ? E.NOTCONN
-      : giveSized(thread, to, sizeAt, UNNAMED),
-  getsockopt(thread, descriptor, level, option, to, sizeAt) {
-    const { family, type } = socketOf(thread, descriptor, 'getsockopt');
-    const values = {
-      [SO.TYPE]: type,
-      [SO.DOMAIN]: family,
-      [SO.PROTOCOL]: 0,
-      [SO.ERROR]: 0,
-      [SO.SNDBUF]: BUFFER_SIZE,
-      [SO.RCVBUF]: BUFFER_SIZE,
-    };
-    const value = (level | 0) === SO.LEVEL ? values[option | 0] : undefined;
-    return giveSized(
-      thread,
-      to,
-      sizeAt,
-      ints(value ?? notModelled(`option ${option | 0} of getsockopt`)),
-    );
-  },
-  /** The size of a buffer is only a wish, and a network socket is never used. */
-  setsockopt(thread, descriptor, level, option) {
-    if (isForNetwork(fileOf(thread, descriptor))) return 0;
-    socketOf(thread, descriptor, 'setsockopt');
-    const isSize = (level | 0) === SO.LEVEL && [SO.SNDBUF, SO.RCVBUF].includes(option | 0);
-    return isSize ? 0 : notModelled(`option ${option | 0} of setsockopt`);
+  getsockname: (thread, descriptor, to, sizeAt) =>
+    giveSized(thread, to, sizeAt, socketOf(thread, descriptor).name),
+  getpeername(thread, descriptor, to, sizeAt) {
+    const socket = socketOf(thread, descriptor);
+    const name = socket instanceof TcpSocket && !socket.isEstablished ? null : socket.peerName;
+    return giveSized(thread, to, sizeAt, name ?? fail(E.NOTCONN));
   },
 } satisfies Calls;

@@ -22,6 +22,7 @@ export function syncFile(kernel: Kernel, number: number, isDataOnly: boolean): v
     disks.record(kernel.disk, 'failed sync');
   }
   expectSpace(kernel);
+  kernel.network.flush();
   new disks.Syncs(kernel).begin(number, { isStrict, isDataOnly }, null);
 }
 
@@ -31,6 +32,7 @@ export function syncDisk(kernel: Kernel): void {
   const before = { ...kernel.disk };
   syncAll(kernel.disk);
   disks.record(kernel.disk, 'sync');
+  kernel.network.flush();
   kernel.world.persist({ ...kernel.disk }, before);
 }
 

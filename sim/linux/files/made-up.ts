@@ -1,7 +1,10 @@
 /** The devices, and the few files of /proc, /sys and /etc that runtimes read. */
+import { tcp } from '../../node/index.ts';
 import { E, S, USER } from '../abi.ts';
 import { STACK_SIZE, STACK_TOP } from '../address-space.ts';
 import { PROCESSORS, randomBytes, type OpenFile, type Status, type Thread } from '../kernel.ts';
+import { NAME_SERVER } from '../net/dns.ts';
+import { networkOf } from '../net/network.ts';
 import { BaseFile } from './open-file.ts';
 import { HOME } from './tree.ts';
 
@@ -60,12 +63,17 @@ const describeCore = (_: unknown, i: number) =>
 
 const texts = new Map<string, (thread: Thread) => string>(
   Object.entries({
-    '/etc/hosts': ({ kernel: { options } }: Thread) =>
-      `127.0.0.1 localhost\n${options.hosts.address(options.id) ?? '127.0.1.1'} ${options.id}\n`,
+    '/etc/hosts': ({ kernel }: Thread) =>
+      '127.0.0.1 localhost\n::1 ip6-localhost\n' +
+      `${tcp.ownAddress(networkOf(kernel))} ${kernel.options.id}\n`,
+    '/etc/resolv.conf': () => `nameserver ${NAME_SERVER.host}\noptions ndots:0\n`,
+    '/proc/sys/net/core/somaxconn': () => '4096\n',
+    // Java looks here to find out whether IPv6 works.
+    '/proc/net/if_inet6': () => `${'1'.padStart(32, '0')} 01 80 10 80       lo\n`,
     '/etc/hostname': ({ kernel }: Thread) => `${kernel.options.id}\n`,
     '/etc/passwd': () => `root:x:0:0::/root:/bin/sh\nnode:x:${USER}:${USER}::${HOME}:/bin/sh\n`,
     '/etc/group': () => `root:x:0:\nnode:x:${USER}:\n`,
-    '/etc/nsswitch.conf': () => 'passwd: files\ngroup: files\nhosts: files\n',
+    '/etc/nsswitch.conf': () => 'passwd: files\ngroup: files\nhosts: files dns\n',
     '/proc/cpuinfo': () => Array.from({ length: PROCESSORS }, describeCore).join(''),
     '/proc/meminfo': () =>
       `MemTotal: ${MEMORY_KB} kB\nMemFree: ${MEMORY_KB / 2} kB\n` +

@@ -39,6 +39,8 @@ export type Segment = {
    * the connection so far. `PROBE` marks a keep-alive probe instead.
    */
   readonly got: number;
+  /** How long the sender's kernel tries to deliver it, if a socket option has changed that. */
+  readonly givesUpMs?: number;
 };
 
 /** A value of `got` that marks a keep-alive probe. */
@@ -57,6 +59,13 @@ export type Datagram = {
   /** The loopback address of the destination. If absent, it is the receiving node's address. */
   readonly to?: string;
   readonly data: string;
+};
+
+/** The timing of the health check of `ready: { url }`. */
+export const HEALTH = {
+  firstPauseMs: 20,
+  nextPauseMs: (pauseMs: number): number => Math.min(pauseMs * 1.25, 1000),
+  timeoutMs: 30_000,
 };
 
 /** How a process ended: its exit code, and the error that caused the exit, if any. */

@@ -3,15 +3,14 @@ import type { AnyMessage, Kernel, StreamPart } from '../../engine/index.ts';
 import type { MachinePlan } from '../../scenario/index.ts';
 import {
   planFor,
-  findListener,
+  tcp,
   PROBE,
-  type Item,
   type Syn,
   type Segment,
   type Process,
 } from '../../node/index.ts';
 
-type Message = AnyMessage & { readonly items?: readonly Item[]; readonly got?: number };
+type Message = AnyMessage & Partial<Pick<Segment, 'items' | 'got' | 'givesUpMs'>>;
 
 /** tcp(7): `tcp_retries2` is 15, which takes 924.6 s. The socket times a `connect` itself. */
 const data = { firstUs: 200_000, giveUpUs: 924_600_000, isProbe: false };
@@ -20,22 +19,23 @@ const handshake = { firstUs: 1_000_000, giveUpUs: null, isProbe: false };
 const probe = { firstUs: 0, giveUpUs: 10_000_000, isProbe: true };
 
 export const kernel: Kernel = {
-  retransmission({ items = [], got }: Message, machine, node) {
-    if (got === PROBE) return probe;
-    const timers = synIn(items) === null ? data : handshake;
+  retransmission({ items = [], got, givesUpMs }: Message, machine, node) {
+    const own = givesUpMs === undefined ? {} : { giveUpUs: 1000 * givesUpMs };
+    if (got === PROBE) return { ...probe, ...own };
+    const timers = tcp.synIn(items) === null ? { ...data, ...own } : handshake;
     const backsOff = planFor(machine as MachinePlan, node).retransmit_backoff !== undefined;
     return backsOff ? timers : { ...timers, firstUs: 0 };
   },
   takes({ items = [] }: Message) {
-    const syn = synIn(items);
+    const syn = tcp.synIn(items);
     return syn !== null && syn.isAccepted !== true;
   },
   whilePaused(message: Message, state) {
     const { items = [] } = message;
-    const syn = synIn(items) as Syn;
+    const syn = tcp.synIn(items) as Syn;
     const { life } = state as { readonly life: Process };
     const back = reversed(message);
-    if (findListener(life.servers(), syn) === undefined) {
+    if (tcp.findListener(life.servers(), syn) === undefined) {
       return { reply: { type: 'Reset', stream: { ...back, reset: true } } };
     }
     const reply: Message = { type: 'Accept', stream: back, items: [true], got: 0 };
@@ -56,10 +56,6 @@ export const kernel: Kernel = {
 export function timeoutOf(direction: string): Segment {
   const [key, up] = [direction.slice(0, -1), direction.endsWith('<')];
   return { key, up, reset: true, hasTimedOut: true, items: [], got: 0 };
-}
-
-function synIn([first]: readonly Item[]): Syn | null {
-  return typeof first === 'object' ? first : null;
 }
 
 function reversed({ stream }: Message): StreamPart {

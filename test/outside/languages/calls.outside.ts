@@ -56,7 +56,6 @@ describe.skipIf(isSkipped('system calls', missingC))('system calls', () => {
 
   test.each([
     ['inotify_init1', [], 'the system call inotify_init1'],
-    ['listen', [1], 'the system call listen'],
     ['fcntl', [1, 1024], 'command 1024 of the system call fcntl'],
     ['ioctl', [1, 0x1234], 'request 0x1234 of the system call ioctl'],
     ['prctl', [22], 'option 22 of the system call prctl'],

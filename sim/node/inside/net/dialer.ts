@@ -7,16 +7,12 @@ import type { Syn } from '../part.ts';
 import type { Timer } from '../timer-queue.ts';
 import { coded } from '../wrong-argument.ts';
 import { familyNumber, isGiven, type Options } from './arguments.ts';
+import { CONNECT_MS } from './connection.ts';
 import { networkError } from './errors.ts';
 import { addressesOf, bindable, isLoopback, loopbackFor, ownAddress } from './names.ts';
-import { ownerOf, sourceOf } from './names.ts';
-import { findListener, isTaken, OWN } from './ports.ts';
+import { ownerOf, routeTo, sourceOf } from './names.ts';
+import { isTaken, OWN } from './ports.ts';
 import { hasSocketFile } from './socket-file.ts';
-
-/**
- * How long the kernel retries an address that does not respond; see `tcp_syn_retries` in tcp(7).
- */
-const GIVE_UP_MS = 127_000;
 
 /** The defaults that `net.setDefaultAutoSelectFamily` and related functions set. */
 export const defaults = (): { autoSelectFamily: boolean; attemptMs: number } =>
@@ -60,7 +56,7 @@ export class Dialer {
     const { lookup } = this;
     if (this.isOver) return;
     if (isGiven(path)) {
-      this.wait(GIVE_UP_MS);
+      this.wait(CONNECT_MS);
       return this.socket.open(running().id, { port: path, from: 0 }, null);
     }
     const host = named || 'localhost';
@@ -132,7 +128,7 @@ export class Dialer {
     if (this.isOver) return;
     const attemptMs = options.autoSelectFamilyAttemptTimeout ?? defaults().attemptMs;
     // Loopback responds at once, so a pause of the process must not time out the attempt.
-    this.wait(this.untried.length > 0 && to === undefined ? attemptMs : GIVE_UP_MS);
+    this.wait(this.untried.length > 0 && to === undefined ? attemptMs : CONNECT_MS);
     const peer = ownerOf(address);
     // An address outside the cluster never responds.
     if (peer === null) return;
@@ -140,11 +136,7 @@ export class Dialer {
     const localPort = options.localPort || it.ports++;
     const localAddress = to === undefined ? ownAddress() : sourceOf(it.id, to);
     const ends = { remoteAddress: to ?? address, remotePort: port, localAddress, localPort };
-    const isFree = to !== undefined && findListener(it.servers, { port, to }) === undefined;
-    const far = isFree ? it.startOptions.hosts.forward?.(port) : null;
-    const keepsAddress = to !== undefined && far?.isLocal !== false;
-    const syn = { port: far?.port ?? port, from: localPort, ...(keepsAddress && { to }) };
-    socket.open(far?.node ?? peer, syn, ends);
+    socket.open(...routeTo(peer, { port, from: localPort, to }, it.servers), ends);
   }
 
   private problemWith(address: string, isLocal: boolean): Error | null {

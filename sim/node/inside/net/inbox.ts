@@ -1,8 +1,5 @@
 /** A connection's receive buffer. It may split and join writes before the socket reads them. */
-import { running } from '../../runtime.ts';
-import type { Occasion } from '../harsh.ts';
-import type { Timer } from '../timer-queue.ts';
-import { setImmediate } from '../timers.ts';
+import type { Harsh, Occasion } from '../harsh.ts';
 
 /** Node reads at most this many bytes at once. */
 const CHUNK = 65_536;
@@ -12,10 +9,28 @@ const SEGMENT = { ethernet: 1448, loopback: 65_483 };
 const HOLD_MS = 40;
 
 /** Bytes as latin1 text, the end of the stream, or the error that follows the last byte. */
-type Entry = string | null | Error;
+export type Entry = string | null | Error;
+
+/** The process or the kernel that has the connection. */
+export interface Host {
+  readonly id: string;
+  readonly steady: number;
+  readonly harsh: Harsh;
+  readonly startOptions: { readonly isStandIn?: true };
+}
+
+export interface Alarm {
+  /** On the steady clock. */
+  readonly at: number;
+  close(): unknown;
+}
+export type InboxTask = 'poke' | 'deliverRest';
 
 interface Reader {
   readonly peer: string;
+  readonly host: Host;
+  /** Calls a method of its inbox later. With 0 ms that is an immediate, which may have no alarm. */
+  later(ms: number, task: InboxTask): Alarm | null;
   /** Returns false if the reader wants no more data for now. */
   deliverEntry(entry: Entry): boolean;
 }
@@ -26,9 +41,9 @@ export class Inbox {
   private isPaused = false;
   private isBetweenChunks = false;
   /** Set while the second chunk of a split write is still in flight. */
-  private gap: Timer | null = null;
+  private gap: Alarm | null = null;
   /** Set while the last entry is held back, to be joined with the next write. */
-  private hold: { readonly occasion: Occasion; readonly timer: Timer } | null = null;
+  private hold: { readonly occasion: Occasion; readonly timer: Alarm } | null = null;
   /** How many bytes of the stream have been delivered, and where the later writes end. */
   private delivered = 0;
   private readonly writeEnds: number[] = [];
@@ -60,7 +75,7 @@ export class Inbox {
     const { entries, hold } = this;
     const last = entries.at(-1);
     const canJoin = typeof entry === 'string' && typeof last === 'string' && last.length < CHUNK;
-    const joining = canJoin ? (hold?.occasion ?? occasionOf('joined_writes', 1)) : null;
+    const joining = canJoin ? (hold?.occasion ?? this.occasionOf('joined_writes', 1)) : null;
     if (canJoin && joining !== null) {
       entries[entries.length - 1] = last + entry;
       const sizes = `${last.length} and ${entry.length} bytes`;
@@ -107,23 +122,18 @@ export class Inbox {
    * no time. A single request or reply is never held.
    */
   private waitForMore(nextInMs: number): void {
-    const mayWait = mayShiftTime() && (this.isStreaming || nextInMs < HOLD_MS);
+    const mayWait = this.mayShiftTime && (this.isStreaming || nextInMs < HOLD_MS);
     if (nextInMs > 0 && !mayWait) return;
-    const occasion = occasionOf('joined_writes', nextInMs > 0 ? 2 : 1);
+    const occasion = this.occasionOf('joined_writes', nextInMs > 0 ? 2 : 1);
     if (occasion === null) return;
-    this.hold = {
-      occasion,
-      timer: running()
-        .timers.set(() => this.poke(), HOLD_MS)
-        .unref(),
-    };
+    this.hold = { occasion, timer: this.reader.later(HOLD_MS, 'poke') as Alarm };
   }
 
   private release(isAlone: boolean): void {
     const { hold } = this;
     if (hold === null) return;
     this.hold = null;
-    const waitedMs = Math.ceil(running().steady - (hold.timer.at - HOLD_MS) - 0.01);
+    const waitedMs = Math.ceil(this.reader.host.steady - (hold.timer.at - HOLD_MS) - 0.01);
     hold.timer.close();
     if (!isAlone || waitedMs <= 0) return;
     hold.occasion.report(`bytes from ${this.reader.peer} waited ${waitedMs} ms for the next write`);
@@ -148,42 +158,42 @@ export class Inbox {
 
   /** Chooses the next chunk's length. The rest follows in an immediate, or after a short delay. */
   private cut(length: number): number {
-    const occasion = length < 2 ? null : occasionOf('split_writes', 3);
+    const occasion = length < 2 ? null : this.occasionOf('split_writes', 3);
     if (occasion === null) return length;
     const drawn = 1 + occasion.draw(length - 1);
     const onLinux = this.segmentEndNear(drawn, length);
-    const first = running().harsh.isOn('linux') ? onLinux : drawn;
+    const first = this.reader.host.harsh.isOn('linux') ? onLinux : drawn;
     if (first === length) return length;
-    const gapMs = mayShiftTime() && occasion.draw(2) === 0 ? 1 + occasion.draw(HOLD_MS / 2) : 0;
+    const gapMs = this.mayShiftTime && occasion.draw(2) === 0 ? 1 + occasion.draw(HOLD_MS / 2) : 0;
     const how = `in two chunks${gapMs === 0 ? '' : ` ${gapMs} ms apart`}, cut after ${first}`;
     const from = this.reader.peer;
     const rare = { code: 'split-segment', from, bytes: length, cutAfter: first } as const;
     const text = `${length} bytes from ${from} arrived ${how}`;
     occasion.report(text, first === onLinux ? undefined : rare);
     this.isBetweenChunks = true;
-    const deliverRest = () => {
-      this.isBetweenChunks = false;
-      this.gap = null;
-      this.deliver();
-    };
-    if (gapMs === 0) setImmediate(deliverRest);
-    else this.gap = running().timers.set(deliverRest, gapMs).unref();
+    this.gap = this.reader.later(gapMs, 'deliverRest');
     return first;
+  }
+  deliverRest(): void {
+    this.isBetweenChunks = false;
+    this.gap = null;
+    this.deliver();
   }
 
   /** Linux delivers whole segments, which end with a write or when full. `length` if only one. */
   private segmentEndNear(place: number, length: number): number {
-    const full = this.reader.peer === running().id ? SEGMENT.loopback : SEGMENT.ethernet;
+    const full = this.reader.peer === this.reader.host.id ? SEGMENT.loopback : SEGMENT.ethernet;
     const ends = this.writeEnds.map((end) => end - this.delivered).filter((end) => end < length);
     for (let end = full; end < length; end += full) ends.push(end);
     return ends.toSorted((a, b) => Math.abs(a - place) - Math.abs(b - place))[0] ?? length;
   }
-}
 
-const mayShiftTime = (): boolean => running().harsh.isOn('late_chunks');
-
-/** Stand-ins are not under test, so their input is neither split nor joined, which saves time. */
-function occasionOf(behaviour: 'joined_writes' | 'split_writes', odds: number): Occasion | null {
-  const { harsh, startOptions } = running();
-  return startOptions.isStandIn === true ? null : harsh.occasion(behaviour, odds);
+  private get mayShiftTime(): boolean {
+    return this.reader.host.harsh.isOn('late_chunks');
+  }
+  /** Stand-ins are not under test, so their input is neither split nor joined, which saves time. */
+  private occasionOf(behaviour: 'joined_writes' | 'split_writes', odds: number): Occasion | null {
+    const { harsh, startOptions } = this.reader.host;
+    return startOptions.isStandIn === true ? null : harsh.occasion(behaviour, odds);
+  }
 }

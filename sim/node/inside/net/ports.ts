@@ -24,18 +24,21 @@ export function findListener<Listener>(
   return undefined;
 }
 
+const covers = (wide: string, narrow: string) =>
+  wide === ANY || wide === narrow || wide === (narrow.includes(':') ? ANY_6 : ANY_4);
+
+/** Whether two bound addresses have an address in common. */
+export const overlap = (a: string, b: string): boolean => covers(a, b) || covers(b, a);
+
 /** Whether another socket has this port on one of the same addresses. */
 export function isTaken(
   table: ReadonlyMap<string, unknown>,
   address: string,
   port: number,
 ): boolean {
-  const covers = (wide: string, narrow: string) =>
-    wide === ANY || wide === narrow || wide === (narrow.includes(':') ? ANY_6 : ANY_4);
   for (const key of table.keys()) {
     const [other = '', otherPort] = key.split(' ');
-    if (otherPort === String(port) && (covers(other, address) || covers(address, other)))
-      return true;
+    if (otherPort === String(port) && overlap(other, address)) return true;
   }
   return false;
 }

@@ -9,6 +9,7 @@ import { refuseOptions } from '../refusal.ts';
 import { coded, expectSignal, wrongType, wrongValue } from '../wrong-argument.ts';
 import { expectOptions, expectPort, isGiven, normalize, type Options } from './arguments.ts';
 import { bind, unbind, type Binding } from './binding.ts';
+import { receiverOf, resetFor, synIn } from './connection.ts';
 import { receiveHere, transmit } from './loopback.ts';
 import { familyOf, ownAddress, sourceOf } from './names.ts';
 import { ANY, findListener } from './ports.ts';
@@ -182,20 +183,19 @@ export function setUpServer(server: NetServer, ...[options, listener]: Serving):
 /** Routes an incoming segment to its socket, or to a server if it opens a connection. */
 export function receive(from: NodeId, segment: Segment): void {
   const it = running();
-  const socket = it.sockets.get(`${segment.key}${segment.up ? '<' : '>'}`);
+  const socket = it.sockets.get(receiverOf(segment));
   if (socket !== undefined) {
     socket.link.receive(segment);
     return;
   }
   if (segment.reset === true) return;
-  const [first] = segment.items;
-  const syn = typeof first === 'object' && first !== null ? first : null;
+  const syn = synIn(segment.items);
   const server = syn === null ? undefined : (findListener(it.servers, syn) as Server | undefined);
   if (syn !== null && server !== undefined) {
     acceptConnection(server, from, segment, syn);
   } else if (needsReset(segment)) {
     // Nothing listens on the port, or the connection belonged to an earlier process on this node.
-    transmit(from, { key: segment.key, up: !segment.up, reset: true, items: [], got: 0 });
+    transmit(from, resetFor(segment));
   }
 }
 

@@ -7,6 +7,7 @@ import type { Timer } from '../timer-queue.ts';
 import { setImmediate } from '../timers.ts';
 import { coded, wrongValue } from '../wrong-argument.ts';
 import { expectPlace, expectTimeout, normalize, type Options } from './arguments.ts';
+import { connectionKey } from './connection.ts';
 import { Dialer, type Ends } from './dialer.ts';
 import { KeepAlive } from './keep-alive.ts';
 import { Link } from './link.ts';
@@ -112,9 +113,7 @@ export class Socket extends Duplex {
       this.link = Object.assign(new Link(this), { keepAlive });
     }
     this.setEnds(ends);
-    // The start time keeps keys distinct from those of earlier processes on this node.
-    const key = `${it.id}.${it.startedSteady.toString(36)}.${++it.connections}`;
-    this.link.open(peer, key, syn, true);
+    this.link.open(peer, connectionKey(it.id, it.startedSteady, ++it.connections), syn, true);
   }
   private setEnds(ends: Ends | null): void {
     if (ends === null) return;

@@ -2,13 +2,10 @@
 import type * as Http from 'node:http';
 import { running } from '../../runtime.ts';
 import { find } from '../modules/index.ts';
-
-const FIRST_PAUSE_MS = 20;
-const LONGEST_PAUSE_MS = 1000;
-const TIMEOUT_MS = 30_000;
+import { HEALTH } from '../part.ts';
 
 /** Polls until the check passes. Polling does not keep the process alive. */
-export function pollHealth(url: string, pauseMs = FIRST_PAUSE_MS): void {
+export function pollHealth(url: string, pauseMs = HEALTH.firstPauseMs): void {
   const it = running();
   const { get } = find(url.startsWith('https') ? 'https' : 'http') as typeof Http;
   let isOver = false;
@@ -17,10 +14,10 @@ export function pollHealth(url: string, pauseMs = FIRST_PAUSE_MS): void {
     isOver = true;
     request.destroy();
     it.world.report?.(['health', result]);
-    const next = () => pollHealth(url, Math.min(pauseMs * 1.25, LONGEST_PAUSE_MS));
+    const next = () => pollHealth(url, HEALTH.nextPauseMs(pauseMs));
     if (result !== 'passed') it.timers.set(next, pauseMs).unref();
   };
-  const options = { agent: false, timeout: TIMEOUT_MS, rejectUnauthorized: false };
+  const options = { agent: false, timeout: HEALTH.timeoutMs, rejectUnauthorized: false };
   const request = get(url, options, (response) => {
     const { statusCode = 0 } = response;
     response.on('error', () => {});

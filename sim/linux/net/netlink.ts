@@ -1,17 +1,18 @@
 /** A netlink socket, which lists the node's network interfaces. Generators of ids ask for them. */
+import { tcp } from '../../node/index.ts';
 import { ints, roundUp } from '../abi.ts';
 import { notModelled } from '../errors.ts';
 import type { Thread } from '../kernel.ts';
-import { PipeReader } from './pipe.ts';
-import { AF, Socket } from './socket.ts';
+import { networkOf } from './network.ts';
+import { AF, Socket, type Message } from './socket.ts';
 
 const MESSAGE = { DONE: 3, NEWLINK: 16, GETLINK: 18, NEWADDR: 20, GETADDR: 22 };
 const [HEADER_SIZE, MULTIPART, DUMP] = [16, 2, 0x300];
 const LINK = { ADDRESS: 1, NAME: 3, MTU: 4 };
 const ADDRESS = { PEER: 1, LOCAL: 2, LABEL: 3 };
 
-function interfacesOf({ kernel: { options } }: Thread) {
-  const ip = (options.hosts.address(options.id) ?? '127.0.1.1').split('.').map(Number);
+function interfacesOf({ kernel }: Thread) {
+  const ip = tcp.ownAddress(networkOf(kernel)).split('.').map(Number);
   const loopback = { ip: [127, 0, 0, 1], mac: [0, 0, 0, 0, 0, 0], type: 772, flags: 0x49 };
   return [
     { name: 'lo\0', mtu: 65_536, scope: 254, ...loopback },
@@ -29,11 +30,22 @@ export class Netlink extends Socket {
   readonly port: number;
 
   constructor(type: number, port: number) {
-    const replies = new PipeReader();
-    super(AF.NETLINK, type, [replies, replies.writer]);
+    super(AF.NETLINK, type);
     this.port = port;
   }
-  override write(thread: Thread, request: Buffer): number {
+  get name(): Buffer {
+    return ints(AF.NETLINK, this.port, 0);
+  }
+  get peerName(): Buffer {
+    return ints(AF.NETLINK, 0, 0);
+  }
+  bind(_thread: Thread, address: Buffer): number {
+    return address.subarray(8).every((byte) => byte === 0) ? 0 : notModelled('the events of netlink');
+  }
+  connect(): number {
+    return 0;
+  }
+  send(thread: Thread, { bytes: request }: Message): number {
     const padded = Buffer.concat([request], HEADER_SIZE + 1);
     const [kind, flags, family] = [
       padded.readUInt16LE(4),
@@ -50,7 +62,7 @@ export class Netlink extends Socket {
         padded.readInt32LE(8),
         this.port,
       );
-      this.incoming?.push(thread.kernel, Buffer.concat([header, body]));
+      this.push(thread.kernel, { bytes: Buffer.concat([header, body]), address: this.peerName });
     };
     interfacesOf(thread).forEach((one, i) => {
       const [name, ip] = [Buffer.from(one.name), Buffer.from(one.ip)];

@@ -1,0 +1,7 @@
+/** The model of the network that needs no Node.js program. Linux executables use it too. */
+export { CONNECT_MS, Connection, connectionKey, WINDOW } from './connection.ts';
+export { receiverOf, resetFor, synIn } from './connection.ts';
+export type { Alarm, Entry, Host, InboxTask } from './inbox.ts';
+export { bindable, isLoopback, lookUp, loopbackFor, ownAddress, ownerOf } from './names.ts';
+export { routeTo, sourceOf, type Site } from './names.ts';
+export { ANY, ANY_4, ANY_6, findListener, listens, overlap, OWN, portKey } from './ports.ts';
