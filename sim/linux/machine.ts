@@ -190,7 +190,8 @@ export class Machine {
     const main = kernel.processes[0] as Process;
     if (input.kind === 'start') this.start();
     else if (input.kind === 'part') networkOf(kernel).receive(input.from, input.part);
-    else if (input.kind === 'datagram') networkOf(kernel).receiveDatagram(input.from, input.datagram);
+    else if (input.kind === 'datagram')
+      networkOf(kernel).receiveDatagram(input.from, input.datagram);
     else if (input.kind === 'health') new HealthCheck(networkOf(kernel), input.url).poll();
     else if (input.kind === 'stdin') this.stdin.push(kernel, Buffer.from(input.text));
     else if (input.kind === 'signal')
@@ -201,7 +202,8 @@ export class Machine {
       if (this.wakeAt - kernel.now < MILLISECOND / 100)
         kernel.now = Math.max(kernel.now, this.wakeAt);
       this.wakeAt = NaN;
-    } else if (input.kind !== 'synced') notModelled(`the input "${input.kind}" of a Linux executable`);
+    } else if (input.kind !== 'synced')
+      notModelled(`the input "${input.kind}" of a Linux executable`);
   }
 
   private start(): void {

@@ -129,7 +129,11 @@ function receiveMessage(thread: Thread, descriptor: number, at: number, flags: n
     dropRights(thread.kernel, rights);
     const size = numbers.length === 0 ? 0 : CONTROL_SIZE + 4 * numbers.length;
     if (size > 0)
-      give(thread, wordAt(header, HEADER.control), ints(size, 0, SOL_SOCKET, SCM_RIGHTS, ...numbers));
+      give(
+        thread,
+        wordAt(header, HEADER.control),
+        ints(size, 0, SOL_SOCKET, SCM_RIGHTS, ...numbers),
+      );
     if (wordAt(header) !== 0) {
       give(thread, wordAt(header), address.subarray(0, header.readInt32LE(HEADER.nameLength)));
       give(thread, at + HEADER.nameLength, ints(address.length));

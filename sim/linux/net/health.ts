@@ -23,7 +23,13 @@ export class HealthCheck implements LinkEnd {
     if (typeof found === 'string') return this.end(found);
     const timeout = new Alarm(network, HEALTH.timeoutMs, this, 'giveUp');
     this.attempt = { link: new Link(network, this), timeout, answer: '' };
-    dial(network, this.attempt.link, found[0] as string, Number(port || 80), network.freePort() ?? 0);
+    dial(
+      network,
+      this.attempt.link,
+      found[0] as string,
+      Number(port || 80),
+      network.freePort() ?? 0,
+    );
   }
   onWritable(): void {
     const { host, pathname, search } = new URL(this.url);

@@ -145,5 +145,7 @@ export class Link extends tcp.Connection {
 /** Starts a connection to an address from this port. */
 export function dial(network: Network, link: Link, host: string, port: number, from: number): void {
   const [owner, to] = [tcp.ownerOf(host, network), tcp.loopbackFor(host)];
-  link.dial(owner === null ? null : tcp.routeTo(owner, { port, from, to }, network.servers, network));
+  link.dial(
+    owner === null ? null : tcp.routeTo(owner, { port, from, to }, network.servers, network),
+  );
 }

@@ -40,7 +40,9 @@ export class Netlink extends Socket {
     return ints(AF.NETLINK, 0, 0);
   }
   bind(_thread: Thread, address: Buffer): number {
-    return address.subarray(8).every((byte) => byte === 0) ? 0 : notModelled('the events of netlink');
+    return address.subarray(8).every((byte) => byte === 0)
+      ? 0
+      : notModelled('the events of netlink');
   }
   connect(): number {
     return 0;

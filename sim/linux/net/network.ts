@@ -109,7 +109,8 @@ export class Network implements KernelNetwork, tcp.Host, tcp.Site {
   }
 
   transmit(to: NodeId, segment: Segment): void {
-    if (to !== this.id) return this.world.send(to, segment);
+    // The simulator itself connects from this node too, to probe a server.
+    if (to !== this.id || !segment.key.startsWith(`${to}.`)) return this.world.send(to, segment);
     this.looped.push(segment);
     this.kernel.hasChanged = true;
   }
@@ -125,6 +126,7 @@ export class Network implements KernelNetwork, tcp.Host, tcp.Site {
   }
   endStep(): void {
     const { world, listeners, startOptions } = this;
+    this.settle();
     this.flush();
     world.hasServer = listeners.size > 0;
     if (startOptions.readyPort !== undefined)

@@ -83,7 +83,6 @@ export class TcpSocket extends InetSocket implements LinkEnd {
     return E.INPROGRESS;
   }
 
-
   private disconnect(kernel: Kernel): number {
     if (this.backlog !== null) this.stopListening(kernel);
     this.link?.close(true);

@@ -66,7 +66,8 @@ export class UdpSocket extends InetSocket {
   /** A connected socket receives only from its peer. A full one drops the datagram. */
   arrive(host: string, { from: port, data }: Datagram): void {
     const { remote } = this;
-    const isPeer = host === remote?.host || (host === '127.0.0.1' && remote?.host.startsWith('127.'));
+    const isPeer =
+      host === remote?.host || (host === '127.0.0.1' && remote?.host.startsWith('127.'));
     if (remote !== null && (remote.port !== port || !isPeer)) return;
     if (this.size >= this.option(SO_RCVBUF, BUFFER_SIZE)) return;
     const message = { bytes: Buffer.from(data, 'latin1'), address: this.encode({ host, port }) };
