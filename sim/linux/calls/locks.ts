@@ -58,6 +58,9 @@ function wouldDeadlock(kernel: Kernel, wanted: FileLock): boolean {
 /** The locks of `fcntl`, which belong to a process or, with `F_OFD_…`, to an open file. */
 export function lockRange(thread: Thread, given: OpenFile, command: number, at: number): Result {
   const { kernel, process } = thread;
+  // etcd asks about /dev/null to find out whether the kernel knows the command.
+  if (!(given instanceof DiskFile) && [F_GETLK, F_OFD_GETLK].includes(command))
+    return give(thread, at, Buffer.of(F_UNLCK, 0));
   const [file, bytes] = [onDisk(given), process.memory.read(at, FLOCK_SIZE)];
   const [kind, length, isOfFile] = [bytes.readUInt16LE(), wordAt(bytes, 16), command > F_GETLK + 2];
   const [isTest, mayWait] = [0, 2].map((i) => command === (isOfFile ? F_OFD_GETLK : F_GETLK) + i);
