@@ -1,4 +1,4 @@
-/** A netlink socket, which lists the node's network interfaces. Generators of ids ask for them. */
+/** A netlink socket, which lists the node's network interfaces, addresses and route. */
 import { tcp } from '../../node/index.ts';
 import { ints, roundUp } from '../abi.ts';
 import { notModelled } from '../errors.ts';
@@ -6,9 +6,16 @@ import type { Thread } from '../kernel.ts';
 import { networkOf } from './network.ts';
 import { AF, Socket, type Message } from './socket.ts';
 
-const MESSAGE = { DONE: 3, NEWLINK: 16, GETLINK: 18, NEWADDR: 20, GETADDR: 22 };
+// prettier-ignore
+const MESSAGE = {
+  DONE: 3, NEWLINK: 16, GETLINK: 18, NEWADDR: 20, GETADDR: 22, NEWROUTE: 24, GETROUTE: 26,
+};
+const REQUESTS = new Set([MESSAGE.GETLINK, MESSAGE.GETADDR, MESSAGE.GETROUTE]);
 const [HEADER_SIZE, MULTIPART, DUMP] = [16, 2, 0x300];
 const LINK = { ADDRESS: 1, NAME: 3, MTU: 4 };
+const ROUTE = { INTERFACE: 4, GATEWAY: 5 };
+/** A `struct rtmsg`: the default route, in the main table. */
+const DEFAULT_ROUTE = Buffer.of(AF.INET, 0, 0, 0, 254, 3, 0, 1, 0, 0, 0, 0);
 const ADDRESS = { PEER: 1, LOCAL: 2, LABEL: 3 };
 
 function interfacesOf({ kernel }: Thread) {
@@ -54,8 +61,7 @@ export class Netlink extends Socket {
       padded.readUInt16LE(6),
       padded[HEADER_SIZE],
     ];
-    if ((kind !== MESSAGE.GETLINK && kind !== MESSAGE.GETADDR) || (flags & DUMP) === 0)
-      notModelled(`request ${kind} of netlink`);
+    if (!REQUESTS.has(kind) || (flags & DUMP) === 0) notModelled(`request ${kind} of netlink`);
     const reply = (type: number, ...parts: Buffer[]) => {
       const body = Buffer.concat(parts);
       const header = ints(
@@ -79,6 +85,10 @@ export class Netlink extends Socket {
           attribute(LINK.NAME, name),
           ...details,
         );
+      } else if (family !== AF.INET6 && kind === MESSAGE.GETROUTE) {
+        const via = attribute(ROUTE.GATEWAY, Buffer.of(10, 255, 255, 254));
+        if (one.scope === 0)
+          reply(MESSAGE.NEWROUTE, DEFAULT_ROUTE, via, attribute(ROUTE.INTERFACE, ints(i + 1)));
       } else if (family !== AF.INET6) {
         const details = [
           attribute(ADDRESS.PEER, ip),
