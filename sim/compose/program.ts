@@ -14,7 +14,7 @@ import type { Options } from './image/server.ts';
 
 /** The keys of a program that hold no secrets, and so may stand in a saved scenario. */
 interface Outline {
-  /** A stand-in, or a command line. */
+  /** A stand-in, a command line, or the path of an executable. */
   readonly run: string;
   readonly count?: number;
   readonly restart?: string;
@@ -83,6 +83,7 @@ export function programOf(
   service: Service,
   context: Context,
   run: unknown,
+  executable?: string,
 ): ComposeProgram | LeftOut {
   const count = service.deploy?.replicas ?? service.scale ?? 1;
   if (count === 0 && run === undefined) return { name, reason: 'it has 0 replicas' };
@@ -94,14 +95,14 @@ export function programOf(
     found.problem(placeOf(service), `${name} has neither image nor build`);
   }
   const line = lineOf(command.value);
-  const known =
-    standInFor(image) ?? standInFor(line.replace(/^(?:exec|npx) /, '').split(' ')[0] ?? '');
+  const [tool = ''] = line.replace(/^(?:exec|npx) /, '').split(' ');
+  const known = executable === undefined ? (standInFor(image) ?? standInFor(tool)) : undefined;
   const isNode = /^node(?:js)?\b|^nodejs\d/.test(repositoryOf(image)) || NODE_TOOLS.test(line);
-  const hasCode = known === undefined && isNode && copies.length > 0;
+  const hasCode = executable !== undefined || (known === undefined && isNode && copies.length > 0);
   const variables = [...context.found.variables, ...found.variables];
   const masked = maskSecrets(line, secretsAmong(variables, [...context.services.keys()]));
-  const usual = known?.standIn ?? masked;
-  const isReplaced = run !== undefined && run !== usual;
+  const usual = executable ?? known?.standIn ?? masked;
+  const isReplaced = executable !== undefined || (run !== undefined && run !== usual);
   const launch = hasCode && !isReplaced ? readLaunch(command, container, found) : null;
   const words = known === undefined ? [] : serverWords(container);
   const server = { name, image, place: placeOf(service, 'volumes'), env, words, copies, found };
@@ -181,7 +182,7 @@ function whyLeftOut({ container, launch, isClient, options, found }: Read): stri
     return null;
   if (launch === null) {
     const isBuilt = copies.length > 0 && !repositoryOf(image).startsWith('node');
-    return isBuilt ? `${image} runs no Node program` : `there is no stand-in for ${image}`;
+    return isBuilt ? `${image} runs no Node program: name its executable` : `there is no stand-in for ${image}`;
   }
   return launch.steps.length + launch.sql.length > 0 ? null : 'its command starts no Node program';
 }

@@ -1,7 +1,7 @@
 /** Reads a Compose project into programs. It needs no Docker, and executes nothing. */
 import { dirname, join, resolve } from 'node:path';
-import { maskSecrets, passwordsIn, rememberSecrets, secretsAmong } from '../io/index.ts';
-import { hint, isCommand, type ComposeConfig } from '../scenario/index.ts';
+import { isFile, maskSecrets, passwordsIn, rememberSecrets, secretsAmong } from '../io/index.ts';
+import { hint, isCommand, isFilePath, type ComposeConfig } from '../scenario/index.ts';
 import { placeOf, type Context } from './container.ts';
 import { missingEnvFile, readEnvFile } from './file/env-file.ts';
 import { filesWith, projectName, readProject } from './file/project.ts';
@@ -33,6 +33,7 @@ export function readCompose(
     file,
     profiles,
     without = [],
+    executables = {},
     env_file: envFile,
   } = typeof config === 'string' ? { file: config } : config;
   const found = new Findings();
@@ -52,6 +53,12 @@ export function readCompose(
   for (const name of without.filter((one) => !services.has(one))) {
     found.problem('compose.without', `there is no service "${name}"${hint(name, names)}`);
   }
+  for (const [name, path] of Object.entries(executables)) {
+    const place = `compose.executables.${name}`;
+    if (!services.has(name)) found.problem(place, `there is no service "${name}"${hint(name, names)}`);
+    if (!isFile(resolve(folder, path)))
+      found.problem(place, `there is no file ${shown(resolve(folder, path))}: build it first`);
+  }
   const active = activeIn(context, profiles ?? own(env, 'COMPOSE_PROFILES')?.split(',') ?? []);
   const kept = new Map<string, ComposeProgram>();
   const leftOut: LeftOut[] = [];
@@ -63,12 +70,13 @@ export function readCompose(
   const broken = new Map<string, string>();
   for (const [name, service] of services) {
     const change = own(changed, name);
+    const executable = own(executables, name);
     const before = found.problems.size;
     const one = without.includes(name)
       ? { name, reason: 'by `without`' }
-      : active.has(name) || change !== undefined
-        ? ((runsBeside ? null : ownProgramOf(name, service, context, runOf(change))) ??
-          programOf(name, service, context, runOf(change)))
+      : active.has(name) || (change ?? executable) !== undefined
+        ? ((runsBeside || executable ? null : ownProgramOf(name, service, context, runOf(change))) ??
+          programOf(name, service, context, runOf(change), executable))
         : { name, reason: `the profile ${service.profiles?.join(' or ')} is off` };
     if ('reason' in one) leftOut.push(one);
     else kept.set(name, one);
@@ -189,7 +197,7 @@ function describe(programs: Compose['programs'], leftOut: readonly LeftOut[]): s
   const standIns = all.filter(([, { options }]) => options !== null).map(([name]) => name);
   return [
     ...apps.map(([name, { launch, outline }]) =>
-      launch === null
+      launch === null && !isFilePath(outline.run)
         ? name
         : `${name} (${outline.run.replace(/^exec /, '').replaceAll(/\s+/g, ' ')})`,
     ),

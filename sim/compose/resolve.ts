@@ -8,6 +8,7 @@ import type { Launch, Step } from './command/state.ts';
 import { waitFile } from './command/waiting.ts';
 import { joinWords } from './command/words.ts';
 import type { Mount } from './container.ts';
+import { executableStep } from './executable.ts';
 import { readDotenv } from './file/env-file.ts';
 import { isMapping, merged } from './file/service.ts';
 import { ComposeError, Findings, own, shown } from './findings.ts';
@@ -134,6 +135,10 @@ function launchOf(
   const outside = resolve(folder, cwd ?? '.');
   if (!isFolder(outside))
     found.problem(`programs.${name}.cwd`, `there is no folder ${shown(outside)}`);
+  if (isFilePath(run) && service?.container && isFilePath(service.outline.run)) {
+    const step = executableStep(resolve(folder, run), service.container, { env, args }, found);
+    return { steps: [cwd === undefined ? step : { ...step, cwd: outside }], sql: [] };
+  }
   if (isFilePath(run) && cwd !== undefined) {
     const step = { file: resolve(folder, run), args, env, preloads: [], cwd: outside };
     return { steps: [step], sql: [] };

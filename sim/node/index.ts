@@ -18,6 +18,7 @@ export { type Act, Outputs, type Input, momentOf, type Moment, TickCache } from 
 export { compileCommand, compileProgram, type CompiledProgram } from './host.ts';
 export type { Incarnation } from './incarnation.ts';
 export { Harsh, planFor, type HostPlan } from './inside/harsh.ts';
+export { USE_REAL_NODE } from './inside/modules/refusals.ts';
 export { unknownHostText } from './inside/net/errors.ts';
 export * as tcp from './inside/net/shared.ts';
 export {

@@ -1,11 +1,12 @@
 /** Ends a run that has reached a limit of Schism, before any invariant can blame a program. */
 import { ModuleError, NotSimulatedError, type Invariant } from '../engine/index.ts';
-import type { Executable, End, Process } from '../node/index.ts';
+import { USE_REAL_NODE, type Executable, type End, type Process } from '../node/index.ts';
 
 /** These errors in a stand-in are bugs in Schism. Other exits, as on a full disk, are realistic. */
 const BUG = /^(?:Type|Range|Reference)Error\b.*/;
 
 interface Observed {
+  readonly program: string;
   readonly life: Process;
   readonly shown: Readonly<Record<string, unknown>>;
 }
@@ -31,13 +32,19 @@ export function collectObstacles(
 function others({ shared }: Process, refused: string): string {
   const all = (shared && obstacles.get(shared)) ?? [];
   if (all.every((line) => line.endsWith(refused))) return '';
-  return ['\nThese imports cannot run in a simulation:', ...all].join('\n  ');
+  return ['\nThese imports cannot run in the simulated Node.js:', ...all].join('\n  ');
 }
 
-export function checkSimulated({ life, shown }: Observed, end: End | null, node: string): void {
+/** `needsRealNode` names a program that would run with `runtime: 'node'`. */
+const refusalData = (refused: string, program: string) =>
+  refused.includes(USE_REAL_NODE) ? { needsRealNode: program } : {};
+
+export function checkSimulated({ life, shown, program }: Observed, end: End | null, node: string): void {
   if (end?.refused !== undefined) {
     throw new NotSimulatedError(
       `${node} needs what Schism does not simulate: ${end.refused}${others(life, end.refused)}`,
+      'not-simulated',
+      refusalData(end.refused, program),
     );
   }
   if (typeof shown['clientError'] === 'string') {
@@ -71,13 +78,15 @@ export const nothingRefused: Invariant = {
   create: () => ({
     afterEvent({ nodes }, index) {
       const node = nodes[index];
-      const life = (node?.state as Observed | null | undefined)?.life;
+      const { life, program = '' } = (node?.state as Observed | null | undefined) ?? {};
       if (life?.isUserCode !== true || life.refused === null) return null;
       throw new NotSimulatedError(
         `${node?.id} needs what Schism does not simulate: ${life.refused}. It caught that error; ` +
           `if it works as well without the call, add '${NOTHING_REFUSED}' to skip, or ` +
           `pass --skip ${NOTHING_REFUSED} to schism try` +
           others(life, life.refused),
+        'not-simulated',
+        refusalData(life.refused, program),
       );
     },
     fork() {

@@ -4,11 +4,11 @@ import { dirname, join } from 'node:path';
 import type { Step } from '../compose/index.ts';
 import { isForLinux, linuxExecutable, USUAL_PATH, type Missing } from '../linux/index.ts';
 import { BundleError, compileCommand, compileProgram, EXIT, foldersOf } from '../node/index.ts';
-import { layoutOf, nodeOptionsFor, sourceOf } from '../node/index.ts';
+import { nodeOptionsFor, sourceOf } from '../node/index.ts';
 import type { End, Executable, Exit, Placed } from '../node/index.ts';
 import { isFilePath, type ProgramConfig } from '../scenario/index.ts';
 
-type Mounts = Parameters<typeof layoutOf>[0];
+type Mounts = readonly { readonly path: string; readonly source?: string | undefined }[];
 
 interface Own {
   readonly program: string;
@@ -30,7 +30,7 @@ export async function ownExecutable(own: Own): Promise<Executable> {
     const [step] = steps ?? [];
     if (step === undefined) return linuxExecutable(file, name, env);
     const cwd = realpathSync(step.cwd);
-    const place = { cwd, layout: hostLayout(mounts, cwd) };
+    const place = { cwd, layout: hostLayout(mounts, cwd, file) };
     return { ...(await linuxExecutable(file, name, env, place)), given: { env, args: step.args } };
   }
   if (runtime === undefined)
@@ -41,16 +41,13 @@ export async function ownExecutable(own: Own): Promise<Executable> {
   return { ...(all.pop() as Executable), before: all };
 }
 
-/** On Linux a project stays at its own path, and `/app` is a link to it. */
-function hostLayout(mounts: Mounts, root: string): Placed[] {
-  const real = (one: Placed) =>
-    one.target === undefined ? one : { ...one, target: root + one.target.slice('/app'.length) };
-  // A link must not hide the project, which may itself lie below a path such as /app.
-  const hides = ({ path, target }: Placed) =>
-    target !== undefined && `${root}/`.startsWith(`${path}/`);
-  return [...layoutOf(mounts, root), { path: '/app', target: '/app' }]
-    .map(real)
-    .filter((one) => !hides(one));
+/** On Linux a project stays at its own path. `/app` and the paths of its container link there. */
+function hostLayout(mounts: Mounts, root: string, executable: string): Placed[] {
+  const hides = (path: string) => [root, executable].some((one) => `${one}/`.startsWith(`${path}/`));
+  return [...mounts, { path: '/app', source: root }].flatMap(({ path, source }): Placed[] => {
+    if (path.split('/').includes('node_modules') || hides(path)) return [];
+    return [source !== undefined && existsSync(source) ? { path, target: source } : { path }];
+  });
 }
 
 /** It is the `node` that runs Schism, for which the project's add-ons were installed. */
@@ -67,7 +64,7 @@ async function onRealNode(step: Step, program: string, mounts: Mounts): Promise<
     {
       cwd,
       env: { PATH: [...new Set(folders)].join(':') },
-      layout: hostLayout(mounts, root),
+      layout: hostLayout(mounts, root, process.execPath),
       explainExit: (code, printed) => endOf(code, printed, root),
     },
   );
@@ -77,8 +74,7 @@ async function onRealNode(step: Step, program: string, mounts: Mounts): Promise<
 const EXIT_REPORT = `schism: {"${EXIT}":`;
 const NOT_INSTALLED = /^(?:(?:ERR_)?MODULE_NOT_FOUND|ERR_DLOPEN_FAILED)$/;
 /** Packages that search for their add-on throw errors of their own. */
-const NO_ADD_ON =
-  /Could not locate the bindings file|No native build was found|Cannot find native binding|Could not load the "sharp"/;
+const NO_ADD_ON = /the bindings file|No native build|(?:find|load) native binding|"sharp" module/;
 
 /** The same `End` as in the simulated Node.js; null if `node` has ended without a report. */
 function endOf(code: number, printed: readonly string[], root: string): End | Missing | null {

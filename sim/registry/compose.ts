@@ -47,11 +47,14 @@ export function projectPathsIn({ compose, programs }: ProgramsSection) {
           value: compose[key],
         }))
       : [{ path: ['compose'], value: compose }];
+  const executables = Object.entries((typeof compose === 'object' && compose.executables) || {})
+    .filter(([, value]) => value.startsWith('.'))
+    .map(([name, value]) => ({ path: ['compose', 'executables', name], value }));
   const schemas = Object.entries(programs).map(([name, program]) => ({
     path: ['programs', name, 'options', 'schema'],
     value: schemaPathOf(program),
   }));
-  return [...folders, ...files, ...schemas].flatMap(({ path, value }) =>
+  return [...folders, ...files, ...executables, ...schemas].flatMap(({ path, value }) =>
     value ? [{ path, value }] : [],
   );
 }

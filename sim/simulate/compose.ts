@@ -20,6 +20,8 @@ interface ComposeFiles {
   readonly profiles?: readonly string[];
   /** Services to omit. */
   readonly without?: readonly string[];
+  /** By service, the Linux executable that runs in place of its image: `{ api: './bin/api' }`. */
+  readonly executables?: Readonly<Record<string, string>>;
 }
 
 const composeSchema = z.looseObject({

@@ -1,5 +1,5 @@
 /** Works out the programs of the project in the current folder, from what it already says. */
-import { relative, resolve } from 'node:path';
+import { isAbsolute, relative, resolve } from 'node:path';
 import { ComposeError, findComposeFile, readCompose } from '../compose/index.ts';
 import { readDotenv, readStartCommand } from '../compose/index.ts';
 import { isFile, isFolder, UsageError } from '../io/index.ts';
@@ -37,15 +37,19 @@ export interface Wanted {
   readonly without?: readonly string[] | undefined;
   /** Each is `service=folder`. */
   readonly folder?: readonly string[] | undefined;
+  /** Each is `service=file`. */
+  readonly executable?: readonly string[] | undefined;
+  /** The programs that get `runtime: 'node'`. */
+  readonly onRealNode?: readonly string[];
 }
 
 /** Leaves out the services that cannot run, if no other needs them and one with a port remains. */
 export function readProject(wanted: Wanted): Project {
-  const { compose, run, service, without = [], folder = [] } = wanted;
-  const isForCompose = without.length + folder.length > 0;
+  const { compose, run, service, without = [], folder = [], executable = [] } = wanted;
+  const isForCompose = without.length + folder.length + executable.length > 0;
   const file = compose ?? (run === undefined || isForCompose ? findComposeFile('.') : null);
   if (file === null && isForCompose) {
-    throw new UsageError('--without and --folder need a Compose file: pass --compose');
+    throw new UsageError('--without, --folder and --executable need a Compose file: pass --compose');
   }
   if (file === null) return fromCommand(run, null);
   const path = relative('.', resolve(file)).replaceAll('\\', '/');
@@ -88,17 +92,36 @@ function changesOf({ run, service, folder = [] }: Wanted): Changes {
   return changes;
 }
 
+function executablesOf({ executable = [] }: Wanted): (readonly [service: string, file: string])[] {
+  return executable.map((text) => {
+    const [name = '', file = ''] = text.split(/=(.*)/s);
+    if (name !== '' && isFile(file)) return [name, file];
+    throw new UsageError(
+      `--executable ${text}: expected a service and a file that exists, as in api=./bin/api`,
+    );
+  });
+}
+
 const withNode = (command: string) => command.replace(/^(?=\S+\.[cm]?[jt]s$)/, 'node ');
 
 function fromCompose(path: string, wanted: Wanted): Project {
   const { run, service, without = [] } = wanted;
-  const configOf = (file: string) =>
-    without.length === 0 ? file : { file, without: [...without] };
+  const named = executablesOf(wanted);
+  const composeFor = (test: string) => {
+    const executables = named.map(
+      ([name, file]) => [name, isAbsolute(file) ? file : importPath(test, file)] as const,
+    );
+    const more = {
+      ...(without.length > 0 && { without: [...without] }),
+      ...(named.length > 0 && { executables: Object.fromEntries(executables) }),
+    };
+    const file = importPath(test, path);
+    return Object.keys(more).length === 0 ? file : { file, ...more };
+  };
   const changes = changesOf(wanted);
-  const { programs, summary } = readCompose(configOf(path), '.', changes);
+  const { programs, summary } = readCompose(composeFor('test'), '.', changes);
   const unknown = Object.keys(changes).find((name) => !Object.hasOwn(programs, name));
   if (unknown !== undefined) throw new UsageError(`${path} has no service "${unknown}" that runs`);
-  const composeFor = (test: string) => configOf(importPath(test, path));
   const all = Object.entries(programs);
   const apps = all
     .filter(([, { options, outline }]) => options === null && outline.ready !== 'exit')

@@ -4,6 +4,7 @@ import { maskSecrets } from '../io/index.ts';
 import { planLoad, type Load, type Wishes } from './load.ts';
 import { StartError } from './probe.ts';
 import { readProject, type Project, type Wanted } from './project.ts';
+import { withRealNode } from './real-node.ts';
 
 type Options = Readonly<Record<string, unknown>>;
 
@@ -53,7 +54,7 @@ export async function startProject(
     return fresh.length > 0;
   };
   for (let starts = 1; ; starts++) {
-    const programs = { ...withAnswers(project, test, answered), ...rest };
+    const programs = { ...withRealNode(withAnswers(project, test, answered), project, given), ...rest };
     const isLast = starts === MOST_STARTS;
     try {
       const load = await planLoad(project, wishes, programs, resolve(test));

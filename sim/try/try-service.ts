@@ -15,6 +15,7 @@ import { causeOf } from './cause.ts';
 import type { Wishes } from './load.ts';
 import type { Wanted } from './project.ts';
 import type { Reached } from './reached.ts';
+import { switchOf } from './real-node.ts';
 import { stagesOf, type Stage } from './stages.ts';
 import { startProject } from './start.ts';
 import { clientOf, testText, type WrittenTest } from './test-text.ts';
@@ -63,8 +64,27 @@ type Draft = Omit<Report, 'verdict'> & { reasons: Reason[] };
 
 /** Tests the project in the current folder. Throws a `UsageError` for the user's mistakes. */
 export async function tryService(options: TryOptions, progress: Progress): Promise<Report> {
+  const summary: string[] = [];
+  const say = (text: string) => {
+    // Another attempt reads the same project.
+    if (summary.includes(maskSecrets(text))) return;
+    summary.push(maskSecrets(text));
+    progress.onSummary(maskSecrets(text));
+  };
+  for (const onRealNode: string[] = []; ; ) {
+    const report = await attempt({ ...options, onRealNode }, progress, summary, say);
+    const next = report.test === null ? switchOf(report.verdict, onRealNode) : null;
+    if (next === null) return report;
+    say(`  ${next.why}`);
+    onRealNode.push(next.program);
+  }
+}
+
+type Say = (text: string) => void;
+
+async function attempt(options: TryOptions, progress: Progress, summary: string[], say: Say) {
   const draft: Draft = {
-    summary: [],
+    summary,
     seed: options.seed,
     readyMs: null,
     reached: null,
@@ -75,7 +95,7 @@ export async function tryService(options: TryOptions, progress: Progress): Promi
     reasons: [],
     test: null,
   };
-  await work(options, progress, draft).catch((error) => draft.reasons.push(...reasonsIn(error)));
+  await work(options, progress, draft, say).catch((error) => draft.reasons.push(...reasonsIn(error)));
   const { reasons: _, ...report } = draft;
   return { ...report, verdict: combined(draft, options.signal) };
 }
@@ -88,11 +108,7 @@ function combined({ findings, reasons }: Draft, signal: AbortSignal): Verdict {
   });
 }
 
-async function work(options: TryOptions, progress: Progress, report: Draft): Promise<void> {
-  const say = (text: string) => {
-    report.summary.push(maskSecrets(text));
-    progress.onSummary(maskSecrets(text));
-  };
+async function work(options: TryOptions, progress: Progress, report: Draft, say: Say): Promise<void> {
   const runner = detectRunner('.') ?? runnerNamed('node', '.');
   const anyTest = testPath(runner, 'sim');
   const { setup, machine, signal } = options;

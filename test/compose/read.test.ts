@@ -238,7 +238,7 @@ test('what is no Node service is left out, and passes its dependencies on', () =
     'there is no stand-in for minio/mc',
     'it runs a native client',
     'vite is a server for development',
-    'python runs no Node program',
+    'python runs no Node program: name its executable',
     'RabbitMQ is not supported',
     'Kafka is not supported',
   ]);

@@ -21,7 +21,7 @@ test.each([
   [
     'a refusal is printed though it is caught',
     `try { (await import('node:child_process')).spawn('true'); } catch {}`,
-    /^child_process.spawn cannot run in a simulation: .* make that a program/,
+    /^child_process.spawn cannot run in the simulated Node.js: .* runtime: 'node'/,
   ],
   [
     'a promise from Node itself is refused instead of hanging',

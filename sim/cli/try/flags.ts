@@ -6,6 +6,7 @@ export interface TryFlags extends GlobalOptions {
   readonly run?: string;
   readonly without?: readonly string[];
   readonly folder?: readonly string[];
+  readonly executable?: readonly string[];
   readonly service?: string;
   readonly openapi?: string;
   readonly setup?: string;

@@ -18,6 +18,7 @@ export function registerTry(program: Command, io: Io): void {
     .option('--run <command>', 'start the service by this command')
     .option('--without <service>', 'leave this service of Compose out; may be repeated', collect)
     .option('--folder <service=path>', 'run `npm start` there for it; may be repeated', collect)
+    .option('--executable <service=path>', 'run this file for it; may be repeated', collect)
     .option('--service <name>', 'the service that gets the requests')
     .option('--openapi <file>', 'the OpenAPI document, or the path at which it is served')
     .option('--setup <command>', "run this first, such as 'npm run migrate'")

@@ -24,12 +24,12 @@ function isAddOn(name: string, file: string): boolean {
   if (SUPPORTED.has(name) || !existsSync(path)) return false;
   const { napi, dependencies = {} } = JSON.parse(readFileSync(path, 'utf8')) as Manifest;
   const usesTool = Object.keys(dependencies).some((one) => ADD_ON_TOOLS.test(one));
-  return usesTool || napi !== undefined || name === 'sharp';
+  return usesTool || napi !== undefined || name === 'sharp' || name === 'libsql';
 }
 
 function findProblem(name: string, file: string | undefined, folders: Folders): string | undefined {
   const module = MODULES.exec(name)?.slice(1).join('');
-  if (module !== undefined) return `${module} cannot run in a simulation: ${refusals[module]}`;
+  if (module !== undefined) return `${module} cannot run in the simulated Node.js: ${refusals[module]}`;
   if (name.endsWith('.node')) return addOnProblem(name);
   const owner = file === undefined ? null : packageOf(file, folders);
   if (file === undefined || owner === null) return undefined;

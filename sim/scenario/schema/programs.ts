@@ -96,9 +96,16 @@ export const composeConfig = z
         env_file: z.string().optional().describe('The variables for substitution. Default: .env.'),
         profiles: z.array(z.string()).optional().describe('The active profiles.'),
         without: z.array(z.string()).optional().describe('Services to leave out.'),
+        executables: z
+          .record(
+            z.string(),
+            z.string().regex(/^\.{0,2}\//, { error: 'expected the path of a file: ./bin/api' }),
+          )
+          .optional()
+          .describe('By service, the Linux executable that runs in place of its image.'),
       }),
     ],
-    { error: "expected './compose.yaml', or { file, env_file, profiles, without }" },
+    { error: "expected './compose.yaml', or { file, env_file, profiles, without, executables }" },
   )
   .describe('A Compose file whose services fill `programs`.');
 

@@ -87,7 +87,7 @@ test('one message names the unsupported imports of all programs', async () => {
   expect(error).toContain('inconclusive: api needs');
   for (const text of [error, String(warn.mock.calls[0])]) {
     expect(text).toContain('api, api.cjs:2: mysql2 needs MySQL, which is not supported: run');
-    expect(text).toContain('job, job.cjs:1: child_process cannot run in a simulation');
+    expect(text).toContain('job, job.cjs:1: child_process cannot run in the simulated Node.js');
     expect(text).not.toContain('kafkajs');
   }
   warn.mockRestore();

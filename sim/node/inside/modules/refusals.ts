@@ -1,14 +1,17 @@
-/** The Node modules that cannot run in a simulation, each with the reason and the remedy. */
+/** The Node modules that cannot run in the simulated Node.js, each with its reason and remedy. */
+
+/** The remedy of every refusal that the real `node` does not have. */
+export const USE_REAL_NODE = "give the program runtime: 'node'";
+
 export const refusals: Readonly<Record<string, string>> = {
-  child_process: 'it starts another process; make that a program of the cluster',
-  cluster: 'it forks processes; give the program a count instead',
-  worker_threads:
-    'it starts a thread, whose timing cannot be reproduced; do its work in the program',
+  child_process: `it starts another process; ${USE_REAL_NODE}`,
+  cluster: `it forks processes; ${USE_REAL_NODE}, or a count`,
+  worker_threads: `it starts a thread; ${USE_REAL_NODE}`,
   inspector: 'it debugs the real process',
   'inspector/promises': 'it debugs the real process',
   repl: 'it reads a terminal',
-  wasi: 'it reaches the files of this machine',
+  wasi: `it reaches the files of this machine; ${USE_REAL_NODE}`,
   trace_events: 'it traces the real process',
-  domain: 'it changes every emitter of the real process; use AsyncLocalStorage',
-  sqlite: 'SQLite is not supported; run the service on Postgres if its ORM allows that',
+  domain: `it changes every emitter of the real process; ${USE_REAL_NODE}`,
+  sqlite: `it is native code; ${USE_REAL_NODE}, on Node.js 22 or later`,
 };

@@ -4,7 +4,7 @@
  */
 import { MessageChannel, MessagePort } from '../web/message-channel.ts';
 import { refusal } from '../refusal.ts';
-import { refusals } from './refusals.ts';
+import { refusals, USE_REAL_NODE } from './refusals.ts';
 
 /** The values that these modules have in a process that has started no workers. */
 const idleValues: Readonly<Record<string, unknown>> = {
@@ -38,11 +38,11 @@ members.push('Worker', 'Session', 'open', 'start', 'WASI', 'DatabaseSync', 'crea
 export function refusedModule(name: string): object | undefined {
   const isInternal = /^_(?:http|tls)_/.test(name);
   if (!isInternal && !Object.hasOwn(refusals, name)) return undefined;
-  const reason = refusals[name] ?? 'it is internal to Node; use http or tls';
+  const reason = refusals[name] ?? `it is internal to Node; ${USE_REAL_NODE}`;
   // Not an arrow function, because packages extend these as classes when they load.
   const refuse = (member: string) =>
     function (...given: unknown[]) {
-      const error = refusal(`${name}.${member} cannot run in a simulation: ${reason}`);
+      const error = refusal(`${name}.${member} cannot run in the simulated Node.js: ${reason}`);
       const callback = given.at(-1);
       if (!/^exec(?:File)?$/.test(member) || typeof callback !== 'function') throw error;
       // Callers expect the failure of a command in the callback, as when it is not installed.

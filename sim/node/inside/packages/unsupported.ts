@@ -1,4 +1,6 @@
 /** Packages that cannot work in a simulation, and what the user can do about each. */
+import { USE_REAL_NODE } from '../modules/refusals.ts';
+
 const ONLY_POSTGRES = 'run the service on Postgres if its ORM allows that';
 const NO_BROKER = 'turn this part off by the configuration, or put a program in its place';
 
@@ -6,7 +8,6 @@ const drivers: readonly (readonly [service: string, remedy: string, packages: st
   ['MySQL', ONLY_POSTGRES, 'mysql mysql2 mariadb @prisma/adapter-mariadb'],
   ['SQL Server', ONLY_POSTGRES, 'tedious mssql'],
   ['MongoDB', 'test the parts that do not use it', 'mongodb mongoose @nestjs/mongoose'],
-  ['SQLite', ONLY_POSTGRES, 'better-sqlite3 sqlite3 libsql @prisma/adapter-better-sqlite3'],
   ['RabbitMQ', NO_BROKER, 'amqplib amqp-connection-manager rabbitmq-client'],
   ['Kafka', NO_BROKER, 'kafkajs @platformatic/kafka node-rdkafka @confluentinc/kafka-javascript'],
 ];
@@ -24,15 +25,11 @@ export const driverProblem = (name: string | null): string | undefined =>
   driverProblems.get(name ?? '');
 
 export function addOnProblem(name: string): string {
-  if (/^@prisma\/client|^\.prisma/.test(name)) {
-    return (
-      "Prisma's query engine is a native add-on, which cannot run in a simulation: " +
-      'use Prisma 7 with @prisma/adapter-pg'
-    );
-  }
+  const isPrisma = /^@prisma\/client|^\.prisma/.test(name);
+  const what = isPrisma ? "Prisma's query engine" : name;
+  const remedy = isPrisma ? `${USE_REAL_NODE}, or use Prisma 7` : USE_REAL_NODE;
   return (
     driverProblem(name) ??
-    `${name} is a native add-on, which cannot run in a simulation: ` +
-      'use a package in JavaScript, or load it with import() only where it is needed'
+    `${what} is a native add-on, which cannot run in the simulated Node.js: ${remedy}`
   );
 }
