@@ -1,0 +1,14 @@
+// Two workers share a port. With DRAINS, they finish their requests before they exit.
+const cluster = require('node:cluster');
+const { createServer } = require('node:http');
+
+if (cluster.isPrimary) {
+  cluster.fork();
+  cluster.fork();
+  if (process.env.DRAINS) process.on('SIGTERM', () => cluster.disconnect());
+} else {
+  createServer(({ url }, response) => {
+    response.setHeader('connection', 'close');
+    if (url !== '/hangs') setTimeout(() => response.end(String(cluster.worker.id)), 300);
+  }).listen(3000);
+}
