@@ -30,7 +30,12 @@ export function executableStep(
 function argumentsOf(file: string, container: Container, env: Env, found: Findings): string[] {
   const { value, place } = container.command;
   const skipWrappers = (all: readonly string[]) =>
-    all.slice(Math.max(all.findIndex((word) => !WRAPPER.test(basename(word))), 0));
+    all.slice(
+      Math.max(
+        all.findIndex((word) => !WRAPPER.test(basename(word))),
+        0,
+      ),
+    );
   const words = skipWrappers(value);
   const [shell = '', flag, script = ''] = words;
   if (/^(?:ba|da|a)?sh$/.test(basename(shell)) && flag === '-c') {

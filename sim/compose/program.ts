@@ -182,7 +182,9 @@ function whyLeftOut({ container, launch, isClient, options, found }: Read): stri
     return null;
   if (launch === null) {
     const isBuilt = copies.length > 0 && !repositoryOf(image).startsWith('node');
-    return isBuilt ? `${image} runs no Node program: name its executable` : `there is no stand-in for ${image}`;
+    return isBuilt
+      ? `${image} runs no Node program: name its executable`
+      : `there is no stand-in for ${image}`;
   }
   return launch.steps.length + launch.sql.length > 0 ? null : 'its command starts no Node program';
 }

@@ -55,7 +55,8 @@ export function readCompose(
   }
   for (const [name, path] of Object.entries(executables)) {
     const place = `compose.executables.${name}`;
-    if (!services.has(name)) found.problem(place, `there is no service "${name}"${hint(name, names)}`);
+    if (!services.has(name))
+      found.problem(place, `there is no service "${name}"${hint(name, names)}`);
     if (!isFile(resolve(folder, path)))
       found.problem(place, `there is no file ${shown(resolve(folder, path))}: build it first`);
   }
@@ -75,7 +76,9 @@ export function readCompose(
     const one = without.includes(name)
       ? { name, reason: 'by `without`' }
       : active.has(name) || (change ?? executable) !== undefined
-        ? ((runsBeside || executable ? null : ownProgramOf(name, service, context, runOf(change))) ??
+        ? ((runsBeside || executable
+            ? null
+            : ownProgramOf(name, service, context, runOf(change))) ??
           programOf(name, service, context, runOf(change), executable))
         : { name, reason: `the profile ${service.profiles?.join(' or ')} is off` };
     if ('reason' in one) leftOut.push(one);

@@ -39,7 +39,11 @@ function others({ shared }: Process, refused: string): string {
 const refusalData = (refused: string, program: string) =>
   refused.includes(USE_REAL_NODE) ? { needsRealNode: program } : {};
 
-export function checkSimulated({ life, shown, program }: Observed, end: End | null, node: string): void {
+export function checkSimulated(
+  { life, shown, program }: Observed,
+  end: End | null,
+  node: string,
+): void {
   if (end?.refused !== undefined) {
     throw new NotSimulatedError(
       `${node} needs what Schism does not simulate: ${end.refused}${others(life, end.refused)}`,

@@ -43,7 +43,8 @@ export async function ownExecutable(own: Own): Promise<Executable> {
 
 /** On Linux a project stays at its own path. `/app` and the paths of its container link there. */
 function hostLayout(mounts: Mounts, root: string, executable: string): Placed[] {
-  const hides = (path: string) => [root, executable].some((one) => `${one}/`.startsWith(`${path}/`));
+  const hides = (path: string) =>
+    [root, executable].some((one) => `${one}/`.startsWith(`${path}/`));
   return [...mounts, { path: '/app', source: root }].flatMap(({ path, source }): Placed[] => {
     if (path.split('/').includes('node_modules') || hides(path)) return [];
     return [source !== undefined && existsSync(source) ? { path, target: source } : { path }];

@@ -49,7 +49,9 @@ export function readProject(wanted: Wanted): Project {
   const isForCompose = without.length + folder.length + executable.length > 0;
   const file = compose ?? (run === undefined || isForCompose ? findComposeFile('.') : null);
   if (file === null && isForCompose) {
-    throw new UsageError('--without, --folder and --executable need a Compose file: pass --compose');
+    throw new UsageError(
+      '--without, --folder and --executable need a Compose file: pass --compose',
+    );
   }
   if (file === null) return fromCommand(run, null);
   const path = relative('.', resolve(file)).replaceAll('\\', '/');

@@ -11,7 +11,10 @@ export function switchOf({ reasons }: Verdict, switched: readonly string[]) {
   const program = programs.find((one) => !switched.includes(one));
   if (program === undefined) return null;
   const need = 'an add-on, a thread or a process, or another part of Node.js that is not simulated';
-  return { program, why: `${program} needs ${need}: it runs with runtime: 'node', which is slower` };
+  return {
+    program,
+    why: `${program} needs ${need}: it runs with runtime: 'node', which is slower`,
+  };
 }
 
 export function withRealNode(options: Options, project: Project, wanted: Wanted): Options {

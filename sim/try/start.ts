@@ -54,7 +54,10 @@ export async function startProject(
     return fresh.length > 0;
   };
   for (let starts = 1; ; starts++) {
-    const programs = { ...withRealNode(withAnswers(project, test, answered), project, given), ...rest };
+    const programs = {
+      ...withRealNode(withAnswers(project, test, answered), project, given),
+      ...rest,
+    };
     const isLast = starts === MOST_STARTS;
     try {
       const load = await planLoad(project, wishes, programs, resolve(test));

@@ -71,7 +71,7 @@ export async function tryService(options: TryOptions, progress: Progress): Promi
     summary.push(maskSecrets(text));
     progress.onSummary(maskSecrets(text));
   };
-  for (const onRealNode: string[] = []; ; ) {
+  for (const onRealNode: string[] = []; ;) {
     const report = await attempt({ ...options, onRealNode }, progress, summary, say);
     const next = report.test === null ? switchOf(report.verdict, onRealNode) : null;
     if (next === null) return report;
@@ -95,7 +95,9 @@ async function attempt(options: TryOptions, progress: Progress, summary: string[
     reasons: [],
     test: null,
   };
-  await work(options, progress, draft, say).catch((error) => draft.reasons.push(...reasonsIn(error)));
+  await work(options, progress, draft, say).catch((error) =>
+    draft.reasons.push(...reasonsIn(error)),
+  );
   const { reasons: _, ...report } = draft;
   return { ...report, verdict: combined(draft, options.signal) };
 }
@@ -108,7 +110,12 @@ function combined({ findings, reasons }: Draft, signal: AbortSignal): Verdict {
   });
 }
 
-async function work(options: TryOptions, progress: Progress, report: Draft, say: Say): Promise<void> {
+async function work(
+  options: TryOptions,
+  progress: Progress,
+  report: Draft,
+  say: Say,
+): Promise<void> {
   const runner = detectRunner('.') ?? runnerNamed('node', '.');
   const anyTest = testPath(runner, 'sim');
   const { setup, machine, signal } = options;

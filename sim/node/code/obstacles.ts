@@ -29,7 +29,8 @@ function isAddOn(name: string, file: string): boolean {
 
 function findProblem(name: string, file: string | undefined, folders: Folders): string | undefined {
   const module = MODULES.exec(name)?.slice(1).join('');
-  if (module !== undefined) return `${module} cannot run in the simulated Node.js: ${refusals[module]}`;
+  if (module !== undefined)
+    return `${module} cannot run in the simulated Node.js: ${refusals[module]}`;
   if (name.endsWith('.node')) return addOnProblem(name);
   const owner = file === undefined ? null : packageOf(file, folders);
   if (file === undefined || owner === null) return undefined;

@@ -35,8 +35,7 @@ describe.skipIf(isSkipped('the real node', missingC))('the real node', () => {
   beforeAll(() => {
     cpSync(join(import.meta.dirname, 'project'), cwd, { recursive: true });
     npm('ci', '--ignore-scripts');
-    if (isSoak) npm('install', 'better-sqlite3@12.4.1');
-  }, 900_000);
+  });
 
   test('a thread, a child process, a shell and sharp give what they give on Linux', async () => {
     const expected = execFileSync(process.execPath, ['parts.mjs'], { cwd, encoding: 'utf8' });
@@ -47,51 +46,75 @@ describe.skipIf(isSkipped('the real node', missingC))('the real node', () => {
     ]);
   });
 
-  test.each(isSoak ? ['libsql', 'better-sqlite3'] : ['libsql'])(
-    '%s loses a commit in a power cut, unless it syncs',
-    async (DRIVER) => {
-      const ledger = (SYNCHRONOUS: string, runs: number) =>
+  const ledger = (SYNCHRONOUS: string, DRIVER = 'libsql') =>
+    ({ db: { run: 'npm start', cwd, runtime: 'node', env: { DRIVER, SYNCHRONOUS } } }) as const;
+
+  test.each([
+    ['FULL', null],
+    ['NORMAL', expect.stringContaining('read')],
+  ])('SQLite with synchronous = %s, in a power cut', async (setting, expected) => {
+    const faults = [{ at: '1300ms', crash: 'db', for: '100ms' }];
+    const scenario = {
+      name: 'a',
+      programs: ledger(setting),
+      faults,
+      machine: 'mild',
+      duration: '2s',
+    };
+    const { violation } = await runFile(JSON.stringify(scenario), join(cwd, 'a.yaml'), '1');
+    expect(violation).toEqual(expected);
+  });
+
+  test.runIf(isSoak)(
+    'better-sqlite3 loses a commit in a search, unless it syncs',
+    async () => {
+      npm('install', 'better-sqlite3@12.4.1');
+      const searched = (setting: string) =>
         simulate({
           ...search,
-          runs,
-          programs: { db: { run: 'npm start', cwd, runtime: 'node', env: { DRIVER, SYNCHRONOUS } } },
+          runs: 30,
+          programs: ledger(setting, 'better-sqlite3'),
           faults: ['crash'],
         });
-      await ledger('FULL', amount(4, 200));
-      expect(await failureOf(ledger('NORMAL', 20))).toContain('programs/linearizable');
+      await searched('FULL');
+      expect(await failureOf(searched('NORMAL'))).toContain('programs/linearizable');
     },
+    1_800_000,
   );
 
   test.each([
     ['CommonJS', '{}', ''],
     ['CommonJS with a top-level await', '{}', 'await null;'],
     ['ES modules', '{ "type": "module" }', ''],
-  ])('TypeScript as %s: paths, observe, and the line of a rejection', async (name, manifest, wait) => {
-    const folder = name.replaceAll(' ', '-');
-    write({
-      [`${folder}/package.json`]: manifest,
-      [`${folder}/tsconfig.json`]: '{ "compilerOptions": { "paths": { "@/*": ["./src/*"] } } }',
-      [`${folder}/src/n.json`]: '7',
-      [`${folder}/src/kind.ts`]: 'export enum Kind { First = 1 }',
-      [`${folder}/src/fail.ts`]: `type Never = never;\n
+  ])(
+    'TypeScript as %s: paths, observe, and the line of a rejection',
+    async (name, manifest, wait) => {
+      const folder = name.replaceAll(' ', '-');
+      write({
+        [`${folder}/package.json`]: manifest,
+        [`${folder}/tsconfig.json`]: '{ "compilerOptions": { "paths": { "@/*": ["./src/*"] } } }',
+        [`${folder}/src/n.json`]: '7',
+        [`${folder}/src/kind.ts`]: 'export enum Kind { First = 1 }',
+        [`${folder}/src/fail.ts`]: `type Never = never;\n
         export async function fail(): Promise<Never> { throw new RangeError('too far'); }`,
-      [`${folder}/main.ts`]: `import { observe } from 'schism'; import { Kind } from '@/kind';
+        [`${folder}/main.ts`]: `import { observe } from 'schism'; import { Kind } from '@/kind';
         import { fail } from './src/fail.js'; import n from './src/n.json'; ${wait}
         observe({ operation: new Set([Kind.First, n]), file: import.meta.url.slice(-7) });
         setTimeout(fail, 100);`,
-    });
-    const text = await failureOf(
-      simulate({
-        ...search,
-        runs: 1,
-        faults: [],
-        programs: { app: { run: join(cwd, folder, 'main.ts'), runtime: 'node' } },
-      }),
-    );
-    expect(text).toContain('app exited with an uncaught error: RangeError: too far');
-    expect(text).toMatch(/\(at src\/fail\.ts:3\)/);
-    expect(text).toMatch(/operation = \[1, ?7\].*main\.ts/);
-  });
+      });
+      const text = await failureOf(
+        simulate({
+          ...search,
+          runs: 1,
+          faults: [],
+          programs: { app: { run: join(cwd, folder, 'main.ts'), runtime: 'node' } },
+        }),
+      );
+      expect(text).toContain('app exited with an uncaught error: RangeError: too far');
+      expect(text).toMatch(/\(at src\/fail\.ts:3\)/);
+      expect(text).toMatch(/operation = \[1, ?7\].*main\.ts/);
+    },
+  );
 
   test.each([
     ['process.exit(3)', /^one exited with code 3$/],
@@ -141,7 +164,8 @@ describe.skipIf(isSkipped('the real node', missingC))('the real node', () => {
     test('try switches to it, and runs the executable of a service in Python', async () => {
       write({
         'shop/Dockerfile': 'FROM node:20\nWORKDIR /srv\nCOPY . .\nCMD node api.cjs',
-        'shop/prices/Dockerfile': 'FROM python\nWORKDIR /app\nCOPY . .\nCMD python -m http.server $PORT',
+        'shop/prices/Dockerfile':
+          'FROM python\nWORKDIR /app\nCOPY . .\nCMD python -m http.server $PORT',
         'shop/prices/tea': '3',
         'shop/package.json': '{}',
         'shop/compose.yaml': `services:
@@ -160,8 +184,13 @@ describe.skipIf(isSkipped('the real node', missingC))('the real node', () => {
       const before = process.cwd();
       process.chdir(join(cwd, 'shop'));
       const flags = '--seed 1 --runs 2 --time 10m --service api --json'.split(' ');
-      const { out } = await cli(['try', ...flags, '--executable', 'prices=/usr/bin/python3', '/'])
-        .finally(() => process.chdir(before));
+      const { out } = await cli([
+        'try',
+        ...flags,
+        '--executable',
+        'prices=/usr/bin/python3',
+        '/',
+      ]).finally(() => process.chdir(before));
       const { summary, requests, findings, test: written } = JSON.parse(out);
       expect(summary.join('\n')).toMatch(/api needs an add-on.*runtime: 'node'/);
       expect([findings, requests['200'] > 0]).toEqual([[], true]);
