@@ -13,6 +13,7 @@ import { readDotenv } from './file/env-file.ts';
 import { isMapping, merged } from './file/service.ts';
 import { ComposeError, Findings, own, shown } from './findings.ts';
 import { scriptsAt } from './image/sql-folder.ts';
+import { initScriptOf, loginIn } from './image/init.ts';
 import { schemaOf } from './image/sql.ts';
 import { stopSignalOf, type ComposeProgram } from './program.ts';
 import { readCompose } from './read.ts';
@@ -67,6 +68,8 @@ export function resolvePrograms(
     const service = own(services, name);
     const isSame = service?.outline.run === written.run;
     const options = { ...(isSame && service.options), ...written.options };
+    // A schema that the test gives replaces the container's init scripts.
+    if (written.options['schema']) delete options['init'];
     const path = schemaPathOf({ run: written.run, options });
     if (path !== null) {
       const scripts = scriptsAt(resolve(folder, path), `programs.${name}.options.schema`, found);
@@ -162,7 +165,7 @@ function launchOf(
   return launch;
 }
 
-/** SQL that a command would apply with a native tool becomes part of the database's `schema`. */
+/** SQL that a command would apply with a native tool becomes an init script of the database. */
 function applySql(
   launches: ReadonlyMap<string, Launch>,
   programs: Record<string, ProgramConfig>,
@@ -186,10 +189,9 @@ function applySql(
       if (applied.has(key)) continue;
       applied.add(key);
       const server = programs[name] as ProgramConfig;
-      const { schema: more = '', ...rest } = schemaOf([script], { user: '', database: '' }, found);
-      const { schema } = server.options;
-      const whole = typeof schema === 'string' ? `${schema}\n;${more}` : more;
-      programs[name] = { ...server, options: merged(server.options, { ...rest, schema: whole }) };
+      const init = [initScriptOf({ ...loginIn(script.url), ...script }, {}, found)];
+      const before = (server.options['init'] ?? []) as readonly object[];
+      programs[name] = { ...server, options: { ...server.options, init: [...before, ...init] } };
     }
   }
 }

@@ -133,7 +133,7 @@ test('a failure ends the command after && and set -e, but not after ; or || true
 
 test('the migrations of Prisma become the schema of the database', () => {
   const { programs: all, steps } = resolve('npx prisma migrate deploy && node server.js');
-  expect(all['db']?.options['schema']).toMatch(/^CREATE TABLE a[^]*ALTER TABLE a/);
+  expect(JSON.stringify(all['db']?.options['init'])).toMatch(/CREATE TABLE a[^]*ALTER TABLE a/);
   expect(linesOf(steps.get('api'), folder)).toEqual(['server.js']);
 });
 

@@ -5,7 +5,7 @@ import { parseEnvFile } from '../../sim/compose/file/env-file.ts';
 import { substitute } from '../../sim/compose/file/substitute.ts';
 import { Findings } from '../../sim/compose/findings.ts';
 import { readDockerfile } from '../../sim/compose/image/dockerfile.ts';
-import { statementsIn } from '../../sim/compose/image/sql.ts';
+import { statementsIn } from '../../sim/compose/image/statements.ts';
 import { readCompose } from '../../sim/compose/index.ts';
 import { maskSecrets, passwordsIn, secretsAmong } from '../../sim/io/index.ts';
 import { problemsOf, project, useProjects } from './project.ts';

@@ -111,10 +111,8 @@ test('a typical project', () => {
   });
   expect([lines('api'), steps('api')?.[0]?.cwd]).toEqual([['dist/main.js'], folder]);
   expect(programs['cache']?.options).toEqual({ append_only: 'everysec', password: 'two w$rds' });
-  expect(programs['db']?.options).toEqual({
-    settings: { max_connections: '50' },
-    schema: expect.stringMatching(/^CREATE TABLE t[^]*INSERT INTO t/) as string,
-  });
+  expect(programs['db']?.options).toMatchObject({ settings: { max_connections: '50' } });
+  expect(JSON.stringify(programs['db']?.options?.['init'])).toMatch(/CREATE TABLE t[^]*INSERT INTO t/);
   expect(secrets).toEqual(expect.arrayContaining(['two w$rds', 'hunter22']));
   expect(findComposeFile(folder)).toBe(join(folder, 'compose.yaml'));
 });
@@ -256,13 +254,18 @@ test('init scripts of Postgres: shell scripts, dumps, other databases and extens
 SQL`,
     'db/2.sql.gz': gzipSync("\\connect shop\nCOPY t (a, b) FROM stdin;\nit's;\t\\N\n\\.\n"),
   });
-  expect(programs['db']?.options).toEqual({
-    databases: ['tests'],
-    extensions: ['vector'],
-    schema:
-      'GRANT USAGE ON SCHEMA public TO postgres;\nRESET ALL;\nCOMMIT;\n' +
-      "INSERT INTO t (a, b) OVERRIDING SYSTEM VALUE VALUES (E'it''s;', NULL);\n" +
-      'RESET ALL;\nCOMMIT;\n',
+  expect(programs['db']?.options).toMatchObject({
+    database: 'shop',
+    user: 'shop',
+    init: [
+      { user: 'shop', variables: { ON_ERROR_STOP: '1' }, joined: null },
+      {
+        statements: [{ command: '\\connect shop' }, { copied: "it's;\t\\N\n" }],
+        joined:
+          "INSERT INTO t (a, b) OVERRIDING SYSTEM VALUE VALUES (E'it''s;', NULL);\n" +
+          'RESET ALL;\nCOMMIT;\n',
+      },
+    ],
   });
 });
 

@@ -56,14 +56,30 @@ export const drizzleKit: Tool = ([verb = '', ...args], call, shell) => {
   return applyMigrations(`drizzle-kit ${verb}`, folder, 'run drizzle-kit generate', call, shell);
 };
 
+const WITH_VALUE =
+  /^(?:-[a-zA-Z]*[cdfhpUvoPFRL]|--(?:command|dbname|file|host|port|username|set|variable))$/;
+
+/** The user, the database and the variables that psql gets. A URL has its own. */
+function psqlOptions(args: readonly string[], { env }: Call) {
+  const words = args.flatMap((word) => /^(--\w+(?==)|-[Udv])=?(.+)/s.exec(word)?.slice(1) ?? word);
+  const after = (names: RegExp) => words.filter((_, index) => names.test(words[index - 1] ?? ''));
+  const plain = words.filter((word, i) => word[0] !== '-' && !WITH_VALUE.test(words[i - 1] ?? ''));
+  const user = after(/^(?:-U|--username)$/)[0] ?? plain[1] ?? env['PGUSER'];
+  const database = after(/^(?:-d|--dbname)$/)[0] ?? plain[0] ?? env['PGDATABASE'] ?? user;
+  const assignments = after(/^(?:-v|--set|--variable)$/).map((one) => one.split(/=(.*)/s));
+  const variables = Object.fromEntries(assignments.map(([name = '', value = '']) => [name, value]));
+  return { variables, ...(user && { user }), ...(database && !database.includes('://') && { database }) };
+}
+
 export const psql: Tool = (args, call, shell) => {
   const after = (names: RegExp) => args.filter((_word, index) => names.test(args[index - 1] ?? ''));
   const url = args.find((word) => word.includes('://'));
+  const how = { url, ...psqlOptions(args, call) };
   const file = call.place.replace(/:\d+$/, '');
   for (const path of after(/^(?:-f|--file)$/)) {
     const found = shell.find(path, call);
     if (found === undefined) throw new CommandError(`there is no file ${path}`);
-    shell.sql.push({ file: found, text: readText(found) ?? '', url });
+    shell.sql.push({ file: found, text: readText(found) ?? '', ...how });
   }
   const texts = [...after(/^(?:-\w*c|--command)$/), ...(call.input ? [call.input] : [])];
   expectKnown(texts);
@@ -74,5 +90,5 @@ export const psql: Tool = (args, call, shell) => {
   ) {
     return shell.waitFor(` ${args.join(' ')}`, call);
   }
-  return shell.sql.push(...texts.map((text) => ({ file, text, url })));
+  return shell.sql.push(...texts.map((text) => ({ file, text, ...how })));
 };

@@ -6,7 +6,8 @@ import { decodeText, isFile, isFolder } from '../../io/index.ts';
 import { readLaunch } from '../command/launch.ts';
 import { readText, shown } from '../findings.ts';
 import { matchesPattern } from './files.ts';
-import { schemaOf, type Script } from './sql.ts';
+import { initScriptOf } from './init.ts';
+import type { Script } from './sql.ts';
 import type { Options, Server } from './server.ts';
 
 const INIT = '/docker-entrypoint-initdb.d';
@@ -14,7 +15,7 @@ const INIT = '/docker-entrypoint-initdb.d';
 const SETTINGS = new RegExp(
   '^(?:default_transaction_\\w+|synchronous_commit|timezone|search_path|max_connections' +
     '|(?:statement|lock|deadlock|transaction|idle_session|idle_in_transaction_session)_timeout' +
-    '|max_prepared_transactions)$',
+    '|max_prepared_transactions|wal_level)$',
 );
 
 export function postgresOf(server: Server): Options {
@@ -35,7 +36,9 @@ export function postgresOf(server: Server): Options {
   return {
     ...(port && { port: Number(port) }),
     ...(Object.keys(settings).length > 0 && { settings }),
-    ...schemaOf(scripts, { user, database }, found),
+    ...(user !== 'postgres' && { user }),
+    ...(database !== 'postgres' && { database }),
+    ...(scripts.length > 0 && { init: scripts.map((one) => initScriptOf(one, env, found)) }),
   };
 }
 

@@ -1,12 +1,17 @@
 /**
- * Turns scripts for psql into the `schema` of the Postgres stand-in, which is sent as one query
- * and has the role and the database `postgres` in place of those that the container names.
+ * Turns scripts for psql into one query, for the option `schema` and for PGlite. It has the role
+ * and the database `postgres` in place of those that the container names.
  */
-import { lineAt, shown, type Findings } from '../findings.ts';
+import { shown, type Findings } from '../findings.ts';
+import { statementsIn, type Statement } from './statements.ts';
 
 export interface Script {
   readonly file: string;
   readonly text: string;
+  /** The arguments of psql. Without `variables`, the first error ends the script. */
+  readonly user?: string | undefined;
+  readonly database?: string | undefined;
+  readonly variables?: Readonly<Record<string, string>>;
 }
 
 interface Names {
@@ -53,7 +58,7 @@ export function schemaOf(scripts: readonly Script[], names: Names, found: Findin
   };
   const schema = scripts
     .map(({ file, text }) =>
-      statementsIn(text).flatMap(({ sql, line }) => adapt(sql, `${shown(file)}:${line}`)),
+      statementsIn(text).flatMap((one) => adapt(plainSql(one), `${shown(file)}:${one.line}`)),
     )
     .filter((all) => all.length > 0)
     // Each script has a session of its own.
@@ -66,47 +71,11 @@ export function schemaOf(scripts: readonly Script[], names: Names, found: Findin
   };
 }
 
-/** Comments, quoted texts, psql commands, words, and any other character. */
-const TOKEN = new RegExp(
-  [
-    /--.*|\/\*[^]*?(?:\*\/|$)/,
-    /e'(?:[^'\\]|\\[^])*'?|'[^']*'?|"[^"]*"?|(\$(?:[a-z_]\w*)?\$)[^]*?(?:\1|$)/,
-    /\\.*|\w[\w$]*|[^]/,
-  ]
-    .map(({ source }) => source)
-    .join('|'),
-  'iy',
-);
-
-/** Splits a script as psql does. A `COPY ... FROM stdin` with its rows becomes an INSERT. */
-export function statementsIn(text: string): { sql: string; line: number }[] {
-  const statements: { sql: string; line: number }[] = [];
-  let [sql, start, line, counted, depth] = ['', 0, 1, 0, 0];
-  const add = (statement: string) => {
-    line += lineAt(text.slice(counted, start), start) - 1;
-    counted = start;
-    if (statement.trim() !== '') statements.push({ sql: statement.trim(), line });
-    [sql, depth] = ['', 0];
-  };
-  for (let at = 0; at < text.length;) {
-    TOKEN.lastIndex = at;
-    const [token] = TOKEN.exec(text) as RegExpExecArray;
-    if (sql === '') start = at;
-    at += token.length;
-    if (token === '(' || token === ')') depth += token === '(' ? 1 : -1;
-    if (token.startsWith('\\')) {
-      const isCreation = token.startsWith('\\gexec') && CREATES.test(sql);
-      add(isCreation ? sql : token);
-    } else if (token === ';' && depth <= 0) {
-      const table = /^COPY\s+([^]+?)\s+FROM\s+stdin\s*$/i.exec(sql)?.[1];
-      const end = table === undefined ? -1 : text.indexOf('\n\\.', at);
-      add(end < 0 ? sql : insertOf(table ?? '', text.slice(at, end).split('\n').slice(1)));
-      if (end >= 0) at = end + 3;
-    } else if (/^(?:--|\/\*)/.test(token)) sql &&= `${sql} `;
-    else if (sql !== '' || token.trim() !== '') sql += token;
-  }
-  add(sql);
-  return statements;
+function plainSql({ sql, command, copied }: Statement): string {
+  if (command !== undefined) return command.startsWith('\\gexec') && CREATES.test(sql) ? sql : command;
+  const table = /^COPY\s+([^]+?)\s+FROM\s+stdin$/i.exec(sql)?.[1];
+  if (table === undefined || copied === undefined) return sql;
+  return insertOf(table, copied.split('\n').slice(0, -1));
 }
 
 function insertOf(table: string, rows: readonly string[]): string {

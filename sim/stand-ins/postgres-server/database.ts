@@ -13,6 +13,7 @@ export class Database {
   private state: State | null = null;
   private unsynced: string[] = [];
   private wakeAt = 0;
+  private wall = 0;
   private timer: ReturnType<typeof setTimeout> | undefined;
 
   constructor(setup: string, log: StepLog, onOutput: (output: Output) => void) {
@@ -38,7 +39,7 @@ export class Database {
     const steady = 1 + Math.round(performance.now() * 1000);
     const seed = Math.floor(Math.random() * 2 ** 48);
     const text = bytes?.toString('latin1') ?? '';
-    const step = JSON.stringify([kind, connection, Date.now() * 1000, steady, seed, text]);
+    const step = JSON.stringify([kind, connection, this.readWall(seed), steady, seed, text]);
     this.state = bridge().takeStep(this.setup, this.host, this.state, step);
     const { outputs, wakeAt, hasSynced } = this.state.outcome;
     this.steps.push(step);
@@ -54,5 +55,12 @@ export class Database {
       if (wakeAt !== 0) this.timer = setTimeout(() => this.take('wake'), ms);
     }
     for (const output of outputs) this.onOutput(output);
+  }
+
+  /** Postgres reads microseconds, which `Date` lacks. They never fall within one millisecond. */
+  private readWall(seed: number): number {
+    const start = Date.now() * 1000;
+    const isSameMs = this.wall >= start && this.wall < start + 1000;
+    return (this.wall = isSameMs ? this.wall : start + (seed % 1000));
   }
 }

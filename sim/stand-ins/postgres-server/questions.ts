@@ -5,8 +5,13 @@ import { decode } from '../postgres/messages.ts';
 import { answerQuestions } from '../questions.ts';
 import type { Database } from './database.ts';
 
+export interface Login {
+  readonly user: string;
+  readonly database: string;
+}
+
 /** Returns the function that receives the outputs of these connections. */
-export function answerTest(database: Database, nextId: () => number): (output: Output) => void {
+export function answerTest(database: Database, login: Login, nextId: () => number): (output: Output) => void {
   let onOutput: (output: Output) => void = () => {};
   const exchange = (kind: 'open' | 'bytes', id: number, bytes: Buffer) =>
     new Promise<string>((resolve) => {
@@ -25,7 +30,7 @@ export function answerTest(database: Database, nextId: () => number): (output: O
     async query(request: string, named: string) {
       let id = connections.get(named);
       if (id === undefined) {
-        const parameters = { user: 'postgres', database: named || lastOpened(database.steps) };
+        const parameters = { ...login, database: named || lastOpened(database.steps, login) };
         id = nextId();
         const reply = await exchange('open', id, startupMessage(Object.entries(parameters)));
         if (!reply.endsWith('Z\0\0\0\x05I')) return reply;
@@ -37,12 +42,12 @@ export function answerTest(database: Database, nextId: () => number): (output: O
   return (output) => onOutput(output);
 }
 
-function lastOpened(steps: readonly string[]): string {
+function lastOpened(steps: readonly string[], login: Login): string {
   const opens = steps.filter((step) => step.startsWith('["open"'));
   const names = opens.map((step) => {
     const given = parametersOf(Buffer.from((JSON.parse(step) as Step)[5], 'latin1'));
     return given.get('database') || given.get('user');
   });
   // Tools connect to `postgres` to create the database that the service uses.
-  return names.findLast((name) => name !== undefined && name !== 'postgres') ?? 'postgres';
+  return names.findLast((name) => name !== undefined && name !== 'postgres') ?? names.at(-1) ?? login.database;
 }

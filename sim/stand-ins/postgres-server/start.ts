@@ -7,8 +7,8 @@ import { greet, parametersOf } from '../postgres/greeting.ts';
 import { encode, errorField } from '../postgres/messages.ts';
 import { answerQuestions } from '../questions.ts';
 import { Database } from './database.ts';
-import { extensionAdvice } from './extensions.ts';
-import { answerTest } from './questions.ts';
+import { limitAdvice } from './limits.ts';
+import { answerTest, type Login } from './questions.ts';
 import { feedReplica, isReplica, standBy, type Primary } from './replication.ts';
 import { Statements } from './statements.ts';
 import { StepLog } from './step-log.ts';
@@ -20,6 +20,8 @@ export interface ServerSettings {
   readonly setup: string;
   /** For example `Postgres 15.18`. */
   readonly engine: string;
+  /** For the test's own queries. */
+  readonly login: Login;
   /**
    * The setting `tcp_keepalives_idle`. 0 means Linux's default of two hours, which no run reaches.
    */
@@ -60,7 +62,7 @@ const refuseAsStandby: OnGreeting = (socket) => {
   return () => undefined;
 };
 
-function serve({ setup, keepAliveMs }: ServerSettings, log: StepLog): OnGreeting {
+function serve({ setup, keepAliveMs, login }: ServerSettings, log: StepLog): OnGreeting {
   const clients = new Map<number, Client>();
   const database = new Database(setup, log, (output) => {
     const client = clients.get(output.connection);
@@ -69,7 +71,7 @@ function serve({ setup, keepAliveMs }: ServerSettings, log: StepLog): OnGreeting
     toTest(output);
   });
   let count = 0;
-  const toTest = answerTest(database, () => ++count);
+  const toTest = answerTest(database, login, () => ++count);
   database.recover();
   return (socket, greeting) => {
     if (isReplica(greeting)) {
@@ -109,9 +111,9 @@ function deliver(output: Output, client: Client | undefined): void {
 }
 
 /** Errors caused by the host machine or by Schism's setup must not be blamed on the program. */
-function checkError(body: Buffer, { parameters }: Client): void {
+function checkError(body: Buffer, client: Client): void {
   const [code, message] = [errorField(body, 'C'), errorField(body, 'M')];
-  const advice = extensionAdvice(message) ?? nameAdvice(message, parameters);
+  const advice = limitAdvice(message) ?? nameAdvice(message, client);
   if (/^invalid (?:frontend message type|message length)/.test(message)) {
     misused('a client sent an invalid Postgres message');
   } else if (advice !== null) {
@@ -121,11 +123,11 @@ function checkError(body: Buffer, { parameters }: Client): void {
   }
 }
 
-/** The client connected with this role or database name, so it may assume that the name exists. */
-function nameAdvice(message: string, parameters: Client['parameters']): string | null {
-  if (message === `role "${parameters.get('user')}" does not exist`) {
-    return '; the connection got the role postgres instead: create it in the option "schema"';
-  }
-  if (message !== `database "${parameters.get('database')}" does not exist`) return null;
-  return '; the connection got the database postgres instead: list it in the option "databases"';
+/** A second unknown name stands for the database with the schema, which SQL does not know. */
+function nameAdvice(message: string, { parameters, statements }: Client): string | null {
+  const name = parameters.get('database') ?? '';
+  const isAlias =
+    message === `database "${name}" does not exist` ||
+    (message === 'cannot drop the currently open database' && !statements.current?.text.includes(name));
+  return isAlias ? `; "${name}" stood for another database: set "database" or "databases"` : null;
 }

@@ -5,16 +5,41 @@ import { z } from 'zod';
 const SETTINGS = [
   'default_transaction_\\w+',
   '(?:statement|lock|deadlock|transaction|idle_session|idle_in_transaction_session)_timeout',
-  'synchronous_commit|tcp_keepalives_idle|timezone|search_path|work_mem|enable_\\w+',
+  'synchronous_commit|tcp_keepalives_idle|timezone|search_path|wal_level|work_mem|enable_\\w+',
   'max_(?:connections|prepared_transactions|locks_per_transaction)|\\w+\\.\\w+',
 ];
 const isSetting = (name: string) => new RegExp(`^(?:${SETTINGS.join('|')})$`).test(name);
 const name = z.string().regex(/^[^\0]{1,63}$/, 'a name of 1 to 63 characters');
 
+/** A script for psql, as sim/compose reads it. */
+const initScript = z.strictObject({
+  file: z.string(),
+  user: z.string().optional(),
+  database: z.string().optional(),
+  variables: z.record(z.string(), z.string()),
+  /** `command` is a backslash command that ends `sql`. `copied` is the input of a COPY. */
+  statements: z.array(
+    z.strictObject({
+      place: z.string(),
+      sql: z.string(),
+      command: z.string().optional(),
+      copied: z.string().optional(),
+    }),
+  ),
+  /** The script as one query, for PGlite. Null if it needs the real server. */
+  joined: z.string().nullable(),
+});
+export type InitScript = z.output<typeof initScript>;
+
 export const postgresOptions = z.strictObject({
   port: z.int().min(1).max(65_535).default(5432).describe('The port to listen on.'),
   directory: z.string().default('data').describe('The folder for committed data.'),
   schema: z.string().default('').describe('SQL that runs once, when the database is new.'),
+  user: name.optional().describe('The superuser who owns the schema; postgres by default.'),
+  database: name
+    .optional()
+    .describe('The database with the schema. By default the first name that a program uses.'),
+  init: z.array(initScript).optional().describe('The scripts of a Compose file or start command.'),
   engine: z
     .enum(['server', 'pglite'])
     .optional()
@@ -23,7 +48,7 @@ export const postgresOptions = z.strictObject({
   extensions: z
     .array(name)
     .optional()
-    .describe('Extensions that a superuser creates before `schema` runs.'),
+    .describe('Extensions that are created before `schema` runs.'),
   databases: z
     .array(name)
     .optional()
@@ -40,7 +65,7 @@ export const postgresOptions = z.strictObject({
         const message =
           'not a setting that can be changed here; allowed are default_transaction_*, *_timeout, ' +
           'enable_*, synchronous_commit, tcp_keepalives_idle, timezone, search_path, work_mem, ' +
-          'max_connections, max_prepared_transactions, max_locks_per_transaction';
+          'wal_level, max_connections, max_prepared_transactions, max_locks_per_transaction';
         context.addIssue({ code: 'custom', path: [key], message });
       }
     })

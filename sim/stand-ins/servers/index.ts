@@ -8,6 +8,7 @@ import { postgresOptions, type PostgresSettings } from '../postgres/options.ts';
 import { hash, ServerError } from './cache.ts';
 import { findInstallation, HOW_TO_INSTALL, type Installation } from './installation.ts';
 import { setups } from './after-setup.ts';
+import { DEFAULT_NAME } from './postgres-template.ts';
 import { PostgresServer } from './postgres.ts';
 import { register, takeStep } from './states.ts';
 
@@ -31,9 +32,9 @@ export function choosePostgres(host: string, programs: ProgramsConfig): Choice {
   const cluster = serversIn(programs);
   const own = cluster.get(host) as PostgresSettings;
   const primary = own.replica_of === undefined ? null : primaryOf(own, cluster);
-  const options = primary === null ? own : { ...primary, ...own, schema: primary.schema };
+  const options = primary === null ? own : { ...primary, ...own, ...contentOf(primary) };
   const hasReplica = [...cluster.values()].some(({ replica_of: name }) => name === host);
-  const needed = hasReplica ? 'a replica' : SERVER_ONLY.find((name) => options[name] !== undefined);
+  const needed = hasReplica ? 'a replica' : serverOnlyIn(options);
   const variable = process.env['SCHISM_POSTGRES'] || undefined;
   const engine = options.engine ?? (variable === 'pglite' && !needed ? 'pglite' : undefined);
   if (engine === 'pglite') {
@@ -47,6 +48,17 @@ export function choosePostgres(host: string, programs: ProgramsConfig): Choice {
     return embedded(options, `; or, because ${installation}, ${HOW_TO_INSTALL}`);
   }
   throw new BundleError(`postgres needs the real server, but ${installation}: ${HOW_TO_INSTALL}`);
+}
+
+const contentOf = ({ schema, init, user, database }: PostgresSettings) => ({ schema, init, user, database });
+
+/** The first option or init script that PGlite cannot serve. */
+function serverOnlyIn(options: PostgresSettings): string | undefined {
+  const { wal_level: level, ...others } = options.settings ?? {};
+  // Compose files often set it, and it makes no difference to a program without slots.
+  const isIdle = (name: string) => name === 'settings' && level && Object.keys(others).length === 0;
+  const option = SERVER_ONLY.find((name) => options[name] !== undefined && !isIdle(name));
+  return option ?? options.init?.find(({ joined }) => joined === null)?.file;
 }
 
 /** The options of every node that runs Postgres, where they are valid. */
@@ -78,7 +90,9 @@ function primaryOf(
   throw refusal(`a replica takes ${differs} from its primary: set it there`);
 }
 
-function embedded({ port, directory, schema }: PostgresSettings, alternative: string): Choice {
+function embedded(options: PostgresSettings, alternative: string): Choice {
+  const { port, directory, init = [] } = options;
+  const schema = [options.schema, ...init.map(({ joined }) => joined)].filter(Boolean).join('\n;');
   const missing = missingPeer('postgres');
   if (missing !== null) throw new BundleError(missing + alternative);
   const engine = `PGlite ${installedVersion('@electric-sql/pglite')}`;
@@ -91,11 +105,12 @@ function real(
   host: string,
   primary: PostgresSettings | null,
 ): Choice {
-  const { port, directory, schema, extensions = [], databases = [], settings = {} } = options;
+  const { port, directory, extensions = [], databases = [], settings = {} } = options;
   // The stand-in has the TCP socket, so it does the probing.
   const { tcp_keepalives_idle: idle = 0, ...others } = settings;
   if (!/^\d+s?$/.test(String(idle))) throw refusal('tcp_keepalives_idle is a number of seconds');
-  const given = { schema, extensions, databases, settings: others };
+  const { schema, user, database, init = [] } = options;
+  const given = { schema, user, database, init, extensions, databases, settings: others };
   const setup = hash([given, installation.version]);
   setups.set(setup, { installation, ...given });
   try {
@@ -110,6 +125,7 @@ function real(
     directory,
     setup,
     engine,
+    login: { user: user ?? DEFAULT_NAME, database: database ?? DEFAULT_NAME },
     keepAliveMs: 1000 * Number.parseInt(String(idle)),
     primary: primary && {
       host: options.replica_of ?? '',

@@ -1,18 +1,23 @@
 /** One real Postgres server: applies the schema, takes a snapshot, and then takes steps. */
 import { basename, join } from 'node:path';
-import type { Outcome, Step } from '../../node/bridge.ts';
-import { extensionAdvice } from '../postgres-server/extensions.ts';
+import type { Outcome, Output, Step } from '../../node/bridge.ts';
 import { isCancelRequest, parametersOf, startupMessage } from '../postgres/greeting.ts';
-import { decode, encode, errorField } from '../postgres/messages.ts';
+import { encode, textAt } from '../postgres/messages.ts';
+import type { InitScript } from '../postgres/options.ts';
 import { ServerError } from './cache.ts';
 import type { Installation } from './installation.ts';
-import { ADMIN, clusterTemplate, OWNER } from './postgres-template.ts';
+import { explain, messagesIn, missingIn, NO_SUCH_ROLE, tableIn } from './postgres-replies.ts';
+import { clusterTemplate, DEFAULT_NAME } from './postgres-template.ts';
+import { quotedName, quotedText, runScript, SqlError, type Session } from './psql.ts';
 import type { Server } from './states.ts';
-import { Supervisor, type Command, type Reply } from './supervisor.ts';
+import { Supervisor, type Command } from './supervisor.ts';
 
 export interface Setup {
   readonly installation: Installation;
+  readonly user?: string | undefined;
+  readonly database?: string | undefined;
   readonly schema: string;
+  readonly init?: readonly InitScript[];
   readonly extensions: readonly string[];
   readonly databases: readonly string[];
   readonly settings: Readonly<Record<string, string | number | boolean>>;
@@ -27,26 +32,32 @@ const SETTINGS = `listen_addresses= unix_socket_directories=.. autovacuum=off ji
   max_wal_size=10GB wal_init_zero=off recovery_init_sync_method=syncfs restart_after_crash=off
   shared_buffers=8MB huge_pages=off dynamic_shared_memory_type=mmap min_dynamic_shared_memory=1MB
   temp_file_limit=1GB timezone=UTC log_min_messages=fatal log_min_error_statement=panic
+  logging_collector=off log_destination=stderr archive_mode=off ssl=off
   log_line_prefix= update_process_title=off`.split(/\s+/);
 
 const EPOCH = Date.UTC(2026, 0, 1) * 1000;
 const PAUSES_PER_REQUEST = 2;
 const MOST_WAKES = 10_000;
-const [NO_SUCH_ROLE, NO_SUCH_DATABASE] = ['28000', '3D000'];
-
-const quoted = (name: string) => `"${name.replaceAll('"', '""')}"`;
+/** The connection on which a missing name is created. Clients have positive numbers. */
+const NAMING = -1;
+const UNHINDERED = { default_transaction_read_only: 'off', synchronous_commit: 'on' };
+const SUPERUSER = 'LOGIN SUPERUSER CREATEDB CREATEROLE REPLICATION BYPASSRLS';
 
 export class PostgresServer implements Server {
   private readonly supervisor: Supervisor;
   /** The steady clock of the setup. */
   private elapsed = 1;
-  private hasNames = false;
+  private readonly superuser: string;
+  /** The database with the schema. Null until the test or a connection has named it. */
+  private database: string | null;
+  private frozenDatabase: string | null = null;
 
   constructor(setup: Setup) {
     const { bin, major } = setup.installation;
+    this.superuser = setup.user ?? DEFAULT_NAME;
+    this.database = setup.database ?? null;
     const settings = [
       ...SETTINGS,
-      ...(major >= 16 ? ['createrole_self_grant=set,inherit'] : []),
       ...(major >= 18 ? ['io_method=sync'] : []),
       ...Object.entries(setup.settings).map(([name, value]) => `${name}=${value}`),
     ];
@@ -68,60 +79,75 @@ export class PostgresServer implements Server {
 
   reset(): void {
     this.control({ kind: 'reset' });
+    this.database = this.frozenDatabase;
   }
 
   take([kind, connection, wall, steady, seed, bytes]: Step): Outcome {
     const moment = { wall, steady, seed };
-    const { hasNames, ...outcome } =
-      kind === 'open'
-        ? this.open({ kind, connection, ...moment, bytes })
-        : kind === 'crash'
-          ? this.supervisor.send({ kind: 'boot', ...moment })
-          : this.supervisor.send({
-              kind,
-              connection,
-              ...moment,
-              bytes,
-              pauses: PAUSES_PER_REQUEST,
-            });
-    this.hasNames = hasNames;
-    return outcome;
+    if (kind === 'open') return this.open({ kind, connection, ...moment, bytes });
+    if (kind === 'crash') return this.supervisor.send({ kind: 'boot', ...moment });
+    return this.supervisor.send({ kind, connection, ...moment, bytes, pauses: PAUSES_PER_REQUEST });
   }
 
-  /** Any user and database may connect. A name that does not exist is replaced by the owner's. */
-  private open(command: Command): Reply {
+  /**
+   * Any user and database may connect. An unknown user becomes a superuser. The first unknown
+   * database name becomes the name of the database with the schema, and later ones stand for it.
+   */
+  private open(command: Command): Outcome {
     const greeting = Buffer.from(command.bytes ?? '', 'latin1');
-    if (isCancelRequest(greeting)) return this.supervisor.send(command);
+    const first = this.supervisor.send(command);
+    if (isCancelRequest(greeting) || missingIn(first, command) === null) return first;
     const given = parametersOf(greeting);
-    let user = given.get('user') ?? OWNER;
-    let database = given.get('database') || user;
-    if (!this.hasNames || user === ADMIN) user = OWNER;
-    if (!this.hasNames && database !== 'template1') database = OWNER;
-    for (;;) {
-      const parameters = new Map([...given, ['user', user], ['database', database]]);
-      const bytes = startupMessage(parameters, greeting.readUInt32BE(4)).toString('latin1');
-      const reply = this.supervisor.send({ ...command, bytes });
-      const error = messagesIn(reply, command.connection).find(({ type }) => type === 'E');
-      const field = (letter: string) => (error === undefined ? '' : errorField(error.body, letter));
-      const isMissing = field('M').endsWith('does not exist');
-      if (isMissing && field('C') === NO_SUCH_ROLE && user !== OWNER) user = OWNER;
-      else if (field('C') === NO_SUCH_DATABASE && database !== OWNER) database = OWNER;
-      else return reply;
+    const user = given.get('user') ?? '';
+    const database = given.get('database') || user;
+    const isNewUser = missingIn(first, command) === NO_SUCH_ROLE;
+    const others = first.outputs.filter(({ connection }) => connection !== command.connection);
+    if (isNewUser || this.database === null) {
+      others.push(...this.name(command, isNewUser ? user : null, database));
     }
+    const openAs = (name: string) => {
+      const parameters = new Map([...given, ['database', name]]);
+      const bytes = startupMessage(parameters, greeting.readUInt32BE(4)).toString('latin1');
+      return this.supervisor.send({ ...command, bytes });
+    };
+    let reply = isNewUser ? openAs(database) : null;
+    if (reply === null || missingIn(reply, command) !== null) reply = openAs(this.mainDatabase);
+    // If a crash loses this step, the next connection creates the names again: no sync is needed.
+    return { ...reply, outputs: [...others, ...reply.outputs], hasSynced: first.hasSynced };
   }
 
-  private prepare({ schema, extensions, databases, replay }: Setup): void {
-    if (schema !== '' || extensions.length + databases.length > 0) {
+  private get mainDatabase(): string {
+    return this.database ?? DEFAULT_NAME;
+  }
+
+  /** Returns what other connections received meanwhile. */
+  private name(command: Command, user: string | null, database: string): Output[] {
+    const name = quotedText(database);
+    // ALTER DATABASE refuses to rename a database that is in use.
+    const rename = `UPDATE pg_database SET datname = ${name} WHERE datname = '${DEFAULT_NAME}'
+      AND NOT EXISTS (SELECT FROM pg_database WHERE datname = ${name})`;
+    const sql = [
+      ...(user === null ? [] : [`CREATE ROLE ${quotedName(user)} ${SUPERUSER}`]),
+      ...(this.database === null ? [rename] : []),
+    ];
+    const parameters = { user: this.superuser, database: this.mainDatabase, ...UNHINDERED };
+    const all = [startupMessage(Object.entries(parameters)), encode('Q', sql.join(';')), encode('X')];
+    const bytes = Buffer.concat(all).toString('latin1');
+    const reply = this.supervisor.send({ ...command, connection: NAMING, bytes });
+    if (!reply.outputs.some((one) => one.kind === 'closed' && one.connection === NAMING)) {
+      throw new ServerError(`a lock keeps Schism from creating the names of a new connection`);
+    }
+    const tags = messagesIn(reply, NAMING).filter(({ type }) => type === 'C');
+    if (tags.some(({ body }) => textAt(body).text === 'UPDATE 1')) this.database = database;
+    return reply.outputs.filter(({ connection }) => connection !== NAMING);
+  }
+
+  private prepare(setup: Setup): void {
+    const { schema, init = [], extensions, databases, replay } = setup;
+    const hasNames = this.superuser !== DEFAULT_NAME || this.mainDatabase !== DEFAULT_NAME;
+    if (hasNames || schema !== '' || init.length + extensions.length + databases.length > 0) {
       this.control({ kind: 'boot' });
-      for (const name of extensions) {
-        const sql = `CREATE EXTENSION IF NOT EXISTS ${quoted(name)} CASCADE`;
-        this.run(ADMIN, sql, `the extension ${name} cannot be created`);
-      }
-      this.run(OWNER, schema, 'the schema fails');
-      for (const name of new Set(databases)) {
-        const sql = `CREATE DATABASE ${quoted(name)} TEMPLATE ${OWNER}`;
-        if (name !== OWNER) this.run(OWNER, sql, `the database ${name} cannot be created`);
-      }
+      this.fill(setup);
       // A frozen process must have no data file open, and only a new one has none.
       this.control({ kind: 'shut down' });
     }
@@ -132,54 +158,81 @@ export class PostgresServer implements Server {
     }
     this.bootWarm(1);
     this.control({ kind: 'freeze' });
+    this.frozenDatabase = this.database;
+  }
+
+  private fill({ schema, init = [], extensions, databases }: Setup): void {
+    const { superuser } = this;
+    if (superuser !== DEFAULT_NAME || this.mainDatabase !== DEFAULT_NAME) {
+      const first = this.connect(DEFAULT_NAME, DEFAULT_NAME);
+      // ALTER ROLE refuses to rename the role of the session.
+      first.query(`UPDATE pg_authid SET rolname = ${quotedText(superuser)} WHERE oid = 10`);
+      const name = this.mainDatabase;
+      if (name !== DEFAULT_NAME) first.query(`CREATE DATABASE ${quotedName(name)}`);
+      first.close();
+    }
+    for (const name of extensions) {
+      const sql = `CREATE EXTENSION IF NOT EXISTS ${quotedName(name)} CASCADE`;
+      this.run(sql, `the extension ${name} cannot be created`);
+    }
+    this.run(schema, 'the schema fails');
+    for (const script of init) {
+      runScript(script, superuser, this.mainDatabase, (user, name) => this.connect(user, name));
+    }
+    for (const name of new Set(databases)) {
+      const sql = `CREATE DATABASE ${quotedName(name)} TEMPLATE ${quotedName(this.mainDatabase)}`;
+      if (name !== this.mainDatabase) this.run(sql, `the database ${name} cannot be created`);
+    }
   }
 
   /** `connection` is 1 if this server is going to be frozen. */
   private bootWarm(connection: 0 | 1): void {
     this.control({ kind: 'boot', connection });
     // The first connection writes caches that make all later ones faster.
-    this.run(OWNER, 'SELECT count(*) FROM pg_class', 'the server does not answer');
+    this.run('SELECT count(*) FROM pg_class', 'the server does not answer');
   }
 
-  private control(command: Pick<Command, 'kind' | 'connection' | 'bytes'>): Reply {
+  private control(command: Pick<Command, 'kind' | 'connection' | 'bytes'>): Outcome {
     const { elapsed } = this;
-    const moment = { wall: EPOCH + elapsed, steady: elapsed, seed: this.elapsed++ };
-    const reply = this.supervisor.send({ ...command, ...moment });
-    this.hasNames = reply.hasNames;
-    return reply;
+    const timed = { ...command, wall: EPOCH + elapsed, steady: elapsed, seed: this.elapsed++ };
+    return command.kind === 'open' ? this.open(timed) : this.supervisor.send(timed);
   }
 
   /** Runs SQL on a new connection. */
-  private run(user: string, sql: string, failure: string): void {
-    const greeting = startupMessage(Object.entries({ user, database: OWNER }));
-    const bytes = Buffer.concat([greeting, encode('Q', sql), encode('X')]).toString('latin1');
-    let reply = this.control({ kind: 'open', connection: 1, bytes });
-    for (let wakes = 0; ; wakes++) {
-      const error = messagesIn(reply, 1).find(({ type }) => type === 'E');
-      if (error !== undefined) throw new ServerError(`${failure}: ${explain(error.body, sql)}`);
-      if (reply.outputs.some(({ kind }) => kind === 'closed')) return;
-      if (reply.wakeAt === 0 || wakes === MOST_WAKES) {
-        throw new ServerError(`${failure}: it does not finish`);
-      }
-      this.elapsed = reply.wakeAt;
-      reply = this.control({ kind: 'wake' });
+  private run(sql: string, failure: string): void {
+    try {
+      const session = this.connect(this.superuser, this.mainDatabase);
+      session.query(sql);
+      session.close();
+    } catch (error) {
+      throw error instanceof SqlError ? new ServerError(`${failure}: ${error.message}`) : error;
     }
   }
-}
 
-function messagesIn({ outputs }: Reply, connection: number | undefined) {
-  const own = outputs.filter((output) => output.connection === connection);
-  const text = own.map((output) => (output.kind === 'data' ? output.bytes : '')).join('');
-  return decode(Buffer.from(text, 'latin1')).messages;
-}
-
-/** The message of an error, with its line and the remedy where we know one. */
-function explain(error: Buffer, sql: string): string {
-  const [message, position] = [errorField(error, 'M'), Number(errorField(error, 'P'))];
-  const line =
-    Array.from(sql)
-      .slice(0, position)
-      .filter((sign) => sign === '\n').length + 1;
-  const place = position > 0 && sql.includes('\n') ? ` (line ${line})` : '';
-  return `${message}${place}${extensionAdvice(message) ?? ''}`;
+  /** The setup has one connection at a time. */
+  private connect(user: string, database: string): Session {
+    const exchange = (kind: 'open' | 'bytes', request: Buffer, sql = '') => {
+      let reply = this.control({ kind, connection: 1, bytes: request.toString('latin1') });
+      const messages = messagesIn(reply, 1);
+      const isOver = () =>
+        messages.at(-1)?.type === 'Z' || reply.outputs.some((one) => one.kind === 'closed');
+      for (let wakes = 0; !isOver(); wakes++) {
+        if (reply.wakeAt === 0 || wakes === MOST_WAKES) throw new SqlError('it does not finish');
+        this.elapsed = reply.wakeAt;
+        reply = this.control({ kind: 'wake' });
+        messages.push(...messagesIn(reply, 1));
+      }
+      const error = messages.find(({ type }) => type === 'E');
+      if (error !== undefined) throw new SqlError(explain(error.body, sql));
+      return tableIn(messages);
+    };
+    exchange('open', startupMessage(Object.entries({ user, database })));
+    return {
+      query(sql, copied) {
+        const input = copied === undefined ? [] : [encode('d', Buffer.from(copied)), encode('c')];
+        return exchange('bytes', Buffer.concat([encode('Q', sql), ...input]), sql);
+      },
+      close: () => void this.control({ kind: 'close', connection: 1 }),
+    };
+  }
 }

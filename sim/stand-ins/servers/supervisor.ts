@@ -40,11 +40,6 @@ export interface Command {
   readonly bytes?: string;
 }
 
-export interface Reply extends Outcome {
-  /** A role or a database has been created. */
-  readonly hasNames: boolean;
-}
-
 const running = new Set<Supervisor>();
 process.on('exit', () => running.forEach((one) => one.close()));
 
@@ -83,7 +78,7 @@ export class Supervisor {
   }
 
   /** Throws a `ServerError` if the server fails; it cannot be used afterwards. */
-  send({ kind, connection = 0, wall, steady, seed, pauses = 0, bytes = '' }: Command): Reply {
+  send({ kind, connection = 0, wall, steady, seed, pauses = 0, bytes = '' }: Command): Outcome {
     const numbers = [COMMANDS.indexOf(kind), connection, wall, steady, seed, pauses, limits.cpuMs];
     const head = Buffer.from(Float64Array.of(...numbers, bytes.length).buffer);
     const message = Buffer.concat([head, Buffer.from(bytes, 'latin1')]);
@@ -104,7 +99,7 @@ export class Supervisor {
     rmSync(this.folder, { recursive: true, force: true });
   }
 
-  private receive(): Reply {
+  private receive(): Outcome {
     const outputs: Output[] = [];
     for (;;) {
       const head = this.read(REPLY_HEAD);
@@ -121,8 +116,7 @@ export class Supervisor {
         const by = Array.from({ length: body.length / 4 }, (_, i) => body.readInt32LE(4 * i));
         outputs.push({ kind, connection, by });
       } else if (kind === 'done') {
-        const [hasSynced, hasNames] = [body.readDoubleLE(8) === 1, body.readDoubleLE(16) === 1];
-        return { outputs, wakeAt: body.readDoubleLE(0), hasSynced, hasNames };
+        return { outputs, wakeAt: body.readDoubleLE(0), hasSynced: body.readDoubleLE(8) === 1 };
       } else if (kind === 'endless') throw new EndlessRequest(connection);
       else throw this.failure(body.toString());
     }

@@ -1,5 +1,7 @@
 /** Postgres features run in virtual time and are deterministic, in two versions of the server. */
 import { describe, expect, test } from 'vitest';
+import { Findings } from '../../../sim/compose/findings.ts';
+import { initScriptOf } from '../../../sim/compose/image/init.ts';
 import { closeServers } from '../../../sim/stand-ins/servers/states.ts';
 import { hasServer, runClient } from './clients.ts';
 
@@ -107,6 +109,56 @@ describe.skipIf(!hasServer).each(versions)('the real server %o', (version) => {
       log(await a('DROP DATABASE third WITH (FORCE)') || 'dropped');`;
     const programs = { other: { run: 'postgres', options } };
     expect(await said(text, { programs })).toEqual(['10 5', '0 0', '42P01 55006', 'dropped']);
+  });
+
+  test('the names of a connection are in the catalogs, and its role is a superuser', async () => {
+    const text = `
+      log(await a('SELECT current_user, datname FROM pg_database WHERE datname = current_catalog'));
+      log(await a('CREATE SCHEMA app; SELECT current_schema'));
+      log(await a('BEGIN; SET LOCAL ROLE tenant; SELECT id FROM t'), await a('COMMIT; TABLE t'));
+      log(await a('ALTER TABLE t DISABLE TRIGGER ALL; CREATE EXTENSION pgstattuple') || 'done');
+      const times = [];
+      for (let i = 0; i < 3; i++) times.push(await a('SELECT extract(microseconds FROM now())'));
+      log(times.some((us) => us % 1000 > 10));`;
+    expect(await said(text)).toEqual(['app,app', 'app', '2 1,0 2,0', 'done', 'true']);
+  });
+
+  test('a logical replication slot has the changes', async () => {
+    const text = `
+      const ask = await connect();
+      await ask("SELECT pg_create_logical_replication_slot('s', 'test_decoding')");
+      await ask('DELETE FROM t WHERE id = 1');
+      log(await ask("SELECT data FROM pg_logical_slot_get_changes('s', NULL, NULL)"));`;
+    const told = await runClient(text, { ...options, settings: { wal_level: 'logical' } });
+    expect(told.said[0]).toContain('table public.t: DELETE: id[integer]:1');
+  });
+
+  test('init scripts run as in psql', async () => {
+    const script = String.raw`
+      CREATE TYPE status AS ENUM ('new'); ALTER TYPE status ADD VALUE 'paid';
+      CREATE TABLE t (s status DEFAULT 'paid', note text);
+      CREATE FUNCTION one() RETURNS int BEGIN ATOMIC SELECT CASE WHEN true THEN 1 END; END;
+      \getenv note NOTE
+      INSERT INTO t (note) VALUES (:'note'), (':note'::text);
+      CREATE USER boss SUPERUSER;
+      ALTER DATABASE :"DBNAME" SET work_mem = '5MB';
+      SELECT 'CREATE DATABASE tests' \gexec
+      SELECT count(*) = 2 AS two FROM t \gset
+      \if :two
+        \c tests boss
+      \else
+        DROP TABLE t;
+      \endif
+      CREATE TABLE t (a int, b text);
+      COPY t FROM stdin (FORMAT csv);\n1,"x;"\n\.\n`.replaceAll('\\n', '\n');
+    const init = [initScriptOf({ file: 'init.sql', text: script }, { NOTE: "it's" }, new Findings())];
+    const text = `
+      const ask = async (database, sql) => log(await (await connect({ user: 'shop', database }))(sql));
+      await ask('shop', "SELECT *, one(), current_setting('work_mem') FROM t");
+      await ask('tests', "SELECT t.*, tableowner FROM t, pg_tables WHERE tablename = 't'");
+      await ask('postgres', 'TABLE t');`;
+    const told = await runClient(text, { ...version, user: 'shop', database: 'shop', init });
+    expect(told.said).toEqual(["paid,it's,1,5MB paid,:note,1,5MB", '1,x;,boss', '42P01']);
   });
 
   test('a busy run is the same on a new server, and another seed gives other values', async () => {

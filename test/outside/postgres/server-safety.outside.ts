@@ -27,27 +27,30 @@ function processesIn(path: string): string[] {
 }
 
 describe.skipIf(!hasServer)('the real server', () => {
-  test('lets no program use files or commands of the host', async () => {
+  const [file, made] = [join(folder, 'given.txt'), join(folder, 'made.txt')];
+  test.each([
+    `COPY t FROM '${file}'`,
+    `COPY t TO '${made}'`,
+    `COPY t TO PROGRAM 'touch ${made}'`,
+    `SELECT pg_read_file('${file}')`,
+    `SELECT pg_read_file('../../..${file}')`,
+    `SELECT pg_stat_file('${file}')`,
+    `SELECT pg_ls_dir('${folder}')`,
+    `SELECT lo_import('${file}')`,
+    `SELECT lo_create(7); SELECT lo_export(7, '${made}')`,
+    `CREATE TABLESPACE other LOCATION '${folder}'`,
+    `LOAD '${file}'`,
+    `CREATE EXTENSION dblink; SELECT dblink_connect('host=${folder}')`,
+  ])('withholds the host, and blames no program: %#', async (sql) => {
     chmodSync(folder, 0o777);
-    const [file, made] = [join(folder, 'given.txt'), join(folder, 'made.txt')];
     writeFileSync(file, 'text\n');
-    const statements = [
-      `COPY t FROM '${file}'`,
-      `COPY t TO '${made}'`,
-      `COPY t TO PROGRAM 'touch ${made}'`,
-      `SELECT pg_read_file('${file}')`,
-      `SELECT lo_import('${file}')`,
-      "ALTER SYSTEM SET work_mem = '1MB'",
-      'SET ROLE schism_admin',
-      'CREATE ROLE boss SUPERUSER',
-      'GRANT pg_read_server_files TO postgres',
-    ];
-    const text = `
-      const ask = await connect({ user: 'schism_admin' });
-      for (const sql of ${JSON.stringify(statements)}) log(await ask(sql));`;
-    const schema = 'CREATE TABLE t (line text); CREATE ROLE other';
-    const { said } = await runClient(text, { ...server, schema });
-    expect(said).toEqual([...statements.slice(1).map(() => '42501'), '42704']);
+    const text = `await (await connect())(${JSON.stringify(sql)})`;
+    await expect(
+      runClient(text, { ...server, schema: 'CREATE TABLE t (line text)' }),
+    ).rejects.toMatchObject({
+      name: 'NotSimulatedError',
+      message: expect.stringContaining('cannot use the files, commands or network') as string,
+    });
     expect(existsSync(made)).toBe(false);
   });
 
@@ -106,18 +109,12 @@ describe.skipIf(!hasServer)('the real server', () => {
     ]);
   });
 
-  test('creates untrusted extensions by an option, and blames no program for them', async () => {
-    const text =
-      "log(await (await connect())('CREATE EXTENSION IF NOT EXISTS pgstattuple') || 'ok')";
-    await expect(runClient(text, server)).rejects.toThrow('name it in the option "extensions"');
-    expect((await runClient(text, { extensions: ['pgstattuple'] })).said).toEqual(['ok']);
-  });
-
-  test('does not blame a program that refers to the role it connected as', async () => {
-    const text = "log(await (await connect())('GRANT USAGE ON SCHEMA public TO app') || 'ok')";
-    await expect(runClient(text, server)).rejects.toThrow('create it in the option "schema"');
-    const schema = 'CREATE ROLE app LOGIN';
-    expect((await runClient(text, { schema })).said).toEqual(['ok']);
+  test('names what replication lacks', async () => {
+    const slot = "await (await connect())(`SELECT pg_create_logical_replication_slot('s', 'pgoutput')`)";
+    await expect(runClient(slot, server)).rejects.toThrow("settings: { wal_level: 'logical' }");
+    await expect(runClient("await connect({ replication: 'database' })", server)).rejects.toThrow(
+      'replication connections are not simulated',
+    );
   });
 
   test.each([

@@ -2,11 +2,10 @@
  * build serves every supported version. */
 #include "shared.h"
 
-enum { PRE_COMMIT = 5, POST_CREATE = 0, ROLES = 1260, DATABASES = 1262, WAITS_FOR_LOCK = 3 };
-enum { LONGEST_PAUSE_MS = 8 };
+enum { PRE_COMMIT = 5, WAITS_FOR_LOCK = 3 };
+enum { LONGEST_PAUSE_MS = 8, LONGEST_PATH = 1024 };
 
 typedef void ExecutorStart(void *query, int flags);
-typedef void ObjectAccess(int access, unsigned catalog, unsigned object, int part, void *detail);
 /* The head of an array of one dimension. */
 typedef struct { int32_t size, dimensions, nulls, type, length, first, values[]; } IntArray;
 
@@ -14,7 +13,8 @@ static struct {
   void (*RegisterXactCallback)(void (*)(int, void *), void *);
   uint32_t (*GetTopTransactionIdIfAny)(void);
   ExecutorStart *standard_ExecutorStart, **ExecutorStart_hook;
-  ObjectAccess **object_access_hook;
+  char *my_exec_path, *pkglib_path;
+  void (*get_share_path)(const char *, char *);
   int *synchronous_commit, *MyBackendType;
   const char *(*GetBackendTypeDesc)(int);
   uint32_t **my_wait_event_info;
@@ -30,7 +30,9 @@ const char *missing_symbol(void) {
   FIND(GetTopTransactionIdIfAny);
   FIND(standard_ExecutorStart);
   FIND(ExecutorStart_hook);
-  FIND(object_access_hook);
+  FIND(my_exec_path);
+  FIND(pkglib_path);
+  FIND(get_share_path);
   FIND(synchronous_commit);
   FIND(MyBackendType);
   FIND(GetBackendTypeDesc);
@@ -62,15 +64,17 @@ static void on_transaction(int event, void *unused) {
   if (*pg.synchronous_commit == 0) machine->log_flushes = 3;
 }
 
-static void on_object(int access, unsigned catalog, unsigned object, int part, void *detail) {
-  if (access == POST_CREATE && (catalog == ROLES || catalog == DATABASES))
-    machine->has_names = true;
+const char *library_folder(void) { return pg.pkglib_path; }
+
+const char *share_folder(void) {
+  static char path[LONGEST_PATH];
+  if (!path[0]) pg.get_share_path(pg.my_exec_path, path);
+  return path;
 }
 
 void on_client_process(void) {
   pg.RegisterXactCallback(on_transaction, NULL);
   *pg.ExecutorStart_hook = on_executor_start;
-  *pg.object_access_hook = on_object;
 }
 
 void before_wait(void) {

@@ -43,7 +43,6 @@ typedef struct {
   int connecting;  /* The connection that the next `accept` takes. */
   int log_flushes; /* Rounds that the log writer needs to save all asynchronous commits. */
   bool has_synced;
-  bool has_names;  /* A role or a database has been created. */
   bool uses_arena; /* The shared memory of this boot goes into the snapshot. */
   size_t arena_used;
   int process_count;
@@ -78,6 +77,9 @@ _Noreturn void leave_process(int code);
 /* janitor.c */
 void leave_janitor(void);
 
+/* confine.c */
+void note_folder(void);
+
 /* files.c */
 bool restore_folder(int from_parent, const char *from, const char *to);
 void remove_folder(const char *path);
@@ -86,3 +88,5 @@ void remove_folder(const char *path);
 const char *missing_symbol(void);
 void on_client_process(void);
 void before_wait(void);
+const char *library_folder(void);
+const char *share_folder(void);

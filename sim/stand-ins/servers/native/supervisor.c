@@ -103,7 +103,7 @@ static void report_done(void) {
       one->wake_at = machine->steady + LOG_WRITER_DELAY_US;
     if (deadline(one) && (!next || deadline(one) < next)) next = deadline(one);
   }
-  double facts[] = {next, machine->has_synced, machine->has_names};
+  double facts[] = {next, machine->has_synced};
   reply(DONE, 0, facts, sizeof facts);
 }
 
@@ -224,6 +224,7 @@ static void *share(size_t size) {
 
 __attribute__((constructor)) static void supervise(void) {
   leave_janitor();
+  note_folder();
   unsetenv("LD_PRELOAD");
   prctl(PR_SET_CHILD_SUBREAPER, 1);
   signal(SIGPIPE, SIG_IGN);

@@ -2,7 +2,6 @@
 #include "shared.h"
 #include <fcntl.h>
 #include <semaphore.h>
-#include <stdio.h>
 #include <sys/epoll.h>
 #include <sys/mman.h>
 #include <sys/select.h>
@@ -132,20 +131,6 @@ REPLACES void _exit(int code) {
 }
 
 REPLACES void exit(int code) { _exit(code); }
-
-/* The server runs no commands and opens no connections, whatever an extension offers. */
-
-REPLACES int system(const char *command) { return fail(EPERM); }
-
-REPLACES FILE *popen(const char *command, const char *mode) {
-  errno = EPERM;
-  return NULL;
-}
-
-int refuse_connect(int socket, const void *address, socklen_t size) __asm__("connect");
-REPLACES int refuse_connect(int socket, const void *address, socklen_t size) {
-  return self ? fail(EPERM) : syscall(SYS_connect, socket, address, size);
-}
 
 /* Shared memory. The snapshot holds all of it, and none outlives a killed server. */
 
