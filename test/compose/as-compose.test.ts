@@ -21,7 +21,9 @@ test('a later volume replaces one with the same target', () => {
     'compose.yaml': volume('a'),
     'compose.override.yml': volume('b'),
   });
-  expect(readCompose('compose.yaml', folder).programs['db']?.options?.['init']).toMatchObject([{ statements: [{ sql: 'SELECT 2' }] }]);
+  expect(readCompose('compose.yaml', folder).programs['db']?.options?.['init']).toMatchObject([
+    { statements: [{ sql: 'SELECT 2' }] },
+  ]);
 });
 
 test.each([

@@ -112,7 +112,9 @@ test('a typical project', () => {
   expect([lines('api'), steps('api')?.[0]?.cwd]).toEqual([['dist/main.js'], folder]);
   expect(programs['cache']?.options).toEqual({ append_only: 'everysec', password: 'two w$rds' });
   expect(programs['db']?.options).toMatchObject({ settings: { max_connections: '50' } });
-  expect(JSON.stringify(programs['db']?.options?.['init'])).toMatch(/CREATE TABLE t[^]*INSERT INTO t/);
+  expect(JSON.stringify(programs['db']?.options?.['init'])).toMatch(
+    /CREATE TABLE t[^]*INSERT INTO t/,
+  );
   expect(secrets).toEqual(expect.arrayContaining(['two w$rds', 'hunter22']));
   expect(findComposeFile(folder)).toBe(join(folder, 'compose.yaml'));
 });

@@ -68,7 +68,11 @@ function psqlOptions(args: readonly string[], { env }: Call) {
   const database = after(/^(?:-d|--dbname)$/)[0] ?? plain[0] ?? env['PGDATABASE'] ?? user;
   const assignments = after(/^(?:-v|--set|--variable)$/).map((one) => one.split(/=(.*)/s));
   const variables = Object.fromEntries(assignments.map(([name = '', value = '']) => [name, value]));
-  return { variables, ...(user && { user }), ...(database && !database.includes('://') && { database }) };
+  return {
+    variables,
+    ...(user && { user }),
+    ...(database && !database.includes('://') && { database }),
+  };
 }
 
 export const psql: Tool = (args, call, shell) => {

@@ -4,7 +4,8 @@ import { Findings, own, readText, shown, type Env } from '../findings.ts';
 import { schemaOf, type Script } from './sql.ts';
 import { statementsIn } from './statements.ts';
 
-const INCLUDE = /^\\(?:i|ir|include|include_relative)\s+'?(?:\/docker-entrypoint-initdb\.d\/)?([^'\s]+)/;
+const INCLUDE =
+  /^\\(?:i|ir|include|include_relative)\s+'?(?:\/docker-entrypoint-initdb\.d\/)?([^'\s]+)/;
 /** The two ways to read the environment: `\getenv a A`, and `\set` with a call of `echo`. */
 const FROM_ENV = /^\\(?:getenv\s+(\w+)\s+(\w+)|set\s+(\w+)\s+`echo "?\$\{?(\w+)\}?"?`)\s*$/;
 const MOST_INCLUDES = 1000;
@@ -25,7 +26,8 @@ export function initScriptOf(script: Script, env: Env, found: Findings): object 
       if (included === undefined) return [{ place, ...statement }];
       const path = resolve(dirname(one.file), included);
       const text = included.startsWith('/') || ++includes > MOST_INCLUDES ? null : readText(path);
-      if (text === null) found.problem(place, `${included} cannot be included: put it beside this script`);
+      if (text === null)
+        found.problem(place, `${included} cannot be included: put it beside this script`);
       return text === null ? [] : read({ file: path, text });
     });
   const names = { user: env['POSTGRES_USER'] ?? '', database: env['POSTGRES_DB'] ?? '' };

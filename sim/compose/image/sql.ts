@@ -72,7 +72,8 @@ export function schemaOf(scripts: readonly Script[], names: Names, found: Findin
 }
 
 function plainSql({ sql, command, copied }: Statement): string {
-  if (command !== undefined) return command.startsWith('\\gexec') && CREATES.test(sql) ? sql : command;
+  if (command !== undefined)
+    return command.startsWith('\\gexec') && CREATES.test(sql) ? sql : command;
   const table = /^COPY\s+([^]+?)\s+FROM\s+stdin$/i.exec(sql)?.[1];
   if (table === undefined || copied === undefined) return sql;
   return insertOf(table, copied.split('\n').slice(0, -1));

@@ -34,7 +34,7 @@ export function statementsIn(text: string): Statement[] {
     if (sql.trim() !== '' || more.command) statements.push({ sql: sql.trim(), line, ...more });
     [sql, depth, blocks] = ['', 0, 0];
   };
-  for (let at = 0; at < text.length; ) {
+  for (let at = 0; at < text.length;) {
     TOKEN.lastIndex = at;
     const [token] = TOKEN.exec(text) as RegExpExecArray;
     if (sql === '') start = at;

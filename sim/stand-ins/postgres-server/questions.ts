@@ -11,7 +11,11 @@ export interface Login {
 }
 
 /** Returns the function that receives the outputs of these connections. */
-export function answerTest(database: Database, login: Login, nextId: () => number): (output: Output) => void {
+export function answerTest(
+  database: Database,
+  login: Login,
+  nextId: () => number,
+): (output: Output) => void {
   let onOutput: (output: Output) => void = () => {};
   const exchange = (kind: 'open' | 'bytes', id: number, bytes: Buffer) =>
     new Promise<string>((resolve) => {
@@ -49,5 +53,9 @@ function lastOpened(steps: readonly string[], login: Login): string {
     return given.get('database') || given.get('user');
   });
   // Tools connect to `postgres` to create the database that the service uses.
-  return names.findLast((name) => name !== undefined && name !== 'postgres') ?? names.at(-1) ?? login.database;
+  return (
+    names.findLast((name) => name !== undefined && name !== 'postgres') ??
+    names.at(-1) ??
+    login.database
+  );
 }

@@ -128,6 +128,7 @@ function nameAdvice(message: string, { parameters, statements }: Client): string
   const name = parameters.get('database') ?? '';
   const isAlias =
     message === `database "${name}" does not exist` ||
-    (message === 'cannot drop the currently open database' && !statements.current?.text.includes(name));
+    (message === 'cannot drop the currently open database' &&
+      !statements.current?.text.includes(name));
   return isAlias ? `; "${name}" stood for another database: set "database" or "databases"` : null;
 }

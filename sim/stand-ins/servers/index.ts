@@ -50,7 +50,12 @@ export function choosePostgres(host: string, programs: ProgramsConfig): Choice {
   throw new BundleError(`postgres needs the real server, but ${installation}: ${HOW_TO_INSTALL}`);
 }
 
-const contentOf = ({ schema, init, user, database }: PostgresSettings) => ({ schema, init, user, database });
+const contentOf = ({ schema, init, user, database }: PostgresSettings) => ({
+  schema,
+  init,
+  user,
+  database,
+});
 
 /** The first option or init script that PGlite cannot serve. */
 function serverOnlyIn(options: PostgresSettings): string | undefined {

@@ -20,7 +20,9 @@ export function messagesIn({ outputs }: Outcome, connection: number | undefined)
 export function missingIn(reply: Outcome, { connection }: Command): string | null {
   const error = messagesIn(reply, connection).find(({ type }) => type === 'E');
   if (error === undefined || !errorField(error.body, 'M').endsWith('does not exist')) return null;
-  return [NO_SUCH_ROLE, NO_SUCH_DATABASE].find((one) => one === errorField(error.body, 'C')) ?? null;
+  return (
+    [NO_SUCH_ROLE, NO_SUCH_DATABASE].find((one) => one === errorField(error.body, 'C')) ?? null
+  );
 }
 
 export function tableIn(messages: readonly Message[]): Table {

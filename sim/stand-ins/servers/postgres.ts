@@ -131,7 +131,11 @@ export class PostgresServer implements Server {
       ...(this.database === null ? [rename] : []),
     ];
     const parameters = { user: this.superuser, database: this.mainDatabase, ...UNHINDERED };
-    const all = [startupMessage(Object.entries(parameters)), encode('Q', sql.join(';')), encode('X')];
+    const all = [
+      startupMessage(Object.entries(parameters)),
+      encode('Q', sql.join(';')),
+      encode('X'),
+    ];
     const bytes = Buffer.concat(all).toString('latin1');
     const reply = this.supervisor.send({ ...command, connection: NAMING, bytes });
     if (!reply.outputs.some((one) => one.kind === 'closed' && one.connection === NAMING)) {

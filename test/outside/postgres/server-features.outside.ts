@@ -151,7 +151,9 @@ describe.skipIf(!hasServer).each(versions)('the real server %o', (version) => {
       \endif
       CREATE TABLE t (a int, b text);
       COPY t FROM stdin (FORMAT csv);\n1,"x;"\n\.\n`.replaceAll('\\n', '\n');
-    const init = [initScriptOf({ file: 'init.sql', text: script }, { NOTE: "it's" }, new Findings())];
+    const init = [
+      initScriptOf({ file: 'init.sql', text: script }, { NOTE: "it's" }, new Findings()),
+    ];
     const text = `
       const ask = async (database, sql) => log(await (await connect({ user: 'shop', database }))(sql));
       await ask('shop', "SELECT *, one(), current_setting('work_mem') FROM t");

@@ -110,7 +110,8 @@ describe.skipIf(!hasServer)('the real server', () => {
   });
 
   test('names what replication lacks', async () => {
-    const slot = "await (await connect())(`SELECT pg_create_logical_replication_slot('s', 'pgoutput')`)";
+    const slot =
+      "await (await connect())(`SELECT pg_create_logical_replication_slot('s', 'pgoutput')`)";
     await expect(runClient(slot, server)).rejects.toThrow("settings: { wal_level: 'logical' }");
     await expect(runClient("await connect({ replication: 'database' })", server)).rejects.toThrow(
       'replication connections are not simulated',
