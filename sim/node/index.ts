@@ -32,6 +32,7 @@ export {
   type Datagram,
 } from './inside/part.ts';
 export type { ClientTools } from './inside/phases/client.ts';
+export { DATA_NOTE, type DataNote } from './inside/phases/data.ts';
 export type { Forwarded, Hosts, Shared, StartOptions } from './inside/running.ts';
 export { inspectPrograms } from './inspect.ts';
 export { Operations, type Report, type Note } from './operations.ts';

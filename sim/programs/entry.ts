@@ -26,11 +26,12 @@ import { FinalCheck } from './phases/final-check.ts';
 import { hostsFor, hostsOf } from './network/hosts.ts';
 import { programsKind } from './kind.ts';
 import { ownExecutable } from './runtimes.ts';
-import { asClient } from './phases/clients.ts';
+import { asClient, clientFilesOf } from './phases/clients.ts';
 import { lateServersAmong, phasesOf } from './phases/index.ts';
 import { roleOf } from './phases/state.ts';
 import type { ServiceCheck } from '../scenario/index.ts';
 import { serviceChecks } from './checks/service/checks.ts';
+import { dataChecks } from './checks/service/data.ts';
 import { isAllLinux, programsProtocol, type NodeSpec } from './protocol.ts';
 import { serverSpecs, type LoadModule } from './servers/prepare.ts';
 import { raftInvariants } from './checks/raft.ts';
@@ -252,6 +253,7 @@ export async function programsEntry(cluster: Cluster, load?: LoadModule): Promis
       ...rules,
       ...raft.invariants,
       ...serviceChecks(cluster.checks ?? []),
+      ...dataChecks(clientFilesOf(cluster, specs)),
       noUncaughtError,
       noMisuse,
       comesBack,

@@ -4,6 +4,8 @@ import { plain } from '../../plain.ts';
 import type { PlannedCall } from '../harsh.ts';
 import { evaluate } from '../loader.ts';
 import type { Source } from '../running.ts';
+import { DATA_NOTE } from './data.ts';
+import { httpClient, type HttpClient } from './http-client.ts';
 
 export interface ClientTools {
   /** One of the values, chosen by the seed of the run. */
@@ -12,7 +14,19 @@ export interface ClientTools {
   readonly note: (name: string, value?: unknown) => void;
   /** The host name of this client: `client-2`. */
   readonly id: string;
+  /**
+   * Runs a step, such as a login, in the first call, and returns its result in all calls. If it
+   * returns false, or one of its requests fails, this call ends and the next one tries again.
+   */
+  readonly once: <Result>(step: () => Result | Promise<Result>) => Promise<Exclude<Result, false>>;
+  /** This client's connection to a service, `http('http://api:3000')`, with its cookies. */
+  readonly http: (origin: string) => HttpClient;
+  /** Digits that no other call of any client gets in this run, for names and keys. */
+  readonly unique: () => string;
 }
+
+/** Ends a call whose `once` has not succeeded. */
+const TRY_AGAIN = new Error('a step of once() did not succeed');
 
 type Client = (tools: ClientTools) => unknown;
 
@@ -45,7 +59,7 @@ export function runClient(main: Source): void {
 async function repeat(client: Client): Promise<void> {
   const it = running();
   const load = { isOver: false };
-  let hasFailedRequest = false;
+  let failedRequests = 0;
   it.own.events.on('SIGTERM', () => (load.isOver = true));
   it.own.onFetch = (response) => {
     const startedAt = it.steady;
@@ -57,12 +71,12 @@ async function repeat(client: Client): Promise<void> {
     void response.then(
       ({ status }) => {
         settle();
-        hasFailedRequest ||= status >= 500;
+        if (status >= 500) failedRequests++;
         it.world.report?.(['status', String(status)]);
       },
       (error: unknown) => {
         settle();
-        hasFailedRequest = true;
+        failedRequests++;
         it.world.report?.(['status', 'no answer']);
         it.world.report?.(['unanswered', causeOf(error)]);
       },
@@ -71,6 +85,7 @@ async function repeat(client: Client): Promise<void> {
   const pick: ClientTools['pick'] = (...values) => values[Math.floor(it.random() * values.length)];
   const note: ClientTools['note'] = (name, value) =>
     it.world.report?.(['note', name, plain(value, `the note "${name}"`)]);
+  const { sweep, ...lasting } = lastingTools(note, () => failedRequests);
   it.world.report?.(['call', 'first']);
   const planned = it.startOptions.harsh?.calls?.values();
   // The timers of planned calls do not keep the process alive.
@@ -79,22 +94,62 @@ async function repeat(client: Client): Promise<void> {
     if (planned !== undefined && !(await reaches(planned.next().value))) break;
     const call = { at: Math.round(1000 * it.uptime()), draws: it.draws };
     it.own.calls = [...(it.own.calls ?? []), call];
-    hasFailedRequest = false;
+    failedRequests = 0;
     try {
-      await client({ pick, note, id: it.id });
+      await client({ pick, note, id: it.id, ...lasting });
       it.world.report?.(['call', 'returned']);
     } catch (error) {
+      const hasFailedRequest = failedRequests > 0 || error === TRY_AGAIN;
       // Code that reads the body of a 5xx as if it were a result fails in one of these two ways.
-      const isMisread = error instanceof SyntaxError || error instanceof TypeError;
+      const isMisread =
+        error instanceof SyntaxError || error instanceof TypeError || error === TRY_AGAIN;
       if (!isNetworkError(error) && !(hasFailedRequest && isMisread)) throw error;
       if (!hasFailedRequest) it.world.report?.(['unanswered', causeOf(error)]);
     }
+    const sweeping = sweep();
+    if (sweeping !== null) await sweeping;
     if (planned !== undefined) continue;
     const toTickMs = TICK_MS - (it.uptime() % TICK_MS);
     const pauseMs = toTickMs + Math.floor(it.random() * pick(...SPREADS_MS));
     await new Promise((resolve) => it.timers.set(resolve, pauseMs));
   }
   it.finish({ code: 0, isDone: true });
+}
+
+/** The tools whose state lasts from one call to the next. */
+function lastingTools(note: ClientTools['note'], failedRequests: () => number) {
+  const it = running();
+  const results = new Map<string, unknown>();
+  const services = new Map<string, ReturnType<typeof httpClient>>();
+  const machine = { uptime: () => it.uptime(), note: (data: object) => note(DATA_NOTE, data) };
+  let count = 0;
+  const tools: Pick<ClientTools, 'once' | 'http' | 'unique'> = {
+    async once(step) {
+      // Each call makes the function anew, so only its text identifies it.
+      const [key, before] = [String(step), failedRequests()];
+      if (results.has(key)) return results.get(key) as never;
+      const result = await step();
+      if (result === false || failedRequests() > before) throw TRY_AGAIN;
+      results.set(key, result);
+      return result as never;
+    },
+    http(given) {
+      const origin = given.replace(/\/$/, '');
+      const service = services.get(origin) ?? httpClient(origin, machine);
+      services.set(origin, service);
+      return service.client;
+    },
+    // There are at most 100 clients.
+    unique: () => String(1000 + 100 * count++ + Number(/\d+$/.exec(it.id)?.[0] ?? 1)),
+  };
+  async function sweepAll(): Promise<void> {
+    for (const service of services.values()) {
+      await service.sweep().catch((error: unknown) => {
+        if (!isNetworkError(error)) throw error;
+      });
+    }
+  }
+  return { ...tools, sweep: () => (services.size === 0 ? null : sweepAll()) };
 }
 
 /** Waits for a call that a shrink has kept. False if the load ends first. */

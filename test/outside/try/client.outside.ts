@@ -1,0 +1,93 @@
+/** `once` and `http` of a client, and its checks of data on wrong services and right ones. */
+import { simulate, type SimulateOptions } from 'schism';
+import { expect, test } from 'vitest';
+import { failureOf, project } from '../../simulate/phases/project.ts';
+
+const write = project();
+let files = 0;
+
+function outcomeOf(handle: string, client: SimulateOptions['client'] & {}, more = {}) {
+  const run = write(
+    `api-${++files}.cjs`,
+    `const [rows, sleep] = [new Map(), (ms) => new Promise((go) => setTimeout(go, ms))];
+    let n = 0;
+    require('node:http').createServer(async (request, response) => {
+      const { url, method, headers } = request;
+      let text = '';
+      for await (const chunk of request) text += chunk;
+      const send = (status, body = {}, head = {}) =>
+        response.writeHead(status, head).end(JSON.stringify(body));
+      ${handle}
+    }).listen(80);`,
+  );
+  const options = { faults: [], machine: 'mild', duration: '4s', seed: 1, runs: 2, time: '5m' };
+  return failureOf(
+    simulate({ programs: { api: { run } }, client, ...options, ...more } as SimulateOptions),
+  );
+}
+
+test('a step runs until it succeeds, and cookies, CSRF tokens and headers are kept', async () => {
+  const handle = `if (url === '/login') return ++n === 1 ? send(503) : send(302, {}, {
+      location: '/home', 'set-cookie': ['sid=' + n + '; Path=/', 'a=1; Path=/other', 'b=1; Max-Age=0'] });
+    send(200, url === '/home' ? { csrfToken: 'c' } : { headers, text, n });`;
+  const outcome = await outcomeOf(
+    handle,
+    async ({ once, http }) => {
+      const api = http('http://api');
+      const home = await once(async () => {
+        api.headers['authorization'] = 'Bearer t';
+        return (await api.post('/login')).path;
+      });
+      const { headers, text, n } = (await api.post('/a', { b: 1 })).body;
+      const got = [home, headers.cookie, headers['x-csrf-token'], headers.authorization, text, n];
+      if (got.join() !== '/home,sid=2,c,Bearer t,{"b":1},2') throw new Error(got.join());
+    },
+    { clients: 1 },
+  );
+  expect(outcome).not.toMatch(/Violation|inconclusive/);
+});
+
+const refuses = 'if (rows.has(text)) return send(409);';
+
+test.each([
+  [true, `${refuses} await sleep(5); rows.set(text, 1); send(201, { id: ++n });`],
+  [true, `${refuses} await sleep(5); rows.set(text, 1); send(201);`],
+  [false, `${refuses} rows.set(text, 1); await sleep(5); send(201, { id: ++n });`],
+  [
+    false,
+    `${refuses} await sleep(5); rows.set(text, rows.get(text) ?? ++n);
+    send(201, { data: { id: rows.get(text) } });`,
+  ],
+  [false, `${refuses} await sleep(5); rows.set(text, 1); send(202, { id: ++n });`],
+  [false, 'send(201, { id: ++n });'],
+])('expectOnce fails: %s, for %s', async (fails, handle) => {
+  const outcome = await outcomeOf(handle, ({ http, unique }) =>
+    http('http://api').expectOnce('POST', '/links', { slug: unique() }),
+  );
+  expect(/POST \/links succeeds twice/.test(outcome), outcome).toBe(fails);
+  expect(/Violation|inconclusive/.test(outcome), outcome).toBe(fails);
+});
+
+const storing = (create: string, isThere = 'rows.has(url)') =>
+  `if (method === 'GET') return send(${isThere} ? 200 : 404);
+  const id = ++n; ${create}; send(201, { id });`;
+const store = "rows.set('/a/' + id, Date.now())";
+
+test.each([
+  [true, storing(`if (id !== 4) ${store}`)],
+  [false, storing(store)],
+  [false, storing(store, 'Date.now() - rows.get(url) < 2000')],
+  [false, storing(`${store}; rows.delete('/a/' + (id - 3))`)],
+  [false, storing(`setTimeout(() => ${store}, id === 4 ? 40_000 : 0)`)],
+])('expectStored fails: %s, for %s', async (fails, handle) => {
+  const outcome = await outcomeOf(
+    handle,
+    async ({ http }) => {
+      const api = http('http://api');
+      if (performance.now() < 4000) api.expectStored(`/a/${(await api.post('/a')).body.id}`);
+    },
+    { clients: 1 },
+  );
+  expect(/write is lost: .*GET \/a\/4 finds nothing/.test(outcome), outcome).toBe(fails);
+  expect(/Violation|inconclusive/.test(outcome), outcome).toBe(fails);
+});
