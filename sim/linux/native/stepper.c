@@ -194,11 +194,11 @@ static int emulate_rdtsc(greg_t *r) {
   return 1;
 }
 
-// A thread that computes for long is single-stepped for a while. If its registers are the same whenever it passes the
-// lowest address of a loop, it only waits for another thread. Stopping it there gives the same state whenever the
-// watch began, so the run stays deterministic.
-enum { WATCHED_STEPS_PER_TICK = 400, EQUAL_ROUNDS = 8 };
-static struct { long steps_left, rounds; unsigned long lowest, state; } watch;
+// A thread that computes for long is single-stepped for a while. If its registers at the lowest address of a loop repeat
+// from round to round, it only waits for another thread. A round may pass that address several times, as when it takes
+// two locks. Stopping it at the least of those states is the same whenever the watch began, so runs stay deterministic.
+enum { WATCHED_STEPS_PER_TICK = 400, EQUAL_ROUNDS = 8, MOST_VISITS = 12 };
+static struct { long steps_left, rounds, visits; unsigned long lowest, least, round, last_round; } watch;
 
 static int is_spinning(const greg_t *r, const long *fpu) {
   watch.steps_left--;
@@ -206,9 +206,16 @@ static int is_spinning(const greg_t *r, const long *fpu) {
   unsigned long state = r[REG_EFL] & ARITHMETIC_FLAGS;
   for (int i = 0; i < REG_EFL; i++) state = state * 1000003 + r[i];
   for (int i = 4; i < 52; i++) state = state * 1000003 + fpu[i]; // The x87 and XMM registers.
-  if ((unsigned long)r[REG_RIP] < watch.lowest) watch.lowest = r[REG_RIP], watch.state = state, watch.rounds = 0;
-  if (watch.state != state) watch.steps_left = 0;
-  return watch.state == state && ++watch.rounds > EQUAL_ROUNDS;
+  if ((unsigned long)r[REG_RIP] < watch.lowest) watch.lowest = r[REG_RIP], watch.least = -1, watch.visits = 0;
+  if (state != watch.least) {
+    if (state < watch.least) watch.least = state, watch.rounds = watch.round = 0;
+    else watch.round = watch.round * 1000003 + state;
+    if (++watch.visits > MOST_VISITS) watch.steps_left = 0;
+    return 0;
+  }
+  if (watch.rounds > 0 && watch.round != watch.last_round) return watch.steps_left = 0;
+  watch.last_round = watch.round, watch.round = watch.visits = 0;
+  return ++watch.rounds > EQUAL_ROUNDS;
 }
 
 // Runs after every TICK_US of processor time. Returns what to report, or 0.
