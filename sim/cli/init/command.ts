@@ -10,7 +10,7 @@ import { quoted, UsageError, writeWhole, type Session } from '../terminal/index.
 import { nightlyWorkflow } from './campaign-workflow.ts';
 import type { InitFlags } from './flags.ts';
 import { programsExample, shopTest } from './programs.ts';
-import { courseFiles } from './raft-course.ts';
+import { courseFiles, languages } from './raft-course.ts';
 import { compilerText, ownScenarioText, scenarioText, testText, workflowText } from './texts.ts';
 import { schemaText } from '../schema/command.ts';
 
@@ -37,6 +37,9 @@ export function initCommand(folder: string, flags: InitFlags, { io }: Session): 
       `--${given[0]}: cannot be combined with other flags; run init again for those`,
     );
   }
+  if (flags.language !== undefined && flags.raft !== true) {
+    throw new UsageError('--language: applies to the course only; add --raft');
+  }
   const manager = others.find(({ lock }) => existsSync(join(folder, lock))) ?? npm;
   const { files, packages, commands, nextSteps } = starterFor(folder, flags, manager.install);
   for (const [name, text] of Object.entries({ ...files, 'out/.gitignore': '*\n' })) {
@@ -58,11 +61,19 @@ export function initCommand(folder: string, flags: InitFlags, { io }: Session): 
 function starterFor(folder: string, flags: InitFlags, install: string): Starter {
   if (flags.programs === true) return withPrograms(folder);
   if (flags.raft !== true) return withScenario(folder, flags, install);
+  const name = flags.language?.toLowerCase() ?? 'typescript';
+  const language = Object.hasOwn(languages, name) ? languages[name] : undefined;
+  if (language === undefined) {
+    const known = Object.keys(languages).join(' and ');
+    throw new UsageError(
+      `--language: the course is in ${known}; docs/course-contract.md says how to add another`,
+    );
+  }
   return {
-    files: courseFiles(),
+    files: courseFiles(language),
     packages: ['@types/node'],
     commands: ['node raft/grade.mjs'],
-    nextSteps: 'Stage 1 fails until raft/raft.ts elects a leader. Start with raft/README.md.',
+    nextSteps: `Stage 1 fails until raft/${language.edited} elects a leader. Start with raft/README.md.`,
   };
 }
 

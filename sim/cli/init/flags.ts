@@ -5,6 +5,7 @@ export interface InitFlags extends GlobalOptions {
   readonly protocol?: boolean;
   readonly programs?: boolean;
   readonly raft?: boolean;
+  readonly language?: string;
   readonly campaign?: boolean;
   readonly ci: boolean;
 }

@@ -14,6 +14,7 @@ export function registerInit(program: Command, io: Io): void {
     .option('--protocol', 'also write an example protocol with its invariant, scenario and test')
     .option('--programs', 'only write two programs and a test that runs them under faults')
     .option('--raft', 'only write a course: a skeleton of Raft and six graded stages')
+    .option('--language <name>', 'the language of that course: typescript (default) or go')
     .option('--campaign', 'also write a workflow that searches the scenarios every night')
     .option('--no-ci', 'omit the workflow that runs on every push')
     .action(async (folder: string, _flags: object, command: Command) => {

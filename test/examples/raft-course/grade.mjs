@@ -1,36 +1,72 @@
 // node grade.mjs [STAGE...] [--all] [--seed N] [--runs N]: searches each stage for a failure.
 import { spawnSync } from 'node:child_process';
 import { readdirSync, readFileSync } from 'node:fs';
-import { createRequire } from 'node:module';
-import { dirname, join } from 'node:path';
+import { dirname } from 'node:path';
 import { fileURLToPath } from 'node:url';
 import { parseArgs } from 'node:util';
+import { search } from 'schism';
 
-const folder = dirname(fileURLToPath(import.meta.url));
-const manifest = createRequire(import.meta.url).resolve('schism/package.json');
-const schism = join(dirname(manifest), JSON.parse(readFileSync(manifest, 'utf8')).bin.schism);
-const stages = readdirSync(join(folder, 'stages')).filter((name) => name.endsWith('.yaml'));
+const RUNS = 25;
+/** Each run draws one case of its file. With this many runs for each, hardly any is left out. */
+const RUNS_PER_CASE = 9;
+const USAGE = 'Usage: node grade.mjs [STAGE...] [--all] [--seed N] [--runs N]';
+
+process.chdir(dirname(fileURLToPath(import.meta.url)));
+const read = (/** @type {string} */ file) => readFileSync(file, 'utf8');
+// The cases of a stage come first: they are short, and name the rule that was broken.
+const scenarios = ['cases', 'stages']
+  .flatMap((folder) =>
+    readdirSync(folder)
+      .filter((name) => name.endsWith('.yaml'))
+      .toSorted((a, b) => (a < b ? -1 : 1))
+      .map((name) => ({ stage: parseInt(name), file: `${folder}/${name}` })),
+  )
+  .toSorted((a, b) => a.stage - b.stage);
 
 const { values, positionals } = readArguments();
+build();
 const results = [];
-for (const file of stages.toSorted((a, b) => parseInt(a) - parseInt(b) || (a < b ? -1 : 1))) {
-  const number = parseInt(file);
-  if (positionals.length > 0 && !positionals.includes(String(number))) continue;
-  const { runs = '150', seed = '1' } = values;
-  const args = [schism, 'search', `stages/${file}`, '--runs', runs, '--seed', seed];
-  const { status } = spawnSync(process.execPath, args, { cwd: folder, stdio: 'inherit' });
-  // An inconclusive search has shown nothing, so it is no pass.
-  const verdict = ['passed', 'FAILED', 'ERROR', 'INCONCLUSIVE'][status ?? 2] ?? 'ERROR';
-  const text = readFileSync(join(folder, 'stages', file), 'utf8');
-  const [, name = file] = /^name: '(.*)'/m.exec(text) ?? [];
-  const [, hint = ''] = /^description: >\r?\n((?: .*\r?\n)+)/m.exec(text) ?? [];
-  results.push(`${verdict}  ${name}\n${status === 0 ? '' : hint}`);
-  console.log();
-  if (status === 0) continue;
+for (const { stage, file } of scenarios) {
+  if (positionals.length > 0 && !positionals.includes(String(stage))) continue;
+  const [, name = file] = /^name: '(.*)'/m.exec(read(file)) ?? [];
+  const [, hint = ''] = /^description: >\r?\n((?: .*\r?\n)+)/m.exec(read(file)) ?? [];
+  console.log(`Searching ${file}`);
+  const verdict = await verdictOf(file);
+  results.push(`${verdict}  ${name}\n${verdict === 'passed' ? '' : hint}`);
+  if (verdict === 'passed') continue;
   process.exitCode = 1;
   if (values.all !== true) break;
 }
-process.stdout.write(results.join(''));
+process.stdout.write(`\n${results.join('')}`);
+
+/** @param {string} file */
+async function verdictOf(file) {
+  try {
+    await search(file, { runs: runsOf(file), seed: values.seed ?? 1 });
+    return 'passed';
+  } catch (error) {
+    const { message, verdict } = /** @type {Error & { verdict?: { outcome: string } }} */ (error);
+    console.log(`\n${message}\n`);
+    // An inconclusive search has shown nothing, so it is no pass.
+    return verdict?.outcome.toUpperCase() ?? 'ERROR';
+  }
+}
+
+/** @param {string} file */
+function runsOf(file) {
+  if (file.startsWith('stages/')) return Number(values.runs ?? RUNS);
+  const cases = read(file.replace(/yaml$/, 'ts')).match(/^\s+async ['"]/gm)?.length ?? 1;
+  return cases * RUNS_PER_CASE;
+}
+
+/** A server in a compiled language names its build command in package.json. */
+function build() {
+  const command = JSON.parse(read('package.json')).scripts?.build;
+  if (command === undefined) return;
+  if (spawnSync(command, { shell: true, stdio: 'inherit' }).status === 0) return;
+  console.log(`\nERROR  Nothing was graded, because this command failed: ${command}`);
+  process.exit(1);
+}
 
 function readArguments() {
   try {
@@ -40,13 +76,14 @@ function readArguments() {
       runs: { type: 'string' },
     });
     const parsed = parseArgs({ options, allowPositionals: true });
-    const known = stages.map((file) => String(parseInt(file)));
+    const known = scenarios.map(({ stage }) => String(stage));
     const unknown = parsed.positionals.filter((stage) => !known.includes(stage));
     if (unknown.length > 0) throw new Error(`there is no stage ${unknown.join(', ')}`);
+    if (!/^[1-9]\d*$/.test(parsed.values.runs ?? '1')) throw new Error('--runs needs a number');
     return parsed;
   } catch (error) {
     if (error instanceof Error) console.error(error.message);
-    console.error('Usage: node grade.mjs [STAGE...] [--all] [--seed N] [--runs N]');
+    console.error(USAGE);
     return process.exit(2);
   }
 }

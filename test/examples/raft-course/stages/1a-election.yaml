@@ -7,9 +7,11 @@ programs:
     run: ../server.ts
     count: 3
     env: { SERVERS: 'raft-1,raft-2,raft-3' }
+always: ./rules.ts
 invariants:
   - raft/election-safety
   - raft/liveness
+  - always/a-leader-stays
   - programs/no-uncaught-error
 faults:
   partition: true

@@ -1,0 +1,20 @@
+name: 'Stage 2: cases of replication'
+description: >
+  Hint: the report names the rule that your server broke. cases/2-replication.ts has what the others did.
+programs:
+  raft:
+    run: ../server.ts
+    env: { SERVERS: 'raft,b:7001,c:7002,d:7003,e:7004' }
+  peers: { run: ./2-replication.ts, hosts: [b, c, d, e, client] }
+always: ./rules.ts
+invariants:
+  - always/does-nothing-forbidden
+  - always/does-what-is-required
+  - always/commits-only-what-is-safe
+  - always/applies-each-entry-once
+  - programs/no-uncaught-error
+faults: {}
+machine: mild
+network_assumptions: { latency_ms: 1, spread: 0 }
+duration: 1200ms
+seed: 1

@@ -1,0 +1,19 @@
+name: 'Stage 5: cases of snapshots'
+description: >
+  Hint: the report names the rule that your server broke. cases/5a-snapshots.ts has what the others did.
+programs:
+  raft:
+    run: ../server.ts
+    env: { SERVERS: 'raft,b:7001,c:7002,d:7003,e:7004', SNAPSHOT_EVERY: 3 }
+  peers: { run: ./5a-snapshots.ts, hosts: [b, c, d, e, client] }
+always: ./rules.ts
+invariants:
+  - always/does-nothing-forbidden
+  - always/does-what-is-required
+  - always/applies-each-entry-once
+  - programs/no-uncaught-error
+faults: {}
+machine: mild
+network_assumptions: { latency_ms: 1, spread: 0 }
+duration: 1500ms
+seed: 1

@@ -1,0 +1,21 @@
+name: 'Stage 5: cases of snapshots with a crash'
+description: >
+  Hint: the report names the rule that your server broke. cases/5b-saved-snapshots.ts has what the others did.
+programs:
+  raft:
+    run: ../server.ts
+    env: { SERVERS: 'raft,b:7001,c:7002,d:7003,e:7004', SNAPSHOT_EVERY: 3 }
+  peers: { run: ./5b-saved-snapshots.ts, hosts: [b, c, d, e, client] }
+always: ./rules.ts
+invariants:
+  - always/does-nothing-forbidden
+  - always/does-what-is-required
+  - always/applies-each-entry-once
+  - programs/no-uncaught-error
+faults:
+  - { at: 100ms, crash: raft, for: 10ms }
+allowed_faults: {}
+machine: mild
+network_assumptions: { latency_ms: 1, spread: 0 }
+duration: 600ms
+seed: 1
