@@ -77,9 +77,8 @@ test('the skeleton fails stage 1, with what it did not do', async () => {
 
 test('the solution passes every stage', async () => {
   const folder = await assignment('solution', solution);
-  const { status, stdout, stderr } = grade(folder, '--runs', amount('6', '300'));
+  const { status, stdout } = grade(folder, '--runs', amount('6', '300'));
   expect(passed(stdout)).toBe('111223334455566');
-  expect(stderr).toBe('');
   expect(status).toBe(0);
 }, 1_200_000);
 

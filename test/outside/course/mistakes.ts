@@ -204,7 +204,7 @@ export const otherDesigns = [
       { right: 'this.append(null);', wrong: '' },
       { right: '    this.onHeartbeat();\n    this.advanceCommit();', wrong: '' },
       { right: 'if (next !== before && next <= this.lastIndex) this.replicate(from);', wrong: '' },
-      { right: "this.host.send(from, { type: 'RequestVoteReply'", wrong: "if (voteGranted) $&" },
+      { right: "this.host.send(from, { type: 'RequestVoteReply'", wrong: 'if (voteGranted) $&' },
     ],
   },
   {
@@ -215,7 +215,10 @@ export const otherDesigns = [
         wrong: '$& this.nextIndex.set(peer, prevLogIndex + entries.length + 1);',
       },
       { right: 'Math.min(prevLogIndex, this.lastIndex + 1)', wrong: 'this.commitIndex + 1' },
-      { right: 'this.reply(from, true, this.base)', wrong: 'this.reply(from, false, this.base + 1)' },
+      {
+        right: 'this.reply(from, true, this.base)',
+        wrong: 'this.reply(from, false, this.base + 1)',
+      },
     ],
   },
 ];

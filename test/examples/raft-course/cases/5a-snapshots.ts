@@ -13,7 +13,10 @@ await play({
   async 'a snapshot covers the start of the log'() {
     await startsWith(5);
     await installs(b, 1, [3, 1]);
-    await endsWith([5, 1], 'it has acknowledged the entries after the snapshot (Figure 13, step 6)');
+    await endsWith(
+      [5, 1],
+      'it has acknowledged the entries after the snapshot (Figure 13, step 6)',
+    );
   },
   async 'a snapshot contradicts the log'() {
     await startsWith(5);
