@@ -39,7 +39,7 @@ export { Operations, type Report, type Note } from './operations.ts';
 export { isolated } from './patches/isolation.ts';
 export type { Divergence, Executable, Process, ProcessOptions } from './process.ts';
 export { derivedText, nodeOptionsFor } from './real/compile.ts';
-export { EXIT, OBSERVED, sourceOf, type Exit } from './real/names.ts';
+export { EXIT, OBSERVED, sourceOf, WORKER_ERROR, type Exit } from './real/names.ts';
 export { isDocument, STREAM_MS, type Request } from './requests.ts';
 export { runtime } from './runtime.ts';
 export {

@@ -4,6 +4,8 @@
 export const OBSERVED = 'schism.observed';
 /** The field of the report that says how the first process ends. The last such report counts. */
 export const EXIT = 'schism.exit';
+/** The field of the report with the uncaught error of a worker of `cluster`. */
+export const WORKER_ERROR = 'schism.workerError';
 /** Set only for the first process, which removes it. */
 export const FIRST_PROCESS = 'SCHISM_FIRST_PROCESS';
 

@@ -9,7 +9,7 @@ import { isMainThread, threadId } from 'node:worker_threads';
 import { DOOR, type Door } from '../observe.ts';
 import { plain } from '../plain.ts';
 import { compiled, imported } from './ask-host.ts';
-import { EXIT, FIRST_PROCESS, OBSERVED, OWN_MODULE, type Exit } from './names.ts';
+import { EXIT, FIRST_PROCESS, OBSERVED, OWN_MODULE, WORKER_ERROR, type Exit } from './names.ts';
 
 function report(fields: object): void {
   const line = Buffer.from(`schism: ${JSON.stringify(fields)}\n`);
@@ -47,28 +47,42 @@ interface Exits {
   _fatalException: (error: unknown, isRejection: boolean) => boolean;
 }
 
+const exits = process as unknown as Exits;
+
+/** `onCrash` gets an uncaught error for which the program has no handler. */
+function watchCrashes(onCrash: (stack: string, code: unknown) => void): void {
+  const { _fatalException: handle } = exits;
+  exits._fatalException = (error, isRejection) => {
+    if (handle.call(process, error, isRejection)) return true;
+    const { stack, code } = Object(error) as { stack?: unknown; code?: unknown };
+    const text =
+      typeof stack === 'string' ? stack : typeof error === 'string' ? error : inspect(error);
+    onCrash(text, code);
+    return false;
+  };
+}
+
 /** The exit code alone does not tell a crash from a deliberate exit. */
 function reportExits(): void {
-  const exits = process as unknown as Exits;
-  const { reallyExit, _fatalException: handle } = exits;
+  const { reallyExit } = exits;
   const tell = (exit: Exit) => report({ [EXIT]: exit });
   process.on('exit', () => tell({ isDone: true }));
   exits.reallyExit = (code) => {
     tell({});
     return reallyExit.call(process, code);
   };
-  exits._fatalException = (error, isRejection) => {
-    if (handle.call(process, error, isRejection)) return true;
-    const { stack = inspect(error), code } = Object(error) as { stack?: unknown; code?: unknown };
-    tell({ error: String(stack), ...(typeof code === 'string' && { errorCode: code }) });
+  watchCrashes((error, code) => {
+    tell({ error, ...(typeof code === 'string' && { errorCode: code }) });
     // Node would also print the error, and the report would show it twice.
-    return reallyExit.call(process, Number(process.exitCode ?? 1));
-  };
+    reallyExit.call(process, Number(process.exitCode ?? 1));
+  });
 }
 
 if (isMainThread && FIRST_PROCESS in process.env) {
   delete process.env[FIRST_PROCESS];
   reportExits();
+} else if (isMainThread && process.send && process.getBuiltinModule('cluster').isWorker) {
+  watchCrashes((error) => report({ [WORKER_ERROR]: error }));
 }
 
 interface Loader {

@@ -1,6 +1,13 @@
 /** `observe` and `operation` for programs in any language, as lines on standard error. */
 import { ModuleError } from '../../engine/index.ts';
-import { EXIT, OBSERVED, type Note, type Operations, type Outputs } from '../../node/index.ts';
+import {
+  EXIT,
+  OBSERVED,
+  WORKER_ERROR,
+  type Note,
+  type Operations,
+  type Outputs,
+} from '../../node/index.ts';
 import { checkServer, withReport } from './raft-state.ts';
 import { BadReport, hasReport, scan, type Fields } from './scan.ts';
 
@@ -11,6 +18,8 @@ export interface Reporter {
   /** By the JSON of the program's id, the id of the note that began an open operation. */
   readonly open: Readonly<Record<string, number>>;
   readonly begun: number;
+  /** The stack of the uncaught error that has ended a worker of `cluster` in its last tick. */
+  readonly workerError?: string;
 }
 
 interface Reporting {
@@ -38,19 +47,21 @@ function read(state: Reporting, outputs: Outputs): Tick {
   const { reporter = { rest: '', open: {}, begun: state.operations.version } } = state;
   const { reports, rest } = scan(reporter.rest + outputs.stderr);
   if (reports.length === 0 && rest === '' && state.reporter === undefined) return outputs;
-  const next = { ...reporter, rest, open: { ...reporter.open } };
+  const next = { rest, open: { ...reporter.open }, begun: reporter.begun };
   const notes = [...outputs.notes];
   let shown = outputs.shown && { ...state.shown, ...outputs.shown };
   let last: string | null = null;
+  let workerError: string | undefined;
   for (const { fields, text } of reports) {
     if ('operation' in fields) notes.push(noteOf(fields, next, text));
     else if (OBSERVED in fields)
       shown = { ...(shown ?? state.shown), ...(fields[OBSERVED] as Fields) };
+    else if (WORKER_ERROR in fields) workerError = fields[WORKER_ERROR] as string;
     else if (!(EXIT in fields))
       [shown, last] = [withReport(shown ?? state.shown, fields, text), text];
   }
   if (shown !== null && last !== null) checkServer(shown, last);
-  state.reporter = Object.freeze(next);
+  state.reporter = Object.freeze({ ...next, ...(workerError !== undefined && { workerError }) });
   const said = outputs.said.filter((line) => !hasReport(line));
   return { said, notes, shown: shown && Object.freeze(shown) };
 }

@@ -5,7 +5,7 @@ import { dirname, join } from 'node:path';
 import { beforeAll, describe, expect, test } from 'vitest';
 import { simulate } from '../../../sim/index.ts';
 import { cli, temporaryFolder } from '../../cli/harness.ts';
-import { amount, isSoak } from '../../helpers/amount.ts';
+import { isSoak } from '../../helpers/amount.ts';
 import { runFile } from '../../programs/run-programs.ts';
 import { failureOf } from '../../simulate/phases/project.ts';
 import { isSkipped, missingC } from '../languages/nodes.ts';
@@ -137,28 +137,26 @@ describe.skipIf(isSkipped('the real node', missingC))('the real node', () => {
   });
 
   describe('sockets', () => {
-    const cluster = (path: string, env = {}) =>
-      simulate({
-        ...search,
-        duration: '8s',
-        runs: amount(3, 50),
-        programs: { api: { run: join(cwd, 'cluster.cjs'), runtime: 'node', env } },
-        client: join(cwd, `${path}.mjs`),
-        faults: path === 'hangs' ? [] : { stop: ['api'] },
-        checks: [path === 'hangs' ? 'no-hang' : 'graceful-shutdown'],
+    test.each([
+      ['works', { DRAINS: 1 }, null],
+      ['works', {}, 'api drops GET /works, which was in flight when it received SIGTERM'],
+      ['throws', {}, 'a worker of api exits with an uncaught TypeError: no such route'],
+    ])('cluster: GET /%s with %j, and SIGTERM', async (path, env, expected) => {
+      write({
+        'asks.mjs': `setTimeout(() => fetch('http://api:3000/${path}').catch(() => {}), 1000);`,
       });
-    beforeAll(() => {
-      for (const path of ['works', 'hangs'])
-        write({ [`${path}.mjs`]: `export default () => fetch('http://api:3000/${path}');` });
-    });
-
-    test('cluster: SIGTERM drops a request, unless the workers drain', async () => {
-      await cluster('works', { DRAINS: 1 });
-      expect(await failureOf(cluster('works'))).toContain('api drops GET /works');
-    });
-
-    test('cluster: a request without a response hangs', async () => {
-      expect(await failureOf(cluster('hangs'))).toContain('api has not answered GET /hangs');
+      const scenario = {
+        name: 'a',
+        programs: {
+          api: { run: './cluster.cjs', runtime: 'node', env },
+          user: { run: './asks.mjs' },
+        },
+        checks: ['graceful-shutdown', 'no-exit'],
+        faults: [{ at: '1200ms', stop: 'api' }],
+        duration: '3s',
+      };
+      const { violation } = await runFile(JSON.stringify(scenario), join(cwd, 'a.yaml'), '1');
+      expect(violation).toBe(expected);
     });
 
     test('try switches to it, and runs the executable of a service in Python', async () => {

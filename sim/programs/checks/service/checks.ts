@@ -22,7 +22,14 @@ class NoExit extends ServiceMonitor {
   protected afterTick(world: World, node: NodeView): Finding | null {
     const state = stateOf(node);
     const process = this.processes.get(node.index);
-    if (!state?.ended || process === undefined || world.isStarting) return null;
+    if (state === null || process === undefined || world.isStarting) return null;
+    const text = state.reporter?.workerError;
+    if (text !== undefined && process.hasListened) {
+      const message = `a worker of ${node.id} exits with an uncaught ${text.split('\n', 1).join('')}`;
+      const facts = [{ text, node: node.id, event: world.eventIndex }];
+      return { message, facts, witness: { node: node.id } };
+    }
+    if (state.ended === null) return null;
     const { code, error } = state.ended;
     const { hasListened, isFirst } = process;
     const isDeliberate = error === undefined;

@@ -31,18 +31,28 @@ const traffic = new WeakMap<Outputs, Traffic>();
 /** Gives a process an input. If the service checks need them, adds `requests` to its outputs. */
 export function takeInput(life: Process, input: Input, moment: Moment): Outputs {
   if (placeOf(life).spec.watchesHttp !== true) return life.take(input, moment);
-  const before = traffic.get(life.lastTick);
+  const before = life.lastTick;
   const outputs = life.take(input, moment);
-  if (traffic.has(outputs)) return outputs;
-  const review = new Review(before, moment.steady);
+  if (!traffic.has(outputs)) outputs.requests = requestsIn(before, input, outputs, moment.steady);
+  return outputs;
+}
+
+/** The requests that were open after the step `before`, or that this step has received. */
+export function requestsIn(
+  before: Outputs,
+  input: Input,
+  outputs: Outputs,
+  now: number,
+): Request[] {
+  const review = new Review(traffic.get(before), now);
   if (input.kind === 'part' && input.part.up) review.receive(input.part);
   for (const act of outputs.acts) {
     if (act.kind === 'part' && !act.message.stream.up)
       review.send({ ...act.message.stream, items: act.message.items });
   }
-  outputs.requests = review.finish(outputs.end !== null);
+  const requests = review.finish(outputs.end !== null);
   traffic.set(outputs, { connections: review.connections, count: review.count });
-  return outputs;
+  return requests;
 }
 
 interface Part {

@@ -9,6 +9,7 @@ if (cluster.isPrimary) {
 } else {
   createServer(({ url }, response) => {
     response.setHeader('connection', 'close');
-    if (url !== '/hangs') setTimeout(() => response.end(String(cluster.worker.id)), 300);
+    if (url === '/throws') throw new TypeError('no such route');
+    setTimeout(() => response.end(String(cluster.worker.id)), 300);
   }).listen(3000);
 }
