@@ -18,7 +18,6 @@ export { type Act, Outputs, type Input, momentOf, type Moment, TickCache } from 
 export { compileCommand, compileProgram, type CompiledProgram } from './host.ts';
 export type { Incarnation } from './incarnation.ts';
 export { Harsh, planFor, type HostPlan } from './inside/harsh.ts';
-export { USE_REAL_NODE } from './inside/modules/refusals.ts';
 export { unknownHostText } from './inside/net/errors.ts';
 export * as tcp from './inside/net/shared.ts';
 export {
@@ -40,6 +39,7 @@ export { isolated } from './patches/isolation.ts';
 export type { Divergence, Executable, Process, ProcessOptions } from './process.ts';
 export { derivedText, nodeOptionsFor } from './real/compile.ts';
 export { EXIT, OBSERVED, sourceOf, WORKER_ERROR, type Exit } from './real/names.ts';
+export { withOffer } from './real/offer.ts';
 export { isDocument, STREAM_MS, type Request } from './requests.ts';
 export { runtime } from './runtime.ts';
 export {

@@ -1,6 +1,7 @@
 /** Ends a run that has reached a limit of Schism, before any invariant can blame a program. */
 import { ModuleError, NotSimulatedError, type Invariant } from '../engine/index.ts';
-import { USE_REAL_NODE, type Executable, type End, type Process } from '../node/index.ts';
+import { withOffer, type Executable, type End, type Process } from '../node/index.ts';
+import { CLIENT } from '../scenario/index.ts';
 
 /** These errors in a stand-in are bugs in Schism. Other exits, as on a full disk, are realistic. */
 const BUG = /^(?:Type|Range|Reference)Error\b.*/;
@@ -36,21 +37,19 @@ function others({ shared }: Process, refused: string): string {
 }
 
 /** `needsRealNode` names a program that would run with `runtime: 'node'`. */
-const refusalData = (refused: string, program: string) =>
-  refused.includes(USE_REAL_NODE) ? { needsRealNode: program } : {};
+function refusalError({ life, program }: Observed, node: string, refused: string, advice = '') {
+  const hasChoice = life.isUserCode && Boolean(life.shared) && program !== CLIENT;
+  const offer = hasChoice ? withOffer(refused) : null;
+  return new NotSimulatedError(
+    `${node} needs what Schism does not simulate: ${offer ?? refused}${advice}${others(life, refused)}`,
+    'not-simulated',
+    offer === null ? {} : { needsRealNode: program },
+  );
+}
 
-export function checkSimulated(
-  { life, shown, program }: Observed,
-  end: End | null,
-  node: string,
-): void {
-  if (end?.refused !== undefined) {
-    throw new NotSimulatedError(
-      `${node} needs what Schism does not simulate: ${end.refused}${others(life, end.refused)}`,
-      'not-simulated',
-      refusalData(end.refused, program),
-    );
-  }
+export function checkSimulated(state: Observed, end: End | null, node: string): void {
+  const { life, shown } = state;
+  if (end?.refused !== undefined) throw refusalError(state, node, end.refused);
   if (typeof shown['clientError'] === 'string') {
     throw new ModuleError(node, 'the client', shown['clientError']);
   }
@@ -82,16 +81,12 @@ export const nothingRefused: Invariant = {
   create: () => ({
     afterEvent({ nodes }, index) {
       const node = nodes[index];
-      const { life, program = '' } = (node?.state as Observed | null | undefined) ?? {};
-      if (life?.isUserCode !== true || life.refused === null) return null;
-      throw new NotSimulatedError(
-        `${node?.id} needs what Schism does not simulate: ${life.refused}. It caught that error; ` +
-          `if it works as well without the call, add '${NOTHING_REFUSED}' to skip, or ` +
-          `pass --skip ${NOTHING_REFUSED} to schism try` +
-          others(life, life.refused),
-        'not-simulated',
-        refusalData(life.refused, program),
-      );
+      const state = node?.state as Observed | null | undefined;
+      if (state?.life.isUserCode !== true || state.life.refused === null) return null;
+      const advice =
+        `. It caught that error; if it works as well without the call, add '${NOTHING_REFUSED}' ` +
+        `to skip, or pass --skip ${NOTHING_REFUSED} to schism try`;
+      throw refusalError(state, node?.id ?? '', state.life.refused, advice);
     },
     fork() {
       return this;

@@ -11,11 +11,15 @@ import { failureOf } from '../../simulate/phases/project.ts';
 import { isSkipped, missingC } from '../languages/nodes.ts';
 
 const cwd = temporaryFolder();
+const FROM_SOURCE = {
+  npm_config_build_from_source: 'true',
+  npm_config_nodedir: dirname(dirname(process.execPath)),
+};
 const npm = (...args: string[]) =>
   execFileSync('npm', [...args, '--no-audit', '--no-fund', '--prefer-offline'], {
     cwd,
-    // SQLite compiles in a fifth of the time without optimisation.
-    env: { ...process.env, CFLAGS: '-O0', CXXFLAGS: '-O0' },
+    // SQLite compiles much faster without optimisation.
+    env: { ...process.env, CFLAGS: '-O0', CXXFLAGS: '-O0', ...FROM_SOURCE },
   });
 const search = { seed: 1, time: '10m', duration: '4s' } as const;
 
