@@ -6,7 +6,7 @@ import parse from 'parse-prometheus-text-format';
 import { afterAll, describe, expect, test } from 'vitest';
 import { freePort } from '../free-port.ts';
 import { isInstalled } from '../redis/real-redis.ts';
-import { amount } from '../../helpers/amount.ts';
+import { amount, isSoak } from '../../helpers/amount.ts';
 import { ownRedis } from './own-redis.ts';
 import { answerOf, project, schism, SLOW, START, until } from './project.ts';
 
@@ -20,6 +20,8 @@ const backends = [['this machine', ''], ...(redis ? [['BullMQ', `--queue ${redis
 describe.each(backends)('on %s', (_name, backend) => {
   const start = `${START} --jobs 2 ${backend}`;
   const resume = `campaign resume --json --jobs 2 ${backend}`;
+  // The store and the clock are the same code for both backends.
+  const ofStore = test.runIf(backend === '' || isSoak);
 
   test('several workers find what one finds', async () => {
     const campaign = schism(project(), `${start} --jobs ${amount(3, 8)}`);
@@ -60,7 +62,7 @@ describe.each(backends)('on %s', (_name, backend) => {
     expect(readFileSync(join(folder, report), 'utf8')).toContain('is not finished');
   });
 
-  test('a full disk stops the campaign, and it resumes when there is space', async () => {
+  ofStore('a full disk stops the campaign, and it resumes when there is space', async () => {
     const folder = project();
     const full = schism(folder, start, 'ulimit -f 12');
     expect(await full.code).toBe(2);
@@ -68,7 +70,7 @@ describe.each(backends)('on %s', (_name, backend) => {
     expect(answerOf(await schism(folder, resume).result())).toEqual(expected);
   });
 
-  test('damage to the store is reported and repaired, and changed code is refused', async () => {
+  ofStore('damage to the store is reported and repaired, and changed code is refused', async () => {
     const folder = project();
     const own = join(folder, (await schism(folder, start).result()).folder);
     const journal = join(own, 'journal.jsonl');
@@ -101,7 +103,7 @@ describe.each(backends)('on %s', (_name, backend) => {
     },
   );
 
-  test('--time ends the campaign, and warns that results depend on machine speed', async () => {
+  ofStore('--time ends the campaign, and warns that results depend on machine speed', async () => {
     const campaign = schism(project(), `${start} --time 1s`, SLOW);
     const { state, runs } = await campaign.result();
     expect([state, runs < 1000]).toEqual(['finished', true]);

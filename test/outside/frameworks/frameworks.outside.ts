@@ -12,6 +12,7 @@ import { services } from './services.ts';
 
 const run = promisify(execFile);
 const beside = (name: string) => fileURLToPath(new URL(name, import.meta.url));
+const SOURCES = new URL('../../../scripts/sources/register.mjs', import.meta.url).href;
 const folder = mkdtempSync(join(tmpdir(), 'frameworks-'));
 const TIMEOUT_MS = 600_000;
 
@@ -33,7 +34,7 @@ afterAll(() => rmSync(folder, { recursive: true }));
 test.each(Object.keys(services))(
   '%s: a user signs up and logs in, and a seed repeats its run',
   async (name) => {
-    const args = ['--import', 'tsx', beside('play.ts'), folder, name];
+    const args = ['--import', SOURCES, beside('play.ts'), folder, name];
     const runs = JSON.parse((await run(process.execPath, args)).stdout) as Told[];
     for (const { said, violation } of runs) {
       expect(violation).toBe(null);

@@ -15,6 +15,7 @@ type Answer = Readonly<Record<'n' | 'square' | 'born' | 'at', number>>;
 
 const run = promisify(execFile);
 const beside = (name: string) => fileURLToPath(new URL(name, import.meta.url));
+const SOURCES = new URL('../../../scripts/sources/register.mjs', import.meta.url).href;
 const folder = mkdtempSync(join(tmpdir(), 'packages-'));
 const PATIENCE_MS = 600_000;
 
@@ -26,7 +27,7 @@ beforeAll(async () => {
 afterAll(() => rmSync(folder, { recursive: true }));
 
 async function play(node: string, name: string, ...seeds: string[]): Promise<Told[]> {
-  const args = ['--import', 'tsx', beside('play.ts'), folder, name, ...seeds];
+  const args = ['--import', SOURCES, beside('play.ts'), folder, name, ...seeds];
   return JSON.parse((await run(node, args, { maxBuffer: 2 ** 26 })).stdout) as Told[];
 }
 
