@@ -150,15 +150,12 @@ export async function programsEntry(cluster: Cluster, load?: LoadModule): Promis
   const { [setup?.name ?? '']: _, ...programs } = all;
   const names = Object.keys(programs);
   const specs: NodeSpec[] = [];
-  const engines = new Set<string>();
+  const [engines, executables] = [new Set<string>(), new Set<string>()];
   // Sequential, because all programs evaluate their packages in the same realm.
   for (const [program, config] of Object.entries(all)) {
     const ids = hostNames({ [program]: config });
-    const hosts = hostsFor(
-      program,
-      program === setup?.name ? all : programs,
-      containers.has(program),
-    );
+    const visible = program === setup?.name ? all : programs;
+    const hosts = { ...hostsFor(program, visible, containers.has(program)), executables };
     if (isServer(config)) {
       const made = await serverSpecs(program, config, { folder, programs, hosts, load });
       engines.add(made[0]?.role?.server?.title ?? program);
@@ -203,6 +200,7 @@ export async function programsEntry(cluster: Cluster, load?: LoadModule): Promis
       specs.push(cluster.hasPhases === true ? { ...spec, role: roleOf(config) } : spec);
     }
   }
+  for (const { id, versions } of specs) if (versions[0]?.checksItself) executables.add(id);
   const obstacles = collectObstacles(specs);
   const cache = resultCache(
     [all, [...containers], cluster.hasPhases, specs.map(({ args, layout }) => [args, layout])],

@@ -15,7 +15,7 @@ const otherEntryPoints = [
   /^protocols\/.*(?:\/entry|\/panel|\.generated)\.ts$/,
   /^sim\/cli\/[^/]+\/command\.ts$/,
   /^sim\/maelstrom\/entry\.ts$/,
-  /^sim\/node\/(?:observe|bridge|short-text|inside\/part)\.ts$/,
+  /^sim\/node\/(?:observe|bridge|short-text|inside\/(?:part|http2\/hpack))\.ts$/,
   /^sim\/stand-ins\/(?:host|decoders\/index)\.ts$/,
 ];
 

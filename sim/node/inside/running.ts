@@ -81,6 +81,8 @@ export interface Hosts {
   nodesNamed?(name: string): readonly NodeId[];
   /** Where a connection to a loopback port goes if nothing listens there. */
   forward?(port: number): Forwarded | null;
+  /** The nodes that run on the model of Linux, and so speak only real protocols. */
+  readonly executables?: ReadonlySet<NodeId>;
 }
 
 export interface Forwarded {

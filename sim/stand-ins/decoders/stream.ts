@@ -1,6 +1,7 @@
 /** Decodes one connection for a story. Earlier data determines how later data is read. */
 import { HttpStream } from './http-stream.ts';
 import { headAndBody, isUpgrade, readHttp } from './http.ts';
+import { Http2Stream, opensHttp2 } from './http2-stream.ts';
 import type { BinaryText } from './payload.ts';
 import { PlainStream } from './plain-stream.ts';
 import { opensPostgres, PostgresStream } from './postgres-stream.ts';
@@ -17,7 +18,7 @@ const ALL = 1_000_000;
 export class StreamDecoder {
   private protocol: 'http' | 'websocket' | 'redis servers' | 'known' | 'unknown' | null = null;
   /** The decoder of a protocol that needs state of its own. */
-  private stream: PostgresStream | S3Stream | SmtpStream | null = null;
+  private stream: ReturnType<typeof streamOf> = null;
   private readonly http = new HttpStream();
   private readonly plain = new PlainStream();
   /** The directions in which a line of a handshake is not complete. */
@@ -36,7 +37,7 @@ export class StreamDecoder {
     const data = this.withoutHandshake(sent, up);
     if (data === '') return [];
     if (this.protocol === null) this.stream ??= streamOf(data, up);
-    if (this.stream !== null) return this.stream.read(data, up);
+    if (this.stream !== null) return this.stream.read(data, up, binaryText);
     this.protocol ??= protocolOf(data, up);
     switch (this.protocol) {
       case 'http': {
@@ -66,8 +67,9 @@ export class StreamDecoder {
   }
 }
 
-function streamOf(data: string, up: boolean): PostgresStream | S3Stream | SmtpStream | null {
+function streamOf(data: string, up: boolean): Http2Stream | PostgresStream | S3Stream | SmtpStream | null {
   if (!up) return opensSmtp(data) ? new SmtpStream() : null;
+  if (opensHttp2(data)) return new Http2Stream();
   if (opensPostgres(data)) return new PostgresStream();
   return opensS3(data) ? new S3Stream() : null;
 }

@@ -1,4 +1,4 @@
-/** HTTP/2 frames as lines of JSON. Both ends are simulated, and this keeps traces readable. */
+/** HTTP/2 frames. Between two simulated ends they are lines of JSON, to keep traces readable. */
 import { coded, wrongType } from '../wrong-argument.ts';
 
 export type Headers = Readonly<Record<string, unknown>>;

@@ -9,7 +9,8 @@ import { refusing } from '../refusal.ts';
 import { setImmediate } from '../timers.ts';
 import { expectFunction, expectInteger, expectType } from '../wrong-argument.ts';
 import { bytesOf, cancelled, failure, goneAway, pingCancelled, sessionError } from './frames.ts';
-import { mayBePreface, type Frame, type Headers } from './frames.ts';
+import type { Frame, Headers } from './frames.ts';
+import { Framing } from './framing.ts';
 import { fieldsOf, headersOf, REQUEST, requestHeaders } from './headers.ts';
 import { ServerHttp2Stream } from './server-stream.ts';
 import { SOCKET, viewOf } from './socket-view.ts';
@@ -46,9 +47,7 @@ export class Session extends EventEmitter {
   private nextId: number;
   private lastRemoteId = 0;
   private windowSize = WINDOW;
-  /** A partly received line. */
-  private rest = '';
-  private hasPreface = false;
+  private readonly framing: Framing;
   private hasSettings = false;
 
   constructor(socket: Socket, target: URL | null, options: SessionOptions) {
@@ -59,6 +58,7 @@ export class Session extends EventEmitter {
     Reflect.set(this, SOCKET, socket);
     this.target = target;
     this.isServer = target === null;
+    this.framing = new Framing(socket, this.isServer);
     this.type = this.isServer ? constants.NGHTTP2_SESSION_SERVER : constants.NGHTTP2_SESSION_CLIENT;
     this.nextId = this.isServer ? 2 : 1;
     this.encrypted = 'encrypted' in socket;
@@ -216,7 +216,7 @@ export class Session extends EventEmitter {
 
   send(frame: Frame, done?: () => void): void {
     if (this.destroyed || !this.transport.writable) done?.();
-    else this.transport.write(`${JSON.stringify(frame)}\n`, 'latin1', done);
+    else this.framing.send(frame, done);
   }
   forget({ number }: Stream): void {
     this.streams.delete(number);
@@ -241,14 +241,10 @@ export class Session extends EventEmitter {
   }
   private read(text: string): void {
     if (this.destroyed) return;
-    const all = this.rest + text;
-    if (!this.hasPreface && !mayBePreface(all))
-      return this.destroy(failure('ERROR', 'Protocol error'));
-    const lines = all.split('\n');
-    this.rest = lines.pop() ?? '';
-    this.hasPreface ||= lines.length > 0;
-    for (const line of lines) {
-      this.frames.push(JSON.parse(line) as Frame);
+    const frames = this.framing.read(text);
+    if (frames === null) return this.destroy(failure('ERROR', 'Protocol error'));
+    for (const frame of frames) {
+      this.frames.push(frame);
       // One frame per immediate, so that code that awaits one event can subscribe to the next.
       setImmediate(() => this.receive(this.frames.shift() as Frame));
     }
