@@ -10,12 +10,12 @@ const stream = { name: 'orders', subjects: ['orders'], num_replicas: servers.len
 const booked: number[] = [];
 
 const create = async () => (await nats.jetstreamManager({ timeout: 1000 })).streams.add(stream);
-while ((await create().catch(() => null)) === null) await sleep(250);
 
 for (let order = 1; ; order++) {
   const sent = nats.jetstream({ timeout: 1000 }).publish('orders', `order ${order}`);
   const ack = await sent.catch(() => null);
-  if (ack !== null) booked.push(ack.seq);
+  if (ack === null) await create().catch(() => {});
+  else booked.push(ack.seq);
   observe({ booked });
   await sleep(500);
 }
