@@ -30,7 +30,7 @@ const secondsOf = (pid: number) => parseInt(readFileSync(`/proc/${pid}/schedstat
 let stepperSeconds = 0;
 
 /** No process waits for a stepper, so the host adds its time to no parent. */
-function countSteppers(): void {
+export function countSteppers(): void {
   const end = Reflect.get<Stepper, 'end'>(Stepper.prototype, 'end');
   Stepper.prototype.end = function (this: Stepper) {
     this.call(callNumber('munmap'), LOWEST, STEPPER_BASE - LOWEST);
@@ -39,7 +39,7 @@ function countSteppers(): void {
   };
 }
 
-function processorSeconds(): number {
+export function processorSeconds(): number {
   NodeCache.emptyAll();
   const { user, system } = process.cpuUsage();
   return (user + system) / 1e6 + stepperSeconds;

@@ -105,6 +105,11 @@ const benches: Readonly<Record<string, Bench>> = {
     onRequest: true,
     run: async () => (await import('./linux.ts')).linuxBench(values),
   },
+  servers: {
+    what: 'runs a minute of real servers under the search, beside etcd in real time',
+    onRequest: true,
+    run: async () => (await import('./servers.ts')).serversBench(),
+  },
   checkers: {
     what: 'CPU milliseconds of the history checkers',
     run: async () => (await import('./checkers.ts')).checkersBench(),

@@ -10,6 +10,7 @@ import { everyMutant } from './mutants.ts';
 import { pbft } from './pbft.ts';
 import { raft } from './raft.ts';
 import { search } from './search.ts';
+import { servers } from './servers.ts';
 import type { Part, Soak } from './soak.ts';
 import { stories } from './stories.ts';
 import { outside, tests } from './suites.ts';
@@ -24,6 +25,7 @@ export const soaks: Readonly<Record<string, Soak>> = {
   pbft,
   doctor,
   search,
+  servers,
   stories,
   histories,
   tests,

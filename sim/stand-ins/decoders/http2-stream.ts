@@ -21,11 +21,14 @@ export class Http2Stream {
     side.rest += data.slice(side.skip);
     side.skip = Math.max(0, side.skip - data.length);
     const messages: DecodedMessage[] = [];
-    for (let end; side.rest.length >= (end = HEAD + numberAt(side.rest, 0, 3)); ) {
+    for (let end; side.rest.length >= (end = HEAD + numberAt(side.rest, 0, 3));) {
       const [type, id] = [side.rest.charCodeAt(3), numberAt(side.rest, 5, 4)];
       const body = side.rest.slice(HEAD, end);
       side.rest = side.rest.slice(end);
-      const what = type === HEADERS ? this.headers(id, side.fields, body) : this.body(type, id, body, binaryText);
+      const what =
+        type === HEADERS
+          ? this.headers(id, side.fields, body)
+          : this.body(type, id, body, binaryText);
       if (what === '') continue;
       const path = this.calls.get(id)?.path ?? '';
       const text = cut(joined(up ? '' : 'reply to', path, what), LONGEST_BODY);
@@ -44,7 +47,8 @@ export class Http2Stream {
     }
     const [path, status] = [fields.get(':path'), fields.get('grpc-status') ?? '0'];
     const isGrpc = fields.get('content-type')?.startsWith('application/grpc') === true;
-    if (path !== undefined) this.calls.set(id, { isGrpc, path: isGrpc ? path.replace(/.*\./, '') : path });
+    if (path !== undefined)
+      this.calls.set(id, { isGrpc, path: isGrpc ? path.replace(/.*\./, '') : path });
     if (status !== '0') return `status ${status} ${fields.get('grpc-message') ?? ''}`;
     return this.calls.get(id)?.isGrpc ? '' : (fields.get(':method') ?? fields.get(':status') ?? '');
   }
@@ -76,7 +80,8 @@ function protobufText(bytes: string, depth: number): string | null {
     if (tag < 8 || !(at <= bytes.length)) return null;
     const text = /^[^\0-\x1f]*$/.test(inner) ? textOf(inner) : null;
     const nested = text === null && depth < DEEPEST ? protobufText(inner, depth + 1) : null;
-    const value = number ?? (text === null ? (nested ?? documentText(inner)) : JSON.stringify(text));
+    const value =
+      number ?? (text === null ? (nested ?? documentText(inner)) : JSON.stringify(text));
     // Random ids fill a line, and explain nothing.
     fields.push(`${Math.floor(tag / 8)}:${value.replace(/^\d{12,}(\d{4})$/, '…$1')}`);
   }

@@ -67,7 +67,10 @@ export class StreamDecoder {
   }
 }
 
-function streamOf(data: string, up: boolean): Http2Stream | PostgresStream | S3Stream | SmtpStream | null {
+function streamOf(
+  data: string,
+  up: boolean,
+): Http2Stream | PostgresStream | S3Stream | SmtpStream | null {
   if (!up) return opensSmtp(data) ? new SmtpStream() : null;
   if (opensHttp2(data)) return new Http2Stream();
   if (opensPostgres(data)) return new PostgresStream();

@@ -14,7 +14,10 @@ const STATIC = `:authority :method=GET :method=POST :path=/ :path=/index.html :s
   retry-after server set-cookie strict-transport-security transfer-encoding
   user-agent vary via www-authenticate`
   .split(/\s+/)
-  .map((entry): Field => [entry.split('=')[0] as string, entry.split('=')[1]?.replace('_', ' ') ?? '']);
+  .map((entry): Field => [
+    entry.split('=')[0] as string,
+    entry.split('=')[1]?.replace('_', ' ') ?? '',
+  ]);
 
 /** Appendix B: the length of each byte's code, in base 36. The lengths determine the codes. */
 const LENGTHS =
@@ -50,7 +53,9 @@ function literal(text: string): string {
 }
 
 export const encodeFields = (fields: readonly Field[]): string =>
-  fields.map(([name, value, hides]) => (hides ? '\x10' : '\0') + literal(name) + literal(value)).join('');
+  fields
+    .map(([name, value, hides]) => (hides ? '\x10' : '\0') + literal(name) + literal(value))
+    .join('');
 
 /** One direction of a connection. Its table grows with each block, so all must pass through it. */
 export class FieldReader {
@@ -86,7 +91,8 @@ export class FieldReader {
         if (first >= 64) this.table.unshift(field);
       }
       let size = 0;
-      const fits = ([name, value]: Field) => (size += name.length + value.length + 32) <= this.capacity;
+      const fits = ([name, value]: Field) =>
+        (size += name.length + value.length + 32) <= this.capacity;
       this.table.length = this.table.filter(fits).length;
     }
     return fields;

@@ -16,8 +16,10 @@ interface Queued {
   readonly done: (() => void) | undefined;
 }
 
-const word = (n: number) => String.fromCharCode(n >>> 24, (n >>> 16) & 255, (n >>> 8) & 255, n & 255);
-const wordAt = (bytes: string, at: number) => Buffer.from(bytes.slice(at, at + 4), 'latin1').readUInt32BE();
+const word = (n: number) =>
+  String.fromCharCode(n >>> 24, (n >>> 16) & 255, (n >>> 8) & 255, n & 255);
+const wordAt = (bytes: string, at: number) =>
+  Buffer.from(bytes.slice(at, at + 4), 'latin1').readUInt32BE();
 const idAt = (bytes: string, at: number) => wordAt(bytes, at) & 0x7fff_ffff;
 const framed = (type: number, flags: number, id: number, body: string) =>
   word(body.length).slice(1) + String.fromCharCode(type, flags) + word(id) + body;
