@@ -121,6 +121,8 @@ export interface WorldConfig {
   readonly maxEvents?: number | undefined;
   /** Called at the start and after each event, until it returns true: all nodes are ready. */
   readonly startup?: (world: World) => boolean;
+  /** The seed from which the network draws until then, so that runs can share their start. */
+  readonly startSeed?: (seed: string) => string;
   /** Microseconds that the run continues after its duration, without load or new faults. */
   readonly quietUs?: number;
   /**

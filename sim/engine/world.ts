@@ -92,7 +92,8 @@ class Cluster implements World {
       this.nodeIds = Object.freeze(Array.from({ length: config.nodes }, nameOf));
       const names = [...this.nodeIds, ...Array.from({ length: clients }, (_, i) => clientName(i))];
       this.actorIndex = new Map(names.map((name, i) => [name, i]));
-      this.draws = new Draws(createStreams(config.seed, names.length), strategy);
+      const linkSeed = this.isStarting ? config.startSeed?.(config.seed) : undefined;
+      this.draws = new Draws(createStreams(config.seed, names.length, linkSeed), strategy);
       this.nodes = this.nodeIds.map((id, i) => new NodeRuntime(id, i, this.token));
       this.schedule = new PendingEvents();
       this.network = new Network(config.network);

@@ -1,5 +1,5 @@
 /** Checks that a program is deterministic, by giving each input to two processes. */
-import type { Input, Moment, Outputs } from '../node/index.ts';
+import type { Input, Moment, Outputs, ProcessOptions } from '../node/index.ts';
 import { callName } from './call-names.ts';
 import { Machine, type Stop } from './machine.ts';
 
@@ -33,6 +33,11 @@ export class CheckedMachine extends Machine {
       (first.callsHash === second.callsHash ? null : differentCall(...calls)) ??
       (first.disk.digest === second.disk.digest ? null : 'it wrote different bytes to its disk');
     if (difference !== null) this.halt(notDeterministic(this, moment, difference));
+  }
+
+  override continuedWith(options: ProcessOptions): this {
+    this.twin.continuedWith(options);
+    return super.continuedWith(options);
   }
 
   override dispose(): void {

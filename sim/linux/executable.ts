@@ -27,6 +27,9 @@ export async function openProgram(path: string, name = path): Promise<Program> {
   }
 }
 
+/** A test opens its programs more than once, but a real server should start only once. */
+const servers = new Map<string, NodeCache>();
+
 export async function linuxExecutable(
   path: string,
   name: string,
@@ -42,7 +45,7 @@ export async function linuxExecutable(
     );
   }
   NodeCache.emptyAll();
-  const nodes = new Map<string, NodeCache>();
+  const [nodes, { mtimeMs }] = [new Map<string, NodeCache>(), statSync(path)];
   return {
     folders: [program.cwd],
     // An executable does not show whether it prints reports. Without any, these checks are idle.
@@ -51,9 +54,12 @@ export async function linuxExecutable(
     obstacles: [],
     checksItself: true,
     start(options, { nameOf }) {
-      const cache = nodes.get(options.id) ?? new NodeCache(program, nameOf);
-      nodes.set(options.id, cache);
-      return new Incarnation({ cache, history: cache.historyFor(options) });
+      const [caches, key] = options.isStandIn
+        ? [servers, JSON.stringify([path, mtimeMs, options.id, options.args])]
+        : [nodes, options.id];
+      const cache = caches.get(key) ?? new NodeCache(program, nameOf);
+      caches.set(key, cache);
+      return new Incarnation({ cache, ...cache.begin(options) });
     },
   };
 }

@@ -6,12 +6,12 @@ import { EndlessError, finish, hashPlain, hex32, mix, mixNumber } from '../engin
 import { NotSimulatedError, type OpenStream, type Plain } from '../engine/index.ts';
 import type { Disk, HostPlan, Input, Moment, Outputs, Process } from '../node/index.ts';
 import { hostFactsOf } from './host-facts.ts';
-import type { History, NodeCache, Step } from './node-cache.ts';
+import type { Step } from './history.ts';
+import type { NodeCache, Start } from './node-cache.ts';
 
 /** What all forks of an incarnation share. */
-interface Origin {
+interface Origin extends Start {
   readonly cache: NodeCache;
-  readonly history: History;
   finalTick?: Outputs;
 }
 
@@ -20,14 +20,20 @@ export class Incarnation implements Process {
   readonly refused = null;
   private readonly origin: Origin;
   private last: Step | null;
+  /** Its steps do not depend on the seed of the run yet. */
+  private isStarting: boolean;
 
-  constructor(origin: Origin, last: Step | null = null) {
+  constructor(origin: Origin, last: Step | null = null, isStarting = true) {
     this.origin = origin;
     this.last = last;
+    this.isStarting = isStarting;
   }
 
   take(input: Input, moment: Moment): Outputs {
-    const step = this.origin.cache.stepAfter(this.origin.history, this.last, input, moment);
+    const { cache, history, options: own } = this.origin;
+    const options = this.isStarting || this.last === null ? history.options : own;
+    const step = cache.stepAfter(this.origin, this.last, { input, moment, options });
+    this.isStarting &&= own.start?.isLong === true;
     const { outputs, stop } = step;
     if (stop?.reason === 'limit') throw new EndlessError(stop.message);
     if (stop !== null) throw new NotSimulatedError(stop.message, stop.reason);
@@ -35,8 +41,11 @@ export class Incarnation implements Process {
     this.last = step;
     return outputs;
   }
+  endStartup(): void {
+    this.isStarting = false;
+  }
   fork(): Incarnation {
-    return new Incarnation(this.origin, this.last);
+    return new Incarnation(this.origin, this.last, this.isStarting);
   }
 
   get version(): number {
@@ -49,7 +58,7 @@ export class Incarnation implements Process {
     return this.origin.history.options.isStandIn !== true;
   }
   get harsh(): HostPlan {
-    return this.origin.history.options.harsh ?? {};
+    return this.origin.options.harsh ?? {};
   }
   get lastTick(): Outputs {
     return this.last?.outputs ?? this.origin.cache.newOutputs();
@@ -90,7 +99,7 @@ export class Incarnation implements Process {
     let lanes = step?.lanes ?? ([mix(seed, 1), mix(seed, 2)] as const);
     for (const one of unknown.reverse())
       lanes = one.lanes = [hashStep(lanes[0], one), hashStep(lanes[1], one)];
-    return lanes[lane === 0 ? 0 : 1];
+    return mix(lanes[lane === 0 ? 0 : 1], this.origin.options.seed);
   }
 }
 

@@ -60,16 +60,6 @@ const ENVIRONMENT = {
   PYTHONFAULTHANDLER: '1',
 };
 
-/** Runs with this many consecutive seeds start alike, so that they can share a snapshot. */
-const SEEDS_PER_START = 8;
-
-/** Decides the random bytes and the order of threads in the first step. */
-export function startSeedOf({ runSeed = '', seed, incarnation }: ProcessOptions): number {
-  return incarnation || !/^-?\d{1,15}$/.test(runSeed)
-    ? seed
-    : Math.floor(Number(runSeed) / SEEDS_PER_START);
-}
-
 export class Machine {
   readonly kernel: Kernel;
   readonly program: Program;
@@ -142,7 +132,7 @@ export class Machine {
     networkOf(kernel).endStep();
   }
 
-  /** For the copy of a snapshot: `options` differ only in what the start does not depend on. */
+  /** After a start that runs share, each goes on with its own seed and harsh behaviours. */
   continuedWith(options: ProcessOptions): this {
     this.kernel.options = options;
     return this;
@@ -167,8 +157,9 @@ export class Machine {
     const { options } = kernel;
     // The draws of a step depend on its time, and not on the steps before it. So when the shrinker
     // removes an event, later steps keep their order of threads.
-    const seed =
-      kind === 'start' ? mixString(mixNumber(1, startSeedOf(options)), options.id) : options.seed;
+    const { seed: own, start } = options;
+    // All nodes have the same seed for their start.
+    const seed = kind === 'start' || own === start?.seed ? mixString(mixNumber(1, own), options.id) : own;
     kernel.schedule.state = mix(mixNumber(seed, steady), 1);
     // Steps may have the same time, and must not get the same random bytes.
     kernel.entropy.state = mix(

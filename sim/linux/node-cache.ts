@@ -1,116 +1,109 @@
-/** What is kept of one node between runs: its steps, idle machines and a snapshot of its start. */
+/** What is kept of one node between runs: its histories, idle machines and snapshots. */
 import { isDeepStrictEqual } from 'node:util';
-import { Outputs, type Disk, type Input, type Moment } from '../node/index.ts';
-import type { ProcessOptions, TickCache } from '../node/index.ts';
+import { Outputs, type ProcessOptions, type TickCache } from '../node/index.ts';
 import { CheckedMachine, notDeterministic } from './determinism.ts';
-import { Machine, startSeedOf, type Program, type Stop } from './machine.ts';
-import { networkOf, type Network } from './net/network.ts';
+import { History, optionsAtStart, type Cause, type Step } from './history.ts';
+import { Machine, type Program } from './machine.ts';
+import { networkOf } from './net/network.ts';
 import { canCopy, copyOf } from './snapshot.ts';
 
-export interface Step {
-  /** Null for the first. */
-  readonly before: Step | null;
-  readonly number: number;
-  readonly input: Input;
-  readonly moment: Moment;
-  readonly outputs: Outputs;
-  /** Set if the run cannot go on. */
-  readonly stop: Stop | null;
-  /** The hash of all calls up to its end. */
-  readonly calls: number;
-  readonly disk: Disk;
-  /** The host files that have been read up to its end. */
-  readonly hostFiles: readonly string[];
-  readonly servers: Network['servers'];
-  readonly streams: Network['streams'];
-  /** The steps that have followed it, in all runs so far. */
-  readonly next: Step[];
-  /** Two hashes of all inputs up to here, computed on demand. */
-  lanes: readonly [number, number] | null;
-}
-
-/** What all runs share in which a node starts with the same options. */
-export interface History {
+/** One process of one run. */
+export interface Start {
+  readonly history: History;
   readonly options: ProcessOptions;
-  readonly first: Step[];
-  steps: number;
 }
 
-interface Snapshot {
-  /** Everything that the start depends on. */
-  readonly key: unknown;
+interface Kept {
   readonly machine: Machine;
+  readonly at: Step;
 }
 
-/** A shrink returns to the starts of one run again and again. A search never does. */
-const [MOST_HISTORIES, MOST_STEPS, MOST_PARKED] = [4, 50_000, 2];
-/** A world that was only built has taken this many steps: the start, `init` and `topology`. */
-const STEPS_BEFORE_A_RUN = 3;
+const [MOST_STARTS, MOST_RESTARTS, MOST_PARKED, MOST_SNAPSHOTS] = [2, 4, 2, 2];
+/** A world that was only built has taken this many steps after the start: `init` and `topology`. */
+const STEPS_BEFORE_A_RUN = 2;
+/** A snapshot costs about as much as this many calls. */
+const WORTH_A_SNAPSHOT = 2000;
 
 /** The caches that hold real processes. */
 const occupied = new Set<NodeCache>();
 
+/** Makes `item` the last of the list, and returns the oldest ones that no longer fit. */
+function use<Item>(list: Item[], item: Item, most: number): Item[] {
+  if (list.includes(item)) list.splice(list.indexOf(item), 1);
+  list.push(item);
+  return list.splice(0, Math.max(list.length - most, 0));
+}
+
+function dispose(kept: readonly Kept[]): void {
+  for (const { machine } of kept) machine.dispose();
+}
+
 export class NodeCache {
   private readonly program: Program;
   private readonly nameOf: TickCache['nameOf'];
-  /** The most recently used come last. */
-  private histories: History[] = [];
-  private readonly parked: { readonly machine: Machine; readonly at: Step }[] = [];
-  private snapshot: Snapshot | null = null;
-  /** The first run, in which everything is executed twice. */
-  private checked: History | null = null;
+  /** Restarts and the snapshots of a shrink have their own lists, so that they evict no start. */
+  private readonly histories = { starts: [] as History[], restarts: [] as History[] };
+  private readonly snapshots = { starts: [] as Kept[], runs: [] as Kept[] };
+  private readonly parked: Kept[] = [];
+  /** The first start and the first run are executed twice. */
+  private readonly checked = { start: false, steps: 0, runSeed: '' };
 
   constructor(program: Program, nameOf: TickCache['nameOf']) {
     this.program = program;
     this.nameOf = nameOf;
   }
 
-  /** Ends the processes of earlier tests. A run that needs one again replays its inputs. */
+  /**
+   * Ends the processes of earlier tests. A run that needs one again replays its inputs. The next
+   * test may use the same servers, so their starts stay.
+   */
   static emptyAll(): void {
     for (const cache of occupied) {
-      for (const { machine } of cache.parked.splice(0)) machine.dispose();
-      cache.snapshot?.machine.dispose();
-      cache.snapshot = null;
+      const { parked, snapshots, histories } = cache;
+      dispose([...parked.splice(0), ...snapshots.runs.splice(0)]);
+      if (histories.starts[0]?.options.isStandIn !== true) dispose(snapshots.starts.splice(0));
     }
     occupied.clear();
   }
 
-  historyFor(options: ProcessOptions): History {
-    const isSame = (one: History) =>
-      one.options.seed === options.seed &&
-      one.steps < MOST_STEPS &&
-      isDeepStrictEqual(one.options, options);
-    const history = this.histories.find(isSame) ?? { options, first: [], steps: 0 };
-    const others = this.histories.filter((one) => one !== history);
-    this.histories = [...others.slice(1 - MOST_HISTORIES), history];
-    return history;
+  begin(options: ProcessOptions): Start {
+    const [wanted, { starts, restarts }] = [optionsAtStart(options), this.histories];
+    const isRestart = options.start === undefined;
+    const list = isRestart ? restarts : starts;
+    const history =
+      list.find(({ options: one }) => one.seed === wanted.seed && isDeepStrictEqual(one, wanted)) ??
+      new History(wanted);
+    use(list, history, isRestart ? MOST_RESTARTS : MOST_STARTS);
+    return { history, options: history.beginRun(options) };
   }
 
   /** The run so far was only a trial, so the next one is checked too. */
   checkAgain(): void {
-    this.checked = null;
+    this.checked.steps = 0;
   }
 
   newOutputs(): Outputs {
     return new Outputs(this.nameOf);
   }
 
-  /** The step that follows `before` on this input. The program runs only if that is not known. */
-  stepAfter(history: History, before: Step | null, input: Input, moment: Moment): Step {
-    const known = before?.next ?? history.first;
-    const found = known.find(
-      (one) => isDeepStrictEqual(one.moment, moment) && isDeepStrictEqual(one.input, input),
-    );
+  /** The step that follows `before`. The program runs only if that is not known. */
+  stepAfter(start: Start, before: Step | null, cause: Cause): Step {
+    const found = start.history.find(before, cause);
     if (found !== undefined) return found;
-    const machine = before === null ? this.start(history, moment) : this.machineAt(history, before);
-    if (before !== null) machine.step(input, moment, this.newOutputs());
+    occupied.add(this);
+    let machine = before === null ? this.newMachine(start) : this.machineAt(start, before);
+    if (before !== null && before.options !== cause.options) {
+      if (start.options.start !== undefined) this.takeSnapshot(start, machine, before);
+      if (!(machine instanceof CheckedMachine) && canCopy(machine) && this.checksRun(start))
+        machine = this.doubled(machine, copyOf(machine));
+    }
+    this.run(machine, cause);
     const { callsHash: calls, disk, world: outputs, hostFiles } = machine.kernel;
-    const earlier = before?.disk ?? history.options.disk;
+    const earlier = before?.disk ?? start.options.disk;
     const step: Step = {
+      ...cause,
       before,
       number: (before?.number ?? 0) + 1,
-      input,
-      moment,
       outputs,
       stop: machine.stop,
       calls,
@@ -121,29 +114,43 @@ export class NodeCache {
       next: [],
       lanes: null,
     };
-    known.push(step);
-    history.steps++;
-    if (step.stop !== null && history === this.checked) this.checkAgain();
-    if (outputs.end === null && step.stop === null) this.parked.push({ machine, at: step });
-    if (this.parked.length > MOST_PARKED) this.parked.shift()?.machine.dispose();
+    start.history.add(step);
+    if (machine instanceof CheckedMachine && cause.options === start.options) {
+      this.checked.runSeed = start.options.runSeed ?? '';
+      this.checked.steps = step.stop === null ? this.checked.steps + 1 : 0;
+    }
+    if (outputs.end === null && step.stop === null)
+      dispose(use(this.parked, { machine, at: step }, MOST_PARKED));
     return step;
   }
 
-  /** Takes the machine that is parked at this step or before it, and brings it up to date. */
-  private machineAt(history: History, last: Step): Machine {
+  private run(machine: Machine, { input, moment, options }: Cause): void {
+    machine.continuedWith(options).step(input, moment, this.newOutputs());
+  }
+
+  /** Takes the nearest machine at this step or before it, and brings it up to date. */
+  private machineAt(start: Start, last: Step): Machine {
     const missed: Step[] = [];
-    let machine = this.unpark(last);
-    for (let step = last; machine === undefined; step = step.before ?? step) {
-      if (step.before === null) machine = this.start(history, step.moment);
-      else {
-        missed.push(step);
-        machine = this.unpark(step.before);
-      }
+    let machine: Machine | undefined;
+    for (let step: Step | null = last; step !== null; step = step.before) {
+      machine = this.unpark(step) ?? this.restore(step);
+      if (machine !== undefined) break;
+      missed.push(step);
     }
-    for (const { input, moment } of missed.reverse())
-      machine.step(input, moment, this.newOutputs());
+    if (machine !== undefined && missed.length === 0) return machine;
+    machine ??= new Machine(this.program, start.history.options, this.newOutputs());
+    const { calls } = machine.kernel;
+    for (const step of missed.reverse()) {
+      const { before } = step;
+      if (before !== null && before.options !== step.options && start.options.start !== undefined)
+        this.takeSnapshot(start, machine, before);
+      this.run(machine, step);
+    }
     if (machine.kernel.callsHash !== last.calls)
       machine.halt(notDeterministic(machine, last.moment));
+    // Runs part here, so the next one may need it too.
+    else if (machine.kernel.calls - calls > WORTH_A_SNAPSHOT)
+      this.takeSnapshot(start, machine, last);
     return machine;
   }
 
@@ -152,38 +159,40 @@ export class NodeCache {
     return index < 0 ? undefined : this.parked.splice(index, 1)[0]?.machine;
   }
 
-  /** A machine after its first step. */
-  private start(history: History, moment: Moment): Machine {
-    const { options } = history;
-    const { seed: _, runSeed: __, harsh: ___, disk, ...settings } = options;
-    const key = [settings, startSeedOf(options), moment, disk.digest];
-    const isChecked = this.isChecked(history);
-    occupied.add(this);
-    if (!isChecked && this.snapshot !== null && isDeepStrictEqual(key, this.snapshot.key))
-      return copyOf(this.snapshot.machine).continuedWith(options);
-    const fresh = () => new Machine(this.program, options, this.newOutputs());
-    const machine = isChecked ? new CheckedMachine(fresh(), this.newOutputs.bind(this)) : fresh();
-    machine.step({ kind: 'start' }, moment, this.newOutputs());
-    const { end, acts } = machine.kernel.world;
-    // What a sync does depends on the behaviours of the machine, which each run draws anew.
-    const isReusable =
-      end === null && machine.stop === null && acts.every(({ kind }) => kind !== 'disk');
-    if (isReusable && !options.incarnation && canCopy(machine)) {
-      this.snapshot?.machine.dispose();
-      this.snapshot = {
-        key,
-        machine: copyOf(machine instanceof CheckedMachine ? machine.twin : machine),
-      };
+  private restore(step: Step): Machine | undefined {
+    for (const list of [this.snapshots.starts, this.snapshots.runs]) {
+      const found = list.find(({ at }) => at === step);
+      if (found === undefined) continue;
+      use(list, found, MOST_SNAPSHOTS);
+      return copyOf(found.machine);
     }
-    return machine;
+    return undefined;
   }
 
-  private isChecked(history: History): boolean {
-    const { runSeed, incarnation } = history.options;
-    if (history.steps > STEPS_BEFORE_A_RUN || runSeed === undefined) return false;
-    if (incarnation) return runSeed === this.checked?.options.runSeed;
-    if (this.checked !== null && this.checked.steps > STEPS_BEFORE_A_RUN) return false;
-    this.checked = history;
-    return true;
+  private takeSnapshot({ history, options }: Start, machine: Machine, at: Step): void {
+    const isStart = at.options === history.options && options.start !== undefined;
+    const list = isStart ? this.snapshots.starts : this.snapshots.runs;
+    if (list.some((one) => one.at === at) || !canCopy(machine)) return;
+    const original = machine instanceof CheckedMachine ? machine.twin : machine;
+    dispose(use(list, { machine: copyOf(original), at }, MOST_SNAPSHOTS));
+  }
+
+  private newMachine(start: Start): Machine {
+    const fresh = () => new Machine(this.program, start.history.options, this.newOutputs());
+    const isLong = start.options.start?.isLong === true;
+    const isChecked = isLong ? !this.checked.start : this.checksRun(start);
+    this.checked.start ||= isLong;
+    return isChecked ? this.doubled(fresh(), fresh()) : fresh();
+  }
+
+  private doubled(machine: Machine, twin: Machine): Machine {
+    return Object.assign(new CheckedMachine(twin, this.newOutputs.bind(this)), machine);
+  }
+
+  private checksRun({ options: { runSeed, start } }: Start): boolean {
+    if (runSeed === undefined) return false;
+    return start === undefined
+      ? runSeed === this.checked.runSeed
+      : this.checked.steps <= STEPS_BEFORE_A_RUN;
   }
 }

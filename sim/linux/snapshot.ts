@@ -1,8 +1,9 @@
 /** Copies a machine. Each process has one real thread, so `fork` copies all of it. */
 import type { Machine } from './machine.ts';
 
-export const canCopy = ({ kernel }: Machine): boolean =>
-  kernel.processes.every(({ hasSharedMemory }) => !hasSharedMemory);
+export const canCopy = ({ kernel, stop }: Machine): boolean =>
+  stop === null &&
+  kernel.processes.every(({ hasSharedMemory, status }) => !hasSharedMemory || status !== null);
 
 export function copyOf(machine: Machine): Machine {
   const { options, world, disk, processes } = machine.kernel;

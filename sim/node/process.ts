@@ -15,6 +15,11 @@ export type ProcessOptions = Omit<
 > & {
   /** The seed of the whole run; absent in the trial start. */
   readonly runSeed?: string;
+  /**
+   * Runs with this seed start the process alike: for its first step or, if `isLong`, until
+   * `endStartup`. Absent for a restart.
+   */
+  readonly start?: { readonly seed: number; readonly isLong: boolean };
 };
 
 /** A program that can be started on any node. */
@@ -50,6 +55,8 @@ export interface Executable extends Pick<StartOptions, 'folders' | 'isStandIn'> 
 export interface Process extends Forkable {
   /** Gives the process an input, and returns its outputs. */
   take(input: Input, moment: Moment): Outputs;
+  /** All programs are ready. It is called before each later input. */
+  endStartup?(): void;
   /** An independent copy. The engine forks often, so this must cost nothing until it is used. */
   fork(): Process;
   /** The same object for all forks of this process, and for no other process. */

@@ -3,7 +3,7 @@ import { EventKind, ModuleError, NotSimulatedError, timed, World } from '../engi
 import type { Observer, PendingEvent, WorldConfig, WorldView } from '../engine/index.ts';
 import type { Segment } from '../node/index.ts';
 import { drawMachine, type Scenario } from '../scenario/index.ts';
-import { TRIAL_SEED } from './phases/processes.ts';
+import { TRIAL_SEED } from './phases/shared-start.ts';
 import { runWhile, runWhileStarting, Startup, STARTUP_LIMITS } from './phases/startup.ts';
 import { programOn, type NodeSpec, type ProgramState } from './protocol.ts';
 

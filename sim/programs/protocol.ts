@@ -248,6 +248,7 @@ function take(state: ProgramState, input: Input, effects: Actions): void {
   if (state.ended !== null || state.phase === 'waiting') return;
   const moment = momentOf(effects, state.setupMs);
   const { life } = state;
+  if (effects.isStarting !== true) life.endStartup?.();
   const outputs = takeInput(life, input, moment);
   const { acts, wakeAt, end, harsh, logs } = outputs;
   const { said: lines, shown, notes } = readReports(state, outputs, effects.self);

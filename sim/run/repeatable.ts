@@ -126,9 +126,11 @@ function runBeginning(open: Subject): Beginning {
     for (const { state } of nodes) course.push(nodeKindOf(open).fingerprint?.(state));
   };
   const slices = runInSlices(prepared, { observers: [{ begin: note, afterEvent: note }] }, EVENTS);
-  for (;;) {
+  // The start-up of real servers has many events, and the programs come after it.
+  for (let most = EVENTS; ; ) {
     const { done, value } = slices.next();
-    if (done !== true && value.counters.events < EVENTS) continue;
+    if (done !== true && value.isStarting && whole.world.startSeed) most = value.counters.events + EVENTS;
+    if (done !== true && value.counters.events < most) continue;
     const { nodes, now, readyAt, isStarting } = done === true ? value.world : value;
     const isFull = done !== true && (isStarting || now - readyAt < scenario.duration);
     return { nodes, course: JSON.stringify(course), isFull };

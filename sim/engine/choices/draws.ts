@@ -16,12 +16,12 @@ export interface Streams {
 }
 
 /** `actors` counts nodes and clients. Keys are created on first use. */
-export function createStreams(seed: string, actors: number): Streams {
+export function createStreams(seed: string, actors: number, linkSeed = seed): Streams {
   const made = new Map<string, number>();
-  const key = (name: string) => {
+  const key = (name: string, from = seed) => {
     let value = made.get(name);
     if (value === undefined) {
-      value = tychei(`schism/1/${seed}/${name}`).int32();
+      value = tychei(`schism/1/${from}/${name}`).int32();
       made.set(name, value);
     }
     return value;
@@ -40,7 +40,7 @@ export function createStreams(seed: string, actors: number): Streams {
       const at = from * actors + to;
       // A thousand nodes have a million links: derive each from its two ends' streams.
       if (byLink[at] === 0) {
-        byLink[at] = finish(mix(mix(key(`from/${from}`), key(`to/${to}`)), at)) | 1;
+        byLink[at] = finish(mix(mix(key(`from/${from}`, linkSeed), key(`to/${to}`, linkSeed)), at)) | 1;
       }
       return byLink[at] as number;
     },

@@ -112,6 +112,10 @@ export class NodeActions implements Effects<AnyMessage, string> {
     return this.world.config.seed;
   }
 
+  get isStarting(): boolean {
+    return this.world.isStarting;
+  }
+
   get incarnation(): number {
     return this.node.incarnation;
   }

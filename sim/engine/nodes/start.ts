@@ -1,5 +1,6 @@
 /** Starts a node from its disk, and starts the clients. */
 import { assert } from '../assert.ts';
+import { createStreams, Draws } from '../choices/draws.ts';
 import type { ClientActions } from './client-effects.ts';
 import type { NodeActions } from './effects.ts';
 import { clientName } from '../event.ts';
@@ -39,5 +40,8 @@ export function advanceStartup(world: World): void {
   if (world.violation !== null || world.config.startup?.(world) !== true) return;
   world.isStarting = false;
   world.readyAt = world.now;
+  const { config, draws } = world;
+  if (config.startSeed !== undefined)
+    world.draws = new Draws(createStreams(config.seed, world.actors), draws.strategy);
   world.director?.begin(world);
 }

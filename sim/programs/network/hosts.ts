@@ -14,6 +14,9 @@ export function hostsOf(ids: readonly NodeId[]): Hosts {
   };
 }
 
+/** Equal clusters get the same object, by which the start of a real server is found again. */
+const known = new Map<string, Hosts>();
+
 /** The hosts as the program `self` sees them. In a container, `localhost` is forwarded nowhere. */
 export function hostsFor(self: string, programs: ProgramsConfig, isContainer: boolean): Hosts {
   const shared = new Map<string, NodeId[]>();
@@ -34,7 +37,8 @@ export function hostsFor(self: string, programs: ProgramsConfig, isContainer: bo
       }
     }
   }
-  return {
+  const key = JSON.stringify([hostNames(programs), [...shared], [...forwarded]]);
+  const hosts: Hosts = known.get(key) ?? {
     ...hostsOf(hostNames(programs)),
     nodesNamed: (name) => shared.get(name) ?? [],
     forward(port) {
@@ -42,6 +46,8 @@ export function hostsFor(self: string, programs: ProgramsConfig, isContainer: bo
       return found === undefined ? null : { ...found, port: found.port || port };
     },
   };
+  known.set(key, hosts);
+  return hosts;
 }
 
 /** Where a program is known to listen; `[0]` if that is unknown. */

@@ -12,7 +12,7 @@ import { callFinally, type Called, type Finally } from './call-finally.ts';
 
 /** Extra time before a failure counts, so that retries and leases of 30 and 60 s can expire. */
 const SECOND_CHANCE_US = 90_000_000;
-const MOST_EVENTS = 200_000;
+const [MOST_EVENTS, MOST_OUTCOMES] = [200_000, 10_000];
 
 type Outcome = Called | { readonly error: unknown } | 'not quiet';
 
@@ -55,6 +55,8 @@ export class FinalCheck {
     for (const [key, world] of this.queued) {
       this.outcomes.set(key, await this.decide(world).catch((error: unknown) => ({ error })));
       this.queued.delete(key);
+      const [oldest = ''] = this.outcomes.keys();
+      if (this.outcomes.size > MOST_OUTCOMES) this.outcomes.delete(oldest);
     }
   }
 

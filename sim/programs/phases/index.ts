@@ -7,6 +7,7 @@ import { discover, plainWorld, type Discovery } from '../discover.ts';
 import { nothingRefused } from '../not-simulated.ts';
 import { isAllLinux, type NodeSpec } from '../protocol.ts';
 import { runSetup } from './setup.ts';
+import { awaitServers, startSeedOf } from './shared-start.ts';
 import { Startup } from './startup.ts';
 import type { Prepared, Role } from './state.ts';
 
@@ -58,6 +59,9 @@ export function phasesOf(
   cluster: object,
   cache: ResultCache,
 ): Pick<ProtocolEntry, 'configure' | 'awaitReady'> {
+  awaitServers(specs);
+  const hasLinux = specs.some(({ versions }) => versions[0]?.checksItself);
+  const shared = hasLinux && { startSeed: (seed: string) => `start ${startSeedOf(seed, true)}` };
   const apply = (prepared: Learned['prepared']) => {
     for (const { id, role } of specs) (role as Role).prepared = prepared.get(id);
   };
@@ -76,7 +80,8 @@ export function phasesOf(
   let known: Learned | undefined;
   let startup: Startup;
   return {
-    configure(config, scenario) {
+    configure(given, scenario) {
+      const config = { ...given, ...shared };
       if (known === undefined) {
         known = learned.get(cluster) ?? learn(plainWorld(config, scenario));
         learned.set(cluster, known);

@@ -15,6 +15,7 @@ import {
   withLayout,
 } from '../../node/index.ts';
 import { asInitialised, isInitialised, type RunningServer } from '../servers/running.ts';
+import { startSeedOf, TRIAL_SEED } from './shared-start.ts';
 import { readyPortOf, type Role } from './state.ts';
 
 /** The fields of a spec that determine what starts. */
@@ -45,8 +46,6 @@ export const placeOf = (life: Process): Place => places.get(life.id) as Place;
 export const serverOf = (life: Process): RunningServer | undefined =>
   places.get(life.id)?.spec.role?.server;
 
-export const TRIAL_SEED = 'start-up';
-
 /** More than the first process ids of a cluster span, so that a restart takes an unused one. */
 const PIDS_PER_RESTART = 20_000;
 
@@ -66,7 +65,9 @@ export function begin(
   const own = hasInit && program === last ? asInitialised(disk) : disk;
   const { isStandIn, given } = program;
   const seed = effects.choose(0x1_0000_0000);
-  const harsh = isStandIn === true ? withoutDiskBehaviours(plan) : plan;
+  // The makers of a real server have tested it on the file systems of Linux.
+  const usual = isStandIn === true ? withoutDiskBehaviours(plan) : plan;
+  const harsh = role?.server === undefined ? usual : { ...plan, linux: true as const };
   const machine = { id, hosts, seed, harsh, disk: diskAtStart(own, harsh) };
   const { incarnation = 0 } = effects;
   const settings = { env, args, ...given, ...readyPortOf(role), ...(isStandIn && { isStandIn }) };
@@ -74,7 +75,12 @@ export function begin(
   const ids = pid === undefined ? {} : { pid: pid + PIDS_PER_RESTART * (incarnation % 200) };
   const { runSeed = TRIAL_SEED } = effects;
   const run = program.checksItself && runSeed !== TRIAL_SEED && { runSeed };
-  const life = program.start({ ...options, ...ids, ...run }, place.cache);
+  const isLong = role !== undefined;
+  // The initialisation of a server is the same in all runs.
+  const startSeed = hasInit && program !== last ? 0 : startSeedOf(runSeed, isLong);
+  const isFirst = incarnation === 0 && (!isLong || effects.isStarting === true);
+  const start = program.checksItself && isFirst && { start: { seed: startSeed, isLong } };
+  const life = program.start({ ...options, ...ids, ...run, ...start }, place.cache);
   places.set(life.id, { ...place, step, before });
   return life;
 }

@@ -13,10 +13,12 @@ import { nothingRefused } from '../not-simulated.ts';
 import { programOn, programsProtocol, type NodeSpec } from '../protocol.ts';
 import { afterSteps, repliesTo } from '../../stand-ins/host.ts';
 import { StandInFork } from './ask.ts';
-import { Startup } from './startup.ts';
+import { runWhile, Startup } from './startup.ts';
 import type { Prepared, Role } from './state.ts';
 
 const LIMITS = { untilUs: 3_600_000_000, events: 1_000_000 };
+/** A real server may hold confirmed writes in its memory for this long. */
+const FLUSH_US = 1_200_000;
 
 const roleOf = ({ role }: NodeSpec) => role as Role;
 const isStandIn = ({ versions }: NodeSpec) => versions[0]?.isStandIn === true;
@@ -73,8 +75,8 @@ export function runSetup(
     try {
       const cast = setupSpecs(specs, setup, started);
       const result = resultOf(cast, worldAfter(cast, plain), started, setup);
-      const bytes = serialize(result);
-      if (bytes.length <= MOST_CACHED_BYTES) cached.store(bytes.toString('base64'));
+      const bytes = cast.some(({ role }) => role?.server) ? null : serialize(result);
+      if (bytes !== null && bytes.length <= MOST_CACHED_BYTES) cached.store(bytes.toString('base64'));
       return preparedBy(result);
     } catch (error) {
       if (!(error instanceof Needed)) throw error;
@@ -120,6 +122,10 @@ function worldAfter(cast: readonly NodeSpec[], plain: WorldConfig): World {
   startup.finish(world, LIMITS);
   if (world.violation !== null)
     throw new NotSimulatedError(`setup: ${world.violation.message}`, 'not-started');
+  if (cast.some(({ role }) => role?.server)) {
+    world.observer = null;
+    runWhile(world, world.now + FLUSH_US, () => true);
+  }
   return world;
 }
 
@@ -133,7 +139,8 @@ function resultOf(
     if (spec.role?.ready === 'client') return undefined;
     const copy = new StandInFork(world, index);
     const hasEnded = programOn(world.nodes[index])?.ended !== null;
-    const steps = isStandIn(spec) && !hasEnded ? (copy.ask('keep') as string[] | null) : null;
+    const canKeep = isStandIn(spec) && spec.role?.server === undefined && !hasEnded;
+    const steps = canKeep ? (copy.ask('keep') as string[] | null) : null;
     const disk = { ...copy.life.written() };
     syncAll(disk);
     return { steps, disk };

@@ -14,7 +14,7 @@ import type { RunningServer, ServerLog } from '../servers/running.ts';
 export interface Role {
   /** `listens`: the default. A client starts when all others are ready. */
   readonly ready: NonNullable<ProgramConfig['ready']> | 'listens' | 'client';
-  readonly after: readonly string[];
+  after: readonly string[];
   /** A real server is ready when its probes have passed, whatever `ready` says. */
   readonly server?: RunningServer;
   /** Set once, when the setup has run. */

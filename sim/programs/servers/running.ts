@@ -1,6 +1,6 @@
 /** A real server in a run: its one-time initialisation, its log and its exits. */
 import { NotSimulatedError } from '../../engine/index.ts';
-import { disks, withLayout, type Disk, type End } from '../../node/index.ts';
+import { disks, syncAll, withLayout, type Disk, type End } from '../../node/index.ts';
 import type { Probe, Server, ServerNode } from '../../stand-ins/index.ts';
 
 export interface RunningServer {
@@ -23,7 +23,12 @@ const MARK = '.initialised';
 export const isInitialised = (disk: Disk): boolean =>
   Boolean(disks.entryOf(disks.inodeOf(disk, disks.ROOT), MARK)?.inode);
 
-export const asInitialised = (disk: Disk): Disk => withLayout(disk, [{ path: `/${MARK}` }]);
+export function asInitialised(given: Disk): Disk {
+  if (isInitialised(given)) return given;
+  const disk = withLayout(given, [{ path: `/${MARK}` }]);
+  syncAll(disk);
+  return disk;
+}
 
 /** Keeps the last lines, and returns those that reports show. */
 export function readLog(state: ServerLog, { definition }: RunningServer, lines: readonly string[]) {
