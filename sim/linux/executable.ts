@@ -6,7 +6,7 @@ import { BundleError, Outputs, StoredDisk, type Executable } from '../node/index
 import { readElf } from './elf.ts';
 import { forgetHostFiles, hostBytes } from './files/host.ts';
 import { Incarnation } from './incarnation.ts';
-import { emptyStepper } from './launch.ts';
+import { emptyStepper, preloadLibrary } from './launch.ts';
 import { Machine, type Program } from './machine.ts';
 import { NodeCache } from './node-cache.ts';
 import { fileProblem, platformProblem } from './problems.ts';
@@ -37,7 +37,8 @@ export async function linuxExecutable(
   own: Partial<Omit<Program, 'path' | 'empty'>> = {},
 ): Promise<Executable> {
   const program = { ...(await openProgram(path, name)), ...own };
-  const missing = missingLibraries(program, env);
+  const libraries = librariesOf(program, env);
+  const missing = missingAmong(libraries);
   if (missing.length > 0) {
     throw new BundleError(
       `${name} needs ${missing.join(' and ')}, which the dynamic linker does not find: install ` +
@@ -46,6 +47,8 @@ export async function linuxExecutable(
   }
   NodeCache.emptyAll();
   const [nodes, { mtimeMs }] = [new Map<string, NodeCache>(), statSync(path)];
+  const isCpp = libraries.some((line) => line.includes('libstdc++'));
+  const asServer = () => isCpp ? { ...program, env: { ...program.env, LD_PRELOAD: preloadLibrary() } } : program;
   return {
     folders: [program.cwd],
     // An executable does not show whether it prints reports. Without any, these checks are idle.
@@ -57,7 +60,7 @@ export async function linuxExecutable(
       const [caches, key] = options.isStandIn
         ? [servers, JSON.stringify([path, mtimeMs, options.id, options.args])]
         : [nodes, options.id];
-      const cache = caches.get(key) ?? new NodeCache(program, nameOf);
+      const cache = caches.get(key) ?? new NodeCache(options.isStandIn ? asServer() : program, nameOf);
       caches.set(key, cache);
       return new Incarnation({ cache, ...cache.begin(options) });
     },
@@ -65,10 +68,14 @@ export async function linuxExecutable(
 }
 
 /** Asks the GNU linker on the model, as `ldd` does on the host. The program does not run. */
-function missingLibraries(program: Program, env: Variables): string[] {
+function librariesOf(program: Program, env: Variables): string[] {
   const elf = readElf(hostBytes(realpathSync(program.path)));
   if ('problem' in elf || elf.interpreter?.includes('ld-linux') !== true) return [];
-  const names = linesOf(program, [], { ...env, LD_TRACE_LOADED_OBJECTS: '1' }).map((line) =>
+  return linesOf(program, [], { ...env, LD_TRACE_LOADED_OBJECTS: '1' });
+}
+
+function missingAmong(libraries: readonly string[]): string[] {
+  const names = libraries.map((line) =>
     /(\S+) => not found|version `(\S+)' not found/.exec(line),
   );
   return [...new Set(names.flatMap((found) => found?.[1] ?? found?.[2] ?? []))];

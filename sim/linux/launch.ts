@@ -42,6 +42,13 @@ function settings(): Buffer {
   return Buffer.concat([bounds, table]);
 }
 
+const needsCompiler = (why: string) =>
+  `a Linux executable needs a C compiler once (${why}): apt-get install gcc libc6-dev, or set CC`;
+
+/** For `LD_PRELOAD`; see preload/preload.c. */
+export const preloadLibrary = (): string =>
+  compiledC('sim/linux/preload', 'preload.so', ['-O2', '-shared', '-fpic', '-ldl'], needsCompiler);
+
 let first: Promise<Stepper> | null = null;
 
 /** Rejects with a `NativeError` if this machine cannot run it. */
@@ -54,14 +61,7 @@ export function emptyStepper(): Promise<Stepper> {
 }
 
 async function launch(): Promise<Stepper> {
-  const path = compiledC(
-    'sim/linux/native',
-    'stepper',
-    FLAGS,
-    (why) =>
-      `a Linux executable needs a C compiler once (${why}): ` +
-      'apt-get install gcc libc6-dev, or set CC',
-  );
+  const path = compiledC('sim/linux/native', 'stepper', FLAGS, needsCompiler);
   const child = spawn(path, [], { stdio: ['pipe', 'pipe', 'ignore'], env: {} });
   const greeting = await new Promise<Buffer>((resolve, reject) => {
     const refuse = (why: string) => reject(cannotRun(path, why));

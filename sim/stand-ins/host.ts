@@ -4,6 +4,7 @@ export type { Statement } from './postgres-server/statements.ts';
 export { decode, encode, errorField, int32, textAt } from './postgres/messages.ts';
 export type { EtcdView } from './real/etcd.ts';
 export { servers } from './real/index.ts';
+export type { MongodbView } from './real/mongodb.ts';
 export type { NatsView } from './real/nats.ts';
 export { redisView } from './redis/view.ts';
 export { afterSteps, repliesTo } from './servers/after-setup.ts';

@@ -3,6 +3,8 @@ import { httpOptions, type HttpRoutes } from './http/options.ts';
 import { mqttOptions, type MqttOptions } from './mqtt/options.ts';
 import { postgresOptions, type PostgresOptions } from './postgres/options.ts';
 import { etcdOptions, type EtcdOptions } from './real/etcd.ts';
+import { mongodbOptions, type MongodbOptions } from './real/mongodb.ts';
+import { mysqlOptions, type MysqlOptions } from './real/mysql.ts';
 import { natsOptions, type NatsOptions } from './real/nats.ts';
 import { redisOptions, type RedisOptions } from './redis/options.ts';
 import { s3Options, type S3Options } from './s3/options.ts';
@@ -21,7 +23,9 @@ export interface StandIn {
 export const standIns = {
   etcd: etcdOptions,
   http: httpOptions,
+  mongodb: mongodbOptions,
   mqtt: mqttOptions,
+  mysql: mysqlOptions,
   nats: natsOptions,
   postgres: postgresOptions,
   redis: redisOptions,
@@ -82,4 +86,16 @@ export const etcd = (options: EtcdOptions = {}): StandIn => ({
 export const nats = (options: NatsOptions = {}): StandIn => ({
   standIn: 'nats',
   options: natsOptions.parse(options),
+});
+
+/** The installed MariaDB or MySQL. With `count`, a primary and its replicas. */
+export const mysql = (options: MysqlOptions = {}): StandIn => ({
+  standIn: 'mysql',
+  options: mysqlOptions.parse(options),
+});
+
+/** The installed MongoDB. With `count`, a replica set. */
+export const mongodb = (options: MongodbOptions = {}): StandIn => ({
+  standIn: 'mongodb',
+  options: mongodbOptions.parse(options),
 });

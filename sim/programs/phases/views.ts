@@ -1,6 +1,6 @@
 /** The objects that `finally` gets for the stand-ins. They call `stand-ins/questions.ts`. */
 import type { Plain } from '../../engine/index.ts';
-import { redisView, type EtcdView, type NatsView } from '../../stand-ins/host.ts';
+import { redisView, type EtcdView, type MongodbView, type NatsView } from '../../stand-ins/host.ts';
 import { QuestionError } from './ask.ts';
 import { s3View, smtpView, type S3View, type SmtpView } from './mail-and-s3-views.ts';
 import { postgresView, type PostgresView } from './postgres-view.ts';
@@ -30,7 +30,7 @@ interface RedisView {
 }
 
 /** A host name does not determine its stand-in, so this type has the members of all of them. */
-export type StandInView = PostgresView & S3View & RedisView & SmtpView & EtcdView & NatsView;
+export type StandInView = PostgresView & S3View & RedisView & SmtpView & EtcdView & NatsView & MongodbView;
 
 /** By the name of the stand-in. */
 const views: Readonly<Record<string, (ask: Ask) => object>> = {

@@ -1,0 +1,15 @@
+# yaml-language-server: $schema=../../schema/scenario.schema.json
+name: MongoDB keeps a write that a majority has confirmed
+description: >
+  The cure for mongodb.yaml.
+programs:
+  db:
+    run: mongodb
+    count: 3
+    options:
+      # The default timeout of ten seconds needs longer runs.
+      settings: { electionTimeoutMillis: 1500, heartbeatIntervalMillis: 500 }
+  app: { run: ./clients/mongodb-counter.ts, env: { W: majority } }
+always: ./clients/rules.ts
+faults: { partition: [db] }
+duration: 10s

@@ -1,0 +1,16 @@
+# yaml-language-server: $schema=../../schema/scenario.schema.json
+name: 'MongoDB rolls back a write with w: 1'
+description: >
+  A primary that is cut off confirms a write that the next primary lacks. It needs
+  `micromamba install -c conda-forge mongodb`.
+programs:
+  db:
+    run: mongodb
+    count: 3
+    options:
+      # The default timeout of ten seconds needs longer runs.
+      settings: { electionTimeoutMillis: 1500, heartbeatIntervalMillis: 500 }
+  app: { run: ./clients/mongodb-counter.ts, env: { W: '1' } }
+always: ./clients/rules.ts
+faults: { partition: [db] }
+duration: 10s
