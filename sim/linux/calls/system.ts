@@ -14,12 +14,13 @@ import { processOf } from './children.ts';
 // prettier-ignore
 export const ABSENT_CALLS = [
   'clone3', 'rseq', 'statx', 'io_uring_setup', 'pkey_alloc', 'pidfd_open', 'get_mempolicy',
-  'copy_file_range', 'memfd_create', 'openat2',
+  'set_mempolicy', 'copy_file_range', 'memfd_create', 'openat2',
 ];
 
 const PR = {
   SET_NAME: 15,
   GET_NAME: 16,
+  CAPBSET_READ: 23,
   SET_THP_DISABLE: 41,
   GET_THP_DISABLE: 42,
   SET_VMA: 0x5356_4d41,
@@ -29,6 +30,7 @@ const [LAST_RESOURCE, UNLIMITED, ALL_PROCESSORS] = [15, -1, (1 << PROCESSORS) - 
 const [SCHED_FIFO, SCHED_RR, PRIO_PROCESS, PRIO_USER] = [1, 2, 0, 2];
 /** Registering for the expedited private barrier, with and without a sync of the cores, and it. */
 const BARRIERS = 0b111_1000;
+const LAST_CAPABILITY = 40;
 const CAPABILITY_VERSIONS = [0x1998_0330, 0x2007_1026, 0x2008_0522];
 
 const amount = (limit: number) => (limit < 0 ? Infinity : limit);
@@ -126,6 +128,8 @@ export const systemCalls = {
         const name = Buffer.from(thread.name || basename(executable)).subarray(0, NAME_SIZE - 1);
         return give(thread, address, Buffer.concat([name], NAME_SIZE));
       }
+      case PR.CAPBSET_READ:
+        return address >>> 0 > LAST_CAPABILITY ? E.INVAL : 1;
       // Linux can be built without huge pages and without names for mappings.
       case PR.SET_THP_DISABLE:
       case PR.GET_THP_DISABLE:

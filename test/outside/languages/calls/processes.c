@@ -49,6 +49,7 @@ void threads(void) {
   long base;
   CALL(arch_prctl, ARCH_GET_FS, &base), SHOW(base == (long)pthread_self()), SHOW(TRY(gettid) == TRY(getpid));
   SHOW(TRY(set_tid_address, &word) == gettid()), CALL(set_robust_list, text, 1), CALL(sched_yield);
+  TRY(prctl, PR_CAPBSET_READ, 1), TRY(prctl, PR_CAPBSET_READ, 99);
   CALL(prctl, PR_SET_NAME, "a name that is too long"), CALL(prctl, PR_GET_NAME, empty()), TEXT(text);
   CALL(membarrier, MEMBARRIER_CMD_REGISTER_PRIVATE_EXPEDITED, 0), CALL(membarrier, MEMBARRIER_CMD_PRIVATE_EXPEDITED, 0);
 }
