@@ -48,7 +48,8 @@ export async function linuxExecutable(
   NodeCache.emptyAll();
   const [nodes, { mtimeMs }] = [new Map<string, NodeCache>(), statSync(path)];
   const isCpp = libraries.some((line) => line.includes('libstdc++'));
-  const asServer = () => isCpp ? { ...program, env: { ...program.env, LD_PRELOAD: preloadLibrary() } } : program;
+  const asServer = () =>
+    isCpp ? { ...program, env: { ...program.env, LD_PRELOAD: preloadLibrary() } } : program;
   return {
     folders: [program.cwd],
     // An executable does not show whether it prints reports. Without any, these checks are idle.
@@ -60,7 +61,8 @@ export async function linuxExecutable(
       const [caches, key] = options.isStandIn
         ? [servers, JSON.stringify([path, mtimeMs, options.id, options.args])]
         : [nodes, options.id];
-      const cache = caches.get(key) ?? new NodeCache(options.isStandIn ? asServer() : program, nameOf);
+      const cache =
+        caches.get(key) ?? new NodeCache(options.isStandIn ? asServer() : program, nameOf);
       caches.set(key, cache);
       return new Incarnation({ cache, ...cache.begin(options) });
     },
@@ -75,9 +77,7 @@ function librariesOf(program: Program, env: Variables): string[] {
 }
 
 function missingAmong(libraries: readonly string[]): string[] {
-  const names = libraries.map((line) =>
-    /(\S+) => not found|version `(\S+)' not found/.exec(line),
-  );
+  const names = libraries.map((line) => /(\S+) => not found|version `(\S+)' not found/.exec(line));
   return [...new Set(names.flatMap((found) => found?.[1] ?? found?.[2] ?? []))];
 }
 

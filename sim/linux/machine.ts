@@ -159,7 +159,8 @@ export class Machine {
     // removes an event, later steps keep their order of threads.
     const { seed: own, start } = options;
     // All nodes have the same seed for their start.
-    const seed = kind === 'start' || own === start?.seed ? mixString(mixNumber(1, own), options.id) : own;
+    const seed =
+      kind === 'start' || own === start?.seed ? mixString(mixNumber(1, own), options.id) : own;
     kernel.schedule.state = mix(mixNumber(seed, steady), 1);
     // Steps may have the same time, and must not get the same random bytes.
     kernel.entropy.state = mix(

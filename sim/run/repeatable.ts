@@ -127,10 +127,10 @@ function runBeginning(open: Subject): Beginning {
   };
   const slices = runInSlices(prepared, { observers: [{ begin: note, afterEvent: note }] }, EVENTS);
   // The start-up of real servers has many events, and the programs come after it.
-  for (let most = EVENTS; ; ) {
+  for (let most = whole.world.startSeed ? undefined : EVENTS; ;) {
     const { done, value } = slices.next();
-    if (done !== true && value.isStarting && whole.world.startSeed) most = value.counters.events + EVENTS;
-    if (done !== true && value.counters.events < most) continue;
+    if (done !== true && value.counters.events < (most ??= value.counters.events + EVENTS))
+      continue;
     const { nodes, now, readyAt, isStarting } = done === true ? value.world : value;
     const isFull = done !== true && (isStarting || now - readyAt < scenario.duration);
     return { nodes, course: JSON.stringify(course), isFull };

@@ -40,7 +40,8 @@ export function createStreams(seed: string, actors: number, linkSeed = seed): St
       const at = from * actors + to;
       // A thousand nodes have a million links: derive each from its two ends' streams.
       if (byLink[at] === 0) {
-        byLink[at] = finish(mix(mix(key(`from/${from}`, linkSeed), key(`to/${to}`, linkSeed)), at)) | 1;
+        byLink[at] =
+          finish(mix(mix(key(`from/${from}`, linkSeed), key(`to/${to}`, linkSeed)), at)) | 1;
       }
       return byLink[at] as number;
     },

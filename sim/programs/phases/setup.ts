@@ -76,7 +76,8 @@ export function runSetup(
       const cast = setupSpecs(specs, setup, started);
       const result = resultOf(cast, worldAfter(cast, plain), started, setup);
       const bytes = cast.some(({ role }) => role?.server) ? null : serialize(result);
-      if (bytes !== null && bytes.length <= MOST_CACHED_BYTES) cached.store(bytes.toString('base64'));
+      if (bytes !== null && bytes.length <= MOST_CACHED_BYTES)
+        cached.store(bytes.toString('base64'));
       return preparedBy(result);
     } catch (error) {
       if (!(error instanceof Needed)) throw error;

@@ -30,7 +30,13 @@ interface RedisView {
 }
 
 /** A host name does not determine its stand-in, so this type has the members of all of them. */
-export type StandInView = PostgresView & S3View & RedisView & SmtpView & EtcdView & NatsView & MongodbView;
+export type StandInView = PostgresView &
+  S3View &
+  RedisView &
+  SmtpView &
+  EtcdView &
+  NatsView &
+  MongodbView;
 
 /** By the name of the stand-in. */
 const views: Readonly<Record<string, (ask: Ask) => object>> = {

@@ -120,7 +120,8 @@ export const mongodbServer: Server<Options> = {
   logLine(line) {
     const [, level, text = ''] = /"s":"(\w)".*?"msg":"(.*?)"[,}]/.exec(line) ?? [];
     if (level === 'F') return text;
-    const [, state] = /state transition","attr":\{"newState":"(PRIMARY|SECONDARY|ROLLBACK)"/.exec(line) ?? [];
+    const [, state] =
+      /state transition","attr":\{"newState":"(PRIMARY|SECONDARY|ROLLBACK)"/.exec(line) ?? [];
     return state === undefined ? null : `became ${state}`;
   },
 };

@@ -2,8 +2,7 @@
 
 type Row = Record<string, unknown>;
 export type Result =
-  | { readonly rows: Row[]; readonly changed?: number }
-  | { readonly error: string };
+  { readonly rows: Row[]; readonly changed?: number } | { readonly error: string };
 
 const [OK, NULL, EOF, ERROR] = [0, 0xfb, 0xfe, 0xff];
 // prettier-ignore
@@ -24,7 +23,7 @@ export function packetOf(sequence: number, payload: Buffer): Buffer {
 /** The payloads of the complete packets. */
 export function packetsIn(bytes: Buffer): Buffer[] {
   const packets: Buffer[] = [];
-  for (let at = 0; at + HEADER <= bytes.length; ) {
+  for (let at = 0; at + HEADER <= bytes.length;) {
     const end = at + HEADER + bytes.readUIntLE(at, 3);
     if (end > bytes.length) break;
     packets.push(bytes.subarray(at + HEADER, end));
@@ -93,7 +92,12 @@ export interface Column {
 }
 
 /** Rows have the text format, unless `readRow` says otherwise. */
-export function resultOf(reply: Buffer, skipped = 0, hasFirstEof = true, readRow = textRow): Result {
+export function resultOf(
+  reply: Buffer,
+  skipped = 0,
+  hasFirstEof = true,
+  readRow = textRow,
+): Result {
   const error = packetsIn(reply).find((packet) => packet[0] === ERROR);
   if (error !== undefined) return { error: error.toString('utf8', 3).replace(/^#\w{5}/, '') };
   const packets = packetsIn(reply).slice(skipped);
@@ -105,8 +109,11 @@ export function resultOf(reply: Buffer, skipped = 0, hasFirstEof = true, readRow
     // The last twelve bytes have a fixed layout.
     return { name, type: packet.at(-6) ?? 0, isBinary: packet.at(-12) === BINARY };
   });
-  const rowOf = (values: unknown[]) => Object.fromEntries(columns.map(({ name }, i) => [name, values[i]]));
-  return { rows: (rowPackets(packets, hasFirstEof) ?? []).map((row) => rowOf(readRow(row, columns))) };
+  const rowOf = (values: unknown[]) =>
+    Object.fromEntries(columns.map(({ name }, i) => [name, values[i]]));
+  return {
+    rows: (rowPackets(packets, hasFirstEof) ?? []).map((row) => rowOf(readRow(row, columns))),
+  };
 }
 
 function textRow(packet: Buffer, columns: readonly Column[]): unknown[] {
@@ -130,7 +137,11 @@ function literalOf(value: unknown): string {
   if (value instanceof Uint8Array) return `X'${Buffer.from(value).toString('hex')}'`;
   if (value instanceof Date) return `'${value.toISOString().slice(0, -1).replace('T', ' ')}'`;
   if (typeof value === 'string') return `'${value.replaceAll('\\', '\\\\').replaceAll("'", "''")}'`;
-  return typeof value === 'bigint' ? String(value) : typeof value === 'object' ? literalOf(JSON.stringify(value)) : JSON.stringify(value);
+  return typeof value === 'bigint'
+    ? String(value)
+    : typeof value === 'object'
+      ? literalOf(JSON.stringify(value))
+      : JSON.stringify(value);
 }
 
 /** Replaces each `?` outside quotes. */

@@ -35,7 +35,10 @@ const loginTo = (node: ServerNode<Options>, database?: string) =>
 /** As in the official images: system tables, and then the SQL on a server without a port. */
 function initScript(node: ServerNode<Options>): string {
   const [install, client] = isMaria(node)
-    ? [`mariadb-install-db ${CONFIG} --auth-root-authentication-method=normal --skip-test-db --cross-bootstrap --basedir="$base" >/dev/null`, 'mariadb']
+    ? [
+        `mariadb-install-db ${CONFIG} --auth-root-authentication-method=normal --skip-test-db --cross-bootstrap --basedir="$base" >/dev/null`,
+        'mariadb',
+      ]
     : [`"$0" ${CONFIG} --initialize-insecure`, 'mysql'];
   const stopped = isMaria(node) ? '--skip-slave-start' : '--skip-replica-start';
   return `set -e
@@ -55,7 +58,10 @@ function primarySql({ options }: ServerNode<Options>): string[] {
   const databases = databasesOf(options).map(quoted);
   const account = (who: string, host: string, secret: string, ...places: string[]) => [
     withParameters('CREATE USER IF NOT EXISTS ?@? IDENTIFIED BY ?', [who, host, secret]),
-    ...places.map((place) => `GRANT ALL ON ${place}.* TO ${withParameters('?@?', [who, host])} WITH GRANT OPTION`),
+    ...places.map(
+      (place) =>
+        `GRANT ALL ON ${place}.* TO ${withParameters('?@?', [who, host])} WITH GRANT OPTION`,
+    ),
   ];
   return [
     "CREATE USER 'replica'@'%'",
@@ -134,7 +140,10 @@ export const mysqlServer: Server<Options> = {
     async query(sql: string, parameters: unknown[] = [], where: { database?: string } = {}) {
       const exchange = connect(node.options.port);
       const ask = (request: Buffer, skipped = 0) => {
-        const result = resultOf(exchange(request, (reply) => isComplete(reply, skipped)), skipped);
+        const result = resultOf(
+          exchange(request, (reply) => isComplete(reply, skipped)),
+          skipped,
+        );
         return 'error' in result ? refuse(`${result.error}, in: ${sql}`) : result.rows;
       };
       ask(loginTo(node, where.database ?? databasesOf(node.options)[0]), 1);
@@ -143,6 +152,8 @@ export const mysqlServer: Server<Options> = {
   }),
   logLine: (line) =>
     /\[ERROR\] (.*)/.exec(line)?.[1] ??
-    /(?:Starting (?:XA )?crash recovery|\d+ transaction\(s\) which must be rolled back)/.exec(line)?.[0] ??
+    /(?:Starting (?:XA )?crash recovery|\d+ transaction\(s\) which must be rolled back)/.exec(
+      line,
+    )?.[0] ??
     null,
 };
