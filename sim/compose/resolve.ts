@@ -125,7 +125,7 @@ export function resolvePrograms(
 export const filesOf = ({ steps }: Resolved): string[] =>
   [...steps.values()]
     .flat()
-    .flatMap(({ file, preloads }) => (file === waitFile ? [] : [...preloads, file]));
+    .flatMap(({ file, preloads, isInstalled }) => (file === waitFile || isInstalled ? [] : [...preloads, file]));
 
 function launchOf(
   name: string,
@@ -154,7 +154,7 @@ function launchOf(
       ? { ...container.command, value: [...container.command.value, ...args] }
       : { value: `${run} ${joinWords(args)}`, place };
   const before = found.problems.size;
-  const launch = readLaunch(command, start, found);
+  const launch = readLaunch(command, { ...start, isOwn: run !== service?.outline.run }, found);
   if (launch.frontEnd !== undefined) {
     found.problem(place, `${launch.frontEnd} is a server for development: run the built service`);
   } else if (launch.steps.length === 0 && launch.sql.length > 0) {

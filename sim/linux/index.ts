@@ -3,4 +3,4 @@ export { linuxExecutable, outputOf } from './executable.ts';
 export { hostDifferences } from './host-facts.ts';
 export type { Missing } from './machine.ts';
 export { installedCommand, isForLinux } from './recognize.ts';
-export { USUAL_PATH } from './variables.ts';
+export { realCommand, USUAL_PATH } from './variables.ts';

@@ -2,7 +2,7 @@
 import { spawnSync } from 'node:child_process';
 import { existsSync } from 'node:fs';
 import { homedir } from 'node:os';
-import { dirname, isAbsolute, join } from 'node:path';
+import { basename, dirname, isAbsolute, join } from 'node:path';
 import { folderWith, headOf, hostPath, isExecutable } from './recognize.ts';
 
 export const USUAL_PATH = ['/usr/local/bin', '/usr/bin', '/bin'];
@@ -23,6 +23,9 @@ function behindShim(folder: string, command: string, cwd: string): string {
   return isAbsolute(real) && isExecutable(real) ? dirname(real) : folder;
 }
 
+export const realCommand = (path: string, cwd: string): string =>
+  join(behindShim(dirname(path), basename(path), cwd), basename(path));
+
 /** A node does not inherit PATH. A script gets those folders that hold the commands it names. */
 function searchPathFor(head: string, cwd: string): string {
   const [first = ''] = head.split('\n');
@@ -40,10 +43,11 @@ function searchPathFor(head: string, cwd: string): string {
   return [...new Set([...needed, ...USUAL_PATH])].join(':');
 }
 
-/** A Python script also finds what `pip install --user` has installed. */
+/** Python also finds what `pip install --user` has installed. */
 export function variablesFor(path: string): Record<string, string> {
   const [head, userBase] = [headOf(path) ?? '', join(homedir(), '.local')];
-  const hasPackages = /^#![^]*python/.test(head) && existsSync(join(userBase, 'lib'));
+  const isPython = /^#![^]*python/.test(head) || basename(path).startsWith('python');
+  const hasPackages = isPython && existsSync(join(userBase, 'lib'));
   const PATH = searchPathFor(head, dirname(path));
   return { PATH, ...(hasPackages && { PYTHONUSERBASE: userBase }) };
 }

@@ -1,8 +1,8 @@
 /** Chooses what runs a user's program: the simulated Node.js, the real one, or only Linux. */
 import { existsSync, realpathSync } from 'node:fs';
-import { dirname, join } from 'node:path';
+import { basename, dirname, join } from 'node:path';
 import type { Step } from '../compose/index.ts';
-import { isForLinux, linuxExecutable, USUAL_PATH, type Missing } from '../linux/index.ts';
+import { isForLinux, linuxExecutable, realCommand, USUAL_PATH, type Missing } from '../linux/index.ts';
 import { BundleError, compileCommand, compileProgram, EXIT, foldersOf } from '../node/index.ts';
 import { nodeOptionsFor, sourceOf } from '../node/index.ts';
 import type { End, Executable, Exit, Placed } from '../node/index.ts';
@@ -33,12 +33,23 @@ export async function ownExecutable(own: Own): Promise<Executable> {
     const place = { cwd, layout: hostLayout(mounts, cwd, file) };
     return { ...(await linuxExecutable(file, name, env, place)), given: { env, args: step.args } };
   }
-  if (runtime === undefined)
+  // A command's processes share a disk, so all of them run on Linux if one has to.
+  if (runtime === undefined && steps?.some(({ isInstalled }) => isInstalled) !== true)
     return steps === undefined ? compileProgram(file, { env, args }) : compileCommand(steps);
   const all = [];
   for (const step of steps ?? [{ file, args, env, preloads: [], cwd: foldersOf(file)[0] }])
-    all.push({ ...(await onRealNode(step, program, mounts)), onFailure: step.onFailure });
+  {
+    const start = 'isInstalled' in step ? installed(step, mounts) : onRealNode(step, program, mounts);
+    all.push({ ...(await start), onFailure: step.onFailure });
+  }
   return { ...(all.pop() as Executable), before: all };
+}
+
+async function installed({ file, args, env, ...step }: Step, mounts: Mounts): Promise<Executable> {
+  const cwd = realpathSync(step.cwd);
+  const real = realCommand(file, cwd);
+  const place = { cwd, layout: hostLayout(mounts, cwd, real) };
+  return { ...(await linuxExecutable(real, basename(file), env, place)), given: { env, args } };
 }
 
 /** On Linux a project stays at its own path. `/app` and the paths of its container link there. */

@@ -141,7 +141,7 @@ test.each([
   ['npm run built', 'package.json:11: there is no file dist/main: build the project first'],
   ['npm run strat', 'package.json has no script "strat"; did you mean start?'],
   ['npm run loop', 'package.json:9: the command calls itself without end'],
-  ['python app.py', 'python is not a Node program'],
+  ['cobol app.cob', 'cobol is not a Node program'],
   ['node first & node server', 'a program is one process'],
   ['node --env-file=b.env server', 'there is no env file b.env'],
   ['node "server', 'the command cannot be parsed'],

@@ -1,6 +1,6 @@
 /** Resolves a command into the Node processes that it would start, one after the other. */
-import { basename, resolve } from 'node:path';
-import { isFile } from '../../io/index.ts';
+import { basename, delimiter, isAbsolute, join, resolve } from 'node:path';
+import { isFile, peek } from '../../io/index.ts';
 import { own, readText, shown, type Findings } from '../findings.ts';
 import type { Written } from '../image/dockerfile.ts';
 import type { Locate } from '../image/files.ts';
@@ -15,11 +15,13 @@ import { CommandError, expectKnown } from './words.ts';
 interface Start extends Pick<Call, 'env' | 'cwd'> {
   /** Left out, the command runs outside of a container. */
   readonly locate?: Locate | undefined;
+  /** The user has written the command, so it may name what is installed on this machine. */
+  readonly isOwn?: boolean;
 }
 
 /** Mistakes are added to `found`. */
 export function readLaunch({ value, place }: Written, start: Start, found: Findings): Launch {
-  const shell = new Reader(start.locate, found);
+  const shell = new Reader(start, found);
   const call = { env: start.env, cwd: start.cwd, place };
   try {
     if (typeof value === 'string') shell.line(value, call);
@@ -46,10 +48,12 @@ class Reader implements Shell {
   readonly locate: Locate;
   readonly isContainer: boolean;
   readonly found: Findings;
+  private readonly isOwn: boolean;
   private depth = 0;
   private calls = 0;
 
-  constructor(locate: Locate | undefined, found: Findings) {
+  constructor({ locate, isOwn = false }: Start, found: Findings) {
+    this.isOwn = isOwn;
     this.locate = locate ?? ((path) => [path]);
     this.isContainer = locate !== undefined;
     this.found = found;
@@ -89,6 +93,8 @@ class Reader implements Shell {
       : (findBin(basename(command), this.folders(call)) ??
         onPath.map((one) => this.find(one, call)).find((one) => one?.endsWith('.sh')));
     if (file === undefined) {
+      if (this.isOwn && this.depth === 1 && !isPath && this.runInstalled(command, args, call))
+        return true;
       throw new CommandError(
         isPath
           ? `there is no file ${command}`
@@ -103,6 +109,17 @@ class Reader implements Shell {
       throw new CommandError(`${command} is neither a Node program nor a shell script`);
     }
     runNode(['--', file, ...args], call, this, file);
+    return true;
+  }
+
+  /** False unless it is on `PATH`. A Node program has to be a package of the project. */
+  private runInstalled(command: string, args: readonly string[], call: Call): boolean {
+    const folders = (process.env['PATH'] ?? '').split(delimiter).filter(isAbsolute);
+    const file = folders.map((folder) => join(folder, command)).find(isFile);
+    if (file === undefined) return false;
+    if (/^#!.*\bnode\b/.test(Buffer.from(peek(file) ?? []).toString('latin1'))) return false;
+    const [cwd = call.cwd] = this.folders(call);
+    this.steps.push({ file, args, env: call.env, preloads: [], cwd, isInstalled: true });
     return true;
   }
 

@@ -4,7 +4,7 @@ import type { Env, Findings } from '../findings.ts';
 import type { Locate } from '../image/files.ts';
 import type { Script } from '../image/sql.ts';
 
-/** One Node process. Its paths are those of this machine. */
+/** One process. Its paths are those of this machine. */
 export interface Step {
   readonly file: string;
   readonly args: readonly string[];
@@ -13,6 +13,8 @@ export interface Step {
   readonly preloads: readonly string[];
   /** The other flags of `node`, which only the real one applies. */
   readonly flags?: readonly string[];
+  /** The file is an installed command such as `python3`, and no Node program. */
+  readonly isInstalled?: true;
   readonly cwd: string;
   /** The index of the step that follows if this one fails; left out, the command fails. */
   onFailure?: number;
