@@ -125,7 +125,9 @@ export function resolvePrograms(
 export const filesOf = ({ steps }: Resolved): string[] =>
   [...steps.values()]
     .flat()
-    .flatMap(({ file, preloads, isInstalled }) => (file === waitFile || isInstalled ? [] : [...preloads, file]));
+    .flatMap(({ file, preloads, isInstalled }) =>
+      file === waitFile || isInstalled ? [] : [...preloads, file],
+    );
 
 function launchOf(
   name: string,

@@ -2,7 +2,13 @@
 import { existsSync, realpathSync } from 'node:fs';
 import { basename, dirname, join } from 'node:path';
 import type { Step } from '../compose/index.ts';
-import { isForLinux, linuxExecutable, realCommand, USUAL_PATH, type Missing } from '../linux/index.ts';
+import {
+  isForLinux,
+  linuxExecutable,
+  realCommand,
+  USUAL_PATH,
+  type Missing,
+} from '../linux/index.ts';
 import { BundleError, compileCommand, compileProgram, EXIT, foldersOf } from '../node/index.ts';
 import { nodeOptionsFor, sourceOf } from '../node/index.ts';
 import type { End, Executable, Exit, Placed } from '../node/index.ts';
@@ -37,9 +43,9 @@ export async function ownExecutable(own: Own): Promise<Executable> {
   if (runtime === undefined && steps?.some(({ isInstalled }) => isInstalled) !== true)
     return steps === undefined ? compileProgram(file, { env, args }) : compileCommand(steps);
   const all = [];
-  for (const step of steps ?? [{ file, args, env, preloads: [], cwd: foldersOf(file)[0] }])
-  {
-    const start = 'isInstalled' in step ? installed(step, mounts) : onRealNode(step, program, mounts);
+  for (const step of steps ?? [{ file, args, env, preloads: [], cwd: foldersOf(file)[0] }]) {
+    const start =
+      'isInstalled' in step ? installed(step, mounts) : onRealNode(step, program, mounts);
     all.push({ ...(await start), onFailure: step.onFailure });
   }
   return { ...(all.pop() as Executable), before: all };

@@ -49,7 +49,9 @@ function change({ kernel }: Thread, { inode }: Status, fields: Partial<Inode>): 
 }
 
 const changeMode = (thread: Thread, status: Status, mode: number) =>
-  change(thread, status, { mode: mode & 0o7777 });
+  change(thread, status, {
+    mode: (mode & 0o7777) | ((status.mode & S.SOCK) === S.SOCK ? S.SOCK : 0),
+  });
 
 const changeOwner = (_status: Status, ...ids: number[]) =>
   ids.every((id) => (id | 0) === -1 || (id | 0) === USER) ? 0 : E.PERM;

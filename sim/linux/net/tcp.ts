@@ -87,6 +87,7 @@ export class TcpSocket extends InetSocket implements LinkEnd {
     if (this.backlog !== null) this.stopListening(kernel);
     this.link?.close(true);
     this.link = this.remote = null;
+    if (this.own === null) this.local = { host: this.wildcard, port: 0 };
     this.isDialling = this.hasFailed = this.hasFin = this.isReadShut = this.isWriteShut = false;
     this.size = this.queue.length = 0;
     return 0;

@@ -38,6 +38,7 @@ export class UdpSocket extends InetSocket {
 
   send(_thread: Thread, { bytes, address }: Message): number {
     const { network } = this;
+    if (this.own === null && this.claim(this.local) < 0) return E.AGAIN;
     const target = address === undefined ? this.remote : this.destination(address);
     if (target === null) return E.DESTADDRREQ;
     const { host, port } = target;
@@ -49,7 +50,6 @@ export class UdpSocket extends InetSocket {
     if (owner === null && (BROADCAST.test(host) || MULTICAST.test(host)))
       notModelled('broadcast and multicast: send to each node by its name');
     if (this.error !== 0 || this.isWriteShut) return this.takeError() || E.PIPE;
-    if (this.own === null && this.claim(this.local) < 0) return E.AGAIN;
     const datagram = { port, from: this.local.port, data: bytes.toString('latin1') };
     if (host === NAME_SERVER.host && port === NAME_SERVER.port) {
       const data = answer(network, bytes)?.toString('latin1');

@@ -13,7 +13,7 @@ import { isSkipped, missingC } from './nodes.ts';
 // prettier-ignore
 const parts = [
   'files', 'folders', 'pipes', 'polling', 'sockets', 'signals', 'timers', 'threads', 'processes',
-  'memory', 'machine', 'disk',
+  'memory', 'machine', 'disk', 'tcp', 'udp', 'local',
 ];
 const program = join(temporaryFolder(), 'calls');
 const onLinux = (part: string) =>

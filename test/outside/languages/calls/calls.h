@@ -46,4 +46,4 @@ void interrupt_often(int is_on);     // SIGALRM every 5 ms, caught without SA_RE
 void ended(int pid);
 long now_ms(void);
 void files(void), folders(void), pipes(void), polling(void), sockets(void), signals(void), timers(void);
-void threads(void), processes(void), memory(void), machine(void), disk(void);
+void threads(void), processes(void), memory(void), machine(void), disk(void), tcp(void), udp(void), local(void);
