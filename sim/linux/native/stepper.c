@@ -194,7 +194,7 @@ static int emulate_rdtsc(greg_t *r) {
   return 1;
 }
 
-// A thread that computes for long is single-stepped for a while. If its registers at the lowest address of a loop repeat
+// A thread that computes for long is single-stepped for a while. If its registers at each step of a loop repeat
 // from round to round, it only waits for another thread. A round may pass that address several times, as when it takes
 // two locks. Stopping it at the least of those states is the same whenever the watch began, so runs stay deterministic.
 enum { WATCHED_STEPS_PER_TICK = 400, EQUAL_ROUNDS = 8, MOST_VISITS = 12 };
@@ -202,9 +202,10 @@ static struct { long steps_left, rounds, visits; unsigned long lowest, least, ro
 
 static int is_spinning(const greg_t *r, const long *fpu) {
   watch.steps_left--;
-  if ((unsigned long)r[REG_RIP] > watch.lowest) return 0;
   unsigned long state = r[REG_EFL] & ARITHMETIC_FLAGS;
   for (int i = 0; i < REG_EFL; i++) state = state * 1000003 + r[i];
+  // Every step counts, because a loop that works may keep its counter in memory while it passes the lowest address.
+  if ((unsigned long)r[REG_RIP] > watch.lowest) return watch.round = watch.round * 1000003 + state, 0;
   for (int i = 4; i < 52; i++) state = state * 1000003 + fpu[i]; // The x87 and XMM registers.
   if ((unsigned long)r[REG_RIP] < watch.lowest) watch.lowest = r[REG_RIP], watch.least = -1, watch.visits = 0;
   if (state != watch.least) {
