@@ -1,5 +1,5 @@
 /** Runs the threads of one node. Computing takes no virtual time, and threads change at calls. */
-import { MICROSECOND, MILLISECOND } from './abi.ts';
+import { MICROSECOND, MILLISECOND, SIG } from './abi.ts';
 import { callName, callNumber } from './call-names.ts';
 import { handlers } from './calls/index.ts';
 import { endProcess } from './calls/processes.ts';
@@ -12,6 +12,8 @@ import { draw, finish, WAITS, type Kernel, type Result, type Thread } from './ke
 import { limitReached } from './limits.ts';
 import { STOP } from './stepper.ts';
 
+/** Where a thread is when one of these arrives says nothing. */
+const ASKS_TO_END: readonly number[] = [SIG.TERM, SIG.KILL];
 /** A call takes a little time, so that a loop that polls comes to an end. */
 const CALL_TIME = MICROSECOND;
 /** A node that stays busy for this many steps gets slower, down to `SLOWEST_CALL`. */
@@ -95,7 +97,7 @@ function advance(thread: Thread): void {
   if (kernel.processes.length > 1) collectStores(kernel, process);
   const fatal = deliverSignal(thread);
   if (fatal !== null) {
-    kernel.fatalStack = stackOf(thread);
+    kernel.fatalStack = ASKS_TO_END.includes(fatal) ? [] : stackOf(thread);
     return endProcess(kernel, process, fatal);
   }
   const slowness = Math.min(

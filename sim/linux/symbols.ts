@@ -89,7 +89,11 @@ export function functionsOnStack({ kernel, process, registers }: Thread): string
     // The stack has ended.
     if (!(error instanceof CallError)) throw error;
   }
+  // Most words are no addresses of code, and `node` has 100,000 functions to search for each.
+  const first = functions.reduce((least, { start }) => Math.min(least, start || least), Infinity);
+  const end = functions.reduce((most, { start, size }) => Math.max(most, start + size), 0);
   const names = addresses.flatMap((address, i) => {
+    if (address - imageBase < first || address - imageBase >= end) return [];
     // A pointer to the start of a function is no return address.
     const [offset, least] = [address - imageBase, i === 0 ? 0 : 1];
     return (

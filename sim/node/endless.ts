@@ -51,8 +51,11 @@ function leaveAsyncContexts(error: unknown): void {
   if (!isTaken) process.setUncaughtExceptionCaptureCallback(null);
 }
 
-/** Calls `step` until it returns false. On a timeout, `explain` describes the tick in progress. */
-export function takeStepsInTime(step: () => boolean, explain: () => string): void {
+/**
+ * Calls `step` until it returns false. On a timeout, `explain` describes the tick in progress.
+ * `slowness` multiplies the time that a step may take.
+ */
+export function takeStepsInTime(step: () => boolean, explain: () => string, slowness = 1): void {
   if (isLimited) {
     while (step());
     return;
@@ -70,7 +73,7 @@ export function takeStepsInTime(step: () => boolean, explain: () => string): voi
       while (!isOver && performance.now() < end);
     };
     for (;;) {
-      if (!endsWithin(limits.slice + limits.patience, slice)) throw cutOff(explain);
+      if (!endsWithin(limits.slice + slowness * limits.patience, slice)) throw cutOff(explain);
       if (isOver) return;
     }
   } finally {

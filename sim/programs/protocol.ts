@@ -92,6 +92,7 @@ type Message = AnyMessage & {
 type Actions = Effects<Message, 'wake' | 'restart' | 'retransmit' | 'begin' | 'quiet' | 'probe'>;
 
 const LONGEST_MS = 7_200_000;
+const LINUX_SLOWNESS = 5;
 const NOTHING = Object.freeze({});
 
 export function isAllLinux(specs: readonly NodeSpec[]): boolean {
@@ -102,6 +103,8 @@ export function isAllLinux(specs: readonly NodeSpec[]): boolean {
 export function programsProtocol(specs: readonly NodeSpec[]): AnyProtocol {
   const byId = new Map(specs.map((spec) => [spec.id, spec]));
   const cache = new TickCache(specs.length, nameOfPart);
+  const hasLinux = specs.some(({ versions }) => versions[0]?.checksItself);
+  const explainTimeout = () => cache.explainTimeout?.() ?? 'a step of this run does not finish';
   const protocol = {
     name: 'programs',
     paper: 'programs as they are',
@@ -191,11 +194,7 @@ export function programsProtocol(specs: readonly NodeSpec[]): AnyProtocol {
       isolated(() => {
         // Linux executables are limited in processor time, and a step may replay a whole process.
         if (isAllLinux(specs)) while (step());
-        else
-          takeStepsInTime(
-            step,
-            () => cache.explainTimeout?.() ?? 'a step of this run does not finish',
-          );
+        else takeStepsInTime(step, explainTimeout, hasLinux ? LINUX_SLOWNESS : 1);
       }),
     hostFacts: ({ life }: ProgramState) => life.hostFacts?.(),
     streams: ({ life }: ProgramState) => life.streams(),
