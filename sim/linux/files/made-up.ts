@@ -41,10 +41,13 @@ export class Device extends BaseFile {
 export class TextFile extends BaseFile {
   readonly bytes: Buffer;
   position = 0;
+  /** The files of /proc have none. */
+  private readonly size: number;
 
-  constructor(text: string, flags: number) {
+  constructor(text: string, flags: number, hasSize = false) {
     super(flags);
     this.bytes = Buffer.from(text);
+    this.size = hasSize ? this.bytes.length : 0;
   }
   override read(_thread: Thread, length: number): Uint8Array {
     const bytes = this.bytes.subarray(this.position, this.position + length);
@@ -52,7 +55,7 @@ export class TextFile extends BaseFile {
     return bytes;
   }
   override status(): Status {
-    return { mode: S.REG | 0o444 };
+    return { mode: S.REG | 0o444, size: this.size };
   }
 }
 
@@ -75,6 +78,9 @@ const texts = new Map<string, (thread: Thread) => string>(
     '/etc/group': () => `root:x:0:\nnode:x:${USER}:\n`,
     '/etc/nsswitch.conf': () => 'passwd: files\ngroup: files\nhosts: files dns\n',
     '/proc/cpuinfo': () => Array.from({ length: PROCESSORS }, describeCore).join(''),
+    // Node counts the processors of `os.cpus()` here.
+    '/proc/stat': () =>
+      ['', ...Array(PROCESSORS).keys()].map((core) => `cpu${core}${' 0'.repeat(10)}\n`).join(''),
     '/proc/meminfo': () =>
       `MemTotal: ${MEMORY_KB} kB\nMemFree: ${MEMORY_KB / 2} kB\n` +
       `MemAvailable: ${MEMORY_KB / 2} kB\n`,
@@ -99,7 +105,7 @@ export const ownPath = ({ process }: Thread, path: string): string =>
 export function openMadeUp(thread: Thread, given: string, flags: number): OpenFile | null {
   const path = ownPath(thread, given);
   const text = texts.get(path);
-  if (text !== undefined) return new TextFile(text(thread), flags);
+  if (text !== undefined) return new TextFile(text(thread), flags, path.startsWith('/etc/'));
   const [, device] = /^\/dev\/(null|zero|full|u?random)$/.exec(path) ?? [];
   if (device !== undefined) return new Device(device, flags);
   const [, descriptor = STANDARD.indexOf(path)] =

@@ -163,6 +163,13 @@ describe.skipIf(isSkipped('the real node', missingC))('the real node', () => {
       expect(violation).toBe(expected);
     });
 
+    test('c-ares finds the name server of the cluster', async () => {
+      write({
+        'dns.cjs': "require('node:dns').resolve4('one', (error, all) => console.log(...all))",
+      });
+      expect((await runAlone('./dns.cjs')).said).toEqual([expect.stringMatching(/^one: 10\.0\./)]);
+    });
+
     test('try switches to it, and runs the executable of a service in Python', async () => {
       write({
         'shop/Dockerfile': 'FROM node:20\nWORKDIR /srv\nCOPY . .\nCMD node api.cjs',

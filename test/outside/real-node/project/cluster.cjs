@@ -1,10 +1,9 @@
-// Two workers share a port. With DRAINS, they finish their requests before they exit.
+// A worker for each processor shares a port. With DRAINS, they finish their requests before they exit.
 const cluster = require('node:cluster');
 const { createServer } = require('node:http');
 
 if (cluster.isPrimary) {
-  cluster.fork();
-  cluster.fork();
+  for (const _ of require('node:os').cpus()) cluster.fork();
   if (process.env.DRAINS) process.on('SIGTERM', () => cluster.disconnect());
 } else {
   createServer(({ url }, response) => {
