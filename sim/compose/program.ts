@@ -43,7 +43,7 @@ export interface ComposeProgram {
 export interface LeftOut {
   readonly name: string;
   readonly reason: string;
-  /** MySQL, MongoDB, SQLite, RabbitMQ or Kafka. */
+  /** SQLite, RabbitMQ or Kafka. */
   readonly unsupported?: string;
 }
 

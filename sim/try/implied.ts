@@ -30,9 +30,12 @@ const kind = (name: string, port: number, schemes: RegExp, prefix: RegExp): Kind
 const S3 = /(?:^|_)(?:S3|MINIO)(?:_|$)/;
 
 const KINDS: readonly Kind[] = [
+  kind('mysql', 3306, /^(?:mysql2?|mariadb):/, /(?:^|_)(?:MYSQL|MARIADB)$/),
+  kind('mongodb', 27_017, /^mongodb(?:\+srv)?:/, /(?:^|_)MONGO(?:DB)?$/),
   kind('postgres', 5432, /^postgres(?:ql)?:/, /(?:^|_)(?:PG|POSTGRES(?:QL)?|DB|DATABASE|TYPEORM)$/),
   kind('redis', 6379, /^rediss?:/, /(?:^|_)(?:REDIS|VALKEY)$/),
   kind('smtp', 25, /^smtps?:/, /(?:^|_)(?:SMTP|E?MAIL(?:ER)?)$/),
+  kind('nats', 4222, /^nats:/, /(?:^|_)NATS$/),
   kind('mqtt', 1883, /^mqtts?:/, /(?:^|_)MQTT$/),
   {
     ...kind('s3', 9000, /^http/, S3),
@@ -42,9 +45,17 @@ const KINDS: readonly Kind[] = [
   },
 ];
 
+/** These check logins, so a service gets the account and the database that they start with. */
+const CHECKS_LOGIN: ReadonlyMap<string, Env> = new Map([
+  ['mysql', { 'USER(?:_?NAME)?': 'root', 'PASS(?:WORD)?|PWD': '', 'NAME|DATABASE|DB': 'app' }],
+  ['mongodb', { 'USER(?:_?NAME)?|PASS(?:WORD)?|PWD': '' }],
+]);
+
+/** The kind that the value of `DB_PORT` or `DB_TYPE` names. */
+const kindNamed = (value = '') =>
+  KINDS.find((one) => CHECKS_LOGIN.has(one.name) && (value === String(one.port) || one.isUrl(URL.parse(`${value}:`) ?? new URL('x:'), '')));
+
 const UNSUPPORTED: readonly (readonly [RegExp, string])[] = [
-  [/^(?:mysql|mariadb)\b|^3306$/, 'MySQL'],
-  [/^mongodb\b|^27017$/, 'MongoDB'],
   [/^(?:sqlite3?\b|file:.*\.(?:db|sqlite3?)\b)/, 'SQLite'],
   [/^amqps?:|^5672$/, 'RabbitMQ'],
   [/^kafka:|:9092\b/, 'Kafka'],
@@ -73,27 +84,36 @@ export function impliedBy(variables: Env): Implied {
       const isSecured =
         /(?<!postgre)(?<!redi)s:$|^rediss:/.test(url.protocol) || /ssl/.test(url.search);
       const isUsable =
-        isLocal(url.hostname) && !isSecured && !(ofUrl.name === 'redis' && url.password);
+        isLocal(url.hostname) && !isSecured && !(ofUrl.name === 'redis' && url.password) && !CHECKS_LOGIN.has(ofUrl.name);
       add(ofUrl, isUsable ? url.port : null);
       if (!isUsable) env[name] = simulatedUrl(ofUrl, url);
     }
     const [, prefix = '', joint = ''] = /^(.*?)(_?)HOST(?:NAME)?$/.exec(name) ?? [];
     const beside = (word: string) => `${prefix}${joint}${word}`;
-    const ofHost = KINDS.find((one) => one.prefix.test(prefix));
-    const isOther = ['PORT', 'TYPE', 'DIALECT', 'CLIENT', 'CONNECTION'].some((word) =>
-      unsupportedIn(variables[beside(word)]),
+    const hints = ['PORT', 'TYPE', 'DIALECT', 'CLIENT', 'CONNECTION'].map(
+      (word) => variables[beside(word)],
     );
+    const byName = KINDS.find((one) => one.prefix.test(prefix));
+    const ofHost = byName && (hints.map(kindNamed).find(Boolean) ?? byName);
+    const isOther = hints.some((hint) => unsupportedIn(hint));
     if (ofHost === undefined || value === '' || value.includes('://') || isOther) continue;
     const port = variables[beside('PORT')];
     add(ofHost, isLocal(value) ? (port ?? '') : null);
     if (!isLocal(value)) env[name] = ofHost.name;
     if (!isLocal(value) && port !== undefined) env[beside('PORT')] = String(ofHost.port);
     if (ofHost.name === 'redis' && variables[beside('PASSWORD')]) env[beside('PASSWORD')] = '';
+    for (const [words, simulated] of Object.entries(CHECKS_LOGIN.get(ofHost.name) ?? {})) {
+      const names = Object.keys(variables).filter((one) => one.startsWith(beside('')));
+      for (const one of names)
+        if (new RegExp(`^(?:${words})$`).test(one.slice(beside('').length))) env[one] = simulated;
+    }
   }
   return { standIns, env, notes };
 }
 
 function simulatedUrl({ name, scheme, port }: Kind, { pathname }: URL): string {
   if (name === 'postgres') return `postgres://postgres@postgres:${port}/postgres`;
+  if (name === 'mysql') return `mysql://root@mysql:${port}/app`;
+  if (name === 'mongodb') return `mongodb://mongodb:${port}/app`;
   return `${scheme}://${name}:${port}${/^\/\d+$/.test(pathname) ? pathname : ''}`;
 }

@@ -52,7 +52,7 @@ services:
       migrate: { condition: service_completed_successfully }
       cache:
   adminer: { image: adminer, env_file: missing.env }
-  mongo: { image: 'mongo:7' }
+  queue: { image: 'rabbitmq:4' }
   debug: { build: ., profiles: [tools] }
 volumes: { data: }
 `,
@@ -87,7 +87,7 @@ test('a typical project', () => {
   expect(local(summary)).toBe(
     'compose.yaml: migrate (tini -- node dist/migrate.js); api (tini -- node /app/dist/main); ' +
       'db and cache are simulated; adminer (there is no stand-in for adminer), ' +
-      'mongo (MongoDB is not supported) and debug (the profile tools is off) are left out',
+      'queue (RabbitMQ is not supported) and debug (the profile tools is off) are left out',
   );
   expect(Object.values(programs).map(({ outline: { run: _run, ...rest } }) => rest)).toEqual([
     { hosts: ['Shop_DB', 'localhost:5433:5432'] },
@@ -142,10 +142,10 @@ test('all mistakes come at once, each with its file and line', () => {
     enviroment: {}
     env_file: [a.env, .env.local]
     restart: sometimes
-    depends_on: [bd, mysql]
+    depends_on: [bd, queue]
   db:
     image: postgres:\${TAG:?the version}
-  mysql: { image: mariadb }
+  queue: { image: rabbitmq }
 `,
     'a.env': 'A=1\nnot a variable\nB="open\n',
     '.env.example': '',
@@ -161,7 +161,7 @@ test('all mistakes come at once, each with its file and line', () => {
     'compose.yaml:6: there is no env file .env.local: copy .env.example to it',
     'compose.yaml:4: there is no file dist/main.js: build the project first',
     expect.stringContaining('compose.yaml:8: api depends on "bd", which is no service'),
-    expect.stringContaining('compose.yaml:8: api depends on mysql, and MySQL is not supported'),
+    expect.stringContaining('compose.yaml:8: api depends on queue, and RabbitMQ is not supported'),
   ]);
 });
 
@@ -279,4 +279,31 @@ test('a volume that two Node services mount is said not to be shared', () => {
   worker: { build: ., volumes: ['uploads:/data'] }`,
   });
   expect(summary.split('\n').slice(1)).toEqual(['  api, worker: the volume uploads is not shared']);
+});
+
+test('the images of real servers keep their accounts, settings and scripts', () => {
+  const { programs } = read({
+    'compose.yaml': `services:
+  db:
+    image: mysql:8.4
+    command: --transaction-isolation=READ-COMMITTED --port=3307
+    environment: { MYSQL_DATABASE: shop, MYSQL_USER: me, MYSQL_PASSWORD: pw }
+    volumes: [./init.sql:/docker-entrypoint-initdb.d/init.sql]
+  mongo:
+    image: mongo:7
+    command: mongod --replSet main
+    environment: { MONGO_INITDB_ROOT_USERNAME: me, MONGO_INITDB_ROOT_PASSWORD: pw }
+  etcd: { image: quay.io/coreos/etcd:v3.5.0 }
+  bus: { image: 'nats:2', command: -js -p 4333 }
+`,
+    'init.sql': 'CREATE TABLE t (n int)',
+  });
+  expect(Object.values(programs).map(({ outline, options }) => [outline.run, options])).toEqual([
+    ['mysql', { port: 3307, database: 'shop', user: 'me', password: 'pw', config: 'transaction-isolation="READ-COMMITTED"', schema: 'CREATE TABLE t (n int)\n;' }],
+    ['mongodb', { replica_set: 'main', users: [{ user: 'me', password: 'pw' }] }],
+    ['etcd', {}],
+    ['nats', { port: 4333 }],
+  ]);
+  const member = 'services: { e: { image: etcd, command: "etcd --initial-cluster e=a,f=b" } }';
+  expect(problemsOf(() => read({ 'compose.yaml': member })).join()).toContain('e is a member');
 });

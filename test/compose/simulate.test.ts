@@ -177,8 +177,8 @@ test('a scenario file names a Compose file, and changes one of its services', as
 
 test('a service that needs an unsupported server is inconclusive', async () => {
   const folder = project({
-    'compose.yaml': 'services: { a: { image: redis, depends_on: [db] }, db: { image: mysql } }',
+    'compose.yaml': 'services: { a: { image: redis, depends_on: [db] }, db: { image: rabbitmq } }',
   });
   const message = await failureOf(simulate({ compose: join(folder, 'compose.yaml') }));
-  expect(message).toMatch(/^inconclusive: .*a depends on db, and MySQL is not supported/);
+  expect(message).toMatch(/^inconclusive: .*a depends on db, and RabbitMQ is not supported/);
 });

@@ -138,6 +138,9 @@ test('local addresses are forwarded, and other hosts are replaced', () => {
     MAIL_PORT: '587',
     DB_HOST: 'localhost',
     DB_PORT: '3306',
+    DB_USER: 'me',
+    MONGO_URI: 'mongodb+srv://me:pw@cluster.example.com/shop',
+    QUEUE: 'amqp://localhost',
     HOST: '0.0.0.0',
     FRONTEND_URL: 'http://localhost:5173',
   });
@@ -145,7 +148,9 @@ test('local addresses are forwarded, and other hosts are replaced', () => {
     ['postgres', ['localhost:5433:5432']],
     ['redis', []],
     ['smtp', []],
+    ['mysql', ['localhost:3306']],
+    ['mongodb', []],
   ]);
-  expect(env).toEqual({ CACHE: 'redis://redis:6379/2', MAIL_HOST: 'smtp', MAIL_PORT: '25' });
-  expect(notes).toEqual(['DB_PORT: MySQL is not supported']);
+  expect(env).toEqual({ CACHE: 'redis://redis:6379/2', MAIL_HOST: 'smtp', MAIL_PORT: '25', DB_USER: 'root', MONGO_URI: 'mongodb://mongodb:27017/app' });
+  expect(notes).toEqual(['QUEUE: RabbitMQ is not supported']);
 });

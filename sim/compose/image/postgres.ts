@@ -43,7 +43,7 @@ export function postgresOf(server: Server): Options {
 }
 
 /** The image runs them in the order of their names. */
-function initFiles({ copies, place, found }: Server): string[] {
+export function initFiles({ copies, place, found }: Server): string[] {
   const files = new Map<string, string>();
   for (const { source, target } of copies) {
     const isFolderTarget = posix.resolve(target) === INIT;

@@ -1,5 +1,6 @@
 /** Which stand-in takes the place of an image, and with which options. */
 import { postgresOf } from './postgres.ts';
+import { etcdOf, mongodbOf, mysqlOf, natsOf } from './real-servers.ts';
 import type { Options, Server } from './server.ts';
 
 interface Known {
@@ -41,11 +42,23 @@ const KNOWN: readonly Known[] = [
     clients: /^mc /,
     options: s3Of,
   },
+  {
+    images: /^(?:mysql(?:-server)?|mariadb|percona(?:-server)?)$/,
+    standIn: 'mysql',
+    clients: /(?:^|\s)(?:mysql|mariadb)(?:-?dump|-?admin)?\s/,
+    options: mysqlOf,
+  },
+  {
+    images: /^mongo(?:db(?:-(?:community|enterprise)-server|-atlas-local)?)?$/,
+    standIn: 'mongodb',
+    clients: /^(?!.*\bmongod\b).*\bmongo(?:sh|dump|restore|import)?\s/,
+    options: mongodbOf,
+  },
+  { images: /^etcd$/, standIn: 'etcd', clients: /\betcdctl\b/, options: etcdOf },
+  { images: /^nats$/, standIn: 'nats', clients: /^nats /, options: natsOf },
 ];
 
 const UNSUPPORTED: readonly (readonly [RegExp, string])[] = [
-  [/^(?:mysql(?:-server)?|mariadb|percona(?:-server)?)$/, 'MySQL'],
-  [/^mongo(?:db(?:-(?:community|enterprise)-server|-atlas-local)?)?$/, 'MongoDB'],
   [/^(?:sqlite3?|libsql-server)$/, 'SQLite'],
   [/^rabbitmq$/, 'RabbitMQ'],
   [/^(?:(?:cp-)?kafka(?:-native)?|redpanda)$/, 'Kafka'],

@@ -57,7 +57,7 @@ test('bcrypt and argon2 give the hashes and errors of plain Node, and take time'
   expect(said.map((line) => line.replace('one: ', ''))).toEqual(stdout.trimEnd().split('\n'));
 });
 
-const unsupported = 'amqplib better-sqlite3 child_process kafkajs mongodb mysql2 sharp'.split(' ');
+const unsupported = 'amqplib better-sqlite3 child_process kafkajs sharp'.split(' ');
 
 test.each(unsupported)('the use of %s is refused, and all others are listed', async (name) => {
   const outcome = await runAlone('unsupported.mjs', name).catch((error: unknown) => error);

@@ -75,10 +75,10 @@ test('storages and channels keep their contexts apart', async () => {
 
 test('one message names the unsupported imports of all programs', async () => {
   write({
-    'node_modules/mysql2/index.js': `exports.open = () => require('net').connect(3306, 'db');`,
+    'node_modules/tedious/index.js': `exports.open = () => require('net').connect(1433, 'db');`,
     'node_modules/orm/index.js': `exports.optional = () => require('kafkajs');`,
     'node_modules/kafkajs/index.js': '',
-    'api.cjs': `require('orm');\nrequire('mysql2').open();`,
+    'api.cjs': `require('orm');\nrequire('tedious').open();`,
     'job.cjs': `exports.later = () => require('node:child_process').exec('true');`,
   });
   const warn = vi.spyOn(console, 'warn').mockImplementation(() => {});
@@ -86,7 +86,7 @@ test('one message names the unsupported imports of all programs', async () => {
   const error = await simulate({ programs, runs: 1, seed: 1 }).then(String, String);
   expect(error).toContain('inconclusive: api needs');
   for (const text of [error, String(warn.mock.calls[0])]) {
-    expect(text).toContain('api, api.cjs:2: mysql2 needs MySQL, which is not supported: run');
+    expect(text).toContain('api, api.cjs:2: tedious needs SQL Server, which is not supported: run');
     expect(text).toContain('job, job.cjs:1: child_process cannot run in the simulated Node.js');
     expect(text).not.toContain('kafkajs');
   }

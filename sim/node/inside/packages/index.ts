@@ -46,14 +46,16 @@ type Connect = (...given: unknown[]) => unknown;
  * Loading a driver is allowed, because ORMs load some that they never use.
  */
 export function guardDriver(name: string, module: unknown, place: string): unknown {
-  const problem = /^(?:node:)?(?:net|tls|dns)$/.test(name) && driverProblem(packageAt(place));
+  const real = module as { readonly connect: Connect; readonly promises: object };
+  const isLookup = /^(?:node:)?dns$/.test(name) && packageAt(place) === 'mongodb';
+  const problem = isLookup
+    ? 'mongodb+srv:// needs SRV records, which are not simulated: use mongodb://host'
+    : /^(?:node:)?(?:net|tls)$/.test(name) && driverProblem(packageAt(place));
   if (!problem) return module;
   const refuse = () => {
     throw refusal(problem);
   };
-  const real = module as { readonly connect: Connect; readonly promises: object };
-  if (name.endsWith('dns')) {
-    // mongodb+srv:// addresses begin with this lookup.
+  if (isLookup) {
     return { ...real, promises: { ...real.promises, resolveSrv: refuse, resolve: refuse } };
   }
   const connect: Connect = (...given) => {

@@ -5,9 +5,7 @@ const ONLY_POSTGRES = 'run the service on Postgres if its ORM allows that';
 const NO_BROKER = 'turn this part off by the configuration, or put a program in its place';
 
 const drivers: readonly (readonly [service: string, remedy: string, packages: string])[] = [
-  ['MySQL', ONLY_POSTGRES, 'mysql mysql2 mariadb @prisma/adapter-mariadb'],
   ['SQL Server', ONLY_POSTGRES, 'tedious mssql'],
-  ['MongoDB', 'test the parts that do not use it', 'mongodb mongoose @nestjs/mongoose'],
   ['RabbitMQ', NO_BROKER, 'amqplib amqp-connection-manager rabbitmq-client'],
   ['Kafka', NO_BROKER, 'kafkajs @platformatic/kafka node-rdkafka @confluentinc/kafka-javascript'],
 ];

@@ -2,16 +2,12 @@ import { execSync } from 'node:child_process';
 import amqp from 'amqplib';
 import Database from 'better-sqlite3';
 import { Kafka } from 'kafkajs';
-import { MongoClient } from 'mongodb';
-import mysql from 'mysql2/promise';
 
 const uses = {
   amqplib: () => amqp.connect('amqp://broker'),
   'better-sqlite3': () => new Database('data.db'),
   child_process: () => execSync('true'),
   kafkajs: () => new Kafka({ brokers: ['broker:9092'] }).producer().connect(),
-  mongodb: () => MongoClient.connect('mongodb://localhost'),
-  mysql2: () => mysql.createConnection({ host: 'db' }),
   sharp: () => import('sharp'),
 };
 await uses[process.argv[2]]?.();
