@@ -1,0 +1,137 @@
+/** Installed servers: the gallery's findings, `finally`, a module of the user's, and bad input. */
+import { spawnSync } from 'node:child_process';
+import { writeFileSync } from 'node:fs';
+import { describe, expect, test } from 'vitest';
+import { simulate } from '../../../sim/index.ts';
+import { installedCommand } from '../../../sim/linux/index.ts';
+import { etcd, nats, redis } from '../../../sim/stand-ins/index.ts';
+import { cli, temporaryFolder } from '../../cli/harness.ts';
+import { amount } from '../../helpers/amount.ts';
+
+const canRun =
+  process.platform === 'linux' &&
+  process.arch === 'x64' &&
+  ['cc', 'etcd', 'nats-server', 'redis-server'].every((name) => installedCommand(name, '.'));
+if (!canRun)
+  console.warn('real servers are skipped: apt-get install gcc etcd-server nats-server redis-server');
+
+const folder = temporaryFolder();
+const TWICE = 'always/no-number-is-confirmed-twice';
+
+function written(name: string, text: string): string {
+  writeFileSync(`${folder}/${name}`, text);
+  return `${folder}/${name}`;
+}
+
+async function outcomeOf(programs: string, more = '') {
+  const file = written('case.yaml', `programs: ${programs}\nduration: 5s\n${more}`);
+  const { code, out, err } = await cli([file, '--seed', '1', '--no-trace']);
+  return { code, text: out + err };
+}
+
+const search = (name: string, ...flags: string[]) =>
+  cli(['search', `scenarios/servers/${name}.yaml`, '--seed', '1', '-o', `${folder}/`, ...flags]);
+
+describe.skipIf(!canRun)('real servers', () => {
+  const quick = [
+    ['etcd-serializable', 'programs/linearizable'],
+    ['jetstream', TWICE],
+  ];
+  const slow = [
+    ['etcd-no-fsync', 'programs/linearizable'],
+    ['etcd-lock', TWICE],
+    ['sentinel', TWICE],
+  ];
+
+  test.each(amount(quick, [...quick, ...slow]))(
+    'a search of %s violates %s, and its trace replays',
+    async (name, invariant) => {
+      const { code, out } = await search(name, '--runs', '300');
+      expect([code, out]).toEqual([1, expect.stringContaining(`${invariant} violated at event`)]);
+      expect((await cli(['replay', `${folder}/${name}-1.msgpack`])).out).toContain('the same run');
+    },
+  );
+
+  const safe = ['etcd', 'etcd-lock-fenced', 'jetstream-replicated', 'sentinel-wait'];
+
+  test.each(amount(['etcd'], safe))('a search of %s finds nothing', async (name) => {
+    const { code, out } = await search(name, '--runs', String(amount(6, 100)));
+    expect([code, out]).toEqual([0, expect.stringContaining('no violation')]);
+  });
+
+  test.each(amount([], safe))('%s has the same hash in ten processes', (name) => {
+    const args = ['scripts/sim.mjs', `scenarios/servers/${name}.yaml`, '--seed=1', '--no-trace'];
+    const hashes = Array.from(
+      { length: 10 },
+      () => /hash \w+/.exec(String(spawnSync('node', args).stdout))?.[0],
+    );
+    expect([...new Set(hashes)]).toEqual([expect.any(String)]);
+  });
+
+  test('finally reads what a program has written', async () => {
+    const read: unknown[] = [];
+    await simulate({
+      programs: {
+        kv: { run: etcd(), count: 3 },
+        bus: { run: nats() },
+        cache: { run: redis({ engine: 'server', password: 'two words' }), count: 2 },
+        app: { run: './writer.ts', after: ['kv', 'bus', 'cache'] },
+      },
+      async finally({ 'kv-2': kv, bus, 'cache-2': replica }) {
+        const large = (await kv.get('large'))?.length;
+        read.push(large, await kv.entries('a/'), await bus.stream('s'), await replica.get('k'));
+      },
+      faults: [],
+      duration: '1s',
+      quiet: '1s',
+      runs: 1,
+      seed: 1,
+      time: '200s',
+    });
+    expect(read).toEqual([300_000, { 'a/1': 'ä' }, [{ seq: 1, subject: 's', data: 'hi' }], 'ö']);
+  });
+
+  test("a user's module has options, files and a one-time initialisation", async () => {
+    written(
+      'own.mjs',
+      `export const server = {
+        executables: ['sh'],
+        install: 'apt-get install dash',
+        start: ({ host, hosts, options }) => ({
+          files: { '/data/greeting': options.greeting + ' ' + host + ' of ' + hosts.length + ' ' },
+          init: [['/bin/sh', '-c', 'printf x >> /data/greeting']],
+          args: ['-c', 'echo "$(cat /data/greeting)."; exec sleep 100'],
+          ready: [],
+        }),
+      };`,
+    );
+    const { code, text } = await outcomeOf(
+      '{ s: { run: ./own.mjs, server: true, count: 2, options: { greeting: hello } } }',
+      'faults: [{ at: 1s, crash: s-2, for: 1s }]',
+    );
+    expect([code, text.match(/hello s-2 of 2 x\./g)?.length]).toEqual([0, 2]);
+  });
+
+  const module = (fields: string) =>
+    `export const server = { executables: ['sh'], install: 'get it', ${fields} };`;
+  const shell = (line: string, ready = '[]') =>
+    module(`start: () => ({ args: ['-c', '${line}'], ready: ${ready} })`);
+
+  test.each([
+    ['{ run: etcd, options: { prot: 1 } }', 2, /options of etcd: .*"prot"/],
+    ['{ run: etcd, options: { bin: ./none } }', 2, /needs \.\/none, which is not installed/],
+    ['{ run: redis, options: { engine: server }, args: [--wrong] }', 3, /does not start[^]*wrong/],
+    [module("executables: ['no-such'], start() {}"), 2, /no-such, which is not installed: get it/],
+    [module('start: () => ({ arg: [], ready: [] })'), 2, /start\(\) of .*"arg"/],
+    [module("tested: ['1'], start: () => ({ args: ['/x'], ready: [{ port: 1 }] })"), 3, /only with 1/],
+    [shell('echo waiting; sleep 999', '[{ port: 1 }]'), 3, /on port 1. It last printed:\s+waiting/],
+    [shell('echo broken; exit 4'), 3, /has failed \d times[^]*broken/],
+  ].map((row, i) => [...row, i] as [string, number, RegExp, number]))(
+    'bad input: %s', async (given, code, pattern, i) => {
+      const isModule = given.startsWith('export');
+      if (isModule) written(`${i}.mjs`, given);
+      const program = isModule ? `{ run: ./${i}.mjs, server: true }` : given;
+      expect(await outcomeOf(`{ s: ${program} }`)).toEqual({ code, text: expect.stringMatching(pattern) });
+    },
+  );
+});
