@@ -23,6 +23,8 @@ interface Delay {
 
 /** A program that has run this long without listening is assumed not to be a server. */
 const PATIENCE_US = 60_000_000;
+/** Real servers cost processor time even while they are idle. */
+const BESIDE_SERVERS_US = 8_000_000;
 const MOST_EVENTS = 20_000;
 /** Without phases, the trial ends here unless a connection was refused. Most tests stay cheap. */
 const WITHOUT_REFUSAL = 200;
@@ -106,9 +108,17 @@ function findSilent(specs: readonly NodeSpec[], config: WorldConfig, silent: Set
   const startup = new Startup(specs, silent);
   const world = new World({ ...config, startup: (one) => startup.advance(one) }, timed);
   const processes = () => world.nodes.map((node) => startingProcess(programOn(node)));
+  const servers = specs.flatMap(({ role }, i) => (role?.server === undefined ? [] : [i]));
+  const patienceUs = servers.length > 0 ? BESIDE_SERVERS_US : PATIENCE_US;
+  if (servers.length > 0) {
+    const isStarting = (i: number) => programOn(world.nodes[i])?.phase !== 'ready';
+    const isWithin = () => world.counters.events < STARTUP_LIMITS.events;
+    runWhile(world, STARTUP_LIMITS.untilUs, () => servers.some(isStarting) && isWithin());
+    runWhile(world, world.now, isWithin);
+  }
   for (let round = 0; round <= 2 * specs.length; round++) {
     const [before, events] = [processes(), world.counters.events + MOST_EVENTS];
-    if (runWhileStarting(world, { untilUs: world.now + PATIENCE_US, events })) return;
+    if (runWhileStarting(world, { untilUs: world.now + patienceUs, events })) return;
     processes().forEach((process, i) => {
       const spec = specs[i] as NodeSpec;
       // Keep waiting for a program that keeps failing, so that a run reports its error.

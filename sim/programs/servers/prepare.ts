@@ -92,7 +92,7 @@ export async function serverSpecs(
     const env = { ...launch.env, ...config.env };
     const before = [];
     for (const [path = '', ...args] of launch.init ?? []) {
-      const step = asService(await linuxExecutable(path, path, env), { env, args });
+      const step = asService(await linuxExecutable(path, path, env), path, { env, args });
       before.push({ ...step, onFailure: undefined });
     }
     const args = [...(launch.args ?? []), ...config.args];
@@ -103,7 +103,7 @@ export async function serverSpecs(
     specs.push({
       id: host,
       program,
-      versions: [{ ...asService(main, { env, args }), before }],
+      versions: [{ ...asService(main, executable, { env, args }), before }],
       restartMs: (config.restart ?? RESTART_US) / 1000,
       env,
       args,
@@ -117,12 +117,13 @@ export async function serverSpecs(
   return specs;
 }
 
-const asService = (
-  executable: Executable,
+const asService = (executable: Executable, path: string,
   given: NonNullable<Executable['given']>,
 ): Executable => ({
   ...executable,
   given,
+  // The cache holds what the other programs do beside it, which its libraries hardly affect.
+  inputs: { name: JSON.stringify([path, given]), readAt: Date.now(), files: () => [path] },
   isStandIn: true,
   isClient: false,
   mayBeRaft: false,
