@@ -3,7 +3,7 @@ name: a fencing token makes a lock in etcd safe
 description: Each write is a transaction that requires the revision at which its lock was created.
 programs:
   etcd: { run: etcd }
-  app: { run: ./clients/lock-worker.ts, count: 2, after: [etcd], env: { FENCED: 1 } }
+  app: { run: ./clients/lock-worker.ts, count: 2, env: { FENCED: 1 } }
 always: ./clients/rules.ts
 faults: [partition, pause]
 duration: 8s

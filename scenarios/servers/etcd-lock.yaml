@@ -5,7 +5,7 @@ description: >
   lock, and both book the same number. etcd-lock-fenced.yaml has the fix.
 programs:
   etcd: { run: etcd }
-  app: { run: ./clients/lock-worker.ts, count: 2, after: [etcd] }
+  app: { run: ./clients/lock-worker.ts, count: 2 }
 always: ./clients/rules.ts
 faults: [partition, pause]
 duration: 8s

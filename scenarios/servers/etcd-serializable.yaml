@@ -5,6 +5,6 @@ description: >
   member has confirmed. etcd.yaml has the default reads, which are linearizable.
 programs:
   etcd: { run: etcd, count: 3 }
-client: ./clients/serializable.ts
-faults: [partition, pause, crash]
+  app: { run: ./clients/register.ts, count: 2, env: { READS: serializable } }
+faults: { partition: true, pause: [etcd], crash: [etcd] }
 duration: 8s

@@ -5,6 +5,6 @@ description: >
   etcd3 package. It needs `apt-get install etcd-server`.
 programs:
   etcd: { run: etcd, count: 3 }
-client: ./clients/register.ts
-faults: [partition, pause, crash]
+  app: { run: ./clients/register.ts, count: 2 }
+faults: { partition: true, pause: [etcd], crash: [etcd] }
 duration: 8s

@@ -5,7 +5,7 @@ description: >
   sequence number of a lost one. It needs `apt-get install nats-server`.
 programs:
   nats: { run: nats }
-  app: { run: ./clients/publisher.ts, after: [nats], env: { NATS: nats } }
+  app: { run: ./clients/publisher.ts, env: { NATS: nats } }
 always: ./clients/rules.ts
 faults: { crash: [nats] }
 duration: 10s

@@ -7,7 +7,7 @@ programs:
     run: sentinel
     count: 3
     options: { engine: server, name: main, primary: 'redis-1:6379' }
-  app: { run: ./clients/counter.ts, count: 2, after: [sentinel], env: { WAIT: 2 } }
+  app: { run: ./clients/counter.ts, count: 2, env: { WAIT: 2 } }
 always: ./clients/rules.ts
 faults: [partition]
 duration: 15s

@@ -9,7 +9,7 @@ programs:
     run: sentinel
     count: 3
     options: { engine: server, name: main, primary: 'redis-1:6379' }
-  app: { run: ./clients/counter.ts, count: 2, after: [sentinel] }
+  app: { run: ./clients/counter.ts, count: 2 }
 always: ./clients/rules.ts
 faults: [partition]
 duration: 15s

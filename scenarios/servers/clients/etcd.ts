@@ -14,7 +14,7 @@ export function member(host: string): Etcd3 {
     new Etcd3({
       hosts: `http://${host}:2379`,
       faultHandling: { global: once, host: () => once },
-      defaultCallOptions: ({ isStream }) => (isStream ? {} : { deadline: Date.now() + 1000 }),
+      defaultCallOptions: ({ isStream }) => (isStream ? {} : { deadline: Date.now() + 800 }),
     });
   members.set(host, etcd);
   return etcd;

@@ -1,21 +1,22 @@
-/** Writes a key through one member, and reads it through another. */
-import type { ClientTools } from 'schism';
+/** Writes and reads one key through any member. `operation` records the history. */
 import { operation } from 'schism/observe';
+import { hostname } from 'node:os';
 import { member } from './etcd.ts';
 
+const serializable = process.env['READS'] === 'serializable';
 let writes = 0;
 
-export async function writeAndRead({ pick, id }: ClientTools, isSerializable: boolean) {
-  const any = () => member(pick('etcd-1', 'etcd-2', 'etcd-3'));
-  const value = `${id}/${++writes}`;
-  const write = async () => void (await any().put('x').value(value));
-  const read = async () => {
-    const { kvs } = await any().kv.range({ key: Buffer.from('x'), serializable: isSerializable });
+async function request(): Promise<unknown> {
+  const etcd = member(`etcd-${1 + Math.floor(3 * Math.random())}`);
+  if (Math.random() < 0.4) {
+    const value = `${hostname()}/${++writes}`;
+    return operation('write', 'x', value, async () => void (await etcd.put('x').value(value)));
+  }
+  return operation('read', 'x', async () => {
+    const { kvs } = await etcd.kv.range({ key: Buffer.from('x'), serializable });
     return kvs[0]?.value.toString() ?? null;
-  };
-  // `operation` records the outcome of a request that fails as unknown.
-  if (pick(true, false)) await operation('write', 'x', value, write).catch(() => {});
-  await operation('read', 'x', read).catch(() => {});
+  });
 }
 
-export default (tools: ClientTools) => writeAndRead(tools, false);
+// The outcome of a request that fails is recorded as unknown.
+setInterval(() => void request().catch(() => {}), 400);
