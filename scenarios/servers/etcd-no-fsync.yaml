@@ -1,8 +1,8 @@
 # yaml-language-server: $schema=../../schema/scenario.schema.json
 name: etcd without fsync loses confirmed writes in a power cut
-description: The servers confirm a write that is only in the page cache. etcd.yaml syncs.
+description: The server confirms a write that is only in the page cache. etcd.yaml syncs.
 programs:
-  etcd: { run: etcd, count: 3, args: [--unsafe-no-fsync] }
-  app: { run: ./clients/register.ts, count: 2 }
+  etcd: { run: etcd, args: [--unsafe-no-fsync] }
+  app: { run: ./clients/register.ts, env: { MEMBERS: etcd } }
 faults: { crash: [etcd] }
 duration: 8s

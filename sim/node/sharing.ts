@@ -16,7 +16,7 @@ export const EVERY_PACKAGE = '*';
  * run uses them, and finding it takes seconds.
  */
 export const STATEFUL: readonly string[] =
-  'uid nanoid hexoid ulid fastify @sentry/core @opentelemetry/api'.split(' ');
+  'uid nanoid hexoid ulid fastify @sentry/core @opentelemetry/api @grpc/grpc-js etcd3'.split(' ');
 
 function remembered(key: string): ReadonlySet<string> {
   return new Set((getEnvironmentData(key) as unknown as readonly string[] | undefined) ?? []);

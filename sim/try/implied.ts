@@ -53,7 +53,11 @@ const CHECKS_LOGIN: ReadonlyMap<string, Env> = new Map([
 
 /** The kind that the value of `DB_PORT` or `DB_TYPE` names. */
 const kindNamed = (value = '') =>
-  KINDS.find((one) => CHECKS_LOGIN.has(one.name) && (value === String(one.port) || one.isUrl(URL.parse(`${value}:`) ?? new URL('x:'), '')));
+  KINDS.find(
+    (one) =>
+      CHECKS_LOGIN.has(one.name) &&
+      (value === String(one.port) || one.isUrl(URL.parse(`${value}:`) ?? new URL('x:'), '')),
+  );
 
 const UNSUPPORTED: readonly (readonly [RegExp, string])[] = [
   [/^(?:sqlite3?\b|file:.*\.(?:db|sqlite3?)\b)/, 'SQLite'],
@@ -84,7 +88,10 @@ export function impliedBy(variables: Env): Implied {
       const isSecured =
         /(?<!postgre)(?<!redi)s:$|^rediss:/.test(url.protocol) || /ssl/.test(url.search);
       const isUsable =
-        isLocal(url.hostname) && !isSecured && !(ofUrl.name === 'redis' && url.password) && !CHECKS_LOGIN.has(ofUrl.name);
+        isLocal(url.hostname) &&
+        !isSecured &&
+        !(ofUrl.name === 'redis' && url.password) &&
+        !CHECKS_LOGIN.has(ofUrl.name);
       add(ofUrl, isUsable ? url.port : null);
       if (!isUsable) env[name] = simulatedUrl(ofUrl, url);
     }

@@ -299,7 +299,17 @@ test('the images of real servers keep their accounts, settings and scripts', () 
     'init.sql': 'CREATE TABLE t (n int)',
   });
   expect(Object.values(programs).map(({ outline, options }) => [outline.run, options])).toEqual([
-    ['mysql', { port: 3307, database: 'shop', user: 'me', password: 'pw', config: 'transaction-isolation="READ-COMMITTED"', schema: 'CREATE TABLE t (n int)\n;' }],
+    [
+      'mysql',
+      {
+        port: 3307,
+        database: 'shop',
+        user: 'me',
+        password: 'pw',
+        config: 'transaction-isolation="READ-COMMITTED"',
+        schema: 'CREATE TABLE t (n int)\n;',
+      },
+    ],
     ['mongodb', { replica_set: 'main', users: [{ user: 'me', password: 'pw' }] }],
     ['etcd', {}],
     ['nats', { port: 4333 }],

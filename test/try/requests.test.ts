@@ -151,6 +151,12 @@ test('local addresses are forwarded, and other hosts are replaced', () => {
     ['mysql', ['localhost:3306']],
     ['mongodb', []],
   ]);
-  expect(env).toEqual({ CACHE: 'redis://redis:6379/2', MAIL_HOST: 'smtp', MAIL_PORT: '25', DB_USER: 'root', MONGO_URI: 'mongodb://mongodb:27017/app' });
+  expect(env).toEqual({
+    CACHE: 'redis://redis:6379/2',
+    MAIL_HOST: 'smtp',
+    MAIL_PORT: '25',
+    DB_USER: 'root',
+    MONGO_URI: 'mongodb://mongodb:27017/app',
+  });
   expect(notes).toEqual(['QUEUE: RabbitMQ is not supported']);
 });

@@ -3,12 +3,15 @@ import { hostname } from 'node:os';
 import { operation } from 'schism/observe';
 import { member } from './etcd.ts';
 
-const members = ['etcd-1', 'etcd-2', 'etcd-3'].map(member);
+const members = (process.env['MEMBERS'] ?? 'etcd-1,etcd-2,etcd-3').split(',').map(member);
 const serializable = process.env['READS'] === 'serializable';
 let writes = 0;
 
 function write(): Promise<void> {
-  const [etcd, value] = [members[Math.floor(3 * Math.random())], `${hostname()}/${++writes}`];
+  const [etcd, value] = [
+    members[Math.floor(members.length * Math.random())],
+    `${hostname()}/${++writes}`,
+  ];
   return operation('write', 'x', value, async () => void (await etcd?.put('x').value(value)));
 }
 

@@ -77,7 +77,8 @@ export function mongodbOf(server: Server): Options {
 }
 
 export function etcdOf(server: Server): Options {
-  const urls = flagOf(server, '--?listen-client-urls') ?? firstOf(server, 'ETCD_LISTEN_CLIENT_URLS');
+  const urls =
+    flagOf(server, '--?listen-client-urls') ?? firstOf(server, 'ETCD_LISTEN_CLIENT_URLS');
   const peers = flagOf(server, '--?initial-cluster') ?? firstOf(server, 'ETCD_INITIAL_CLUSTER');
   if (peers?.includes(',') === true) refuseCluster(server, 'etcd');
   return defined({ port: Number(/:(\d+)/.exec(urls ?? '')?.[1]) });

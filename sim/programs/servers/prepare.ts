@@ -117,7 +117,9 @@ export async function serverSpecs(
   return specs;
 }
 
-const asService = (executable: Executable, path: string,
+const asService = (
+  executable: Executable,
+  path: string,
   given: NonNullable<Executable['given']>,
 ): Executable => ({
   ...executable,

@@ -13,7 +13,9 @@ const canRun =
   process.arch === 'x64' &&
   ['cc', 'etcd', 'nats-server', 'redis-server'].every((name) => installedCommand(name, '.'));
 if (!canRun)
-  console.warn('real servers are skipped: apt-get install gcc etcd-server nats-server redis-server');
+  console.warn(
+    'real servers are skipped: apt-get install gcc etcd-server nats-server redis-server',
+  );
 
 const folder = temporaryFolder();
 const TWICE = 'always/no-number-is-confirmed-twice';
@@ -117,21 +119,40 @@ describe.skipIf(!canRun)('real servers', () => {
   const shell = (line: string, ready = '[]') =>
     module(`start: () => ({ args: ['-c', '${line}'], ready: ${ready} })`);
 
-  test.each([
-    ['{ run: etcd, options: { prot: 1 } }', 2, /options of etcd: .*"prot"/],
-    ['{ run: etcd, options: { bin: ./none } }', 2, /needs \.\/none, which is not installed/],
-    ['{ run: redis, options: { engine: server }, args: [--wrong] }', 3, /does not start[^]*wrong/],
-    [module("executables: ['no-such'], start() {}"), 2, /no-such, which is not installed: get it/],
-    [module('start: () => ({ arg: [], ready: [] })'), 2, /start\(\) of .*"arg"/],
-    [module("tested: ['1'], start: () => ({ args: ['/x'], ready: [{ port: 1 }] })"), 3, /only with 1/],
-    [shell('echo waiting; sleep 999', '[{ port: 1 }]'), 3, /on port 1. It last printed:\s+waiting/],
-    [shell('echo broken; exit 4'), 3, /has failed \d times[^]*broken/],
-  ].map((row, i) => [...row, i] as [string, number, RegExp, number]))(
-    'bad input: %s', async (given, code, pattern, i) => {
-      const isModule = given.startsWith('export');
-      if (isModule) written(`${i}.mjs`, given);
-      const program = isModule ? `{ run: ./${i}.mjs, server: true }` : given;
-      expect(await outcomeOf(`{ s: ${program} }`)).toEqual({ code, text: expect.stringMatching(pattern) });
-    },
-  );
+  test.each(
+    [
+      ['{ run: etcd, options: { prot: 1 } }', 2, /options of etcd: .*"prot"/],
+      ['{ run: etcd, options: { bin: ./none } }', 2, /needs \.\/none, which is not installed/],
+      [
+        '{ run: redis, options: { engine: server }, args: [--wrong] }',
+        3,
+        /does not start[^]*wrong/,
+      ],
+      [
+        module("executables: ['no-such'], start() {}"),
+        2,
+        /no-such, which is not installed: get it/,
+      ],
+      [module('start: () => ({ arg: [], ready: [] })'), 2, /start\(\) of .*"arg"/],
+      [
+        module("tested: ['1'], start: () => ({ args: ['/x'], ready: [{ port: 1 }] })"),
+        3,
+        /only with 1/,
+      ],
+      [
+        shell('echo waiting; sleep 999', '[{ port: 1 }]'),
+        3,
+        /on port 1. It last printed:\s+waiting/,
+      ],
+      [shell('echo broken; exit 4'), 3, /has failed \d times[^]*broken/],
+    ].map((row, i) => [...row, i] as [string, number, RegExp, number]),
+  )('bad input: %s', async (given, code, pattern, i) => {
+    const isModule = given.startsWith('export');
+    if (isModule) written(`${i}.mjs`, given);
+    const program = isModule ? `{ run: ./${i}.mjs, server: true }` : given;
+    expect(await outcomeOf(`{ s: ${program} }`)).toEqual({
+      code,
+      text: expect.stringMatching(pattern),
+    });
+  });
 });
