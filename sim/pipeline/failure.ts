@@ -3,7 +3,7 @@ import { endingIn, EventKind, isEventual, run, timed } from '../engine/index.ts'
 import type { FaultAction, Violation, World } from '../engine/index.ts';
 import { permits, probe, PROBE_US, type Fault } from '../faults/index.ts';
 import type { Subject } from '../run/index.ts';
-import { searchedModelOf } from '../scenario/index.ts';
+import { nodeKindOf, searchedModelOf } from '../scenario/index.ts';
 import { UnderSearch, type Found, type RunTimeline } from '../search/index.ts';
 import { variantOf, type MakeWorld, type ShrinkRequest, type Variant } from '../shrink/index.ts';
 import type { Step } from '../trace/index.ts';
@@ -133,6 +133,7 @@ export function shrinkRequestOf(failure: Failure): ShrinkRequest {
     variant: failure.variant ?? variantOf(world),
     steps: subject.scenario.slow_nodes ? steps.slice(startupOf(failure)) : steps,
     violation,
+    shownBy: nodeKindOf(subject).shownBy,
     ...(model && { allows }),
     ...(atEnd ? { settle: (ended: World) => ended.finish() } : {}),
     ...(faultFree && {

@@ -123,6 +123,10 @@ export function describe(shortest: Minimized & Partial<Shortest>, expecting: Sub
       before: requests.of(expecting.scenario, seed).length,
       after: requests.of(subject.scenario, seed).length,
     },
+    nodes: subject.scenario.maelstrom && {
+      before: expecting.scenario.maelstrom?.node_count ?? 0,
+      after: subject.scenario.maelstrom.node_count,
+    },
     endsFaultFree: failure.faultFree !== undefined,
     lengths,
     tunedOptions: kept === null ? [] : tunedOptionsIn(subject, kept.text),
@@ -136,14 +140,13 @@ export function describe(shortest: Minimized & Partial<Shortest>, expecting: Sub
   };
 }
 
-/** A run in any order is told only if its own scenario reproduces it. */
 function toldOf({ anyOrder }: Minimized): Pick<Saved, 'told'> {
   if (anyOrder === undefined) return {};
   const { failure, shrunk } = anyOrder;
   const kept = recordRun(failure.subject, shrunk, failure.seed);
-  const storyData = kept?.hasSchedule && replayStory(kept.bytes, failure.subject.catalogue);
+  const storyData = kept && replayStory(kept.bytes, failure.subject.catalogue);
   const violation = kept?.trace.footer?.violation as Violation | undefined;
-  return storyData && violation ? { told: { violation, shrunk, kept, storyData } } : {};
+  return kept && storyData && violation ? { told: { violation, shrunk, kept, storyData } } : {};
 }
 
 /** Writes the trace, scenario and HTML report. The `expect` of `expecting` applies. */

@@ -1,5 +1,5 @@
 /** The result of a search as data: what `schism search --json` prints and `search()` returns. */
-import { toldStory } from '../report/index.ts';
+import { toldJson, toldStory } from '../report/index.ts';
 import { countsOf, coveredBy, messagesOf, type Covered } from '../run/index.ts';
 import { nodeKindOf } from '../scenario/index.ts';
 import { blockStrategyOf } from '../search/index.ts';
@@ -37,6 +37,7 @@ export function summaryOf(
     // A released field: no block is lost, because a dead worker's block is run again.
     lost: [],
     story: saved && toldStory(saved),
+    told: saved && toldJson(saved, saved.paths),
     found: saved && {
       run: saved.found?.run ?? 0,
       strategy: saved.found?.arm ?? '',

@@ -29,6 +29,10 @@ export function programsKind(
         (programOn(node)?.life.lastTick.calls ?? []).map((call) => ({ ...call, host: node.id })),
       ),
     stateOf: shownState,
+    shownBy(state) {
+      const { shown, operations, ended } = state as ProgramState;
+      return [shown, operations.version, ended !== null];
+    },
     cache,
     tally: (world, scenario) => [
       ...engines.map((engine) => [`engine ${engine}`, 1] as const),

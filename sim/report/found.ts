@@ -24,8 +24,9 @@ export interface Reported {
   readonly faults: { readonly before: number; readonly after: number } | undefined;
   /** The scenario has a timeline or random faults, which `faults` does not count. */
   readonly hasOwnFaults?: boolean;
-  /** For a Maelstrom test: the number of requests before and after shrinking. */
+  /** For a Maelstrom test: the number of requests, and of nodes, before and after shrinking. */
   readonly requests?: { readonly before: number; readonly after: number } | undefined;
+  readonly nodes?: { readonly before: number; readonly after: number } | undefined;
   /** After the last step, all faults end and time passes. */
   readonly endsFaultFree: boolean;
   /** The lengths of all failures that were shrunk. */
@@ -84,6 +85,17 @@ export function causeText(given: Reported, style: Style): string {
 export function toldStory(reported: Reported): string[] | null {
   const { storyData } = reported.told ?? reported;
   return storyData && storyJson(storyLines(storyData));
+}
+
+/** For JSON output: the run that the story tells, or null if that is the saved one. */
+export function toldJson({ told }: Reported, paths: ArtifactPaths | null) {
+  if (told === undefined) return null;
+  return {
+    events: told.shrunk.steps.length,
+    minimal: told.shrunk.isMinimal,
+    trace: paths?.told?.trace ?? null,
+    scenario: paths?.told?.scenario ?? null,
+  };
 }
 
 /** How it was found and shrunk. */
@@ -177,5 +189,8 @@ function shrunkLine(reported: Reported): string {
   const least = (faults?.after ?? steps.length) === 0 ? none : each;
   const tries = `${number(replays)} ${replays === 1 ? 'try' : 'tries'}`;
   const result = isMinimal ? least : STOPPED;
-  return `Shrunk ${what} (${tries}); ${result}`;
+  const { nodes } = reported;
+  const cluster =
+    nodes && nodes.after < nodes.before ? `, ${nodes.before} → ${count(nodes.after, 'node')}` : '';
+  return `Shrunk ${what}${cluster} (${tries}); ${result}`;
 }

@@ -1,7 +1,8 @@
 /** Builds the story of a recorded run by running its scenario again with a story observer. */
+import { timed, World } from '../engine/index.ts';
 import { catalogue as shipped, catalogueFor } from '../registry/index.ts';
-import { loadScenario, prepare, PROGRAMS, type Catalogue } from '../scenario/index.ts';
-import { runScenario } from '../trace/index.ts';
+import { loadScenario, prepare, PROGRAMS, type Catalogue, type Prepared } from '../scenario/index.ts';
+import { followSteps, readTrace, runScenario, stepOf } from '../trace/index.ts';
 import { openStore } from '../viewer/index.ts';
 import { ProgramStory, Story, type StoryData, type StoryLine } from '../story/index.ts';
 
@@ -15,24 +16,32 @@ export function replayStory(bytes: Uint8Array, catalogue: Catalogue = shipped): 
   const { seed, scenario } = store.header;
   const loaded = loadScenario(scenario.text, { file: scenario.file, catalogue });
   if (!loaded.ok) return null;
-  const story =
-    loaded.scenario.protocol === PROGRAMS ? new ProgramStory(loaded.scenario) : new Story();
+  const { protocol, slow_nodes: isSlow, schedule } = loaded.scenario;
   const prepared = prepare(loaded.scenario, { seed, catalogue });
+  if (protocol === PROGRAMS && isSlow === true && schedule.length === 0 && store.header.order === 'untimed')
+    return followedStory(bytes, prepared);
+  const story = protocol === PROGRAMS ? new ProgramStory(loaded.scenario) : new Story();
   // The trace may come from a long run that was interrupted.
   const maxEvents = Math.min(prepared.limits.maxEvents, store.count + 1);
   const bounded = { ...prepared, limits: { ...prepared.limits, maxEvents } };
   const { hash } = runScenario(bounded, { observers: [story] });
   if (hash !== store.footer.hash) return null;
-  return loaded.scenario.slow_nodes === true ? withSlowNodes(story.finish()) : story.finish();
+  return isSlow === true ? withSlowNodes(story.finish()) : story.finish();
 }
 
 /** It is part of the first line, so that the page, `explain` and JSON say it too. */
 function withSlowNodes(story: StoryData): StoryData {
-  const noted = (line: StoryLine) => ({
-    ...line,
-    text: `${line.text}; in this run, nodes and messages may be slow`,
-  });
+  const noted = (line: StoryLine) => ({ ...line, text: `${line.text}; in this run, nodes and messages may be slow` });
   return { ...story, moments: story.moments.map((line, i) => (i === 0 ? noted(line) : line)) };
+}
+
+/** For a run in any order that no schedule can express. */
+function followedStory(bytes: Uint8Array, prepared: Prepared): StoryData | null {
+  const story = new ProgramStory(prepared.scenario);
+  const world = new World(prepared.world, timed, story);
+  story.begin(world);
+  followSteps(world, readTrace(bytes).trace?.events.map(stepOf) ?? []);
+  return (world.violation ?? world.finish()) && withSlowNodes(story.finish());
 }
 
 /**

@@ -1,5 +1,5 @@
 /** What the search, the shrinker and the reports need to know about the nodes of a scenario. */
-import type { TallyKey, World } from '../engine/index.ts';
+import type { Plain, TallyKey, World } from '../engine/index.ts';
 import type { Draw, FaultModel, TimedFault } from '../faults/index.ts';
 import type { MachinePlan } from './schema/machine.ts';
 import type { Scenario } from './schema/scenario.ts';
@@ -26,6 +26,8 @@ export interface NodeKind {
   readonly calls?: (world: World) => ClientCall[];
   /** A coarse hash of a run's last state, in place of the abstract state. */
   readonly stateOf?: (world: World) => number;
+  /** What a node's state shows to the invariants, if most events leave that as it is. */
+  readonly shownBy?: (state: object) => Plain;
   /** What a run that has ended adds to the tally. */
   readonly tally?: (world: World, scenario: Scenario) => (readonly [TallyKey, number])[];
   /** A node's inputs and outputs so far. If present, two runs of one seed are compared by it. */

@@ -9,6 +9,7 @@ import {
   mayHappen,
   nodeName,
   overdueBefore,
+  streamOf,
   type AnyMessage,
   type FaultAction,
   type Payload,
@@ -43,6 +44,8 @@ export interface Move {
   readonly operation: string;
   /** How many events earlier it was caused. 0 until the move is part of an accepted run. */
   readonly sinceCause: number;
+  /** A message, timer or sync after which its node shows the same as before. */
+  readonly isIdle: boolean;
   /** For a fault: what it did. */
   readonly done: FaultAction | null;
   /** For a fault: its earliest virtual time, in microseconds. 0 means immediately. */
@@ -67,6 +70,7 @@ export function moveOf(world: World, event: PendingEvent): Move {
     epoch: -1,
     operation: '',
     sinceCause: 0,
+    isIdle: false,
     done: null,
     at: 0,
   };
@@ -117,6 +121,21 @@ export function findMove(world: World, move: Move, byLabel = false): PendingEven
   // Under a fault model a fault may not move the clock past other events.
   if (world.schedule.size > size) world.schedule.remove(event);
   return null;
+}
+
+/**
+ * For a segment that is not pending: the oldest one between its two nodes. A removed message may
+ * have opened the connection, so that a later one now has to.
+ */
+export function handshakeFor(world: World, move: Move): PendingEvent | null {
+  if (streamOf(move) === null) return null;
+  const ends = [move.actor, move.from];
+  const between: PendingEvent[] = [];
+  world.schedule.each((event) => {
+    if (streamOf(event) === null || !ends.includes(event.actor) || !ends.includes(event.from)) return;
+    if (mayHappen(world, event) && overdueBefore(world, event) === null) between.push(event);
+  });
+  return at(between, 0);
 }
 
 function findLike(world: World, move: Move, byLabel = false): PendingEvent | null {

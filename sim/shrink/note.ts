@@ -1,10 +1,15 @@
 /** Performs a move of the accepted run and annotates it for the passes. */
-import { assert, EventKind, type Answer, type FaultAction } from '../engine/index.ts';
-import type { PendingEvent, Request, World } from '../engine/index.ts';
+import { assert, EventKind, hashPlain, type Answer, type FaultAction } from '../engine/index.ts';
+import type { PendingEvent, Plain, Request, World } from '../engine/index.ts';
 import { findMove, moveOf, type Move } from './move.ts';
 
+/** What a node's state shows to the invariants. */
+export type ShownBy = (state: object) => Plain;
+
+const ROUTINE: readonly EventKind[] = [EventKind.message, EventKind.timer, EventKind.disk];
+
 /** Returns the move with its epoch, operation and cause, and for a fault with its result. */
-export function performNoted(world: World, move: Move): Move {
+export function performNoted(world: World, move: Move, shownBy?: ShownBy): Move {
   const event = findMove(world, move);
   assert(event !== null, 'a run that was performed can be performed again');
   const operation = operationOf(world, event);
@@ -17,9 +22,16 @@ export function performNoted(world: World, move: Move): Move {
   };
   const sinceCause = world.counters.events - event.cause;
   const noted = { ...moveOf(world, event), operation, sinceCause, at: move.at };
+  const { actor, kind } = event;
+  const shown = () => {
+    const state = world.nodes[actor]?.state;
+    return shownBy && state ? hashPlain(0, shownBy(state)) : 0;
+  };
+  const before = shown();
   world.perform(event);
   world.observer = null;
-  return { ...noted, epoch: epochOf(world, event.actor), done };
+  const isIdle = shownBy !== undefined && ROUTINE.includes(kind) && shown() === before;
+  return { ...noted, epoch: epochOf(world, actor), isIdle, done };
 }
 
 function epochOf(world: World, actor: number): number {

@@ -3,9 +3,9 @@
  * candidate starts from the snapshot before its first difference.
  */
 import { NotSimulatedError, EventKind, ModuleError, takeSteps } from '../engine/index.ts';
-import type { FaultAction, PendingEvent, Violation, World } from '../engine/index.ts';
-import { findMove, isExactly, moveOf, type Move } from './move.ts';
-import { performNoted } from './note.ts';
+import type { FaultAction, Violation, World } from '../engine/index.ts';
+import { findMove, handshakeFor, isExactly, moveOf, type Move } from './move.ts';
+import { performNoted, type ShownBy } from './note.ts';
 import type { MakeWorld, Variant } from './variant.ts';
 import { isSameKind } from './violation.ts';
 import { Verdicts } from './verdicts.ts';
@@ -18,6 +18,7 @@ export interface SessionOptions {
   readonly settle: (world: World) => Violation | null;
   readonly mustSettle?: boolean | undefined;
   readonly allows?: ((fault: FaultAction) => boolean) | undefined;
+  readonly shownBy?: ShownBy | undefined;
   /** Events that all candidates together may perform. */
   readonly budget: number;
   /** The most events that were pending at once in the original run. */
@@ -54,6 +55,9 @@ const SWEEP = 128;
  * original has diverged, and following it would take quadratic time.
  */
 const BACKLOG = 4000;
+
+/** The most segments that are delivered to make way for one move. */
+const HANDSHAKE = 3;
 
 /** How many candidates ahead threads may work. */
 const WINDOW = 64;
@@ -204,15 +208,18 @@ export class Session {
   perform(world: World, moves: readonly Move[], byLabel = false): readonly Move[] {
     const before = world.counters.events;
     const performed: Move[] = [];
-    let next = 0;
+    let [next, detours] = [0, 0];
     takeSteps(world.protocol, () => {
       const move = moves[next++];
       if (move === undefined || world.violation !== null) return false;
       const isFault = move.kind === EventKind.fault;
       if (isFault && this.options.allows?.(move.payload as FaultAction) === false) return true;
-      const event: PendingEvent | null = findMove(world, move, byLabel);
+      const found = findMove(world, move, byLabel);
+      const event = found ?? (detours++ < HANDSHAKE ? handshakeFor(world, move) : null);
+      if (found === null && event !== null) next--;
+      else detours = 0;
       if (event === null) return true;
-      performed.push(isExactly(world, event, move) ? move : moveOf(world, event));
+      performed.push(found && isExactly(world, event, move) ? move : moveOf(world, event));
       if (world.perform(event) !== null) return false;
       if (performed.length % SWEEP === 0) world.schedule.sweep();
       return world.schedule.size <= this.options.mostPending + BACKLOG;
@@ -228,11 +235,14 @@ export class Session {
     const { world, at } = this.resume(shared);
     const stride = Math.max(STRIDE, Math.ceil(moves.length / SNAPSHOTS));
     const noted = moves.slice(0, at);
-    for (let i = at; i < moves.length; i++) {
+    takeSteps(world.protocol, () => {
+      const i = noted.length;
+      if (i === moves.length) return false;
       if (i >= at + stride && i % stride === 0) this.snapshots.push({ at: i, world: world.fork() });
-      noted.push(performNoted(world, moves[i] as Move));
+      noted.push(performNoted(world, moves[i] as Move, this.options.shownBy));
       if (noted.length % SWEEP === 0) world.schedule.sweep();
-    }
+      return true;
+    });
     this.events += moves.length - at;
     this.moves = noted;
     this.violation = this.check(world) ?? this.violation;

@@ -3,6 +3,7 @@ import { EventKind } from '../engine/index.ts';
 import type { FaultAction, PendingEvent, Violation, World } from '../engine/index.ts';
 import { followSteps, type Step } from '../trace/index.ts';
 import { moveOf, stepOfMove, type Move } from './move.ts';
+import type { ShownBy } from './note.ts';
 import { brief, thorough, type Pass } from './passes/index.ts';
 import { atOnce, resolved } from './passes/world.ts';
 import { Session } from './session.ts';
@@ -25,6 +26,8 @@ export interface ShrinkRequest {
   readonly mustSettle?: boolean;
   /** Whether a candidate may have this fault. Default: any fault. */
   readonly allows?: (fault: FaultAction) => boolean;
+  /** With this, the events that change nothing are first removed together. */
+  readonly shownBy?: ShownBy | undefined;
   /** Events that all candidates together may perform. Default 50 million. */
   readonly budget?: number;
   /** Leaves out the passes that try pairs and slices of the run. Default: false. */
@@ -87,8 +90,8 @@ export function shrink(request: ShrinkRequest): Shrunk | null {
   if (given === null) return null;
   const { mostPending } = given;
   const options = { makeWorld, violation, settle, budget, mostPending, interrupted, accepted };
-  const { allows, mustSettle } = request;
-  const session = new Session({ ...options, allows, mustSettle }, variant, request.verdicts);
+  const { allows, mustSettle, shownBy } = request;
+  const session = new Session({ ...options, allows, mustSettle, shownBy }, variant, request.verdicts);
   // `splice` releases the original moves, which would otherwise stay in memory throughout.
   if (!begin(session, given.moves.splice(0))) return null;
   const removed = new Map<string, number>();

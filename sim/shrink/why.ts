@@ -1,5 +1,5 @@
 /** Records what happens without each step of a shrunk run, which proves that it is minimal. */
-import type { Violation } from '../engine/index.ts';
+import { takeSteps, type Violation } from '../engine/index.ts';
 import { findMove, isExactly, moveOf, type Move } from './move.ts';
 import type { Session } from './session.ts';
 
@@ -45,18 +45,21 @@ function without(session: Session, left: number): Need | null {
   const { world, at } = session.resume(left);
   const missing: number[] = [];
   const changed: { step: number; label: string }[] = [];
-  for (let i = at; i < moves.length && world.violation === null; i++) {
-    if (i === left) continue;
+  const step = (i: number) => {
     const move = moves[i] as Move;
     const event = findMove(world, move);
-    if (event === null) {
-      missing.push(i);
-      continue;
-    }
+    if (event === null) return void missing.push(i);
     if (!isExactly(world, event, move))
       changed.push({ step: i, label: moveOf(world, event).label });
     world.perform(event);
-  }
+  };
+  let next = at;
+  takeSteps(world.protocol, () => {
+    if (next >= moves.length || world.violation !== null) return false;
+    if (next !== left) step(next);
+    next++;
+    return true;
+  });
   session.replays++;
   session.events += moves.length - at;
   if (session.check(world) !== null) return null;

@@ -140,6 +140,7 @@ const { values, positionals } = parseArgs({
     print: { type: 'boolean' },
     out: { type: 'string' },
     time: { type: 'string' },
+    reuse: { type: 'boolean' },
   },
   allowPositionals: true,
 });

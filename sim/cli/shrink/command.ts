@@ -7,6 +7,7 @@ import {
   keptText,
   shrinkProgressText,
   shrinkText,
+  toldJson,
   toldStory,
 } from '../../report/index.ts';
 import type { ShrinkProgress } from '../../report/index.ts';
@@ -117,6 +118,7 @@ function report(
       lengths,
       steps: storyOf(shrunk).lines.map(({ label, without }) => ({ label, needed: without })),
       story: toldStory(saved),
+      told: toldJson(saved, paths),
       shrunk: paths?.trace ?? null,
       scenario: paths?.scenario ?? null,
     };

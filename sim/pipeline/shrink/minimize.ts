@@ -6,6 +6,7 @@ import { needsTime, shrinkRequestOf, type Failure } from '../failure.ts';
 import { settlerOf } from '../target.ts';
 import { inAnyOrder, isIndependentOfTime, SHORT_ENOUGH } from './any-order.ts';
 import { asLivenessFailure } from './liveness.ts';
+import { shrinkNodes } from './nodes.ts';
 import { withinAssumptions } from './punctual.ts';
 import { Replayer } from './replay.ts';
 import { shrinkInThreads, shrinkUntil, type EventShrink, type InThreads } from './threads.ts';
@@ -41,9 +42,10 @@ export interface MinimizeOptions extends Omit<InThreads, 'jobs'> {
 /** Node delivers signals only between ticks of the event loop. */
 const TURN_MS = 100;
 
-export async function minimize(failure: Failure, options: MinimizeOptions): Promise<Minimized> {
+export async function minimize(found: Failure, options: MinimizeOptions): Promise<Minimized> {
   const { jobs } = options;
-  const work = minimizing(failure, options);
+  const failure = await shrinkNodes(found, () => isOver(options));
+  const work = minimizing(failure, found.steps.length, options);
   const settle = settlerOf(failure.subject);
   let since = performance.now();
   for (let next = work.next(); ;) {
@@ -63,7 +65,7 @@ export async function minimize(failure: Failure, options: MinimizeOptions): Prom
 
 /** Like `minimize`, but synchronous and in this thread, as fast-check requires. */
 export function minimizeNow(failure: Failure, options: MinimizeOptions = {}): Minimized {
-  const work = minimizing(failure, options);
+  const work = minimizing(failure, failure.steps.length, options);
   for (let next = work.next(); ;) {
     if (next.done === true) return next.value;
     next = work.next(next.value === undefined ? undefined : shrinkHere(next.value));
@@ -81,12 +83,13 @@ type Work<Result> = Generator<EventShrink | void, Result, Shrunk | null | void>;
 /** The part of the time that the first shrink gets if a second one follows. */
 const FIRST_SHARE = 0.3;
 const SECOND_EVENTS = 1_000_000;
-/** Ends the second shrink for nodes whose events are much slower than their budget assumes. */
-const SECOND_MS = 30_000;
+/** Its budget ends the second shrink, unless events are twenty times slower than usual. */
+const SECOND_MS = 120_000;
 
-function* minimizing(found: Failure, options: MinimizeOptions): Work<Minimized> {
+/** `before`: the number of events that were found. */
+function* minimizing(found: Failure, before: number, options: MinimizeOptions): Work<Minimized> {
   const given = withinAssumptions(found);
-  const whole = { before: found.steps.length, onlyRemoves: false };
+  const whole = { before, onlyRemoves: false };
   if (!keepsTime(given) || !isIndependentOfTime(given))
     return yield* shrinkOnce(given, whole, options);
   const { until = Infinity, budget = Infinity } = options;

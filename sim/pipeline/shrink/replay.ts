@@ -47,8 +47,7 @@ export class Replayer {
     const world = yield* this.run(candidate, how);
     const violation = world?.violation ?? null;
     if (world === null || violation === null) return null;
-    if (!isSameKind(violation, candidate.violation)) return null;
-    if (how.like !== undefined && !readsLike(violation, how.like)) return null;
+    if (!isSameFailure(violation, candidate.violation, how.like)) return null;
     return world.counters.events <= this.longest || how.isAnyLength === true ? world : null;
   }
 
@@ -79,6 +78,11 @@ export class Replayer {
     }
     return kept;
   }
+}
+
+/** With `like`, its message must also read like that one. */
+export function isSameFailure(one: Violation, other: Violation, like?: string): boolean {
+  return isSameKind(one, other) && (like === undefined || readsLike(one, like));
 }
 
 /**

@@ -6,6 +6,8 @@ import type { Replayer, Work } from './replay.ts';
 
 /** The rest of the budget is left for the faults. */
 const SHARE = 0.5;
+/** With fewer requests, the violation may come this much later. */
+const LATER_US = 2_000_000;
 
 /** Returns the same object if the nodes have no planned requests. */
 export function* shrinkRequests(failure: Failure, replayer: Replayer): Work<Failure> {
@@ -13,15 +15,19 @@ export function* shrinkRequests(failure: Failure, replayer: Replayer): Work<Fail
   const { scenario, catalogue } = subject;
   const { requests } = nodeKindOf(subject);
   if (requests === undefined || timeline === undefined) return failure;
-  const all = requests.of(scenario, seed);
-  const fails = (some: typeof all) => {
-    const prepareFewer = () => prepare(requests.only(scenario, some).scenario, { seed, catalogue });
-    return replayer.fails({ ...failure, subject: { ...subject, prepare: prepareFewer } });
-  };
+  const [all, only] = [requests.of(scenario, seed), requests.only.bind(requests)];
+  // Without the request that hit the bug, a final read may hit it, at the end of a long run.
+  const latestUs = needsTime(failure) || failure.atEnd ? Infinity : violation.at + LATER_US;
+  function* fails(some: typeof all): Work<boolean> {
+    const prepareFewer = () => prepare(only(scenario, some).scenario, { seed, catalogue });
+    const fewer = { ...failure, subject: { ...subject, prepare: prepareFewer } };
+    const world = yield* replayer.fails(fewer);
+    return world !== null && world.now <= latestUs;
+  }
   const begun = needsTime(failure) ? all : all.filter(({ at }) => at <= violation.at);
   // Later requests still decide which keys the final reads ask for.
   const first = begun.length < all.length && (yield* fails(begun)) ? begun : all;
-  const { edit } = requests.only(scenario, yield* replayer.fewest(first, fails, SHARE));
+  const { edit } = only(scenario, yield* replayer.fewest(first, fails, SHARE));
   const text = editScenario(subject.text, [edit]);
   return { ...failure, subject: subjectOf(text, subject.file, catalogue) };
 }

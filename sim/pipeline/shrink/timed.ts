@@ -55,7 +55,8 @@ export function* shrinkTimed(found: Failure, replayer: Replayer, effort: Effort)
   const unlimited = best;
   if (best.shrunk.steps.length > before + idle) {
     replayer.longest = before;
-    const capped = yield* timeline(yield* shrinkMachine(fallback, replayer, false));
+    const milder = yield* shrinkMachine(fallback, replayer, false);
+    const capped = yield* timeline(yield* shrinkRequests(milder, replayer));
     if (capped !== null) best = yield* settle(capped);
   }
   const { replays, events, wasCutShort } = replayer;

@@ -4,6 +4,7 @@
  */
 import { EventKind, type Request } from '../../engine/index.ts';
 import type { Move } from '../move.ts';
+import { causeOf } from './idle.ts';
 import type { Unit } from './units.ts';
 
 /** Each request is looked for in each message, so longer runs wait for the other passes. */
@@ -25,13 +26,9 @@ export function eachValue(moves: readonly Move[]): readonly Unit[] {
 export function eachExchange(moves: readonly Move[]): readonly Unit[] {
   if (moves.length > LONGEST) return [];
   const units = moves.map((_, i) => [i]);
-  const causeOf = (i: number) => {
-    const { kind, sinceCause } = moves[i] as Move;
-    const isCaused = kind === EventKind.message || kind === EventKind.disk;
-    return isCaused && sinceCause > 0 ? i - sinceCause : -1;
-  };
   for (const i of moves.keys()) {
-    for (let cause = causeOf(i); cause >= 0; cause = causeOf(cause)) units[cause]?.push(i);
+    for (let cause = causeOf(moves, i); cause >= 0; cause = causeOf(moves, cause))
+      units[cause]?.push(i);
   }
   return units;
 }

@@ -3,7 +3,7 @@
  * immediately and in order. A program may send different messages once part of its past is gone,
  * such as a new handshake, and removing events alone cannot produce those.
  */
-import { EventKind, finish, mix, nodeName, streamOf, valueOf } from '../../engine/index.ts';
+import { EventKind, finish, mix, nodeName, streamOf, takeSteps, valueOf } from '../../engine/index.ts';
 import type { FaultAction, PendingEvent, World } from '../../engine/index.ts';
 import { findMove, moveOf, type Move } from '../move.ts';
 import type { Session } from '../session.ts';
@@ -92,10 +92,13 @@ function tryDecisions(
     world.perform(event);
     return true;
   };
-  for (const decision of decisions) {
-    perform(findMove(world, decision));
-    while (perform(nextArrival(world, silent)));
-  }
+  let next = 0;
+  takeSteps(world.protocol, () => {
+    if (next > 0 && perform(nextArrival(world, silent))) return true;
+    const decision = decisions[next++];
+    if (decision !== undefined) perform(findMove(world, decision));
+    return decision !== undefined;
+  });
   session.events += performed.length;
   session.replays++;
   return world.violation !== null && session.tryMoves(performed, 0);

@@ -6,6 +6,7 @@ import { rebuildFromDecisions } from './decisions.ts';
 import { replaceDetours } from './detours.ts';
 import { eachEvent, removePairs } from './events.ts';
 import { eachFault, faultPairs } from './faults.ts';
+import { removeIdle } from './idle.ts';
 import { smallerLies } from './lies.ts';
 import { eachNode } from './nodes.ts';
 import { eachClient, eachOperation } from './operations.ts';
@@ -26,9 +27,13 @@ interface Plan {
   readonly last: readonly Pass[];
 }
 
-const larger = (attempts: number): readonly Pass[] => [
-  { name: 'world', run: simplifyWorld },
-  { name: 'decisions', run: (session) => rebuildFromDecisions(session, attempts) },
+const world: Pass = { name: 'world', run: simplifyWorld };
+const decisions = (attempts: number): Pass => ({
+  name: 'decisions',
+  run: (session) => rebuildFromDecisions(session, attempts),
+});
+
+const larger: readonly Pass[] = [
   units('faults', eachFault),
   units('clients', eachClient),
   units('operations', eachOperation),
@@ -48,14 +53,14 @@ const pairs: Pass = { name: 'pairs of events', run: removePairs };
 const carried = units('carried values', eachValue);
 
 export const thorough: Plan = {
-  passes: [...larger(400), ...smaller, pairs],
+  passes: [world, decisions(400), ...larger, ...smaller, pairs],
   last: [carried, { name: 'detours', run: replaceDetours }],
 };
 
 /** For a small budget: only passes whose number of candidates is linear. */
 export const brief: Plan = {
-  passes: [...larger(40), ...smaller],
-  last: [units('exchanges', eachExchange), carried],
+  passes: [world, { name: 'idle events', run: removeIdle }, decisions(12), ...larger, ...smaller],
+  last: [units('exchanges', eachExchange), carried, decisions(40)],
 };
 
 function units(name: string, split: Splitter): Pass {

@@ -51,6 +51,6 @@ function splitNow({ moves, variant }: Session, split: Splitter): readonly Unit[]
   return split(moves, variant.nodes);
 }
 
-function union(units: readonly Unit[]): number[] {
+export function union(units: readonly Unit[]): number[] {
   return [...new Set(units.flat())].toSorted((a, b) => a - b);
 }

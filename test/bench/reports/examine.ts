@@ -1,11 +1,13 @@
 /** Measures one pair. */
-import { cpSync, mkdirSync, mkdtempSync, rmSync, writeFileSync } from 'node:fs';
-import { join, resolve } from 'node:path';
-import type { Saved } from '../../../sim/pipeline/index.ts';
+import { mkdirSync, rmSync, writeFileSync } from 'node:fs';
+import { join } from 'node:path';
+import { plainStyle } from '../../../sim/io/index.ts';
+import { causeText, replayStory, shrinkText } from '../../../sim/report/index.ts';
 import { subjectOf } from '../../../sim/run/index.ts';
-import { bisect } from './guilty.ts';
+import { bisect, play } from './guilty.ts';
 import { judge, storyIn } from './judge.ts';
-import type { Failed, Pair } from './pair.ts';
+import type { Pair } from './pair.ts';
+import { folderOf, load, store, type Measured } from './stored.ts';
 
 export interface Examined {
   readonly pair: Pair;
@@ -18,7 +20,7 @@ export interface Examined {
   readonly judgeAgain?: (report: string) => readonly string[] | null;
 }
 
-interface Figures extends Pick<Failed, 'report' | 'seed' | 'found' | 'shrinkSeconds'> {
+interface Figures extends Pick<Measured, 'report' | 'seed' | 'found' | 'shrinkSeconds'> {
   /** The events of the run that is saved, and of the one that is told. */
   readonly saved: number;
   readonly told: number;
@@ -33,48 +35,74 @@ const NO_BLAME = {
   'nothing differs': 'the fix changes no event of the run',
 };
 
-/** Below the checkout, so that the programs find its packages. */
-const SCRATCH = resolve(import.meta.dirname, '../../../out');
+interface Options {
+  /** Gets the report and the wrong program. */
+  readonly out?: string | undefined;
+  /** Writes a new report of the run that was measured last, if there is one. */
+  readonly reuse?: boolean | undefined;
+}
 
-/** The run that the report's story tells. */
-const toldIn = (saved: Saved) => (saved.told ?? saved).kept;
-
-/** With `out`, leaves the report and the wrong program there. */
-export async function examine(pair: Pair, seconds: number, out?: string): Promise<Examined> {
-  mkdirSync(SCRATCH, { recursive: true });
-  const [before, folder] = [process.cwd(), mkdtempSync(join(SCRATCH, 'pair-'))];
+export async function examine(
+  pair: Pair,
+  seconds: number,
+  { out, reuse }: Options = {},
+): Promise<Examined> {
+  const [before, folder] = [process.cwd(), folderOf(pair)];
+  const stored = reuse === true ? load(pair) : null;
+  if (stored === null) rmSync(folder, { recursive: true, force: true });
+  mkdirSync(folder, { recursive: true });
+  if (stored === null) await pair.writeWrong(folder);
   try {
-    await pair.writeWrong(folder);
-    if (out !== undefined) cpSync(folder, out, { recursive: true });
     process.chdir(folder);
-    const failed = await pair.fail(folder, seconds);
-    if (failed && out !== undefined) writeFileSync(join(out, 'report.txt'), `${failed.report}\n`);
-    return await measure(pair, failed);
+    const measured = await (stored ? retell(pair, stored) : measure(pair, folder, seconds));
+    if (typeof measured === 'string') {
+      return { pair, outcome: 'does not apply', detail: measured, failure: null };
+    }
+    if (stored === null) store(pair, measured);
+    if (out !== undefined) {
+      mkdirSync(out, { recursive: true });
+      await pair.writeWrong(out);
+      writeFileSync(join(out, 'report.txt'), `${measured.report}\n`);
+    }
+    return judged(pair, measured);
   } finally {
     process.chdir(before);
-    rmSync(folder, { recursive: true, force: true });
   }
 }
 
-async function measure(pair: Pair, failed: Failed | null): Promise<Examined> {
-  const told = failed && toldIn(failed.saved);
-  if (!failed || !told) {
-    const detail = failed ? 'no run was saved' : 'no run failed in time';
-    return { pair, outcome: 'does not apply', detail, failure: null };
-  }
-  const { report, seed, found, shrinkSeconds, saved, subject } = failed;
-  const { wrong, fixedViolates, blame } = await bisect(
-    told,
-    subjectOf(told.text, subject.file, subject.catalogue),
-    await pair.switched(told.text),
-  );
+/** Searches, shrinks and bisects. A text says why there is no run to judge. */
+async function measure(pair: Pair, folder: string, seconds: number): Promise<Measured | string> {
+  const failed = await pair.fail(folder, seconds);
+  if (failed === null) return 'no run failed in time';
+  const { subject, ...figures } = failed;
+  const told = (failed.saved.told ?? failed.saved).kept;
+  if (told === null) return 'no run was saved';
+  const wrong = subjectOf(told.text, subject.file, subject.catalogue);
+  return { ...figures, ...(await bisect(told, wrong, await pair.switched(told.text))) };
+}
+
+async function retell(pair: Pair, stored: Measured): Promise<Measured | string> {
+  const run = stored.saved.told ?? stored.saved;
+  if (run.kept === null) return 'no run was saved';
+  const subject = await pair.opened(folderOf(pair), run.kept.text);
+  // The story needs the outcome of `finally`.
+  await play(subject, run.kept);
+  const storyData = replayStory(run.kept.bytes, subject.catalogue);
+  if (storyData === null) return 'the stored run no longer replays: measure without --reuse';
+  const { told } = stored.saved;
+  const saved = { ...stored.saved, ...(told ? { told: { ...told, storyData } } : { storyData }) };
+  return { ...stored, report: causeText(saved, plainStyle()) + shrinkText(saved) };
+}
+
+function judged(pair: Pair, measured: Measured): Examined {
+  const { report, seed, found, shrinkSeconds, saved, wrong, fixedViolates, blame } = measured;
   const failure = {
     report,
     seed,
     shrinkSeconds,
     found,
     saved: saved.kept?.trace.events.length ?? NaN,
-    told: told.trace.events.length,
+    told: (saved.told ?? saved).kept?.trace.events.length ?? NaN,
     storyLines: storyIn(report).length,
     fixedPasses: fixedViolates === null,
   };

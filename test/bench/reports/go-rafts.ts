@@ -92,6 +92,7 @@ function goPair({ mistake, seed, latency = 10, ...about }: GoPair): Pair {
       build();
       return failScenario(scenario, seed, seconds);
     },
+    opened: (_folder, text) => edited(text, []),
     switched: async (told) => (ms) =>
       edited(told, [{ path: ['maelstrom', 'args'], value: [mistake, String(ms)] }]),
   };

@@ -93,7 +93,7 @@ class Recorder implements Observer {
 }
 
 /** Plays the told run. Given `moves`, a run in any order skips those that no longer exist. */
-async function play(subject: Subject, told: Recording, moves?: readonly Move[]): Promise<Run> {
+export async function play(subject: Subject, told: Recording, moves?: readonly Move[]): Promise<Run> {
   const { header, events } = told.trace;
   const once = (): Run => {
     const [recorder, prepared] = [new Recorder(), subject.prepare(header.seed)];
@@ -117,12 +117,13 @@ async function play(subject: Subject, told: Recording, moves?: readonly Move[]):
     return { events: recorder.events, violation: world.violation };
   };
   // `finally` is asynchronous, so only a later run knows its outcome.
-  for (;;) {
+  for (let tries = 0; tries < 5; tries++) {
     const run = once();
     const checks = settlerOf(subject)();
     if (checks === null) return run;
     await checks;
   }
+  throw new Error('each replay of the told run ends in another state');
 }
 
 type Blame =

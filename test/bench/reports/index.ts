@@ -1,8 +1,7 @@
 /**
- * `npm run bench -- reports [--only NAME,SET,…] [--print] [--out FOLDER] [--time 10]`: whether
- * failure reports show the guilty event. The sets are `short`, `long` and `further`.
+ * `npm run bench -- reports [--only NAME,SET,…] [--print] [--out FOLDER] [--time 10] [--reuse]`:
+ * whether failure reports show the guilty event. The sets are `short`, `long` and `further`.
  */
-import { createHash } from 'node:crypto';
 import { mkdirSync, writeFileSync } from 'node:fs';
 import { join, resolve } from 'node:path';
 import { treeCpuMs } from '../process.ts';
@@ -10,6 +9,7 @@ import type { Row } from '../table.ts';
 import { examine, type Examined } from './examine.ts';
 import type { Pair } from './pair.ts';
 import { pairs } from './pairs.ts';
+import { hashOf } from './stored.ts';
 
 interface Options {
   readonly only?: string;
@@ -19,12 +19,14 @@ interface Options {
   readonly out?: string;
   /** Processor seconds for the search and the shrink of each pair, in place of its own limit. */
   readonly time?: string;
+  /** Writes new reports of the runs that were measured last. */
+  readonly reuse?: boolean;
 }
 
-export async function reportsBench({ only, print, out, time }: Options) {
+export async function reportsBench({ only, print, out, time, reuse }: Options) {
   const chosen = pairsNamed(only?.split(','));
   // The numbers must not tell a reader which pair is which.
-  const shuffled = chosen.toSorted((a, b) => hashOf(a.name).localeCompare(hashOf(b.name)));
+  const shuffled = chosen.toSorted((a, b) => hashOf(a).localeCompare(hashOf(b)));
   const numberOf = (pair: Pair) => String(shuffled.indexOf(pair) + 1).padStart(2, '0');
   if (out !== undefined) {
     const causes = shuffled.map((pair) => `- ${numberOf(pair)} (${pair.name}): ${pair.cause}\n`);
@@ -35,7 +37,7 @@ export async function reportsBench({ only, print, out, time }: Options) {
   await onProcessorTime(async () => {
     for (const pair of chosen) {
       const seconds = time === undefined ? pair.seconds : Number.parseFloat(time);
-      const one = await examine(pair, seconds, out && resolve(out, numberOf(pair)));
+      const one = await examine(pair, seconds, { out: out && resolve(out, numberOf(pair)), reuse });
       if (print === true && one.failure) console.error(`\n${one.failure.report}\n`);
       console.error(lineOf(one));
       all.push(one);
@@ -47,8 +49,6 @@ export async function reportsBench({ only, print, out, time }: Options) {
     );
   return { fails: listed('fails'), doesNotApply: listed('does not apply'), goals: goalsOf(all) };
 }
-
-const hashOf = (name: string) => createHash('sha256').update(name).digest('hex');
 
 function pairsNamed(names: readonly string[] | undefined): readonly Pair[] {
   if (names === undefined) return pairs;

@@ -29,6 +29,8 @@ export interface Pair {
   writeWrong(folder: string): Promise<void>;
   /** Searches and shrinks the program in `folder`. Null if no run fails. */
   fail(folder: string, seconds: number): Promise<Failed | null>;
+  /** The scenario `text` with the program in `folder`. */
+  opened(folder: string, text: string): Promise<Subject>;
   /** For a time, the scenario `text` with a program whose fix applies from then on. */
   switched(text: string): Promise<(ms: number) => Promise<Subject>>;
 }

@@ -37,6 +37,7 @@ export function raftPair(set: Pair['set'], pair: RaftPair): Pair {
     seconds: 10,
     writeWrong: (folder) => copyWrong(['server.mjs', 'client.mjs'], SOURCES, folder, pair.name),
     fail: (_folder, seconds) => failScenario(scenario, seed, seconds),
+    opened: (_folder, text) => edited(text, []),
     switched: async (told) => (ms) =>
       edited(told, [
         { path: ['programs', 'raft', 'run'], value: relative('.', join(SOURCES, 'server.mjs')) },
@@ -117,7 +118,7 @@ const long: readonly RaftPair[] = [
     cause: 'A follower checks that it has an entry at prevLogIndex, but not the term of it.',
     reads: ['prevLogIndex', 'prevLogTerm'],
     transport: 'http',
-    faults: DIVERGED,
+    faults: [FIRST_LEADS, ...DIVERGED],
     seed: 1,
   },
 ];

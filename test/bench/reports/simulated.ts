@@ -44,6 +44,10 @@ export function simulatedPair({ sources, test, ...about }: SimulatedPair): Pair 
         shrinkSeconds: (performance.now() - searched) / 1000,
       };
     },
+    async opened(folder, text) {
+      const { file, catalogue } = await openPrograms(test, join(folder, 'test.mjs'));
+      return subjectOf(text, file, catalogue);
+    },
     async switched(text) {
       const withSwitch = programs.map(([name, one]) => {
         const env = { ...one.env, MISTAKE: about.name };

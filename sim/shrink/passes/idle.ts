@@ -1,0 +1,78 @@
+/**
+ * Removes the events that lead to no change of what a node shows. Heartbeats and their replies are
+ * most of a timed run, and one candidate without all of them saves hundreds that remove them singly.
+ */
+import { EventKind, streamOf } from '../../engine/index.ts';
+import type { Move } from '../move.ts';
+import type { Session } from '../session.ts';
+import { removeUnits, union, type Unit } from './units.ts';
+
+export function removeIdle(session: Session): void {
+  const all = () => session.probeWithout(union(idleExchanges(session.moves)));
+  if (session.tryEach(1, all) === 0) return;
+  removeUnits(session, idleKinds);
+  removeUnits(session, idleStretches);
+}
+
+/** The idle exchanges that begin alike. A client's timers may be needed, and the heartbeats not. */
+function idleKinds(moves: readonly Move[]): readonly Unit[] {
+  return joined(idleExchanges(moves), ([first = 0]) => {
+    const { kind, actor } = moves[first] as Move;
+    return kind === EventKind.timer ? actor : -1;
+  });
+}
+
+/** Smaller units are left to the later passes, whose runs are shorter. */
+const STRETCHES = 6;
+
+function idleStretches(moves: readonly Move[]): readonly Unit[] {
+  return joined(idleExchanges(moves), ([first = 0]) =>
+    Math.floor((STRETCHES * first) / moves.length),
+  );
+}
+
+function joined(units: readonly Unit[], keyOf: (unit: Unit) => number): readonly Unit[] {
+  const keys = [...new Set(units.map(keyOf))];
+  return keys.map((key) => union(units.filter((unit) => keyOf(unit) === key)));
+}
+
+/** Each is an idle event with all that it has caused. */
+function idleExchanges(moves: readonly Move[]): readonly Unit[] {
+  const isNeeded = neededAmong(moves);
+  const exchangeOf = new Map<number, number[]>();
+  for (const i of moves.keys()) {
+    if (isNeeded[i] === true) continue;
+    const exchange = exchangeOf.get(causeOf(moves, i)) ?? [];
+    exchange.push(i);
+    exchangeOf.set(i, exchange);
+  }
+  return [...new Set(exchangeOf.values())];
+}
+
+/** The position of the event that sent this message or began this sync, or -1. */
+export function causeOf(moves: readonly Move[], position: number): number {
+  const { kind, sinceCause } = moves[position] as Move;
+  const isCaused = kind === EventKind.message || kind === EventKind.disk;
+  return isCaused && sinceCause > 0 ? Math.max(-1, position - sinceCause) : -1;
+}
+
+function neededAmong(moves: readonly Move[]): boolean[] {
+  const isNeeded = moves.map(({ isIdle }, i) => !isIdle || i === moves.length - 1);
+  const keys = moves.map((move) => streamOf(move)?.key);
+  /** By connection: its last needed event. */
+  const lastUse = new Map<unknown, number>();
+  for (let i = moves.length - 1; i >= 0; i--) {
+    const key = keys[i];
+    // A connection needs the event that opened it.
+    if (key !== undefined && lastUse.has(key) && keys.indexOf(key) === i) isNeeded[i] = true;
+    if (isNeeded[i] !== true) continue;
+    if (key !== undefined && !lastUse.has(key)) lastUse.set(key, i);
+    if (causeOf(moves, i) >= 0) isNeeded[causeOf(moves, i)] = true;
+  }
+  // What is sent on a connection holds up all that follows it, and a sync holds up its node.
+  moves.forEach(({ kind }, i) => {
+    const holdsUp = kind === EventKind.disk || i < (lastUse.get(keys[i]) ?? -1);
+    if (holdsUp && isNeeded[causeOf(moves, i)] !== false) isNeeded[i] = true;
+  });
+  return isNeeded;
+}
