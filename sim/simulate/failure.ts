@@ -10,9 +10,11 @@ import { subjectOf, type Subject } from '../run/index.ts';
 import { editScenario, filesNamedIn, type Edit } from '../scenario/index.ts';
 import type { CheckedOptions } from './options.ts';
 
-/** Advises a time that is clearly more than the test had. */
+/** A time that is clearly more than the test had. */
+const moreSeconds = (timeMs: number | null) => 30 * Math.max(1, Math.ceil((timeMs ?? 0) / 10_000));
+
 export function moreTimeText(timeMs: number | null): string {
-  const seconds = 30 * Math.max(1, Math.ceil((timeMs ?? 0) / 10_000));
+  const seconds = moreSeconds(timeMs);
   const timeout = `test(name, fn, ${seconds + 10}_000)`;
   return `For more, set time: '${seconds}s', and raise the timeout of the test: ${timeout}`;
 }
@@ -67,10 +69,23 @@ export function failureText({ shortest, saved, runSeed, timeMs, notes }: Reporte
       ? `  The shrink did not finish. ${moreTimeText(timeMs)}\n`
       : '',
     `\n${reproduceText(String(runSeed))}\n`,
+    continueText(saved, runSeed, timeMs),
     saved.paths === null ? notes.join('') : keptText(saved.paths, style),
     saved.paths === null ? '' : neededText(shortest.failure.subject, saved.paths.trace),
   ];
   return message.join('').trimEnd();
+}
+
+/** No command can shrink a failure of `finally`. The test can, if it begins with the failing run. */
+function continueText({ shrunk, told, paths }: Saved, seed: number, timeMs: number | null): string {
+  const isFinished = shrunk?.isMinimal !== false && told?.shrunk.isMinimal !== false;
+  if (isFinished || paths?.unfinished !== undefined) return '';
+  const time = `${moreSeconds(timeMs)}s`;
+  const how =
+    timeMs === null
+      ? `SCHISM_SEED=${seed} SCHISM_TIME=${time} in the environment of the test`
+      : `seed: ${seed}, time: '${time}' in the options of the test`;
+  return table([['Continue ', how]]);
 }
 
 /** The copies of the test's rules and client, which must travel with the trace. */

@@ -128,7 +128,9 @@ export class Exchange {
     const isExpected = this.decoded.name === 'CLIENT' || reply?.text().startsWith('NOSCRIPT ');
     const isRefused = this.hasFailed && (isLost || isExpected !== true);
     line.hasFailed = isRefused;
-    line.isTrouble = isRefused || isLate || (isLost && !line.isUnfinished);
+    line.isUnreceived = !this.isRequest && isLost;
+    const isSlow = isLate || (isLost && !line.isUnfinished);
+    line.isTrouble = isRefused || (isSlow && !(timeline.hasSlowNodes && this.decoded.isRoutine));
     if (!line.isTrouble && (this.decoded.isRoutine === true || (isExpected === true && !isLost))) {
       line.text = '';
       return;

@@ -75,17 +75,17 @@ export function joinBroadcasts(timeline: Timeline): Line[] {
 
 /**
  * Returns the kept lines, each with a count of the similar omitted lines that follow it. `omitted`
- * counts the remaining omitted lines.
+ * has the remaining omitted lines.
  */
 export function fold(
   lines: readonly Line[],
   kept: ReadonlySet<Line>,
   shorten: (line: Line) => string,
-): { moments: StoryLine[]; omitted: number } {
+): { moments: StoryLine[]; omitted: Line[] } {
   const groups: Line[][] = [];
   const latest = new Map<string, Line[]>();
   const patterns = patternsOf(lines);
-  let omitted = 0;
+  const omitted: Line[] = [];
   lines.forEach((line, i) => {
     const pattern = patterns.get(line) ?? '';
     const group = latest.get(pattern);
@@ -101,7 +101,7 @@ export function fold(
     ) {
       groups.push([line]);
       latest.set(pattern, groups.at(-1) as Line[]);
-    } else if (group === undefined || group[0]?.isFollowed === true) omitted++;
+    } else if (group === undefined || group[0]?.isFollowed === true) omitted.push(line);
     else group.push(line);
   });
   return { moments: groups.map((group) => momentOf(group, shorten)), omitted };
@@ -111,9 +111,10 @@ function momentOf(group: readonly Line[], shorten: (line: Line) => string): Stor
   const first = group[0] as Line;
   const { at, place, statement } = first;
   const text = shorten(first);
+  const mark = first.mark === undefined ? '' : `  ← ${first.mark}`;
   const moment = {
     at,
-    text,
+    text: text + mark,
     details: [],
     ...(place && { place }),
     ...(statement && { statement }),
@@ -122,5 +123,5 @@ function momentOf(group: readonly Line[], shorten: (line: Line) => string): Stor
   const isSame = group.every((line) => line.text === first.text);
   const times = isSame ? `${group.length} times` : `and ${group.length - 1} similar`;
   const end = group.at(-1)?.at ?? at;
-  return { ...moment, text: `${text} (${times}${end === at ? '' : `, until ${ms(end)}`})` };
+  return { ...moment, text: `${text} (${times}${end === at ? '' : `, until ${ms(end)}`})${mark}` };
 }

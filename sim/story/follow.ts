@@ -2,6 +2,7 @@
  * The story of a service. It follows the id or row in question through the requests that touched
  * it, and shows each of them with its statements.
  */
+import { markMissed } from './marks.ts';
 import type { Rate } from './provenance.ts';
 import type { Line } from './timeline.ts';
 import { overlapOf } from './touches.ts';
@@ -64,6 +65,12 @@ export function followValues(lines: readonly Line[], clues: Clues, rate: Rate): 
     return latest.filter((one) => isOwn(one) && one.first.order < first.order).slice(0, 1);
   });
   const isRaceRelated = related.length === 0 || race.some((work) => of(work) >= 0.5);
+  const [one, other] = isRaceRelated ? race : [];
+  for (const { seen, write, weight, overlap } of one && other
+    ? [...conflictsOf(one, other), ...conflictsOf(other, one)]
+    : []) {
+    if (weight === 1 && overlap > 0.1) markMissed(seen, write);
+  }
   const chosen: [readonly Work[], number][] = [
     [failing, SCORE.failing],
     [race, isRaceRelated ? SCORE.race : SCORE.otherRace],
@@ -121,10 +128,12 @@ function relevanceOf(
   named: ReadonlySet<string>,
 ): Map<Work, number> {
   const mentions = groupBy(works, ({ words }) => [...words].filter((word) => named.has(word)));
-  // A word says more the fewer requests have it. A small number is as often a count as an id.
+  // A word says more the fewer requests have it. A number is as often an amount as an id, and a
+  // name that selects rows is one.
+  const keys = new Set(works.flatMap(({ calls }) => calls.flatMap(({ touch }) => touch?.keys ?? [])));
   const weightOf = (word: string) =>
     Math.log((works.length + 1) / (mentions.get(word)?.length ?? 1)) *
-    (/^-?\d$/.test(word) ? 0.3 : /\d/.test(word) ? 1 : 0.5);
+    (/^-?\d{1,3}$/.test(word) ? 0.3 : /\d/.test(word) || keys.has(word) ? 1 : 0.5);
   const weights = works.map(({ words }) =>
     [...mentions.keys()].reduce((sum, word) => sum + (words.has(word) ? weightOf(word) : 0), 0),
   );
@@ -159,12 +168,16 @@ function racesAmong(
     .sort((a, b) => b.score - a.score);
 }
 
+const harmOf = (work: Work, other: Work): number =>
+  most(conflictsOf(work, other).map(({ weight, overlap }) => weight * overlap));
+
 /**
- * Highest if `other` writes what `work` has seen, and `work` then writes as if it were unchanged.
+ * Each call of `work` with each write of `other`. The weight is 1 if `work` has not seen the write,
+ * and then writes as if the data were unchanged.
  */
-function harmOf(work: Work, other: Work): number {
+function conflictsOf(work: Work, other: Work) {
   const lastWrite = work.calls.findLast(isWrite);
-  const harms = work.calls.flatMap((seen) =>
+  return work.calls.flatMap((seen) =>
     other.calls.filter(isWrite).map((write) => {
       // The write counts from the end of its transaction.
       const isUnseen = (write.transaction?.at(-1) ?? write).order > seen.order;
@@ -173,8 +186,7 @@ function harmOf(work: Work, other: Work): number {
       // A write, or a read that has waited for a lock, is ordered by the server.
       const isGuarded = isWrite(seen) || seen.isTrouble === true;
       const weight = !isUnseen ? 0.2 : !comesFirst ? 0.4 : isGuarded ? 0.5 : 1;
-      return weight * overlapOf(seen.touch, write.touch);
+      return { seen, write, weight, overlap: overlapOf(seen.touch, write.touch) };
     }),
   );
-  return most(harms);
 }

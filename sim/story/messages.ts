@@ -42,6 +42,7 @@ export class JsonMessages {
       isSingle: body !== undefined,
       isUnfinished: dropped === null,
       isTrouble: dropped !== null,
+      isUnreceived: true,
     });
     this.word(line, dropped === null ? ' (in flight)' : ' (lost)');
     this.sent.set(payload, line);
@@ -64,7 +65,7 @@ export class JsonMessages {
     if (line === undefined) return;
     const isDown = world.nodes[to]?.status === 'down';
     if (line.inputs.length > 0) return isDown ? undefined : timeline.repeat(line, line.said ?? '');
-    Object.assign(line, { isUnfinished: false, isTrouble: isDown });
+    Object.assign(line, { isUnfinished: false, isTrouble: isDown, isUnreceived: isDown });
     this.word(
       line,
       isDown ? ' (lost)' : `${this.staleText(line)}${timeline.deliver(line, line.at)}`,

@@ -16,10 +16,11 @@ import { finalState, isRoutineEnd, stalls, startsAtOnce } from './final-state.ts
 import { fold, joinBroadcasts } from './fold.ts';
 import { Held } from './held/index.ts';
 import { JsonMessages } from './messages.ts';
+import { omittedText } from './omitted.ts';
 import { endText, waitTexts } from './places.ts';
 import { RAFT_FIELDS, RaftLines } from './raft-lines.ts';
 import { linkRequests } from './requests.ts';
-import { selectLines } from './select.ts';
+import { overview, selectLines } from './select.ts';
 import { shortener } from './shorten.ts';
 import { Sources } from './sources.ts';
 import { shownText, unchangedText, type View } from './state-changes.ts';
@@ -73,7 +74,6 @@ export class ProgramStory implements RunObserver {
 
   private readonly hasSlowNodes: boolean;
 
-  /** In a scenario with `slow_nodes`, an overdue timer is nothing to report. */
   constructor({ slow_nodes }: { readonly slow_nodes?: boolean | undefined } = {}) {
     this.hasSlowNodes = slow_nodes === true;
   }
@@ -81,7 +81,7 @@ export class ProgramStory implements RunObserver {
   begin(world: World): void {
     const { nodes, nodeIds } = world;
     this.world = world;
-    this.timeline = new Timeline([...nodeIds, ...world.clients.map(({ id }) => id)]);
+    this.timeline = new Timeline([...nodeIds, ...world.clients.map(({ id }) => id)], this.hasSlowNodes);
     this.messages = new JsonMessages(this.timeline, world);
     this.describer = new Describer(describeOf(world));
     this.traffic = new Traffic(this.timeline, this.describer);
@@ -152,7 +152,7 @@ export class ProgramStory implements RunObserver {
     if (!this.hasSlowNodes) details.push(...stalls(world));
     const { kept, ending } =
       violation === null
-        ? { kept: overview(lines), ending: [] }
+        ? { kept: overview(lines, PAGE), ending: [] }
         : this.explain(lines, violation, connections, details.length);
     if (violation === null) this.issuers.write(connections, kept);
     const shorten = shortener(lines, violation === null ? new Set() : namedBy(violation));
@@ -167,8 +167,8 @@ export class ProgramStory implements RunObserver {
       moments.push({ at: violation.at, text, details: [] });
       details.push(...ending);
     }
-    const left = violation === null ? lines.length - kept.size : omitted;
-    if (left > 0) details.push(`… ${count(left, 'other line')} omitted`);
+    const left = violation === null ? lines.filter((line) => !kept.has(line)) : omitted;
+    if (left.length > 0) details.push(omittedText(left, kept));
     return { moments, ending: { at: now, text: finalState(world), details }, nodeIds };
   }
 
@@ -309,8 +309,3 @@ const isRunning = ({ process, ended }: Seen = DOWN): boolean => process !== null
 const isHang = ({ invariant }: Violation): boolean =>
   invariant.startsWith('eventually/') ||
   ['programs/comes-back', OPERATIONS_END, 'service/no-hang'].includes(invariant);
-
-function overview(lines: readonly Line[]): Set<Line> {
-  const isMajor = ({ kind }: Line) => kind === 'fault' || kind === 'process';
-  return new Set(lines.length <= PAGE ? lines : lines.filter(isMajor));
-}

@@ -52,8 +52,9 @@ export class RaftLines {
     this.seen[node] = now;
     const isNew = (this.starting.delete(node) && !isFirstChange) || !before?.log;
     if (before === undefined && epoch === 0 && log.lastIndex === 0) return;
+    const begins = before === undefined && !isStart ? 'first reports itself' : 'starts';
     const changes: Change[] = isNew
-      ? [{ verb: 'starts', text: `starts in term ${epoch} with ${logText(log)}` }]
+      ? [{ verb: 'starts', text: `${begins} in term ${epoch} with ${logText(log)}` }]
       : [...roleChange(before, now, log), ...logChanges(before.log, log), ...commit(before, now)];
     if (changes.length === 0) return;
     timeline.add(

@@ -54,6 +54,9 @@ export function linkRequests(connections: Iterable<Connection>, services: Servic
     owners.get(call) as Exchange,
   ])) {
     const [from, to] = [own[0]?.events.sent ?? 0, own.at(-1)?.events.sent ?? 0];
+    const { replied = Infinity } = owner.events;
+    const late = own.find(({ events, line }) => events.sent >= replied && line.touch?.isWrite);
+    if (late !== undefined) late.line.mark = 'its request is already answered';
     const others =
       served.get(owner.to)?.filter((one) => one !== owner && isOpenIn(one, from, to)) ?? [];
     if (others.length === 0 && isOpenIn(owner, to, to)) continue;

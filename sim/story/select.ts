@@ -4,6 +4,7 @@
  */
 import { patternsOf } from './fold.ts';
 import { followValues, type Clues } from './follow.ts';
+import { markBesideTransactions, markFacts } from './marks.ts';
 import { newsAmong, type Rate } from './provenance.ts';
 import { beforeRace, completeTransactions } from './sql/races.ts';
 import type { Line } from './timeline.ts';
@@ -19,6 +20,8 @@ export interface Question extends Clues {
   readonly rateSources: (rate: Rate) => void;
   /** Those say what matters, and rules about repetitions and recency would only add noise. */
   readonly knowsEveryChange: boolean;
+  /** The run was shrunk by its events, so every input matters, and no message that is not one. */
+  readonly isShrunk: boolean;
 }
 
 /**
@@ -43,6 +46,8 @@ const SCORE = {
   fault: 1000,
   finalState: 95,
   race: 92,
+  /** In a shrunk run, inputs and changes of state come before file writes and log lines. */
+  step: 91,
   recent: 90,
   trouble: 80,
   aroundFault: 78,
@@ -57,20 +62,37 @@ const SCORE = {
   unrelated: 55,
 } as const;
 
-/** `page`: to how many lines a longer run is cut. */
-export function selectLines(lines: readonly Line[], question: Question, page = PAGE): Set<Line> {
-  if (lines.length <= PAGE) return new Set(lines);
-  const { isHang, isInCausalPast, knowsEveryChange } = question;
+/** The lines of a passing run. */
+export function overview(lines: readonly Line[], page: number): Set<Line> {
+  const isMajor = ({ kind }: Line) => kind === 'fault' || kind === 'process';
+  return new Set(lines.length <= page ? lines : lines.filter(isMajor));
+}
+
+/** Also marks the decisive lines. `page`: to how many lines a longer run is cut. */
+export function selectLines(all: readonly Line[], question: Question, page = PAGE): Set<Line> {
+  const { isHang, isInCausalPast, isShrunk } = question;
+  const knowsEveryChange = question.knowsEveryChange || isShrunk;
+  // What a node sends along with a fact may give its reason.
+  const matters = (line: Line) => line.isUnreceived !== true || question.events.has(line.event);
+  const lines = isShrunk ? all.filter(matters) : all;
   const [known, guessed] = [new Map<Line, number>(), new Map<Line, number>()];
   const rate = raterOf(known);
   const faults = lines.filter(({ kind }) => kind === 'fault');
   for (const fault of faults) rate(fault, SCORE.fault);
-  question.rateSources(rate);
+  if (question.knowsEveryChange) markFacts(lines, question.events);
+  markBesideTransactions(lines);
   const isFollowed = !isHang && followValues(lines, question, rate);
+  if (lines.length <= PAGE) return new Set(lines);
+  question.rateSources(rate);
   if (knowsEveryChange) {
     for (const line of lines) if (line.kind === 'process') rate(line, SCORE.fault);
     for (const line of newsAmong(lines)) if (isInCausalPast(line)) rate(line, SCORE.news);
   } else rateByRules(lines, question, isFollowed, guessed);
+  for (const line of isShrunk ? lines : []) {
+    const isStep = line.kind === 'state' || (line.kind === 'message' && !line.isUnreceived);
+    // Their order among each other stays.
+    rate(line, isStep ? SCORE.step + (known.get(line) ?? 0) / 100 : SCORE.shortLoop);
+  }
   for (const [line, score] of guessed) {
     const isRelated = isHang || line.nodes.length === 0 || isInCausalPast(line);
     rate(line, isRelated ? score : score - SCORE.unrelated);

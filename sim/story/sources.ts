@@ -89,6 +89,7 @@ export class Sources {
       named: namedBy(violation),
       events,
       knowsEveryChange: isRaft,
+      isShrunk: this.timeline.hasSlowNodes,
       isInCausalPast: causalPast(violation, this.deliveries, world.nodeIds),
       rateSources,
     };

@@ -37,6 +37,10 @@ export interface Line {
   isFollowed?: boolean;
   /** The run ended while its message was in flight, which says nothing about the programs. */
   isUnfinished?: boolean;
+  /** A message that expects no reply, and was lost or is still in flight. */
+  isUnreceived?: boolean;
+  /** Why it stands out. It is shown after an arrow. */
+  mark?: string;
   /** For an SQL statement: all lines of its transaction, including this one. */
   transaction?: readonly Line[];
   /** See `StoryLine`. */
@@ -48,6 +52,8 @@ export interface Line {
 
 export class Timeline {
   readonly names: readonly string[];
+  /** Events happen in any order, so a delay is nothing to report. */
+  readonly hasSlowNodes: boolean;
   now = 0;
   event = -1;
   /** In the order in which they were added, including those without text. */
@@ -60,7 +66,8 @@ export class Timeline {
   /** For each node, the last event that changed its observed state. */
   private readonly changedIn: number[] = [];
 
-  constructor(names: readonly string[]) {
+  constructor(names: readonly string[], hasSlowNodes = false) {
+    this.hasSlowNodes = hasSlowNodes;
     this.names = names;
   }
 

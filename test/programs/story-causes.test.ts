@@ -70,7 +70,7 @@ describe('selection', () => {
       observe({ bad: true });`;
     const other = "setInterval(() => console.log('tick'), 20);";
     const lines = await story({ server, client, other }, SAFE);
-    expect(matching(lines, /tick|omitted/)).toEqual([line(/^… \d+ other lines omitted$/)]);
+    expect(matching(lines, /tick|omitted/)).toEqual([line(/^… \d+ other lines omitted: \d+ /)]);
   });
 
   test('requests of two clients appear in the order in which the server saw them', async () => {

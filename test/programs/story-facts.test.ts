@@ -23,7 +23,7 @@ test('the vote behind each election is shown, however long ago it came', async (
     ['a', 'b'].flatMap((name) => [
       `${name} → voter Ask from=${name}`,
       `voter → ${name} Vote term=1`,
-      `${name} becomes leader of term 1 with an empty log`,
+      `${name} becomes leader of term 1 with an empty log  ← in conflict`,
     ]),
   );
   expect(lines.length).toBeLessThan(40);

@@ -64,7 +64,7 @@ test('less load does not turn one complaint of `finally` into another', async ()
     ...service,
     finally: ({ noted }) => (noted('sold').length < 4 ? 'too few sales' : 'sold twice'),
   });
-  expect(text).toMatch(/^finally returned "sold twice"/);
+  expect(text).toMatch(/^finally: sold twice/);
 });
 
 test('`describe` is saved for `shrink`, and a report has no control characters', async () => {

@@ -80,6 +80,9 @@ export class Replayer {
   }
 }
 
+/** Quoted text, a word that is a value in JSON, and the end of a list. */
+const VALUES = /(?<!\w)'[^']*'|(?<=":)"[^"\s]*"| and 0 more/g;
+
 /** With `like`, its message must also read like that one. */
 export function isSameFailure(one: Violation, other: Violation, like?: string): boolean {
   return isSameKind(one, other) && (like === undefined || readsLike(one, like));
@@ -93,7 +96,7 @@ function readsLike({ invariant, message }: Violation, other: string): boolean {
   const wordsOf = (text: string) => {
     const first = (text.split('\n')[0] ?? '').replaceAll(/[\w-]*\d[\w-]*/g, '0');
     if (invariant !== FINAL_CHECK) return first;
-    const words = first.replaceAll(/(?<!\w)'[^']*'| and 0 more/g, '').match(/\p{L}+/gu);
+    const words = first.replaceAll(VALUES, '').match(/\p{L}+/gu);
     return [...new Set(words)].join(' ');
   };
   return wordsOf(message) === wordsOf(other);

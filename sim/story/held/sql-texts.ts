@@ -40,8 +40,9 @@ export function sqlHeld(ending: Ending, told: Sessions, allWaits: readonly LockW
   };
   const lockText = ({ session, statement }: (typeof locks)[number]) =>
     `${ending.labels.get(session.connection)} has held an advisory lock since ` +
-    `${ms(statement.sentAt)}: ${quote(statement)}${orphanText(ending, session)}`;
+    `${ms(statement.line.at)}: ${quote(statement)}${orphanText(ending, session)}`;
   const begins = open.flatMap(({ transaction }) => transaction.slice(0, 1));
+  for (const { line } of begins) line.mark = 'no COMMIT or ROLLBACK follows';
   const shown = [begins, locks.map((one) => one.statement), waits.map((one) => one.statement)];
   return {
     lines: shown.flatMap((statements) => statements.slice(0, 1).map(({ line }) => line)),
@@ -95,7 +96,7 @@ function transactionText(ending: Ending, session: Session): string {
   const begin = transaction[0] as Exchange;
   const who = ending.labels.get(connection);
   const writes = writesOf(session).length;
-  const began = `${ms(begin.sentAt)}${placed(begin.line.place)}`;
+  const began = `${ms(begin.line.at)}${placed(begin.line.place)}`;
   const back = returnOf(ending, session);
   const pool =
     back === undefined
