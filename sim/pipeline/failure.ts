@@ -9,7 +9,7 @@ import { variantOf, type MakeWorld, type ShrinkRequest, type Variant } from '../
 import type { Step } from '../trace/index.ts';
 import { begin } from './notes.ts';
 import { tuned } from './tuning.ts';
-import { readyWorld, variantWorld } from './variants.ts';
+import { startupOf, variantWorld } from './variants.ts';
 
 export interface Failure {
   readonly subject: Subject;
@@ -131,7 +131,7 @@ export function shrinkRequestOf(failure: Failure): ShrinkRequest {
   return {
     makeWorld,
     variant: failure.variant ?? variantOf(world),
-    steps: subject.scenario.slow_nodes ? steps.slice(startupOf(failure)) : steps,
+    steps: steps.slice(startupOf(subject, seed).length),
     violation,
     shownBy: nodeKindOf(subject).shownBy,
     ...(model && { allows }),
@@ -141,9 +141,4 @@ export function shrinkRequestOf(failure: Failure): ShrinkRequest {
       settle: (ended: World) => passTime(ended, faultFree, violation.invariant),
     }),
   };
-}
-
-/** The number of events before the programs are ready. */
-function startupOf({ subject, seed }: Failure): number {
-  return readyWorld(subject.prepare(seed)).counters.events;
 }

@@ -41,7 +41,7 @@ function withTimelineApart(written: Subject, seed: string): Pick<Failure, 'subje
   const { faults: entries, allowed_faults: model, schedule, duration } = written.scenario;
   const subject = withoutDrawnFaults(written);
   const byEvents = model === undefined && nodeKindOf(subject).failsBy === 'events';
-  if (schedule.length > 0 || byEvents) return { subject };
+  if (schedule.length > 0 || byEvents || written.scenario.slow_nodes === true) return { subject };
   const fixed = entries.flatMap((entry): TimedFault[] => {
     const { at: atUs, for: forUs } = entry;
     return atUs === undefined ? [] : [{ atUs, fault: faultOf(entry), ...(forUs && { forUs }) }];

@@ -33,7 +33,7 @@ import {
 } from '../trace/index.ts';
 import { begin, Notes } from './notes.ts';
 import { subjectOf, trySubject, type Subject } from '../run/index.ts';
-import { readyWorld, variantText, variantWorld } from './variants.ts';
+import { readyWorld, startupOf, variantText, variantWorld } from './variants.ts';
 
 export interface Recording {
   /** The scenario. It has the steps as its `schedule` if a schedule can express them. */
@@ -246,7 +246,7 @@ function recordAsSchedule(subject: Subject, run: Run, seed: string): Recording |
   const { text } = kept;
   const about = { engine: packageVersion(), file, text, mutants: subject.scenario.mutants };
   // A schedule may move a step (a request is written where it arrives), so record what it does.
-  const done = hasSchedule ? begin(kept, seed).steps : steps;
+  const done = hasSchedule ? begin(kept, seed).steps : [...startupOf(kept, seed), ...steps];
   const { bytes, world } = recordSteps(kept.prepare(seed).world, done, about);
   const { trace } = readTrace(bytes);
   if (trace === null || !isViolated(world.violation)) return null;

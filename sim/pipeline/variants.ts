@@ -1,10 +1,11 @@
 /** Simplified variants of a subject: fewer nodes and clients, fewer link faults, faster disks. */
 import { timed, World, type Observer, type Violation, type WorldConfig } from '../engine/index.ts';
-import { UnderSearch } from '../search/index.ts';
+import { StepNotes, UnderSearch } from '../search/index.ts';
 import { editScenario, liarsIn, mayLie, type Edit, type Scenario } from '../scenario/index.ts';
 import type { Prepared } from '../scenario/index.ts';
 import type { WrittenStep } from '../faults/index.ts';
 import { shrunkScenario, type Variant } from '../shrink/index.ts';
+import type { Step } from '../trace/index.ts';
 import { trySubject, type Subject } from '../run/index.ts';
 
 /** What a variant's scenario expects: this violation, or nothing. */
@@ -117,4 +118,14 @@ export function readyWorld(prepared: Prepared, observer: Observer | null = null)
   prepared.entry.awaitReady?.(world);
   world.observer = observer;
   return world;
+}
+
+/** The events that `readyWorld` has performed. */
+export function startupOf(subject: Subject, seed: string): readonly Step[] {
+  if (subject.scenario.slow_nodes !== true) return [];
+  const { world: config, entry } = subject.prepare(seed);
+  const [world, notes] = [new World(config, timed), new StepNotes()];
+  notes.watch(world);
+  entry.awaitReady?.(world);
+  return notes.steps;
 }

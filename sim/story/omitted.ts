@@ -1,6 +1,6 @@
 /** Says what a story leaves out, so that a reader can tell that from what did not happen. */
-import { list } from '../faults/index.ts';
-import { count } from './format.ts';
+import { list, ms } from '../faults/index.ts';
+import { count, some } from './format.ts';
 import type { Line } from './timeline.ts';
 import { groupBy } from './words.ts';
 
@@ -20,18 +20,28 @@ const NAMES = {
 const kindOf = ({ kind, transaction, isUnreceived }: Line): keyof typeof NAMES =>
   isUnreceived === true ? 'unreceived' : transaction === undefined ? kind : 'statement';
 
-/** `… 21 other lines omitted: 12 messages and 9 file writes` */
-export function omittedText(omitted: readonly Line[], kept: ReadonlySet<Line>): string {
+/** `… 21 other lines omitted: 12 messages and 9 file writes`. `lines`: all of the run. */
+export function omittedText(
+  omitted: readonly Line[],
+  lines: readonly Line[],
+  kept: ReadonlySet<Line>,
+): string {
   const groups: ReadonlyMap<string, Line[]> = groupBy(omitted, (line) => [kindOf(line)]);
   const parts = Object.entries(NAMES).flatMap(([kind, [one, many]]) => {
     const { length } = groups.get(kind) ?? [];
     return length === 0 ? [] : [count(length, one, many)];
   });
-  const isOfShown = ({ request, touch, transaction }: Line) =>
-    request !== undefined && kept.has(request) && (touch ?? transaction) !== undefined;
-  const ofShown = omitted.filter(isOfShown).length;
-  const requests = ![...kept].some(isOfShown)
-    ? ''
-    : `; ${ofShown === 0 ? 'none' : ofShown} of them for the requests above`;
-  return `… ${count(omitted.length, 'other line')} omitted: ${list(parts)}${requests}`;
+  return `… ${count(omitted.length, 'other line')} omitted: ${list(parts)}${wholeText(lines, kept)}`;
+}
+
+/** In a request that is shown whole, a missing lock or ROLLBACK was never sent. */
+function wholeText(lines: readonly Line[], kept: ReadonlySet<Line>): string {
+  const calls = lines.filter(
+    ({ request, touch, transaction }) => request && kept.has(request) && (touch ?? transaction),
+  );
+  if (calls.length === 0) return '';
+  const cut = new Set(calls.filter((call) => !kept.has(call)).map(({ request }) => request));
+  const times = [...cut].map((request) => ms(request?.at ?? 0));
+  const except = cut.size === 0 ? '' : `, except at ${some(times)}`;
+  return `; each request above has all its calls${except}`;
 }

@@ -168,7 +168,7 @@ export class ProgramStory implements RunObserver {
       details.push(...ending);
     }
     const left = violation === null ? lines.filter((line) => !kept.has(line)) : omitted;
-    if (left.length > 0) details.push(omittedText(left, kept));
+    if (left.length > 0) details.push(omittedText(left, lines, kept));
     return { moments, ending: { at: now, text: finalState(world), details }, nodeIds };
   }
 

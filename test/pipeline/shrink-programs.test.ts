@@ -7,8 +7,9 @@ import { plainStyle } from '../../sim/io/index.ts';
 import { failureIn, lengthOf, minimize, recordWholeRun, save } from '../../sim/pipeline/index.ts';
 import type { Failure } from '../../sim/pipeline/index.ts';
 import { catalogue } from '../../sim/registry/index.ts';
-import { causeText, keptText, shrinkText, toldStory } from '../../sim/report/index.ts';
+import { causeText, keptText, replayStory, shrinkText, toldJson, toldStory } from '../../sim/report/index.ts';
 import { openScenario, subjectOf, type Subject } from '../../sim/run/index.ts';
+import { recordSteps } from '../../sim/shrink/index.ts';
 import { followSteps, runScenario, stepOf } from '../../sim/trace/index.ts';
 import { temporaryFolder } from '../cli/harness.ts';
 
@@ -47,6 +48,14 @@ const files = {
       const { src, dest, body } = JSON.parse(line);
       if (body.type === 'echo' && ++count === 3) throw new Error('the third echo');
       const reply = { type: body.type + '_ok', in_reply_to: body.msg_id, echo: body.echo };
+      console.log(JSON.stringify({ src: dest, dest: src, body: reply }));
+    });`,
+  // It fails on any read, also on the final one after ten seconds of ticks.
+  'no-read.cjs': `setInterval(() => {}, 50);
+    require('readline').createInterface({ input: process.stdin }).on('line', (line) => {
+      const { src, dest, body } = JSON.parse(line);
+      if (body.type === 'read') throw new Error('a read');
+      const reply = { type: body.type + '_ok', in_reply_to: body.msg_id };
       console.log(JSON.stringify({ src: dest, dest: src, body: reply }));
     });`,
   // The server is busy while it is up, so a run with the crash has fewer events than one without.
@@ -91,6 +100,14 @@ test('a service keeps only the calls that matter, with their picks', async () =>
   expect(runScenario(again.prepare(trace.header.seed)).violation?.message).toContain('third b');
 });
 
+test('a Maelstrom test keeps only the node and the request that matter', async () => {
+  const maelstrom = { workload: 'broadcast', bin: './no-read.cjs', node_count: 3, rate: 20 };
+  const failure = await failing({ maelstrom: { ...maelstrom, time_limit: '2s' } });
+  const { saved } = await shrunk(failure, 'read');
+  expect(shrinkText(saved)).toContain('40 → 1 request, 3 → 1 node');
+  expect(saved.violation.at).toBeLessThan(2_000_000);
+});
+
 describe('a rule that is independent of time', () => {
   const pings = {
     programs: { node: { run: './ping.cjs', count: 2 } },
@@ -107,6 +124,8 @@ describe('a rule that is independent of time', () => {
     assert(told && kept && paths);
     expect(told.shrunk.steps.at(-1)?.label).toContain('pong');
     expect(told.kept.trace.events.length).toBeLessThanOrEqual(10);
+    expect(toldJson(saved, paths)).toMatchObject({ minimal: true, trace: paths.told?.trace });
+    expect(causeText(saved, style)).toMatch(/omitted: \d+ messages that never arrived\n/);
     expect(kept.text).toContain('pause');
     expect(kept.text).not.toContain('schedule');
     expect(causeText(saved, style)).toContain('nodes and messages may be slow');
@@ -133,6 +152,25 @@ describe('a rule that is independent of time', () => {
     assert(told);
     const further = await minimize((await failureIn(told.kept.trace)) as Failure, {});
     expect(further.shrunk?.steps.length).toBeLessThanOrEqual(10);
+  });
+
+  test('first loses the events that change nothing, if it is long', async () => {
+    const faults = [{ at: '3001ms', pause: 'node-2', for: '250ms' }];
+    const failure = await failing({ ...declared, faults, duration: '4s' });
+    const { passes = [], steps } = (await minimize(failure, {})).anyOrder?.shrunk ?? {};
+    expect(passes[0]?.name).toBe('idle events');
+    expect(passes[0]?.removed).toBeGreaterThan(100);
+    expect(steps?.length).toBeLessThanOrEqual(30);
+  });
+
+  test('has a story also if its scenario has no schedule', async () => {
+    const faults = [{ at: '0ms', duplicate: 1 }];
+    const network_assumptions = { latency_ms: 100, spread: 1 };
+    const slow = await open({ ...declared, faults, network_assumptions, slow_nodes: true, machine: 'mild' });
+    const { steps, violation } = await failing({ ...declared, faults, network_assumptions });
+    const about = { engine: '', file: slow.file, text: slow.text, mutants: [] };
+    const { bytes } = recordSteps(slow.prepare('1').world, steps, about);
+    expect(replayStory(bytes, slow.catalogue)?.moments.at(-1)?.text).toContain(violation.message);
   });
 
   test('is told for a Maelstrom node too', async () => {

@@ -95,7 +95,7 @@ test('two requests that interleave on one key are shown, each behind its command
   const lines = await story(counters, SAFE, [], { standIns });
   expect(matching(lines, /hits/).map((one) => one.replace(/, after \d+ ms/, ''))).toEqual([
     'a → api POST /hits/90: 200',
-    'api → redis GET hits: nil (for a)',
+    line(/^api → redis GET hits: nil \(for a\) {2}← does not see the SET at \d+ ms$/),
     'b → api POST /hits/30: 200',
     'api → redis GET hits: nil (for b)',
     'api → redis SET hits 1: OK (for b)',
@@ -109,6 +109,20 @@ test('the id that a violation names is followed through its request', async () =
     line(/^a → api POST \/a7\/20: 200/),
     line(/^api → redis GET a7: nil/),
     line(/^api → redis SET a7 1: OK/),
+  ]);
+});
+
+test('a story says which kinds of lines it omits, and whether its requests are whole', async () => {
+  expect((await story(counters, SAFE, [], { standIns })).at(-1)).toMatch(
+    /^… \d+ other lines omitted: .*\d+ messages; each request above .* except at \d+ ms/,
+  );
+});
+
+test('a write after the reply to its request is marked', async () => {
+  const hasty = api.replace('await sleep(Number(ms));', 'answer.end(); $&');
+  const a = `await fetch('http://api/hits/20'); await sleep(99); observe({ bad: true });`;
+  expect(matching(await story({ api: hasty, a }, SAFE, [], { standIns }), /←/)).toEqual([
+    line(/^api → redis SET hits 1: OK .*← its request is already answered$/),
   ]);
 });
 

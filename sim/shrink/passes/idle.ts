@@ -1,17 +1,31 @@
 /**
  * Removes the events that lead to no change of what a node shows. Heartbeats and their replies are
- * most of a timed run, and one candidate without all of them saves hundreds that remove them singly.
+ * most of a timed run, and one candidate without all of them saves hundreds of smaller ones.
  */
-import { EventKind, streamOf } from '../../engine/index.ts';
+import { EventKind, streamOf, type FaultAction } from '../../engine/index.ts';
+import { rowOf } from '../../faults/index.ts';
 import type { Move } from '../move.ts';
 import type { Session } from '../session.ts';
 import { removeUnits, union, type Unit } from './units.ts';
 
+/** A shorter run is left to the other passes, which often get further with all of it. */
+const SHORTEST = 100;
+
 export function removeIdle(session: Session): void {
+  if (session.moves.length < SHORTEST) return;
+  // These go first, because without the heartbeats they may be all that makes time pass.
+  const delays = () => session.moves.flatMap((move, i) => (onlyDelays(move) ? [i] : []));
+  session.tryEach(1, () => session.probeWithout(delays()));
   const all = () => session.probeWithout(union(idleExchanges(session.moves)));
   if (session.tryEach(1, all) === 0) return;
   removeUnits(session, idleKinds);
   removeUnits(session, idleStretches);
+}
+
+/** In any order, a node can be late and a message can stay away without a fault. */
+function onlyDelays({ kind, payload }: Move): boolean {
+  const fault = kind === EventKind.fault ? (payload as FaultAction).kind : '';
+  return ['pause', 'resume', 'heal'].includes(fault) || rowOf(fault)?.family === 'partitions';
 }
 
 /** The idle exchanges that begin alike. A client's timers may be needed, and the heartbeats not. */
