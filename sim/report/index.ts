@@ -1,6 +1,13 @@
 /** Reports of a run for commands and tests: story, failure, HTML and JUnit. */
 export { failureText } from './failure.ts';
-export { causeText, keptText, shrinkProgressText, shrinkText, toldJson, toldStory } from './found.ts';
+export {
+  causeText,
+  keptText,
+  shrinkProgressText,
+  shrinkText,
+  toldJson,
+  toldStory,
+} from './found.ts';
 export type { ArtifactPaths, Told, Reported, ShrinkProgress } from './found.ts';
 export { junitText, type TestCase } from './junit.ts';
 export { pageStory, writeHtmlReport } from './html-report.ts';

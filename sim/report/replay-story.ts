@@ -1,7 +1,13 @@
 /** Builds the story of a recorded run by running its scenario again with a story observer. */
 import { timed, World } from '../engine/index.ts';
 import { catalogue as shipped, catalogueFor } from '../registry/index.ts';
-import { loadScenario, prepare, PROGRAMS, type Catalogue, type Prepared } from '../scenario/index.ts';
+import {
+  loadScenario,
+  prepare,
+  PROGRAMS,
+  type Catalogue,
+  type Prepared,
+} from '../scenario/index.ts';
 import { followSteps, readTrace, runScenario, stepOf } from '../trace/index.ts';
 import { openStore } from '../viewer/index.ts';
 import { ProgramStory, Story, type StoryData, type StoryLine } from '../story/index.ts';
@@ -18,7 +24,12 @@ export function replayStory(bytes: Uint8Array, catalogue: Catalogue = shipped): 
   if (!loaded.ok) return null;
   const { protocol, slow_nodes: isSlow, schedule } = loaded.scenario;
   const prepared = prepare(loaded.scenario, { seed, catalogue });
-  if (protocol === PROGRAMS && isSlow === true && schedule.length === 0 && store.header.order === 'untimed')
+  if (
+    protocol === PROGRAMS &&
+    isSlow === true &&
+    schedule.length === 0 &&
+    store.header.order === 'untimed'
+  )
     return followedStory(bytes, prepared);
   const story = protocol === PROGRAMS ? new ProgramStory(loaded.scenario) : new Story();
   // The trace may come from a long run that was interrupted.
@@ -31,7 +42,10 @@ export function replayStory(bytes: Uint8Array, catalogue: Catalogue = shipped): 
 
 /** It is part of the first line, so that the page, `explain` and JSON say it too. */
 function withSlowNodes(story: StoryData): StoryData {
-  const noted = (line: StoryLine) => ({ ...line, text: `${line.text}; in this run, nodes and messages may be slow` });
+  const noted = (line: StoryLine) => ({
+    ...line,
+    text: `${line.text}; in this run, nodes and messages may be slow`,
+  });
   return { ...story, moments: story.moments.map((line, i) => (i === 0 ? noted(line) : line)) };
 }
 

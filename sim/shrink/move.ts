@@ -132,7 +132,8 @@ export function handshakeFor(world: World, move: Move): PendingEvent | null {
   const ends = [move.actor, move.from];
   const between: PendingEvent[] = [];
   world.schedule.each((event) => {
-    if (streamOf(event) === null || !ends.includes(event.actor) || !ends.includes(event.from)) return;
+    if (streamOf(event) === null || !ends.includes(event.actor) || !ends.includes(event.from))
+      return;
     if (mayHappen(world, event) && overdueBefore(world, event) === null) between.push(event);
   });
   return at(between, 0);

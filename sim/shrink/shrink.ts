@@ -91,7 +91,11 @@ export function shrink(request: ShrinkRequest): Shrunk | null {
   const { mostPending } = given;
   const options = { makeWorld, violation, settle, budget, mostPending, interrupted, accepted };
   const { allows, mustSettle, shownBy } = request;
-  const session = new Session({ ...options, allows, mustSettle, shownBy }, variant, request.verdicts);
+  const session = new Session(
+    { ...options, allows, mustSettle, shownBy },
+    variant,
+    request.verdicts,
+  );
   // `splice` releases the original moves, which would otherwise stay in memory throughout.
   if (!begin(session, given.moves.splice(0))) return null;
   const removed = new Map<string, number>();

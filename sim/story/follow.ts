@@ -130,7 +130,9 @@ function relevanceOf(
   const mentions = groupBy(works, ({ words }) => [...words].filter((word) => named.has(word)));
   // A word says more the fewer requests have it. A number is as often an amount as an id, and a
   // name that selects rows is one.
-  const keys = new Set(works.flatMap(({ calls }) => calls.flatMap(({ touch }) => touch?.keys ?? [])));
+  const keys = new Set(
+    works.flatMap(({ calls }) => calls.flatMap(({ touch }) => touch?.keys ?? [])),
+  );
   const weightOf = (word: string) =>
     Math.log((works.length + 1) / (mentions.get(word)?.length ?? 1)) *
     (/^-?\d{1,3}$/.test(word) ? 0.3 : /\d/.test(word) || keys.has(word) ? 1 : 0.5);

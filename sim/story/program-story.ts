@@ -81,7 +81,10 @@ export class ProgramStory implements RunObserver {
   begin(world: World): void {
     const { nodes, nodeIds } = world;
     this.world = world;
-    this.timeline = new Timeline([...nodeIds, ...world.clients.map(({ id }) => id)], this.hasSlowNodes);
+    this.timeline = new Timeline(
+      [...nodeIds, ...world.clients.map(({ id }) => id)],
+      this.hasSlowNodes,
+    );
     this.messages = new JsonMessages(this.timeline, world);
     this.describer = new Describer(describeOf(world));
     this.traffic = new Traffic(this.timeline, this.describer);

@@ -7,7 +7,14 @@ import { plainStyle } from '../../sim/io/index.ts';
 import { failureIn, lengthOf, minimize, recordWholeRun, save } from '../../sim/pipeline/index.ts';
 import type { Failure } from '../../sim/pipeline/index.ts';
 import { catalogue } from '../../sim/registry/index.ts';
-import { causeText, keptText, replayStory, shrinkText, toldJson, toldStory } from '../../sim/report/index.ts';
+import {
+  causeText,
+  keptText,
+  replayStory,
+  shrinkText,
+  toldJson,
+  toldStory,
+} from '../../sim/report/index.ts';
 import { openScenario, subjectOf, type Subject } from '../../sim/run/index.ts';
 import { recordSteps } from '../../sim/shrink/index.ts';
 import { followSteps, runScenario, stepOf } from '../../sim/trace/index.ts';
@@ -166,7 +173,13 @@ describe('a rule that is independent of time', () => {
   test('has a story also if its scenario has no schedule', async () => {
     const faults = [{ at: '0ms', duplicate: 1 }];
     const network_assumptions = { latency_ms: 100, spread: 1 };
-    const slow = await open({ ...declared, faults, network_assumptions, slow_nodes: true, machine: 'mild' });
+    const slow = await open({
+      ...declared,
+      faults,
+      network_assumptions,
+      slow_nodes: true,
+      machine: 'mild',
+    });
     const { steps, violation } = await failing({ ...declared, faults, network_assumptions });
     const about = { engine: '', file: slow.file, text: slow.text, mutants: [] };
     const { bytes } = recordSteps(slow.prepare('1').world, steps, about);

@@ -8,7 +8,7 @@ import { openAsWritten } from '../../run/index.ts';
 import { editScenario, serversOf } from '../../scenario/index.ts';
 import { catalogue } from '../../registry/index.ts';
 import { runScenario } from '../../trace/index.ts';
-import { needsTime, type Failure } from '../failure.ts';
+import type { Failure } from '../failure.ts';
 import { Notes, prepareWith } from '../notes.ts';
 import { isSameFailure } from './replay.ts';
 
@@ -19,8 +19,8 @@ const SIZES = [1, 2, 3];
 export async function shrinkNodes(failure: Failure, isOver: () => boolean): Promise<Failure> {
   const { subject, timeline, violation, steps } = failure;
   const { maelstrom: config, faults: own } = subject.scenario;
-  // A smaller cluster survives fewer faults, so it may stall although the node is correct.
-  if (!config || !timeline || own.length > 0 || needsTime(failure)) return failure;
+  // A smaller cluster is less available under the same faults, although the node is correct.
+  if (!config || !timeline || own.length > 0 || config.availability !== undefined) return failure;
   const servers = serversOf(config);
   for (const size of SIZES.filter((one) => one < servers.length)) {
     if (isOver()) break;

@@ -63,7 +63,10 @@ export async function callFinally(
   try {
     const result = await check(tools as FinalTools);
     const fails = result === false || typeof result === 'string';
-    const message = typeof result === 'string' && result !== '' ? `finally: ${result}` : `finally returned ${JSON.stringify(fails && result)}`;
+    const message =
+      typeof result === 'string' && result !== ''
+        ? `finally: ${result}`
+        : `finally returned ${JSON.stringify(fails && result)}`;
     return { finding: fails ? { message, facts: [] } : null, unnoted: [...unnoted] };
   } catch (error) {
     const isMistake = error instanceof QuestionError || nameOf(error) === 'ReferenceError';

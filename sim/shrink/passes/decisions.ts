@@ -3,7 +3,15 @@
  * immediately and in order. A program may send different messages once part of its past is gone,
  * such as a new handshake, and removing events alone cannot produce those.
  */
-import { EventKind, finish, mix, nodeName, streamOf, takeSteps, valueOf } from '../../engine/index.ts';
+import {
+  EventKind,
+  finish,
+  mix,
+  nodeName,
+  streamOf,
+  takeSteps,
+  valueOf,
+} from '../../engine/index.ts';
 import type { FaultAction, PendingEvent, World } from '../../engine/index.ts';
 import { findMove, moveOf, type Move } from '../move.ts';
 import type { Session } from '../session.ts';

@@ -93,7 +93,11 @@ class Recorder implements Observer {
 }
 
 /** Plays the told run. Given `moves`, a run in any order skips those that no longer exist. */
-export async function play(subject: Subject, told: Recording, moves?: readonly Move[]): Promise<Run> {
+export async function play(
+  subject: Subject,
+  told: Recording,
+  moves?: readonly Move[],
+): Promise<Run> {
   const { header, events } = told.trace;
   const once = (): Run => {
     const [recorder, prepared] = [new Recorder(), subject.prepare(header.seed)];
