@@ -41,6 +41,8 @@ export { derivedText, nodeOptionsFor } from './real/compile.ts';
 export { EXIT, OBSERVED, sourceOf, WORKER_ERROR, type Exit } from './real/names.ts';
 export { withOffer } from './real/offer.ts';
 export { isDocument, STREAM_MS, type Request } from './requests.ts';
+export { watchReads, type Reads } from './served/reads.ts';
+export { findRoutes, type Route, type Served } from './served/routes.ts';
 export { runtime } from './runtime.ts';
 export {
   alonePackages,

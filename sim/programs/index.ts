@@ -18,6 +18,11 @@ export {
   type Holdings,
   type Origin,
   findWaits,
+  findRoutes,
+  type Route,
+  type Served,
+  watchReads,
+  type Reads,
   type ClientTools,
   type Incarnation,
   type Process,
@@ -45,3 +50,4 @@ export { clientFile } from './phases/client-file.ts';
 export { findExit } from './checks/service/exit.ts';
 export type { Finally, FinalTools } from './phases/call-finally.ts';
 export { Listeners } from './discover.ts';
+export { runWhile, sendInput } from './phases/startup.ts';

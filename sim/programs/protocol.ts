@@ -149,6 +149,8 @@ export function programsProtocol(specs: readonly NodeSpec[]): AnyProtocol {
         state.phase = 'starting';
         launch(state, byId.get(effects.self) as NodeSpec, effects);
       },
+      input: (state: ProgramState, effects: Actions, text: string) =>
+        writeToInput(state, text, effects),
       quiet: (state: ProgramState, effects: Actions) =>
         take(state, { kind: 'signal', name: 'SIGTERM' }, effects),
     },

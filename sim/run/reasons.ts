@@ -103,7 +103,11 @@ export const MESSAGES = {
     'nothing but the health check or the home page succeeded: {operations} did not.',
     'Name a request that does, with valid data, as in: schism try /orders/1'],
   'behind-login': ['no request got past the login: {operations}.',
-    "Name the URLs to test, with a key if they take one, as in: schism try '/orders?key=…'"],
+    "State it: --login 'POST /login BODY' or --header 'x-api-key: KEY', or name the URLs to test"],
+  'login-failed': ['the login fails: {attempt}.',
+    "State it: --login 'POST /login BODY', after one for a sign-up, or --header 'x-api-key: KEY'"],
+  'routes-unknown': ['only the health check succeeded; the routes of {program} are unknown.',
+    'Name URLs, as in: schism try /orders, or pass --openapi or --requests'],
   'mutant-not-caught': ['the mutant {mutant} was not caught;', 'raise --budget'],
 } as const;
 

@@ -1,28 +1,26 @@
-/** Chooses the service that gets the requests, and the requests that it gets. */
-import { isFile, UsageError } from '../io/index.ts';
+/** Finds out what the clients send, in one run without faults, and what that reaches. */
 import { unknownHostText } from '../programs/index.ts';
-import { hint } from '../scenario/index.ts';
-import { described, type Reason } from '../run/index.ts';
+import { described, reason, type Reason } from '../run/index.ts';
 import { count } from '../story/index.ts';
-import { generateRequests, type HttpRequest } from './openapi.ts';
-import { probe, StartError, type Answer, type Probed } from './probe.ts';
-import type { App, Project } from './project.ts';
+import type { Plan } from './client-text.ts';
+import { Explorer, type Explored } from './explore.ts';
+import { checkedFlows, flowsOf, flowTo, type Flow } from './flows.ts';
+import { isAboutLogin, logIn, type Entry } from './login.ts';
+import { offerOf, type Offer } from './offer.ts';
+import { nameOf, sampleOf, shapeOf } from './operations.ts';
+import { isSuccess, Probe, resultOf, StartError, textOf } from './probe.ts';
+import type { Project } from './project.ts';
 import { reachedBy, shallowReason, type Attempt, type Reached } from './reached.ts';
-import { DOCUMENT_PATHS, documentIn, findDocumentFile, HEALTH_PATHS } from './requests.ts';
-import { parseRequest, readDocument, type GivenRequest } from './requests.ts';
+import { HEALTH_PATHS } from './requests.ts';
+import type { Sample, Step } from './steps.ts';
+import { findTarget, printedText, type Target } from './target.ts';
+import { isDenied, Visitor, type Outcome } from './visitor.ts';
+import { readWishes, type Asked, type Wishes } from './wishes.ts';
 
-export interface Wishes {
-  readonly service?: string | undefined;
-  readonly urls: readonly string[];
-  /** A file, or the path at which the service serves the document. */
-  readonly openapi?: string | undefined;
-  readonly seed: number;
-}
-
-export interface Load {
+export interface Load extends Plan {
   readonly service: string;
-  readonly origin: string;
-  readonly requests: readonly HttpRequest[];
+  /** A request that the service does not expect, and that makes it exit. */
+  readonly fatal: Flow | null;
   /** Where the requests come from, and what is left out. */
   readonly summary: string;
   readonly reached: Reached;
@@ -30,15 +28,23 @@ export interface Load {
   readonly readyMs: number;
   /** Whether the project has stand-ins, and nothing connects to any of them. */
   readonly isIsolated: boolean;
+  /** A request has failed because a table does not exist. */
+  readonly lacksTables: boolean;
   /** Set if the service needs more time than it takes to open its first port. */
   readonly ready: { readonly port: number } | { readonly url: string } | null;
   /** Set if too little succeeded without faults: then a pass would mean little. */
   readonly inconclusiveReason: Reason | null;
 }
 
-const get = (path: string): HttpRequest => ({ method: 'GET', path });
-const isSuccess = (answer?: Answer) =>
-  answer !== undefined && answer.status > 0 && answer.status < 400;
+export const NO_TABLE = /(?:relation|table) \S+ (?:does not|doesn't) exist/;
+
+/** The outcomes of all requests, by their source. */
+interface Visit {
+  readonly entry: Entry;
+  readonly health: readonly Outcome[];
+  readonly urls: readonly Outcome[];
+  readonly explored: readonly Explored[];
+}
 
 /** `options`: those of `simulate` that say what runs, for a test at `caller`. */
 export async function planLoad(
@@ -47,253 +53,189 @@ export async function planLoad(
   options: object,
   caller: string,
 ): Promise<Load> {
-  const { given, candidates, file, document: written } = checked(project, wishes);
-  const served = file !== undefined ? [] : wishes.openapi ? [wishes.openapi] : DOCUMENT_PATHS;
-  const health = (app: App) => (app.health ? [app.health] : given.length > 0 ? [] : HEALTH_PATHS);
-  const originOf = ({ app, port }: Target) =>
-    `http://${project.isLocal ? 'localhost' : app.name}:${port}`;
-  const ask = (target: Target) =>
-    probe(options, caller, originOf(target), [
-      ...[...health(target.app), ...served].map(get),
-      ...given,
-    ]);
-  const named = given.flatMap(({ port }) => port ?? []);
-  const [first] = candidates as [App];
-  const guess = { app: first, port: named[0] ?? first.ports[0] ?? 3000 };
-  const guessed = await ask(guess);
-  const targets = targetsIn(guessed, candidates, named, project.isLocal);
-  const tried: Tried[] = [];
-  const works = ([, one]: Tried) => one.answers.some(isSuccess);
-  for (const one of targets) {
-    tried.push([one, originOf(one) === originOf(guess) ? guessed : await ask(one)]);
-    if (tried.some(works) || named.includes(one.port)) break;
-  }
-  const speaksHttp = ([, one]: Tried) => one.answers.some(({ status }) => status > 0);
-  const score = (one: Tried) => Number(works(one)) + Number(speaksHttp(one));
-  const [target, probed] = tried.reduce((best, one) => (score(one) > score(best) ? one : best));
-
-  const { app } = target;
-  const origin = originOf(target);
-  const answers = [...probed.answers];
-  const [ofHealth = [], ofServed = []] = [health(app), served].map(({ length }) =>
-    answers.splice(0, length),
+  const asked = readWishes(project, wishes);
+  const probe = await Probe.open(options, caller);
+  const { target, others } = findTarget(probe, project, asked, wishes.openapi);
+  const { app, origin } = target;
+  const offer = offerOf(probe, target, asked, wishes);
+  const visitor = new Visitor(probe, origin, asked.headers);
+  const visit = visitAll(visitor, target, offer, asked);
+  const { entry, health, urls, explored } = visit;
+  const { account } = entry;
+  const accepted = explored.filter(({ isAccepted }) => isAccepted).map(({ step }) => step);
+  // The service is meant to accept these, so an error or a hang is its own.
+  const stated = explored.filter(
+    (one) => one.source.isStated && !one.isAccepted && !isDenied(one.answer),
   );
-  const healthy = app.health ?? health(app).find((_, i) => isSuccess(ofHealth[i]));
-  const documents = ofServed.map((one) => (isSuccess(one) ? documentIn(one.text) : null));
-  const index = documents.findIndex((one) => one !== null);
-  if (file === undefined && wishes.openapi !== undefined && index < 0) {
-    const why = `${app.name} serves no OpenAPI document there (${resultOf(ofServed[0])})`;
-    throw new UsageError(`--openapi ${wishes.openapi}: there is no such file, and ${why}`);
-  }
-  const generated = generateRequests(written ?? documents[index], wishes.seed);
-  const ofGenerated =
-    generated.requests.length === 0
-      ? null
-      : await probe(options, caller, origin, generated.requests);
-  const paired = (requests: readonly HttpRequest[], all: readonly Answer[] = []) =>
-    requests.map((request, i): Sent => ({ request, answer: all[i] }));
-  const checks = paired(health(app).map(get), ofHealth).filter(
-    ({ request }) => request.path === healthy,
+  const plain = [...health, ...urls, ...stated].map(({ step }) => step);
+  const flows = [
+    ...flowsOf(accepted, visitor.steps),
+    ...checkedFlows(visitor, explored, [...accepted, ...plain]),
+    ...plain.map((step) => flowTo(step, visitor.steps)),
+  ];
+  const all = [...entry.outcomes, ...urls, ...explored];
+  const isDeep = ({ step }: Outcome) => !isHealth(step, target);
+  const works = [...urls, ...explored].some((one) => isDeep(one) && one.isAccepted);
+  const [refusal] = probe.refusals;
+  if (refusal !== undefined && !works) throw refusal;
+  const fatal = [...entry.outcomes, ...explored].find(
+    (one) => one.answer.exits === true && !plain.includes(one.step),
   );
-  const urls = paired(given, answers);
-  const samples = paired(generated.requests, ofGenerated?.answers);
-  const all = [...checks, ...urls, ...samples].map(({ request, answer }) => ({
-    ...withoutHost(request),
-    ...(answer?.leaves === true && { redirect: 'manual' as const }),
-  }));
-  const requests = [...new Map(all.map((one) => [JSON.stringify(one), one])).values()];
-  const printed = printedText(ofGenerated?.errorLine ?? probed.errorLine);
-  const unknownHosts = new Set([...probed.unknownHosts, ...(ofGenerated?.unknownHosts ?? [])]);
-  if (requests.length === 0) {
+  const lacksTables = all.some(({ answer }) => NO_TABLE.test(textOf(answer) + answer.printed));
+  if (flows.length === 0 && fatal !== undefined) flows.push(flowTo(fatal.step, visitor.steps));
+    // The search still shows what happens to requests that fail.
+  if (flows.length === 0) flows.push(...all.slice(0, 1).map(({ step }) => flowTo(step, visitor.steps)));
+  if (flows.length === 0) {
     const error = new StartError(
       `${app.name} listens on port ${target.port}, but no request succeeded (GET /: ` +
-        `${resultOf(ofHealth.at(-1))}). Name some URLs, as in: schism try /orders${printed}`,
+        `${resultOf(target.health?.answer)}). Name some URLs, as in: schism try /orders` +
+        printedText(probe),
     );
-    throw Object.assign(error, { unknownHosts });
+    throw Object.assign(error, { unknownHosts: probe.unknownHosts });
   }
-  const document = file ?? `GET ${served[index]}`;
-  const operations = `${count(generated.operations, 'operation')} of ${document}`;
-  const sources = [
-    ...(healthy === undefined ? [] : [`GET ${healthy}`]),
-    ...(given.length === 0 ? [] : [count(given.length, 'URL')]),
-    ...(generated.operations === 0 ? [] : [operations]),
-  ];
-  const failed = [...urls.filter(({ answer }) => !isSuccess(answer)), ...samples.filter(isBlocked)];
+
+  const attempts = attemptsOf(visit, target);
+  const isLocked = all.some(({ answer }) => isDenied(answer));
+  const isPastLogin = isLocked && accepted.slice(0, 30).some((step) => visitor.isProtected(step));
+  const failed = [...urls.filter((one) => !one.isAccepted), ...explored.filter(isBlocked)];
   const failures = abridged(
-    failed.map(
-      ({ request, answer }) =>
-        `${request.method} ${request.path.replace(/\?.*/, '')}: ${resultOf(answer)}`,
-    ),
+    failed.map(({ step, answer }) => `${step.operation}: ${resultOf(answer)}`),
   );
-  const others = project.apps.filter(
-    ({ name }) => name !== app.name && probed.listeners.get(name)?.length,
-  );
-  const unused = project.standIns.filter(
-    (name) => !probed.reached.has(name) && !ofGenerated?.reached.has(name),
-  );
+  const { bound, reached: connected } = probe.listeners;
+  const unused = project.standIns.filter((name) => !connected.has(name));
+  const sources = [
+    ...health.map(({ step }) => step.operation),
+    ...(urls.length === 0 ? [] : [count(urls.length, 'URL')]),
+    ...offer.sources,
+    ...explored.filter((one) => one.source.isGuess).map(({ step }) => step.operation),
+  ];
+  const logins = [...new Set(account?.steps.map(({ operation }) => operation))];
   const notes = [
-    ...generated.skipped.map((one) => `${one} is left out`),
+    ...(logins.length === 0 ? [] : [`each client logs in: ${logins.join(', ')}`]),
+    ...offer.notes,
     ...failures.map((one) => `without faults, ${one}`),
-    ...others.map(({ name }) => `${name} gets no requests; --service ${name} changes that`),
-    ...targets
-      .filter(({ port }) => port !== target.port)
-      .map(
-        (one) => `port ${one.port} gets no requests; a URL such as ${originOf(one)}/ changes that`,
-      ),
-    ...[...unknownHosts].map(unknownHostText),
+    ...project.apps
+      .filter(({ name }) => name !== app.name && bound.get(name)?.length)
+      .map(({ name }) => `${name} gets no requests; --service ${name} changes that`),
+    ...others.map(
+      (one) => `port ${one.port} gets no requests; a URL such as ${one.origin}/ changes that`,
+    ),
+    ...[...probe.unknownHosts].map(unknownHostText),
     ...unused.map(
       (name) =>
         `nothing connects to ${name}, so its failures are not tested: name a URL that uses it`,
     ),
   ];
-  // A document lists the health check too, and often a greeting at the root.
-  const useful = [...urls, ...samples.filter(({ request }) => !isHealth(request.path, healthy))];
-  const isInVain = failed.length > 0 && !useful.some(({ answer }) => isSuccess(answer));
-  const subject = samples.length === 0 ? 'your URLs' : `the operations of ${document}`;
-  const why = `no request to ${subject} succeeded (${failures.join('; ')})`;
-  const attempt = (
-    source: Attempt['source'],
-    { request, answer }: Sent,
-    name?: string,
-  ): Attempt => ({
-    operation: name ?? `${request.method} ${request.path.replace(/\?.*/, '')}`,
-    status: answer?.status ?? 0,
-    source: request.method === 'GET' && isHealth(request.path, healthy) ? 'health' : source,
-  });
-  const attempts = [
-    ...[...checks, ...urls].map((one) => attempt('url', one)),
-    ...samples.map((one, i) => attempt('document', one, generated.names[i])),
-  ];
+  const problem = account === null ? entry.problem : null;
+  const isBroken = failed.some((one) => !isDenied(one.answer));
+  const subject =
+    offer.document === undefined ? 'your URLs' : `the operations of ${offer.document}`;
+  const inVain = () => {
+    const whose = urls.length === 0 && offer.document === undefined ? 'its routes' : subject;
+    const why = `no request to ${whose} succeeded (${failures.join('; ')})`;
+    const message = why + printedText(probe) + remedyFor(failed);
+    return described('no-request-succeeded', message, { clues: failures.join('; ') });
+  };
+  const isUnknown =
+    !offer.isKnown ||
+    offer.operations.some((one) => one.isGuess && !HEALTH_PATHS.includes(one.route));
+  const shallow =
+    shallowReason(attempts, { isPastLogin, problem, isStated: asked.stated.length > 0 }) ??
+    (!works && isUnknown ? reason('routes-unknown', { program: app.name }) : null);
   return {
-    reached: reachedBy(attempts, [...probed.tables, ...(ofGenerated?.tables ?? [])]),
     service: app.name,
     origin,
-    requests,
+    headers: { ...asked.headers, ...visitor.ways[0] },
+    account,
+    flows,
+    fatal: fatal === undefined ? null : flowTo(fatal.step, visitor.steps),
+    reached: reachedBy(attempts, probe.tables),
     summary: [`Requests to ${origin}: ${sources.join(', ')}`, ...notes].join('\n  '),
-    unknownHosts,
-    readyMs: probed.readyMs,
+    unknownHosts: probe.unknownHosts,
+    readyMs: probe.readyMs,
     isIsolated: unused.length > 0 && unused.length === project.standIns.length,
-    ready: readyOf(probed, target.port, healthy),
-    inconclusiveReason: isInVain
-      ? described('no-request-succeeded', why + printed + remedyFor(failed), {
-          clues: failures.join('; '),
-        })
-      : shallowReason(attempts),
+    lacksTables,
+    ready: readyOf(target),
+    inconclusiveReason: isBroken && !works ? inVain() : shallow,
   };
 }
 
-const withoutHost = ({ host: _host, port: _port, ...request }: GivenRequest) => request;
-
-type Tried = readonly [Target, Probed];
-
-interface Sent {
-  readonly request: HttpRequest;
-  readonly answer: Answer | undefined;
+function visitAll(visitor: Visitor, target: Target, offer: Offer, asked: Asked): Visit {
+  const { operations, keyHeaders } = offer;
+  const { variables } = target.app;
+  const recorded = asked.recordings.map(({ headers }) => headers);
+  const hasOwn = Object.keys(asked.headers).some((name) => /auth|key|token|cookie/.test(name));
+  const clues = {
+    operations: hasOwn ? [] : operations,
+    stated: asked.stated,
+    keyHeaders,
+    variables,
+    recorded,
+  };
+  const entry = logIn(visitor, clues);
+  const send = (sample: Sample): Outcome => {
+    const step = {
+      ...sample,
+      operation: `${sample.method} ${sample.path.replace(/\?.*/, '')}`,
+      name: '',
+    };
+    const answer = visitor.send(step);
+    return { step, answer, isAccepted: isSuccess(answer) };
+  };
+  const { health, app } = target;
+  const hasHealth = health !== undefined && (app.health !== null || isSuccess(health.answer));
+  const checks = hasHealth ? [send({ method: 'GET', path: health.path })] : [];
+  const urls = asked.given.map(sampleOf).map(send);
+  const taken = [...checks, ...urls, ...(entry.account === null ? [] : entry.outcomes)];
+  const names = new Set(taken.map(({ step }) => shapeOf(step.operation)));
+  const rest = operations.filter(
+    (one) => !names.has(shapeOf(nameOf(one))) && !isAboutLogin(one, entry),
+  );
+  const isThere = ({ source, answer, isAccepted }: Explored) =>
+    source.isGuess !== true || isAccepted || (answer.status !== 404 && answer.status !== 405);
+  return {
+    entry,
+    health: checks,
+    urls,
+    explored: new Explorer(visitor).explore(rest).filter(isThere),
+  };
 }
 
-const isHealth = (path: string, healthy: string | undefined) =>
-  path === healthy || HEALTH_PATHS.includes(path);
+function attemptsOf({ entry, health, urls, explored }: Visit, target: Target): Attempt[] {
+  const attempt =
+    (source: Attempt['source']) =>
+    (one: Outcome): Attempt => ({
+      operation: one.step.operation,
+      // A form that is refused may come back with status 200.
+      status: isSuccess(one.answer) && !one.isAccepted ? 401 : one.answer.status,
+      source: isHealth(one.step, target) ? 'health' : source,
+    });
+  return [
+    ...[...health, ...urls].map(attempt('url')),
+    ...entry.outcomes.map(attempt('login')),
+    ...explored.map(attempt('document')),
+  ];
+}
 
-const printedText = (line: string | null) => (line === null ? '' : `\n  It printed: ${line}`);
-
-const needsLogin = ({ answer }: Sent) => answer?.status === 401 || answer?.status === 403;
+/** A document lists the health check too, and often a greeting at the root. */
+const isHealth = ({ method, path }: Step, { health }: Target) =>
+  method === 'GET' && (path === health?.path || HEALTH_PATHS.includes(path));
 
 /** A 400 or a 404 is the usual response to generated data, and shows that the operation has run. */
-const isBlocked = (sent: Sent) => needsLogin(sent) || (sent.answer?.status ?? 0) >= 500;
+const isBlocked = ({ answer }: Outcome) =>
+  isDenied(answer) || answer.status >= 500 || answer.status === 0;
 
 const abridged = (lines: readonly string[], all = [...new Set(lines)]) =>
   all.length <= 4 ? all : [...all.slice(0, 3), `${all.length - 3} more requests fail`];
 
-function remedyFor(failed: readonly Sent[]): string {
-  if (failed.some(({ answer }) => (answer?.status ?? 0) >= 500)) {
-    return "\n  If the database needs migrations, pass --setup 'npm run migrate'";
-  }
-  return failed.some(needsLogin)
-    ? '\n  Name a URL that needs no login, or write a test whose `client` logs in'
+const remedyFor = (failed: readonly Outcome[]) =>
+  failed.some(({ answer }) => answer.status >= 500)
+    ? "\n  If the database needs migrations, pass --setup 'npm run migrate'"
     : '';
-}
 
-function readyOf({ refusal, answers }: Probed, port: number, healthy?: string): Load['ready'] {
-  if (refusal === null || !answers.some(isSuccess)) return null;
-  const hasUrl = refusal === 'status' && healthy !== undefined;
-  return hasUrl ? { url: `http://localhost:${port}${healthy}` } : { port };
-}
-
-const resultOf = (answer?: Answer) =>
-  answer === undefined
-    ? 'no answer'
-    : answer.status === 0
-      ? answer.text
-      : `status ${answer.status}`;
-
-/** Throws with all mistakes in the wishes, before anything runs. */
-function checked({ apps }: Project, { urls, service, openapi }: Wishes) {
-  const parsed = urls.map(parseRequest);
-  const problems = parsed.filter((one) => typeof one === 'string');
-  const given = parsed.filter((one): one is GivenRequest => typeof one !== 'string');
-  const names = apps.map(({ name }) => name);
-  const hosts = given.flatMap(({ host }) =>
-    /^(?:localhost|127\.0\.0\.1|)$/.test(host ?? '') ? [] : [host ?? ''],
-  );
-  const wanted = [...new Set([...(service === undefined ? [] : [service]), ...hosts])];
-  for (const name of wanted.filter((one) => !names.includes(one))) {
-    problems.push(`"${name}" is no service of this project${hint(name, names, 'there are')}`);
-  }
-  if (wanted.length > 1) problems.push(`name one service at a time, not ${wanted.join(' and ')}`);
-  const isServed = openapi?.startsWith('/') === true && !isFile(openapi);
-  const file = isServed ? undefined : (openapi ?? findDocumentFile());
-  let document: unknown;
-  try {
-    if (file !== undefined) document = readDocument(file);
-  } catch (error) {
-    if (!(error instanceof UsageError)) throw error;
-    problems.push(error.message);
-  }
-  if (problems.length > 0) throw new UsageError(problems.join('\n'));
-  // The service at the front has a port, and no other service depends on it.
-  const rank = ({ name, ports }: App) =>
-    Number(apps.some(({ after }) => after.includes(name))) + 2 * Number(ports.length === 0);
-  const candidates = apps
-    .filter(({ name }) => wanted.length === 0 || wanted.includes(name))
-    .toSorted((a, b) => rank(a) - rank(b));
-  return { given, candidates, file, document };
-}
-
-interface Target {
-  readonly app: App;
-  readonly port: number;
-}
-
-/** The usual ports of Prometheus exporters. */
-const isForMetrics = (port: number) => [9090, 9091, 9100, 9464].includes(port);
-
-/**
- * The ports of the service, the most likely one first. `named`: the ports in the user's URLs. One
- * that Compose publishes may not be the service's.
- */
-function targetsIn(
-  { listeners, errorLine }: Probed,
-  candidates: readonly App[],
-  named: readonly number[],
-  isLocal: boolean,
-): Target[] {
-  const app = candidates.find(({ name }) => listeners.get(name)?.length);
-  if (app === undefined) {
-    const names = candidates.map(({ name }) => name).join(' or ');
-    throw new StartError(
-      `${names} does not listen on any port, so it gets no requests${printedText(errorLine)}`,
-    );
-  }
-  const all = listeners.get(app.name) ?? [];
-  const open = all.filter(({ address }) => isLocal || !/^(?:127\.|::1$)/.test(address));
-  const ports = open.map(({ port }) => port);
-  const others = [...app.ports, ...ports].toSorted(
-    (a, b) => Number(isForMetrics(a)) - Number(isForMetrics(b)),
-  );
-  const ranked = [...new Set([...named, ...others])].filter((one) => ports.includes(one));
-  if (ranked.length > 0) return ranked.map((port) => ({ app, port }));
-  throw new StartError(
-    `${app.name} listens only on ${all[0]?.address}, where no other container can reach it: ` +
-      'make it listen on 0.0.0.0',
-  );
+function readyOf({ refusal, score, port, health }: Target): Load['ready'] {
+  if (refusal === null || score === 0) return null;
+  const hasUrl = refusal === 'status' && health !== undefined && isSuccess(health.answer);
+  if (hasUrl) return { url: `http://localhost:${port}${health.path}` };
+  return refusal === 'port' || score === 2 ? { port } : null;
 }

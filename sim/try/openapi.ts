@@ -1,7 +1,7 @@
 /** Generates requests for the operations of an OpenAPI 3 or Swagger 2 document. */
 import * as fc from 'fast-check';
 import type { Arbitrary } from 'fast-check';
-import { fieldsOf, listOf, resolved, Schemas, type Fields } from './schemas.ts';
+import { fieldsOf, listOf, resolved, Schemas, targetOf, type Fields } from './schemas.ts';
 
 export interface HttpRequest {
   readonly method: string;
@@ -9,13 +9,14 @@ export interface HttpRequest {
   readonly path: string;
   readonly headers?: Readonly<Record<string, string>>;
   readonly body?: string;
-  readonly redirect?: 'manual';
 }
 
 export interface Generated {
   readonly requests: readonly HttpRequest[];
   /** The operation of each request: `GET /orders/{id}`. */
   readonly names: readonly string[];
+  /** The route of each request, with the path of the server. */
+  readonly routes: readonly string[];
   /** How many operations have requests. */
   readonly operations: number;
   /** The other operations, each with the reason. */
@@ -54,7 +55,55 @@ export function generateRequests(document: unknown, seed: number): Generated {
     return distinct.slice(0, each).map((request) => ({ request, operation }));
   });
   const [requests, names] = [all.map((one) => one.request), all.map((one) => one.operation)];
-  return { requests, names, operations: arbitraries.length, skipped };
+  const routes = names.map((name) => basePath(document) + name.replace(/^\w+ /, ''));
+  return { requests, names, routes, operations: arbitraries.length, skipped };
+}
+
+/** A parameter that takes its value from the answer of another operation. */
+export interface Link {
+  readonly parameter: string;
+  /** `POST /v1/orders` */
+  readonly from: string;
+  /** The keys that lead to the value in the body of the answer. */
+  readonly keys: readonly string[];
+}
+
+/** By the name of the operation that they lead to. */
+export function linksOf(document: unknown): Map<string, Link[]> {
+  const all = Object.entries(fieldsOf(fieldsOf(document)['paths'])).flatMap(([path, item]) =>
+    METHODS.map((name) => {
+      const operation = resolved(item, document)[name];
+      return { path, method: name.toUpperCase(), operation: fieldsOf(operation) };
+    }),
+  );
+  const links = new Map<string, Link[]>();
+  for (const { path, method, operation } of all) {
+    const given = Object.values(fieldsOf(operation['responses'])).flatMap((response) =>
+      Object.values(fieldsOf(resolved(response, document)['links'])),
+    );
+    for (const { operationId, operationRef, parameters } of given.map((one) =>
+      resolved(one, document),
+    )) {
+      const target = all.find(({ operation: one }) =>
+        typeof operationRef === 'string'
+          ? one === targetOf(operationRef, document)
+          : operationId !== undefined && one['operationId'] === operationId,
+      );
+      const name = `${target?.method} ${target?.path}`;
+      for (const [parameter, value] of Object.entries(fieldsOf(parameters))) {
+        const [, pointer] = /^\$response\.body#\/(.+)$/.exec(textOf(value)) ?? [];
+        if (pointer === undefined) continue;
+        const from = `${method} ${basePath(document)}${path}`;
+        const link = {
+          parameter: parameter.replace(/^path\./, ''),
+          from,
+          keys: pointer.split('/'),
+        };
+        links.set(name, [...(links.get(name) ?? []), link]);
+      }
+    }
+  }
+  return links;
 }
 
 /** A text if no request can be generated: it says why. */
@@ -99,7 +148,7 @@ function operationArbitrary(
       };
       return {
         method,
-        path: `${basePath(document)}${filled}${encoded(query).replace(/^(?=.)/, '?')}`,
+        path: `${basePath(document)}${filled}${encoded(styled(query, parameters)).replace(/^(?=.)/, '?')}`,
         ...(Object.keys(headers).length > 0 && { headers }),
         ...(body !== null && {
           body: body.type === FORM ? encoded(fieldsOf(value)) : JSON.stringify(value),
@@ -161,6 +210,18 @@ function basePath(document: unknown): string {
 
 const textOf = (value: unknown): string =>
   typeof value === 'string' ? value : (JSON.stringify(value) ?? '1');
+
+/** Objects and lists in a query, as `style` and `explode` of their parameters say. */
+function styled(query: Fields, parameters: readonly Fields[]): Fields {
+  const pairs = Object.entries(query).flatMap(([name, value]): [string, unknown][] => {
+    const { style, explode } = parameters.find((one) => one['name'] === name) ?? {};
+    const inner = Object.entries(fieldsOf(value));
+    if (style === 'deepObject') return inner.map(([key, one]) => [`${name}[${key}]`, one]);
+    if (explode !== false) return inner.length > 0 ? inner : [[name, value]];
+    return [[name, (inner.length > 0 ? inner.flat() : [value].flat()).map(textOf).join()]];
+  });
+  return Object.fromEntries(pairs);
+}
 
 function encoded(values: Fields): string {
   const pairs = Object.entries(values).flatMap(([name, value]) =>

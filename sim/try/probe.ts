@@ -1,38 +1,29 @@
-/** One run without faults: finds out where the programs listen, and what some requests get. */
+/** One run without faults, in which `try` sends requests one by one and sees their answers. */
 import { NotSimulatedError, type Observer, type World } from '../engine/index.ts';
 import { maskSecrets } from '../io/index.ts';
-import { Listeners, programOn, programStates, unknownHostText } from '../programs/index.ts';
+import { findRoutes, Listeners, programOn, programStates, runWhile } from '../programs/index.ts';
+import { sendInput, unknownHostText, watchReads } from '../programs/index.ts';
+import type { Reads, Served } from '../programs/index.ts';
 import { ClientSource, openPrograms } from '../simulate/index.ts';
 import { runInSlices } from '../trace/index.ts';
-import type { HttpRequest } from './openapi.ts';
 import { tableWrittenBy } from './reached.ts';
+import { formFields, type Sample } from './steps.ts';
 
 export interface Answer {
-  /** 0: there was no response. */
+  /** 0: there was no response, or a program has exited. */
   readonly status: number;
-  /** The body, or the cause of the failure. */
-  readonly text: string;
-  /** It redirects to another host, such as a login provider. */
-  readonly leaves?: boolean;
-}
-
-export interface Probed {
-  /** The virtual time after which all programs were ready. */
-  readonly readyMs: number;
-  /** By program. */
-  readonly listeners: ReadonlyMap<string, readonly { address: string; port: number }[]>;
-  /** In the order of the requests; the list ends early if the run did. */
-  readonly answers: readonly Answer[];
-  /** Set if the service refused requests for a while after it seemed ready: the last refusal. */
-  readonly refusal: 'port' | 'status' | null;
-  /** The programs to which something has connected. */
-  readonly reached: ReadonlySet<string>;
-  /** The tables that were written after the start. */
-  readonly tables: ReadonlySet<string>;
-  /** The last line about an error that the user's code printed. */
-  readonly errorLine: string | null;
-  /** The hosts that programs looked up in vain, until the last answer. */
-  readonly unknownHosts: ReadonlySet<string>;
+  /** Parsed if it is JSON. Without a response, the cause. */
+  readonly body: unknown;
+  readonly headers: Readonly<Record<string, string>>;
+  /** The path that gave the answer, after redirects. */
+  readonly path: string;
+  /** A program has exited. The probe has gone back to the time before the request. */
+  readonly exits?: true;
+  /** What the user's code printed meanwhile. */
+  readonly printed: string;
+  readonly tables: readonly string[];
+  /** Absent unless the request was watched. */
+  readonly reads?: Reads;
 }
 
 /** A program that fails before it is ready. Nothing has been tested then. */
@@ -43,107 +34,179 @@ export class StartError extends NotSimulatedError {
   unknownHosts?: ReadonlySet<string>;
 }
 
-const TIMEOUT_MS = 15_000;
-/** A service may open its main port after another one, or answer 503 while it warms up. */
-const WARM_UP_S = 30;
+const TIMEOUT_US = 15_000_000;
+/** What a handler does just after its answer belongs to its request. */
+const AFTERMATH_US = 50_000;
+const MOST_EVENTS = 100_000;
 
 const ERROR_LINE = /^(?! +at ).*(?:[eE]rror\b|ERROR\b).*\w/;
 
-const clientText = (origin: string, requests: readonly HttpRequest[]) => `async ({ note }) => {
-  const [origin, requests] = ${JSON.stringify([origin, requests])};
-  async function send(request, url = new URL(origin + request.path), redirects = 5) {
-    try {
-      const signal = AbortSignal.timeout(${TIMEOUT_MS});
-      const response = await fetch(url, { ...request, signal, redirect: 'manual' });
-      const { status, headers } = response;
-      const text = await response.text().catch(() => '');
-      const next = status >= 300 && status < 400 && headers.get('location');
-      if (!next || redirects === 0) return { status, text };
-      if (new URL(next, url).origin !== url.origin) return { status, text, leaves: true };
-      return await send(status < 307 ? {} : request, new URL(next, url), redirects - 1);
-    } catch (error) {
-      return { status: 0, text: String(error.cause?.code ?? error.message) };
-    }
+/** It sends each request of its input with the `http` of the generated test. */
+const CLIENT = `({ http, note }) => {
+  async function send({ origin, method, path, body, isForm, headers, isGuest }) {
+    const content = isForm ? new URLSearchParams(body) : body;
+    if (!isGuest) return http(origin).send(method, path, content, headers);
+    const { status } = await fetch(origin + path, { method, redirect: 'manual' });
+    return { status };
   }
-  for (const request of requests) {
-    let answer = await send(request);
-    for (let s = 0; request === requests[0] && s < ${WARM_UP_S}; s++) {
-      if (answer.status !== 503 && answer.text !== 'ECONNREFUSED') break;
-      note('refusal', answer.status === 503 ? 'status' : 'port');
-      await new Promise((resolve) => setTimeout(resolve, 1000));
-      answer = await send(request);
-    }
-    note('answer', answer);
-  }
+  process.stdin.on('data', (line) => {
+    const request = JSON.parse(line);
+    if (request === null) return;
+    send(request)
+      .catch((error) => ({ status: 0, body: String(error.cause?.code ?? error.message) }))
+      .then((answer) => note(request.id, JSON.stringify(answer)));
+  });
+  return new Promise(() => setInterval(() => {}, 1e9));
 }`;
 
-export async function probe(
-  options: object,
-  caller: string,
-  origin: string,
-  requests: readonly HttpRequest[],
-): Promise<Probed> {
-  const client = new ClientSource(clientText(origin, requests));
-  const quiet = { faults: [], machine: 'mild', duration: '3m', clients: 1, client };
-  const subject = await openPrograms({ ...options, ...quiet }, caller);
-  let answers: Answer[] = [];
-  let refusal: Probed['refusal'] = null;
-  let errorLine: string | null = null;
-  const [ports, unknownHosts] = [new Listeners(), new Set<string>()];
-  const tables = new Set<string>();
-  let seen: World | undefined;
-  const look = (world: World) => {
-    for (const { reports } of programStates(world)) {
-      const notes = reports?.since(0).filter(([kind]) => kind === 'note') ?? [];
-      const noted = (name: string) => notes.filter((one) => one[1] === name).map((one) => one[2]);
-      if (notes.length > 0) {
-        answers = noted('answer') as unknown as Answer[];
-        refusal = (noted('refusal').at(-1) ?? null) as Probed['refusal'];
+export class Probe {
+  readonly listeners = new Listeners();
+  /** The tables that were written after the start. */
+  readonly tables = new Set<string>();
+  /** The hosts that programs looked up in vain. */
+  readonly unknownHosts = new Set<string>();
+  /** What requests needed that is not simulated. */
+  readonly refusals: NotSimulatedError[] = [];
+  /** The last line about an error that the user's code printed. */
+  errorLine: string | null = null;
+  private world = undefined as unknown as World;
+  private start = this.world;
+  private requests = 0;
+  private recent = { printed: '', tables: [] as string[] };
+
+  private readonly observer: Observer = {
+    beforeEvent: (event) => this.listeners.beforeEvent(event),
+    afterEvent: (world, { event }) => {
+      this.listeners.afterEvent(world);
+      const state = programOn(world.nodes[event.actor]);
+      if (state === null) return;
+      for (const host of state.life.lastTick.unknownHosts ?? []) this.unknownHosts.add(host);
+      for (const { event: name, context } of state.life.lastTick.logs) {
+        if (name !== 'sql_result' || this.world.isStarting) continue;
+        const { text = '', tag = '' } = context as Readonly<Record<string, string>>;
+        const table = tableWrittenBy(text, tag);
+        if (table !== undefined) this.recent.tables.push(table);
       }
-    }
+      if (!state.life.isUserCode || state.said.length === 0) return;
+      const said = state.said.join('\n');
+      this.recent.printed = `${this.recent.printed}\n${said}`.slice(0, 10_000);
+      const line = said.split('\n').findLast((one) => ERROR_LINE.test(one));
+      if (line !== undefined) this.errorLine = maskSecrets(line).trim().slice(0, 200);
+    },
   };
-  const interrupted = () => answers.length >= requests.length;
-  const afterEvent: Observer['afterEvent'] = ({ nodes }, { event }) => {
-    const state = programOn(nodes[event.actor]);
-    if (state === null) return;
-    for (const host of state.life.lastTick.unknownHosts ?? []) {
-      // How long the run goes on after the last answer depends on the speed of this machine.
-      look(seen as World);
-      if (!interrupted()) unknownHosts.add(host);
+
+  /** Throws a `StartError` unless all programs get ready. */
+  static async open(options: object, caller: string): Promise<Probe> {
+    const client = new ClientSource(CLIENT);
+    const quiet = { faults: [], machine: 'mild', duration: '3m', clients: 1, client };
+    const subject = await openPrograms({ ...options, ...quiet }, caller);
+    const probe = new Probe();
+    const begin = (world: World) => {
+      probe.world = world;
+      probe.listeners.begin(world);
+    };
+    const observers = [{ ...probe.observer, begin }];
+    const interrupted = () => !probe.world.isStarting;
+    Array.from(runInSlices(subject.prepare('1'), { interrupted, observers }, 1));
+    const { world, unknownHosts } = probe;
+    if (world.isStarting) {
+      const lines = [startProblem(world), ...[...unknownHosts].map(unknownHostText)];
+      const program = failedIn(world)?.program;
+      throw Object.assign(new StartError(lines.join('\n  ')), { program, unknownHosts });
     }
-    for (const { event: name, context } of state.life.lastTick.logs) {
-      if (name !== 'sql_result' || seen?.isStarting !== false) continue;
-      const { text = '', tag = '' } = context as Readonly<Record<string, string>>;
-      const table = tableWrittenBy(text, tag);
-      if (table !== undefined) tables.add(table);
-    }
-    if (!state.life.isUserCode) return;
-    const lines = state.said.flatMap((text) => text.split('\n'));
-    const line = lines.findLast((one) => ERROR_LINE.test(one));
-    if (line !== undefined) errorLine = maskSecrets(line).trim().slice(0, 200);
-  };
-  const begin = (world: World) => void (seen = world);
-  const observers = [ports, { begin, afterEvent }];
-  const slices = runInSlices(subject.prepare('1'), { interrupted, observers }, 20);
-  for (const world of slices) look(world);
-  const world = seen as World;
-  look(world);
-  if (world.isStarting) {
-    const lines = [startProblem(world), ...[...unknownHosts].map(unknownHostText)];
-    const program = failedIn(world)?.program;
-    throw Object.assign(new StartError(lines.join('\n  ')), { program, unknownHosts });
+    world.observer = probe.observer;
+    probe.run(1000, () => true);
+    probe.start = world.fork();
+    return probe;
   }
-  const readyMs = Math.round(world.readyAt / 1000);
-  return {
-    readyMs,
-    listeners: ports.bound,
-    answers: answers.slice(0, requests.length),
-    refusal,
-    reached: ports.reached,
-    tables,
-    errorLine,
-    unknownHosts,
-  };
+
+  /** The virtual time after which all programs were ready. */
+  get readyMs(): number {
+    return Math.round(this.world.readyAt / 1000);
+  }
+
+  /** Goes back to the time at which all programs were ready. */
+  rewind(): void {
+    this.goTo(this.start.fork());
+    this.tables.clear();
+  }
+
+  /** False if a program would exit meanwhile. Then no time passes. */
+  wait(seconds: number): boolean {
+    const before = this.world.fork();
+    const until = this.world.now + seconds * 1e6;
+    // The world's clock moves only with its events.
+    sendInput(this.world, this.client, 'null', seconds * 1e6);
+    this.run(seconds * 1e6, () => true);
+    if (this.world.violation === null) return this.world.now >= until;
+    this.goTo(before);
+    return false;
+  }
+
+  /** `isGuest`: without cookies, headers and body. `isWatched`: finds the fields that are read. */
+  send(
+    origin: string,
+    request: Sample,
+    how: { isGuest?: boolean; isWatched?: boolean } = {},
+  ): Answer {
+    const before = this.world.fork();
+    const id = `answer ${++this.requests}`;
+    const body = request.isForm === true ? formFields(request.body) : request.body;
+    const reports = () => programOn(this.world.nodes[this.client])?.reports;
+    const seen = reports()?.version ?? 0;
+    const note = () =>
+      reports()
+        ?.since(seen)
+        .find(([kind, name]) => kind === 'note' && name === id)?.[2];
+    let refusal: string | undefined;
+    const exchange = () => {
+      const line = JSON.stringify({ ...request, ...how, body, origin, id });
+      try {
+        sendInput(this.world, this.client, line, 0);
+        this.run(TIMEOUT_US, () => note() === undefined);
+        this.run(AFTERMATH_US, () => true);
+      } catch (error) {
+        if (!(error instanceof NotSimulatedError)) throw error;
+        this.refusals.push(error);
+        refusal = error.message.split('\n', 1).join('');
+      }
+    };
+    this.recent = { printed: '', tables: [] };
+    const reads = how.isWatched === true ? watchReads(JSON.stringify(body), exchange) : exchange();
+    const { violation } = this.world;
+    const blank = { status: 0, body: 'no answer', headers: {}, path: request.path };
+    const rest = { ...this.recent, ...(reads && { reads }) };
+    if (violation === null && refusal === undefined) {
+      for (const table of rest.tables) this.tables.add(table);
+      return { ...blank, ...(JSON.parse((note() ?? '{}') as string) as object), ...rest };
+    }
+    this.goTo(before);
+    const why = refusal ?? violation?.message;
+    const exits = /no-exit|no-uncaught-error/.test(violation?.invariant ?? '');
+    const printed = `${rest.printed}\n${why}`;
+    return { ...blank, ...rest, body: why, printed, tables: [], ...(exits && { exits }) };
+  }
+
+  /** The routes of a program that has had a request. Null if its runtime does not show them. */
+  routesOf(program: string): Served | null {
+    const state = programStates(this.world).find((one) => one.program === program);
+    return state === undefined ? null : findRoutes(state.life);
+  }
+
+  private get client(): number {
+    return this.world.nodeIds.findLastIndex((id) => /^client(?:-1)?$/.test(id));
+  }
+
+  private goTo(world: World): void {
+    this.world = world;
+    world.observer = this.observer;
+  }
+
+  private run(forUs: number, holds: () => boolean): void {
+    const { world } = this;
+    const last = world.counters.events + MOST_EVENTS;
+    runWhile(world, world.now + forUs, () => world.counters.events < last && holds());
+  }
 }
 
 const failedIn = (world: World) =>
@@ -157,3 +220,12 @@ function startProblem(world: World): string {
   const head = `${program} does not start: it exits with code ${ended.code}`;
   return [head, ...said.split('\n').slice(0, 6).filter(Boolean)].join('\n  ');
 }
+
+export const isSuccess = (answer?: Pick<Answer, 'status'>): boolean =>
+  answer !== undefined && answer.status > 0 && answer.status < 400;
+
+export const textOf = ({ body }: Pick<Answer, 'body'>): string =>
+  typeof body === 'string' ? body : (JSON.stringify(body) ?? '');
+
+export const resultOf = (answer?: Answer): string =>
+  answer === undefined ? 'no answer' : answer.status ? `status ${answer.status}` : textOf(answer);

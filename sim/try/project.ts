@@ -17,6 +17,9 @@ export interface App {
   readonly after: readonly string[];
   /** Undefined for SIGTERM. */
   readonly stopSignal: string | undefined;
+  readonly variables: Readonly<Record<string, string>>;
+  /** The folder of its package.json. */
+  readonly folder: string;
 }
 
 export interface Project {
@@ -127,7 +130,7 @@ function fromCompose(path: string, wanted: Wanted): Project {
   const all = Object.entries(programs);
   const apps = all
     .filter(([, { options, outline }]) => options === null && outline.ready !== 'exit')
-    .map(([name, { ports, health, outline, stopSignal }]) => {
+    .map(([name, { ports, health, outline, stopSignal, env, container }]) => {
       const url = health === null ? null : new URL(health);
       const checked = url === null ? [] : [Number(url.port || 80)];
       const { after = [] } = outline;
@@ -137,6 +140,8 @@ function fromCompose(path: string, wanted: Wanted): Project {
         health: url && url.pathname + url.search,
         after,
         stopSignal,
+        variables: env,
+        folder: changes[name]?.cwd ?? container?.locate(container.cwd).find(isFolder) ?? '.',
       };
     });
   const standIns = all.filter(([, { options }]) => options !== null).map(([name]) => name);
@@ -215,7 +220,7 @@ function fromCommand(given: string | undefined, servers: Servers | null): Projec
   const ports = [Number(variables['PORT'] ?? variables['APP_PORT'])].filter(Boolean);
   return {
     summary: [first, ...notes].join('\n  '),
-    apps: [{ name, ports, health: null, after, stopSignal }],
+    apps: [{ name, ports, health: null, after, stopSignal, variables, folder: '.' }],
     standIns,
     isLocal: true,
     options(test) {

@@ -8,7 +8,7 @@ export interface Attempt {
   /** 0: there was no response. */
   readonly status: number;
   /** `health`: a health check or the home page, also if the user named it. */
-  readonly source: 'health' | 'url' | 'document';
+  readonly source: 'health' | 'url' | 'login' | 'document';
 }
 
 export interface Reached {
@@ -47,17 +47,35 @@ export const failedTexts = (failed: Reached['failed']): string[] =>
 /** These refuse a generated password, and protect nothing. */
 const LOGS_IN = /(?:log-?in|sign-?in|sessions?|token|refresh|auth\w*)\/?$/i;
 
+interface Login {
+  /** An operation has succeeded that refuses a guest. */
+  readonly isPastLogin?: boolean;
+  /** The request and the answer of a login that has failed. */
+  readonly problem?: string | null;
+  /** The user has stated the login. */
+  readonly isStated?: boolean;
+}
+
 /** Null if a request got past the health check and the login, or if no other route is known. */
-export function shallowReason(attempts: readonly Attempt[]): Reason | null {
+export function shallowReason(attempts: readonly Attempt[], login: Login = {}): Reason | null {
+  const { isPastLogin = false, problem = null, isStated = false } = login;
+  const loginFailed = () => reason('login-failed', { attempt: problem ?? '' });
+  if (problem !== null && isStated) return loginFailed();
   const deep = attempts.filter(({ source }) => source !== 'health');
   // The user has chosen these, and they may carry a key.
   if (deep.some((one) => one.source === 'url' && succeeds(one))) return null;
-  const { succeeded, failed } = reachedBy(deep);
+  const others = deep.filter(({ source }) => source !== 'login');
+  const { succeeded, failed } = reachedBy(others.length > 0 ? others : deep);
   const locked = failed.filter(
     ({ operation, statuses }) =>
       statuses.some((one) => one === 401 || one === 403) && !LOGS_IN.test(operation),
   );
-  if (locked.length > 0) return reason('behind-login', { operations: failedTexts(locked) });
+  if (problem !== null && (locked.length > 0 ? !isPastLogin : succeeded.length === 0)) {
+    return loginFailed();
+  }
+  if (locked.length > 0 && !isPastLogin) {
+    return reason('behind-login', { operations: failedTexts(locked) });
+  }
   if (succeeded.length > 0 || failed.length === 0) return null;
   return reason('only-health-check', { operations: failedTexts(failed) });
 }

@@ -1,6 +1,7 @@
 /** Turns the JSON Schemas of an OpenAPI document into fast-check arbitraries of valid values. */
 import * as fc from 'fast-check';
 import type { Arbitrary } from 'fast-check';
+import { valueAt } from './steps.ts';
 
 export type Fields = Readonly<Record<string, unknown>>;
 
@@ -9,20 +10,28 @@ export const fieldsOf = (value: unknown): Fields =>
 
 export const listOf = (value: unknown): readonly unknown[] => (Array.isArray(value) ? value : []);
 
+/** What a reference within the document points to. */
+export function targetOf(pointer: string, document: unknown): unknown {
+  const decoded = (step: string) =>
+    (new URLSearchParams(`s=${step.replaceAll(/[+&]/g, encodeURIComponent)}`).get('s') ?? '')
+      .replaceAll('~1', '/')
+      .replaceAll('~0', '~');
+  return pointer.startsWith('#')
+    ? valueAt(document, pointer.split('/').slice(1).map(decoded))
+    : undefined;
+}
+
 /** Follows `$ref` within the document. A reference that leads nowhere gives an empty object. */
 export function resolved(value: unknown, document: unknown): Fields {
   let current = fieldsOf(value);
   for (let hops = 0; typeof current['$ref'] === 'string' && hops < 20; hops++) {
     const { $ref, ...beside } = current;
-    const steps = $ref.startsWith('#/') ? $ref.slice(2).split('/') : [$ref];
-    let target = document;
-    for (const step of steps) {
-      target = fieldsOf(target)[step.replaceAll('~1', '/').replaceAll('~0', '~')];
-    }
-    current = { ...fieldsOf(target), ...beside };
+    current = { ...fieldsOf(targetOf($ref, document)), ...beside };
   }
   return current;
 }
+
+export const TYPES = 'string number integer boolean array object null file'.split(' ');
 
 /** Values are few and small, so that requests meet on the same records. */
 const few = fc.integer({ min: 1, max: 3 });
@@ -33,13 +42,14 @@ const FORMATS: Readonly<Record<string, (n: number) => string>> = {
   date: (n) => `2026-01-0${n}`,
   'date-time': (n) => `2026-01-0${n}T12:00:00Z`,
   time: (n) => `12:00:0${n}Z`,
+  duration: (n) => `P${n}D`,
   uri: (n) => `https://example.com/${n}`,
   url: (n) => `https://example.com/${n}`,
   hostname: (n) => `host${n}.example.com`,
   ipv4: (n) => `192.0.2.${n}`,
   ipv6: (n) => `2001:db8::${n}`,
   byte: (n) => btoa(`text${n}`),
-  password: (n) => `Sample-pass-${n}`,
+  password: (n) => `Vq7!mZx2@Lk${n}`,
   id: String,
 };
 
@@ -91,7 +101,8 @@ export class Schemas {
   private ofType(schema: Fields, name: string, depth: number): Arbitrary<unknown> {
     const implied = 'properties' in schema ? 'object' : 'items' in schema ? 'array' : 'string';
     const type = [schema['type'] ?? implied].flat().find((one) => one !== 'null');
-    if (type === undefined) return fc.constant(null);
+    // The summary names a type that does not exist.
+    if (typeof type !== 'string' || !TYPES.includes(type)) return fc.constant(null);
     if (type === 'boolean') return fc.boolean();
     if (type === 'integer' || type === 'number') return numberOf(schema, type === 'integer');
     if (type === 'object') return this.object(schema, depth);
@@ -101,7 +112,13 @@ export class Schemas {
     const length = Math.min(Math.max(least, depth < MAX_DEPTH ? 1 : 0), most, 10);
     if (length === 0) return fc.constant([]);
     const item = this.arbitrary(schema['items'], name, depth + 1);
-    return fc.array(item, { minLength: length, maxLength: length });
+    return (
+      fc
+        .array(item, { minLength: 3 * length, maxLength: 3 * length })
+        .map((all) => [...new Map(all.map((one) => [JSON.stringify(one), one])).values(), ...all])
+        // Distinct items come first, for `uniqueItems`.
+        .map((all) => all.slice(0, length))
+    );
   }
 
   private object(schema: Fields, depth: number): Arbitrary<unknown> {

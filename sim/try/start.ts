@@ -1,10 +1,14 @@
 /** Starts the project, without side services that fail and with answers for outside hosts. */
 import { resolve } from 'node:path';
+import { NotSimulatedError } from '../engine/index.ts';
 import { maskSecrets } from '../io/index.ts';
-import { planLoad, type Load, type Wishes } from './load.ts';
+import { SimulationError } from '../simulate/index.ts';
+import { readManifest } from '../test-runner/index.ts';
+import { NO_TABLE, planLoad, type Load } from './load.ts';
 import { StartError } from './probe.ts';
 import { readProject, type Project, type Wanted } from './project.ts';
 import { withRealNode } from './real-node.ts';
+import type { Wishes } from './wishes.ts';
 
 type Options = Readonly<Record<string, unknown>>;
 
@@ -35,8 +39,42 @@ const MOST_STARTS = 4;
 const isOutside = (host: string) =>
   /^[a-z\d][\w.-]*\.[a-z]{2,}$/i.test(host) && maskSecrets(host) === host;
 
-/** `rest`: further options of `simulate`, for a test at the path `test`. */
-export async function startProject(
+/** The usual names of the script that creates the tables, the most likely one first. */
+const MIGRATIONS = [
+  /^(?:db:|prisma:|typeorm:)?migrat(?:e|ions?)[:-](?:deploy|run|up|latest|prod)$/,
+  /^(?:db[:-])?migrate$|^run[:-]migrations?$/,
+  /^(?:db|database|prisma)[:-](?:push|setup|init)$/,
+];
+
+/**
+ * `rest`: further options of `simulate`, for a test at the path `test`. A service that lacks its
+ * tables is started again after its migrations.
+ */
+export async function startProject(...given: Parameters<typeof start>): Promise<Started> {
+  const [wishes, rest, test, say] = given;
+  const first = await start(...given).catch((error: unknown) => {
+    if (error instanceof StartError && NO_TABLE.test(error.message)) return error;
+    throw error;
+  });
+  const lacksTables = first instanceof StartError || first.load.lacksTables;
+  const folder = lacksTables ? (readProject(wishes).apps[0]?.folder ?? '.') : null;
+  const scripts = folder === null ? [] : Object.keys(readManifest(folder).scripts ?? {});
+  const [script] = MIGRATIONS.flatMap((pattern) => scripts.filter((one) => pattern.test(one)));
+  if (script !== undefined && rest['setup'] === undefined) {
+    const setup = `npm run ${script}`;
+    say(`  a table does not exist, so ${setup} runs first`);
+    try {
+      return await start(wishes, { setup, ...rest }, test, say);
+    } catch (error) {
+      if (!(error instanceof NotSimulatedError || error instanceof SimulationError)) throw error;
+      say(`  ${setup} does not help: ${error.message}`);
+    }
+  }
+  if (first instanceof StartError) throw first;
+  return first;
+}
+
+async function start(
   given: Wishes & Wanted,
   rest: Options,
   test: string,

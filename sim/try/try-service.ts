@@ -12,13 +12,14 @@ import { ClientSource, SimulationError, testPrograms, type Reported } from '../s
 import { detectRunner, runnerNamed, testCommand, testPath } from '../test-runner/index.ts';
 import type { TestRunner } from '../test-runner/index.ts';
 import { causeOf } from './cause.ts';
-import type { Wishes } from './load.ts';
+import { clientOf } from './client-text.ts';
 import type { Wanted } from './project.ts';
 import type { Reached } from './reached.ts';
 import { switchOf } from './real-node.ts';
-import { stagesOf, type Stage } from './stages.ts';
+import { dataChecksOf, stagesOf, type Stage } from './stages.ts';
 import { startProject } from './start.ts';
-import { clientOf, testText, type WrittenTest } from './test-text.ts';
+import { testText, type WrittenTest } from './test-text.ts';
+import type { Wishes } from './wishes.ts';
 
 export interface TryOptions extends Wishes, Wanted {
   readonly setup?: string | undefined;
@@ -53,6 +54,8 @@ export interface Report {
   runs: number;
   /** By HTTP status, or `no answer`. */
   readonly requests: Record<string, number>;
+  /** The checks of data that the clients could turn on. */
+  dataChecks: readonly string[];
   /** The service checks that no stage exercised. */
   untested: readonly string[];
   readonly findings: Finding[];
@@ -90,6 +93,7 @@ async function attempt(options: TryOptions, progress: Progress, summary: string[
     reached: null,
     runs: 0,
     requests: {},
+    dataChecks: [],
     untested: SERVICE_CHECKS.map((name) => `service/${name}`),
     findings: [],
     reasons: [],
@@ -130,12 +134,17 @@ async function work(
   const { project, programs, load, answered } = await startProject(options, rest, anyTest, say);
   report.readyMs = load.readyMs;
   report.reached = load.reached;
+  report.dataChecks = dataChecksOf(load);
+  report.untested = [...report.untested, ...report.dataChecks];
   say(load.summary);
 
   const file = freePath(runner, load.service);
-  const stages = stagesOf(project, load.service);
-  const runs = Math.ceil(options.runs / stages.length);
-  const seconds = Math.ceil(options.timeMs / stages.length / 1000);
+  const stages = stagesOf(project, load);
+  const weights = stages.reduce((sum, { weight }) => sum + weight, 0);
+  const budgetOf = (weight: number) => ({
+    runs: Math.ceil((options.runs * weight) / weights),
+    time: `${Math.ceil((options.timeMs * weight) / weights / 1000)}s`,
+  });
   const { service, ready } = load;
   const own = (programs['programs'] ?? {}) as Readonly<Record<string, object>>;
   const shared = {
@@ -144,8 +153,7 @@ async function work(
     // The type of the written test's options knows `linux` only in this form.
     ...(machine && { machine: machine === 'linux' ? { linux: true } : machine }),
     duration: '10s',
-    runs,
-    time: `${seconds}s`,
+    ...budgetOf(3),
   };
   const { source, shown } = clientOf(load, clientRoot(file));
   if (source !== shown)
@@ -153,18 +161,29 @@ async function work(
       '  a client cannot read a secret of these requests from a file: ' +
         'the test has *** for it, and the client beside a trace its value',
     );
-  const client = new ClientSource(source);
   const { stopSignal } = project.apps.find(({ name }) => name === service) ?? {};
   const tests: WrittenTest[] = [];
   let isUnbroken = false;
   for (const stage of stages) {
-    const { title, faults } = stage;
-    const given = { ...shared, skip, client, faults, seed: options.seed, signal };
+    const { title, faults, weight, flow } = stage;
+    const apart = flow && clientOf({ ...load, flows: [flow] }, clientRoot(file));
+    // A race that needs no fault would end every later search at once.
+    const raced = report.findings
+      .map(({ invariant }) => invariant)
+      .filter((id) => id === 'service/no-duplicate');
+    const changed = {
+      faults,
+      ...(weight !== 3 && budgetOf(weight)),
+      ...(raced.length > 0 && { skip: [...skip, ...raced] }),
+    };
+    const client = new ClientSource(apart?.source ?? source);
+    const given = { ...shared, skip, client, ...changed, seed: options.seed, signal };
     const tested = signal.aborted ? null : await search(stage, given, file, progress, report);
     const found = tested?.failure ? findingIn(tested.failure, report, answered, stopSignal) : null;
     if (tested?.failure === null && 'break' in faults) isUnbroken = !tested.covered.faults['break'];
     const comment = found === null ? undefined : `schism try found: ${found.message}`;
-    tests.push({ title, comment, options: { faults, ...(found && { seed: found.seed }) } });
+    const seed = found && { seed: found.seed };
+    tests.push({ title, comment, options: { ...changed, ...seed }, client: apart?.shown });
     // Without any fault, both stages meet the same bug.
     const isKnown = report.findings.some(
       (one) => one.invariant === found?.invariant && one.place === found.place,
@@ -185,12 +204,13 @@ async function work(
   const { outcome } = combined(report, signal);
   if (outcome !== 'passed' && outcome !== 'failed') return;
   // Loading a large service may take a minute or two, and `time` does not include it.
-  writeNew(file, testText(runner, shared, shown, tests, 1000 * (seconds + 150)));
+  const timeoutMs = 1000 * (Number.parseInt(shared.time) + 150);
+  writeNew(file, testText(runner, shared, shown, tests, timeoutMs));
   report.test = { file, command: testCommand(runner, file) };
 }
 
 async function search(
-  { title }: Stage,
+  { title, flow }: Stage,
   given: { readonly skip: readonly string[] },
   file: string,
   progress: Progress,
@@ -201,7 +221,7 @@ async function search(
     onRun: (run) => progress.onStep(title, run + 1),
     onSearched({ runs, requests = {}, untested = [] }, hasFound) {
       const isSkipped = (id: string) => given.skip.includes(id);
-      if (runs > 0)
+      if (runs > 0 && flow === undefined)
         report.untested = report.untested.filter((id) => untested.includes(id) || isSkipped(id));
       report.runs += runs;
       for (const [status, n] of Object.entries(requests)) {
@@ -233,6 +253,11 @@ function findingIn(
     return null;
   }
   const { saved, runSeed: seed } = reported;
+  if (saved.violation.invariant === 'service/no-lost-write' && !hasFaults) {
+    const remedy = 'If the service removes it on purpose, pass --skip service/no-lost-write';
+    report.reasons.push(described('not-supported', `${text}. ${remedy}`));
+    return null;
+  }
   const message = maskSecrets(place === null ? text : `${text} (${place})`);
   return { ...violatedIn(saved), message, place, seed, page: saved.paths?.page ?? null };
 }

@@ -1,12 +1,13 @@
 /** The requests that `schism try` generates or is given, and the stand-ins that a .env implies. */
-import { runInNewContext } from 'node:vm';
 import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { z } from 'zod';
+import { clientOf } from '../../sim/try/client-text.ts';
 import { impliedBy } from '../../sim/try/implied.ts';
 import { generateRequests } from '../../sim/try/openapi.ts';
 import { parseRequest } from '../../sim/try/requests.ts';
-import { clientOf } from '../../sim/try/test-text.ts';
+import { KEY } from '../../sim/try/steps.ts';
+import { planOf, sentBy } from './sent.ts';
 
 const posting = (schema: unknown, more = {}) => ({
   openapi: '3.1.0',
@@ -84,6 +85,7 @@ test('operations without requests are named', () => {
   expect(generateRequests({ paths: { '/x': { get, post } } }, 1)).toEqual({
     requests: [],
     names: [],
+    routes: [],
     operations: 0,
     skipped: ['GET /x (an event stream)', 'POST /x (multipart/form-data)'],
   });
@@ -106,12 +108,10 @@ test('no document crashes the generator', () => {
 test('any text of a request stays text in the client', () => {
   const text = fc.string({ unit: fc.constantFrom(...'\'"`\\\n\r\u2028${}a'.split('')) });
   const property = fc.asyncProperty(text, async (body) => {
-    const request = { method: 'POST', path: `/${body}`, headers: { [body]: body }, body };
-    const { source } = clientOf({ origin: 'http://api', requests: [request] }, '.');
-    let sent: unknown;
-    const fetch = (_: string, init: unknown) => ((sent = init), { text() {} });
-    await runInNewContext(`({ ${source} }).client({ pick: (one) => one })`, { fetch });
-    expect(sent).toMatchObject({ url: `http://api/${body}`, headers: request.headers, body });
+    const headers = { [body]: body };
+    const request = { method: 'POST', path: `/${body}${KEY}${body}`, headers, body: [body] };
+    const { source } = clientOf(planOf(request), '.');
+    expect(await sentBy(source)).toEqual([`/${body}7${body}`, [body], headers]);
   });
   return fc.assert(property, { seed: 1, numRuns: 50 });
 });

@@ -2,17 +2,17 @@
 import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { parseEnv } from 'node:util';
-import { runInNewContext } from 'node:vm';
 import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { readDotenv } from '../../sim/compose/index.ts';
 import { maskSecrets, rememberSecrets, secretsAmong } from '../../sim/io/index.ts';
 import { SimulationError } from '../../sim/simulate/index.ts';
+import { clientOf } from '../../sim/try/client-text.ts';
 import type { HttpRequest } from '../../sim/try/openapi.ts';
 import { parseRequest } from '../../sim/try/requests.ts';
-import { clientOf } from '../../sim/try/test-text.ts';
 import { maskedValue } from '../../sim/viewer/masked.ts';
 import { project, useProjects } from '../compose/project.ts';
+import { planOf, sentBy } from './sent.ts';
 
 useProjects();
 
@@ -22,19 +22,9 @@ function withEnv(text: string): string {
   return folder;
 }
 
-async function sentBy(source: string, folder: string): Promise<unknown> {
-  let sent: unknown;
-  const modules = {
-    parseEnv,
-    readFileSync: (file: string) => readFileSync(join(folder, file), 'utf8'),
-  };
-  await runInNewContext(`({ ${source} }).client({ pick: (one) => one })`, {
-    fetch: (_: string, init: unknown) => ((sent = init), { text() {} }),
-    process: { getBuiltinModule: () => modules },
-    URL,
-    URLSearchParams,
-  });
-  return sent;
+function sentIn(folder: string, source: string): Promise<unknown[]> {
+  const read = (file: string) => readFileSync(join(folder, file), 'utf8');
+  return sentBy(source, { process: { getBuiltinModule: () => ({ parseEnv, readFileSync: read }) } });
 }
 
 const MARK = 'Zq7Xw';
@@ -50,10 +40,9 @@ test('a drawn secret is sent as it is, and is in no text that is shown', () => {
     const line = `POST /a?${query}${plain} ${JSON.stringify({ secret })}`;
     const { path, body } = parseRequest(line) as HttpRequest;
     const request = { method: 'POST', path, body: body ?? '', headers: { key: secret } };
-    const { source, shown } = clientOf({ origin: 'http://api', requests: [request] }, folder);
+    const { source, shown } = clientOf(planOf(request), folder);
     expect(source).toBe(shown);
-    const { path: _, ...rest } = request;
-    expect(await sentBy(shown, folder)).toEqual({ ...rest, url: `http://api${path}` });
+    expect(await sentIn(folder, shown)).toEqual([path, body, request.headers]);
     const packet = Buffer.from(`${path} ${body} ${secret}`).toString('latin1');
     const printed = [secret, path, packet, `${secret.slice(0, cut)})`, `${secret.slice(0, 6)}…`];
     const outputs = printed.flatMap((text) => [
@@ -70,9 +59,9 @@ test('a drawn secret is sent as it is, and is in no text that is shown', () => {
 test('names that equal a value stay, and a secret without a file is only sent', async () => {
   const folder = withEnv('DB=bookings\n  # note\nURL=redis://:hunter2-2@cache');
   rememberSecrets(['tok-0123456789abcdef']);
-  const requests = [{ method: 'GET', path: '/bookings/tok-0123456789abcdef?bookings=bookings' }];
-  const { source, shown } = clientOf({ origin: '', requests }, folder);
-  expect(shown).toContain("'/bookings/' + '***' + '?bookings=' + envFile('.env', 'DB')");
-  expect(await sentBy(source, folder)).toMatchObject({ url: requests[0]?.path });
+  const path = '/bookings/tok-0123456789abcdef?bookings=bookings';
+  const { source, shown } = clientOf(planOf({ method: 'GET', path }), folder);
+  expect(shown).toContain("`/bookings/***?bookings=${envFile('.env', 'DB')}`");
+  expect(await sentIn(folder, source)).toEqual([path]);
   expect(maskSecrets('hunter2-2')).toBe('***');
 });

@@ -82,7 +82,7 @@ export function jsonOf({ verdict, findings, ...rest }: Report) {
 }
 
 /** Claims only what a run has tested. */
-function passedLines({ untested }: Report, { paint }: Session): string[] {
+function passedLines({ untested, dataChecks }: Report, { paint }: Session): string[] {
   const ifTested = (name: string, text: string) =>
     untested.includes(`service/${name}`) ? [] : [text];
   const requests = [
@@ -93,6 +93,12 @@ function passedLines({ untested }: Report, { paint }: Session): string[] {
     ...ifTested('no-exit', 'no process exited'),
     ...ifTested('recovery', 'the service recovered'),
     ...(requests.length === 0 ? [] : [`no request ${requests.join(' or ')}`]),
+    ...(dataChecks.includes('service/no-lost-write')
+      ? ifTested('no-lost-write', 'no write was lost')
+      : []),
+    ...(dataChecks.includes('service/no-duplicate')
+      ? ifTested('no-duplicate', 'no duplicate succeeded')
+      : []),
   ].join(', ');
   const passed = claims.replace(/^./, (first) => first.toUpperCase()) || 'No violation';
   const rest = `${paint.warn(paint.open)} Not tested: ${untested.join(', ')}.`;
@@ -103,7 +109,7 @@ function reachedLines({ reached }: Report): string[] {
   if (reached === null) return [];
   const { succeeded, failed, tables } = reached;
   return [
-    `  Succeeded without faults: ${succeeded.join(', ')}`,
+    ...(succeeded.length === 0 ? [] : [`  Succeeded without faults: ${succeeded.join(', ')}`]),
     ...(failed.length === 0 ? [] : [`  Did not succeed: ${failedTexts(failed).join(', ')}`]),
     ...(tables.length === 0 ? [] : [`  Tables written: ${tables.join(', ')}`]),
   ];
@@ -126,6 +132,7 @@ function reportText(report: Report, session: Session): string {
       ...(trace === null ? [] : [paint.dim(`  ${call} explain ${quoted(trace)}`)]),
       ...(page === null ? [] : [paint.dim(`  ${page}`)]),
     ]),
+    ...(verdict.outcome === 'failed' ? reachedLines(report).map((one) => paint.dim(one)) : []),
     ...verdict.reasons.map(
       ({ message }) => `${outcomeText('inconclusive', session)}: ${maskSecrets(message)}`,
     ),

@@ -9,6 +9,9 @@ export interface TryFlags extends GlobalOptions {
   readonly executable?: readonly string[];
   readonly service?: string;
   readonly openapi?: string;
+  readonly requests?: readonly string[];
+  readonly login?: readonly string[];
+  readonly header?: readonly string[];
   readonly setup?: string;
   readonly skip?: readonly string[];
   readonly machine?: string;

@@ -21,6 +21,9 @@ export function registerTry(program: Command, io: Io): void {
     .option('--executable <service=path>', 'run this file for it; may be repeated', collect)
     .option('--service <name>', 'the service that gets the requests')
     .option('--openapi <file>', 'the OpenAPI document, or the path at which it is served')
+    .option('--requests <file>', 'a HAR or .http file with requests; may be repeated', collect)
+    .option('--login <request>', "such as 'POST /login {…}'; may be repeated", collect)
+    .option('--header <header>', "send 'name: value' with each request; may be repeated", collect)
     .option('--setup <command>', "run this first, such as 'npm run migrate'")
     .option('--skip <invariant>', 'do not check this invariant; may be repeated', collect)
     .option(...machineOption)
@@ -43,9 +46,10 @@ const help = helpAfterOptions({
   ],
   notes: [
     'It checks that no process exits, that the service answers again after the last fault, that ' +
-      'no request hangs, and that SIGTERM drops no request in flight.',
-    'Requests come from the URLs, the health check and an OpenAPI document. It contacts no real ' +
-      'host, and overwrites no test.',
+      'no request hangs, and that SIGTERM drops no request in flight. Where it can, it also ' +
+      'checks that no confirmed write is lost, and that no duplicate succeeds in a race.',
+    'Requests come from the URLs, an OpenAPI document, a recording and the routes of the running ' +
+      'service. Each client signs up and logs in. It contacts no real host, and overwrites no test.',
   ],
   exitCodes: {
     0: 'all checks passed',

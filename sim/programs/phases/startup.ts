@@ -72,9 +72,14 @@ export class Startup {
   }
 }
 
-export function arm(world: World, index: number, timer: string, inUs: number): void {
+export function arm(world: World, index: number, timer: string, inUs: number, key = ''): void {
   const { schedule, now, eventIndex } = world;
-  schedule.arm(EventKind.timer, world.own(index).timers, index, timer, '', now + inUs, eventIndex);
+  schedule.arm(EventKind.timer, world.own(index).timers, index, timer, key, now + inUs, eventIndex);
+}
+
+/** Writes to the standard input of a node's program, after a delay. */
+export function sendInput(world: World, index: number, text: string, inUs: number): void {
+  arm(world, index, 'input', inUs, text);
 }
 
 /** It has exited with an error before it was ready, and no supervisor will start it again. */

@@ -186,7 +186,7 @@ const serve = `const serve = (port, status, headers) => require('node:http')
   .createServer((_, out) => out.writeHead(status(), headers).end()).listen(port);`;
 
 test.each([
-  ['has two ports', 'serve(7000, () => 404); serve(8080, () => 200);', ':8080/health'],
+  ['has two ports', 'serve(7000, () => 404); serve(8080, () => 200);', "http('http://localhost:8080')"],
   [
     'opens its port after that for metrics',
     'serve(9464, () => 200); setTimeout(serve, 12_000, 8080, () => 200);',
@@ -200,7 +200,7 @@ test.each([
   [
     'redirects to a login provider',
     "serve(3000, () => 302, { location: 'https://login.example/' });",
-    "redirect: 'manual'",
+    "api.get('/health')",
   ],
 ])('a service that %s is tested', async (_, app, written) => {
   enter({ 'app.js': serve + app });
