@@ -23,24 +23,33 @@ export function causeOf(
   const { violation } = reported.saved;
   const { node = violation.node ?? '' } = (violation.witness ?? {}) as Record<string, string>;
   const hosts: string[] = [];
-  const life = lifeAtEnd(reported, violation, node, hosts);
+  const end = lifeAtEnd(reported, violation, node, hosts);
+  const life = end?.life;
   const hasFaults = (reported.shortest.failure.timeline?.faults.length ?? 0) > 0;
   const isUnrelated = !/ENOTFOUND|fetch failed/.test(life?.lastTick.end?.error ?? 'ENOTFOUND');
   const missingHost = hasFaults || isUnrelated ? undefined : hosts.at(-1);
-  return { ...explain(reported, node, life, signal), missingHost, hasFaults };
+  return { ...explain(reported, node, end, signal), missingHost, hasFaults };
 }
 
-function explain(reported: Reported, node: string, life: Process | null, signal: string): Cause {
+interface Ending {
+  readonly life: Process;
+  /** When its oldest open request arrived, in milliseconds. */
+  readonly askedAt: number;
+}
+
+function explain(reported: Reported, node: string, ending: Ending | null, signal: string): Cause {
   const { violation } = reported.saved;
   const { invariant, message } = violation;
   const { request } = (violation.witness ?? {}) as Record<string, string>;
   const when = whenText(reported.shortest.failure.timeline?.faults ?? [], signal);
-  if (life === null) return { text: `${message}, ${when}`, place: null };
+  if (ending === null) return { text: `${message}, ${when}`, place: null };
+  const { life, askedAt } = ending;
   if (invariant === 'service/no-hang') {
-    const { pending, sockets } = findWaits(life, violation.at / 1000 - 60_000);
-    const place = pending[0]?.place ?? [...sockets.values()].at(-1) ?? null;
-    const why = place === null ? 'its handler sends no response' : 'it waits without a timeout';
-    return { text: `${node} never answers ${request} ${when}: ${why}`, place };
+    const { pending } = findWaits(life, violation.at / 1000 - 60_000);
+    // Without such a wait, the handler may as well have swallowed an error.
+    const place = pending.find(({ since }) => since >= askedAt - 1)?.place ?? null;
+    const why = place === null ? '' : ': it waits without a timeout';
+    return { text: `${node} never answers ${request} ${when}${why}`, place };
   }
   const end = life.lastTick.end;
   if (invariant === 'service/graceful-shutdown') {
@@ -72,22 +81,26 @@ function lifeAtEnd(
   violation: Violation,
   id: string,
   hosts: string[],
-): Process | null {
+): Ending | null {
   if (saved.kept?.hasSchedule !== true) return null;
   const { subject, seed } = shortest.failure;
   const prepared = subjectOf(saved.kept.text, subject.file, subject.catalogue).prepare(seed);
   let life: Process | null = null;
   let world: World;
+  let arrivals = new Map<number, number>();
   const observer = {
     begin: (begun: World) => void (world = begun),
     afterEvent() {
       const state = programOn(world.nodes.find((one) => one.id === id));
       life = state?.life ?? life;
+      const open = state?.life.lastTick.requests.filter(({ outcome }) => outcome === 'open') ?? [];
+      arrivals = new Map(open.map((one) => [one.id, arrivals.get(one.id) ?? world.now / 1000]));
       hosts.push(...(state?.life.lastTick.unknownHosts ?? []));
     },
   };
   const run = runScenario(prepared, { observers: [observer] });
-  return run.violation?.invariant === violation.invariant ? life : null;
+  const isSame = run.violation?.invariant === violation.invariant;
+  return isSame && life !== null ? { life, askedAt: Math.min(...arrivals.values()) } : null;
 }
 
 const EVENTS: Readonly<Record<string, (names: string, signal: string) => string>> = {

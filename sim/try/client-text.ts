@@ -33,8 +33,8 @@ export function clientOf(plan: Plan, root: string): Client {
     clientText(plan, (text, names) => {
       const pieces = partsOf(text).flatMap((part): Piece[] => {
         if (typeof part !== 'string') {
- return isOrder(part) ? [] : [{ code: names?.get(codeOf(part)) ?? codeOf(part) }];
-}
+          return isOrder(part) ? [] : [{ code: names?.get(codeOf(part)) ?? codeOf(part) }];
+        }
         return split(part).map((one) =>
           typeof one === 'string' ? one : one.code === null ? unread(one.text) : { code: one.code },
         );

@@ -31,7 +31,7 @@ const LISTS = [
   `(?:missing|provide)(?: an?| the)?(?: required| valid)?(?: (?:field|param|propert)\\w*)?:? ${LIST}`,
 ].map((source) => new RegExp(source, 'gi'));
 const NO_FIELD =
-  /^(?:fields?|required|all|param\w*|request|it|you|is|are|error|auth\w*|credentials|undefined)$/i;
+  /^(?:fields?|required|missing|all|param\w*|request|it|you|is|are|error|auth\w*|credentials|undefined)$/i;
 
 /** `known`: the fields of the request, which a message may just mention. */
 export function complaintsIn(body: unknown, known: readonly (readonly string[])[]): Complaint[] {

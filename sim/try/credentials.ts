@@ -53,4 +53,3 @@ export function tokenIn({ body, headers }: Answer): string | null {
     .toSorted((a, b) => b.rank - a.rank);
   return best === undefined ? null : reference('login', ...best.keys);
 }
-

@@ -52,7 +52,9 @@ export class Explorer {
     for (const one of ordered) {
       const { isAccepted, answer } = this.results.get(one) ?? {};
       if (isAccepted !== false || answer === undefined || isDenied(answer)) continue;
-      const later = this.providers.filter(({ source }) => ordered.indexOf(source) > ordered.indexOf(one));
+      const later = this.providers.filter(
+        ({ source }) => ordered.indexOf(source) > ordered.indexOf(one),
+      );
       const text = plainName(one.route + (this.fields.get(one) ?? ''));
       const helps = ({ source }: Explored) => text.includes(plainName(nounOf(source.route)));
       if (answer.status > 0 && later.some(helps)) this.visit(one);

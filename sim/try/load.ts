@@ -83,8 +83,9 @@ export async function planLoad(
   );
   const lacksTables = all.some(({ answer }) => NO_TABLE.test(textOf(answer) + answer.printed));
   if (flows.length === 0 && fatal !== undefined) flows.push(flowTo(fatal.step, visitor.steps));
-    // The search still shows what happens to requests that fail.
-  if (flows.length === 0) flows.push(...all.slice(0, 1).map(({ step }) => flowTo(step, visitor.steps)));
+  // The search still shows what happens to requests that fail.
+  if (flows.length === 0)
+    flows.push(...all.slice(0, 1).map(({ step }) => flowTo(step, visitor.steps)));
   if (flows.length === 0) {
     const error = new StartError(
       `${app.name} listens on port ${target.port}, but no request succeeded (GET /: ` +

@@ -145,9 +145,15 @@ class Search {
     // The service has not shown its fields. It may still have accepted the request.
     const body = { email: EMAIL, password: PASSWORD, username: `user${KEY}`, name: `user${KEY}` };
     const samples = [{ method: 'POST', path: operation.route, body }];
-    if (tried.isAccepted && (tried.answer.reads?.isParsed === true || tokenIn(tried.answer) !== null)) return tried;
+    if (
+      tried.isAccepted &&
+      (tried.answer.reads?.isParsed === true || tokenIn(tried.answer) !== null)
+    )
+      return tried;
     this.visitor.renew();
-    const other = this.visitor.find({ ...operation, samples }, 'signUp', operation.route, { known: () => [] });
+    const other = this.visitor.find({ ...operation, samples }, 'signUp', operation.route, {
+      known: () => [],
+    });
     if (other.isAccepted) this.outcomes.push(other);
     return other.isAccepted ? other : tried;
   }

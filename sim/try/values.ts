@@ -14,7 +14,12 @@ const BY_NAME: readonly (readonly [RegExp, ...unknown[]])[] = [
   [/^(?:is|has|can|allow|accept|agree|remember)(?:_|$)|terms/, true, 'true'],
   [/^(?:done|completed?|archived|private|admin|deleted)$/, false],
   [/^(?:active|enabled|public|published)$/, true],
-  [/pass(?:word|wd)|^(?:pass|pwd|confirm\w*|again|repeat)$/, PASSWORD, 'Vq7mZx2Lk9aB', `${PASSWORD}-${PASSWORD}`],
+  [
+    /pass(?:word|wd)|^(?:pass|pwd|confirm\w*|again|repeat)$/,
+    PASSWORD,
+    'Vq7mZx2Lk9aB',
+    `${PASSWORD}-${PASSWORD}`,
+  ],
   [/e_?mail(?:_address)?$/, EMAIL],
   [/^(?:user_?name|login|handle|nick_?name|user|identifier|account)$/, `user${KEY}`, EMAIL],
   [/(?:first|last|full|given|family|sur)_?name$/, 'Sample', 'Sample Name'],

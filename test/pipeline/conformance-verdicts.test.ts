@@ -116,7 +116,8 @@ const exempt = {
   'only `simulate` has `finally`': 'finally-never-ran note-never-made',
   'only `run` has it': 'invariants-untested runs-undecided',
   'only a campaign has it': 'no-runs batch-abandoned campaign-incomplete',
-  'only `try` has it': 'dependency-unused not-supported only-health-check behind-login ' +
+  'only `try` has it':
+    'dependency-unused not-supported only-health-check behind-login ' +
     'login-failed routes-unknown',
   'only an exhaustive search has it': 'no-event-possible',
   'only `mutants` has it': 'mutant-not-caught',

@@ -30,7 +30,11 @@ test.each<[unknown, string]>([
   ['notNull Violation: User.name cannot be null', 'name'],
   ["TypeError: Cannot read properties of undefined (reading 'trim')", ''],
 ])('the fields that %j refuses', (error, fields) => {
-  expect(complaintsIn(error, []).map(({ keys }) => keys.join('.')).join(' ')).toBe(fields);
+  expect(
+    complaintsIn(error, [])
+      .map(({ keys }) => keys.join('.'))
+      .join(' '),
+  ).toBe(fields);
 });
 
 test.each([
@@ -63,14 +67,21 @@ test('the routes of routers become operations, and give a document its missing p
   const routes = paths.map((path) => ({ method: 'GET', path }));
   const own = routed({ routes, schemas: {}, mentioned: [] }, 1);
   const { operations } = documented({ paths: { '/a/{key}': { get: {} } } }, 1);
-  expect(merged(operations, own).map(({ route }) => route)).toEqual(['/api/a/{key}', '/b/{id}', '/c']);
+  expect(merged(operations, own).map(({ route }) => route)).toEqual([
+    '/api/a/{key}',
+    '/b/{id}',
+    '/c',
+  ]);
 });
 
 const entry = (method: string, url: string, text = '', answer = '') => ({
   request: {
     method,
     url,
-    headers: [{ name: 'Cookie', value: 'a=1' }, { name: 'Authorization', value: 'Bearer t' }],
+    headers: [
+      { name: 'Cookie', value: 'a=1' },
+      { name: 'Authorization', value: 'Bearer t' },
+    ],
     postData: { mimeType: 'application/json', text },
   },
   response: { content: { text: answer } },
@@ -97,7 +108,11 @@ test('a HAR file gives operations with ids, and other hosts are named', () => {
 test.each([
   ['a.har', '{\n"log": {\n,}', /a\.har:3: it is not valid JSON/],
   ['a.har', '{"log":{"entries":[{"request":{"method":"GET"}}]}}', /entries\[0]\.request\.url: /],
-  ['a.http', '# note\nfetch it\n###\nGET /a\n{"a":1}', /:2: expected a request.*\n.*:5: expected a h/],
+  [
+    'a.http',
+    '# note\nfetch it\n###\nGET /a\n{"a":1}',
+    /:2: expected a request.*\n.*:5: expected a h/,
+  ],
   ['a.http', 'POST /a\nContent-Type: application/json\n\n{a}', /:4: the body is not valid JSON/],
   ['a.http', '', /there is no request/],
 ])('a malformed %s names the place and the cause', (name, text, message) => {
@@ -121,8 +136,13 @@ paths:
 test('no recording and no error crashes its reader', () => {
   const words = '###|\n|\n\n|GET |POST |/a|{{a}}|@a = {{a}}{{a}}|http://|b:|{|}|> {%|%}|< f|?|%| ';
   const text = fc.string({ unit: fc.constantFrom(...words.split('|')), maxLength: 25 });
-  const keys = 'log entries request url method headers postData errors path children params message';
-  const json = fc.anything({ key: fc.constantFrom(...keys.split(' ')), values: [text], maxDepth: 4 });
+  const keys =
+    'log entries request url method headers postData errors path children params message';
+  const json = fc.anything({
+    key: fc.constantFrom(...keys.split(' ')),
+    values: [text],
+    maxDepth: 4,
+  });
   const property = fc.property(text, json, (http, value) => {
     complaintsIn(value, [['a']]);
     const har = JSON.stringify({ log: { entries: [value, { request: value }] } });

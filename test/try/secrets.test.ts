@@ -24,7 +24,9 @@ function withEnv(text: string): string {
 
 function sentIn(folder: string, source: string): Promise<unknown[]> {
   const read = (file: string) => readFileSync(join(folder, file), 'utf8');
-  return sentBy(source, { process: { getBuiltinModule: () => ({ parseEnv, readFileSync: read }) } });
+  return sentBy(source, {
+    process: { getBuiltinModule: () => ({ parseEnv, readFileSync: read }) },
+  });
 }
 
 const MARK = 'Zq7Xw';

@@ -8,7 +8,11 @@ export const planOf = (sample: Sample, origin = 'http://api'): Plan => ({
   headers: {},
   account: null,
   flows: [
-    { kind: 'use', subject: '', actions: [{ step: { ...sample, operation: '', name: '' }, how: 'send' }] },
+    {
+      kind: 'use',
+      subject: '',
+      actions: [{ step: { ...sample, operation: '', name: '' }, how: 'send' }],
+    },
   ],
 });
 
@@ -16,7 +20,16 @@ export const planOf = (sample: Sample, origin = 'http://api'): Plan => ({
 export async function sentBy(source: string, globals = {}): Promise<unknown[]> {
   let sent: unknown[] = [];
   const send = (...given: unknown[]) => (sent = given);
-  const tools = { http: () => ({ get: send, post: send }), pick: (one: unknown) => one, unique: () => '7' };
-  await runInNewContext(`({ ${source} }).client(tools)`, { tools, URL, URLSearchParams, ...globals });
+  const tools = {
+    http: () => ({ get: send, post: send }),
+    pick: (one: unknown) => one,
+    unique: () => '7',
+  };
+  await runInNewContext(`({ ${source} }).client(tools)`, {
+    tools,
+    URL,
+    URLSearchParams,
+    ...globals,
+  });
   return sent;
 }

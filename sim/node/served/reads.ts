@@ -55,8 +55,8 @@ export function watchReads(body: string, work: () => void): Reads {
       Object.defineProperty(this, 'body', {
         get: () => (isPlain() ? watched(value, []) : value),
         set(next: unknown) {
- value = next;
- },
+          value = next;
+        },
         configurable: true,
         enumerable: true,
       });

@@ -145,7 +145,7 @@ class Routers {
     this.after(router, 'on', (self, given) => {
       const [methods, path] = given;
       const { schema, server, config } = fieldsOf(given.at(-1)) as {
- config?: { url?: string };
+        config?: { url?: string };
         schema?: unknown;
         server?: { getSchemas?(): object };
       };

@@ -85,6 +85,11 @@ test.each([
     /^app never answers .* when .*redis.* timeout \(app.js:7\)$/,
   ],
   [
+    'no-hang',
+    { first: 'if (!(await redis.ping().catch(() => null))) return;' },
+    /^app never answers .* when [^:]*redis[^:]*$/,
+  ],
+  [
     'recovery',
     { options: `${right.options}, retryStrategy: null` },
     /^app does not recover: .*POST \/count\S* still gets 500.*, when .*redis/,
@@ -186,7 +191,11 @@ const serve = `const serve = (port, status, headers) => require('node:http')
   .createServer((_, out) => out.writeHead(status(), headers).end()).listen(port);`;
 
 test.each([
-  ['has two ports', 'serve(7000, () => 404); serve(8080, () => 200);', "http('http://localhost:8080')"],
+  [
+    'has two ports',
+    'serve(7000, () => 404); serve(8080, () => 200);',
+    "http('http://localhost:8080')",
+  ],
   [
     'opens its port after that for metrics',
     'serve(9464, () => 200); setTimeout(serve, 12_000, 8080, () => 200);',

@@ -10,12 +10,16 @@ const valid = (keys) => (request, response, next) => {
 const auth = async ({ headers }, response, next) =>
   (await userOf(headers.authorization?.replace('Bearer ', ''))) ? next() : response.sendStatus(401);
 const account = { email: Joi.string().email(), password: Joi.string().min(14).pattern(/\d/) };
-const tokens = ({ token }) => ({ data: { tokens: { refresh: { token: 'abcdef' }, access: { token } } } });
+const tokens = ({ token }) => ({
+  data: { tokens: { refresh: { token: 'abcdef' }, access: { token } } },
+});
 
 const v1 = express.Router();
 v1.post('/auth/register', valid({ ...account, name: Joi.string() }), async ({ body }, response) => {
   const user = await signUp(body.email, body.password, body.name);
-  response.status(user ? 201 : 400).json(user ? { id: user.id } : { message: 'Email already taken' });
+  response
+    .status(user ? 201 : 400)
+    .json(user ? { id: user.id } : { message: 'Email already taken' });
 });
 v1.post('/auth/login', valid(account), async ({ body }, response) => {
   const user = await logIn(body.email, body.password);

@@ -10,10 +10,14 @@ app.use(({ method, headers, body, session: own }, response, next) => {
   const isForged = method !== 'GET' && (headers['x-csrf-token'] ?? body?._csrf ?? '') !== own.csrf;
   return isForged ? response.status(403).send('invalid csrf token') : next();
 });
-const form = ({ session: own }) => `<input type="hidden" name="_csrf" value="${(own.csrf ??= randomUUID())}">`;
-const auth = (request, response, next) => (request.session.user ? next() : response.redirect('/login'));
+const form = ({ session: own }) =>
+  `<input type="hidden" name="_csrf" value="${(own.csrf ??= randomUUID())}">`;
+const auth = (request, response, next) =>
+  request.session.user ? next() : response.redirect('/login');
 
-app.get(['/login'], (request, response) => response.send(`${form(request)}<input type="password">`));
+app.get(['/login'], (request, response) =>
+  response.send(`${form(request)}<input type="password">`),
+);
 app.get('/signup', (request, response) => response.send(form(request)));
 app.post('/signup', async (request, response) => {
   const { email, password, again } = request.body;

@@ -7,15 +7,20 @@ const api = express().use(express.json());
 api.use(({ headers }, response, next) =>
   headers['x-api-key'] === process.env.API_KEY ? next() : response.sendStatus(401),
 );
-api.post('/shorten', field('target').isURL(), field('code').isAlphanumeric(), async (request, response) => {
-  const errors = validationResult(request).array();
-  if (errors.length > 0) return response.status(400).json({ errors });
-  const insert = 'insert into links (code, target) values ($1, $2) on conflict do nothing';
-  const link = await one(`${insert} returning id, code`, request.body.code, request.body.target);
-  if (!link) return response.status(409).end();
-  await all('delete from links where id < $1', link.id - 12);
-  response.status(201).json(link);
-});
+api.post(
+  '/shorten',
+  field('target').isURL(),
+  field('code').isAlphanumeric(),
+  async (request, response) => {
+    const errors = validationResult(request).array();
+    if (errors.length > 0) return response.status(400).json({ errors });
+    const insert = 'insert into links (code, target) values ($1, $2) on conflict do nothing';
+    const link = await one(`${insert} returning id, code`, request.body.code, request.body.target);
+    if (!link) return response.status(409).end();
+    await all('delete from links where id < $1', link.id - 12);
+    response.status(201).json(link);
+  },
+);
 
 const app = express().use('/api', api);
 app.get('/:code', async ({ params }, response) => {
@@ -23,4 +28,6 @@ app.get('/:code', async ({ params }, response) => {
   return link ? response.redirect(link.target) : response.sendStatus(404);
 });
 
-migrate('create table links (id serial, code text unique, target text)').then(() => drain(app.listen(3000)));
+migrate('create table links (id serial, code text unique, target text)').then(() =>
+  drain(app.listen(3000)),
+);

@@ -4,8 +4,12 @@ const { one, migrate, drain } = require('./shared.js');
 
 async function answer(request) {
   const [, door, name, label] = request.url.split('/');
-  if (door === 'door') return (await json(request)).word === 'sesame' ? [200, { jwt: 'open-1' }] : [401];
-  if (request.headers['x-parcel-key'] !== 'open-1' && request.headers.authorization !== 'Bearer open-1') {
+  if (door === 'door')
+    return (await json(request)).word === 'sesame' ? [200, { jwt: 'open-1' }] : [401];
+  if (
+    request.headers['x-parcel-key'] !== 'open-1' &&
+    request.headers.authorization !== 'Bearer open-1'
+  ) {
     return [401];
   }
   if (name === 'tracking') {
@@ -16,7 +20,8 @@ async function answer(request) {
   const { size, code } = await json(request);
   if (size !== 'A4' || typeof code !== 'string') return [422];
   if (await one('select 1 from parcels where label = $1', `L${code}`)) return [409];
-  const upsert = 'insert into parcels (label) values ($1) on conflict (label) do update set label = $1';
+  const upsert =
+    'insert into parcels (label) values ($1) on conflict (label) do update set label = $1';
   return [201, await one(`${upsert} returning *`, `L${code}`)];
 }
 
@@ -24,4 +29,6 @@ const server = require('node:http').createServer(async (request, response) => {
   const [status, body] = await answer(request).catch(() => [503]);
   response.writeHead(status).end(JSON.stringify(body));
 });
-migrate('create table parcels (id serial, label text unique)').then(() => drain(server.listen(3000)));
+migrate('create table parcels (id serial, label text unique)').then(() =>
+  drain(server.listen(3000)),
+);

@@ -19,7 +19,8 @@ polls.post('/', json({ ...poll, limits: z.object({ votes: z.int() }) }), async (
 );
 polls.post('/:pollId{[0-9]+}/votes', async (c) => {
   const key = [c.req.param('pollId'), c.get('user').id];
-  if (await one('select 1 from votes where poll = $1 and voter = $2', ...key)) return c.text('', 409);
+  if (await one('select 1 from votes where poll = $1 and voter = $2', ...key))
+    return c.text('', 409);
   const insert = 'insert into votes (poll, voter) values ($1, $2) on conflict do nothing';
   const vote = await one(`${insert} returning id`, ...key);
   return vote ? c.json(vote, 201) : c.text('', 409);

@@ -34,5 +34,7 @@ async function rooms(scope) {
 }
 app.register(rooms, { prefix: '/api/rooms' });
 
-migrate('create table rooms (id text primary key, name text)').then(() => app.listen({ port: 3000 }));
+migrate('create table rooms (id text primary key, name text)').then(() =>
+  app.listen({ port: 3000 }),
+);
 process.on('SIGTERM', () => app.close().then(() => process.exit()));

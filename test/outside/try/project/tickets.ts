@@ -1,5 +1,12 @@
 // NestJS with class-validator, a global prefix and a guard.
-import { Body, ConflictException, Controller, Get, Module, NotFoundException } from '@nestjs/common';
+import {
+  Body,
+  ConflictException,
+  Controller,
+  Get,
+  Module,
+  NotFoundException,
+} from '@nestjs/common';
 import { Param, Patch, Post, UnauthorizedException, UseGuards } from '@nestjs/common';
 import { ValidationPipe, type ExecutionContext } from '@nestjs/common';
 import { NestFactory } from '@nestjs/core';
