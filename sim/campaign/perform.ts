@@ -2,12 +2,11 @@
  * Performs one job: either runs a batch, or shrinks one of its failing runs and writes the story.
  */
 import { plainStyle } from '../io/index.ts';
-import { describe, find, lengthOf, search } from '../pipeline/index.ts';
+import { describe, find, kindOf, lengthOf, search, shapeOf } from '../pipeline/index.ts';
 import { nodeKindOf } from '../scenario/index.ts';
 import { causeText } from '../report/index.ts';
 import { mayViolate, type Subject } from '../run/index.ts';
 import type { Failure, Job, JobResult, BatchResult, Target } from './records.ts';
-import { shapeOf } from './shape.ts';
 import { sampled } from './state-sample.ts';
 
 /** The event budget of a shrink, as a multiple of a batch's events. */
@@ -71,10 +70,8 @@ async function runBatch(job: Job, subject: Subject, onRun: () => void): Promise<
     isWanted(run, violation) {
       onRun();
       if (violation === null) return false;
-      // Ignore numbers in the witness: order-7 and order-8 are the same kind of failure.
-      const { invariant, message, witness } = violation;
-      const word = typeof witness === 'string' ? ` (${witness.replaceAll(/\d+/g, '#')})` : '';
-      const kind = `${invariant}${word}`;
+      const { invariant, message } = violation;
+      const kind = kindOf(violation);
       const isExpected = mayViolate(expectation, invariant);
       const failure = failures.get(kind) ?? { invariant, message, isExpected, kind, run, count: 0 };
       failure.count++;

@@ -130,6 +130,8 @@ export interface WorldConfig {
    * untimed order; see choices/in-time.ts. Default: any event may be late.
    */
   readonly pausable?: readonly boolean[];
+  /** For programs: the nodes that do this node's work, itself included. Default: a quorum does. */
+  readonly peersOf?: (node: NodeId) => readonly NodeId[];
   /** Performs a fault on a world and returns what it did, with placeholders resolved. */
   readonly performFault: (world: World, action: FaultAction) => FaultAction;
   readonly director: Director | null;

@@ -4,6 +4,7 @@ import { isLying } from './effects/byzantine.ts';
 import { decidersOf } from './electorate.ts';
 import { groups } from './reach.ts';
 import { LinkRule } from './effects/links.ts';
+import { StallRule } from './effects/stall.ts';
 import { activePartitions } from './effects/partitions.ts';
 
 /**
@@ -17,10 +18,15 @@ export function faultsBlockProgress(world: World): boolean {
   if (isLying(world) && !toleratesLies(world)) return true;
   const counted = isLying(world) ? world.correctNodes : world.nodes;
   const running = counted.filter(({ status }) => status === 'up').map(({ index }) => index);
-  const decides = decidersOf(world);
+  const replaced = replacedByPeers(world);
+  if (replaced === null) return true;
+  const isQuorum = decidersOf(world);
+  const decides = (nodes: readonly number[]) => isQuorum([...nodes, ...replaced]);
   if (!decides(running)) return true;
   const partitions = activePartitions(world);
-  const linkFaults = world.network.inForce.filter((rule) => rule instanceof LinkRule);
+  const linkFaults = world.network.inForce.filter(
+    (rule) => rule instanceof LinkRule || rule instanceof StallRule,
+  );
   const isShut = (a: number, b: number) =>
     partitions.some((partition) => !partition.flaps && partition.severs(a, b));
   const isTroubled = (a: number, b: number) =>
@@ -35,6 +41,17 @@ export function faultsBlockProgress(world: World): boolean {
       (isQuiet || group.every((a) => group.every((b) => a === b || !isTroubled(a, b)))),
   );
   return !hasHealthyQuorum;
+}
+
+/** The destroyed programs, if at least half of the peers of each are left. Otherwise null. */
+function replacedByPeers({ config: { peersOf }, nodes }: World): number[] | null {
+  if (peersOf === undefined) return [];
+  const gone = nodes.filter(({ isDestroyed }) => isDestroyed);
+  const isReplaced = ({ id }: NodeRuntime) => {
+    const peers = peersOf(id);
+    return 2 * gone.filter((one) => peers.includes(one.id)).length <= peers.length;
+  };
+  return gone.every(isReplaced) ? gone.map(({ index }) => index) : null;
 }
 
 /** Whether correct nodes must make progress while fewer than a third of the nodes misbehave. */

@@ -57,7 +57,17 @@ export function drawTimeline(
     const hit = hitsOneNode(draft.kind) || draw(2) === 0 ? [node] : replicasOf(node, targets);
     return entriesAt(draft, hit, targets, nodes);
   });
-  return entries.toSorted((a, b) => a.atUs - b.atUs);
+  return withOneLoss(entries.toSorted((a, b) => a.atUs - b.atUs));
+}
+
+/** A run loses at most one machine or disk, because no system keeps its data without all copies. */
+export function withOneLoss(
+  entries: readonly TimedFault[],
+  earlier: readonly TimedFault[] = [],
+): TimedFault[] {
+  const isLoss = ({ fault }: TimedFault) => fault.kind === 'destroy' || fault.kind === 'wipe';
+  const first = earlier.find(isLoss) ?? entries.find(isLoss);
+  return entries.filter((one) => one === first || !isLoss(one));
 }
 
 /** If all replicas were paused or partitioned together, none would get ahead of another. */

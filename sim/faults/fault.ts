@@ -112,6 +112,8 @@ export type NodeFault =
     }
   /** Crash, and the disk is empty afterwards (amnesia). */
   | { readonly kind: 'wipe'; readonly nodes: readonly NodeRef[]; readonly limit?: number }
+  /** Like `wipe`, but no restart brings the node back. A `heal` replaces it by an empty one. */
+  | { readonly kind: 'destroy'; readonly nodes: readonly NodeRef[] }
   | { readonly kind: 'pause'; readonly nodes: readonly NodeRef[]; readonly limit?: number }
   | { readonly kind: 'resume'; readonly nodes: readonly NodeRef[] }
   /** The clock jumps by `byUs`. At time 0 this models skew. Ending it corrects the clock. */
@@ -124,6 +126,9 @@ export type ConnectionFault =
   | { readonly kind: 'break'; readonly nodes: readonly NodeRef[] }
   /** Drops all later traffic on those connections, without a reset. */
   | { readonly kind: 'blackhole'; readonly nodes: readonly NodeRef[] };
+
+/** Holds the next connection on which a message is sent among these nodes, or to or by one. */
+export type StallFault = { readonly kind: 'stall'; readonly nodes: readonly NodeRef[] };
 
 /** The lookups of these nodes fail, or with `to` their names point to that node. */
 export type DnsFault = {
@@ -235,8 +240,15 @@ export type HealFault = {
 type EndFault = {
   readonly kind: 'end';
   readonly what:
-    PartitionFault['kind'] | MessageFault['kind'] | 'dns' | 'disk' | 'clock-step' | 'byzantine';
-  readonly fault: PartitionFault | MessageFault | DnsFault | DiskFault | NodeFault | ByzantineFault;
+    | PartitionFault['kind']
+    | MessageFault['kind']
+    | 'dns'
+    | 'disk'
+    | 'clock-step'
+    | 'byzantine'
+    | 'stall';
+  readonly fault:
+    PartitionFault | MessageFault | DnsFault | DiskFault | NodeFault | ByzantineFault | StallFault;
 };
 
 /** A scripted client request that the node receives immediately. */
@@ -256,6 +268,7 @@ export type Fault =
   | MessageFault
   | NodeFault
   | ConnectionFault
+  | StallFault
   | DnsFault
   | NewAddressFault
   | DiskFault

@@ -17,6 +17,7 @@ export {
   pick,
   programOf,
   replicasOf,
+  withOneLoss,
   type Draw,
 } from './draw.ts';
 export { isLying } from './effects/byzantine.ts';
@@ -51,7 +52,7 @@ export {
 } from './kinds/table.ts';
 export type { WritableKind } from './kinds/table.ts';
 export { endsProcess, entriesOf, faultNames, isOnLinks, permits } from './model.ts';
-export type { FaultDraft, FaultModel, FaultName } from './model.ts';
+export type { FaultDraft, FaultModel, FaultName, ReleasedFaultName } from './model.ts';
 export { shuffled } from './nodes.ts';
 export {
   drawPlan,

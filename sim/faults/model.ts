@@ -15,6 +15,9 @@ export type FaultName = {
       : never;
 }[FaultKind];
 
+/** Programs read this type, so it cannot gain members. */
+export type ReleasedFaultName = Exclude<FaultName, 'destroy' | 'wipe' | 'stall'>;
+
 /** The nodes that each kind may hit. A kind that is absent is not allowed. */
 export type FaultModel = { readonly [Name in FaultName]?: readonly string[] };
 

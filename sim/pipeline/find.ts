@@ -1,6 +1,7 @@
 /** Searches for a failure, shrinks it, and optionally tries further failures. */
 import { BLOCK, type Found } from '../search/index.ts';
 import { failureOf } from './failure.ts';
+import { outageOf, type Outage } from './outage.ts';
 import type { SearchTotals } from './totals.ts';
 import { lengthOf, minimize, type Minimized, type MinimizeOptions } from './shrink/minimize.ts';
 import { search, type SearchOptions } from './search.ts';
@@ -20,6 +21,7 @@ export interface Shortest extends Minimized {
   readonly found: Found | null;
   /** The lengths of all failures that were shrunk. */
   readonly lengths: readonly number[];
+  readonly outage?: Outage;
 }
 
 export async function find(
@@ -71,11 +73,14 @@ function isBetter(one: Shortest, other: Shortest): boolean {
   return isRare === isOtherRare ? lengthOf(one) < lengthOf(other) : isRare === false;
 }
 
-async function minimizeFound(
+export async function minimizeFound(
   { subject }: Target,
   found: Found,
   { jobs, signal, shrink }: Omit<FindOptions, 'runs'>,
 ): Promise<Shortest> {
   const minimized = await minimize(failureOf(subject, found), { jobs, signal, ...shrink });
-  return { ...minimized, found, lengths: [lengthOf(minimized)] };
+  const { until = Infinity, isOutOfTime } = shrink ?? {};
+  const isOver = () => signal?.aborted === true || performance.now() > until || !!isOutOfTime?.();
+  const outage = await outageOf(minimized.failure, isOver);
+  return { ...minimized, ...(outage && { outage }), found, lengths: [lengthOf(minimized)] };
 }

@@ -35,3 +35,6 @@ export { runVerdict, searchVerdict, stopVerdict, verdictOf, violatedIn } from '.
 export { violatedBy, type Verdict, type Violated } from './verdict.ts';
 export { outcomeText, verdictText, warningsText } from './verdict-text.ts';
 export { variantWorld } from './variants.ts';
+export { findDistinct, saveDistinct, type Distinct } from './distinct.ts';
+export { kindOf, shapeOf } from './grouping.ts';
+export { conditionsText, distinctText } from './distinct-text.ts';

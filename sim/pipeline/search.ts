@@ -101,9 +101,9 @@ function blockRunner(
     let next = from;
     // After an interruption, this thread receives the blocks that workers did not finish.
     const end = index > 0 && isOver(true) ? from : to;
-    const playing = runBatch(search, from, end, (run, violation) => {
+    const playing = runBatch(search, from, end, (run, violation, timeline) => {
       next = run + 1;
-      return isWanted(run, violation);
+      return isWanted(run, violation, timeline);
     });
     try {
       for (let since = performance.now(); ;) {

@@ -16,7 +16,7 @@ import type { Portfolio, Probe, Scope, Search } from '../search/index.ts';
 import { begin } from './notes.ts';
 import { drawnRunSeeds } from './run-seeds.ts';
 import { portfolioNamed } from './strategies.ts';
-import { tuned } from './tuning.ts';
+import { tuned, variesShape } from './tuning.ts';
 
 export interface Target {
   readonly subject: Subject;
@@ -47,7 +47,7 @@ export function searchOf(subject: Subject, options: SearchOptions): Search {
   const { seed, portfolio = defaultPortfolio, scope = {} } = options;
   const { world } = subject.prepare(seed);
   const { scenario } = subject;
-  const { showsRoles, drawFaults, stateOf } = nodeKindOf(subject);
+  const { showsRoles, drawFaults, stateOf, isWrite } = nodeKindOf(subject);
   const drawing = { ...subject, scenario: { ...scenario, drawsFaults: true as const } };
   const faults = searchedModelOf(scenario);
   const about = {
@@ -68,6 +68,9 @@ export function searchOf(subject: Subject, options: SearchOptions): Search {
   const suited = {
     ...(faults && { faults }),
     timed: { durationUs: scenario.duration, maxEvents: scenario.max_events },
+    // An election takes most of a short run, and heartbeats make a long one costly.
+    variesShape: variesShape(subject) && !about.runsRaft,
+    ...(isWrite && !drawFaults && { isWrite }),
     ...(drawFaults && { faultsOf: (worldSeed: string) => drawnTimeline(drawing, worldSeed) }),
     ...(about.leansOnClocks ? leaseOperations(subject) : {}),
     ...(about.assumesSynchrony ? synchrony : {}),

@@ -4,9 +4,10 @@
  * more of a run's events for the protocol. A failure report lists the tuned options. FoundationDB's
  * simulator randomizes its knobs for the same reason (Zhou et al., SIGMOD 2021, §4.2).
  */
-import { editScenario, isWritten, nodeKindOf } from '../scenario/index.ts';
+import { editScenario, isWritten, nodeKindOf, searchedModelOf } from '../scenario/index.ts';
+import { shapeOf } from '../search/index.ts';
 import { withoutDrawnFaults } from './fault-model.ts';
-import { trySubject, type Subject } from '../run/index.ts';
+import { subjectOf, trySubject, type Subject } from '../run/index.ts';
 
 const plain: readonly string[] = [];
 
@@ -15,9 +16,43 @@ const worlds = [null, plain, ['snapshot', 'pieces'], plain] as const;
 
 /** A cache of tuned subjects, by tuning. */
 const made = new WeakMap<Subject, Map<readonly string[], Subject>>();
+const loaded = new WeakMap<Subject, Map<string, Subject>>();
+const shaped = new WeakMap<Subject, boolean>();
 
 /** Returns the subject as tuned for this seed. Options that the scenario sets never change. */
 export function tuned(written: Subject, worldSeed: string): Subject {
+  const subject = withOptions(written, worldSeed);
+  const { client, load: stated } = subject.scenario;
+  const { load } = shapeOf(worldSeed);
+  if (!client || stated || !load || !variesShape(written)) return subject;
+  const known = loaded.get(subject) ?? new Map<string, Subject>();
+  loaded.set(subject, known);
+  const text = () => editScenario(subject.text, [{ path: ['load'], value: load }]);
+  const found = known.get(load) ?? {
+    ...subject,
+    ...subjectOf(text(), subject.file, subject.catalogue),
+  };
+  known.set(load, found);
+  return found;
+}
+
+/** Whether a search may choose the length and the load of each run. */
+export function variesShape(subject: Subject): boolean {
+  const known = shaped.get(subject);
+  if (known !== undefined) return known;
+  const { scenario, text, hasDefaultDuration = !isWritten(text, ['duration']) } = subject;
+  const { isWrite, drawFaults } = nodeKindOf(subject);
+  const hasOwnTimes =
+    scenario.faults.length + scenario.schedule.length > 0 ||
+    (scenario.random_faults ?? scenario.calls) !== undefined;
+  const isOfPrograms = isWrite !== undefined && drawFaults === undefined;
+  const varies =
+    hasDefaultDuration && isOfPrograms && !hasOwnTimes && searchedModelOf(scenario) !== null;
+  shaped.set(subject, varies);
+  return varies;
+}
+
+function withOptions(written: Subject, worldSeed: string): Subject {
   const subject = withoutDrawnFaults(written);
   // A disk that syncs immediately would hide the windows that timed faults aim at.
   if (nodeKindOf(subject).failsBy === 'faults' && subject.scenario.allowed_faults) return subject;

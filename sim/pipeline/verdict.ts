@@ -86,17 +86,19 @@ export function violatedIn({ violation, isExpected, paths, rare }: Saved): Viola
 interface Searched extends Pick<Evidence, 'reasons' | 'isInterrupted'> {
   readonly totals: SearchTotals;
   readonly saved: Saved | null;
+  /** Further distinct failures. */
+  readonly others?: readonly { readonly saved: Saved }[];
   /** The budget of runs. */
   readonly runs: number;
 }
 
 export function searchVerdict(target: Target, searched: Searched): Verdict {
-  const { totals, saved, runs, reasons = [], isInterrupted = false } = searched;
+  const { totals, saved, others = [], runs, reasons = [], isInterrupted = false } = searched;
   const isShort = saved === null && totals.runs === 1 && runs > 1 && !isInterrupted;
   return verdictOf({
     runs: { scenario: target.subject.scenario, tally: totals.tally },
     expectsViolation: expectsViolation(target),
-    failures: saved === null ? [] : [violatedIn(saved)],
+    failures: saved === null ? [] : [saved, ...others.map((one) => one.saved)].map(violatedIn),
     reasons: [...reasons, ...(isShort ? [reason('one-run', {})] : [])],
     isInterrupted,
   });

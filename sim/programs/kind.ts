@@ -7,6 +7,7 @@ import {
   type ProtocolEntry,
   type Scenario,
 } from '../scenario/index.ts';
+import { isWrite } from './network/writes.ts';
 import { programOn, programStates, type ProgramState } from './protocol.ts';
 
 /** `engines`: what runs behind the Postgres stand-ins, such as `Postgres 15.18`. */
@@ -28,6 +29,7 @@ export function programsKind(
       nodes.flatMap((node) =>
         (programOn(node)?.life.lastTick.calls ?? []).map((call) => ({ ...call, host: node.id })),
       ),
+    isWrite,
     stateOf: shownState,
     shownBy(state) {
       const { shown, operations, ended } = state as ProgramState;

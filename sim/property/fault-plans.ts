@@ -1,7 +1,7 @@
 /** A fast-check arbitrary for fault plans, in the format of a scenario's `faults`. */
 import * as fc from 'fast-check';
 import { drawDrafts, entriesOf, isOnLinks } from '../faults/index.ts';
-import type { FaultDraft, FaultName } from '../faults/index.ts';
+import type { FaultDraft, ReleasedFaultName } from '../faults/index.ts';
 import { writeEntry, writeYaml, type ScenarioInput } from '../scenario/index.ts';
 import { fewer } from '../shrink/index.ts';
 import { Drafted, smaller } from './drafted.ts';
@@ -16,8 +16,8 @@ export interface FaultPlansOptions {
   readonly withinMs?: number;
   /** The maximum number of faults. Default 4. */
   readonly most?: number;
-  /** Any fault kinds that a fault model accepts. Default `planKinds`. */
-  readonly kinds?: readonly FaultName[];
+  /** The kinds of a fault model, except `destroy`, `wipe` and `stall`. Default `planKinds`. */
+  readonly kinds?: readonly ReleasedFaultName[];
 }
 
 export const planKinds = ['partition', 'one-way', 'crash', 'pause', 'loss', 'delay'] as const;

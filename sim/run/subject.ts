@@ -21,6 +21,8 @@ export interface Subject {
   readonly tunedOptions?: readonly (readonly string[])[];
   /** @deprecated The same as `tunedOptions`. */
   readonly knobs?: readonly (readonly string[])[];
+  /** The text has a `duration`, but the test that it was made from has none. */
+  readonly hasDefaultDuration?: boolean;
   /** Notes from opening the scenario, for verbose output. */
   readonly remarks?: readonly string[];
   /** Creates a fresh world configuration for one run. */

@@ -3,6 +3,7 @@ import { z } from 'zod';
 import { nodeName } from '../engine/index.ts';
 import { faultNames, isOnLinks, type FaultModel, type FaultName } from '../faults/index.ts';
 import type { Located, Path } from './check/issues.ts';
+import { peersOf, type Machine } from './peers.ts';
 import { CLIENT } from './phases.ts';
 import { hostNames } from './schema/programs.ts';
 import { hint } from './suggest.ts';
@@ -43,10 +44,8 @@ export function isFaultModel(faults: unknown): boolean {
 /** The default faults for a test of programs. */
 export const USUAL_FAULTS: readonly FaultName[] = ['crash', 'partition', 'pause', 'clock'];
 
-interface Target {
-  readonly run?: unknown;
+interface Target extends Machine {
   readonly ready?: unknown;
-  readonly count?: number;
   readonly next?: readonly string[];
 }
 
@@ -108,7 +107,22 @@ export function resolveFaults(
   }
   // A test in which none of its faults can happen would always pass.
   if (Object.keys(model).length === 0) problems.push(...impossible);
-  return { model, problems };
+  if (cluster.programs === undefined || model['destroy'] === undefined) return { model, problems };
+  const sizeOf = (host: string) => peersOf(host, programs, namesLosses(stated)).length;
+  const { destroy: lost = [], wipe: wiped = [], ...others } = model;
+  // The only machine of a service has to return. A member of a quorum may not return without its
+  // votes, unless the test allows that by name.
+  const destroy = lost.filter((host) => sizeOf(host) > 1);
+  const wipe = nodes.filter(
+    (host) => wiped.includes(host) || (lost.includes(host) && sizeOf(host) < 3),
+  );
+  const losses = { ...(destroy.length > 0 && { destroy }), ...(wipe.length > 0 && { wipe }) };
+  return { model: { ...others, ...losses }, problems };
+}
+
+/** False if `destroy` may hit any machine. */
+export function namesLosses(stated: StatedFaults = []): boolean {
+  return Array.isArray(stated) ? !stated.includes('destroy') : stated['destroy'] !== true;
 }
 
 export function nodesOf({ programs, nodes }: Cluster): string[] {

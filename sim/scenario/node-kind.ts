@@ -1,5 +1,5 @@
 /** What the search, the shrinker and the reports need to know about the nodes of a scenario. */
-import type { Plain, TallyKey, World } from '../engine/index.ts';
+import type { AnyMessage, Plain, TallyKey, World } from '../engine/index.ts';
 import type { Draw, FaultModel, TimedFault } from '../faults/index.ts';
 import type { MachinePlan } from './schema/machine.ts';
 import type { Scenario } from './schema/scenario.ts';
@@ -22,6 +22,8 @@ export interface NodeKind {
   /** Draws the faults of one run. A search then leaves their timing to this function. */
   readonly drawFaults?: (model: FaultModel, draw: Draw) => TimedFault[];
   readonly requests?: PlannedRequests;
+  /** Whether a request may change its server's data. With it, a search aims faults at writes. */
+  readonly isWrite?: (message: AnyMessage) => boolean;
   /** The calls that the clients of a run have begun, if a scenario's `calls` can select them. */
   readonly calls?: (world: World) => ClientCall[];
   /** A coarse hash of a run's last state, in place of the abstract state. */

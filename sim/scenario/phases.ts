@@ -45,7 +45,7 @@ export function phaseProblems(
   const wrong = (key: string, message: string): Located[] =>
     has(key) ? [{ path: [key], at: 'key', message }] : [];
   if (!has('programs')) {
-    const keys = ['setup', 'client', 'clients', 'calls', 'quiet', 'checks'];
+    const keys = ['setup', 'client', 'clients', 'load', 'calls', 'quiet', 'checks'];
     return keys.flatMap((key) => wrong(key, `\`${key}\` applies to programs only: remove it`));
   }
   const hitsClients = 'random_faults would hit the clients: list kinds instead, faults: [crash]';

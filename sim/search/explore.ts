@@ -85,7 +85,11 @@ export interface Progress {
 }
 
 /** Called after each run. Returns whether its violation, if any, should end the search. */
-export type IsWanted = (run: number, violation: Violation | null) => boolean;
+export type IsWanted = (
+  run: number,
+  violation: Violation | null,
+  timeline?: RunTimeline,
+) => boolean;
 
 /**
  * Performs the runs [from, to), and stops at a wanted failure. `from` must start a block, because a
@@ -218,7 +222,7 @@ class Batches {
       account.runs++;
       account.events += outcome.events;
       events += outcome.events;
-      const isLast = isWanted(number, outcome.violation);
+      const isLast = isWanted(number, outcome.violation, outcome.timeline);
       if (outcome.violation !== null) {
         account.hits++;
         if (isLast) found = this.record(number, arm, outcome, outcome.violation);

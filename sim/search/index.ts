@@ -60,3 +60,4 @@ export { StaleLeader } from './strategies/stale-leader.ts';
 export { HEAL_AT_US, swarm, SWARM_US, swarmPlan } from './strategies/swarm.ts';
 export { faultWeights, ordinaryWeights, weighted, weightsOf, type Weights } from './weights.ts';
 export { runsOfErrors } from './search-strategy.ts';
+export { shapeOf, usualSeedNear } from './shapes.ts';

@@ -1,4 +1,5 @@
 /** The limits of one search run: its fault budgets and its length. */
+import type { AnyMessage } from '../engine/index.ts';
 import type { FaultModel, RequestFault, TimedFault } from '../faults/index.ts';
 
 /** Budgets of one run. */
@@ -25,6 +26,10 @@ export interface Scope {
   readonly faultsOf?: (worldSeed: string) => TimedFault[];
   /** For `timelines` and `aimed`. Default: 10 seconds, and at most 100,000 events. */
   readonly timed?: { readonly durationUs: number; readonly maxEvents: number };
+  /** Timed runs differ in length, because the test names no duration. */
+  readonly variesShape?: boolean;
+  /** Whether a request may change its server's data. Some timed runs aim their faults at these. */
+  readonly isWrite?: (message: AnyMessage) => boolean;
 }
 
 export const defaultScope: Scope = Object.freeze({

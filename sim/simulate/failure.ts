@@ -2,7 +2,7 @@
 import { readFileSync } from 'node:fs';
 import { basename, dirname, join, relative } from 'node:path';
 import { plainStyle, table, UsageError, writeWhole } from '../io/index.ts';
-import { save, stemOf, type Place, type Shortest } from '../pipeline/index.ts';
+import { conditionsText, save, stemOf, type Place, type Shortest } from '../pipeline/index.ts';
 import type { Saved } from '../pipeline/index.ts';
 import { rulesModule } from '../programs/index.ts';
 import { causeText, keptText, shrinkText } from '../report/index.ts';
@@ -65,6 +65,7 @@ export function failureText({ shortest, saved, runSeed, timeMs, notes }: Reporte
   const message = [
     causeText(saved, style),
     shrinkText(saved),
+    conditionsText(shortest),
     saved.shrunk?.isMinimal === false
       ? `  The shrink did not finish. ${moreTimeText(timeMs)}\n`
       : '',

@@ -1,6 +1,6 @@
 /** The options of `simulate`: their types, defaults and validation. */
 import { z } from 'zod';
-import type { FaultName } from '../faults/index.ts';
+import type { FaultName, ReleasedFaultName } from '../faults/index.ts';
 import { strategiesWithinModel } from '../pipeline/index.ts';
 import type { Describe, ClientTools, Finally, FinalTools } from '../programs/index.ts';
 import type { RuleTime, Shown, TimedRule } from '../programs/index.ts';
@@ -69,7 +69,7 @@ type RuleOf<Name extends string> = (
 
 /** `true`: the kind may hit any program. A host such as `worker-2` can be named too. */
 export type Faults<Name extends string = string> =
-  | readonly FaultName[]
+  | readonly ReleasedFaultName[]
   | { readonly [Kind in FaultName]?: boolean | readonly (Name | `${Name}-${number}`)[] };
 
 export interface SimulateOptions<Name extends string = string> {
@@ -133,7 +133,7 @@ export interface SimulateOptions<Name extends string = string> {
   readonly time?: string;
   /** The maximum number of runs; default: as many as fit into `time`. */
   readonly runs?: number;
-  /** How long each run lasts, in virtual time; default `'10s'`, or `'20s'` with `stop`. */
+  /** How long each run lasts, in virtual time; default: runs of 2 s to several minutes. */
   readonly duration?: string;
   /**
    * The seed of the first run. Later runs count up from it. Default: SCHISM_SEED, or a random one.
@@ -172,6 +172,7 @@ export interface CheckedOptions {
   readonly timeMs: number | null;
   readonly runs: number;
   readonly durationUs: number;
+  readonly hasDefaultDuration: boolean;
   readonly seed: number | undefined;
   readonly strategy: string;
   readonly signal: AbortSignal | undefined;
@@ -247,6 +248,7 @@ export function readOptions(options: unknown, folder: string): CheckedOptions {
     hasOwnFaults: faults !== undefined,
     timeMs: time === undefined ? null : time / 1000,
     durationUs: durationUs ?? defaultDurationUs(rest.faults),
+    hasDefaultDuration: durationUs === undefined,
     seed,
     signal,
   };

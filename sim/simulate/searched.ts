@@ -4,9 +4,11 @@ import { chooseSeed, decodeText, plainStyle, readBytes, UsageError } from '../io
 import {
   checkPlace,
   DEFAULT_RUNS,
-  find,
+  conditionsText,
+  distinctText,
+  findDistinct,
   placeOf,
-  save,
+  saveDistinct,
   searchVerdict,
   stopVerdict,
   summaryOf,
@@ -81,20 +83,23 @@ async function searchFile(file: string, options: SearchOptions): Promise<Searche
   const notes: string[] = [];
   const style = plainStyle(notes);
   const budget = runs ?? (time === undefined ? DEFAULT_RUNS : Infinity);
-  const { totals, shortest } = await find(target, {
+  const { totals, failures } = await findDistinct(target, {
     runs: budget,
     jobs: { threads: jobs ?? 1, isLazy: false },
     isOutOfTime: () => performance.now() >= until,
     ...(signal && { signal }),
   }).catch((error: unknown) => throwWithTrace(error, target, place, style));
-  const saved = shortest && save(shortest, subject, place, style);
+  const all = saveDistinct(failures, target, place, style);
+  const [first, ...others] = all;
+  const saved = first?.saved ?? null;
   if (saved === null) signal?.throwIfAborted();
-  const verdict = searchVerdict(target, { totals, saved, runs: budget });
+  const verdict = searchVerdict(target, { totals, saved, others, runs: budget });
   if (verdict.outcome === 'inconclusive') throw inconclusiveError(file, verdict);
   if (saved !== null && verdict.outcome === 'failed') {
     const files = saved.paths === null ? notes.join('') : keptText(saved.paths, style);
     const which = `  ${file}: ${saved.violation.invariant} is violated (seed ${seed})\n`;
-    const report = `${causeText(saved, style)}${shrinkText(saved)}${which}\n${files}`;
+    const how = shrinkText(saved) + conditionsText(first?.shortest);
+    const report = `${causeText(saved, style)}${how}${which}\n${files}${distinctText(all)}`;
     throw new SimulationError(report, { verdict });
   }
   for (const message of messagesOf(verdict.warnings ?? [])) console.warn(`warning: ${message}`);

@@ -1,4 +1,5 @@
 /** `simulate`: runs the user's programs under faults, from a test. */
+import type { FaultName } from '../faults/index.ts';
 import { requestsText } from '../run/index.ts';
 import type { MachineName } from '../scenario/index.ts';
 import { count } from '../story/index.ts';
@@ -13,10 +14,14 @@ import { inMainRealm } from './main-realm.ts';
 const work = inMainRealm('./simulated.js', { simulated });
 const errors = inMainRealm('./error.js', { SimulationError });
 
-/** Programs read `SimulateOptions.machine`, so only `simulate` itself takes the further name. */
-type WithMachine<Options> = Omit<Options, 'machine'> & { readonly machine: MachineName };
+/** Programs read these fields of `SimulateOptions`, so only `simulate` takes the further names. */
+type WithMachine<Options extends Pick<SimulateOptions, 'machine'> & { readonly faults?: unknown }> =
+  Omit<Options, 'machine' | 'faults'> & {
+    readonly machine?: MachineName | NonNullable<Options['machine']>;
+    readonly faults?: readonly FaultName[] | NonNullable<Options['faults']>;
+  };
 
-/** As the other forms, with `machine: 'linux'`. */
+/** As the other forms, with `machine: 'linux'`, or `destroy`, `wipe` or `stall` in a list. */
 export function simulate(options: WithMachine<ComposeOptions>): Promise<Simulated>;
 export function simulate<const Name extends string>(
   options: WithMachine<SimulateOptions<Name>>,

@@ -6,12 +6,14 @@ import { ModuleError } from '../engine/index.ts';
 import { plainStyle, RunError } from '../io/index.ts';
 import {
   coveredIn,
-  find,
+  distinctText,
+  findDistinct,
   integerSeed,
   lengthOf,
   searchVerdict,
   stopVerdict,
   throwWithTrace,
+  type Distinct,
   type Verdict,
 } from '../pipeline/index.ts';
 import { alwaysInvariants } from '../programs/index.ts';
@@ -25,6 +27,7 @@ import {
   type Subject,
 } from '../run/index.ts';
 import { hasPhases, withClients, writeYaml } from '../scenario/index.ts';
+import { usualSeedNear } from '../search/index.ts';
 import { count } from '../story/index.ts';
 import { formatDuration } from '../values/index.ts';
 import { withServices } from './compose.ts';
@@ -56,7 +59,9 @@ interface Watcher {
 
 interface Tested extends Simulated {
   readonly verdict: Verdict;
+  /** The first of `failures`. */
   readonly failure: Reported | null;
+  readonly failures: readonly (Distinct & Reported)[];
   /** The budget of runs. */
   readonly wantedRuns: number;
   /** The option `time`; null for the default. */
@@ -76,12 +81,13 @@ export async function openPrograms(given: unknown, caller: string): Promise<Subj
 
 /** Formats the verdict for a test runner: throws unless the test passed. */
 export async function simulated(given: unknown, caller: string | null): Promise<Simulated> {
-  const tested = await testPrograms(given, caller, console).catch(throwStopped);
+  const tested = await testPrograms(given, caller, console, true).catch(throwStopped);
   const { verdict, failure, runs, seed, covered, cpuMs, timeMs } = tested;
   if (failure !== null) {
     const [events, faults] = [lengthOf(failure.shortest), failure.saved.faults?.after ?? 0];
+    const listed = distinctText(tested.failures);
     const found = { runs, cpuMs, events, faults };
-    throw new SimulationError(failureText(failure), { verdict, found });
+    throw new SimulationError(`${failureText(failure)}\n${listed}`.trimEnd(), { verdict, found });
   }
   (given as Pick<CheckedOptions, 'signal'>).signal?.throwIfAborted();
   if (verdict.outcome !== 'passed') {
@@ -111,11 +117,15 @@ function throwStopped(error: unknown): never {
   });
 }
 
-/** Throws for invalid options, and for what `stopVerdict` turns into a verdict. */
+/**
+ * Throws for invalid options, and for what `stopVerdict` turns into a verdict. With `goesOn`, the
+ * first failure does not end the search.
+ */
 export async function testPrograms(
   given: unknown,
   caller: string | null,
   watcher: Watcher,
+  goesOn = false,
 ): Promise<Tested> {
   const called = performance.now();
   const folder = folderOf(caller);
@@ -134,10 +144,17 @@ export async function testPrograms(
   const [loaded, cpu] = [performance.now(), process.cpuUsage()];
   const until = loaded + (options.timeMs ?? defaultTimeMs(loaded - called)) - FOR_FILES_MS;
   const isOutOfTime = () => performance.now() > until;
-  const target = { subject, seed: String(seed), strategy, hasConsecutiveSeeds: true };
+  const { hasDefaultDuration } = options;
+  const target = {
+    subject: { ...subject, hasDefaultDuration },
+    seed: String(seed),
+    strategy,
+    hasConsecutiveSeeds: true,
+  };
   let cpuMs = 0;
-  const { totals, shortest } = await find(target, {
+  const { totals, failures: distinct } = await findDistinct(target, {
     runs,
+    goesOn,
     isOutOfTime,
     ...(signal && { signal }),
     shrink: { until },
@@ -152,8 +169,12 @@ export async function testPrograms(
     const place = { name: fileNameOf(caller, runSeed), out: undefined };
     return throwWithTrace(error, target, place, plainStyle());
   });
-  const runSeed = seed + (totals.found?.run ?? 0);
-  const failure = shortest && (await saveFailure(shortest, { options, caller, runSeed }));
+  const failures: (Distinct & Reported)[] = [];
+  for (const one of distinct) {
+    const test = { options, caller, runSeed: seed + one.run };
+    failures.push({ ...one, ...(await saveFailure(one.shortest, test)) });
+  }
+  const [failure = null] = failures;
   // The test did not ask for the default faults, so an unused one does not make it inconclusive.
   const { allowed_faults: _, ...unasked } = subject.scenario;
   const asked = options.hasOwnFaults ? subject : { ...subject, scenario: unasked };
@@ -162,6 +183,7 @@ export async function testPrograms(
     {
       totals,
       saved: failure?.saved ?? null,
+      others: failures.slice(1),
       runs,
       reasons: failure === null ? misspeltNotes(subject.scenario, totals.tally) : [],
       isInterrupted: signal?.aborted === true,
@@ -169,7 +191,17 @@ export async function testPrograms(
   );
   const covered = coveredIn(target, totals);
   const { timeMs } = options;
-  return { verdict, failure, runs: totals.runs, wantedRuns: runs, seed, covered, cpuMs, timeMs };
+  return {
+    verdict,
+    failure,
+    failures,
+    runs: totals.runs,
+    wantedRuns: runs,
+    seed,
+    covered,
+    cpuMs,
+    timeMs,
+  };
 }
 
 /**
@@ -187,7 +219,9 @@ function withTime(options: unknown, time: string): unknown {
 
 /** Parses SCHISM_SEED as the command line does. Without it, the seed is random. */
 function seedOf(word: string | undefined): number {
-  return word === undefined || word === '' ? randomInt(2 ** 31) : integerSeed(word) >>> 0;
+  return word === undefined || word === ''
+    ? usualSeedNear(randomInt(2 ** 31))
+    : integerSeed(word) >>> 0;
 }
 
 /** Builds a scenario from the options. Its paths are relative to the working directory. */

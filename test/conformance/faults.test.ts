@@ -34,6 +34,8 @@ const examples: { readonly [name: string]: Fault } = {
   upgrade: { kind: 'upgrade', nodes },
   restart: { kind: 'restart', nodes },
   wipe: { kind: 'wipe', nodes },
+  destroy: { kind: 'destroy', nodes },
+  stall: { kind: 'stall', nodes },
   pause: { kind: 'pause', nodes },
   resume: { kind: 'resume', nodes },
   'clock-step': { kind: 'clock-step', nodes, byUs: -70_000 },

@@ -29,6 +29,24 @@ test.each([
   expect(fixed).toEqual({ found: null, error: null });
 });
 
+// Long runs are slow to shrink, so the quick suite leaves them to outages.test.ts.
+test.each([
+  ['no-failover', 'the app is served', 1],
+  ['registered-once', 'the service is listed', 1],
+  ['outbox-by-id', 'no row is left behind', 1],
+  ...(amount(0, 1) === 0
+    ? []
+    : [
+        ['retry-budget', 'the worker polls', 5] as const,
+        ['leak-per-reconnect', 'the pool has a free slot', 8] as const,
+      ]),
+])('the default search finds %s, and its fix passes', async (name, rule, seed) => {
+  const options = { seed, runs: amount(4, 200), time: '100s' };
+  expect((await searchPair(named(name), 'buggy', options)).error).toContain(rule);
+  const fixed = await searchPair(named(name), 'fixed', options);
+  expect(fixed).toEqual({ found: null, error: null });
+});
+
 const after = (cpuMs: number) => ({ cpuMs, events: 20, faults: 1 });
 
 test('a miss counts as the whole budget', () => {
@@ -42,7 +60,7 @@ test('the hardest quarter is the one on which the baseline is slowest', () => {
   const all = [100, 8000, 2000, 300, 400].map((cpuMs, i) => ({
     pair: pairs[i] as Pair,
     search: summarize([after(1000)], 10),
-    timelines: summarize([after(cpuMs)], 10),
+    uniform: summarize([after(cpuMs)], 10),
   }));
   const { names, factor } = speedupOnHardest(all);
   expect(names).toEqual([pairs[1]?.name, pairs[2]?.name]);

@@ -1,5 +1,5 @@
 /** `schism search`: runs the search pipeline and prints the result. */
-import { checkPlace, find, placeOf, save, searchVerdict } from '../../pipeline/index.ts';
+import { checkPlace, findDistinct, placeOf, saveDistinct, searchVerdict } from '../../pipeline/index.ts';
 import { summaryOf, throwWithTrace } from '../../pipeline/index.ts';
 import { ExitCode, Interruption, LiveLine, noteDeath } from '../terminal/index.ts';
 import { VERDICT_CODES, type Session } from '../terminal/index.ts';
@@ -24,7 +24,7 @@ export async function searchCommand(
   const line = new LiveLine(io);
   const interruption = new Interruption(io, 'saving the findings so far');
   const isOutOfTime = () => io.clock() - since >= plan.timeMs;
-  const { totals, shortest } = await find(plan, {
+  const { totals, failures } = await findDistinct(plan, {
     runs: plan.runs,
     jobs: plan.jobs,
     attempts: plan.shrinkAttempts,
@@ -39,10 +39,11 @@ export async function searchCommand(
       interruption.ignore();
     })
     .catch((error: unknown) => throwWithTrace(error, plan, place, session));
-  const saved = shortest && save(shortest, plan.subject, place, session);
+  const all = saveDistinct(failures, plan, place, session);
+  const saved = all[0]?.saved ?? null;
   const isInterrupted = interruption.isOn;
-  const verdict = searchVerdict(plan, { totals, saved, runs: plan.runs, isInterrupted });
-  const result = { plan, totals, saved, verdict };
+  const verdict = searchVerdict(plan, { totals, saved, others: all.slice(1), runs: plan.runs, isInterrupted });
+  const result = { plan, totals, saved, verdict, all };
   if (flags.json === true) io.print(`${JSON.stringify(summaryOf(plan, result))}\n`);
   else printSearch(result, flags, session);
   return isInterrupted ? ExitCode.interrupted : VERDICT_CODES[verdict.outcome];

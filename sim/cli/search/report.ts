@@ -1,7 +1,8 @@
 /** The result of a search as text. */
 import { endingIn } from '../../engine/index.ts';
 import { begin, boundsText, coveredIn, verdictText, searchFor } from '../../pipeline/index.ts';
-import type { SearchTotals, Saved, Verdict } from '../../pipeline/index.ts';
+import { conditionsText, distinctText } from '../../pipeline/index.ts';
+import type { Distinct, SearchTotals, Saved, Verdict } from '../../pipeline/index.ts';
 import { causeText, keptText, shrinkText, unreachedProbes } from '../../report/index.ts';
 import { coveredRows } from '../../run/index.ts';
 import { nodeKindOf } from '../../scenario/index.ts';
@@ -15,6 +16,7 @@ interface SearchResult {
   readonly plan: SearchPlan;
   readonly totals: SearchTotals;
   readonly saved: Saved | null;
+  readonly all: readonly (Distinct & { readonly saved: Saved })[];
   readonly verdict: Verdict;
 }
 
@@ -44,13 +46,14 @@ export function printSearchHead(
 
 export function printSearch(result: SearchResult, flags: SearchFlags, session: Session): void {
   const { io } = session;
-  const { saved } = result;
-  if (saved !== null) io.print(`${causeText(saved, session)}${shrinkText(saved)}\n`);
+  const { saved, all } = result;
+  const conditions = conditionsText(all[0]?.shortest);
+  if (saved !== null) io.print(`${causeText(saved, session)}${shrinkText(saved)}${conditions}\n`);
   io.print(`${verdictLine(result.verdict, session)}\n`);
   if (flags.coverage === true) io.print(`\n${coverage(result)}`);
   io.print(`\n${explored(result)}`);
   if (saved?.paths) io.print(`\n${keptText(saved.paths, session)}`);
-  io.print(`\n${searchIdLine(result)}\n`);
+  io.print(`${distinctText(all)}\n${searchIdLine(result)}\n`);
 }
 
 export function verdictLine(verdict: Verdict, session: Session): string {

@@ -31,6 +31,8 @@ export class NodeRuntime implements NodeView {
   version = 0;
   /** Whether its machine is up. The process may still be down. */
   hasPower = false;
+  /** Its machine is gone, so the end of another fault does not start it. */
+  isDestroyed = false;
   timers: Timers = new Map();
   clock = new Clock();
   disk = new Disk();
@@ -60,6 +62,7 @@ export class NodeRuntime implements NodeView {
     copy.incarnation = this.incarnation;
     copy.version = this.version;
     copy.hasPower = this.hasPower;
+    copy.isDestroyed = this.isDestroyed;
     copy.timers = forkTimers(this.timers);
     copy.clock = this.clock.fork();
     copy.disk = this.disk.fork();

@@ -18,6 +18,7 @@ export function startNode(world: World, index: number, actions: NodeActions): vo
   node.status = 'up';
   node.incarnation++;
   node.hasPower = true;
+  node.isDestroyed = false;
   node.hashes = null;
   comeDue(world, node);
   actions.start(node);

@@ -7,7 +7,7 @@ import type { Performed } from '../performed.ts';
 type Kind<K extends NodeFault['kind']> = Extract<NodeFault, { kind: K }>;
 
 const isUp = (node: NodeRuntime) => node.status === 'up';
-const isDown = (node: NodeRuntime) => node.status === 'down';
+const isDown = (node: NodeRuntime) => node.status === 'down' && !node.isDestroyed;
 const isPaused = (node: NodeRuntime) => node.status === 'paused';
 const isRunning = (node: NodeRuntime) => node.status !== 'down';
 
@@ -91,6 +91,21 @@ export function performWipe(world: World, fault: Kind<'wipe'>): Performed {
     world.own(node).disk.wipe();
   }
   return stopped(world, fault, nodes, 'restart');
+}
+
+/** With a duration it is a wipe, which a restart ends. */
+export function performDestroy(world: World, fault: Kind<'destroy'>): Performed {
+  if ('forUs' in fault) return performWipe(world, { ...fault, kind: 'wipe' });
+  const nodes = resolveNodes(world, fault.nodes, (node) => !node.isDestroyed);
+  for (const index of nodes) {
+    crash(world, index);
+    const node = world.own(index);
+    node.disk.wipe();
+    // The machine of a process that was killed before still has power.
+    node.hasPower = false;
+    node.isDestroyed = true;
+  }
+  return { done: { ...fault, nodes: namesOf(world, nodes) }, undo: null };
 }
 
 export function performPause(world: World, fault: Kind<'pause'>): Performed {

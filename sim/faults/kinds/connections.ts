@@ -3,6 +3,7 @@ import { z } from 'zod';
 import { nodeRef, nodeRefs } from '../../values/index.ts';
 import { performBlackhole, performBreak } from '../effects/connections.ts';
 import { endDns, performDns, performNewAddress } from '../effects/dns.ts';
+import { endStall, performStall } from '../effects/stall.ts';
 import { list, verb } from '../format.ts';
 import { anyNode, asVerb, during, form, lasting, nodesForm, ofNodes, type Rows } from './row.ts';
 
@@ -38,6 +39,22 @@ export const connectionKinds = {
     aimed: {
       blackhole: ({ node, atUs }) => [{ atUs, fault: { kind: 'blackhole', nodes: [node] } }],
     },
+  },
+  stall: {
+    title: 'one connection is held while the others go on',
+    ends: 'the held data arrives',
+    family: 'messages',
+    form: nodesForm(
+      'stall',
+      'Holds the next connection that is used between these nodes. With one node, any of its own.',
+    ),
+    write: ({ nodes }) => ({ stall: nodes }),
+    perform: performStall,
+    text: ({ nodes }) =>
+      `the next message ${nodes.length === 1 ? 'to or from' : 'between'} ${list(nodes)} stalls, ` +
+      'and with it its connection',
+    end: { perform: endStall, text: () => 'the stalled connection goes on' },
+    aimed: { stall: (aim) => during(aim, { kind: 'stall', nodes: [aim.node] }) },
   },
   dns: {
     title: 'the DNS lookups of programs fail, or a name points to another host',

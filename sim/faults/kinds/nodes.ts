@@ -4,6 +4,7 @@ import { LONGEST_US } from '../../engine/index.ts';
 import { duration, formatDuration, nodeRefs } from '../../values/index.ts';
 import {
   performCrash,
+  performDestroy,
   performKill,
   performPause,
   performRestart,
@@ -12,7 +13,7 @@ import {
   performUpgrade,
   performWipe,
 } from '../effects/nodes.ts';
-import { anyNode, asVerb, form, lasting, nodesForm, ofNodes, type Rows } from './row.ts';
+import { anyNode, asVerb, during, form, lasting, nodesForm, ofNodes, type Rows } from './row.ts';
 
 /** The default grace period after SIGTERM, as for containers. */
 const GRACE_MS = 10_000;
@@ -133,6 +134,19 @@ export const nodeKinds = {
     text: ofNodes('loses its disk', 'lose their disks'),
     endedBy: 'restart',
     need: 'a lost disk',
+    aimed: { wipe: (aim) => during(aim, { kind: 'wipe', nodes: [aim.node] }) },
+  },
+  destroy: {
+    title: 'machines are lost with their disks, and do not return',
+    ends: 'empty machines replace them',
+    family: 'nodes',
+    form: nodesForm('destroy', 'These machines never return. With `for`, empty ones replace them.'),
+    write: asVerb,
+    perform: performDestroy,
+    text: ofNodes('is destroyed, and does not return', 'are destroyed, and do not return'),
+    endedBy: null,
+    need: 'a lost disk',
+    aimed: { destroy: ({ node, atUs }) => [{ atUs, fault: { kind: 'destroy', nodes: [node] } }] },
   },
   pause: {
     title: 'nodes are paused; their messages and timers wait',

@@ -1,5 +1,10 @@
 /** Decides when a machine shows a harsh but legal behaviour, such as splitting a write. */
-import type { MachineBehaviour, MachinePlan, RareBehaviour } from '../../scenario/index.ts';
+import type {
+  MachineBehaviour,
+  MachinePlan,
+  RareBehaviour,
+  Scenario,
+} from '../../scenario/index.ts';
 import { Machine } from './machine.ts';
 import type { World } from './part.ts';
 
@@ -9,7 +14,14 @@ import type { World } from './part.ts';
 export type HostPlan = Readonly<Partial<Record<keyof MachinePlan, true | readonly number[]>>> & {
   /** The only calls that a test's client on this host makes. */
   readonly calls?: readonly PlannedCall[];
+  readonly load?: LoadPlan;
 };
+
+/** How a test's clients call. They all have the same `salt`. */
+export interface LoadPlan {
+  readonly kind: NonNullable<Scenario['load']>;
+  readonly salt: number;
+}
 
 /** A call of a client function: the client's uptime in microseconds, and its `draws`. */
 export interface PlannedCall {

@@ -10,9 +10,11 @@ const stateOf = (node: NodeView | undefined) => (node?.state ?? null) as Program
 export const isHeldUp = ({ nodes, network }: World): boolean =>
   network.inForce.length > 0 || nodes.some(({ status }) => status === 'paused');
 
-/** No fault is active or still to come. */
+/** No fault is active or still to come. A destroyed machine counts only if it is missed. */
 export const isCalm = (world: World): boolean =>
-  world.faultsPending === 0 && !isHeldUp(world) && world.nodes.every((one) => one.state);
+  world.faultsPending === 0 &&
+  !isHeldUp(world) &&
+  world.nodes.every((one) => one.state ?? one.isDestroyed);
 
 /** Whether the last fault has sent SIGTERM to this node. */
 export function isLastStopped({ struck, nodeIds }: World, node: number): boolean {

@@ -8,7 +8,7 @@ import { inspect, stripVTControlCharacters } from 'node:util';
 import { NotSimulatedError, type Fact, type Finding, type World } from '../../engine/index.ts';
 import { hostNames, type ProgramsConfig } from '../../scenario/index.ts';
 import { assertionText, type Thrown } from '../checks/assertions.ts';
-import { programOn, type ProgramState } from '../protocol.ts';
+import { programOn, programStates } from '../protocol.ts';
 import { serverView } from '../servers/view.ts';
 import { StandInFork, QuestionError } from './ask.ts';
 import { serverOf } from './processes.ts';
@@ -43,9 +43,7 @@ export async function callFinally(
 ): Promise<Called> {
   const unnoted = new Set<string>();
   const noted = (name: string) => {
-    const reports = world.nodes.flatMap(
-      ({ state }) => (state as ProgramState).reports?.since(0) ?? [],
-    );
+    const reports = programStates(world).flatMap((state) => state.reports?.since(0) ?? []);
     const notes = reports.filter(([kind, text]) => kind === 'note' && text === name);
     if (notes.length === 0) unnoted.add(name);
     // Strict comparisons and `sort` need a copy that belongs to this realm and is not frozen.
@@ -78,7 +76,11 @@ export async function callFinally(
 function viewsIn(world: World, programs: ProgramsConfig): Record<string, object> {
   const views = Object.entries(programs).flatMap(([name, config]) =>
     hostNames({ [name]: config }).flatMap((host) => {
-      const index = world.nodeIds.indexOf(host);
+      // A peer answers for a machine that was destroyed.
+      const indexes = [host, ...(world.config.peersOf?.(host) ?? [])].map((id) =>
+        world.nodeIds.indexOf(id),
+      );
+      const index = indexes.find((one) => world.nodes[one]?.state) ?? -1;
       const life = programOn(world.nodes[index])?.life;
       const server = life && serverOf(life);
       const asking = () => {

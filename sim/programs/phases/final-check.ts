@@ -7,7 +7,7 @@ import { FINAL_CHECK, ModuleError, NotSimulatedError, run } from '../../engine/i
 import type { Finding, Invariant, Monitor, World } from '../../engine/index.ts';
 import type { ProgramsConfig } from '../../scenario/index.ts';
 import { isCalm } from '../checks/hangs.ts';
-import type { ProgramState } from '../protocol.ts';
+import { programStates, type ProgramState } from '../protocol.ts';
 import { callFinally, type Called, type Finally } from './call-finally.ts';
 
 /** Extra time before a failure counts, so that retries and leases of 30 and 60 s can expire. */
@@ -15,8 +15,6 @@ const SECOND_CHANCE_US = 90_000_000;
 const [MOST_EVENTS, MOST_OUTCOMES] = [200_000, 10_000];
 
 type Outcome = Called | { readonly error: unknown } | 'not quiet';
-
-const statesOf = ({ nodes }: World) => nodes.map(({ state }) => state as ProgramState);
 
 export class FinalCheck {
   private readonly check: Finally;
@@ -44,8 +42,8 @@ export class FinalCheck {
 
   private outcomeOf(world: World): Outcome | undefined {
     const { config, now } = world;
-    const hashes = statesOf(world).map(({ life }) => [life.hash(0), life.hash(1)]);
-    const disks = statesOf(world).map(({ life }) => life.diskAtStart.digest);
+    const hashes = programStates(world).map(({ life }) => [life.hash(0), life.hash(1)]);
+    const disks = programStates(world).map(({ life }) => life.diskAtStart.digest);
     const key = JSON.stringify([config.seed, config.options, now, hashes, disks]);
     if (!this.outcomes.has(key)) this.queued.set(key, world.fork());
     return this.outcomes.get(key);
@@ -74,11 +72,11 @@ export class FinalCheck {
   private isQuiet(world: World): boolean {
     const isCalling = ({ program, ended }: ProgramState) =>
       this.programs[program]?.run === 'client' && ended === null;
-    return this.areStandInsUp(world) && !statesOf(world).some(isCalling);
+    return this.areStandInsUp(world) && !programStates(world).some(isCalling);
   }
 
   private areStandInsUp(world: World): boolean {
-    return statesOf(world).every(({ life, ended }) => life.isUserCode || ended === null);
+    return programStates(world).every(({ life, ended }) => life.isUserCode || ended === null);
   }
 }
 

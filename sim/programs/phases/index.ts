@@ -1,8 +1,8 @@
 /** Adds the setup, the trial start and readiness to the catalogue entry of the programs. */
 import { during } from '../../io/index.ts';
-import { ModuleError, NotSimulatedError, type WorldConfig } from '../../engine/index.ts';
+import { mixString, ModuleError, NotSimulatedError, type WorldConfig } from '../../engine/index.ts';
 import type { ResultCache } from '../../node/index.ts';
-import type { ProtocolEntry } from '../../scenario/index.ts';
+import type { ProtocolEntry, Scenario } from '../../scenario/index.ts';
 import { discover, plainWorld, type Discovery } from '../discover.ts';
 import { nothingRefused } from '../not-simulated.ts';
 import { isAllLinux, type NodeSpec } from '../protocol.ts';
@@ -53,6 +53,14 @@ export function lateServersAmong(
   };
 }
 
+/** By the host of each client. */
+function loadOf(specs: readonly NodeSpec[], { load: kind }: Scenario, seed: string) {
+  const clients = specs.filter(({ role }) => role?.ready === 'client');
+  return (
+    kind && Object.fromEntries(clients.map(({ id }) => [id, { kind, salt: mixString(0, seed) }]))
+  );
+}
+
 export function phasesOf(
   specs: readonly NodeSpec[],
   setup: NodeSpec | undefined,
@@ -92,7 +100,12 @@ export function phasesOf(
       if (known.error !== undefined) return { ...config, invariants: [] };
       // The options of programs are the plans of their machines, by host.
       const { calls } = scenario;
-      const options = calls ? { ...(config.options as object), calls } : config.options;
+      const load = loadOf(specs, scenario, config.seed);
+      const options = {
+        ...(config.options as object),
+        ...(calls && { calls }),
+        ...(load && { load }),
+      };
       return { ...config, options, startup: (world) => startup.advance(world) };
     },
     awaitReady(world) {

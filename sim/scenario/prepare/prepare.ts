@@ -13,6 +13,8 @@ import { Recorder } from '../../history/index.ts';
 import type { Catalogue, ClusterFacts, InitialNode, ProtocolEntry } from '../catalogue.ts';
 import { clientsOf, largestLatencyMs } from './clients.ts';
 import { liarsIn, mayLie } from '../byzantine.ts';
+import { namesLosses } from '../fault-model.ts';
+import { peersOf } from '../peers.ts';
 import type { Names } from '../schema/nodes.ts';
 import type { Scenario } from '../schema/scenario.ts';
 import { ppm } from '../../values/index.ts';
@@ -64,6 +66,7 @@ export function prepare(scenario: Scenario, options: PrepareOptions): Prepared {
     entry.client?.(protocolOptions, scenario.mutants) ?? protocol.client ?? catalogue.defaultClient;
   const director = withTimeline(directorOf(scenario), drawnTimeline({ scenario, entry }, seed));
   const steps = stepsOf(scenario, entry);
+  const { programs, allowed_faults: stated } = scenario;
   const prepared: Prepared = {
     scenario,
     entry,
@@ -81,6 +84,7 @@ export function prepare(scenario: Scenario, options: PrepareOptions): Prepared {
       maxEvents: scenario.max_events,
       ...(scenario.quiet !== undefined && { quietUs: scenario.quiet }),
       ...pausableIn(scenario, entry),
+      ...(programs && { peersOf: (host) => peersOf(host, programs, namesLosses(stated)) }),
       performFault,
       director,
       adversary: mayLie(scenario.network_assumptions)

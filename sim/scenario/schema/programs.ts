@@ -123,6 +123,13 @@ export const setupCommand = z
 
 export const clientCount = z.int().min(1).max(100).describe('How many clients run. Default 2.');
 
+export const clientLoad = z
+  .enum(['bursts', 'one-key', 'sparse'])
+  .describe(
+    'How the clients call: four times in a row, with the same picks, or after 10 s only every ' +
+      '5 s. Default: twice a second.',
+  );
+
 export const clientCalls = z
   .record(
     z.string().describe('The host of a client.'),

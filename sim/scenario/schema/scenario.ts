@@ -18,7 +18,14 @@ import { randomFaults } from './random-faults.ts';
 import { retryConfig } from './retry.ts';
 import { clientCalls, serviceChecks } from './programs.ts';
 import { setupCommand } from './programs.ts';
-import { clientCount, clientModule, composeConfig, programs, rulesModule } from './programs.ts';
+import {
+  clientCount,
+  clientLoad,
+  clientModule,
+  composeConfig,
+  programs,
+  rulesModule,
+} from './programs.ts';
 import { initial, schedule } from './schedule.ts';
 
 const outcome = z
@@ -89,6 +96,7 @@ export const scenarioSchema = z
     setup: setupCommand.optional(),
     client: clientModule.optional(),
     clients: clientCount.optional(),
+    load: clientLoad.optional(),
     calls: clientCalls.optional(),
     checks: serviceChecks.optional(),
     quiet: duration

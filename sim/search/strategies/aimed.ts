@@ -4,7 +4,7 @@
  * inside a handshake, between two writes, just before a timer. Every kind of event gets about the
  * same share, so heartbeats do not crowd out rare events. After a fault all kinds count as new,
  * which aims the next fault at the recovery. In every other run, a fault also hits the moment at
- * which a `sometimes` rule becomes true.
+ * which a `sometimes` rule becomes true. Some runs of programs aim nearly all their faults at writes.
  */
 import { EventKind, mix, mixString, payloadType, takeSteps } from '../../engine/index.ts';
 import type { PendingEvent, World } from '../../engine/index.ts';
@@ -19,10 +19,12 @@ import {
   replicasOf,
   scheduleTimed,
   Timeline,
+  withOneLoss,
 } from '../../faults/index.ts';
 import type { Draw, FaultName, TimedFault } from '../../faults/index.ts';
 import { UnderSearch } from '../search-strategy.ts';
 import { inOrder, overtime, runUntil, SLICE, timedStrategy, type Setting } from './timed.ts';
+import { Writes } from './writes.ts';
 
 export const aimed = timedStrategy(
   'aimed',
@@ -42,6 +44,7 @@ export const aimed = timedStrategy(
       // An empty timeline tells liveness monitors that no more faults will come.
       const rest = new Timeline([]);
       rest.begin(world);
+      if (world.nodes.some(({ isDestroyed }) => isDestroyed)) rest.afterEvent(world, -1);
       world.director = new UnderSearch(own).replacedBy(rest);
     }
     yield* runUntil(world, aimer.endUs(), setting.maxEvents);
@@ -65,6 +68,17 @@ const COUNTS = [1, 2, 4, 8, 24, 24];
 const ODDS = [3, 6, 12, 24];
 /** Without an end-of-run rule, faults may occur until this fraction of the run. */
 const LATE_SHARE = 0.95;
+/** In a run that aims at writes: the odds of a write, and the factor for those of other events. */
+const [WRITE_ODDS, ELSEWHERE] = [[1, 2, 4], 12];
+/** The time after a fault in which programs reconnect, retry and replay their logs. */
+const RECOVERY_US = 300_000;
+/** The longest of many equal faults, and the longest time between two of them. */
+const REPEAT_MS = 400;
+
+interface Moment {
+  readonly event: PendingEvent;
+  readonly kind: number;
+}
 
 class Aimer {
   hasStruck = false;
@@ -85,7 +99,10 @@ class Aimer {
   /** By kind of moment: how often it has occurred since the last fault. */
   private readonly seen = new Map<number, number>();
   /** The last event, with its kind of moment; null once that moment was considered. */
-  private last: { readonly event: PendingEvent; readonly kind: number } | null = null;
+  private last: Moment | null = null;
+  private readonly writes: Writes | null = null;
+  private readonly writeOdds: number = 1;
+  private isAfterWrite = false;
   /** How often `sometimes` rules have become true. */
   private reached = 0;
 
@@ -100,6 +117,11 @@ class Aimer {
     this.odds = pick(draw, ODDS);
     this.unaimedOfFour = pick(draw, [0, 1, 3]);
     this.fromUs = draw(3) === 0 ? 0 : this.upTo(this.windowUs / pick(draw, [1, 2, 4]));
+    if (setting.aimsAtWrites !== true || setting.isWrite === undefined) return;
+    this.writes = new Writes(setting.isWrite);
+    this.unaimedOfFour = 0;
+    if (setting.repeats === undefined) this.writeOdds = pick(draw, WRITE_ODDS);
+    else [this.left, this.fromUs] = [setting.repeats, 0];
   }
 
   /** Performs some events and injects faults between them. Returns false after the last fault. */
@@ -127,12 +149,14 @@ class Aimer {
       const { last } = this;
       this.last = null;
       if (last !== null && this.followRule(world, last.event)) return true;
-      if (last !== null && this.consider(world, last.event, last.kind, now + 1)) return true;
+      if (last !== null && this.consider(world, last, now + 1, this.isAfterWrite)) return true;
       const isDue = this.isUnaimed && now < this.fromUs && this.fromUs < nextUs;
       if (isDue && this.fromUs < this.windowUs && this.strike(world, null, this.fromUs))
         return true;
       const isAim = event !== null && nextUs < this.windowUs && event.kind !== EventKind.fault;
-      if (isAim && this.consider(world, event, kindOf(world, event), nextUs - 1)) return true;
+      const next = isAim ? { event, kind: kindOf(world, event) } : null;
+      const isReply = next !== null && this.writes?.isReply(next.event) === true;
+      if (next !== null && this.consider(world, next, nextUs - 1, isReply)) return true;
     }
     if (event === null || nextUs >= this.windowUs) return false;
     const { sent } = counters;
@@ -141,6 +165,7 @@ class Aimer {
     if (event.kind !== EventKind.fault) {
       const isWriting = (world.nodes[event.actor]?.disk.writes.length ?? 0) > 0;
       this.last = { event, kind: mix(mix(kind, 1 + counters.sent - sent), Number(isWriting)) };
+      this.isAfterWrite = this.writes?.after(world, event) === true;
     }
     return true;
   }
@@ -155,11 +180,24 @@ class Aimer {
   }
 
   /** Whether a fault was aimed at this moment. */
-  private consider(world: World, event: PendingEvent, moment: number, atUs: number): boolean {
+  private consider(
+    world: World,
+    { event, kind: moment }: Moment,
+    atUs: number,
+    isAtWrite: boolean,
+  ): boolean {
     if (atUs < this.fromUs) return false;
     const times = (this.seen.get(moment) ?? 0) + 1;
     this.seen.set(moment, times);
-    return this.draw(this.odds * times) === 0 && this.strike(world, event, atUs);
+    return this.draw(this.oddsOf(times, atUs, isAtWrite)) === 0 && this.strike(world, event, atUs);
+  }
+
+  private oddsOf(times: number, atUs: number, isAtWrite: boolean): number {
+    if (this.writes === null) return this.odds * times;
+    if (isAtWrite) return this.writeOdds * (1 + times);
+    const isRecovering =
+      this.hasStruck && atUs >= this.lastEndUs && atUs < this.lastEndUs + RECOVERY_US;
+    return this.odds * times * (isRecovering && times === 1 ? 1 : ELSEWHERE);
   }
 
   /** Injects a fault, usually at a node involved in the event. False if no node may be hit. */
@@ -191,6 +229,7 @@ class Aimer {
     this.isUnaimed = draw(4) < this.unaimedOfFour;
     this.fromUs =
       1 + pick(draw, this.isUnaimed ? [laterUs] : [atUs, meanwhileUs, endUs, endUs, laterUs]);
+    if (this.setting.repeats !== undefined) this.fromUs = endUs + this.upTo(1000 * REPEAT_MS) + 1;
     this.seen.clear();
     this.left--;
     return true;
@@ -202,9 +241,8 @@ class Aimer {
     const forUs = this.lengthOf(kind, this.windowUs - atUs);
     const draft = { kind, who: this.draw(0x10_0000), atUs, forUs };
     // Drops preparatory entries, such as a slow disk, that would start in the past.
-    const entries = entriesAt(draft, hit, model[kind] ?? [], nodes).filter(
-      (one) => one.atUs >= atUs,
-    );
+    const all = entriesAt(draft, hit, model[kind] ?? [], nodes).filter((one) => one.atUs >= atUs);
+    const entries = withOneLoss(all, this.faults);
     for (const entry of entries) scheduleTimed(world, entry);
     this.faults.push(...entries);
     this.hasStruck ||= entries.length > 0;
@@ -217,6 +255,7 @@ class Aimer {
   private lengthOf(kind: FaultName, restUs: number): number {
     const { draw } = this;
     const restMs = Math.max(1, Math.floor(restUs / 1000));
+    if (this.setting.repeats !== undefined) return 1000 * (1 + draw(Math.min(restMs, REPEAT_MS)));
     const isLong = draw(8) < (endsProcess(kind) ? 1 : 5);
     const mostMs = isLong
       ? Math.ceil(Math.min(restMs, this.windowUs / 1000 / pick(draw, [1, 2, 4, 8])))

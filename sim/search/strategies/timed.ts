@@ -20,11 +20,14 @@ import {
   runsOfErrors,
   type SearchStrategy,
   type Played,
+  type RunTimeline,
   type SearchContext,
   type Watch,
 } from '../search-strategy.ts';
 import { isLeaderless } from '../bounds.ts';
 import { Rng } from '../rng.ts';
+import type { Scope } from '../scope.ts';
+import { playShaped, type Player } from './shaped.ts';
 
 /** The parameters of a timed run that are known before its world is created. */
 export interface Setting {
@@ -34,6 +37,11 @@ export interface Setting {
   readonly maxEvents: number;
   /** Something must come true after the faults, so every run needs its full duration. */
   readonly needsEnd: boolean;
+  readonly variesShape: boolean;
+  readonly isWrite: Scope['isWrite'];
+  readonly aimsAtWrites?: boolean;
+  /** The run has this many short faults. */
+  readonly repeats?: number;
   /** Generates scripted requests, for a world without clients. */
   drawRequests(withinUs: number, draw: Draw): TimedFault[];
 }
@@ -64,22 +72,59 @@ export function timedStrategy(
     name,
     source,
     begin(context) {
-      const setting = settingOf(context);
-      const inSlices = function* (number: number, watch?: Watch) {
-        const rng = new Rng(context.seedOf(number));
-        const draw = (bound: number) => rng.below(bound);
-        const [worldSeed, faults] = [context.timedSeedOf(number), [] as TimedFault[]];
-        try {
-          return yield* play({ context, setting, worldSeed, draw, watch, faults });
-        } catch (error) {
-          const timeline = { faults: inOrder(faults), durationUs: setting.durationUs };
-          if (error instanceof Error) runsOfErrors.set(error, { worldSeed, timeline });
-          throw error;
-        }
+      const usual = settingOf(context);
+      const drawFrom = (seed: number): Draw => {
+        const rng = new Rng(seed);
+        return (bound) => rng.below(bound);
+      };
+      const inSlices = (number: number, watching?: Watch) => {
+        const [seed, worldSeed] = [context.seedOf(number), context.timedSeedOf(number)];
+        const playing = (how: typeof play, setting: Setting, given: readonly TimedFault[] = []) =>
+          function* (watch?: Watch) {
+            const faults = [...given];
+            try {
+              return yield* how({
+                context,
+                setting,
+                worldSeed,
+                draw: drawFrom(seed),
+                watch,
+                faults,
+              });
+            } catch (error) {
+              const timeline = { faults: inOrder(faults), durationUs: setting.durationUs };
+              if (error instanceof Error) runsOfErrors.set(error, { worldSeed, timeline });
+              throw error;
+            }
+          };
+        const player: Player = {
+          worldSeed,
+          draw: drawFrom(~seed),
+          own: (setting) => playing(play, setting),
+          fixed: ({ faults, durationUs }) =>
+            playing(
+              (given) => playTimeline(given, { faults, durationUs }),
+              { ...usual, durationUs },
+              faults,
+            ),
+        };
+        return playShaped(player, usual, watching);
       };
       return { inSlices, run: (number, watch) => drain(inSlices(number, watch)) };
     },
   };
+}
+
+/** Plays a run whose faults are known before it begins. */
+export function* playTimeline(
+  { context, setting: { maxEvents }, worldSeed, watch }: TimedRun,
+  { faults, durationUs }: RunTimeline,
+): Generator<void, Played, void> {
+  const world = context.withTimeline(worldSeed, { faults, durationUs });
+  watch?.(world);
+  yield* runUntil(world, durationUs, maxEvents);
+  const timeline = { faults, durationUs: yield* overtime(world, durationUs, maxEvents) };
+  return { events: world.counters.events, violation: world.violation, world, worldSeed, timeline };
 }
 
 export const inOrder = (faults: readonly TimedFault[]): TimedFault[] =>
@@ -154,6 +199,8 @@ function settingOf(context: SearchContext): Setting {
     model: scope.faults ?? asynchronousModel(world),
     nodes: nodeIds,
     ...lengths,
+    variesShape: scope.variesShape === true,
+    isWrite: scope.isWrite,
     // `programs/comes-back` needs only a second, and every program has it.
     needsEnd:
       config.invariants.some(isEventual) ||

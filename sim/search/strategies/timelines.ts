@@ -1,6 +1,6 @@
 /** Timed runs with one to five faults at random times, chosen before the run begins. */
 import { drawTimeline, FAULTY_SHARE } from '../../faults/index.ts';
-import { inOrder, overtime, runUntil, timedStrategy } from './timed.ts';
+import { inOrder, playTimeline, timedStrategy } from './timed.ts';
 
 /** To save time, three runs in four have their faults within this fraction of the usual window. */
 const QUICK = 0.3;
@@ -8,8 +8,9 @@ const QUICK = 0.3;
 export const timelines = timedStrategy(
   'timelines',
   'random fault timelines; Groce et al., Swarm testing, ISSTA 2012',
-  function* ({ context, setting, worldSeed, draw, watch, faults: drawn }) {
-    const { model, nodes, needsEnd, maxEvents } = setting;
+  function* (run) {
+    const { context, setting, worldSeed, draw, faults: drawn } = run;
+    const { model, nodes, needsEnd } = setting;
     const own = context.scope.faultsOf?.(worldSeed);
     const share = !own && Object.keys(model).length > 0 && draw(4) > 0 ? QUICK : 1;
     const withinUs = setting.durationUs * FAULTY_SHARE * share;
@@ -19,16 +20,6 @@ export const timelines = timedStrategy(
     );
     const faults = inOrder(drawn);
     const durationUs = Math.ceil(setting.durationUs * (needsEnd ? 1 : share));
-    const world = context.withTimeline(worldSeed, { faults, durationUs });
-    watch?.(world);
-    yield* runUntil(world, durationUs, maxEvents);
-    const timeline = { faults, durationUs: yield* overtime(world, durationUs, maxEvents) };
-    return {
-      events: world.counters.events,
-      violation: world.violation,
-      world,
-      worldSeed,
-      timeline,
-    };
+    return yield* playTimeline(run, { faults, durationUs });
   },
 );

@@ -15,10 +15,13 @@ export interface Primary {
   readonly silenceMs: number;
 }
 
-const [POSITION, HEARTBEAT] = ['schism.position', 'schism.heartbeat_ms'];
+const [POSITION, LAST, HEARTBEAT] = ['schism.position', 'schism.last', 'schism.heartbeat_ms'];
 const LONGEST_LAG_MS = 50;
 /** The protocol's CopyData message. Here it carries steps, one per line. */
 const COPY_DATA = 'd';
+
+/** The start of a step has its time and its seed. */
+const markAt = (log: StepLog, position: number) => log.steps[position - 1]?.slice(0, 64) ?? '-';
 
 export const isReplica = (greeting: Buffer): boolean => parametersOf(greeting).has(POSITION);
 
@@ -26,6 +29,8 @@ export const isReplica = (greeting: Buffer): boolean => parametersOf(greeting).h
 export function feedReplica(socket: Socket, greeting: Buffer, log: StepLog): void {
   const parameters = parametersOf(greeting);
   let sent = Number(parameters.get(POSITION));
+  // An empty machine has replaced the primary, so the replica has another history.
+  if (markAt(log, sent) !== parameters.get(LAST)) return void socket.destroy();
   const send = (end: number) => {
     if (socket.writable)
       socket.write(encode(COPY_DATA, Buffer.from(log.steps.slice(sent, end).join('\n'))));
@@ -55,7 +60,11 @@ export function standBy(
   const follow = () => {
     const reader = new MessageReader();
     socket = connect(port, host).on('error', () => undefined);
-    const parameters = { [POSITION]: String(log.steps.length), [HEARTBEAT]: String(heartbeatMs) };
+    const parameters = {
+      [POSITION]: String(log.steps.length),
+      [LAST]: markAt(log, log.steps.length),
+      [HEARTBEAT]: String(heartbeatMs),
+    };
     socket.write(startupMessage(Object.entries(parameters)));
     socket.on('data', (chunk: Buffer) => {
       silence.refresh();

@@ -1,5 +1,5 @@
 /**
- * How soon `simulate` finds realistic bugs, beside random timelines and a real stress test.
+ * How soon `simulate` finds realistic bugs, beside runs of one shape and a real stress test.
  *
  * Environment: BUGS=outbox,brpop selects pairs; BUGS_SEEDS (10); BUGS_SECONDS per search (4, the
  * default of `simulate`); BUGS_FIXED_SECONDS per fixed program (2); BUGS_STRESS_SECONDS (60; 0
@@ -27,7 +27,7 @@ export async function bugsBench(): Promise<{ goals: Row[] }> {
     ...[events, faults].map((count) => (found === 0 ? '-' : String(count))),
   ];
   const columns = ['found', 'CPU s', 'events', 'faults'];
-  console.error(`${''.padEnd(26)}${'default search'.padEnd(32)}random timelines`);
+  console.error(`${''.padEnd(26)}${'default search'.padEnd(32)}runs of one shape`);
   printRow('bug', [...columns, ...columns, 'fixed', 'real s']);
   const all: Measured[] = [];
   const falseAlarms: string[] = [];
@@ -38,7 +38,7 @@ export async function bugsBench(): Promise<{ goals: Row[] }> {
     if (error !== null) falseAlarms.push(`${pair.name} (seed ${SEED_STEP}): ${error}`);
     printRow(pair.name, [
       ...cells(measured.search),
-      ...cells(measured.timelines),
+      ...cells(measured.uniform),
       error === null ? 'passes' : 'FAILS',
       stressed.get(pair.name) ?? '',
     ]);
@@ -79,8 +79,8 @@ async function stressAll(chosen: readonly Pair[], limit: number): Promise<Map<st
 }
 
 async function measure(pair: Pair, seeds: number, seconds: number): Promise<Measured> {
-  const results = { search: [] as (Found | null)[], timelines: [] as (Found | null)[] };
-  const sides = ['search', 'timelines'] as const;
+  const results = { search: [] as (Found | null)[], uniform: [] as (Found | null)[] };
+  const sides = ['search', 'uniform'] as const;
   for (let k = 1; k <= seeds; k++) {
     // The order alternates, because the second search finds the code already warm.
     for (const side of k % 2 === 1 ? sides : sides.toReversed()) {
@@ -88,7 +88,7 @@ async function measure(pair: Pair, seeds: number, seconds: number): Promise<Meas
       const { found, error } = await searchPair(
         pair,
         'buggy',
-        side === 'search' ? options : { ...options, strategy: 'timelines' },
+        side === 'search' ? options : { duration: pair.duration ?? ('stop' in pair.faults ? '20s' : '10s'), ...options },
       );
       if (found === null && error !== null) console.error(`${pair.name}, ${side}: ${error}`);
       results[side].push(found);
@@ -97,7 +97,7 @@ async function measure(pair: Pair, seeds: number, seconds: number): Promise<Meas
   return {
     pair,
     search: summarize(results.search, seconds),
-    timelines: summarize(results.timelines, seconds),
+    uniform: summarize(results.uniform, seconds),
   };
 }
 
@@ -106,27 +106,27 @@ function goals(all: readonly Measured[], seeds: number, falseAlarms: readonly st
   const names = (some: readonly Measured[]) => some.map(({ pair }) => pair.name).join(', ');
   const missed = all.filter(({ search }) => search.found < seeds);
   const slow = all.filter(({ search }) => search.seconds >= 1);
-  const baseline = all.map(({ timelines }) => timelines);
+  const baseline = all.map(({ uniform }) => uniform);
   return [
     {
       what: `bugs found with all ${seeds} seeds`,
       measured: all.length - missed.length,
       goal: { atLeast: all.length },
-      baseline: `random timelines: ${baseline.filter(({ found }) => found === seeds).length}`,
+      baseline: `one shape: ${baseline.filter(({ found }) => found === seeds).length}`,
       limit: `missed at least once: ${names(missed)}`,
     },
     {
       what: 'CPU seconds to the find, median of the bugs',
       measured: median(all.map(({ search }) => search.seconds)),
       goal: { atMost: 1 },
-      baseline: `random timelines: ${figure(median(baseline.map(({ seconds }) => seconds)))}`,
+      baseline: `one shape: ${figure(median(baseline.map(({ seconds }) => seconds)))}`,
       limit: `a second or more: ${names(slow)}`,
     },
     {
       what: 'times sooner on the hardest quarter, geometric mean',
       measured: hardest.factor,
-      goal: { atLeast: 3 },
-      baseline: 'random timelines: 1',
+      goal: { atLeast: 2 },
+      baseline: 'one shape: 1',
       limit: `the hardest quarter: ${hardest.names.join(', ')}`,
     },
     {

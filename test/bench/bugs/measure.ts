@@ -47,7 +47,7 @@ export interface Summary {
 export interface Measured {
   readonly pair: Pair;
   readonly search: Summary;
-  readonly timelines: Summary;
+  readonly uniform: Summary;
 }
 
 export function median(values: readonly number[]): number {
@@ -70,9 +70,9 @@ export function summarize(results: readonly (Found | null)[], budgetSeconds: num
 /** A geometric mean over the quarter on which the baseline is slowest: no single bug decides it. */
 export function speedupOnHardest(all: readonly Measured[]): { names: string[]; factor: number } {
   const hardest = all
-    .toSorted((a, b) => b.timelines.seconds - a.timelines.seconds)
+    .toSorted((a, b) => b.uniform.seconds - a.uniform.seconds)
     .slice(0, Math.ceil(all.length / 4));
-  const logs = hardest.map(({ search, timelines }) => Math.log(timelines.seconds / search.seconds));
+  const logs = hardest.map(({ search, uniform }) => Math.log(uniform.seconds / search.seconds));
   return {
     names: hardest.map(({ pair }) => pair.name),
     factor: Math.exp(logs.reduce((sum, log) => sum + log, 0) / logs.length),

@@ -1,7 +1,7 @@
 /** A pair is a cluster with one bug, and the same cluster with the fix. */
+import type { FaultName } from '../../../sim/faults/index.ts';
 import {
   simulate,
-  type FaultName,
   type ProgramOptions,
   type SimulateOptions,
 } from '../../../sim/simulate/index.ts';

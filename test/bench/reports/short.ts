@@ -1,5 +1,6 @@
 /** The pairs of the bench `bugs`. Most of their runs are short enough to be printed whole. */
 import { join } from 'node:path';
+import { outages } from '../bugs/outages/pairs.ts';
 import { pairs as small } from '../bugs/pairs.ts';
 import { simulatedPair, type Test } from './simulated.ts';
 
@@ -14,7 +15,7 @@ const READS: Readonly<Record<string, readonly string[]>> = {
   'list-then-watch': ['revision'],
 };
 
-export const short = small.map(({ name, cause, ...test }) =>
+export const short = small.filter((pair) => !outages.includes(pair)).map(({ name, cause, ...test }) =>
   simulatedPair({
     name,
     set: 'short',

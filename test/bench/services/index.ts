@@ -47,11 +47,12 @@ async function measure(folder: string, service: Measured): Promise<Row[]> {
     baseline: `cold cache ${figure(cold.cpuMs / 1000)}; plain Node ${figure(plain.firstMs / 1000)}`,
     limit: 'loading the packages, and for NestJS the migrations, which each process repeats',
   };
+  const runMs = (many.cpuMs - firstMs) / (RUNS - 1);
   const rate: Row = {
-    what: `${titles[service]}: runs of ${requests} requests in a processor minute`,
-    measured: (60_000 * (RUNS - 1)) / (many.cpuMs - firstMs),
-    goal: { atLeast: 300 },
-    baseline: `plain Node ${figure(60_000 / plain.runMs)}`,
+    what: `${titles[service]}: a run of ${requests} requests, times their cost in warm plain Node`,
+    measured: runMs / plain.runMs,
+    goal: { atMost: 3 },
+    baseline: `${figure(runMs)} ms; plain Node ${figure(plain.runMs)} ms`,
     limit: 'round trips to Postgres take a quarter to a third; the rest of the profile is flat',
   };
   console.error(tableOf([first, rate]));

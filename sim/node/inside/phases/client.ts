@@ -4,6 +4,7 @@ import { plain } from '../../plain.ts';
 import type { PlannedCall } from '../harsh.ts';
 import { evaluate } from '../loader.ts';
 import type { Source } from '../running.ts';
+import { Load } from './load.ts';
 import { DATA_NOTE } from './data.ts';
 import { httpClient, type HttpClient } from './http-client.ts';
 
@@ -29,11 +30,6 @@ export interface ClientTools {
 const TRY_AGAIN = new Error('a step of once() did not succeed');
 
 type Client = (tools: ClientTools) => unknown;
-
-/** All clients start their calls at multiples of this interval, so that their requests overlap. */
-const TICK_MS = 500;
-/** Each call is delayed by up to one of these, so that requests interleave in different ways. */
-const SPREADS_MS = [0, 0, 10, 50, 250];
 
 /** The longest delay of a timer. */
 const FOR_EVER_MS = 0x7fff_ffff;
@@ -82,7 +78,8 @@ async function repeat(client: Client): Promise<void> {
       },
     );
   };
-  const pick: ClientTools['pick'] = (...values) => values[Math.floor(it.random() * values.length)];
+  const pace = new Load(it.startOptions.harsh?.load, () => it.random());
+  const pick: ClientTools['pick'] = (...values) => values[pace.pick(values.length)];
   const note: ClientTools['note'] = (name, value) =>
     it.world.report?.(['note', name, plain(value, `the note "${name}"`)]);
   const { sweep, ...lasting } = lastingTools(note, () => failedRequests);
@@ -94,6 +91,7 @@ async function repeat(client: Client): Promise<void> {
     if (planned !== undefined && !(await reaches(planned.next().value))) break;
     const call = { at: Math.round(1000 * it.uptime()), draws: it.draws };
     it.own.calls = [...(it.own.calls ?? []), call];
+    pace.beginCall(call.at / 1000);
     failedRequests = 0;
     try {
       await client({ pick, note, id: it.id, ...lasting });
@@ -109,8 +107,7 @@ async function repeat(client: Client): Promise<void> {
     const sweeping = sweep();
     if (sweeping !== null) await sweeping;
     if (planned !== undefined) continue;
-    const toTickMs = TICK_MS - (it.uptime() % TICK_MS);
-    const pauseMs = toTickMs + Math.floor(it.random() * pick(...SPREADS_MS));
+    const pauseMs = pace.pauseMs(it.uptime());
     await new Promise((resolve) => it.timers.set(resolve, pauseMs));
   }
   it.finish({ code: 0, isDone: true });

@@ -6,9 +6,12 @@ import { PATIENCE_US, seconds, ServiceMonitor, stateOf } from './monitor.ts';
 import type { Lack, Seen } from './monitor.ts';
 import { Recovery } from './recovery.ts';
 
+/** An error this far into an outage is a retry budget that has run out. */
+const GIVING_UP_US = 10_000_000;
+
 /**
  * Under a supervisor, a deliberate exit is a way to recover, and so is failing to start while a
- * dependency is down. An uncaught error in a running service is neither.
+ * dependency is down, or giving up in a long outage. Any other uncaught error is not.
  */
 class NoExit extends ServiceMonitor {
   get judged(): boolean {
@@ -34,7 +37,8 @@ class NoExit extends ServiceMonitor {
     const { hasListened, isFirst } = process;
     const isDeliberate = error === undefined;
     if (!(hasListened || (isFirst && code !== 0))) return null;
-    if (isDeliberate && state.restartMs !== null) return null;
+    const hasGivenUp = world.faultsPending > 0 && world.now - world.lastFaultAt >= GIVING_UP_US;
+    if ((isDeliberate || hasGivenUp) && state.restartMs !== null) return null;
     const { id } = node;
     const message = isDeliberate
       ? `${id} exits with code ${code}, and nothing restarts it`

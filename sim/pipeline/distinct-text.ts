@@ -1,0 +1,48 @@
+/** The lines of a report about a failure's outage and load, and about further failures. */
+import { formatDuration } from '../values/index.ts';
+import type { Distinct } from './distinct.ts';
+import type { Shortest } from './find.ts';
+import { shapeOf } from './grouping.ts';
+import type { Saved } from './save.ts';
+import { lengthOf } from './shrink/minimize.ts';
+
+const LOADS = {
+  bursts: 'The clients call in bursts',
+  'one-key': 'The clients make mostly the same picks',
+  sparse: null,
+};
+
+export function conditionsText(shortest: Shortest | undefined): string {
+  const [outage, load] = [shortest?.outage, shortest?.failure.subject.scenario.load];
+  const time = (us: number) => formatDuration(100_000 * Math.ceil(us / 100_000));
+  const lines = [
+    outage &&
+      (outage.passesUs === 0
+        ? `Needs an outage of at most ${time(outage.failsUs)}`
+        : `Needs an outage of ${time(outage.failsUs)}; with ${time(outage.passesUs)} it passes`),
+    load && LOADS[load] && `${LOADS[load]} (load: ${load})`,
+  ];
+  return lines.map((line) => (line ? `  ${line}\n` : '')).join('');
+}
+
+type Listed = Distinct & { readonly saved: Saved; readonly runSeed?: number };
+
+/** Empty for a single failure. */
+export function distinctText(all: readonly Listed[]): string {
+  if (all.length < 2) return '';
+  const lines = all.flatMap(({ shortest, afterMs, saved: { paths }, runSeed }, i) => {
+    const { invariant, message } = (shortest.shrunk ?? shortest.failure).violation;
+    const details = [
+      `found after ${(afterMs / 1000).toFixed(1)} s`,
+      `${lengthOf(shortest)} events`,
+      shapeOf(shortest.shrunk),
+      runSeed !== undefined && `seed ${runSeed}`,
+      paths?.page ?? paths?.trace,
+    ];
+    return [
+      `  ${i + 1}  ${invariant}: ${i === 0 ? 'see above' : message.split('\n', 1).join('')}`,
+      `     ${details.filter(Boolean).join('; ')}`,
+    ];
+  });
+  return `\n${all.length} distinct failures\n${lines.join('\n')}\n`;
+}

@@ -1,0 +1,129 @@
+/** Goes on after the first failure, which may hide the one that matters more. */
+import { FINAL_CHECK } from '../engine/index.ts';
+import { RunError, type Style } from '../io/index.ts';
+import { nodeKindOf } from '../scenario/index.ts';
+import { BLOCK, type IsWanted } from '../search/index.ts';
+import { find, minimizeFound, type FindOptions, type Shortest } from './find.ts';
+import { kindOf, needsOf } from './grouping.ts';
+import { save, stemOf, type Place, type Saved } from './save.ts';
+import { search } from './search.ts';
+import { expectsViolation, type Target } from './target.ts';
+import type { SearchTotals } from './totals.ts';
+
+export interface Distinct {
+  readonly shortest: Shortest;
+  /** The number of its run. With consecutive seeds, its seed is the target's plus this. */
+  readonly run: number;
+  /** The real time from the start of the search until it was found. */
+  readonly afterMs: number;
+}
+
+const MOST_FAILURES = 5;
+/** One run of each shape. */
+const LEAST_RUNS = 12;
+/** The search goes on this many times longer while none of the test's own rules has failed. */
+const FOR_OWN_RULES = 4;
+/** The time to shrink a further failure and to save it. */
+const RESERVE_MS = 1000;
+const LEAST_SHRINK_EVENTS = 5000;
+
+const isOwnRule = (id: string) => /^(?:always|eventually)\//.test(id) || id === FINAL_CHECK;
+const violationOf = ({ shortest }: Distinct) => shortest.failure.violation;
+
+/**
+ * Like `find`, with every distinct failure, those of the test's own rules first. The further runs
+ * are in proportion to the work so far, so a quick failure is still reported quickly. `totals` are
+ * those up to the first failure.
+ */
+export async function findDistinct(
+  target: Target,
+  { goesOn = true, ...options }: FindOptions & { readonly goesOn?: boolean },
+): Promise<{ readonly totals: SearchTotals; readonly failures: readonly Distinct[] }> {
+  const began = performance.now();
+  let afterMs = 0;
+  const { totals, shortest } = await find(target, {
+    ...options,
+    onSearched(searched) {
+      afterMs = performance.now() - began;
+      options.onSearched?.(searched);
+    },
+  });
+  if (shortest === null) return { totals, failures: [] };
+  const failures = [{ shortest, run: totals.found?.run ?? 0, afterMs }];
+  // The invariants of a protocol imply each other, and an expected failure is all that is asked.
+  const isDone = nodeKindOf(target.subject).failsBy !== 'faults' || expectsViolation(target);
+  if (!goesOn || isDone) return { totals, failures };
+  const { replays = 0, events = 0 } = shortest.shrunk ?? {};
+  const hasRules = target.subject
+    .prepare(target.seed)
+    .world.invariants.some(({ id }) => isOwnRule(id));
+  const lacksOwn = () => hasRules && !failures.some((one) => isOwnRule(violationOf(one).invariant));
+  const usual = Math.max(LEAST_RUNS, Math.ceil(totals.runs / 2 + replays / 8));
+  // A run that lacks a fault that a known failure needs has another shape, however it is shrunk.
+  const isWanted: IsWanted = (_run, violation, timeline) =>
+    violation !== null &&
+    !failures.some(({ shortest: { failure, shrunk } }) => {
+      if (kindOf(failure.violation) !== kindOf(violation)) return false;
+      const had = timeline && needsOf(timeline.faults);
+      return needsOf(shrunk?.steps ?? []).every((need) => had?.includes(need) ?? true);
+    });
+  const until = (options.shrink?.until ?? Infinity) - RESERVE_MS;
+  const isOutOfTime = () => performance.now() > until || options.isOutOfTime?.() === true;
+  const isOver = () => options.signal?.aborted === true || isOutOfTime();
+  for (let done = totals.runs, last = failures[0] as Distinct; failures.length < MOST_FAILURES;) {
+    const runs =
+      Math.min(options.runs, totals.runs + usual * (lacksOwn() ? FOR_OWN_RULES : 1)) - done;
+    if (runs <= 0 || isOver()) break;
+    const next = await searchAfter(target, last.run, { ...options, runs, isWanted, isOutOfTime });
+    if (next === null) break;
+    afterMs = performance.now() - began;
+    const isFirstOwn = lacksOwn() && isOwnRule(next.found.violation.invariant);
+    const budget = isFirstOwn ? {} : { budget: Math.max(LEAST_SHRINK_EVENTS, events / 2) };
+    const shrink = { ...options.shrink, ...budget };
+    last = {
+      shortest: await minimizeFound(target, next.found, { ...options, shrink }),
+      run: next.found.run,
+      afterMs,
+    };
+    failures.push(last);
+    done += next.runs;
+  }
+  const rank = (one: Distinct) => Number(!isOwnRule(violationOf(one).invariant));
+  return { totals, failures: failures.toSorted((a, b) => rank(a) - rank(b)) };
+}
+
+/** Saves the first failure at `place`, and the others beside it with their numbers. */
+export function saveDistinct(
+  failures: readonly Distinct[],
+  { subject }: Target,
+  place: Place,
+  style: Style,
+): (Distinct & { readonly saved: Saved })[] {
+  return failures.map((one, i) => {
+    const own = i === 0 ? place : { name: '', out: `${stemOf(place)}.${i + 1}.msgpack` };
+    return { ...one, saved: save(one.shortest, subject, own, style) };
+  });
+}
+
+/** The next wanted failure within `options.runs` runs after the run `after`. */
+async function searchAfter(target: Target, after: number, options: FindOptions) {
+  const { hasConsecutiveSeeds = false, seed } = target;
+  // A search can begin only at a block, but consecutive seeds can begin anywhere.
+  const [skipped, firstBlock] = hasConsecutiveSeeds
+    ? [after + 1, 0]
+    : [0, Math.floor(after / BLOCK) + 1];
+  const from = hasConsecutiveSeeds ? { ...target, seed: String(Number(seed) + skipped) } : target;
+  const { onProgress: _, jobs: __, ...rest } = options;
+  try {
+    const { found, runs } = await search(from, {
+      ...rest,
+      firstBlock,
+      runs: firstBlock * BLOCK + options.runs,
+    });
+    return found && { found: { ...found, run: skipped + found.run }, runs };
+  } catch (error) {
+    // A run that cannot be simulated must not hide the failures that are known.
+    if (error instanceof RunError) return null;
+    throw error;
+  }
+}

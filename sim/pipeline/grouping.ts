@@ -1,0 +1,28 @@
+/** When two failures count as the same: they have one kind of violation, and one shape. */
+import type { FaultAction, Violation } from '../engine/index.ts';
+import { list, needs, rowOf } from '../faults/index.ts';
+import type { Shrunk } from '../shrink/index.ts';
+
+/** Numbers in the witness are ignored: order-7 and order-8 are the same kind of failure. */
+export function kindOf({ invariant, witness }: Violation): string {
+  return invariant + (typeof witness === 'string' ? ` (${witness.replaceAll(/\d+/g, '#')})` : '');
+}
+
+/**
+ * What these faults do that no reordering of events can. Partitions, loss and pauses are ignored: a
+ * shrunk run can get the same effect by not delivering a message.
+ */
+export function needsOf(steps: readonly { readonly fault?: FaultAction | undefined }[]): string[] {
+  const seen = steps.map(({ fault }) => fault && rowOf(fault.kind)?.need);
+  return needs.filter((need) => seen.includes(need));
+}
+
+/**
+ * The shape of a shrunk run is the set of fault kinds that it needs. It leaves out nodes, times and
+ * counts, because these vary between runs that hit the same bug.
+ */
+export function shapeOf(shrunk: Shrunk | null): string {
+  if (shrunk === null) return 'could not be shrunk';
+  const needed = needsOf(shrunk.steps);
+  return needed.length === 0 ? 'needs at most delay or loss' : `needs ${list(needed)}`;
+}

@@ -1,0 +1,129 @@
+/** Runs differ in shape without blaming a correct program, and a search goes on after a failure. */
+import { writeFileSync } from 'node:fs';
+import { expect, test } from 'vitest';
+import { simulate } from '../../sim/index.ts';
+import type { Programs } from '../../sim/programs/index.ts';
+import { resolveFaults } from '../../sim/scenario/index.ts';
+import { redis } from '../../sim/stand-ins/index.ts';
+import { temporaryFolder } from '../cli/harness.ts';
+
+const folder = temporaryFolder();
+
+function program(name: string, code: string) {
+  const head = `import http from 'node:http'; import net from 'node:net';
+    import { observe } from 'schism/observe'; setInterval(() => {}, 60_000);`;
+  writeFileSync(`${folder}/${name}.mjs`, `${head}\n${code}`);
+  return { run: `${folder}/${name}.mjs` };
+}
+
+const said = (options: object) =>
+  simulate({ programs: {}, time: '100s', ...options }).then(
+    () => 'passes',
+    (error: Error) => error.message,
+  );
+
+// See sim/search/shapes.ts.
+const [SHORT, ONE_KEY, OUTAGE, BURSTS] = [12, 10, 5, 6];
+
+const db = program('db', `net.createServer((one) => one.on('error', () => {})).listen(80)`);
+/** It throws when the database has refused it for 20 s. */
+const impatient = program(
+  'impatient',
+  `http.createServer((_, response) => response.end()).listen(80);
+  let failures = 0;
+  const open = () => net.connect(80, 'db', () => (failures = 0)).on('error', () => {}).resume()
+    .on('close', () => { if (++failures > 10) throw new Error('no db'); setTimeout(open, 2000); });
+  open();`,
+);
+const outage = { faults: { kill: ['db'] }, machine: 'mild', seed: OUTAGE, runs: 1 };
+
+test('a report has the length of outage that a failure needs', async () => {
+  const text = await said({ ...outage, programs: { db, api: impatient } });
+  const [, fails, passes] = /Needs an outage of ([\d.]+)s; with ([\d.]+)s it passes/.exec(text) ?? [];
+  expect([Number(passes) <= 20.1, Number(fails) >= 19.9, Number(fails) < 23], text).toEqual([true, true, true]);
+  expect(await said({ ...outage, programs: { db, api: impatient }, duration: '10s' })).toBe('passes');
+});
+
+test('a program that gives up loudly and is restarted is not blamed', async () => {
+  const programs = { db, api: { ...impatient, restart: '1s' } };
+  expect(await said({ ...outage, programs, checks: ['no-exit'] })).toBe('passes');
+});
+
+test('a rule that holds only for a run of the usual length is not blamed in another', async () => {
+  const app = program('ticks', 'let n = 0; setInterval(() => observe({ n: ++n }), 1000)');
+  const given = { programs: { db, app }, faults: { kill: ['db'] }, runs: 1 };
+  const count = ({ app: [one] = [] }: Programs) => Number(one?.['n'] ?? 0);
+  const eventually = { counts: (all: Programs) => count(all) > 7 };
+  expect(await said({ ...given, eventually, seed: SHORT })).toBe('passes');
+  const always = { small: (all: Programs) => count(all) < 20 };
+  expect(await said({ ...given, always, seed: OUTAGE })).toBe('passes');
+});
+
+test('in some runs clients meet on one of many keys, and in some they call in bursts', async () => {
+  const api = program(
+    'keys',
+    `const seen = new Set(); let times = [];
+    http.createServer(({ url }, response) => {
+      times = [...times.filter((at) => at > Date.now() - 250), Date.now()];
+      if (seen.has(url)) observe({ met: true });
+      if (times.length > 6) observe({ burst: true });
+      seen.add(url);
+      response.end();
+    }).listen(80)`,
+  );
+  const given = {
+    programs: { api },
+    client: `${folder}/client.mjs`,
+    faults: [],
+    runs: 1,
+  };
+  writeFileSync(
+    given.client,
+    `export default ({ pick }) => fetch('http://api/' + pick(...Array(3000).keys()))`,
+  );
+  const never = (field: string) => ({ never: ({ api: [one] = [] }: Programs) => !one?.[field] });
+  expect(await said({ ...given, always: never('met'), seed: 1 })).toBe('passes');
+  expect(await said({ ...given, always: never('met'), seed: ONE_KEY })).toContain('load: one-key');
+  expect(await said({ ...given, always: never('burst'), seed: BURSTS })).toContain('load: bursts');
+});
+
+test("the search goes on after a failure, and puts the test's own rule first", async () => {
+  const app = program(
+    'two-bugs',
+    `setTimeout(() => { if (Math.random() < 0.7) throw new Error('early'); }, 100);
+    setTimeout(() => observe({ lost: true }), 200);`,
+  );
+  const always = { kept: ({ app: [one] = [] }: Programs) => !one?.['lost'] };
+  const text = await said({ programs: { app }, always, faults: [], seed: 1, runs: 30 });
+  expect(text).toMatch(/^the rule "kept" returned false[^]*Found in run (?!1 )/);
+  expect(text).toMatch(
+    /2 distinct failures\n +1 +always\/kept.*\n +found after [\d.]+ s.*\n +2 +programs\/no-uncaught-error: .*early/,
+  );
+});
+
+test('destroy spares the last machine of a service, and replaces no member of a quorum', () => {
+  const programs = {
+    db: { run: 'postgres' },
+    etcd: { run: 'etcd', count: 3 },
+    primary: { run: 'redis' },
+    standby: { run: 'redis', options: { replica_of: 'primary:6379' } },
+  };
+  expect(resolveFaults(['destroy'], { programs, nodes: 0 }).model).toEqual({
+    destroy: ['etcd-1', 'etcd-2', 'etcd-3', 'primary', 'standby'],
+    wipe: ['db', 'primary', 'standby'],
+  });
+});
+
+test('finally asks a peer in place of a destroyed machine', async () => {
+  const roles = new Set<unknown>();
+  await simulate({
+    programs: { primary: { run: redis() }, standby: { run: redis({ replica_of: 'primary:6379' }) } },
+    faults: { destroy: ['primary'] },
+    finally: async ({ primary }) => void roles.add(((await primary.call('ROLE')) as unknown[])[0]),
+    duration: '2s',
+    time: '100s',
+    seed: 1,
+    runs: 6,
+  });
+  expect(roles).toEqual(new Set(['master', 'slave']));
+});
