@@ -29,18 +29,16 @@ test.each([
   expect(fixed).toEqual({ found: null, error: null });
 });
 
-// Long runs are slow to shrink, so the quick suite leaves them to outages.test.ts.
-test.each([
+const outages = [
   ['no-failover', 'the app is served', 1],
   ['registered-once', 'the service is listed', 1],
   ['outbox-by-id', 'no row is left behind', 1],
-  ...(amount(0, 1) === 0
-    ? []
-    : [
-        ['retry-budget', 'the worker polls', 5] as const,
-        ['leak-per-reconnect', 'the pool has a free slot', 8] as const,
-      ]),
-])('the default search finds %s, and its fix passes', async (name, rule, seed) => {
+  ['retry-budget', 'the worker polls', 5],
+  ['leak-per-reconnect', 'the pool has a free slot', 8],
+] as const;
+
+// Long runs are slow to shrink, so the quick suite leaves the last two to outages.test.ts.
+test.each(outages.slice(0, amount(3, 5)))('the default search finds %s, and its fix passes', async (name, rule, seed) => {
   const options = { seed, runs: amount(4, 200), time: '100s' };
   expect((await searchPair(named(name), 'buggy', options)).error).toContain(rule);
   const fixed = await searchPair(named(name), 'fixed', options);

@@ -52,7 +52,7 @@ test('a program that gives up loudly and is restarted is not blamed', async () =
 test('a rule that holds only for a run of the usual length is not blamed in another', async () => {
   const app = program('ticks', 'let n = 0; setInterval(() => observe({ n: ++n }), 1000)');
   const given = { programs: { db, app }, faults: { kill: ['db'] }, runs: 1 };
-  const count = ({ app: [one] = [] }: Programs) => Number(one?.['n'] ?? 0);
+  const count = ({ app }: Programs) => Number(app?.[0]?.['n'] ?? 0);
   const eventually = { counts: (all: Programs) => count(all) > 7 };
   expect(await said({ ...given, eventually, seed: SHORT })).toBe('passes');
   const always = { small: (all: Programs) => count(all) < 20 };
@@ -81,7 +81,7 @@ test('in some runs clients meet on one of many keys, and in some they call in bu
     given.client,
     `export default ({ pick }) => fetch('http://api/' + pick(...Array(3000).keys()))`,
   );
-  const never = (field: string) => ({ never: ({ api: [one] = [] }: Programs) => !one?.[field] });
+  const never = (field: string) => ({ never: ({ api }: Programs) => !api?.[0]?.[field] });
   expect(await said({ ...given, always: never('met'), seed: 1 })).toBe('passes');
   expect(await said({ ...given, always: never('met'), seed: ONE_KEY })).toContain('load: one-key');
   expect(await said({ ...given, always: never('burst'), seed: BURSTS })).toContain('load: bursts');
@@ -93,7 +93,7 @@ test("the search goes on after a failure, and puts the test's own rule first", a
     `setTimeout(() => { if (Math.random() < 0.7) throw new Error('early'); }, 100);
     setTimeout(() => observe({ lost: true }), 200);`,
   );
-  const always = { kept: ({ app: [one] = [] }: Programs) => !one?.['lost'] };
+  const always = { kept: ({ app }: Programs) => !app?.[0]?.['lost'] };
   const text = await said({ programs: { app }, always, faults: [], seed: 1, runs: 30 });
   expect(text).toMatch(/^the rule "kept" returned false[^]*Found in run (?!1 )/);
   expect(text).toMatch(
