@@ -112,8 +112,6 @@ export type NodeFault =
     }
   /** Crash, and the disk is empty afterwards (amnesia). */
   | { readonly kind: 'wipe'; readonly nodes: readonly NodeRef[]; readonly limit?: number }
-  /** Like `wipe`, but no restart brings the node back. A `heal` replaces it by an empty one. */
-  | { readonly kind: 'destroy'; readonly nodes: readonly NodeRef[] }
   | { readonly kind: 'pause'; readonly nodes: readonly NodeRef[]; readonly limit?: number }
   | { readonly kind: 'resume'; readonly nodes: readonly NodeRef[] }
   /** The clock jumps by `byUs`. At time 0 this models skew. Ending it corrects the clock. */
@@ -126,6 +124,9 @@ export type ConnectionFault =
   | { readonly kind: 'break'; readonly nodes: readonly NodeRef[] }
   /** Drops all later traffic on those connections, without a reset. */
   | { readonly kind: 'blackhole'; readonly nodes: readonly NodeRef[] };
+
+/** Like `wipe`, but no restart brings the node back. A `heal` replaces it by an empty one. */
+export type DestroyFault = { readonly kind: 'destroy'; readonly nodes: readonly NodeRef[] };
 
 /** Holds the next connection on which a message is sent among these nodes, or to or by one. */
 export type StallFault = { readonly kind: 'stall'; readonly nodes: readonly NodeRef[] };
@@ -240,15 +241,8 @@ export type HealFault = {
 type EndFault = {
   readonly kind: 'end';
   readonly what:
-    | PartitionFault['kind']
-    | MessageFault['kind']
-    | 'dns'
-    | 'disk'
-    | 'clock-step'
-    | 'byzantine'
-    | 'stall';
-  readonly fault:
-    PartitionFault | MessageFault | DnsFault | DiskFault | NodeFault | ByzantineFault | StallFault;
+    PartitionFault['kind'] | MessageFault['kind'] | 'dns' | 'disk' | 'clock-step' | 'byzantine';
+  readonly fault: PartitionFault | MessageFault | DnsFault | DiskFault | NodeFault | ByzantineFault;
 };
 
 /** A scripted client request that the node receives immediately. */
@@ -263,12 +257,12 @@ export type OneMessageFault =
   | { readonly kind: 'lose'; readonly message: string }
   | { readonly kind: 'repeat'; readonly message: string };
 
-export type Fault =
+/** Programs can read this type in a `TimedFault`, so it cannot gain members. */
+export type ReleasedFault =
   | PartitionFault
   | MessageFault
   | NodeFault
   | ConnectionFault
-  | StallFault
   | DnsFault
   | NewAddressFault
   | DiskFault
@@ -279,6 +273,12 @@ export type Fault =
   | ByzantineFault
   | LieFault
   | ByzantineNodeFault;
+
+export type Fault =
+  | ReleasedFault
+  | DestroyFault
+  | StallFault
+  | { readonly kind: 'end'; readonly what: 'stall'; readonly fault: StallFault };
 
 export type FaultKind = Fault['kind'];
 

@@ -1,6 +1,6 @@
 /** The fault model: which kinds of faults a search may inject, and which nodes each may hit. */
 import type { FaultAction } from '../engine/index.ts';
-import type { Fault, FaultKind } from './fault.ts';
+import type { Fault, FaultKind, ReleasedFault } from './fault.ts';
 import type { Aim, Lasting, Row, TimedFault } from './kinds/row.ts';
 import { faultKinds, rowOf } from './kinds/table.ts';
 
@@ -41,7 +41,7 @@ function aimRandom(row: Row, { node, variant, atUs, forUs }: Aim): TimedFault[] 
   const choices = row.random?.faults(Infinity) ?? [];
   const { limit: _, ...chosen } = (choices[variant % choices.length] as Lasting)
     .fault as FaultAction;
-  const fault = { ...chosen, ['nodes' in chosen ? 'nodes' : 'between']: [node] } as Fault;
+  const fault = { ...chosen, ['nodes' in chosen ? 'nodes' : 'between']: [node] } as ReleasedFault;
   return [row.ends === null ? { atUs, fault } : { atUs, forUs, fault }];
 }
 

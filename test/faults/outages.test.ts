@@ -31,7 +31,7 @@ test('Raft survives both', async () => {
     protocol: 'raft',
     cluster_config: { nodes: 3 },
     duration: '4s',
-    faults: ['destroy', 'stall'],
+    allowed_faults: ['destroy', 'stall'],
   });
   const { found, tally } = await search({ subject: raft, seed: '1' }, { runs: 20 });
   expect(found).toBe(null);

@@ -1,6 +1,6 @@
 /** Crash, kill, stop, upgrade, restart, wipe, pause, resume. */
 import { crash, kill, pause, resume, type NodeRuntime, type World } from '../../engine/index.ts';
-import type { NodeFault } from '../fault.ts';
+import type { DestroyFault, NodeFault } from '../fault.ts';
 import { namesOf, resolveNodes } from '../nodes.ts';
 import type { Performed } from '../performed.ts';
 
@@ -94,7 +94,7 @@ export function performWipe(world: World, fault: Kind<'wipe'>): Performed {
 }
 
 /** With a duration it is a wipe, which a restart ends. */
-export function performDestroy(world: World, fault: Kind<'destroy'>): Performed {
+export function performDestroy(world: World, fault: DestroyFault): Performed {
   if ('forUs' in fault) return performWipe(world, { ...fault, kind: 'wipe' });
   const nodes = resolveNodes(world, fault.nodes, (node) => !node.isDestroyed);
   for (const index of nodes) {

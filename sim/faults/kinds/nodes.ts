@@ -13,7 +13,7 @@ import {
   performUpgrade,
   performWipe,
 } from '../effects/nodes.ts';
-import { anyNode, asVerb, during, form, lasting, nodesForm, ofNodes, type Rows } from './row.ts';
+import { anyNode, asVerb, during, forGood, form, lasting, nodesForm, ofNodes, type Rows } from './row.ts';
 
 /** The default grace period after SIGTERM, as for containers. */
 const GRACE_MS = 10_000;
@@ -146,7 +146,7 @@ export const nodeKinds = {
     text: ofNodes('is destroyed, and does not return', 'are destroyed, and do not return'),
     endedBy: null,
     need: 'a lost disk',
-    aimed: { destroy: ({ node, atUs }) => [{ atUs, fault: { kind: 'destroy', nodes: [node] } }] },
+    aimed: { destroy: (aim) => forGood(aim, { kind: 'destroy', nodes: [aim.node] }) },
   },
   pause: {
     title: 'nodes are paused; their messages and timers wait',

@@ -2,7 +2,7 @@
 import type { z } from 'zod';
 import type { World } from '../../engine/index.ts';
 import { nodeRefs } from '../../values/index.ts';
-import type { Fault, FaultKind, HealFault, NodeRef } from '../fault.ts';
+import type { Fault, FaultKind, HealFault, NodeRef, ReleasedFault } from '../fault.ts';
 import type { Performed } from '../performed.ts';
 import { list, verb } from '../format.ts';
 
@@ -42,7 +42,8 @@ export interface Row<F extends Fault = Fault> {
 export interface TimedFault {
   readonly atUs: number;
   readonly forUs?: number;
-  readonly fault: Fault;
+  /** It may be any `Fault`. */
+  readonly fault: ReleasedFault;
 }
 
 /** Where and when a random fault hits. */
@@ -60,7 +61,12 @@ export interface Aim {
 
 /** A timeline with the fault at the aim's time and for its duration. */
 export function during({ atUs, forUs }: Aim, fault: Fault): TimedFault[] {
-  return [{ atUs, forUs, fault }];
+  return [{ atUs, forUs, fault: fault as ReleasedFault }];
+}
+
+/** A timeline with the fault at the aim's time, which nothing undoes. */
+export function forGood({ atUs }: Aim, fault: Fault): TimedFault[] {
+  return [{ atUs, fault: fault as ReleasedFault }];
 }
 
 export type Rows = { readonly [K in FaultKind]: Row<Extract<Fault, { readonly kind: K }>> };
