@@ -33,6 +33,7 @@ export type {
   MessageFault,
   NodeRef,
   PartitionFault,
+  ReleasedFault,
   RequestFault,
   TimelineEntry,
 } from './fault.ts';

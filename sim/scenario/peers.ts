@@ -30,6 +30,7 @@ export function peersOf(
   const own = hosts.find(({ id }) => id === host);
   if (own === undefined) return [host];
   const isPeer = (other: typeof own) =>
-    serviceOf(other) === serviceOf(own) || (isNamed && other.run === own.run && String(other.args) === String(own.args));
+    serviceOf(other) === serviceOf(own) ||
+    (isNamed && other.run === own.run && String(other.args) === String(own.args));
   return hosts.filter(isPeer).map(({ id }) => id);
 }

@@ -38,12 +38,15 @@ const outages = [
 ] as const;
 
 // Long runs are slow to shrink, so the quick suite leaves the last two to outages.test.ts.
-test.each(outages.slice(0, amount(3, 5)))('the default search finds %s, and its fix passes', async (name, rule, seed) => {
-  const options = { seed, runs: amount(4, 200), time: '100s' };
-  expect((await searchPair(named(name), 'buggy', options)).error).toContain(rule);
-  const fixed = await searchPair(named(name), 'fixed', options);
-  expect(fixed).toEqual({ found: null, error: null });
-});
+test.each(outages.slice(0, amount(3, 5)))(
+  'the default search finds %s, and its fix passes',
+  async (name, rule, seed) => {
+    const options = { seed, runs: amount(4, 200), time: '100s' };
+    expect((await searchPair(named(name), 'buggy', options)).error).toContain(rule);
+    const fixed = await searchPair(named(name), 'fixed', options);
+    expect(fixed).toEqual({ found: null, error: null });
+  },
+);
 
 const after = (cpuMs: number) => ({ cpuMs, events: 20, faults: 1 });
 

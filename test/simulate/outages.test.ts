@@ -39,9 +39,16 @@ const outage = { faults: { kill: ['db'] }, machine: 'mild', seed: OUTAGE, runs: 
 
 test('a report has the length of outage that a failure needs', async () => {
   const text = await said({ ...outage, programs: { db, api: impatient } });
-  const [, fails, passes] = /Needs an outage of ([\d.]+)s; with ([\d.]+)s it passes/.exec(text) ?? [];
-  expect([Number(passes) <= 20.1, Number(fails) >= 19.9, Number(fails) < 23], text).toEqual([true, true, true]);
-  expect(await said({ ...outage, programs: { db, api: impatient }, duration: '10s' })).toBe('passes');
+  const [, fails, passes] =
+    /Needs an outage of ([\d.]+)s; with ([\d.]+)s it passes/.exec(text) ?? [];
+  expect([Number(passes) <= 20.1, Number(fails) >= 19.9, Number(fails) < 23], text).toEqual([
+    true,
+    true,
+    true,
+  ]);
+  expect(await said({ ...outage, programs: { db, api: impatient }, duration: '10s' })).toBe(
+    'passes',
+  );
 });
 
 test('a program that gives up loudly and is restarted is not blamed', async () => {
@@ -117,7 +124,10 @@ test('destroy spares the last machine of a service, and replaces no member of a 
 test('finally asks a peer in place of a destroyed machine', async () => {
   const roles = new Set<unknown>();
   await simulate({
-    programs: { primary: { run: redis() }, standby: { run: redis({ replica_of: 'primary:6379' }) } },
+    programs: {
+      primary: { run: redis() },
+      standby: { run: redis({ replica_of: 'primary:6379' }) },
+    },
     faults: { destroy: ['primary'] },
     finally: async ({ primary }) => void roles.add(((await primary.call('ROLE')) as unknown[])[0]),
     duration: '2s',

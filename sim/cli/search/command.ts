@@ -1,5 +1,11 @@
 /** `schism search`: runs the search pipeline and prints the result. */
-import { checkPlace, findDistinct, placeOf, saveDistinct, searchVerdict } from '../../pipeline/index.ts';
+import {
+  checkPlace,
+  findDistinct,
+  placeOf,
+  saveDistinct,
+  searchVerdict,
+} from '../../pipeline/index.ts';
 import { summaryOf, throwWithTrace } from '../../pipeline/index.ts';
 import { ExitCode, Interruption, LiveLine, noteDeath } from '../terminal/index.ts';
 import { VERDICT_CODES, type Session } from '../terminal/index.ts';
@@ -42,7 +48,13 @@ export async function searchCommand(
   const all = saveDistinct(failures, plan, place, session);
   const saved = all[0]?.saved ?? null;
   const isInterrupted = interruption.isOn;
-  const verdict = searchVerdict(plan, { totals, saved, others: all.slice(1), runs: plan.runs, isInterrupted });
+  const verdict = searchVerdict(plan, {
+    totals,
+    saved,
+    others: all.slice(1),
+    runs: plan.runs,
+    isInterrupted,
+  });
   const result = { plan, totals, saved, verdict, all };
   if (flags.json === true) io.print(`${JSON.stringify(summaryOf(plan, result))}\n`);
   else printSearch(result, flags, session);

@@ -13,7 +13,17 @@ import {
   performUpgrade,
   performWipe,
 } from '../effects/nodes.ts';
-import { anyNode, asVerb, during, forGood, form, lasting, nodesForm, ofNodes, type Rows } from './row.ts';
+import {
+  anyNode,
+  asVerb,
+  during,
+  forGood,
+  form,
+  lasting,
+  nodesForm,
+  ofNodes,
+  type Rows,
+} from './row.ts';
 
 /** The default grace period after SIGTERM, as for containers. */
 const GRACE_MS = 10_000;

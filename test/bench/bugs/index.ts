@@ -88,7 +88,9 @@ async function measure(pair: Pair, seeds: number, seconds: number): Promise<Meas
       const { found, error } = await searchPair(
         pair,
         'buggy',
-        side === 'search' ? options : { duration: pair.duration ?? ('stop' in pair.faults ? '20s' : '10s'), ...options },
+        side === 'search'
+          ? options
+          : { duration: pair.duration ?? ('stop' in pair.faults ? '20s' : '10s'), ...options },
       );
       if (found === null && error !== null) console.error(`${pair.name}, ${side}: ${error}`);
       results[side].push(found);

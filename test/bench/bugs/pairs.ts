@@ -6,4 +6,10 @@ import type { Pair } from './pair.ts';
 import { requests } from './requests/pairs.ts';
 import { storage } from './storage/pairs.ts';
 
-export const pairs: readonly Pair[] = [...requests, ...storage, ...coordination, ...connections, ...outages];
+export const pairs: readonly Pair[] = [
+  ...requests,
+  ...storage,
+  ...coordination,
+  ...connections,
+  ...outages,
+];

@@ -15,14 +15,16 @@ const READS: Readonly<Record<string, readonly string[]>> = {
   'list-then-watch': ['revision'],
 };
 
-export const short = small.filter((pair) => !outages.includes(pair)).map(({ name, cause, ...test }) =>
-  simulatedPair({
-    name,
-    set: 'short',
-    cause,
-    reads: READS[name] ?? [],
-    seconds: 2,
-    sources: join(import.meta.dirname, '../bugs'),
-    test: { ...test, seed: 1_000_000 } as Test,
-  }),
-);
+export const short = small
+  .filter((pair) => !outages.includes(pair))
+  .map(({ name, cause, ...test }) =>
+    simulatedPair({
+      name,
+      set: 'short',
+      cause,
+      reads: READS[name] ?? [],
+      seconds: 2,
+      sources: join(import.meta.dirname, '../bugs'),
+      test: { ...test, seed: 1_000_000 } as Test,
+    }),
+  );

@@ -7,7 +7,7 @@ start({
   queue: () => serve({ poll: () => null }),
   async worker() {
     setInterval(() => {}, 60_000);
-    for (let failures = 0; failures < 10; ) {
+    for (let failures = 0; failures < 10;) {
       failures = await call('queue/poll').then(
         () => 0,
         () => failures + 1,
