@@ -1,6 +1,6 @@
 /** The violating run of a trace, ready to be shrunk. */
 import type { Violation } from '../engine/index.ts';
-import type { TimedFault } from '../faults/index.ts';
+import type { ReleasedFault, TimedFault } from '../faults/index.ts';
 import { UsageError } from '../io/index.ts';
 import { catalogue } from '../registry/index.ts';
 import { openAsWritten, subjectOf, type Subject } from '../run/index.ts';
@@ -44,7 +44,8 @@ function withTimelineApart(written: Subject, seed: string): Pick<Failure, 'subje
   if (schedule.length > 0 || byEvents || written.scenario.slow_nodes === true) return { subject };
   const fixed = entries.flatMap((entry): TimedFault[] => {
     const { at: atUs, for: forUs } = entry;
-    return atUs === undefined ? [] : [{ atUs, fault: faultOf(entry), ...(forUs && { forUs }) }];
+    const fault = faultOf(entry) as ReleasedFault;
+    return atUs === undefined ? [] : [{ atUs, fault, ...(forUs && { forUs }) }];
   });
   if (fixed.length < entries.length) return { subject };
   const faults = [...fixed, ...drawnTimeline(written, seed)];

@@ -4,7 +4,7 @@ import type { Failure } from './failure.ts';
 import { Replayer } from './shrink/replay.ts';
 import { settlerOf } from './target.ts';
 
-/** The run fails with an outage of `failsUs`. `passesUs` is 0 if no shorter one was seen to pass. */
+/** The run fails with an outage of `failsUs`. `passesUs` is 0 if none was seen to pass. */
 export interface Outage {
   readonly failsUs: number;
   readonly passesUs: number;

@@ -4,7 +4,7 @@
  * inside a handshake, between two writes, just before a timer. Every kind of event gets about the
  * same share, so heartbeats do not crowd out rare events. After a fault all kinds count as new,
  * which aims the next fault at the recovery. In every other run, a fault also hits the moment at
- * which a `sometimes` rule becomes true. Some runs of programs aim nearly all their faults at writes.
+ * which a `sometimes` rule becomes true. Some runs of programs aim most faults at writes.
  */
 import { EventKind, mix, mixString, payloadType, takeSteps } from '../../engine/index.ts';
 import type { PendingEvent, World } from '../../engine/index.ts';
@@ -23,7 +23,8 @@ import {
 } from '../../faults/index.ts';
 import type { Draw, FaultName, TimedFault } from '../../faults/index.ts';
 import { UnderSearch } from '../search-strategy.ts';
-import { inOrder, overtime, runUntil, SLICE, timedStrategy, type Setting } from './timed.ts';
+import type { Setting } from './setting.ts';
+import { inOrder, overtime, runUntil, SLICE, timedStrategy } from './timed.ts';
 import { Writes } from './writes.ts';
 
 export const aimed = timedStrategy(

@@ -7,7 +7,7 @@ import { entriesAt, hitsOneNode, pick, replicasOf } from '../../faults/index.ts'
 import type { Draw, FaultModel, FaultName, TimedFault } from '../../faults/index.ts';
 import type { Played, RunTimeline, Watch } from '../search-strategy.ts';
 import { SHORT_US, shapeOf } from '../shapes.ts';
-import type { Setting } from './timed.ts';
+import type { Setting } from './setting.ts';
 
 /** One run. Every call plays it anew, with the same result. */
 type Play = (watch?: Watch) => Generator<void, Played, void>;

@@ -26,25 +26,8 @@ import {
 } from '../search-strategy.ts';
 import { isLeaderless } from '../bounds.ts';
 import { Rng } from '../rng.ts';
-import type { Scope } from '../scope.ts';
+import type { Setting } from './setting.ts';
 import { playShaped, type Player } from './shaped.ts';
-
-/** The parameters of a timed run that are known before its world is created. */
-export interface Setting {
-  readonly model: FaultModel;
-  readonly nodes: readonly string[];
-  readonly durationUs: number;
-  readonly maxEvents: number;
-  /** Something must come true after the faults, so every run needs its full duration. */
-  readonly needsEnd: boolean;
-  readonly variesShape: boolean;
-  readonly isWrite: Scope['isWrite'];
-  readonly aimsAtWrites?: boolean;
-  /** The run has this many short faults. */
-  readonly repeats?: number;
-  /** Generates scripted requests, for a world without clients. */
-  drawRequests(withinUs: number, draw: Draw): TimedFault[];
-}
 
 export interface TimedRun {
   readonly context: SearchContext;

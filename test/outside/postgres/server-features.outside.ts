@@ -155,7 +155,8 @@ describe.skipIf(!hasServer).each(versions)('the real server %o', (version) => {
       initScriptOf({ file: 'init.sql', text: script }, { NOTE: "it's" }, new Findings()),
     ];
     const text = `
-      const ask = async (database, sql) => log(await (await connect({ user: 'shop', database }))(sql));
+      const ask = async (database, sql) =>
+        log(await (await connect({ user: 'shop', database }))(sql));
       await ask('shop', "SELECT *, one(), current_setting('work_mem') FROM t");
       await ask('tests', "SELECT t.*, tableowner FROM t, pg_tables WHERE tablename = 't'");
       await ask('postgres', 'TABLE t');`;

@@ -11,7 +11,7 @@ const GIVING_UP_US = 10_000_000;
 
 /**
  * Under a supervisor, a deliberate exit is a way to recover, and so is failing to start while a
- * dependency is down, or giving up in a long outage. Any other uncaught error is not.
+ * dependency is down, or giving up in a long outage. Other uncaught errors are not.
  */
 class NoExit extends ServiceMonitor {
   get judged(): boolean {
