@@ -16,7 +16,7 @@ const F = {
   DUPFD: 0, GETFD: 1, SETFD: 2, GETFL: 3, SETFL: 4, DUPFD_CLOEXEC: 1030, GETPIPE_SZ: 1032,
 };
 const IOCTL = { FIONREAD: 0x541b, FIONBIO: 0x5421, FIONCLEX: 0x5450, FIOCLEX: 0x5451 };
-const [SIOCGIFCONF, CLOSE_RANGE_CLOEXEC] = [0x8912, 4];
+const [SIOCGIFCONF, SIOCETHTOOL, CLOSE_RANGE_CLOEXEC] = [0x8912, 0x8946, 4];
 /** The second byte of the requests for terminals. */
 const TERMINAL = 0x54;
 const [CHANGEABLE_FLAGS, MOST_PARTS] = [O.NONBLOCK | O.APPEND | O.DIRECT, 1024];
@@ -193,6 +193,8 @@ export const descriptorCalls = {
       return control(thread, descriptor, F.SETFD, Number(request === IOCTL.FIOCLEX));
     if (request === IOCTL.FIONREAD) return give(thread, address, ints(unread(thread, file)));
     // Only netlink lists interfaces. libuuid asks in this way, and then draws an address.
+    // As for a virtual interface. MongoDB asks for its statistics.
+    if (request === SIOCETHTOOL && file instanceof Socket) return E.OPNOTSUPP;
     if (request === SIOCGIFCONF && file instanceof Socket) return give(thread, address, ints(0));
     if (((request >> 8) & 0xff) === TERMINAL) return E.NOTTY;
     return notModelled(`request 0x${(request >>> 0).toString(16)} of the system call ioctl`);

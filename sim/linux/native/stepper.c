@@ -197,7 +197,7 @@ static int emulate_rdtsc(greg_t *r) {
 // A thread that computes for long is single-stepped for a while. If its registers at each step of a loop repeat
 // from round to round, it only waits for another thread. A round may pass that address several times, as when it takes
 // two locks. Stopping it at the least of those states is the same whenever the watch began, so runs stay deterministic.
-enum { WATCHED_STEPS_PER_TICK = 400, EQUAL_ROUNDS = 8, MOST_VISITS = 12 };
+enum { FIRST_WATCHED_STEPS = 1000, WATCHED_STEPS_PER_TICK = 40, EQUAL_ROUNDS = 8, MOST_VISITS = 12 };
 static struct { long steps_left, rounds, visits; unsigned long lowest, least, round, last_round; } watch;
 
 static int is_spinning(const greg_t *r, const long *fpu) {
@@ -226,9 +226,10 @@ static long on_tick(greg_t *r) {
   if (REAL(poll, &channel, 1, 0) > 0) leave(); // The driver has died.
   REAL(getrusage, RUSAGE_SELF, &usage, 0);
   if (usage.ru_maxrss > settings.most_kilobytes) return OUT_OF_MEMORY;
+  if (watch.steps_left > 0) return 0; // Single steps are slow, and are not the program's time.
   if (++ticks > settings.most_ticks) return STUCK;
   if (ticks > 1 && (ticks & (ticks - 1)) == 0) {
-    watch.steps_left = WATCHED_STEPS_PER_TICK * ticks, watch.lowest = -1; // A round may be long.
+    watch.steps_left = FIRST_WATCHED_STEPS + WATCHED_STEPS_PER_TICK * ticks, watch.lowest = -1; // A round may be long.
     r[REG_EFL] |= TRAP_FLAG;
   }
   return 0;
