@@ -33,7 +33,7 @@ export class Startup {
       const { ready, after } = this.roleAt(index);
       if (stateAt(world, index)?.phase !== 'waiting' || timers.size > 0) continue;
       const isDue = !unready.some((i) => after.includes(this.specs[i]?.program ?? ''));
-      if (ready === 'client' ? isReady : isDue) arm(world, index, 'begin', 0);
+      if (ready === 'client' ? isReady : isDue) this.begin(world, index);
       if (ready === 'client' && isReady && quietUs !== undefined)
         arm(world, index, 'quiet', lastsUs);
     }
@@ -51,6 +51,16 @@ export class Startup {
         : [whyNotReady(this.specs[i] as NodeSpec, state, world)];
     });
     throw new NotSimulatedError(causes.join('\n'), 'not-started');
+  }
+
+  private begin(world: World, index: number): void {
+    arm(world, index, 'begin', 0);
+    if (this.specs[index]?.versions[0]?.isStandIn === true) return;
+    // From here on the runs differ, so this is where the snapshots of real servers are taken.
+    for (const [i, { role }] of this.specs.entries()) {
+      if (role?.server !== undefined && stateAt(world, i)?.phase === 'ready')
+        (world.own(i).state as ProgramState).life.endStartup?.();
+    }
   }
 
   /** The indexes of the nodes that are not ready. */
