@@ -8,8 +8,8 @@ programs:
     count: 3
     options:
       # The default timeout of ten seconds needs longer runs.
-      settings: { electionTimeoutMillis: 1500, heartbeatIntervalMillis: 500 }
+      settings: { electionTimeoutMillis: 1000, heartbeatIntervalMillis: 300 }
   app: { run: ./clients/mongodb-counter.ts, env: { W: majority } }
 always: ./clients/rules.ts
 faults: { partition: [db] }
-duration: 10s
+duration: 6s

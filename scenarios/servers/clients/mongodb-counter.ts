@@ -3,7 +3,7 @@ import { setTimeout as sleep } from 'node:timers/promises';
 import { MongoClient } from 'mongodb';
 import { observe } from 'schism/observe';
 
-const options = `replicaSet=rs0&w=${process.env['W']}&heartbeatFrequencyMS=500&socketTimeoutMS=1500`;
+const options = `w=${process.env['W']}&heartbeatFrequencyMS=500&socketTimeoutMS=1000`;
 const client = new MongoClient(`mongodb://db-1,db-2,db-3/app?${options}`);
 const counters = client.db().collection<{ _id: string; last: number }>('counters');
 const booked: number[] = [];
@@ -17,5 +17,5 @@ async function book(): Promise<void> {
 
 for (;;) {
   await book().catch(() => {});
-  await sleep(700);
+  await sleep(400);
 }

@@ -2,6 +2,8 @@
 import { HttpStream } from './http-stream.ts';
 import { headAndBody, isUpgrade, readHttp } from './http.ts';
 import { Http2Stream, opensHttp2 } from './http2-stream.ts';
+import { MongodbStream, opensMongodb } from './mongodb-stream.ts';
+import { MysqlStream, opensMysql } from './mysql-stream.ts';
 import type { BinaryText } from './payload.ts';
 import { PlainStream } from './plain-stream.ts';
 import { opensPostgres, PostgresStream } from './postgres-stream.ts';
@@ -70,9 +72,11 @@ export class StreamDecoder {
 function streamOf(
   data: string,
   up: boolean,
-): Http2Stream | PostgresStream | S3Stream | SmtpStream | null {
+): Http2Stream | MongodbStream | MysqlStream | PostgresStream | S3Stream | SmtpStream | null {
+  if (!up && opensMysql(data)) return new MysqlStream();
   if (!up) return opensSmtp(data) ? new SmtpStream() : null;
   if (opensHttp2(data)) return new Http2Stream();
+  if (opensMongodb(data)) return new MongodbStream();
   if (opensPostgres(data)) return new PostgresStream();
   return opensS3(data) ? new S3Stream() : null;
 }

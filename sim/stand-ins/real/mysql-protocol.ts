@@ -10,7 +10,7 @@ export const CLIENT = {
   WITH_DB: 8, COMPRESS: 0x20, PROTOCOL_41: 0x200, SSL: 0x800, SECURE: 0x8000, PLUGIN_AUTH: 0x8_0000,
   DEPRECATE_EOF: 0x100_0000,
 };
-const [UTF8MB4, BINARY, HEADER, LONGEST_EOF] = [45, 63, 4, 8];
+const [UTF8MB4, BINARY, HEADER, LONGEST_PACKET] = [45, 63, 4, 0xff_ffff];
 /** The codes of column types. */
 const TYPES = { number: [1, 2, 3, 4, 5, 8, 9, 13], time: [7, 10, 12], json: 245, decimal: 246 };
 
@@ -54,7 +54,9 @@ export class Fields {
   number(): number {
     const first = this.packet[this.at++] ?? 0;
     if (first <= NULL) return first;
-    const size = [2, 3, 8][first - NULL - 1] ?? 0;
+    return this.integer([2, 3, 8][first - NULL - 1] ?? 0);
+  }
+  integer(size: number): number {
     return this.take(size).reduceRight((sum, byte) => sum * 256 + byte, 0);
   }
   bytes(): Buffer | null {
@@ -67,7 +69,7 @@ export class Fields {
   }
 }
 
-const isEnd = (packet: Buffer) => packet[0] === EOF && packet.length <= LONGEST_EOF;
+const isEnd = (packet: Buffer) => packet[0] === EOF && packet.length < LONGEST_PACKET;
 
 /** The packets of the rows; null until they have ended. An EOF packet may also precede them. */
 function rowPackets(packets: readonly Buffer[], hasFirstEof: boolean): Buffer[] | null {
@@ -127,8 +129,16 @@ function valueOf(bytes: Buffer | null, { type, isBinary }: Column): unknown {
   const text = bytes.toString();
   if (TYPES.number.includes(type)) return Number(text);
   if (TYPES.time.includes(type)) return new Date(`${text.replace(' ', 'T')}Z`);
-  if (type === TYPES.json) return JSON.parse(text);
+  if (type === TYPES.json) return jsonIn(text);
   return isBinary && type > TYPES.decimal ? bytes : text;
+}
+
+function jsonIn(text: string): unknown {
+  try {
+    return JSON.parse(text);
+  } catch {
+    return text;
+  }
 }
 
 function literalOf(value: unknown): string {
