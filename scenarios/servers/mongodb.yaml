@@ -10,7 +10,8 @@ programs:
     options:
       # The default timeout of ten seconds needs longer runs.
       settings: { electionTimeoutMillis: 1000, heartbeatIntervalMillis: 300 }
-  app: { run: ./clients/mongodb-counter.ts, env: { W: '1' } }
+  app: { run: ./clients/mongodb-service.ts, ready: { port: 3000 }, env: { W: '1' } }
+client: ./clients/book.ts
 always: ./clients/rules.ts
 faults: { partition: [db] }
 duration: 6s

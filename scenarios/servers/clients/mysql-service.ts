@@ -1,12 +1,10 @@
-/** An HTTP service that gives out numbers. It reads and writes its counter in one transaction. */
-import { createServer } from 'node:http';
+/** Reads and writes a counter in MariaDB, in one transaction. */
 import { createPool, type RowDataPacket } from 'mysql2/promise';
-import { observe } from 'schism/observe';
+import { serveNumbers } from './numbers.ts';
 
 const pool = createPool({ host: 'db', user: 'app', password: 'secret', database: 'app' });
-const booked: number[] = [];
 
-async function book(): Promise<number> {
+serveNumbers(async () => {
   const db = await pool.getConnection();
   try {
     await db.beginTransaction();
@@ -21,11 +19,4 @@ async function book(): Promise<number> {
   } finally {
     db.release();
   }
-}
-
-createServer(async (_request, response) => {
-  const number = await book().catch(() => null);
-  if (number !== null) booked.push(number);
-  observe({ booked });
-  response.writeHead(number === null ? 503 : 201).end(String(number));
-}).listen(3000);
+});

@@ -70,7 +70,7 @@ function bodyOf(message: Buffer): Document {
   let [body, sequences]: [Document, Document] = [{}, {}];
   try {
     // A checksum may follow the sections.
-    for (let at = HEADER + 4; at + 5 < message.length; ) {
+    for (let at = HEADER + 4; at + 5 < message.length;) {
       const end = at + 1 + Math.max(message.readInt32LE(at + 1), 5);
       if (message[at] === 0) body = documentAt(at + 1);
       else {

@@ -110,9 +110,11 @@ function binaryValues(fields: Fields, types: readonly number[], nulls: Buffer, f
     const bit = firstBit + i;
     if ((((nulls[bit >> 3] ?? 0) >> (bit & 7)) & 1) === 1) return null;
     const size = INTEGERS[type] ?? (type === FLOAT ? 4 : type === DOUBLE ? 8 : 0);
-    if (size === 0) return TIMES.includes(type) ? fields.bytes() && '(time)' : String(fields.bytes());
+    if (size === 0)
+      return TIMES.includes(type) ? fields.bytes() && '(time)' : String(fields.bytes());
     const bytes = Buffer.concat([fields.take(size)], 8);
-    if (type === FLOAT || type === DOUBLE) return size === 4 ? bytes.readFloatLE() : bytes.readDoubleLE();
+    if (type === FLOAT || type === DOUBLE)
+      return size === 4 ? bytes.readFloatLE() : bytes.readDoubleLE();
     return Number(BigInt.asIntN(8 * size, bytes.readBigUInt64LE()));
   });
 }
