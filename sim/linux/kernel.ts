@@ -91,6 +91,8 @@ export interface Process {
   /** The soft and the hard limit of each resource; -1 is none. */
   limits: Readonly<Record<number, readonly [number, number]>>;
   signalsRaised: number;
+  /** The descriptor of its last `epoll_wait`. */
+  lastEpoll?: number;
 }
 
 export interface Thread {

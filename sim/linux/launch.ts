@@ -28,7 +28,10 @@ const AHEAD: Readonly<Record<string, readonly Ahead[]>> = {
   clock_nanosleep: [[3, 16]], rt_sigprocmask: [[2, 8]], rt_sigaction: [[2, 32]],
   sigaltstack: [[1, 24]], epoll_ctl: [[4, 12]], writev: [[2, 128]], poll: [[1, 64]],
   openat: [[2, PATH]], newfstatat: [[2, PATH]], stat: [[1, PATH]], readlink: [[1, PATH]],
-  access: [[1, PATH]],
+  access: [[1, PATH]], pwrite64: [[2, 16_384, 3]], sendto: [[2, 16_384, 3], [5, 128, 6]],
+  recvfrom: [[6, 4]], sendmsg: [[2, 56]], recvmsg: [[2, 56]], readv: [[2, 128]], accept4: [[3, 4]],
+  connect: [[2, 128, 3]], setsockopt: [[4, 16, 5]], getsockopt: [[5, 4]], getsockname: [[3, 4]],
+  getpeername: [[3, 4]],
 };
 
 function settings(): Buffer {

@@ -101,7 +101,10 @@ export class NodeCache {
     const { callsHash: calls, disk, world: outputs, hostFiles } = machine.kernel;
     const earlier = before?.disk ?? start.options.disk;
     const step: Step = {
-      ...cause,
+      // A spread is slow here.
+      input: cause.input,
+      moment: cause.moment,
+      options: cause.options,
       before,
       number: (before?.number ?? 0) + 1,
       outputs,

@@ -6,6 +6,7 @@ import { endProcess } from './calls/processes.ts';
 import { deliverSignal, raiseFault } from './calls/signals.ts';
 import { stackOf } from './ending.ts';
 import { CallError, notModelled } from './errors.ts';
+import { quietEpoll } from './files/epoll.ts';
 import { collectStores } from './files/mappings.ts';
 import { isMonitor, wakeMonitors } from './go-monitor.ts';
 import { draw, finish, WAITS, type Kernel, type Result, type Thread } from './kernel.ts';
@@ -105,7 +106,7 @@ function advance(thread: Thread): void {
     SLOWEST_CALL,
   );
   const before = call[0];
-  kernel.now = process.memory.run(thread.slot, kernel.now, kernel.wallOffset, call) + slowness;
+  kernel.now = process.memory.run(thread.slot, kernel.now, kernel.wallOffset, call, quietEpoll(process)) + slowness;
   const [what = 0, code = 0, address = 0, instruction = 0] = call;
   if (what !== before) thread.polls = 0;
   hashCall(thread);

@@ -174,8 +174,8 @@ export class Stepper {
    * Runs a thread until it stops. `into` receives the reason and six values. Returns the time,
    * which each reading of a clock has advanced.
    */
-  run(slot: number, now: number, wallOffset: number, into: number[]): number {
-    this.command(RUN, slot, now, wallOffset);
+  run(slot: number, now: number, wallOffset: number, into: number[], quietEpoll = -1): number {
+    this.command(RUN, slot, now, wallOffset, quietEpoll);
     const what = this.receive();
     into[0] = what;
     for (let i = 1; i < NOW; i++) into[i] = reported(i);

@@ -20,6 +20,7 @@ class EventFile extends BaseFile {
     if (this.count === 0n) return E.AGAIN;
     const bytes = Buffer.allocUnsafe(8);
     bytes.writeBigUInt64LE(this.isSemaphore ? 1n : this.count);
+    if (this.count === LARGEST) this.notify(kernel);
     this.count -= bytes.readBigUInt64LE();
     // A writer may wait for room.
     kernel.hasChanged = true;

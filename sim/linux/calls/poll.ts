@@ -1,11 +1,11 @@
 /** Waiting for several descriptors: `poll`, `select` and epoll. */
-import { E, ints, MICROSECOND, MILLISECOND, O, POLL } from '../abi.ts';
+import { E, MICROSECOND, MILLISECOND, O, POLL } from '../abi.ts';
 import { fail } from '../errors.ts';
 import { DiskFile } from '../files/disk-file.ts';
+import { ALWAYS, Epoll, EVENT_SIZE } from '../files/epoll.ts';
 import { TextFile } from '../files/made-up.ts';
 import {
   addDescriptor,
-  BaseFile,
   expectFlags,
   fileOf,
   MOST_DESCRIPTORS,
@@ -15,7 +15,6 @@ import {
   wait,
   WAITS,
   type Calls,
-  type OpenFile,
   type Result,
   type Thread,
 } from '../kernel.ts';
@@ -24,44 +23,8 @@ import { maskDuringWait } from './signals.ts';
 import { readDuration, timeBytes } from './time.ts';
 
 const [ADD, DELETE, MODIFY] = [1, 2, 3];
-const [ONESHOT, EDGE, EVENT_SIZE] = [1 << 30, 1 << 31, 12];
-const ALWAYS = POLL.ERR | POLL.HUP;
 /** The events that make a descriptor ready in each set of `select`. */
 const SELECTED = [POLL.IN | ALWAYS, POLL.OUT | POLL.ERR, 0];
-
-interface Watch {
-  readonly file: OpenFile;
-  readonly events: number;
-  readonly data: Buffer;
-  /** The file's `edges` when it was last reported. */
-  reported: number;
-  isSpent: boolean;
-}
-
-/** An epoll has an edge whenever one of its files has. */
-const edgesOf = (file: OpenFile): number =>
-  file instanceof Epoll
-    ? [...file.watches.values()].reduce((sum, watch) => sum + edgesOf(watch.file), file.edges)
-    : file.edges;
-
-function eventsOf({ file, events, reported, isSpent }: Watch): number {
-  if (isSpent || file.users === 0 || ((events & EDGE) !== 0 && reported === edgesOf(file)))
-    return 0;
-  return file.readiness() & (events | ALWAYS);
-}
-
-class Epoll extends BaseFile {
-  readonly watches = new Map<number, Watch>();
-
-  reaches(other: OpenFile): boolean {
-    return [...this.watches.values()].some(
-      ({ file }) => file === other || (file instanceof Epoll && file.reaches(other)),
-    );
-  }
-  override readiness(): number {
-    return [...this.watches.values()].some((watch) => eventsOf(watch) !== 0) ? POLL.IN : 0;
-  }
-}
 
 function epollOf(thread: Thread, descriptor: number): Epoll {
   const file = fileOf(thread, descriptor);
@@ -90,21 +53,10 @@ function epollWait(
   mask = 0,
 ): Result {
   if ((most | 0) <= 0) return E.INVAL;
-  let count = 0;
-  const { watches } = epollOf(thread, descriptor);
-  for (const [target, watch] of watches) {
-    const events = eventsOf(watch);
-    if (events === 0) continue;
-    give(thread, to + EVENT_SIZE * count++, Buffer.concat([ints(events), watch.data]));
-    watch.reported = edgesOf(watch.file);
-    watch.isSpent = (watch.events & ONESHOT) !== 0;
-    if (count < (most | 0)) continue;
-    // The others come first next time.
-    watches.delete(target);
-    watches.set(target, watch);
-    break;
-  }
-  return waitUnless(count, thread, timeout, mask);
+  const events = epollOf(thread, descriptor).collect(most | 0);
+  thread.process.lastEpoll = descriptor | 0;
+  if (events.length > 0) give(thread, to, events);
+  return waitUnless(events.length / EVENT_SIZE, thread, timeout, mask);
 }
 
 function poll(thread: Thread, address: number, count: number, timeout: number, mask = 0): Result {
@@ -182,18 +134,9 @@ export const pollCalls = {
     if (![ADD, DELETE, MODIFY].includes(operation | 0)) return E.INVAL;
     const isWatched = watches.get(target | 0)?.file === file;
     if (isWatched === ((operation | 0) === ADD)) return isWatched ? E.EXIST : E.NOENT;
-    if ((operation | 0) === DELETE) watches.delete(target | 0);
-    else {
-      const bytes = thread.process.memory.read(event, EVENT_SIZE);
-      watches.set(target | 0, {
-        file,
-        events: bytes.readInt32LE(),
-        data: bytes.subarray(4),
-        reported: -1,
-        isSpent: false,
-      });
-      epoll.notify(thread.kernel);
-    }
+    const wanted = (operation | 0) === DELETE ? null : thread.process.memory.read(event, EVENT_SIZE);
+    epoll.remove(target | 0);
+    if (wanted !== null) epoll.add(thread.kernel, target | 0, file, wanted);
     return 0;
   },
   epoll_wait: (thread, descriptor, to, most, ms) =>

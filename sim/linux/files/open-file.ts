@@ -7,10 +7,16 @@ export const [MOST_DESCRIPTORS, RLIMIT_NOFILE] = [16_384, 7];
 
 export const descriptorLimit = ({ limits }: Process): number => limits[RLIMIT_NOFILE]?.[0] ?? 0;
 
+/** A watch of an epoll. `notify` puts it back among those that are awake. */
+export interface Sleeper {
+  readonly awake: Set<Sleeper>;
+}
+
 export class BaseFile implements OpenFile {
   flags: number;
   users = 0;
   edges = 0;
+  readonly sleepers = new Set<Sleeper>();
 
   constructor(flags: number = O.RDWR) {
     this.flags = flags & ~(O.CLOEXEC | O.CREAT | O.EXCL | O.TRUNC);
@@ -29,10 +35,17 @@ export class BaseFile implements OpenFile {
   }
   close(_kernel: Kernel): void {}
 
+  /** Whether it calls `notify` whenever it becomes ready. */
+  get notifies(): boolean {
+    return true;
+  }
   /** Wakes the threads that wait for it. */
   notify(kernel: Kernel): void {
     this.edges++;
     kernel.hasChanged = true;
+    if (this.sleepers.size === 0) return;
+    for (const sleeper of this.sleepers) sleeper.awake.add(sleeper);
+    this.sleepers.clear();
   }
 }
 

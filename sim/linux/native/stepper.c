@@ -2,7 +2,7 @@
 //
 // A seccomp filter turns the program's system calls into SIGSYS. The handler saves the registers, reports to the
 // driver, obeys its commands, and returns into whichever thread the driver names. So all threads of the program share
-// one real thread, and fork copies them all. The stepper does not know what any call means.
+// one real thread, and fork copies them all. The stepper knows the meaning of one call only: see `is_idle_poll`.
 //
 // There is no C library, because the thread pointer and the address space belong to the program.
 #define _GNU_SOURCE
@@ -26,7 +26,8 @@ enum { WRITE, READ, CALL, FORK, RESULT, RUN };
 enum { GAVE_WAY = -100, STUCK = -101, SPINNING = -102, OUT_OF_MEMORY = -103 };
 enum { MOST_THREADS = 1024, CALL_NUMBERS = 512, MOST_READ = 32768, EPOCH = 1767225600 };
 
-enum { SECOND = 1000000000, CLOCK_READ_NS = 100, CLOCK_READS_PER_TURN = 200, LOWEST_ADDRESS = 65536, EFAULT = 14 };
+enum { SECOND = 1000000000, CALL_NS = 1000, CLOCK_READ_NS = 100, CLOCK_READS_PER_TURN = 200 };
+enum { LOWEST_ADDRESS = 65536, EFAULT = 14 };
 enum { TICK_US = 4000, TRAP_FLAG = 0x100, RESUME_FLAG = 0x10000, ARITHMETIC_FLAGS = 0xcd5, SA_RESTORER = 0x04000000 };
 // Where the kernel notes the size of the XSAVE area in a signal frame.
 enum { XSAVE_SIZE_AT = 468 };
@@ -45,7 +46,7 @@ static struct {
 } settings;
 
 static struct { long what, values[6], now, lengths[2]; char bytes[MOST_READ]; } report;
-static long now, wall_offset, clock_reads_left, thread_pointer, ticks, has_write_failed;
+static long now, wall_offset, clock_reads_left, thread_pointer, ticks, has_write_failed, quiet_epoll;
 static char scratch[8192], signal_stack[65536];
 
 #define HIDDEN __attribute__((visibility("hidden")))
@@ -149,7 +150,7 @@ static void obey(void) {
       has_write_failed = 0;
       break;
     case RUN:
-      current = threads + given[0], now = given[1], wall_offset = given[2];
+      current = threads + given[0], now = given[1], wall_offset = given[2], quiet_epoll = given[3];
       clock_reads_left = CLOCK_READS_PER_TURN, has_write_failed = 0;
       return;
     }
@@ -247,6 +248,12 @@ static long classify(int signal, const siginfo_t *info, greg_t *r, const long *f
   return -signal;
 }
 
+// Event loops poll without waiting before they wait. The driver names an epoll that has no event, which saves a report.
+static int is_idle_poll(long what, const greg_t *r) {
+  return what == SYS_epoll_pwait && quiet_epoll >= 0 && (int)r[REG_RDI] == quiet_epoll && (int)r[REG_RDX] > 0 &&
+         (int)r[REG_R10] == 0 && r[REG_R8] == 0;
+}
+
 static void on_signal(int signal, siginfo_t *info, ucontext_t *context) {
   greg_t *r = context->uc_mcontext.gregs;
   char *fpu = (char *)context->uc_mcontext.fpregs;
@@ -261,6 +268,10 @@ static void on_signal(int signal, siginfo_t *info, ucontext_t *context) {
   r[REG_EFL] &= ~(TRAP_FLAG | RESUME_FLAG);
   r[REG_TRAPNO] = r[REG_ERR] = r[REG_CR2] = r[REG_OLDMASK] = 0;
   if (signal == SIGSYS) r[REG_R11] = r[REG_EFL];
+  if (signal == SIGSYS && is_idle_poll(what, r)) {
+    r[REG_RAX] = ticks = watch.steps_left = 0, quiet_epoll = -1, now += CALL_NS;
+    return;
+  }
   unsigned fpu_size = *(unsigned *)(fpu + XSAVE_SIZE_AT);
   if (fpu_size > sizeof current->fpu) leave();
   copy(current->registers, r, sizeof current->registers);

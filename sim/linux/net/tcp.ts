@@ -90,6 +90,7 @@ export class TcpSocket extends InetSocket implements LinkEnd {
     if (this.own === null) this.local = { host: this.wildcard, port: 0 };
     this.isDialling = this.hasFailed = this.hasFin = this.isReadShut = this.isWriteShut = false;
     this.size = this.queue.length = 0;
+    this.notify(kernel);
     return 0;
   }
   override onOption(): void {

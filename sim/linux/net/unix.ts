@@ -40,6 +40,10 @@ export class UnixSocket extends Socket {
   private get isDatagram(): boolean {
     return this.type === SOCK.DGRAM;
   }
+  /** The receiver of datagrams does not know the senders that wait for room. */
+  override get notifies(): boolean {
+    return !this.isDatagram;
+  }
   protected override get hasRoom(): boolean {
     return (this.peer?.size ?? 0) <= BUFFER_SIZE / 4;
   }

@@ -35,6 +35,8 @@ export const etcdServer: Server<z.output<typeof etcdOptions>> = {
       `--initial-advertise-peer-urls=http://${host}:${PEER_PORT}`,
       `--initial-cluster=${hosts.map((one) => `${one}=http://${one}:${PEER_PORT}`).join()}`,
     ],
+    // With more, Go wakes an idle thread for each message, which doubles the system calls.
+    env: { GOMAXPROCS: '1' },
     ready: [
       { port: options.port, send: 'GET /health HTTP/1.0\r\n\r\n', expect: /"health":"true"/ },
     ],
