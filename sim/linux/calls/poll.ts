@@ -4,20 +4,8 @@ import { fail } from '../errors.ts';
 import { DiskFile } from '../files/disk-file.ts';
 import { ALWAYS, Epoll, EVENT_SIZE } from '../files/epoll.ts';
 import { TextFile } from '../files/made-up.ts';
-import {
-  addDescriptor,
-  expectFlags,
-  fileOf,
-  MOST_DESCRIPTORS,
-} from '../files/open-file.ts';
-import {
-  give,
-  wait,
-  WAITS,
-  type Calls,
-  type Result,
-  type Thread,
-} from '../kernel.ts';
+import { addDescriptor, expectFlags, fileOf, MOST_DESCRIPTORS } from '../files/open-file.ts';
+import { give, wait, WAITS, type Calls, type Result, type Thread } from '../kernel.ts';
 import { pollDelay } from './descriptors.ts';
 import { maskDuringWait } from './signals.ts';
 import { readDuration, timeBytes } from './time.ts';
@@ -134,7 +122,8 @@ export const pollCalls = {
     if (![ADD, DELETE, MODIFY].includes(operation | 0)) return E.INVAL;
     const isWatched = watches.get(target | 0)?.file === file;
     if (isWatched === ((operation | 0) === ADD)) return isWatched ? E.EXIST : E.NOENT;
-    const wanted = (operation | 0) === DELETE ? null : thread.process.memory.read(event, EVENT_SIZE);
+    const wanted =
+      (operation | 0) === DELETE ? null : thread.process.memory.read(event, EVENT_SIZE);
     epoll.remove(target | 0);
     if (wanted !== null) epoll.add(thread.kernel, target | 0, file, wanted);
     return 0;
