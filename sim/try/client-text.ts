@@ -62,25 +62,28 @@ function clientText(plan: Plan, write: Write): string {
       .map(([name, value]) => `api.headers${member(name)} = ${write(value)};`);
   const names = new Set<string>();
   const written = flows.map((flow) => flowText(flow, names, write));
-  const [only] = written;
-  const choice = `await pick(${written.map(({ choice: one }) => one).join(', ')})();`;
+  const declarations = written.flatMap(({ declaration }) => declaration ?? []);
   const body = [
     `const api = http(${quote(origin)});`,
     ...headerLines(false),
     ...(account === null ? [] : [loginText(account, flows, headerLines(true), write)]),
-    ...written.flatMap(({ declaration }) => (declaration === null ? [] : [`\n${declaration}`])),
-    (written.some(({ declaration }) => declaration !== null) ? '\n' : '') +
-      (written.length === 1 && only !== undefined
-        ? `await ${only.declaration === null ? only.choice.slice('() => '.length) : `${only.choice}()`};`
-        : choice.length <= WIDTH - 4 && !choice.includes('\n')
-          ? choice
-          : `await pick(\n${indented(written.map(({ choice: one }) => one))}\n)();`),
+    ...declarations.map((one) => `\n${one}`),
+    (declarations.length > 0 ? '\n' : '') + pickText(written.map(({ choice }) => choice)),
   ].join('\n');
   const uses = (name: string) => new RegExp(`(?<![\\w.])${name}\\(`).test(body);
   const { fileText, envFile } = READERS;
   const readers = uses('envFile') ? [...fileText, ...envFile] : uses('fileText') ? fileText : [];
   const tools = ['http', 'once', 'pick', 'unique'].filter(uses).join(', ');
   return `async client({ ${tools} }) {\n${indent([...readers, body].join('\n'))}\n}`;
+}
+
+/** Each choice is the name of a function, or an arrow function. */
+function pickText(choices: readonly string[]): string {
+  const [only = ''] = choices;
+  if (choices.length === 1) return `await ${only.startsWith('(') ? only.slice(6) : `${only}()`};`;
+  const line = `await pick(${choices.join(', ')})();`;
+  const fits = line.length <= WIDTH - 4 && !line.includes('\n');
+  return fits ? line : `await pick(\n${indented(choices)}\n)();`;
 }
 
 function loginText(account: Account, flows: readonly Flow[], headers: string[], write: Write) {
@@ -149,7 +152,8 @@ function freeName(stem: string, taken: Set<string>): string {
 function callText(head: string, { step, how }: Action, write: Write): string {
   const { method, path, body, isForm, headers } = step;
   const isShort = how === 'send' && /^(?:GET|POST|PUT|PATCH|DELETE)$/.test(method);
-  const start = `${head}api.${isShort ? `${method.toLowerCase()}(` : `${how}(${quote(method)}, `}${write(path)}`;
+  const call = isShort ? `${method.toLowerCase()}(` : `${how}(${quote(method)}, `;
+  const start = `${head}api.${call}${write(path)}`;
   const last = headers === undefined ? '' : `, ${literal(headers, Infinity, write)}`;
   const room = WIDTH - 10 - start.length - last.length;
   const content =

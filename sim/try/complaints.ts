@@ -28,10 +28,10 @@ const LIST = String.raw`((?:\w{1,40}(?:,? and |, ?| or |/)){0,8}\w{1,40})`;
 /** Messages that people write: "Title and text are required", "Missing fields: a, b". */
 const LISTS = [
   `(?:^|: )${LIST}(?: fields?)? (?:(?:is|are) )?(?:a )?(?:required|missing)`,
-  `(?:missing|provide)(?: an?| the)?(?: required| valid)?(?: (?:field|param|propert)\\w*)?:? ${LIST}`,
+  `(?:missing|provide)(?: an?| the)?(?: required| valid)?(?: (?:field|param)\\w*)?:? ${LIST}`,
 ].map((source) => new RegExp(source, 'gi'));
 const NO_FIELD =
-  /^(?:fields?|required|missing|all|param\w*|request|it|you|is|are|error|auth\w*|credentials|undefined)$/i;
+  /^(?:fields?|required|missing|all|param\w*|request|it|you|is|are|error|auth\w*|undefined)$/i;
 
 /** `known`: the fields of the request, which a message may just mention. */
 export function complaintsIn(body: unknown, known: readonly (readonly string[])[]): Complaint[] {

@@ -62,7 +62,7 @@ export class Explorer {
     return [...this.results.values()];
   }
 
-  /** The accepted steps whose answers may hold ids: creations, and lists of what was there before. */
+  /** The accepted steps whose answers may hold ids: creations, and lists. */
   private get providers(): Explored[] {
     return [...this.results.values()].filter(
       ({ isAccepted, step, source }) =>
@@ -183,7 +183,8 @@ export class Explorer {
     const noun = nounOf(source.route).replaceAll(/[-_]+(.?)/g, (_, one: string) =>
       one.toUpperCase(),
     );
-    const stem = `${noun.replace(/^./, (one) => one.toLowerCase()) || 'item'}${source.method === 'POST' ? '' : 'List'}`;
+    const word = noun.replace(/^./, (one) => one.toLowerCase()) || 'item';
+    const stem = source.method === 'POST' ? word : `${word}List`;
     const taken = new Set([...RESERVED.split(/\s+/), ...this.names.values()]);
     let name = this.names.get(source) ?? stem;
     for (let n = 2; taken.has(name) && !this.names.has(source); n++) name = `${stem}${n}`;

@@ -142,13 +142,14 @@ function operationArbitrary(
       const filled = path.replaceAll(/\{([^}]*)\}/g, (_, name: string) =>
         encodeURIComponent(Buffer.from(textOf(inPath[name])).toString()),
       );
+      const search = encoded(styled(query, parameters));
       const headers = {
         ...Object.fromEntries(Object.entries(inHead).flatMap(asHeader)),
         ...(body !== null && { 'content-type': body.type }),
       };
       return {
         method,
-        path: `${basePath(document)}${filled}${encoded(styled(query, parameters)).replace(/^(?=.)/, '?')}`,
+        path: `${basePath(document)}${filled}${search && `?${search}`}`,
         ...(Object.keys(headers).length > 0 && { headers }),
         ...(body !== null && {
           body: body.type === FORM ? encoded(fieldsOf(value)) : JSON.stringify(value),

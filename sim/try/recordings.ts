@@ -30,7 +30,8 @@ const ASSET = /\.(?:[cm]?js|css|map|png|jpe?g|gif|svg|ico|webp|woff2?|ttf)$/i;
 const CREDENTIAL = /^(?:authorization|(?:x-)?(?:api-?key|(?:auth-|access-)?token))$/;
 const OF_BROWSER = new RegExp(
   '^(?:sec-|if-|accept|proxy-|upgrade|x-[cx]srf|(?:host|connection|content-length|expect|te|dnt|' +
-    'transfer-encoding|cookie|origin|referer|user-agent|priority|pragma|cache-control|keep-alive)$)',
+    'transfer-encoding|cookie|origin|referer|user-agent|priority|pragma|cache-control|' +
+    'keep-alive)$)',
 );
 
 /** `hosts`: the names under which the service may have been recorded. Throws a `UsageError`. */

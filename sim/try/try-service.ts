@@ -210,7 +210,7 @@ async function work(
 }
 
 async function search(
-  { title, flow }: Stage,
+  { title, flow, weight }: Stage,
   given: { readonly skip: readonly string[] },
   file: string,
   progress: Progress,
@@ -231,7 +231,9 @@ async function search(
     },
     warn() {},
   }).catch((error: unknown) => void report.reasons.push(...reasonsIn(error)));
-  if (tested?.verdict.outcome === 'inconclusive') report.reasons.push(...tested.verdict.reasons);
+  const reasons = tested?.verdict.outcome === 'inconclusive' ? tested.verdict.reasons : [];
+  // A search without faults has little time, and the later ones repeat its requests.
+  report.reasons.push(...reasons.filter(({ code }) => weight > 1 || code !== 'one-run'));
   return tested;
 }
 

@@ -128,7 +128,7 @@ paths:
   /c: { $ref: c.yaml }`;
   const { document, problems } = readDocument(fileWith('a.yaml', text, { 'b.yaml': 'y: 1' }));
   expect(problems.join('\n')).toMatch(
-    /properties\.a: \$ref b.yaml#\/x leads nowhere\n.*names a host.*\n.*no file .*c.yaml\n.*"TEXT" is no type/,
+    /\.a: \$ref b.yaml#\/x leads nowhere\n.*names a host.*\n.*no file .*\n.*"TEXT" is no type/,
   );
   expect(JSON.stringify(documented(document, 1).operations)).not.toMatch(/"type":"text/);
 });

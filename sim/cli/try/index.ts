@@ -49,7 +49,8 @@ const help = helpAfterOptions({
       'no request hangs, and that SIGTERM drops no request in flight. Where it can, it also ' +
       'checks that no confirmed write is lost, and that no duplicate succeeds in a race.',
     'Requests come from the URLs, an OpenAPI document, a recording and the routes of the running ' +
-      'service. Each client signs up and logs in. It contacts no real host, and overwrites no test.',
+      'service. Each client signs up and logs in. It contacts no real host, and ' +
+      'overwrites no test.',
   ],
   exitCodes: {
     0: 'all checks passed',

@@ -18,7 +18,7 @@ export interface Served {
   readonly routes: readonly Route[];
   /** The schemas that those of routes refer to, by `$id`. */
   readonly schemas: Readonly<Record<string, unknown>>;
-  /** What looks like a route in the program's own files, for an application without such a router. */
+  /** What looks like a route in the program's own files, in case its router is unknown. */
   readonly mentioned: readonly string[];
 }
 
@@ -28,8 +28,8 @@ const fieldsOf = (value: unknown) => Object(value) as Fields;
 /** What was added to a router: routes, which may be complete only later, or another router. */
 type Entry = { readonly prefix: string; readonly child: unknown } | (() => Route[]);
 
-const MENTION =
-  /(?:[=!]==?|\bcase|startsWith\(|\b(?:path|url):|\.(?:get|post|put|patch|delete)\()\s*["'`](\/[\w/:{}-]*)["'`]/g;
+const BEFORE_PATH = /[=!]==?|\bcase|startsWith\(|\b(?:path|url):|\.(?:get|post|put|patch|delete)\(/;
+const MENTION = new RegExp(`(?:${BEFORE_PATH.source})\\s*["'\`](/[\\w/:{}-]*)["'\`]`, 'g');
 
 /** Null if the process cannot be replayed, because it does not run in the simulated Node.js. */
 export function findRoutes(life: Process): Served | null {

@@ -1,6 +1,7 @@
 /** Built-in checks for programs that hang: in a call, or in their shutdown. */
 import type { Finding, Invariant, Monitor, NodeView, World } from '../../engine/index.ts';
 import { LEAST_HANG_US, OPERATIONS_END, type Plain, type TallyKey } from '../../engine/index.ts';
+import { stopSignalOf } from '../phases/processes.ts';
 import type { ProgramState } from '../protocol.ts';
 
 const ms = (us: number) => `${Math.round(us / 1000)} ms`;
@@ -138,6 +139,7 @@ interface Stop {
   readonly event: number;
   /** Infinity if this stop is not checked. */
   readonly graceUs: number;
+  readonly signal: string;
 }
 
 class Shutdowns implements Monitor {
@@ -175,7 +177,8 @@ class Shutdowns implements Monitor {
         this.hasExited ||= isLastStopped(world, node);
       if (state?.isStopping !== true || !state.life.isUserCode) return null;
       const { now: at, eventIndex: event } = world;
-      this.set(node, { process: state.life.id, at, event, graceUs: grantedUs(world) });
+      const signal = stopSignalOf(state.life);
+      this.set(node, { process: state.life.id, signal, at, event, graceUs: grantedUs(world) });
       return null;
     }
     if (state?.life.id === stop.process) {
@@ -186,10 +189,10 @@ class Shutdowns implements Monitor {
     const isKilled = world.lastFault?.kind === 'kill' && world.lastFaultAt === world.now;
     this.hasExited ||= world.lastFaultAt < world.now;
     if (!isKilled || world.now !== stop.at + stop.graceUs) return null;
-    const { id } = world.nodes[node] as NodeView;
+    const [{ id }, { signal }] = [world.nodes[node] as NodeView, stop];
     return {
-      message: `${id} did not exit within ${ms(stop.graceUs)} of SIGTERM, and had to be killed`,
-      facts: [{ text: `${id} received SIGTERM at ${ms(stop.at)}`, node: id, event: stop.event }],
+      message: `${id} did not exit within ${ms(stop.graceUs)} of ${signal}, and had to be killed`,
+      facts: [{ text: `${id} received ${signal} at ${ms(stop.at)}`, node: id, event: stop.event }],
     };
   }
 

@@ -24,6 +24,7 @@ interface NodeSpec extends Pick<StartOptions, 'id' | 'env' | 'args' | 'hosts' | 
   readonly role?: Role;
   readonly layout?: readonly Placed[];
   readonly pipe?: unknown;
+  readonly stopSignal?: string | undefined;
   /** Its HTTP requests are read from its connections, because its runtime does not report them. */
   readonly watchesHttp?: boolean;
 }
@@ -96,3 +97,7 @@ export function firstDisk({ role, layout }: NodeSpec): StoredDisk {
   const stored = role?.prepared?.disk?.fork() ?? new StoredDisk();
   return layout === undefined ? stored : new StoredDisk(withLayout(stored.disk, layout));
 }
+
+/** The signal that the fault `stop` sends to this process. */
+export const stopSignalOf = (life: Process | undefined): string =>
+  (life && places.get(life.id)?.spec.stopSignal) ?? 'SIGTERM';

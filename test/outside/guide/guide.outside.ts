@@ -33,10 +33,10 @@ test('try prints what the guide shows, and writes a test that fails at once', as
   expect(failed).toMatch(/no-exit[^]*Found (?:in|on) run 1\b[^]*graceful-shutdown/);
 });
 
-test('the first two fixes make that test pass', async () => {
+test('the first two fixes leave only the race', async () => {
   fix(0);
   fix(1);
-  expect(await project.run('npx --no vitest run api.sim')).toContain('2 passed');
+  expect(await project.run('npx --no vitest run api.sim', 1)).toContain('1 failed | 2 passed');
 });
 
 test('the rule finds the race, and passes after the last two fixes', async () => {

@@ -28,7 +28,8 @@ function outcomeOf(handle: string, client: SimulateOptions['client'] & {}, more 
 
 test('a step runs until it succeeds, and cookies, CSRF tokens and headers are kept', async () => {
   const handle = `if (url === '/login') return ++n === 1 ? send(503) : send(302, {}, {
-      location: '/home', 'set-cookie': ['sid=' + n + '; Path=/', 'a=1; Path=/other', 'b=1; Max-Age=0'] });
+      location: '/home',
+      'set-cookie': ['sid=' + n + '; Path=/', 'a=1; Path=/other', 'b=1; Max-Age=0'] });
     send(200, url === '/home' ? { csrfToken: 'c' } : { headers, text, n });`;
   const outcome = await outcomeOf(
     handle,

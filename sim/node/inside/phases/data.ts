@@ -1,4 +1,4 @@
-/** What a client finds out for the checks of data. sim/programs/checks/service/data.ts judges it. */
+/** What a client finds out for the checks of data, which sim/programs/checks/service judges. */
 
 /** The name of the notes. A test's own names do not have this form. */
 export const DATA_NOTE = 'schism: data';

@@ -1,6 +1,7 @@
 /** The checks for HTTP services that `checks` turns on. They need no rule and no `observe`. */
 import type { Finding, Invariant, NodeView, World } from '../../../engine/index.ts';
 import { SERVICE_CHECKS, type ServiceCheck } from '../../../scenario/index.ts';
+import { stopSignalOf } from '../../phases/processes.ts';
 import { isCalm, isHeldUp, isLastStopped } from '../hangs.ts';
 import { PATIENCE_US, seconds, ServiceMonitor, stateOf } from './monitor.ts';
 import type { Lack, Seen } from './monitor.ts';
@@ -126,8 +127,9 @@ class GracefulShutdown extends ServiceMonitor {
     const lost = requests.find(({ outcome, at }) => outcome === 'dropped' && at < lastFaultAt);
     if (lost === undefined) return null;
     const { text, at, event } = lost;
+    const signal = stopSignalOf(this.processes.get(index)?.life);
     return {
-      message: `${id} drops ${text}, which was in flight when it received SIGTERM`,
+      message: `${id} drops ${text}, which was in flight when it received ${signal}`,
       facts: [{ text: `${id} received ${text} at ${Math.round(at / 1000)} ms`, node: id, event }],
       witness: { node: id, request: text },
     };

@@ -1,0 +1,66 @@
+/** `schism try` logs in to ten correct services, writes, and blames none. It finds their mutants. */
+import { execSync } from 'node:child_process';
+import { cpSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
+import { join } from 'node:path';
+import { afterAll, beforeAll, expect, test } from 'vitest';
+import type { jsonOf } from '../../../sim/cli/try/command.ts';
+import { cli, temporaryFolder } from '../../cli/harness.ts';
+import { amount, isSoak } from '../../helpers/amount.ts';
+
+const [root, folder] = [process.cwd(), temporaryFolder()];
+afterAll(() => process.chdir(root));
+beforeAll(() => {
+  cpSync(join(import.meta.dirname, 'project'), folder, { recursive: true });
+  const flags = '--legacy-peer-deps --ignore-scripts --no-audit --no-fund --prefer-offline';
+  execSync(`npm install ${flags}`, { cwd: folder });
+  process.chdir(folder);
+});
+
+const POSTGRES = 'DATABASE_URL=postgres://postgres@localhost/postgres';
+
+async function tried(file: string, env: string, runs: number, ...flags: string[]) {
+  writeFileSync('.env', env);
+  rmSync('app.sim.test.mjs', { force: true });
+  const budget = ['--seed', '1', '--runs', String(runs), '--time', '1h'];
+  const { out } = await cli(['try', '--json', '--run', file, ...budget, ...flags]);
+  return JSON.parse(out) as ReturnType<typeof jsonOf>;
+}
+
+const door = (word: string) => ['--openapi', 'parcels.yaml', '--login', `POST /door {"word":"${word}"}`];
+const both = 'no-duplicate no-lost-write';
+
+test.each([
+  ['blog.js', 'articles comments users', both, POSTGRES, []],
+  ['catalogue.js', 'offers products users', 'no-duplicate', POSTGRES, []],
+  ['forms.js', 'tasks users', '', POSTGRES, []],
+  ['rooms.js', 'rooms users', both, POSTGRES, []],
+  ['polls.mjs', 'polls users votes', 'no-duplicate', POSTGRES, []],
+  ['tickets.ts', 'tickets users', both, POSTGRES, []],
+  ['links.js', 'links', both, `${POSTGRES}\nAPI_KEY=k3y-of-the-links`, []],
+  ['pastes.js', '', 'no-duplicate', 'REDIS_URL=redis://localhost', []],
+  ['parcels.js', 'parcels', both, POSTGRES, door('sesame')],
+  ['parcels.js', 'parcels', 'no-duplicate', POSTGRES, ['--requests', 'parcels.http']],
+])('%s passes, and writes %s', async (file, tables, checks, env, flags) => {
+  const { findings, doubts, reached, dataChecks } = await tried(file, env, amount(4, 200), ...flags);
+  expect([findings, doubts]).toEqual([[], []]);
+  expect(reached?.tables.toSorted().join(' ')).toBe(tables);
+  expect(reached?.failed.filter(({ statuses }) => statuses[0] !== 403)).toEqual([]);
+  expect(dataChecks.join(' ').replaceAll('service/', '')).toBe(checks);
+  expect(readFileSync('app.sim.test.mjs', 'utf8')).not.toContain('k3y');
+});
+
+test('a vote that is looked for and then inserted counts twice', async () => {
+  const { findings } = await tried('polls.mjs', `${POSTGRES}\nRACES=1`, 4);
+  expect(findings).toMatchObject([{ check: 'service/no-duplicate' }]);
+});
+
+test.runIf(isSoak)('a room whose insert has failed is lost', async () => {
+  const { findings } = await tried('rooms.js', `${POSTGRES}\nLOSES=1`, 200);
+  expect(findings).toMatchObject([{ check: 'service/no-lost-write' }]);
+});
+
+test('a login that fails shows the request, the answer and the flag', async () => {
+  const { doubts, verdict } = await tried('parcels.js', POSTGRES, 2, ...door('please'));
+  expect(doubts[0]).toMatch(/POST \/door \{"word":"please"\} gets status 401.*--login/);
+  expect(verdict).toBe('inconclusive');
+});
