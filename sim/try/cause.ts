@@ -108,6 +108,7 @@ const EVENTS: Readonly<Record<string, (names: string, signal: string) => string>
   stop: (names, signal) => `${names} receives ${signal}`,
   crash: (names) => `${names} crashes`,
   break: (names) => `the connections of ${names} are reset`,
+  stall: (names) => `a connection ${names && `of ${names} `}stalls`,
 };
 
 function whenText(faults: readonly TimedFault[], signal: string): string {

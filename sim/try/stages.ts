@@ -40,7 +40,7 @@ export function stagesOf({ apps, standIns }: Project, load: Load): Stage[] {
       ? { title: `${service} survives broken connections`, faults: { break: [service] }, weight: 3 }
       : {
           title: `${service} survives failures of ${new Intl.ListFormat('en-GB').format(others)}`,
-          faults: { kill: others, crash: others, break: others, partition: others },
+          faults: { kill: others, crash: others, break: others, stall: others, partition: others },
           weight: 3,
         },
     { title: `${service} shuts down gracefully`, faults: { stop: [service] }, weight: 3 },

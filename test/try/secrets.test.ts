@@ -4,11 +4,15 @@ import { join } from 'node:path';
 import { parseEnv } from 'node:util';
 import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
+import { jsonOf } from '../../sim/cli/try/command.ts';
 import { readDotenv } from '../../sim/compose/index.ts';
 import { maskSecrets, rememberSecrets, secretsAmong } from '../../sim/io/index.ts';
+import { junitText } from '../../sim/report/index.ts';
+import { reason } from '../../sim/run/index.ts';
 import { SimulationError } from '../../sim/simulate/index.ts';
 import { clientOf } from '../../sim/try/client-text.ts';
 import type { HttpRequest } from '../../sim/try/openapi.ts';
+import { reachedBy } from '../../sim/try/reached.ts';
 import { parseRequest } from '../../sim/try/requests.ts';
 import { maskedValue } from '../../sim/viewer/masked.ts';
 import { project, useProjects } from '../compose/project.ts';
@@ -27,6 +31,13 @@ function sentIn(folder: string, source: string): Promise<unknown[]> {
   return sentBy(source, {
     process: { getBuiltinModule: () => ({ parseEnv, readFileSync: read }) },
   });
+}
+
+/** A reason keeps what a service said both in its message and in its data. */
+function reportWith(text: string) {
+  const reasons = [reason('login-failed', { attempt: text })];
+  const reached = reachedBy([{ operation: text, status: 401, source: 'url' }], [text]);
+  return { verdict: { outcome: 'inconclusive', reasons }, reached, findings: [] } as never;
 }
 
 const MARK = 'Zq7Xw';
@@ -51,6 +62,8 @@ test('a drawn secret is sent as it is, and is in no text that is shown', () => {
       maskSecrets(text),
       new SimulationError(text).message,
       maskedValue({ said: [text] }).said[0],
+      junitText([{ file: 'a', name: text, seconds: 0, kind: 'failure', lines: [text] }]),
+      JSON.stringify(jsonOf(reportWith(text))),
     ]);
     expect([shown, ...outputs].join('\n')).not.toContain(MARK);
   };
