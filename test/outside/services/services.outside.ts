@@ -2,7 +2,7 @@
 import { beforeAll, expect, test } from 'vitest';
 import { Project, tarball } from '../install/project.ts';
 import { isSoak } from '../../helpers/amount.ts';
-import { build, copyService, fix, install, type Service } from './services.ts';
+import { addLogin, build, copyService, fix, install, type Service } from './services.ts';
 
 const project = new Project();
 const env = { SCHISM_SEED: '1' };
@@ -42,4 +42,18 @@ test('Next.js: try finds that the only connection to Postgres is never replaced'
   expect(report).toMatch(/✗ web does not recover: .*GET \/ still gets 500.*, when /);
   // A build of Next.js is the slowest step here.
   if (isSoak) expect(await runFixed('notes', 'web.sim.test.mjs')).toMatch(/pass 2\b/);
+});
+
+// The second invoice of billing is in no answer of the service, so only a rule finds it.
+test.runIf(isSoak).each<[Service, RegExp]>([
+  ['shop', /✗ POST \/products\/\w+\/orders succeeds twice/],
+  ['billing', /Tables written: .*orders/],
+  ['notes', /✗ web does not recover: .*GET \/ still gets 500/],
+])('plain try gets past a login of %s', async (service, expected) => {
+  copyService(project.folder, service);
+  addLogin(project.folder, service);
+  await build(project.folder);
+  const report = await project.run('npx --no schism try --runs 28 --time 10m || true', 0, env);
+  expect(report).toContain('each client logs in');
+  expect(report).toMatch(expected);
 });

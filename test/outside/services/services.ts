@@ -1,7 +1,7 @@
 /** Installs, builds and fixes the services in `project/`, for the tests and the benchmark. */
 import { exec } from 'node:child_process';
-import { cpSync, readdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
-import { join } from 'node:path';
+import { cpSync, mkdirSync, readdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
+import { dirname, join } from 'node:path';
 import { promisify } from 'node:util';
 
 export type Service = 'shop' | 'billing' | 'notes';
@@ -31,6 +31,57 @@ const fixes: Readonly<Record<Service, readonly Edit[]>> = {
       'lib/db.js',
       "pg.Client(options).on('error', console.error).connect()",
       "pg.Pool(options).on('error', console.error)",
+    ],
+  ],
+};
+
+/** Puts the bug of a service behind a login. The benchmarks use the services without one. */
+const logins: Readonly<Record<Service, readonly Edit[]>> = {
+  shop: [
+    [
+      'src/server.ts',
+      "app.get('/products'",
+      `const tokens = new Set<string | undefined>();
+      app.post('/signup', (_request, response) => {
+        const token = crypto.randomUUID();
+        tokens.add('Bearer ' + token);
+        response.status(201).json({ token });
+      });
+      app.use(({ headers }, response, next) =>
+        tokens.has(headers.authorization) ? next() : response.sendStatus(401));
+      app.post('/products', async ({ body: { name: id, stock } }, response) => {
+        response.status(201).json(await prisma.product.create({ data: { id, stock } }));
+      });
+      $&`,
+    ],
+  ],
+  billing: [
+    ['src/orders.controller.ts', 'Body, Controller,', '$& Headers, UnauthorizedException,'],
+    [
+      'src/orders.controller.ts',
+      /@Post\(\)\s+async create\(.*/,
+      `@Post('signup')
+      signUp() {
+        return { access_token: 'for-customers' };
+      }
+      @Post()
+      async create(@Body() { email }: NewOrder, @Headers('authorization') sent: string) {
+        if (sent !== 'Bearer for-customers') throw new UnauthorizedException();`,
+    ],
+  ],
+  notes: [
+    [
+      'app/page.js',
+      'export default async function Page() {',
+      `import { cookies } from 'next/headers';
+      $&
+        if (!(await cookies()).has('session')) return <p>Sign up first</p>;`,
+    ],
+    [
+      'app/api/signup/route.js',
+      '',
+      `export const POST = () =>
+        Response.json({}, { headers: { 'set-cookie': 'session=1; Path=/' } });`,
     ],
   ],
 };
@@ -79,11 +130,17 @@ export function build(folder: string): Promise<void> {
   return run('npm run build', folder);
 }
 
-export function fix(folder: string, service: Service): void {
-  for (const [file, before, after] of fixes[service]) {
-    const text = readFileSync(join(folder, file), 'utf8');
-    const fixed = text.replace(before, after);
-    if (fixed === text) throw new Error(`the fix of ${service} does not apply to ${file}`);
-    writeFileSync(join(folder, file), fixed);
+export const fix = (folder: string, service: Service): void => apply(folder, fixes[service]);
+export const addLogin = (folder: string, service: Service): void => apply(folder, logins[service]);
+
+/** An edit that replaces nothing makes a new file. */
+function apply(folder: string, edits: readonly Edit[]): void {
+  for (const [file, before, after] of edits) {
+    const path = join(folder, file);
+    const text = before === '' ? '' : readFileSync(path, 'utf8');
+    const changed = text.replace(before, after);
+    if (changed === text) throw new Error(`an edit does not apply to ${file}`);
+    mkdirSync(dirname(path), { recursive: true });
+    writeFileSync(path, changed);
   }
 }

@@ -26,7 +26,12 @@ async function tried(file: string, env: string, runs: number, ...flags: string[]
   return JSON.parse(out) as ReturnType<typeof jsonOf>;
 }
 
-const door = (word: string) => ['--openapi', 'parcels.yaml', '--login', `POST /door {"word":"${word}"}`];
+const door = (word: string) => [
+  '--openapi',
+  'parcels.yaml',
+  '--login',
+  `POST /door {"word":"${word}"}`,
+];
 const both = 'no-duplicate no-lost-write';
 
 test.each([
@@ -41,7 +46,12 @@ test.each([
   ['parcels.js', 'parcels', both, POSTGRES, door('sesame')],
   ['parcels.js', 'parcels', 'no-duplicate', POSTGRES, ['--requests', 'parcels.http']],
 ])('%s passes, and writes %s', async (file, tables, checks, env, flags) => {
-  const { findings, doubts, reached, dataChecks } = await tried(file, env, amount(4, 200), ...flags);
+  const { findings, doubts, reached, dataChecks } = await tried(
+    file,
+    env,
+    amount(4, 200),
+    ...flags,
+  );
   expect([findings, doubts]).toEqual([[], []]);
   expect(reached?.tables.toSorted().join(' ')).toBe(tables);
   expect(reached?.failed.filter(({ statuses }) => statuses[0] !== 403)).toEqual([]);
