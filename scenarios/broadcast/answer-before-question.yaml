@@ -20,7 +20,7 @@ schedule:
   - run 50ms
 expect: { broadcast/causal-order: violates }
 lesson:
-  title: 'The answer comes first'
+  title: 'A question and its answer'
   level: core
   time: 5m
   question: >

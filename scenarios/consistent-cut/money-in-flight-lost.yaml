@@ -18,7 +18,7 @@ schedule:
 after_schedule: continue
 expect: { consistent-cut/total: violates }
 lesson:
-  title: 'Money in flight'
+  title: 'Counting the coins'
   level: core
   time: 5m
   question: >

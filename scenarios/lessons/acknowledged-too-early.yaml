@@ -5,7 +5,7 @@ cluster_config: { nodes: 3 }
 disk: { sync_ms: 1 }
 seed: museum 1/1
 mutants: [ack-before-fsync]
-invariants: [raft/leader-completeness]
+invariants: [raft/state-machine-safety]
 schedule:
   - fire n3 election
   - deliver n3 disk
@@ -22,10 +22,13 @@ schedule:
   - deliver n2<-n1 RequestVote
   - deliver n2 disk
   - deliver n1<-n2 RequestVoteReply
+  - deliver n1 disk
+  - deliver n2<-n1 AppendEntries
+  - deliver n1<-n2 AppendEntriesReply
 after_schedule: stop
-expect: { raft/leader-completeness: violates }
+expect: { raft/state-machine-safety: violates }
 lesson:
-  title: 'Acknowledged too early'
+  title: 'The reply before the write'
   level: core
   time: 5m
   needs: [lessons/late-message-cuts]
@@ -58,8 +61,12 @@ lesson:
       pause: true
     - when: event 14
       say: >
-        Neither n1 nor n2 has the entry, and they elect n1. The committed entry is lost.
+        Neither n1 nor n2 has the entry, and they elect n1.
       focus: [n1, n2]
+    - when: event 17
+      say: >
+        n1 commits another entry at index 1. The entry that n3 committed is lost.
+      focus: [n1, n3]
   try:
     - say: 'Let n1 acknowledge only after its disk write. What does n3 commit?'
       replace: 'mutants: [ack-before-fsync]'

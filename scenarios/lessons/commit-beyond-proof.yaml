@@ -20,10 +20,10 @@ schedule:
 after_schedule: stop
 expect: { raft/state-machine-safety: violates }
 lesson:
-  title: 'Same position, different entry'
+  title: 'How far may a follower commit?'
   level: deep
   time: 5m
-  needs: [raft/figure-8]
+  needs: [lessons/figure-8]
   question: >
     The leader of term 2 announces that everything up to position 1 is committed. The follower n1
     has an entry at position 1 from its own time as leader, and applies it. What did it overlook?

@@ -1,15 +1,36 @@
 # yaml-language-server: $schema=../../schema/scenario.schema.json
-name: a primary sends its backups conflicting requests, and no forged request is executed
+name: a primary gives two signed requests the same number, and only one of them is executed
 protocol: pbft
 cluster_config: { nodes: 4 }
 disk: { sync_ms: 0 }
 duration: 3s
 seed: 1
 network_assumptions: { latency_ms: 5, byzantine: [n1] }
+invariants: [pbft/agreement, pbft/validity]
 schedule:
-  - { byzantine: n1, behaviours: [equivocate] }
+  # n1 runs as two instances, and each orders one request.
+  - { twin: [n1] }
   - request n1 put x 1
-  - run until decided 1 in n3
+  - drop n3<-n1 PrePrepare
+  - drop n4<-n1 PrePrepare
+  - { twin: [n1] }
+  - request n1 put x 2
+  - deliver n2<-n1 PrePrepare
+  - deliver n3<-n1 PrePrepare
+  - deliver n4<-n1 PrePrepare
+  - deliver n2<-n3 Prepare
+  - deliver n2<-n4 Prepare
+  - deliver n3<-n2 Prepare
+  - deliver n3<-n4 Prepare
+  - deliver n4<-n3 Prepare
+  - deliver n1<-n3 Prepare
+  - deliver n1<-n4 Prepare
+  - deliver n3<-n4 Commit
+  - deliver n3<-n1 Commit
+  - deliver n4<-n3 Commit
+  - deliver n4<-n1 Commit
+  - deliver n2<-n3 Commit
+  - deliver n2<-n4 Commit
 after_schedule: stop
 expect: holds
 lesson:
@@ -18,50 +39,40 @@ lesson:
   time: 7m
   needs: [lessons/short-log-wins]
   question: >
-    One of four replicas is Byzantine, and it is the primary. It sends n2 and n3 a different request
-    than n4. What do the three correct replicas execute?
+    The primary of four replicas is Byzantine. It has two requests, x=1 and x=2, both signed by a
+    client. It tells n2 that number 1 is x=1, and tells n3 and n4 that it is x=2. What do the three
+    correct replicas execute as number 1?
   choices:
-    - 'n2 and n3 execute one request, and n4 the other'
-    - 'Nothing, until they have compared what they received'
-    - 'The request that the majority received: two against one'
+    - 'n2 executes x=1, and the other two x=2'
+    - 'At most one of the two requests'
+    - 'Neither: the signatures reveal the lie'
   answer: 2
-  hint: 'Clients sign their requests, and replicas tell each other what they received.'
+  hint: 'Replicas tell each other what they received. How many must agree?'
   beats:
-    - when: event 2
-      say: >
-        The request reaches n1, the primary of view 0.
-      focus: [n1]
-    - when: event 4
-      say: >
-        n1 sends n2 and n3 a request that differs from the client's.
-      focus: [n1, n2, n3]
-    - when: event 6
-      say: >
-        n2 and n3 check the request's signature. No client has signed it, so they ignore it.
-      focus: [n2, n3]
     - when: event 7
       say: >
-        n4 received the real request and broadcasts a Prepare for it. That is not enough: 2f+1 = 3
-        replicas must agree.
-      focus: [n4]
-      pause: true
-    - when: event 32
+        n1 sends two PrePrepare messages for number 1: x=1 to n2, and x=2 to n3 and n4.
+      focus: [n1]
+    - when: event 10
       say: >
-        The replicas ask each other for missing messages, and n4 forwards the real, signed request.
-        Now three replicas agree.
+        Both requests have valid signatures, so each replica accepts the one that it got. If they
+        executed them now, they would disagree. Instead each tells the others, in a Prepare.
       focus: [n2, n3, n4]
-    - when: decided 1 in n4
+      pause: true
+    - when: event 15
       say: >
-        Three of four replicas have prepared and committed the same request, so n4 executes it.
-      focus: [n4]
-    - when: decided 1 in n3
+        A request is prepared when 2f+1 = 3 replicas name it. n3, n4 and the primary name x=2. x=1
+        stays at 2 of 3, because no correct replica names two requests for one number.
+      focus: [n3, n4]
+    - when: event 23
       say: >
-        All correct replicas execute the same request. The attack only cost 100 ms.
+        n3 and n4 commit and execute x=2. n2 executes nothing: it lags behind, but it does not
+        disagree. That is what the prepare phase is for.
       focus: [n2, n3, n4]
   try:
-    - say: 'Make a backup Byzantine instead of the primary. Does it take longer?'
-      replace: "[n1] }\nschedule:\n  - { byzantine: n1"
-      by: "[n4] }\nschedule:\n  - { byzantine: n4"
-      shows: 'It is faster. n1, n2 and n3 form a quorum, and n3 executes the request after 13 ms.'
+    - say: 'Count the votes for number 1 without comparing their requests. What does n2 execute?'
+      replace: 'seed: 1'
+      by: "seed: 1\nmutants: [pbft-cert-ignores-digest]"
+      shows: 'x=1, while n3 and n4 have executed x=2.'
   source:
     - 'Castro, Liskov: Practical Byzantine Fault Tolerance (1999), §4.2'

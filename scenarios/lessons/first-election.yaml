@@ -32,7 +32,7 @@ lesson:
         writes the vote to disk before it replies.
     - when: leader elected
       say: >
-        Its own vote and this one make a majority of three. The star marks where it becomes the
+        Its own vote and this one make a majority of three. The star marks it as the
         leader. Any two majorities share a server, and no server votes twice in a term, so a term
         has at most one leader.
   try:

@@ -5,7 +5,7 @@ cluster_config: { nodes: 3 }
 disk: { sync_ms: 0 }
 seed: museum 1/3
 mutants: [truncate-on-stale-ae]
-invariants: [raft/leader-completeness]
+invariants: [raft/state-machine-safety]
 schedule:
   - fire n3 election
   - deliver n2<-n3 RequestVote
@@ -17,8 +17,10 @@ schedule:
   - fire n2 election
   - deliver n1<-n2 RequestVote
   - deliver n2<-n1 RequestVoteReply
+  - deliver n1<-n2 AppendEntries
+  - deliver n2<-n1 AppendEntriesReply
 after_schedule: stop
-expect: { raft/leader-completeness: violates }
+expect: { raft/state-machine-safety: violates }
 lesson:
   title: 'Truncated by a delayed message'
   level: core
@@ -53,9 +55,13 @@ lesson:
       focus: [n3]
     - when: event 9
       say: >
-        Neither n1 nor n2 has the entry, and they elect n2. The paper's rule is to delete an entry
-        only if it conflicts with a new one.
+        Neither n1 nor n2 has the entry, and they elect n2.
       focus: [n1, n2]
+    - when: event 11
+      say: >
+        n2 commits another entry at index 1, and the entry that n3 committed is lost. The paper's
+        rule is to delete an entry only if it conflicts with a new one.
+      focus: [n2, n3]
   try:
     - say: 'Let n2 delete only conflicting entries. What is lost?'
       replace: 'mutants: [truncate-on-stale-ae]'

@@ -6,7 +6,7 @@ cluster_config: { nodes: 4 }
 disk: { sync_ms: 0 }
 seed: museum 2/2
 mutants: [learner-counted]
-invariants: [raft/leader-completeness]
+invariants: [raft/state-machine-safety]
 schedule:
   - fire n1 election
   - deliver n2<-n1 RequestVote
@@ -23,8 +23,14 @@ schedule:
   - fire n3 election
   - deliver n2<-n3 RequestVote
   - deliver n3<-n2 RequestVoteReply
+  - deliver n2<-n3 AppendEntries
+  - deliver n3<-n2 AppendEntriesReply
+  - deliver n2<-n3 AppendEntries
+  - deliver n3<-n2 AppendEntriesReply
+  - deliver n2<-n3 AppendEntries
+  - deliver n3<-n2 AppendEntriesReply
 after_schedule: stop
-expect: { raft/leader-completeness: violates }
+expect: { raft/state-machine-safety: violates }
 lesson:
   title: 'The learner that was counted'
   level: deep
@@ -55,6 +61,10 @@ lesson:
       say: >
         n2 and n3 are a majority of the voters, and neither of them has the entry.
       focus: [n2, n3]
+    - when: event 21
+      say: >
+        n3 commits another entry at index 2. The change that n1 committed is lost.
+      focus: [n1, n3]
   try:
     - say: 'Do not count n4. Is the entry committed?'
       replace: 'mutants: [learner-counted]'

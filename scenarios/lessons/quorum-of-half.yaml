@@ -12,7 +12,7 @@ schedule:
 after_schedule: stop
 expect: { raft/election-safety: violates }
 lesson:
-  title: 'Half is not enough'
+  title: 'A quorum of half'
   level: intro
   time: 2m
   needs: [lessons/split-vote]

@@ -30,7 +30,7 @@ schedule:
 after_schedule: stop
 expect: { history/exactly-once: violates }
 lesson:
-  title: 'Applied twice'
+  title: 'A request that arrives twice'
   level: intro
   time: 5m
   needs: [lessons/split-brain]

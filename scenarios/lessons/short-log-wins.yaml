@@ -5,7 +5,7 @@ cluster_config: { nodes: 3 }
 disk: { sync_ms: 0 }
 seed: 1
 mutants: [vote-skip-log-check]
-invariants: [raft/leader-completeness]
+invariants: [raft/state-machine-safety]
 schedule:
   - fire n1 election
   - deliver n2<-n1 RequestVote
@@ -15,8 +15,10 @@ schedule:
   - fire n2 election
   - deliver n3<-n2 RequestVote
   - deliver n2<-n3 RequestVoteReply
+  - deliver n3<-n2 AppendEntries
+  - deliver n2<-n3 AppendEntriesReply
 after_schedule: stop
-expect: { raft/leader-completeness: violates }
+expect: { raft/state-machine-safety: violates }
 lesson:
   title: 'The vote without a log check'
   level: core
@@ -46,8 +48,12 @@ lesson:
     - when: event 7
       say: >
         n3 has voted for a server that lacks a committed entry. A leader never copies entries from
-        followers, so n2 will overwrite it. A voter must reject a candidate whose log is behind its
-        own.
+        followers, so a voter must reject a candidate whose log is behind its own.
+      focus: [n2, n3]
+    - when: event 9
+      say: >
+        n2 overwrites the entry on n3 and commits its own. n1 and n2 have now applied different
+        entries at index 1.
       focus: [n2, n3]
   try:
     - say: 'Let n3 compare the logs before it votes. Does n2 win?'

@@ -56,7 +56,7 @@ lesson:
     - when: event 9
       say: >
         The network is partitioned. n1 and n2 are on one side, and no message crosses the dashed
-        line. n1 is unaware of this.
+        links. n1 is unaware of this.
       focus: [n1, n2]
     - when: event 13
       say: >

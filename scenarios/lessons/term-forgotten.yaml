@@ -38,7 +38,7 @@ lesson:
       focus: [n1, n2]
     - when: event 5
       say: >
-        After the restart, n2 is in term 0 again. Inspect its state: the vote is still there.
+        After the restart, n2 is in term 0 again. Its vote for n1 is still there.
       focus: [n2]
     - when: event 7
       say: >

@@ -19,7 +19,7 @@ seed: 10
 invariants: [history/monotonic-reads]
 expect: { history/monotonic-reads: violates }
 lesson:
-  title: 'Back in time'
+  title: 'Two reads in a row'
   level: intro
   time: 4m
   needs: [quorum-register/read-your-writes]

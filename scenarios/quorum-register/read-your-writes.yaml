@@ -18,7 +18,7 @@ seed: 3
 invariants: [history/read-your-writes]
 expect: { history/read-your-writes: violates }
 lesson:
-  title: 'Where is my write?'
+  title: 'A write, then a read'
   level: intro
   time: 3m
   question: >

@@ -33,7 +33,7 @@ schedule:
 after_schedule: stop
 expect: holds
 lesson:
-  title: 'Two majorities at once'
+  title: 'A configuration in between'
   level: deep
   time: 5m
   needs: [raft/membership-one-step]

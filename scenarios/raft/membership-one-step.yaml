@@ -37,6 +37,7 @@ schedule:
   - fire n2 election
   - deliver n3<-n2 RequestVote
   - deliver n2<-n3 RequestVoteReply
+after_schedule: stop
 expect: { raft/election-safety: violates }
 lesson:
   title: 'From three to five in one step'

@@ -19,7 +19,7 @@ schedule:
 after_schedule: stop
 expect: { unique-ids/uniqueness: violates }
 lesson:
-  title: 'The same millisecond twice'
+  title: 'Ids from a clock'
   level: intro
   time: 3m
   question: >

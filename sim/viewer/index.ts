@@ -1,6 +1,9 @@
 /** Writes the pages that show traces and lessons. */
+export { answer } from './fork/fork.ts';
+export type { ForkRequest, WorkerAnswer } from './fork/request.ts';
 export { embedded, isBuilt, pageOf } from './html.ts';
 export { lessonsIn, play } from './lessons.ts';
+export { liveProtocols } from './model/scene.ts';
 export type { PageSource } from './model/source.ts';
 export { openStore } from './model/store.ts';
 export { ownScript } from './own-script.ts';

@@ -109,7 +109,7 @@ export const layers: readonly Layer[] = [
   {
     folder: 'sim/viewer',
     may: [
-      ...sim('run registry compiled scenario faults trace engine package io'),
+      ...sim('run registry compiled scenario search shrink faults trace engine package io'),
       'protocols',
       'invariants',
     ],

@@ -6,7 +6,12 @@ import { answer } from '../../sim/viewer/fork/fork.ts';
 import { lessonsIn, play } from '../../sim/viewer/lessons.ts';
 import { cli } from '../cli/harness.ts';
 import { applyAttempt } from '../../sim/viewer/model/lesson.ts';
-import { openStore } from '../../sim/viewer/model/store.ts';
+import { Effects } from '../../sim/viewer/model/causes.ts';
+import { States } from '../../sim/viewer/model/states.ts';
+import { messagesAt } from '../../sim/viewer/model/trace-scene.ts';
+import { opened } from './examples.ts';
+import { promises } from './exercises.ts';
+import { outcomeOf } from './outcome.ts';
 
 const all = await lessonsIn(join(import.meta.dirname, '../../scenarios'));
 
@@ -31,7 +36,11 @@ test.each(all.map((entry) => [entry.id, entry] as const))('%s', async (_id, entr
   expect(moments, 'the beats occur in order').toEqual(
     moments.filter((event) => event >= 0).toSorted((a, b) => a - b),
   );
-  const violation = openStore(played.bytes).store?.violation;
+  const store = opened(played.bytes);
+  const left = messagesAt(store, new Effects(store), store.count - 1);
+  const leftOver = left.filter(({ heldAt, identity }) => heldAt === undefined && identity !== null);
+  expect(leftOver, 'no message is left over').toEqual([]);
+  const { violation } = store;
   if (violation?.event !== undefined) expect(moments.at(-1)).toBe(violation.event);
 });
 
@@ -45,22 +54,23 @@ test('a lesson comes after its prerequisites', () => {
 });
 
 const attempts = all.flatMap((entry) =>
-  entry.lesson.try
-    .filter(({ replace }) => replace !== undefined)
-    .map(({ say, replace, by = '' }) => [entry.id, say, { entry, replace, by }] as const),
+  entry.lesson.try.map((attempt, i) => [entry.id, attempt.say, { entry, attempt, i }] as const),
 );
 
-test.each(attempts)('%s: %s', async (id, say, { entry, replace = '', by }) => {
+test.each(attempts)('%s: %s', (id, say, { entry, attempt: { replace = null, by = '' }, i }) => {
+  const promised = promises[id.replace(/^.*\//, '')]?.[i];
+  if (promised === undefined) throw new Error('state its outcome in test/viewer/exercises.ts');
   const text = applyAttempt(entry.text, { say, replace, by, shows: null });
   expect(text, 'the words are there').not.toBeNull();
   const seed = /^seed: (.*)$/m.exec(text ?? '')?.[1] ?? '1';
   const run = answer({ type: 'run', text: text ?? '', file: id, seed }, packageVersion());
-  const before = answer({ type: 'run', text: entry.text, file: id, seed: '1' }, packageVersion());
-  if (run.type === 'failed' || before.type === 'failed') throw new Error(JSON.stringify(run));
-  const outcome = ({ hash, violation }: typeof run) => [hash, violation?.message];
-  expect(outcome(run), 'something else happens').not.toEqual(outcome(before));
-  // Without the mutant, nothing is violated.
-  if (by === 'mutants: []') expect(run.violation).toBeNull();
+  if (run.type === 'failed') throw new Error(run.problem);
+  const store = opened(run.bytes);
+  expect(outcomeOf(store)).toMatch(promised.ends);
+  const states = new States(store);
+  for (let step = 0; promised.never !== undefined && step < store.count; step++) {
+    expect(outcomeOf(store, step, states)).not.toMatch(promised.never);
+  }
 });
 
 test('every lesson that shows a bug offers the run without it', () => {

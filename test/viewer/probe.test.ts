@@ -1,4 +1,4 @@
-/** The replay behind the cluster view, and the forks that the view asks for. */
+/** The replay behind the stage, and the forks that it asks for. */
 import { expect, test } from 'vitest';
 import type { Edit } from '../../sim/viewer/fork/edit.ts';
 import { answer } from '../../sim/viewer/fork/fork.ts';
@@ -36,7 +36,7 @@ function fork(store: Store, step: number, edit: Edit) {
 
 const raft = 'name: probe\nprotocol: raft\ncluster_config: { nodes: 3 }\nduration: 1s\n';
 
-test('timers and messages come due when the run says, forwards and backwards', async () => {
+test('timers come due when the run says, forwards and backwards', async () => {
   const { store, at } = await replay(
     `${raft}workload: { clients: 3, operations: register }`.replace('1s', '2s'),
   );
@@ -49,10 +49,6 @@ test('timers and messages come due when the run says, forwards and backwards', a
     setAt: 0,
     deadline,
   });
-  const arrival = store.slice(520, 600).find(({ kind }) => kind === 'message');
-  expect(at((arrival?.index ?? 0) - 1).messages).toContainEqual(
-    expect.objectContaining({ from: arrival?.from, to: arrival?.actor, dueAt: arrival?.at }),
-  );
   expect(at(store.count - 1)).toEqual(last);
 });
 

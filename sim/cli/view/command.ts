@@ -2,13 +2,13 @@
 import { resolve } from 'node:path';
 import { foreignFiles, commandFilesIn } from '../../registry/index.ts';
 import { printable } from '../../values/index.ts';
-import { moduleNamedIn, stateMachineIn } from '../../scenario/index.ts';
-import { embedded, openStore, pageOf } from '../../viewer/index.ts';
+import { hint, moduleNamedIn, stateMachineIn } from '../../scenario/index.ts';
+import { embedded, liveProtocols, openStore, pageOf } from '../../viewer/index.ts';
 import { ExitCode, isFile, quoted, readBytes, UsageError, writeWhole } from '../terminal/index.ts';
 import type { Session } from '../terminal/index.ts';
 import { catalogueOf, replayStory, pageStory } from '../../report/index.ts';
 import type { ViewFlags } from './flags.ts';
-import { requirePage } from './built-page.ts';
+import { deliverPage, requirePage } from './built-page.ts';
 import { authorizeCode, readTraceBytes, unusableTrace } from '../input/index.ts';
 
 /** Resolves to the exit code once the file is written or the server is stopped. */
@@ -18,6 +18,7 @@ export async function viewCommand(
   session: Session,
 ): Promise<ExitCode> {
   rejectConflictingFlags(paths, flags);
+  if (flags.live !== undefined) return liveCommand(flags, session);
   if (flags.lessons !== undefined && flags.lessons !== false) {
     const { lessonCommand } = await import('./lessons.ts');
     return lessonCommand(flags, session);
@@ -49,12 +50,25 @@ export async function viewCommand(
   const story = await storyOf(paths, flags, session, files[0]?.store.bytes);
   if (flags.html === undefined) {
     const { serve } = await import('./server.ts');
-    return serve(paths, { ...source, story }, flags, session);
+    const { forksOf } = await import('./forks.ts');
+    const forks = await forksOf(paths, files.map(({ store }) => store.header), flags, session);
+    return serve(paths, { ...source, story, forks }, flags, session);
   }
   const traces = files.map((file) => embedded(file.path, file.store.bytes, file));
   writeWhole(flags.html, pageOf({ traces, ...source, story: story() }), paths);
   session.io.print(`${flags.html}\n`);
   return ExitCode.ok;
+}
+
+function liveCommand(flags: ViewFlags, session: Session): Promise<ExitCode> {
+  const wanted = typeof flags.live === 'string' ? flags.live : 'raft';
+  const live = liveProtocols.find((name) => name === wanted);
+  if (live === undefined) {
+    const advice = hint(wanted, liveProtocols, 'the protocols are');
+    throw new UsageError(`--live: "${printable(wanted)}" does not run live${advice}`);
+  }
+  requirePage();
+  return deliverPage(pageOf({ traces: [], live }), flags, session);
 }
 
 /**
@@ -90,6 +104,9 @@ function rejectConflictingFlags(paths: readonly string[], flags: ViewFlags): voi
   }
   if (lessons !== false && paths.length > 0) {
     problems.push(`--lessons: a lesson has its own trace; remove ${paths.join(' ')}`);
+  }
+  if (flags.live !== undefined && (lessons !== false || paths.length > 0)) {
+    problems.push('--live: a live cluster has its own run; remove the trace or --lessons');
   }
   if (paths.includes('-'))
     problems.push('-: the viewer cannot read standard input; name a trace file');

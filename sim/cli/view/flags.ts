@@ -8,6 +8,8 @@ export interface ViewFlags extends TrustOptions {
   /** False with --no-open. */
   readonly open: boolean;
   readonly port?: string;
+  /** True runs Raft; a name, that protocol. */
+  readonly live?: true | string;
   /** True lists the lessons; an id opens one. */
   readonly lessons?: boolean | string;
 }

@@ -19,6 +19,7 @@ export function registerView(program: Command, io: Io): void {
     .option(...allowOutsideOption)
     .option('--no-open', 'do not open the browser')
     .option('--lessons [id]', 'list the lessons, or open the one with this id')
+    .option('--live [protocol]', 'run a live cluster: raft (default), multi-paxos or pbft')
     .addHelpText('after', help)
     .action(async (paths: string[], _flags: object, command: Command) => {
       const flags = command.optsWithGlobals<ViewFlags>();
@@ -34,12 +35,14 @@ const help = helpAfterOptions({
     ['Write an HTML file to share', 'schism view --html out/run.html out/split-brain-42.msgpack'],
     ['Record another seed', 'schism run scenarios/split-brain.yaml --seed 7'],
     ['Compare the two runs', 'schism view out/split-brain-42.msgpack out/split-brain-7.msgpack'],
+    ['Write a live cluster for a lecture', 'schism view --live pbft --html out/live.html'],
     ['List the lessons', 'schism view --lessons'],
     ['Open a lesson', 'schism view --lessons raft/figure-8'],
   ],
   notes: [
     'The server accepts connections only from this machine, and reloads a trace when its ' +
-      'file changes. The viewer makes no other network requests.',
+      'file changes. The viewer makes no other network requests. Forking a run of programs ' +
+      'runs their code.',
   ],
   exitCodes: {
     0: 'the file was written, or the server was stopped',

@@ -3,8 +3,8 @@ import { fileURLToPath } from 'node:url';
 import { packageRoot } from '../../package/index.ts';
 import { hint } from '../../scenario/index.ts';
 import { lessonPage, lessonsIn, play } from '../../viewer/index.ts';
-import { ExitCode, UsageError, writeWhole, type Session } from '../terminal/index.ts';
-import { requirePage } from './built-page.ts';
+import { ExitCode, UsageError, type Session } from '../terminal/index.ts';
+import { deliverPage, requirePage } from './built-page.ts';
 import type { ViewFlags } from './flags.ts';
 
 /** Returns the exit code. */
@@ -20,7 +20,9 @@ export async function lessonCommand(flags: ViewFlags, session: Session): Promise
     io.print(`\n${all.length} lessons; to open one: ${call} view --lessons ${all[0]?.id ?? ''}\n`);
     return ExitCode.ok;
   }
-  const entry = all.find(({ id }) => id === wanted || id.endsWith(`/${wanted}`));
+  // A lesson may have moved to another folder.
+  const name = wanted.slice(wanted.lastIndexOf('/') + 1);
+  const entry = all.find(({ id }) => id === wanted) ?? all.find(({ id }) => id.endsWith(`/${name}`));
   if (entry === undefined) {
     const ids = all.map(({ id }) => id);
     // The folder is optional in an id, so suggestions must work without it too.
@@ -28,12 +30,5 @@ export async function lessonCommand(flags: ViewFlags, session: Session): Promise
     throw new UsageError(`there is no lesson "${wanted}"${hint(wanted, known, 'lessons are')}`);
   }
   requirePage();
-  const page = lessonPage(await play(entry));
-  if (flags.html === undefined) {
-    const { servePage } = await import('./server.ts');
-    return servePage(page, flags, session);
-  }
-  writeWhole(flags.html, page);
-  io.print(`${flags.html}\n`);
-  return ExitCode.ok;
+  return deliverPage(lessonPage(await play(entry)), flags, session);
 }

@@ -6,21 +6,27 @@ import { basename } from 'node:path';
 import { pageOf, type PageSource } from '../../viewer/index.ts';
 import { ExitCode, UsageError, type Session } from '../terminal/index.ts';
 import type { ViewFlags } from './flags.ts';
+import type { Forks } from './forks.ts';
 
 const HOST = '127.0.0.1';
 /** The interval at which the files are polled, in milliseconds. */
 const LOOK = 500;
 
+interface Served extends Omit<PageSource, 'traces' | 'story'> {
+  readonly story: () => PageSource['story'];
+  readonly forks: Forks | null;
+}
+
 /** Serves until interrupted. `about` is the viewer's data other than the traces. */
 export function serve(
   paths: readonly string[],
-  { story, ...about }: Omit<PageSource, 'traces' | 'story'> & { story: () => PageSource['story'] },
+  { story, forks, ...about }: Served,
   flags: ViewFlags,
   session: Session,
 ): Promise<ExitCode> {
   const listeners = new Set<ServerResponse>();
   const traces = paths.map((path, i) => ({ name: basename(path), url: `trace/${i}` }));
-  const source = { ...about, traces, events: 'events' };
+  const source = { ...about, traces, events: 'events', ...(forks && { forkToken: forks.token }) };
   for (const path of paths) {
     watchFile(path, { interval: LOOK }, ({ mtimeMs }, before) => {
       if (mtimeMs === before.mtimeMs || mtimeMs === 0) return;
@@ -28,6 +34,7 @@ export function serve(
     });
   }
   return listen(flags, session, (request, response) => {
+    if (request.url === '/fork') return forks ? void forks.answer(request, response) : refuse(response, 404);
     if (request.url !== '/story') return answer(request, response, paths, source, listeners);
     response.writeHead(200, { 'content-type': 'application/json' });
     response.end(JSON.stringify(story()));
@@ -53,7 +60,7 @@ function listen(flags: ViewFlags, { io }: Session, reply: Answer): Promise<ExitC
     // Prevents DNS rebinding: another website must not be able to read the traces.
     const host = (request.headers.host ?? '').replace(/:\d+$/, '');
     if (host !== HOST && host !== 'localhost') refuse(response, 403);
-    else if (request.method !== 'GET') refuse(response, 405);
+    else if (request.method !== (request.url === '/fork' ? 'POST' : 'GET')) refuse(response, 405);
     else reply(request, response);
   });
   return new Promise((resolve, reject) => {
@@ -100,7 +107,8 @@ function answer(
 }
 
 function sendPage(page: string, response: ServerResponse): void {
-  response.writeHead(200, { 'content-type': 'text/html; charset=utf-8' });
+  // In a frame, another website could trick the user into a click that forks.
+  response.writeHead(200, { 'content-type': 'text/html; charset=utf-8', 'x-frame-options': 'DENY' });
   response.end(page);
 }
 

@@ -1,10 +1,11 @@
 /**
- * What a trace does not record: timers, disks, cut links and messages in flight. The worker replays
- * the run up to a step and reads them from the simulated world.
+ * What a trace does not record: timers, disks and cut links. The worker replays the run up
+ * to a step and reads them from the simulated world.
  */
-import { EventKind, payloadType, World, type FaultAction } from '../../engine/index.ts';
+import { World, type FaultAction } from '../../engine/index.ts';
 import { activePartitions } from '../../faults/index.ts';
 import { findExact, identityOf, own, type TracedDraw, type TraceEvent } from '../../trace/index.ts';
+import type { SceneCut } from '../model/scene.ts';
 import { knownDraws, prepareText } from './engine.ts';
 import type { ProbeAnswer, ProbedNode, Probed, ProbeRequest } from './request.ts';
 
@@ -68,29 +69,18 @@ class Probe {
         .filter(({ armed }) => armed && status !== 'down')
         .map(({ name, cause, deadline }) => ({ name, setAt: timeOf(cause), deadline })),
     }));
-    const messages: Probed['messages'][number][] = [];
-    world.schedule.each(({ kind, from, actor: to, payload, cause, at }) => {
-      if (kind !== EventKind.message) return;
-      messages.push({
-        from,
-        to,
-        type: payloadType(payload),
-        cause,
-        sentAt: timeOf(cause),
-        dueAt: at,
-      });
-    });
-    const rules = activePartitions(world);
-    const cuts = nodes.flatMap((_, from) =>
-      nodes.flatMap((_other, to) => {
-        const severing = from === to ? [] : rules.filter((rule) => rule.severs(from, to));
-        return severing.length === 0
-          ? []
-          : [{ from, to, flaps: severing.every(({ flaps }) => flaps) }];
-      }),
-    );
-    return { type: 'probed', step, now: world.now, nodes, messages, cuts };
+    return { type: 'probed', step, now: world.now, nodes, cuts: cutsOf(world) };
   }
+}
+
+export function cutsOf(world: World): SceneCut[] {
+  const rules = activePartitions(world);
+  return world.nodes.flatMap((_, from) =>
+    world.nodes.flatMap((_other, to) => {
+      const severing = from === to ? [] : rules.filter((rule) => rule.severs(from, to));
+      return severing.length === 0 ? [] : [{ from, to, flaps: severing.every(({ flaps }) => flaps) }];
+    }),
+  );
 }
 
 const probes = new Map<number, Probe>();

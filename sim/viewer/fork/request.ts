@@ -1,5 +1,6 @@
 /** The messages between the page and its worker: plain data that can be posted. */
 import type { TraceEvent, TraceHeader, TraceStart } from '../../trace/index.ts';
+import type { SceneCut } from '../model/scene.ts';
 import type { Edit, Continuation } from './edit.ts';
 
 export interface ForkRequest {
@@ -36,7 +37,7 @@ export interface ForkDone {
   readonly notes: readonly string[];
 }
 
-interface ForkFailed {
+export interface ForkFailed {
   readonly type: 'failed';
   readonly problem: string;
 }
@@ -71,16 +72,7 @@ export interface Probed {
   readonly step: number;
   readonly now: number;
   readonly nodes: readonly ProbedNode[];
-  readonly messages: readonly {
-    readonly from: number;
-    readonly to: number;
-    readonly type: string;
-    readonly cause: number;
-    readonly sentAt: number;
-    readonly dueAt: number;
-  }[];
-  /** One for each direction that is cut. */
-  readonly cuts: readonly { readonly from: number; readonly to: number; readonly flaps: boolean }[];
+  readonly cuts: readonly SceneCut[];
 }
 
 export type ProbeAnswer = Probed | ForkFailed;

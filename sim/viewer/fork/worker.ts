@@ -1,4 +1,6 @@
 /** The page's web worker. It runs the engine, so that the user interface never blocks. */
+import { answerLive } from '../live/answer.ts';
+import type { LiveRequest } from '../live/request.ts';
 import { answer } from './fork.ts';
 import { probe } from './probe.ts';
 import type { ProbeRequest, WorkerRequest } from './request.ts';
@@ -6,8 +8,10 @@ import type { ProbeRequest, WorkerRequest } from './request.ts';
 /** Defined by scripts/build-viewer.mjs. */
 declare const SCHISM_VERSION: string;
 
+type Request = WorkerRequest | ProbeRequest | LiveRequest;
+
 interface Question {
-  readonly data: { readonly id: number; readonly request: WorkerRequest | ProbeRequest };
+  readonly data: { readonly id: number; readonly request: Request };
 }
 
 interface WorkerScope {
@@ -17,6 +21,11 @@ interface WorkerScope {
 
 const scope = globalThis as unknown as WorkerScope;
 scope.addEventListener('message', ({ data: { id, request } }) => {
-  const result = request.type === 'probe' ? probe(request) : answer(request, SCHISM_VERSION);
-  scope.postMessage({ id, answer: result }, {});
+  scope.postMessage({ id, answer: answerTo(request) }, {});
 });
+
+function answerTo(request: Request): unknown {
+  if (request.type === 'probe') return probe(request);
+  if (request.type === 'fork' || request.type === 'run') return answer(request, SCHISM_VERSION);
+  return answerLive(request, SCHISM_VERSION);
+}

@@ -83,7 +83,7 @@ function continueScan(opened: TracePane, lastRedraw = 0): void {
 export function show(list: readonly TracePane[], shown = 0): void {
   batch(() => {
     panes.value = list;
-    active.value = Math.min(shown, list.length - 1);
+    active.value = Math.max(0, Math.min(shown, list.length - 1));
   });
 }
 

@@ -9,11 +9,10 @@ import {
   problem,
   pane,
   panes,
+  source,
   speed,
 } from './app-state.ts';
 import { Banners } from './banner.tsx';
-import { isClusterOpen } from './cluster/cluster-state.ts';
-import { ClusterView } from './cluster/cluster-view.tsx';
 import { screenReaderText } from './describe-event.ts';
 import { Help } from './help.tsx';
 import { Inspector } from './inspector/inspector.tsx';
@@ -24,6 +23,9 @@ import { Overview } from './diagram/overview.tsx';
 import type { TracePane } from './pane.ts';
 import { SpaceTime } from './diagram/space-time.tsx';
 import { SqlLanes } from './sql-lanes.tsx';
+import { LiveStage } from './stage/live-stage.tsx';
+import { isStageOpen } from './stage/playhead.ts';
+import { TraceStage } from './stage/trace-stage.tsx';
 import { Story } from './story.tsx';
 import { Toolbar } from './toolbar.tsx';
 
@@ -35,6 +37,7 @@ export function App() {
   usePlaying();
 
   const current = pane.value;
+  if (current === null && source.value.live !== undefined) return <LiveStage />;
   if (current === null) {
     return (
       <main class="empty">
@@ -47,9 +50,10 @@ export function App() {
       </main>
     );
   }
-  const stage = isAsking.value ? 'asking' : isNarrating.value ? 'telling' : '';
+  if (isStageOpen.value && !isAsking.value) return <TraceStage pane={current} />;
+  const phase = isAsking.value ? 'asking' : isNarrating.value ? 'telling' : '';
   return (
-    <div class={`app ${lesson.value === null ? '' : 'teaching'} ${stage}`}>
+    <div class={`app ${lesson.value === null ? '' : 'teaching'} ${phase}`}>
       <Toolbar pane={current} />
       {isAsking.value ? (
         <main class="main">
@@ -92,8 +96,6 @@ function usePlaying(): void {
 }
 
 function Runs({ pane: current }: { pane: TracePane }) {
-  // There is room for two runs, or for one and the cluster.
-  const isShown = (number: number) => !isClusterOpen.value || number === active.value;
   return (
     <div class="runs">
       <LessonBar />
@@ -102,20 +104,16 @@ function Runs({ pane: current }: { pane: TracePane }) {
       <Banners pane={current} />
       {!isNarrating.value && <Overview pane={current} />}
       <div class="pair">
-        {panes.value.map(
-          (one, number) =>
-            isShown(number) && (
-              <section
-                key={one.name + number}
-                class={`run ${number === active.value ? 'active' : ''}`}
-                aria-label={one.name}
-              >
-                {panes.value.length > 1 && <h2>{one.name}</h2>}
-                <SpaceTime pane={one} number={number} />
-              </section>
-            ),
-        )}
-        <ClusterView pane={current} />
+        {panes.value.map((one, number) => (
+          <section
+            key={one.name + number}
+            class={`run ${number === active.value ? 'active' : ''}`}
+            aria-label={one.name}
+          >
+            {panes.value.length > 1 && <h2>{one.name}</h2>}
+            <SpaceTime pane={one} number={number} />
+          </section>
+        ))}
       </div>
     </div>
   );

@@ -2,6 +2,7 @@
 import type { FaultAction } from '../../engine/index.ts';
 import { faultText, withForgedFields } from '../../faults/index.ts';
 import { consequences, milliseconds, resolvedLabel, type TraceEvent } from '../../trace/index.ts';
+import { forgeryOf } from '../model/trace-scene.ts';
 import type { TracePane } from './pane.ts';
 
 export interface EventDescription {
@@ -44,20 +45,9 @@ function faultIn({ store }: TracePane, { fault, logs = [] }: TraceEvent): string
   return faultText(withForgedFields(fault as FaultAction, logged), store.header.nodes.length);
 }
 
-/** For a forged message, `forged: digest is "c0ffee" instead of "9a41"`; otherwise null. */
-export function forgeryOf({ store }: TracePane, cause: number | undefined): string | null {
-  if (cause === undefined || cause < store.first) return null;
-  const { fault, logs = [] } = store.event(cause);
-  if (fault?.kind !== 'lie' || 'byUs' in fault) return null;
-  const logged = logs.map(({ event }) => event);
-  const { changed, field } = withForgedFields(fault as FaultAction, logged);
-  const what = changed ?? field;
-  return typeof what === 'string' ? `forged: ${what}` : 'forged';
-}
-
 /** The label of an event; a forged message also names its changed fields. */
 function labelIn(pane: TracePane, event: TraceEvent): string {
-  const forgery = event.kind === 'fault' ? null : forgeryOf(pane, event.cause);
+  const forgery = event.kind === 'fault' ? null : forgeryOf(pane.store, event.cause);
   if (forgery === null) return resolvedLabel(event);
   return `⚑ ${event.stem} (${forgery}) ${event.words ?? ''}`.trimEnd();
 }

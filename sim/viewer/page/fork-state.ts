@@ -4,8 +4,10 @@ import type { Edit, Continuation } from '../fork/edit.ts';
 import type { ForkDone, WorkerAnswer } from '../fork/request.ts';
 import { identityOf } from '../../trace/index.ts';
 import { divergence, go, openPane, showNotice, show, showBeside, panes, tab } from './app-state.ts';
+import { isPlaying, source } from './app-state.ts';
 import type { TracePane } from './pane.ts';
-import { ask } from './worker-client.ts';
+import { isStageOpen, jumpTo } from './stage/playhead.ts';
+import { ask, askServer } from './worker-client.ts';
 
 export const edits: Signal<readonly Edit[]> = signal([]);
 /** The event after which the edits happen, or null for the event at the cursor. */
@@ -23,6 +25,21 @@ export const draft: Signal<string | null> = signal(null);
 export function defaultContinuation({ store }: TracePane): Continuation {
   const isScript = /^schedule:/m.test(store.header.scenario.text);
   return isScript || store.header.order === 'untimed' ? 'follow' : 'run';
+}
+
+const runsPrograms = ({ store }: TracePane) => store.header.protocol === 'programs';
+
+/** A fork needs the beginning of the run, and for programs a server that runs them. */
+export function canFork(pane: TracePane): boolean {
+  return pane.store.first === 0 && (!runsPrograms(pane) || source.value.forkToken !== undefined);
+}
+
+/** Forks the run after a step, and lets it continue by itself. */
+export function forkWith(pane: TracePane, step: number, list: readonly Edit[]): void {
+  if (isRunning.value) return;
+  isPlaying.value = false;
+  [edits.value, forkAt.value, onward.value] = [list, step, 'run'];
+  void runFork(pane);
 }
 
 export function addEdit(edit: Edit, at: number): void {
@@ -44,13 +61,9 @@ export function dropThis(pane: TracePane): void {
 export async function runFork(pane: TracePane): Promise<void> {
   const { store } = pane;
   const at = forkAt.value ?? pane.step.value;
-  if (store.first > 0) {
-    forkProblem.value = 'this page holds only a part of the run, and a fork needs its beginning';
-    return;
-  }
   isRunning.value = true;
   forkProblem.value = null;
-  const answer = await ask({
+  const answer = await (runsPrograms(pane) ? askServer : ask)({
     type: 'fork',
     header: store.header,
     start: store.start,
@@ -97,7 +110,13 @@ function take(answer: WorkerAnswer, name: string, at: number, stays: boolean): v
   if (second === null) return;
   forked.value = { done: answer, at };
   showBeside(second);
-  go(stays ? at + 1 : (divergence.value ?? second.step.value));
+  if (!isStageOpen.value) go(stays ? at + 1 : (divergence.value ?? second.step.value));
+  else {
+    // The stage shows the effect of all edits, or plays a changed scenario from the difference on.
+    go(stays ? at + edits.value.length : (divergence.value ?? 0) - 1);
+    jumpTo(second.step.value);
+    if (!stays) go(second.store.count - 1);
+  }
   const { violation, events, notes } = answer;
   const end =
     violation === null ? 'no invariant is violated' : `${violation.invariant} is violated`;

@@ -1,10 +1,10 @@
 /** The keyboard shortcuts, with the descriptions that the help dialog shows. */
 import { active, go, goRows, isHelpOpen, isPlaying, node, rowHeight } from './app-state.ts';
 import { showNotice, pane, panes, tab } from './app-state.ts';
-import { isClusterOpen, toggleCluster } from './cluster/cluster-state.ts';
 import { isAsking } from './lesson-state.ts';
 import { alongChain, otherEnd, sameActor, toViolation } from './actions.ts';
 import { filterText, unrelatedEvents } from './pane.ts';
+import { isStageOpen, openStage } from './stage/playhead.ts';
 
 interface Key {
   readonly keys: readonly string[];
@@ -30,7 +30,7 @@ export const keys: readonly Key[] = [
   { keys: ['g'], what: 'go to a step', run: () => focusOn('step') },
   { keys: ['u'], what: 'run until', run: () => focusOn('until') },
   { keys: ['f'], what: 'fork from here', run: () => openTab('fork') },
-  { keys: ['r'], what: 'cluster view', run: toCluster },
+  { keys: ['r'], what: 'the stage: the cluster on the whole screen', run: openStage },
   { keys: ['i'], what: 'what this event did', run: () => openTab('step') },
   { keys: ['t'], what: 'state of the node', run: () => openTab('state') },
   { keys: ['c'], what: 'switch to the other trace', run: otherTrace },
@@ -46,6 +46,8 @@ const table = new Map(keys.flatMap((entry) => entry.keys.map((key) => [key, entr
 /** Handles keys anywhere on the page, except in text fields. */
 export function onKey(event: KeyboardEvent): void {
   if (event.ctrlKey || event.metaKey || event.altKey) return;
+  // The stage has keys of its own.
+  if (pane.value === null || (isStageOpen.value && !isAsking.value) || event.defaultPrevented) return;
   const target = event.target as HTMLElement | null;
   const isWriting =
     target?.matches('input:not([type=range],[type=radio]), textarea, select') === true;
@@ -82,11 +84,6 @@ function openTab(name: typeof tab.value): void {
   document.getElementById(`tab-${name}`)?.focus();
 }
 
-function toCluster(): void {
-  if (!isClusterOpen.value) toggleCluster();
-  focusOn('cluster');
-}
-
 function cycleSlice(): void {
   if ((pane.value?.why.value ?? null) === null)
     return showNotice('there is no violation to explain');
@@ -105,8 +102,6 @@ function otherTrace(): void {
     return showNotice('there is only one trace: fork it, or open a second one');
   active.value = 1 - active.value;
   focusOn('rows');
-  // Beside the cluster view, the other run's list appears only with the next render.
-  if (isClusterOpen.value) setTimeout(() => focusOn('rows'));
 }
 
 function zoom(by: number): void {

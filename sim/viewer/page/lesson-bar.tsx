@@ -1,7 +1,7 @@
 /** A lesson: a question, then its beats one by one, then changes to try. */
 import { signal } from '@preact/signals';
 import { applyAttempt, type Attempt, type PlayedLesson } from '../model/lesson.ts';
-import { lesson, panes, source } from './app-state.ts';
+import { active, lesson, panes, source } from './app-state.ts';
 import { forkProblem, isRunning, runScenarioText } from './fork-state.ts';
 import { focusOn } from './keys.ts';
 import { beat, guess, toBeat, tried } from './lesson-state.ts';
@@ -14,6 +14,13 @@ export function LessonBar() {
   const { beats } = playing;
   const at = beat.value;
   const isEnd = at >= beats.length;
+  if (!isEnd && active.value === 1) {
+    return (
+      <section class="lesson" aria-label="lesson">
+        <p class="say">You have changed the run. Play it, or go back to the first run.</p>
+      </section>
+    );
+  }
   return (
     <section class="lesson" aria-label="lesson">
       <div aria-live="polite" id="lesson-text">
@@ -23,7 +30,7 @@ export function LessonBar() {
       </div>
       <div class="buttons">
         {at >= 0 && (
-          <button type="button" id="lesson-back" onClick={() => toBeat(playing, at - 1)}>
+          <button type="button" id="lesson-back" data-key="ArrowLeft" onClick={() => toBeat(playing, at - 1)}>
             ← back
           </button>
         )}
@@ -31,6 +38,7 @@ export function LessonBar() {
           <button
             type="button"
             id="lesson-next"
+            data-key="ArrowRight"
             class="primary"
             disabled={at < 0 && mustAnswer(playing)}
             onClick={() => onward(playing, at + 1)}
@@ -126,7 +134,7 @@ function Answer({ playing }: { playing: PlayedLesson }) {
 function End({ playing }: { playing: PlayedLesson }) {
   return (
     <>
-      <p class="say">Your turn. Guess first, then run it:</p>
+      <p><b>Your turn.</b> Guess first, then run it:</p>
       <ul class="attempts">
         {playing.try.map((one) => (
           <li key={one.say}>

@@ -1,7 +1,7 @@
 /** The state of a lesson: the current beat, and how much of the run is revealed. */
 import { batch, computed, effect, signal } from '@preact/signals';
 import { beatAt, stepOf, type Attempt, type PlayedLesson } from '../model/lesson.ts';
-import { go, lesson, panes } from './app-state.ts';
+import { active, go, lesson, panes, show } from './app-state.ts';
 
 /**
  * The index of the current beat (one narrated step of the lesson). It is -1 during the opening
@@ -19,9 +19,12 @@ export const isNarrating = computed(
 );
 export const isAsking = computed(() => lesson.value !== null && beat.value < 0);
 
+/** A fork has left the lesson's run, so its beats do not apply. */
+const isTelling = () => isNarrating.value && active.value === 0;
+
 /** The nodes that the current beat highlights. */
 export const focused = computed((): ReadonlySet<string> => {
-  const current = isNarrating.value ? lesson.value?.beats[beat.value]?.focus : undefined;
+  const current = isTelling() ? lesson.value?.beats[beat.value]?.focus : undefined;
   return new Set(current);
 });
 
@@ -43,6 +46,7 @@ export function toBeat(playing: PlayedLesson, to: number): void {
   const { beats } = playing;
   const step = to < 0 ? run.store.first - 1 : stepOf(playing, to);
   batch(() => {
+    show([run]);
     beat.value = Math.max(-1, Math.min(beats.length, to));
     run.horizon.value = to >= beats.length ? Infinity : Math.max(run.store.first - 1, step);
     go(step);
@@ -66,12 +70,13 @@ effect(() => {
   const playing = lesson.value;
   const at = beat.peek();
   if (playing === null || step === undefined || at < 0 || !isNarrating.peek()) return;
+  if (active.value !== 0) return;
   if (stepOf(playing, at) !== step) beat.value = beatAt(playing, step);
 });
 
 /** The reading time for a step during playback; null if playback should stop there. */
 export function readingMs(step: number): number | null {
-  const current = isNarrating.value ? lesson.value?.beats[beat.value] : undefined;
+  const current = isTelling() ? lesson.value?.beats[beat.value] : undefined;
   if (current === undefined || current.event !== step) return 0;
   return current.pause ? null : 1000 + 50 * current.say.length;
 }

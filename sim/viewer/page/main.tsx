@@ -13,6 +13,9 @@ import {
 } from './app-state.ts';
 import { begin } from './lesson-state.ts';
 import type { TracePane } from './pane.ts';
+import { usualSize } from './stage/live-stage.tsx';
+import { begin as beginLive } from './stage/live-state.ts';
+import { openStage } from './stage/playhead.ts';
 import { story } from './story.tsx';
 import { watchSystem } from './theme.ts';
 
@@ -80,6 +83,8 @@ await load(given);
 // A lesson always starts with its question, regardless of the URL.
 if (given.lesson === undefined) restoreFromUrl();
 else begin(given.lesson);
+if (given.lesson !== undefined) openStage();
+if (given.live !== undefined) await beginLive({ protocol: given.live, nodes: usualSize(given.live) });
 keepUrlUpdated();
 const root = document.getElementById('app');
 if (root !== null) render(<App />, root);

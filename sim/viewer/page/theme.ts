@@ -18,3 +18,9 @@ export function watchSystem(): void {
     repaint.value++;
   });
 }
+
+const NEXT = { auto: 'light', light: 'dark', dark: 'auto' } as const;
+
+export function nextTheme(): void {
+  theme.value = NEXT[theme.value];
+}

@@ -4,17 +4,21 @@ import { lesson, source } from './app-state.ts';
 import { isNarrating } from './lesson-state.ts';
 import type { TracePane } from './pane.ts';
 
+export function nameOfRun({ store }: TracePane): string {
+  const { file, text } = store.header.scenario;
+  return /^name: *(?![>|])(['"]?)(.+)\1 *$/m.exec(text)?.[2] ?? file;
+}
+
 export function Title({ pane }: { pane: TracePane }) {
   const { header, footer, violation } = pane.store;
-  const { file, text } = header.scenario;
-  const [, sentence = file] = /^name: *(?![>|])(['"]?)(.+)\1 *$/m.exec(text)?.slice(1) ?? [];
+  const { file } = header.scenario;
   const verdict = violation === null ? passText(footer) : `✗ ${violation.invariant}`;
   const playing = lesson.value;
   const minutes = playing?.minutes ?? null;
   return (
     <div class="title">
       {source.value.index !== undefined && <a href={source.value.index}>← all lessons</a>}
-      <h1>{playing?.title ?? sentence}</h1>
+      <h1>{playing?.title ?? nameOfRun(pane)}</h1>
       {/* Name and verdict of the scenario would answer the lesson's question. */}
       {isNarrating.value ? (
         <span class="about">{minutes === null ? '' : `${minutes} min`}</span>

@@ -7,7 +7,8 @@ import { isAsking, isNarrating } from './lesson-state.ts';
 import { copyMermaid } from './mermaid.ts';
 import { copy, until } from './actions.ts';
 import { filterText, type TracePane } from './pane.ts';
-import { theme } from './theme.ts';
+import { openStage } from './stage/playhead.ts';
+import { nextTheme, theme } from './theme.ts';
 import { Title } from './title.tsx';
 
 const untilText = signal('');
@@ -131,6 +132,11 @@ function Until() {
 function Tools() {
   return (
     <span class="joined tools">
+      {!isAsking.value && (
+        <button type="button" id="stage" onClick={openStage}>
+          stage
+        </button>
+      )}
       {!isNarrating.value && (
         <button type="button" onClick={() => void copy(location.href, 'a link to this step')}>
           link
@@ -149,7 +155,7 @@ function Tools() {
         type="button"
         aria-label={`colours: ${theme.value}`}
         title={`colours: ${theme.value}`}
-        onClick={() => (theme.value = NEXT[theme.value])}
+        onClick={nextTheme}
       >
         ◐
       </button>
@@ -171,8 +177,6 @@ function Icon({ path }: { path: string }) {
     </svg>
   );
 }
-
-const NEXT = { auto: 'light', light: 'dark', dark: 'auto' } as const;
 
 /** How many events are shown, and out of how many if some are hidden. */
 function countText({ store, rowCount, scanned }: TracePane): string {

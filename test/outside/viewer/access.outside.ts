@@ -102,7 +102,7 @@ describe.skipIf(chromiumPath === null)('accessibility', () => {
       found.push(...(await findings(page)));
     }
     await page.click('.try');
-    await page.waitForSelector('#rows-1');
+    await page.waitForSelector('[data-key=q]');
     found.push(...(await findings(page)));
     expect(found).toEqual([]);
     await page.close();

@@ -8,6 +8,8 @@ import { afterAll, beforeAll, describe, expect, test } from 'vitest';
 import { lessonsIn, play } from '../../../sim/viewer/lessons.ts';
 import { siteOf } from '../../../sim/viewer/site.ts';
 import { chromiumPath, launch, missing, openPage } from '../../viewer/browser.ts';
+import { layoutProblems, projectors, settled } from '../../viewer/layout.ts';
+import { isSoak } from '../../helpers/amount.ts';
 
 const folder = mkdtempSync(join(tmpdir(), 'schism-lesson-'));
 afterAll(() => rmSync(folder, { recursive: true, force: true }));
@@ -15,87 +17,80 @@ afterAll(() => rmSync(folder, { recursive: true, force: true }));
 if (chromiumPath === null) console.log(missing);
 describe.skipIf(chromiumPath === null)('a lesson', () => {
   let browser: Browser;
+  let paths: string[] = [];
   beforeAll(async () => {
     browser = await launch();
     const all = await lessonsIn(join(import.meta.dirname, '../../../scenarios'));
-    const some = all.filter(({ id }) => /figure-8$|commit-beyond-proof/.test(id));
+    const some = all.filter(({ id }) => isSoak || /figure-8$|commit-beyond-proof/.test(id));
     const played = await Promise.all(some.map(play));
+    paths = some.map(({ id }) => `${id.replace('/', '-')}.html`);
     for (const { path, text } of siteOf(played)) writeFileSync(join(folder, path), text);
   });
   afterAll(() => browser.close());
 
-  const open = (name: string) => openPage(browser, pathToFileURL(join(folder, name)).href);
-  const rows = async (page: Page) =>
-    Number(await page.getAttribute('[role=grid]', 'aria-rowcount')) - 1;
+  async function open(name: string) {
+    const opened = await openPage(browser, pathToFileURL(join(folder, name)).href);
+    await opened.page.emulateMedia({ reducedMotion: 'reduce' });
+    await opened.page.setViewportSize(projectors[0]);
+    return opened;
+  }
   const said = (page: Page) => page.textContent('#lesson-text');
+  const row = (page: Page, node: string) => page.textContent(`.logs tr:has(b:text("${node}"))`);
+  async function press(page: Page, key: string, times = 1) {
+    for (let i = 0; i < times; i++) await page.keyboard.press(key);
+    await settled(page);
+  }
 
-  test('shows nothing of the run before its question is answered', async () => {
-    const { page, complaints } = await open('raft-figure-8.html');
-    expect(await said(page)).toContain('Is it committed now?');
-    expect(await page.locator('[role=grid]').count()).toBe(0);
-    expect(await page.textContent('body')).not.toMatch(/leader-completeness|overwritten, because/);
-    await page.keyboard.press('End');
+  test('asks first, tells beat by beat, can be changed meanwhile, and ends with exercises', async () => {
+    const { page, complaints } = await open('lessons-figure-8.html');
+    expect(await said(page)).toContain('May it commit the write now?');
+    expect(await page.locator('.stage, [role=grid]').count()).toBe(0);
     expect(await page.isDisabled('#lesson-next')).toBe(true);
     await page.click('text=Yes: a majority has it');
     await page.click('#lesson-next');
-    expect(await rows(page)).toBe(7);
-    expect(complaints).toEqual([]);
-    await page.close();
-  });
-
-  test('reveals the run beat by beat, forwards and back, and answers at the end', async () => {
-    const { page, complaints } = await open('raft-figure-8.html');
-    await page.click('text=Yes: a majority has it');
-    const shown: number[] = [];
-    for (const _beat of [1, 2, 3, 4, 5]) {
-      await page.click('#lesson-next');
-      shown.push(await rows(page));
-    }
-    expect(shown).toEqual([7, 14, 21, 27, 35]);
-    expect(await said(page)).toMatch(/n5 wins term 5.*Your guess.*it may still be overwritten/s);
-    expect(await page.textContent('[aria-label=violation]')).toContain('leader-completeness');
-    await page.click('#lesson-back');
-    expect(await rows(page)).toBe(27);
-    expect(await page.locator('[aria-label=violation]').count()).toBe(0);
-    await page.focus('[role=grid]');
-    await page.keyboard.press('j');
-    expect(await rows(page)).toBe(28);
-    await page.keyboard.press('v');
-    expect(await rows(page), 'no key leads past what comes next').toBe(29);
-    expect(complaints).toEqual([]);
-    await page.close();
-  });
-
-  test('can be completed with one key once its question is answered', async () => {
-    const { page, complaints } = await open('raft-figure-8.html');
-    await page.click('text=Yes: a majority has it');
-    await page.focus('#lesson-next');
-    await page.keyboard.press('Enter');
     await page.waitForSelector('#lesson-next:focus');
-    await page.keyboard.press('Enter');
-    expect(await rows(page)).toBe(14);
+    await press(page, 'Enter', 3);
+    expect(await row(page, 'n1')).toContain('x=1t2 ✓');
+    expect(await row(page, 'n5')).toMatch(/on its disk.*no-op ct3/);
+    await press(page, 'c');
+    expect(await row(page, 'n1')).toContain('down');
+    await press(page, 'q');
+    expect(await said(page)).toContain('Now x=1 is on n1, n2 and n3');
+    expect(await page.locator('.harm').count()).toBe(0);
+    await press(page, 'ArrowRight', 3);
+    expect(await said(page)).toMatch(/write is lost.*Your guess.*it may still be overwritten/s);
+    expect(await row(page, 'n3')).not.toContain('x=1');
+    expect(await page.textContent('.lamps')).toBe('✗ state machine safety');
+    await press(page, 'ArrowRight');
+    await page.click('.try');
+    await page.waitForSelector('text=no client was told');
+    expect(await page.textContent('.lamps')).toBe('✓ state machine safety');
+    await page.keyboard.press('r');
+    await page.click('#tab-scenario');
+    expect(await page.inputValue('#scenario-text')).toMatch(/^(?!.*lesson:).*mutants: \[\]/s);
+    await page.click('text=next lesson');
+    expect(await page.textContent('h1')).toBe('How far may a follower commit?');
+    await page.click('text=all lessons');
+    expect(await page.locator('[data-lesson] b:visible').count()).toBe(1);
     expect(complaints).toEqual([]);
     await page.close();
   });
 
-  test('ends with a change that is made by one click, and another lesson', async () => {
-    const { page, complaints } = await open('raft-figure-8.html');
-    await page.click('text=Yes: a majority has it');
-    for (const _beat of [1, 2, 3, 4, 5, 6]) await page.click('#lesson-next');
-    await page.click('.try');
-    await page.waitForSelector('#rows-1');
-    expect(await said(page)).toContain('no committed entry is overwritten');
-    expect(await page.textContent('.notice')).toContain('no invariant is violated');
-    await page.click('#tab-scenario');
-    const text = await page.inputValue('#scenario-text');
-    expect(text).toContain('mutants: []');
-    expect(text).not.toContain('lesson:');
-    await page.click('text=next lesson');
-    expect(await page.textContent('h1')).toBe('Same position, different entry');
-    await page.click('text=all lessons');
-    const done = page.locator('[data-lesson] b:visible');
-    expect(await done.count()).toBe(1);
-    expect(complaints).toEqual([]);
-    await page.close();
+  test('is readable on a projector at every beat', async () => {
+    for (const path of isSoak ? paths : paths.slice(0, 1)) {
+      for (const size of projectors) {
+        const { page } = await open(path);
+        await page.setViewportSize(size);
+        await page.click('.question label');
+        await page.click('#lesson-next');
+        do {
+          await settled(page);
+          expect(await layoutProblems(page), path).toEqual([]);
+          await page.keyboard.press('ArrowRight');
+        } while ((await page.locator('.try').count()) === 0);
+        expect(await layoutProblems(page), path).toEqual([]);
+        await page.close();
+      }
+    }
   });
 });

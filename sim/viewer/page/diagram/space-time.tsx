@@ -6,7 +6,7 @@ import { coloursOf } from './colours.ts';
 import { spanAt, type Geometry } from './draw-lanes.ts';
 import { drawDiagram } from './draw-diagram.ts';
 import { EventRow } from './event-row.tsx';
-import { isByzantine } from '../cluster/cluster-state.ts';
+import { isByzantine } from '../replayed.ts';
 import { focused } from '../lesson-state.ts';
 import { useScrolling } from './scrolling.ts';
 import { unrelatedEvents, type TracePane } from '../pane.ts';
@@ -99,7 +99,7 @@ export function SpaceTime({ pane, number }: { pane: TracePane; number: number })
       </div>
       <div class="spacer" role="presentation" style={{ height: `${height}px` }}>
         <div
-          class="stage"
+          class="viewport"
           role="presentation"
           style={{
             height: `${(visible + 1) * high}px`,

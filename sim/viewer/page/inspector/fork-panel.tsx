@@ -9,10 +9,6 @@ import { copy, save } from '../actions.ts';
 import type { TracePane } from '../pane.ts';
 import { pendingAfter } from '../../model/pending.ts';
 
-const NO_FORK =
-  'Node.js programs cannot run in a browser, so this run cannot be forked here: ' +
-  'change the faults of the scenario and run it again.';
-
 /** The nodes on one side of the partition. */
 const cutOff = signal<readonly string[]>([]);
 const chosenEvent = signal('');
@@ -20,8 +16,7 @@ const delayMs = signal(100);
 
 export function ForkPanel({ pane }: { pane: TracePane }) {
   const { store } = pane;
-  const { nodes, protocol } = store.header;
-  if (protocol === 'programs') return <p>{NO_FORK}</p>;
+  const { nodes } = store.header;
   const at = forkAt.value ?? pane.step.value;
   const add = (edit: Parameters<typeof addEdit>[0]) => {
     if (edits.value.length === 0) onward.value = defaultContinuation(pane);

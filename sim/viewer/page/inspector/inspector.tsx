@@ -3,6 +3,7 @@ import type { JSX } from 'preact';
 import { pane, tab, tabs, type Tab } from '../app-state.ts';
 import { ClientsPanel } from './clients-panel.tsx';
 import { ForkPanel } from './fork-panel.tsx';
+import { canFork } from '../fork-state.ts';
 import { NodeTable } from './node-table.tsx';
 import { isNarrating } from '../lesson-state.ts';
 import { PendingPanel } from './pending-panel.tsx';
@@ -34,7 +35,7 @@ export function Inspector() {
           <Tabs pane={current} among={['step', 'state']} />
         </details>
       ) : (
-        <Tabs pane={current} among={tabs} />
+        <Tabs pane={current} among={tabs.filter((name) => name !== 'fork' || canFork(current))} />
       )}
     </aside>
   );

@@ -10,7 +10,7 @@ import {
   type GridRow,
 } from '../../model/grid.ts';
 import { termColour } from '../../model/palette.ts';
-import { disksOf, isByzantine } from '../cluster/cluster-state.ts';
+import { disksOf, isByzantine } from '../replayed.ts';
 import { focused, isNarrating } from '../lesson-state.ts';
 import type { TracePane } from '../pane.ts';
 

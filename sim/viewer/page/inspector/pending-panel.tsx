@@ -2,7 +2,7 @@
 import { pendingAfter } from '../../model/pending.ts';
 import type { TracePane } from '../pane.ts';
 import { withArrow } from '../describe-event.ts';
-import { addEdit, onward, defaultContinuation } from '../fork-state.ts';
+import { addEdit, canFork, onward, defaultContinuation } from '../fork-state.ts';
 import { Step } from '../step-link.tsx';
 
 /** The edits that apply to a message in flight. */
@@ -40,7 +40,7 @@ export function PendingPanel({ pane }: { pane: TracePane }) {
                   ) : (
                     <Step pane={pane} index={happens} text="" />
                   )}{' '}
-                  <span class="edits">
+                  <span class="edits" hidden={!canFork(pane)}>
                     {(kind === 'message' ? EDITS : (['deliver'] as const)).map((type) => (
                       <button key={type} type="button" onClick={() => forks(type, identity)}>
                         {type === 'deliver' ? 'now' : type}

@@ -62,7 +62,7 @@ export function ScenarioPanel({ pane }: { pane: TracePane }) {
             onInput={(event) => (seed.value = event.currentTarget.value)}
           />
         </label>
-        <button
+        {header.protocol !== 'programs' && <button
           type="button"
           id="run-scenario"
           class="primary"
@@ -70,7 +70,7 @@ export function ScenarioPanel({ pane }: { pane: TracePane }) {
           onClick={() => void runScenarioText(pane, text, chosen)}
         >
           {isRunning.value ? 'running …' : 'run it'}
-        </button>
+        </button>}
         <button type="button" onClick={() => save(header.scenario.file, text)}>
           save
         </button>

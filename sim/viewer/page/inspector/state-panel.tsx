@@ -3,7 +3,7 @@ import { pathText } from '../../../trace/index.ts';
 import { valueAt } from '../../model/projection.ts';
 import { between, changesOf, treeOf } from '../../model/state-diff.ts';
 import { node, panes } from '../app-state.ts';
-import { disksOf } from '../cluster/cluster-state.ts';
+import { disksOf } from '../replayed.ts';
 import { Fields, toWrite } from './changes.tsx';
 import type { TracePane } from '../pane.ts';
 

@@ -4,7 +4,7 @@ import { milliseconds, dropReasonText, type TraceEvent } from '../../../trace/in
 import { sentBy } from '../../model/arrows.ts';
 import { Changes } from './changes.tsx';
 import { describeEvent } from '../describe-event.ts';
-import { dropThis } from '../fork-state.ts';
+import { canFork, dropThis } from '../fork-state.ts';
 import { isNarrating } from '../lesson-state.ts';
 import type { TracePane } from '../pane.ts';
 import { Step } from '../step-link.tsx';
@@ -21,7 +21,7 @@ export function StepPanel({ pane }: { pane: TracePane }) {
         <span aria-hidden="true">{glyph}</span> {text}
       </h2>
       <Origin pane={pane} event={event} />
-      {canBeLost && from !== undefined && !isNarrating.value && (
+      {canBeLost && from !== undefined && !isNarrating.value && canFork(pane) && (
         <p>
           <button type="button" onClick={() => dropThis(pane)}>
             What if it had been lost?

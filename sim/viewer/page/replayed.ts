@@ -1,40 +1,13 @@
-/** The state behind the cluster view: whether it is open, and the replayed world at the cursor. */
-import { computed, effect, signal, untracked, type Signal } from '@preact/signals';
-import type { Edit } from '../../fork/edit.ts';
-import type { Probed } from '../../fork/request.ts';
-import { isPlaying, pane, panes } from '../app-state.ts';
-import { edits, forkAt, isRunning, onward, runFork } from '../fork-state.ts';
-import type { TracePane } from '../pane.ts';
-import { ask } from '../worker-client.ts';
+/** The replayed world at the step that the page shows: timers, disks and cut links. */
+import { effect, signal, untracked, type Signal } from '@preact/signals';
+import type { Probed } from '../fork/request.ts';
+import { pane, panes } from './app-state.ts';
+import type { TracePane } from './pane.ts';
+import { shownStep } from './stage/playhead.ts';
+import { ask } from './worker-client.ts';
 
-/** More lanes than this need the whole width. */
-const MOST_LANES = 8;
-
-/** Null until the user chooses. */
-const choice: Signal<boolean | null> = signal(null);
-export const isClusterOpen = computed(() => choice.value ?? isOpenByDefault());
-
-function isOpenByDefault(): boolean {
-  const [first, second] = panes.value;
-  if (first === undefined || second !== undefined) return false;
-  const { protocol, nodes, clients } = first.store.header;
-  return protocol !== 'programs' && nodes.length + clients.length <= MOST_LANES;
-}
-
-export function toggleCluster(): void {
-  choice.value = !isClusterOpen.value;
-}
-
-/** Forks the run at the cursor with one edit, and stays in the cluster view. */
-export function forkWith(run: TracePane, edit: Edit): void {
-  if (isRunning.value) return;
-  choice.value = true;
-  isPlaying.value = false;
-  edits.value = [edit];
-  forkAt.value = run.step.value;
-  onward.value = 'run';
-  void runFork(run);
-}
+const stepOf = (run: TracePane) =>
+  run === pane.value ? Math.max(run.store.first - 1, shownStep.value) : run.step.value;
 
 /** Later steps are not replayed: sending their events to the worker would stall the page. */
 const LAST_STEP = 20_000;
@@ -59,9 +32,9 @@ function replayOf(run: TracePane): Replay {
 
 /** Why the run cannot be replayed up to the cursor; null if it can. */
 export function replayProblem(run: TracePane): string | null {
-  if (run.store.header.protocol === 'programs') return 'Node.js programs cannot run in a browser';
+  if (run.store.header.protocol === 'programs') return 'programs cannot run in a browser';
   if (run.store.first > 0) return 'this page holds only the end of the run';
-  if (run.step.value > LAST_STEP) return `the page replays only the first ${LAST_STEP} steps`;
+  if (stepOf(run) > LAST_STEP) return `the page replays only the first ${LAST_STEP} steps`;
   const result = replayOf(run).result.value;
   return typeof result === 'string' ? result : null;
 }
@@ -80,7 +53,7 @@ export function disksOf(run: TracePane): readonly unknown[] {
   const world = replayed(run);
   if (world === null) return [];
   const then = run.states.at(world.step);
-  return run.cluster.value.map(({ status, incarnation }, i) => {
+  return run.states.at(stepOf(run)).map(({ status, incarnation }, i) => {
     const isSameCrash = then[i]?.status === 'down' && then[i].incarnation === incarnation;
     return status === 'down' && isSameCrash ? world.nodes[i]?.disk : undefined;
   });
@@ -89,20 +62,20 @@ export function disksOf(run: TracePane): readonly unknown[] {
 /** Whether a node is Byzantine at the cursor. */
 export function isByzantine(run: TracePane, node: number): boolean {
   const since = run.store.summary.byzantineFrom.get(run.nameOf(node)) ?? Infinity;
-  return since <= run.step.value || replayed(run)?.nodes[node]?.isByzantine === true;
+  return since <= stepOf(run) || replayed(run)?.nodes[node]?.isByzantine === true;
 }
 
 /** One request at a time, so that a moving cursor does not queue up steps. */
 effect(() => {
   const run = pane.value;
   if (run === null || isBusy.value || replayProblem(run) !== null) return;
-  if (replayed(run)?.step !== run.step.value) untracked(() => void replayTo(run));
+  if (replayed(run)?.step !== stepOf(run)) untracked(() => void replayTo(run));
 });
 
 async function replayTo(run: TracePane): Promise<void> {
   const { store } = run;
   const replay = replayOf(run);
-  const step = run.step.value;
+  const step = stepOf(run);
   const events = store.slice(replay.sent, step + 1);
   replay.sent += events.length;
   isBusy.value = true;

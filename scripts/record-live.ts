@@ -1,0 +1,60 @@
+/** Records the README's animation, docs/live.png, from the live page: `npm run animation`. */
+import { mkdtempSync, rmSync, writeFileSync } from 'node:fs';
+import { createRequire } from 'node:module';
+import { tmpdir } from 'node:os';
+import { join } from 'node:path';
+import { pathToFileURL } from 'node:url';
+import { pageOf } from '../sim/viewer/index.ts';
+import { launch } from '../test/viewer/browser.ts';
+import { goTo, projectors, settled } from '../test/viewer/layout.ts';
+
+interface Png {
+  decode(bytes: Uint8Array): { readonly width: number; readonly height: number };
+  toRGBA8(image: object): ArrayBuffer[];
+  encode(frames: ArrayBuffer[], ...rest: [number, number, number, number[]]): ArrayBuffer;
+}
+const png = createRequire(import.meta.url)('upng-js') as Png;
+
+const COLOURS = 64;
+const folder = mkdtempSync(join(tmpdir(), 'schism-animation-'));
+const path = join(folder, 'live.html');
+writeFileSync(path, pageOf({ traces: [], live: 'raft' }));
+const browser = await launch();
+const images: ReturnType<Png['decode']>[] = [];
+const delays: number[] = [];
+try {
+  const options = { viewport: projectors[0], deviceScaleFactor: 0.6 };
+  const page = await browser.newPage({ ...options, reducedMotion: 'reduce' });
+  await page.goto(pathToFileURL(path).href);
+  await settled(page);
+  let ms = 500;
+  const shoot = async (delay: number) => {
+    images.push(png.decode(await page.screenshot()));
+    delays.push(delay);
+  };
+  /** Hurries while no message is in flight. */
+  const playUntil = async (selector: string) => {
+    while ((await page.locator(selector).count()) === 0) {
+      ms += (await page.locator('.message').count()) === 0 ? 8 : 3;
+      await goTo(page, ms);
+      await shoot(110);
+    }
+  };
+  await goTo(page, ms);
+  await page.click('.node[aria-label*=leader]');
+  await page.keyboard.press('w');
+  await playUntil('.slot.decided[title="x=1"]');
+  await page.keyboard.press('c');
+  await settled(page);
+  await shoot(900);
+  await playUntil('.slot.decided[title^="no-op"]:not([title="no-op a"])');
+  await shoot(2000);
+} finally {
+  await browser.close();
+  rmSync(folder, { recursive: true, force: true });
+}
+const { width = 0, height = 0 } = images[0] ?? {};
+const frames = images.flatMap((image) => png.toRGBA8(image));
+const bytes = new Uint8Array(png.encode(frames, width, height, COLOURS, delays));
+writeFileSync(new URL('../docs/live.png', import.meta.url), bytes);
+console.log(`docs/live.png: ${frames.length} frames, ${Math.round(bytes.length / 1000)} kB`);

@@ -1,0 +1,43 @@
+/** The worker's side of the live page. It holds one session. */
+import { answer } from '../fork/fork.ts';
+import type { LiveAnswer, LiveRequest } from './request.ts';
+import { Session } from './session.ts';
+import { breakableIn } from './setup.ts';
+import { failureOf } from './show-me.ts';
+
+let search: ReturnType<typeof failureOf> | null = null;
+let session: Session | null = null;
+
+/** Never throws. */
+export function answerLive(request: LiveRequest, version: string): LiveAnswer {
+  try {
+    return perform(request, version);
+  } catch (error) {
+    return { type: 'failed', problem: error instanceof Error ? error.message : String(error) };
+  }
+}
+
+function perform(request: LiveRequest, version: string): LiveAnswer {
+  const run = (text: string, file: string, seed: string) => {
+    const done = answer({ type: 'run', text, file, seed }, version);
+    return done.type === 'done' ? { ...done, yaml: text } : done;
+  };
+  if (request.type === 'search') {
+    if (request.slice === 0 || search === null) search = failureOf(request.setup);
+    const { done: isOver, value } = search.next();
+    if (isOver !== true) return { type: 'searched', runs: value, isOver: false };
+    const { text, seed, ...about } = value;
+    const done = text === null ? null : run(text, `${request.setup.mutant}.yaml`, seed);
+    const isRed = done?.type === 'done' && done.violation !== null;
+    return { type: 'searched', isOver, ...about, ...(isRed && { shortest: done }) };
+  }
+  if (request.type === 'begin') {
+    session = new Session(request.setup);
+    return { ...session.moment(), breakable: breakableIn(request.setup.protocol) };
+  }
+  if (session === null) throw new Error('No cluster is running.');
+  if (request.type === 'save') return run(session.scenario(), 'live.yaml', '1');
+  if (request.type === 'go') session.go(request.toUs);
+  else for (const action of request.actions) session.act(action);
+  return session.moment();
+}

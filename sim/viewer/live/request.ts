@@ -1,0 +1,58 @@
+/** The messages between the live page and its worker: plain data that can be posted. */
+import type { Edit } from '../fork/edit.ts';
+import type { ForkDone, ForkFailed } from '../fork/request.ts';
+import type { LiveProtocol, Scene } from '../model/scene.ts';
+
+export interface Setup {
+  readonly protocol: LiveProtocol;
+  readonly nodes: number;
+  /** The rule that is switched off. */
+  readonly mutant: string | null;
+  /** Whether a client keeps writing. */
+  readonly hasClient: boolean;
+}
+
+export interface Breakable {
+  readonly id: string;
+  readonly description: string;
+  readonly minNodes: number;
+}
+
+/** What the stage can do to a cluster. Only a live session holds and makes Byzantine. */
+export type Action =
+  | Exclude<Edit, { readonly type: 'delay' }>
+  | { readonly type: 'hold'; readonly event: string }
+  | { readonly type: 'byzantine'; readonly node: string };
+
+export type LiveRequest =
+  | { readonly type: 'begin'; readonly setup: Setup }
+  /** Goes forwards or back to a time, in microseconds. */
+  | { readonly type: 'go'; readonly toUs: number }
+  | { readonly type: 'act'; readonly actions: readonly Action[] }
+  | { readonly type: 'save' }
+  /** One slice of the search for the failure of the setup's mutant, counted from 0. */
+  | { readonly type: 'search'; readonly setup: Setup; readonly slice: number };
+
+export interface Moment {
+  readonly type: 'moment';
+  readonly scene: Scene;
+  readonly nowUs: number;
+  /** When the next event is due, and how far the session has run. */
+  readonly nextUs: number;
+  readonly endUs: number;
+  /** The times of the latest actions. */
+  readonly marks: readonly number[];
+  /** Only in the answer to `begin`. */
+  readonly breakable?: readonly Breakable[];
+}
+
+export interface Searched {
+  readonly type: 'searched';
+  readonly runs: number;
+  readonly isOver: boolean;
+  readonly shortest?: ForkDone;
+  /** If false, the search has given up, and `shortest` is the mutant's stored schedule. */
+  readonly isFound?: boolean;
+}
+
+export type LiveAnswer = Moment | Searched | ForkDone | ForkFailed;

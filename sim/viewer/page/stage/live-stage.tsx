@@ -1,0 +1,182 @@
+/** A live cluster on the stage: its setup, "break it", the timeline and saving. */
+import { computed } from '@preact/signals';
+import type { Moment } from '../../live/request.ts';
+import { liveProtocols, type LiveProtocol } from '../../model/scene.ts';
+import { save } from '../actions.ts';
+import { Keyed } from './action-bar.tsx';
+import { act, begin, breakable, isFrozen, isSearching, liveClock, moment } from './live-state.ts';
+import { pace, recorded, remark, seek, setup, showMe, slowdowns, waiting } from './live-state.ts';
+import type { Controls } from './selection.ts';
+import { Stage } from './stage.tsx';
+
+const NAMES: Readonly<Record<LiveProtocol, string>> = {
+  raft: 'Raft',
+  'multi-paxos': 'Multi-Paxos',
+  pbft: 'PBFT',
+};
+const SIZES = [3, 4, 5, 6, 7];
+const NO_FOCUS = new Set<string>();
+/** How far the left arrow goes back, in seconds as the class sees them. */
+const BACK_S = 2;
+
+const controls: Controls = {
+  act,
+  freeze: () => void (isFrozen.value = true),
+  isLive: true,
+  takesRequests: true,
+};
+
+/** PBFT tolerates one Byzantine node from four nodes on. */
+export const usualSize = (protocol: LiveProtocol): number => (protocol === 'pbft' ? 4 : 5);
+
+const isSettled = computed(() => isFrozen.value && waiting.value === 0 && !isSearching.value);
+
+export function LiveStage() {
+  const shown = moment.value;
+  if (shown === null) return <p class="empty">{remark.value}</p>;
+  return (
+    <Stage
+      scene={shown.scene}
+      clock={liveClock}
+      controls={controls}
+      focus={NO_FOCUS}
+      header={<Header />}
+      caption={remark.value === '' ? adviceFor(shown) : remark.value}
+      timeline={<Timeline shown={shown} />}
+      isSettled={isSettled.value}
+    />
+  );
+}
+
+function adviceFor({ scene, nowUs, endUs }: Moment): string {
+  if (scene.violation !== null) return 'A lamp is red. Drag the timeline back to see why.';
+  if (nowUs < endUs) return 'This is the past. An action here starts a different future.';
+  const off = breakable.value.find(({ id }) => id === setup.value.mutant);
+  if (off !== undefined) return `${off.description} Can you turn a lamp red?`;
+  return 'Click a node, a link or a message, or drag a partition. The keys 1 to 7 select a node.';
+}
+
+function Header() {
+  const { protocol, nodes, mutant, hasClient } = setup.value;
+  const leastFor = (id: string | null) =>
+    breakable.value.find((one) => one.id === id)?.minNodes ?? 0;
+  const chooseProtocol = (name: LiveProtocol) =>
+    void begin({ protocol: name, nodes: usualSize(name), mutant: null });
+  const chooseRule = (id: string) =>
+    void begin({ mutant: id === '' ? null : id, nodes: Math.max(nodes, leastFor(id)) });
+  const stop = () => void ([isSearching.value, remark.value] = [false, '']);
+  return (
+    <>
+      <h1 class="sr">A live cluster</h1>
+      <select
+        aria-label="protocol"
+        value={protocol}
+        onChange={({ currentTarget }) => chooseProtocol(currentTarget.value as LiveProtocol)}
+      >
+        {liveProtocols.map((name) => (
+          <option key={name} value={name}>
+            {NAMES[name]}
+          </option>
+        ))}
+      </select>
+      <select
+        aria-label="nodes"
+        value={nodes}
+        onChange={({ currentTarget }) => void begin({ nodes: Number(currentTarget.value) })}
+      >
+        {SIZES.filter((size) => size >= leastFor(mutant)).map((size) => (
+          <option key={size} value={size}>
+            {size} nodes
+          </option>
+        ))}
+      </select>
+      <label>
+        <input
+          type="checkbox"
+          checked={hasClient}
+          onChange={() => void begin({ hasClient: !hasClient })}
+        />{' '}
+        a client
+      </label>
+      <select
+        class="rule"
+        aria-label="break it"
+        value={mutant ?? ''}
+        onChange={({ currentTarget }) => chooseRule(currentTarget.value)}
+      >
+        <option value="">Break it: switch off a rule of the paper …</option>
+        {breakable.value.map(({ id, description }) => (
+          <option key={id} value={id}>
+            {description}
+          </option>
+        ))}
+      </select>
+      <Keyed keyName="f" run={isSearching.value ? stop : showMe} isOff={mutant === null}>
+        {isSearching.value ? 'stop' : 'show me'}
+      </Keyed>
+    </>
+  );
+}
+
+async function download(kind: 'trace' | 'scenario'): Promise<void> {
+  const done = await recorded();
+  if (done === null) return;
+  const name = kind === 'trace' ? 'live.msgpack' : 'live.yaml';
+  save(name, kind === 'trace' ? done.bytes : (done.yaml ?? ''));
+  const command = kind === 'trace' ? 'replay' : 'run';
+  remark.value = `Saved ${done.events} events, hash ${done.hash}: schism ${command} ${name}`;
+}
+
+/** Hundredths of a second change seldom enough to be read. */
+const timeText = computed(() => `${(liveClock.value / 1_000_000).toFixed(2)} s`);
+
+function Timeline({ shown }: { shown: Moment }) {
+  const { nowUs, nextUs, endUs, marks } = shown;
+  const slowdown = slowdowns[pace.value] ?? 1;
+  const change = (by: number) => () => {
+    pace.value = Math.max(0, Math.min(slowdowns.length - 1, pace.value + by));
+  };
+  const hasEnded = shown.scene.violation !== null;
+  const toggle = () => void ([isFrozen.value, remark.value] = [!isFrozen.value, '']);
+  const step = () => void seek(Math.max(nextUs, nowUs + 1));
+  return (
+    <div class="bar" role="group" aria-label="timeline">
+      <Keyed keyName=" " id="play" run={toggle} isOff={hasEnded} isPrimary>
+        {isFrozen.value ? 'run' : 'freeze'}
+      </Keyed>
+      <button type="button" data-key="-" aria-label="slower" onClick={change(-1)}>
+        −
+      </button>
+      <span class="speed">{slowdown === 1 ? 'real time' : `1/${slowdown}`}</span>
+      <button type="button" data-key="+" aria-label="faster" onClick={change(1)}>
+        +
+      </button>
+      <Keyed keyName="ArrowLeft" run={() => void seek(liveClock.value - (BACK_S * 1e6) / slowdown)}>
+        back
+      </Keyed>
+      <Keyed keyName="ArrowRight" run={step} isOff={hasEnded || nextUs === Infinity}>
+        step
+      </Keyed>
+      <span class="timeline">
+        {[...new Set(marks)].map((atUs) => (
+          <i key={atUs} style={{ left: `${(100 * atUs) / Math.max(1, endUs)}%` }} />
+        ))}
+        <input
+          type="range"
+          aria-label="time"
+          aria-valuetext={`${Math.round(nowUs / 1000)} ms`}
+          max={Math.ceil(endUs / 1000)}
+          value={Math.ceil(nowUs / 1000)}
+          onInput={({ currentTarget }) => void seek(1000 * currentTarget.valueAsNumber)}
+        />
+      </span>
+      <span class="time">{timeText}</span>
+      <Keyed keyName="t" run={() => void download('trace')}>
+        save trace
+      </Keyed>
+      <Keyed keyName="y" run={() => void download('scenario')}>
+        scenario
+      </Keyed>
+    </div>
+  );
+}

@@ -1,0 +1,143 @@
+/** The page's side of a live session: its clock, and its requests to the worker. */
+import { batch, effect, signal } from '@preact/signals';
+import type { ForkDone } from '../../fork/request.ts';
+import type { Action, Breakable, LiveRequest, Moment, Setup } from '../../live/request.ts';
+import { isPlaying, openPane, pane, show, showNotice } from '../app-state.ts';
+import { reducedMotion } from '../theme.ts';
+import { ask } from '../worker-client.ts';
+import { isStageOpen, jumpTo } from './playhead.ts';
+import { chosenMessage, chosenNode } from './selection.ts';
+
+/** By how much time is slowed down. */
+export const slowdowns = [200, 100, 50, 25, 10, 5, 2, 1] as const;
+export const pace = signal(2);
+export const isFrozen = signal(reducedMotion.matches);
+
+export const setup = signal<Setup>({ protocol: 'raft', nodes: 5, mutant: null, hasClient: true });
+export const breakable = signal<readonly Breakable[]>([]);
+export const moment = signal<Moment | null>(null);
+/** In microseconds. It runs ahead of the moment, between its events. */
+export const liveClock = signal(0);
+/** The answer to the latest action or search. */
+export const remark = signal('');
+/** The number of requests that the worker has not answered. */
+export const waiting = signal(0);
+export const isSearching = signal(false);
+
+async function request(question: LiveRequest) {
+  waiting.value++;
+  const answer = await ask(question);
+  batch(() => {
+    waiting.value--;
+    if (answer.type === 'failed') [remark.value, isFrozen.value] = [answer.problem, true];
+    if (answer.type !== 'moment') return;
+    moment.value = answer;
+    if (answer.breakable !== undefined) breakable.value = answer.breakable;
+    const hasEnded = answer.scene.violation !== null;
+    if (question.type !== 'go' || hasEnded) liveClock.value = answer.nowUs;
+    if (hasEnded) isFrozen.value = true;
+  });
+  return answer;
+}
+
+/** Starts a new cluster. */
+export async function begin(change: Partial<Setup>): Promise<void> {
+  batch(() => {
+    setup.value = { ...setup.value, ...change };
+    [chosenNode.value, chosenMessage.value, remark.value] = [0, null, ''];
+    isSearching.value = false;
+  });
+  const hasEnded = (moment.value?.scene.violation ?? null) !== null;
+  await request({ type: 'begin', setup: setup.value });
+  if (hasEnded) isFrozen.value = reducedMotion.matches;
+}
+
+export function act(...actions: Action[]): void {
+  const [first] = actions;
+  const target = first?.type === 'request' ? first.node : '';
+  const isLeader = moment.value?.scene.nodes.find(({ name }) => name === target)?.leads;
+  remark.value = isLeader === false ? `${target} does not lead, so it cannot order a request.` : '';
+  // The worker's clock stands at its latest event.
+  if (first !== undefined && !('event' in first)) void request({ type: 'go', toUs: now() });
+  void request({ type: 'act', actions });
+}
+
+const now = () => Math.floor(liveClock.peek());
+
+let wantedUs: number | null = null;
+
+/** A dragged timeline asks faster than the worker answers, so only its latest wish is kept. */
+export async function seek(toUs: number): Promise<void> {
+  const isSeeking = wantedUs !== null;
+  wantedUs = Math.max(0, Math.floor(toUs));
+  batch(() => {
+    [isFrozen.value, liveClock.value, remark.value] = [true, wantedUs ?? 0, ''];
+    chosenMessage.value = null;
+  });
+  if (isSeeking) return;
+  for (let asked = -1; asked !== wantedUs; ) {
+    asked = wantedUs;
+    await request({ type: 'go', toUs: asked });
+  }
+  wantedUs = null;
+}
+
+/** A frame that comes later than this, as in a hidden tab, does not make the cluster jump. */
+const LONGEST_FRAME_MS = 100;
+
+effect(() => {
+  if (isFrozen.value || pane.value !== null) return undefined;
+  let last = performance.now();
+  let frame = requestAnimationFrame(function tick() {
+    frame = requestAnimationFrame(tick);
+    const passedMs = Math.min(LONGEST_FRAME_MS, performance.now() - last);
+    last = performance.now();
+    const shown = moment.peek();
+    if (shown === null) return;
+    liveClock.value += (1000 * passedMs) / (slowdowns[pace.peek()] ?? 1);
+    if (waiting.peek() === 0 && now() >= shown.nextUs) void request({ type: 'go', toUs: now() });
+  });
+  return () => cancelAnimationFrame(frame);
+});
+
+/** The session up to the present moment, as a trace and a scenario. Null if that failed. */
+export async function recorded(): Promise<ForkDone | null> {
+  isFrozen.value = true;
+  void request({ type: 'go', toUs: now() });
+  const answer = await request({ type: 'save' });
+  return answer.type === 'done' ? answer : null;
+}
+
+/** Searches slice by slice, so that the user can stop it, and plays the failure. */
+export async function showMe(): Promise<void> {
+  [isFrozen.value, isSearching.value, remark.value] = [true, true, 'Searching …'];
+  const wanted = setup.value;
+  for (let slice = 0; ; slice++) {
+    const answer = await request({ type: 'search', setup: wanted, slice });
+    if (!isSearching.value || setup.value !== wanted) return;
+    if (answer.type !== 'searched') break;
+    const runs = answer.runs.toLocaleString('en');
+    const { isOver, isFound = false, shortest } = answer;
+    const end = isFound ? `found a failure in run ${runs}` : `found no failure in ${runs} runs`;
+    remark.value = isOver ? `The search ${end}.` : `Searching: ${runs} runs …`;
+    const what = isFound ? 'This is its shortest form.' : 'This one is stored with the bug.';
+    if (shortest !== undefined) play(shortest, `${remark.value} ${what}`);
+    if (answer.isOver) break;
+  }
+  isSearching.value = false;
+}
+
+/** The time to read where the failure comes from. */
+const READING_MS = 1500;
+
+function play({ bytes }: ForkDone, origin: string): void {
+  const run = openPane('the shortest failure', bytes);
+  if (run === null) return;
+  run.go(-1);
+  show([run]);
+  isStageOpen.value = true;
+  jumpTo(-1);
+  showNotice(origin);
+  if (reducedMotion.matches) return;
+  setTimeout(() => (isPlaying.value = pane.value === run), READING_MS);
+}

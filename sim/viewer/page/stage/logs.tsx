@@ -1,0 +1,112 @@
+/** The logs of all nodes side by side, with as many columns as there is room for. */
+import type { GridCell } from '../../model/grid.ts';
+import { termColour } from '../../model/palette.ts';
+import type { Scene, SceneNode } from '../../model/scene.ts';
+import { shortened } from './messages.tsx';
+import { stateWord } from './ring.tsx';
+import { useSize } from './size.ts';
+
+/** Widths in em. A character is wider than in most fonts, so that a text is never cut off. */
+const CHARACTER = 0.63;
+const NARROWEST = 5.4;
+const WIDEST = 15;
+
+type Column = number | string;
+
+/** The newest columns, the first conflict and the end of each log; then those before them. */
+function columnsFor({ columns, nodes }: Scene, room: number): Column[] {
+  if (typeof columns[0] === 'string') {
+    const values = (at: Column) => new Set(nodes.map(({ cells }) => cells.get(at)?.text)).size;
+    const telling = columns.toSorted((a, b) => Math.min(2, values(b)) - Math.min(2, values(a)));
+    return columns.filter((at) => telling.slice(0, room).includes(at));
+  }
+  const conflict = columns.filter((at) => nodes.some(({ cells }) => cells.get(at)?.conflicts));
+  const ends = nodes.flatMap(({ cells }) => columns.findLast((at) => cells.has(at)) ?? []);
+  const newest = columns.toReversed();
+  const wanted = [...newest.slice(0, 2), ...conflict.slice(0, 1), ...ends, ...newest];
+  const shown = new Set([...new Set(wanted)].slice(0, room));
+  return columns.filter((at) => shown.has(at));
+}
+
+function noteOf({ counts = [], stage, epoch, at }: GridCell): string {
+  const isLog = typeof at === 'number' || epoch !== undefined;
+  // Vote counts say more than the epoch, which the colour and the node repeat.
+  const votes = counts.slice(epoch === undefined ? 0 : 1);
+  if (votes.length > 0) return votes.join(' ').replaceAll(/\b([A-Z])[a-z]* |\b(a)ccepted /g, '$1$2');
+  return `${counts.join(' ')}${isLog && stage === 'decided' ? ' ✓' : ''}`;
+}
+
+export function Logs({ scene, focus }: { scene: Scene; focus: ReadonlySet<string> }) {
+  const [ref, size] = useSize();
+  const { nodes, columnName } = scene;
+  const recent = scene.columns.slice(-12);
+  const texts = nodes.flatMap(({ cells }) =>
+    recent.flatMap((at) => {
+      const cell = cells.get(at);
+      return cell === undefined ? [] : [`${at}`, cell.text, noteOf(cell)];
+    }),
+  );
+  const longest = (all: readonly string[]) => Math.max(0, ...all.map(({ length }) => length));
+  const width = Math.min(WIDEST, Math.max(NARROWEST, longest(texts) * CHARACTER + 1));
+  const name = Math.min(WIDEST, Math.max(8.6, longest(nodes.map(headOf)) * CHARACTER + 1));
+  const room = size === null ? 1 : Math.max(1, Math.floor((size.width / size.em - name) / (width + 0.25)));
+  const columns = columnsFor(scene, room);
+  const most = Math.floor((width - 0.9) / CHARACTER);
+  return (
+    <div ref={ref} class="logs">
+      <table style={{ '--cell': `${width}em`, '--name': `${name}em`, '--rows': nodes.length }}>
+        <thead>
+          <tr>
+            <th scope="col">{scene.columns.length === 0 ? 'node' : columnName}</th>
+            {columns.map((at, i) => {
+              const isAfterGap = typeof at === 'number' && at !== Number(columns[i - 1] ?? 0) + 1;
+              const differs = nodes.some(({ cells }) => cells.get(at)?.conflicts);
+              return (
+                <th key={at} scope="col" class={differs ? 'bad' : ''}>
+                  {`${isAfterGap ? '… ' : ''}${shortened(`${at}`, most)}${differs ? ' ≠' : ''}`}
+                </th>
+              );
+            })}
+          </tr>
+        </thead>
+        <tbody>
+          {nodes.map((node) => (
+            <tr key={node.name} class={`${node.status} ${focus.has(node.name) ? 'focused' : ''}`}>
+              <th scope="row">
+                <b>{shortened(headOf(node), 22)}</b>
+                <span>{remarkOn(node)}</span>
+              </th>
+              {columns.map((at) => (
+                <Cell key={at} node={node} at={at} most={most} />
+              ))}
+            </tr>
+          ))}
+        </tbody>
+      </table>
+    </div>
+  );
+}
+
+const headOf = (node: SceneNode) => `${node.name} ${stateWord(node).split(' ')[0]}`;
+
+function remarkOn({ status, cells, isByzantine, votedFor }: SceneNode): string {
+  if (status === 'down') return cells.size > 0 ? 'on its disk:' : '';
+  if (isByzantine) return '⚑ Byzantine';
+  return votedFor === null ? '' : shortened(`voted ${votedFor}`, 14);
+}
+
+function Cell({ node, at, most }: { node: SceneNode; at: Column; most: number }) {
+  const cell = node.cells.get(at);
+  if (cell === undefined) {
+    const isFolded = typeof at === 'number' && at <= node.folded;
+    return <td class={isFolded ? 'compacted' : ''}>{isFolded && 'snapshot'}</td>;
+  }
+  const { text, stage, epoch } = cell;
+  const colour = epoch === undefined ? 'var(--faint)' : termColour(epoch);
+  return (
+    <td class={`slot ${stage}`} style={{ '--term': colour }} title={text}>
+      <span>{shortened(text, most)}</span>
+      <span>{shortened(noteOf(cell), most)}</span>
+    </td>
+  );
+}

@@ -1,0 +1,116 @@
+/** The stage: a cluster that fills the screen. It shows live sessions, lessons and traces alike. */
+import type { ComponentChildren } from 'preact';
+import { useEffect, useMemo } from 'preact/hooks';
+import type { Scene } from '../../model/scene.ts';
+import { nextTheme, theme } from '../theme.ts';
+import { ActionBar } from './action-bar.tsx';
+import { Logs } from './logs.tsx';
+import { abbreviated, messageText } from './messages.tsx';
+import { Ring, type RingProps } from './ring.tsx';
+import { selectedIn } from './selection.ts';
+
+interface Props extends RingProps {
+  readonly header: ComponentChildren;
+  /** What is happening, in a sentence or two. A selected message replaces it. */
+  readonly caption: ComponentChildren;
+  /** A lesson's text and buttons. */
+  readonly narration?: ComponentChildren;
+  readonly timeline: ComponentChildren;
+  /** The stage shows what was last asked for, and nothing is moving towards it. */
+  readonly isSettled: boolean;
+}
+
+export function Stage({ header, caption, narration, timeline, isSettled, ...ring }: Props) {
+  const { scene, controls, focus } = ring;
+  useEffect(() => {
+    addEventListener('keydown', onKey);
+    return () => removeEventListener('keydown', onKey);
+  }, []);
+  const message = selectedIn(scene);
+  return (
+    <main class="stage" data-settled={isSettled} onMouseDown={keepKeys}>
+      <header class="bar">
+        {header}
+        <button type="button" aria-label={`colours: ${theme.value}`} onClick={nextTheme}>
+          ◐
+        </button>
+      </header>
+      <Ring {...ring} />
+      <section class="side" aria-label="invariants and logs">
+        <Lamps scene={scene} />
+        <Logs scene={scene} focus={focus} />
+        {scene.violation === null ? (
+          <Legend scene={scene} />
+        ) : (
+          <p class="harm" role="alert" tabIndex={0}>
+            {scene.violation}
+          </p>
+        )}
+      </section>
+      {narration}
+      <p class="caption" role="status" tabIndex={0}>
+        {message === undefined ? caption : messageText(scene, message)}
+      </p>
+      {controls !== null && <ActionBar scene={scene} controls={controls} />}
+      {timeline}
+    </main>
+  );
+}
+
+/** A key clicks the button that names it, so the mouse and the keyboard cannot differ. */
+function onKey(event: KeyboardEvent): void {
+  const { key, target } = event;
+  if (event.defaultPrevented) return;
+  if (event.ctrlKey || event.metaKey || event.altKey || !(target instanceof HTMLElement)) return;
+  if (target.matches('input:not([type=range], [type=checkbox]), select')) {
+    if (key === 'Escape') target.blur();
+    return;
+  }
+  if (key === ' ' && target.matches('button, a, [type=checkbox]')) return;
+  if (key.startsWith('Arrow') && target.matches('input')) return;
+  const button = document.querySelector<HTMLElement>(`.stage [data-key="${CSS.escape(key)}"]`);
+  if (button === null) return;
+  event.preventDefault();
+  button.click();
+}
+
+/** A button that took the focus from a click would also take the next press of the space bar. */
+function keepKeys(event: MouseEvent): void {
+  if ((event.target as Element).closest('button, .ring') === null) return;
+  event.preventDefault();
+  if (document.activeElement instanceof HTMLElement) document.activeElement.blur();
+}
+
+const LAMPS = { holds: '✓', violated: '✗', unknown: '○' } as const;
+
+function Lamps({ scene }: { scene: Scene }) {
+  return (
+    <ul class="lamps" aria-label="invariants">
+      {scene.lamps.map(({ id, outcome }) => (
+        <li key={id} class={outcome} title={`${id}: ${outcome === 'unknown' ? 'untested' : outcome}`}>
+          {LAMPS[outcome]} {id.replace(/^[^/]*\//, '').replaceAll('-', ' ')}
+        </li>
+      ))}
+    </ul>
+  );
+}
+
+const MOST_EXPLAINED = 4;
+
+/** Explains the abbreviations that were last on the stage, in a fixed order so that it is calm. */
+function Legend({ scene }: { scene: Scene }) {
+  const seen = useMemo(() => new Map<string, string>(), [scene.protocol, scene.nodes.length]);
+  for (const { type } of scene.messages) {
+    const short = abbreviated(scene, type);
+    if ((short.length > 1 && type.startsWith(short)) || seen.has(short)) continue;
+    seen.set(short, type.replace(/Reply$/, ''));
+    if (seen.size > MOST_EXPLAINED) seen.delete(seen.keys().next().value as string);
+  }
+  const hasLog = typeof scene.columns[0] === 'number';
+  const parts = [
+    ...[...seen].map(([short, type]) => `${short} ${type}`),
+    ...(scene.nodes.some(({ timer }) => timer !== null) ? ['arc: timeout'] : []),
+    ...(hasLog ? ['✓ committed'] : []),
+  ];
+  return <p class="legend">{parts.map((part) => part.replaceAll(' ', '\u00a0')).join(' · ')}</p>;
+}

@@ -1,0 +1,53 @@
+/**
+ * What each exercise of each lesson promises, in their order. A pattern is matched against how the
+ * run ends (`outcome.ts`); `never` against every step.
+ */
+export interface Promised {
+  readonly ends: RegExp;
+  readonly never?: RegExp;
+}
+
+const ends = (pattern: RegExp, never?: RegExp): Promised => ({ ends: pattern, ...(never && { never }) });
+const onlyN1Leads = ends(/^n1 leader t1 .* n2 follower t1 voted n1 .* holds$/, /n3 leader/);
+
+export const promises: Readonly<Record<string, readonly Promised[]>> = {
+  'first-election': [ends(/n2 leader t1 .* n5 /), ends(/^n1 leader t1/)],
+  'split-vote': [ends(/n2 leader t2/, /leader t1|n1 candidate t2/)],
+  'quorum-of-half': [
+    ends(/n1 candidate .* n2 candidate/, /leader/),
+    ends(/n1 leader t1 .* n2 leader t1 .* n3 .* raft\/election-safety/),
+  ],
+  'split-brain': [
+    ends(/^n1 leader t1 voted n1 \[no-op a✓, x=1✓\]/),
+    ends(/n[12] candidate .* n3 leader/, /n1 leader t[2-9]|n2 leader/),
+  ],
+  'retried-and-applied-twice': [ends(/(append k2=c2.1;✓, ){2}.* answers null "c2.1;" \| holds/)],
+  'blocked-in-doubt': [ends(/n2 \[n1.1.1: aborted\] \| n3 \[n1.1.1: aborted\]/)],
+  'read-your-writes': [ends(/answers null 1 .* holds$/)],
+  'monotonic-reads': [ends(/answers .* holds$/)],
+  'enough-is-never-enough': [ends(/stay.*stay/, /attack/), ends(/attack.*attack.* holds$/)],
+  'clock-set-back': [ends(/latest: 8\.n1\.1\] \| holds/), ends(/given: 3.* holds$/)],
+  'vote-forgotten': [onlyN1Leads, onlyN1Leads],
+  'term-forgotten': [onlyN1Leads],
+  'vote-from-the-past': [ends(/n2 candidate t2 .* holds$/, /n2 leader/)],
+  'gap-in-the-log': [ends(/x=1\] \| n2 follower t1 voted n1 \[\]/)],
+  'short-log-wins': [ends(/n2 candidate t2 .* n3 follower t2 \[no-op a\]/, /n2 leader/)],
+  'leader-tidies-up': [ends(/n2 leader t2 voted n2 \[no-op a, /)],
+  'late-message-cuts': [ends(/n2 leader t2 voted n2 \[no-op a, .* holds$/)],
+  'acknowledged-too-early': [ends(/^n1 follower t1 voted n3 \[no-op a\]/, /✓/)],
+  'equivocating-primary': [ends(/n2 backup v0 \[x=1✓\].*x=2✓.*x=2✓.* pbft\/agreement/)],
+  'heuristic-decision': [ends(/n2 \[n1.1.1: aborted\] \| n3 \[n1.1.1: aborted\]/, /committed/)],
+  'answer-before-question': [ends(/n3 \[where\?✓, here!✓\]/, /n3 \[here!✓/)],
+  'money-in-flight-lost': [ends(/recorded: 100, recorded late: 10.*recorded: 90.*recorded: 100.*holds/)],
+  'figure-8': [
+    ends(/n3 follower t5 voted n5 \[no-op b, no-op c\].* holds$/, /x=1✓/),
+    ends(/n3 follower t5 \[no-op b, x=1, no-op d\].* n5 candidate t5/, /n5 leader t5/),
+  ],
+  'commit-beyond-proof': [ends(/^n1 follower t2 \[no-op a\].* holds$/)],
+  'learner-counted': [ends(/n3 leader t2 .* holds$/, /learn n4✓/)],
+  'snapshot-from-the-past': [ends(/n3 follower t1 \[snapshot 2\]/)],
+  'membership-one-step': [ends(/n2 leader t2 .* holds$/, /n4 leader/)],
+  'membership-joint': [ends(/n2 leader t2 .* n4 leader t2 .* raft\/election-safety/)],
+  'single-change-2015': [ends(/n1 leader t1 .* n2 leader t2/, /add n5|remove n1|✓/)],
+  'three-phase-commit-partition': [ends(/committed.*committed\] \| n3 down/, /aborted/)],
+};
