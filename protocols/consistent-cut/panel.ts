@@ -7,7 +7,10 @@ const panel: Panel = {
   ...fieldsPanel,
   row(state) {
     const { coins, recording } = state as CutState;
-    const recorded = recording && { recorded: recording.coins, 'recorded late': recording.inFlight };
+    const recorded = recording && {
+      recorded: recording.coins,
+      'recorded late': recording.inFlight,
+    };
     return fieldsPanel.row({ coins, ...recorded });
   },
 };

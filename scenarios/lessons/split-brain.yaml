@@ -6,10 +6,14 @@ disk: { sync_ms: 0 }
 seed: 1
 schedule:
   - fire n1 election
+  - drop n4<-n1 RequestVote
+  - drop n5<-n1 RequestVote
   - deliver n2<-n1 RequestVote
   - deliver n3<-n1 RequestVote
   - deliver n1<-n2 RequestVoteReply
   - deliver n1<-n3 RequestVoteReply
+  - drop n4<-n1 AppendEntries
+  - drop n5<-n1 AppendEntries
   - deliver n2<-n1 AppendEntries
   - deliver n3<-n1 AppendEntries
   - deliver n1<-n2 AppendEntriesReply
@@ -24,7 +28,7 @@ schedule:
   - deliver n3<-n4 RequestVoteReply
   - deliver n3<-n5 RequestVoteReply
   - request n3 put x 2
-  - run 60ms
+  - run until decided 2 in n3
   - heal all
   - run until converged
 after_schedule: stop
@@ -53,12 +57,12 @@ lesson:
       say: >
         Three of five servers have its first entry: it is committed.
       focus: [n1]
-    - when: event 9
+    - when: event 13
       say: >
         The network is partitioned. n1 and n2 are on one side, and no message crosses the dashed
         links. n1 is unaware of this.
       focus: [n1, n2]
-    - when: event 13
+    - when: event 17
       say: >
         n1 has appended x=1, and n2 has it too. Two of five is not a majority, so n1 cannot commit
         it and does not answer its client.

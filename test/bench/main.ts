@@ -126,6 +126,13 @@ const benches: Readonly<Record<string, Bench>> = {
     what: 'the Raft of etcd, compiled to WebAssembly, beside the native one',
     run: async () => (await import('./compiled.ts')).compiledBench(),
   },
+  stage: {
+    what: 'the live cluster: processor time of a frame in Chromium, memory over an hour',
+    async run() {
+      const { frameTimes, sessionMegabytes } = await import('./stage.ts');
+      return { ...(await frameTimes()), sessionMb: sessionMegabytes() };
+    },
+  },
   viewer: {
     what: 'the page of a long trace in Chromium: size, first paint, a step, scrolling, a million',
     run: async () => (await import('./viewer.ts')).viewerBench(),

@@ -7,7 +7,10 @@ export interface Promised {
   readonly never?: RegExp;
 }
 
-const ends = (pattern: RegExp, never?: RegExp): Promised => ({ ends: pattern, ...(never && { never }) });
+const ends = (pattern: RegExp, never?: RegExp): Promised => ({
+  ends: pattern,
+  ...(never && { never }),
+});
 const onlyN1Leads = ends(/^n1 leader t1 .* n2 follower t1 voted n1 .* holds$/, /n3 leader/);
 
 export const promises: Readonly<Record<string, readonly Promised[]>> = {
@@ -38,7 +41,9 @@ export const promises: Readonly<Record<string, readonly Promised[]>> = {
   'equivocating-primary': [ends(/n2 backup v0 \[x=1✓\].*x=2✓.*x=2✓.* pbft\/agreement/)],
   'heuristic-decision': [ends(/n2 \[n1.1.1: aborted\] \| n3 \[n1.1.1: aborted\]/, /committed/)],
   'answer-before-question': [ends(/n3 \[where\?✓, here!✓\]/, /n3 \[here!✓/)],
-  'money-in-flight-lost': [ends(/recorded: 100, recorded late: 10.*recorded: 90.*recorded: 100.*holds/)],
+  'money-in-flight-lost': [
+    ends(/recorded: 100, recorded late: 10.*recorded: 90.*recorded: 100.*holds/),
+  ],
   'figure-8': [
     ends(/n3 follower t5 voted n5 \[no-op b, no-op c\].* holds$/, /x=1✓/),
     ends(/n3 follower t5 \[no-op b, x=1, no-op d\].* n5 candidate t5/, /n5 leader t5/),

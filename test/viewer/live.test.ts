@@ -27,27 +27,30 @@ function randomAction({ scene }: Moment, below: (bound: number) => number): Acti
   return all[below(all.length)] as Action;
 }
 
-test.each(liveProtocols)('%s: after random actions and rewinds, the scenario agrees', async (protocol) => {
-  for (let seed = 1; seed <= amount(1, 200); seed++) {
-    const rng = new Rng(seed);
-    const below = (bound: number) => rng.below(bound);
-    const session = new Session({ ...raft, protocol, nodes: 4 });
-    for (let i = 0; i < 30; i++) {
-      session.go(Math.max(0, session.world.now + (below(3) > 0 ? below(150_000) - 30_000 : 0)));
-      try {
-        session.act(randomAction(session.moment(), below));
-      } catch (error) {
-        expect(String(error)).toMatch(/has arrived|already held|has ended/);
+test.each(liveProtocols)(
+  '%s: after random actions and rewinds, the scenario agrees',
+  async (protocol) => {
+    for (let seed = 1; seed <= amount(1, 200); seed++) {
+      const rng = new Rng(seed);
+      const below = (bound: number) => rng.below(bound);
+      const session = new Session({ ...raft, protocol, nodes: 4 });
+      for (let i = 0; i < 30; i++) {
+        session.go(Math.max(0, session.world.now + (below(3) > 0 ? below(150_000) - 30_000 : 0)));
+        try {
+          session.act(randomAction(session.moment(), below));
+        } catch (error) {
+          expect(String(error)).toMatch(/has arrived|already held|has ended/);
+        }
       }
+      const { world } = session;
+      const store = opened(await recorded(session.scenario(), '1'));
+      expect(store.count, `seed ${seed}`).toBe(world.counters.events);
+      expect(store.violation?.message).toBe(world.violation?.message);
+      const states = new States(store).at(store.count - 1).map(({ state }) => state);
+      expect(states).toEqual(world.nodes.map(({ state }) => own(state)));
     }
-    const { world } = session;
-    const store = opened(await recorded(session.scenario(), '1'));
-    expect(store.count, `seed ${seed}`).toBe(world.counters.events);
-    expect(store.violation?.message).toBe(world.violation?.message);
-    const states = new States(store).at(store.count - 1).map(({ state }) => state);
-    expect(states).toEqual(world.nodes.map(({ state }) => own(state)));
-  }
-});
+  },
+);
 
 test('the past is the same each time, until an action replaces it', () => {
   const session = new Session(raft);
@@ -64,13 +67,23 @@ test('the past is the same each time, until an action replaces it', () => {
   session.act({ type: 'pause', node: 'n3' });
   session.go(500_000);
   const { scene, endUs } = session.moment();
-  expect([scene.nodes[1]?.status, scene.nodes[2]?.status, endUs]).toEqual(['up', 'paused', 500_000]);
+  expect([scene.nodes[1]?.status, scene.nodes[2]?.status, endUs]).toEqual([
+    'up',
+    'paused',
+    500_000,
+  ]);
 });
 
 test('by hand: with a third as a majority, a partition turns a lamp red', () => {
   const red = (mutant: string | null) => {
     const session = new Session({ ...raft, mutant });
-    session.act({ type: 'cut', sides: [['n1', 'n2'], ['n3', 'n4', 'n5']] });
+    session.act({
+      type: 'cut',
+      sides: [
+        ['n1', 'n2'],
+        ['n3', 'n4', 'n5'],
+      ],
+    });
     session.go(2_000_000);
     return session.moment().scene.lamps.filter(({ outcome }) => outcome === 'violated').length;
   };
@@ -80,7 +93,10 @@ test('by hand: with a third as a majority, a partition turns a lamp red', () => 
 test('a request that is no command is refused, and the session continues', () => {
   const ask = (request: LiveRequest) => answerLive(request, '');
   ask({ type: 'begin', setup: raft });
-  const refused = ask({ type: 'act', actions: [{ type: 'request', node: 'n1', command: 'pot x 7' }] });
+  const refused = ask({
+    type: 'act',
+    actions: [{ type: 'request', node: 'n1', command: 'pot x 7' }],
+  });
   expect(refused.type).toBe('failed');
   expect(ask({ type: 'go', toUs: 1000 })).toMatchObject({ nowUs: 1000, marks: [] });
 });

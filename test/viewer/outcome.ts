@@ -4,7 +4,11 @@ import { States } from '../../sim/viewer/model/states.ts';
 import type { Store } from '../../sim/viewer/model/store.ts';
 
 /** `n1 leader t1 voted n1 [no-op a✓, x=1] | n2 down [] | holds` */
-export function outcomeOf(store: Store, step = store.count - 1, states = new States(store)): string {
+export function outcomeOf(
+  store: Store,
+  step = store.count - 1,
+  states = new States(store),
+): string {
   const cluster = states.at(step);
   const more = () => ({ isByzantine: false, timer: null });
   const { nodes } = nodesOf(store.panel, store.header.nodes, cluster, more);
@@ -13,7 +17,12 @@ export function outcomeOf(store: Store, step = store.count - 1, states = new Sta
       typeof at === 'string' ? `${at}: ${text}` : `${text}${stage === 'decided' ? '✓' : ''}`,
     );
     const log = `[${[...(folded > 0 ? [`snapshot ${folded}`] : []), ...entries].join(', ')}]`;
-    const words = [name, status === 'up' ? role : status, epochText, votedFor && `voted ${votedFor}`];
+    const words = [
+      name,
+      status === 'up' ? role : status,
+      epochText,
+      votedFor && `voted ${votedFor}`,
+    ];
     return [...words.filter(Boolean), log].join(' ');
   });
   const answers = store.summary.operations.slice(0, 4).map(({ end }) => JSON.stringify(end?.value));

@@ -9,7 +9,11 @@ export function requirePage(): void {
 }
 
 /** For a page that needs nothing but itself. */
-export async function deliverPage(page: string, flags: ViewFlags, session: Session): Promise<ExitCode> {
+export async function deliverPage(
+  page: string,
+  flags: ViewFlags,
+  session: Session,
+): Promise<ExitCode> {
   if (flags.html === undefined) {
     const { servePage } = await import('./server.ts');
     return servePage(page, flags, session);

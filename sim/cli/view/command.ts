@@ -51,7 +51,12 @@ export async function viewCommand(
   if (flags.html === undefined) {
     const { serve } = await import('./server.ts');
     const { forksOf } = await import('./forks.ts');
-    const forks = await forksOf(paths, files.map(({ store }) => store.header), flags, session);
+    const forks = await forksOf(
+      paths,
+      files.map(({ store }) => store.header),
+      flags,
+      session,
+    );
     return serve(paths, { ...source, story, forks }, flags, session);
   }
   const traces = files.map((file) => embedded(file.path, file.store.bytes, file));

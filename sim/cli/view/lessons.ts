@@ -22,7 +22,8 @@ export async function lessonCommand(flags: ViewFlags, session: Session): Promise
   }
   // A lesson may have moved to another folder.
   const name = wanted.slice(wanted.lastIndexOf('/') + 1);
-  const entry = all.find(({ id }) => id === wanted) ?? all.find(({ id }) => id.endsWith(`/${name}`));
+  const entry =
+    all.find(({ id }) => id === wanted) ?? all.find(({ id }) => id.endsWith(`/${name}`));
   if (entry === undefined) {
     const ids = all.map(({ id }) => id);
     // The folder is optional in an id, so suggestions must work without it too.

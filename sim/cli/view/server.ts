@@ -34,7 +34,8 @@ export function serve(
     });
   }
   return listen(flags, session, (request, response) => {
-    if (request.url === '/fork') return forks ? void forks.answer(request, response) : refuse(response, 404);
+    if (request.url === '/fork')
+      return forks ? void forks.answer(request, response) : refuse(response, 404);
     if (request.url !== '/story') return answer(request, response, paths, source, listeners);
     response.writeHead(200, { 'content-type': 'application/json' });
     response.end(JSON.stringify(story()));
@@ -108,7 +109,10 @@ function answer(
 
 function sendPage(page: string, response: ServerResponse): void {
   // In a frame, another website could trick the user into a click that forks.
-  response.writeHead(200, { 'content-type': 'text/html; charset=utf-8', 'x-frame-options': 'DENY' });
+  response.writeHead(200, {
+    'content-type': 'text/html; charset=utf-8',
+    'x-frame-options': 'DENY',
+  });
   response.end(page);
 }
 

@@ -14,7 +14,12 @@ import type { TraceHeader } from '../../trace/index.ts';
 import { ownModuleOf } from '../model/own-module.ts';
 
 /** Returns a scenario that is ready to run, or an error message. */
-export function prepareText(text: string, file: string, seed: string, known = catalogueIn(text)): Prepared | string {
+export function prepareText(
+  text: string,
+  file: string,
+  seed: string,
+  known = catalogueIn(text),
+): Prepared | string {
   if (typeof known === 'string') return known;
   const loaded = loadScenario(text, { file, catalogue: known });
   if (!loaded.ok) return formatProblems(loaded.problems).trimEnd();

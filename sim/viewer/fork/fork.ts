@@ -3,7 +3,13 @@
  */
 import { World, type Violation } from '../../engine/index.ts';
 import type { Catalogue, Prepared } from '../../scenario/index.ts';
-import { joinParts, Recorder, runScenario, verdictsOf, type TraceHeader } from '../../trace/index.ts';
+import {
+  joinParts,
+  Recorder,
+  runScenario,
+  verdictsOf,
+  type TraceHeader,
+} from '../../trace/index.ts';
 import { Branch } from './branch.ts';
 import { knownDraws, prepareText, rewritten } from './engine.ts';
 import type { ForkDone, ForkRequest, RunRequest, WorkerAnswer, WorkerRequest } from './request.ts';
@@ -103,7 +109,12 @@ function verdicts(world: World) {
 }
 
 /** The fork as a scenario. Its schedule lists the events that the seed alone would not produce. */
-function yamlOf(header: TraceHeader, isFree: boolean, { scenario }: Prepared, script: ScriptNotes): string {
+function yamlOf(
+  header: TraceHeader,
+  isFree: boolean,
+  { scenario }: Prepared,
+  script: ScriptNotes,
+): string {
   return rewritten(header.scenario.text, {
     seed: /^\d{1,15}$/.test(header.seed) ? Number(header.seed) : header.seed,
     schedule: isFree ? script.steps.slice(0, script.needed) : script.steps,

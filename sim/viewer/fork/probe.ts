@@ -78,7 +78,9 @@ export function cutsOf(world: World): SceneCut[] {
   return world.nodes.flatMap((_, from) =>
     world.nodes.flatMap((_other, to) => {
       const severing = from === to ? [] : rules.filter((rule) => rule.severs(from, to));
-      return severing.length === 0 ? [] : [{ from, to, flaps: severing.every(({ flaps }) => flaps) }];
+      return severing.length === 0
+        ? []
+        : [{ from, to, flaps: severing.every(({ flaps }) => flaps) }];
     }),
   );
 }

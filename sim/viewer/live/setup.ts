@@ -47,7 +47,9 @@ export function mutantsOf(protocol: LiveProtocol): MutantEntry[] {
   const lamps = lampIds(protocol);
   return (catalogue.protocols.get(protocol)?.mutants ?? []).filter(
     ({ control, needs, violates }) =>
-      !control && needs.every((need) => BY_HAND.has(need)) && violates.some((id) => lamps.includes(id)),
+      !control &&
+      needs.every((need) => BY_HAND.has(need)) &&
+      violates.some((id) => lamps.includes(id)),
   );
 }
 

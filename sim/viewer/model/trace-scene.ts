@@ -46,7 +46,8 @@ function arriving(store: Store, index: number, cause: number): SceneMessage {
     from: event.from ?? -1,
     to: event.actor,
     type: jsonTypeOf(event) ?? (/^\w+$/.test(type) ? type : (event.stem.split(' ')[1] ?? '')),
-    carries: event.kind === 'response' ? words.slice(1).join(' ') : carriedBy(event.payload, details),
+    carries:
+      event.kind === 'response' ? words.slice(1).join(' ') : carriedBy(event.payload, details),
     details,
     forgery: forgeryOf(store, cause),
     leaves: cause,

@@ -47,7 +47,8 @@ const table = new Map(keys.flatMap((entry) => entry.keys.map((key) => [key, entr
 export function onKey(event: KeyboardEvent): void {
   if (event.ctrlKey || event.metaKey || event.altKey) return;
   // The stage has keys of its own.
-  if (pane.value === null || (isStageOpen.value && !isAsking.value) || event.defaultPrevented) return;
+  if (pane.value === null || (isStageOpen.value && !isAsking.value) || event.defaultPrevented)
+    return;
   const target = event.target as HTMLElement | null;
   const isWriting =
     target?.matches('input:not([type=range],[type=radio]), textarea, select') === true;

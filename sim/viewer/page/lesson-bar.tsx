@@ -30,7 +30,12 @@ export function LessonBar() {
       </div>
       <div class="buttons">
         {at >= 0 && (
-          <button type="button" id="lesson-back" data-key="ArrowLeft" onClick={() => toBeat(playing, at - 1)}>
+          <button
+            type="button"
+            id="lesson-back"
+            data-key="ArrowLeft"
+            onClick={() => toBeat(playing, at - 1)}
+          >
             ← back
           </button>
         )}
@@ -134,7 +139,9 @@ function Answer({ playing }: { playing: PlayedLesson }) {
 function End({ playing }: { playing: PlayedLesson }) {
   return (
     <>
-      <p><b>Your turn.</b> Guess first, then run it:</p>
+      <p>
+        <b>Your turn.</b> Guess first, then run it:
+      </p>
       <ul class="attempts">
         {playing.try.map((one) => (
           <li key={one.say}>

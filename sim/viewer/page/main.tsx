@@ -84,7 +84,8 @@ await load(given);
 if (given.lesson === undefined) restoreFromUrl();
 else begin(given.lesson);
 if (given.lesson !== undefined) openStage();
-if (given.live !== undefined) await beginLive({ protocol: given.live, nodes: usualSize(given.live) });
+if (given.live !== undefined)
+  await beginLive({ protocol: given.live, nodes: usualSize(given.live) });
 keepUrlUpdated();
 const root = document.getElementById('app');
 if (root !== null) render(<App />, root);

@@ -4,7 +4,13 @@
 import { traceDecoder, traceEncoder } from '../../trace/index.ts';
 import type { LiveAnswer, LiveRequest } from '../live/request.ts';
 import { source } from './app-state.ts';
-import type { ProbeAnswer, ForkRequest, ProbeRequest, WorkerAnswer, WorkerRequest } from '../fork/request.ts';
+import type {
+  ProbeAnswer,
+  ForkRequest,
+  ProbeRequest,
+  WorkerAnswer,
+  WorkerRequest,
+} from '../fork/request.ts';
 
 /** The worker's script; defined by scripts/build-viewer.mjs. */
 declare const SCHISM_WORKER: string;

@@ -40,7 +40,12 @@ describe.skipIf(chromiumPath === null)('the stage', () => {
     for (const key of keys.split(' ')) await then(page.keyboard.press(key));
   }
   async function centre(selector: string) {
-    const { x = 0, y = 0, width = 0, height = 0 } = (await page.locator(selector).first().boundingBox()) ?? {};
+    const {
+      x = 0,
+      y = 0,
+      width = 0,
+      height = 0,
+    } = (await page.locator(selector).first().boundingBox()) ?? {};
     return [x + width / 2, y + height / 2] as const;
   }
   async function click(...selectors: string[]) {
@@ -181,7 +186,9 @@ describe.skipIf(chromiumPath === null)('the stage', () => {
       await goTo(page, 1522);
       for (const size of projectors.toReversed()) {
         await page.setViewportSize(size);
-        await expect.poll(() => layoutProblems(page), { timeout: 20_000, message: cluster }).toEqual([]);
+        await expect
+          .poll(() => layoutProblems(page), { timeout: 20_000, message: cluster })
+          .toEqual([]);
       }
     }
     await page.addStyleTag({ content: '.lamps { font-size: 12px } .logs table { margin: 9em }' });
@@ -212,7 +219,13 @@ describe.skipIf(chromiumPath === null)('the stage', () => {
       const token = /"forkToken":"([^"]+)"/.exec(await (await fetch(url)).text())?.[1] ?? '';
       const { header, start } = readTrace(readFileSync(trace)).trace ?? {};
       const other = { ...header, scenario: { ...header?.scenario, text: 'program: ./other.ts' } };
-      const body = traceEncoder().encode({ header: other, start, before: [], edits: [], after: [] });
+      const body = traceEncoder().encode({
+        header: other,
+        start,
+        before: [],
+        edits: [],
+        after: [],
+      });
       const post = (headers: Record<string, string>) =>
         fetch(`${url}fork`, { method: 'POST', headers, body });
       expect((await post({})).status).toBe(403);

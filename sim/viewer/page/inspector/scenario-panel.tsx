@@ -62,15 +62,17 @@ export function ScenarioPanel({ pane }: { pane: TracePane }) {
             onInput={(event) => (seed.value = event.currentTarget.value)}
           />
         </label>
-        {header.protocol !== 'programs' && <button
-          type="button"
-          id="run-scenario"
-          class="primary"
-          disabled={isRunning.value || chosen === ''}
-          onClick={() => void runScenarioText(pane, text, chosen)}
-        >
-          {isRunning.value ? 'running …' : 'run it'}
-        </button>}
+        {header.protocol !== 'programs' && (
+          <button
+            type="button"
+            id="run-scenario"
+            class="primary"
+            disabled={isRunning.value || chosen === ''}
+            onClick={() => void runScenarioText(pane, text, chosen)}
+          >
+            {isRunning.value ? 'running …' : 'run it'}
+          </button>
+        )}
         <button type="button" onClick={() => save(header.scenario.file, text)}>
           save
         </button>

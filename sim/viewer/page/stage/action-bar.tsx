@@ -87,7 +87,11 @@ function ForNode({ scene, controls }: Props) {
         {pause}
       </Keyed>
       {controls.isLive && (
-        <Keyed keyName="b" run={() => controls.act({ type: 'byzantine', node })} isOff={isByzantine}>
+        <Keyed
+          keyName="b"
+          run={() => controls.act({ type: 'byzantine', node })}
+          isOff={isByzantine}
+        >
           Byzantine
         </Keyed>
       )}

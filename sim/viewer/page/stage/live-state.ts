@@ -75,7 +75,7 @@ export async function seek(toUs: number): Promise<void> {
     chosenMessage.value = null;
   });
   if (isSeeking) return;
-  for (let asked = -1; asked !== wantedUs; ) {
+  for (let asked = -1; asked !== wantedUs;) {
     asked = wantedUs;
     await request({ type: 'go', toUs: asked });
   }

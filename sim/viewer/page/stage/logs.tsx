@@ -32,13 +32,15 @@ function noteOf({ counts = [], stage, epoch, at }: GridCell): string {
   const isLog = typeof at === 'number' || epoch !== undefined;
   // Vote counts say more than the epoch, which the colour and the node repeat.
   const votes = counts.slice(epoch === undefined ? 0 : 1);
-  if (votes.length > 0) return votes.join(' ').replaceAll(/\b([A-Z])[a-z]* |\b(a)ccepted /g, '$1$2');
+  if (votes.length > 0)
+    return votes.join(' ').replaceAll(/\b([A-Z])[a-z]* |\b(a)ccepted /g, '$1$2');
   return `${counts.join(' ')}${isLog && stage === 'decided' ? ' ✓' : ''}`;
 }
 
 export function Logs({ scene, focus }: { scene: Scene; focus: ReadonlySet<string> }) {
-  const [ref, size] = useSize();
   const { nodes, columnName } = scene;
+  const kind = nodes.length <= 3 && scene.clients.length === 0 ? 'few' : '';
+  const [ref, size] = useSize(kind);
   const recent = scene.columns.slice(-12);
   const texts = nodes.flatMap(({ cells }) =>
     recent.flatMap((at) => {
@@ -48,12 +50,17 @@ export function Logs({ scene, focus }: { scene: Scene; focus: ReadonlySet<string
   );
   const longest = (all: readonly string[]) => Math.max(0, ...all.map(({ length }) => length));
   const width = Math.min(WIDEST, Math.max(NARROWEST, longest(texts) * CHARACTER + 1));
-  const name = Math.min(WIDEST, Math.max(8.6, longest(nodes.map(headOf)) * CHARACTER + 1));
-  const room = size === null ? 1 : Math.max(1, Math.floor((size.width / size.em - name) / (width + 0.25)));
+  const hasRoles = nodes.some(({ role, isByzantine }) => role !== '' || isByzantine);
+  const name = Math.min(
+    WIDEST,
+    Math.max(hasRoles ? 8.6 : 7, longest(nodes.map(headOf)) * CHARACTER + 1),
+  );
+  const room =
+    size === null ? 1 : Math.max(1, Math.floor((size.width / size.em - name) / (width + 0.25)));
   const columns = columnsFor(scene, room);
   const most = Math.floor((width - 0.9) / CHARACTER);
   return (
-    <div ref={ref} class="logs">
+    <div ref={ref} class={`logs ${kind}`}>
       <table style={{ '--cell': `${width}em`, '--name': `${name}em`, '--rows': nodes.length }}>
         <thead>
           <tr>

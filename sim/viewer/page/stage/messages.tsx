@@ -15,7 +15,8 @@ export function abbreviated({ protocol, nodes }: Scene, type: string): string {
   const words = name.match(/[A-Z]?[a-z]+|[A-Z]+(?![a-z])/g) ?? [];
   // Where every node writes to every other, there is room only for initials.
   const isCrowded = protocol === 'pbft' && nodes.length > 4 && /^[A-Z]/.test(name);
-  if (words.length > 1 || isCrowded) return words.map((word) => word.charAt(0).toUpperCase()).join('');
+  if (words.length > 1 || isCrowded)
+    return words.map((word) => word.charAt(0).toUpperCase()).join('');
   return name.length > 9 ? `${name.slice(0, 8)}.` : name;
 }
 

@@ -108,7 +108,9 @@ function Link({ scene, layout, controls, a, b }: Placed & { a: number; b: number
       {controls !== null && <line {...ends} class="target" />}
       <line {...ends} />
       {(there || back) && (
-        <path d={`M${cross.x - arm} ${cross.y - arm}l${2 * arm} ${2 * arm}m0 ${-2 * arm}l${-2 * arm} ${2 * arm}`} />
+        <path
+          d={`M${cross.x - arm} ${cross.y - arm}l${2 * arm} ${2 * arm}m0 ${-2 * arm}l${-2 * arm} ${2 * arm}`}
+        />
       )}
     </g>
   );

@@ -2,7 +2,8 @@
 import { useLayoutEffect, useRef, useState } from 'preact/hooks';
 import type { Field } from './geometry.ts';
 
-export function useSize() {
+/** A new `kind` measures again, because a change of the font alone is not observed. */
+export function useSize(kind = '') {
   const ref = useRef<HTMLDivElement>(null);
   const [size, setSize] = useState<Field | null>(null);
   useLayoutEffect(() => {
@@ -15,6 +16,6 @@ export function useSize() {
     const observer = new ResizeObserver(measure);
     observer.observe(element);
     return () => observer.disconnect();
-  }, []);
+  }, [kind]);
   return [ref, size] as const;
 }

@@ -87,7 +87,11 @@ function Lamps({ scene }: { scene: Scene }) {
   return (
     <ul class="lamps" aria-label="invariants">
       {scene.lamps.map(({ id, outcome }) => (
-        <li key={id} class={outcome} title={`${id}: ${outcome === 'unknown' ? 'untested' : outcome}`}>
+        <li
+          key={id}
+          class={outcome}
+          title={`${id}: ${outcome === 'unknown' ? 'untested' : outcome}`}
+        >
           {LAMPS[outcome]} {id.replace(/^[^/]*\//, '').replaceAll('-', ' ')}
         </li>
       ))}

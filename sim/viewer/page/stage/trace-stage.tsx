@@ -132,7 +132,8 @@ function Timeline({ pane }: { pane: TracePane }) {
     jumpTo(pane.step.value);
   };
   // While a lesson is told, the arrows belong to its beats.
-  const [before, after] = isNarrating.value && active.value === 0 ? 'kj' : ['ArrowLeft', 'ArrowRight'];
+  const [before, after] =
+    isNarrating.value && active.value === 0 ? 'kj' : ['ArrowLeft', 'ArrowRight'];
   return (
     <div class="bar" role="group" aria-label="timeline">
       <Keyed keyName=" " id="play" run={() => (isPlaying.value = !isPlaying.value)}>
