@@ -7,5 +7,6 @@ programs:
   etcd: { run: etcd }
   app: { run: ./clients/lock-worker.ts, count: 2 }
 always: ./clients/rules.ts
-faults: [partition, pause]
-duration: 8s
+sometimes: ./clients/rules.ts
+faults: { pause: [app] }
+duration: 12s

@@ -5,5 +5,6 @@ programs:
   nats: { run: nats, count: 3 }
   app: { run: ./clients/publisher.ts, env: { NATS: 'nats-1,nats-2,nats-3' } }
 always: ./clients/rules.ts
+sometimes: ./clients/rules.ts
 faults: { crash: [nats-1] }
 duration: 20s

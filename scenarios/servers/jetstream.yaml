@@ -7,5 +7,6 @@ programs:
   nats: { run: nats }
   app: { run: ./clients/publisher.ts, env: { NATS: nats } }
 always: ./clients/rules.ts
+sometimes: ./clients/rules.ts
 faults: { crash: [nats] }
 duration: 10s

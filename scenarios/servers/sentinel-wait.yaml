@@ -9,5 +9,6 @@ programs:
     options: { engine: server, name: main, primary: 'redis-1:6379' }
   app: { run: ./clients/counter.ts, count: 2, env: { WAIT: 2 } }
 always: ./clients/rules.ts
+sometimes: ./clients/rules.ts
 faults: [partition]
 duration: 15s

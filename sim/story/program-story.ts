@@ -87,7 +87,7 @@ export class ProgramStory implements RunObserver {
     );
     this.messages = new JsonMessages(this.timeline, world);
     this.describer = new Describer(describeOf(world));
-    this.traffic = new Traffic(this.timeline, this.describer);
+    this.traffic = new Traffic(this.timeline, this.describer, world);
     this.raft = new RaftLines(this.timeline);
     this.sql = new SqlLines(this.timeline);
     this.sources = new Sources(this.timeline, this.raft, this.messages);

@@ -1,5 +1,6 @@
 /** All traffic between programs: connections and datagrams. */
-import type { AnyMessage, SendRecord } from '../engine/index.ts';
+import type { AnyMessage, SendRecord, WorldView } from '../engine/index.ts';
+import { programOn, serverOf } from '../programs/index.ts';
 import { payloadText } from '../stand-ins/decoders/index.ts';
 import { Connection, type Chunk } from './connection.ts';
 import type { Describer } from './describer.ts';
@@ -16,14 +17,20 @@ export class Traffic {
   private readonly byClient = new Map<string, Connection>();
   private readonly datagrams = new Map<Message, Exchange>();
   private readonly describer: Describer;
+  /** By node, the program of a real server whose traffic among its machines is left out. */
+  private readonly clusters: readonly (string | null)[];
 
-  constructor(timeline: Timeline, describer: Describer) {
+  constructor(timeline: Timeline, describer: Describer, { nodes }: WorldView) {
+    this.clusters = nodes.map(programOn).map((state) =>
+      state && serverOf(state.life)?.definition.hidesPeers ? state.program : null,
+    );
     this.describer = describer;
     this.timeline = timeline;
   }
 
   /** `isExiting`: the sender's process ends in this event. `isBreak`: a `break` fault sent it. */
   send({ from, to, payload }: SendRecord, isExiting: boolean, isBreak: boolean): void {
+    if (this.clusters[from] && this.clusters[from] === this.clusters[to]) return;
     const { stream, datagram } = payload as Message;
     const describe = (port: number) => (sender: number, receiver: number) =>
       this.describer.between(this.timeline.name(sender), this.timeline.name(receiver), port);

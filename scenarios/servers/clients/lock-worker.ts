@@ -10,7 +10,7 @@ async function book(): Promise<void> {
   // The revision at which the lock was created is the fencing token.
   const [lock] = (await etcd.get('lock').exec()).kvs;
   const number = ((await etcd.get('number').number()) ?? 0) + 1;
-  await sleep(300);
+  await sleep(800);
   const put = etcd.put('number').value(number);
   if (process.env['FENCED'] === undefined) await put;
   else {

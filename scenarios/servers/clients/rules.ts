@@ -8,3 +8,9 @@ export const always: Rules = {
     return twice === undefined || `number ${twice} is confirmed twice`;
   },
 };
+
+/** Without this, a cluster that confirms nothing would pass. */
+export const sometimes: Rules = {
+  'several numbers are confirmed': ({ app = [] }) =>
+    app.some(({ booked = [] }) => (booked as number[]).length > 1),
+};

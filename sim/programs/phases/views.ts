@@ -34,7 +34,7 @@ export type StandInView = PostgresView &
   S3View &
   RedisView &
   SmtpView &
-  EtcdView &
+  Omit<EtcdView, 'get'> &
   NatsView &
   MongodbView;
 

@@ -39,6 +39,7 @@ const serverShape = z.strictObject({
   options: z.object({ parse: method }).optional(),
   start: method,
   view: method.optional(),
+  hidesPeers: z.boolean().optional(),
   logLine: method.optional(),
 });
 

@@ -59,6 +59,7 @@ export const etcdServer: Server<z.output<typeof etcdOptions>> = {
       },
     };
   },
+  hidesPeers: true,
   logLine(line) {
     const [, level, text = ''] = /^\{"level":"(\w+)".*?"msg":"(.*?)"[,}]/.exec(line) ?? [];
     if (level === 'fatal' || level === 'panic') return text;

@@ -75,6 +75,7 @@ export const natsServer: Server<z.output<typeof natsOptions>> = {
       return messages;
     },
   }),
+  hidesPeers: true,
   logLine: (line) =>
     /\[FTL\] (.*)/.exec(line)?.[1] ??
     /\] +((?:Restored|.*new \w+ leader).*)/.exec(line)?.[1] ??
