@@ -21,9 +21,11 @@ export class Traffic {
   private readonly clusters: readonly (string | null)[];
 
   constructor(timeline: Timeline, describer: Describer, { nodes }: WorldView) {
-    this.clusters = nodes.map(programOn).map((state) =>
-      state && serverOf(state.life)?.definition.hidesPeers ? state.program : null,
-    );
+    this.clusters = nodes
+      .map(programOn)
+      .map((state) =>
+        state && serverOf(state.life)?.definition.hidesPeers ? state.program : null,
+      );
     this.describer = describer;
     this.timeline = timeline;
   }

@@ -1,4 +1,4 @@
-/** Writes one key through any member, and reads it through all. `operation` records the history. */
+/** Reads one key through all members, and writes it through any. `operation` records the history. */
 import { hostname } from 'node:os';
 import { operation } from 'schism/observe';
 import { member } from './etcd.ts';
@@ -24,5 +24,8 @@ const readAll = () =>
   );
 
 // The outcome of a request that fails is recorded as unknown.
-const round = () => Promise.allSettled([write()]).then(() => Promise.allSettled(readAll()));
+const round = () =>
+  Promise.allSettled(readAll())
+    .then(write)
+    .catch(() => {});
 setInterval(() => void round(), 700);
