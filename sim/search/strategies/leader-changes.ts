@@ -8,7 +8,8 @@ import { FAULTY_SHARE, pick, scheduleTimed } from '../../faults/index.ts';
 import type { Draw, Fault, TimedFault } from '../../faults/index.ts';
 import { UnderSearch } from '../search-strategy.ts';
 import { observationOf } from './liveness.ts';
-import { overtime, runUntil, SLICE, timedStrategy, type Setting } from './timed.ts';
+import type { Setting } from './setting.ts';
+import { overtime, runUntil, SLICE, timedStrategy } from './timed.ts';
 
 /** How many messages a server gets in its term before it is deposed. The first is often a vote. */
 const MESSAGES = [0, 0, 0, 0, 0, 1, 1, 2, 2, 2, 3, 4, 8];
