@@ -26,6 +26,8 @@ export class CheckedMachine extends Machine {
     if (this.stop !== null) return;
     this.twin.step(input, moment, this.newOutputs());
     first.callLog = second.callLog = null;
+    // A limit of processor time or memory may stop only one of them.
+    if (this.twin.stop !== null) return this.halt(this.twin.stop);
     const difference =
       differentText('printed', outputs.said, second.world.said) ??
       differentText('wrote', piped(outputs), piped(second.world)) ??
