@@ -18,14 +18,14 @@ export interface Shape {
 const short = { isShort: true, aimsAtWrites: true } as const;
 
 const SHAPES: readonly Shape[] = [
-  short,
+  {},
   {},
   {},
   {},
   { ...short, load: 'one-key' },
   { sequel: 'outage', load: 'sparse' },
   { ...short, load: 'bursts' },
-  { aimsAtWrites: true },
+  short,
   { sequel: 'repeats' },
   short,
   { aimsAtWrites: true, load: 'one-key' },
@@ -40,5 +40,5 @@ export function shapeOf(worldSeed: string): Shape {
 
 /** A seed near this one from which the first runs have the usual shape. */
 export function usualSeedNear(seed: number): number {
-  return seed - (seed % SHAPES.length) + 1;
+  return seed - (seed % SHAPES.length);
 }

@@ -23,7 +23,7 @@ const said = (options: object) =>
   );
 
 // See sim/search/shapes.ts.
-const [SHORT, ONE_KEY, OUTAGE, BURSTS] = [12, 10, 5, 6];
+const [SHORT, ONE_KEY, OUTAGE, BURSTS] = [9, 10, 5, 6];
 
 const db = program('db', `net.createServer((one) => one.on('error', () => {})).listen(80)`);
 /** It throws when the database has refused it for 20 s. */

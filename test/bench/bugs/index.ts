@@ -3,9 +3,10 @@
  *
  * Environment: BUGS=outbox,brpop selects pairs; BUGS_SEEDS (10); BUGS_SECONDS per search (4, the
  * default of `simulate`); BUGS_FIXED_SECONDS per fixed program (2); BUGS_STRESS_SECONDS (60; 0
- * skips the stress test); BUGS_PORT, the first of its 50 ports (21100).
+ * skips the stress test); BUGS_PORT, the first of its 50 ports (21100); BUGS_AIM_RUNS (240).
  */
 import { figure, type Row } from '../table.ts';
+import { aimGoal } from './aim.ts';
 import { median, searchPair, speedupOnHardest, summarize } from './measure.ts';
 import type { Found, Measured, Summary } from './measure.ts';
 import type { Pair } from './pair.ts';
@@ -43,7 +44,8 @@ export async function bugsBench(): Promise<{ goals: Row[] }> {
       stressed.get(pair.name) ?? '',
     ]);
   }
-  return { goals: goals(all, seeds, falseAlarms) };
+  const aim = process.env['BUGS'] ? [] : [await aimGoal()];
+  return { goals: [...goals(all, seeds, falseAlarms), ...aim] };
 }
 
 function choosePairs(list = ''): readonly Pair[] {

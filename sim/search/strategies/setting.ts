@@ -1,0 +1,19 @@
+/** The parameters of a timed run that are known before its world is created. */
+import type { Draw, FaultModel, TimedFault } from '../../faults/index.ts';
+import type { Scope } from '../scope.ts';
+
+export interface Setting {
+  readonly model: FaultModel;
+  readonly nodes: readonly string[];
+  readonly durationUs: number;
+  readonly maxEvents: number;
+  /** Something must come true after the faults, so every run needs its full duration. */
+  readonly needsEnd: boolean;
+  readonly variesShape: boolean;
+  readonly isWrite: Scope['isWrite'];
+  readonly aimsAtWrites?: boolean;
+  /** The run has this many short faults. */
+  readonly repeats?: number;
+  /** Generates scripted requests, for a world without clients. */
+  drawRequests(withinUs: number, draw: Draw): TimedFault[];
+}
