@@ -36,6 +36,6 @@ export async function aimGoal(): Promise<Row> {
     measured: await percentOfHits({}),
     goal: { atLeast: Math.ceil(before) },
     baseline: `one shape: ${before.toFixed(1)}`,
-    limit: 'half of the runs aim at any kind of event',
+    limit: 'more than half of the runs aim at any kind of event',
   };
 }
