@@ -40,8 +40,9 @@ function others({ shared }: Process, refused: string): string {
 function refusalError({ life, program }: Observed, node: string, refused: string, advice = '') {
   const hasChoice = life.isUserCode && Boolean(life.shared) && program !== CLIENT;
   const offer = hasChoice ? withOffer(refused) : null;
+  const rest = advice + others(life, refused);
   return new NotSimulatedError(
-    `${node} needs what Schism does not simulate: ${offer ?? refused}${advice}${others(life, refused)}`,
+    `${node} needs what Schism does not simulate: ${offer ?? refused}${rest}`,
     'not-simulated',
     offer === null ? {} : { needsRealNode: program },
   );

@@ -108,7 +108,7 @@ function endOf(code: number, printed: readonly string[], root: string): End | Mi
     .filter((one) => !/^ +at .*\bnode:/.test(one) && sourceOf(one) === one);
   if (!NOT_INSTALLED.test(errorCode) && !NO_ADD_ON.test(error))
     return { code, error: lines.join('\n') };
-  const remedy = `Install the project's packages with Node.js ${process.version}, and their scripts`;
+  const remedy = `Install the packages with Node.js ${process.version}, and run their scripts`;
   return { missing: `${lines[0]?.replace(/\.?(?: Tried:)?$/, '')}. ${remedy}` };
 }
 

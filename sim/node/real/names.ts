@@ -22,7 +22,7 @@ export const OWN_MODULE = /^schism(?:\/observe)?$/;
 
 const MARK = '@schism=';
 
-/** `cjs`, `esm`: the file compiled. `bundle`: with its imports. `import`: what a name resolves to. */
+/** `cjs`, `esm`: the file compiled. `bundle`: with its imports. `import`: a resolved name. */
 export type Derivation = 'cjs' | 'esm' | 'bundle.cjs' | 'bundle.mjs' | `import=${string}`;
 
 /**

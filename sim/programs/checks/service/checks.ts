@@ -29,7 +29,8 @@ class NoExit extends ServiceMonitor {
     if (state === null || process === undefined || world.isStarting) return null;
     const text = state.reporter?.workerError;
     if (text !== undefined && process.hasListened) {
-      const message = `a worker of ${node.id} exits with an uncaught ${text.split('\n', 1).join('')}`;
+      const [first] = text.split('\n', 1);
+      const message = `a worker of ${node.id} exits with an uncaught ${first}`;
       const facts = [{ text, node: node.id, event: world.eventIndex }];
       return { message, facts, witness: { node: node.id } };
     }
