@@ -8,6 +8,7 @@ import { expectFlags, fileOf } from '../files/open-file.ts';
 import { PIPE_CAPACITY, PipeReader, PipeWriter } from '../files/pipe.ts';
 import { give, wait, type Calls, type OpenFile, type Result, type Thread } from '../kernel.ts';
 import { F_GETLK, F_OFD_GETLK, lockRange } from './locks.ts';
+import { askInterface } from '../net/interfaces.ts';
 import { OPTION, Socket } from '../net/socket.ts';
 import { raiseInThread, sentBy } from './signals.ts';
 
@@ -16,7 +17,7 @@ const F = {
   DUPFD: 0, GETFD: 1, SETFD: 2, GETFL: 3, SETFL: 4, DUPFD_CLOEXEC: 1030, GETPIPE_SZ: 1032,
 };
 const IOCTL = { FIONREAD: 0x541b, FIONBIO: 0x5421, FIONCLEX: 0x5450, FIOCLEX: 0x5451 };
-const [SIOCGIFCONF, SIOCETHTOOL, CLOSE_RANGE_CLOEXEC] = [0x8912, 0x8946, 4];
+const CLOSE_RANGE_CLOEXEC = 4;
 /** The second byte of the requests for terminals. */
 const TERMINAL = 0x54;
 const [CHANGEABLE_FLAGS, MOST_PARTS] = [O.NONBLOCK | O.APPEND | O.DIRECT, 1024];
@@ -192,10 +193,8 @@ export const descriptorCalls = {
     if (request === IOCTL.FIOCLEX || request === IOCTL.FIONCLEX)
       return control(thread, descriptor, F.SETFD, Number(request === IOCTL.FIOCLEX));
     if (request === IOCTL.FIONREAD) return give(thread, address, ints(unread(thread, file)));
-    // Only netlink lists interfaces. libuuid asks in this way, and then draws an address.
-    // As for a virtual interface. MongoDB asks for its statistics.
-    if (request === SIOCETHTOOL && file instanceof Socket) return E.OPNOTSUPP;
-    if (request === SIOCGIFCONF && file instanceof Socket) return give(thread, address, ints(0));
+    const answer = file instanceof Socket ? askInterface(thread, request | 0, address) : null;
+    if (answer !== null) return answer;
     if (((request >> 8) & 0xff) === TERMINAL) return E.NOTTY;
     return notModelled(`request 0x${(request >>> 0).toString(16)} of the system call ioctl`);
   },

@@ -31,6 +31,7 @@ const NUMBERS = Object.values({
   KEEPIDLE: [OPTION.KEEPIDLE, KEEP_ALIVE.idle], KEEPINTVL: [OPTION.KEEPINTVL, KEEP_ALIVE.interval],
   KEEPCNT: [OPTION.KEEPCNT, KEEP_ALIVE.count], DEFER_ACCEPT: [6009, 0],
   USER_TIMEOUT: [OPTION.USER_TIMEOUT, 0], FASTOPEN: [6023, 0], NOTSENT_LOWAT: [6025, 0],
+  INCOMING_NAPI_ID: [1056, 0], IPV6_MTU_DISCOVER: [41_023, 1],
   IPV6_UNICAST_HOPS: [41_016, 64], IPV6_MULTICAST_HOPS: [41_018, 1],
   IPV6_MULTICAST_LOOP: [41_019, 1], IPV6_MULTICAST_ALL: [41_029, 1], IPV6_TCLASS: [41_067, 0],
 } as const);
@@ -41,6 +42,8 @@ const DEFAULTS = new Map<number, Buffer>([
   [OPTION.RCVTIMEO, Buffer.alloc(16)],
   [OPTION.SNDTIMEO, Buffer.alloc(16)],
 ]);
+/** As in older kernels, which callers expect: `SO_ZEROCOPY`, `TCP_INQ`, UDP's `SEGMENT` and `GRO`. */
+const ABSENT = new Set([1060, 6036, 17_103, 17_104]);
 const RANGES: Readonly<Record<number, readonly [number, number]>> = {
   [OPTION.KEEPIDLE]: [1, 32_767],
   [OPTION.KEEPINTVL]: [1, 32_767],
@@ -55,7 +58,8 @@ function nameOf(socket: Socket, level: number, option: number, foreign: number):
   if (level !== LEVEL.SOCKET && socket.family === AF.UNIX) fail(E.OPNOTSUPP);
   if (level === LEVEL.TCP && socket.type !== SOCK.STREAM) fail(foreign);
   if (level === LEVEL.IPV6 && socket.family !== AF.INET6) fail(foreign);
-  return 1000 * level + option;
+  const name = 1000 * level + option;
+  return ABSENT.has(name) ? fail(E.NOPROTOOPT) : name;
 }
 
 const defaultOf = (name: number): Buffer =>

@@ -1,9 +1,8 @@
 /** A netlink socket, which lists the node's network interfaces, addresses and route. */
-import { tcp } from '../../node/index.ts';
 import { ints, roundUp } from '../abi.ts';
 import { notModelled } from '../errors.ts';
 import type { Thread } from '../kernel.ts';
-import { networkOf } from './network.ts';
+import { interfacesOf } from './interfaces.ts';
 import { AF, Socket, type Message } from './socket.ts';
 
 // prettier-ignore
@@ -17,15 +16,6 @@ const ROUTE = { INTERFACE: 4, GATEWAY: 5 };
 /** A `struct rtmsg`: the default route, in the main table. */
 const DEFAULT_ROUTE = Buffer.of(AF.INET, 0, 0, 0, 254, 3, 0, 1, 0, 0, 0, 0);
 const ADDRESS = { PEER: 1, LOCAL: 2, LABEL: 3 };
-
-function interfacesOf({ kernel }: Thread) {
-  const ip = tcp.ownAddress(networkOf(kernel)).split('.').map(Number);
-  const loopback = { ip: [127, 0, 0, 1], mac: [0, 0, 0, 0, 0, 0], type: 772, flags: 0x49 };
-  return [
-    { name: 'lo\0', mtu: 65_536, scope: 254, ...loopback },
-    { name: 'eth0\0', mtu: 1500, scope: 0, ip, mac: [2, 0, ...ip], type: 1, flags: 0x1043 },
-  ];
-}
 
 function attribute(kind: number, value: Buffer): Buffer {
   const length = 4 + value.length;

@@ -1,6 +1,7 @@
 // TCP and UDP on the loopback interface, and Unix sockets with names.
 #include "calls.h"
 #include <arpa/inet.h>
+#include <net/if.h>
 #include <netinet/tcp.h>
 #include <sys/epoll.h>
 #include <sys/ioctl.h>
@@ -69,6 +70,16 @@ static void options(void) {
   CALL(getsockopt, one, SOL_TCP, TCP_INFO, empty(), SIZE(number)), SHOW(text[0]), close(one), close(datagrams);
 }
 
+static void interfaces(void) {
+  struct ifreq list[64], one = {"lo"}, none = {"absent"};
+  struct ifconf all = {sizeof list, {.ifcu_req = list}};
+  int any = socket(AF_INET, SOCK_DGRAM, 0);
+  CALL(ioctl, any, SIOCGIFCONF, &all), TEXT(list->ifr_name), CALL(ioctl, any, SIOCGIFMTU, &none);
+  CALL(ioctl, any, SIOCGIFFLAGS, &one), SHOW(one.ifr_flags), CALL(ioctl, any, SIOCGIFHWADDR, &one), SHOW(one.ifr_hwaddr.sa_family);
+  CALL(ioctl, any, SIOCGIFNETMASK, &one), TEXT(inet_ntoa(((struct sockaddr_in *)&one.ifr_addr)->sin_addr));
+  SHOW(if_nametoindex("lo")), TEXT(if_indextoname(1, empty())), close(any);
+}
+
 static void both_families(void) {
   struct sockaddr_in6 any = {AF_INET6}, peer;
   int six = socket(AF_INET6, SOCK_STREAM, 0), four = socket(AF_INET, SOCK_STREAM, 0);
@@ -116,7 +127,7 @@ static void flow(int listener) {
 }
 
 void tcp(void) {
-  names(), options(), both_families();
+  names(), options(), interfaces(), both_families();
   int listener = bound(SOCK_STREAM), one = socket(AF_INET, SOCK_STREAM | SOCK_NONBLOCK, 0);
   CALL(listen, listener, 9), SHOW(events(listener)), SET(listener, SOL_TCP, TCP_NODELAY, 1);
   CALL(connect, one, &at, 16), SHOW(events(one)), SHOW(events(listener)), CALL(connect, one, &at, 16), CALL(connect, one, &at, 16);
