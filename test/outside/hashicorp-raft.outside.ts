@@ -23,7 +23,7 @@ async function searched(flags: string[], runs: number) {
   const file = join(folder, 'raft.yaml');
   const opened = await openScenario(JSON.stringify(scenario), file, catalogue);
   if (!opened.ok) throw new Error(opened.problems.map(({ message }) => message).join('\n'));
-  return search({ file, subject: opened.open, seed: '1' }, { runs });
+  return search({ subject: opened.open, seed: '1' }, { runs });
 }
 
 const skips = isSkipped("HashiCorp's Raft", missingC ?? missingGo() ?? missingRaft);

@@ -18,8 +18,8 @@ const SO = {
 /** On or off. `TCP_NODELAY` and `TCP_CORK` have no effect: writes may be joined either way. */
 // prettier-ignore
 const SWITCHES = Object.values({
-  IP_RECVERR: 11, IP_FREEBIND: 15, IP_BIND_ADDRESS_NO_PORT: 24, REUSEADDR: 1002, BROADCAST: 1006, KEEPALIVE: 1009,
-  OOBINLINE: 1010, REUSEPORT: 1015, NODELAY: 6001, CORK: 6003, QUICKACK: 6012,
+  IP_RECVERR: 11, IP_FREEBIND: 15, IP_BIND_ADDRESS_NO_PORT: 24, REUSEADDR: 1002, BROADCAST: 1006,
+  KEEPALIVE: 1009, OOBINLINE: 1010, REUSEPORT: 1015, NODELAY: 6001, CORK: 6003, QUICKACK: 6012,
   FASTOPEN_CONNECT: 6030, IPV6_RECVERR: 41_025, V6ONLY: 41_026,
 });
 /** Each with its default. Apart from those in `OPTION`, they are only stored. */
@@ -42,7 +42,7 @@ const DEFAULTS = new Map<number, Buffer>([
   [OPTION.RCVTIMEO, Buffer.alloc(16)],
   [OPTION.SNDTIMEO, Buffer.alloc(16)],
 ]);
-/** As in older kernels, which callers expect: `SO_ZEROCOPY`, `TCP_INQ`, UDP's `SEGMENT` and `GRO`. */
+/** Callers know that older kernels lack `SO_ZEROCOPY`, `TCP_INQ`, `UDP_SEGMENT`, `UDP_GRO`. */
 const ABSENT = new Set([1060, 6036, 17_103, 17_104]);
 const RANGES: Readonly<Record<number, readonly [number, number]>> = {
   [OPTION.KEEPIDLE]: [1, 32_767],

@@ -33,8 +33,8 @@ export class HealthCheck implements LinkEnd {
   }
   onWritable(): void {
     const { host, pathname, search } = new URL(this.url);
-    const request = `GET ${pathname}${search} HTTP/1.1\r\nHost: ${host}\r\nConnection: close\r\n\r\n`;
-    this.attempt?.link.write(Buffer.from(request));
+    const lines = [`GET ${pathname}${search} HTTP/1.1`, `Host: ${host}`, 'Connection: close'];
+    this.attempt?.link.write(Buffer.from(`${lines.join('\r\n')}\r\n\r\n`));
   }
   onBytes(bytes: string | null): void {
     if (bytes === null || this.attempt === null) return this.end('ECONNRESET');

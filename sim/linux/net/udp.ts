@@ -1,4 +1,4 @@
-/** UDP sockets. Datagrams are messages of the engine, which may lose, duplicate and reorder them. */
+/** UDP sockets. The engine may lose, duplicate and reorder their datagrams. */
 import { tcp, type Datagram } from '../../node/index.ts';
 import { E } from '../abi.ts';
 import { notModelled } from '../errors.ts';
