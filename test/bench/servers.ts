@@ -97,6 +97,10 @@ export async function serversBench(): Promise<object> {
       limit: 'each system call is a signal and two switches between processes',
     },
     {
+      ...rate('MariaDB with a Node service', await costOf(textOf('mariadb-snapshot'), RUNS)),
+      goal: { atLeast: 300 },
+    },
+    {
       what: 'cost of a run of etcd that is ten times as long',
       measured: long / small,
       goal: { atMost: 12 },

@@ -125,6 +125,9 @@ function worldAfter(cast: readonly NodeSpec[], plain: WorldConfig): World {
     throw new NotSimulatedError(`setup: ${world.violation.message}`, 'not-started');
   if (cast.some(({ role }) => role?.server)) {
     world.observer = null;
+    // The programs that wait for the end of the setup must not start.
+    for (const [i, { role }] of cast.entries())
+      if (role?.ready === 'client') world.own(i).timers.clear();
     runWhile(world, world.now + FLUSH_US, () => true);
   }
   return world;

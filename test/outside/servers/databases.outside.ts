@@ -1,0 +1,83 @@
+/** The installed MariaDB and MongoDB: their options, `finally`, snapshots, and the gallery. */
+import { spawnSync } from 'node:child_process';
+import { describe, expect, test } from 'vitest';
+import { simulate } from '../../../sim/index.ts';
+import { installedCommand } from '../../../sim/linux/index.ts';
+import { mongodb, mysql } from '../../../sim/stand-ins/index.ts';
+import { cli, temporaryFolder } from '../../cli/harness.ts';
+import { amount } from '../../helpers/amount.ts';
+
+function lacks(server: string): boolean {
+  const isLinux = process.platform === 'linux' && process.arch === 'x64';
+  const isThere = isLinux && ['cc', server].every((name) => installedCommand(name, '.'));
+  if (!isThere) console.warn(`the tests of ${server} are skipped: .ci/run installs it`);
+  return !isThere;
+}
+
+const folder = temporaryFolder();
+const fileOf = (name: string) => `scenarios/servers/${name}.yaml`;
+const search = (name: string, runs: number) =>
+  cli(['search', fileOf(name), '--seed', '1', '--runs', String(runs), '-o', `${folder}/`]);
+const inNewProcess = (...args: string[]) =>
+  String(spawnSync('node', ['scripts/sim.mjs', ...args]).stdout);
+const calm = { faults: [], duration: '1s', quiet: '1s', seed: 1, time: '400s' } as const;
+
+function gallery(wrong: string, right: string, shown: string, isQuick: boolean): void {
+  test.runIf(amount(isQuick, true))(`a search of ${wrong} finds a lost write`, async () => {
+    const { code, out } = await search(wrong, 200);
+    expect([code, out]).toEqual([1, expect.stringContaining('is confirmed twice')]);
+    expect(out).toContain(shown);
+    // The shrunk run has continued from a snapshot. The first run of this replay boots.
+    const replay = ['replay', `${folder}/${wrong}-1.msgpack`];
+    expect(amount(true, false) ? (await cli(replay)).out : inNewProcess(...replay)).toContain(
+      'the same run',
+    );
+  });
+
+  test.runIf(amount(false, true))(`${right} passes, with one hash in ten processes`, async () => {
+    expect((await search(right, 100)).code).toBe(0);
+    const hashOf = () => /hash \w+/.exec(inNewProcess(fileOf(right), '--seed=1', '--no-trace'));
+    expect([...new Set(Array.from({ length: 10 }, () => hashOf()?.[0]))]).toEqual([
+      expect.any(String),
+    ]);
+  });
+}
+
+describe.skipIf(lacks('mariadbd'))('MariaDB', () => {
+  gallery('mariadb', 'mariadb-snapshot', 'SELECT last FROM counter: {"last":0}', true);
+
+  test('a replica has the schema, and what the setup and a run have written', async () => {
+    const schema = `CREATE TABLE t (n INT, word TEXT);
+      DELIMITER //
+      CREATE PROCEDURE put(n INT) BEGIN INSERT INTO t VALUES (n, 'ä''?'); END//`;
+    const run = mysql({ user: 'u', password: "it's", database: 'shop', schema });
+    const read: unknown[] = [];
+    await simulate({
+      programs: { db: { run, count: 2 }, app: { run: './mysql-writer.ts', ready: { port: 80 } } },
+      setup: 'node mysql-writer.ts setup',
+      async finally({ 'db-2': replica }) {
+        read.push(await replica.query('SELECT * FROM t WHERE word = ? ORDER BY n', ["ä'?"]));
+      },
+      ...calm,
+      runs: 2,
+    });
+    const rows = [1, 2].map((n) => ({ n, word: "ä'?" }));
+    expect(read).toEqual([rows, rows]);
+  });
+});
+
+describe.skipIf(lacks('mongod'))('MongoDB', () => {
+  gallery('mongodb', 'mongodb-majority', 'findAndModify counters', false);
+
+  test('a user logs in, and finally reads what a transaction has written', async () => {
+    const run = mongodb({ replica_set: 'one', users: [{ user: 'u', password: 'p' }] });
+    const read: unknown[] = [];
+    await simulate({
+      programs: { db: { run }, app: { run: './mongodb-writer.ts', ready: { port: 80 } } },
+      finally: async ({ db }) => void read.push(await db.find('t', { _id: 1 })),
+      ...calm,
+      runs: 1,
+    });
+    expect(read).toEqual([[{ _id: 1, word: 'ä' }]]);
+  });
+});
