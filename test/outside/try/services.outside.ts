@@ -1,4 +1,4 @@
-/** `schism try` logs in to ten correct services, writes, and blames none. It finds their mutants. */
+/** `schism try` logs in to ten correct services, writes, and blames none. It finds mutants. */
 import { execSync } from 'node:child_process';
 import { cpSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
