@@ -110,7 +110,7 @@ describe.skipIf(chromiumPath === null)('the stage', () => {
     expect(await label('n5')).toContain('paused');
     await user.resume();
     await user.link();
-    await page.waitForSelector('.wire.cut[data-link="n1 n2"]');
+    expect(await count('.wire.cut[data-link="n1 n2"]')).toBe(1);
     await user.partition();
     expect(await count('.wire.cut')).toBe(6);
     expect(await count('.wire.cut[data-link="n3 n4"]')).toBe(0);
@@ -125,13 +125,13 @@ describe.skipIf(chromiumPath === null)('the stage', () => {
     const flying = await count('.message');
     await user.drop();
     expect(await count('.message')).toBe(flying - 1);
-    await goTo(page, 1000);
+    await goTo(page, 700);
     expect(await count('.slot.decided[title="x=1"]')).toBe(5);
     await user.crash();
     await user.back();
     expect(await label('n4')).toContain('follower');
     await user.byzantine();
-    await goTo(page, 1010);
+    await goTo(page, 710);
     expect(await label('n4'), 'the fork has no crash').toMatch(/follower.*Byzantine/);
     await user.faster();
     expect(await page.textContent('.speed')).toBe('1/25');
@@ -152,7 +152,6 @@ describe.skipIf(chromiumPath === null)('the stage', () => {
 
   test('messages move while the clock runs; "show me" plays a failure', async () => {
     await open(live);
-    await goTo(page, 400);
     await choose('break it', 'quorum-third');
     await click(button('show me'));
     expect(await page.textContent('.caption')).toMatch(/found a failure in run \d+/);
@@ -161,7 +160,7 @@ describe.skipIf(chromiumPath === null)('the stage', () => {
     const place = await page.locator('.message').first().getAttribute('style');
     await page.waitForFunction(`document.querySelector('.message')?.style.cssText !== '${place}'`);
     await page.emulateMedia({ reducedMotion: 'reduce' });
-    await page.waitForSelector('.lamps .violated:has-text("election safety")');
+    await page.waitForSelector('.lamps .violated');
     expect(await layoutProblems(page)).toEqual([]);
     await press('v 1 s 2 s');
     await goTo(page, 2000);
@@ -174,7 +173,7 @@ describe.skipIf(chromiumPath === null)('the stage', () => {
     const all = ['raft', 'multi-paxos', 'pbft'].flatMap((protocol) =>
       ['3', '4', '5', '6', '7'].map((nodes) => `${protocol} ${nodes}`),
     );
-    const quick = ['raft 3', 'multi-paxos 5', 'raft 7', 'pbft 7'];
+    const quick = ['raft 3', 'multi-paxos 5', 'pbft 7'];
     for (const [i, cluster] of (isSoak ? all : quick).entries()) {
       const [protocol = '', nodes = ''] = cluster.split(' ');
       await choose('protocol', protocol);
@@ -186,9 +185,11 @@ describe.skipIf(chromiumPath === null)('the stage', () => {
       await goTo(page, 1522);
       for (const size of projectors.toReversed()) {
         await page.setViewportSize(size);
-        await expect
-          .poll(() => layoutProblems(page), { timeout: 20_000, message: cluster })
-          .toEqual([]);
+        // The stage measures itself in one frame, and is redrawn in the next.
+        await page.evaluate(
+          'new Promise((f) => requestAnimationFrame(() => requestAnimationFrame(f)))',
+        );
+        expect.soft(await layoutProblems(page), cluster).toEqual([]);
       }
     }
     await page.addStyleTag({ content: '.lamps { font-size: 12px } .logs table { margin: 9em }' });

@@ -1,6 +1,6 @@
 /** The stage: a cluster that fills the screen. It shows live sessions, lessons and traces alike. */
 import type { ComponentChildren } from 'preact';
-import { useEffect, useMemo } from 'preact/hooks';
+import { useMemo } from 'preact/hooks';
 import type { Scene } from '../../model/scene.ts';
 import { nextTheme, theme } from '../theme.ts';
 import { ActionBar } from './action-bar.tsx';
@@ -22,10 +22,6 @@ interface Props extends RingProps {
 
 export function Stage({ header, caption, narration, timeline, isSettled, ...ring }: Props) {
   const { scene, controls, focus } = ring;
-  useEffect(() => {
-    addEventListener('keydown', onKey);
-    return () => removeEventListener('keydown', onKey);
-  }, []);
   const message = selectedIn(scene);
   return (
     <main class="stage" data-settled={isSettled} onMouseDown={keepKeys}>
@@ -73,6 +69,8 @@ function onKey(event: KeyboardEvent): void {
   event.preventDefault();
   button.click();
 }
+
+addEventListener('keydown', onKey);
 
 /** A button that took the focus from a click would also take the next press of the space bar. */
 function keepKeys(event: MouseEvent): void {
