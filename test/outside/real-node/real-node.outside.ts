@@ -198,11 +198,11 @@ describe.skipIf(isSkipped('the real node', missingC))('the real node', () => {
         ...flags,
         '--executable',
         'prices=/usr/bin/python3',
-        '/',
+        '/price',
       ]).finally(() => process.chdir(before));
-      const { summary, requests, findings, test: written } = JSON.parse(out);
+      const { summary, requests, findings, doubts, test: written } = JSON.parse(out);
       expect(summary.join('\n')).toMatch(/api needs an add-on.*runtime: 'node'/);
-      expect([findings, requests['200'] > 0]).toEqual([[], true]);
+      expect([findings, doubts, requests['200'] > 0]).toEqual([[], [], true]);
       expect(readFileSync(join(cwd, 'shop', written.file), 'utf8')).toMatch(/runtime: 'node'/);
     });
   });
