@@ -13,7 +13,7 @@ import { goTo, projectors, settled } from '../viewer/layout.ts';
 
 const FRAMES = 300;
 
-/** The processor time of the page's main thread, so that other work on the machine does not count. */
+/** The processor time of the page's main thread, so that other processes do not count. */
 async function msPerFrame(page: Page): Promise<number> {
   const session = await page.context().newCDPSession(page);
   await session.send('Performance.enable', { timeDomain: 'threadTicks' });

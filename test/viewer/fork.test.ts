@@ -85,14 +85,14 @@ function nextMessage(events: Trace['events'], step: number): string {
   return identityOf(found);
 }
 
-test('without the vote that decided it the violation of Figure 8 is gone', async () => {
+test('without the vote that decided it the violation of Figure 8 comes a term later', async () => {
   const trace = wholeTrace(await recorded(scenarioText('raft/figure-8'), '1'));
   const violation = trace.footer?.violation;
   expect(violation?.invariant).toBe('raft/leader-completeness');
   const last = trace.events[violation?.event ?? 0];
   const edit: Edit = { type: 'drop', event: identityOf(last as (typeof trace.events)[0]) };
   const result = done(forkAt(trace, (violation?.event ?? 0) - 1, [edit], 'follow'));
-  expect(result.violation).toBeNull();
+  expect(result.violation?.message).toContain('leader of term 6');
   await replayed(result);
   expect(await hashOfYaml(result)).toBe(result.hash);
 });

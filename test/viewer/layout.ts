@@ -6,7 +6,8 @@ const MEASURE = `(() => {
   const problems = [];
   const stage = document.querySelector('.stage');
   const isIn = (a, b) =>
-    a.left >= b.left - 1 && a.right <= b.right + 1 && a.top >= b.top - 3 && a.bottom <= b.bottom + 3;
+    a.left >= b.left - 1 && a.right <= b.right + 1 &&
+    a.top >= b.top - 3 && a.bottom <= b.bottom + 3;
   const overlap = (a, b) =>
     Math.min(a.right, b.right) - Math.max(a.left, b.left) > 1 &&
     Math.min(a.bottom, b.bottom) - Math.max(a.top, b.top) > 3;
@@ -24,7 +25,8 @@ const MEASURE = `(() => {
     const range = document.createRange();
     range.selectNode(node);
     for (const box of range.getClientRects()) {
-      if (![screen, ...frames].every((frame) => isIn(box, frame))) problems.push('cut off: ' + text);
+      const isWhole = [screen, ...frames].every((frame) => isIn(box, frame));
+      if (!isWhole) problems.push('cut off: ' + text);
       const under = texts.find((other) => other.node !== node && overlap(other.box, box));
       if (under) problems.push('overlap: ' + text + ' / ' + under.text);
       texts.push({ node, text, box });

@@ -40,7 +40,7 @@ export function fieldsOf(
 }
 
 /** The faults that the stage has a control for. */
-const BY_HAND = new Set('crash reorder partition loss duplicate liar backup'.split(' '));
+const BY_HAND = new Set(['crash', 'reorder', 'partition', 'loss', 'duplicate', 'liar', 'backup']);
 
 /** The mutants that the stage's controls can expose to one of its lamps. */
 export function mutantsOf(protocol: LiveProtocol): MutantEntry[] {

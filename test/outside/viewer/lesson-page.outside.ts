@@ -41,7 +41,7 @@ describe.skipIf(chromiumPath === null)('a lesson', () => {
     await settled(page);
   }
 
-  test('asks first, tells beat by beat, can be changed meanwhile, and ends with exercises', async () => {
+  test('asks first, tells beat by beat, can be changed, and ends with exercises', async () => {
     const { page, complaints } = await open('lessons-figure-8.html');
     expect(await said(page)).toContain('May it commit the write now?');
     expect(await page.locator('.stage, [role=grid]').count()).toBe(0);

@@ -99,6 +99,7 @@ function Link({ scene, layout, controls, a, b }: Placed & { a: number; b: number
   // A link that is cut in one direction has its cross at the end that hears nothing.
   const cross = along(layout, a, b, there === back ? 0.5 : there ? 0.9 : 0.1);
   const arm = 0.35 * layout.em;
+  const d = 2 * arm;
   return (
     <g
       class={`wire ${there || back ? 'cut' : ''}`}
@@ -108,9 +109,7 @@ function Link({ scene, layout, controls, a, b }: Placed & { a: number; b: number
       {controls !== null && <line {...ends} class="target" />}
       <line {...ends} />
       {(there || back) && (
-        <path
-          d={`M${cross.x - arm} ${cross.y - arm}l${2 * arm} ${2 * arm}m0 ${-2 * arm}l${-2 * arm} ${2 * arm}`}
-        />
+        <path d={`M${cross.x - arm} ${cross.y - arm}l${d} ${d}m0 ${-d}l${-d} ${d}`} />
       )}
     </g>
   );
