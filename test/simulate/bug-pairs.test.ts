@@ -37,8 +37,8 @@ const outages = [
   ['leak-per-reconnect', 'the pool has a free slot', 8],
 ] as const;
 
-// Long runs are slow to shrink, so the quick suite leaves the last two to outages.test.ts.
-test.each(outages.slice(0, amount(3, 5)))(
+// These failures are slow to shrink, so the quick suite has only the first.
+test.each(outages.slice(0, amount(1, 5)))(
   'the default search finds %s, and its fix passes',
   async (name, rule, seed) => {
     const options = { seed, runs: amount(4, 200), time: '100s' };
