@@ -77,7 +77,7 @@ export function failureText({ shortest, saved, runSeed, timeMs, notes }: Reporte
   return message.join('').trimEnd();
 }
 
-/** No command can shrink a failure of `finally`. The test can, if it begins with the failing run. */
+/** Only the test can shrink a failure of `finally`. With the seed it begins at the failing run. */
 function continueText({ shrunk, told, paths }: Saved, seed: number, timeMs: number | null): string {
   const isFinished = shrunk?.isMinimal !== false && told?.shrunk.isMinimal !== false;
   if (isFinished || paths?.unfinished !== undefined) return '';

@@ -31,7 +31,8 @@ export function omittedText(
     const { length } = groups.get(kind) ?? [];
     return length === 0 ? [] : [count(length, one, many)];
   });
-  return `… ${count(omitted.length, 'other line')} omitted: ${list(parts)}${wholeText(lines, kept)}`;
+  const all = count(omitted.length, 'other line');
+  return `… ${all} omitted: ${list(parts)}${wholeText(lines, kept)}`;
 }
 
 /** In a request that is shown whole, a missing lock or ROLLBACK was never sent. */
