@@ -37,7 +37,7 @@ describe.skipIf(skips)("HashiCorp's Raft", { timeout: amount(180_000, 900_000) }
   test('passes, and all five invariants are tested', async () => {
     const { found, tally } = await searched([], amount(8, 300));
     expect(found).toBe(null);
-    expect(tally).toHaveProperty('conclusive');
+    expect(tally).toHaveProperty('fault crash');
     expect(Object.keys(tally).filter((key) => /^(?:open|lacks) raft/.test(key))).toEqual([]);
   });
 

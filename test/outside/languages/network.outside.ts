@@ -89,7 +89,7 @@ describe.skipIf(isSkipped('the network of executables', missingC))('an executabl
     if (!opened.ok) throw new Error(opened.problems[0]?.message);
     const { found, tally } = await search({ subject: opened.open, seed: '1' }, { runs: 6 });
     expect(found?.violation.invariant).toBe(invariant);
-    if (found === null) expect(tally).toHaveProperty('conclusive');
+    if (found === null) expect(tally).toHaveProperty('runs', 6);
   });
 
   test.skipIf(spawnSync('python3', ['-V']).status !== 0)(
