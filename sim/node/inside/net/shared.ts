@@ -4,4 +4,4 @@ export { receiverOf, resetFor, synIn } from './connection.ts';
 export type { Alarm, Entry, Host, InboxTask } from './inbox.ts';
 export { bindable, isLoopback, lookUp, loopbackFor, ownAddress, ownerOf } from './names.ts';
 export { routeTo, sourceOf, type Site } from './names.ts';
-export { ANY, ANY_4, ANY_6, findListener, listens, overlap, OWN, portKey } from './ports.ts';
+export { ANY, ANY_4, ANY_6, findListener, listens, overlap, portKey } from './ports.ts';
