@@ -10,6 +10,7 @@ programs:
   client:
     run: ../client.ts
     env: { SERVERS: 'raft-1,raft-2,raft-3' }
+independent_of_time: [always/equal-logs-give-equal-counters]
 always: ./rules.ts
 invariants:
   - raft/election-safety

@@ -12,6 +12,7 @@ programs:
     run: ../client.ts
     count: 2
     env: { SERVERS: 'raft-1,raft-2,raft-3' }
+independent_of_time: [always/equal-logs-give-equal-counters, programs/linearizable]
 always: ./rules.ts
 invariants:
   - raft/election-safety
