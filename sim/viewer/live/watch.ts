@@ -30,7 +30,7 @@ export class Watch implements Observer {
   private readonly copies = new Map<number, TracedNode>();
   private readonly initial: readonly unknown[];
 
-  constructor(world: World, initial = world.nodes.map(({ state }) => own(state))) {
+  constructor(world: World, initial: unknown[] = world.nodes.map(({ state }) => own(state))) {
     this.world = world;
     this.initial = initial;
     world.observer = this;
