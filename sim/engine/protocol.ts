@@ -127,7 +127,6 @@ export interface Effects<Message, Timer extends string> extends NetworkEffects {
   readonly incarnation?: number;
   /** The seed of the run. Draw with `choose`, which a search can steer and a trace records. */
   readonly runSeed?: string;
-  /** True until all nodes are ready, in a world that waits for that. */
   readonly isStarting?: boolean;
   /** Why this node's disk currently refuses writes, or null if it accepts them. */
   diskRefusal?(): DiskRefusal | null;

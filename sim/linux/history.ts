@@ -55,7 +55,7 @@ export class History {
     this.options = options;
   }
 
-  /** Equal options become one object. A shrink returns to a seed again and again, a search never. */
+  /** Equal options become one object. A shrink often returns to a seed, and a search never. */
   beginRun(given: ProcessOptions): ProcessOptions {
     if (this.runs[0]?.seed !== given.seed || this.steps > MOST_STEPS) this.forgetRuns();
     const known = this.runs.find((one) => isDeepStrictEqual(one, given));

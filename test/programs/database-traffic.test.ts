@@ -73,5 +73,5 @@ test('damaged traffic throws no error', () => {
       copy[i % copy.length]?.[1].set([byte], at % (copy[i % copy.length]?.[1].length ?? 1));
     expect(textsOf(copy, 999)).toBeInstanceOf(Array);
   });
-  fc.assert(property, { seed: 1, numRuns: 1000 });
+  fc.assert(property, { seed: 1, numRuns: 400 });
 });

@@ -58,6 +58,7 @@ export const layers: readonly Layer[] = [
       '@electric-sql/pglite',
       '@rgrove/parse-xml',
       'aedes',
+      'bson',
       'postal-mime',
       'smtp-server',
       'zod',

@@ -3,8 +3,14 @@
  * one snapshot. A snapshot holds the programs' own random generators, so the groups are small.
  */
 import { mixString } from '../../engine/index.ts';
-import type { NodeSpec } from '../protocol.ts';
+import type { Executable } from '../../node/index.ts';
 import type { Role } from './state.ts';
+
+interface NodeSpec {
+  readonly program: string;
+  readonly versions: readonly Executable[];
+  readonly role?: Role;
+}
 
 /** How many runs share the first step of a process, and how many share a whole start-up. */
 const [RUNS_PER_STEP, RUNS_PER_STARTUP] = [8, 64];

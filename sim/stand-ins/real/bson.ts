@@ -2,4 +2,6 @@
 import { createRequire } from 'node:module';
 import type * as Bson from 'bson';
 
+export type Document = Bson.Document;
+
 export const bson = () => createRequire(import.meta.url)('bson') as typeof Bson;

@@ -1,7 +1,6 @@
 /** MongoDB. `count` servers form one replica set, whose first primary is the first host. */
-import type { Document } from 'bson';
 import { z } from 'zod';
-import { bson } from './bson.ts';
+import { bson, type Document } from './bson.ts';
 import { bin, port } from './options.ts';
 import type { Probe, Server, ServerNode } from './server.ts';
 

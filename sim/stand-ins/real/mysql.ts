@@ -34,11 +34,9 @@ const loginTo = (node: ServerNode<Options>, database?: string) =>
 
 /** As in the official images: system tables, and then the SQL on a server without a port. */
 function initScript(node: ServerNode<Options>): string {
+  const flags = '--auth-root-authentication-method=normal --skip-test-db --cross-bootstrap';
   const [install, client] = isMaria(node)
-    ? [
-        `mariadb-install-db ${CONFIG} --auth-root-authentication-method=normal --skip-test-db --cross-bootstrap --basedir="$base" >/dev/null`,
-        'mariadb',
-      ]
+    ? [`mariadb-install-db ${CONFIG} ${flags} --basedir="$base" >/dev/null`, 'mariadb']
     : [`"$0" ${CONFIG} --initialize-insecure`, 'mysql'];
   const stopped = isMaria(node) ? '--skip-slave-start' : '--skip-replica-start';
   return `set -e
@@ -76,10 +74,13 @@ function primarySql({ options }: ServerNode<Options>): string[] {
 }
 
 function replicaSql(node: ServerNode<Options>): string[] {
-  const source = "_HOST = ?, _PORT = ?, _USER = 'replica', _CONNECT_RETRY = 1";
+  const source = (prefix: string) =>
+    ['HOST = ?', 'PORT = ?', "USER = 'replica'", 'CONNECT_RETRY = 1']
+      .map((one) => prefix + one)
+      .join();
   const sql = isMaria(node)
-    ? `CHANGE MASTER TO ${source.replaceAll(/\b_/g, 'MASTER_')}, MASTER_USE_GTID = slave_pos`
-    : `CHANGE REPLICATION SOURCE TO ${source.replaceAll(/\b_/g, 'SOURCE_')}, SOURCE_AUTO_POSITION = 1`;
+    ? `CHANGE MASTER TO ${source('MASTER_')}, MASTER_USE_GTID = slave_pos`
+    : `CHANGE REPLICATION SOURCE TO ${source('SOURCE_')}, SOURCE_AUTO_POSITION = 1`;
   return [withParameters(sql, [node.hosts[0], node.options.port])];
 }
 
