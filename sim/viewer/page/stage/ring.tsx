@@ -170,8 +170,8 @@ function NodeButton({ scene, layout, controls, focus, node }: Placed & { node: n
         {leads && '★'}
         {name.length > most ? `${name.slice(0, most - 3)}…${name.slice(-2)}` : name}
         {isByzantine && '⚑'}
-      </b>
-      {(isRoomy || status !== 'up') && <span>{word.split(' ')[0]?.slice(0, 11)}</span>}
+      </b>{' '}
+      {(isRoomy || status !== 'up') && <span>{word.split(' ')[0]?.slice(0, 11)}</span>}{' '}
       {(isRoomy || status === 'up') && <span>{epochText}</span>}
     </button>
   );
