@@ -7,4 +7,5 @@ programs:
 always: ./clients/rules.ts
 sometimes: ./clients/rules.ts
 faults: { pause: [app] }
+machine: mild
 duration: 12s

@@ -4,5 +4,7 @@ description: The server confirms a write that is only in the page cache. etcd.ya
 programs:
   etcd: { run: etcd, args: [--unsafe-no-fsync] }
   app: { run: ./clients/register.ts, env: { MEMBERS: etcd } }
+setup: ./clients/first-start.ts
 faults: { crash: [etcd] }
+machine: mild
 duration: 8s

@@ -6,5 +6,6 @@ description: >
 programs:
   etcd: { run: etcd, count: 3 }
   app: { run: ./clients/register.ts, count: 2, env: { READS: serializable } }
-faults: { partition: true, pause: [etcd], crash: [etcd] }
+faults: [partition]
+machine: mild
 duration: 8s

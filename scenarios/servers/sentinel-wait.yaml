@@ -11,4 +11,5 @@ programs:
 always: ./clients/rules.ts
 sometimes: ./clients/rules.ts
 faults: [partition]
+machine: mild
 duration: 15s

@@ -23,9 +23,11 @@ const readAll = () =>
     }),
   );
 
+async function round(): Promise<void> {
+  // A write before the first read after a restart would hide the loss of an earlier write.
+  await Promise.any(readAll());
+  await write();
+}
+
 // The outcome of a request that fails is recorded as unknown.
-const round = () =>
-  Promise.allSettled(readAll())
-    .then(write)
-    .catch(() => {});
-setInterval(() => void round(), 700);
+setInterval(() => void round().catch(() => {}), 700);

@@ -144,7 +144,7 @@ describe.skipIf(!canRun)('real servers', () => {
         3,
         /on port 1. It last printed:\s+waiting/,
       ],
-      [shell('echo broken; exit 4'), 3, /has failed \d times[^]*broken/],
+      [shell('echo broken; sleep 0.1; exit 4'), 3, /has failed \d times[^]*broken/],
     ].map((row, i) => [...row, i] as [string, number, RegExp, number]),
   )('bad input: %s', async (given, code, pattern, i) => {
     const isModule = given.startsWith('export');
