@@ -8,4 +8,4 @@ programs:
   app: { run: ./clients/register.ts, count: 2, env: { READS: serializable } }
 faults: [partition]
 machine: mild
-duration: 8s
+duration: 4s

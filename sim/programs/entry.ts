@@ -235,7 +235,7 @@ export async function programsEntry(cluster: Cluster, load?: LoadModule): Promis
   const { fingerprint, ...kind } = programsKind([...engines], cache, start.lateServers);
   // An event of a real server takes about a millisecond, and a short run has a thousand.
   if (specs.some(({ role }) => role?.server))
-    kind.budgets = { ...kind.budgets, shrink: 60_000, anyOrder: 1000 };
+    kind.budgets = { ...kind.budgets, shrink: 250_000, anyOrder: 1000 };
   const isCheckedFirst = fingerprint && !isAllLinux(specs);
   return {
     name: PROGRAMS,
