@@ -1,6 +1,6 @@
 /** The decoders of MySQL and MongoDB. */
 import { serialize } from 'bson';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { StreamDecoder } from '../../sim/stand-ins/decoders/index.ts';
 import { login, packetOf } from '../../sim/stand-ins/real/mysql-protocol.ts';

@@ -56,7 +56,7 @@ describe.skipIf(lacks('mariadbd'))('MariaDB', () => {
       programs: { db: { run, count: 2 }, app: { run: './mysql-writer.ts', ready: { port: 80 } } },
       setup: 'node mysql-writer.ts setup',
       async finally({ 'db-2': replica }) {
-        read.push(await replica.query('SELECT * FROM t WHERE word = ? ORDER BY n', ["ä'?"]));
+        read.push(await replica?.query('SELECT * FROM t WHERE word = ? ORDER BY n', ["ä'?"]));
       },
       ...calm,
       runs: 2,
