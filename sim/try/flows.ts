@@ -22,7 +22,7 @@ export interface Flow {
 type Steps = ReadonlyMap<string, Step>;
 
 /** The steps whose answers this one needs, each after those that it needs in turn. */
-export function needsOf(step: Step, steps: Steps, above: readonly Step[] = []): Step[] {
+function needsOf(step: Step, steps: Steps, above: readonly Step[] = []): Step[] {
   const direct = referencesIn([step.path, step.body]).flatMap(
     ([name = '']) => steps.get(name) ?? [],
   );

@@ -69,11 +69,12 @@ function starterFor(folder: string, flags: InitFlags, install: string): Starter 
       `--language: the course is in ${known}; docs/course-contract.md says how to add another`,
     );
   }
+  const edited = `raft/${language.edited}`;
   return {
     files: courseFiles(language),
     packages: ['@types/node'],
     commands: ['node raft/grade.mjs'],
-    nextSteps: `Stage 1 fails until raft/${language.edited} elects a leader. Start with raft/README.md.`,
+    nextSteps: `Stage 1 fails until ${edited} elects a leader. Start with raft/README.md.`,
   };
 }
 

@@ -81,7 +81,7 @@ function reportExits(): void {
 if (isMainThread && FIRST_PROCESS in process.env) {
   delete process.env[FIRST_PROCESS];
   reportExits();
-} else if (isMainThread && process.send && process.getBuiltinModule('cluster').isWorker) {
+} else if (isMainThread && process.send && isClusterWorker()) {
   watchCrashes((error) => report({ [WORKER_ERROR]: error }));
 }
 
@@ -112,4 +112,9 @@ function loadTypeScript(module: { _compile(code: string, file: string): void }, 
 for (const ending of ['.ts', '.cts', '.mts', '.tsx', '.jsx']) {
   const property = { value: loadTypeScript, enumerable: false, writable: true, configurable: true };
   Object.defineProperty(loader._extensions, ending, property);
+}
+
+/** `cluster` is loaded only here, because most programs never need it. */
+function isClusterWorker(): boolean {
+  return (process.getBuiltinModule('cluster') as { isWorker?: boolean }).isWorker === true;
 }

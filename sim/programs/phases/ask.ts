@@ -12,6 +12,7 @@ const PATIENCE_MS = 30_000;
 export class StandInFork {
   readonly life: Process;
   private readonly id: string;
+  private readonly program: string;
   private moment: Moment;
 
   constructor(world: World, index: number) {
@@ -21,6 +22,7 @@ export class StandInFork {
     };
     const state = node.state as ProgramState;
     this.id = node.id;
+    this.program = state.program;
     this.life = state.life.fork();
     this.moment = { ...momentOf(actions.of(node), state.setupMs), diskError: null };
   }
@@ -34,7 +36,8 @@ export class StandInFork {
       const { wall, steady } = this.moment;
       this.moment = { ...this.moment, wall: wall + passedMs, steady: steady + passedMs };
       const outputs = isolated(() => this.life.take(input, this.moment));
-      checkSimulated({ life: this.life, shown: outputs.shown ?? {} }, outputs.end, this.id);
+      const { life, program } = this;
+      checkSimulated({ life, program, shown: outputs.shown ?? {} }, outputs.end, this.id);
       const [kind, text = ''] = outputs.reports.at(-1) ?? [];
       if (kind === 'answer') return JSON.parse(text);
       if (kind === 'refusal') throw new QuestionError(`${this.id}: ${text}`);

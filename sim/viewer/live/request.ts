@@ -46,7 +46,7 @@ export interface Moment {
   readonly breakable?: readonly Breakable[];
 }
 
-export interface Searched {
+interface Searched {
   readonly type: 'searched';
   readonly runs: number;
   readonly isOver: boolean;

@@ -98,7 +98,7 @@ export const isElectionTimer = ({ name }: { readonly name: string }): boolean =>
   name === 'election' || name === 'view-change' || name === 'failover';
 
 /** The safety properties that the papers state, of the protocols that run live. */
-export const papersInvariants = {
+const papersInvariants = {
   raft: 'election-safety leader-append-only log-matching leader-completeness state-machine-safety',
   'multi-paxos': 'agreement integrity validity chosen-by-quorum log-prefix',
   pbft: 'agreement validity executed-once prepared-unique committed-is-prepared',

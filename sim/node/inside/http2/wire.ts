@@ -165,7 +165,7 @@ export class Wire {
     return { ...frame, fields };
   }
 
-  /** A session takes the peer's first settings as the acknowledgement of its own, and sends none. */
+  /** A session takes the peer's first settings as acknowledging its own; it sends none. */
   private settings(body: string, isAcknowledgement: boolean): Frame | null {
     if (isAcknowledgement) {
       const isFirst = !this.hasAcknowledgement;

@@ -21,7 +21,7 @@ export interface Layout extends Field {
 }
 
 /** The corners have room for this many clients. */
-export const MOST_CLIENTS = 4;
+const MOST_CLIENTS = 4;
 /** From this many nodes on, a node is too small to name its role. */
 export const CROWDED = 6;
 
