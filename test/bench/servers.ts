@@ -71,7 +71,7 @@ async function etcdInRealTime(): Promise<string> {
     rmSync(folder, { recursive: true, maxRetries: 5 });
   }
   const perMinute = 60_000 / (performance.now() - began);
-  return `in real time ${figure(perMinute)} a minute, each with ${figure(seconds)} processor seconds`;
+  return `in real time ${figure(perMinute)} a minute, of ${figure(seconds)} processor seconds`;
 }
 
 const rate = (what: string, seconds: number) => ({
