@@ -20,7 +20,7 @@ async function costOf(text: string, runs: number) {
   const opened = await openScenario(text, file, catalogue);
   if (!opened.ok) throw new Error(opened.problems.map(({ message }) => message).join('\n'));
   const searched = async (seed: string, count: number) => {
-    const { found } = await search({ file, subject: opened.open, seed }, { runs: count });
+    const { found } = await search({ subject: opened.open, seed }, { runs: count });
     if (found !== null) throw new Error(found.violation.message);
   };
   await searched('1', 1);
@@ -99,6 +99,7 @@ export async function serversBench(): Promise<object> {
     {
       ...rate('MariaDB with a Node service', await costOf(textOf('mariadb-snapshot'), RUNS)),
       goal: { atLeast: 300 },
+      baseline: 'not measured in real time',
     },
     {
       what: 'cost of a run of etcd that is ten times as long',

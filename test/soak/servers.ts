@@ -18,7 +18,7 @@ export const servers: Soak = {
     const opened = await openScenario(readFileSync(file, 'utf8'), file, catalogue);
     if (!opened.ok) return { done: 1, alarms: opened.problems.map(({ message }) => message) };
     const until = performance.now() + 60_000;
-    const target = { file, subject: opened.open, seed: String(index) };
+    const target = { subject: opened.open, seed: String(index) };
     const isOutOfTime = () => performance.now() > until;
     const alarm = await find(target, { runs: Infinity, isOutOfTime }).then(
       ({ totals }) => (totals.found === null ? null : 'finds a violation'),

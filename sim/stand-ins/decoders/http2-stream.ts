@@ -78,7 +78,7 @@ function protobufText(bytes: string, depth: number): string | null {
     const number = tag % 8 === 0 ? String(varint()) : null;
     const inner = bytes.slice(at, (at += length));
     if (tag < 8 || !(at <= bytes.length)) return null;
-    const text = /^[^\0-\x1f]*$/.test(inner) ? textOf(inner) : null;
+    const text = /^[ -\xff]*$/.test(inner) ? textOf(inner) : null;
     const nested = text === null && depth < DEEPEST ? protobufText(inner, depth + 1) : null;
     const value =
       number ?? (text === null ? (nested ?? documentText(inner)) : JSON.stringify(text));

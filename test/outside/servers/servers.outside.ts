@@ -80,8 +80,8 @@ describe.skipIf(!canRun)('real servers', () => {
         app: { run: './writer.ts', after: ['kv', 'bus', 'cache'] },
       },
       async finally({ 'kv-2': kv, bus, 'cache-2': replica }) {
-        const large = (await kv.get('large'))?.length;
-        read.push(large, await kv.entries('a/'), await bus.stream('s'), await replica.get('k'));
+        const large = (await kv?.get('large'))?.length;
+        read.push(large, await kv?.entries('a/'), await bus.stream('s'), await replica?.get('k'));
       },
       faults: [],
       duration: '1s',
