@@ -133,7 +133,9 @@ function whyNotReady({ id, role }: NodeSpec, state: ProgramState, world: World):
   const isFinal = hasFailed(state) || world.next() === null;
   const never = ready === 'exit' ? 'does not succeed' : 'never becomes ready';
   const when = isFinal ? never : `is not ready after ${waited}`;
-  if (server !== undefined) const why = probeText(state, server.probes) + logText(state, null);
-  return `${id}, ${server.title}, ${when}: ${why}`;
+  if (server !== undefined) {
+    const cause = probeText(state, server.probes) + logText(state, null);
+    return `${id}, ${server.title}, ${when}: ${cause}`;
+  }
   return `${id} ${when}: ${why}${lastLine === undefined ? '' : `. It last printed: ${lastLine}`}`;
 }
