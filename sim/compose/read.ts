@@ -7,6 +7,7 @@ import { missingEnvFile, readEnvFile } from './file/env-file.ts';
 import { filesWith, projectName, readProject } from './file/project.ts';
 import { isMapping, type Service } from './file/service.ts';
 import { ComposeError, Findings, own, shown } from './findings.ts';
+import { refuseCluster } from './image/real-servers.ts';
 import { ownProgramOf, programOf, type ComposeProgram, type LeftOut } from './program.ts';
 
 export interface Compose {
@@ -86,6 +87,7 @@ export function readCompose(
     const problem = [...found.problems][before];
     if (problem !== undefined) broken.set(name, problem);
   }
+  refuseReplicaSets(kept, context);
   const mistakes = found.problems.size;
   const programs = inOrder(kept, leftOut, context, broken);
   const values = Object.values(programs).flatMap((one) => Object.values(one.env));
@@ -105,6 +107,17 @@ export function readCompose(
   const notes = [...found.notes, ...sharedVolumeNotes(kept, context)];
   const summary = [`${shown(first)}: ${describe(programs, leftOut)}`, ...notes].join('\n  ');
   return { programs, leftOut, notes, secrets, summary };
+}
+
+/** Only the shared name of their set shows that several `mongo` services belong together. */
+function refuseReplicaSets(kept: ReadonlyMap<string, ComposeProgram>, context: Context): void {
+  const sets = new Set<unknown>();
+  for (const [name, { options }] of kept) {
+    const place = placeOf(context.services.get(name) as Service, 'command');
+    const set = options?.['replica_set'];
+    if (sets.has(set)) refuseCluster({ name, place, found: context.found }, 'mongodb');
+    if (set !== undefined) sets.add(set);
+  }
 }
 
 /** Each simulated machine has a disk of its own, which a service that shares files will notice. */

@@ -48,7 +48,7 @@ export function endOf(status: number, printed: readonly string[], stack: readonl
       : `was killed by ${SIGNALS[signal] ?? `signal ${signal}`}`;
   const trace = stackTraceIn(printed);
   const lines = trace ?? [...printed.slice(-LAST_LINES), ...stack];
-  const cause = trace?.[0] ?? (signal === 0 ? printed.at(-1) : undefined);
+  const cause = trace?.[0] ?? (signal === 0 ? printed.findLast((line) => line.trim()) : undefined);
   const summary = cause === undefined ? how : `${how}: ${cause.slice(0, 300)}`;
   return { code, summary, error: lines.length === 0 ? how : lines.join('\n') };
 }

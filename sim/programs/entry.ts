@@ -94,6 +94,8 @@ function runnable(
     const [issue] = checked.error.issues;
     throw new BundleError(`options of ${run}: ${issue?.path.join('.')}: ${issue?.message}`);
   }
+  if (run !== 'postgres' && options['bin'] !== undefined)
+    throw new BundleError(`options of ${run}: bin needs engine: 'server'`);
   const missing = run === 'postgres' ? null : missingPeer(run);
   if (missing !== null) throw new BundleError(missing);
   const { program, settings, engine } =

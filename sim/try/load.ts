@@ -36,7 +36,7 @@ export interface Load extends Plan {
   readonly inconclusiveReason: Reason | null;
 }
 
-export const NO_TABLE = /(?:relation|table) \S+ (?:does not|doesn't) exist/;
+export const NO_TABLE = /(?:relation|table) \S+ (?:does not|doesn't) exist/i;
 
 /** The outcomes of all requests, by their source. */
 interface Visit {

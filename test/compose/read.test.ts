@@ -316,4 +316,10 @@ test('the images of real servers keep their accounts, settings and scripts', () 
   ]);
   const member = 'services: { e: { image: etcd, command: "etcd --initial-cluster e=a,f=b" } }';
   expect(problemsOf(() => read({ 'compose.yaml': member })).join()).toContain('e is a member');
+  const mongo = '{ image: mongo, command: --replSet main }';
+  const replica = '{ image: bitnami/mysql, environment: { MYSQL_REPLICATION_MODE: slave } }';
+  const members = `services: { a: ${mongo}, b: ${mongo}, c: ${replica} }`;
+  expect(problemsOf(() => read({ 'compose.yaml': members })).join()).toMatch(
+    /c is a member.*b is a member/,
+  );
 });

@@ -26,6 +26,12 @@ const defined = (options: Options): Options =>
 export function mysqlOf(server: Server): Options {
   const { name, words, found } = server;
   const variable = (end: string) => firstOf(server, `MARIADB_${end}`, `MYSQL_${end}`);
+  if (variable('REPLICATION_MODE') === 'slave' || variable('MASTER_HOST') !== undefined)
+    refuseCluster(server, 'mysql');
+  if (!server.image.includes('mariadb'))
+    found.notes.add(`${name}: the installed server runs; if it is MariaDB, some SQL differs`);
+  if (server.copies.some(({ target }) => /^\/etc\/(?:mysql|my\.cnf)/.test(target)))
+    found.notes.add(`${name}: its configuration files are not read; use the option config`);
   const config = words.flatMap((word) => {
     const [, key = 'port', value] = /^--([\w-]+)(?:=(.*))?$/.exec(word) ?? [];
     if (MYSQL_SETTINGS.test(key.replaceAll('_', '-')))
@@ -59,6 +65,7 @@ export function mongodbOf(server: Server): Options {
   const variable = (...ends: string[]) =>
     firstOf(server, ...ends.flatMap((end) => [`MONGO_${end}`, `MONGODB_${end}`]));
   const database = variable('INITDB_DATABASE', 'DATABASE');
+  if (variable('REPLICA_SET_MODE') === 'secondary') refuseCluster(server, 'mongodb');
   const users = [
     {
       user: variable('INITDB_ROOT_USERNAME', 'ROOT_USER') ?? 'root',
@@ -94,7 +101,10 @@ export function natsOf(server: Server): Options {
 }
 
 /** Each service would be a server of its own, and its clients would see different data. */
-function refuseCluster({ name, place, found }: Server, run: string): void {
+export function refuseCluster(
+  { name, place, found }: Pick<Server, 'name' | 'place' | 'found'>,
+  run: string,
+): void {
   found.problem(
     place,
     `${name} is a member of a cluster, which is not read from Compose: leave the members out ` +

@@ -2,7 +2,7 @@
  * A connection to a real server from its own machine, for readiness probes and for `finally`. It
  * does not use the network, so no fault hits it and no story shows it.
  */
-import type { AnyMessage, Effects } from '../../engine/index.ts';
+import { ModuleError, type AnyMessage, type Effects } from '../../engine/index.ts';
 import type { Act, Item, Segment } from '../../node/index.ts';
 import type { Probe } from '../../stand-ins/index.ts';
 
@@ -117,10 +117,14 @@ function poll(state: LocalState, probes: readonly Probe[]): boolean {
 /** A server may also greet and close at once. */
 const isRefused = ({ status, reply }: Local) => status === 'closed' && reply === '';
 
-function passes({ expect }: Probe, reply: string): boolean {
+function passes({ expect, port }: Probe, reply: string): boolean {
   if (expect === undefined) return true;
   if (typeof expect !== 'function') return reply.search(expect) >= 0;
-  return reply !== '' && expect(Buffer.from(reply, 'latin1'));
+  try {
+    return reply !== '' && expect(Buffer.from(reply, 'latin1'));
+  } catch (error) {
+    throw new ModuleError(`the probe on port ${port}`, 'expect', error);
+  }
 }
 
 /** Why the current probe has not passed. */

@@ -31,6 +31,9 @@ const databasesOf = ({ database }: Options) => [database].flat();
 const quoted = (identifier: string) => `\`${identifier.replaceAll('`', '``')}\``;
 const loginTo = (node: ServerNode<Options>, database?: string) =>
   login(ADMIN, isMaria(node) ? 'mysql_native_password' : 'caching_sha2_password', database);
+/** Every dump of MySQL 8 names its default collation, for which MariaDB has another name. */
+const inDialect = (node: ServerNode<Options>, text: string) =>
+  isMaria(node) ? text.replaceAll(/\butf8mb4_0900_(?=a[is]_c)/g, 'utf8mb4_uca1400_nopad_') : text;
 
 /** As in the official images: system tables, and then the SQL on a server without a port. */
 function initScript(node: ServerNode<Options>): string {
@@ -39,6 +42,8 @@ function initScript(node: ServerNode<Options>): string {
     ? [`mariadb-install-db ${CONFIG} ${flags} --basedir="$base" >/dev/null`, 'mariadb']
     : [`"$0" ${CONFIG} --initialize-insecure`, 'mysql'];
   const stopped = isMaria(node) ? '--skip-slave-start' : '--skip-replica-start';
+  // Otherwise MariaDB's client goes on after an error in the schema, and exits with 0.
+  const asRoot = `--user=root${isMaria(node) ? ' --abort-source-on-error' : ''}`;
   return `set -e
 base=\${0%/*/*}
 PATH=$base/bin:$base/scripts:$PATH
@@ -46,7 +51,7 @@ command -v ${client} >/dev/null || { echo "its client, ${client}, is not install
 ${install}
 "$0" ${CONFIG} --skip-networking ${stopped} &
 until [ -e /data/mysql.pid ]; do kill -0 $!; sleep 1; done
-${client} ${CONFIG} --user=root --default-character-set=utf8mb4 </data/init.sql
+${client} ${CONFIG} ${asRoot} --default-character-set=utf8mb4 </data/init.sql
 wait $!`;
 }
 
@@ -107,7 +112,7 @@ function configOf(node: ServerNode<Options>): string[] {
       : ['innodb_redo_log_capacity = 16M', 'mysqlx = OFF', 'secure_file_priv = NULL']),
     ...(hosts.length > 1 ? replication : []),
     ...(host === hosts[0] ? [] : ['read_only', 'relay_log = relay']),
-    options.config,
+    inDialect(node, options.config),
   ];
 }
 
@@ -125,7 +130,7 @@ export const mysqlServer: Server<Options> = {
       files: {
         '/data/my.cnf': `${configOf(node).join('\n')}\n`,
         '/data/init.sql': sql.map((statement) => `${statement};\n`).join(''),
-        '/data/schema.sql': options.schema,
+        '/data/schema.sql': inDialect(node, options.schema),
       },
       init: [['/bin/sh', '-c', initScript(node), executable]],
       ready: [

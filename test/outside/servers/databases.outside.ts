@@ -47,7 +47,7 @@ describe.skipIf(lacks('mariadbd'))('MariaDB', () => {
   gallery('mariadb', 'mariadb-snapshot', 'SELECT last FROM counter: {"last":0}', true);
 
   test('a replica has the schema, and what the setup and a run have written', async () => {
-    const schema = `CREATE TABLE t (n INT, word TEXT);
+    const schema = `CREATE TABLE t (n INT, word TEXT) COLLATE utf8mb4_0900_ai_ci;
       DELIMITER //
       CREATE PROCEDURE put(n INT) BEGIN INSERT INTO t VALUES (n, 'ä''?'); END//`;
     const run = mysql({ user: 'u', password: "it's", database: 'shop', schema });
@@ -63,6 +63,11 @@ describe.skipIf(lacks('mariadbd'))('MariaDB', () => {
     });
     const rows = [1, 2].map((n) => ({ n, word: "ä'?" }));
     expect(read).toEqual([rows, rows]);
+  });
+
+  test('a mistake in the schema is reported, and no program runs without its table', async () => {
+    const programs = { db: { run: mysql({ schema: 'CREATE TABEL t (n INT);' }) } };
+    await expect(simulate({ programs, ...calm, runs: 1 })).rejects.toThrow(/ERROR 1064[^]*TABEL/);
   });
 });
 
