@@ -6,6 +6,8 @@ import { Alarm, type Network } from './network.ts';
 
 /** What follows "at once" leaves a thread the time to read what came before. */
 const IMMEDIATE_MS = 0.1;
+/** Less than the clock can show. An alarm that is set for such a rest would ring for ever. */
+const ROUNDING_MS = 0.000_000_5;
 const ERRORS = { ETIMEDOUT: E.TIMEDOUT, ECONNRESET: E.CONNRESET, EPIPE: E.PIPE };
 const FAILURE = new Error('the connection has failed');
 
@@ -89,7 +91,7 @@ export class Link extends tcp.Connection {
     this.alarm?.close();
     if (timeouts.idleMs === 0 || !this.isOpen || this.failure !== null) return;
     if (this.peer === network.id) return;
-    if (network.steady >= this.heardMs + timeouts.idleMs && this.probe())
+    if (network.steady + ROUNDING_MS >= this.heardMs + timeouts.idleMs && this.probe())
       this.heardMs = network.steady;
     const ms = this.heardMs + timeouts.idleMs - network.steady;
     this.alarm = new Alarm(network, ms, this, 'keepAlive');

@@ -117,7 +117,8 @@ export class TcpSocket extends InetSocket implements LinkEnd {
     this.notify(this.network.kernel);
   }
   onFailure(error: number): void {
-    this.error = error;
+    // The reset may have overtaken the end of the stream, and a read never fails with `EPIPE`.
+    this.error = error === E.PIPE && !this.hasFin ? E.CONNRESET : error;
     this.hasFailed = this.isReadShut = this.isWriteShut = true;
     this.notify(this.network.kernel);
   }

@@ -86,7 +86,7 @@ function fileAfter(data: FileData, cut: PowerCut): FileOutcome {
   const survivor = isDirty ? cut.survivor(cut.isTorn ? 2 : 1) : null;
   // Drawn even if it is not used, so that the shrinker can remove one survivor alone.
   const mild = isDirty && cut.isTorn ? prefixState(data, cut.draw) : data.durable.content;
-  const left = survivor === null ? mild : anyState(data, survivor.draw);
+  const left = survivor === null ? mild : anyState(data, (bound) => survivor.draw(bound));
   return { data, left, survivor };
 }
 

@@ -38,16 +38,31 @@ export function planFor(machine: MachinePlan, host: string): HostPlan {
   return Object.fromEntries(own.filter(([, here]) => here !== false));
 }
 
-export interface Occasion {
-  /** An integer in [0, bound). */
-  draw(bound: number): number;
-  /** Reports what happened. The shrinker can keep or remove only occasions that were reported. */
-  report(text: string, rare?: RareBehaviour): void;
-}
-
 interface Process {
   readonly world: World;
   readonly startOptions: { readonly seed: number; readonly harsh?: HostPlan };
+}
+
+/** It holds no closure, because the snapshot of a Linux node may have to copy it. */
+export class Occasion {
+  private readonly process: Process;
+  private readonly behaviour: MachineBehaviour;
+  private readonly nth: number;
+  private readonly source: Machine;
+
+  constructor(process: Process, behaviour: MachineBehaviour, nth: number) {
+    [this.process, this.behaviour, this.nth] = [process, behaviour, nth];
+    this.source = new Machine(seedOf(process.startOptions.seed, `${behaviour} ${nth}`));
+  }
+  /** An integer in [0, bound). */
+  draw(bound: number): number {
+    return Math.floor(this.source.random() * bound);
+  }
+  /** Reports what happened. The shrinker can keep or remove only occasions that were reported. */
+  report(text: string, rare?: RareBehaviour): void {
+    const { process, behaviour, nth } = this;
+    process.world.reportHarsh({ behaviour, nth, text, ...(rare && { rare }) });
+  }
 }
 
 export class Harsh {
@@ -74,14 +89,8 @@ export class Harsh {
     const nth = (counts.get(behaviour) ?? 0) + 1;
     counts.set(behaviour, nth);
     if (setting !== true && !setting.includes(nth)) return null;
-    const source = new Machine(seedOf(process.startOptions.seed, `${behaviour} ${nth}`));
-    const draw = (bound: number) => Math.floor(source.random() * bound);
-    if (draw(odds) !== 0 && setting === true) return null;
-    return {
-      draw,
-      report: (text, rare) =>
-        process.world.reportHarsh({ behaviour, nth, text, ...(rare && { rare }) }),
-    };
+    const occasion = new Occasion(process, behaviour, nth);
+    return occasion.draw(odds) !== 0 && setting === true ? null : occasion;
   }
 }
 
