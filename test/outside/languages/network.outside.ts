@@ -109,4 +109,19 @@ describe.skipIf(isSkipped('the network of executables', missingC))('an executabl
       expect(await printed(`programs: ${JSON.stringify(programs)}\nduration: 1s`)).toEqual([':2']);
     },
   );
+
+  test.skipIf(spawnSync('python3', ['-V']).status !== 0).each([
+    ['Node.js', 'api: { run: python3 server.py }', 'user: { run: ./secure.mjs, after: [api] }'],
+    ['a stand-in', 'api: { run: python3 secure.py, after: [files] }', 'files: { run: s3, options: { tls_port: 443 } }'],
+  ])('is not blamed for TLS with %s', async (_, api, other) => {
+    written('secure.mjs', "await fetch('https://api:8000');");
+    written('server.py', SERVER);
+    written(
+      'secure.py',
+      "import socket, ssl\nssl.SSLContext().wrap_socket(socket.create_connection(('files', 443)))",
+    );
+    const file = written('tls.yaml', `programs: { ${api}, ${other} }\nduration: 2s`);
+    const { code, out, err } = await cli(['run', file, '--seed', '1', '--no-html']);
+    expect([code, out + err]).toEqual([3, expect.stringContaining('TLS between the simulated')]);
+  });
 });

@@ -2,8 +2,10 @@
  * A socket on top of another stream. It exchanges a handshake as lines of JSON, and then raw bytes.
  */
 import { Duplex } from 'node:stream';
+import { running } from '../../runtime.ts';
 import type { Options } from '../net/arguments.ts';
 import { Socket, streamOptions } from '../net/socket.ts';
+import { refusal } from '../refusal.ts';
 import { setImmediate } from '../timers.ts';
 import { coded } from '../wrong-argument.ts';
 
@@ -59,7 +61,16 @@ export abstract class Wrapper<Message> extends Duplex {
   abstract _start(): void;
 
   protected sendHandshake(message: Message): void {
-    this.transport.write(`${MARK}${JSON.stringify(message)}\n`);
+    if (!this.refusesPeer()) this.transport.write(`${MARK}${JSON.stringify(message)}\n`);
+  }
+  /** A Linux executable speaks real TLS. Neither program is to blame if a handshake fails. */
+  private refusesPeer(): boolean {
+    const [it, peer = ''] = [running(), (this.transport as Partial<Socket>).link?.peer];
+    if (it.startOptions.hosts.executables?.has(peer) !== true) return false;
+    const notSimulated = `TLS between the simulated Node.js and ${peer} is not simulated`;
+    if (it.startOptions.isStandIn === true) it.observe({ notSimulated });
+    this.destroy(refusal(`${notSimulated}: turn TLS off`));
+    return true;
   }
   private arrive(bytes: Buffer): void {
     if (this.destroyed) return;
@@ -78,6 +89,7 @@ export abstract class Wrapper<Message> extends Duplex {
       return this.arrive(Buffer.from(unread, 'latin1'));
     }
     if (!MARK.startsWith(unread.slice(0, MARK.length))) {
+      if (unread.startsWith(MARK.charAt(0)) && this.refusesPeer()) return;
       const isHttp = /^(?:GET|POST|HEAD|PUT) /.test(unread);
       return void this.destroy(sslError(isHttp ? 'http request' : 'wrong version number'));
     }
