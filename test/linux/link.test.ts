@@ -13,7 +13,15 @@ const newOutputs = () => new Outputs(() => '');
 
 function connected(harsh = {}, nanoseconds = 0) {
   const hosts = { address: () => null, node: () => null };
-  const options = { id: 'a', hosts, seed: 1, disk: new StoredDisk().disk, args: [], env: {}, harsh };
+  const options = {
+    id: 'a',
+    hosts,
+    seed: 1,
+    disk: new StoredDisk().disk,
+    args: [],
+    env: {},
+    harsh,
+  };
   const machine = new Machine({ path: '/a', cwd: '/' } as never, options, newOutputs());
   const [{ kernel }, network] = [machine, networkOf(machine.kernel)];
   kernel.now = kernel.bootTime + nanoseconds;

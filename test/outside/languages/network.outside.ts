@@ -112,7 +112,11 @@ describe.skipIf(isSkipped('the network of executables', missingC))('an executabl
 
   test.skipIf(spawnSync('python3', ['-V']).status !== 0).each([
     ['Node.js', 'api: { run: python3 server.py }', 'user: { run: ./secure.mjs, after: [api] }'],
-    ['a stand-in', 'api: { run: python3 secure.py, after: [files] }', 'files: { run: s3, options: { tls_port: 443 } }'],
+    [
+      'a stand-in',
+      'api: { run: python3 secure.py, after: [files] }',
+      'files: { run: s3, options: { tls_port: 443 } }',
+    ],
   ])('is not blamed for TLS with %s', async (_, api, other) => {
     written('secure.mjs', "await fetch('https://api:8000');");
     written('server.py', SERVER);
@@ -121,7 +125,8 @@ describe.skipIf(isSkipped('the network of executables', missingC))('an executabl
       "import socket, ssl\nssl.SSLContext().wrap_socket(socket.create_connection(('files', 443)))",
     );
     const file = written('tls.yaml', `programs: { ${api}, ${other} }\nduration: 2s`);
-    const { code, out, err } = await cli(['run', file, '--seed', '1', '--no-html']);
+    const trace = join(folder, 'network.msgpack');
+    const { code, out, err } = await cli(['run', file, '--seed', '1', '-o', trace, '--no-html']);
     expect([code, out + err]).toEqual([3, expect.stringContaining('TLS between the simulated')]);
   });
 });
