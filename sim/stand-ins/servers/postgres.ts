@@ -95,21 +95,23 @@ export class PostgresServer implements Server {
    */
   private open(command: Command): Outcome {
     const greeting = Buffer.from(command.bytes ?? '', 'latin1');
-    const first = this.supervisor.send(command);
-    if (isCancelRequest(greeting) || missingIn(first, command) === null) return first;
+    if (isCancelRequest(greeting)) return this.supervisor.send(command);
     const given = parametersOf(greeting);
-    const user = given.get('user') ?? '';
+    // Clients take a missing user from the environment, which a simulated program may lack.
+    const user = given.get('user') || this.superuser;
     const database = given.get('database') || user;
+    const openAs = (name: string) => {
+      const parameters = new Map([...given, ['user', user], ['database', name]]);
+      const bytes = startupMessage(parameters, greeting.readUInt32BE(4)).toString('latin1');
+      return this.supervisor.send({ ...command, bytes });
+    };
+    const first = openAs(database);
+    if (missingIn(first, command) === null) return first;
     const isNewUser = missingIn(first, command) === NO_SUCH_ROLE;
     const others = first.outputs.filter(({ connection }) => connection !== command.connection);
     if (isNewUser || this.database === null) {
       others.push(...this.name(command, isNewUser ? user : null, database));
     }
-    const openAs = (name: string) => {
-      const parameters = new Map([...given, ['database', name]]);
-      const bytes = startupMessage(parameters, greeting.readUInt32BE(4)).toString('latin1');
-      return this.supervisor.send({ ...command, bytes });
-    };
     let reply = isNewUser ? openAs(database) : null;
     if (reply === null || missingIn(reply, command) !== null) reply = openAs(this.mainDatabase);
     // If a crash loses this step, the next connection creates the names again: no sync is needed.
