@@ -26,19 +26,25 @@ const said = (options: object) =>
 const [SHORT, ONE_KEY, OUTAGE, BURSTS] = [9, 10, 5, 6];
 
 const db = program('db', `net.createServer((one) => one.on('error', () => {})).listen(80)`);
-/** It throws when the database has refused it for 20 s. */
-const impatient = program(
-  'impatient',
+/** It gives up when the database has refused it for 20 s. */
+const givingUp = (name: string, how: string) => program(
+  name,
   `http.createServer((_, response) => response.end()).listen(80);
   let failures = 0;
   const open = () => net.connect(80, 'db', () => (failures = 0)).on('error', () => {}).resume()
-    .on('close', () => { if (++failures > 10) throw new Error('no db'); setTimeout(open, 2000); });
+    .on('close', () => { if (++failures > 10) ${how}; else setTimeout(open, 2000); });
   open();`,
 );
+const impatient = givingUp('impatient', `throw new Error('no db')`);
 const outage = { faults: { kill: ['db'] }, machine: 'mild', seed: OUTAGE, runs: 1 };
 
 test('a report has the length of outage that a failure needs', async () => {
-  const text = await said({ ...outage, programs: { db, api: impatient } });
+  const given = {
+    ...outage,
+    programs: { db, api: givingUp('silent', 'observe({ idle: true })') },
+    always: { tries: ({ api }: Programs) => !api?.[0]?.['idle'] },
+  };
+  const text = await said(given);
   const [, fails, passes] =
     /Needs an outage of ([\d.]+)s; with ([\d.]+)s it passes/.exec(text) ?? [];
   expect([Number(passes) <= 20.1, Number(fails) >= 19.9, Number(fails) < 23], text).toEqual([
@@ -46,12 +52,13 @@ test('a report has the length of outage that a failure needs', async () => {
     true,
     true,
   ]);
-  expect(await said({ ...outage, programs: { db, api: impatient }, duration: '10s' })).toBe(
+  expect(await said({ ...given, duration: '10s' })).toBe(
     'passes',
   );
 });
 
-test('a program that gives up loudly and is restarted is not blamed', async () => {
+test('a program that gives up loudly is not blamed, whether or not it is restarted', async () => {
+  expect(await said({ ...outage, programs: { db, api: impatient } })).toBe('passes');
   const programs = { db, api: { ...impatient, restart: '1s' } };
   expect(await said({ ...outage, programs, checks: ['no-exit'] })).toBe('passes');
 });
@@ -86,7 +93,7 @@ test('in some runs clients meet on one of many keys, and in some they call in bu
   };
   writeFileSync(
     given.client,
-    `export default ({ pick }) => fetch('http://api/' + pick(...Array(3000).keys()))`,
+    `export default ({ pick }) => fetch('http://api/' + pick(...Array(50_000).keys()))`,
   );
   const never = (field: string) => ({ never: ({ api }: Programs) => !api?.[0]?.[field] });
   expect(await said({ ...given, always: never('met'), seed: 1 })).toBe('passes');

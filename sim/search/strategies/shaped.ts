@@ -35,6 +35,7 @@ const LASTING: readonly FaultName[] = [
   'disk',
   'stall',
 ];
+const EXITS = ['programs/no-uncaught-error', 'service/no-exit'];
 /** These can strike only once, or leave nothing for a later one to add to. */
 const UNREPEATED: readonly FaultName[] = ['destroy', 'wipe', 'upgrade', 'clock', 'clock-drift'];
 /** More than the ten connections of a usual pool. */
@@ -85,7 +86,10 @@ function withStalls(model: FaultModel): FaultModel {
   return model.delay === undefined ? model : { stall: model.delay, ...model };
 }
 
-/** The long run, with time to recover if it needs that. Null if it fails even without faults. */
+/**
+ * The long run, with time to recover if it needs that. Null if it fails even without faults, or
+ * only because a program gives up.
+ */
 function* confirmed<Result extends Played>(
   player: Player,
   play: Play,
@@ -94,6 +98,7 @@ function* confirmed<Result extends Played>(
   const long = yield* attempt(play);
   if (long.violation === null || long.timeline === undefined) return long;
   const { timeline } = long;
+  if (shapeOf(player.worldSeed).sequel === 'outage' && givesUp(long, timeline)) return null;
   if (long.violation.at - long.world.readyAt >= timeline.durationUs) {
     // A backoff without a cap waits about as long again as the outage has lasted.
     const durationUs = 2 * timeline.durationUs + 60 * SECOND;
@@ -102,6 +107,15 @@ function* confirmed<Result extends Played>(
   }
   const calm = yield* attempt(player.fixed({ ...timeline, faults: [] }));
   return calm.violation === null ? long : null;
+}
+
+/**
+ * Whether a program exits in an outage, or after it was paused for that long. No program has to
+ * wait for minutes, and the test need not name the supervisor that would restart it.
+ */
+function givesUp({ violation, world }: Played, { faults }: RunTimeline): boolean {
+  if (!EXITS.includes(violation?.invariant ?? '')) return false;
+  return world.faultsPending > 0 || faults[0]?.fault.kind === 'pause';
 }
 
 /** One fault that lasts for up to minutes. */
