@@ -74,7 +74,9 @@ GUARD(opendir, void *, NULL, is_allowed(path, READS), (Text path), path)
 static bool may_load(const char *path) {
   const char *name = path ? strrchr(path, '/') : NULL;
   if (!self || !name) return true;
-  if (path[0] != '/' || is_in(path, folder) || goes_up(path)) return false;
+  /* SQL can write into the folder, and a path has many spellings. */
+  char real[PATH_MAX];
+  if (realpath(path, real) && is_in(real, folder)) return false;
   return strncmp(name, "/pl", 3) || !strncmp(name, "/plpgsql", 8) || !strncmp(name, "/plv8", 5);
 }
 
