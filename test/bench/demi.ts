@@ -67,7 +67,7 @@ export const demiBugs: readonly DemiBug[] = [
     mutant: 'leader-init-race',
     nodes: 5,
     election: 0.5,
-    starts: [15, 21, 22, 28, 35],
+    starts: [15, 22, 35, 78, 81],
     script: scriptOf('leader-init-race'),
     demi: { found: 2850, shrunk: 226, optimal: 51, replays: 835596, seconds: 43481.5 },
   },
@@ -77,7 +77,7 @@ export const demiBugs: readonly DemiBug[] = [
     nodes: 4,
     election: 0.7,
     isSlow: true,
-    starts: [3, 4, 5, 8, 9],
+    starts: [4, 9, 22, 32, 45],
     demi: { found: 1500, shrunk: 40, optimal: 28, replays: 2086, seconds: 68.8 },
   },
   {
@@ -93,7 +93,7 @@ export const demiBugs: readonly DemiBug[] = [
     mutant: 'truncate-on-stale-ae',
     nodes: 4,
     election: 0.05,
-    starts: [1, 3, 6, 16, 20],
+    starts: [83, 123, 144, 171, 400],
     demi: { found: 400, shrunk: 77, optimal: 29, replays: 10526, seconds: 348.3 },
   },
 ];

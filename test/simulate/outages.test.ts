@@ -27,14 +27,15 @@ const [SHORT, ONE_KEY, OUTAGE, BURSTS] = [9, 10, 5, 6];
 
 const db = program('db', `net.createServer((one) => one.on('error', () => {})).listen(80)`);
 /** It gives up when the database has refused it for 20 s. */
-const givingUp = (name: string, how: string) => program(
-  name,
-  `http.createServer((_, response) => response.end()).listen(80);
+const givingUp = (name: string, how: string) =>
+  program(
+    name,
+    `http.createServer((_, response) => response.end()).listen(80);
   let failures = 0;
   const open = () => net.connect(80, 'db', () => (failures = 0)).on('error', () => {}).resume()
     .on('close', () => { if (++failures > 10) ${how}; else setTimeout(open, 2000); });
   open();`,
-);
+  );
 const impatient = givingUp('impatient', `throw new Error('no db')`);
 const outage = { faults: { kill: ['db'] }, machine: 'mild', seed: OUTAGE, runs: 1 };
 
@@ -52,9 +53,7 @@ test('a report has the length of outage that a failure needs', async () => {
     true,
     true,
   ]);
-  expect(await said({ ...given, duration: '10s' })).toBe(
-    'passes',
-  );
+  expect(await said({ ...given, duration: '10s' })).toBe('passes');
 });
 
 test('a program that gives up loudly is not blamed, whether or not it is restarted', async () => {
