@@ -4,7 +4,7 @@ import { RunError, type Style } from '../io/index.ts';
 import { nodeKindOf } from '../scenario/index.ts';
 import { BLOCK, type IsWanted } from '../search/index.ts';
 import { find, minimizeFound, type FindOptions, type Shortest } from './find.ts';
-import { kindOf, needsOf } from './grouping.ts';
+import { kindOf, needsOf, shapeOf } from './grouping.ts';
 import { save, stemOf, type Place, type Saved } from './save.ts';
 import { search } from './search.ts';
 import { expectsViolation, type Target } from './target.ts';
@@ -29,6 +29,7 @@ const LEAST_SHRINK_EVENTS = 5000;
 
 const isOwnRule = (id: string) => /^(?:always|eventually)\//.test(id) || id === FINAL_CHECK;
 const violationOf = ({ shortest }: Distinct) => shortest.failure.violation;
+const groupOf = (one: Distinct) => `${kindOf(violationOf(one))} ${shapeOf(one.shortest.shrunk)}`;
 
 /**
  * Like `find`, with every distinct failure, those of the test's own rules first. The further runs
@@ -59,9 +60,12 @@ export async function findDistinct(
     .world.invariants.some(({ id }) => isOwnRule(id));
   const lacksOwn = () => hasRules && !failures.some((one) => isOwnRule(violationOf(one).invariant));
   const usual = Math.max(LEAST_RUNS, Math.ceil(totals.runs / 2 + replays / 8));
+  /** Kinds that came again in a known shape, as with faults of the scenario's own timeline. */
+  const repeated = new Set<string>();
   // A run that lacks a fault that a known failure needs has another shape, however it is shrunk.
   const isWanted: IsWanted = (_run, violation, timeline) =>
     violation !== null &&
+    !repeated.has(kindOf(violation)) &&
     !failures.some(({ shortest: { failure, shrunk } }) => {
       if (kindOf(failure.violation) !== kindOf(violation)) return false;
       const had = timeline && needsOf(timeline.faults);
@@ -85,7 +89,8 @@ export async function findDistinct(
       run: next.found.run,
       afterMs,
     };
-    failures.push(last);
+    if (failures.map(groupOf).includes(groupOf(last))) repeated.add(kindOf(violationOf(last)));
+    else failures.push(last);
     done += next.runs;
   }
   const rank = (one: Distinct) => Number(!isOwnRule(violationOf(one).invariant));
