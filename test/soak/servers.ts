@@ -5,7 +5,14 @@ import { catalogue } from '../../sim/registry/index.ts';
 import { openScenario } from '../../sim/run/index.ts';
 import type { Soak } from './soak.ts';
 
-const SAFE = ['etcd', 'etcd-lock-fenced', 'jetstream-replicated', 'sentinel-wait'];
+const SAFE = [
+  'etcd',
+  'etcd-lock-fenced',
+  'jetstream-replicated',
+  'sentinel-wait',
+  'mariadb-snapshot',
+  'mongodb-majority',
+];
 
 /** A part is one minute of one scenario. Its alarm has the seed that repeats it. */
 export const servers: Soak = {

@@ -133,6 +133,8 @@ describe.skipIf(!canRun)('real servers', () => {
         2,
         /no-such, which is not installed: get it/,
       ],
+      ['{ run: etcd, args: [--wrong] }', 3, /first printed: .*not defined: -wrong/],
+      ['{ run: redis, options: { bin: ./redis } }', 2, /bin needs engine/],
       [module('start: () => ({ arg: [], ready: [] })'), 2, /start\(\) of .*"arg"/],
       [
         module("tested: ['1'], start: () => ({ args: ['/x'], ready: [{ port: 1 }] })"),
