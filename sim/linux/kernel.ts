@@ -204,6 +204,8 @@ export interface Status {
   readonly inode?: number;
   readonly links?: number;
   readonly size?: number;
+  /** `st_dev`, if it is not that of the disk. */
+  readonly fileSystem?: number;
   /** Of a device: its major and minor number. */
   readonly device?: number;
   /** In milliseconds since 1970. */

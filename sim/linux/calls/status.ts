@@ -2,6 +2,7 @@
 import { disks, type Inode } from '../../node/index.ts';
 import { AT, E, HIGH, S, USER, wordAt, words } from '../abi.ts';
 import { fail } from '../errors.ts';
+import { DiskFile } from '../files/disk-file.ts';
 import { openMadeUp } from '../files/made-up.ts';
 import { expectFlags, fileOf } from '../files/open-file.ts';
 import { find, statusOf, wallMs } from '../files/tree.ts';
@@ -11,26 +12,37 @@ import { linkTarget, pathFrom } from './paths.ts';
 const [STAT_SIZE, BLOCK, SECTOR, X_OK, EXT4] = [144, 4096, 512, 1, 0xef53];
 const [UTIME_NOW, UTIME_OMIT] = [0x3fff_ffff, 0x3fff_fffe];
 
+/** MariaDB never syncs a log that is on the same file system as /dev/shm. */
+const located = (path: string, status: Status): Status =>
+  `${path}/`.startsWith('/dev/shm/') ? { ...status, fileSystem: 2 } : status;
+
+function statusOfPath({ kernel }: Thread, given: string, flags = 0): Status {
+  const { path, inode } = find(kernel, given, flags);
+  return located(path, statusOf(inode));
+}
+
 function statusAt(thread: Thread, folder: number, name: number, flags = 0): Status {
   const { kernel, process } = thread;
   if ((flags & AT.EMPTY_PATH) !== 0 && (name === 0 || process.memory.readString(name) === '')) {
-    if ((folder | 0) === AT.FDCWD) return statusOf(find(kernel, process.cwd).inode);
-    return fileOf(thread, folder).status(kernel);
+    if ((folder | 0) === AT.FDCWD) return statusOfPath(thread, process.cwd);
+    return statusOfOpen(thread, folder);
   }
   const given = pathFrom(thread, folder, process.memory.readString(name));
   const target = linkTarget(thread, given);
   if (target !== null && (flags & AT.NOFOLLOW) !== 0) return { mode: S.LNK | 0o777 };
   const path = target ?? given;
-  return openMadeUp(thread, path, 0)?.status(kernel) ?? statusOf(find(kernel, path, flags).inode);
+  return openMadeUp(thread, path, 0)?.status(kernel) ?? statusOfPath(thread, path, flags);
 }
 
-const statusOfOpen = (thread: Thread, descriptor: number) =>
-  fileOf(thread, descriptor).status(thread.kernel);
+function statusOfOpen(thread: Thread, descriptor: number): Status {
+  const file = fileOf(thread, descriptor);
+  return located(file instanceof DiskFile ? file.path : '', file.status(thread.kernel));
+}
 
 function giveStatus(thread: Thread, to: number, status: Status): number {
   const { mode, inode = 0, links = 1, size = 0, modified = 0, device = 0 } = status;
   const time = [Math.floor(modified / 1000), (modified % 1000) * 1e6];
-  const first = [1, inode, links, mode + USER * HIGH, USER, device];
+  const first = [status.fileSystem ?? 1, inode, links, mode + USER * HIGH, USER, device];
   const fields = words(...first, size, BLOCK, Math.ceil(size / SECTOR), ...time, ...time, ...time);
   return give(thread, to || fail(E.FAULT), Buffer.concat([fields], STAT_SIZE));
 }

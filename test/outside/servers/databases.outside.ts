@@ -1,5 +1,7 @@
 /** The installed MariaDB and MongoDB: their options, `finally`, snapshots, and the gallery. */
 import { spawnSync } from 'node:child_process';
+import { readFileSync, writeFileSync } from 'node:fs';
+import { relative } from 'node:path';
 import { describe, expect, test } from 'vitest';
 import { simulate } from '../../../sim/index.ts';
 import { installedCommand } from '../../../sim/linux/index.ts';
@@ -45,6 +47,16 @@ function gallery(wrong: string, right: string, shown: string, isQuick: boolean):
 
 describe.skipIf(lacks('mariadbd'))('MariaDB', () => {
   gallery('mariadb', 'mariadb-snapshot', 'SELECT last FROM counter: {"last":0}', true);
+
+  test('a commit survives a power cut', async () => {
+    const clients = relative(folder, 'scenarios/servers/clients');
+    const scenario = readFileSync(fileOf('mariadb-snapshot'), 'utf8')
+      .replaceAll('./clients', clients)
+      .replace(/^faults: .*/m, 'faults: [{ at: 600ms, crash: db, for: 1ms }]');
+    writeFileSync(`${folder}/cut.yaml`, scenario);
+    const { code, out, err } = await cli(['run', `${folder}/cut.yaml`, '--seed=1', '--no-trace']);
+    expect([code, out + err]).toEqual([0, expect.stringMatching(/1 crash[^]*201 ×/)]);
+  });
 
   test('a replica has the schema, and what the setup and a run have written', async () => {
     const schema = `CREATE TABLE t (n INT, word TEXT) COLLATE utf8mb4_0900_ai_ci;
