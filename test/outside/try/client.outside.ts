@@ -69,6 +69,21 @@ test.each([
   expect(/Violation|inconclusive/.test(outcome), outcome).toBe(fails);
 });
 
+test('a sign-up in a burst has succeeded although its twin gets 500', async () => {
+  const handle = `if (url === '/count') return send(200, { n });
+    await sleep(5); if (rows.has(text)) return send(500); rows.set(text, ++n); send(201);`;
+  const outcome = await outcomeOf(
+    handle,
+    async ({ once, http, unique }) => {
+      const api = http('http://api');
+      await once(() => api.expectOnce('POST', '/users', { name: unique() }));
+      throw new Error(`past the login with ${(await api.get('/count')).body.n} account`);
+    },
+    { clients: 1 },
+  );
+  expect(outcome).toContain('past the login with 1 account');
+});
+
 const storing = (create: string, isThere = 'rows.has(url)') =>
   `if (method === 'GET') return send(${isThere} ? 200 : 404);
   const id = ++n; ${create}; send(201, { id });`;

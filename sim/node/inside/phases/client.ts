@@ -118,15 +118,20 @@ function lastingTools(note: ClientTools['note'], failedRequests: () => number) {
   const it = running();
   const results = new Map<string, unknown>();
   const services = new Map<string, ReturnType<typeof httpClient>>();
-  const machine = { uptime: () => it.uptime(), note: (data: object) => note(DATA_NOTE, data) };
-  let count = 0;
+  let [count, excused] = [0, 0];
+  const machine = {
+    uptime: () => it.uptime(),
+    note: (data: object) => note(DATA_NOTE, data),
+    excuse: () => excused++,
+  };
+  const failures = () => failedRequests() - excused;
   const tools: Pick<ClientTools, 'once' | 'http' | 'unique'> = {
     async once(step) {
       // Each call makes the function anew, so only its text identifies it.
-      const [key, before] = [String(step), failedRequests()];
+      const [key, before] = [String(step), failures()];
       if (results.has(key)) return results.get(key) as never;
       const result = await step();
-      if (result === false || failedRequests() > before) throw TRY_AGAIN;
+      if (result === false || failures() > before) throw TRY_AGAIN;
       results.set(key, result);
       return result as never;
     },

@@ -43,6 +43,8 @@ const MOST_REDIRECTS = 5;
 interface Machine {
   uptime(): number;
   note(note: DataNote): void;
+  /** A failed request gives `once` no reason to try again. */
+  excuse(): void;
 }
 
 /** `sweep` reads the stored resources again, if that is due. */
@@ -92,6 +94,9 @@ export function httpClient(origin: string, machine: Machine) {
     const both = await Promise.allSettled([send(...request), send(...request)]);
     const replies = both.flatMap((one) => (one.status === 'fulfilled' ? [one.value] : []));
     if (replies.length === 0) throw (both[0] as PromiseRejectedResult).reason;
+    // Many services answer 500 when a unique index refuses the second of the two.
+    if (replies.some(({ ok }) => ok) && replies.some(({ status }) => status >= 500))
+      machine.excuse();
     return replies.toSorted((a, b) => Number(b.ok) - Number(a.ok));
   }
 
