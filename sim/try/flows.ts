@@ -63,6 +63,9 @@ export function flowsOf(accepted: readonly Step[], steps: Steps): Flow[] {
     });
 }
 
+/** A request writes these wherever it keeps its resource. */
+const BOOKKEEPING = /session|audit|(?:^|[_.])logs?$|rate_?limit|token|api_?key/i;
+
 /**
  * The checks of data, for resources that only their own client touches. `others`: all requests that
  * clients send.
@@ -94,7 +97,8 @@ export function checkedFlows(
     .map(({ step }) => flowTo(step, steps, 'expectOnce'));
   const keeps = explored.flatMap(({ step: creation, answer, isAccepted }): Flow[] => {
     // Redis and memory are often meant to forget. 202 promises nothing yet.
-    const isDurable = answer.tables.length > 0 && (answer.status === 200 || answer.status === 201);
+    const isInTable = answer.tables.some((table) => !BOOKKEEPING.test(table));
+    const isDurable = isInTable && (answer.status === 200 || answer.status === 201);
     if (!isAccepted || creation.method !== 'POST' || !isDurable || !isSafe(creation)) return [];
     const read = explored.find(
       ({ step, source, isAccepted: works }) =>

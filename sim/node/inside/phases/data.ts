@@ -6,6 +6,8 @@ export const DATA_NOTE = 'schism: data';
 interface Swept {
   /** How many resources it has read. */
   readonly found: number;
+  /** It has read all of them. */
+  readonly isComplete: boolean;
   /** Those that are missing, although an older one of their kind is there. */
   readonly lost: readonly string[];
 }
@@ -84,6 +86,6 @@ export class StoredPaths {
         if ((await read(witness)) < 400) lost.push(path);
       }
     }
-    return { found, lost };
+    return { found, isComplete: found === this.paths.size, lost };
   }
 }

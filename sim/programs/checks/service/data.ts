@@ -61,6 +61,7 @@ interface Reader {
   readonly beganAt: number;
   readonly sweptAt: number;
   readonly found: number;
+  readonly isComplete: boolean;
   /** Since when each path has been missing. */
   readonly missing: ReadonlyMap<string, number>;
 }
@@ -78,6 +79,7 @@ class NoLostWrite extends DataMonitor {
       beganAt: now,
       sweptAt: -1,
       found: 0,
+      isComplete: false,
       missing: new Map<string, number>(),
     };
     if (note.kind === 'sweep') {
@@ -86,7 +88,8 @@ class NoLostWrite extends DataMonitor {
     }
     const { beganAt } = before;
     const missing = new Map(note.lost.map((path) => [path, before.missing.get(path) ?? now]));
-    const reader = { beganAt, sweptAt: beganAt, found: note.found, missing };
+    const { found, isComplete } = note;
+    const reader = { beganAt, sweptAt: beganAt, found, isComplete, missing };
     this.readers = new Map(this.readers).set(client, reader);
     const [path] = [...missing].find(([, since]) => beganAt - since >= LEAST_MISSING_US) ?? [];
     if (path === undefined || !isCalm(world) || beganAt - calmSince(world) < LATE_US) return null;
@@ -112,7 +115,8 @@ class NoLostWrite extends DataMonitor {
     this.judged =
       isCalm(world) &&
       readers.some(({ found }) => found > 1) &&
-      !readers.some((one) => this.isOpen(one, world));
+      // What it could not read may have expired, or may be lost.
+      readers.every((one) => one.isComplete && !this.isOpen(one, world));
     return null;
   }
 }
