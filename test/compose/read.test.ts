@@ -286,7 +286,7 @@ test('the images of real servers keep their accounts, settings and scripts', () 
     'compose.yaml': `services:
   db:
     image: mysql:8.4
-    command: --transaction-isolation=READ-COMMITTED --port=3307
+    command: --transaction-isolation READ-COMMITTED --port=3307
     environment: { MYSQL_DATABASE: shop, MYSQL_USER: me, MYSQL_PASSWORD: pw }
     volumes: [./init.sql:/docker-entrypoint-initdb.d/init.sql]
   mongo:

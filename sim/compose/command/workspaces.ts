@@ -4,11 +4,17 @@ import { join, resolve } from 'node:path';
 import { isFolder } from '../../io/index.ts';
 import { readText } from '../findings.ts';
 
-const below = (folder: string): string[] =>
-  readdirSync(folder)
-    .filter((one) => !/^(?:\.|node_modules$)/.test(one))
-    .map((one) => join(folder, one))
-    .filter(isFolder);
+function below(folder: string): string[] {
+  try {
+    return readdirSync(folder)
+      .filter((one) => !/^(?:\.|node_modules$)/.test(one))
+      .map((one) => join(folder, one))
+      .filter(isFolder);
+  } catch {
+    // The mounted data of a database belongs to the user of its container.
+    return [];
+  }
+}
 
 function nameIn(folder: string): string {
   try {

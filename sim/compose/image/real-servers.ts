@@ -32,8 +32,9 @@ export function mysqlOf(server: Server): Options {
     found.notes.add(`${name}: the installed server runs; if it is MariaDB, some SQL differs`);
   if (server.copies.some(({ target }) => /^\/etc\/(?:mysql|my\.cnf)/.test(target)))
     found.notes.add(`${name}: its configuration files are not read; use the option config`);
-  const config = words.flatMap((word) => {
-    const [, key = 'port', value] = /^--([\w-]+)(?:=(.*))?$/.exec(word) ?? [];
+  const config = words.flatMap((word, index) => {
+    const next = /^[^-].*/s.exec(words[index + 1] ?? '')?.[0];
+    const [, key = 'port', value = next] = /^--([\w-]+)(?:=(.*))?$/.exec(word) ?? [];
     if (MYSQL_SETTINGS.test(key.replaceAll('_', '-')))
       return value === undefined ? key : `${key}=${JSON.stringify(value)}`;
     if (key !== 'port') found.notes.add(`${name}: --${key} is not applied`);
