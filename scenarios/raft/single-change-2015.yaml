@@ -15,6 +15,7 @@ disk: { sync_ms: 0 }
 duration: 5s
 seed: 1
 mutants: [reconfig-before-own-term-commit]
+invariants: [raft/state-machine-safety]
 schedule:
   - fire n1 election
   - deliver n2<-n1 RequestVote
@@ -42,7 +43,28 @@ schedule:
   - deliver n5<-n1 RequestVote term=3
   - deliver n1<-n4 RequestVoteReply
   - deliver n1<-n5 RequestVoteReply
-expect: { raft/leader-completeness: violates }
+  # n1 overwrites the log of n3, and commits its own with n4 and n5.
+  - deliver n3<-n1 AppendEntries term=3
+  - deliver n1<-n3 AppendEntriesReply term=3
+  - deliver n3<-n1 AppendEntries term=3
+  - deliver n1<-n3 AppendEntriesReply term=3
+  - deliver n4<-n1 AppendEntries term=3
+  - deliver n1<-n4 AppendEntriesReply term=3
+  - deliver n4<-n1 AppendEntries term=3
+  - deliver n1<-n4 AppendEntriesReply term=3
+  - deliver n4<-n1 AppendEntries term=3
+  - deliver n1<-n4 AppendEntriesReply term=3
+  - deliver n4<-n1 AppendEntries term=3
+  - deliver n1<-n4 AppendEntriesReply term=3
+  - deliver n5<-n1 AppendEntries term=3
+  - deliver n1<-n5 AppendEntriesReply term=3
+  - deliver n5<-n1 AppendEntries term=3
+  - deliver n1<-n5 AppendEntriesReply term=3
+  - deliver n5<-n1 AppendEntries term=3
+  - deliver n1<-n5 AppendEntriesReply term=3
+  - deliver n5<-n1 AppendEntries term=3
+  - deliver n1<-n5 AppendEntriesReply term=3
+expect: { raft/state-machine-safety: violates }
 lesson:
   title: 'The bug in the dissertation'
   level: deep
@@ -74,9 +96,17 @@ lesson:
     - when: event 25
       say: >
         n1 returns with its configuration of n1 to n5, and wins term 3 with n4 and n5. None of the
-        three has the committed change. The 2015 fix is that a leader first commits an entry in its
-        own term.
+        three has the committed change.
       focus: [n1, n4, n5]
+    - when: event 28
+      say: >
+        n1 overwrites the committed change on n3.
+      focus: [n3]
+    - when: event 45
+      say: >
+        n1 commits its own log with n4 and n5, while n2 has applied other entries. The 2015 fix is
+        that a leader first commits an entry in its own term.
+      focus: [n1, n2]
   try:
     - say: 'Restore the 2015 rule. How does n1 respond to the request to add n5?'
       replace: 'mutants: [reconfig-before-own-term-commit]'
