@@ -74,6 +74,13 @@ export const mistakes: readonly Mistake[] = [
     wrong: "this.role === 'leader'",
   },
   {
+    name: 'keeps matchIndex from its earlier term as leader',
+    stage: 2,
+    says: /The reply of b is about/,
+    right: 'this.matchIndex.set(peer, 0);',
+    wrong: '',
+  },
+  {
     name: 'commits beyond the last entry of the message',
     stage: 2,
     says: /matches up to index 1/,

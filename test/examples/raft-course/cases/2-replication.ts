@@ -4,6 +4,22 @@ import { b, c, clients, d, e, forbid, mayCommit, need, play, sleep, tell } from 
 import { answerTo, appends, asksVote, candidacy, elect, endsWith, entries } from './steps.ts';
 import { follow, leave, performs, sends, startsWith } from './steps.ts';
 
+/** Only b gets the entries of the server's first term as leader, and only c those of its second. */
+async function leadsTwice(carry: (reply: AppendEntriesReply) => void): Promise<void> {
+  const first = await elect();
+  mayCommit(0, `only raft and c have it. The reply of b is about the log of term ${first}`);
+  follow(b, { carry });
+  for (const client of clients) sends('add', 1, client);
+  await sleep(70);
+  leave(b);
+  const noOp = { term: first + 1, command: null };
+  need(await appends(c, first + 1, [0, 0], [noOp]), 'accept the first entry of a new leader');
+  await elect();
+  follow(c, { has: 1 });
+  sends('add', 1);
+  await sleep(70);
+}
+
 await play({
   async 'a new leader has another log'() {
     await startsWith(2);
@@ -53,29 +69,23 @@ await play({
   async 'only one follower answers, three times'() {
     await elect();
     mayCommit(0, 'only two of five servers have it: raft and b (§5.3)');
-    follow(b, { carry: (reply) => [1, 2, 3].forEach(() => reply.success && tell(b, reply)) });
+    const log = follow(b, {
+      carry: (reply) => [1, 2, 3].forEach(() => reply.success && tell(b, reply)),
+    });
     const answer = await answerTo(sends('add', 1), 80);
     forbid(answer !== null, 'answered a client before its command was committed (§5.3)');
     mayCommit(100);
-    follow(b, { has: 0 });
+    follow(b, { has: log.size });
     follow(c);
     await performs('add', 1);
   },
   async 'a reply arrives two terms late'() {
-    const first = await elect();
-    mayCommit(0, `only raft and c have it. The reply of b is about the log of term ${first}`);
     const late: AppendEntriesReply[] = [];
-    follow(b, { carry: (reply) => late.push(reply) });
-    for (const client of clients) sends('add', 1, client);
-    await sleep(70);
-    leave(b);
-    const noOp = { term: first + 1, command: null };
-    need(await appends(c, first + 1, [0, 0], [noOp]), 'accept the first entry of a new leader');
-    await elect();
-    follow(c, { has: 1 });
-    sends('add', 1);
-    await sleep(70);
+    await leadsTwice((reply) => late.push(reply));
     for (const reply of late.slice(-1)) tell(b, reply);
     await sleep(70);
+  },
+  async 'a leader is elected again, with another log'() {
+    await leadsTwice((reply) => tell(b, reply));
   },
 });
