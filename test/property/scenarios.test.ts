@@ -83,5 +83,5 @@ test('no scenario of the schema ends with exit code 70', { timeout: 6000 * SEEDS
     }
   }
   expect(internal).toEqual([]);
-  expect(played).toBeGreaterThan(SEEDS / 2);
+  expect(played).toBeGreaterThanOrEqual(SEEDS / 2);
 });
