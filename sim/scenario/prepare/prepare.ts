@@ -9,6 +9,7 @@ import {
   type WorldConfig,
 } from '../../engine/index.ts';
 import { createAdversary, performFault, withTimeline } from '../../faults/index.ts';
+import type { ReleasedFault } from '../../faults/index.ts';
 import { Recorder } from '../../history/index.ts';
 import type { Catalogue, ClusterFacts, InitialNode, ProtocolEntry } from '../catalogue.ts';
 import { clientsOf, largestLatencyMs } from './clients.ts';
@@ -207,7 +208,7 @@ function stepsOf(scenario: Scenario, { hosts }: ProtocolEntry): ScriptStep[] {
     clients: scenario.workload?.clients ?? 0,
   };
   return scenario.schedule.map((step) => {
-    if (typeof step !== 'string') return { type: 'fault', fault: faultOf(step) };
+    if (typeof step !== 'string') return { type: 'fault', fault: faultOf(step) as ReleasedFault };
     const parsed = parseStep(step, names);
     if (typeof parsed === 'string') throw new Error(`unchecked step "${step}": ${parsed}`);
     return parsed;

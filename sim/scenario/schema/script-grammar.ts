@@ -1,5 +1,5 @@
 /** Parses the steps of a schedule. */
-import { faultKinds, verbKinds, type Condition, type Fault } from '../../faults/index.ts';
+import { faultKinds, verbKinds, type Condition, type ReleasedFault } from '../../faults/index.ts';
 import { conditionHelp, parseCondition } from './condition.ts';
 import { durationAdvice, parseDuration } from '../../values/index.ts';
 import { actorProblem, linkEndProblem, nodeProblem, type Names } from './nodes.ts';
@@ -10,7 +10,8 @@ export type ScriptStep =
   | { readonly type: 'perform' | 'hold' | 'drop' | 'duplicate'; readonly event: string }
   | { readonly type: 'run'; readonly forUs: number }
   | { readonly type: 'run-until'; readonly condition: Condition }
-  | { readonly type: 'fault'; readonly fault: Fault };
+  /** As in a `TimedFault`, it may be any `Fault`. */
+  | { readonly type: 'fault'; readonly fault: ReleasedFault };
 
 const EVENT_VERBS = ['deliver', 'fire', 'hold', 'drop', 'duplicate'] as const;
 const VERBS = [...EVENT_VERBS, ...verbKinds, 'partition', 'heal', 'request', 'run'];
@@ -86,7 +87,7 @@ function parseNodeFault(
   if (words.length === 0) return `expected a node after "${kind}"`;
   const isCut = faultKinds[kind].form.names === 'links';
   const problem = firstProblem(words, names, isCut ? linkEndProblem : nodeProblem);
-  return problem ?? { type: 'fault', fault: { kind, nodes: words } };
+  return problem ?? { type: 'fault', fault: { kind, nodes: words } as ReleasedFault };
 }
 
 /** `partition n1 n2 | n3 n4 n5` */
