@@ -1,5 +1,5 @@
 /** The service checks read the requests of a Linux program from the bytes of its connections. */
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { Outputs, type Input, type Item } from '../../sim/node/index.ts';
 import { requestsIn } from '../../sim/programs/checks/service/wire.ts';

@@ -12,7 +12,7 @@ import {
   randomLies,
   randomPartitions,
 } from '../../faults/index.ts';
-import type { PlanConfig, PlannedFault } from '../../faults/index.ts';
+import type { PlanConfig, PlannedFault, ReleasedFault } from '../../faults/index.ts';
 import type { SearchStrategy, UnderSearch } from '../search-strategy.ts';
 import { Rng } from '../rng.ts';
 import { driftBoundOf } from '../clocks.ts';
@@ -78,13 +78,16 @@ const tornWrites: PlannedFault = {
   mostUs: HEAL_AT_US,
 };
 
+/** Programs can read a swarm's faults, and it plans none of the kinds that they do not know. */
+type SwarmFault = Omit<PlannedFault, 'fault'> & { readonly fault: ReleasedFault };
+
 /** Chooses the kinds of faults of a run, and their rates. */
 export function swarmPlan(
   nodes: number,
   seed: number,
   isByzantine = false,
   isProcess = false,
-): PlanConfig {
+): Omit<PlanConfig, 'faults'> & { readonly faults: readonly SwarmFault[] } {
   const rng = new Rng(seed);
   const parts = planParts.filter(() => rng.below(2) === 0);
   // Programs need no surviving majority, so even a single server may crash.
@@ -95,5 +98,6 @@ export function swarmPlan(
   const more = isProcess ? processParts.filter(() => rng.below(2) === 0) : [];
   const ends = ordinaryFaults(nodes, more, 1 + rng.below(SLOWEST), limit);
   const tears = isProcess && parts.includes('disks') ? [tornWrites] : [];
-  return { faults: [...faults, ...cuts, ...lies, ...ends, ...tears], healAtUs: HEAL_AT_US };
+  const all = [...faults, ...cuts, ...lies, ...ends, ...tears];
+  return { faults: all as SwarmFault[], healAtUs: HEAL_AT_US };
 }
