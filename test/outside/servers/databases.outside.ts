@@ -7,7 +7,7 @@ import { simulate } from '../../../sim/index.ts';
 import { installedCommand } from '../../../sim/linux/index.ts';
 import { mongodb, mysql } from '../../../sim/stand-ins/index.ts';
 import { cli, temporaryFolder } from '../../cli/harness.ts';
-import { amount } from '../../helpers/amount.ts';
+import { isSoak } from '../../helpers/amount.ts';
 
 function lacks(server: string): boolean {
   const isLinux = process.platform === 'linux' && process.arch === 'x64';
@@ -24,19 +24,17 @@ const inNewProcess = (...args: string[]) =>
   String(spawnSync('node', ['scripts/sim.mjs', ...args]).stdout);
 const calm = { faults: [], duration: '1s', quiet: '1s', seed: 1, time: '400s' } as const;
 
-function gallery(wrong: string, right: string, shown: string, isQuick: boolean): void {
-  test.runIf(amount(isQuick, true))(`a search of ${wrong} finds a lost write`, async () => {
+function gallery(wrong: string, right: string, shown: string): void {
+  test.runIf(isSoak)(`a search of ${wrong} finds a lost write`, async () => {
     const { code, out } = await search(wrong, 200);
     expect([code, out]).toEqual([1, expect.stringContaining('is confirmed twice')]);
     expect(out).toContain(shown);
     // The shrunk run has continued from a snapshot. The first run of this replay boots.
     const replay = ['replay', `${folder}/${wrong}-1.msgpack`];
-    expect(amount(true, false) ? (await cli(replay)).out : inNewProcess(...replay)).toContain(
-      'the same run',
-    );
+    expect(inNewProcess(...replay)).toContain('the same run');
   });
 
-  test.runIf(amount(false, true))(`${right} passes, with one hash in ten processes`, async () => {
+  test.runIf(isSoak)(`${right} passes, with one hash in ten processes`, async () => {
     expect((await search(right, 100)).code).toBe(0);
     const hashOf = () => /hash \w+/.exec(inNewProcess(fileOf(right), '--seed=1', '--no-trace'));
     expect([...new Set(Array.from({ length: 10 }, () => hashOf()?.[0]))]).toEqual([
@@ -46,7 +44,7 @@ function gallery(wrong: string, right: string, shown: string, isQuick: boolean):
 }
 
 describe.skipIf(lacks('mariadbd'))('MariaDB', () => {
-  gallery('mariadb', 'mariadb-snapshot', 'SELECT last FROM counter: {"last":0}', true);
+  gallery('mariadb', 'mariadb-snapshot', 'SELECT last FROM counter: {"last":0}');
 
   test('a commit survives a power cut', async () => {
     const clients = relative(folder, 'scenarios/servers/clients');
@@ -84,7 +82,7 @@ describe.skipIf(lacks('mariadbd'))('MariaDB', () => {
 });
 
 describe.skipIf(lacks('mongod'))('MongoDB', () => {
-  gallery('mongodb', 'mongodb-majority', 'findAndModify counters', false);
+  gallery('mongodb', 'mongodb-majority', 'findAndModify counters');
 
   test('a user logs in, and finally reads what a transaction has written', async () => {
     const run = mongodb({ replica_set: 'one', users: [{ user: 'u', password: 'p' }] });

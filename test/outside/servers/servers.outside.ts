@@ -35,11 +35,9 @@ const search = (name: string, ...flags: string[]) =>
   cli(['search', `scenarios/servers/${name}.yaml`, '--seed', '1', '-o', `${folder}/`, ...flags]);
 
 describe.skipIf(!canRun)('real servers', () => {
-  const quick = [
-    ['etcd-serializable', 'programs/linearizable'],
-    ['jetstream', TWICE],
-  ];
+  const quick = [['etcd-serializable', 'programs/linearizable']];
   const slow = [
+    ['jetstream', TWICE],
     ['etcd-no-fsync', 'programs/linearizable'],
     ['etcd-lock', TWICE],
     ['sentinel', TWICE],
@@ -49,7 +47,7 @@ describe.skipIf(!canRun)('real servers', () => {
     'a search of %s violates %s, and its trace replays',
     async (name, invariant) => {
       const { code, out } = await search(name, '--runs', '300');
-      expect([code, out]).toEqual([1, expect.stringContaining(`${invariant} violated at event`)]);
+      expect([code, out]).toEqual([1, expect.stringContaining(`${invariant} is violated`)]);
       expect((await cli(['replay', `${folder}/${name}-1.msgpack`])).out).toContain('the same run');
     },
   );
