@@ -125,8 +125,7 @@ describe.skipIf(isSkipped('the network of executables', missingC))('an executabl
       "import socket, ssl\nssl.SSLContext().wrap_socket(socket.create_connection(('files', 443)))",
     );
     const file = written('tls.yaml', `programs: { ${api}, ${other} }\nduration: 2s`);
-    const trace = join(folder, 'network.msgpack');
-    const { code, out, err } = await cli(['run', file, '--seed', '1', '-o', trace, '--no-html']);
+    const { code, out, err } = await cli(['run', file, '--seed', '1', '--no-trace', '--no-html']);
     expect([code, out + err]).toEqual([3, expect.stringContaining('TLS between the simulated')]);
   });
 });
