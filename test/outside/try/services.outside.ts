@@ -34,7 +34,7 @@ const door = (word: string) => [
 ];
 const both = 'no-duplicate no-lost-write';
 
-test.each([
+const services: [string, string, string, string, string[]][] = [
   ['blog.js', 'articles comments users', both, POSTGRES, []],
   ['catalogue.js', 'offers products users', 'no-duplicate', POSTGRES, []],
   ['forms.js', 'tasks users', '', POSTGRES, []],
@@ -45,7 +45,10 @@ test.each([
   ['pastes.js', '', 'no-duplicate', 'REDIS_URL=redis://localhost', []],
   ['parcels.js', 'parcels', both, POSTGRES, door('sesame')],
   ['parcels.js', 'parcels', 'no-duplicate', POSTGRES, ['--requests', 'parcels.http']],
-])('%s passes, and writes %s', async (file, tables, checks, env, flags) => {
+];
+const tested = services.filter((_, i) => i % amount(3, 1) === 0);
+
+test.each(tested)('%s passes, and writes %s', async (file, tables, checks, env, flags) => {
   const { findings, doubts, reached, dataChecks } = await tried(
     file,
     env,
