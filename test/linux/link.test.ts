@@ -33,7 +33,7 @@ function connected(harsh = {}, nanoseconds = 0) {
 
 const segment = { key: 'key', up: true, items: [], got: 0 };
 
-test('a keep-alive alarm that rings on time is set for later, however the times are rounded', () => {
+test('a keep-alive alarm that rings on time is set for later, however times are rounded', () => {
   const { kernel, network, link } = connected({}, 126_606_358);
   link.setTimeouts({ idleMs: 15_000, probeMs: 1000, dataMs: 0 });
   kernel.now = network.expiry;
