@@ -59,7 +59,9 @@ export function joinBroadcasts(timeline: Timeline): Line[] {
         said === null || line.at - one.at > TOGETHER_US || one.nodes.includes(to) || isTwin(one),
     );
     const twin = joined[place];
-    const isNear = twin !== undefined && line.at - twin.at <= TOGETHER_US;
+    // A request that waited for the reply to another was not sent together with it.
+    const isNear =
+      twin !== undefined && line.at - twin.at <= TOGETHER_US && !twin.inputs.includes(line.event);
     if (said !== null && isNear && !twin.nodes.includes(to) && isTwin(twin)) {
       const nodes = [from, ...[...twin.nodes.slice(1), to].sort((a, b) => a - b)];
       joined[place] = {

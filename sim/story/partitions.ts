@@ -1,8 +1,9 @@
 /** Tracks network partitions: which nodes can reach each other, and what each side committed. */
 import type { FaultAction, Observation, World } from '../engine/index.ts';
-import { activePartitions, decidersOf, groups, list, type Fault } from '../faults/index.ts';
+import { activePartitions, decidersOf, list, type Fault } from '../faults/index.ts';
 import type { Decided, Entries } from './entries.ts';
 import { count, ranges } from './format.ts';
+import { apartText, namesOf, networkAfter, overlapText } from './sides.ts';
 
 /** A node as the story sees it; null while it is down. */
 export type Seen = Observation | null;
@@ -48,11 +49,9 @@ export class Partitions {
    */
   changed(fault: FaultAction, text: string, seen: readonly Seen[]): Description {
     const { sides: before } = this;
-    const left = activePartitions(this.world).length;
-    const isEnd = fault.kind === 'end' || fault.kind === 'heal';
-    const others = isEnd ? left : left - 1;
-    const sides = this.sidesNow();
-    const isSame = namesOf(this.world, sides) === namesOf(this.world, before);
+    const { isEnd, others, sides } = networkAfter(this.world, fault);
+    const former = before.map(({ nodes }) => nodes);
+    const isSame = namesOf(this.world, sides) === namesOf(this.world, former);
     const head = this.isPart || others > 0 ? 'until then' : 'meanwhile';
     const commitsBySide =
       isSame || this.since === this.world.now ? [] : this.commitsBySide(head, seen);
@@ -68,31 +67,18 @@ export class Partitions {
         details,
       };
     }
-    return { text: this.sentence(fault as Fault, text, others, sides), details };
+    return {
+      text: overlapText(this.world, fault) ?? this.aloneText(fault as Fault, text),
+      details,
+    };
   }
 
-  private sentence(
-    fault: Fault,
-    text: string,
-    others: number,
-    sides: readonly (readonly number[])[],
-  ): string {
-    const state = namesOf(this.world, sides);
-    if (fault.kind === 'end' || fault.kind === 'heal') {
-      if (others === 0) return text;
-      const still = others === 1 ? 'another continues' : 'others continue';
-      return sides.length > 0
-        ? `one partition heals; the network is still split: ${state}`
-        : `one partition heals, ${still}`;
-    }
-    if (others > 0 && sides.length > 0) return `the network splits further: ${state}`;
+  private aloneText(fault: Fault, text: string): string {
     if (fault.kind !== 'partition') return text;
     const named = fault.sides.flat();
     const between = this.world.nodeIds.filter((id) => !named.includes(id));
-    const apart = fault.sides.map((side) => side.join(' ')).join(' | ');
-    if (others > 0) return `another partition starts: ${apart}`;
-    if (between.length === 0 || fault.sides.some((side) => side.some(isClient))) return text;
-    return `${apart} can reach each other only through ${list(between)}`;
+    if (between.length === 0 || named.some(isClient)) return text;
+    return `${apartText(fault.sides)} can reach each other only through ${list(between)}`;
   }
 
   /** Says which side the leader is on. */
@@ -133,34 +119,6 @@ export class Partitions {
     const most = Math.max(0, ...counts);
     return most === 0 ? '' : ` and keeps ${count(most, 'entry', 'entries')} it cannot commit`;
   }
-
-  /**
-   * The groups of nodes that can reach only each other. Empty if there is just one group, or if the
-   * sides are unclear: a link is cut one way, flaps, or is cut within a group.
-   */
-  private sidesNow(): number[][] {
-    const cuts = activePartitions(this.world);
-    const cut = (from: number, to: number) => cuts.some(({ severs }) => severs(from, to));
-    const all = this.world.nodeIds.map((_, node) => node);
-    const found = groups(all, (a, b) => !cut(a, b) && !cut(b, a));
-    const sideOf = new Map(found.flatMap((side) => side.map((node) => [node, side] as const)));
-    const isClean = all.every((a) =>
-      all.every((b) => a === b || cut(a, b) === (sideOf.get(a) !== sideOf.get(b))),
-    );
-    return found.length > 1 && isClean && !cuts.some(({ flaps }) => flaps) ? found : [];
-  }
-}
-
-/** `n1 | n2 n3` */
-function namesOf({ nodeIds }: World, sides: readonly (Side | readonly number[])[]): string {
-  const nodesOf = (side: Side | readonly number[]) => ('nodes' in side ? side.nodes : side);
-  return sides
-    .map((side) =>
-      nodesOf(side)
-        .map((node) => nodeIds[node])
-        .join(' '),
-    )
-    .join(' | ');
 }
 
 function isClient(name: string): boolean {

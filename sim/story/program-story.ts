@@ -22,6 +22,7 @@ import { RAFT_FIELDS, RaftLines } from './raft-lines.ts';
 import { linkRequests } from './requests.ts';
 import { overview, selectLines } from './select.ts';
 import { shortener } from './shorten.ts';
+import { isPartitionChange, overlapText } from './sides.ts';
 import { Sources } from './sources.ts';
 import { shownText, unchangedText, type View } from './state-changes.ts';
 import { Issuers } from './sql/issuers.ts';
@@ -288,8 +289,9 @@ export class ProgramStory implements RunObserver {
     const { nodeIds } = this.world;
     const names = Array.isArray(fault['nodes']) ? (fault['nodes'] as string[]) : [];
     const nodes = names.map((name) => nodeIds.indexOf(name));
-    const text = faultText(fault, nodeIds.length);
-    if (text === null) return;
+    const own = faultText(fault, nodeIds.length);
+    if (own === null) return;
+    const text = (isPartitionChange(fault) && overlapText(this.world, fault)) || own;
     if (fault.kind === 'restart') this.restart('fault', nodes);
     else this.timeline.add('fault', nodes, text);
   }

@@ -6,9 +6,10 @@ import { EventKind, payloadType, type Completion, type EventRecord } from '../en
 import type { FaultAction, PendingEvent, Violation, World, WorldView } from '../engine/index.ts';
 import type { LogEvent } from '../engine/index.ts';
 import type { RunObserver } from '../trace/index.ts';
-import { familyOf, kindsWith, list } from '../faults/index.ts';
+import { kindsWith, list } from '../faults/index.ts';
 import { conflictOf } from './conflict.ts';
 import { Partitions, leaderOf, type Seen } from './partitions.ts';
+import { isPartitionChange } from './sides.ts';
 import { Elections } from './elections.ts';
 import { Entries, type Entry } from './entries.ts';
 import { ByzantineLines } from './byzantine.ts';
@@ -259,13 +260,6 @@ function completed(draft: Draft): StoryLine[] {
   return text === draft.text && draft.details.length === 0
     ? [draft as StoryLine]
     : [{ ...draft, text, details }];
-}
-
-/** Whether a fault starts or ends a partition. */
-function isPartitionChange({ kind, what, healed }: FaultAction): boolean {
-  if (kind === 'end') return familyOf(what as string) === 'partitions';
-  if (kind === 'heal') return 'partitions' in ((healed ?? {}) as object);
-  return familyOf(kind) === 'partitions';
 }
 
 const stopKinds: readonly string[] = kindsWith(({ endedBy }) => typeof endedBy === 'string');

@@ -62,6 +62,35 @@ test('a late reply has a line of its own above the change that it makes', async 
   ]);
 });
 
+test('the network does not heal while another partition lasts', async () => {
+  const programs = { a: UDP, b: UDP, c: 'await sleep(900); observe({ bad: true });' };
+  const lines = await story(programs, SAFE, [
+    { at: '100ms', partition: [['a'], ['b', 'c']], for: '500ms' },
+    { at: '200ms', partition: [['b'], ['a', 'c']], for: '100ms' },
+  ]);
+  expect(matching(lines, /network/)).toEqual([
+    line(/^the network splits: a \| b c$/i),
+    line(/^the network splits further: a \| b \| c$/i),
+    line(/^one partition heals; the network is still split: a \| b c$/i),
+    line(/^the network heals$/i),
+  ]);
+});
+
+test('requests share a line only if they were sent together', async () => {
+  const server = 'http.createServer((_, answer) => answer.end()).listen(80);';
+  const client = `const get = (host, path) => new Promise((done) =>
+      http.get({ host, path }, (reply) => reply.resume().on('end', done)));
+    await Promise.all([get('a', '/both'), get('b', '/both')]); await sleep(100);
+    await get('a', '/each'); await get('b', '/each'); await sleep(100); observe({ bad: true });`;
+  const network = { network_assumptions: { latency_ms: 2 } };
+  const lines = await story({ a: server, b: server, client }, SAFE, [], network);
+  expect(matching(lines, /GET/)).toEqual([
+    'client → a and b GET /both: 200',
+    'client → a GET /each: 200',
+    'client → b GET /each: 200',
+  ]);
+});
+
 /** Counts in Redis without a lock. Its requests wait for a timer between the read and the write. */
 const api = `const socket = net.connect(6379, 'redis'); const waiting = [];
   (await import('node:readline')).createInterface({ input: socket, crlfDelay: Infinity })
