@@ -2,8 +2,9 @@
 import { expect, test } from 'vitest';
 import { patched, readSets } from '../bench/held-out/set.ts';
 
-test('each of the 172 + 30 held-out mutants applies to the sources', () => {
-  const mutants = [...readSets(), ...readSets('second')].flatMap((set) => set.mutants);
-  expect(mutants).toHaveLength(202);
+test('each of the 172 + 30 known and 30 fresh mutants applies to the sources', () => {
+  const sets = ['mutants', 'second', 'fresh'].flatMap((name) => readSets(name));
+  const mutants = sets.flatMap((set) => set.mutants);
+  expect(mutants).toHaveLength(232);
   expect(mutants.filter((mutant) => patched(mutant) === null).map(({ id }) => id)).toEqual([]);
 });
