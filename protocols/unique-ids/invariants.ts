@@ -1,5 +1,6 @@
 /** Ids must be unique. */
 import type { Finding, Invariant, Monitor, WorldView } from '../../sim/engine/index.ts';
+import { historyOf } from '../../sim/history/index.ts';
 import type { IdState } from './index.ts';
 
 export const uniqueness: Invariant = {
@@ -56,11 +57,23 @@ class Uniqueness implements Monitor {
     };
   }
 
+  /** An id that a crash has erased may have reached a client all the same. */
+  atStop(world: WorldView): Finding | null {
+    const told = new Set<string>();
+    for (const { output: id } of historyOf(world)) {
+      if (typeof id !== 'string') continue;
+      const message = `two requests are answered with the id ${id}`;
+      if (told.has(id)) return { message, facts: [{ text: message }] };
+      told.add(id);
+    }
+    return null;
+  }
+
   fork(): Uniqueness {
     return new Uniqueness(new Map(this.ids), new Map(this.before));
   }
 
-  /** Responses wait for the disk, so an id lost in a crash never reached a client. */
+  /** An id that was lost in a crash may be issued again, unless a client has received it. */
   private forget(node: number, given: number): void {
     for (const [id, { node: by, number }] of this.ids) {
       if (by === node && number > given) this.ids.delete(id);

@@ -2,7 +2,7 @@
 import { toldJson, toldStory } from '../report/index.ts';
 import { countsOf, coveredBy, messagesOf, type Covered } from '../run/index.ts';
 import { nodeKindOf } from '../scenario/index.ts';
-import { blockStrategyOf } from '../search/index.ts';
+import { randomStrategyOf, SHARED_SEED } from '../search/index.ts';
 import type { SearchTotals } from './totals.ts';
 import { fastCheckPlace, integerSeed, type FastCheckPlace } from './run-seeds.ts';
 import type { Saved } from './save.ts';
@@ -60,10 +60,12 @@ export function coveredIn({ subject }: Target, { runs, tally, lastNewAt }: Searc
   return coveredBy(tally, hasStates ? lastNewAt > 0.9 * runs : null);
 }
 
-/** A run of a block strategy depends on its number, which a fast-check arbitrary lacks. */
+/** A fast-check arbitrary has only the run's seed, so that seed must select the run's strategy. */
 function placeInFastCheck(target: Target, { found }: SearchTotals): FastCheckPlace {
-  if (found !== null && blockStrategyOf(searchFor(target).portfolio, found.run) === undefined) {
-    return fastCheckPlace(target.seed, found.run);
+  if (found !== null) {
+    const { portfolio, runSeedOf } = searchFor(target);
+    const { name } = randomStrategyOf(portfolio, SHARED_SEED, runSeedOf?.(found.run) ?? found.run);
+    if (name === found.arm) return fastCheckPlace(target.seed, found.run);
   }
   return { seed: integerSeed(target.seed), path: null };
 }

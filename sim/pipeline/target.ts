@@ -8,6 +8,7 @@ import {
   defaultProbes,
   defaultScope,
   driftBoundOf,
+  isLeaderless,
   portfolioFor,
   scopeFor,
   SWARM_US,
@@ -33,7 +34,10 @@ export function searchFor({ subject, seed, strategy, hasConsecutiveSeeds }: Targ
   const isDrawn = name === defaultPortfolio.name && nodeKindOf(subject).drawFaults !== undefined;
   const portfolio = portfolioNamed(isDrawn ? 'timelines' : name);
   const runSeedOf = hasConsecutiveSeeds ? (run: number) => Number(seed) + run : drawnRunSeeds(seed);
-  return { ...searchOf(subject, { seed, portfolio }), runSeedOf };
+  const search = { ...searchOf(subject, { seed, portfolio }), runSeedOf };
+  // A consecutive seed is reported as the way to repeat its run, so nothing may be learnt.
+  const { later: _, ...fixed } = search.portfolio;
+  return hasConsecutiveSeeds ? { ...search, portfolio: fixed } : search;
 }
 
 export interface SearchOptions {
@@ -61,6 +65,10 @@ export function searchOf(subject: Subject, options: SearchOptions): Search {
     runsPrograms: world.protocol.onKill !== undefined,
     runsRaft: !showsRoles && world.invariants.some(({ id }) => id.startsWith('raft/')),
     hasClients: world.clients !== null,
+    mayServeStale:
+      showsRoles &&
+      (scenario.workload?.clients ?? 0) > 1 &&
+      !isLeaderless(begin(subject, seed).world),
     writesTakeTime: world.disk.syncUs > 0,
     // Bounded liveness is checked, and no timeline injects a fault after everything is healed.
     promisesProgress: !hasTimeline(subject) && world.invariants.some(isEventual),

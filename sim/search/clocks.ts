@@ -24,3 +24,13 @@ export function driftClocks(world: World, rng: Rng, model?: FaultModel): void {
     world.perform(world.scheduleFault(world.now, drift));
   }
 }
+
+/** Longer than most runs, so that the other clocks do not catch up with a timestamp. */
+const SKEW_US = 5_000_000;
+
+/** In one run of four, sets one clock ahead, unless the protocol depends on clocks. */
+export function skewClocks(world: World, rng: Rng): void {
+  if (driftBoundOf(world) !== null || rng.below(4) > 0) return;
+  const nodes = [world.nodeIds[rng.below(world.nodeIds.length)] as string];
+  world.perform(world.scheduleFault(world.now, { kind: 'clock-step', nodes, byUs: SKEW_US }));
+}

@@ -6,9 +6,10 @@
 import { assert, type Violation, type World } from '../engine/index.ts';
 import type { Step } from '../trace/index.ts';
 import { abstractState } from './abstract.ts';
+import { Allotment } from './allotment.ts';
 import { faultFreeAfter, SearchContext, SHARED_SEED } from './search-strategy.ts';
 import type { SearchStrategy, MakeWorld, Played, Runs, RunTimeline } from './search-strategy.ts';
-import { BLOCK, blockStrategyOf, randomStrategyOf, type Portfolio } from './portfolio.ts';
+import { BLOCK, type Portfolio } from './portfolio.ts';
 import { defaultProbes, type Probe } from './probes.ts';
 import type { Scope } from './scope.ts';
 import { StepNotes, TapeStrategy } from './record.ts';
@@ -25,7 +26,7 @@ export interface Search {
   readonly count?: (world: World, tally: Record<string, number>) => void;
   /**
    * The seed of the run with this number. If given, a run depends only on that seed and not on
-   * `seed` or its number, except in the blocks of `Portfolio.blocks`.
+   * `seed` or its number, except in the blocks of `Portfolio.blocks` and with `Portfolio.later`.
    */
   readonly runSeedOf?: (number: number) => number;
 }
@@ -209,13 +210,15 @@ class Batches {
     const probes = new Map(this.probes.map(({ id }) => [id, 0]));
     const tally: Record<string, number> = {};
     let running = new Map<SearchStrategy, Runs>();
+    const allot = () => new Allotment(this.search.portfolio, this.seed);
+    let allotment = allot();
     let events = 0;
     let number = from;
     let found: Found | null = null;
     for (; number < to && found === null; number++) {
       if (number > from && !(yield)) break;
-      if (number % BLOCK === 0) running = new Map();
-      const arm = this.strategyOf(number);
+      if (number % BLOCK === 0) [running, allotment] = [new Map(), allot()];
+      const arm = allotment.strategyOf(number, this.runSeedOf(number));
       const outcome = yield* performRun(this.runsOf(running, arm), this.runSeedOf(number));
       if (outcome === null) break;
       const account = accountOf(arms, arm.name);
@@ -228,6 +231,7 @@ class Batches {
         if (isLast) found = this.record(number, arm, outcome, outcome.violation);
       }
       const state = (this.search.stateOf ?? abstractState)(outcome.world);
+      allotment.learn(arm, state);
       if (!firstRuns.has(state)) firstRuns.set(state, number);
       this.search.count?.(outcome.world, tally);
       for (const probe of this.probes) {
@@ -237,14 +241,6 @@ class Batches {
     }
     const states = new Set(firstRuns.keys());
     return { runs: number - from, events, arms, states, firstRuns, probes, tally, found };
-  }
-
-  private strategyOf(number: number): SearchStrategy {
-    const { portfolio } = this.search;
-    return (
-      blockStrategyOf(portfolio, number) ??
-      randomStrategyOf(portfolio, this.seed, this.runSeedOf(number))
-    );
   }
 
   private runSeedOf(number: number): number {

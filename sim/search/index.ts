@@ -8,7 +8,8 @@ export {
   untimedStrategy,
 } from './search-strategy.ts';
 export type { SearchStrategy, MakeWorld, Played, Runs, RunTimeline } from './search-strategy.ts';
-export { ScopedBounds } from './bounds.ts';
+export { Allotment, FIXED_RUNS } from './allotment.ts';
+export { isLeaderless, ScopedBounds } from './bounds.ts';
 export { Rng, entryAt } from './rng.ts';
 export { driftBoundOf } from './clocks.ts';
 export { explore, exploreBatch, merge, runBatch, worldOf } from './explore.ts';
@@ -18,7 +19,6 @@ export {
   arms,
   BLOCK,
   byzantineRounds,
-  crashPoints,
   defaultPortfolio,
   follow,
   only,
@@ -28,10 +28,8 @@ export {
   quorums,
   randomWalk,
   rounds,
-  staleLeader,
   swarmWalks,
   strategiesIgnoringModel,
-  blockStrategyOf,
   randomStrategyOf,
 } from './portfolio.ts';
 export type { AboutWorld, Portfolio } from './portfolio.ts';
@@ -40,7 +38,7 @@ export { StepNotes, TapeStrategy } from './record.ts';
 export { defaultScope, faultless, scopeFor, type Scope } from './scope.ts';
 export { branch } from './strategies/branch.ts';
 export { coverageGuided } from './strategies/coverage-guided.ts';
-export { CrashPoints } from './strategies/crash-points.ts';
+export { CrashPoints, crashPoints } from './strategies/crash-points.ts';
 export { crashes } from './strategies/crashes.ts';
 export { Follow } from './strategies/follow.ts';
 export {
@@ -56,7 +54,7 @@ export { Pos } from './strategies/pos.ts';
 export { Quorums } from './strategies/quorums.ts';
 export { RandomWalk } from './strategies/random-walk.ts';
 export { Rounds } from './strategies/rounds.ts';
-export { StaleLeader } from './strategies/stale-leader.ts';
+export { StaleLeader, staleLeader } from './strategies/stale-leader.ts';
 export { HEAL_AT_US, swarm, SWARM_US, swarmPlan } from './strategies/swarm.ts';
 export { faultWeights, ordinaryWeights, weighted, weightsOf, type Weights } from './weights.ts';
 export { runsOfErrors } from './search-strategy.ts';

@@ -1,7 +1,7 @@
 /**
  * The default search. No strategy is best everywhere, so each run's number selects one at random,
- * and some later blocks go entirely to strategies that learn. The selection never depends on
- * results, so any number of workers performs the same runs.
+ * and some later blocks go entirely to strategies that learn. For protocols, `allotment.ts`
+ * then moves runs between strategies.
  */
 import { finish, mix, mixString } from '../engine/index.ts';
 import type { FaultModel } from '../faults/index.ts';
@@ -13,18 +13,19 @@ import { ByzantineRounds } from './strategies/byzantine-rounds.ts';
 import { coverageGuided } from './strategies/coverage-guided.ts';
 import { entryAt } from './rng.ts';
 import { crashes } from './strategies/crashes.ts';
-import { CrashPoints } from './strategies/crash-points.ts';
+import { crashPoints } from './strategies/crash-points.ts';
 import { Follow } from './strategies/follow.ts';
 import { leaderChanges } from './strategies/leader-changes.ts';
 import { livenessStrategy } from './strategies/liveness.ts';
 import { Pct } from './strategies/pct.ts';
-import { phases, phasesLiveness } from './phases/index.ts';
+import { phases, phasesLiveness, restarts } from './phases/index.ts';
 import { Pos } from './strategies/pos.ts';
 import { Quorums } from './strategies/quorums.ts';
 import { RandomWalk, swarmWalk } from './strategies/random-walk.ts';
 import { Rounds } from './strategies/rounds.ts';
-import { StaleLeader } from './strategies/stale-leader.ts';
+import { staleLeader } from './strategies/stale-leader.ts';
 import { swarm } from './strategies/swarm.ts';
+import { takeover } from './strategies/takeover.ts';
 import { timelines } from './strategies/timelines.ts';
 
 /** Runs in a block: the unit of learning, and of work that is handed to a worker. */
@@ -35,6 +36,11 @@ export interface Portfolio {
   readonly name: string;
   /** The weighted strategies for the runs of an ordinary block. */
   readonly arms: readonly { readonly arm: SearchStrategy; readonly weight: number }[];
+  /**
+   * If set, these strategies join `arms` after the first 256 runs, and from then on a strategy that
+   * reaches few new states in a block loses runs of that block to the others.
+   */
+  readonly later?: Portfolio['arms'];
   /** Strategies that get every `every`th block from block `first` on. The first match wins. */
   readonly blocks: readonly {
     readonly arm: SearchStrategy;
@@ -85,18 +91,6 @@ export const pos = untimedStrategy(
   (seed, { scope }) => new Pos(seed, scope.horizon),
 );
 
-export const staleLeader = untimedStrategy(
-  'stale-leader',
-  'after Alquraan et al., Network-partitioning failures in cloud systems, OSDI 2018',
-  (seed, { bounds }) => new StaleLeader(seed, bounds),
-);
-
-export const crashPoints = untimedStrategy(
-  'crash-points',
-  'after Alagappan et al., Correlated crash vulnerabilities, OSDI 2016',
-  (seed) => new CrashPoints(seed),
-);
-
 /** A timed run has 20 times as many events as others, so 1 run in 200 is a tenth of all events. */
 export const defaultPortfolio: Portfolio = {
   name: 'portfolio',
@@ -142,6 +136,8 @@ export interface AboutWorld {
   /** The programs are checked as a Raft, so they report roles and terms. */
   readonly runsRaft?: boolean;
   readonly hasClients?: boolean;
+  /** It has leaders, and a client each for an old and a new one. */
+  readonly mayServeStale?: boolean;
   /** Its scenario has faults at fixed or random times. */
   readonly hasTimeline?: boolean;
   /** Its runs last longer than those of `swarm`. */
@@ -174,15 +170,27 @@ export function portfolioFor(portfolio: Portfolio, about: AboutWorld): Portfolio
   ];
   const always = promisesProgress && !mayLie ? withProgressChecks(usual, hasClients) : usual;
   const ordinary = leansOnClocks ? [...always, { arm: staleLeader, weight: 1500 }] : always;
+  const owesProgress = promisesProgress && about.toleratesLies === true;
   return {
     name: portfolio.name,
-    arms: mayLie
-      ? withByzantineStrategies(ordinary, promisesProgress && about.toleratesLies === true)
-      : ordinary,
+    arms: mayLie ? withByzantineStrategies(ordinary, owesProgress) : ordinary,
+    ...(!runsPrograms && { later: laterStrategies(about, mayLie && owesProgress) }),
     blocks: writesTakeTime
       ? [...portfolio.blocks, { arm: crashPoints, first: 5, every: 2 }]
       : portfolio.blocks,
   };
+}
+
+/** Each aims at one shape of bug, and is worth its runs once the shallow bugs are ruled out. */
+function laterStrategies(
+  { mayServeStale = false, leansOnClocks }: AboutWorld,
+  outlivesLiars: boolean,
+): Portfolio['arms'] {
+  return [
+    { arm: restarts, weight: 300 },
+    ...(mayServeStale ? [{ arm: takeover, weight: leansOnClocks ? 1500 : 80 }] : []),
+    ...(outlivesLiars ? [{ arm: phasesLiveness, weight: 100 }] : []),
+  ];
 }
 
 const timedForPrograms = [
@@ -222,9 +230,14 @@ function withinModel(faults: FaultModel, about: AboutWorld): Portfolio {
   const mayReorder = (faults.pause !== undefined && about.hasTimeline !== true) || about.mayLie;
   if (about.runsPrograms === true || !mayReorder) return { name, arms: timed, blocks: [] };
   const { faults: _, ...asynchronous } = about;
-  const { arms, blocks } = portfolioFor(defaultPortfolio, { ...asynchronous, isLong: false });
-  const untimed = arms.filter(({ arm }) => !strategiesIgnoringModel.includes(arm));
-  return { name, arms: [...untimed, ...timed], blocks };
+  const {
+    arms,
+    later = [],
+    blocks,
+  } = portfolioFor(defaultPortfolio, { ...asynchronous, isLong: false });
+  const within = (all: Portfolio['arms']) =>
+    all.filter(({ arm }) => !strategiesIgnoringModel.includes(arm));
+  return { name, arms: [...within(arms), ...timed], later: within(later), blocks };
 }
 
 /**
@@ -271,6 +284,8 @@ export const arms: readonly SearchStrategy[] = [
   timelines,
   aimed,
   leaderChanges,
+  restarts,
+  takeover,
 ];
 
 /** A portfolio that uses one strategy for all runs. */
@@ -278,7 +293,7 @@ export function only(arm: SearchStrategy): Portfolio {
   return { name: arm.name, arms: [{ arm, weight: 1 }], blocks: [] };
 }
 
-/** The strategy of the run with this number. */
+/** The strategy that this run's number selects. With `later`, another may get the run. */
 export function strategyOf(portfolio: Portfolio, seed: string, number: number): SearchStrategy {
   return blockStrategyOf(portfolio, number) ?? randomStrategyOf(portfolio, seed, number);
 }

@@ -5,7 +5,7 @@
 import { searchOf } from '../../sim/pipeline/index.ts';
 import type { Subject } from '../../sim/run/index.ts';
 import {
-  strategyOf,
+  Allotment,
   BLOCK,
   SearchContext,
   swarm,
@@ -67,10 +67,12 @@ function play(subject: Subject, index: number, events: number, searched: number)
   // A protocol that treats silence as a crash does not tolerate random faults.
   const hasSwarm = portfolio.arms.some(({ arm }) => arm === swarm);
   const playing = new Map<SearchStrategy, Runs>();
+  // It learns nothing, so that an alarm follows from the seed and the run's number.
+  const allotment = new Allotment(portfolio, seed);
   let done = 0;
   for (let number = (index % BLOCKS) * BLOCK; done < events; number++) {
     if (number % BLOCK === 0) playing.clear();
-    const arm = done < searched || !hasSwarm ? strategyOf(portfolio, seed, number) : swarm;
+    const arm = done < searched || !hasSwarm ? allotment.strategyOf(number) : swarm;
     const runs = playing.get(arm) ?? arm.begin(context);
     playing.set(arm, runs);
     const { violation, events: played } = runs.run(number);

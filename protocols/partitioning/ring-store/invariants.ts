@@ -1,5 +1,6 @@
 /** Invariants of the ring store: confirmed writes are durable, and replicas converge. */
 import type { Finding, Invariant, Monitor, WorldView } from '../../../sim/engine/index.ts';
+import { recorderOf } from '../../../sim/history/index.ts';
 import type { Table } from '../../common/index.ts';
 import { nodeIdOf } from '../../../invariants/index.ts';
 import type { Membership } from './membership.ts';
@@ -72,6 +73,20 @@ class AcknowledgedIsStored implements Monitor {
     return null;
   }
 
+  /** What a client was told counts, whatever its coordinator has noted. */
+  afterClient(world: WorldView): Finding | null {
+    const request = recorderOf(world)?.confirmedAt(world.eventIndex) ?? null;
+    if (request === null) return null;
+    const [first, second] = world.nodes.flatMap(({ index, durable }) => {
+      const write = (durable as Partial<StoreState> | null)?.writes?.get(request.client);
+      return write?.sequence === request.sequence ? { index, ...write } : [];
+    });
+    // With two coordinators, the answer does not say which version it confirms.
+    if (first === undefined || second !== undefined) return null;
+    const { index, key, version } = first;
+    return this.confirm(key, version) ? this.check(world, index, key) : null;
+  }
+
   fork(): AcknowledgedIsStored {
     return new AcknowledgedIsStored(this);
   }
@@ -100,12 +115,17 @@ class AcknowledgedIsStored implements Monitor {
       const { key, version, confirmed } = write;
       if (last !== undefined && last.version !== version) this.forget(last.key, last.version);
       if (!this.fewest.has(version)) this.fewest.set(version, this.smallest());
-      const known = this.known.get(key);
-      if (!confirmed || (known !== undefined && !isLater(version, known))) return [];
-      if (known !== undefined) this.fewest.delete(known);
-      this.known.set(key, version);
-      return [key];
+      return confirmed && this.confirm(key, version) ? [key] : [];
     });
+  }
+
+  /** Returns whether the version is the newest confirmed one. */
+  private confirm(key: string, version: Version): boolean {
+    const known = this.known.get(key);
+    if (known !== undefined && !isLater(version, known)) return false;
+    if (known !== undefined) this.fewest.delete(known);
+    this.known.set(key, version);
+    return true;
   }
 
   private smallest(): number {

@@ -3,10 +3,10 @@
  * step, long before a Byzantine node could turn it into a disagreement.
  */
 import { nodeIdOf } from '../../../invariants/index.ts';
-import type { Finding, Invariant } from '../../../sim/engine/index.ts';
+import type { Finding, Invariant, World } from '../../../sim/engine/index.ts';
 import type { Slot } from '../message-log.ts';
-import type { Batch, OrderHeader, Vote } from '../messages.ts';
-import type { CertifiedCheckpoint } from '../state.ts';
+import type { Batch, OrderHeader, ViewChange, Vote } from '../messages.ts';
+import type { CertifiedCheckpoint, PbftState } from '../state.ts';
 import { checkpointProblem, committedProblem, firstProblem, newViewProblem } from './evidence.ts';
 import { orderProblem, preparedProblem, proofProblem, viewChangeProblem } from './evidence.ts';
 import { voteProblem, type Problem } from './evidence.ts';
@@ -100,6 +100,17 @@ function viewProblem({ world, state, before }: Change): Problem {
   return others > faultsOf(world) ? null : `view ${view}, which only ${others} others ask for`;
 }
 
+/** A restart would take the sender back to a view that it has promised to leave. */
+function unwrittenProblem({ world, node }: Change, { replica, view }: ViewChange): Problem {
+  const sender = (world as World).nodes[world.nodeIds.indexOf(replica)];
+  if (sender === undefined || sender.index === node || world.isByzantine(sender.index)) return null;
+  // Once it has stopped, a fault of its disk may be the cause.
+  if (sender.incarnation > 0 || sender.state === null) return null;
+  const written = (sender.disk.content as Partial<PbftState> | null)?.view ?? 0;
+  if (written >= view || (sender.state as PbftState).view < view) return null;
+  return `a VIEW-CHANGE for view ${view} from ${replica}, whose disk still has view ${written}`;
+}
+
 export const acceptanceRules: readonly Invariant[] = [
   rule(
     'pre-prepare-valid',
@@ -156,6 +167,10 @@ export const acceptanceRules: readonly Invariant[] = [
     'views-ascend',
     "a correct replica's view only increases, and by one unless f + 1 others ask for more",
     '§4.4 and §4.5.2',
-    { onView: (change) => finding(change, 'changes to', viewProblem(change)) },
+    {
+      onView: (change) => finding(change, 'changes to', viewProblem(change)),
+      onViewChange: (change, message) =>
+        finding(change, 'receives', unwrittenProblem(change, message)),
+    },
   ),
 ];

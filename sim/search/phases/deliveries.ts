@@ -34,6 +34,13 @@ export class Deliveries {
     }
   }
 
+  /** Holds back what the last event has sent, and returns the ids. */
+  holdLatest(): number[] {
+    const arrivals = this.arrivals();
+    this.fresh.push(...arrivals.filter(({ kind }) => kind === EventKind.disk));
+    return arrivals.map(({ id }) => id);
+  }
+
   isWriting(node: number): boolean {
     return this.slowWrites.some(({ actor }) => actor === node);
   }

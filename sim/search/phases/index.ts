@@ -3,12 +3,13 @@ import { Choices, endingIn, EventKind, eventIdentity, run, streamOf } from '../.
 import type { World } from '../../engine/index.ts';
 import {
   forever,
+  type Runs,
   type SearchStrategy,
   type SearchContext,
   type Watch,
 } from '../search-strategy.ts';
 import { Rng } from '../rng.ts';
-import { driftClocks } from '../clocks.ts';
+import { driftClocks, skewClocks } from '../clocks.ts';
 import { withProgressCheck } from '../strategies/liveness.ts';
 import { ScopedBounds } from '../bounds.ts';
 import type { Scope } from '../scope.ts';
@@ -18,17 +19,27 @@ import { Phases } from './phases.ts';
 export const phases: SearchStrategy = {
   name: 'phases',
   source: 'filters by type of message, and faults at changes of state (Schism)',
-  begin(context) {
-    const play = runnerOf(context);
-    return {
-      run(number, watch) {
-        const { world, events } = play(number, context.scope.horizon, watch);
-        const violation = world.violation ?? world.finish();
-        return { events, violation, world, worldSeed: context.worldSeedOf(number) };
-      },
-    };
-  },
+  begin: (context) => safetyRuns(context, false),
 };
+
+export const restarts: SearchStrategy = {
+  name: 'restarts',
+  source: 'phases, with contested elections and restarts right after a promise (Schism)',
+  begin: (context) => safetyRuns(context, true),
+};
+
+function safetyRuns(context: SearchContext, aimsRestarts: boolean): Runs {
+  const play = runnerOf(context, aimsRestarts);
+  // The crashes are soon used up.
+  const horizon = context.scope.horizon / (aimsRestarts ? 2 : 1);
+  return {
+    run(number, watch) {
+      const { world, events } = play(number, horizon, watch);
+      const violation = world.violation ?? world.finish();
+      return { events, violation, world, worldSeed: context.worldSeedOf(number) };
+    },
+  };
+}
 
 export const phasesLiveness: SearchStrategy = {
   name: 'phases-liveness',
@@ -58,15 +69,21 @@ function widened(scope: Scope): Scope {
   };
 }
 
-function runnerOf(context: SearchContext) {
+function runnerOf(context: SearchContext, aimsRestarts = false) {
   const choices = new Choices(new ScopedBounds(widened(context.scope), true));
   return (number: number, horizon: number, watch?: Watch) => {
     const seed = context.seedOf(number);
     const chooser = new Chooser(seed, choices);
-    const { world } = new Phases(chooser, context.quorum, (by) => context.copy(number, by));
+    const { world } = new Phases(
+      chooser,
+      context.quorum,
+      (by) => context.copy(number, by),
+      aimsRestarts,
+    );
     const before = world.counters.events;
     watch?.(world);
     driftClocks(world, new Rng(~seed), context.scope.faults);
+    if (aimsRestarts && context.scope.faults === undefined) skewClocks(world, chooser);
     // Longer runs would leave no time after their faults for end-of-run invariants.
     const longest = endingIn(world).length > 0 ? 100 : Infinity;
     const maxEvents = Math.ceil((horizon * Math.min(chooser.settings.length, longest)) / 100);

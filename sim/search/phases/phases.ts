@@ -22,6 +22,7 @@ import type { Chooser, Move } from './chooser.ts';
 import { Deliveries } from './deliveries.ts';
 import { Filter } from './filter.ts';
 import { leadershipOf } from './leadership.ts';
+import { Restarts } from './restarts.ts';
 
 /** The weights of actions that are the same in all runs. */
 const RESTART = 20;
@@ -40,6 +41,7 @@ export class Phases implements Strategy {
   readonly world: World;
   private readonly chooser: Chooser;
   private readonly deliveries: Deliveries;
+  private readonly restarts: Restarts | null;
   private readonly actions: readonly Move[];
   private readonly weights: readonly number[];
   /** The number of nodes that a quorum can do without. */
@@ -56,12 +58,18 @@ export class Phases implements Strategy {
   private fruitless = 0;
 
   /** The run must use the chooser's `choices`. */
-  constructor(chooser: Chooser, quorum: number, makeWorld: (strategy: Strategy) => World) {
+  constructor(
+    chooser: Chooser,
+    quorum: number,
+    makeWorld: (strategy: Strategy) => World,
+    aimsRestarts: boolean,
+  ) {
     const world = makeWorld(this);
     const { settings } = chooser;
     this.world = world;
     this.chooser = chooser;
     this.deliveries = new Deliveries(chooser, world);
+    this.restarts = aimsRestarts ? new Restarts(chooser, this.deliveries, world) : null;
     this.spare = Math.max(1, world.nodes.length - quorum);
     this.untilUs = world.now + LONGEST_US;
     this.marks = world.nodes.map(({ index }) => this.markOf(index));
@@ -88,10 +96,12 @@ export class Phases implements Strategy {
     if (this.world.now > this.untilUs) return -1;
     const changed = this.changed();
     if (changed >= 0) this.strike(changed);
+    if (this.last !== null) this.restarts?.after(this.last);
     let choice = chooser.nextPlanned();
     deliveries.collect();
     if (choice < 0 && !chooser.percent(settings.haste)) choice = deliveries.next(this.filter);
     if (choice < 0 && this.settles) choice = this.settle();
+    if (choice < 0) choice = this.restarts?.campaign() ?? -1;
     if (choice < 0) choice = this.whenQuiet();
     for (let i = 0; choice < 0 && i < TRIES; i++) choice = this.action();
     if (choice < 0) choice = chooser.below(choices.count);
@@ -106,6 +116,10 @@ export class Phases implements Strategy {
     const { leader, progress } = leadershipOf(world, this.filter.isolated);
     this.fruitless = progress === this.progress ? this.fruitless + 1 : 0;
     this.progress = progress;
+    if (this.restarts?.contest(leader) === true) {
+      this.filter = new Filter(chooser.settings, chooser.bits(), world.nodes.length, []);
+      return chooser.nextPlanned();
+    }
     if (this.fruitless > patience || (!this.lacksLeader && chooser.percent(turn))) {
       this.filter = this.drawFilter(chooser.percent(30) ? leader : -1);
     }

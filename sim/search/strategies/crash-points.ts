@@ -11,6 +11,7 @@ import {
   type Strategy,
 } from '../../engine/index.ts';
 import { Rng } from '../rng.ts';
+import { untimedStrategy } from '../search-strategy.ts';
 import { Follow } from './follow.ts';
 import { weighted, weightsOf } from '../weights.ts';
 
@@ -20,6 +21,12 @@ const CRASH_PPM = [20_000, 50_000, 100_000] as const;
 const RESTART_PPM = 300_000;
 
 const restartsOnly = weightsOf({ restart: 1 });
+
+export const crashPoints = untimedStrategy(
+  'crash-points',
+  'after Alagappan et al., Correlated crash vulnerabilities, OSDI 2016',
+  (seed) => new CrashPoints(seed),
+);
 
 export class CrashPoints implements Strategy {
   readonly name = 'crash-points';

@@ -139,14 +139,16 @@ function hasSeenProgress({ config, unjudged }: World): boolean {
   return promised.length > 0 && !promised.some(({ id }) => unjudged.includes(id));
 }
 
-/** A random quorum. For a protocol without a log or quorums, all nodes. */
+/** A random quorum, of correct nodes if possible. Without a log or quorums, all nodes. */
 export function drawCore(world: World, rng: Rng): number[] {
   const decides = decidersOf(world);
   const all = world.nodes.map(({ index }) => index);
   if (!decidesByQuorum(world)) return all;
   const core: number[] = [];
-  while (!decides(core) && all.length > 0) {
-    core.push(...all.splice(rng.below(all.length), 1));
+  const correct = all.filter((node) => !world.isByzantine(node));
+  const left = decides(correct) ? correct : all;
+  while (!decides(core) && left.length > 0) {
+    core.push(...left.splice(rng.below(left.length), 1));
   }
   return core.sort((a, b) => a - b);
 }

@@ -1,4 +1,4 @@
-/** How many mutants the default search finds that it was not tuned on. */
+/** How many mutants of a set, known or fresh, the default search finds. */
 import { readSets } from './set.ts';
 import { trialsOf, type Trial } from './trials.ts';
 

@@ -24,7 +24,7 @@ export interface Source {
   readonly contents: string;
 }
 
-/** `second` has bugs that were written after the search was changed for some of `mutants`. */
+/** The search was tuned on the known sets, `mutants` and `second`, and not on `fresh`. */
 export function readSets(name = 'mutants'): MutantSet[] {
   const folder = join(import.meta.dirname, name);
   return readdirSync(folder).map((file) => ({

@@ -1,0 +1,58 @@
+/**
+ * Gives the runs of one block to the strategies that still reach new states. It learns only from
+ * that block, so any number of workers performs the same runs.
+ */
+import { mix, mixString } from '../engine/index.ts';
+import { blockStrategyOf, randomStrategyOf, type Portfolio } from './portfolio.ts';
+import { Rng, entryAt } from './rng.ts';
+import type { SearchStrategy } from './search-strategy.ts';
+
+/** This many first runs follow from their seeds alone, like those of a fast-check property. */
+export const FIXED_RUNS = 256;
+
+/** The yield of a strategy whose runs all end in new states. */
+const FULL = 1024;
+/** An abstract state hides much, such as leases, so no strategy's yield counts as less. */
+const LEAST = FULL / 4;
+/** The yield is a moving average over about this many runs of the strategy. */
+const MEMORY = 16;
+
+export class Allotment {
+  private readonly portfolio: Portfolio;
+  private readonly seed: string;
+  private readonly states = new Set<number>();
+  private readonly yields = new Map<SearchStrategy, number>();
+
+  constructor(portfolio: Portfolio, seed: string) {
+    this.portfolio = portfolio;
+    this.seed = seed;
+  }
+
+  /** Each strategy's chance is its weight times its yield. */
+  strategyOf(number: number, runSeed = number): SearchStrategy {
+    const { portfolio, seed } = this;
+    const { arms, later } = portfolio;
+    const owner = blockStrategyOf(portfolio, number);
+    if (owner !== undefined) return owner;
+    const drawn = randomStrategyOf(portfolio, seed, runSeed);
+    if (later === undefined || number < FIXED_RUNS) return drawn;
+    const rng = new Rng(mix(mixString(0x616c6c, seed), runSeed));
+    const all = [...arms, ...later];
+    const weights = all.map(({ weight }) => weight);
+    const sum = weights.reduce((total, weight) => total + weight, 0);
+    for (let isFirst = true; ; isFirst = false) {
+      const place = entryAt(weights, rng.below(sum));
+      // A run that stays with the strategy of its seed can be repeated in a property.
+      const arm = isFirst && place < arms.length ? drawn : (all[place]?.arm ?? drawn);
+      if (rng.below(FULL) < Math.max(LEAST, this.yields.get(arm) ?? FULL)) return arm;
+    }
+  }
+
+  /** Notes the state in which a run of this strategy ended. */
+  learn(arm: SearchStrategy, state: number): void {
+    const before = this.yields.get(arm) ?? FULL;
+    const gain = this.states.has(state) ? 0 : FULL;
+    this.states.add(state);
+    this.yields.set(arm, before + Math.round((gain - before) / MEMORY));
+  }
+}

@@ -1,0 +1,293 @@
+/**
+ * Replaces a leader as early as the protocol allows, and then asks the old one. A stale read needs
+ * all of these steps within one lease or round of heartbeats, which chance rarely arranges:
+ *
+ * 1. `serving`: the request of one client, the writer, waits at a node, the heir. Another node
+ *    becomes leader and serves the other clients.
+ * 2. `fading`: the leader's links fail one by one over some rounds of its timers. Replies that are
+ *    held arrive rounds later. A follower may restart.
+ * 3. `rivalry`: the heir's campaign reaches the others, and the writer works with the new leader.
+ * 4. `asking`: the other clients, who were idle, return to the old leader.
+ *
+ * Whatever is not held happens in the order in which it is due, so little time is wasted.
+ */
+import { ChoiceClass, Choices, EventKind, run, timed, valueOf } from '../../engine/index.ts';
+import type { PendingEvent, Request, Strategy, World } from '../../engine/index.ts';
+import { ScopedBounds } from '../bounds.ts';
+import { driftClocks } from '../clocks.ts';
+import { Rng } from '../rng.ts';
+import { forever, type SearchStrategy } from '../search-strategy.ts';
+import { observationOf } from './liveness.ts';
+import { staleLeader } from './stale-leader.ts';
+
+export const takeover: SearchStrategy = {
+  name: 'takeover',
+  source: 'the earliest change of leader, then requests to the old one (Schism)',
+  begin(context) {
+    // Without a client for each leader, all that is left is to keep the old one unaware.
+    if (context.copy(0, timed).clients.length < 2) return staleLeader.begin(context);
+    const { scope } = context;
+    const bounds = new ScopedBounds({ ...scope, operations: 2 * scope.operations });
+    const choices = new Choices(bounds);
+    return {
+      run(number, watch) {
+        const seed = context.seedOf(number);
+        const { world } = new Takeover(seed, bounds, choices, (by) => context.copy(number, by));
+        watch?.(world);
+        driftClocks(world, new Rng(~seed), scope.faults);
+        const { events } = run(world, { untilUs: forever, maxEvents: 2 * scope.horizon }, choices);
+        const violation = world.violation ?? world.finish();
+        return { events, violation, world, worldSeed: context.worldSeedOf(number) };
+      },
+    };
+  },
+};
+
+/** The most rounds of messages while the leader's links fail, and then until the heir acts. */
+const ROUNDS = 4;
+/** The events for each node that the old leader gets to answer. */
+const LAST_EVENTS = 6;
+
+/** When a follower stops hearing the leader and when its replies stop arriving, in rounds. */
+interface Link {
+  readonly deafFrom: number;
+  readonly muteFrom: number;
+  restarts: boolean;
+}
+
+class Takeover implements Strategy {
+  readonly name = 'takeover';
+  readonly order = 'untimed';
+  readonly draw = valueOf;
+  readonly world: World;
+  private readonly rng: Rng;
+  private readonly bounds: ScopedBounds;
+  private readonly choices: Choices;
+  private readonly links: readonly Link[];
+  /** The round in which the last link fails, and the one in which the heir acts. */
+  private readonly lastRound: number;
+  private readonly heirRound: number;
+  /** Held replies arrive in this round, or else when the old leader is asked. */
+  private readonly lateRound: number;
+  private readonly repliesFollowRequest: boolean;
+  /** A client keeps the leader busy while its links fail, which may start further rounds. */
+  private readonly isBusy: boolean;
+  /** The heir stops hearing the leader so early that its campaign has already begun. */
+  private readonly isHeirReady: boolean;
+  /** The leader's timers stop when the heir acts, as in a pause. */
+  private readonly pauses: boolean;
+  /** For each round that has begun: the index of its first event. */
+  private readonly rounds: number[] = [];
+  private stage: 'serving' | 'fading' | 'rivalry' | 'asking' = 'serving';
+  /** Operations that may still begin in this stage. */
+  private operations: number;
+  private heir = -1;
+  private writer = -1;
+  /** The event from which a ready heir's links are held. */
+  private heirCutAt = Infinity;
+  private hasCampaigned = false;
+  private last: PendingEvent | null = null;
+  private leader = -1;
+  private wasAsked = false;
+  private endsAt = Infinity;
+
+  constructor(
+    seed: number,
+    bounds: ScopedBounds,
+    choices: Choices,
+    makeWorld: (strategy: Strategy) => World,
+  ) {
+    const rng = new Rng(seed);
+    this.rng = rng;
+    this.bounds = bounds;
+    this.choices = choices;
+    this.world = makeWorld(this);
+    const { nodes, clients } = this.world;
+    this.operations = clients.length + rng.below(2);
+    this.lastRound = 1 + rng.below(ROUNDS);
+    const restarts = rng.below(3) === 0;
+    this.links = nodes.map(() => {
+      const deafFrom = this.lastRound - this.some(this.lastRound);
+      const muteFrom = deafFrom - this.some(deafFrom);
+      return { deafFrom, muteFrom, restarts: restarts && rng.below(4) > 0 };
+    });
+    this.heirRound = this.lastRound + this.some(ROUNDS);
+    this.lateRound = rng.below(3) === 0 ? this.lastRound + rng.below(ROUNDS) : Infinity;
+    this.repliesFollowRequest = rng.below(2) === 0;
+    this.isBusy = rng.below(3) === 0;
+    this.isHeirReady = rng.below(3) > 0;
+    this.pauses = rng.below(2) === 0;
+  }
+
+  begin(): void {}
+
+  choose(): number {
+    const { choices, world } = this;
+    if (this.last !== null) this.note(this.last);
+    const lacksWriter = this.writer < 0 && this.operations === 0;
+    if (lacksWriter || world.eventIndex > this.endsAt) return -1;
+    this.advance();
+    let choice = this.restart();
+    if (choice < 0) choice = this.invocation();
+    if (choice < 0) choice = this.firstDue();
+    this.last = choice < 0 ? null : choices.at(choice);
+    return choice;
+  }
+
+  /** 0 in half of all cases, and otherwise up to `most`. */
+  private some(most: number): number {
+    return most === 0 || this.rng.below(2) === 0 ? 0 : 1 + this.rng.below(most);
+  }
+
+  /** Takes in what the last event did. */
+  private note({ kind, actor }: PendingEvent): void {
+    const { world, stage, leader } = this;
+    const choice = this.find(ChoiceClass.deliver, (_, event) => event?.cause === world.eventIndex);
+    const sent = choice < 0 ? null : this.choices.delivery(choice);
+    if (this.writer < 0 && sent?.kind === EventKind.request && !this.leads(sent.actor)) {
+      const isRead = (sent.payload as Request).command.type === 'get';
+      if (!isRead) [this.writer, this.heir] = [actor, sent.actor];
+    }
+    if (kind === EventKind.request && actor === leader) this.wasAsked = stage === 'asking';
+    if (kind !== EventKind.timer) return;
+    if (actor === this.heir) this.hasCampaigned ||= sent !== null;
+    else if (actor === leader) {
+      if (stage !== 'serving' && sent !== null) this.rounds.push(world.eventIndex);
+    } else if (stage === 'fading' && this.rounds.length > this.lastRound) {
+      // The follower's promise may have run out.
+      this.beginRivalry();
+    }
+  }
+
+  private beginRivalry(): void {
+    this.stage = 'rivalry';
+    this.operations = this.some(1);
+  }
+
+  private advance(): void {
+    const { world, stage, writer } = this;
+    if (stage === 'serving') {
+      this.leader = world.nodes.findIndex(({ index }) => this.leads(index));
+      if (this.leader < 0 || this.operations > 0) return;
+      const isServed = world.clients.every((_, i) => {
+        const client = world.nodes.length + i;
+        return client === writer || this.invocationOf(client) >= 0;
+      });
+      if (!isServed) return;
+      if (this.isHeirReady) {
+        this.heirCutAt = Math.min(this.heirCutAt, world.eventIndex + 1);
+        if (!this.hasCampaigned && this.hasTimer(this.heir)) return;
+      }
+      this.stage = 'fading';
+      this.rounds.push(world.eventIndex + 1);
+      this.operations = this.isBusy ? 1 : 0;
+    } else if (stage === 'fading' && this.isOver(this.heirRound)) {
+      this.beginRivalry();
+    } else if (stage === 'rivalry' && this.operations === 0 && this.invocationOf(writer) >= 0) {
+      this.stage = 'asking';
+      this.operations = 2 * world.clients.length;
+      this.endsAt = world.eventIndex + LAST_EVENTS * world.nodes.length;
+    }
+  }
+
+  /** Whether this round has begun and its messages have arrived, or no round will come. */
+  private isOver(round: number): boolean {
+    const begun = this.rounds.length - 1;
+    if (begun > round) return true;
+    if (begun < round && this.hasTimer(this.leader)) return false;
+    const isComing = (_: number, event: PendingEvent | null) =>
+      event?.from === this.leader && !this.isHeld(event);
+    return this.find(ChoiceClass.deliver, isComing) < 0;
+  }
+
+  private hasTimer(node: number): boolean {
+    return this.find(ChoiceClass.timer, (actor) => actor === node) >= 0;
+  }
+
+  /** A follower restarts right after its last promise to the leader. */
+  private restart(): number {
+    const down = this.find(ChoiceClass.restart, () => true);
+    if (down >= 0 || this.stage === 'serving') return down;
+    for (const [node, link] of this.links.entries()) {
+      const isFollower = node !== this.leader && node !== this.heir;
+      if (!link.restarts || !isFollower || !this.isOver(link.deafFrom)) continue;
+      link.restarts = false;
+      return this.find(ChoiceClass.crash, (actor) => actor === node);
+    }
+    return -1;
+  }
+
+  private invocation(): number {
+    const { writer, stage } = this;
+    if (this.operations === 0) return -1;
+    if (stage === 'fading' && this.rounds.length <= this.lastRound) return -1;
+    const choice = this.find(
+      ChoiceClass.client,
+      (actor, event) =>
+        event?.kind === EventKind.invoke && (actor === writer) === (stage === 'rivalry'),
+    );
+    if (choice >= 0) this.operations--;
+    return choice;
+  }
+
+  private firstDue(): number {
+    const { choices } = this;
+    let [first, earliest] = [-1, Infinity];
+    for (let i = 0; i < choices.startOf(ChoiceClass.restart); i++) {
+      const event = choices.at(i);
+      if (event === null || event.at >= earliest || this.isHeld(event)) continue;
+      [first, earliest] = [i, event.at];
+    }
+    return first;
+  }
+
+  private isHeld(event: PendingEvent): boolean {
+    const { kind, actor, from, cause } = event;
+    const { stage, leader, heir, writer, links, rounds } = this;
+    const isEarly = stage === 'serving' || stage === 'fading';
+    if (kind === EventKind.invoke) return true;
+    if (kind === EventKind.timer) {
+      if (!isEarly) return this.pauses && actor === leader;
+      return actor === heir && (this.hasCampaigned || this.heirCutAt === Infinity);
+    }
+    if (from === writer || actor === writer) return isEarly || !this.hasRival();
+    // A node that knows no leader would make the client back off.
+    if (kind === EventKind.request && stage === 'serving')
+      return observationOf(this.world, actor)?.leader === null;
+    const isCut = from === heir ? isEarly : from === leader && actor === heir;
+    if (isCut && cause >= this.heirCutAt) return true;
+    if (kind !== EventKind.message || stage === 'serving') return false;
+    if (from === leader) return cause >= (rounds[(links[actor]?.deafFrom ?? 0) + 1] ?? Infinity);
+    if (actor !== leader) return false;
+    if (this.bounds.isNewsToLeader(event)) return true;
+    if (cause < (rounds[(links[from]?.muteFrom ?? 0) + 1] ?? Infinity)) return false;
+    if (rounds.length > this.lateRound) return false;
+    return stage !== 'asking' || (this.repliesFollowRequest && !this.wasAsked);
+  }
+
+  private hasRival(): boolean {
+    return this.bounds.leaders > Number(this.leads(this.leader));
+  }
+
+  private leads(node: number): boolean {
+    return observationOf(this.world, node)?.leads === true;
+  }
+
+  /** The choice that starts this client's next operation, or -1 if it is busy. */
+  private invocationOf(client: number): number {
+    const isIt = (actor: number, event: PendingEvent | null) =>
+      actor === client && event?.kind === EventKind.invoke;
+    return this.find(ChoiceClass.client, isIt);
+  }
+
+  private find(
+    choiceClass: ChoiceClass,
+    isMeant: (actor: number, event: PendingEvent | null) => boolean,
+  ): number {
+    const { choices } = this;
+    for (let i = choices.startOf(choiceClass); i < (choices.ends[choiceClass] as number); i++) {
+      if (isMeant(choices.actor(i), choices.at(i))) return i;
+    }
+    return -1;
+  }
+}

@@ -1,0 +1,66 @@
+/** The portfolio gives runs to the strategies that still reach new states. */
+import { expect, test } from 'vitest';
+import { BLOCK, defaultPortfolio, explore, exploreBatch, merge } from '../../sim/search/index.ts';
+import { FIXED_RUNS, portfolioFor, strategyOf } from '../../sim/search/index.ts';
+import type { Search, SearchStrategy } from '../../sim/search/index.ts';
+import { raftSearch } from '../helpers/raft-search.ts';
+
+/** Three strategies of equal weight that perform no event. `dull` always ends in one state. */
+function fakeSearch(): { search: Search; names: string[] } {
+  const names: string[] = [];
+  let state = 0;
+  const fake = (name: string): { arm: SearchStrategy; weight: number } => ({
+    weight: 1,
+    arm: {
+      name,
+      source: '',
+      begin(context) {
+        const world = context.make('1');
+        return {
+          run(number) {
+            names[number] = name;
+            state = name === 'dull' ? -1 : number;
+            return { events: 0, violation: null, world, worldSeed: '1' };
+          },
+        };
+      },
+    },
+  });
+  const arms = [fake('dull'), fake('lively')];
+  const portfolio = { name: 'fake', arms, later: [fake('late')], blocks: [] };
+  return { search: { ...raftSearch(), portfolio, stateOf: () => state }, names };
+}
+
+test('the first runs follow from their seeds, and then a dull strategy keeps a ninth', () => {
+  const { search, names } = fakeSearch();
+  explore(search, { runs: BLOCK });
+  const first = names.splice(0, FIXED_RUNS);
+  expect(first).toEqual(first.map((_, i) => strategyOf(search.portfolio, search.seed, i).name));
+  const shareOf = (name: string) => names.filter((one) => one === name).length / names.length;
+  expect(shareOf('dull')).toBeCloseTo(1 / 9, 1);
+  expect(shareOf('late')).toBeCloseTo(4 / 9, 1);
+});
+
+test('a block makes the same runs whatever its worker did before', () => {
+  const [one, two] = [fakeSearch(), fakeSearch()];
+  const whole = exploreBatch(one.search, 0, 2 * BLOCK);
+  const second = exploreBatch(two.search, BLOCK, 2 * BLOCK);
+  expect(merge(exploreBatch(two.search, 0, BLOCK), second)).toEqual(whole);
+  expect(two.names).toEqual(one.names);
+});
+
+test('protocols get later strategies, within their fault model, and programs get none', () => {
+  const about = {
+    mayLie: true,
+    toleratesLies: true,
+    promisesProgress: true,
+    leansOnClocks: false,
+    assumesSynchrony: false,
+    writesTakeTime: false,
+  };
+  const laterFor = (more: object) =>
+    portfolioFor(defaultPortfolio, { ...about, ...more }).later?.map(({ arm }) => arm.name);
+  expect(laterFor({ mayServeStale: true })).toEqual(['restarts', 'takeover', 'phases-liveness']);
+  expect(laterFor({ faults: { pause: ['n1'] } })).toEqual(['restarts']);
+  expect(laterFor({ runsPrograms: true })).toBeUndefined();
+});

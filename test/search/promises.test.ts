@@ -1,0 +1,81 @@
+/** Promises that a restart or a change of leader breaks, and the invariants that see it. */
+import { expect, test } from 'vitest';
+import { World, type AnyProtocol } from '../../sim/engine/index.ts';
+import { searchOf } from '../../sim/pipeline/index.ts';
+import { subject } from '../../sim/run/index.ts';
+import { explore, only, worldOf } from '../../sim/search/index.ts';
+import type { Found, Search, SearchStrategy } from '../../sim/search/index.ts';
+import { restarts } from '../../sim/search/phases/index.ts';
+import { takeover } from '../../sim/search/strategies/takeover.ts';
+import { followSteps } from '../../sim/trace/index.ts';
+import { amount } from '../helpers/amount.ts';
+
+function searchIn(protocol: string, arm: SearchStrategy, more: object = {}): Search {
+  const nodes = protocol === 'pbft' ? 4 : 3;
+  const workload = { clients: 3, operations: 'register' } as const;
+  const scenario = subject({ protocol, cluster_config: { nodes }, workload, ...more });
+  return searchOf(scenario, { seed: '1', portfolio: only(arm) });
+}
+
+/** The violation that the steps of the first failing run lead to in a fresh world. */
+function replayed(search: Search, runs: number) {
+  const { found } = explore(search, { runs });
+  expect(found).not.toBeNull();
+  const world = worldOf(search, found as Found);
+  followSteps(world, (found as Found).steps);
+  return world.violation ?? world.finish();
+}
+
+test.each([
+  ['lease-not-reset-on-restart', 'lease'],
+  ['read-index-dup-context', 'read-index'],
+])('takeover finds the stale read of %s', (mutant, reads) => {
+  const search = searchIn('raft', takeover, { mutants: [mutant], options: { reads } });
+  expect(replayed(search, 200)?.invariant).toBe('history/linearizable');
+});
+
+test.each([
+  ['raft', 'lease'],
+  ['raft', 'read-index'],
+  ['multi-paxos', 'lease'],
+])('takeover gives correct %s with %s two leaders, and no stale read', (protocol, reads) => {
+  const runs = amount(60, 5000);
+  const { found, probes } = explore(searchIn(protocol, takeover, { options: { reads } }), { runs });
+  expect(found).toBeNull();
+  expect(probes.get('two-leaders')).toBeGreaterThan(runs / 2);
+});
+
+test('restarts find a vote that is forgotten', () => {
+  const search = searchIn('raft', restarts, { mutants: ['vote-not-persisted'] });
+  expect(replayed(search, 200)?.invariant).toBe('raft/election-safety');
+});
+
+/** Writes everything but these fields. */
+function forgetting(...fields: string[]) {
+  return ({ durable }: AnyProtocol) => ({
+    durable: durable.filter((field) => !fields.includes(field)),
+  });
+}
+
+function confirmingRetries(protocol: AnyProtocol): Partial<AnyProtocol> {
+  return {
+    onRequest(state, request, effects) {
+      protocol.onRequest(state, request, effects);
+      const isRetry = request.attempt > 1 && request.command.type === 'put';
+      if (isRetry) effects.respond(request, { type: 'ok', value: null });
+    },
+  };
+}
+
+test.each([
+  ['pbft', 'whose disk still has view 0', forgetting('view', 'isActive')],
+  ['unique-ids', 'two requests are answered', forgetting('lastMs', 'sequence', 'given')],
+  ['consistent-hashing', 'was confirmed by', confirmingRetries],
+])('%s is held to what it has told others', (name, message, change) => {
+  const search = searchIn(name, restarts);
+  const makeWorld: Search['makeWorld'] = (seed, strategy) => {
+    const { config, protocol } = search.makeWorld(seed, strategy);
+    return new World({ ...config, protocol: { ...protocol, ...change(protocol) } }, strategy);
+  };
+  expect(replayed({ ...search, makeWorld }, 200)?.message).toContain(message);
+});
