@@ -31,7 +31,7 @@ const benches: Readonly<Record<string, Bench>> = {
     run: async () => (await import('./mutants.ts')).mutantsBench(),
   },
   'held-out': {
-    what: 'how many mutants the default search finds that it was not tuned on',
+    what: 'how many known or fresh protocol bugs the default search finds',
     onRequest: true,
     run: async () => (await import('./held-out/index.ts')).heldOutBench(),
   },

@@ -45,6 +45,11 @@ test.each([
   expect(probes.get('two-leaders')).toBeGreaterThan(runs / 2);
 });
 
+test('no progress is demanded of a lone server that the search has kept from acting', () => {
+  const search = searchIn('raft', takeover, { cluster_config: { nodes: 1 } });
+  expect(explore(search, { runs: 10 }).found).toBeNull();
+});
+
 test('restarts find a vote that is forgotten', () => {
   const search = searchIn('raft', restarts, { mutants: ['vote-not-persisted'] });
   expect(replayed(search, 200)?.invariant).toBe('raft/election-safety');
