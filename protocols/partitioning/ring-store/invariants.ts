@@ -78,7 +78,8 @@ class AcknowledgedIsStored implements Monitor {
     const request = recorderOf(world)?.confirmedAt(world.eventIndex) ?? null;
     if (request === null) return null;
     const [first, second] = world.nodes.flatMap(({ index, durable }) => {
-      const write = (durable as Partial<StoreState> | null)?.writes?.get(request.client);
+      const disk: Partial<StoreState> | null = durable;
+      const write = disk?.writes?.get(request.client);
       return write?.sequence === request.sequence ? { index, ...write } : [];
     });
     // With two coordinators, the answer does not say which version it confirms.

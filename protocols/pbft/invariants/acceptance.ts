@@ -106,7 +106,8 @@ function unwrittenProblem({ world, node }: Change, { replica, view }: ViewChange
   if (sender === undefined || sender.index === node || world.isByzantine(sender.index)) return null;
   // Once it has stopped, a fault of its disk may be the cause.
   if (sender.incarnation > 0 || sender.state === null) return null;
-  const written = (sender.disk.content as Partial<PbftState> | null)?.view ?? 0;
+  const disk: Partial<PbftState> | null = sender.disk.content;
+  const written = disk?.view ?? 0;
   if (written >= view || (sender.state as PbftState).view < view) return null;
   return `a VIEW-CHANGE for view ${view} from ${replica}, whose disk still has view ${written}`;
 }
