@@ -48,20 +48,18 @@ test.each(outages.slice(0, amount(1, 5)))(
   },
 );
 
-const after = (cpuMs: number) => ({ cpuMs, events: 20, faults: 1 });
-
 test('a miss counts as the whole budget', () => {
-  const some = summarize([after(1000), null], 4);
-  expect(some).toEqual({ found: 1, seconds: 2.5, isLowerBound: true, events: 20, faults: 1 });
-  const most = summarize([after(1000), after(2000), null], 4);
+  const some = summarize([1, null], 4);
+  expect(some).toEqual({ found: 1, seconds: 2.5, isLowerBound: true });
+  const most = summarize([1, 2, null], 4);
   expect(most).toMatchObject({ seconds: 2, isLowerBound: false });
 });
 
 test('the hardest quarter is the one on which the baseline is slowest', () => {
   const all = [100, 8000, 2000, 300, 400].map((cpuMs, i) => ({
     pair: pairs[i] as Pair,
-    search: summarize([after(1000)], 10),
-    uniform: summarize([after(cpuMs)], 10),
+    search: summarize([1], 10),
+    uniform: summarize([cpuMs / 1000], 10),
   }));
   const { names, factor } = speedupOnHardest(all);
   expect(names).toEqual([pairs[1]?.name, pairs[2]?.name]);

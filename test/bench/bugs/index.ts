@@ -1,16 +1,19 @@
 /**
  * How soon `simulate` finds realistic bugs, beside runs of one shape and a real stress test.
  *
- * Environment: BUGS=outbox,brpop selects pairs; BUGS_SEEDS (10); BUGS_SECONDS per search (4, the
- * default of `simulate`); BUGS_FIXED_SECONDS per fixed program (2); BUGS_STRESS_SECONDS (60; 0
- * skips the stress test); BUGS_PORT, the first of its 50 ports (21100); BUGS_AIM_RUNS (240).
+ * Environment: BUGS=outbox,brpop selects pairs, and BUGS=reported those from public reports;
+ * BUGS_SEEDS (10); BUGS_SECONDS of processor time per search (4, as `simulate` has by default);
+ * BUGS_FIXED_RUNS per fixed program (1000); BUGS_STRESS_SECONDS (60; 0 skips the stress test);
+ * BUGS_PORT, the first of its 50 ports (21100); BUGS_AIM_RUNS (240).
  */
+import { usualSeedNear } from '../../../sim/search/index.ts';
 import { figure, type Row } from '../table.ts';
 import { aimGoal } from './aim.ts';
-import { median, searchPair, speedupOnHardest, summarize } from './measure.ts';
-import type { Found, Measured, Summary } from './measure.ts';
+import { median, searchPair, secondsToBug, speedupOnHardest, summarize } from './measure.ts';
+import type { Measured, Summary } from './measure.ts';
 import type { Pair } from './pair.ts';
 import { pairs } from './pairs.ts';
+import { reported } from './reported/pairs.ts';
 import { stress, STRESSED } from './stress.ts';
 
 /** Consecutive seeds would share almost all of their runs. */
@@ -20,21 +23,20 @@ export async function bugsBench(): Promise<{ goals: Row[] }> {
   const chosen = choosePairs(process.env['BUGS']);
   const seeds = setting('BUGS_SEEDS', 10, 1);
   const seconds = setting('BUGS_SECONDS', 4, 1);
-  const fixedTime = `${setting('BUGS_FIXED_SECONDS', 2, 1)}s`;
+  const fixed = { seed: SEED_STEP, runs: setting('BUGS_FIXED_RUNS', 1000, 12), time: '1h' };
   const stressed = await stressAll(chosen, setting('BUGS_STRESS_SECONDS', 60, 0));
-  const cells = ({ found, isLowerBound, seconds, events, faults }: Summary) => [
+  const cells = ({ found, isLowerBound, seconds }: Summary) => [
     `${found}/${seeds}`,
     `${isLowerBound ? '>' : ''}${figure(seconds)}`,
-    ...[events, faults].map((count) => (found === 0 ? '-' : String(count))),
   ];
-  const columns = ['found', 'CPU s', 'events', 'faults'];
-  console.error(`${''.padEnd(26)}${'default search'.padEnd(32)}runs of one shape`);
+  const columns = ['found', 'CPU s'];
+  console.error(`${''.padEnd(26)}${'default search'.padEnd(16)}one shape`);
   printRow('bug', [...columns, ...columns, 'fixed', 'real s']);
   const all: Measured[] = [];
   const falseAlarms: string[] = [];
   for (const pair of chosen) {
     const measured = await measure(pair, seeds, seconds);
-    const { error } = await searchPair(pair, 'fixed', { seed: SEED_STEP, time: fixedTime });
+    const { error } = await searchPair(pair, 'fixed', fixed);
     all.push(measured);
     if (error !== null) falseAlarms.push(`${pair.name} (seed ${SEED_STEP}): ${error}`);
     printRow(pair.name, [
@@ -50,12 +52,12 @@ export async function bugsBench(): Promise<{ goals: Row[] }> {
 
 function choosePairs(list = ''): readonly Pair[] {
   if (list === '') return pairs;
+  if (list === 'reported') return reported;
+  const all = [...pairs, ...reported];
   return list.split(',').map((name) => {
-    const pair = pairs.find((one) => one.name === name);
+    const pair = all.find((one) => one.name === name);
     if (pair !== undefined) return pair;
-    throw new Error(
-      `BUGS: no pair "${name}"; there are ${pairs.map((one) => one.name).join(', ')}`,
-    );
+    throw new Error(`BUGS: no pair "${name}"; there are ${all.map((one) => one.name).join(', ')}`);
   });
 }
 
@@ -81,21 +83,16 @@ async function stressAll(chosen: readonly Pair[], limit: number): Promise<Map<st
 }
 
 async function measure(pair: Pair, seeds: number, seconds: number): Promise<Measured> {
-  const results = { search: [] as (Found | null)[], uniform: [] as (Found | null)[] };
+  const results = { search: [] as (number | null)[], uniform: [] as (number | null)[] };
   const sides = ['search', 'uniform'] as const;
   for (let k = 1; k <= seeds; k++) {
     // The order alternates, because the second search finds the code already warm.
     for (const side of k % 2 === 1 ? sides : sides.toReversed()) {
-      const options = { seed: k * SEED_STEP, time: `${seconds}s` };
-      const { found, error } = await searchPair(
-        pair,
-        'buggy',
-        side === 'search'
-          ? options
-          : { duration: pair.duration ?? ('stop' in pair.faults ? '20s' : '10s'), ...options },
-      );
-      if (found === null && error !== null) console.error(`${pair.name}, ${side}: ${error}`);
-      results[side].push(found);
+      // A test without a seed starts at such a one.
+      const seed = usualSeedNear(k * SEED_STEP);
+      const duration = pair.duration ?? ('stop' in pair.faults ? '20s' : '10s');
+      const options = side === 'search' ? { seed } : { seed, duration };
+      results[side].push(await secondsToBug(pair, seconds, options));
     }
   }
   return {

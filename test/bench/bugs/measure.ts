@@ -2,10 +2,12 @@
 import { mkdtempSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
-import { simulatePair, type Pair } from './pair.ts';
+import { fileURLToPath } from 'node:url';
+import { testPrograms } from '../../../sim/simulate/simulated.ts';
+import { simulatePair, testOf, type Pair } from './pair.ts';
 
 /** The figures that the error of `simulate` reports for a failure. */
-export interface Found {
+interface Found {
   readonly cpuMs: number;
   readonly events: number;
   readonly faults: number;
@@ -33,15 +35,41 @@ export async function searchPair(...search: Parameters<typeof simulatePair>): Pr
   }
 }
 
+/**
+ * The processor seconds until the bug is found, or null if `limit` of them do not suffice. A limit
+ * of real time would measure the load of the host. The failure is neither shrunk nor saved.
+ */
+export async function secondsToBug(
+  pair: Pair,
+  limit: number,
+  more: object,
+): Promise<number | null> {
+  const [start, stop, searched] = [process.cpuUsage(), new AbortController(), new Error()];
+  const spent = () => {
+    const { user, system } = process.cpuUsage(start);
+    return (user + system) / 1e6;
+  };
+  let seconds: number | null = null;
+  const test = { ...testOf(pair, 'buggy'), ...more, runs: 1e6, time: '1h', signal: stop.signal };
+  await testPrograms(test, fileURLToPath(import.meta.url), {
+    warn: console.warn,
+    onRun: () => spent() > limit && stop.abort(),
+    onSearched(_covered, hasFailed) {
+      if (hasFailed && spent() <= limit) seconds = spent();
+      throw searched;
+    },
+  }).catch((error: unknown) => {
+    if (error !== searched) throw error;
+  });
+  return seconds;
+}
+
 export interface Summary {
   readonly found: number;
   /** Median processor seconds, where a miss counts as the whole budget. */
   readonly seconds: number;
   /** At least half of the searches missed, so the true median is higher. */
   readonly isLowerBound: boolean;
-  /** Medians of the shrunk runs; NaN if there is none. */
-  readonly events: number;
-  readonly faults: number;
 }
 
 export interface Measured {
@@ -56,14 +84,12 @@ export function median(values: readonly number[]): number {
   return ((sorted[Math.floor(middle)] ?? NaN) + (sorted[Math.ceil(middle)] ?? NaN)) / 2;
 }
 
-export function summarize(results: readonly (Found | null)[], budgetSeconds: number): Summary {
+export function summarize(results: readonly (number | null)[], budgetSeconds: number): Summary {
   const finds = results.filter((found) => found !== null);
   return {
     found: finds.length,
-    seconds: median(results.map((found) => (found === null ? budgetSeconds : found.cpuMs / 1000))),
+    seconds: median(results.map((found) => found ?? budgetSeconds)),
     isLowerBound: finds.length <= results.length / 2,
-    events: median(finds.map(({ events }) => events)),
-    faults: median(finds.map(({ faults }) => faults)),
   };
 }
 

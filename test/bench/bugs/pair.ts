@@ -19,6 +19,7 @@ export interface Pair<Name extends string = string> {
   readonly faults: Readonly<Partial<Record<FaultName, true | readonly NoInfer<Name>[]>>>;
   readonly always?: Rules<Name>;
   readonly eventually?: Rules<Name>;
+  readonly finally?: NonNullable<SimulateOptions['finally']>;
   readonly duration?: string;
 }
 
@@ -37,13 +38,18 @@ export function pairsIn(folder: string) {
 
 /** Searches one half of a pair. Call `simulate` only here: paths are relative to its caller. */
 export function simulatePair(pair: Pair, version: Version, more: Partial<SimulateOptions>) {
+  return simulate({ ...testOf(pair, version), ...more });
+}
+
+/** Its paths are relative to this folder. */
+export function testOf(pair: Pair, version: Version) {
   const { name: _name, cause: _cause, programs, ...options } = pair;
   const env = { FIXED: version === 'fixed' ? '1' : '0' };
   const withEnv = Object.entries(programs).map(([name, one]) => [
     name,
     typeof one.run === 'string' ? { ...one, env } : one,
   ]);
-  return simulate({ ...options, programs: Object.fromEntries(withEnv), ...more });
+  return { ...options, programs: Object.fromEntries(withEnv) };
 }
 
 type Machines = readonly Readonly<Record<string, unknown>>[];
