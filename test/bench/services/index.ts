@@ -53,7 +53,7 @@ async function measure(folder: string, service: Measured): Promise<Row[]> {
     measured: runMs / plain.runMs,
     goal: { atMost: 3 },
     baseline: `${figure(runMs)} ms; plain Node ${figure(plain.runMs)} ms`,
-    limit: 'round trips to Postgres take a quarter to a third; the rest of the profile is flat',
+    limit: 'each run starts the service anew, and again after each crash',
   };
   console.error(tableOf([first, rate]));
   return [first, rate];

@@ -1,11 +1,10 @@
-/** The baseline: each run restarts the service in plain Node, on a new copy of its database. */
+/** The baseline: the same requests to the service in plain Node, at its start and once it is warm. */
 import { execFile, spawn } from 'node:child_process';
 import { once } from 'node:events';
 import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { setTimeout as sleep } from 'node:timers/promises';
 import { promisify } from 'node:util';
-import { Redis } from 'ioredis';
 import { Client } from 'pg';
 import { SMTPServer } from 'smtp-server';
 import { freePort } from '../../outside/free-port.ts';
@@ -42,33 +41,25 @@ export async function measurePlain(
   });
   mail.on('error', () => {}).listen(mailPort, '127.0.0.1');
   const url = (database: string) => `postgres://postgres@127.0.0.1:${postgres.port}/${database}`;
-  const admin = new Client(url('template1'));
-  // The first attempts to connect may come before Redis listens.
-  const cache = new Redis(redis.port, '127.0.0.1').on('error', () => {});
   const env = {
     PORT: String(await freePort()),
     REDIS_URL: `redis://127.0.0.1:${redis.port}`,
     SMTP_URL: `smtp://127.0.0.1:${mailPort}`,
-    DATABASE_URL: url('run'),
-  };
-  const run = async () => {
-    await admin.query('create database run template postgres');
-    await runOnce(folder, service, env, requests);
-    await admin.query('drop database run with (force)');
-    await cache.flushall();
+    DATABASE_URL: url('postgres'),
   };
   try {
-    await admin.connect();
     const began = treeCpuMs();
     await migrate(folder, service, url('postgres'));
-    await run();
-    const firstMs = treeCpuMs() - began;
-    for (let i = 0; i < RUNS; i++) await run();
-    return { firstMs, runMs: (treeCpuMs() - began - firstMs) / RUNS };
+    return await withService(folder, service, env, async (send) => {
+      await send(requests);
+      const firstMs = treeCpuMs() - began;
+      await send(RUNS * requests);
+      const warm = treeCpuMs();
+      await send(RUNS * requests);
+      return { firstMs, runMs: (treeCpuMs() - warm) / RUNS };
+    });
   } finally {
-    cache.disconnect();
     mail.close();
-    await admin.end();
     await Promise.all([postgres.stop(), redis.stop()]);
   }
 }
@@ -86,17 +77,17 @@ async function migrate(folder: string, service: Measured, url: string): Promise<
   await client.end();
 }
 
-async function runOnce(
+async function withService<Result>(
   folder: string,
   service: Measured,
   env: Env,
-  requests: number,
-): Promise<void> {
+  use: (send: (requests: number) => Promise<unknown>) => Promise<Result>,
+): Promise<Result> {
   const { main, path } = services[service];
   const child = spawn(process.execPath, [main], { cwd: folder, env, stdio: 'ignore' });
   const exited = once(child, 'exit');
   const origin = `http://127.0.0.1:${env['PORT']}`;
-  const client = async () => {
+  const client = async (requests: number) => {
     for (let i = 0; i < requests / CLIENTS; i++) {
       const response = await fetch(origin + path, { method: 'POST', body });
       const text = await response.text();
@@ -108,7 +99,9 @@ async function runOnce(
       if (child.exitCode !== null) throw new Error(`${service} exited with ${child.exitCode}`);
       await sleep(500);
     }
-    await Promise.all(Array.from({ length: CLIENTS }, client));
+    return await use((requests) =>
+      Promise.all(Array.from({ length: CLIENTS }, () => client(requests))),
+    );
   } finally {
     child.kill('SIGKILL');
     await exited;
