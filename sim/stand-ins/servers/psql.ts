@@ -23,7 +23,7 @@ export const quotedText = (text: string): string =>
   `${text.includes('\\') ? ' E' : ''}'${text.replaceAll(/['\\]/g, '$&$&')}'`;
 
 /** They only change what psql prints. */
-const COSMETIC = /^(?:q?echo|warn|(?:un)?restrict|timing|pset|conninfo|[atx]|[dl]\w*\+?)$/;
+const COSMETIC = /^(?:q?echo|warn|(?:un)?restrict|timing|pset|conninfo|[atx]|(?:d\w*|l|list)\+?)$/;
 /** Quoted text and casts, which psql leaves alone, or a variable. */
 const VARIABLE =
   /\be'(?:[^'\\]|\\[^])*'|'[^']*'|"[^"]*"|(\$(?:[a-z_]\w*)?\$)[^]*?\1|::+|:(['"]?)(\w+)\2/gi;
