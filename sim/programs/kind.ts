@@ -8,6 +8,7 @@ import {
   type Scenario,
 } from '../scenario/index.ts';
 import { isWrite } from './network/writes.ts';
+import { finishedEarly } from './phases/startup.ts';
 import { programOn, programStates, type ProgramState } from './protocol.ts';
 
 /** `engines`: what runs behind the Postgres stand-ins, such as `Postgres 15.18`. */
@@ -40,6 +41,7 @@ export function programsKind(
       ...engines.map((engine) => [`engine ${engine}`, 1] as const),
       ...(scenario.client === undefined ? [] : programStates(world).flatMap(clientCounts)),
       ...unansweredCounts(world),
+      ...finishedEarly(world).map((name): Count => [`early ${name}`, 1]),
       ...[...missed(world, scenario)].map(([name, port]): Count => [`late ${name} ${port}`, 1]),
       ...operationCounts(world, scenario),
     ],

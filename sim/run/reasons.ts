@@ -80,6 +80,8 @@ export const MESSAGES = {
     '{problem}'],
   'malformed-reply': ['some replies were malformed, so their requests count as indefinite:',
     '{reply}'],
+  'exited-before-faults': ['{programs} had exited before the faults began, so none hit that work;',
+    "keep such a program running with a timer, or give it ready: 'exit' if it only prepares"],
   'note-never-made': ["finally reads noted('{name}'), but no client notes it;",
     'check the spelling'],
   'raft-no-server': ['no run tested {invariants}:',

@@ -10,7 +10,10 @@ export function warningsOf(scenario: Scenario, tally: Readonly<Tally>): Reason[]
   const names = neverObserved(tally).filter((name) => `coded ${name}` in tally);
   const [problem] = Object.keys(countsOf(tally, 'unfit'));
   const [reply] = Object.keys(countsOf(tally, 'malformed'));
+  const programs = Object.keys(countsOf(tally, 'early'));
+  const isEarly = programs.length > 0 && Object.keys(faultsIn(tally)).length > 0;
   return [
+    ...(isEarly ? [reason('exited-before-faults', { programs })] : []),
     ...(isFaultless(tally) ? [] : unusedFaultKinds(scenario, tally)),
     ...(names.length === 0 ? [] : [reason('value-only-in-code', { names })]),
     ...(problem === undefined ? [] : [reason('raft-other-shape', { problem })]),

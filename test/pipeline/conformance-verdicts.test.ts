@@ -110,6 +110,7 @@ const exempt = {
   'it is a warning: test/simulate/right-passes.test.ts': 'value-only-in-code raft-other-shape',
   'it needs a compiler: test/outside/linux.outside.ts': 'not-deterministic',
   'it is a warning: test/maelstrom/fidelity.test.ts': 'malformed-reply',
+  'it is a warning: test/simulate/outages.test.ts': 'exited-before-faults',
   'it takes many runs': 'fault-kinds-unused named-untested',
   'a search extends the run until it can decide': 'check-no-answer check-no-answer-after-fault',
   'a search adds what the scenario lacks': 'no-byzantine-fault',

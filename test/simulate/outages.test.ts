@@ -1,6 +1,6 @@
 /** Runs differ in shape without blaming a correct program, and a search goes on after a failure. */
 import { writeFileSync } from 'node:fs';
-import { expect, test } from 'vitest';
+import { expect, test, vi } from 'vitest';
 import { simulate } from '../../sim/index.ts';
 import type { Programs } from '../../sim/programs/index.ts';
 import { resolveFaults } from '../../sim/scenario/index.ts';
@@ -23,7 +23,7 @@ const said = (options: object) =>
   );
 
 // See sim/search/shapes.ts.
-const [SHORT, ONE_KEY, OUTAGE, BURSTS] = [9, 10, 5, 6];
+const [SHORT, ONE_KEY, OUTAGE, BURSTS, REPEATS] = [9, 10, 5, 6, 8];
 
 const db = program('db', `net.createServer((one) => one.on('error', () => {})).listen(80)`);
 /** It gives up when the database has refused it for 20 s. */
@@ -60,6 +60,36 @@ test('a program that gives up loudly is not blamed, whether or not it is restart
   expect(await said({ ...outage, programs: { db, api: impatient } })).toBe('passes');
   const programs = { db, api: { ...impatient, restart: '1s' } };
   expect(await said({ ...outage, programs, checks: ['no-exit'] })).toBe('passes');
+});
+
+test('a program whose last attempt times out after the outage is not blamed', async () => {
+  const slow = givingUp('slow', `setTimeout(() => { throw new Error('no db'); }, 18_000)`);
+  // Some of these outages last 35 s.
+  const given = { ...outage, programs: { db, api: slow } };
+  for (let k = 0; k < 6; k++) expect(await said({ ...given, seed: OUTAGE + 6 * k })).toBe('passes');
+});
+
+test('a program that fails on the return of its server is blamed', async () => {
+  const how = `setInterval(() => net.connect(80, 'db', () => null.x).on('error', () => {}), 2000)`;
+  const programs = { db, api: givingUp('returning', how) };
+  expect(await said({ ...outage, programs })).toContain('TypeError');
+});
+
+test('random timelines repeat a fault too', async () => {
+  const api = givingUp('patient', 'open()');
+  const given = { programs: { db, api }, faults: { kill: ['db'] }, time: '100s' } as const;
+  const { covered } = await simulate({ ...given, strategy: 'timelines', seed: REPEATS, runs: 1 });
+  expect(covered.faults['kill']).toBe(40);
+});
+
+test('a pass warns of a program that has done its work before the faults begin', async () => {
+  const warn = vi.spyOn(console, 'warn').mockImplementation(() => {});
+  const batch = program('batch', 'setTimeout(() => process.exit(), 3000)');
+  const given = { faults: ['kill'], quiet: '1s', strategy: 'timelines', seed: 1, runs: 1 };
+  await said({ ...given, programs: { db, batch: { ...batch, ready: 'exit' } } });
+  await said({ ...given, programs: { db, batch } });
+  expect(warn.mock.calls).toEqual([[expect.stringContaining('batch had exited before')]]);
+  warn.mockRestore();
 });
 
 test('a rule that holds only for a run of the usual length is not blamed in another', async () => {

@@ -11,6 +11,11 @@ export const STARTUP_LIMITS = { untilUs: 180_000_000, events: 200_000 };
 
 const stateAt = ({ nodes }: World, i: number) => nodes[i]?.state as ProgramState | undefined;
 
+const finished = new WeakMap<World, readonly string[]>();
+
+/** The programs that may be the test's load, and had exited before its faults began. */
+export const finishedEarly = (world: World): readonly string[] => finished.get(world) ?? [];
+
 export class Startup {
   private readonly specs: readonly NodeSpec[];
   /** The programs that never listen: they are ready as soon as they run. */
@@ -37,7 +42,18 @@ export class Startup {
       if (ready === 'client' && isReady && quietUs !== undefined)
         arm(world, index, 'quiet', lastsUs);
     }
+    if (isReady) finished.set(world, this.exitedLoad(world));
     return isReady;
+  }
+
+  /** Beside clients, or if another waits for it, a program that exits only prepares the run. */
+  private exitedLoad(world: World): string[] {
+    const prepares = (name: string) =>
+      this.specs.some(({ role }) => role?.ready === 'client' || role?.after.includes(name));
+    const exited = this.specs.filter(
+      ({ role }, i) => role?.ready === 'listens' && stateAt(world, i)?.ended?.code === 0,
+    );
+    return exited.map(({ program }) => program).filter((name) => !prepares(name));
   }
 
   /** Runs the world until all are ready, or until a violation. */

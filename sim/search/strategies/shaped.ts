@@ -8,9 +8,10 @@ import type { Draw, FaultModel, FaultName, TimedFault } from '../../faults/index
 import type { Played, RunTimeline, Watch } from '../search-strategy.ts';
 import { SHORT_US, shapeOf } from '../shapes.ts';
 import type { Setting } from './setting.ts';
+import { Traffic } from './traffic.ts';
 
 /** One run. Every call plays it anew, with the same result. */
-type Play = (watch?: Watch) => Generator<void, Played, void>;
+export type Play = (watch?: Watch) => Generator<void, Played, void>;
 
 export interface Player {
   readonly worldSeed: string;
@@ -35,6 +36,10 @@ const LASTING: readonly FaultName[] = [
   'disk',
   'stall',
 ];
+/** A server that these hit answers nobody. */
+const SILENCING: readonly FaultName[] = ['crash', 'kill', 'stop', 'partition', 'pause'];
+/** These end a server's connections, however short they are. */
+const RESETTING: readonly FaultName[] = ['crash', 'kill', 'stop', 'break'];
 const EXITS = ['programs/no-uncaught-error', 'service/no-exit'];
 /** These can strike only once, or leave nothing for a later one to add to. */
 const UNREPEATED: readonly FaultName[] = ['destroy', 'wipe', 'upgrade', 'clock', 'clock-drift'];
@@ -49,27 +54,40 @@ const LINUX_WEIGHT = 20;
 /** Sparse calls of clients make the time after the usual duration this much cheaper. */
 const SPARSE_GAIN = 4;
 
-export function* playShaped(player: Player, usual: Setting, watch?: Watch): ReturnType<Play> {
+/** A run that has been played, and how to repeat it. */
+type Attempt = Generator<void, Played & { readonly play: Play }, void>;
+
+/** The usual run that a long one follows. */
+interface Prelude {
+  readonly world: World;
+  readonly traffic: Traffic;
+}
+
+/** Returns the run that decides, with the events of all that were played. */
+export function* playShaped(player: Player, usual: Setting, watch?: Watch): Attempt {
   const { isShort, aimsAtWrites, sequel } = shapeOf(player.worldSeed);
   const { model, variesShape, isWrite } = usual;
   const mayStall = (model.stall ?? model.delay) !== undefined;
   const aims = aimsAtWrites === true && isWrite !== undefined && (variesShape || mayStall);
   const setting = aims ? { ...usual, model: withStalls(model), aimsAtWrites } : usual;
   const isUsual = !variesShape || Object.keys(model).length === 0 || !(isShort ?? sequel);
-  if (isUsual) return yield* player.own(setting)(watch);
-
   let events = 0;
-  const attempt = function* (play: Play) {
-    const played = yield* play();
+  const attempt = function* (play: Play, watching?: Watch): Attempt {
+    const played = yield* play(watching);
     events += played.events;
     return { play, ...played };
   };
-  let last = yield* attempt(player.own(isShort ? { ...setting, durationUs: SHORT_US } : setting));
-  if (isShort && last.violation !== null) {
+  if (isUsual) return yield* attempt(player.own(setting), watch);
+
+  const traffic = new Traffic();
+  let last = yield* isShort
+    ? attempt(player.own({ ...setting, durationUs: SHORT_US }))
+    : attempt(player.own(setting), (world) => traffic.watch(world, setting));
+  if (isShort && (last.violation !== null || awaitsRule(last.world))) {
     const { faults = [] } = last.timeline ?? {};
     last = yield* attempt(player.fixed({ faults, durationUs: usual.durationUs }));
   } else if (sequel !== undefined && last.violation === null) {
-    const play = (sequel === 'outage' ? outage : repeats)(player, usual, last.world);
+    const play = (sequel === 'outage' ? outage : repeats)(player, usual, { ...last, traffic });
     try {
       if (play !== null) last = (yield* confirmed(player, play, attempt)) ?? last;
     } catch (error) {
@@ -77,9 +95,12 @@ export function* playShaped(player: Player, usual: Setting, watch?: Watch): Retu
       if (!(error instanceof NotSimulatedError || error instanceof ModuleError)) throw error;
     }
   }
-  const { play, ...played } = last;
-  return watch === undefined ? { ...played, events } : yield* play(watch);
+  return watch === undefined ? { ...last, events } : yield* attempt(last.play, watch);
 }
+
+/** Whether a run has ended too soon after its faults to judge a rule that does not hold. */
+const awaitsRule = ({ unjudged }: World) => unjudged.some(isEventually);
+const isEventually = (id: string) => id.startsWith('eventually/');
 
 /** A stall is a delay of one connection. */
 function withStalls(model: FaultModel): FaultModel {
@@ -98,7 +119,15 @@ function* confirmed<Result extends Played>(
   const long = yield* attempt(play);
   if (long.violation === null || long.timeline === undefined) return long;
   const { timeline } = long;
-  if (shapeOf(player.worldSeed).sequel === 'outage' && givesUp(long, timeline)) return null;
+  // No program has to wait for minutes, and the test need not name the supervisor that restarts it.
+  if (shapeOf(player.worldSeed).sequel === 'outage' && hasExited(long)) {
+    if (long.world.faultsPending > 0 || timeline.faults[0]?.fault.kind === 'pause') return null;
+    // The last attempt may time out after the outage. Then it does so as well if that goes on.
+    const durationUs = long.violation.at - long.world.readyAt + SECOND;
+    const faults = timeline.faults.map((one) => (one.forUs ? { ...one, forUs: durationUs } : one));
+    const endless = yield* attempt(player.fixed({ faults, durationUs }));
+    if (hasExited(endless) && endless.world.faultsPending > 0) return null;
+  }
   if (long.violation.at - long.world.readyAt >= timeline.durationUs) {
     // A backoff without a cap waits about as long again as the outage has lasted.
     const durationUs = 2 * timeline.durationUs + 60 * SECOND;
@@ -109,48 +138,67 @@ function* confirmed<Result extends Played>(
   return calm.violation === null ? long : null;
 }
 
+const hasExited = ({ violation }: Played) => EXITS.includes(violation?.invariant ?? '');
+
 /**
- * Whether a program exits in an outage, or after it was paused for that long. No program has to
- * wait for minutes, and the test need not name the supervisor that would restart it.
+ * Three long runs in four hit only servers. Their callers stay up, and so keep what a restart would
+ * reset: counts of retries, leaked connections, cached errors.
  */
-function givesUp({ violation, world }: Played, { faults }: RunTimeline): boolean {
-  if (!EXITS.includes(violation?.invariant ?? '')) return false;
-  return world.faultsPending > 0 || faults[0]?.fault.kind === 'pause';
+function victimsOf(
+  { draw }: Player,
+  { model }: Setting,
+  traffic: Traffic,
+  kinds: readonly FaultName[],
+  forServers: readonly FaultName[],
+) {
+  const aimed = forServers.filter((kind) => traffic.serversAmong(model[kind]).length > 0);
+  const areServers = aimed.length > 0 && draw(4) > 0;
+  const kind = pick(draw, areServers ? aimed : kinds);
+  const victims = areServers ? traffic.serversAmong(model[kind]) : (model[kind] ?? []);
+  return { kind, victims, areServers };
 }
 
-/** One fault that lasts for up to minutes. */
-function outage(player: Player, setting: Setting, usual: World): Play | null {
+/** One fault that lasts for up to minutes. Most begin at a write. */
+function outage(player: Player, setting: Setting, { world: usual, traffic }: Prelude): Play | null {
   const { draw } = player;
   const { model, nodes } = setting;
   const kinds = LASTING.filter((kind) => model[kind] !== undefined);
   if (kinds.length === 0) return null;
   // The checks of services give their verdict only 90 s after the last fault.
   const isService = usual.watchers.some(({ id }) => id.startsWith('service/'));
-  const calmUs = (isService ? 95 : setting.needsEnd ? 30 : 10) * SECOND;
-  const atUs = 1000 * (1 + draw(3000));
-  const wanted = pick(draw, OUTAGES_US);
-  const costOf = (us: number) => costIn(usual, atUs + us + calmUs, setting, true);
-  const forUs = OUTAGES_US.findLast((us) => us <= wanted && costOf(us).fits);
-  if (forUs === undefined || draw(100) >= costOf(forUs).percent) return null;
-  const kind = pick(draw, kinds);
+  // `finally` waits by itself.
+  const waitsForRule = usual.watchers.some(({ id }) => isEventually(id));
+  const calmUs = (isService ? 95 : waitsForRule ? 30 : 10) * SECOND;
+  const anyUs = 1000 * (1 + draw(3000));
+  const [wanted, luck] = [pick(draw, OUTAGES_US), draw(100)];
+  const forUs = OUTAGES_US.findLast(
+    (us) => us <= wanted && luck < percentOf(usual, anyUs + us + calmUs, setting, true),
+  );
+  if (forUs === undefined) return null;
+  const { kind, victims, areServers } = victimsOf(player, setting, traffic, kinds, SILENCING);
   const targets = model[kind] ?? [];
-  const node = pick(draw, targets);
-  const hit = hitsOneNode(kind) || draw(2) === 0 ? [node] : replicasOf(node, targets);
-  const draft = { kind, who: draw(0x10_0000), atUs, forUs };
+  const node = pick(draw, victims);
+  const group = areServers ? victims : hitsOneNode(kind) ? [node] : replicasOf(node, targets);
+  const hit = draw(2) === 0 ? [node] : group;
+  const writes = traffic.writes.filter(({ between }) => between.includes(node));
+  const isAimed = writes.length > 0 && draw(4) > 0;
+  const atUs = isAimed ? Math.max(1, pick(draw, writes).atUs + pick(draw, [-1, 1])) : anyUs;
+  // The first variant of a partition cuts a node off from all others.
+  const who = areServers && kind === 'partition' ? 0 : draw(0x10_0000);
+  const draft = { kind, who, atUs, forUs };
   const faults: TimedFault[] = entriesAt(draft, hit, targets, nodes);
-  return player.fixed({ faults, durationUs: atUs + forUs + calmUs });
+  return player.fixed({ faults, durationUs: 1000 * Math.ceil(atUs / 1000) + forUs + calmUs });
 }
 
 /** The same fault at the same node, many times over. */
-function repeats(player: Player, setting: Setting, usual: World): Play | null {
+function repeats(player: Player, setting: Setting, { world, traffic }: Prelude): Play | null {
   const { draw } = player;
   const kinds = (Object.keys(setting.model) as FaultName[]).filter(
     (one) => !UNREPEATED.includes(one),
   );
-  const { fits, percent } = costIn(usual, REPEATS_US, setting, false);
-  if (kinds.length === 0 || !fits || draw(100) >= percent) return null;
-  const kind = pick(draw, kinds);
-  const model = { [kind]: [pick(draw, setting.model[kind] ?? [])] };
+  if (kinds.length === 0 || draw(100) >= percentOf(world, REPEATS_US, setting, false)) return null;
+  const { kind, victims } = victimsOf(player, setting, traffic, kinds, RESETTING);
+  const model = { [kind]: [pick(draw, victims)] };
   return player.own({
     ...setting,
     model,
@@ -160,15 +208,14 @@ function repeats(player: Player, setting: Setting, usual: World): Play | null {
   });
 }
 
-/** Estimates a longer run from the usual one: whether it may be played, and how often. */
-function costIn(usual: World, us: number, { maxEvents }: Setting, isSparse: boolean) {
+/** How often a longer run may be played. Its cost is estimated from the usual one. */
+function percentOf(usual: World, us: number, setting: Setting, isSparse: boolean): number {
   const { nodes, protocol, config, counters, now } = usual;
   const hasLinux = nodes.some(({ state }) => state !== null && protocol.hostFacts?.(state));
   const gain = isSparse && config.quietUs !== undefined && !hasLinux ? SPARSE_GAIN : 1;
   const events = (counters.events * us) / Math.max(now, SECOND) / gain;
   const weighted = events * (hasLinux ? LINUX_WEIGHT : 1);
-  return {
-    fits: weighted <= MOST_EVENTS && 4 * events <= maxEvents,
-    percent: weighted <= CHEAP_EVENTS ? 100 : (100 * SEQUEL_RUNS * gain * now) / us,
-  };
+  if (weighted > MOST_EVENTS || 4 * events > setting.maxEvents) return 0;
+  if (weighted <= CHEAP_EVENTS) return 100;
+  return (100 * SEQUEL_RUNS * gain * Math.max(now, setting.durationUs)) / us;
 }

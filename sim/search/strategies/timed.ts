@@ -27,7 +27,7 @@ import {
 import { isLeaderless } from '../bounds.ts';
 import { Rng } from '../rng.ts';
 import type { Setting } from './setting.ts';
-import { playShaped, type Player } from './shaped.ts';
+import { playShaped, type Play, type Player } from './shaped.ts';
 
 export interface TimedRun {
   readonly context: SearchContext;
@@ -51,6 +51,8 @@ export function timedStrategy(
   source: string,
   play: (run: TimedRun) => Generator<void, Played, void>,
 ): SearchStrategy {
+  /** A failure is played again to record it, which needs none of the runs that confirmed it. */
+  const lastFailures = new WeakMap<SearchContext, { number: number; play: Play }>();
   return {
     name,
     source,
@@ -60,7 +62,9 @@ export function timedStrategy(
         const rng = new Rng(seed);
         return (bound) => rng.below(bound);
       };
-      const inSlices = (number: number, watching?: Watch) => {
+      const inSlices = function* (number: number, watching?: Watch): ReturnType<Play> {
+        const known = lastFailures.get(context);
+        if (watching && known?.number === number) return yield* known.play(watching);
         const [seed, worldSeed] = [context.seedOf(number), context.timedSeedOf(number)];
         const playing = (how: typeof play, setting: Setting, given: readonly TimedFault[] = []) =>
           function* (watch?: Watch) {
@@ -91,7 +95,9 @@ export function timedStrategy(
               faults,
             ),
         };
-        return playShaped(player, usual, watching);
+        const { play: again, ...played } = yield* playShaped(player, usual, watching);
+        if (played.violation !== null) lastFailures.set(context, { number, play: again });
+        return played;
       };
       return { inSlices, run: (number, watch) => drain(inSlices(number, watch)) };
     },

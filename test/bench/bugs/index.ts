@@ -84,13 +84,14 @@ async function stressAll(chosen: readonly Pair[], limit: number): Promise<Map<st
 
 async function measure(pair: Pair, seeds: number, seconds: number): Promise<Measured> {
   const results = { search: [] as (number | null)[], uniform: [] as (number | null)[] };
-  const sides = ['search', 'uniform'] as const;
+  // A pair that names its duration has one shape anyway.
+  const sides = (['search', 'uniform'] as const).slice(0, pair.duration ? 1 : 2);
   for (let k = 1; k <= seeds; k++) {
     // The order alternates, because the second search finds the code already warm.
     for (const side of k % 2 === 1 ? sides : sides.toReversed()) {
       // A test without a seed starts at such a one.
       const seed = usualSeedNear(k * SEED_STEP);
-      const duration = pair.duration ?? ('stop' in pair.faults ? '20s' : '10s');
+      const duration = 'stop' in pair.faults ? '20s' : '10s';
       const options = side === 'search' ? { seed } : { seed, duration };
       results[side].push(await secondsToBug(pair, seconds, options));
     }
@@ -98,7 +99,7 @@ async function measure(pair: Pair, seeds: number, seconds: number): Promise<Meas
   return {
     pair,
     search: summarize(results.search, seconds),
-    uniform: summarize(results.uniform, seconds),
+    uniform: summarize(pair.duration ? results.search : results.uniform, seconds),
   };
 }
 

@@ -50,7 +50,7 @@ export async function secondsToBug(
     return (user + system) / 1e6;
   };
   let seconds: number | null = null;
-  const test = { ...testOf(pair, 'buggy'), ...more, runs: 1e6, time: '1h', signal: stop.signal };
+  const test = { ...testOf(pair, 'buggy'), ...more, time: '1h', signal: stop.signal };
   await testPrograms(test, fileURLToPath(import.meta.url), {
     warn: console.warn,
     onRun: () => spent() > limit && stop.abort(),

@@ -9,7 +9,7 @@ const ADD = `WITH job AS (INSERT INTO jobs DEFAULT VALUES RETURNING id)
 const finish = (id?: string) => pool.query('UPDATE jobs SET done = true WHERE id = $1', [id]);
 
 start({
-  producer: () => every(700, () => pool.query(ADD), 8),
+  producer: () => every(700, (round) => round <= 8 && pool.query(ADD)),
   worker() {
     let hasScanned = false;
     return retry(() =>

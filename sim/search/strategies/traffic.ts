@@ -1,0 +1,30 @@
+/** What a usual run shows about where and when a long run should strike. */
+import { EventKind } from '../../engine/index.ts';
+import type { AnyMessage, PendingEvent, World } from '../../engine/index.ts';
+import type { Setting } from './setting.ts';
+
+export class Traffic {
+  /** The nodes that have sent a request. */
+  private readonly callers = new Set<string>();
+  /** The writes before the first fault, which every run with this seed has at the same times. */
+  readonly writes: { readonly atUs: number; readonly between: readonly string[] }[] = [];
+
+  watch(world: World, { isWrite }: Setting): void {
+    let isUndisturbed = true;
+    const beforeEvent = ({ kind, at, from, actor, payload }: PendingEvent) => {
+      isUndisturbed &&= kind !== EventKind.fault;
+      const message = kind === EventKind.message ? (payload as AnyMessage) : null;
+      if (message?.stream?.up !== true) return;
+      const [caller = '', server = ''] = [world.nodeIds[from], world.nodeIds[actor]];
+      this.callers.add(caller);
+      if (isUndisturbed && !world.isStarting && isWrite?.(message) === true)
+        this.writes.push({ atUs: at - world.readyAt, between: [caller, server] });
+    };
+    world.observer = { beforeEvent, afterEvent() {} };
+  }
+
+  /** Those that only answer, as a database does. */
+  serversAmong(nodes: readonly string[] = []): string[] {
+    return nodes.filter((node) => !this.callers.has(node));
+  }
+}
