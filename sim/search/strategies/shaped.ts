@@ -36,7 +36,7 @@ const LASTING: readonly FaultName[] = [
   'disk',
   'stall',
 ];
-/** A server that these hit answers nobody. */
+/** A server that these hit answers no caller. */
 const SILENCING: readonly FaultName[] = ['crash', 'kill', 'stop', 'partition', 'pause'];
 /** These end a server's connections, however short they are. */
 const RESETTING: readonly FaultName[] = ['crash', 'kill', 'stop', 'break'];

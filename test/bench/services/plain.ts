@@ -1,4 +1,4 @@
-/** The baseline: the same requests to the service in plain Node, at its start and once it is warm. */
+/** The baseline: the same requests to the service in plain Node, at its start and when warm. */
 import { execFile, spawn } from 'node:child_process';
 import { once } from 'node:events';
 import { readFileSync } from 'node:fs';
