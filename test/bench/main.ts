@@ -36,7 +36,7 @@ const benches: Readonly<Record<string, Bench>> = {
     run: async () => (await import('./held-out/index.ts')).heldOutBench(),
   },
   bugs: {
-    what: 'how soon `simulate` finds realistic bugs, beside random timelines and real kills',
+    what: 'how soon `simulate` finds realistic bugs, beside runs of one shape and real kills',
     onRequest: true,
     run: async () => (await import('./bugs/index.ts')).bugsBench(),
   },

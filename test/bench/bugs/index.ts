@@ -9,7 +9,7 @@
 import { usualSeedNear } from '../../../sim/search/index.ts';
 import { figure, type Row } from '../table.ts';
 import { aimGoal } from './aim.ts';
-import { median, searchPair, secondsToBug, speedupOnHardest, summarize } from './measure.ts';
+import { median, openBug, searchPair, speedupOnHardest, summarize } from './measure.ts';
 import type { Measured, Summary } from './measure.ts';
 import type { Pair } from './pair.ts';
 import { pairs } from './pairs.ts';
@@ -83,6 +83,7 @@ async function stressAll(chosen: readonly Pair[], limit: number): Promise<Map<st
 }
 
 async function measure(pair: Pair, seeds: number, seconds: number): Promise<Measured> {
+  const secondsToBug = await openBug(pair, seconds);
   const results = { search: [] as (number | null)[], uniform: [] as (number | null)[] };
   // A pair that names its duration has one shape anyway.
   const sides = (['search', 'uniform'] as const).slice(0, pair.duration ? 1 : 2);
@@ -91,9 +92,7 @@ async function measure(pair: Pair, seeds: number, seconds: number): Promise<Meas
     for (const side of k % 2 === 1 ? sides : sides.toReversed()) {
       // A test without a seed starts at such a one.
       const seed = usualSeedNear(k * SEED_STEP);
-      const duration = 'stop' in pair.faults ? '20s' : '10s';
-      const options = side === 'search' ? { seed } : { seed, duration };
-      results[side].push(await secondsToBug(pair, seconds, options));
+      results[side].push(await secondsToBug(seed, side === 'search'));
     }
   }
   return {

@@ -3,7 +3,8 @@ import { mkdtempSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { fileURLToPath } from 'node:url';
-import { testPrograms } from '../../../sim/simulate/simulated.ts';
+import { search as searchTarget } from '../../../sim/pipeline/search.ts';
+import { openPrograms } from '../../../sim/simulate/simulated.ts';
 import { simulatePair, testOf, type Pair } from './pair.ts';
 
 /** The figures that the error of `simulate` reports for a failure. */
@@ -36,32 +37,25 @@ export async function searchPair(...search: Parameters<typeof simulatePair>): Pr
 }
 
 /**
- * The processor seconds until the bug is found, or null if `limit` of them do not suffice. A limit
- * of real time would measure the load of the host. The failure is neither shrunk nor saved.
+ * Loads the wrong programs. The returned function gives the processor seconds until the bug is
+ * found, or null if `limit` of them do not suffice: real time would measure the load of the host.
  */
-export async function secondsToBug(
-  pair: Pair,
-  limit: number,
-  more: object,
-): Promise<number | null> {
-  const [start, stop, searched] = [process.cpuUsage(), new AbortController(), new Error()];
-  const spent = () => {
-    const { user, system } = process.cpuUsage(start);
-    return (user + system) / 1e6;
+export async function openBug(pair: Pair, limit: number) {
+  const opened = await openPrograms(testOf(pair, 'buggy'), fileURLToPath(import.meta.url));
+  opened.prepare('0');
+  return async (seed: number, variesShape: boolean): Promise<number | null> => {
+    const start = process.cpuUsage();
+    const spent = () => {
+      const { user, system } = process.cpuUsage(start);
+      return (user + system) / 1e6;
+    };
+    const subject = { ...opened, hasDefaultDuration: variesShape && pair.duration === undefined };
+    const { found } = await searchTarget(
+      { subject, seed: String(seed), strategy: 'portfolio', hasConsecutiveSeeds: true },
+      { runs: Number.MAX_SAFE_INTEGER, isOutOfTime: () => spent() > limit },
+    );
+    return found === null || spent() > limit ? null : spent();
   };
-  let seconds: number | null = null;
-  const test = { ...testOf(pair, 'buggy'), ...more, time: '1h', signal: stop.signal };
-  await testPrograms(test, fileURLToPath(import.meta.url), {
-    warn: console.warn,
-    onRun: () => spent() > limit && stop.abort(),
-    onSearched(_covered, hasFailed) {
-      if (hasFailed && spent() <= limit) seconds = spent();
-      throw searched;
-    },
-  }).catch((error: unknown) => {
-    if (error !== searched) throw error;
-  });
-  return seconds;
 }
 
 export interface Summary {
