@@ -96,7 +96,7 @@ const benches: Readonly<Record<string, Bench>> = {
     run: async () => (await import('./postgres/index.ts')).postgresBench(),
   },
   services: {
-    what: 'first run and runs a minute of an Express and a NestJS service, beside plain Node',
+    what: 'first and later runs of an Express and a NestJS service, beside plain Node',
     onRequest: true,
     run: async () => (await import('./services/index.ts')).servicesBench(),
   },
