@@ -126,6 +126,7 @@ export function programOf(
   }
   context.found.variables.push(...found.variables);
   const policy = service.deploy?.restart_policy?.condition ?? service.restart ?? 'no';
+  const restarts = launch?.restarts === true || !/^(?:no|none|false|)$/.test(policy);
   const hosts = hostsOf(name, service, context);
   const published = (service.ports ?? []).map(({ target }) => Number(target));
   const ports = [...published, Number(env['PORT']), ...container.exposed];
@@ -136,7 +137,7 @@ export function programOf(
     outline: {
       run: usual,
       ...(count > 1 && { count }),
-      ...(known === undefined && !/^(?:no|none|false|)$/.test(policy) && { restart: RESTART }),
+      ...(known === undefined && restarts && { restart: RESTART }),
       ...(hosts.length > 0 && { hosts }),
       ...(ready !== undefined && { ready }),
     },

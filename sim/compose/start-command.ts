@@ -13,6 +13,7 @@ interface StartCommand {
   /** The command alone, as a `run`. */
   readonly plain: string;
   readonly stopSignal: string | undefined;
+  readonly restarts: boolean;
   /** What is skipped. */
   readonly notes: readonly string[];
 }
@@ -21,7 +22,11 @@ interface StartCommand {
 export function readStartCommand(command: string, folder: string): StartCommand {
   const found = new Findings();
   const start = { env: {}, cwd: resolve(folder) };
-  const { stopSignal } = readLaunch({ value: command, place: 'the command' }, start, found);
+  const { stopSignal, restarts = false } = readLaunch(
+    { value: command, place: 'the command' },
+    start,
+    found,
+  );
   const file = join(folder, '.env');
   const hasLoader = LOADER.test(readText(join(folder, 'package.json')) ?? '');
   const isLoaded = hasLoader || found.envFiles.has(resolve(file)) || !isFile(file);
@@ -34,5 +39,6 @@ export function readStartCommand(command: string, folder: string): StartCommand 
     line: isLoaded ? plain : `dotenv${flag} -- ${command}`,
     notes: [...found.notes],
     stopSignal,
+    restarts,
   };
 }

@@ -42,7 +42,9 @@ export { EXIT, OBSERVED, sourceOf, WORKER_ERROR, type Exit } from './real/names.
 export { withOffer } from './real/offer.ts';
 export { isDocument, STREAM_MS, type Request } from './requests.ts';
 export { watchReads, type Reads } from './served/reads.ts';
-export { findRoutes, type Route, type Served } from './served/routes.ts';
+export type { Route, Served } from './served/routers.ts';
+export { findRoutes } from './served/routes.ts';
+export { PROBED, type Sighting } from './real/names.ts';
 export { runtime } from './runtime.ts';
 export {
   alonePackages,

@@ -19,6 +19,8 @@ export {
   type Origin,
   findWaits,
   findRoutes,
+  PROBED,
+  type Sighting,
   type Route,
   type Served,
   watchReads,

@@ -73,7 +73,7 @@ function clientText(plan: Plan, write: Write): string {
   const uses = (name: string) => new RegExp(`(?<![\\w.])${name}\\(`).test(body);
   const { fileText, envFile } = READERS;
   const readers = uses('envFile') ? [...fileText, ...envFile] : uses('fileText') ? fileText : [];
-  const tools = ['http', 'once', 'pick', 'unique'].filter(uses).join(', ');
+  const tools = ['http', 'pick', 'unique'].filter(uses).join(', ');
   return `async client({ ${tools} }) {\n${indent([...readers, body].join('\n'))}\n}`;
 }
 
@@ -96,7 +96,7 @@ function loginText(account: Account, flows: readonly Flow[], headers: string[], 
   });
   const key = usedIn(steps).some(([name]) => name === 'key') ? ['const key = unique();'] : [];
   const body = [...key, ...lines, ...headers, 'return login;'].join('\n');
-  return `${isUsed ? 'const account = ' : ''}await once(async () => {\n${indent(body)}\n});`;
+  return `${isUsed ? 'const account = ' : ''}await api.logIn(async () => {\n${indent(body)}\n});`;
 }
 
 const COMMENTS = {

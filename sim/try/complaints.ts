@@ -10,13 +10,15 @@ export interface Complaint {
 const NAME = String.raw`[A-Za-z_][\w.[\]/]{0,60}`;
 const QUOTED = `["'\`](${NAME})["'\`]`;
 
-/** Each finds the field in a message: of Ajv, class-validator, Joi, Yup, an ORM or Postgres. */
+/** Each finds the field in a message: of Ajv, class-validator, Joi, Yup, an ORM or a database. */
 const MESSAGES = [
   String.raw`^(?:body|data|querystring)?(\S*) ?must have required property '(\w+)'`,
   String.raw`\bproperty (${NAME}) should not exist`,
   String.raw`\bnested property (${NAME}) must`,
   String.raw`\bViolation: \w+\.(\w+) cannot be null`,
-  String.raw`\bvalue in column "(\w+)"`,
+  String.raw`\b(?:value in|for) column ["'](\w+)["']`,
+  String.raw`\bfor column \S+\.\x60(\w+)\x60 at row`,
+  String.raw`\b(?:NOT NULL|CHECK) constraint failed: (?:\w+\.)?(\w+)`,
   String.raw`\b(?:Argument|Path|argument|[Kk]ey|[Ff]ield|[Pp]arameter|[Pp]roperty):? ${QUOTED}`,
   String.raw`${QUOTED} (?:is|must|should|cannot|can't|contains|length|with value|fails|does not)\b`,
   String.raw`(?:^|[:,] |\bin )(${NAME})(?: field)? (?:must|should|cannot(?! read)|can't)\b`,
@@ -48,7 +50,7 @@ function within(value: unknown, known: readonly (readonly string[])[], depth: nu
     if (json !== undefined) return inner(json);
     const text = value.slice(0, 5000).replaceAll(/&quot;|&#39;/g, '"');
     return text.split(/\n|<[^<>]*>|; |, (?=["'`]\w+["'`] \w+ |body\/)/).flatMap((line) => {
-      return /^(?:\s|&nbsp;)*at /.test(line) ? [] : inLine(line.trim().slice(0, 400), known);
+      return /^(?:\s|&nbsp;)*at /.test(line) ? [] : inLine(line.trim().slice(0, 1000), known);
     });
   }
   const fields = fieldsOf(value);
@@ -113,6 +115,12 @@ function keysOf(place: string): string[] {
 }
 
 function inLine(text: string, known: readonly (readonly string[])[]): Complaint[] {
+  // Mongoose joins its messages, and their words are often the author's own.
+  const [, joined] = /\w validation failed: ([\w.]+: .*)/.exec(text) ?? [];
+  if (joined !== undefined) {
+    const parts = joined.split(/, (?=[\w.]+: )/);
+    return parts.map((part) => ({ keys: keysOf(part.replace(/: .*/, '')), text: part }));
+  }
   for (const pattern of MESSAGES) {
     const places = [...text.matchAll(pattern)].map((match) => match.slice(1).join('.'));
     const found = places.filter((one) => !NO_FIELD.test(one));

@@ -12,13 +12,15 @@ export interface Explored extends Outcome {
 
 /** Words that name an action and no resource. */
 const VERBS = /^(?:create|new|add|all|list|get|update|edit|delete|remove)$/;
+/** The start of `addProduct` and `get-all-products`. */
+const LEADING_VERB = new RegExp(`${VERBS.source.slice(0, -1)}(?:All|[-_]all)?(?:[-_]|(?=[A-Z]))`);
 const RESERVED = `api key login account http once pick unique class function import export default
   case package public private static interface return switch new delete in for do if try let var
   const this super null true false void with while break catch continue debugger else enum extends
   finally throw typeof yield await eval arguments process instanceof implements protected`;
 
 const nounOf = (route: string) =>
-  singular(wordsOf(route).findLast((one) => !VERBS.test(one)) ?? '');
+  singular(wordsOf(route).findLast((one) => !VERBS.test(one)) ?? '').replace(LEADING_VERB, '');
 const collectionOf = (route: string) =>
   shapeOf(route)
     .split('/')
@@ -73,9 +75,13 @@ export class Explorer {
 
   private visit(source: Operation): void {
     const { visitor } = this;
-    const known = (field: string) => {
+    const known = (field: string, said = '') => {
       this.fields.set(source, `${this.fields.get(source) ?? ''} ${field}`);
-      return this.idsForField(field, source);
+      // In MongoDB, a field with the id of a category is just named `category`.
+      return this.idsForField(
+        /ObjectId/.test(said) ? field.replace(/(?:_id|Id)?$/, 'Id') : field,
+        source,
+      );
     };
     let first: Outcome | undefined;
     for (const { path, ids } of this.pathsOf(source)) {
@@ -138,16 +144,21 @@ export class Explorer {
   }
 
   /** References that may fit a parameter, the most likely first. */
-  private idsFor({ links = [] }: Operation, parameter: string, collection: string): string[] {
+  private idsFor(
+    { links = [], method }: Operation,
+    parameter: string,
+    collection: string,
+  ): string[] {
     const { providers } = this;
     const linked = links.flatMap(({ parameter: own, from, keys }) => {
       const provider = providers.find(({ source }) => nameOf(source) === from);
       return own === parameter && provider ? [reference(provider.step.name, 'body', ...keys)] : [];
     });
     const name = plainName(parameter);
-    const nouns = [name.replace(/(?:id|slug|uuid)$/, ''), plainName(nounOf(collection))].filter(
-      Boolean,
-    );
+    // The id in `/products/addReview/{id}` is that of a product.
+    const owner =
+      method === 'POST' ? collection.replace(/\/(?:add|create)[-_A-Z][^/]*$/, '') : collection;
+    const nouns = [name.replace(/(?:id|slug|uuid)$/, ''), plainName(nounOf(owner))].filter(Boolean);
     const closeness = ({ source, step, answer }: Explored) => {
       const isPost = step.method === 'POST';
       if (collectionOf(source.route) === collection) return isPost ? 5 : 2;

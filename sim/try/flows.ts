@@ -97,7 +97,8 @@ export function checkedFlows(
     .map(({ step }) => flowTo(step, steps, 'expectOnce'));
   const keeps = explored.flatMap(({ step: creation, answer, isAccepted }): Flow[] => {
     // Redis and memory are often meant to forget. 202 promises nothing yet.
-    const isInTable = answer.tables.some((table) => !BOOKKEEPING.test(table));
+    const tables = answer.writes.filter(({ table }) => !BOOKKEEPING.test(table));
+    const isInTable = tables.length > 0 && tables.every((one) => one.isDurable);
     const isDurable = isInTable && (answer.status === 200 || answer.status === 201);
     if (!isAccepted || creation.method !== 'POST' || !isDurable || !isSafe(creation)) return [];
     const read = explored.find(

@@ -69,7 +69,16 @@ const unsupportedIn = (value = '') => UNSUPPORTED.find(([pattern]) => pattern.te
 
 const isLocal = (host: string) => /^(?:localhost|127\.0\.0\.1|\[?::1\]?)$/.test(host);
 
-export function impliedBy(variables: Env): Implied {
+const DRIVERS: Readonly<Record<string, RegExp>> = {
+  mysql: /^(?:mysql2?|mariadb)$/,
+  mongodb: /^(?:mongodb|mongoose)$/,
+  postgres: /^(?:pg|pg-promise|postgres)$/,
+};
+
+/** `packages`: the service's dependencies. A sole driver says what kind `DB_HOST` is. */
+export function impliedBy(variables: Env, packages: readonly string[] = []): Implied {
+  const driven = KINDS.filter(({ name }) => packages.some((one) => DRIVERS[name]?.test(one)));
+  const sole = driven.length === 1 ? driven[0] : undefined;
   const standIns = new Map<string, readonly string[]>();
   const env: Record<string, string> = {};
   const notes: string[] = [];
@@ -80,7 +89,9 @@ export function impliedBy(variables: Env): Implied {
   };
   for (const [name, value] of Object.entries(variables)) {
     const unsupported = unsupportedIn(value);
-    if (unsupported !== undefined) notes.push(`${name}: ${unsupported} is not supported`);
+    // SQLite needs no server, and its drivers run on the real `node`.
+    if (unsupported !== undefined && unsupported !== 'SQLite')
+      notes.push(`${name}: ${unsupported} is not supported`);
     const url = URL.parse(value);
     const ofUrl = url === null ? undefined : KINDS.find((one) => one.isUrl(url, name));
     if (url !== null && ofUrl !== undefined) {
@@ -101,7 +112,8 @@ export function impliedBy(variables: Env): Implied {
       (word) => variables[beside(word)],
     );
     const byName = KINDS.find((one) => one.prefix.test(prefix));
-    const ofHost = byName && (hints.map(kindNamed).find(Boolean) ?? byName);
+    const byDriver = /^(?:DB|DATABASE|TYPEORM)$/.test(prefix) ? sole : undefined;
+    const ofHost = byName && (hints.map(kindNamed).find(Boolean) ?? byDriver ?? byName);
     const isOther = hints.some((hint) => unsupportedIn(hint));
     if (ofHost === undefined || value === '' || value.includes('://') || isOther) continue;
     const port = variables[beside('PORT')];
@@ -115,12 +127,17 @@ export function impliedBy(variables: Env): Implied {
         if (new RegExp(`^(?:${words})$`).test(one.slice(beside('').length))) env[one] = simulated;
     }
   }
+  // Its address is often in the code, because it needs no account and no tables.
+  if (sole?.name === 'mongodb' && !standIns.has(sole.name)) add(sole, '');
   return { standIns, env, notes };
 }
 
-function simulatedUrl({ name, scheme, port }: Kind, { pathname }: URL): string {
+function simulatedUrl({ name, scheme, port }: Kind, url: URL): string {
+  const { pathname, protocol, search } = url;
   if (name === 'postgres') return `postgres://postgres@postgres:${port}/postgres`;
   if (name === 'mysql') return `mysql://root@mysql:${port}/app`;
-  if (name === 'mongodb') return `mongodb://mongodb:${port}/app`;
+  // A replica set waits for a majority by default, which one server does by syncing its journal.
+  const isSynced = /\+srv|\b(?:w=majority|journal=true|replicaSet=)/.test(protocol + search);
+  if (name === 'mongodb') return `mongodb://mongodb:${port}/app${isSynced ? '?w=majority' : ''}`;
   return `${scheme}://${name}:${port}${/^\/\d+$/.test(pathname) ? pathname : ''}`;
 }

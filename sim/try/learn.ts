@@ -17,7 +17,7 @@ export interface Teacher {
   /** No other body would get another answer. */
   isFinal(answer: Answer): boolean;
   /** Values to try before any guess, such as the id of a resource that exists. */
-  known(name: string): readonly unknown[];
+  known(name: string, said?: string): readonly unknown[];
   /** Names under which a body may wrap its fields, as in `{ user: { … } }`. */
   readonly wrappers: readonly string[];
 }
@@ -153,7 +153,7 @@ class Draft {
   private advance({ keys, said, tried }: Field): boolean {
     const name = keys.findLast((key) => !/^\d+$/.test(key)) ?? '';
     const wrapper = this.isWrapper(keys) && !/string/.test(said) ? [{}] : [];
-    const known = this.teacher.known(name);
+    const known = this.teacher.known(name, said);
     const all = UNWANTED.test(said) ? [] : [...wrapper, ...known, ...valuesFor(name, said)];
     // An optional field is more likely wrong to send than wrong in its fourth value.
     const value = tried.size < 3 ? all.find((one) => !tried.has(JSON.stringify(one))) : undefined;

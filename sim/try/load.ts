@@ -26,6 +26,8 @@ export interface Load extends Plan {
   readonly reached: Reached;
   readonly unknownHosts: ReadonlySet<string>;
   readonly readyMs: number;
+  /** How long clients and faults must wait after that. A unique index may be missing before. */
+  readonly warmUpS: number;
   /** Whether the project has stand-ins, and nothing connects to any of them. */
   readonly isIsolated: boolean;
   /** A request has failed because a table does not exist. */
@@ -36,7 +38,14 @@ export interface Load extends Plan {
   readonly inconclusiveReason: Reason | null;
 }
 
-export const NO_TABLE = /(?:relation|table) \S+ (?:does not|doesn't) exist/i;
+export const NO_TABLE = /(?:relation|table) \S+ (?:does not|doesn't) exist|no such table/i;
+
+/** Many services listen while they still create their tables. */
+const WARM_UP_S = 2;
+
+const NO_SERVER = /ECONNREFUSED (?:127\.0\.0\.1|::1):\d+|Unknown database|Access denied for user/;
+/** The driver of MongoDB tries for 30 s. */
+const GIVES_UP_S = 35;
 
 /** The outcomes of all requests, by their source. */
 interface Visit {
@@ -59,6 +68,9 @@ export async function planLoad(
   const { app, origin } = target;
   const offer = offerOf(probe, target, asked, wishes);
   const visitor = new Visitor(probe, origin, asked.headers);
+  visitor.choices = offer.choices;
+  probe.wait(WARM_UP_S);
+  const warmUpS = probe.hasDefined ? WARM_UP_S : 0;
   const visit = visitAll(visitor, target, offer, asked);
   const { entry, health, urls, explored } = visit;
   const { account } = entry;
@@ -78,6 +90,13 @@ export async function planLoad(
   const works = [...urls, ...explored].some((one) => isDeep(one) && one.isAccepted);
   const [refusal] = probe.refusals;
   if (refusal !== undefined && !works) throw refusal;
+  if (!works && !probe.wait(GIVES_UP_S) && NO_SERVER.test(probe.lastExit)) {
+    const [why] = NO_SERVER.exec(probe.lastExit) ?? [];
+    throw new StartError(
+      `${app.name} exits by itself, because it lacks a server or its database (${why}): ` +
+        'name it in .env or in a Compose file',
+    );
+  }
   const fatal = [...entry.outcomes, ...explored].find(
     (one) => one.answer.exits === true && !plain.includes(one.step),
   );
@@ -113,6 +132,7 @@ export async function planLoad(
   const logins = [...new Set(account?.steps.map(({ operation }) => operation))];
   const notes = [
     ...(logins.length === 0 ? [] : [`each client logs in: ${logins.join(', ')}`]),
+    ...(warmUpS > 0 ? [`it listens before it has its tables, so runs wait ${warmUpS} s`] : []),
     ...offer.notes,
     ...failures.map((one) => `without faults, ${one}`),
     ...project.apps
@@ -156,6 +176,7 @@ export async function planLoad(
     readyMs: probe.readyMs,
     isIsolated: unused.length > 0 && unused.length === project.standIns.length,
     lacksTables,
+    warmUpS,
     ready: readyOf(target),
     inconclusiveReason: isBroken && !works ? inVain() : shallow,
   };

@@ -36,6 +36,9 @@ export interface Clues {
 
 const SIGN_UP = /(?:regist(?:er|ration)s?|sign-?_?up|create-?_?account)(?:\/(?:email|local))?\/?$/i;
 const USERS = /\/(?:users?|accounts?|customers|members|join)(?:\/(?:create|new|add))?\/?$/i;
+/** A self-hosted application creates its first account there. */
+const SETUP =
+  /\/(?:set-?up|install|init(?:iali[sz]e)?|onboard(?:ing)?|(?:create|register)-admin)\/?$/i;
 const SESSIONS =
   /\/(?:sessions?|tokens?|auth|authenticat(?:e|ion)|auth\/local|access-?_?token)\/?$/i;
 const IDENTIFIER = /^(?:user(?:name)?|login|identi\w+|account|name|\w*email\w*)$/;
@@ -109,7 +112,7 @@ class Search {
   run(): Entry {
     const { visitor, outcomes } = this;
     const logins = this.posts(LOGIN_PATH, SESSIONS);
-    const signUps = this.posts(SIGN_UP, ...(logins.length > 0 ? [USERS] : []));
+    const signUps = this.posts(SIGN_UP, ...(logins.length > 0 ? [SETUP, USERS] : []));
     const made = this.first(signUps, (one) => this.signUp(one));
     const [signUp, isUnique] = made === undefined ? [undefined, false] : this.repeated(made);
     const fields = leavesOf(signUp?.body ?? adminOf(this.clues.variables));

@@ -1,5 +1,6 @@
 /** Collects the operations of the service from all sources, and says what is left out. */
 import { UsageError } from '../io/index.ts';
+import type { Served } from '../programs/index.ts';
 import { count } from '../story/index.ts';
 import { DOCUMENT_PATHS, documentIn, keyHeadersOf, typeProblems } from './documents.ts';
 import { documented, guessed, merged, nameOf, nextRoutes, routed } from './operations.ts';
@@ -10,6 +11,7 @@ import type { Asked, Wishes } from './wishes.ts';
 
 export interface Offer {
   readonly operations: readonly Operation[];
+  readonly choices: NonNullable<Served['choices']>;
   readonly keyHeaders: readonly string[];
   /** `12 routes`, `3 operations of openapi.yaml` */
   readonly sources: readonly string[];
@@ -62,6 +64,7 @@ export function offerOf(probe: Probe, target: Target, asked: Asked, wishes: Wish
   const own = operations.filter((one) => !one.isStated && one.isGuess !== true).length;
   return {
     operations,
+    choices: found?.choices ?? [],
     keyHeaders: keyHeadersOf(document),
     sources: [
       ...(stated.length === 0 ? [] : [`${count(stated.length, 'operation')} of ${name}`]),

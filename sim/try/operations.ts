@@ -64,14 +64,15 @@ export function documented(document: unknown, seed: number) {
   return { operations, skipped };
 }
 
-/** Null for a route that matches many paths. Optional parts are left out. */
+/** Null for a route that matches many paths. Optional parts and alternatives are left out. */
 function routeOf(path: string): string | null {
   const route = path
     .replaceAll(/\/:\w+\?|\{\/[^{}]*\}/g, '')
     .replaceAll(/:(\w+)(?:\([^)]*\)|\{(?:[^{}]|\{[^}]*\})*\})?/g, '{$1}')
+    .replaceAll(/\|[\w|-]*/g, '')
     .replaceAll(/\/+/g, '/')
     .replace(/(?<=.)\/$/, '');
-  return /[*()^$?\s]/.test(route) || !/^(?:\/|$)/.test(route) ? null : route || '/';
+  return /[*()[^$?\s]/.test(route) || !/^(?:\/|$)/.test(route) ? null : route || '/';
 }
 
 /** The routes of the running application. Those with a schema get requests as in a document. */

@@ -2,12 +2,13 @@
 import { NotSimulatedError, type Observer, type World } from '../engine/index.ts';
 import { maskSecrets } from '../io/index.ts';
 import { findRoutes, Listeners, programOn, programStates, runWhile } from '../programs/index.ts';
-import { sendInput, unknownHostText, watchReads } from '../programs/index.ts';
-import type { Reads, Served } from '../programs/index.ts';
+import { PROBED, sendInput, unknownHostText, watchReads } from '../programs/index.ts';
+import type { Process, Reads, Served, Sighting } from '../programs/index.ts';
 import { ClientSource, openPrograms } from '../simulate/index.ts';
 import { runInSlices } from '../trace/index.ts';
-import { tableWrittenBy } from './reached.ts';
-import { formFields, type Sample } from './steps.ts';
+import { probed } from './real-node.ts';
+import { formFields, jsonIn, type Sample } from './steps.ts';
+import { postgresWrites, sqlWrites, Traffic, type Write } from './writes.ts';
 
 export interface Answer {
   /** 0: there was no response, or a program has exited. */
@@ -21,7 +22,7 @@ export interface Answer {
   readonly exits?: true;
   /** What the user's code printed meanwhile. */
   readonly printed: string;
-  readonly tables: readonly string[];
+  readonly writes: readonly Write[];
   /** Absent unless the request was watched. */
   readonly reads?: Reads;
 }
@@ -59,6 +60,11 @@ const CLIENT = `({ http, note }) => {
   return new Promise(() => setInterval(() => {}, 1e9));
 }`;
 
+interface Saved {
+  readonly world: World;
+  readonly chunks: number;
+}
+
 export class Probe {
   readonly listeners = new Listeners();
   /** The tables that were written after the start. */
@@ -69,10 +75,19 @@ export class Probe {
   readonly refusals: NotSimulatedError[] = [];
   /** The last line about an error that the user's code printed. */
   errorLine: string | null = null;
+  /** The error and the output of the last program that has exited during a wait. */
+  lastExit = '';
   private world = undefined as unknown as World;
-  private start = this.world;
+  private start = undefined as unknown as Saved;
+  private traffic = new Traffic();
+  /** By program: what it has shown on the real `node`. */
+  private readonly served = new Map<string, Served>();
+  /** By node: the last tick that was read. */
+  private ticks: unknown[] = [];
+  private definitionsAtStart = 0;
   private requests = 0;
-  private recent = { printed: '', tables: [] as string[] };
+  private recent = { printed: '', writes: [] as Write[] };
+  private sightings: Sighting[] = [];
 
   private readonly observer: Observer = {
     beforeEvent: (event) => this.listeners.beforeEvent(event),
@@ -81,14 +96,10 @@ export class Probe {
       const state = programOn(world.nodes[event.actor]);
       if (state === null) return;
       for (const host of state.life.lastTick.unknownHosts ?? []) this.unknownHosts.add(host);
-      for (const { event: name, context } of state.life.lastTick.logs) {
-        if (name !== 'sql_result' || this.world.isStarting) continue;
-        const { text = '', tag = '' } = context as Readonly<Record<string, string>>;
-        const table = tableWrittenBy(text, tag);
-        if (table !== undefined) this.recent.tables.push(table);
-      }
+      if (this.ticks[event.actor] !== state.life.lastTick) this.read(state.program, state.life);
+      this.ticks[event.actor] = state.life.lastTick;
       if (!state.life.isUserCode || state.said.length === 0) return;
-      const said = state.said.join('\n');
+      const said = state.said.filter((one) => !one.includes(PROBED.mark)).join('\n');
       this.recent.printed = `${this.recent.printed}\n${said}`.slice(0, 10_000);
       const line = said.split('\n').findLast((one) => ERROR_LINE.test(one));
       if (line !== undefined) this.errorLine = maskSecrets(line).trim().slice(0, 200);
@@ -99,7 +110,7 @@ export class Probe {
   static async open(options: object, caller: string): Promise<Probe> {
     const client = new ClientSource(CLIENT);
     const quiet = { faults: [], machine: 'mild', duration: '3m', clients: 1, client };
-    const subject = await openPrograms({ ...options, ...quiet }, caller);
+    const subject = await openPrograms({ ...probed(options), ...quiet }, caller);
     const probe = new Probe();
     const begin = (world: World) => {
       probe.world = world;
@@ -115,8 +126,9 @@ export class Probe {
       throw Object.assign(new StartError(lines.join('\n  ')), { program, unknownHosts });
     }
     world.observer = probe.observer;
+    probe.definitionsAtStart = probe.traffic.definitions;
     probe.run(1000, () => true);
-    probe.start = world.fork();
+    probe.start = probe.save();
     return probe;
   }
 
@@ -125,20 +137,26 @@ export class Probe {
     return Math.round(this.world.readyAt / 1000);
   }
 
+  /** Whether tables or indexes were created after all programs seemed ready. */
+  get hasDefined(): boolean {
+    return this.traffic.definitions > this.definitionsAtStart;
+  }
+
   /** Goes back to the time at which all programs were ready. */
   rewind(): void {
-    this.goTo(this.start.fork());
+    this.goTo({ ...this.start, world: this.start.world.fork() });
     this.tables.clear();
   }
 
   /** False if a program would exit meanwhile. Then no time passes. */
   wait(seconds: number): boolean {
-    const before = this.world.fork();
+    const before = this.save();
     const until = this.world.now + seconds * 1e6;
     // The world's clock moves only with its events.
     sendInput(this.world, this.client, 'null', seconds * 1e6);
     this.run(seconds * 1e6, () => true);
     if (this.world.violation === null) return this.world.now >= until;
+    this.lastExit = `${this.world.violation.message}\n${this.recent.printed}`;
     this.goTo(before);
     return false;
   }
@@ -149,7 +167,7 @@ export class Probe {
     request: Sample,
     how: { isGuest?: boolean; isWatched?: boolean } = {},
   ): Answer {
-    const before = this.world.fork();
+    const before = this.save();
     const id = `answer ${++this.requests}`;
     const body = request.isForm === true ? formFields(request.body) : request.body;
     const reports = () => programOn(this.world.nodes[this.client])?.reports;
@@ -160,7 +178,8 @@ export class Probe {
         .find(([kind, name]) => kind === 'note' && name === id)?.[2];
     let refusal: string | undefined;
     const exchange = () => {
-      const line = JSON.stringify({ ...request, ...how, body, origin, id });
+      const headers = { ...request.headers, ...(how.isWatched && { [PROBED.header]: '1' }) };
+      const line = JSON.stringify({ ...request, ...how, headers, body, origin, id });
       try {
         sendInput(this.world, this.client, line, 0);
         this.run(TIMEOUT_US, () => note() === undefined);
@@ -171,33 +190,61 @@ export class Probe {
         refusal = error.message.split('\n', 1).join('');
       }
     };
-    this.recent = { printed: '', tables: [] };
+    this.recent = { printed: '', writes: [] };
+    this.sightings = [];
     const reads = how.isWatched === true ? watchReads(JSON.stringify(body), exchange) : exchange();
+    if (reads !== undefined) {
+      reads.isParsed ||= this.sightings.some(({ isParsed }) => isParsed);
+      reads.fields.push(...this.sightings.flatMap(({ read }) => (read ? [read] : [])));
+    }
     const { violation } = this.world;
     const blank = { status: 0, body: 'no answer', headers: {}, path: request.path };
     const rest = { ...this.recent, ...(reads && { reads }) };
     if (violation === null && refusal === undefined) {
-      for (const table of rest.tables) this.tables.add(table);
+      for (const { table } of rest.writes) this.tables.add(table);
       return { ...blank, ...(JSON.parse((note() ?? '{}') as string) as object), ...rest };
     }
     this.goTo(before);
     const why = refusal ?? violation?.message;
     const exits = /no-exit|no-uncaught-error/.test(violation?.invariant ?? '');
     const printed = `${rest.printed}\n${why}`;
-    return { ...blank, ...rest, body: why, printed, tables: [], ...(exits && { exits }) };
+    return { ...blank, ...rest, body: why, printed, writes: [], ...(exits && { exits }) };
   }
 
   /** The routes of a program that has had a request. Null if its runtime does not show them. */
   routesOf(program: string): Served | null {
     const state = programStates(this.world).find((one) => one.program === program);
-    return state === undefined ? null : findRoutes(state.life);
+    return (state && findRoutes(state.life)) ?? this.served.get(program) ?? null;
+  }
+
+  private read(program: string, { lastTick }: Process): void {
+    const { writes } = this.recent;
+    for (const { event, context } of lastTick.logs) {
+      if (event !== 'sql_result') continue;
+      const { text = '', tag = '' } = context as Readonly<Record<string, string>>;
+      writes.push(...postgresWrites(text, tag));
+    }
+    for (const act of lastTick.acts)
+      if (act.kind === 'part') writes.push(...this.traffic.read(act.message));
+    for (const text of lastTick.stderr.split(PROBED.mark).slice(1)) {
+      const sighting = Object(jsonIn(text.replace(/\n.*/s, ''))) as Sighting;
+      this.sightings.push(sighting);
+      writes.push(...sqlWrites(sighting.sql ?? ''));
+      if (sighting.served !== undefined) this.served.set(program, sighting.served);
+    }
   }
 
   private get client(): number {
     return this.world.nodeIds.findLastIndex((id) => /^client(?:-1)?$/.test(id));
   }
 
-  private goTo(world: World): void {
+  private save(): Saved {
+    return { world: this.world.fork(), chunks: this.traffic.chunks.length };
+  }
+
+  private goTo({ world, chunks }: Saved): void {
+    this.traffic = new Traffic(this.traffic.chunks.slice(0, chunks));
+    this.ticks = world.nodes.map((node) => programOn(node)?.life.lastTick);
     this.world = world;
     world.observer = this.observer;
   }

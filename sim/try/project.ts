@@ -145,9 +145,10 @@ function fromCompose(path: string, wanted: Wanted): Project {
       };
     });
   const standIns = all.filter(([, { options }]) => options !== null).map(([name]) => name);
+  const hasMail = all.some(([, { outline }]) => outline.run === 'smtp');
   // Many projects keep only their databases in Compose, and start the service by npm.
   if (apps.length === 0)
-    return fromCommand(run, { path, composeFor, summary, standIns, all: Object.keys(programs) });
+    return fromCommand(run, { path, composeFor, summary, standIns, hasMail, all: Object.keys(programs) });
   if (run !== undefined && service === undefined) {
     if (apps.length === 1) return fromCompose(path, { ...wanted, service: apps[0]?.name });
     const names = apps.map(({ name }) => name).join(', ');
@@ -180,6 +181,7 @@ interface Servers {
   readonly standIns: readonly string[];
   /** The names of all programs of the Compose file. */
   readonly all: readonly string[];
+  readonly hasMail: boolean;
 }
 
 function fromCommand(given: string | undefined, servers: Servers | null): Project {
@@ -197,12 +199,15 @@ function fromCommand(given: string | undefined, servers: Servers | null): Projec
   }
   const usual = isFile('package.json') ? 'npm start' : 'node server.js';
   const command = withNode(given ?? usual);
-  const { line, notes: skipped, stopSignal } = readStartCommand(command, '.');
+  const { line, notes: skipped, stopSignal, restarts } = readStartCommand(command, '.');
   const hasEnv = isFile('.env');
   const variables = readDotenv('.env');
-  const implied = impliedBy(servers === null ? variables : {});
-  const standIns = servers?.standIns ?? [...implied.standIns.keys()];
-  const after = servers?.all ?? standIns;
+  const packages = Object.keys(readManifest('.').dependencies ?? {});
+  // A Compose file has the databases, but mail often goes to a provider.
+  const mail = Object.entries(variables).filter(([name]) => /^(?:SMTP|E?MAIL(?:ER)?)_(?:HOST|PORT|URL)$/.test(name));
+  const implied = servers === null ? impliedBy(variables, packages) : impliedBy(servers.hasMail ? {} : Object.fromEntries(mail));
+  const standIns = [...(servers?.standIns ?? []), ...implied.standIns.keys()];
+  const after = [...(servers?.all ?? []), ...implied.standIns.keys()];
   const name = after.includes('app') ? 'own-app' : 'app';
   rememberSecrets(secretsAmong(Object.entries(variables), [name, ...after]));
   const verb = standIns.length === 1 ? 'is' : 'are';
@@ -215,7 +220,7 @@ function fromCommand(given: string | undefined, servers: Servers | null): Projec
     ...(example ? [`there is no .env: copy ${example} to it`] : []),
   ];
   const first = servers
-    ? `${servers.summary}\npackage.json: ${own}`
+    ? `${servers.summary}\npackage.json: ${own}${implied.standIns.size > 0 ? '; smtp is simulated' : ''}`
     : `package.json: ${own}${standIns.length > 0 ? simulated : ''}`;
   const ports = [Number(variables['PORT'] ?? variables['APP_PORT'])].filter(Boolean);
   return {
@@ -228,6 +233,7 @@ function fromCommand(given: string | undefined, servers: Servers | null): Projec
         run: line,
         cwd: importPath(test, '.'),
         hosts: ['localhost'],
+        ...(restarts && { restart: '1s' }),
         ...(Object.keys(implied.env).length > 0 && { env: implied.env }),
         ...(after.length > 0 && { after }),
       };

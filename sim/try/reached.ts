@@ -15,7 +15,7 @@ export interface Reached {
   readonly succeeded: readonly string[];
   /** The operations that never succeeded. */
   readonly failed: readonly { readonly operation: string; readonly statuses: readonly number[] }[];
-  /** The tables of Postgres in which a statement changed rows. */
+  /** The tables and collections in which rows were changed. */
   readonly tables: readonly string[];
 }
 
@@ -78,15 +78,4 @@ export function shallowReason(attempts: readonly Attempt[], login: Login = {}): 
   }
   if (succeeded.length > 0 || failed.length === 0) return null;
   return reason('only-health-check', { operations: failedTexts(failed) });
-}
-
-const WRITES =
-  /\b(?:insert\s+into|(?<!\b(?:for|do|key)\s+)update|delete\s+from)\s+(?:only\s+)?([\w."]+)/i;
-
-/** The table in which a statement has changed rows. `tag`: as Postgres reports it, `UPDATE 2`. */
-export function tableWrittenBy(text: string, tag: string): string | undefined {
-  if (!/^(?:INSERT \d+|UPDATE|DELETE) [1-9]/.test(tag)) return undefined;
-  return WRITES.exec(text)?.[1]
-    ?.replaceAll('"', '')
-    .replace(/^public\./, '');
 }

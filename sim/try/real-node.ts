@@ -1,5 +1,6 @@
 /** Moves a program to the real `node` when the simulated Node.js refuses what it needs. */
 import type { Verdict } from '../pipeline/index.ts';
+import { PROBED } from '../programs/index.ts';
 import type { Project, Wanted } from './project.ts';
 
 type Options = Readonly<Record<string, unknown>>;
@@ -15,6 +16,16 @@ export function switchOf({ reasons }: Verdict, switched: readonly string[]) {
     program,
     why: `${program} needs ${need}: it runs with runtime: 'node', which is slower`,
   };
+}
+
+/** A program on the real `node` shows its routes only when it is asked to. */
+export function probed(options: { readonly programs?: Options }): Options {
+  const all = Object.entries(options.programs ?? {}).map(([name, one]) => {
+    const config = one as { runtime?: string; env?: object };
+    const env = { ...config.env, [PROBED.variable]: '1' };
+    return [name, config.runtime === 'node' ? { ...config, env } : config] as const;
+  });
+  return all.length === 0 ? options : { ...options, programs: Object.fromEntries(all) };
 }
 
 export function withRealNode(options: Options, project: Project, wanted: Wanted): Options {

@@ -145,11 +145,15 @@ async function work(
     runs: Math.ceil((options.runs * weight) / weights),
     time: `${Math.ceil((options.timeMs * weight) / weights / 1000)}s`,
   });
-  const { service, ready } = load;
+  const { service, ready, warmUpS } = load;
   const own = (programs['programs'] ?? {}) as Readonly<Record<string, object>>;
+  const waits = {
+    ...(ready !== null && { [service]: { ...own[service], ready } }),
+    ...(warmUpS > 0 && { 'warm-up': { run: `sleep ${warmUpS}`, after: [service], ready: 'exit' } }),
+  };
   const shared = {
     ...programs,
-    ...(ready !== null && { programs: { ...own, [service]: { ...own[service], ready } } }),
+    ...(Object.keys(waits).length > 0 && { programs: { ...own, ...waits } }),
     // The type of the written test's options knows `linux` only in this form.
     ...(machine && { machine: machine === 'linux' ? { linux: true } : machine }),
     duration: '10s',

@@ -56,6 +56,10 @@ const TYPES: readonly (readonly [RegExp, ...unknown[]])[] = [
   [/\b(?:a|valid|invalid|format)\W+ur[li]\b/i, URL_VALUE],
   [/\b(?:a|valid|invalid|format|type)\W+[gu]uid\b/i, UUID],
   [/\b(?:a|valid|invalid|format|expected|type)\W+(?:iso|date|timestamp)/i, TIME, TIME.slice(0, 10)],
+  [/Cast to (?:Number|Decimal)|Incorrect (?:integer|decimal|double)/, 1],
+  [/Cast to Boolean/, true],
+  [/Cast to date|Incorrect date/i, TIME.slice(0, 10)],
+  [/Cast to \[?ObjectId|mongo(?:db)? ?id/i, '0123456789abcdef01234567'],
   [/only (?:contain )?letters|alphabet/i, 'Sample'],
 ];
 
@@ -65,7 +69,8 @@ const CHOICES = [
   /[eE]xpected ('[^']+'(?: \| '[^']+')+)/,
   /must be (?:either )?(["']?\w+["']?(?:, ["']?\w+["']?)*,? or ["']?\w+)/,
 ];
-const LEAST = /(?:at least|(?:longer|greater) than(?: or equal to)?|minimum\W+|>=) ?(\d{1,3})\b/i;
+const LEAST =
+  /(?:at least|(?:longer|greater) than(?: or equal to)?|minimum(?: allowed \w+)?\W+|>=) ?(\d{1,3})\b/i;
 const NOT_BELOW = /not (?:be less|have fewer|be shorter) than (\d{1,3})\b|between (\d{1,3}) and/i;
 
 const wordsOf = (name: string) =>

@@ -47,6 +47,8 @@ export class Visitor {
   readonly steps = new Map<string, Step>();
   /** Logs in again, because a token may have expired during a wait. */
   afterWait: () => void = () => {};
+  /** Values that the service's models allow, by the name of their field. */
+  choices: readonly (readonly [string, string])[] = [];
   private waits = 0;
   private keys = 1001;
   private readonly probe: Probe;
@@ -157,14 +159,17 @@ export class Visitor {
     let [isSpent, scope] = [false, this.scope];
     const learned = learnBody(seed, wasForm, {
       wrappers: [...wordsOf(route).map(singular), 'data', 'input'],
-      known: () => [],
       ...(hasBody && hints),
+      known: (field, said) => [
+        ...(hasBody ? hints.known(field, said) : []),
+        ...this.choices.filter(([one]) => one === field).map(([, value]) => value),
+      ],
       isAccepted,
       isFinal: (one) => isFinal(one) || (!hasBody && one.status !== 400 && one.status !== 422),
       send: (body, isForm) => {
         if (isSpent && hints.keepsKey !== true) this.renew();
         const answer = this.send(stepOf(body, isForm), hasBody);
-        isSpent = hasBody && (isSuccess(answer) || answer.tables.length > 0);
+        isSpent = hasBody && (isSuccess(answer) || answer.writes.length > 0);
         if (isAccepted(answer)) scope = this.scope;
         return answer;
       },

@@ -85,3 +85,16 @@ test('of the services that cannot run, only those that nothing needs are dispens
     expect.objectContaining({ dispensable }),
   );
 });
+
+test('PM2 starts the script of its ecosystem file, and restarts it', () => {
+  const withApp = (app: string) =>
+    read('a: { build: ., command: pm2 start e.config.js --no-daemon --env live }', {
+      Dockerfile,
+      'e.config.js': `module.exports = { apps : [${app}], // PM2's list\n};`,
+    });
+  const found = withApp("{ script: 'b.js', env: { A: 1, B: 1 }, env_live: { B: 'http://b' } }");
+  expect(found).toMatchObject({ lines: ['b.js'], programs: { a: { outline: { restart: '1s' } } } });
+  expect(found.steps.get('a')?.[0]?.env).toMatchObject({ A: '1', B: 'http://b' });
+  expect(() => withApp('{ script: process.env.MAIN }')).toThrow('is not plain data');
+  expect(() => withApp("{ script: 'b.js' }, { script: 'api.js' }")).toThrow('exactly one script');
+});

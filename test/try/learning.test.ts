@@ -27,6 +27,12 @@ test.each<[unknown, string]>([
   [{ statusCode: 400, path: '/orders', message: 'Title and text are required' }, 'title text'],
   [{ error: 'Missing required fields: a, b' }, 'a b'],
   ['error: null value in column "owner_id" of relation "cars"', 'owner_id'],
+  [
+    'Tour validation failed: nights: Say how long, please, title: A tour must have one',
+    'nights title',
+  ],
+  ['SqliteError: NOT NULL constraint failed: notes.heading', 'heading'],
+  ["Data truncated for column 'kind' at row 1", 'kind'],
   ['notNull Violation: User.name cannot be null', 'name'],
   ["TypeError: Cannot read properties of undefined (reading 'trim')", ''],
 ])('the fields that %j refuses', (error, fields) => {
@@ -51,7 +57,7 @@ test.each([
   const { answer } = learnBody({}, false, {
     send(body) {
       const { error } = schema.safeParse(filled(body, { key: '1001' }));
-      const rest = { headers: {}, path: '/', printed: '', tables: [] };
+      const rest = { headers: {}, path: '/', printed: '', writes: [] };
       return { status: error ? 400 : 201, body: error && format(error), ...rest };
     },
     isAccepted: ({ status }) => status === 201,
@@ -63,7 +69,15 @@ test.each([
 });
 
 test('the routes of routers become operations, and give a document its missing prefix', () => {
-  const paths = ['/api/a/:id(\\d+)/', '/b/:id{[0-9]{2}}/:more?', '/c{/:id}', '/d/*', '/*rest'];
+  const paths = [
+    '/api/a/:id(\\d+)/',
+    '/b/:id{[0-9]{2}}/:more?',
+    '/c{/:id}',
+    '/d/*',
+    '/*rest',
+    '/e|f',
+    '/[64]{3}',
+  ];
   const routes = paths.map((path) => ({ method: 'GET', path }));
   const own = routed({ routes, schemas: {}, mentioned: [] }, 1);
   const { operations } = documented({ paths: { '/a/{key}': { get: {} } } }, 1);
@@ -71,6 +85,7 @@ test('the routes of routers become operations, and give a document its missing p
     '/api/a/{key}',
     '/b/{id}',
     '/c',
+    '/e',
   ]);
 });
 

@@ -1,6 +1,7 @@
 /** A pass of `schism try` needs more than a health check, and more than refusals. */
 import { expect, test } from 'vitest';
-import { shallowReason, tableWrittenBy, type Attempt } from '../../sim/try/reached.ts';
+import { shallowReason, type Attempt } from '../../sim/try/reached.ts';
+import { postgresWrites } from '../../sim/try/writes.ts';
 
 const health: Attempt = { operation: 'GET /health', status: 200, source: 'health' };
 const got = (operation: string, status: number, source: Attempt['source'] = 'document') => ({
@@ -27,4 +28,6 @@ test.each([
   ],
   ['with j as (select 1 from a for update skip locked) update jobs set b = 1', 'UPDATE 2', 'jobs'],
   ['delete from a', 'DELETE 0', undefined],
-])('the table that %s writes', (text, tag, table) => expect(tableWrittenBy(text, tag)).toBe(table));
+])('the table that %s writes', (text, tag, table) =>
+  expect(postgresWrites(text, tag)[0]?.table).toBe(table),
+);

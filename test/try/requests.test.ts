@@ -156,7 +156,16 @@ test('local addresses are forwarded, and other hosts are replaced', () => {
     MAIL_HOST: 'smtp',
     MAIL_PORT: '25',
     DB_USER: 'root',
-    MONGO_URI: 'mongodb://mongodb:27017/app',
+    MONGO_URI: 'mongodb://mongodb:27017/app?w=majority',
   });
   expect(notes).toEqual(['QUEUE: RabbitMQ is not supported']);
+});
+
+test('the only driver of a service says which database it has', () => {
+  const kinds = (...given: Parameters<typeof impliedBy>) => [
+    ...impliedBy(...given).standIns.keys(),
+  ];
+  expect(kinds({ DB_HOST: 'localhost' }, ['mysql2'])).toEqual(['mysql']);
+  expect(kinds({ DB_HOST: 'localhost' }, ['mysql2', 'pg'])).toEqual(['postgres']);
+  expect(kinds({}, ['mongoose'])).toEqual(['mongodb']);
 });

@@ -37,6 +37,8 @@ export interface Launch {
   frontEnd?: string;
   /** Set if a process manager stops the process by a signal of its own choice. */
   stopSignal?: string;
+  /** A process manager starts the last step again when it exits. */
+  restarts?: boolean;
 }
 
 /** The methods that return a boolean say whether the command succeeds if each Node process does. */

@@ -5,6 +5,7 @@ import { takeFlags, valuesOf } from './flags.ts';
 import { frameOf, type Tool } from './state.ts';
 import { envFileOf, findModule, runNode } from './node.ts';
 import { manifestIn, runManager, runPackageScript } from './packages.ts';
+import { pm2 } from './pm2.ts';
 import { drizzleKit, prisma, psql } from './databases.ts';
 import { CommandError, joinWords } from './words.ts';
 
@@ -181,15 +182,9 @@ export const tools: Readonly<Record<string, Tool>> = {
       runPackageScript(name, [], call, shell, { hasHooks: true });
     }
   },
-  'pm2-runtime'(args, call, shell) {
-    const [file = ''] = args.filter((word) => word !== 'start');
-    if (/config\.c?js$|\.(?:json|ya?ml)$/.test(file)) {
-      throw new CommandError(`${file} is not read: give the service's command as \`run\``);
-    }
-    shell.stopSignal = own(call.env, 'PM2_KILL_SIGNAL') ?? 'SIGINT';
-    const rest = args.includes('--') ? args.slice(args.indexOf('--') + 1) : [];
-    return shell.run([...(/^(?:npm|yarn)$/.test(file) ? [] : ['node']), file, ...rest], call);
-  },
+  'pm2-runtime': pm2,
+  pm2: (args, call, shell) =>
+    args.includes('start') ? pm2(args, call, shell) : shell.skip('pm2', args),
   // `sleep infinity` keeps a container alive; a timer cannot be that long.
   sleep: ([time = ''], call, shell) =>
     shell.sleep(time === 'infinity' ? 2e6 : Math.min(Number.parseFloat(time) || 1, 2e6), call),

@@ -9,7 +9,7 @@ import { withMetadata } from '../code/decorators.ts';
 import { importedPath } from '../code/graph.ts';
 import { foldersWith } from '../code/located.ts';
 import { derivationOf, derivedPath, FIRST_PROCESS, OWN_MODULE } from './names.ts';
-import { sourceOf, TYPESCRIPT } from './names.ts';
+import { PROBED, sourceOf, TYPESCRIPT } from './names.ts';
 
 const ending = import.meta.url.endsWith('.ts') ? 'ts' : 'js';
 const ownFile = (name: string) => fileURLToPath(new URL(`./${name}.${ending}`, import.meta.url));
@@ -108,8 +108,11 @@ export function nodeOptionsFor({ file, args, env, preloads, flags = [], cwd }: S
   // The hooks need a thread, and each import a round trip to it.
   const hasHooks = hasModule && (hasTypeScript || observes);
   const hooks = pathToFileURL(derivedPath(ownFile('hooks'), 'bundle.mjs')).href;
+  const required = (name: string) =>
+    `--require=${JSON.stringify(derivedPath(ownFile(name), 'bundle.cjs'))}`;
   const inherited = [
-    `--require=${JSON.stringify(derivedPath(ownFile('preload'), 'bundle.cjs'))}`,
+    required('preload'),
+    ...(PROBED.variable in env ? [required('probed')] : []),
     ...(hasHooks ? [`--import=${hooks}`] : []),
     ...(hasTypeScript ? ['--enable-source-maps'] : []),
   ];

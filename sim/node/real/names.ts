@@ -1,4 +1,5 @@
 /** What the code inside a real `node` and the code outside it agree on. */
+import type { Served } from '../served/routers.ts';
 
 /** The reports of `observe` have this one field, so that no observed name has a special meaning. */
 export const OBSERVED = 'schism.observed';
@@ -8,6 +9,25 @@ export const EXIT = 'schism.exit';
 export const WORKER_ERROR = 'schism.workerError';
 /** Set only for the first process, which removes it. */
 export const FIRST_PROCESS = 'SCHISM_FIRST_PROCESS';
+
+/** How `schism try` looks into a service. */
+export const PROBED = {
+  /** A program with this variable prints sightings. */
+  variable: 'SCHISM_PROBED',
+  /** The body of a request with this header is watched. */
+  header: 'x-schism-watch',
+  /** It begins the line of a sighting. */
+  mark: 'schism.sighting ',
+};
+
+export interface Sighting {
+  readonly served?: Served;
+  readonly isParsed?: true;
+  /** The keys of a field of the body. */
+  readonly read?: string[];
+  /** A statement that has changed a file of SQLite. */
+  readonly sql?: string;
+}
 
 export interface Exit {
   /** The stack of an uncaught error. */

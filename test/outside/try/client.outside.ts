@@ -48,6 +48,26 @@ test('a step runs until it succeeds, and cookies, CSRF tokens and headers are ke
   expect(outcome).not.toMatch(/Violation|inconclusive/);
 });
 
+test('a client logs in again when it loses its session, and only then', async () => {
+  const handle = `if (url === '/login') return headers.cookie || headers.token ? send(400)
+      : send(200, rows.set('s=' + ++n) && {}, { 'set-cookie': 's=' + n });
+    if (url === '/admin' || !rows.has(headers.cookie)) return send(401);
+    if (rows.set(Symbol()).size === 3) rows.delete('s=1');
+    send(200, { n, isOver: rows.size === 6 });`;
+  const outcome = await outcomeOf(
+    handle,
+    async ({ http }) => {
+      const api = http('http://api');
+      await api.logIn(async () => (api.headers['token'] = (await api.post('/login')).path));
+      await api.get('/admin');
+      const { n, isOver } = (await api.get('/a')).body;
+      if (isOver) throw new Error(`it took ${n} logins`);
+    },
+    { clients: 1 },
+  );
+  expect(outcome).toContain('it took 2 logins');
+});
+
 const refuses = 'if (rows.has(text)) return send(409);';
 
 test.each([
@@ -61,6 +81,8 @@ test.each([
   ],
   [false, `${refuses} await sleep(5); rows.set(text, 1); send(202, { id: ++n });`],
   [false, 'send(201, { id: ++n });'],
+  [true, `${refuses} await sleep(5); rows.set(text, 1); send(200, { message: 'Link created' });`],
+  [false, `${refuses} await sleep(5); rows.set(text, 1); send(200, { created: ++n % 2 > 0 });`],
 ])('expectOnce fails: %s, for %s', async (fails, handle) => {
   const outcome = await outcomeOf(handle, ({ http, unique }) =>
     http('http://api').expectOnce('POST', '/links', { slug: unique() }),

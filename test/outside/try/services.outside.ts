@@ -4,6 +4,9 @@ import { cpSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { afterAll, beforeAll, expect, test } from 'vitest';
 import type { jsonOf } from '../../../sim/cli/try/command.ts';
+import { installedCommand } from '../../../sim/linux/index.ts';
+import { dataChecksOf } from '../../../sim/try/stages.ts';
+import { startProject } from '../../../sim/try/start.ts';
 import { cli, temporaryFolder } from '../../cli/harness.ts';
 import { amount, isSoak } from '../../helpers/amount.ts';
 
@@ -76,4 +79,39 @@ test('a login that fails shows the request, the answer and the flag', async () =
   const { doubts, verdict } = await tried('parcels.js', POSTGRES, 2, ...door('please'));
   expect(doubts[0]).toMatch(/POST \/door \{"word":"please"\} gets status 401.*--login/);
   expect(verdict).toBe('inconclusive');
+});
+
+/** Only the run without faults, because real servers and the real `node` are slow. */
+async function planned(run: string, env: string, ...onRealNode: string[]) {
+  writeFileSync('.env', env);
+  const wishes = { run, urls: [], seed: 1, onRealNode };
+  const { load } = await startProject(wishes, {}, 'a.test.mjs', () => {});
+  const checks = dataChecksOf(load).join(' ').replaceAll('service/', '');
+  return [load.reached.tables.toSorted().join(' '), checks, load.warmUpS];
+}
+
+const has = (name: string) =>
+  process.platform === 'linux' && process.arch === 'x64' && Boolean(installedCommand(name, '.'));
+
+test.runIf(has('cc'))('a service on the real node shows its routes and fields', async () => {
+  expect(await planned('polls.mjs', POSTGRES, 'app')).toEqual([
+    'polls users votes',
+    'no-duplicate',
+    0,
+  ]);
+});
+
+for (const [server, url, checks] of [
+  ['mongod', 'mongodb://localhost/a', 'no-duplicate'],
+  ['mongod', 'mongodb://localhost/a?w=majority', both],
+  ['mariadbd', 'mysql://localhost/a', both],
+].slice(0, amount(1, 3)) as [string, string, string][]) {
+  test.runIf(has(server))(`the writes to ${url} get ${checks}`, async () => {
+    expect(await planned('labels.js', `DATABASE_URL=${url}`)).toEqual(['labels', checks, 2]);
+  });
+}
+
+test('a service is not blamed for a database that nothing names', async () => {
+  const { findings, doubts } = await tried('labels.js', '', 2);
+  expect([findings, doubts]).toEqual([[], [expect.stringContaining('lacks a server')]]);
 });

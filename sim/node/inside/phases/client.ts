@@ -119,21 +119,25 @@ function lastingTools(note: ClientTools['note'], failedRequests: () => number) {
   const results = new Map<string, unknown>();
   const services = new Map<string, ReturnType<typeof httpClient>>();
   let [count, excused] = [0, 0];
+  const failures = () => failedRequests() - excused;
+  const attempt: ClientTools['once'] = async (step) => {
+    const before = failures();
+    const result = await step();
+    if (result === false || failures() > before) throw TRY_AGAIN;
+    return result as never;
+  };
   const machine = {
+    attempt,
     uptime: () => it.uptime(),
     note: (data: object) => note(DATA_NOTE, data),
     excuse: () => excused++,
   };
-  const failures = () => failedRequests() - excused;
   const tools: Pick<ClientTools, 'once' | 'http' | 'unique'> = {
     async once(step) {
       // Each call makes the function anew, so only its text identifies it.
-      const [key, before] = [String(step), failures()];
-      if (results.has(key)) return results.get(key) as never;
-      const result = await step();
-      if (result === false || failures() > before) throw TRY_AGAIN;
-      results.set(key, result);
-      return result as never;
+      const key = String(step);
+      if (!results.has(key)) results.set(key, await attempt(step));
+      return results.get(key) as never;
     },
     http(given) {
       const origin = given.replace(/\/$/, '');

@@ -29,12 +29,18 @@ interface Answer {
   readonly body: unknown;
 }
 
-/** Two answers that name the same resource, or that claim no creation, may be idempotent. */
-export function succeededTwice(first: Answer, second: Answer): boolean {
+const claimsCreation = ({ status, body }: Answer) =>
+  status === 201 ||
+  /^(?!.*\b(?:already|not|if)\b).*\b(?:created|registered)\b(?!":)/i.test(
+    JSON.stringify(body) ?? '',
+  );
+
+/** Null if both succeed without an id and claim no creation, so that they may be idempotent. */
+export function succeededTwice(first: Answer, second: Answer): boolean | null {
   if (![first, second].every(({ status }) => status === 200 || status === 201)) return false;
   const [one, other] = [idIn(first.body), idIn(second.body)];
   if (one !== undefined && other !== undefined) return one !== other;
-  return first.status === 201 && second.status === 201;
+  return [first, second].some(claimsCreation) ? [first, second].every(claimsCreation) : null;
 }
 
 function idIn(body: unknown): unknown {

@@ -30,6 +30,8 @@ export interface HttpClient {
   readonly patch: Send;
   readonly delete: Send;
   readonly send: SendAs;
+  /** Like `once`, but the step runs again when the session is lost, without the old cookies. */
+  readonly logIn: <Result>(step: () => Result | Promise<Result>) => Promise<Exclude<Result, false>>;
   /** Sends the request twice at once. Returns an answer that is `ok`, if there is one. */
   readonly burst: SendAs;
   /** A burst of a request that the service refuses as a duplicate. It must succeed at most once. */
@@ -39,17 +41,25 @@ export interface HttpClient {
 }
 
 const MOST_REDIRECTS = 5;
+const LOGIN_PAGE = /^[^?]*(?:log|sign)[-_]?in\/?(?:\?|$)/i;
 
 interface Machine {
   uptime(): number;
   note(note: DataNote): void;
   /** A failed request gives `once` no reason to try again. */
   excuse(): void;
+  /** Runs a step, and ends the call of the client unless it succeeds. */
+  attempt: HttpClient['logIn'];
 }
 
 /** `sweep` reads the stored resources again, if that is due. */
 export function httpClient(origin: string, machine: Machine) {
-  const [jar, stored] = [new CookieJar(), new StoredPaths()];
+  const stored = new StoredPaths();
+  let jar = new CookieJar();
+  /** `added`: the headers that the login has set. */
+  let session: { result: unknown; added: string[]; isLost: boolean } | null = null;
+  /** The kinds of request that have succeeded. Others may be refused in any session. */
+  const allowed = new Set<string>();
   const common: Record<string, string> = {};
   let csrfToken: string | undefined;
 
@@ -77,7 +87,7 @@ export function httpClient(origin: string, machine: Machine) {
 
   const urlOf = (path: string) => new URL(origin + path);
 
-  const send: SendAs = async (method, path, body, headers = {}) => {
+  const follow: SendAs = async (method, path, body, headers = {}) => {
     let url = urlOf(path);
     for (let redirects = 0; ; redirects++) {
       const reply = await exchange(method, url, body, headers);
@@ -88,6 +98,29 @@ export function httpClient(origin: string, machine: Machine) {
       if (reply.status < 307) [method, body, headers] = ['GET', undefined, {}];
       url = next;
     }
+  };
+
+  const send: SendAs = async (method, path, ...rest) => {
+    const reply = await follow(method, path, ...rest);
+    if (session === null) return reply;
+    const kind = method + path.replace(/\?.*/, '').replaceAll(/[^/]*\d[^/]*/g, '');
+    const isSentAway = LOGIN_PAGE.test(reply.path) && !LOGIN_PAGE.test(path);
+    if (reply.status === 401 || isSentAway) session.isLost ||= allowed.has(kind);
+    else if (reply.ok) allowed.add(kind);
+    return reply;
+  };
+
+  const logIn: HttpClient['logIn'] = async (step) => {
+    if (session?.isLost === false) return session.result as never;
+    if (session !== null) {
+      for (const name of session.added) delete common[name];
+      [jar, csrfToken, session] = [new CookieJar(), undefined, null];
+    }
+    const before = Object.keys(common);
+    const result = await machine.attempt(step);
+    const added = Object.keys(common).filter((name) => !before.includes(name));
+    session = { result, added, isLost: false };
+    return result;
   };
 
   async function twice(...request: Parameters<SendAs>): Promise<Reply[]> {
@@ -108,6 +141,7 @@ export function httpClient(origin: string, machine: Machine) {
     patch: (...request) => send('PATCH', ...request),
     delete: (...request) => send('DELETE', ...request),
     send,
+    logIn,
     burst: async (...request) => (await twice(...request))[0] as Reply,
     async expectOnce(...request) {
       const began = machine.uptime();
@@ -115,7 +149,9 @@ export function httpClient(origin: string, machine: Machine) {
       const [first, second] = replies as [Reply, Reply?];
       const tookMs = machine.uptime() - began;
       if (!first.ok || second === undefined) return first;
-      const third = succeededTwice(first, second) ? await send(...request) : null;
+      const isTwice = succeededTwice(first, second);
+      if (isTwice === null) return first;
+      const third = isTwice ? await send(...request) : null;
       const text = `${request[0]} ${request[1]}`;
       const statuses = [first.status, second.status];
       machine.note({ kind: 'burst', text, statuses, inTurn: third?.status ?? null, tookMs });
