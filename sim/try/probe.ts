@@ -3,6 +3,7 @@ import { NotSimulatedError, type Observer, type World } from '../engine/index.ts
 import { maskSecrets } from '../io/index.ts';
 import { findRoutes, Listeners, programOn, programStates, runWhile } from '../programs/index.ts';
 import { PROBED, sendInput, unknownHostText, watchReads } from '../programs/index.ts';
+import { alonePackages, EVERY_PACKAGE, setAlonePackages } from '../programs/index.ts';
 import type { Process, Reads, Served, Sighting } from '../programs/index.ts';
 import { ClientSource, openPrograms } from '../simulate/index.ts';
 import { runInSlices } from '../trace/index.ts';
@@ -110,7 +111,13 @@ export class Probe {
   static async open(options: object, caller: string): Promise<Probe> {
     const client = new ClientSource(CLIENT);
     const quiet = { faults: [], machine: 'mild', duration: '3m', clients: 1, client };
-    const subject = await openPrograms({ ...probed(options), ...quiet }, caller);
+    // Without requests, nothing shows which packages keep state. A shared Passport would call the
+    // strategies of the instance that `routesOf` replays.
+    const alone = alonePackages();
+    setAlonePackages([EVERY_PACKAGE]);
+    const subject = await openPrograms({ ...probed(options), ...quiet }, caller).finally(() =>
+      setAlonePackages(alone),
+    );
     const probe = new Probe();
     const begin = (world: World) => {
       probe.world = world;

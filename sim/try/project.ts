@@ -148,7 +148,14 @@ function fromCompose(path: string, wanted: Wanted): Project {
   const hasMail = all.some(([, { outline }]) => outline.run === 'smtp');
   // Many projects keep only their databases in Compose, and start the service by npm.
   if (apps.length === 0)
-    return fromCommand(run, { path, composeFor, summary, standIns, hasMail, all: Object.keys(programs) });
+    return fromCommand(run, {
+      path,
+      composeFor,
+      summary,
+      standIns,
+      hasMail,
+      all: Object.keys(programs),
+    });
   if (run !== undefined && service === undefined) {
     if (apps.length === 1) return fromCompose(path, { ...wanted, service: apps[0]?.name });
     const names = apps.map(({ name }) => name).join(', ');
@@ -204,8 +211,13 @@ function fromCommand(given: string | undefined, servers: Servers | null): Projec
   const variables = readDotenv('.env');
   const packages = Object.keys(readManifest('.').dependencies ?? {});
   // A Compose file has the databases, but mail often goes to a provider.
-  const mail = Object.entries(variables).filter(([name]) => /^(?:SMTP|E?MAIL(?:ER)?)_(?:HOST|PORT|URL)$/.test(name));
-  const implied = servers === null ? impliedBy(variables, packages) : impliedBy(servers.hasMail ? {} : Object.fromEntries(mail));
+  const mail = Object.entries(variables).filter(([name]) =>
+    /^(?:SMTP|E?MAIL(?:ER)?)_(?:HOST|PORT|URL)$/.test(name),
+  );
+  const implied =
+    servers === null
+      ? impliedBy(variables, packages)
+      : impliedBy(servers.hasMail ? {} : Object.fromEntries(mail));
   const standIns = [...(servers?.standIns ?? []), ...implied.standIns.keys()];
   const after = [...(servers?.all ?? []), ...implied.standIns.keys()];
   const name = after.includes('app') ? 'own-app' : 'app';

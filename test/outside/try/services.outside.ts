@@ -1,6 +1,6 @@
 /** `schism try` logs in to ten correct services, writes, and blames none. It finds mutants. */
 import { execSync } from 'node:child_process';
-import { cpSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
+import { cpSync, mkdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { afterAll, beforeAll, expect, test } from 'vitest';
 import type { jsonOf } from '../../../sim/cli/try/command.ts';
@@ -89,6 +89,22 @@ async function planned(run: string, env: string, ...onRealNode: string[]) {
   const checks = dataChecksOf(load).join(' ').replaceAll('service/', '');
   return [load.reached.tables.toSorted().join(' '), checks, load.warmUpS];
 }
+
+test('a package that keeps a callback, as Passport does, calls the running service', async () => {
+  mkdirSync('node_modules/guard');
+  writeFileSync(
+    'node_modules/guard/index.js',
+    'let f; exports.use = (g) => (f = g); exports.ask = () => f();',
+  );
+  writeFileSync(
+    'guarded.js',
+    `const [guard, self] = [require('guard'), {}];
+    guard.use(() => self);
+    require('express')().get('/a', (_, r) => r.sendStatus(guard.ask() === self ? 200 : 500))
+      .listen(3000);`,
+  );
+  expect((await tried('guarded.js', '', 2)).reached?.succeeded).toEqual(['GET /a']);
+});
 
 const has = (name: string) =>
   process.platform === 'linux' && process.arch === 'x64' && Boolean(installedCommand(name, '.'));
