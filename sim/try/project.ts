@@ -231,8 +231,9 @@ function fromCommand(given: string | undefined, servers: Servers | null): Projec
     ...implied.notes,
     ...(example ? [`there is no .env: copy ${example} to it`] : []),
   ];
+  const added = implied.standIns.size > 0 ? '; smtp is simulated' : '';
   const first = servers
-    ? `${servers.summary}\npackage.json: ${own}${implied.standIns.size > 0 ? '; smtp is simulated' : ''}`
+    ? `${servers.summary}\npackage.json: ${own}${added}`
     : `package.json: ${own}${standIns.length > 0 ? simulated : ''}`;
   const ports = [Number(variables['PORT'] ?? variables['APP_PORT'])].filter(Boolean);
   return {

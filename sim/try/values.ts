@@ -69,8 +69,8 @@ const CHOICES = [
   /[eE]xpected ('[^']+'(?: \| '[^']+')+)/,
   /must be (?:either )?(["']?\w+["']?(?:, ["']?\w+["']?)*,? or ["']?\w+)/,
 ];
-const LEAST =
-  /(?:at least|(?:longer|greater) than(?: or equal to)?|minimum(?: allowed \w+)?\W+|>=) ?(\d{1,3})\b/i;
+const LEAST = /(?:at least|(?:longer|greater) than(?: or equal to)?|minimum\W+|>=) ?(\d{1,3})\b/i;
+const MONGOOSE_LEAST = /minimum allowed \w+ \((\d{1,3})\)/;
 const NOT_BELOW = /not (?:be less|have fewer|be shorter) than (\d{1,3})\b|between (\d{1,3}) and/i;
 
 const wordsOf = (name: string) =>
@@ -91,7 +91,7 @@ export function valuesFor(name: string, said: string): unknown[] {
   const usual = [`${word}${KEY}`, 1, 'Sample', true, [], {}, KEY];
   const fitting = named.filter((one) => typeof one === 'number' && typed[0] === 1);
   const all = [...choices.slice(0, 1), ...fitting, ...typed, ...named, ...usual];
-  const [, ...bounds] = LEAST.exec(text) ?? NOT_BELOW.exec(text) ?? [];
+  const [, ...bounds] = LEAST.exec(text) ?? NOT_BELOW.exec(text) ?? MONGOOSE_LEAST.exec(text) ?? [];
   const least = Number(bounds.find(Boolean) ?? 0);
   return all
     .filter((one) => !isText || typeof one === 'string')

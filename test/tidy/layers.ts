@@ -168,6 +168,7 @@ export const layers: readonly Layer[] = [
     folder: 'sim/try',
     may: [
       ...sim('simulate pipeline report compose test-runner programs story run trace scenario'),
+      ...sim('stand-ins'),
       ...sim('faults engine io'),
     ],
     packages: ['fast-check', 'yaml'],

@@ -85,7 +85,8 @@ subscribe('http.server.request.start', (message) => {
   stopWatching = watchBody({
     json: JSON,
     isUser: () => true,
-    isBody: (text) => Buffer.byteLength(String(text)) === Number(headers['content-length']),
+    isBody: (text) =>
+      typeof text === 'string' && Buffer.byteLength(text) === Number(headers['content-length']),
     onParse: () => tell({ isParsed: true }),
     onRead: (read) => tell({ read }),
   });
