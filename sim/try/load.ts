@@ -90,7 +90,7 @@ export async function planLoad(
   const works = [...urls, ...explored].some((one) => isDeep(one) && one.isAccepted);
   const [refusal] = probe.refusals;
   if (refusal !== undefined && !works) throw refusal;
-  if (!works && !probe.wait(GIVES_UP_S) && NO_SERVER.test(probe.lastExit)) {
+  if (!works && all.length > 0 && !probe.wait(GIVES_UP_S) && NO_SERVER.test(probe.lastExit)) {
     const [why] = NO_SERVER.exec(probe.lastExit) ?? [];
     throw new StartError(
       `${app.name} exits by itself, because it lacks a server or its database (${why}): ` +

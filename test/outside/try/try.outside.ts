@@ -240,7 +240,10 @@ test.each(['app.js', './start.sh', './app.js 1'])('--run takes %s', async (comma
 test('--skip accepts a refused call that the service catches', async () => {
   const app = `require('node:child_process').exec('git describe', () => { ${answering(200)} });`;
   enter({ 'app.js': app });
-  expect((await tried()).out).toContain('pass --skip programs/nothing-refused');
+  const canSwitch = process.platform === 'linux' && process.arch === 'x64';
+  expect((await tried('--runs', '2')).out).toContain(
+    canSwitch ? "it runs with runtime: 'node'" : 'pass --skip programs/nothing-refused',
+  );
   expect((await tried('--runs', '4', '--skip', 'programs/nothing-refused')).code).toBe(0);
 });
 
