@@ -4,7 +4,8 @@
  */
 import * as fc from 'fast-check';
 import { finish, mix, mixString } from '../engine/index.ts';
-import { BLOCK } from '../search/index.ts';
+import { BLOCK, type Search } from '../search/index.ts';
+import type { Target } from './target.ts';
 
 /** The arguments that make `fc.assert` start at a given run. */
 export interface FastCheckPlace {
@@ -42,6 +43,19 @@ export function drawnRunSeeds(searchSeed: string): (run: number) => number {
     }
     return seeds[run % BLOCK] as number;
   };
+}
+
+/** Whether runs with neighbouring seeds continue from one snapshot of their start-up. */
+export function sharesStarts({ subject, seed }: Target): boolean {
+  return subject.prepare(seed).world.startSeed !== undefined;
+}
+
+/** Drawn seeds are never neighbours, so each run would boot. Only a block's first is drawn here. */
+export function withSharedStarts(target: Target, search: Search): Search {
+  if (target.hasConsecutiveSeeds === true || !sharesStarts(target)) return search;
+  const drawn = drawnRunSeeds(target.seed);
+  const floor = (number: number) => number - (number % BLOCK);
+  return { ...search, runSeedOf: (run) => floor(drawn(floor(run))) + (run % BLOCK) };
 }
 
 /** A function, so that a process that draws no seeds does not load fast-check. */

@@ -5,6 +5,7 @@ import type { Exploration, IsWanted, Probe, Search } from '../search/index.ts';
 import { inOrder, type Jobs, type Perform, type Task } from '../threads/index.ts';
 import { SearchTotals } from './totals.ts';
 import { reopen, sourceOf, type SubjectSource } from './reopen.ts';
+import { withSharedStarts } from './run-seeds.ts';
 import { searchFor, settlerOf, type Target } from './target.ts';
 
 export interface SearchOptions {
@@ -42,7 +43,7 @@ const oneThread: Jobs = { threads: 1, isLazy: true };
 export async function search(target: Target, options: SearchOptions): Promise<SearchTotals> {
   const { runs, firstBlock = 0, jobs = oneThread, signal, isOutOfTime, probes = [] } = options;
   const input = { ...target, subject: sourceOf(target.subject), firstBlock, runs };
-  const own = searchFor(target);
+  const own = withSharedStarts(target, searchFor(target));
   const isOver = (hasRun = true) =>
     signal?.aborted === true || (hasRun && isOutOfTime?.() === true);
   const withProbes = { ...own, probes: [...(own.probes ?? []), ...probes] };
@@ -73,8 +74,10 @@ export async function search(target: Target, options: SearchOptions): Promise<Se
 /** @public The worker task. Each part is one block of runs. */
 export const task: Task<Input, Exploration> = {
   module: 'sim/pipeline/search.ts',
-  open: async (input) =>
-    blockRunner(searchFor({ ...input, subject: await reopen(input.subject) }), input),
+  async open(input) {
+    const target = { ...input, subject: await reopen(input.subject) };
+    return blockRunner(withSharedStarts(target, searchFor(target)), input);
+  },
 };
 
 /** The runs of a part: [from, to). */

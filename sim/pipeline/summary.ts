@@ -4,7 +4,7 @@ import { countsOf, coveredBy, messagesOf, type Covered } from '../run/index.ts';
 import { nodeKindOf } from '../scenario/index.ts';
 import { randomStrategyOf, SHARED_SEED } from '../search/index.ts';
 import type { SearchTotals } from './totals.ts';
-import { fastCheckPlace, integerSeed, type FastCheckPlace } from './run-seeds.ts';
+import { fastCheckPlace, integerSeed, sharesStarts, type FastCheckPlace } from './run-seeds.ts';
 import type { Saved } from './save.ts';
 import { searchFor, type Target } from './target.ts';
 import type { Verdict } from './verdict.ts';
@@ -62,7 +62,7 @@ export function coveredIn({ subject }: Target, { runs, tally, lastNewAt }: Searc
 
 /** A fast-check arbitrary has only the run's seed, so that seed must select the run's strategy. */
 function placeInFastCheck(target: Target, { found }: SearchTotals): FastCheckPlace {
-  if (found !== null) {
+  if (found !== null && !sharesStarts(target)) {
     const { portfolio, runSeedOf } = searchFor(target);
     const { name } = randomStrategyOf(portfolio, SHARED_SEED, runSeedOf?.(found.run) ?? found.run);
     if (name === found.arm) return fastCheckPlace(target.seed, found.run);

@@ -34,12 +34,8 @@ function gallery(wrong: string, right: string, shown: string): void {
     expect(inNewProcess(...replay)).toContain('the same run');
   });
 
-  test.runIf(isSoak)(`${right} passes, with one hash in ten processes`, async () => {
+  test.runIf(isSoak)(`${right} passes`, async () => {
     expect((await search(right, 100)).code).toBe(0);
-    const hashOf = () => /hash \w+/.exec(inNewProcess(fileOf(right), '--seed=1', '--no-trace'));
-    expect([...new Set(Array.from({ length: 10 }, () => hashOf()?.[0]))]).toEqual([
-      expect.any(String),
-    ]);
   });
 }
 

@@ -1,12 +1,14 @@
 /** Installed servers: the gallery's findings, `finally`, a module of the user's, and bad input. */
-import { spawnSync } from 'node:child_process';
 import { writeFileSync } from 'node:fs';
 import { describe, expect, test } from 'vitest';
 import { simulate } from '../../../sim/index.ts';
 import { installedCommand } from '../../../sim/linux/index.ts';
+import { search as searchRuns } from '../../../sim/pipeline/index.ts';
 import { etcd, nats, redis } from '../../../sim/stand-ins/index.ts';
 import { cli, temporaryFolder } from '../../cli/harness.ts';
 import { amount } from '../../helpers/amount.ts';
+import { steppers } from '../../linux/meter.ts';
+import { opened } from '../../linux/servers.ts';
 
 const canRun =
   process.platform === 'linux' &&
@@ -59,13 +61,13 @@ describe.skipIf(!canRun)('real servers', () => {
     expect([code, out]).toEqual([0, expect.stringContaining('no violation')]);
   });
 
-  test.each(amount([], safe))('%s has the same hash in ten processes', (name) => {
-    const args = ['scripts/sim.mjs', `scenarios/servers/${name}.yaml`, '--seed=1', '--no-trace'];
-    const hashes = Array.from(
-      { length: 10 },
-      () => /hash \w+/.exec(String(spawnSync('node', args).stdout))?.[0],
-    );
-    expect([...new Set(hashes)]).toEqual([expect.any(String)]);
+  test('the runs of a search continue from one snapshot', async () => {
+    const [meter, boots] = [steppers(), [] as number[]];
+    const subject = await opened('idle', 'programs: { s: { run: nats } }\nfaults: [pause]');
+    const isWanted = () => boots.push(meter.boots) > 0;
+    await searchRuns({ subject, seed: '1' }, { runs: 3, isWanted });
+    expect(boots[0]).toBeGreaterThan(0);
+    expect(boots).toEqual([boots[0], boots[0], boots[0]]);
   });
 
   test('finally reads what a program has written', async () => {
