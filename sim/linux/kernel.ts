@@ -112,6 +112,8 @@ export interface Thread {
   readonly futex: { address: number; bits: number; since: number };
   /** What its call waits for, if that is a lock of `fcntl`. */
   wantedLock?: FileLock | undefined;
+  /** The list of its last `poll`. As in Linux, a call that waits reads it only once. */
+  polled?: Buffer;
   /** How many of its calls in a row were yields. */
   polls: number;
   /** Set while it spins or yields: it is not chosen before this time. */

@@ -31,7 +31,7 @@ const AHEAD: Readonly<Record<string, readonly Ahead[]>> = {
   access: [[1, PATH]], pwrite64: [[2, 16_384, 3]], sendto: [[2, 16_384, 3], [5, 128, 6]],
   recvfrom: [[6, 4]], sendmsg: [[2, 56]], recvmsg: [[2, 56]], readv: [[2, 128]], accept4: [[3, 4]],
   connect: [[2, 128, 3]], setsockopt: [[4, 16, 5]], getsockopt: [[5, 4]], getsockname: [[3, 4]],
-  getpeername: [[3, 4]],
+  getpeername: [[3, 4]], timerfd_settime: [[3, 32]],
 };
 
 function settings(): Buffer {

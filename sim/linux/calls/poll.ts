@@ -50,7 +50,8 @@ function epollWait(
 function poll(thread: Thread, address: number, count: number, timeout: number, mask = 0): Result {
   const { memory, descriptors } = thread.process;
   if (count > MOST_DESCRIPTORS) return E.INVAL;
-  const list = memory.read(address, 8 * count);
+  if (thread.waitsFor === null) thread.polled = memory.read(address, 8 * count);
+  const list = Buffer.from(thread.polled as Buffer);
   let ready = 0;
   for (let at = 0; at < list.length; at += 8) {
     const [descriptor, wanted] = [list.readInt32LE(at), list.readUInt16LE(at + 4)];

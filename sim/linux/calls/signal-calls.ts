@@ -181,6 +181,9 @@ export const signalCalls = {
   },
   rt_sigsuspend: (thread, mask) => (maskDuringWait(thread, mask) ? E.INTR : wait(thread, 'time')),
   rt_sigtimedwait(thread, set, info, timeout) {
+    // Servers wait here all their life. To read the mask after every change costs a round trip.
+    if (thread.waitsFor !== null && thread.pending.length + thread.process.pending.length === 0)
+      return wait(thread, 'change', Infinity, E.AGAIN);
     const pending = takePending(thread, isIn(readMask(thread, set)));
     if (pending === null) return wait(thread, 'change', readDuration(thread, timeout), E.AGAIN);
     return give(thread, info, infoOf(pending), pending.signal);

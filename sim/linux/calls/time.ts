@@ -13,6 +13,8 @@ const LAST_CLOCK = 11;
 export const isWallClock = (clock: number): boolean =>
   (clock | 0) > LAST_CLOCK ? fail(E.INVAL) : WALL_CLOCKS.has(clock | 0);
 
+const [TICK, QUICK_READINGS] = [10 * MILLISECOND, 32];
+
 /** A `timespec` in nanoseconds, or a `timeval` if `unit` is a microsecond. Infinity for null. */
 export function readDuration({ process }: Thread, address: number, unit = 1, since = 0): number {
   if (address === 0) return Infinity;
@@ -63,6 +65,9 @@ export const timeCalls = {
     const seconds = EPOCH + Math.floor((thread.kernel.now + thread.kernel.wallOffset) / SECOND);
     return give(thread, to, words(seconds), seconds);
   },
-  times: (thread, to) =>
-    give(thread, to, Buffer.alloc(32), Math.floor(thread.kernel.now / (10 * MILLISECOND))),
+  times(thread, to) {
+    // MySQL calibrates its timers at each start, with a loop that waits for some ticks.
+    if (++thread.polls > QUICK_READINGS) thread.kernel.now += TICK;
+    return give(thread, to, Buffer.alloc(32), Math.floor(thread.kernel.now / TICK));
+  },
 } satisfies Calls;
