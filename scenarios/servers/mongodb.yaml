@@ -10,8 +10,9 @@ programs:
     options:
       # The default timeout of ten seconds needs longer runs.
       settings: { electionTimeoutMillis: 1000, heartbeatIntervalMillis: 300 }
-  app: { run: ./clients/mongodb-service.ts, ready: { port: 3000 }, env: { W: '1' } }
-client: ./clients/book.ts
+  app: { run: ./clients/mongodb-counter.ts, count: 2, env: { W: '1' } }
 always: ./clients/rules.ts
-faults: { partition: [db] }
-duration: 6s
+sometimes: ./clients/rules.ts
+faults: [partition]
+machine: mild
+duration: 8s

@@ -17,22 +17,20 @@ export class Traffic {
   private readonly byClient = new Map<string, Connection>();
   private readonly datagrams = new Map<Message, Exchange>();
   private readonly describer: Describer;
-  /** By node, the program of a real server whose traffic among its machines is left out. */
-  private readonly clusters: readonly (string | null)[];
+  /** By node: it is a real server, whose traffic with other such servers is left out. */
+  private readonly hidesPeers: readonly boolean[];
 
   constructor(timeline: Timeline, describer: Describer, { nodes }: WorldView) {
-    this.clusters = nodes
+    this.hidesPeers = nodes
       .map(programOn)
-      .map((state) =>
-        state && serverOf(state.life)?.definition.hidesPeers ? state.program : null,
-      );
+      .map((state) => Boolean(state && serverOf(state.life)?.definition.hidesPeers));
     this.describer = describer;
     this.timeline = timeline;
   }
 
   /** `isExiting`: the sender's process ends in this event. `isBreak`: a `break` fault sent it. */
   send({ from, to, payload }: SendRecord, isExiting: boolean, isBreak: boolean): void {
-    if (this.clusters[from] && this.clusters[from] === this.clusters[to]) return;
+    if (this.hidesPeers[from] && this.hidesPeers[to]) return;
     const { stream, datagram } = payload as Message;
     const describe = (port: number) => (sender: number, receiver: number) =>
       this.describer.between(this.timeline.name(sender), this.timeline.name(receiver), port);

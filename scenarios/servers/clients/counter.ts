@@ -6,7 +6,9 @@ import { observe } from 'schism/observe';
 const sentinels = [1, 2, 3].map((i) => ({ host: `sentinel-${i}` }));
 // After a reconnect, WAIT would not cover the INCR before it.
 const noRetries = { enableOfflineQueue: false, autoResendUnfulfilledCommands: false };
-const redis = new Redis({ sentinels, name: 'main', commandTimeout: 1000, ...noRetries });
+// Without the detector, a client stays with the old primary until that is made a replica.
+const primary = { sentinels, name: 'main', failoverDetector: true };
+const redis = new Redis({ ...primary, commandTimeout: 1000, ...noRetries });
 const replicas = Number(process.env['WAIT'] ?? 0);
 const booked: number[] = [];
 

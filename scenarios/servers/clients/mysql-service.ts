@@ -1,10 +1,12 @@
-/** Reads and writes a counter in MariaDB, in one transaction. */
+/** Gives out numbers over HTTP. It reads and writes a counter in MariaDB, in one transaction. */
+import { createServer } from 'node:http';
 import { createPool, type RowDataPacket } from 'mysql2/promise';
-import { serveNumbers } from './numbers.ts';
+import { observe } from 'schism/observe';
 
 const pool = createPool({ host: 'db', user: 'app', password: 'secret', database: 'app' });
+const booked: number[] = [];
 
-serveNumbers(async () => {
+async function book(): Promise<number> {
   const db = await pool.getConnection();
   try {
     await db.beginTransaction();
@@ -19,4 +21,11 @@ serveNumbers(async () => {
   } finally {
     db.release();
   }
-});
+}
+
+createServer(async (_request, response) => {
+  const number = await book().catch(() => null);
+  if (number !== null) booked.push(number);
+  observe({ booked });
+  response.writeHead(number === null ? 503 : 201).end(String(number));
+}).listen(3000);

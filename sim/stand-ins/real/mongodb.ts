@@ -116,6 +116,7 @@ export const mongodbServer: Server<Options> = {
       },
     };
   },
+  hidesPeers: true,
   logLine(line) {
     const [, level, text = ''] = /"s":"(\w)".*?"msg":"(.*?)"[,}]/.exec(line) ?? [];
     if (level === 'F') return text;

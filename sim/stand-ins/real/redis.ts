@@ -14,6 +14,7 @@ const installed = {
   executables: ['redis-server', 'valkey-server'],
   install: 'apt-get install redis-server',
   tested: ['7.0'],
+  hidesPeers: true,
   logLine: (line: string) => EVENTS.exec(line)?.[0] ?? null,
 };
 

@@ -65,7 +65,7 @@ export interface Server<Options = Readonly<Record<string, unknown>>> {
   start(node: ServerNode<Options>): Launch;
   /** What `finally` gets under the host's name. */
   view?(tools: ViewTools, node: ServerNode<Options>): object;
-  /** Reports leave out what its machines send each other, because they cannot decode it. */
+  /** Reports leave out the traffic among machines that have this, such as heartbeats. */
   readonly hidesPeers?: boolean;
   /** Selects the lines of its log that reports show. Default: all. */
   logLine?(line: string): string | null;
