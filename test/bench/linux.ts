@@ -5,13 +5,11 @@ import { tmpdir } from 'node:os';
 import { join, resolve } from 'node:path';
 import { createInterface } from 'node:readline';
 import { setTimeout as sleep } from 'node:timers/promises';
-import { LOWEST, STEPPER_BASE } from '../../sim/linux/address-space.ts';
-import { callNumber } from '../../sim/linux/call-names.ts';
 import { NodeCache } from '../../sim/linux/node-cache.ts';
-import { Stepper } from '../../sim/linux/stepper.ts';
 import { find } from '../../sim/pipeline/index.ts';
 import { catalogue } from '../../sim/registry/index.ts';
 import { openScenario } from '../../sim/run/index.ts';
+import { processorSeconds, steppers } from '../linux/meter.ts';
 import { BUILT, costOf } from './process.ts';
 import { figure, type Row } from './table.ts';
 
@@ -25,24 +23,10 @@ const CHALLENGE_3D = {
   topology: 'tree4',
 };
 
-/** Only for a process with one real thread. */
-const secondsOf = (pid: number) => parseInt(readFileSync(`/proc/${pid}/schedstat`, 'latin1')) / 1e9;
-let stepperSeconds = 0;
-
-/** No process waits for a stepper, so the host adds its time to no parent. */
-export function countSteppers(): void {
-  const end = Reflect.get<Stepper, 'end'>(Stepper.prototype, 'end');
-  Stepper.prototype.end = function (this: Stepper) {
-    this.call(callNumber('munmap'), LOWEST, STEPPER_BASE - LOWEST);
-    stepperSeconds += secondsOf(this.pid);
-    end.call(this);
-  };
-}
-
-export function processorSeconds(): number {
+/** With the cost of ending the idle machines. */
+function settledSeconds(): number {
   NodeCache.emptyAll();
-  const { user, system } = process.cpuUsage();
-  return (user + system) / 1e6 + stepperSeconds;
+  return processorSeconds();
 }
 
 /** The first search of a test executes its first run twice. Later ones do not. */
@@ -51,7 +35,7 @@ async function opened(bin: string, settings: object) {
   const result = await openScenario(text, 'bench.yaml', catalogue);
   if (!result.ok) throw new Error(result.problems.map(({ message }) => message).join('\n'));
   return async (seed: number, runs: number) => {
-    const [before, steppersBefore] = [processorSeconds(), stepperSeconds];
+    const [before, steppersBefore] = [settledSeconds(), steppers().seconds()];
     const target = {
       file: bin,
       subject: result.open,
@@ -65,8 +49,8 @@ async function opened(bin: string, settings: object) {
     };
     const { shortest } = await find(target, { runs, probes: [{ id: 'end', title: 'end', holds }] });
     if (shortest) throw new Error(`${bin} fails`);
-    const seconds = processorSeconds() - before;
-    const inSteppers = (stepperSeconds - steppersBefore) / seconds;
+    const seconds = settledSeconds() - before;
+    const inSteppers = (steppers().seconds() - steppersBefore) / seconds;
     return { seconds, rate: (runs * virtual) / seconds, virtual, events, inSteppers };
   };
 }
@@ -74,7 +58,7 @@ async function opened(bin: string, settings: object) {
 /** The processor seconds of three real nodes and their router, for each second of the same load. */
 async function inRealTime(bin: string): Promise<number> {
   const ids = ['n0', 'n1', 'n2'];
-  const before = processorSeconds();
+  const before = settledSeconds();
   const nodes = ids.map(() => spawn(bin, { stdio: ['pipe', 'pipe', 'ignore'] }));
   const route = (line: string) =>
     nodes[ids.indexOf(JSON.parse(line).dest)]?.stdin.write(`${line}\n`);
@@ -94,7 +78,7 @@ async function inRealTime(bin: string): Promise<number> {
   );
   for (const node of nodes) node.kill('SIGKILL');
   return (
-    (ticks.reduce((sum, one) => sum + Number(one) / 100, 0) + processorSeconds() - before) /
+    (ticks.reduce((sum, one) => sum + Number(one) / 100, 0) + settledSeconds() - before) /
     REAL_SECONDS
   );
 }
@@ -131,7 +115,7 @@ export async function linuxBench({
 }: {
   readonly only?: string | undefined;
 }): Promise<object> {
-  countSteppers();
+  steppers();
   if (only !== undefined) {
     const { row, details } = await rateOf(only, resolve(only));
     return { ...details, goals: [row] };

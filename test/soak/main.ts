@@ -2,6 +2,7 @@
 import { parseArgs } from 'node:util';
 import { jobsOf, wholeNumber } from '../../sim/cli/input/index.ts';
 import { attempts } from '../../sim/cli/terminal/index.ts';
+import { addTally, type Tally } from '../../sim/run/index.ts';
 import { inOrder, type Jobs } from '../../sim/threads/index.ts';
 import type { Soak } from './soak.ts';
 import { soaks, task } from './soaks.ts';
@@ -16,8 +17,10 @@ const { values, positionals } = parseArgs({
 });
 
 const names = Object.keys(soaks);
+/** `servers` stands for `servers/etcd` and its siblings. */
+const named = (given: string) => names.filter((name) => `${name}/`.startsWith(`${given}/`));
 const problems = positionals
-  .filter((name) => !names.includes(name))
+  .filter((name) => named(name).length === 0)
   .map((name) => `no such soak: ${name}; there are: ${names.join(', ')}`);
 const asked = attempts(problems)(() => jobsOf(values.jobs));
 const first = attempts(problems)(() => wholeNumber('--from', values.from, 1e9, 0)) ?? 0;
@@ -29,7 +32,8 @@ if (problems.length > 0 || asked === null) {
   process.exit(2);
 }
 
-for (const name of positionals.length > 0 ? positionals : names) await perform(name, asked);
+for (const name of positionals.length > 0 ? positionals.flatMap(named) : names)
+  await perform(name, asked);
 
 async function perform(name: string, jobs: Jobs): Promise<void> {
   const soak = soaks[name] as Soak;
@@ -41,8 +45,17 @@ async function perform(name: string, jobs: Jobs): Promise<void> {
   const parts = inOrder(task, { name, amount, first }, { count, jobs, onDeath });
   let [index, total, alarmCount] = [first, 0, 0];
   const tenths = () => Math.floor((10 * total) / amount);
-  const state = () => `${Math.round(total).toLocaleString('en')} done before part ${index}`;
-  for await (const { done, alarms = [] } of parts) {
+  const sums: Tally = {};
+  let inUse: string[] = [];
+  const state = () =>
+    [
+      `${Math.round(total).toLocaleString('en')} done before part ${index}`,
+      ...Object.entries(sums).map(([what, sum]) => `${sum.toLocaleString('en')} ${what}`),
+      ...inUse,
+    ].join(', ');
+  for await (const { done, alarms = [], counts = {}, level } of parts) {
+    addTally(sums, counts);
+    if (level !== undefined) inUse = [level];
     for (const alarm of alarms) say(`part ${index}: ${alarm}`);
     const before = tenths();
     index++;

@@ -1,36 +1,103 @@
-/** A campaign on each real server with its safe settings. Any violation is an alarm. */
-import { readFileSync } from 'node:fs';
-import { find } from '../../sim/pipeline/index.ts';
-import { catalogue } from '../../sim/registry/index.ts';
-import { openScenario } from '../../sim/run/index.ts';
+/** Each real server with its safe settings: a long search, and its hashes in several processes. */
+import { execFileSync } from 'node:child_process';
+import { search, searchVerdict } from '../../sim/pipeline/index.ts';
+import { countsOf, messagesOf, type Subject } from '../../sim/run/index.ts';
+import { runScenario } from '../../sim/trace/index.ts';
+import { secondsOf, steppers } from '../linux/meter.ts';
+import { opened } from '../linux/servers.ts';
 import type { Soak } from './soak.ts';
 
-const SAFE = [
+const ONE_FOR_EACH_SERVER = [
   'etcd',
-  'etcd-lock-fenced',
   'jetstream-replicated',
   'sentinel-wait',
   'mariadb-snapshot',
   'mongodb-majority',
 ];
 
-/** A part is one minute of one scenario. Its alarm has the seed that repeats it. */
-export const servers: Soak = {
-  what: `minutes of search, shared by ${SAFE.join(', ')}`,
-  amount: 60 * SAFE.length,
-  parts: (amount) => amount,
-  async run(index) {
-    const file = `scenarios/servers/${SAFE[index % SAFE.length]}.yaml`;
-    const command = `schism search ${file} --seed ${index}`;
-    const opened = await openScenario(readFileSync(file, 'utf8'), file, catalogue);
-    if (!opened.ok) return { done: 1, alarms: opened.problems.map(({ message }) => message) };
-    const until = performance.now() + 60_000;
-    const target = { subject: opened.open, seed: String(index) };
-    const isOutOfTime = () => performance.now() > until;
-    const alarm = await find(target, { runs: Infinity, isOutOfTime }).then(
-      ({ totals }) => (totals.found === null ? null : 'finds a violation'),
-      (error: unknown) => `is inconclusive: ${String(error)}`,
-    );
-    return { done: 1, alarms: alarm === null ? [] : [`${command} ${alarm}`] };
+const minutes = () => (secondsOf('thread-self') + steppers().seconds()) / 60;
+
+/** A part is one minute. Its number is its seed. */
+function campaign(name: string): Soak {
+  let opening: Promise<Subject> | undefined;
+  return {
+    what: 'processor minutes of search',
+    amount: 60,
+    parts: Math.ceil,
+    async run(index) {
+      const meter = steppers();
+      const target = { subject: await (opening ??= opened(name)), seed: String(index) };
+      const until = minutes() + 1;
+      const totals = await search(target, { runs: Infinity, isOutOfTime: () => minutes() > until })
+        // The other parts can still run.
+        .catch((error: unknown) => String(error));
+      const alarm = (why: string) => `schism search ${target.subject.file} --seed ${index}: ${why}`;
+      if (typeof totals === 'string') return { done: 1, alarms: [alarm(totals)] };
+      const { runs, events, found, tally } = totals;
+      const problems = found
+        ? [`run ${found.run + 1}: ${found.violation.message}`]
+        : messagesOf(searchVerdict(target, { totals, saved: null, runs }).reasons);
+      const { partition = 0, pause = 0, crash = 0 } = countsOf(tally, 'fault');
+      const megabytes = Math.round(process.memoryUsage.rss() / 0x10_0000);
+      return {
+        done: 1,
+        alarms: problems.map(alarm),
+        counts: { runs, events, faults: partition + pause + crash },
+        level: `${megabytes} MB and ${meter.living.size} processes`,
+      };
+    },
+  };
+}
+
+/** Neighbours, which share their start-up with each other, but not with the trial runs. */
+const SEEDS = ['64', '65'];
+
+interface Hashed {
+  readonly seed: string;
+  readonly hash: string;
+  readonly hasBooted: boolean;
+}
+
+/** @public A new process calls it. */
+export async function printHashes(name: string, ...seeds: string[]): Promise<void> {
+  const [meter, subject] = [steppers(), await opened(name)];
+  const runs = seeds.map((seed): Hashed => {
+    const { boots } = meter;
+    const { hash } = runScenario(subject.prepare(seed));
+    return { seed, hash, hasBooted: meter.boots > boots };
+  });
+  console.log(JSON.stringify(runs));
+}
+
+function inNewProcess(name: string, seeds: readonly string[]): Hashed[] {
+  const code =
+    "import('./test/soak/servers.ts').then((m) => m.printHashes(...process.argv.slice(1)))";
+  const args = ['--import', './scripts/sources/register.mjs', '-e', code, name, ...seeds];
+  return JSON.parse(String(execFileSync(process.execPath, args))) as Hashed[];
+}
+
+/** The order of the seeds alternates, so each is run both from boot and from a snapshot. */
+const hashes = (name: string): Soak => ({
+  what: 'processes, each with a run from boot and one from a snapshot',
+  amount: 10,
+  parts: () => 1,
+  run(_, amount) {
+    const runs = Array.from({ length: amount }, (__, i) =>
+      inNewProcess(name, i % 2 === 0 ? SEEDS : SEEDS.toReversed()),
+    ).flat();
+    const counts: Record<string, number> = {};
+    for (const key of runs.map(({ seed, hash }) => `× hash ${hash} of seed ${seed}`))
+      counts[key] = (counts[key] ?? 0) + 1;
+    const alarms = Object.keys(counts).length > SEEDS.length ? ['the hashes differ'] : [];
+    if (runs.some(({ hasBooted }, i) => hasBooted !== (i % 2 === 0)))
+      alarms.push('a first run has not booted, or a second one has');
+    return { done: amount, alarms, counts };
   },
-};
+});
+
+export const serverSoaks: Readonly<Record<string, Soak>> = Object.fromEntries([
+  ...[...ONE_FOR_EACH_SERVER, 'etcd-lock-fenced'].map(
+    (name) => [`servers/${name}`, campaign(name)] as const,
+  ),
+  ...ONE_FOR_EACH_SERVER.map((name) => [`server-hashes/${name}`, hashes(name)] as const),
+]);

@@ -16,6 +16,10 @@ export interface Part {
   /** Its share of the amount. */
   readonly done: number;
   readonly alarms?: readonly string[];
+  /** Printed as sums over the parts. */
+  readonly counts?: Readonly<Record<string, number>>;
+  /** What is in use after it, such as memory. Printed with the progress. */
+  readonly level?: string;
 }
 
 /** One run as a part that counts events. */

@@ -10,7 +10,7 @@ import { everyMutant } from './mutants.ts';
 import { pbft } from './pbft.ts';
 import { raft } from './raft.ts';
 import { search } from './search.ts';
-import { servers } from './servers.ts';
+import { serverSoaks } from './servers.ts';
 import type { Part, Soak } from './soak.ts';
 import { stories } from './stories.ts';
 import { outside, tests } from './suites.ts';
@@ -25,7 +25,7 @@ export const soaks: Readonly<Record<string, Soak>> = {
   pbft,
   doctor,
   search,
-  servers,
+  ...serverSoaks,
   stories,
   histories,
   tests,
