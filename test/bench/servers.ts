@@ -101,7 +101,7 @@ async function scaled(): Promise<Row[]> {
         measured: mbPerNode / usual.mbPerNode,
         goal: LEVEL,
         baseline: `${figure(usual.mbPerNode)} MB`,
-        limit: "it is etcd's own memory, which has buffers for each peer",
+        limit: "this is the memory of etcd's own process; its heap has not been profiled",
       },
     ]),
   ];
