@@ -15,24 +15,26 @@ const ONE_FOR_EACH_SERVER = [
   'mongodb-majority',
 ];
 
-const minutes = () => (secondsOf('thread-self') + steppers().seconds()) / 60;
+const PART_SECONDS = 60;
+const seconds = () => secondsOf('thread-self') + steppers().seconds();
 
-/** A part is one minute. Its number is its seed. */
+/** The number of a part is its seed. */
 function campaign(name: string): Soak {
   let opening: Promise<Subject> | undefined;
   return {
-    what: 'processor minutes of search',
-    amount: 60,
-    parts: Math.ceil,
-    async run(index) {
+    what: 'processor seconds of search',
+    amount: 3600,
+    parts: (amount) => Math.ceil(amount / PART_SECONDS),
+    async run(index, amount) {
       const meter = steppers();
       const target = { subject: await (opening ??= opened(name)), seed: String(index) };
-      const until = minutes() + 1;
-      const totals = await search(target, { runs: Infinity, isOutOfTime: () => minutes() > until })
+      const done = Math.min(PART_SECONDS, amount - index * PART_SECONDS);
+      const until = seconds() + done;
+      const totals = await search(target, { runs: Infinity, isOutOfTime: () => seconds() > until })
         // The other parts can still run.
         .catch((error: unknown) => String(error));
       const alarm = (why: string) => `schism search ${target.subject.file} --seed ${index}: ${why}`;
-      if (typeof totals === 'string') return { done: 1, alarms: [alarm(totals)] };
+      if (typeof totals === 'string') return { done, alarms: [alarm(totals)] };
       const { runs, events, found, tally } = totals;
       const problems = found
         ? [`run ${found.run + 1}: ${found.violation.message}`]
@@ -40,7 +42,7 @@ function campaign(name: string): Soak {
       const { partition = 0, pause = 0, crash = 0 } = countsOf(tally, 'fault');
       const megabytes = Math.round(process.memoryUsage.rss() / 0x10_0000);
       return {
-        done: 1,
+        done,
         alarms: problems.map(alarm),
         counts: { runs, events, faults: partition + pause + crash },
         level: `${megabytes} MB and ${meter.living.size} processes`,
@@ -49,8 +51,8 @@ function campaign(name: string): Soak {
   };
 }
 
-/** Neighbours, which share their start-up with each other, but not with the trial runs. */
-const SEEDS = ['64', '65'];
+/** These share their start-up, which not all neighbours do. The trial runs have another. */
+const SEEDS = ['68', '69'];
 
 interface Hashed {
   readonly seed: string;

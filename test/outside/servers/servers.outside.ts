@@ -7,7 +7,6 @@ import { search as searchRuns } from '../../../sim/pipeline/index.ts';
 import { etcd, nats, redis } from '../../../sim/stand-ins/index.ts';
 import { cli, temporaryFolder } from '../../cli/harness.ts';
 import { amount } from '../../helpers/amount.ts';
-import { steppers } from '../../linux/meter.ts';
 import { opened } from '../../linux/servers.ts';
 
 const canRun =
@@ -61,13 +60,14 @@ describe.skipIf(!canRun)('real servers', () => {
     expect([code, out]).toEqual([0, expect.stringContaining('no violation')]);
   });
 
-  test('the runs of a search continue from one snapshot', async () => {
-    const [meter, boots] = [steppers(), [] as number[]];
-    const subject = await opened('idle', 'programs: { s: { run: nats } }\nfaults: [pause]');
-    const isWanted = () => boots.push(meter.boots) > 0;
-    await searchRuns({ subject, seed: '1' }, { runs: 3, isWanted });
-    expect(boots[0]).toBeGreaterThan(0);
-    expect(boots).toEqual([boots[0], boots[0], boots[0]]);
+  test('the runs of a search share their start-up', async () => {
+    const programs = { s: { run: 'etcd', count: 3 } };
+    const scenario = { programs, faults: ['pause'], machine: 'mild', duration: '100ms' };
+    const subject = await opened('idle', JSON.stringify(scenario));
+    const times: number[] = [];
+    const holds = ({ readyAt }: { readonly readyAt: number }) => times.push(readyAt) > 0;
+    await searchRuns({ subject, seed: '1' }, { runs: 4, probes: [{ id: 't', title: 't', holds }] });
+    expect(new Set(times).size).toBe(1);
   });
 
   test('finally reads what a program has written', async () => {
