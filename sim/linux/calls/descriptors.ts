@@ -74,14 +74,14 @@ export const blocks = ({ flags }: OpenFile): boolean => (flags & O.NONBLOCK) ===
 const patienceOf = (file: OpenFile, option: Parameters<Socket['patience']>[0]) =>
   file instanceof Socket ? file.patience(option) : Infinity;
 
-export function read(thread: Thread, descriptor: number, parts: Parts): Result {
+export function read(thread: Thread, descriptor: number, parts: Parts, mayWait = true): Result {
   const file = fileFor(thread, descriptor, 'read');
   // Other bad addresses are noticed only after the bytes have been taken.
   if (parts.some(([address, length]) => address < LOWEST && length > 0)) return E.FAULT;
   const got = file.read(thread, lengthOf(parts));
   if (typeof got !== 'number') return scatter(thread, parts, got);
   if (got !== E.AGAIN) return got;
-  const timeout = blocks(file) ? patienceOf(file, OPTION.RCVTIMEO) : pollDelay(thread);
+  const timeout = mayWait && blocks(file) ? patienceOf(file, OPTION.RCVTIMEO) : pollDelay(thread);
   return wait(thread, 'change', timeout, got);
 }
 

@@ -60,6 +60,8 @@ static void space(void) {
   if (!strcmp(getenv("HOME") ?: "", "/run/home")) CALL(sync);
   else puts("sync() = 0"); // It cannot fail, and would write back all of the host's files.
   CALL(pwritev2, fd, (&(struct iovec){"XY", 2}), 1, 0, 0, RWF_DSYNC), FILE_TEXT(fd, 0), close(fd);
+  int idle = RAW(SYS_eventfd2, 0, 0);
+  CALL(preadv2, idle, (&(struct iovec){text, 8}), 1, -1, 0, RWF_NOWAIT), close(idle);
 
   fd = open("sparse", O_RDWR | O_SYNC), SHOW(fcntl(fd, F_GETFL) & O_SYNC), CALL(write, fd, "s", 1), close(fd);
   char *aligned = aligned_alloc(PAGE, PAGE);
