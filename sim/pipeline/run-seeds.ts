@@ -4,8 +4,8 @@
  */
 import * as fc from 'fast-check';
 import { finish, mix, mixString } from '../engine/index.ts';
+import type { Subject } from '../run/index.ts';
 import { BLOCK, type Search } from '../search/index.ts';
-import type { Target } from './target.ts';
 
 /** The arguments that make `fc.assert` start at a given run. */
 export interface FastCheckPlace {
@@ -45,13 +45,19 @@ export function drawnRunSeeds(searchSeed: string): (run: number) => number {
   };
 }
 
+interface Seeded {
+  readonly subject: Subject;
+  readonly seed: string;
+  readonly hasConsecutiveSeeds?: boolean;
+}
+
 /** Whether runs with neighbouring seeds continue from one snapshot of their start-up. */
-export function sharesStarts({ subject, seed }: Target): boolean {
+export function sharesStarts({ subject, seed }: Seeded): boolean {
   return subject.prepare(seed).world.startSeed !== undefined;
 }
 
 /** Drawn seeds are never neighbours, so each run would boot. Only a block's first is drawn here. */
-export function withSharedStarts(target: Target, search: Search): Search {
+export function withSharedStarts(target: Seeded, search: Search): Search {
   if (target.hasConsecutiveSeeds === true || !sharesStarts(target)) return search;
   const drawn = drawnRunSeeds(target.seed);
   const floor = (number: number) => number - (number % BLOCK);
