@@ -1,6 +1,6 @@
 /** Frequently copied objects keep a fixed V8 shape, because a search is slower otherwise. */
 import { setFlagsFromString } from 'node:v8';
-import { runInThisContext } from 'node:vm';
+import { runInNewContext, runInThisContext } from 'node:vm';
 import { expect, test } from 'vitest';
 import { clone, merged, run, type PendingEvent } from '../../sim/engine/index.ts';
 import { entryWorld } from '../helpers/worlds/entry.ts';
@@ -31,8 +31,10 @@ test('the events of re-armed timers have the same shape as messages (seed 1)', (
 });
 
 test('merged objects have the fields of a spread in its order, and one shape when frozen', () => {
+  // V8 remembers only about 1,500 first fields of `{}` in a context, and fuzzers use them up.
+  const merge = runInNewContext(`(${String(merged)})`) as typeof merged;
   const made = Array.from({ length: 100 }, (_, b) =>
-    Object.freeze(merged({ a: 1, b: 0, c: 3 }, { d: 4, b })),
+    Object.freeze(merge({ a: 1, b: 0, c: 3 }, { d: 4, b })),
   );
   expect(JSON.stringify(made[2])).toBe('{"a":1,"b":2,"c":3,"d":4}');
   expect(isAlike(made[98], made[99])).toBe(true);
