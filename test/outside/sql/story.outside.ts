@@ -111,9 +111,10 @@ describe.skipIf(!hasServer)('a story of SQL', () => {
       run(one, 'DELETE FROM t WHERE id = 2').catch(() => observe({ bad: true })); await sleep(100);
       await run(two, 'DELETE FROM t WHERE id = 1');`,
     });
+    const open = '← no COMMIT or ROLLBACK follows';
     expect(lines.slice(1, 6)).toEqual([
-      'a#1 → db BEGIN; UPDATE t SET n = 1 WHERE id = 1: BEGIN, UPDATE 1 a:4',
-      'a#2 → db BEGIN; UPDATE t SET n = 2 WHERE id = 2: BEGIN, UPDATE 1 a:5',
+      `a#1 → db BEGIN; UPDATE t SET n = 1 WHERE id = 1: BEGIN, UPDATE 1  ${open} a:4`,
+      `a#2 → db BEGIN; UPDATE t SET n = 2 WHERE id = 2: BEGIN, UPDATE 1  ${open} a:5`,
       'a#1 → db DELETE FROM t WHERE id = 2: waits for a lock held by a#2 a:6',
       'a#2 → db DELETE FROM t WHERE id = 1: waits for a lock held by a#1 a:7',
       line(/^a#1 has waited for 100\d ms: ERROR 40P01 deadlock detected$/),
