@@ -47,7 +47,8 @@ test.each([
     'failed service/no-hang no-request-succeeded',
     serve("if (request.url === '/health') response.end()"),
   ],
-  ['inconclusive not-simulated', serve("require('node:child_process').execSync('ls')")],
+  // For a child process, `try` would switch to the real node.
+  ['inconclusive not-simulated', serve("require('node:inspector').open()")],
   ['inconclusive not-started', 'process.exit(4);'],
   ['inconclusive no-request-succeeded', serve('response.writeHead(500).end()')],
 ])('try says: %s', async (expected, text) => {

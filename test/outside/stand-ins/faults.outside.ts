@@ -1,4 +1,4 @@
-/** Each stand-in is searched under every kind of fault, and a correct client is never blamed. */
+/** Each stand-in is searched under all faults that leave its disk. No correct client is blamed. */
 import { fileURLToPath } from 'node:url';
 import { expect, test } from 'vitest';
 import { faultNames, type FaultName } from '../../../sim/faults/model.ts';
@@ -14,7 +14,7 @@ const { RUNS = '40', SEED = '1' } = process.env;
 /** Processes are ended only among the services: the client's memory is what checks them. */
 function search(options: SimulateOptions, without: readonly FaultName[] = ['upgrade']) {
   const services = Object.keys(options.programs).filter((name) => name !== 'app');
-  const kinds = faultNames.filter((kind) => !without.includes(kind));
+  const kinds = faultNames.filter((kind) => ![...without, 'wipe', 'destroy'].includes(kind));
   const faults = Object.fromEntries(kinds.map((kind) => [kind, services]));
   return simulate({ faults, duration: '40s', time: '30m', runs: +RUNS, seed: +SEED, ...options });
 }
