@@ -236,13 +236,19 @@ function recordAsSchedule(subject: Subject, run: Run, seed: string): Recording |
   const bare = write([]);
   if (typeof bare === 'string') return null;
   const steps = withPauses(bare.prepare(seed).world, run.steps);
-  const fresh = readyWorld(bare.prepare(seed));
-  const schedule = scheduleOf(fresh, nameable(fresh, steps));
-  const scheduled = schedule === null ? null : write(schedule);
-  // A step may name a node that the variant has removed, which makes the schedule invalid.
-  const isValid = scheduled !== null && typeof scheduled !== 'string';
-  const hasSchedule = isValid && isViolated(runScenario(scheduled.prepare(seed)).violation);
-  const kept = hasSchedule ? scheduled : bare;
+  const failing = (keepsTimes: boolean): Subject | null => {
+    const fresh = readyWorld(bare.prepare(seed));
+    const schedule = scheduleOf(fresh, nameable(fresh, steps), keepsTimes);
+    const written = schedule && write(schedule);
+    // A step may name a node that the variant has removed, which makes the schedule invalid.
+    if (written === null || typeof written === 'string') return null;
+    return isViolated(runScenario(written.prepare(seed)).violation) ? written : null;
+  };
+  const scheduled = failing(false);
+  // Random draws depend on the time, so a run may need a fault to end just when it did.
+  const punctual = scheduled === null && failing(true);
+  if (punctual) return recordWholeRun(punctual, seed);
+  const [kept, hasSchedule] = [scheduled ?? bare, scheduled !== null];
   const { text } = kept;
   const about = { engine: packageVersion(), file, text, mutants: subject.scenario.mutants };
   // A schedule may move a step (a request is written where it arrives), so record what it does.

@@ -10,13 +10,18 @@ import {
 import type { PendingEvent, Request, World } from '../engine/index.ts';
 import { writeFault, type Fault, type RequestFault, type WrittenStep } from '../faults/index.ts';
 import { findOldest, wantedOf, type Step } from '../trace/index.ts';
+import { formatDuration } from '../values/index.ts';
 
 /**
  * Performs the steps in a fresh world and gives each event its shortest unambiguous name: the stem,
  * else the label, else the identity. Null if a step has no such name, because it is one of several
- * equal messages but not the oldest.
+ * equal messages but not the oldest. With `keepsTimes`, a fault that was due later keeps its time.
  */
-export function scheduleOf(world: World, steps: readonly Step[]): readonly WrittenStep[] | null {
+export function scheduleOf(
+  world: World,
+  steps: readonly Step[],
+  keepsTimes = false,
+): readonly WrittenStep[] | null {
   const written: WrittenStep[] = [];
   for (const step of steps) {
     if (world.violation !== null) break;
@@ -27,6 +32,8 @@ export function scheduleOf(world: World, steps: readonly Step[]): readonly Writt
     if (fault !== undefined) {
       const line = faultLine(world, fault as Fault);
       if (line === null) return null;
+      if (keepsTimes && event !== null && event.at > world.now)
+        written.push(`skip ${formatDuration(event.at - world.now)}`);
       // A scripted request is written when it arrives, because a schedule delivers it at once.
       if (fault.kind !== 'request') written.push(line);
       world.perform(event ?? world.scheduleFault(world.now, fault));

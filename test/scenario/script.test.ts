@@ -76,6 +76,12 @@ test('a held message waits while time passes, and can still be delivered by name
   expect(pending(world)).not.toContain(requests[0]);
 });
 
+test('skipped time delivers nothing', () => {
+  const { world: before } = perform(['fire n1 election']);
+  const { world } = perform(['fire n1 election', 'skip 50ms']);
+  expect([world.now - before.now, pending(world)]).toEqual([50_000, pending(before)]);
+});
+
 test('a held message that was never delivered is released when the script ends', () => {
   const { world } = perform(['fire n1 election', 'hold n2<-n1 RequestVote', 'run 50ms']);
   const held = pending(world).filter((label) => label.startsWith(requests[0] ?? ''));

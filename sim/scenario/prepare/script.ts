@@ -39,6 +39,7 @@ function performStep(world: World, step: ScriptStep, untilUs: number): string | 
     case 'fault':
       return performNow(world, step.fault);
     case 'run':
+      if (step.isSkipped === true) return skip(world, step.forUs);
       return runFor(world, Math.min(untilUs, world.now + step.forUs));
     case 'run-until':
       return runUntil(world, step.condition, untilUs);
@@ -93,6 +94,11 @@ function performNow(world: World, fault: Fault): null {
   // A scheduled request reaches the node immediately. A node that is down never sees it.
   const request = findPending(world, `${fault.node}<-script ${fault.command.type}`);
   if (request !== null) world.perform(request);
+  return null;
+}
+
+function skip(world: World, us: number): null {
+  world.now += us;
   return null;
 }
 

@@ -8,13 +8,14 @@ import { hint } from '../suggest.ts';
 /** One step of a script. `event` is a name as `findPending` understands it. */
 export type ScriptStep =
   | { readonly type: 'perform' | 'hold' | 'drop' | 'duplicate'; readonly event: string }
-  | { readonly type: 'run'; readonly forUs: number }
+  /** With `isSkipped`, the time passes without any event. */
+  | { readonly type: 'run'; readonly forUs: number; readonly isSkipped?: true }
   | { readonly type: 'run-until'; readonly condition: Condition }
   /** As in a `TimedFault`, it may be any `Fault`. */
   | { readonly type: 'fault'; readonly fault: ReleasedFault };
 
 const EVENT_VERBS = ['deliver', 'fire', 'hold', 'drop', 'duplicate'] as const;
-const VERBS = [...EVENT_VERBS, ...verbKinds, 'partition', 'heal', 'request', 'run'];
+const VERBS = [...EVENT_VERBS, ...verbKinds, 'partition', 'heal', 'request', 'run', 'skip'];
 const HEALS = ['all', 'partitions', 'messages', 'nodes', 'clocks', 'disks', 'byzantine'] as const;
 
 /** Fields of a command, in the order in which a script writes their values. */
@@ -41,6 +42,8 @@ export function parseStep(text: string, names: Names): ScriptStep | string {
       return parseRequest(rest, names);
     case 'run':
       return parseRun(rest, names);
+    case 'skip':
+      return parseTime(verb, rest);
   }
   // An event's name alone: `n2<-n1 AppendEntries#1a2b3c4d`, `n1 election`, `fault heal`.
   if (verb === 'fault' || verb.includes('<-') || /^[nc]\d+$/.test(verb)) {
@@ -144,10 +147,14 @@ function parseRun(words: readonly string[], names: Names): ScriptStep | string {
     const among = 'among' in parsed ? (parsed.among ?? []) : [];
     return firstProblem(among, names) ?? { type: 'run-until', condition: parsed };
   }
+  return parseTime('run', words);
+}
+
+function parseTime(verb: 'run' | 'skip', words: readonly string[]): ScriptStep | string {
   const forUs = parseDuration(words.join(' '));
-  if (forUs === null) return `after "run": ${durationAdvice(words.join(' '))}`;
-  if (forUs <= 0) return 'expected a duration greater than zero after "run"';
-  return { type: 'run', forUs };
+  if (forUs === null) return `after "${verb}": ${durationAdvice(words.join(' '))}`;
+  if (forUs <= 0) return `expected a duration greater than zero after "${verb}"`;
+  return { type: 'run', forUs, ...(verb === 'skip' && { isSkipped: true }) };
 }
 
 function firstProblem(
