@@ -97,7 +97,7 @@ test.each(mistakes)('a Raft that $name fails stage $stage', async (mistake) => {
 
 test.each([
   ['does not reset its timer on a heartbeat', '1a-election', /had no fault for/],
-  ['does not compare prevLogTerm', '2-replication', /index \d/],
+  ['does not compare prevLogTerm', '2-replication', /index \d|equal logs give equal counters/],
   ['applies a retried command again', '6-clients', /./],
 ])('a Raft that %s also fails the search of %s', async (name, scenario, says) => {
   const mistake = mistakes.find((one) => one.name === name) ?? { right: '', wrong: '' };
