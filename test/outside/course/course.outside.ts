@@ -97,13 +97,18 @@ test.each(mistakes)('a Raft that $name fails stage $stage', async (mistake) => {
 
 test.each([
   ['does not reset its timer on a heartbeat', '1a-election', /had no fault for/],
-  ['does not compare prevLogTerm', '2-replication', /index \d|equal logs give equal counters/],
+  ['does not compare prevLogTerm', '2-replication', /index \d/],
   ['applies a retried command again', '6-clients', /./],
 ])('a Raft that %s also fails the search of %s', async (name, scenario, says) => {
   const mistake = mistakes.find((one) => one.name === name) ?? { right: '', wrong: '' };
   const folder = await assignment(scenario, changed(solution, mistake));
   const file = join(folder, 'stages', `${scenario}.yaml`);
-  for (const seed of SEEDS) expect(await violationIn(file, 25, seed)).toMatch(says);
+  // With these seeds, the stage's rule about counters fails before the logs are seen to differ.
+  const byCounters = scenario === '2-replication' ? [3] : [];
+  for (const seed of SEEDS) {
+    const expected = byCounters.includes(seed) ? /equal logs give equal counters/ : says;
+    expect(await violationIn(file, 25, seed)).toMatch(expected);
+  }
 });
 
 const missing = process.platform === 'linux' && process.arch === 'x64' ? missingGo() : 'use Linux';
