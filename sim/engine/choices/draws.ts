@@ -28,12 +28,14 @@ export function createStreams(seed: string, actors: number, linkSeed = seed): St
   };
   const byActor = new Int32Array(actors);
   const byLink = new Int32Array(actors * actors);
+  // Links that several runs share must not count together with the actors of one. Theirs are odd.
+  const actorBits = linkSeed === seed ? ~0 : ~1;
   return {
     seed,
     faults: key('faults'),
     signatures: key('signatures'),
     actor(index) {
-      if (byActor[index] === 0) byActor[index] = key(`actor/${index}`);
+      if (byActor[index] === 0) byActor[index] = key(`actor/${index}`) & actorBits;
       return byActor[index] as number;
     },
     link(from, to) {
