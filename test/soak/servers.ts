@@ -51,7 +51,7 @@ function campaign(name: string): Soak {
   };
 }
 
-/** These share their start-up, which not all neighbours do. The trial runs have another. */
+/** These share their start-up. The trial runs have another. */
 const SEEDS = ['68', '69'];
 
 interface Hashed {
@@ -98,7 +98,7 @@ const hashes = (name: string): Soak => ({
 });
 
 export const serverSoaks: Readonly<Record<string, Soak>> = Object.fromEntries([
-  ...[...ONE_FOR_EACH_SERVER, 'etcd-lock-fenced'].map(
+  ...[...ONE_FOR_EACH_SERVER, 'etcd-lock-fenced', 'jetstream-synced'].map(
     (name) => [`servers/${name}`, campaign(name)] as const,
   ),
   ...ONE_FOR_EACH_SERVER.map((name) => [`server-hashes/${name}`, hashes(name)] as const),

@@ -32,7 +32,7 @@ const MESSAGE = /^MSG .*\r\n(.*)\r\n/m;
 export const natsServer: Server<z.output<typeof natsOptions>> = {
   executables: ['nats-server'],
   install: 'apt-get install nats-server',
-  tested: ['2.9'],
+  tested: ['2.9', '2.10'],
   options: natsOptions,
   start({ host, hosts, options }) {
     const routes = hosts.filter((one) => one !== host).map((one) => `nats://${one}:${ROUTE_PORT}`);

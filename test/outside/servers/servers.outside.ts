@@ -1,5 +1,5 @@
 /** Installed servers: the gallery's findings, `finally`, a module of the user's, and bad input. */
-import { writeFileSync } from 'node:fs';
+import { readFileSync, writeFileSync } from 'node:fs';
 import { describe, expect, test } from 'vitest';
 import { simulate } from '../../../sim/index.ts';
 import { installedCommand } from '../../../sim/linux/index.ts';
@@ -17,6 +17,9 @@ if (!canRun)
   console.warn(
     'real servers are skipped: apt-get install gcc etcd-server nats-server redis-server',
   );
+
+const newerNats = process.env['SCHISM_NEWER_NATS'];
+if (!newerNats) console.warn('SCHISM_NEWER_NATS names no NATS 2.10: sync_interval is not tested');
 
 const folder = temporaryFolder();
 const TWICE = 'always/no-number-is-confirmed-twice';
@@ -58,6 +61,19 @@ describe.skipIf(!canRun)('real servers', () => {
   test.each(amount(['etcd'], safe))('a search of %s finds nothing', async (name) => {
     const { code, out } = await search(name, '--runs', String(amount(6, 100)));
     expect([code, out]).toEqual([0, expect.stringContaining('no violation')]);
+  });
+
+  test.runIf(newerNats).each([
+    ['2m', TWICE],
+    ['always', undefined],
+  ])('NATS 2.10 with sync_interval %s violates %s (seed 1)', async (interval, invariant) => {
+    const text = readFileSync('scenarios/servers/jetstream-synced.yaml', 'utf8').replace(
+      'sync_interval: always',
+      `sync_interval: ${interval}, bin: ${JSON.stringify(newerNats)}`,
+    );
+    const subject = await opened('jetstream-synced', text);
+    const { found } = await searchRuns({ subject, seed: '1' }, { runs: amount(12, 100) });
+    expect(found?.violation.invariant).toBe(invariant);
   });
 
   test('the runs of a search share their start-up', async () => {
