@@ -9,6 +9,11 @@ export interface Shape {
   readonly isShort?: true;
   /** Its faults strike between the writes of a request, and in the recovery. */
   readonly aimsAtWrites?: true;
+  /**
+   * Its faults follow each other for as long as it lasts. `dense` ones are brief. `held` ones keep
+   * a reply from its caller for longer than usual timeouts and leases.
+   */
+  readonly pace?: 'dense' | 'held';
   /** What follows the usual run of this seed, if it passes and its cost allows. */
   readonly sequel?: 'outage' | 'repeats';
   /** How the test's clients call. Default: steadily. */
@@ -16,20 +21,23 @@ export interface Shape {
 }
 
 const short = { isShort: true, aimsAtWrites: true } as const;
+const [usual, held, dense] = [{}, { pace: 'held' }, { pace: 'dense' }] as const;
+const outage = { sequel: 'outage', load: 'sparse' } as const;
+const repeats = { ...dense, sequel: 'repeats' } as const;
+const [oneKey, bursts] = [{ load: 'one-key' }, { load: 'bursts' }] as const;
 
+/** A sequel costs about six usual runs. Most come early, so that a short search has them too. */
+// prettier-ignore
 const SHAPES: readonly Shape[] = [
-  {},
-  {},
-  {},
-  {},
-  { ...short, load: 'one-key' },
-  { sequel: 'outage', load: 'sparse' },
-  { ...short, load: 'bursts' },
-  short,
-  { sequel: 'repeats' },
-  short,
-  { aimsAtWrites: true, load: 'one-key' },
-  { sequel: 'outage', load: 'sparse' },
+  usual, usual, usual, usual, { ...short, ...oneKey }, outage,
+  { ...short, ...bursts }, held, repeats, short,
+  { aimsAtWrites: true, ...oneKey }, outage,
+
+  held, dense, held, usual, { ...held, ...oneKey }, dense,
+  { ...short, ...bursts }, held, dense, held, { aimsAtWrites: true, ...oneKey }, outage,
+
+  held, dense, held, usual, { ...short, ...oneKey }, dense,
+  { ...held, ...bursts }, usual, repeats, short, { ...held, ...oneKey }, outage,
 ];
 
 export const SHORT_US = 2_000_000;

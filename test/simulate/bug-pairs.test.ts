@@ -1,7 +1,11 @@
 /** The pairs of the bug benchmark are sound, and its figures are computed as stated. */
+import { resolve } from 'node:path';
 import { expect, test } from 'vitest';
+import { search } from '../../sim/pipeline/index.ts';
+import { shapeOf } from '../../sim/search/index.ts';
+import { openPrograms } from '../../sim/simulate/simulated.ts';
 import { searchPair, speedupOnHardest, summarize } from '../bench/bugs/measure.ts';
-import type { Pair } from '../bench/bugs/pair.ts';
+import { testOf, type Pair, type Version } from '../bench/bugs/pair.ts';
 import { pairs } from '../bench/bugs/pairs.ts';
 import { STRESSED } from '../bench/bugs/stress.ts';
 import { amount } from '../helpers/amount.ts';
@@ -47,6 +51,22 @@ test.each(outages.slice(0, amount(1, 5)))(
     expect(fixed).toEqual({ found: null, error: null });
   },
 );
+
+test.each([
+  ['held', 'lease-without-fencing', 'no increment is lost', 21],
+  ['dense', 'torn-log-tail', 'acknowledged records are stored', 13],
+])('one %s run finds %s, and its fix passes', async (pace, name, rule, seed) => {
+  expect(shapeOf(String(seed))).toEqual({ pace });
+  const violationIn = async (version: Version) => {
+    const caller = resolve('test/bench/bugs/pair.ts');
+    const opened = await openPrograms(testOf(named(name), version), caller);
+    const subject = { ...opened, hasDefaultDuration: true };
+    const target = { subject, seed: String(seed), hasConsecutiveSeeds: true };
+    return (await search(target, { runs: 1 })).found?.violation.message;
+  };
+  expect(await violationIn('buggy')).toContain(rule);
+  expect(await violationIn('fixed')).toBeUndefined();
+});
 
 test('a miss counts as the whole budget', () => {
   const some = summarize([1, null], 4);

@@ -4,7 +4,8 @@
  * inside a handshake, between two writes, just before a timer. Every kind of event gets about the
  * same share, so heartbeats do not crowd out rare events. After a fault all kinds count as new,
  * which aims the next fault at the recovery. In every other run, a fault also hits the moment at
- * which a `sometimes` rule becomes true. Some runs of programs aim most faults at writes.
+ * which a `sometimes` rule becomes true. Some runs of programs aim most faults at writes, and
+ * some have a pace (paces.ts).
  */
 import { EventKind, mix, mixString, payloadType, takeSteps } from '../../engine/index.ts';
 import type { PendingEvent, World } from '../../engine/index.ts';
@@ -23,6 +24,7 @@ import {
 } from '../../faults/index.ts';
 import type { Draw, FaultName, TimedFault } from '../../faults/index.ts';
 import { UnderSearch } from '../search-strategy.ts';
+import { PACED_FAULTS, paceFor, type Pace } from './paces.ts';
 import type { Setting } from './setting.ts';
 import { inOrder, overtime, runUntil, SLICE, timedStrategy } from './timed.ts';
 import { Writes } from './writes.ts';
@@ -89,6 +91,7 @@ class Aimer {
   private readonly setting: Setting;
   private readonly draw: Draw;
   private readonly kinds: readonly FaultName[];
+  private readonly pace: Pace | undefined;
   private left: number;
   private readonly odds: number;
   /** How many faults in four come at a random time, for windows far from any event. */
@@ -118,6 +121,13 @@ class Aimer {
     this.odds = pick(draw, ODDS);
     this.unaimedOfFour = pick(draw, [0, 1, 3]);
     this.fromUs = draw(3) === 0 ? 0 : this.upTo(this.windowUs / pick(draw, [1, 2, 4]));
+    this.pace = paceFor(setting.pace, all);
+    if (this.pace !== undefined) {
+      [this.left, this.fromUs, this.unaimedOfFour] = [PACED_FAULTS, 0, 0];
+      if (!this.kinds.some(this.pace.suits)) this.kinds = all;
+      // The reply to a read can become stale too.
+      this.writes = new Writes(({ type }) => type !== 'Connect');
+    }
     if (setting.aimsAtWrites !== true || setting.isWrite === undefined) return;
     this.writes = new Writes(setting.isWrite);
     this.unaimedOfFour = 0;
@@ -166,7 +176,7 @@ class Aimer {
     if (event.kind !== EventKind.fault) {
       const isWriting = (world.nodes[event.actor]?.disk.writes.length ?? 0) > 0;
       this.last = { event, kind: mix(mix(kind, 1 + counters.sent - sent), Number(isWriting)) };
-      this.isAfterWrite = this.writes?.after(world, event) === true;
+      this.isAfterWrite = this.writes?.after(world, event) === true && this.pace === undefined;
     }
     return true;
   }
@@ -194,6 +204,7 @@ class Aimer {
   }
 
   private oddsOf(times: number, atUs: number, isAtWrite: boolean): number {
+    if (this.pace !== undefined) return this.pace.odds(times, isAtWrite);
     if (this.writes === null) return this.odds * times;
     if (isAtWrite) return this.writeOdds * (1 + times);
     const isRecovering =
@@ -203,8 +214,8 @@ class Aimer {
 
   /** Injects a fault, usually at a node involved in the event. False if no node may be hit. */
   private strike(world: World, event: PendingEvent | null, atUs: number): boolean {
-    const { draw, windowUs } = this;
-    const kind = pick(draw, this.kinds);
+    const { draw, windowUs, pace, kinds } = this;
+    const kind = pick(draw, pace && kinds.some(pace.suits) ? kinds.filter(pace.suits) : kinds);
     const targets = this.setting.model[kind] ?? [];
     const involved = [event?.actor, event?.from].map((i) => world.nodeIds[i ?? -1]);
     const near = involved.filter((one): one is string => targets.includes(one ?? ''));
@@ -231,7 +242,8 @@ class Aimer {
     this.fromUs =
       1 + pick(draw, this.isUnaimed ? [laterUs] : [atUs, meanwhileUs, endUs, endUs, laterUs]);
     if (this.setting.repeats !== undefined) this.fromUs = endUs + this.upTo(1000 * REPEAT_MS) + 1;
-    this.seen.clear();
+    if (pace !== undefined) this.fromUs = endUs + 1;
+    if (pace?.keepsCounts !== true) this.seen.clear();
     this.left--;
     return true;
   }
@@ -257,6 +269,7 @@ class Aimer {
     const { draw } = this;
     const restMs = Math.max(1, Math.floor(restUs / 1000));
     if (this.setting.repeats !== undefined) return 1000 * (1 + draw(Math.min(restMs, REPEAT_MS)));
+    if (this.pace?.suits(kind)) return 1000 * Math.min(restMs, this.pace.lengthMs(draw));
     const isLong = draw(8) < (endsProcess(kind) ? 1 : 5);
     const mostMs = isLong
       ? Math.ceil(Math.min(restMs, this.windowUs / 1000 / pick(draw, [1, 2, 4, 8])))

@@ -1,6 +1,7 @@
 /** The parameters of a timed run that are known before its world is created. */
 import type { Draw, FaultModel, TimedFault } from '../../faults/index.ts';
 import type { Scope } from '../scope.ts';
+import type { Shape } from '../shapes.ts';
 
 export interface Setting {
   readonly model: FaultModel;
@@ -12,6 +13,7 @@ export interface Setting {
   readonly variesShape: boolean;
   readonly isWrite: Scope['isWrite'];
   readonly aimsAtWrites?: boolean;
+  readonly pace?: Shape['pace'];
   /** The run has this many short faults. */
   readonly repeats?: number;
   /** Generates scripted requests, for a world without clients. */

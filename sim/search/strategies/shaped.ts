@@ -65,11 +65,11 @@ interface Prelude {
 
 /** Returns the run that decides, with the events of all that were played. */
 export function* playShaped(player: Player, usual: Setting, watch?: Watch): Attempt {
-  const { isShort, aimsAtWrites, sequel } = shapeOf(player.worldSeed);
+  const { isShort, aimsAtWrites = false, pace, sequel } = shapeOf(player.worldSeed);
   const { model, variesShape, isWrite } = usual;
   const mayStall = (model.stall ?? model.delay) !== undefined;
-  const aims = aimsAtWrites === true && isWrite !== undefined && (variesShape || mayStall);
-  const setting = aims ? { ...usual, model: withStalls(model), aimsAtWrites } : usual;
+  const aims = (pace ?? aimsAtWrites) && isWrite !== undefined && (variesShape || mayStall);
+  const setting = aims ? { ...usual, model: withStalls(model), aimsAtWrites, pace } : usual;
   const isUsual = !variesShape || Object.keys(model).length === 0 || !(isShort ?? sequel);
   let events = 0;
   const attempt = function* (play: Play, watching?: Watch): Attempt {
