@@ -1,5 +1,5 @@
 /** Goes on after the first failure, which may hide the one that matters more. */
-import { FINAL_CHECK } from '../engine/index.ts';
+import { FINAL_CHECK, type Violation } from '../engine/index.ts';
 import { RunError, type Style } from '../io/index.ts';
 import { nodeKindOf } from '../scenario/index.ts';
 import { BLOCK, type IsWanted } from '../search/index.ts';
@@ -7,6 +7,7 @@ import { find, minimizeFound, type FindOptions, type Shortest } from './find.ts'
 import { kindOf, needsOf, shapeOf } from './grouping.ts';
 import { save, stemOf, type Place, type Saved } from './save.ts';
 import { search } from './search.ts';
+import { lengthOf } from './shrink/minimize.ts';
 import { expectsViolation, type Target } from './target.ts';
 import type { SearchTotals } from './totals.ts';
 
@@ -21,11 +22,15 @@ export interface Distinct {
 const MOST_FAILURES = 5;
 /** One run of each shape. */
 const LEAST_RUNS = 12;
+/** A shrink by events makes thousands of tries, each of which costs far less than a run. */
+const MOST_RUNS_FOR_SHRINK = 36;
 /** The search goes on this many times longer while none of the test's own rules has failed. */
 const FOR_OWN_RULES = 4;
 /** The time to shrink a further failure and to save it. */
 const RESERVE_MS = 1000;
 const LEAST_SHRINK_EVENTS = 5000;
+/** Above this, a failure is shrunk anew from a run that reaches it in half the time. */
+const LONG_EVENTS = 100;
 
 const isOwnRule = (id: string) => /^(?:always|eventually)\//.test(id) || id === FINAL_CHECK;
 const violationOf = ({ shortest }: Distinct) => shortest.failure.violation;
@@ -59,15 +64,18 @@ export async function findDistinct(
     .prepare(target.seed)
     .world.invariants.some(({ id }) => isOwnRule(id));
   const lacksOwn = () => hasRules && !failures.some((one) => isOwnRule(violationOf(one).invariant));
-  const usual = Math.max(LEAST_RUNS, Math.ceil(totals.runs / 2 + replays / 8));
+  const forShrink = Math.min(replays / 8, MOST_RUNS_FOR_SHRINK);
+  const usual = Math.max(LEAST_RUNS, Math.ceil(totals.runs / 2 + forShrink));
   /** Kinds that came again in a known shape, as with faults of the scenario's own timeline. */
   const repeated = new Set<string>();
   // A run that lacks a fault that a known failure needs has another shape, however it is shrunk.
   const isWanted: IsWanted = (_run, violation, timeline) =>
     violation !== null &&
     !repeated.has(kindOf(violation)) &&
-    !failures.some(({ shortest: { failure, shrunk } }) => {
+    !failures.some((known) => {
+      const { failure, shrunk } = known.shortest;
       if (kindOf(failure.violation) !== kindOf(violation)) return false;
+      if (isFarSooner(violation, known)) return false;
       const had = timeline && needsOf(timeline.faults);
       return needsOf(shrunk?.steps ?? []).every((need) => had?.includes(need) ?? true);
     });
@@ -81,20 +89,45 @@ export async function findDistinct(
     const next = await searchAfter(target, last.run, { ...options, runs, isWanted, isOutOfTime });
     if (next === null) break;
     afterMs = performance.now() - began;
-    const isFirstOwn = lacksOwn() && isOwnRule(next.found.violation.invariant);
-    const budget = isFirstOwn ? {} : { budget: Math.max(LEAST_SHRINK_EVENTS, events / 2) };
+    const { violation } = next.found;
+    const mayBeFirst =
+      (lacksOwn() && isOwnRule(violation.invariant)) ||
+      failures.some((known) => isFarSooner(violation, known));
+    const budget = mayBeFirst ? {} : { budget: Math.max(LEAST_SHRINK_EVENTS, events / 2) };
     const shrink = { ...options.shrink, ...budget };
     last = {
       shortest: await minimizeFound(target, next.found, { ...options, shrink }),
       run: next.found.run,
       afterMs,
     };
-    if (failures.map(groupOf).includes(groupOf(last))) repeated.add(kindOf(violationOf(last)));
-    else failures.push(last);
+    if (!insert(failures, last)) repeated.add(kindOf(violationOf(last)));
     done += next.runs;
   }
   const rank = (one: Distinct) => Number(!isOwnRule(violationOf(one).invariant));
   return { totals, failures: failures.toSorted((a, b) => rank(a) - rank(b)) };
+}
+
+/** The failure of the first run stays, because the user may have given its seed to repeat it. */
+const mayGiveWay = ({ run, shortest }: Distinct) => run > 0 && lengthOf(shortest) > LONG_EVENTS;
+
+const isFarSooner = (violation: Violation, known: Distinct) =>
+  mayGiveWay(known) &&
+  kindOf(violation) === kindOf(violationOf(known)) &&
+  2 * violation.at < violationOf(known).at;
+
+/** A short run replaces a long one of its group, or precedes one of its kind. False if unused. */
+function insert(failures: Distinct[], one: Distinct): boolean {
+  const isWorse = (other: Distinct) =>
+    mayGiveWay(other) &&
+    kindOf(violationOf(other)) === kindOf(violationOf(one)) &&
+    lengthOf(one.shortest) < lengthOf(other.shortest) &&
+    one.shortest.shrunk?.isMinimal === true &&
+    (one.shortest.failure.hasRare !== true || other.shortest.failure.hasRare === true);
+  const known = failures.find((other) => groupOf(other) === groupOf(one));
+  if (known !== undefined && !isWorse(known)) return false;
+  const at = known === undefined ? failures.findIndex(isWorse) : failures.indexOf(known);
+  failures.splice(at < 0 ? failures.length : at, known === undefined ? 0 : 1, one);
+  return true;
 }
 
 /** Saves the first failure at `place`, and the others beside it with their numbers. */
