@@ -1,6 +1,7 @@
 /**
  * For protocols that treat silence as a crash. All messages arrive on time, and nodes crash one at
- * a time, at any event. A fault-free phase follows, in which bounded liveness must hold.
+ * a time, at any event or between a write and the messages that announce it. A fault-free phase
+ * follows, in which bounded liveness must hold.
  */
 import { run as runWorld, timed, type FaultAction, type World } from '../../engine/index.ts';
 import { faultFreeAfter, UnderSearch, type SearchStrategy } from '../search-strategy.ts';
@@ -20,6 +21,10 @@ export const crashes: SearchStrategy = {
       const world = context.make(worldSeed, timed);
       watch?.(world);
       for (let i = 0; i < count && world.violation === null; i++) {
+        if (world.config.disk.syncUs > 0 && rng.below(3) > 0) {
+          killWriter(world, rng, horizon);
+          continue;
+        }
         const node = world.nodeIds[rng.below(world.nodes.length)] as string;
         pass(world, rng.below(MOST_EVENTS));
         perform(world, { kind: 'crash', nodes: [node] });
@@ -36,6 +41,22 @@ export const crashes: SearchStrategy = {
     },
   }),
 };
+
+/**
+ * A kill keeps the write and sends nothing that waits for it, so only the victim knows what it has
+ * decided. It stays down long enough for the others to decide without it.
+ */
+function killWriter(world: World, rng: Rng, horizon: number): void {
+  const writers = () => world.nodes.filter(({ disk }) => disk.writes.length > 0);
+  pass(world, rng.below(MOST_EVENTS));
+  for (let i = 0; i < MOST_EVENTS && writers().length === 0; i++) pass(world, 1);
+  const found = writers();
+  const node = found[rng.below(found.length)];
+  if (node === undefined) return;
+  perform(world, { kind: 'kill', nodes: [node.id] });
+  pass(world, rng.below(horizon));
+  perform(world, { kind: 'restart', nodes: [node.id] });
+}
 
 function pass(world: World, maxEvents: number): void {
   // There is no time limit, so that time does not advance when no event is left.
