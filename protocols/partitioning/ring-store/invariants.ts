@@ -20,6 +20,7 @@ export const ringInvariants: readonly Invariant[] = [
       "after the last write and fault, a key's owners have the same version, and no other node " +
       'has it',
     source: 'DeCandia et al. 2007, §4.7; Vogels, ACM Queue 2008',
+    kind: 'eventually',
     create: () => new CopiesAgree(),
   },
 ];
