@@ -24,14 +24,14 @@ function searchIn(protocol: string, arm?: SearchStrategy, more: object = {}): Se
 function withBug(
   search: Search,
   type: string,
-  change: (state: never, message: never) => AnyMessage | null,
+  change: (state: never, message: never, from: string) => AnyMessage | null,
 ): Search {
   return {
     ...search,
     makeWorld(seed, strategy) {
       const { config, protocol } = search.makeWorld(seed, strategy);
       const handler: AnyProtocol['onMessage'][string] = (state, from, message, effects) => {
-        const changed = change(state as never, message as never);
+        const changed = change(state as never, message as never, from);
         if (changed !== null) protocol.onMessage[type]?.(state, from, changed, effects);
       };
       const onMessage = { ...protocol.onMessage, [type]: handler };
@@ -78,9 +78,10 @@ test('a promise that arrives twice elects a leader that misses the latest decisi
   const search = withBug(
     searchIn('multi-paxos', steady, { cluster_config: { nodes: 5 } }),
     'Promised',
-    (state: MultiPaxosState, message: AnyMessage) => {
-      // Earlier promises count for other nodes, so their senders can be counted again.
-      state.promises = state.nodes.slice(0, state.promises.length);
+    (state: MultiPaxosState, message: AnyMessage, from) => {
+      // The sender's earlier promise counts for another node, so it is counted again.
+      const other = state.nodes.find((node) => !state.promises.includes(node)) ?? from;
+      state.promises = state.promises.map((node) => (node === from ? other : node));
       return message;
     },
   );
