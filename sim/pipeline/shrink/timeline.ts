@@ -13,6 +13,8 @@ import { simpler, type Moment } from './simpler-timelines.ts';
 interface Run {
   readonly timeline: RunTimeline;
   readonly violation: Violation;
+  /** It was noticed only because the run ended, as the violations of a history often are. */
+  readonly isAtStop: boolean;
   /** Its events other than faults. */
   readonly moments: readonly Moment[];
 }
@@ -50,7 +52,8 @@ export function* shrinkTimeline(
     const endUs = Math.ceil((violation.at - readyAt + SLACK_US) / 1000) * 1000;
     const ended = keepsDuration ? timeline : until(timeline, endUs);
     onFailing({ ...failure, timeline: ended }, world.counters.events);
-    return { timeline: ended, violation, moments };
+    const isAtStop = !keepsDuration && violation.at - readyAt >= timeline.durationUs;
+    return { timeline: ended, violation, isAtStop, moments };
   }
 
   let best = yield* attempt(found);
@@ -60,13 +63,13 @@ export function* shrinkTimeline(
   if (found.faults.length > 0) best = (yield* attempt(faultFree, calm)) ?? best;
   /** The quiet time of `finally` follows the duration, so a shorter one only removes requests. */
   function* withLessLoad(run: Run): Work<Run> {
-    if (invariant !== FINAL_CHECK) return run;
+    if (invariant !== FINAL_CHECK && !run.isAtStop) return run;
     const { faults } = run.timeline;
     const endMs = Math.max(0, ...faults.map(({ atUs, forUs = 0 }) => (atUs + forUs) / 1000));
     for (let moreMs = 250; ; moreMs *= 2) {
       const durationUs = 1000 * Math.ceil(endMs + moreMs);
       if (durationUs >= run.timeline.durationUs) return run;
-      const shorter = yield* attempt({ faults, durationUs }, [], sameText);
+      const shorter = yield* attempt({ faults, durationUs }, [], run.isAtStop ? {} : sameText);
       if (shorter !== null) return shorter;
     }
   }

@@ -1,0 +1,22 @@
+import { writeFileSync } from 'node:fs';
+import { expect, test } from 'vitest';
+import { cli, temporaryFolder } from '../cli/harness.ts';
+
+const folder = temporaryFolder();
+
+test('a shrunk run ends soon after the read that breaks its history (seed 1)', async () => {
+  writeFileSync(
+    `${folder}/forgetful.mjs`,
+    `import { operation } from 'schism/observe';
+    let value = null;
+    setInterval(async () => {
+      await operation('read', 'x', async () => value);
+      await operation('write', 'x', 1, async () => void (value = 1));
+    }, 900);`,
+  );
+  const scenario = 'programs: { app: { run: ./forgetful.mjs } }\nfaults: [kill]\nduration: 9s\n';
+  writeFileSync(`${folder}/forgetful.yaml`, scenario);
+  const { out } = await cli(['search', `${folder}/forgetful.yaml`, '--seed=1', '-o', `${folder}/`]);
+  const [, ms] = /(\d+) ms +Violation of programs\/linearizable/.exec(out) ?? [];
+  expect(Number(ms)).toBeLessThan(3000);
+});
