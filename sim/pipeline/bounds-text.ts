@@ -12,14 +12,18 @@ export function boundsText(subject: Subject, { scope, portfolio }: Search): stri
       nodes.length === cluster.nodes ? kind : `${kind} (${nodes.join(', ')})`,
     );
     const faults = kinds.length === 0 ? 'no faults' : `faults: ${kinds.join(', ')}`;
-    return `${formatDuration(duration)} per timed run; ${faults}`;
+    const varies = scope.variesShape === true && kinds.length > 0;
+    const others = varies ? ', but some are shorter and a few may last minutes' : '';
+    return `${formatDuration(duration)} per timed run${others}; ${faults}`;
   }
   const byzantine = mayLie(network) ? `, ${lies} lies` : '';
-  const hasPhases = portfolio.arms.some(({ arm }) => arm.name.startsWith('phases'));
+  const wider = ['phases', 'restarts'].find((name) =>
+    portfolio.arms.some(({ arm }) => arm.name.startsWith(name)),
+  );
   return (
     `per run, at most ${horizon} events, ${crashes} crashes, ${drops} lost and ${duplicates} ` +
     `duplicated messages, ${partitions} partitions${byzantine}` +
     (nodeKindOf(subject).showsRoles ? `, ${operations} operations, epochs up to ${maxEpoch}` : '') +
-    (hasPhases ? '; the strategy phases goes further' : '')
+    (wider ? `; the strategy ${wider} goes further` : '')
   );
 }

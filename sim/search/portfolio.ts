@@ -18,7 +18,7 @@ import { Follow } from './strategies/follow.ts';
 import { leaderChanges } from './strategies/leader-changes.ts';
 import { livenessStrategy } from './strategies/liveness.ts';
 import { Pct } from './strategies/pct.ts';
-import { phases, phasesLiveness, restarts, steady, steadyLiveness } from './phases/index.ts';
+import { phases, phasesLiveness, restarts } from './phases/index.ts';
 import { Pos } from './strategies/pos.ts';
 import { Quorums } from './strategies/quorums.ts';
 import { RandomWalk, swarmWalk } from './strategies/random-walk.ts';
@@ -182,13 +182,12 @@ export function portfolioFor(portfolio: Portfolio, about: AboutWorld): Portfolio
 }
 
 /** Each aims at one shape of bug, and is worth its runs once the shallow bugs are ruled out. */
-function laterStrategies(about: AboutWorld, outlivesLiars: boolean): Portfolio['arms'] {
-  const { mayServeStale = false, leansOnClocks, promisesProgress, mayLie } = about;
-  const checks = promisesProgress && !mayLie;
+function laterStrategies(
+  { mayServeStale = false, leansOnClocks }: AboutWorld,
+  outlivesLiars: boolean,
+): Portfolio['arms'] {
   return [
     { arm: restarts, weight: 300 },
-    { arm: steady, weight: checks ? 200 : 400 },
-    ...(checks ? [{ arm: steadyLiveness, weight: 300 }] : []),
     ...(mayServeStale ? [{ arm: takeover, weight: leansOnClocks ? 1500 : 80 }] : []),
     ...(outlivesLiars ? [{ arm: phasesLiveness, weight: 100 }] : []),
   ];
@@ -211,7 +210,6 @@ export const strategiesIgnoringModel: readonly SearchStrategy[] = [
   crashes,
   liveness,
   phasesLiveness,
-  steadyLiveness,
   byzantineProgress,
 ];
 
@@ -288,8 +286,6 @@ export const arms: readonly SearchStrategy[] = [
   leaderChanges,
   restarts,
   takeover,
-  steady,
-  steadyLiveness,
 ];
 
 /** A portfolio that uses one strategy for all runs. */

@@ -1,3 +1,4 @@
+/** Runs that share a start-up draw the same delays in it. */
 import { expect, test } from 'vitest';
 import { createStreams, Draws } from '../../sim/engine/choices/draws.ts';
 import { timed } from '../../sim/engine/index.ts';

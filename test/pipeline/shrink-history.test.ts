@@ -1,3 +1,4 @@
+/** A violation that is noticed at the end of a run does not keep the run long. */
 import { writeFileSync } from 'node:fs';
 import { expect, test } from 'vitest';
 import { cli, temporaryFolder } from '../cli/harness.ts';
@@ -14,7 +15,7 @@ test('a shrunk run ends soon after the read that breaks its history (seed 1)', a
       await operation('write', 'x', 1, async () => void (value = 1));
     }, 900);`,
   );
-  const scenario = 'programs: { app: { run: ./forgetful.mjs } }\nfaults: [kill]\nduration: 9s\n';
+  const scenario = 'programs: { app: { run: ./forgetful.mjs } }\nfaults: [kill]\nduration: 40s\n';
   writeFileSync(`${folder}/forgetful.yaml`, scenario);
   const { out } = await cli(['search', `${folder}/forgetful.yaml`, '--seed=1', '-o', `${folder}/`]);
   const [, ms] = /(\d+) ms +Violation of programs\/linearizable/.exec(out) ?? [];

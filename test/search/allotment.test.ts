@@ -60,14 +60,7 @@ test('protocols get later strategies, within their fault model, and programs get
   };
   const laterFor = (more: object) =>
     portfolioFor(defaultPortfolio, { ...about, ...more }).later?.map(({ arm }) => arm.name);
-  expect(laterFor({ mayServeStale: true })).toEqual([
-    'restarts',
-    'steady',
-    'takeover',
-    'phases-liveness',
-  ]);
-  expect(laterFor({ faults: { pause: ['n1'] } })).toEqual(['restarts', 'steady']);
-  expect(laterFor({ mayLie: false })).toEqual(['restarts', 'steady', 'steady-liveness']);
-  expect(laterFor({ mayLie: false, faults: { pause: ['n1'] } })).toEqual(['restarts', 'steady']);
+  expect(laterFor({ mayServeStale: true })).toEqual(['restarts', 'takeover', 'phases-liveness']);
+  expect(laterFor({ faults: { pause: ['n1'] } })).toEqual(['restarts']);
   expect(laterFor({ runsPrograms: true })).toBeUndefined();
 });

@@ -1,6 +1,7 @@
 /** Runs differ in shape without blaming a correct program, and a search goes on after a failure. */
 import { writeFileSync } from 'node:fs';
 import { expect, test, vi } from 'vitest';
+import { shapeOf } from '../../sim/search/index.ts';
 import { simulate } from '../../sim/index.ts';
 import type { Programs } from '../../sim/programs/index.ts';
 import { resolveFaults } from '../../sim/scenario/index.ts';
@@ -66,7 +67,10 @@ test('a program whose last attempt times out after the outage is not blamed', as
   const slow = givingUp('slow', `setTimeout(() => { throw new Error('no db'); }, 18_000)`);
   // Some of these outages last 35 s.
   const given = { ...outage, programs: { db, api: slow } };
-  for (let k = 0; k < 6; k++) expect(await said({ ...given, seed: OUTAGE + 6 * k })).toBe('passes');
+  for (const seed of [OUTAGE, 11, 23, 35, 41, 47]) {
+    expect(shapeOf(String(seed)).sequel).toBe('outage');
+    expect(await said({ ...given, seed })).toBe('passes');
+  }
 });
 
 test('a program that fails on the return of its server is blamed', async () => {

@@ -1,5 +1,6 @@
 /** Each real server with its safe settings: a long search, and its hashes in several processes. */
 import { execFileSync } from 'node:child_process';
+import { dirname } from 'node:path';
 import { search, searchVerdict } from '../../sim/pipeline/index.ts';
 import { countsOf, messagesOf, type Subject } from '../../sim/run/index.ts';
 import { runScenario } from '../../sim/trace/index.ts';
@@ -14,6 +15,10 @@ const ONE_FOR_EACH_SERVER = [
   'mariadb-snapshot',
   'mongodb-majority',
 ];
+
+// `jetstream-synced` needs NATS 2.10.
+const newerNats = process.env['SCHISM_NEWER_NATS'];
+if (newerNats) process.env['PATH'] = `${dirname(newerNats)}:${process.env['PATH']}`;
 
 const PART_SECONDS = 60;
 const seconds = () => secondsOf('thread-self') + steppers().seconds();

@@ -67,12 +67,7 @@ export const rangePartitioningEntry: ProtocolEntry = {
   operations: 'map',
   mutants: rangeMutants.map((mutant) => mutantEntry('range-partitioning', mutant)),
   searchOptions: () => ({ directory: ['n1'], boundaries: ['k5'], resend_ms: 20 }),
-  // A key on each side of the split, so that a merge can meet a move of either half.
-  searchRequests: (_written, nodes) => [
-    ...['k1', 'k3'].flatMap((key) => nodes.map((to) => ({ type: 'move-range', key, to }))),
-    { type: 'split-range', key: 'k3' },
-    { type: 'merge-range', key: 'k1' },
-  ],
+  searchRequests: (_written, nodes) => nodes.map((to) => ({ type: 'move-range', key: 'k1', to })),
   requestProblem,
 };
 

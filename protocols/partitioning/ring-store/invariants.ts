@@ -20,7 +20,6 @@ export const ringInvariants: readonly Invariant[] = [
       "after the last write and fault, a key's owners have the same version, and no other node " +
       'has it',
     source: 'DeCandia et al. 2007, §4.7; Vogels, ACM Queue 2008',
-    kind: 'eventually',
     create: () => new CopiesAgree(),
   },
 ];
@@ -216,6 +215,8 @@ function differences(world: WorldView): string | null {
   if (rings.size > 1) return `nodes know ${rings.size} different rings`;
   const { copies } = world.options as StoreOptions;
   const wanted = Math.min(copies, sizeOf(states[0]?.ring ?? {}));
+  // After all nodes have left, no node takes over their keys.
+  if (wanted === 0) return null;
   const keys = new Set(states.flatMap(({ items }) => [...items.entries()].map(([key]) => key)));
   for (const key of keys) {
     const held = states.flatMap(({ items }) => items.get(key) ?? []);

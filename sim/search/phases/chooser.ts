@@ -8,7 +8,7 @@ export type Move = () => number;
 
 export class Chooser extends Rng {
   readonly choices: Choices;
-  settings: Settings = drawSettings(this);
+  readonly settings: Settings = drawSettings(this);
   /** Seeds the decisions that stay fixed for the whole run. */
   readonly salt = this.bits();
   /** Planned moves take precedence over all other choices. */

@@ -41,12 +41,6 @@ export class Deliveries {
     return arrivals.map(({ id }) => id);
   }
 
-  /** Holds back all messages in flight. */
-  holdAll(): void {
-    const all = [...this.fresh.splice(0), ...this.arrivals()];
-    this.fresh.push(...all.filter(({ kind }) => kind === EventKind.disk));
-  }
-
   isWriting(node: number): boolean {
     return this.slowWrites.some(({ actor }) => actor === node);
   }
@@ -70,7 +64,7 @@ export class Deliveries {
         this.crossing(event) ??
         this.olderLike(event) ??
         this.backlogBefore(event) ??
-        this.duplicateOf(event, chooser.settings.duplicate) ??
+        this.duplicateOf(event) ??
         choice
       );
     }
@@ -97,39 +91,19 @@ export class Deliveries {
     return choice;
   }
 
-  /** Delivers the message, and holds a copy of it. Null if it may not be copied. */
-  keepCopy(event: PendingEvent): number | null {
-    const choice = this.duplicateOf(event, 100);
-    if (choice !== null) this.chooser.planned.unshift(() => this.indexOf(this.arrivals()[0]));
-    return choice;
-  }
-
-  /** Delivers the message twice in a row. Null if it may not be copied. */
-  repeat(event: PendingEvent): number | null {
-    const choice = this.keepCopy(event);
-    if (choice !== null) this.chooser.planned.push(() => this.indexOf(event));
-    return choice;
-  }
-
   /** The forged message arrives immediately, followed by the original if that is also sent. */
-  forge(event: PendingEvent, lie: number): number | null {
-    const { choices, planned } = this.chooser;
+  private lieAbout(event: PendingEvent, isRare: boolean): number | null {
+    const { choices, settings, salt, planned } = this.chooser;
     const start = choices.startOf(ChoiceClass.lie);
-    const place = start === choices.count ? -1 : choices.fromLiars().indexOf(event);
+    if (start === choices.count || !this.world.isByzantine(event.from)) return null;
+    const lie = isRare ? this.chooser.below(liesAbout) : lieFor(settings, salt, event);
+    const place = lie < 0 ? -1 : choices.fromLiars().indexOf(event);
     if (place < 0) return null;
     planned.push(
       () => this.indexOf(this.arrivals()[0]),
       () => this.indexOf(event),
     );
     return start + place * liesAbout + lie;
-  }
-
-  private lieAbout(event: PendingEvent, isRare: boolean): number | null {
-    const { choices, settings, salt } = this.chooser;
-    const start = choices.startOf(ChoiceClass.lie);
-    if (start === choices.count || !this.world.isByzantine(event.from)) return null;
-    const lie = isRare ? this.chooser.below(liesAbout) : lieFor(settings, salt, event);
-    return lie < 0 ? null : this.forge(event, lie);
   }
 
   /** A stale response is most likely to be accepted when a response is expected. */
@@ -165,10 +139,10 @@ export class Deliveries {
   }
 
   /** The duplicate goes through the filter, and the original is held. */
-  private duplicateOf(event: PendingEvent, share: number): number | null {
+  private duplicateOf(event: PendingEvent): number | null {
     const { chooser } = this;
-    const { choices } = chooser;
-    if (!chooser.percent(share)) return null;
+    const { choices, settings } = chooser;
+    if (!chooser.percent(settings.duplicate)) return null;
     const start = choices.startOf(ChoiceClass.duplicate);
     const isIt = (i: number) => choices.repeatable(i - start) === event;
     const choice = chooser.pick(ChoiceClass.duplicate, isIt);

@@ -1,6 +1,6 @@
 /** The `phases` strategies: long runs for safety, and short ones that end in a liveness check. */
 import { Choices, endingIn, EventKind, eventIdentity, run, streamOf } from '../../engine/index.ts';
-import type { Strategy, World } from '../../engine/index.ts';
+import type { World } from '../../engine/index.ts';
 import {
   forever,
   type Runs,
@@ -58,53 +58,6 @@ export const phasesLiveness: SearchStrategy = {
   },
 };
 
-export const steady: SearchStrategy = {
-  name: 'steady',
-  source: 'steady work with late and repeated messages, then phases (Schism)',
-  begin: (context) => steadyRuns(context, false),
-};
-
-export const steadyLiveness: SearchStrategy = {
-  name: 'steady-liveness',
-  source: 'steady, then a liveness check (Schism)',
-  begin: (context) => steadyRuns(context, true),
-};
-
-function steadyRuns(context: SearchContext, checksProgress: boolean): Runs {
-  const { horizon, operations, duplicates, drops } = context.scope;
-  const scope = {
-    ...widened(context.scope),
-    operations: 32 * operations,
-    duplicates: 8 * duplicates,
-  };
-  const choices = new Choices(new ScopedBounds(scope, true));
-  return {
-    run(number, watch) {
-      const seed = context.seedOf(number);
-      const chooser = new Chooser(seed, choices);
-      // A world's seed fixes what its clients ask, and the shared worlds are few.
-      const worldSeed = context.timedSeedOf(number);
-      // Further faults would repair a recovery that is stuck.
-      const faulty = checksProgress ? chooser.below(1 + chooser.below(horizon)) / 4 : horizon / 2;
-      const awaitsDecision = checksProgress || chooser.percent(50);
-      const plan = { steady: 3 * horizon, faulty, awaitsDecision };
-      const make = (by: Strategy) => context.make(worldSeed).fork(by);
-      const { world } = new Phases(chooser, context.quorum, make, { plan });
-      const before = world.counters.events;
-      watch?.(world);
-      driftClocks(world, new Rng(~seed), scope.faults);
-      const maxEvents = endingIn(world).length > 0 ? horizon : 4 * horizon;
-      run(world, { untilUs: forever, maxEvents }, choices);
-      const events = world.counters.events - before;
-      if (!checksProgress) {
-        return { events, violation: world.violation ?? world.finish(), world, worldSeed };
-      }
-      const lost = drops > 0 ? loseMessages(world) : 0;
-      return { ...withProgressCheck(context, number, world, events + lost, watch), worldSeed };
-    },
-  };
-}
-
 /** Raises the budgets: progress uses up operations, and a consistent deception takes many lies. */
 function widened(scope: Scope): Scope {
   const { operations, crashes, lies } = scope;
@@ -121,9 +74,12 @@ function runnerOf(context: SearchContext, aimsRestarts = false) {
   return (number: number, horizon: number, watch?: Watch) => {
     const seed = context.seedOf(number);
     const chooser = new Chooser(seed, choices);
-    const { world } = new Phases(chooser, context.quorum, (by) => context.copy(number, by), {
+    const { world } = new Phases(
+      chooser,
+      context.quorum,
+      (by) => context.copy(number, by),
       aimsRestarts,
-    });
+    );
     const before = world.counters.events;
     watch?.(world);
     driftClocks(world, new Rng(~seed), context.scope.faults);

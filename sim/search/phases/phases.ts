@@ -23,7 +23,6 @@ import { Deliveries } from './deliveries.ts';
 import { Filter } from './filter.ts';
 import { leadershipOf } from './leadership.ts';
 import { Restarts } from './restarts.ts';
-import { Steady, type SteadyPlan } from './steady.ts';
 
 /** The weights of actions that are the same in all runs. */
 const RESTART = 20;
@@ -35,12 +34,6 @@ const TRIES = 24;
 /** Exponential backoff would soon exceed the time span that the event queue can hold. */
 const LONGEST_US = 1_200_000_000;
 
-export interface Variant {
-  readonly aimsRestarts?: boolean;
-  /** The run begins with steady work. */
-  readonly plan?: SteadyPlan;
-}
-
 export class Phases implements Strategy {
   readonly name = 'phases';
   readonly order = 'untimed';
@@ -49,7 +42,6 @@ export class Phases implements Strategy {
   private readonly chooser: Chooser;
   private readonly deliveries: Deliveries;
   private readonly restarts: Restarts | null;
-  private readonly steady: Steady | null;
   private readonly actions: readonly Move[];
   private readonly weights: readonly number[];
   /** The number of nodes that a quorum can do without. */
@@ -70,7 +62,7 @@ export class Phases implements Strategy {
     chooser: Chooser,
     quorum: number,
     makeWorld: (strategy: Strategy) => World,
-    { aimsRestarts = false, plan }: Variant,
+    aimsRestarts: boolean,
   ) {
     const world = makeWorld(this);
     const { settings } = chooser;
@@ -78,7 +70,6 @@ export class Phases implements Strategy {
     this.chooser = chooser;
     this.deliveries = new Deliveries(chooser, world);
     this.restarts = aimsRestarts ? new Restarts(chooser, this.deliveries, world) : null;
-    this.steady = plan ? new Steady(chooser, this.deliveries, world, plan) : null;
     this.spare = Math.max(1, world.nodes.length - quorum);
     this.untilUs = world.now + LONGEST_US;
     this.marks = world.nodes.map(({ index }) => this.markOf(index));
@@ -101,23 +92,16 @@ export class Phases implements Strategy {
 
   choose(): number {
     const { chooser, deliveries } = this;
-    if (this.steady?.advance() === true) {
-      this.filter = this.drawFilter(leadershipOf(this.world, []).leader);
-    }
     const { choices, settings } = chooser;
-    if (this.world.now > this.untilUs || this.steady?.isRunOver === true) return -1;
+    if (this.world.now > this.untilUs) return -1;
     const changed = this.changed();
     if (changed >= 0) this.strike(changed);
     if (this.last !== null) this.restarts?.after(this.last);
     let choice = chooser.nextPlanned();
     deliveries.collect();
-    if (choice < 0 && !chooser.percent(settings.haste)) {
-      choice = deliveries.next(this.filter);
-      choice = this.steady?.disturb(choice) ?? choice;
-    }
+    if (choice < 0 && !chooser.percent(settings.haste)) choice = deliveries.next(this.filter);
     if (choice < 0 && this.settles) choice = this.settle();
     if (choice < 0) choice = this.restarts?.campaign() ?? -1;
-    if (choice < 0) choice = this.steady?.work() ?? -1;
     if (choice < 0) choice = this.whenQuiet();
     for (let i = 0; choice < 0 && i < TRIES; i++) choice = this.action();
     if (choice < 0) choice = chooser.below(choices.count);

@@ -74,35 +74,7 @@ const VALUES = {
   lying: [0, 20, 40, 70],
 } as const;
 
-export type Settings = {
-  readonly [Name in keyof typeof VALUES]: Widened<(typeof VALUES)[Name][number]>;
-};
-type Widened<Value> = Value extends number ? number : Value;
-
-const STRAYS = [0, 5, 15, 30];
-
-/** Clients keep a healthy cluster busy, and single messages arrive whole operations late. */
-export function steadySettings(drawn: Settings, rng: Rng): Settings {
-  return {
-    ...drawn,
-    isolation: 0,
-    byType: 0,
-    stray: STRAYS[rng.below(STRAYS.length)] as number,
-    crashAtChange: 0,
-    actionAtChange: 0,
-    novelty: 0,
-    slowWrites: 0,
-    swap: 0,
-    crossing: 0,
-    backlog: 0,
-    settle: 0,
-    haste: 0,
-    operationAtChange: 0,
-    twinAtTurn: 0,
-    duplicate: 0,
-    lying: 0,
-  };
-}
+export type Settings = { readonly [Name in keyof typeof VALUES]: (typeof VALUES)[Name][number] };
 
 export function drawSettings(rng: Rng): Settings {
   const drawn = Object.entries(VALUES).map(([name, values]) => [

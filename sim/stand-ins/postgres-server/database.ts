@@ -57,7 +57,7 @@ export class Database {
     for (const output of outputs) this.onOutput(output);
   }
 
-  /** Postgres reads microseconds, which `Date` lacks. They never fall within one millisecond. */
+  /** Postgres reads microseconds, which `Date` lacks. Within a millisecond they never decrease. */
   private readWall(seed: number): number {
     const start = Date.now() * 1000;
     const isSameMs = this.wall >= start && this.wall < start + 1000;

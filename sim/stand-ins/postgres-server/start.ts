@@ -129,6 +129,6 @@ function nameAdvice(message: string, { parameters, statements }: Client): string
   const isAlias =
     message === `database "${name}" does not exist` ||
     (message === 'cannot drop the currently open database' &&
-      !statements.current?.text.includes(name));
+      !statements.current?.text.match(/(?<=")[^"]+(?=")|[\w$]+/g)?.includes(name));
   return isAlias ? `; "${name}" stood for another database: set "database" or "databases"` : null;
 }
