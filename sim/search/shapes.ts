@@ -42,8 +42,13 @@ const SHAPES: readonly Shape[] = [
 
 export const SHORT_US = 2_000_000;
 
-export function shapeOf(worldSeed: string): Shape {
-  return SHAPES[Number(/\d{1,15}$/.exec(worldSeed)?.[0] ?? 1) % SHAPES.length] as Shape;
+/** With a named duration, runs differ only in their aim. These of twelve take writes. */
+const AIMED_OF_TWELVE = [4, 6, 7, 9, 10];
+
+export function shapeOf(worldSeed: string, varies = true): Shape {
+  const number = Number(/\d{1,15}$/.exec(worldSeed)?.[0] ?? 1);
+  if (varies) return SHAPES[number % SHAPES.length] as Shape;
+  return AIMED_OF_TWELVE.includes(number % 12) ? { aimsAtWrites: true } : usual;
 }
 
 /** A seed near this one from which the first runs have the usual shape. */

@@ -65,8 +65,8 @@ interface Prelude {
 
 /** Returns the run that decides, with the events of all that were played. */
 export function* playShaped(player: Player, usual: Setting, watch?: Watch): Attempt {
-  const { isShort, aimsAtWrites = false, pace, sequel } = shapeOf(player.worldSeed);
   const { model, variesShape, isWrite } = usual;
+  const { isShort, aimsAtWrites = false, pace, sequel } = shapeOf(player.worldSeed, variesShape);
   const mayStall = (model.stall ?? model.delay) !== undefined;
   const aims = (pace ?? aimsAtWrites) && isWrite !== undefined && (variesShape || mayStall);
   const setting = aims ? { ...usual, model: withStalls(model), aimsAtWrites, pace } : usual;
