@@ -26,7 +26,7 @@ const outage = { sequel: 'outage', load: 'sparse' } as const;
 const repeats = { ...dense, sequel: 'repeats' } as const;
 const [oneKey, bursts] = [{ load: 'one-key' }, { load: 'bursts' }] as const;
 
-/** A sequel costs about six usual runs. Most come early, so that a short search has them too. */
+/** A sequel costs about six usual runs. Half come early, so that a short search has them too. */
 // prettier-ignore
 const SHAPES: readonly Shape[] = [
   usual, usual, usual, usual, { ...short, ...oneKey }, outage,
