@@ -14,24 +14,27 @@ import type { Target } from './records.ts';
 const LEAST_WEIGHT = 25;
 /** A timed run is roughly this many times longer than an untimed one. */
 const TIMED = 20;
-const timedArms = ['swarm', 'crashes', 'timelines', 'aimed', 'leader-changes'];
+const timedArms = ['swarm', 'crashes', 'timelines', 'aimed', 'paced', 'leader-changes'];
 
 export async function targetOf(file: string, subject: Subject, seed: string): Promise<Target> {
   const search = searchFor({ subject, seed });
-  const { arms, later = [], blocks } = search.portfolio;
+  const { arms, later = [], bySeed, blocks } = search.portfolio;
   return {
     file,
     name: subject.scenario.name,
     code: await scenarioCode(file),
     expectsViolation: expectsViolation({ subject, seed }),
     batchEvents: nodeKindOf(subject).budgets.batch,
-    arms: [...arms, ...later, ...blocks.map(({ arm }) => ({ arm, weight: 0 }))].map(
-      ({ arm, weight }) => ({
-        name: arm.name,
-        weight: Math.max(LEAST_WEIGHT, weight),
-        runEvents: search.scope.horizon * (timedArms.includes(arm.name) ? TIMED : 1),
-      }),
-    ),
+    arms: [
+      ...arms,
+      ...later,
+      ...(bySeed ? [bySeed] : []),
+      ...blocks.map(({ arm }) => ({ arm, weight: 0 })),
+    ].map(({ arm, weight }) => ({
+      name: arm.name,
+      weight: Math.max(LEAST_WEIGHT, weight),
+      runEvents: search.scope.horizon * (timedArms.includes(arm.name) ? TIMED : 1),
+    })),
     probes: (search.probes ?? []).map(({ id, title }) => ({ id, title })),
     bounds: boundsText(subject, search),
     scenario: subject.scenario,

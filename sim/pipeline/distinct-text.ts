@@ -1,14 +1,15 @@
 /** The lines of a report about a failure's outage and load, and about further failures. */
+import { list } from '../faults/index.ts';
 import { formatDuration } from '../values/index.ts';
 import type { Distinct } from './distinct.ts';
 import type { Shortest } from './find.ts';
-import { shapeOf } from './grouping.ts';
+import { needsOf, shapeOf } from './grouping.ts';
 import type { Saved } from './save.ts';
 import { lengthOf } from './shrink/minimize.ts';
 
 const LOADS = {
   bursts: 'The clients call in bursts',
-  'one-key': 'The clients make mostly the same picks',
+  'one-key': 'The clients call together, with mostly the same picks',
   sparse: null,
 };
 
@@ -25,6 +26,13 @@ export function conditionsText(shortest: Shortest | undefined): string {
   return lines.map((line) => (line ? `  ${line}\n` : '')).join('');
 }
 
+/** Pauses and partitions are in one group with delays, but a reader looks for their own names. */
+function needsText({ shrunk, failure: { timeline } }: Shortest): string {
+  const kinds = [...new Set(timeline?.faults.map(({ fault }) => fault.kind))];
+  const isVague = shrunk !== null && needsOf(shrunk.steps).length === 0 && kinds.length > 0;
+  return isVague ? `needs ${list(kinds)}` : shapeOf(shrunk);
+}
+
 type Listed = Distinct & { readonly saved: Saved; readonly runSeed?: number };
 
 /** Empty for a single failure. */
@@ -35,7 +43,7 @@ export function distinctText(all: readonly Listed[]): string {
     const details = [
       `found after ${(afterMs / 1000).toFixed(1)} s`,
       `${lengthOf(shortest)} events`,
-      shapeOf(shortest.shrunk),
+      needsText(shortest),
       runSeed !== undefined && `seed ${runSeed}`,
       paths?.page ?? paths?.trace,
     ];

@@ -87,7 +87,7 @@ export function searchOf(subject: Subject, options: SearchOptions): Search {
     makeWorld: (worldSeed, strategy, timeline) =>
       begin(tuned(subject, worldSeed), worldSeed, strategy, timeline).world,
     scope: scopeOf(subject, { ...suited, ...scope }),
-    portfolio: portfolioFor(portfolio, about),
+    portfolio: portfolioFor(portfolio, { ...about, variesShape: suited.variesShape }),
     probes: [...probesOf(subject, about.hasClients), ...world.invariants.flatMap(probeOfRule)],
     count(ended, tally) {
       tallyRun(subject, ended, tally);

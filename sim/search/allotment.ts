@@ -2,8 +2,8 @@
  * Gives the runs of one block to the strategies that still reach new states. It learns only from
  * that block, so any number of workers performs the same runs.
  */
-import { mix, mixString } from '../engine/index.ts';
-import { blockStrategyOf, randomStrategyOf, type Portfolio } from './portfolio.ts';
+import { finish, mix, mixString } from '../engine/index.ts';
+import { BLOCK, type Portfolio } from './portfolio.ts';
 import { Rng, entryAt } from './rng.ts';
 import type { SearchStrategy } from './search-strategy.ts';
 
@@ -55,4 +55,27 @@ export class Allotment {
     this.states.add(state);
     this.yields.set(arm, before + Math.round((gain - before) / MEMORY));
   }
+}
+
+/** The strategy that this run's number selects. With `later`, another may get the run. */
+export function strategyOf(portfolio: Portfolio, seed: string, number: number): SearchStrategy {
+  return blockStrategyOf(portfolio, number) ?? randomStrategyOf(portfolio, seed, number);
+}
+
+/** The strategy that owns this run's whole block, if any. */
+function blockStrategyOf({ blocks }: Portfolio, number: number): SearchStrategy | undefined {
+  const block = Math.floor(number / BLOCK);
+  return blocks.find(({ first, every }) => block >= first && (block - first) % every === 0)?.arm;
+}
+
+export function randomStrategyOf(
+  { arms, bySeed }: Portfolio,
+  seed: string,
+  number: number,
+): SearchStrategy {
+  if (bySeed?.takes(number) === true) return bySeed.arm;
+  const weights = arms.map(({ weight }) => weight);
+  const sum = weights.reduce((total, weight) => total + weight, 0);
+  const ticket = (finish(mix(mixString(0x61726d, seed), number)) >>> 0) % sum;
+  return (arms[entryAt(weights, ticket)] as { readonly arm: SearchStrategy }).arm;
 }

@@ -8,14 +8,13 @@ export {
   untimedStrategy,
 } from './search-strategy.ts';
 export type { SearchStrategy, MakeWorld, Played, Runs, RunTimeline } from './search-strategy.ts';
-export { Allotment, FIXED_RUNS } from './allotment.ts';
+export { Allotment, FIXED_RUNS, randomStrategyOf, strategyOf } from './allotment.ts';
 export { isLeaderless, ScopedBounds } from './bounds.ts';
 export { Rng, entryAt } from './rng.ts';
 export { driftBoundOf } from './clocks.ts';
 export { explore, exploreBatch, merge, runBatch, worldOf } from './explore.ts';
 export type { Account, Budget, Exploration, Found, IsWanted, Progress, Search } from './explore.ts';
 export {
-  strategyOf,
   arms,
   BLOCK,
   byzantineRounds,
@@ -30,7 +29,6 @@ export {
   rounds,
   swarmWalks,
   strategiesIgnoringModel,
-  randomStrategyOf,
 } from './portfolio.ts';
 export type { AboutWorld, Portfolio } from './portfolio.ts';
 export { defaultProbes, type Probe } from './probes.ts';
@@ -58,4 +56,4 @@ export { StaleLeader, staleLeader } from './strategies/stale-leader.ts';
 export { HEAL_AT_US, swarm, SWARM_US, swarmPlan } from './strategies/swarm.ts';
 export { faultWeights, ordinaryWeights, weighted, weightsOf, type Weights } from './weights.ts';
 export { runsOfErrors } from './search-strategy.ts';
-export { shapeOf, usualSeedNear } from './shapes.ts';
+export { shapeOf, firstSeedNear } from './shapes.ts';

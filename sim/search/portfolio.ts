@@ -3,20 +3,20 @@
  * and some later blocks go entirely to strategies that learn. For protocols, `allotment.ts`
  * then moves runs between strategies.
  */
-import { finish, mix, mixString } from '../engine/index.ts';
 import type { FaultModel } from '../faults/index.ts';
 import { untimedStrategy, type SearchStrategy } from './search-strategy.ts';
+import { isPaced } from './shapes.ts';
 import { aimed } from './strategies/aimed.ts';
 import { branch } from './strategies/branch.ts';
 import { byzantineProgress } from './strategies/byzantine-progress.ts';
 import { ByzantineRounds } from './strategies/byzantine-rounds.ts';
 import { coverageGuided } from './strategies/coverage-guided.ts';
-import { entryAt } from './rng.ts';
 import { crashes } from './strategies/crashes.ts';
 import { crashPoints } from './strategies/crash-points.ts';
 import { Follow } from './strategies/follow.ts';
 import { leaderChanges } from './strategies/leader-changes.ts';
 import { livenessStrategy } from './strategies/liveness.ts';
+import { paced } from './strategies/paced.ts';
 import { Pct } from './strategies/pct.ts';
 import { phases, phasesLiveness, restarts } from './phases/index.ts';
 import { Pos } from './strategies/pos.ts';
@@ -41,6 +41,8 @@ export interface Portfolio {
    * reaches few new states in a block loses runs of that block to the others.
    */
   readonly later?: Portfolio['arms'];
+  /** A strategy that gets the runs with certain seeds. Its weight says about how many they are. */
+  readonly bySeed?: Portfolio['arms'][number] & { readonly takes: (runSeed: number) => boolean };
   /** Strategies that get every `every`th block from block `first` on. The first match wins. */
   readonly blocks: readonly {
     readonly arm: SearchStrategy;
@@ -135,6 +137,8 @@ export interface AboutWorld {
   readonly runsPrograms?: boolean;
   /** The programs are checked as a Raft, so they report roles and terms. */
   readonly runsRaft?: boolean;
+  /** The search chooses the length and the load of each run. */
+  readonly variesShape?: boolean;
   readonly hasClients?: boolean;
   /** It has leaders, and a client each for an old and a new one. */
   readonly mayServeStale?: boolean;
@@ -228,6 +232,10 @@ function withinModel(faults: FaultModel, about: AboutWorld): Portfolio {
       : []),
   ];
   const mayReorder = (faults.pause !== undefined && about.hasTimeline !== true) || about.mayLie;
+  if (about.runsPrograms === true && about.runsRaft !== true) {
+    const takes = (seed: number) => isPaced(seed, about.variesShape === true);
+    return { name, arms: timed, bySeed: { arm: paced, weight: 70, takes }, blocks: [] };
+  }
   if (about.runsPrograms === true || !mayReorder) return { name, arms: timed, blocks: [] };
   const { faults: _, ...asynchronous } = about;
   const {
@@ -286,31 +294,10 @@ export const arms: readonly SearchStrategy[] = [
   leaderChanges,
   restarts,
   takeover,
+  paced,
 ];
 
 /** A portfolio that uses one strategy for all runs. */
 export function only(arm: SearchStrategy): Portfolio {
   return { name: arm.name, arms: [{ arm, weight: 1 }], blocks: [] };
-}
-
-/** The strategy that this run's number selects. With `later`, another may get the run. */
-export function strategyOf(portfolio: Portfolio, seed: string, number: number): SearchStrategy {
-  return blockStrategyOf(portfolio, number) ?? randomStrategyOf(portfolio, seed, number);
-}
-
-/** The strategy that owns this run's whole block, if any. */
-export function blockStrategyOf({ blocks }: Portfolio, number: number): SearchStrategy | undefined {
-  const block = Math.floor(number / BLOCK);
-  return blocks.find(({ first, every }) => block >= first && (block - first) % every === 0)?.arm;
-}
-
-export function randomStrategyOf(
-  { arms }: Portfolio,
-  seed: string,
-  number: number,
-): SearchStrategy {
-  const weights = arms.map(({ weight }) => weight);
-  const sum = weights.reduce((total, weight) => total + weight, 0);
-  const ticket = (finish(mix(mixString(0x61726d, seed), number)) >>> 0) % sum;
-  return (arms[entryAt(weights, ticket)] as { readonly arm: SearchStrategy }).arm;
 }

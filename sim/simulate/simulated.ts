@@ -27,7 +27,7 @@ import {
   type Subject,
 } from '../run/index.ts';
 import { hasPhases, withClients, writeYaml } from '../scenario/index.ts';
-import { usualSeedNear } from '../search/index.ts';
+import { firstSeedNear } from '../search/index.ts';
 import { count } from '../story/index.ts';
 import { formatDuration } from '../values/index.ts';
 import { withServices } from './compose.ts';
@@ -220,7 +220,7 @@ function withTime(options: unknown, time: string): unknown {
 /** Parses SCHISM_SEED as the command line does. Without it, the seed is random. */
 function seedOf(word: string | undefined): number {
   return word === undefined || word === ''
-    ? usualSeedNear(randomInt(2 ** 31))
+    ? firstSeedNear(randomInt(2 ** 31))
     : integerSeed(word) >>> 0;
 }
 

@@ -156,7 +156,6 @@ async function work(
     ...(Object.keys(waits).length > 0 && { programs: { ...own, ...waits } }),
     // The type of the written test's options knows `linux` only in this form.
     ...(machine && { machine: machine === 'linux' ? { linux: true } : machine }),
-    duration: '10s',
     ...budgetOf(3),
   };
   const { source, shown } = clientOf(load, clientRoot(file));
@@ -177,6 +176,8 @@ async function work(
       .filter((id) => id === 'service/no-duplicate');
     const changed = {
       faults,
+      // Only the failures of dependencies gain from long outages.
+      ...(faults.kill === undefined && { duration: '10s' }),
       ...(weight !== 3 && budgetOf(weight)),
       ...(raced.length > 0 && { skip: [...skip, ...raced] }),
     };

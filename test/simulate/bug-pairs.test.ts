@@ -53,8 +53,10 @@ test.each(outages.slice(0, amount(1, 5)))(
 );
 
 test.each([
-  ['held', 'lease-without-fencing', 'no increment is lost', 21],
-  ['dense', 'torn-log-tail', 'acknowledged records are stored', 13],
+  ['held', 'lease-without-fencing', 'no increment is lost', 7],
+  ['cut', 'torn-log-tail', 'acknowledged records are stored', 68],
+  ['recovery', 'list-then-watch', 'no change is missed', 25],
+  ['flapping', 'replica-lag', 'the app reads its writes', 27],
 ])('one %s run finds %s, and its fix passes', async (pace, name, rule, seed) => {
   expect(shapeOf(String(seed))).toEqual({ pace });
   const violationIn = async (version: Version) => {

@@ -67,7 +67,7 @@ test('a program whose last attempt times out after the outage is not blamed', as
   const slow = givingUp('slow', `setTimeout(() => { throw new Error('no db'); }, 18_000)`);
   // Some of these outages last 35 s.
   const given = { ...outage, programs: { db, api: slow } };
-  for (const seed of [OUTAGE, 11, 23, 35, 41, 47]) {
+  for (const seed of [OUTAGE, 17, 23, 35, 41, 53]) {
     expect(shapeOf(String(seed)).sequel).toBe('outage');
     expect(await said({ ...given, seed })).toBe('passes');
   }
@@ -79,11 +79,11 @@ test('a program that fails on the return of its server is blamed', async () => {
   expect(await said({ ...outage, programs })).toContain('TypeError');
 });
 
-test('random timelines repeat a fault too', async () => {
+test('a long run repeats one fault more often than a pool has connections', async () => {
   const api = givingUp('patient', 'open()');
   const given = { programs: { db, api }, faults: { kill: ['db'] }, time: '100s' } as const;
-  const { covered } = await simulate({ ...given, strategy: 'timelines', seed: REPEATS, runs: 1 });
-  expect(covered.faults['kill']).toBe(40);
+  const { covered } = await simulate({ ...given, seed: REPEATS, runs: 1 });
+  expect(covered.faults['kill']).toBeGreaterThan(20);
 });
 
 test('a pass warns of a program that has done its work before the faults begin', async () => {

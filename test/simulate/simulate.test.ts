@@ -68,7 +68,7 @@ test('the README shows an example and what it prints, and its run replays', asyn
   expect(replayed.out).toContain('the same run');
   expect(replayed.out).toContain('always/one-holder violated at event');
   expect(replayed.code).toBe(0);
-  expect(readFileSync(scenario, 'utf8')).toContain('clock-step');
+  expect(readFileSync(scenario, 'utf8')).toMatch(/^faults:\n +- at: /m);
 });
 
 test('the test that init --programs writes finds the double charge, and it replays', async () => {

@@ -64,7 +64,7 @@ export function verdictLine(verdict: Verdict, session: Session): string {
 /** What the search covered, and what it did not. */
 function explored({ totals, plan, saved }: SearchResult): string {
   const never = unreachedProbes(searchFor(plan).probes ?? [], totals.probes, totals.tally);
-  const timed = ['swarm', 'timelines', 'aimed', 'leader-changes'].reduce(
+  const timed = ['swarm', 'timelines', 'aimed', 'paced', 'leader-changes'].reduce(
     (sum, arm) => sum + (totals.arms.get(arm)?.runs ?? 0),
     0,
   );

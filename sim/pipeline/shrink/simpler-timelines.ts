@@ -33,11 +33,8 @@ export function* simpler(
   for (const groups of fewer(byTime)) yield groups.flat();
   if (onlyRemoves) return yield* fewer(faults);
   // A fault is often needed only because it shifts the event at which a later one is aimed.
-  for (let kept = 1; kept <= Math.min(TAIL, byTime.length - 1); kept++) {
-    const tail = byTime.slice(-kept).flat();
-    const atUs = tail[0]?.atUs ?? 0;
-    for (const toUs of likeTimes(atUs, moments, calm)) yield shifted(tail, 0, toUs - atUs);
-  }
+  for (const tail of earlyTails(faults, moments, calm, Math.min(TAIL, byTime.length - 1)))
+    yield tail.faults;
   if (byTime.length < faults.length) yield* fewer(faults);
   for (const [i, { atUs }] of faults.entries()) {
     const afterUs = faults[i - 1]?.atUs ?? -1;
@@ -55,6 +52,22 @@ export function* simpler(
       if (faults.some(isAfter)) yield shorter.map((one) => (isAfter(one) ? moved(one) : one));
       yield shorter;
     }
+  }
+}
+
+/** The last faults alone, near the start of the run, with the time that this saves. */
+export function* earlyTails(
+  faults: Faults,
+  moments: readonly Moment[],
+  calm: readonly Moment[],
+  most: number,
+): Generator<{ readonly faults: Faults; readonly savedUs: number }> {
+  const byTime = groupsOf(faults);
+  for (let kept = 1; kept <= Math.min(most, byTime.length); kept++) {
+    const tail = byTime.slice(-kept).flat();
+    const atUs = tail[0]?.atUs ?? 0;
+    for (const toUs of likeTimes(atUs, moments, calm))
+      yield { faults: shifted(tail, 0, toUs - atUs), savedUs: atUs - toUs };
   }
 }
 

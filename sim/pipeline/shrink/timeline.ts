@@ -8,7 +8,7 @@ import { runScenario } from '../../trace/index.ts';
 import { needsTime, type Failure } from '../failure.ts';
 import { Notes, prepareWith } from '../notes.ts';
 import type { Replayer, Work } from './replay.ts';
-import { simpler, type Moment } from './simpler-timelines.ts';
+import { earlyTails, simpler, type Moment } from './simpler-timelines.ts';
 
 interface Run {
   readonly timeline: RunTimeline;
@@ -21,6 +21,7 @@ interface Run {
 
 /** With a fault removed, a run may reach the same violation up to this much later. */
 const SLACK_US = 500_000;
+const LONG_EVENTS = 100;
 
 /** A failure with a timeline, and its run as steps. */
 export interface Timed {
@@ -61,6 +62,16 @@ export function* shrinkTimeline(
   const calm: Moment[] = [];
   const faultFree = { ...best.timeline, faults: [] };
   if (found.faults.length > 0) best = (yield* attempt(faultFree, calm)) ?? best;
+  // A late failure mostly needs only its last faults. At the start of a run, each try is cheap.
+  const isLate = !keepsDuration && !onlyRemoves && best.moments.length > LONG_EVENTS;
+  for (const tail of isLate ? earlyTails(best.timeline.faults, best.moments, calm, 2) : []) {
+    const durationUs: number = best.timeline.durationUs - 1000 * Math.floor(tail.savedUs / 1000);
+    if (durationUs > best.timeline.durationUs / 2) continue;
+    const run: Run | null = yield* attempt({ faults: tail.faults, durationUs });
+    if (run === null) continue;
+    best = run;
+    break;
+  }
   /** The quiet time of `finally` follows the duration, so a shorter one only removes requests. */
   function* withLessLoad(run: Run): Work<Run> {
     if (invariant !== FINAL_CHECK && !run.isAtStop) return run;

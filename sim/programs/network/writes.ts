@@ -5,7 +5,8 @@ import type { Item } from '../../node/index.ts';
 /** Handshakes, and the usual reads of HTTP and Redis. Bytes of an unknown protocol may write. */
 const NO_WRITE = new RegExp(
   '^(?:Connect|End|Reset|KeepAlive|Window|Startup\\w*|Password|Sync|Terminate|SSL\\w*|PING\\w*' +
-    '|[HM]?GET\\w*|HMGET|HEAD|OPTIONS|EXISTS|P?TTL|\\w*(?:RANGE\\w*|LEN|CARD|SCAN|MEMBERS?)' +
+    '|[HM]?GET(?!DEL|SET|EX)\\w*|HMGET|HEAD|OPTIONS|EXISTS|P?TTL' +
+    '|\\w*(?:RANGE\\w*|LEN|CARD|SCAN|MEMBERS?)' +
     '|KEYS|INFO|AUTH|HELLO|CLIENT|SELECT|P?SUBSCRIBE|WATCH|REPLCONF|SENTINEL|EHLO|QUIT)$',
 );
 /** The byte before a query is part of its length, so it may look like a letter. */

@@ -1,42 +1,78 @@
-/**
- * Runs whose faults follow each other without a break. A run costs about the same with one fault as
- * with many, and each is another attempt.
- */
-import { endsProcess, type Draw, type FaultName } from '../../faults/index.ts';
-import type { Shape } from '../shapes.ts';
+/** The ways in which the faults of a `paced` run follow each other. */
+import { endsProcess, pick, type Draw, type FaultName } from '../../faults/index.ts';
+import type { PaceName } from '../shapes.ts';
+import type { Role } from './moments.ts';
 
 export interface Pace {
   /** The kinds from which the aimed fault is drawn, if the model has one. */
   readonly suits: (kind: FaultName) => boolean;
-  /** One in how many is struck, of the moments that have occurred `times` times. */
-  odds(times: number, isBeforeReply: boolean): number;
-  lengthMs(draw: Draw): number;
-  /** Whether moments stay counted after a fault, so that the rare ones get their turn. */
-  readonly keepsCounts: boolean;
+  /** The share of the faults that each kind of event gets. */
+  readonly weights: Readonly<Record<Role, number>>;
+  /** The mean time from the end of a fault to the next one, in a busy program. */
+  readonly waitUs: number;
+  /** The chance of a fault before a kind of write is answered for the first time. */
+  readonly novelty: number;
+  /** How many idle times in four end in a recovery. */
+  readonly meetingsOfFour: number;
+  /** Times without a fault after each, in which its harm can show. */
+  readonly restsMs: readonly number[];
+  readonly lengthMs: (draw: Draw) => number;
 }
 
-/** Each may be a restart, which costs a service more than the rest of its run. */
-export const PACED_FAULTS = 20;
+const resets = (kind: FaultName) =>
+  endsProcess(kind) || ['break', 'upgrade', 'new-address'].includes(kind);
+const holds = (kind: FaultName) => ['pause', 'stall', 'partition', 'one-way'].includes(kind);
+const briefMs = (draw: Draw) => 1 + draw(2 << draw(9));
+const evenly = { write: 1, written: 1, midway: 1, reply: 1, other: 1 };
 
-const paces: Readonly<Record<NonNullable<Shape['pace']>, Pace>> = {
-  // The next fault strikes in the recovery from the last one, or soon after it.
-  dense: {
-    suits: (kind) => endsProcess(kind) || kind === 'break',
-    odds: (times) => 6 + times,
-    lengthMs: (draw) => 1 + draw(2 << draw(9)),
-    keepsCounts: false,
+/** Usual timeouts and leases. A short hold leaves time for more of them. */
+const TIMEOUTS_MS = [1000, 1000, 2000, 2000, 2000, 3000, 4000, 5000];
+
+export const paces: Readonly<Record<PaceName, Pace>> = {
+  // A request has done some of its writes, or has done them and not answered.
+  cut: {
+    suits: resets,
+    weights: { write: 16, written: 24, midway: 40, reply: 2, other: 1 },
+    waitUs: 150_000,
+    novelty: 0.15,
+    meetingsOfFour: 2,
+    restsMs: [10, 10, 150, 400, 700],
+    lengthMs: briefMs,
   },
-  // A caller acts on a reply that has outlived the usual timeouts and leases.
+  // A caller acts on a reply, or a server on a request, that has outlived a timeout or a lease.
   held: {
-    suits: (kind) => ['pause', 'stall', 'partition', 'one-way'].includes(kind),
-    odds: (times, isBeforeReply) => (isBeforeReply ? 1 + 2 * times : 40 * times),
-    lengthMs: (draw) => 1000 + draw(6000),
-    keepsCounts: true,
+    suits: holds,
+    weights: { write: 20, written: 16, midway: 120, reply: 8, other: 1 },
+    waitUs: 400_000,
+    novelty: 0.08,
+    meetingsOfFour: 0,
+    restsMs: [0, 50, 300],
+    lengthMs: (draw) => pick(draw, TIMEOUTS_MS) + 100 + draw(1200),
+  },
+  // The next fault strikes in the reconnect, the retry or the replay of a log.
+  recovery: {
+    suits: resets,
+    weights: evenly,
+    waitUs: 20_000,
+    novelty: 0.12,
+    meetingsOfFour: 4,
+    restsMs: [0, 0, 0, 500],
+    lengthMs: briefMs,
+  },
+  // Work is overtaken, but nothing times out.
+  flapping: {
+    suits: () => true,
+    weights: { write: 8, written: 8, midway: 16, reply: 4, other: 1 },
+    waitUs: 100_000,
+    novelty: 0.15,
+    meetingsOfFour: 4,
+    restsMs: [10, 400],
+    lengthMs: (draw) => 50 + draw(pick(draw, [300, 900])),
   },
 };
 
-/** Brief faults that end no connection cause no recovery, so such a model gets held runs only. */
-export function paceFor(wanted: Shape['pace'], kinds: readonly FaultName[]): Pace | undefined {
-  if (wanted === undefined || kinds.length === 0) return undefined;
-  return kinds.some(paces[wanted].suits) ? paces[wanted] : paces.held;
+/** A model without faults for the wanted pace gets one for which it has some. */
+export function paceFor(wanted: PaceName, kinds: readonly FaultName[]): Pace {
+  const second = wanted === 'cut' ? paces.held : wanted === 'held' ? paces.cut : paces.flapping;
+  return [paces[wanted], second].find(({ suits }) => kinds.some(suits)) ?? paces[wanted];
 }

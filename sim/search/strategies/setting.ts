@@ -1,7 +1,6 @@
 /** The parameters of a timed run that are known before its world is created. */
 import type { Draw, FaultModel, TimedFault } from '../../faults/index.ts';
 import type { Scope } from '../scope.ts';
-import type { Shape } from '../shapes.ts';
 
 export interface Setting {
   readonly model: FaultModel;
@@ -10,10 +9,10 @@ export interface Setting {
   readonly maxEvents: number;
   /** Something must come true after the faults, so every run needs its full duration. */
   readonly needsEnd: boolean;
+  /** It has checks of services, and its clients stop, so it cannot be extended for them. */
+  readonly stopsBeforeChecks: boolean;
   readonly variesShape: boolean;
   readonly isWrite: Scope['isWrite'];
-  readonly aimsAtWrites?: boolean;
-  readonly pace?: Shape['pace'];
   /** The run has this many short faults. */
   readonly repeats?: number;
   /** Generates scripted requests, for a world without clients. */

@@ -3,10 +3,10 @@
  * a failure in a shorter or a longer run counts only if it is not due to that length alone.
  */
 import { ModuleError, NotSimulatedError, type World } from '../../engine/index.ts';
-import { entriesAt, hitsOneNode, pick, replicasOf } from '../../faults/index.ts';
-import type { Draw, FaultModel, FaultName, TimedFault } from '../../faults/index.ts';
+import { entriesAt, hitsOneNode, pick, programOf, replicasOf } from '../../faults/index.ts';
+import type { Draw, FaultName, TimedFault } from '../../faults/index.ts';
 import type { Played, RunTimeline, Watch } from '../search-strategy.ts';
-import { SHORT_US, shapeOf } from '../shapes.ts';
+import { SHORT_US, shapeOf, type Shape } from '../shapes.ts';
 import type { Setting } from './setting.ts';
 import { Traffic } from './traffic.ts';
 
@@ -19,7 +19,8 @@ export interface Player {
   readonly draw: Draw;
   /** The strategy's own run in this setting. */
   own(setting: Setting): Play;
-  fixed(timeline: RunTimeline): Play;
+  /** It ends early once `isSettled` holds. */
+  fixed(timeline: RunTimeline, isSettled?: (world: World) => boolean): Play;
 }
 
 const SECOND = 1_000_000;
@@ -65,47 +66,66 @@ interface Prelude {
 
 /** Returns the run that decides, with the events of all that were played. */
 export function* playShaped(player: Player, usual: Setting, watch?: Watch): Attempt {
-  const { model, variesShape, isWrite } = usual;
-  const { isShort, aimsAtWrites = false, pace, sequel } = shapeOf(player.worldSeed, variesShape);
-  const mayStall = (model.stall ?? model.delay) !== undefined;
-  const aims = (pace ?? aimsAtWrites) && isWrite !== undefined && (variesShape || mayStall);
-  const setting = aims ? { ...usual, model: withStalls(model), aimsAtWrites, pace } : usual;
-  const isUsual = !variesShape || Object.keys(model).length === 0 || !(isShort ?? sequel);
+  const { model, variesShape } = usual;
+  const varies = variesShape && Object.keys(model).length > 0;
+  const { isShort, sequel }: Shape = varies ? shapeOf(player.worldSeed) : {};
   let events = 0;
-  const attempt = function* (play: Play, watching?: Watch): Attempt {
+  const once = function* (play: Play, watching?: Watch): Attempt {
     const played = yield* play(watching);
     events += played.events;
     return { play, ...played };
   };
-  if (isUsual) return yield* attempt(player.own(setting), watch);
+  if (!isShort && !sequel && !usual.stopsBeforeChecks) return yield* once(player.own(usual), watch);
+  const attempt = function* (play: Play, watching?: Watch): Attempt {
+    const first = yield* once(play, watching);
+    const longer = usual.stopsBeforeChecks ? untilChecked(player, first) : null;
+    const second = longer && (yield* unlessLimited(once(longer)));
+    // The test's own rules are written for its own duration.
+    return second && isOfService(second.violation?.invariant ?? '') ? second : first;
+  };
 
   const traffic = new Traffic();
   let last = yield* isShort
-    ? attempt(player.own({ ...setting, durationUs: SHORT_US }))
-    : attempt(player.own(setting), (world) => traffic.watch(world, setting));
+    ? attempt(player.own({ ...usual, durationUs: SHORT_US }))
+    : attempt(player.own(usual), (world) => traffic.watch(world, usual));
   if (isShort && (last.violation !== null || awaitsRule(last.world))) {
     const { faults = [] } = last.timeline ?? {};
     last = yield* attempt(player.fixed({ faults, durationUs: usual.durationUs }));
   } else if (sequel !== undefined && last.violation === null) {
     const play = (sequel === 'outage' ? outage : repeats)(player, usual, { ...last, traffic });
-    try {
-      if (play !== null) last = (yield* confirmed(player, play, attempt)) ?? last;
-    } catch (error) {
-      // The test has not asked for a long run, so a limit that only such a run meets is no verdict.
-      if (!(error instanceof NotSimulatedError || error instanceof ModuleError)) throw error;
-    }
+    if (play !== null) last = (yield* unlessLimited(confirmed(player, play, attempt))) ?? last;
   }
-  return watch === undefined ? { ...last, events } : yield* attempt(last.play, watch);
+  return watch === undefined ? { ...last, events } : yield* once(last.play, watch);
+}
+
+/** The test has not asked for a long run, so a limit that only such a run meets is no verdict. */
+function* unlessLimited<Result>(
+  work: Generator<void, Result, void>,
+): Generator<void, Result | null, void> {
+  try {
+    return yield* work;
+  } catch (error) {
+    if (error instanceof NotSimulatedError || error instanceof ModuleError) return null;
+    throw error;
+  }
+}
+
+export const isOfService = (id: string): boolean => id.startsWith('service/');
+
+/** The same faults, with clients that go on while a check is in doubt. Null if none is. */
+function untilChecked(player: Player, { world, violation, timeline }: Played): Play | null {
+  const wantedIn = (one: World) => {
+    const checks = one.watchers.filter(({ id }) => isOfService(id));
+    return Math.max(0, ...checks.map(({ monitor }) => monitor.overtimeUntil?.(one) ?? 0));
+  };
+  if (violation !== null || timeline === undefined || wantedIn(world) <= world.now) return null;
+  const durationUs = 1000 * Math.ceil((wantedIn(world) - world.readyAt) / 1000);
+  return player.fixed({ ...timeline, durationUs }, (one) => one.now >= world.now && !wantedIn(one));
 }
 
 /** Whether a run has ended too soon after its faults to judge a rule that does not hold. */
 const awaitsRule = ({ unjudged }: World) => unjudged.some(isEventually);
 const isEventually = (id: string) => id.startsWith('eventually/');
-
-/** A stall is a delay of one connection. */
-function withStalls(model: FaultModel): FaultModel {
-  return model.delay === undefined ? model : { stall: model.delay, ...model };
-}
 
 /**
  * The long run, with time to recover if it needs that. Null if it fails even without faults, or
@@ -164,11 +184,9 @@ function outage(player: Player, setting: Setting, { world: usual, traffic }: Pre
   const { model, nodes } = setting;
   const kinds = LASTING.filter((kind) => model[kind] !== undefined);
   if (kinds.length === 0) return null;
-  // The checks of services give their verdict only 90 s after the last fault.
-  const isService = usual.watchers.some(({ id }) => id.startsWith('service/'));
-  // `finally` waits by itself.
+  // `finally` and the checks of services wait by themselves.
   const waitsForRule = usual.watchers.some(({ id }) => isEventually(id));
-  const calmUs = (isService ? 95 : waitsForRule ? 30 : 10) * SECOND;
+  const calmUs = (waitsForRule ? 30 : 10) * SECOND;
   const anyUs = 1000 * (1 + draw(3000));
   const [wanted, luck] = [pick(draw, OUTAGES_US), draw(100)];
   const forUs = OUTAGES_US.findLast(
@@ -179,9 +197,10 @@ function outage(player: Player, setting: Setting, { world: usual, traffic }: Pre
   const targets = model[kind] ?? [];
   const node = pick(draw, victims);
   const group = areServers ? victims : hitsOneNode(kind) ? [node] : replicasOf(node, targets);
-  const hit = draw(2) === 0 ? [node] : group;
+  const hit = draw(areServers ? 4 : 2) === 0 ? [node] : group;
   const writes = traffic.writes.filter(({ between }) => between.includes(node));
-  const isAimed = writes.length > 0 && draw(4) > 0;
+  // The first writes of a run often only start its programs.
+  const isAimed = draw(4) < Math.min(3, writes.length);
   const atUs = isAimed ? Math.max(1, pick(draw, writes).atUs + pick(draw, [-1, 1])) : anyUs;
   // The first variant of a partition cuts a node off from all others.
   const who = areServers && kind === 'partition' ? 0 : draw(0x10_0000);
@@ -199,20 +218,16 @@ function repeats(player: Player, setting: Setting, { world, traffic }: Prelude):
   if (kinds.length === 0 || draw(100) >= percentOf(world, REPEATS_US, setting, false)) return null;
   const { kind, victims } = victimsOf(player, setting, traffic, kinds, RESETTING);
   const model = { [kind]: [pick(draw, victims)] };
-  return player.own({
-    ...setting,
-    model,
-    durationUs: REPEATS_US,
-    repeats: REPEATS,
-    aimsAtWrites: true,
-  });
+  return player.own({ ...setting, model, durationUs: REPEATS_US, repeats: REPEATS });
 }
 
 /** How often a longer run may be played. Its cost is estimated from the usual one. */
 function percentOf(usual: World, us: number, setting: Setting, isSparse: boolean): number {
   const { nodes, protocol, config, counters, now } = usual;
   const hasLinux = nodes.some(({ state }) => state !== null && protocol.hostFacts?.(state));
-  const gain = isSparse && config.quietUs !== undefined && !hasLinux ? SPARSE_GAIN : 1;
+  const hasClients =
+    config.quietUs !== undefined || setting.nodes.some((id) => programOf(id) === 'client');
+  const gain = isSparse && hasClients && !hasLinux ? SPARSE_GAIN : 1;
   const events = (counters.events * us) / Math.max(now, SECOND) / gain;
   const weighted = events * (hasLinux ? LINUX_WEIGHT : 1);
   if (weighted > MOST_EVENTS || 4 * events > setting.maxEvents) return 0;

@@ -1,4 +1,4 @@
-/** What the strategies `timelines` and `aimed` share: timed runs as long as the scenario says. */
+/** What the strategies `timelines`, `aimed` and `paced` share: runs as long as the scenario says. */
 import {
   endingIn,
   isEventual,
@@ -27,7 +27,7 @@ import {
 import { isLeaderless } from '../bounds.ts';
 import { Rng } from '../rng.ts';
 import type { Setting } from './setting.ts';
-import { playShaped, type Play, type Player } from './shaped.ts';
+import { isOfService, playShaped, type Play, type Player } from './shaped.ts';
 
 export interface TimedRun {
   readonly context: SearchContext;
@@ -41,6 +41,9 @@ export interface TimedRun {
 
 /** The number of events between two points at which a run can be abandoned. */
 export const SLICE = 512;
+
+/** How often a run that may end early is examined. */
+const LOOK_US = 2_000_000;
 
 /** The faults of the fully asynchronous model. Only `swarm` adds clock and disk faults. */
 const ofProtocols: readonly FaultName[] = ['crash', 'pause'];
@@ -88,9 +91,9 @@ export function timedStrategy(
           worldSeed,
           draw: drawFrom(~seed),
           own: (setting) => playing(play, setting),
-          fixed: ({ faults, durationUs }) =>
+          fixed: ({ faults, durationUs }, isSettled) =>
             playing(
-              (given) => playTimeline(given, { faults, durationUs }),
+              (given) => playTimeline(given, { faults, durationUs }, isSettled),
               { ...usual, durationUs },
               faults,
             ),
@@ -108,10 +111,15 @@ export function timedStrategy(
 export function* playTimeline(
   { context, setting: { maxEvents }, worldSeed, watch }: TimedRun,
   { faults, durationUs }: RunTimeline,
+  isSettled?: (world: World) => boolean,
 ): Generator<void, Played, void> {
   const world = context.withTimeline(worldSeed, { faults, durationUs });
   watch?.(world);
-  yield* runUntil(world, durationUs, maxEvents);
+  let untilUs = isSettled === undefined ? durationUs : 0;
+  do {
+    untilUs = Math.min(durationUs, untilUs + LOOK_US);
+    yield* runUntil(world, untilUs, maxEvents);
+  } while (untilUs < durationUs && world.violation === null && isSettled?.(world) === false);
   const timeline = { faults, durationUs: yield* overtime(world, durationUs, maxEvents) };
   return { events: world.counters.events, violation: world.violation, world, worldSeed, timeline };
 }
@@ -188,6 +196,8 @@ function settingOf(context: SearchContext): Setting {
     model: scope.faults ?? asynchronousModel(world),
     nodes: nodeIds,
     ...lengths,
+    stopsBeforeChecks:
+      config.quietUs !== undefined && world.watchers.some(({ id }) => isOfService(id)),
     variesShape: scope.variesShape === true,
     isWrite: scope.isWrite,
     // `programs/comes-back` needs only a second, and every program has it.

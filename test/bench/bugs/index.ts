@@ -6,7 +6,7 @@
  * BUGS_FIXED_RUNS per fixed program (1000); BUGS_STRESS_SECONDS (60; 0 skips the stress test);
  * BUGS_PORT, the first of its 50 ports (21100); BUGS_AIM_RUNS (240).
  */
-import { usualSeedNear } from '../../../sim/search/index.ts';
+import { firstSeedNear } from '../../../sim/search/index.ts';
 import { figure, type Row } from '../table.ts';
 import { aimGoal } from './aim.ts';
 import { median, openBug, searchPair, speedupOnHardest, summarize } from './measure.ts';
@@ -85,20 +85,19 @@ async function stressAll(chosen: readonly Pair[], limit: number): Promise<Map<st
 async function measure(pair: Pair, seeds: number, seconds: number): Promise<Measured> {
   const secondsToBug = await openBug(pair, seconds);
   const results = { search: [] as (number | null)[], uniform: [] as (number | null)[] };
-  // A pair that names its duration has one shape anyway.
-  const sides = (['search', 'uniform'] as const).slice(0, pair.duration ? 1 : 2);
+  const sides = ['search', 'uniform'] as const;
   for (let k = 1; k <= seeds; k++) {
     // The order alternates, because the second search finds the code already warm.
     for (const side of k % 2 === 1 ? sides : sides.toReversed()) {
       // A test without a seed starts at such a one.
-      const seed = usualSeedNear(k * SEED_STEP);
+      const seed = firstSeedNear(k * SEED_STEP);
       results[side].push(await secondsToBug(seed, side === 'search'));
     }
   }
   return {
     pair,
     search: summarize(results.search, seconds),
-    uniform: summarize(pair.duration ? results.search : results.uniform, seconds),
+    uniform: summarize(results.uniform, seconds),
   };
 }
 

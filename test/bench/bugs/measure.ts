@@ -51,7 +51,12 @@ export async function openBug(pair: Pair, limit: number) {
     };
     const subject = { ...opened, hasDefaultDuration: variesShape && pair.duration === undefined };
     const { found } = await searchTarget(
-      { subject, seed: String(seed), strategy: 'portfolio', hasConsecutiveSeeds: true },
+      {
+        subject,
+        seed: String(seed),
+        strategy: variesShape ? 'portfolio' : 'aimed',
+        hasConsecutiveSeeds: true,
+      },
       { runs: Number.MAX_SAFE_INTEGER, isOutOfTime: () => spent() > limit },
     );
     return found === null || spent() > limit ? null : spent();

@@ -78,13 +78,16 @@ export abstract class ServiceMonitor implements Monitor {
       isFirst: same?.isFirst ?? before === undefined,
     };
     this.processes = new Map(this.processes).set(node, process);
-    return this.afterTick(world, world.nodes[node] as NodeView, requests);
+    const left = same?.open.filter(({ id }) => !requests.some((one) => one.id === id)) ?? [];
+    return this.afterTick(world, world.nodes[node] as NodeView, requests, left);
   }
 
+  /** `left`: the requests for which their clients have stopped waiting. */
   protected abstract afterTick(
     world: World,
     node: NodeView,
     requests: readonly Seen[],
+    left: readonly Seen[],
   ): Finding | null;
 
   fork(): this {

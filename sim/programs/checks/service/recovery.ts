@@ -12,13 +12,17 @@ const LEAST_RELIABLE = 2;
 const SOON_US = 5_000_000;
 /** More than a few immediates take, and less than a round trip. */
 const AT_ONCE_US = 200;
+/** A client that leaves sooner has not given the service a chance. */
+const TIMEOUT_US = 450_000;
 const UNAVAILABLE = [502, 503, 504];
 
-/** A request that has been answered, and the failures since then. */
+/** A request or a kind of request that has been answered, and the failures since then. */
 interface Route {
   readonly node: number;
-  readonly text: string;
+  /** It stands for a kind of request that changes data. */
+  readonly isWrite: boolean;
   readonly status: number;
+  /** Those that are `open` were given up by their clients. */
   readonly failures: readonly Seen[];
   /** How many successes in a row had to wait for something, up to `LEAST_RELIABLE`. */
   readonly waits: number;
@@ -62,44 +66,54 @@ export class Recovery extends ServiceMonitor {
     return wasAsked || this.isStuck(world) || this.isInDoubt(world) ? 'late-answer' : 'fault';
   }
 
-  protected afterTick(world: World, node: NodeView, requests: readonly Seen[]): null {
-    const { now, lastFaultAt } = world;
-    const fault = world.lastFault as { nodes?: readonly string[] } | null;
-    const isOwnFault = fault?.nodes?.includes(node.id) === true;
+  protected afterTick(
+    world: World,
+    node: NodeView,
+    requests: readonly Seen[],
+    left: readonly Seen[],
+  ): null {
+    const { now } = world;
     const { index } = node;
     const listens = stateOf(node)?.life.lastTick.hasServer === true;
     const since = this.closedSince.get(index);
     if (listens ? since !== null : since === null) {
       this.closedSince = new Map(this.closedSince).set(index, listens ? null : now);
     }
-    for (const request of requests) {
-      const { text, outcome } = request;
-      const key = `${index} ${text}`;
-      if (outcome !== 'open') this.askedAt = Math.max(this.askedAt, request.at);
-      const known = this.routes.get(key);
-      if (typeof outcome === 'number' && outcome < 500) {
+    const timedOut = left.filter(({ at }) => now - at >= TIMEOUT_US);
+    for (const request of [...requests.filter(({ outcome }) => outcome !== 'open'), ...timedOut]) {
+      this.askedAt = Math.max(this.askedAt, request.at);
+      if (request.outcome !== 'open' && this.note(world, node, request, false))
         this.noteSuccess(index, request, now);
-        const hasWaited = now - request.at >= AT_ONCE_US;
-        const waits = hasWaited ? Math.min((known?.waits ?? 0) + 1, LEAST_RELIABLE) : 0;
-        if (known?.failures.length !== 0 || known.waits !== waits) {
-          this.set(key, { node: index, text, status: outcome, failures: [], waits });
-        }
-      } else if (
-        known !== undefined &&
-        outcome !== 'open' &&
-        isOutage(request, isOwnFault ? 0 : known.waits, now)
-      ) {
-        this.set(key, { ...known, failures: [...known.failures, request] });
-      } else if (known !== undefined && outcome !== 'open') {
-        // An error that is no outage is an answer too.
-        this.noteSuccess(index, request, now);
-        // The service asks its dependency again, so it rejects the other requests for their data.
-        if (known.waits > 0 && request.at > lastFaultAt + SOON_US) {
-          this.set(key, { ...known, failures: [], waits: 0 });
-        }
-      }
+      this.note(world, node, request, true);
     }
     return null;
+  }
+
+  /** Updates the route of this very request, or of its kind. Returns whether it was served. */
+  private note(world: World, { id, index }: NodeView, request: Seen, isKind: boolean): boolean {
+    const [{ now, lastFaultAt }, { text, outcome, at }] = [world, request];
+    const key = isKind ? `any ${kindOf(index, request)}` : `${index} ${text}`;
+    const known = this.routes.get(key);
+    if (typeof outcome === 'number' && outcome < 500) {
+      // A refusal of one id does not show that others have ever worked.
+      if (isKind && known === undefined && outcome >= 400) return true;
+      const waits = now - at >= AT_ONCE_US ? Math.min((known?.waits ?? 0) + 1, LEAST_RELIABLE) : 0;
+      const isWrite = isKind && !/^(?:GET|HEAD|OPTIONS) /.test(text);
+      if (known?.failures.length !== 0 || known.waits !== waits)
+        this.set(key, { node: index, isWrite, status: outcome, failures: [], waits });
+      return true;
+    }
+    if (known === undefined) return false;
+    const fault = world.lastFault as { nodes?: readonly string[] } | null;
+    if (isOutage(request, fault?.nodes?.includes(id) === true ? 0 : known.waits, now)) {
+      this.set(key, { ...known, failures: [...known.failures, request] });
+      return false;
+    }
+    // The service asks its dependency again, so it rejects the other requests for their data.
+    if (known.waits > 0 && at > lastFaultAt + SOON_US)
+      this.set(key, { ...known, failures: [], waits: 0 });
+    // An error that is no outage is an answer too.
+    return true;
   }
 
   private noteSuccess(node: number, request: Seen, now: number): void {
@@ -127,8 +141,20 @@ export class Recovery extends ServiceMonitor {
   }
 
   private failing({ lastFaultAt }: World): Route[] {
-    return [...this.routes.values()]
-      .map((route) => ({ ...route, failures: route.failures.filter(({ at }) => at > lastFaultAt) }))
+    const routes = [...this.routes.values()];
+    const isRecent = ({ at }: Seen) => at > lastFaultAt;
+    // Clients also give up on a long poll or a taken lock, but then some kind of write works.
+    const isDead = (node: number) => {
+      const writes = routes.filter((one) => one.node === node && one.isWrite);
+      return writes.length > 0 && writes.every(({ failures }) => failures.some(isRecent));
+    };
+    return routes
+      .filter(({ failures }) => failures.length > 0)
+      .map((route) => {
+        const countsAll = route.isWrite && isDead(route.node);
+        const counts = (one: Seen) => isRecent(one) && (countsAll || one.outcome !== 'open');
+        return { ...route, failures: route.failures.filter(counts) };
+      })
       .filter(({ failures }) => failures.length > 0);
   }
 
@@ -160,10 +186,10 @@ export class Recovery extends ServiceMonitor {
       (node) => now - (this.closedSince.get(node) ?? now) >= LATE_US,
     );
     if (notListening !== undefined) return finding(notListening, 'it does not listen');
-    for (const { node, text, status, failures } of this.failing(world)) {
-      const { at, outcome } = failures.at(-1) as Seen;
+    for (const { node, status, failures } of this.failing(world)) {
+      const { at, text, outcome } = failures.at(-1) as Seen;
       if (failures.length < LEAST_FAILURES || at - lastFaultAt < LATE_US) continue;
-      const result = outcome === 'dropped' ? 'no answer' : outcome;
+      const result = typeof outcome === 'number' ? outcome : 'no answer';
       return finding(node, `${text} still gets ${result} (before: ${status})`);
     }
     return null;

@@ -1,0 +1,129 @@
+/** What `aimed` and `paced` share: a timed run that decides on its faults between its events. */
+import { mixString, payloadType, takeSteps } from '../../engine/index.ts';
+import type { PendingEvent, World } from '../../engine/index.ts';
+import { endsProcess, entriesAt, FAULTY_SHARE, programOf } from '../../faults/index.ts';
+import { scheduleTimed, Timeline, withOneLoss } from '../../faults/index.ts';
+import type { Draw, FaultDraft } from '../../faults/index.ts';
+import { UnderSearch, type Played } from '../search-strategy.ts';
+import type { Setting } from './setting.ts';
+import { inOrder, overtime, runUntil, SLICE, type TimedRun } from './timed.ts';
+
+/** Without an end-of-run rule, faults may occur until this fraction of the run. */
+const LATE_SHARE = 0.95;
+
+/** The free time between two events. Both ends are excluded. */
+export interface Gap {
+  readonly nowUs: number;
+  readonly nextUs: number;
+  readonly next: PendingEvent | null;
+}
+
+export abstract class Aimer {
+  protected readonly setting: Setting;
+  protected readonly draw: Draw;
+  /** All faults are over by then. */
+  protected readonly windowUs: number;
+  /** The number of faults that may still come. */
+  protected left = 0;
+  private readonly run: TimedRun;
+  private hasStruck = false;
+  private lastEndUs = 0;
+  /** How often `sometimes` rules have become true. */
+  private reached = 0;
+
+  constructor(run: TimedRun) {
+    [this.run, this.setting, this.draw] = [run, run.setting, run.draw];
+    const { durationUs, needsEnd } = run.setting;
+    this.windowUs = Math.floor(durationUs * (needsEnd ? FAULTY_SHARE : LATE_SHARE));
+  }
+
+  /** Whether it has injected a fault into the gap. */
+  protected abstract strikesIn(world: World, gap: Gap): boolean;
+  protected abstract perform(world: World, event: PendingEvent): void;
+
+  *play(): Generator<void, Played, void> {
+    const { context, setting, worldSeed, draw, watch, faults } = this.run;
+    const requests = setting.drawRequests(this.windowUs, draw);
+    faults.push(...requests);
+    const full = setting.durationUs;
+    const world = context.withTimeline(worldSeed, { faults: requests, durationUs: full });
+    const own = world.director;
+    world.director = new UnderSearch(own);
+    watch?.(world);
+    while (world.counters.events < setting.maxEvents && this.aim(world)) yield;
+    world.director = own;
+    if (this.hasStruck) {
+      // An empty timeline tells liveness monitors that no more faults will come.
+      const rest = new Timeline([]);
+      rest.begin(world);
+      if (world.nodes.some(({ isDestroyed }) => isDestroyed)) rest.afterEvent(world, -1);
+      world.director = new UnderSearch(own).replacedBy(rest);
+    }
+    yield* runUntil(world, this.endUs(), setting.maxEvents);
+    const durationUs = yield* overtime(world, full, setting.maxEvents);
+    const timeline = { faults: inOrder(faults), durationUs };
+    const { counters, violation } = world;
+    return { events: counters.events, violation, world, worldSeed, timeline };
+  }
+
+  /** Whether to aim a fault at a `sometimes` rule that has just become true. */
+  protected followsRule(world: World): boolean {
+    const before = this.reached;
+    this.reached = 0;
+    for (const { monitor } of world.watchers) this.reached += monitor.reached ?? 0;
+    return this.reached !== before && this.draw(2 + before) === 0;
+  }
+
+  /** Returns the time at which the fault ends. */
+  protected inject(world: World, draft: FaultDraft, hit: readonly string[]): number {
+    const [{ model, nodes }, { faults }, { kind, atUs, forUs }] = [this.setting, this.run, draft];
+    // Drops preparatory entries, such as a slow disk, that would start in the past.
+    const all = entriesAt(draft, hit, model[kind] ?? [], nodes).filter((one) => one.atUs >= atUs);
+    const entries = withOneLoss(all, faults);
+    for (const entry of entries) scheduleTimed(world, entry);
+    faults.push(...entries);
+    this.hasStruck ||= entries.length > 0;
+    const endUs = atUs + (entries.some((one) => 'forUs' in one) || endsProcess(kind) ? forUs : 0);
+    this.lastEndUs = Math.max(this.lastEndUs, endUs);
+    return endUs;
+  }
+
+  /** A random time below this one, in whole milliseconds. */
+  protected upTo(us: number): number {
+    return 1000 * this.draw(Math.max(1, Math.floor(us / 1000)));
+  }
+
+  /** Performs some events and injects faults between them. Returns false after the last fault. */
+  private aim(world: World): boolean {
+    let count = 0;
+    let goesOn = true;
+    takeSteps(world.protocol, () => (goesOn = this.step(world)) && ++count < SLICE);
+    return goesOn;
+  }
+
+  private step(world: World): boolean {
+    if (this.left <= 0 || world.violation !== null) return false;
+    const next = world.next();
+    const [nowUs, nextUs] = [world.now - world.readyAt, world.nextTime() - world.readyAt];
+    // A fault never shares its time with an event, so a timeline repeats the order exactly.
+    const hasRoom = nextUs > nowUs + 1 && nowUs + 1 < this.windowUs;
+    if (hasRoom && this.strikesIn(world, { nowUs, nextUs, next })) return true;
+    if (next === null || nextUs >= this.windowUs) return false;
+    this.perform(world, next);
+    return true;
+  }
+
+  /** When the run ends. Most bugs show soon after their faults, so most runs end early. */
+  private endUs(): number {
+    const { durationUs, needsEnd } = this.setting;
+    if (needsEnd || !this.hasStruck || this.draw(4) === 0) return durationUs;
+    return Math.min(durationUs, this.lastEndUs + Math.ceil(durationUs / 5));
+  }
+}
+
+/** Events of the same type between the same programs are of one kind. */
+export function kindOf({ nodeIds }: World, event: PendingEvent): number {
+  const { kind, actor, from, name, payload } = event;
+  const program = (one: number) => programOf(nodeIds[one] ?? '');
+  return mixString(kind, `${program(actor)} ${program(from)} ${name || payloadType(payload)}`);
+}

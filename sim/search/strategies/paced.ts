@@ -1,0 +1,225 @@
+/**
+ * Timed runs of programs whose faults follow each other, each aimed at a step of a request. A run
+ * costs about the same with one fault as with many, and each is another attempt.
+ */
+import { EventKind, type AnyMessage, type PendingEvent, type World } from '../../engine/index.ts';
+import { drawKinds, endsProcess, isOnLinks, pick, replicasOf } from '../../faults/index.ts';
+import type { Draw, FaultName } from '../../faults/index.ts';
+import { shapeOf, type PaceName } from '../shapes.ts';
+import { Aimer, type Gap } from './aimer.ts';
+import { Moments, roleOf, type Moment } from './moments.ts';
+import { paceFor, paces, type Pace } from './paces.ts';
+import { timedStrategy, type TimedRun } from './timed.ts';
+
+export const paced = timedStrategy(
+  'paced',
+  'faults between the steps of requests (Schism)',
+  (run) => {
+    const { model } = run.setting;
+    // A stall is a delay of one connection.
+    const withStalls = model.delay === undefined ? model : { stall: model.delay, ...model };
+    return new Pacer({ ...run, setting: { ...run.setting, model: withStalls } }).play();
+  },
+);
+
+/** Each may be a restart, which costs a service more than the rest of its run. */
+const FAULTS = 20;
+/** The restart of a Linux process counts as this many. */
+const LINUX_RESTART = 7;
+/** A fault comes at the latest this long after the last one, because a program may be idle. */
+const PATIENCE_US = 2_500_000;
+/** Programs reconnect and retry within this time of a fault's end. */
+const RECOVERY_US = 1_000_000;
+/** Without an event for this long, the programs are idle. */
+const IDLE_US = 600_000;
+/** The time that the faults of a run need. A longer run has them anywhere, and some last longer. */
+const SPAN_US = 10_000_000;
+/** A server has done a write by then. */
+const WRITE_US = 20_000;
+const HOLDING: readonly FaultName[] = ['stall', 'partition'];
+
+interface Strike {
+  readonly kind: FaultName;
+  readonly node: string;
+  readonly atUs: number;
+  readonly forUs: number;
+  readonly restUs?: number;
+}
+
+class Pacer extends Aimer {
+  private readonly pace: Pace;
+  private readonly kinds: readonly FaultName[];
+  /** The kinds of second faults. */
+  private readonly beside: readonly FaultName[];
+  private readonly moments: Moments;
+  /** No fault is aimed at an earlier event. */
+  private fromUs: number;
+  /** When the last fault ends, and the last second one. */
+  private overUs = 0;
+  private besideUntilUs = 0;
+  /** The next fault, if its time does not depend on the events. */
+  private planned: Strike | null = null;
+  private lastEvent: PendingEvent | null = null;
+  private last: Strike | null = null;
+  /** When the messages of the recovery arrived, from the start of the last fault. */
+  private recoveryUs: number[] = [];
+
+  constructor(run: TimedRun) {
+    super(run);
+    const { setting, draw, worldSeed } = run;
+    const all = Object.keys(setting.model) as FaultName[];
+    const wanted = shapeOf(worldSeed).pace ?? pick(draw, Object.keys(paces) as PaceName[]);
+    const pace = (this.pace = paceFor(wanted, all));
+    const suited = all.some(pace.suits) ? all.filter(pace.suits) : all;
+    this.kinds = drawKinds(suited, draw);
+    const others = all.filter((kind) => !suited.includes(kind) && kind !== 'delay');
+    this.beside = draw(4) === 0 ? [] : drawKinds(others, draw);
+    this.moments = new Moments(setting.isWrite);
+    this.left = all.length === 0 ? 0 : (setting.repeats ?? FAULTS);
+    this.fromUs = setting.repeats === undefined ? this.upTo(this.windowUs - SPAN_US) : 0;
+  }
+
+  protected strikesIn(world: World, gap: Gap): boolean {
+    const { nowUs, nextUs, next } = gap;
+    const endUs = Math.min(nextUs, this.windowUs);
+    if (this.followsRule(world) && this.aimAt(world, this.lastEvent, nowUs + 1)) return true;
+    const planned = (this.planned ??= this.meetingIn(gap));
+    const atUs = Math.max(planned?.atUs ?? this.fromUs + PATIENCE_US, nowUs + 1);
+    if (planned !== null) return atUs < endUs && this.strike(world, { ...planned, atUs });
+    if (atUs < endUs) return this.aimAt(world, null, atUs);
+    if (next === null || next.kind === EventKind.fault) return false;
+    if (nextUs <= this.fromUs || nextUs >= this.windowUs) return false;
+    const moment = this.moments.before(world, next);
+    const isChosen = this.draw(10_000) < 10_000 * this.chanceOf(moment, next.at);
+    if (!isChosen || !this.aimAt(world, next, nextUs - 1)) return false;
+    moment.strikes++;
+    return true;
+  }
+
+  protected perform(world: World, event: PendingEvent): void {
+    const { last, overUs } = this;
+    if (event.kind === EventKind.fault) this.moments.interrupt();
+    else {
+      const { role } = this.moments.learn(world, event);
+      const atUs = event.at - world.readyAt;
+      if (last !== null && role !== 'other' && atUs > overUs && atUs < overUs + RECOVERY_US)
+        this.recoveryUs.push(atUs - last.atUs);
+      this.lastEvent = event;
+    }
+    world.perform(event);
+  }
+
+  /** A kind of event gets its share however often it occurs, and less after each fault at it. */
+  private chanceOf(moment: Moment, atUs: number): number {
+    const { weights, waitUs, novelty } = this.pace;
+    if (moment.times === 0) return (novelty * weights[moment.role]) / weights.written;
+    const weightOf = (one: Moment) => weights[roleOf(one)] / (1 + 2 * one.strikes);
+    // Until the first requests are known, timers must not take all faults.
+    let sum = this.last === null ? weights.midway / 2 : 0;
+    for (const one of this.moments.all.values())
+      if (one === moment || atUs - one.lastUs < PATIENCE_US * one.times) sum += weightOf(one);
+    return Math.min(0.7, (weightOf(moment) / sum) * Math.min(3, (atUs - moment.lastUs) / waitUs));
+  }
+
+  /** The last fault again, timed so that the timer that ends an idle time fires in the recovery. */
+  private meetingIn({ nowUs, nextUs, next }: Gap): Strike | null {
+    const { draw, last, pace } = this;
+    if (last === null || next?.kind !== EventKind.timer || nextUs - nowUs < IDLE_US) return null;
+    const fitting = this.recoveryUs.filter((us) => nextUs - us > Math.max(nowUs, this.fromUs));
+    if (fitting.length === 0 || nextUs >= this.windowUs || draw(4) >= pace.meetingsOfFour)
+      return null;
+    return { ...last, atUs: nextUs - pick(draw, fitting), restUs: PATIENCE_US };
+  }
+
+  /** Strikes a node involved in the event. False if none may be hit. */
+  private aimAt(world: World, event: PendingEvent | null, atUs: number): boolean {
+    const { draw, pace, setting, windowUs } = this;
+    const choices = this.kinds.flatMap((kind) => {
+      const targets = setting.model[kind] ?? [];
+      const near =
+        event === null
+          ? targets
+          : victimsAt(event, kind, this.moments).map((i) => world.nodeIds[i]);
+      return near.flatMap((node = '') => (targets.includes(node) ? [{ kind, node }] : []));
+    });
+    if (choices.length === 0) return false;
+    const stretch = pace === paces.held ? pick(draw, [1, Math.ceil(windowUs / SPAN_US)]) : 1;
+    const strike = { ...pick(draw, choices), atUs, forUs: 1000 * stretch * pace.lengthMs(draw) };
+    if (event !== null && this.losesReply(world, event, strike)) return true;
+    this.strike(world, strike);
+    if (this.beside.length > 0 && atUs > this.besideUntilUs) this.accompany(world, strike);
+    return true;
+  }
+
+  /** A server syncs a write and replies in one step, so its reply is held until it goes down. */
+  private losesReply(world: World, event: PendingEvent, strike: Strike): boolean {
+    const { node, atUs } = strike;
+    const kind = HOLDING.find((one) => this.setting.model[one]?.includes(node));
+    const isWrite = this.moments.before(world, event).role === 'write';
+    const isServer = world.nodeIds[event.actor] === node && endsProcess(strike.kind);
+    if (kind === undefined || !isWrite || !isServer || this.draw(4) === 0) return false;
+    this.hit(world, { kind, node, atUs, forUs: 2 * WRITE_US });
+    this.planned = { ...strike, atUs: atUs + WRITE_US };
+    return true;
+  }
+
+  private strike(world: World, strike: Strike): true {
+    const { state = null } = world.nodes[world.nodeIds.indexOf(strike.node)] ?? {};
+    const isLinux = state !== null && world.protocol.hostFacts?.(state);
+    this.left -= isLinux && endsProcess(strike.kind) ? LINUX_RESTART : 1;
+    this.overUs = this.hit(world, strike);
+    const restUs = strike.restUs ?? 1000 * pick(this.draw, this.pace.restsMs);
+    this.fromUs = Math.max(this.fromUs, this.overUs + restUs + 1);
+    [this.last, this.planned, this.recoveryUs] = [strike, null, []];
+    return true;
+  }
+
+  /** Adds a second fault: a restart that loses what was held, or one that lasts meanwhile. */
+  private accompany(world: World, first: Strike): void {
+    const { draw } = this;
+    const kind = pick(draw, this.beside);
+    const targets = this.setting.model[kind] ?? [];
+    const isSame = targets.includes(first.node) && (!isOnLinks(kind) || draw(3) > 0);
+    const node = isSame ? first.node : pick(draw, targets);
+    if (!paces.cut.suits(kind)) {
+      const forUs = Math.max(first.forUs, RECOVERY_US / 2 + this.upTo(RECOVERY_US));
+      this.besideUntilUs = this.hit(world, { ...first, kind, node, forUs });
+    } else if (draw(3) === 0) {
+      const forUs = 1000 * paces.cut.lengthMs(draw);
+      this.planned = { kind, node, atUs: this.overUs - 1000, forUs };
+    }
+  }
+
+  /** Returns the time at which the fault ends. */
+  private hit(world: World, { kind, node, atUs, forUs }: Strike): number {
+    const { draw, setting, windowUs } = this;
+    const restUs = 1000 * Math.max(1, Math.floor((windowUs - atUs) / 1000));
+    const targets = setting.model[kind] ?? [];
+    const who = targets.length * variantOf(kind, draw);
+    const isAlone = !endsProcess(kind) || draw(6) > 0;
+    const nodes = isAlone ? [node] : replicasOf(node, targets);
+    return this.inject(world, { kind, who, atUs, forUs: Math.min(forUs, restUs) }, nodes);
+  }
+}
+
+/** Most partitions cut one node off. Most clocks go back, as a jump forwards resembles a pause. */
+function variantOf(kind: FaultName, draw: Draw): number {
+  const any = draw(0x1_0000);
+  if (draw(5) === 0) return any;
+  return kind === 'partition' ? 0 : kind === 'clock' ? 2 * any : any;
+}
+
+/** The nodes at which a fault of this kind affects the event. The likelier one is repeated. */
+function victimsAt(
+  { actor, from, payload }: PendingEvent,
+  kind: FaultName,
+  { callees }: Moments,
+): number[] {
+  // A message arrives although its sender is paused or stalled.
+  if (from < 0 || kind === 'pause' || kind === 'stall') return [actor, actor, actor, actor];
+  if (!isOnLinks(kind)) return [actor, actor, from, from];
+  // While a caller is cut off, its rivals go on.
+  if ((payload as AnyMessage).stream?.up !== true) return [actor, actor, actor, from];
+  const callee = callees.get(actor) ?? from;
+  return [actor, from, callee, callee];
+}
