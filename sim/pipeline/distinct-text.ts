@@ -43,6 +43,7 @@ export function distinctText(all: readonly Listed[]): string {
     const details = [
       `found after ${(afterMs / 1000).toFixed(1)} s`,
       `${lengthOf(shortest)} events`,
+      shortest.shrunk?.isMinimal === false && 'partly shrunk',
       needsText(shortest),
       runSeed !== undefined && `seed ${runSeed}`,
       paths?.page ?? paths?.trace,

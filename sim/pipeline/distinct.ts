@@ -93,7 +93,8 @@ export async function findDistinct(
     const mayBeFirst =
       (lacksOwn() && isOwnRule(violation.invariant)) ||
       failures.some((known) => isFarSooner(violation, known));
-    const budget = mayBeFirst ? {} : { budget: Math.max(LEAST_SHRINK_EVENTS, events / 2) };
+    const least = Math.max(LEAST_SHRINK_EVENTS, LEAST_RUNS * next.found.steps.length);
+    const budget = mayBeFirst ? {} : { budget: Math.max(least, events / 2) };
     const shrink = { ...options.shrink, ...budget };
     last = {
       shortest: await minimizeFound(target, next.found, { ...options, shrink }),

@@ -3,7 +3,14 @@
  * costs about the same with one fault as with many, and each is another attempt.
  */
 import { EventKind, type AnyMessage, type PendingEvent, type World } from '../../engine/index.ts';
-import { drawKinds, endsProcess, isOnLinks, pick, replicasOf } from '../../faults/index.ts';
+import {
+  drawKinds,
+  endsProcess,
+  isOnLinks,
+  pick,
+  programOf,
+  replicasOf,
+} from '../../faults/index.ts';
 import type { Draw, FaultName } from '../../faults/index.ts';
 import { shapeOf, type PaceName } from '../shapes.ts';
 import { Aimer, type Gap } from './aimer.ts';
@@ -36,6 +43,9 @@ const IDLE_US = 600_000;
 const SPAN_US = 10_000_000;
 /** A server has done a write by then. */
 const WRITE_US = 20_000;
+/** Any later fault may free a caller that waits for ever, so no fault follows one of these. */
+const ENDLESS: readonly FaultName[] = ['destroy', 'blackhole'];
+const START_US = 400_000;
 const HOLDING: readonly FaultName[] = ['stall', 'partition'];
 
 interface Strike {
@@ -52,6 +62,10 @@ class Pacer extends Aimer {
   /** The kinds of second faults. */
   private readonly beside: readonly FaultName[];
   private readonly moments: Moments;
+  /** From this time on, the next server that gets a write gets the run's last fault. */
+  private readonly final: Pick<Strike, 'kind' | 'atUs'> | null = null;
+  /** Then callers keep what a restart would reset, such as leaked connections. */
+  private readonly sparesCallers: boolean;
   /** No fault is aimed at an earlier event. */
   private fromUs: number;
   /** When the last fault ends, and the last second one. */
@@ -72,24 +86,50 @@ class Pacer extends Aimer {
     const pace = (this.pace = paceFor(wanted, all));
     const suited = all.some(pace.suits) ? all.filter(pace.suits) : all;
     this.kinds = drawKinds(suited, draw);
-    const others = all.filter((kind) => !suited.includes(kind) && kind !== 'delay');
+    const others = all.filter((kind) => ![...suited, ...ENDLESS, 'delay'].includes(kind));
     this.beside = draw(4) === 0 ? [] : drawKinds(others, draw);
     this.moments = new Moments(setting.isWrite);
     this.left = all.length === 0 ? 0 : (setting.repeats ?? FAULTS);
-    this.fromUs = setting.repeats === undefined ? this.upTo(this.windowUs - SPAN_US) : 0;
+    // A start has many new kinds of events, which would get the first fault of every run.
+    const startUs = draw(2) * START_US + this.upTo(this.windowUs - SPAN_US);
+    this.fromUs = setting.repeats === undefined ? startUs : 0;
+    const endless = ENDLESS.filter((kind) => all.includes(kind));
+    if (endless.length > 0 && draw(3) === 0)
+      this.final = {
+        kind: pick(draw, endless),
+        atUs: this.windowUs / 6 + this.upTo(this.windowUs / 3),
+      };
+    const victims = new Set(
+      this.kinds
+        .filter(endsProcess)
+        .flatMap((kind) => setting.model[kind] ?? [])
+        .map(programOf),
+    );
+    this.sparesCallers = victims.size > 1 && draw(3) === 0;
   }
 
   protected strikesIn(world: World, gap: Gap): boolean {
     const { nowUs, nextUs, next } = gap;
     const endUs = Math.min(nextUs, this.windowUs);
     if (this.followsRule(world) && this.aimAt(world, this.lastEvent, nowUs + 1)) return true;
-    const planned = (this.planned ??= this.meetingIn(gap));
-    const atUs = Math.max(planned?.atUs ?? this.fromUs + PATIENCE_US, nowUs + 1);
+    const repeats = this.setting.repeats !== undefined;
+    const planned = (this.planned ??= repeats ? null : this.meetingIn(gap));
+    const latestUs = this.fromUs + (repeats ? IDLE_US : PATIENCE_US);
+    const atUs = Math.max(planned?.atUs ?? latestUs, nowUs + 1);
     if (planned !== null) return atUs < endUs && this.strike(world, { ...planned, atUs });
     if (atUs < endUs) return this.aimAt(world, null, atUs);
     if (next === null || next.kind === EventKind.fault) return false;
     if (nextUs <= this.fromUs || nextUs >= this.windowUs) return false;
     const moment = this.moments.before(world, next);
+    if (this.final !== null && nextUs > this.final.atUs) {
+      const [{ kind }, node = ''] = [this.final, world.nodeIds[next.actor]];
+      const targets = this.setting.model[kind] ?? [];
+      if (moment.role !== 'write' || !targets.includes(node)) return false;
+      // The members of a cluster write to each other more often than its users do.
+      if (targets.includes(world.nodeIds[next.from] ?? '') && this.draw(8) > 0) return false;
+      this.left = 0;
+      return this.strike(world, { kind, node, atUs: nextUs - 1, forUs: 1000 });
+    }
     const isChosen = this.draw(10_000) < 10_000 * this.chanceOf(moment, next.at);
     if (!isChosen || !this.aimAt(world, next, nextUs - 1)) return false;
     moment.strikes++;
@@ -140,7 +180,14 @@ class Pacer extends Aimer {
         event === null
           ? targets
           : victimsAt(event, kind, this.moments).map((i) => world.nodeIds[i]);
-      return near.flatMap((node = '') => (targets.includes(node) ? [{ kind, node }] : []));
+      const isSpared = (node: string) =>
+        this.sparesCallers &&
+        event !== null &&
+        endsProcess(kind) &&
+        this.moments.callees.has(world.nodeIds.indexOf(node));
+      return near.flatMap((node = '') =>
+        targets.includes(node) && !isSpared(node) ? [{ kind, node }] : [],
+      );
     });
     if (choices.length === 0) return false;
     const stretch = pace === paces.held ? pick(draw, [1, Math.ceil(windowUs / SPAN_US)]) : 1;

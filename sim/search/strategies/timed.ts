@@ -1,4 +1,4 @@
-/** What the strategies `timelines`, `aimed` and `paced` share: runs as long as the scenario says. */
+/** What `timelines`, `aimed` and `paced` share: runs as long as the scenario says. */
 import {
   endingIn,
   isEventual,
@@ -159,11 +159,12 @@ export function* overtime(
   // With a longer duration the clients would stop later, which would change the run.
   if (world.config.quietUs !== undefined) return durationUs;
   const waiting = world.watchers.filter(({ monitor }) => monitor.overtimeUntil !== undefined);
-  const wanted = () =>
-    Math.max(0, ...waiting.map(({ monitor }) => monitor.overtimeUntil?.(world) ?? 0));
-  const untilUs = world.violation === null ? wanted() : 0;
+  const wanted = () => waiting.map(({ monitor }) => monitor.overtimeUntil?.(world) ?? 0);
+  const [first, endedUs] = [wanted(), world.now];
+  const untilUs = world.violation === null ? Math.max(0, ...first) : 0;
   if (untilUs <= world.now) return durationUs;
-  const isWaiting = () => world.violation === null && wanted() === untilUs;
+  const isWaiting = () =>
+    world.violation === null && wanted().some((us, i) => us > endedUs && us === first[i]);
   const hasNext = () =>
     isWaiting() && world.nextTime() <= untilUs && world.counters.events < maxEvents;
   while (hasNext()) {

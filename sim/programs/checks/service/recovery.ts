@@ -44,6 +44,8 @@ function isOutage({ text, outcome, at }: Seen, waits: number, now: number): bool
 const kindOf = (node: number, { text }: Seen): string =>
   `${node} ${text.replace(/\?.*/, '').replaceAll(/[^/]*\d[^/]*/g, '')}`;
 
+const writes = ({ text }: Seen): boolean => !/^(?:GET|HEAD|OPTIONS) /.test(text);
+
 export class Recovery extends ServiceMonitor {
   judged = false;
   /** Replaced, never changed: forks share them. */
@@ -55,6 +57,9 @@ export class Recovery extends ServiceMonitor {
   private slowestUs = 0;
   /** When the last request arrived that has ended with a status, or was dropped. */
   private askedAt = -1;
+  /** When a write was last answered, and when a client last gave up on one. */
+  private wroteAt = -1;
+  private gaveUpAt = -1;
   /** By kind: when a request arrived that succeeded while an older one was open. */
   private overtakenAt: ReadonlyMap<string, number> = new Map();
 
@@ -82,6 +87,7 @@ export class Recovery extends ServiceMonitor {
     const timedOut = left.filter(({ at }) => now - at >= TIMEOUT_US);
     for (const request of [...requests.filter(({ outcome }) => outcome !== 'open'), ...timedOut]) {
       this.askedAt = Math.max(this.askedAt, request.at);
+      if (writes(request)) this[request.outcome === 'open' ? 'gaveUpAt' : 'wroteAt'] = now;
       if (request.outcome !== 'open' && this.note(world, node, request, false))
         this.noteSuccess(index, request, now);
       this.note(world, node, request, true);
@@ -98,7 +104,7 @@ export class Recovery extends ServiceMonitor {
       // A refusal of one id does not show that others have ever worked.
       if (isKind && known === undefined && outcome >= 400) return true;
       const waits = now - at >= AT_ONCE_US ? Math.min((known?.waits ?? 0) + 1, LEAST_RELIABLE) : 0;
-      const isWrite = isKind && !/^(?:GET|HEAD|OPTIONS) /.test(text);
+      const isWrite = isKind && writes(request);
       if (known?.failures.length !== 0 || known.waits !== waits)
         this.set(key, { node: index, isWrite, status: outcome, failures: [], waits });
       return true;
@@ -145,8 +151,8 @@ export class Recovery extends ServiceMonitor {
     const isRecent = ({ at }: Seen) => at > lastFaultAt;
     // Clients also give up on a long poll or a taken lock, but then some kind of write works.
     const isDead = (node: number) => {
-      const writes = routes.filter((one) => one.node === node && one.isWrite);
-      return writes.length > 0 && writes.every(({ failures }) => failures.some(isRecent));
+      const kinds = routes.filter((one) => one.node === node && one.isWrite);
+      return kinds.length > 0 && kinds.every(({ failures }) => failures.some(isRecent));
     };
     return routes
       .filter(({ failures }) => failures.length > 0)
@@ -166,8 +172,18 @@ export class Recovery extends ServiceMonitor {
     return world.lastFaultAt > 0 && this.failing(world).length + this.notListening().length > 0;
   }
 
+  /** Whether no write has ended since the last fault. A client's timeout may outlast the run. */
+  private awaitsWrite({ now, lastFaultAt }: World): boolean {
+    if (this.wroteAt < 0 || this.wroteAt >= lastFaultAt) return false;
+    const open = [...this.processes.values()].flatMap((process) => process.open);
+    return (
+      this.gaveUpAt > lastFaultAt || open.some((one) => writes(one) && now - one.at >= TIMEOUT_US)
+    );
+  }
+
   overtimeUntil(world: World): number {
-    return isCalm(world) && this.isInDoubt(world) ? world.lastFaultAt + PATIENCE_US : 0;
+    const isOpen = isCalm(world) && (this.isInDoubt(world) || this.awaitsWrite(world));
+    return isOpen ? world.lastFaultAt + PATIENCE_US : 0;
   }
 
   atEnd(world: World): Finding | null {

@@ -1,0 +1,75 @@
+/** The search notices a dead service, whatever its URLs, its clients' timeouts and its phases. */
+import { writeFileSync } from 'node:fs';
+import { join } from 'node:path';
+import { expect, test } from 'vitest';
+import { search } from '../../sim/pipeline/index.ts';
+import { openPrograms } from '../../sim/simulate/simulated.ts';
+import { temporaryFolder } from '../cli/harness.ts';
+
+const folder = temporaryFolder();
+let files = 0;
+
+function file(text: string): string {
+  const path = join(folder, `${files++}.mjs`);
+  writeFileSync(path, `import http from 'node:http'; import net from 'node:net';\n${text}`);
+  return path;
+}
+
+const db = { run: file(`net.createServer((one) => one.on('error', () => {})).listen(1)`) };
+
+interface Case {
+  /** What the service does with a request after it has lost its connection. */
+  lost: string;
+  reconnectsMs?: number;
+  timeoutMs?: number;
+  method?: string;
+  more?: object;
+}
+
+async function verdictOf({ lost, reconnectsMs = 1e6, timeoutMs = 1e6, ...rest }: Case) {
+  const api = file(`let isLost = false;
+    const open = () => net.connect(1, 'db', () => (isLost = false)).on('error', () => {}).resume()
+      .on('close', () => { isLost = true; setTimeout(open, ${reconnectsMs}); });
+    open();
+    http.createServer(({ url }, response) => { if (isLost) { ${lost} } else response.end(); })
+      .listen(80);`);
+  const client = file(`export default ({ unique }) => new Promise((done) => {
+    const how = { method: '${rest.method ?? 'POST'}', signal: AbortSignal.timeout(${timeoutMs}) };
+    http.request('http://api/orders/' + unique(), how, (one) => one.resume())
+      .on('error', () => {}).on('close', done).end();
+  });`);
+  const options = {
+    programs: { db, api: { run: api, after: ['db'] } },
+    client,
+    clients: 1,
+    faults: { break: ['db'] },
+    checks: ['recovery', 'no-hang'],
+    duration: '10s',
+    machine: 'mild',
+    ...rest.more,
+  };
+  const subject = await openPrograms(options as never, api);
+  const target = { subject, seed: '1', strategy: 'timelines', hasConsecutiveSeeds: true };
+  return (await search(target, { runs: 2 })).found?.violation.message ?? 'passes';
+}
+
+const refuses = 'setTimeout(() => response.writeHead(503).end(), 2900);';
+const ends = { finally() {} };
+
+test.each<[string, Case, RegExp]>([
+  ['fails slowly, each time for a new id', { lost: refuses }, /not recover.* still gets 503/],
+  ['lets its clients time out', { lost: '', timeoutMs: 3000 }, /not recover.* gets no answer/],
+  ['outlasts a long timeout', { lost: '', timeoutMs: 10_000 }, /not recover.* gets no answer/],
+  ['fails in a test with finally', { lost: refuses, more: ends }, /not recover.* gets 503/],
+])('a service that %s fails, unless it reconnects', async (_, given, message) => {
+  expect(await verdictOf(given)).toMatch(message);
+  expect(await verdictOf({ ...given, reconnectsMs: 30_000 })).toBe('passes');
+});
+
+test('a request that hangs fails a test with finally', async () => {
+  expect(await verdictOf({ lost: '', more: ends })).toContain('has not answered POST /orders/');
+});
+
+test('a GET on which clients give up may be a long poll', async () => {
+  expect(await verdictOf({ lost: '', timeoutMs: 3000, method: 'GET' })).toBe('passes');
+});
