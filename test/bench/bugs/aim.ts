@@ -5,7 +5,7 @@ import type { Row } from '../table.ts';
 const RUNS = Number(process.env['BUGS_AIM_RUNS'] ?? 240);
 
 /** Each request makes a read and two writes. A hit is a kill that leaves one unanswered. */
-async function percentOfHits(more: { readonly duration?: string }): Promise<number> {
+async function percentOfHits(strategy: 'aimed' | 'paced'): Promise<number> {
   let hits = 0;
   const { covered } = await simulate({
     programs: {
@@ -24,18 +24,19 @@ async function percentOfHits(more: { readonly duration?: string }): Promise<numb
     seed: 0,
     runs: RUNS,
     time: '20m',
-    ...more,
+    duration: '10s',
+    strategy,
   });
   return (100 * hits) / (covered.faults['kill'] ?? NaN);
 }
 
 export async function aimGoal(): Promise<Row> {
-  const before = await percentOfHits({ duration: '10s' });
+  const before = await percentOfHits('aimed');
   return {
     what: 'kills between the first write of a request and its answer, in percent',
-    measured: await percentOfHits({}),
+    measured: await percentOfHits('paced'),
     goal: { atLeast: Math.ceil(before) },
     baseline: `one shape: ${before.toFixed(1)}`,
-    limit: 'more than half of the runs aim at any kind of event',
+    limit: 'two of the four paces aim elsewhere',
   };
 }

@@ -4,6 +4,7 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { fileURLToPath } from 'node:url';
 import { search as searchTarget } from '../../../sim/pipeline/search.ts';
+import type { IsWanted } from '../../../sim/search/index.ts';
 import { openPrograms } from '../../../sim/simulate/simulated.ts';
 import { simulatePair, testOf, type Pair } from './pair.ts';
 
@@ -43,6 +44,10 @@ export async function searchPair(...search: Parameters<typeof simulatePair>): Pr
 export async function openBug(pair: Pair, limit: number) {
   const opened = await openPrograms(testOf(pair, 'buggy'), fileURLToPath(import.meta.url));
   opened.prepare('0');
+  // Another failure, such as an uncaught error, is not the bug of a pair that has a rule.
+  const hasRule = (pair.always ?? pair.eventually ?? pair.finally) !== undefined;
+  const isWanted: IsWanted = (_run, violation) =>
+    !hasRule || /^(?:always|eventually|finally)\//.test(violation?.invariant ?? '');
   return async (seed: number, variesShape: boolean): Promise<number | null> => {
     const start = process.cpuUsage();
     const spent = () => {
@@ -57,7 +62,7 @@ export async function openBug(pair: Pair, limit: number) {
         strategy: variesShape ? 'portfolio' : 'aimed',
         hasConsecutiveSeeds: true,
       },
-      { runs: Number.MAX_SAFE_INTEGER, isOutOfTime: () => spent() > limit },
+      { runs: Number.MAX_SAFE_INTEGER, isOutOfTime: () => spent() > limit, isWanted },
     );
     return found === null || spent() > limit ? null : spent();
   };
