@@ -1,14 +1,17 @@
 /**
- * For protocols that treat silence as a crash. All messages arrive on time, and nodes crash one at
- * a time, at any event or between a write and the messages that announce it. A fault-free phase
- * follows, in which bounded liveness must hold.
+ * For protocols that treat silence as a crash. All messages arrive on time, and nodes crash at any
+ * event, or between a write and the messages that announce it. A fault-free phase follows, in which
+ * bounded liveness must hold.
  */
 import { run as runWorld, timed, type FaultAction, type World } from '../../engine/index.ts';
+import { shuffled } from '../../faults/index.ts';
 import { faultFreeAfter, UnderSearch, type SearchStrategy } from '../search-strategy.ts';
 import { Rng } from '../rng.ts';
 
 /** The most events between two faults. */
 const MOST_EVENTS = 40;
+/** In one of this many runs, the nodes that crash stay down. */
+const CASCADES = 3;
 
 export const crashes: SearchStrategy = {
   name: 'crashes',
@@ -20,7 +23,9 @@ export const crashes: SearchStrategy = {
       const worldSeed = context.timedSeedOf(number);
       const world = context.make(worldSeed, timed);
       watch?.(world);
-      for (let i = 0; i < count && world.violation === null; i++) {
+      const cascades = rng.below(CASCADES) === 0;
+      if (cascades) cascade(world, rng, count, horizon);
+      for (let i = 0; !cascades && i < count && world.violation === null; i++) {
         if (world.config.disk.syncUs > 0 && rng.below(3) > 0) {
           killWriter(world, rng, horizon);
           continue;
@@ -43,14 +48,36 @@ export const crashes: SearchStrategy = {
 };
 
 /**
+ * Nodes crash in turn, from a write on. Either the last one survives, and its helpers fail while it
+ * recovers. Or all fail, and the first returns alone, having missed the most.
+ */
+function cascade(world: World, rng: Rng, count: number, horizon: number): void {
+  const { nodeIds } = world;
+  const isTotal = count >= nodeIds.length && rng.below(2) === 0;
+  const victims = shuffled(nodeIds.length, (bound) => rng.below(bound))
+    .slice(0, isTotal ? count : Math.min(count, nodeIds.length - 1))
+    .map((node) => nodeIds[node] as string);
+  awaitWriters(world, rng);
+  for (const node of victims) {
+    perform(world, { kind: 'crash', nodes: [node] });
+    pass(world, rng.below(isTotal ? horizon : MOST_EVENTS));
+  }
+  if (isTotal) perform(world, { kind: 'restart', nodes: victims.slice(0, 1) });
+}
+
+function awaitWriters(world: World, rng: Rng): World['nodes'] {
+  const writers = () => world.nodes.filter(({ disk }) => disk.writes.length > 0);
+  pass(world, rng.below(MOST_EVENTS));
+  for (let i = 0; i < MOST_EVENTS && writers().length === 0; i++) pass(world, 1);
+  return writers();
+}
+
+/**
  * A kill keeps the write and sends nothing that waits for it, so only the victim knows what it has
  * decided. It stays down long enough for the others to decide without it.
  */
 function killWriter(world: World, rng: Rng, horizon: number): void {
-  const writers = () => world.nodes.filter(({ disk }) => disk.writes.length > 0);
-  pass(world, rng.below(MOST_EVENTS));
-  for (let i = 0; i < MOST_EVENTS && writers().length === 0; i++) pass(world, 1);
-  const found = writers();
+  const found = awaitWriters(world, rng);
   const node = found[rng.below(found.length)];
   if (node === undefined) return;
   perform(world, { kind: 'kill', nodes: [node.id] });
