@@ -18,8 +18,8 @@ import type { OwnLieContext, OwnLies } from '../../sim/faults/index.ts';
 
 /**
  * The variants are: a different or empty batch for a sequence number (§4.2), a vote for a different
- * digest, a VIEW-CHANGE that hides certificates or shows an older one (§4.4), and a NEW-VIEW that
- * omits or empties sequence numbers.
+ * digest, a VIEW-CHANGE that hides certificates, shows an older one or invents a checkpoint (§4.4),
+ * and a NEW-VIEW that omits or empties sequence numbers.
  */
 export const pbftLies: OwnLies = (anyMessage, context) => {
   // The engine passes back a message that this protocol sent.
@@ -70,12 +70,28 @@ function otherViewChanges(message: ViewChange, context: OwnLieContext): readonly
     { prepared: message.prepared.slice(0, -1) },
     { prepared: message.prepared.slice(1) },
     { stable: 0, proof: [] },
+    ...selfCertified(message, context),
     ...older.map(({ stable, proof, prepared }) => ({ stable, proof, prepared })),
   ];
   return parts.flatMap((part) => {
     const { signature: _signature, ...content } = { ...message, ...part };
+    // Without certificates there is nothing to hide, and the truth would use up a lie.
+    const isEmpty = content.prepared.length + message.prepared.length === 0;
+    if (isEmpty && content.stable === message.stable) return [];
     return signed(content, viewChangePayload(content), context);
   });
+}
+
+/** Claims a checkpoint above all that is prepared, with its own vote in place of every other. */
+function selfCertified(
+  { stable, prepared }: ViewChange,
+  { sign, self, nodes }: OwnLieContext,
+): readonly Partial<ViewChange>[] {
+  const sequence = (prepared.at(-1)?.prePrepare.sequence ?? stable) + 1;
+  const vote = { type: 'Checkpoint' as const, sequence, digest: digestOf([]), replica: self };
+  const signature = sign(self, checkpointPayload(vote));
+  if (signature === null) return [];
+  return [{ stable: sequence, proof: nodes.map(() => ({ ...vote, signature })), prepared: [] }];
 }
 
 function otherNewViews(message: NewView, context: OwnLieContext): readonly AnyMessage[] {
