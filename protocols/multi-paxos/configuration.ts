@@ -25,6 +25,10 @@ export function openConfigurations(
 ): readonly Configuration[] {
   const { configurations, decided } = state;
   const last = rules.lastSlotOpen(state);
+  // This is the usual case, and `filter` is slow on the frozen list of a snapshot.
+  if (configurations.length === 1 && (configurations[0] as Configuration).from <= last) {
+    return configurations;
+  }
   return configurations.filter(({ from }, i) => {
     const next = configurations[i + 1]?.from ?? Infinity;
     return from <= last && next > decided + 1;
