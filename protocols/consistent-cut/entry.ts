@@ -1,6 +1,6 @@
 /** Registers consistent cuts for scenarios: the options, invariants and mutants. */
 import { z } from 'zod';
-import { total } from './invariants.ts';
+import { reliableChannels, total } from './invariants.ts';
 import { cutMutants, mutatedConsistentCut } from './mutants.ts';
 import { erase } from '../../sim/engine/index.ts';
 import { milliseconds, type ProtocolEntry } from '../../sim/scenario/index.ts';
@@ -30,6 +30,6 @@ export const consistentCutEntry: ProtocolEntry = {
     return Object.freeze({ opening, payMs, snapshotMs, resendMs });
   },
   consistency: 'nothing',
-  invariants: [total],
+  invariants: [total, reliableChannels],
   mutants: cutMutants.map((mutant) => mutantEntry('consistent-cut', mutant)),
 };

@@ -1,4 +1,5 @@
 /** A snapshot of the bank must account for all the money. */
+import { earlyWarning, syncedBy } from '../../invariants/index.ts';
 import type { Finding, Invariant, Monitor, WorldView } from '../../sim/engine/index.ts';
 import type { CutOptions, CutState, Recording } from './state.ts';
 
@@ -11,6 +12,23 @@ export const total: Invariant = {
     return monitor;
   },
 };
+
+export const reliableChannels: Invariant = earlyWarning(
+  {
+    id: 'consistent-cut/reliable-channels',
+    title: 'a sender keeps a message until its receiver has stored it',
+    source: 'Chandy and Lamport, ACM TOCS 3(1), 1985, §2.1',
+  },
+  ({ links }: CutState, world, self) => {
+    for (const receiver of world.nodeIds) {
+      const number = links[receiver]?.acknowledged ?? 0;
+      const disk = number === 0 ? null : syncedBy<CutState>(world, receiver);
+      if (disk === null || (disk.links?.[self]?.received ?? 0) >= number) continue;
+      return `discards message ${number} for ${receiver}, which has not stored it`;
+    }
+    return null;
+  },
+);
 
 /** O(nodes). */
 function addUp(world: WorldView): Finding | null {

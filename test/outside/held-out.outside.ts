@@ -1,5 +1,6 @@
-/** The bench of held-out mutants, tried on errors that are not among them. */
+/** The bench of held-out mutants, tried on errors that are not among them, and early warnings. */
 import { expect, test } from 'vitest';
+import { readSets } from '../bench/held-out/set.ts';
 import { trialsOf } from '../bench/held-out/trials.ts';
 
 const world = { cluster_config: { nodes: 1 }, workload: { clients: 2, operations: 'register' } };
@@ -37,4 +38,24 @@ test.each([
 test('nothing is found in a world that fails without the patch', async () => {
   const trials = await trial(NEXT, NEXT, { cpuMs: 20_000, mutants: ['id-time-forgotten'] });
   expect(trials).toMatchObject([{ outcome: 'control fails' }]);
+});
+
+// No rule of these protocols can express the bugs, so only a patch shows that the warning works.
+test.each([
+  ['raft/candidacy', 'past-vote-request'],
+  ['raft/candidacy', 'candidate-stays'],
+  ['multi-paxos/recovery-complete', 'last-adopted-of-last-promise'],
+  ['consistent-cut/reliable-channels', 'receipt-not-written'],
+  ['consistent-hashing/confirmations-current', 'taken-outlives-ring'],
+  ['transactions/vote-covers-work', 'partial-workspace-votes'],
+  ['transactions/answer-is-committed', 'reads-take-no-locks'],
+])('the early warning %s catches the known mutant %s', async (invariant, id) => {
+  const budget = { seed: '1', cpuMs: 20_000, controlMs: 1 };
+  const trials = [];
+  for (const set of [...readSets(), ...readSets('second')]) {
+    const mutants = set.mutants.filter((mutant) => mutant.id === id);
+    if (mutants.length === 0) continue;
+    for await (const one of trialsOf({ ...set, mutants }, budget)) trials.push(one);
+  }
+  expect(trials).toMatchObject([{ outcome: 'found', invariant }]);
 });

@@ -19,6 +19,7 @@ export interface Before {
   /** How many promises its proposer has counted, and for which ballot. */
   readonly promises: number;
   readonly ballot: number;
+  readonly recoversUpTo: number;
 }
 
 /** A proposal has reached a node's disk. The node may be down. */

@@ -21,7 +21,7 @@ import { Ledger, type Choice } from './ledger.ts';
 
 export type { Change, Checker, SlotChange, StoredChange } from './checker.ts';
 
-type Facts = Pick<Invariant, 'id' | 'title' | 'source'>;
+type Facts = Pick<Invariant, 'id' | 'title' | 'source' | 'isEarlyWarning'>;
 
 const makers = new Map<string, (world: WorldView) => Checker>();
 
@@ -54,6 +54,7 @@ const unseen: Before = {
   chosen: null,
   promises: 0,
   ballot: 0,
+  recoversUpTo: 0,
 };
 
 type PaxosHooks = Hooks<Checker, (typeof hookNames)[number]>;
@@ -225,6 +226,7 @@ class Watch implements Monitor {
       chosen: copyOf(chosen, before.chosen),
       promises: promises.length,
       ballot,
+      recoversUpTo: state.recoversUpTo,
     });
   }
 }

@@ -1,4 +1,5 @@
 /** Every key has exactly one owner and is never lost, and a served range never reverts. */
+import { earlyWarning } from '../../../invariants/index.ts';
 import type { Finding, Invariant, Monitor, WorldView } from '../../../sim/engine/index.ts';
 import type { RangeOptions } from './options.ts';
 import type { Held, RangeState } from './state.ts';
@@ -22,7 +23,26 @@ export const rangeInvariants: readonly Invariant[] = [
     source: 'cockroachdb/cockroach#7600, #1644',
     create: () => new ServedRangesStay(new Map()),
   },
+  earlyWarning(
+    {
+      id: 'partitioning/frozen-while-changed',
+      title: 'a range is not served while it is moved, or merged into its neighbour',
+      source: 'MIT 6.5840, lab 5; CockroachDB, tech note on range merges',
+    },
+    unfrozenProblem,
+  ),
 ];
+
+function unfrozenProblem({ held }: RangeState): string | null {
+  for (const range of held) {
+    const { change, end } = range;
+    if (change === null || change.kind === 'split') continue;
+    const given = change.kind === 'move' ? range : held.find(({ start }) => start === end);
+    if (given?.phase === 'serving')
+      return `serves ${describeRange(given)} during its ${change.kind}`;
+  }
+  return null;
+}
 
 function stateOf(world: WorldView, node: number): RangeState | null {
   return (world.nodes[node]?.state ?? null) as RangeState | null;

@@ -2,7 +2,7 @@
 import type { Finding, Invariant, Monitor, WorldView } from '../../../sim/engine/index.ts';
 import { recorderOf } from '../../../sim/history/index.ts';
 import type { Table } from '../../common/index.ts';
-import { nodeIdOf } from '../../../invariants/index.ts';
+import { nodeIdOf, syncedBy, warning } from '../../../invariants/index.ts';
 import type { Membership } from './membership.ts';
 import type { Version } from './messages.ts';
 import type { StoreOptions, StoreState } from './state.ts';
@@ -22,7 +22,40 @@ export const ringInvariants: readonly Invariant[] = [
     source: 'DeCandia et al. 2007, §4.7; Vogels, ACM Queue 2008',
     create: () => new CopiesAgree(),
   },
+  {
+    id: 'consistent-hashing/confirmations-current',
+    title: 'a node relies on no copy that was given up in a ring that it knows',
+    source: 'DeCandia et al. 2007, §4.9; scylladb/scylladb#6005',
+    isEarlyWarning: true,
+    create: () => confirmations,
+  },
 ];
+
+/** O(keys × nodes), so it looks only when a run stops. */
+const confirmations: Monitor = {
+  afterEvent: () => null,
+  atStop(world) {
+    for (const { index } of world.nodes) {
+      const state = stateOf(world, index);
+      const finding = state && warning(world, index, staleConfirmation(state, world));
+      if (finding !== null) return finding;
+    }
+    return null;
+  },
+  fork: () => confirmations,
+};
+
+function staleConfirmation({ taken, ring }: StoreState, world: WorldView): string | null {
+  for (const [key, { by }] of Object.entries(taken)) {
+    for (const holder of by) {
+      const disk = syncedBy<StoreState>(world, holder);
+      if (disk === null || disk.items?.get(key) !== undefined) continue;
+      const knowsMore = world.nodeIds.some((id) => (disk.ring?.[id] ?? 0) > (ring[id] ?? 0));
+      if (!knowsMore) return `relies on a copy of ${key} that ${holder} does not have`;
+    }
+  }
+  return null;
+}
 
 function stateOf(world: WorldView, node: number): StoreState | null {
   return (world.nodes[node]?.state ?? null) as StoreState | null;

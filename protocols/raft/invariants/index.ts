@@ -1,6 +1,7 @@
 /** The invariants that every Raft run is checked against. */
 import type { Invariant } from '../../../sim/engine/index.ts';
 import { raftProperties } from '../../../invariants/index.ts';
+import { candidacy } from './candidacy.ts';
 import { shipped } from './cluster.ts';
 import { inflightWindow } from './flow.ts';
 import { lastingVote } from './lasting-vote.ts';
@@ -45,4 +46,4 @@ export const internal: readonly Invariant[] = [
 ];
 
 /** In checking order. The first violation ends the run. */
-export const raftInvariants: readonly Invariant[] = [...figure3, ...internal, liveness];
+export const raftInvariants: readonly Invariant[] = [...figure3, ...internal, candidacy, liveness];

@@ -78,13 +78,19 @@ export interface RaftInvariant extends Invariant {
 
 /** Builds an invariant from its description and its checker. */
 export function raftInvariant(
-  { id, title, source }: Pick<Invariant, 'id' | 'title' | 'source'>,
+  {
+    id,
+    title,
+    source,
+    isEarlyWarning,
+  }: Pick<Invariant, 'id' | 'title' | 'source' | 'isEarlyWarning'>,
   check: (world: WorldView) => Checker,
 ): RaftInvariant {
   const invariant: RaftInvariant = {
     id,
     title,
     source,
+    ...(isEarlyWarning === true && { isEarlyWarning }),
     check,
     create: (world) => watchTogether(world, [invariant]),
     together: watchTogether,

@@ -2,6 +2,7 @@
 import type { Invariant } from '../../../sim/engine/index.ts';
 import { acknowledgedSurvives } from '../../../invariants/index.ts';
 import { stateOf } from './cluster.ts';
+import { countedIsStored } from './counted-is-stored.ts';
 import { onePrimary } from './one-primary.ts';
 import { sameLog } from './same-log.ts';
 import { visibleIsStored } from './visible-is-stored.ts';
@@ -29,4 +30,5 @@ export const replicationInvariants: readonly Invariant[] = [
   visibleIsStored,
   survives,
   sameLog,
+  countedIsStored,
 ];

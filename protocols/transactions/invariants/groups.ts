@@ -52,6 +52,13 @@ export class Changes {
   }
 }
 
+/** A client's record in each replica of this node that has one. */
+export function recordsOf(world: WorldView, node: number, client: string): TransactionRecord[] {
+  return Object.values(replicasOf(world, node)).flatMap(
+    ({ machine }) => (machine.read(`transaction/${client}`) as TransactionRecord | null) ?? [],
+  );
+}
+
 function isRecord([key]: readonly [string, unknown]): boolean {
   return key.startsWith('transaction/');
 }

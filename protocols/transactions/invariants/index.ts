@@ -4,6 +4,7 @@ import { atomicity } from './atomicity.ts';
 import { decisionIsDurable } from './decision-is-durable.ts';
 import { locksExclude } from './locks.ts';
 import { validity } from './validity.ts';
+import { voteCoversWork } from './vote-covers-work.ts';
 import { doubtEnds, noDeadlock, nonBlocking } from './waiting.ts';
 
 /** In checking order. The first violation ends the run. */
@@ -12,6 +13,7 @@ export const twoPhaseInvariants: readonly Invariant[] = [
   validity,
   decisionIsDurable,
   locksExclude,
+  voteCoversWork,
 ];
 
 /** Three-phase commit is also non-blocking, but loses atomicity in a partition. */

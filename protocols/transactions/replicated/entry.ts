@@ -1,5 +1,6 @@
 /** Registers two-phase commit over Raft groups for scenarios. */
 import { z } from 'zod';
+import { answerIsCommitted } from '../invariants/answer-is-committed.ts';
 import { oneFate } from '../invariants/one-fate.ts';
 import { votesLast } from '../invariants/votes-last.ts';
 import { raft } from '../../raft/index.ts';
@@ -60,7 +61,7 @@ export const replicatedCommitEntry: ProtocolEntry = {
   options,
   optionProblems,
   consistency: 'linearizable',
-  invariants: [oneFate, votesLast],
+  invariants: [oneFate, votesLast, answerIsCommitted],
   operations: 'list-append',
   // A transaction that runs into a lock starts recovery immediately.
   searchOptions: () => ({ patience: 0 }),

@@ -1,0 +1,38 @@
+/** Rules about what one node believes. They report a wrong belief before a fault exploits it. */
+import type { Finding, Invariant, Monitor, NodeId } from '../sim/engine/index.ts';
+import type { World, WorldView } from '../sim/engine/index.ts';
+import { nodeIdOf } from './nodes.ts';
+
+/** `problemOf` returns what the node does wrong, as the rest of a sentence, or null. */
+export function earlyWarning(
+  facts: Pick<Invariant, 'id' | 'title' | 'source'>,
+  problemOf: (state: never, world: WorldView, self: NodeId) => string | null,
+): Invariant {
+  const monitor: Monitor = {
+    afterEvent(world, node) {
+      const view = world.nodes[node];
+      if (view === undefined || view.state === null) return null;
+      return warning(world, node, problemOf(view.state as never, world, view.id));
+    },
+    fork: () => monitor,
+  };
+  return { ...facts, isEarlyWarning: true, create: () => monitor };
+}
+
+/** A node that tolerates only crashes is not blamed for believing a Byzantine one. */
+export function warning(world: WorldView, node: number, problem: string | null): Finding | null {
+  if (problem === null || world.correctNodes.length < world.nodes.length) return null;
+  const name = nodeIdOf(world, node);
+  const message = `${name} ${problem}`;
+  return { message, facts: [{ text: message, node: name, event: world.eventIndex }] };
+}
+
+/**
+ * What a node's completed syncs have covered. Null once the node has stopped, because a fault of
+ * its disk may then have removed what it wrote.
+ */
+export function syncedBy<State>(world: WorldView, name: NodeId): Partial<State> | null {
+  const node = (world as World).nodes[world.nodeIds.indexOf(name)];
+  if (node === undefined || node.incarnation > 0 || node.state === null) return null;
+  return node.disk.content ?? {};
+}
