@@ -22,7 +22,7 @@ const promises: Readonly<Record<string, readonly string[]>> = {
     'n2 becomes leader of view 1',
     'No node lies any more',
     'n2 leads view 1',
-    'all 24 invariants hold',
+    'all 23 invariants hold',
   ],
   'byzantine/corrupt-message-without-checksum': [
     'put key=balance value=100',
@@ -44,7 +44,7 @@ const promises: Readonly<Record<string, readonly string[]>> = {
     'n1 is cut off from all other nodes',
     'n2 lies to n3 (lying-view-change): NewView',
     'n3 becomes leader of view 2',
-    'all 24 invariants hold',
+    'all 23 invariants hold',
   ],
   'byzantine/raft-meets-liar': [
     'n2 lies from now on',

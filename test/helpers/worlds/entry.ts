@@ -35,6 +35,11 @@ export interface EntryWorld {
   readonly director?: Director | null;
 }
 
+/** As in a scenario, a mutant must show its damage, so early warnings are off. */
+export function checkedWith(mutants: readonly string[], all: readonly Invariant[]): Invariant[] {
+  return all.filter(({ isEarlyWarning }) => mutants.length === 0 || isEarlyWarning !== true);
+}
+
 export function entryWorld(wanted: EntryWorld): World {
   const { clients = 0, nodes = 3, mutants = [], network = {}, diskSyncUs = 500 } = wanted;
   const entry = catalogue.protocols.get(wanted.protocol);
@@ -75,7 +80,9 @@ export function entryWorld(wanted: EntryWorld): World {
       disk: { syncUs: diskSyncUs },
       invariants:
         wanted.invariants ??
-        entry.invariants.concat(historyInvariants.filter(({ id }) => history.includes(id))),
+        checkedWith(mutants, entry.invariants).concat(
+          historyInvariants.filter(({ id }) => history.includes(id)),
+        ),
       performFault,
       director: wanted.director ?? null,
       initialDurable: null,

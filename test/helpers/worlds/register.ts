@@ -20,6 +20,7 @@ import {
 import { performFault } from '../../../sim/faults/kinds/table.ts';
 import { Recorder } from '../../../sim/history/recorder.ts';
 import { createWorkload, defaultWorkload } from '../../../sim/history/workload.ts';
+import { checkedWith } from './entry.ts';
 
 export interface RegisterWorld {
   readonly seed?: string;
@@ -62,7 +63,10 @@ export function registerWorld(wanted: RegisterWorld = {}): World {
             },
       network: { ...defaultNetwork, ...wanted.network },
       disk: { syncUs: wanted.diskSyncUs ?? 500 },
-      invariants: wanted.invariants ?? [...registerInvariants, ...linearizable],
+      invariants: wanted.invariants ?? [
+        ...checkedWith(wanted.mutants ?? [], registerInvariants),
+        ...linearizable,
+      ],
       performFault,
       director: wanted.director ?? null,
       initialDurable: null,
