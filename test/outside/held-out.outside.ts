@@ -45,6 +45,9 @@ test.each([
   ['raft/candidacy', 'past-vote-request'],
   ['raft/candidacy', 'candidate-stays'],
   ['multi-paxos/recovery-complete', 'last-adopted-of-last-promise'],
+  ['multi-paxos/promise-on-disk', 'promise-counted-twice'],
+  ['multi-paxos/campaigns-again', 'no-timer-after-stepping-down'],
+  ['pbft/votes-valid', 'prepare-not-written'],
   ['consistent-cut/reliable-channels', 'receipt-not-written'],
   ['consistent-hashing/confirmations-current', 'taken-outlives-ring'],
   ['transactions/vote-covers-work', 'partial-workspace-votes'],
@@ -56,6 +59,8 @@ test.each([
     const mutants = set.mutants.filter((mutant) => mutant.id === id);
     if (mutants.length === 0) continue;
     for await (const one of trialsOf({ ...set, mutants }, budget)) trials.push(one);
+    // Raft has a mutant of the same name as one of Multi-Paxos.
+    break;
   }
   expect(trials).toMatchObject([{ outcome: 'found', invariant }]);
 });

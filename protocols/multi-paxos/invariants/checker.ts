@@ -59,6 +59,7 @@ export interface Checker {
   onAccepted?(change: SlotChange): Answer;
   /** A node begins to lead a ballot. */
   onLead?(change: Change): Answer;
+  onStepDown?(change: Change): Answer;
   /** Two values are stored under one ballot. */
   onConflict?(change: StoredChange, other: Held): Answer;
   /** This write has completed a quorum for the proposal. */
@@ -75,6 +76,7 @@ export const hookNames = [
   'onPromised',
   'onAccepted',
   'onLead',
+  'onStepDown',
   'onConflict',
   'onQuorum',
   'onLearned',

@@ -5,7 +5,7 @@ import { monotonicBallot, monotonicPromise, oneLeaderABallot, promiseKept } from
 import { chosenByQuorum, oneProposalABallot } from './chosen-by-quorum.ts';
 import { liveness } from './liveness.ts';
 import { configurationOfSlot, logPrefix, monotonicDecided } from './log-prefix.ts';
-import { promiseOnDisk, recoveryComplete } from './phase-one.ts';
+import { campaignsAgain, promiseOnDisk, recoveryComplete } from './phase-one.ts';
 import { validity } from './validity.ts';
 
 /** The safety invariants, in checking order. */
@@ -28,5 +28,6 @@ export const multiPaxosInvariants: readonly Invariant[] = [
   ...safety,
   promiseOnDisk,
   recoveryComplete,
+  campaignsAgain,
   liveness,
 ];

@@ -153,6 +153,9 @@ class Watch implements Monitor {
     if (isNewLife || state.decided !== before.decided || state.applied !== before.applied) {
       finding ??= ask(this.hooks.onProgress, this.checkers, change);
     }
+    if (role !== 'leader' && before.leads >= 0) {
+      finding ??= ask(this.hooks.onStepDown, this.checkers, change);
+    }
     if (role === 'follower') return finding;
     if (state.promises.length !== before.promises || state.ballot !== before.ballot) {
       finding ??= ask(this.hooks.onCounted, this.checkers, change);

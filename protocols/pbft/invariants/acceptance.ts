@@ -2,7 +2,7 @@
  * The paper's rules for what a replica may accept. A replica that breaks one is reported at that
  * step, long before a Byzantine node could turn it into a disagreement.
  */
-import { nodeIdOf } from '../../../invariants/index.ts';
+import { nodeIdOf, syncedBy } from '../../../invariants/index.ts';
 import type { Finding, Invariant, World } from '../../../sim/engine/index.ts';
 import type { Slot } from '../message-log.ts';
 import type { Batch, OrderHeader, ViewChange, Vote } from '../messages.ts';
@@ -65,8 +65,20 @@ function votesProblem(
     if (known.includes(vote)) return null;
     const isSecond = (other: Vote) => other.replica === vote.replica && other.view === vote.view;
     if (votes.filter(isSecond).length > 1) return `two ${type} messages from ${vote.replica}`;
-    return voteProblem(change.world, vote, type);
+    return voteProblem(change.world, vote, type) ?? unwrittenVoteProblem(change, vote);
   });
+}
+
+/** After a restart, the sender could vote for another digest at the same number. */
+function unwrittenVoteProblem({ world, state }: Change, vote: Vote): Problem {
+  const { type, replica, view, sequence } = vote;
+  if (replica === state.self || world.isByzantine(world.nodeIds.indexOf(replica))) return null;
+  const disk = syncedBy<PbftState>(world, replica);
+  if (disk === null || (disk.view ?? 0) > view || (disk.stable?.sequence ?? 0) >= sequence) {
+    return null;
+  }
+  if (disk.slots?.get(sequence)?.prePrepare?.view === view) return null;
+  return `a ${type} for ${sequence} from ${replica}, whose disk lacks the pre-prepare`;
 }
 
 function quorumProblem({ world, before }: Change, slot: Slot, old: Slot | null): Problem {
