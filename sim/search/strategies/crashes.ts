@@ -25,7 +25,8 @@ export const crashes: SearchStrategy = {
       watch?.(world);
       const cascades = rng.below(CASCADES) === 0;
       if (cascades) cascade(world, rng, count, horizon);
-      for (let i = 0; !cascades && i < count && world.violation === null; i++) {
+      const singles = cascades ? 0 : count;
+      for (let i = 0; i < singles && world.violation === null; i++) {
         if (world.config.disk.syncUs > 0 && rng.below(3) > 0) {
           killWriter(world, rng, horizon);
           continue;
