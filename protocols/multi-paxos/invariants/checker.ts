@@ -19,6 +19,7 @@ export interface Before {
   /** How many promises its proposer has counted, and for which ballot. */
   readonly promises: number;
   readonly ballot: number;
+  readonly recoversUpTo: number;
 }
 
 /** A proposal has reached a node's disk. The node may be down. */
@@ -58,6 +59,7 @@ export interface Checker {
   onAccepted?(change: SlotChange): Answer;
   /** A node begins to lead a ballot. */
   onLead?(change: Change): Answer;
+  onStepDown?(change: Change): Answer;
   /** Two values are stored under one ballot. */
   onConflict?(change: StoredChange, other: Held): Answer;
   /** This write has completed a quorum for the proposal. */
@@ -74,6 +76,7 @@ export const hookNames = [
   'onPromised',
   'onAccepted',
   'onLead',
+  'onStepDown',
   'onConflict',
   'onQuorum',
   'onLearned',

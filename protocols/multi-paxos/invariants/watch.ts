@@ -21,7 +21,7 @@ import { Ledger, type Choice } from './ledger.ts';
 
 export type { Change, Checker, SlotChange, StoredChange } from './checker.ts';
 
-type Facts = Pick<Invariant, 'id' | 'title' | 'source'>;
+type Facts = Pick<Invariant, 'id' | 'title' | 'source' | 'isEarlyWarning'>;
 
 const makers = new Map<string, (world: WorldView) => Checker>();
 
@@ -54,6 +54,7 @@ const unseen: Before = {
   chosen: null,
   promises: 0,
   ballot: 0,
+  recoversUpTo: 0,
 };
 
 type PaxosHooks = Hooks<Checker, (typeof hookNames)[number]>;
@@ -152,6 +153,9 @@ class Watch implements Monitor {
     if (isNewLife || state.decided !== before.decided || state.applied !== before.applied) {
       finding ??= ask(this.hooks.onProgress, this.checkers, change);
     }
+    if (role !== 'leader' && before.leads >= 0) {
+      finding ??= ask(this.hooks.onStepDown, this.checkers, change);
+    }
     if (role === 'follower') return finding;
     if (state.promises.length !== before.promises || state.ballot !== before.ballot) {
       finding ??= ask(this.hooks.onCounted, this.checkers, change);
@@ -225,6 +229,7 @@ class Watch implements Monitor {
       chosen: copyOf(chosen, before.chosen),
       promises: promises.length,
       ballot,
+      recoversUpTo: state.recoversUpTo,
     });
   }
 }
