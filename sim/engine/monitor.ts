@@ -66,6 +66,11 @@ export interface Monitor {
    * monitor to decide what is still open, or 0 if nothing is open.
    */
   overtimeUntil?(world: WorldView): number;
+  /**
+   * For a property about the harm of faults: whether what this monitor has reported also occurs in
+   * `calm`, its twin in the same run without faults. A search then drops the violation.
+   */
+  isExcusedBy?(calm: Monitor, world: WorldView): boolean;
   /** How often a user's condition has become true. A search aims faults at those moments. */
   readonly reached?: number;
   /** Labels for what happened in the run. A search collects and counts them after each run. */

@@ -197,6 +197,8 @@ export function guardedInvariants(
 
 type Together = NonNullable<Invariant['together']>;
 
+const unguarded = new WeakMap<Monitor, Monitor>();
+
 /** Wraps only the methods that exist, because the engine skips monitors that lack a method. */
 function guardedMonitor(module: string, what: string, monitor: Monitor): Monitor {
   const safely = <Result>(action: () => Result) => attempt(module, what, action);
@@ -226,6 +228,11 @@ function guardedMonitor(module: string, what: string, monitor: Monitor): Monitor
   }
   if (monitor.atEnd !== undefined) {
     guarded.atEnd = (world) => safely(() => verdictOf(monitor.atEnd?.(world) ?? null));
+  }
+  if (monitor.isExcusedBy !== undefined) {
+    unguarded.set(guarded, monitor);
+    guarded.isExcusedBy = (calm, world) =>
+      safely(() => monitor.isExcusedBy?.(unguarded.get(calm) ?? calm, world) === true);
   }
   if (monitor.overtimeUntil !== undefined) {
     guarded.overtimeUntil = (world) => safely(() => monitor.overtimeUntil?.(world) ?? 0);

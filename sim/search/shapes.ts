@@ -54,7 +54,7 @@ export function isPaced(seed: number, variesShape: boolean): boolean {
   return !isKept && shapeOf(String(seed)).pace !== undefined;
 }
 
-/** A seed near this one whose next dozen runs have every shape. */
+/** A seed near this one whose next dozen runs have every pace, load and sequel. */
 export function firstSeedNear(seed: number): number {
   return seed - (seed % SHAPES.length) + FIRST;
 }

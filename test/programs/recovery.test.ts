@@ -20,22 +20,29 @@ const db = { run: file(`net.createServer((one) => one.on('error', () => {})).lis
 interface Case {
   /** What the service does with a request after it has lost its connection. */
   lost: string;
+  /** What it does otherwise. `count` is the number of the request. */
+  usual?: string;
   reconnectsMs?: number;
   timeoutMs?: number;
   method?: string;
+  /** An expression for the path of call number `i`. */
+  path?: string;
   more?: object;
 }
 
 async function verdictOf({ lost, reconnectsMs = 1e6, timeoutMs = 1e6, ...rest }: Case) {
-  const api = file(`let isLost = false;
+  const api = file(`let isLost = false, count = 0;
     const open = () => net.connect(1, 'db', () => (isLost = false)).on('error', () => {}).resume()
       .on('close', () => { isLost = true; setTimeout(open, ${reconnectsMs}); });
     open();
-    http.createServer(({ url }, response) => { if (isLost) { ${lost} } else response.end(); })
-      .listen(80);`);
-  const client = file(`export default ({ unique }) => new Promise((done) => {
+    http.createServer(({ url }, response) => {
+      count++;
+      if (isLost) { ${lost} } else { ${rest.usual ?? 'response.end();'} }
+    }).listen(80);`);
+  const client = file(`let i = 0; export default ({ unique }) => new Promise((done) => {
     const how = { method: '${rest.method ?? 'POST'}', signal: AbortSignal.timeout(${timeoutMs}) };
-    http.request('http://api/orders/' + unique(), how, (one) => one.resume())
+    const path = ${rest.path ?? `'orders/' + unique()`};
+    http.request('http://api/' + path, how, (one) => one.resume())
       .on('error', () => {}).on('close', done).end();
   });`);
   const options = {
@@ -48,7 +55,7 @@ async function verdictOf({ lost, reconnectsMs = 1e6, timeoutMs = 1e6, ...rest }:
     machine: 'mild',
     ...rest.more,
   };
-  const subject = await openPrograms(options as never, api);
+  const subject = await openPrograms(options, api);
   const target = { subject, seed: '1', strategy: 'timelines', hasConsecutiveSeeds: true };
   return (await search(target, { runs: 2 })).found?.violation.message ?? 'passes';
 }
@@ -60,6 +67,11 @@ test.each<[string, Case, RegExp]>([
   ['fails slowly, each time for a new id', { lost: refuses }, /not recover.* still gets 503/],
   ['lets its clients time out', { lost: '', timeoutMs: 3000 }, /not recover.* gets no answer/],
   ['outlasts a long timeout', { lost: '', timeoutMs: 10_000 }, /not recover.* gets no answer/],
+  [
+    'has only served a login',
+    { lost: '', timeoutMs: 3000, path: `i++ ? 'pay' : 'login'` },
+    /POST .pay still gets no answer/,
+  ],
   ['fails in a test with finally', { lost: refuses, more: ends }, /not recover.* gets 503/],
 ])('a service that %s fails, unless it reconnects', async (_, given, message) => {
   expect(await verdictOf(given)).toMatch(message);
@@ -72,4 +84,20 @@ test('a request that hangs fails a test with finally', async () => {
 
 test('a GET on which clients give up may be a long poll', async () => {
   expect(await verdictOf({ lost: '', timeoutMs: 3000, method: 'GET' })).toBe('passes');
+});
+
+const isFull = `if (count < 3) response.end(); else ${refuses}`;
+
+test.each<[string, string, Partial<Case>]>([
+  ['is full', isFull, {}],
+  ['is full in a test with finally', isFull, { more: ends }],
+  ['holds a long poll', 'if (count < 3) response.end();', { timeoutMs: 3000 }],
+  ['is often slow', 'if (count % 14 === 1) response.end();', { timeoutMs: 6000 }],
+])('a service that %s, with or without faults, is not blamed', async (_, usual, rest) => {
+  expect(await verdictOf({ lost: usual, usual, ...rest })).toBe('passes');
+});
+
+test('a rare failure without faults does not excuse a dead service', async () => {
+  const usual = 'response.writeHead(count % 9 ? 200 : 503).end();';
+  expect(await verdictOf({ lost: refuses, usual })).toContain('does not recover');
 });

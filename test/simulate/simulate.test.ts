@@ -55,7 +55,7 @@ test('the README shows an example and what it prints, and its run replays', asyn
       example.indexOf(';\n', example.indexOf('  simulate({')),
     ),
   );
-  const timed = await patiently('3', oneWorker);
+  const timed = await patiently('67', oneWorker);
   const message = timed.replaceAll(/(?<=found after )[\d.]+/g, '…');
   const { replay, scenario } = leftBy(message);
   if (process.env['UPDATE_GOLDEN'] === '1') {

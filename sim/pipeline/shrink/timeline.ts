@@ -21,6 +21,7 @@ interface Run {
 
 /** With a fault removed, a run may reach the same violation up to this much later. */
 const SLACK_US = 500_000;
+/** A shorter run is cheap to shrink as it is. */
 const LONG_EVENTS = 100;
 
 /** A failure with a timeline, and its run as steps. */

@@ -99,6 +99,10 @@ export class Moments {
     return moment;
   }
 
+  isCaller(node: number): boolean {
+    return this.callees.has(node);
+  }
+
   /** After a fault, a disk write may belong to the start of its program. */
   interrupt(): void {
     this.inputs.clear();

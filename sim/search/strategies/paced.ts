@@ -22,9 +22,10 @@ export const paced = timedStrategy(
   'paced',
   'faults between the steps of requests (Schism)',
   (run) => {
-    const { model } = run.setting;
-    // A stall is a delay of one connection.
-    const withStalls = model.delay === undefined ? model : { stall: model.delay, ...model };
+    const { model, isWrite } = run.setting;
+    // Between programs, a stall is a delay of one connection.
+    const withStalls =
+      model.delay === undefined || !isWrite ? model : { stall: model.delay, ...model };
     return new Pacer({ ...run, setting: { ...run.setting, model: withStalls } }).play();
   },
 );
@@ -45,6 +46,7 @@ const SPAN_US = 10_000_000;
 const WRITE_US = 20_000;
 /** Any later fault may free a caller that waits for ever, so no fault follows one of these. */
 const ENDLESS: readonly FaultName[] = ['destroy', 'blackhole'];
+/** Programs have connected to their servers by then. */
 const START_US = 400_000;
 const HOLDING: readonly FaultName[] = ['stall', 'partition'];
 
@@ -84,7 +86,8 @@ class Pacer extends Aimer {
     const all = Object.keys(setting.model) as FaultName[];
     const wanted = shapeOf(worldSeed).pace ?? pick(draw, Object.keys(paces) as PaceName[]);
     const pace = (this.pace = paceFor(wanted, all));
-    const suited = all.some(pace.suits) ? all.filter(pace.suits) : all;
+    const ending = all.filter((kind) => !ENDLESS.includes(kind));
+    const suited = [ending.filter(pace.suits), ending].find(({ length }) => length > 0) ?? all;
     this.kinds = drawKinds(suited, draw);
     const others = all.filter((kind) => ![...suited, ...ENDLESS, 'delay'].includes(kind));
     this.beside = draw(4) === 0 ? [] : drawKinds(others, draw);
@@ -127,7 +130,6 @@ class Pacer extends Aimer {
       if (moment.role !== 'write' || !targets.includes(node)) return false;
       // The members of a cluster write to each other more often than its users do.
       if (targets.includes(world.nodeIds[next.from] ?? '') && this.draw(8) > 0) return false;
-      this.left = 0;
       return this.strike(world, { kind, node, atUs: nextUs - 1, forUs: 1000 });
     }
     const isChosen = this.draw(10_000) < 10_000 * this.chanceOf(moment, next.at);
@@ -179,13 +181,13 @@ class Pacer extends Aimer {
       const near =
         event === null
           ? targets
-          : victimsAt(event, kind, this.moments).map((i) => world.nodeIds[i]);
+          : victimsAt(event, kind, this.moments).map((i) => world.nodeIds[i] ?? '');
       const isSpared = (node: string) =>
         this.sparesCallers &&
         event !== null &&
         endsProcess(kind) &&
-        this.moments.callees.has(world.nodeIds.indexOf(node));
-      return near.flatMap((node = '') =>
+        this.moments.isCaller(world.nodeIds.indexOf(node));
+      return near.flatMap((node) =>
         targets.includes(node) && !isSpared(node) ? [{ kind, node }] : [],
       );
     });
@@ -214,6 +216,7 @@ class Pacer extends Aimer {
     const { state = null } = world.nodes[world.nodeIds.indexOf(strike.node)] ?? {};
     const isLinux = state !== null && world.protocol.hostFacts?.(state);
     this.left -= isLinux && endsProcess(strike.kind) ? LINUX_RESTART : 1;
+    if (ENDLESS.includes(strike.kind)) this.left = 0;
     this.overUs = this.hit(world, strike);
     const restUs = strike.restUs ?? 1000 * pick(this.draw, this.pace.restsMs);
     this.fromUs = Math.max(this.fromUs, this.overUs + restUs + 1);
@@ -240,12 +243,12 @@ class Pacer extends Aimer {
   /** Returns the time at which the fault ends. */
   private hit(world: World, { kind, node, atUs, forUs }: Strike): number {
     const { draw, setting, windowUs } = this;
-    const restUs = 1000 * Math.max(1, Math.floor((windowUs - atUs) / 1000));
+    const leftUs = 1000 * Math.max(1, Math.floor((windowUs - atUs) / 1000));
     const targets = setting.model[kind] ?? [];
     const who = targets.length * variantOf(kind, draw);
     const isAlone = !endsProcess(kind) || draw(6) > 0;
     const nodes = isAlone ? [node] : replicasOf(node, targets);
-    return this.inject(world, { kind, who, atUs, forUs: Math.min(forUs, restUs) }, nodes);
+    return this.inject(world, { kind, who, atUs, forUs: Math.min(forUs, leftUs) }, nodes);
   }
 }
 

@@ -9,8 +9,8 @@ export interface Setting {
   readonly maxEvents: number;
   /** Something must come true after the faults, so every run needs its full duration. */
   readonly needsEnd: boolean;
-  /** It has checks of services, and its clients stop, so it cannot be extended for them. */
-  readonly stopsBeforeChecks: boolean;
+  /** These may need further runs for a verdict (./checked.ts). */
+  readonly hasServiceChecks: boolean;
   readonly variesShape: boolean;
   readonly isWrite: Scope['isWrite'];
   /** The run has this many short faults. */

@@ -2,26 +2,14 @@
  * Plays a timed run in its shape (../shapes.ts). A test is written for runs of the usual length, so
  * a failure in a shorter or a longer run counts only if it is not due to that length alone.
  */
-import { ModuleError, NotSimulatedError, type World } from '../../engine/index.ts';
+import type { World } from '../../engine/index.ts';
 import { entriesAt, hitsOneNode, pick, programOf, replicasOf } from '../../faults/index.ts';
-import type { Draw, FaultName, TimedFault } from '../../faults/index.ts';
-import type { Played, RunTimeline, Watch } from '../search-strategy.ts';
+import type { FaultName, TimedFault } from '../../faults/index.ts';
+import type { Played, Watch } from '../search-strategy.ts';
 import { SHORT_US, shapeOf, type Shape } from '../shapes.ts';
+import { playChecked, unlessLimited, type Attempt, type Play, type Player } from './checked.ts';
 import type { Setting } from './setting.ts';
 import { Traffic } from './traffic.ts';
-
-/** One run. Every call plays it anew, with the same result. */
-export type Play = (watch?: Watch) => Generator<void, Played, void>;
-
-export interface Player {
-  readonly worldSeed: string;
-  /** Independent of the draws of the runs themselves. */
-  readonly draw: Draw;
-  /** The strategy's own run in this setting. */
-  own(setting: Setting): Play;
-  /** It ends early once `isSettled` holds. */
-  fixed(timeline: RunTimeline, isSettled?: (world: World) => boolean): Play;
-}
 
 const SECOND = 1_000_000;
 /** Retry budgets and timeouts are mostly below one of these. */
@@ -55,9 +43,6 @@ const LINUX_WEIGHT = 20;
 /** Sparse calls of clients make the time after the usual duration this much cheaper. */
 const SPARSE_GAIN = 4;
 
-/** A run that has been played, and how to repeat it. */
-type Attempt = Generator<void, Played & { readonly play: Play }, void>;
-
 /** The usual run that a long one follows. */
 interface Prelude {
   readonly world: World;
@@ -75,19 +60,13 @@ export function* playShaped(player: Player, usual: Setting, watch?: Watch): Atte
     events += played.events;
     return { play, ...played };
   };
-  if (!isShort && !sequel && !usual.stopsBeforeChecks) return yield* once(player.own(usual), watch);
-  const attempt = function* (play: Play, watching?: Watch): Attempt {
-    const first = yield* once(play, watching);
-    const longer = usual.stopsBeforeChecks ? untilChecked(player, first) : null;
-    const second = longer && (yield* unlessLimited(once(longer)));
-    // The test's own rules are written for its own duration.
-    return second && isOfService(second.violation?.invariant ?? '') ? second : first;
-  };
+  if (!isShort && !sequel && !usual.hasServiceChecks) return yield* once(player.own(usual), watch);
+  const attempt = (play: Play, watching?: Watch) => playChecked(player, once, play, watching);
 
   const traffic = new Traffic();
   let last = yield* isShort
     ? attempt(player.own({ ...usual, durationUs: SHORT_US }))
-    : attempt(player.own(usual), (world) => traffic.watch(world, usual));
+    : attempt(player.own(usual), sequel && ((world) => traffic.watch(world, usual)));
   if (isShort && (last.violation !== null || awaitsRule(last.world))) {
     const { faults = [] } = last.timeline ?? {};
     last = yield* attempt(player.fixed({ faults, durationUs: usual.durationUs }));
@@ -96,31 +75,6 @@ export function* playShaped(player: Player, usual: Setting, watch?: Watch): Atte
     if (play !== null) last = (yield* unlessLimited(confirmed(player, play, attempt))) ?? last;
   }
   return watch === undefined ? { ...last, events } : yield* once(last.play, watch);
-}
-
-/** The test has not asked for a long run, so a limit that only such a run meets is no verdict. */
-function* unlessLimited<Result>(
-  work: Generator<void, Result, void>,
-): Generator<void, Result | null, void> {
-  try {
-    return yield* work;
-  } catch (error) {
-    if (error instanceof NotSimulatedError || error instanceof ModuleError) return null;
-    throw error;
-  }
-}
-
-export const isOfService = (id: string): boolean => id.startsWith('service/');
-
-/** The same faults, with clients that go on while a check is in doubt. Null if none is. */
-function untilChecked(player: Player, { world, violation, timeline }: Played): Play | null {
-  const wantedIn = (one: World) => {
-    const checks = one.watchers.filter(({ id }) => isOfService(id));
-    return Math.max(0, ...checks.map(({ monitor }) => monitor.overtimeUntil?.(one) ?? 0));
-  };
-  if (violation !== null || timeline === undefined || wantedIn(world) <= world.now) return null;
-  const durationUs = 1000 * Math.ceil((wantedIn(world) - world.readyAt) / 1000);
-  return player.fixed({ ...timeline, durationUs }, (one) => one.now >= world.now && !wantedIn(one));
 }
 
 /** Whether a run has ended too soon after its faults to judge a rule that does not hold. */

@@ -27,7 +27,8 @@ import {
 import { isLeaderless } from '../bounds.ts';
 import { Rng } from '../rng.ts';
 import type { Setting } from './setting.ts';
-import { isOfService, playShaped, type Play, type Player } from './shaped.ts';
+import { isOfService, type Play, type Player } from './checked.ts';
+import { playShaped } from './shaped.ts';
 
 export interface TimedRun {
   readonly context: SearchContext;
@@ -42,8 +43,8 @@ export interface TimedRun {
 /** The number of events between two points at which a run can be abandoned. */
 export const SLICE = 512;
 
-/** How often a run that may end early is examined. */
-const LOOK_US = 2_000_000;
+/** The same for a run that may end early. */
+const SHORT_SLICE = 32;
 
 /** The faults of the fully asynchronous model. Only `swarm` adds clock and disk faults. */
 const ofProtocols: readonly FaultName[] = ['crash', 'pause'];
@@ -115,12 +116,10 @@ export function* playTimeline(
 ): Generator<void, Played, void> {
   const world = context.withTimeline(worldSeed, { faults, durationUs });
   watch?.(world);
-  let untilUs = isSettled === undefined ? durationUs : 0;
-  do {
-    untilUs = Math.min(durationUs, untilUs + LOOK_US);
-    yield* runUntil(world, untilUs, maxEvents);
-  } while (untilUs < durationUs && world.violation === null && isSettled?.(world) === false);
-  const timeline = { faults, durationUs: yield* overtime(world, durationUs, maxEvents) };
+  yield* runUntil(world, durationUs, maxEvents, isSettled);
+  const timeline = { faults, durationUs };
+  if (isSettled === undefined) timeline.durationUs = yield* overtime(world, durationUs, maxEvents);
+  else if (!isSettled(world)) yield* finalCheck(world);
   return { events: world.counters.events, violation: world.violation, world, worldSeed, timeline };
 }
 
@@ -135,11 +134,25 @@ function drain<Result>(slices: Generator<void, Result, void>): Result {
 }
 
 /** Runs the world in timed order until `untilUs`, or until it has had `maxEvents`. */
-export function* runUntil(world: World, untilUs: number, maxEvents: number): Generator<void, void> {
+export function* runUntil(
+  world: World,
+  untilUs: number,
+  maxEvents: number,
+  isSettled?: (world: World) => boolean,
+): Generator<void, void> {
+  const slice = isSettled === undefined ? SLICE : SHORT_SLICE;
   for (let left; (left = maxEvents - world.counters.events) > 0;) {
-    if (run(world, { untilUs, maxEvents: Math.min(left, SLICE) }).reason !== 'events') return;
+    if (run(world, { untilUs, maxEvents: Math.min(left, slice) }).reason !== 'events') return;
+    if (isSettled?.(world) === true) return;
     yield;
   }
+}
+
+function* finalCheck(world: World): Generator<void, void> {
+  if (world.violation !== null || !world.unjudged.includes(FINAL_CHECK)) return;
+  // The caller runs the check during this pause.
+  yield;
+  world.finish();
 }
 
 /**
@@ -151,11 +164,7 @@ export function* overtime(
   durationUs: number,
   maxEvents: number,
 ): Generator<void, number> {
-  if (world.violation === null && world.unjudged.includes(FINAL_CHECK)) {
-    // The caller runs the check during this pause.
-    yield;
-    world.finish();
-  }
+  yield* finalCheck(world);
   // With a longer duration the clients would stop later, which would change the run.
   if (world.config.quietUs !== undefined) return durationUs;
   const waiting = world.watchers.filter(({ monitor }) => monitor.overtimeUntil !== undefined);
@@ -197,8 +206,7 @@ function settingOf(context: SearchContext): Setting {
     model: scope.faults ?? asynchronousModel(world),
     nodes: nodeIds,
     ...lengths,
-    stopsBeforeChecks:
-      config.quietUs !== undefined && world.watchers.some(({ id }) => isOfService(id)),
+    hasServiceChecks: world.watchers.some(({ id }) => isOfService(id)),
     variesShape: scope.variesShape === true,
     isWrite: scope.isWrite,
     // `programs/comes-back` needs only a second, and every program has it.

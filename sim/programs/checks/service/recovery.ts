@@ -5,7 +5,10 @@ import { PATIENCE_US, seconds, ServiceMonitor, stateOf, type Lack, type Seen } f
 
 /** A failure this long after the last fault is no longer due to a backoff or a circuit breaker. */
 const LATE_US = 65_000_000;
-const LEAST_FAILURES = 3;
+/** A service that fails now and then may do so a few times in a row, but not for long. */
+const [LEAST_FAILURES, LEAST_FAILING_US] = [3, 30_000_000];
+/** Faults are the cause only if they make a series of failures this many times as long. */
+const LEAST_INCREASE = 4;
 /** After a single success, the same request may be a duplicate. */
 const LEAST_RELIABLE = 2;
 /** A request that arrives this soon after a fault may still wait on a broken connection. */
@@ -22,6 +25,9 @@ interface Route {
   /** It stands for a kind of request that changes data. */
   readonly isWrite: boolean;
   readonly status: number;
+  /** When the first request arrived that succeeded, and for a write the last one. */
+  readonly firstAt: number;
+  readonly lastAt: number;
   /** Those that are `open` were given up by their clients. */
   readonly failures: readonly Seen[];
   /** How many successes in a row had to wait for something, up to `LEAST_RELIABLE`. */
@@ -62,6 +68,8 @@ export class Recovery extends ServiceMonitor {
   private gaveUpAt = -1;
   /** By kind: when a request arrived that succeeded while an older one was open. */
   private overtakenAt: ReadonlyMap<string, number> = new Map();
+  /** By kind: the most failures in a row. */
+  private longest: ReadonlyMap<string, number> = new Map();
 
   protected lack(world: World): Lack | null {
     if (!this.hasRequests) return 'request';
@@ -105,14 +113,18 @@ export class Recovery extends ServiceMonitor {
       if (isKind && known === undefined && outcome >= 400) return true;
       const waits = now - at >= AT_ONCE_US ? Math.min((known?.waits ?? 0) + 1, LEAST_RELIABLE) : 0;
       const isWrite = isKind && writes(request);
-      if (known?.failures.length !== 0 || known.waits !== waits)
-        this.set(key, { node: index, isWrite, status: outcome, failures: [], waits });
+      const times = { firstAt: known?.firstAt ?? at, lastAt: at };
+      if (isWrite || known?.failures.length !== 0 || known.waits !== waits)
+        this.set(key, { node: index, isWrite, status: outcome, failures: [], waits, ...times });
       return true;
     }
     if (known === undefined) return false;
     const fault = world.lastFault as { nodes?: readonly string[] } | null;
     if (isOutage(request, fault?.nodes?.includes(id) === true ? 0 : known.waits, now)) {
       this.set(key, { ...known, failures: [...known.failures, request] });
+      const kind = kindOf(index, request);
+      if (known.failures.length >= (this.longest.get(kind) ?? 0))
+        this.longest = new Map(this.longest).set(kind, known.failures.length + 1);
       return false;
     }
     // The service asks its dependency again, so it rejects the other requests for their data.
@@ -150,18 +162,39 @@ export class Recovery extends ServiceMonitor {
     const routes = [...this.routes.values()];
     const isRecent = ({ at }: Seen) => at > lastFaultAt;
     // Clients also give up on a long poll or a taken lock, but then some kind of write works.
-    const isDead = (node: number) => {
-      const kinds = routes.filter((one) => one.node === node && one.isWrite);
-      return kinds.length > 0 && kinds.every(({ failures }) => failures.some(isRecent));
-    };
+    // One that only came first, such as a login, says nothing.
+    const working = routes.filter(({ isWrite, failures }) => isWrite && !failures.some(isRecent));
+    const workedAt = new Map<number, number>();
+    for (const { node, lastAt } of working)
+      workedAt.set(node, Math.max(lastAt, workedAt.get(node) ?? 0));
     return routes
       .filter(({ failures }) => failures.length > 0)
       .map((route) => {
-        const countsAll = route.isWrite && isDead(route.node);
+        const countsAll = route.isWrite && (workedAt.get(route.node) ?? -1) < route.firstAt;
         const counts = (one: Seen) => isRecent(one) && (countsAll || one.outcome !== 'open');
         return { ...route, failures: route.failures.filter(counts) };
       })
       .filter(({ failures }) => failures.length > 0);
+  }
+
+  /** The routes that have failed for long, and still do. */
+  private dead(world: World): Route[] {
+    return this.failing(world).filter(({ failures }) => {
+      const [first, last] = [failures[0], failures.at(-1)] as [Seen, Seen];
+      const isLong = failures.length >= LEAST_FAILURES && last.at - first.at >= LEAST_FAILING_US;
+      return isLong && last.at - world.lastFaultAt >= LATE_US;
+    });
+  }
+
+  /** A node that has not listened for long. */
+  private closed({ now }: World): number | undefined {
+    return this.notListening().find((node) => now - (this.closedSince.get(node) ?? now) >= LATE_US);
+  }
+
+  isExcusedBy(calm: Recovery, world: World): boolean {
+    const isUsual = ({ node, failures }: Route) =>
+      failures.length < LEAST_INCREASE * (calm.longest.get(kindOf(node, failures[0] as Seen)) ?? 0);
+    return this.closed(world) === undefined && this.dead(world).every(isUsual);
   }
 
   private notListening(): number[] {
@@ -189,7 +222,7 @@ export class Recovery extends ServiceMonitor {
   atEnd(world: World): Finding | null {
     const { now, lastFaultAt, nodes } = world;
     const hadTime = isCalm(world) && now - lastFaultAt >= LATE_US;
-    const isServing = this.lack(world) === null && !this.isStuck(world);
+    const isServing = this.lack(world) === null && !this.isStuck(world) && !this.awaitsWrite(world);
     this.judged = isServing && (hadTime || !this.isInDoubt(world));
     if (!hadTime || !this.isInDoubt(world)) return null;
     const finding = (index: number, text: string): Finding => {
@@ -198,16 +231,11 @@ export class Recovery extends ServiceMonitor {
       const message = `${node} does not recover: ${when}, ${text}`;
       return { message, facts: [], witness: { node } };
     };
-    const notListening = this.notListening().find(
-      (node) => now - (this.closedSince.get(node) ?? now) >= LATE_US,
-    );
-    if (notListening !== undefined) return finding(notListening, 'it does not listen');
-    for (const { node, status, failures } of this.failing(world)) {
-      const { at, text, outcome } = failures.at(-1) as Seen;
-      if (failures.length < LEAST_FAILURES || at - lastFaultAt < LATE_US) continue;
-      const result = typeof outcome === 'number' ? outcome : 'no answer';
-      return finding(node, `${text} still gets ${result} (before: ${status})`);
-    }
-    return null;
+    const [closed, [route]] = [this.closed(world), this.dead(world)];
+    if (closed !== undefined) return finding(closed, 'it does not listen');
+    if (route === undefined) return null;
+    const { text, outcome } = route.failures.at(-1) as Seen;
+    const result = typeof outcome === 'number' ? outcome : 'no answer';
+    return finding(route.node, `${text} still gets ${result} (before: ${route.status})`);
   }
 }
