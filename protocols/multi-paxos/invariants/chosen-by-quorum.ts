@@ -19,7 +19,7 @@ const quorumChecker: Checker = {
   onLearned({ world, node, ledger, slot, proposal }) {
     const { ballot, value } = proposal;
     if (ledger.isForgotten(slot) || ledger.chosenBy(world, slot, ballot)) return null;
-    if (isInSnapshots(world, ledger, slot, proposal)) return null;
+    if (wasOverwritten(world, ledger, slot, proposal)) return null;
     const name = nodeIdOf(world, node);
     const acceptors = ledger.acceptorsAt(slot);
     const proposed = `${describeValue(value)} in slot ${slot} under ballot ${ballotText(ballot)}`;
@@ -41,11 +41,10 @@ const quorumChecker: Checker = {
 };
 
 /**
- * An acceptor may compact a slot before its acceptance is ever observed on disk. The snapshot then
- * has the slot but not the ballot. The value may have just been chosen, or proposed again by a
- * later leader.
+ * One sync may cover an acceptance and what replaces it, so that no disk ever shows its ballot. The
+ * disk then has the same value under a later ballot, or a snapshot that includes the slot.
  */
-function isInSnapshots(
+function wasOverwritten(
   world: WorldView,
   ledger: Ledger,
   slot: number,
@@ -53,7 +52,10 @@ function isInSnapshots(
 ): boolean {
   const choice = ledger.choiceOf(slot);
   if (choice !== null && !isSameValue(choice.value, value)) return false;
-  const storing = ledger.holdersOf(slot).find((held) => held.ballot === ballot)?.holders ?? [];
+  const storing = ledger
+    .holdersOf(slot)
+    .filter((held) => held.ballot >= ballot && isSameValue(held.value, value))
+    .flatMap(({ holders }) => holders);
   const acceptors = ledger.acceptorsAt(slot);
   const having = world.nodes.filter(
     ({ id, index }) =>
