@@ -112,7 +112,7 @@ export function shrinkText(reported: Reported): string {
     kept?.hasSchedule === false &&
       'No scenario saved: some steps of the trace cannot be written as a schedule',
     tunedOptions.length > 0 && `Needs ${list(tunedOptions)}, which the scenario does not set`,
-    ...reported.machine.map((need) => `${needs} ${need}`),
+    ...new Set(reported.machine.map((need) => `${needs} ${need}`)),
     reported.endsFaultFree && 'After these steps, time passes without faults',
     violation.invariant.startsWith('eventually/') &&
       'If the programs wait for long timeouts, raise `duration`',
