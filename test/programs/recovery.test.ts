@@ -101,3 +101,25 @@ test('a rare failure without faults does not excuse a dead service', async () =>
   const usual = 'response.writeHead(count % 9 ? 200 : 503).end();';
   expect(await verdictOf({ lost: refuses, usual })).toContain('does not recover');
 });
+
+test('a run goes on until a server that drains after SIGTERM is replaced', async () => {
+  const api = file(`const server = http.createServer((_, one) => setTimeout(() => one.end(), 900));
+    process.on('SIGTERM', () => server.close());
+    server.listen(80);`);
+  const client = file(`export default async () => {
+    for (;;) await new Promise((done, fail) =>
+      http.get('http://api/', (one) => one.resume().on('close', done)).on('error', fail));
+  };`);
+  const options = {
+    programs: { api: { run: api } },
+    client,
+    faults: { stop: ['api'] },
+    checks: ['recovery'],
+    skip: ['programs/stops-in-time'],
+  };
+  const target = { subject: await openPrograms(options, api), seed: '1', strategy: 'timelines' };
+  const { found, tally } = await search(target, { runs: 1 });
+  expect(found).toBeNull();
+  expect(tally['fault kill']).toBe(1);
+  expect(tally['open service/recovery']).toBeUndefined();
+});

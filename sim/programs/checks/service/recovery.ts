@@ -17,6 +17,8 @@ const SOON_US = 5_000_000;
 const AT_ONCE_US = 200;
 /** A client that leaves sooner has not given the service a chance. */
 const TIMEOUT_US = 450_000;
+/** The usual grace period after SIGTERM, and a restart. */
+const REPLACED_US = 20_000_000;
 const UNAVAILABLE = [502, 503, 504];
 
 /** A request or a kind of request that has been answered, and the failures since then. */
@@ -54,6 +56,7 @@ const writes = ({ text }: Seen): boolean => !/^(?:GET|HEAD|OPTIONS) /.test(text)
 
 export class Recovery extends ServiceMonitor {
   judged = false;
+  private hasEnded = false;
   /** Replaced, never changed: forks share them. */
   private routes: ReadonlyMap<string, Route> = new Map();
   /** For each node that has ever listened: when it stopped listening, or null while it listens. */
@@ -68,6 +71,8 @@ export class Recovery extends ServiceMonitor {
   private gaveUpAt = -1;
   /** By kind: when a request arrived that succeeded while an older one was open. */
   private overtakenAt: ReadonlyMap<string, number> = new Map();
+  /** Since when the node of the last success has not listened: it only serves old connections. */
+  private drainsSince: number | null = null;
   /** By kind: the most failures in a row. */
   private longest: ReadonlyMap<string, number> = new Map();
 
@@ -137,6 +142,8 @@ export class Recovery extends ServiceMonitor {
   private noteSuccess(node: number, request: Seen, now: number): void {
     this.servedAt = Math.max(this.servedAt, request.at);
     this.slowestUs = Math.max(this.slowestUs, now - request.at);
+    const closedAt = this.closedSince.get(node) ?? Infinity;
+    this.drainsSince = request.at > closedAt ? closedAt : null;
     const [oldest] = this.processes.get(node)?.open ?? [];
     if (oldest === undefined || now - oldest.at < SOON_US) return;
     this.overtakenAt = new Map(this.overtakenAt).set(kindOf(node, request), request.at);
@@ -216,14 +223,30 @@ export class Recovery extends ServiceMonitor {
 
   overtimeUntil(world: World): number {
     const isOpen = isCalm(world) && (this.isInDoubt(world) || this.awaitsWrite(world));
-    return isOpen ? world.lastFaultAt + PATIENCE_US : 0;
+    // Busy connections keep a stopped server running, and only its successor can recover.
+    const { drainsSince } = this;
+    const drains = drainsSince !== null && world.lastFault !== null;
+    return Math.max(
+      isOpen ? world.lastFaultAt + PATIENCE_US : 0,
+      drains ? drainsSince + REPLACED_US + PATIENCE_US : 0,
+    );
+  }
+
+  private isServing(world: World): boolean {
+    return this.lack(world) === null && !this.isStuck(world) && !this.awaitsWrite(world);
+  }
+
+  /** Overtime stops as soon as the service has recovered. */
+  atStop(world: World): null {
+    this.judged ||= this.hasEnded && this.isServing(world) && !this.isInDoubt(world);
+    return null;
   }
 
   atEnd(world: World): Finding | null {
     const { now, lastFaultAt, nodes } = world;
     const hadTime = isCalm(world) && now - lastFaultAt >= LATE_US;
-    const isServing = this.lack(world) === null && !this.isStuck(world) && !this.awaitsWrite(world);
-    this.judged = isServing && (hadTime || !this.isInDoubt(world));
+    this.hasEnded = true;
+    this.judged = this.isServing(world) && (hadTime || !this.isInDoubt(world));
     if (!hadTime || !this.isInDoubt(world)) return null;
     const finding = (index: number, text: string): Finding => {
       const { id: node } = nodes[index] as NodeView;
