@@ -17,6 +17,18 @@ interface Attempt {
   readonly isAnyLength?: boolean;
   /** Its message must read like this one, apart from its values. */
   readonly like?: string;
+  /** Asked now and then. True ends the run. */
+  readonly isHopeless?: (world: World) => boolean;
+}
+
+/** By this time after the last fault, most hangs have begun. */
+const SHOWS_US = 15_000_000;
+
+/** Whether a monitor that waits long for its verdict, as for a hang, has nothing to wait for. */
+function hasRecovered(world: World, invariant: string): boolean {
+  const calmUs = world.now - Math.max(world.lastFaultAt, world.readyAt);
+  if (world.isStarting || world.faultsPending > 0 || calmUs < SHOWS_US) return false;
+  return world.watchers.find(({ id }) => id === invariant)?.monitor.overtimeUntil?.(world) === 0;
 }
 
 export class Replayer {
@@ -26,6 +38,8 @@ export class Replayer {
   wasCutShort = false;
   /** A failing candidate with more events than this is rejected. */
   longest = Infinity;
+  /** The failure never looked recovered, so a candidate that does is not played to its end. */
+  private showsEarly = false;
   /** The total number of events that candidates may perform. */
   private readonly budget: number;
   private readonly isOutOfTime: () => boolean;
@@ -44,21 +58,28 @@ export class Replayer {
 
   /** The candidate's last world if it has the same kind of violation, and otherwise null. */
   *fails(candidate: Failure, how: Attempt = {}): Work<World | null> {
-    const world = yield* this.run(candidate, how);
+    let lookedRecovered = false;
+    const isHopeless = (one: World) => {
+      lookedRecovered ||= hasRecovered(one, candidate.violation.invariant);
+      return lookedRecovered && this.showsEarly && how.isRequired !== true;
+    };
+    const world = yield* this.run(candidate, { ...how, isHopeless });
     const violation = world?.violation ?? null;
     if (world === null || violation === null) return null;
     if (!isSameFailure(violation, candidate.violation, how.like)) return null;
+    this.showsEarly = !lookedRecovered;
     return world.counters.events <= this.longest || how.isAnyLength === true ? world : null;
   }
 
   /** The candidate's last world. Null if it did not reach its end. */
-  *run(candidate: Failure, { observer, isRequired = false }: Attempt = {}): Work<World | null> {
+  *run(candidate: Failure, how: Attempt = {}): Work<World | null> {
+    const { isRequired = false } = how;
     let isStopped = false;
     const interrupted = () => (isStopped ||= !isRequired && this.mustStop());
     if (interrupted()) return null;
     this.replays++;
     try {
-      const world = yield* perform(candidate, interrupted, observer);
+      const world = yield* perform(candidate, interrupted, how);
       this.events += world.counters.events;
       return isStopped && world.violation === null ? null : world;
     } catch (error) {
@@ -103,7 +124,11 @@ function readsLike({ invariant, message }: Violation, other: string): boolean {
 }
 
 /** Runs the failure's timeline, or replays its steps. */
-function* perform(failure: Failure, interrupted: () => boolean, observer?: Observer): Work<World> {
+function* perform(
+  failure: Failure,
+  interrupted: () => boolean,
+  { observer, isHopeless }: Attempt,
+): Work<World> {
   const { subject, seed, timeline, steps, atEnd } = failure;
   const prepared = prepareWith(subject, seed, timeline);
   if (timeline === undefined) {
@@ -113,10 +138,11 @@ function* perform(failure: Failure, interrupted: () => boolean, observer?: Obser
     yield;
     return world;
   }
-  const slices = runInSlices(prepared, { observers: observer ? [observer] : [], interrupted }, 512);
+  const slices = runInSlices(prepared, { observers: observer ? [observer] : [], interrupted }, 128);
   for (;;) {
     const { done, value } = slices.next();
     yield;
     if (done === true) return value.world;
+    if (isHopeless?.(value) === true) return value;
   }
 }
