@@ -8,13 +8,14 @@ import { fixed } from '../switch.ts';
 start({
   store() {
     const lines = existsSync('log') ? readFileSync('log', 'utf8').split('\n') : [];
-    const ids = new Set(lines.filter(Boolean).map(Number));
+    const ids = new Set(lines.map(Number).filter(Boolean));
     const log = openSync('log', 'a');
     syncDirectory();
     observe({ stored: ids.size });
     serve({
       async add({ id }: { id: number }) {
-        appendFileSync(log, `${id}\n`);
+        // A crash may have left an incomplete line.
+        appendFileSync(log, `\n${id}\n`);
         observe({ stored: ids.add(id).size });
         // Group commit: one sync serves all writes of the next 10 ms.
         const synced = sleep(10).then(() => promisify(fsync)(log));
