@@ -2,7 +2,7 @@
 import { writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect, test } from 'vitest';
-import { search } from '../../sim/pipeline/index.ts';
+import { find, search } from '../../sim/pipeline/index.ts';
 import { openPrograms } from '../../sim/simulate/simulated.ts';
 import { temporaryFolder } from '../cli/harness.ts';
 
@@ -15,7 +15,9 @@ function file(text: string): string {
   return path;
 }
 
-const db = { run: file(`net.createServer((one) => one.on('error', () => {})).listen(1)`) };
+const db = {
+  run: file(`net.createServer((one) => one.on('error', () => {}).pipe(one)).listen(1)`),
+};
 
 interface Case {
   /** What the service does with a request after it has lost its connection. */
@@ -30,7 +32,7 @@ interface Case {
   more?: object;
 }
 
-async function verdictOf({ lost, reconnectsMs = 1e6, timeoutMs = 1e6, ...rest }: Case) {
+async function targetOf({ lost, reconnectsMs = 1e6, timeoutMs = 1e6, ...rest }: Case) {
   const api = file(`let isLost = false, count = 0;
     const open = () => net.connect(1, 'db', () => (isLost = false)).on('error', () => {}).resume()
       .on('close', () => { isLost = true; setTimeout(open, ${reconnectsMs}); });
@@ -56,11 +58,20 @@ async function verdictOf({ lost, reconnectsMs = 1e6, timeoutMs = 1e6, ...rest }:
     ...rest.more,
   };
   const subject = await openPrograms(options, api);
-  const target = { subject, seed: '1', strategy: 'timelines', hasConsecutiveSeeds: true };
-  return (await search(target, { runs: 2 })).found?.violation.message ?? 'passes';
+  return { subject, seed: '1', strategy: 'timelines', hasConsecutiveSeeds: true };
+}
+
+async function verdictOf(given: Case, runs = 2) {
+  return (await search(await targetOf(given), { runs })).found?.violation.message ?? 'passes';
 }
 
 const refuses = 'setTimeout(() => response.writeHead(503).end(), 2900);';
+/** Asks the database, and goes on when it has replied. */
+const asking = (then: string) => `const one = net.connect(1, 'db').end('?');
+  one.on('error', () => response.writeHead(503).end()).on('data', () => { ${then} });`;
+const asks = asking('response.end();');
+const validating = (then: string) =>
+  `if (count % 4) { ${then} } else response.writeHead(400).end();`;
 const ends = { finally() {} };
 
 test.each<[string, Case, RegExp]>([
@@ -72,9 +83,20 @@ test.each<[string, Case, RegExp]>([
     { lost: '', timeoutMs: 3000, path: `i++ ? 'pay' : 'login'` },
     /POST .pay still gets no answer/,
   ],
+  [
+    'waits for its pool, and answers 500',
+    { usual: asks, lost: refuses.replace('503', '500') },
+    /gets 500/,
+  ],
+  ['still rejects invalid input', { lost: validating(refuses) }, /gets 503/],
+  [
+    'no longer asks its database for a GET',
+    { usual: asks, lost: '', timeoutMs: 3000, method: 'GET' },
+    /GET .* gets no answer/,
+  ],
   ['fails in a test with finally', { lost: refuses, more: ends }, /not recover.* gets 503/],
 ])('a service that %s fails, unless it reconnects', async (_, given, message) => {
-  expect(await verdictOf(given)).toMatch(message);
+  expect(await verdictOf(given, 10)).toMatch(message);
   expect(await verdictOf({ ...given, reconnectsMs: 30_000 })).toBe('passes');
 });
 
@@ -84,6 +106,17 @@ test('a request that hangs fails a test with finally', async () => {
 
 test('a GET on which clients give up may be a long poll', async () => {
   expect(await verdictOf({ lost: '', timeoutMs: 3000, method: 'GET' })).toBe('passes');
+});
+
+test('a long poll may find its queue empty after a fault', async () => {
+  expect(await verdictOf({ usual: asks, lost: asking(''), timeoutMs: 3000 })).toBe('passes');
+});
+
+test('a destroyed replica need not listen', async () => {
+  const api = { run: file('http.createServer((_, one) => one.end()).listen(80)'), count: 3 };
+  const more = { programs: { api }, faults: { destroy: ['api'] } };
+  const { found, tally } = await search(await targetOf({ lost: '', more }), { runs: 2 });
+  expect([found?.violation.message, tally['fault destroy']]).toEqual([undefined, 2]);
 });
 
 const isFull = `if (count < 3) response.end(); else ${refuses}`;
@@ -122,4 +155,14 @@ test('a run goes on until a server that drains after SIGTERM is replaced', async
   expect(found).toBeNull();
   expect(tally['fault kill']).toBe(1);
   expect(tally['open service/recovery']).toBeUndefined();
+});
+
+test('a failure that begins long after its fault is shrunk too', async () => {
+  const lost = `globalThis.since ??= Date.now();
+    setTimeout(() => response.writeHead(Date.now() - since > 70_000 ? 503 : 200).end(), 2900);`;
+  const target = await targetOf({ lost, more: { duration: '150s' } });
+  const { shortest } = await find(target, { runs: 4, shrink: { budget: 4000 } });
+  const [found, shrunk] = [shortest?.found, shortest?.failure].map((one) => one?.timeline?.faults);
+  expect(shrunk).toHaveLength(1);
+  expect(shrunk?.[0]?.atUs).toBeLessThan(found?.[0]?.atUs ?? 0);
 });

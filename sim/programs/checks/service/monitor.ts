@@ -2,6 +2,7 @@
 import type { Request } from '../../../node/index.ts';
 import type { Finding, Monitor, NodeView, TallyKey, World } from '../../../engine/index.ts';
 import type { ProgramState } from '../../protocol.ts';
+import { replierOf } from './wire.ts';
 
 /** How long a service gets after the last fault: more than the usual timeouts of 30 and 60 s. */
 export const PATIENCE_US = 90_000_000;
@@ -17,6 +18,8 @@ export interface Seen extends Request {
   /** When the request arrived, and by which event. */
   readonly at: number;
   readonly event: number;
+  /** The servers that have sent data to its process while it was open. */
+  readonly repliers: readonly string[];
 }
 
 export interface Process {
@@ -66,7 +69,9 @@ export abstract class ServiceMonitor implements Monitor {
     if (same?.version === version) return null;
     const requests = (tick?.requests ?? []).map((request): Seen => {
       const known = same?.open.find(({ id }) => id === request.id);
-      return { at: world.now, event: world.eventIndex, ...known, ...request };
+      const [earlier = [], from] = [known?.repliers, tick && replierOf.get(tick)];
+      const repliers = from === undefined || earlier.includes(from) ? earlier : [...earlier, from];
+      return { at: world.now, event: world.eventIndex, ...known, ...request, repliers };
     });
     this.hasRequests ||= requests.length > 0;
     this.hasAnswers ||= requests.some(({ outcome }) => typeof outcome === 'number');

@@ -2,6 +2,8 @@
 import type { Finding, NodeView, World } from '../../../engine/index.ts';
 import { isCalm } from '../hangs.ts';
 import { PATIENCE_US, seconds, ServiceMonitor, stateOf, type Lack, type Seen } from './monitor.ts';
+import { afterAnswer, isConnected, isCutOff, isOutage, kindOf, writes } from './routes.ts';
+import type { Route } from './routes.ts';
 
 /** A failure this long after the last fault is no longer due to a backoff or a circuit breaker. */
 const LATE_US = 65_000_000;
@@ -9,50 +11,12 @@ const LATE_US = 65_000_000;
 const [LEAST_FAILURES, LEAST_FAILING_US] = [3, 30_000_000];
 /** Faults are the cause only if they make a series of failures this many times as long. */
 const LEAST_INCREASE = 4;
-/** After a single success, the same request may be a duplicate. */
-const LEAST_RELIABLE = 2;
 /** A request that arrives this soon after a fault may still wait on a broken connection. */
 const SOON_US = 5_000_000;
-/** More than a few immediates take, and less than a round trip. */
-const AT_ONCE_US = 200;
 /** A client that leaves sooner has not given the service a chance. */
 const TIMEOUT_US = 450_000;
 /** The usual grace period after SIGTERM, and a restart. */
 const REPLACED_US = 20_000_000;
-const UNAVAILABLE = [502, 503, 504];
-
-/** A request or a kind of request that has been answered, and the failures since then. */
-interface Route {
-  readonly node: number;
-  /** It stands for a kind of request that changes data. */
-  readonly isWrite: boolean;
-  readonly status: number;
-  /** When the first request arrived that succeeded, and for a write the last one. */
-  readonly firstAt: number;
-  readonly lastAt: number;
-  /** Those that are `open` were given up by their clients. */
-  readonly failures: readonly Seen[];
-  /** How many successes in a row had to wait for something, up to `LEAST_RELIABLE`. */
-  readonly waits: number;
-}
-
-/**
- * Many services always answer 500 to a duplicate or a missing record. A 500 therefore counts only
- * for a GET whose path has no id, or if the service no longer asks a dependency that had a fault:
- * it fails at once, although each earlier response took time.
- */
-function isOutage({ text, outcome, at }: Seen, waits: number, now: number): boolean {
-  if (typeof outcome !== 'number' || (waits >= LEAST_RELIABLE && now - at < AT_ONCE_US))
-    return true;
-  const path = text.replace(/\?.*/, '').replaceAll(/\/v\d+\b/g, '');
-  return UNAVAILABLE.includes(outcome) || /^GET \D*$/.test(path);
-}
-
-/** Requests that differ only in their ids are of the same kind. */
-const kindOf = (node: number, { text }: Seen): string =>
-  `${node} ${text.replace(/\?.*/, '').replaceAll(/[^/]*\d[^/]*/g, '')}`;
-
-const writes = ({ text }: Seen): boolean => !/^(?:GET|HEAD|OPTIONS) /.test(text);
 
 export class Recovery extends ServiceMonitor {
   judged = false;
@@ -116,16 +80,24 @@ export class Recovery extends ServiceMonitor {
     if (typeof outcome === 'number' && outcome < 500) {
       // A refusal of one id does not show that others have ever worked.
       if (isKind && known === undefined && outcome >= 400) return true;
-      const waits = now - at >= AT_ONCE_US ? Math.min((known?.waits ?? 0) + 1, LEAST_RELIABLE) : 0;
-      const isWrite = isKind && writes(request);
-      const times = { firstAt: known?.firstAt ?? at, lastAt: at };
-      if (isWrite || known?.failures.length !== 0 || known.waits !== waits)
-        this.set(key, { node: index, isWrite, status: outcome, failures: [], waits, ...times });
+      const route = afterAnswer(
+        known,
+        { node: index, isWrite: isKind && writes(request) },
+        request,
+        now,
+      );
+      if (route !== known) this.set(key, route);
       return true;
     }
     if (known === undefined) return false;
+    if (outcome === 'open' && isConnected(known, request)) {
+      this.set(key, { ...known, failures: [] });
+      return false;
+    }
     const fault = world.lastFault as { nodes?: readonly string[] } | null;
-    if (isOutage(request, fault?.nodes?.includes(id) === true ? 0 : known.waits, now)) {
+    if (
+      isOutage(fault?.nodes?.includes(id) === true ? { ...known, waits: 0 } : known, request, now)
+    ) {
       this.set(key, { ...known, failures: [...known.failures, request] });
       const kind = kindOf(index, request);
       if (known.failures.length >= (this.longest.get(kind) ?? 0))
@@ -177,8 +149,12 @@ export class Recovery extends ServiceMonitor {
     return routes
       .filter(({ failures }) => failures.length > 0)
       .map((route) => {
-        const countsAll = route.isWrite && (workedAt.get(route.node) ?? -1) < route.firstAt;
-        const counts = (one: Seen) => isRecent(one) && (countsAll || one.outcome !== 'open');
+        // A restart empties a queue in memory, for whose jobs clients may wait.
+        const hasData = route.needs.length > 0 || this.processes.get(route.node)?.isFirst === true;
+        const countsAll =
+          route.isWrite && hasData && (workedAt.get(route.node) ?? -1) < route.firstAt;
+        const counts = (one: Seen) =>
+          isRecent(one) && (countsAll || one.outcome !== 'open' || isCutOff(route, one));
         return { ...route, failures: route.failures.filter(counts) };
       })
       .filter(({ failures }) => failures.length > 0);
@@ -194,8 +170,11 @@ export class Recovery extends ServiceMonitor {
   }
 
   /** A node that has not listened for long. */
-  private closed({ now }: World): number | undefined {
-    return this.notListening().find((node) => now - (this.closedSince.get(node) ?? now) >= LATE_US);
+  private closed(world: World): number | undefined {
+    const { now } = world;
+    return this.notListening(world).find(
+      (node) => now - (this.closedSince.get(node) ?? now) >= LATE_US,
+    );
   }
 
   isExcusedBy(calm: Recovery, world: World): boolean {
@@ -204,12 +183,16 @@ export class Recovery extends ServiceMonitor {
     return this.closed(world) === undefined && this.dead(world).every(isUsual);
   }
 
-  private notListening(): number[] {
-    return [...this.closedSince].flatMap(([node, since]) => (since === null ? [] : [node]));
+  private notListening({ nodes }: World): number[] {
+    return [...this.closedSince].flatMap(([node, since]) =>
+      since === null || nodes[node]?.isDestroyed === true ? [] : [node],
+    );
   }
 
   private isInDoubt(world: World): boolean {
-    return world.lastFaultAt > 0 && this.failing(world).length + this.notListening().length > 0;
+    return (
+      world.lastFaultAt > 0 && this.failing(world).length + this.notListening(world).length > 0
+    );
   }
 
   /** Whether no write has ended since the last fault. A client's timeout may outlast the run. */

@@ -27,13 +27,18 @@ interface Traffic {
 const NEW: Connection = { request: NO_MESSAGE, response: NO_MESSAGE, asked: [], beganAt: 0 };
 /** By the outputs of a step, which are the same object in all runs that reach this step. */
 const traffic = new WeakMap<Outputs, Traffic>();
+/** Likewise: the server whose data was the input of the step. */
+export const replierOf = new WeakMap<Outputs, string>();
 
-/** Gives a process an input. If the service checks need them, adds `requests` to its outputs. */
+/** Gives a process an input. Notes what the service checks need to know. */
 export function takeInput(life: Process, input: Input, moment: Moment): Outputs {
-  if (placeOf(life).spec.watchesHttp !== true) return life.take(input, moment);
-  const before = life.lastTick;
+  const before = placeOf(life).spec.watchesHttp === true ? life.lastTick : null;
   const outputs = life.take(input, moment);
-  if (!traffic.has(outputs)) outputs.requests = requestsIn(before, input, outputs, moment.steady);
+  const isReply = input.kind === 'part' && !input.part.up && input.part.items.some(isData);
+  if (isReply && (before !== null || outputs.requests.length > 0))
+    replierOf.set(outputs, input.from);
+  if (before !== null && !traffic.has(outputs))
+    outputs.requests = requestsIn(before, input, outputs, moment.steady);
   return outputs;
 }
 
@@ -61,7 +66,8 @@ interface Part {
   readonly items: readonly Item[];
 }
 
-const textOf = ({ items }: Part) => items.filter((item) => typeof item === 'string').join('');
+const isData = (item: Item) => typeof item === 'string';
+const textOf = ({ items }: Part) => items.filter(isData).join('');
 const closes = ({ reset, items }: Part) => reset === true || items.includes(null);
 
 class Review {
