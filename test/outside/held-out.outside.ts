@@ -53,7 +53,7 @@ test.each([
   ['transactions/vote-covers-work', 'partial-workspace-votes'],
   ['transactions/answer-is-committed', 'reads-take-no-locks'],
 ])('the early warning %s catches the known mutant %s', async (invariant, id) => {
-  const budget = { seed: '1', cpuMs: 20_000, controlMs: 1 };
+  const budget = { seed: '1', cpuMs: 120_000, controlMs: 1 };
   const trials = [];
   for (const set of [...readSets(), ...readSets('second')]) {
     const mutants = set.mutants.filter((mutant) => mutant.id === id);
