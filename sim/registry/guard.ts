@@ -197,6 +197,7 @@ export function guardedInvariants(
 
 type Together = NonNullable<Invariant['together']>;
 
+/** `isExcusedBy` reads the fields of its twin, which the wrapper does not have. */
 const unguarded = new WeakMap<Monitor, Monitor>();
 
 /** Wraps only the methods that exist, because the engine skips monitors that lack a method. */
