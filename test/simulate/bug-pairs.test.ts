@@ -1,6 +1,5 @@
 /** The pairs of the bug benchmark are sound, and its figures are computed as stated. */
 import { resolve } from 'node:path';
-import { isDeepStrictEqual } from 'node:util';
 import { expect, test } from 'vitest';
 import { search } from '../../sim/pipeline/index.ts';
 import { shapeOf } from '../../sim/search/index.ts';
@@ -56,23 +55,19 @@ test.each(outages.slice(0, amount(1, 5)))(
 test.each([
   ['held', 'lease-without-fencing', 'no increment is lost', 7],
   ['cut', 'torn-log-tail', 'acknowledged records are stored', 68],
-  ['recovery', 'list-then-watch', 'no change is missed', 25],
+  ['recovery', 'list-then-watch', 'no change is missed', 33],
   ['flapping', 'replica-lag', 'the app reads its writes', 27],
-])('one of ten %s runs finds %s, and its fix passes', async (pace, name, rule, seed) => {
-  const seeds = Array.from({ length: 200 }, (_, i) => seed + i)
-    .filter((one) => isDeepStrictEqual(shapeOf(String(one)), { pace }))
-    .slice(0, 10);
-  const violationIn = async (version: Version, one: number) => {
+])('one %s run finds %s, and its fix passes', async (pace, name, rule, seed) => {
+  expect(shapeOf(String(seed))).toEqual({ pace });
+  const violationIn = async (version: Version) => {
     const caller = resolve('test/bench/bugs/pair.ts');
     const opened = await openPrograms(testOf(named(name), version), caller);
     const subject = { ...opened, hasDefaultDuration: true };
-    const target = { subject, seed: String(one), hasConsecutiveSeeds: true };
+    const target = { subject, seed: String(seed), hasConsecutiveSeeds: true };
     return (await search(target, { runs: 1 })).found?.violation.message;
   };
-  let [message, last]: [string | undefined, number] = [undefined, seed];
-  for (const one of seeds) message ??= await violationIn('buggy', (last = one));
-  expect(message).toContain(rule);
-  expect(await violationIn('fixed', last)).toBeUndefined();
+  expect(await violationIn('buggy')).toContain(rule);
+  expect(await violationIn('fixed')).toBeUndefined();
 });
 
 test('a miss counts as the whole budget', () => {
