@@ -1,4 +1,5 @@
 /** Bounded liveness for any protocol with a log and a leader, seen only through `observe()`. */
+import { epochText } from '../values/index.ts';
 import type { Fact, FaultAction, Finding, Invariant, Monitor, World } from '../engine/index.ts';
 import { decidersOf } from './electorate.ts';
 import type { Fault, RequestFault } from './fault.ts';
@@ -34,7 +35,8 @@ export function noProgress(world: World, forUs: number): Finding {
   const facts = world.nodes.map(({ id, index }): Fact => {
     const seen = observe(world, index);
     if (seen === null) return { text: `${id} is down`, node: id };
-    const { role, epoch, decided } = seen;
+    const { role, decided } = seen;
+    const epoch = epochText(world.protocol.name, world.nodes.length, seen.epoch);
     return { text: `${id} is ${role} in epoch ${epoch}, decided up to ${decided}`, node: id };
   });
   const names = world.nodes.filter(({ status }) => status === 'up').map(({ id }) => id);

@@ -13,10 +13,10 @@ import {
 } from '../trace/index.ts';
 import { printable } from './story-text.ts';
 import type { Style } from '../io/index.ts';
-import type { StoryData } from '../story/index.ts';
+import { foldNames, type StoryData } from '../story/index.ts';
 import { ms } from '../faults/index.ts';
 
-/** The number of events shown from the chain; `schism explain` shows all. */
+/** The number of facts shown, and of events from the chain; `schism explain` shows all. */
 const SHOWN = 12;
 
 /**
@@ -40,12 +40,13 @@ export function failureText(
   const where = violation.node === null ? '' : ` (${violation.node})`;
   const moment = momentOf(trace, violation);
   const marks = new Map<number, string>(moment === 'event' ? [[violation.event, 'here']] : []);
-  const facts = violation.facts.map(({ text, event: index }, i) => {
+  const facts = violation.facts.slice(0, SHOWN).map(({ text, event: index }, i) => {
     const event = index === undefined ? undefined : events[index];
     if (event !== undefined) marks.set(event.index, `fact ${i + 1}`);
     const when = event === undefined ? '' : `  (event ${event.index}, ${ms(event.at)})`;
-    return `    ${i + 1}  ${text}${when}`;
+    return `    ${i + 1}  ${foldNames(text)}${when}`;
   });
+  if (violation.facts.length > SHOWN) facts.push(`    … ${violation.facts.length - SHOWN} more`);
   const shown = chain.slice(-SHOWN);
   const width = Math.max(...shown.map((index) => ms((events[index] as TraceEvent).at).length), 0);
   const room = io.out.isTty ? Math.max(40, io.out.columns - width - 24) : 200;
@@ -66,7 +67,7 @@ export function failureText(
       `  ${violation.invariant} violated ${whenText(violation, moment)}, ` +
         `${ms(violation.at)}${where}`,
     ),
-    ...(hasHeadline ? [] : [`    ${printable(violation.message)}`]),
+    ...(hasHeadline ? [] : [`    ${printable(foldNames(violation.message))}`]),
     ...byzantineNote(trace),
     ...(facts.length === 0 ? [] : ['', '  Facts in conflict', ...facts]),
     ...(hasChain

@@ -3,7 +3,7 @@ import { OPERATIONS_END, type Violation } from '../engine/index.ts';
 import { list } from '../faults/index.ts';
 import { number, quoted, table, type Style } from '../io/index.ts';
 import type { Shrunk } from '../shrink/index.ts';
-import { count, type StoryData } from '../story/index.ts';
+import { foldNames, count, type StoryData } from '../story/index.ts';
 import type { Trace } from '../trace/index.ts';
 import { failureText } from './failure.ts';
 import { rareText, type RareNeed } from './rare.ts';
@@ -153,7 +153,7 @@ export function keptText(paths: ArtifactPaths, { call }: Style): string {
 /** Prefixes the rule's title, because a user's message may not name its rule. */
 function headline({ violation: { invariant, message }, title }: Reported): string {
   const isNamed = title === null || message.includes(title) || !invariant.startsWith('always/');
-  return printable(isNamed ? message : `${title}: ${message}`);
+  return printable(foldNames(isNamed ? message : `${title}: ${message}`));
 }
 
 /** Details that the story omits, such as an error's stack or the conflicting operations. */

@@ -3,8 +3,8 @@
  * counted.
  */
 import type { FaultAction, LogEvent, World } from '../engine/index.ts';
-import { faultText, byzantineFaultsEnd, isLying, list, withForgedFields } from '../faults/index.ts';
-import { count } from './format.ts';
+import { faultText, byzantineFaultsEnd, isLying, withForgedFields } from '../faults/index.ts';
+import { count, some } from './format.ts';
 
 export class ByzantineLines {
   private readonly sorts = new Set<string>();
@@ -52,6 +52,6 @@ export class ByzantineLines {
       const each = [...ways].map(([how, times]) => `${how} ${times}`).join(', ');
       return `Byzantine node ${sender} misbehaves ${count(all, 'time', 'times')} (${each})`;
     });
-    return parts.length === 0 ? null : list(parts);
+    return parts.length === 0 ? null : some(parts);
   }
 }

@@ -1,52 +1,78 @@
 /** Tracks leaders, failed elections, and stale leaders that have not noticed their successor. */
 import type { Observation, PendingEvent, WorldView } from '../engine/index.ts';
-import { list } from '../faults/index.ts';
-import { count, ranges, type DeferredText } from './format.ts';
+import { list, verb } from '../faults/index.ts';
+import {
+  byName,
+  count,
+  epochNumber,
+  epochWord,
+  namedEpoch,
+  ranges,
+  some,
+  type DeferredText,
+} from './format.ts';
 
 /** What changed about leadership in one event. */
 export type Change =
   | { readonly type: 'elected'; readonly text: string; readonly details: readonly DeferredText[] }
   | { readonly type: 'deposed'; readonly text: string };
 
+export interface Leader {
+  readonly node: number;
+  readonly epoch: number;
+}
+
 export class Elections {
-  /** The epoch that each node leads, or null. */
-  private readonly leads: (number | null)[];
+  /** The nodes that lead, each with its epoch. */
+  private readonly leads = new Map<number, number>();
   /** The last epoch in which each node was a candidate. */
   private readonly lastCandidacy: number[];
   /** Candidacies since the last successful election. */
   private attempts: { readonly node: string; readonly epoch: number }[] = [];
   private readonly won = new Set<number>();
   private votes: readonly string[] = [];
-  private readonly word: string;
+  private voteCount = 0;
+  private readonly world: WorldView;
 
-  constructor(nodes: number, word: string) {
-    this.leads = Array.from({ length: nodes }, () => null);
-    this.lastCandidacy = Array.from({ length: nodes }, () => -1);
-    this.word = word;
+  constructor(world: WorldView) {
+    this.lastCandidacy = world.nodeIds.map(() => -1);
+    this.world = world;
+  }
+
+  /** Every node that considers itself leader, the highest epoch first. */
+  get leaders(): Leader[] {
+    return Array.from(this.leads, ([node, epoch]) => ({ node, epoch })).sort(
+      (a, b) => b.epoch - a.epoch || a.node - b.node,
+    );
   }
 
   /** Saves a candidate's votes before an event, because they are cleared when it becomes leader. */
-  before(world: WorldView, event: PendingEvent): void {
+  before(event: PendingEvent): void {
+    const { world } = this;
     const state: { votesGranted?: unknown } | null = world.nodes[event.actor]?.state ?? null;
     const votes = state?.votesGranted;
-    this.votes = Array.isArray(votes) ? (votes as string[]).slice() : [];
+    this.votes = Array.isArray(votes) ? (votes as string[]) : [];
+    // A copy for each vote would take quadratic time.
+    this.voteCount = this.votes.length;
   }
 
   /** Observes a node after an event. Returns null if its leadership did not change. */
-  see(world: WorldView, node: number, seen: Observation | null, from: number): Change | null {
-    const before = this.leads[node] ?? null;
+  see(node: number, seen: Observation | null, from: number): Change | null {
+    const { world } = this;
+    const before = this.leads.get(node) ?? null;
     const now = seen !== null && seen.leads ? seen.epoch : null;
-    this.leads[node] = now;
     const name = world.nodeIds[node] as string;
     if (seen !== null && now === null) this.recordCandidacy(node, name, seen);
     if (now === before) return null;
-    if (now !== null) return this.elected(world, node, now, from);
+    if (now === null) this.leads.delete(node);
+    else this.leads.set(node, now);
+    if (now !== null) return this.elected(node, now, from);
     // A crash does not count as stepping down.
     if (seen === null) return null;
     const sender = world.nodeIds[from];
     const why =
       sender !== undefined && seen.epoch > (before ?? 0)
-        ? `learns of ${this.word} ${seen.epoch} from ${sender} and `
+        ? `learns of ${namedEpoch(world, seen.epoch)} from ${sender} and `
         : '';
     return { type: 'deposed', text: `${name} ${why}steps down` };
   }
@@ -62,7 +88,7 @@ export class Elections {
   }
 
   private failedOf(all: Elections['attempts']): string | null {
-    const { word } = this;
+    const word = epochWord(this.world.protocol);
     // A node that does not know that a term was won may still campaign in it.
     const attempts = all.filter(({ epoch }) => !this.won.has(epoch));
     if (attempts.length === 0) return null;
@@ -77,7 +103,9 @@ export class Elections {
    * There may be thousands of ballots, with gaps, so a span without a winner is shown as a range.
    */
   private spans(epochs: readonly number[]): string {
-    if (epochs.length <= 3) return ranges(epochs);
+    const text = (epoch: number) => epochNumber(this.world, epoch);
+    if (epochs.length <= 3)
+      return epochs.every(Number.isInteger) ? ranges(epochs) : epochs.map(text).join(', ');
     const won = [...this.won];
     const spans: [number, number][] = [];
     for (const epoch of epochs) {
@@ -85,7 +113,9 @@ export class Elections {
       if (last !== undefined && !won.some((one) => one > last[1] && one < epoch)) last[1] = epoch;
       else spans.push([epoch, epoch]);
     }
-    return spans.map(([from, to]) => (from === to ? `${from}` : `${from}–${to}`)).join(', ');
+    return spans
+      .map(([from, to]) => (from === to ? text(from) : `${text(from)}–${text(to)}`))
+      .join(', ');
   }
 
   private recordCandidacy(node: number, name: string, { role, epoch }: Observation): void {
@@ -94,15 +124,17 @@ export class Elections {
     this.attempts.push({ node: name, epoch });
   }
 
-  private elected(world: WorldView, node: number, epoch: number, from: number): Change {
+  private elected(node: number, epoch: number, from: number): Change {
+    const { world } = this;
     const name = world.nodeIds[node] as string;
     const last = world.nodeIds[from] ?? name;
-    const counted = [...new Set([...this.votes, last])];
+    const earlier = this.votes.slice(0, this.voteCount);
+    const counted = [...new Set([...earlier, last])];
     const state = world.nodes[node]?.state ?? null;
     const seen = state === null ? null : world.protocol.observe(state);
     const nodes = new Set(seen?.electorates?.flat() ?? world.nodeIds).size;
     const votes =
-      this.votes.length === 0 && nodes > 1
+      earlier.length === 0 && nodes > 1
         ? ''
         : `, with ${counted.length} of ${nodes} votes (${counted.toSorted(byName).join(' ')})`;
     this.won.add(epoch);
@@ -112,24 +144,22 @@ export class Elections {
       return text === null ? null : `before that, ${text}`;
     };
     const details: DeferredText[] = [before];
-    const stale = this.leads.flatMap((other, i) =>
-      other !== null && other < epoch && i !== node
-        ? [`${world.nodeIds[i]} (${this.word} ${other})`]
-        : [],
-    );
+    const { leaders } = this;
+    const stale = leaders
+      .filter((other) => other.epoch < epoch)
+      .map((other) => `${world.nodeIds[other.node]} (${namedEpoch(world, other.epoch)})`);
     if (stale.length > 0) {
+      const areApart = new Set(this.leads.values()).size === leaders.length;
       details.push(
-        `${list(stale)} has not noticed yet: there are two leaders, in different ${this.word}s`,
+        `${some(stale)} ${verb(stale.length, 'has', 'have')} not noticed yet: ` +
+          `there are ${leaders.length === 2 ? 'two' : leaders.length} leaders` +
+          (areApart ? `, in different ${epochWord(world.protocol)}s` : ''),
       );
     }
     return {
       type: 'elected',
-      text: `${name} becomes leader of ${this.word} ${epoch}${votes}`,
+      text: `${name} becomes leader of ${namedEpoch(world, epoch)}${votes}`,
       details,
     };
   }
-}
-
-function byName(a: string, b: string): number {
-  return a.length - b.length || (a < b ? -1 : 1);
 }

@@ -1,12 +1,12 @@
 /** Tracks log entries: which were decided, and which a node has dropped. */
-import { describeCommand, type Command, type LogView, type Observation } from '../engine/index.ts';
+import type { Command, LogView, Observation } from '../engine/index.ts';
 
 /** An entry of some node's log. */
 export interface Entry {
   readonly index: number;
   readonly term: number;
   /** The client request in the entry, if the log exposes one. */
-  readonly request: { readonly id: string; readonly words: string } | null;
+  readonly request: Logged | null;
 }
 
 /** A contiguous range of positions that a node was the first to see decided. */
@@ -35,8 +35,8 @@ export class Entries {
   private readonly lasts: number[];
   /** Each node's decided index when it was last observed. */
   private readonly known: number[];
-  /** For each position, the terms of the entries decided there. More than one term means a bug. */
-  private readonly decidedTerms = new Map<number, readonly number[]>();
+  /** For each position, the entries decided there. More than one means a bug. */
+  private readonly decidedAt = new Map<number, readonly Entry[]>();
   /** For each request in a dropped entry, the position where a retry was decided, or null. */
   readonly dropped = new Map<string, number | null>();
   /** Dropped entries by position and term. True if the entry was decided anyway. */
@@ -85,19 +85,19 @@ export class Entries {
   }
 
   wasDecided({ index, term }: Entry): boolean {
-    return this.decidedTerms.get(index)?.includes(term) === true;
+    return this.decidedAt.get(index)?.some((one) => one.term === term) === true;
   }
 
   /**
    * Records that a node dropped undecided entries, and checks whether their requests were decided
    * elsewhere.
    */
-  drop(entries: readonly Entry[], logs: readonly (LogView | null)[]): void {
+  drop(entries: readonly Entry[]): void {
     for (const entry of entries)
       if (!this.left.has(keyOf(entry))) this.left.set(keyOf(entry), false);
     for (const { request } of entries) {
-      if (request === null || this.dropped.has(request.id)) continue;
-      this.dropped.set(request.id, this.find(request.id, logs));
+      if (request === null || this.dropped.has(idOf(request))) continue;
+      this.dropped.set(idOf(request), this.find(idOf(request)));
     }
   }
 
@@ -137,7 +137,7 @@ export class Entries {
       const entry = entryAt(log, i);
       if (this.wasDecided(entry)) continue;
       this.decide(entry);
-      const requests = !('at' in log) ? null : entry.request === null ? [] : [entry.request.id];
+      const requests = !('at' in log) ? null : entry.request === null ? [] : [idOf(entry.request)];
       const last = runs.at(-1);
       if (last === undefined || last.to !== i - 1) runs.push({ from: i, to: i, requests });
       else runs[runs.length - 1] = { ...last, to: i, requests: both(last.requests, requests) };
@@ -146,31 +146,29 @@ export class Entries {
   }
 
   private decide(entry: Entry): void {
-    const { index, term, request } = entry;
+    const { index, request } = entry;
     if (this.left.has(keyOf(entry))) this.left.set(keyOf(entry), true);
-    this.decidedTerms.set(index, [...(this.decidedTerms.get(index) ?? []), term]);
-    this.decidedTerms.delete(index - 2 * MAX_REMEMBERED);
-    if (request !== null && this.dropped.get(request.id) === null) {
-      this.dropped.set(request.id, index);
+    this.decidedAt.set(index, [...(this.decidedAt.get(index) ?? []), entry]);
+    this.decidedAt.delete(index - 2 * MAX_REMEMBERED);
+    if (request !== null && this.dropped.get(idOf(request)) === null) {
+      this.dropped.set(idOf(request), index);
     }
   }
 
-  private find(id: string, logs: readonly (LogView | null)[]): number | null {
-    for (const log of logs) {
-      if (log === null) continue;
-      const first = Math.max(log.firstIndex, this.decided - MAX_REMEMBERED);
-      for (let i = Math.min(this.decided, log.lastIndex); i >= first; i--) {
-        const entry = entryAt(log, i);
-        if (entry.request?.id === id && this.wasDecided(entry)) return i;
-      }
-    }
-    return null;
+  private find(id: string): number | null {
+    const entries = [...this.decidedAt.values()].flat();
+    return (
+      entries.findLast(({ request }) => request !== null && idOf(request) === id)?.index ?? null
+    );
   }
 }
 
+const idOf = ({ client, sequence }: Logged): string => `${client}/${sequence}`;
+
 function entriesOf(log: LogView, from: number): Entry[] {
-  const length = Math.max(0, log.lastIndex - from + 1);
-  return Array.from({ length }, (_, i) => entryAt(log, from + i));
+  const entries: Entry[] = [];
+  for (let i = from; i <= log.lastIndex; i++) entries.push(entryAt(log, i));
+  return entries;
 }
 
 function keyOf({ index, term }: Entry): string {
@@ -191,10 +189,7 @@ function entryAt(log: LogView, index: number): Entry {
   const { at } = log as { at?: (index: number) => unknown };
   const entry = typeof at === 'function' ? at.call(log, index) : undefined;
   const { request } = (entry ?? {}) as { request?: Partial<Logged> | null };
-  if (request?.command === undefined) return { index, term, request: null };
-  const { client, sequence, command } = request;
-  const words = `${describeCommand(command)} (${client})`;
-  return { index, term, request: { id: `${client}/${sequence}`, words } };
+  return { index, term, request: request?.command === undefined ? null : (request as Logged) };
 }
 
 interface Logged {

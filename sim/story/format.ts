@@ -1,4 +1,6 @@
 /** Formatting helpers for stories: counts, ranges and names. */
+import type { WorldView } from '../engine/index.ts';
+import { epochText } from '../values/index.ts';
 import { list } from '../faults/index.ts';
 
 /** Text that may be known only when the run ends. Null means that there is nothing to say. */
@@ -42,4 +44,19 @@ export function epochWord({ name, epochName }: { name: string; epochName?: strin
     pbft: 'view',
   };
   return epochName ?? words[name] ?? 'epoch';
+}
+
+/** `3`, or `3.n2` for a ballot. */
+export const epochNumber = ({ protocol, nodeIds }: WorldView, epoch: number): string =>
+  epochText(protocol.name, nodeIds.length, epoch);
+
+/** `term 3`, `ballot 3.n2` */
+export const namedEpoch = (world: WorldView, epoch: number): string =>
+  `${epochWord(world.protocol)} ${epochNumber(world, epoch)}`;
+
+/** From this many nodes on, a story does not mention each of them. */
+export const LARGE = 10;
+
+export function byName(a: string, b: string): number {
+  return a.length - b.length || (a < b ? -1 : 1);
 }

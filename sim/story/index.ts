@@ -3,3 +3,4 @@ export { ProgramStory } from './program-story.ts';
 export { Story } from './story.ts';
 export type { StoryLine, StoryData } from './story-data.ts';
 export { capital, count, some } from './format.ts';
+export { foldNames } from '../values/index.ts';

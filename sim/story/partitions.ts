@@ -1,8 +1,10 @@
 /** Tracks network partitions: which nodes can reach each other, and what each side committed. */
+import { foldNames } from '../values/index.ts';
 import type { FaultAction, Observation, World } from '../engine/index.ts';
 import { activePartitions, decidersOf, list, type Fault } from '../faults/index.ts';
 import type { Decided, Entries } from './entries.ts';
-import { count, ranges } from './format.ts';
+import type { Leader } from './elections.ts';
+import { count, LARGE, namedEpoch, ranges } from './format.ts';
 import { apartText, namesOf, networkAfter, overlapText } from './sides.ts';
 
 /** A node as the story sees it; null while it is down. */
@@ -47,7 +49,12 @@ export class Partitions {
   /**
    * Describes the network after a partition started or ended. `text` describes that fault alone.
    */
-  changed(fault: FaultAction, text: string, seen: readonly Seen[]): Description {
+  changed(
+    fault: FaultAction,
+    text: string,
+    seen: readonly Seen[],
+    leaders: readonly Leader[],
+  ): Description {
     const { sides: before } = this;
     const { isEnd, others, sides } = networkAfter(this.world, fault);
     const former = before.map(({ nodes }) => nodes);
@@ -60,7 +67,8 @@ export class Partitions {
       this.since = this.world.now;
     }
     this.isPart = others > 0;
-    const details = isEnd ? commitsBySide : [...this.leader(seen), ...commitsBySide];
+    const places = leaders.slice(0, LARGE).flatMap((one) => this.leader(one, leaders.length === 1));
+    const details = isEnd ? commitsBySide : [...places, ...commitsBySide];
     if (isSame && !isEnd && sides.length > 0) {
       return {
         text: `another partition leaves the sides unchanged: ${namesOf(this.world, sides)}`,
@@ -81,10 +89,9 @@ export class Partitions {
     return `${apartText(fault.sides)} can reach each other only through ${list(between)}`;
   }
 
-  /** Says which side the leader is on. */
-  private leader(seen: readonly Seen[]): string[] {
+  /** Says which side a leader is on. */
+  private leader({ node: leader, epoch }: Leader, isOnly: boolean): string[] {
     const { sides, world } = this;
-    const leader = leaderOf(seen);
     const own = sides.find(({ nodes }) => nodes.includes(leader))?.nodes;
     if (own === undefined) return [];
     const total = world.nodeIds.length;
@@ -92,7 +99,7 @@ export class Partitions {
     const word = part > 0 ? 'the majority' : part === 0 ? 'one half' : 'a minority';
     const name = world.nodeIds[leader] as string;
     const alone = own.length === 1 ? 'is alone' : `is with ${word} (${own.length} of ${total})`;
-    return [`the leader, ${name}, ${alone}`];
+    return [`the leader${isOnly ? '' : ` of ${namedEpoch(world, epoch)}`}, ${name}, ${alone}`];
   }
 
   /** What each side committed since the sides last changed. */
@@ -101,7 +108,7 @@ export class Partitions {
     if (sides.length < 2 || isLeaderless(seen)) return [];
     const decides = decidersOf(world);
     const rows = sides.map(({ nodes, decided }) => {
-      const names = nodes.map((node) => world.nodeIds[node]).join(' ');
+      const names = foldNames(namesOf(world, [nodes]));
       const pending = decides(nodes) ? '' : this.pendingText(nodes, seen);
       return [names, `${doneText(decided)}${pending}`] as const;
     });
@@ -143,16 +150,4 @@ function doneText(decided: readonly Decided[]): string {
 export function isLeaderless(seen: readonly Seen[]): boolean {
   const up = seen.filter((one) => one !== null);
   return up.length > 0 && up.every(({ epoch, log }) => epoch === 0 && log === null);
-}
-
-/** The node that considers itself leader of the highest epoch, or -1. */
-export function leaderOf(seen: readonly Seen[]): number {
-  let leader = -1;
-  let epoch = -Infinity;
-  seen.forEach((one, node) => {
-    if (one === null || !one.leads || one.epoch <= epoch) return;
-    leader = node;
-    epoch = one.epoch;
-  });
-  return leader;
 }

@@ -2,20 +2,30 @@
  * The story of a protocol run: leaders, partitions, lost entries and recovery. It reads only
  * observations, faults and outcomes, so it works for any protocol.
  */
+import { foldNames } from '../values/index.ts';
 import { EventKind, payloadType, type Completion, type EventRecord } from '../engine/index.ts';
 import type { FaultAction, PendingEvent, Violation, World, WorldView } from '../engine/index.ts';
-import type { LogEvent } from '../engine/index.ts';
+import { describeCommand, type LogEvent } from '../engine/index.ts';
 import type { RunObserver } from '../trace/index.ts';
 import { kindsWith, list } from '../faults/index.ts';
 import { conflictOf } from './conflict.ts';
-import { Partitions, leaderOf, type Seen } from './partitions.ts';
+import { Partitions, type Seen } from './partitions.ts';
 import { isPartitionChange } from './sides.ts';
 import { Elections } from './elections.ts';
 import { Entries, type Entry } from './entries.ts';
 import { ByzantineLines } from './byzantine.ts';
+import { Repeats } from './repeats.ts';
 import { Summaries } from './summaries.ts';
 import { agreement, isPrefixOf, opening } from './agreement.ts';
-import { count, epochWord, ranges, some, type DeferredText } from './format.ts';
+import {
+  count,
+  epochNumber,
+  epochWord,
+  namedEpoch,
+  ranges,
+  some,
+  type DeferredText,
+} from './format.ts';
 import type { StoryLine, StoryData } from './story-data.ts';
 
 export class Story implements RunObserver {
@@ -23,29 +33,32 @@ export class Story implements RunObserver {
   private world!: World; // `begin` sets it before the first event.
   private seen: Seen[] = [];
   private entries = new Entries(0);
-  private elections = new Elections(0, '');
+  private elections!: Elections;
   private partitions!: Partitions;
   private readonly byzantine = new ByzantineLines();
   private readonly summaries = new Summaries();
+  private readonly repeats = new Repeats((text) => this.addLine(this.world.now, text));
   private fault: FaultAction | null = null;
   private readonly outcomes = { ok: 0, fail: 0, info: 0 };
   private lastDropped = '';
   /** Set from the end of a fault until all logs agree: the decided index when the fault ended. */
   private awaited: number | null = null;
+  /** The node that `agree` last found behind. It is asked first, and usually still is. */
+  private lagging = 0;
 
   begin(world: World): void {
     this.world = world;
     const { nodeIds } = world;
     this.seen = nodeIds.map(() => null);
     this.entries = new Entries(nodeIds.length);
-    this.elections = new Elections(nodeIds.length, epochWord(world.protocol));
+    this.elections = new Elections(world);
     this.partitions = new Partitions(world, this.entries);
     this.addLine(0, opening(world));
     nodeIds.forEach((_, node) => this.observeNode(node, -1));
   }
 
   beforeEvent(event: PendingEvent): void {
-    this.elections.before(this.world, event);
+    this.elections.before(event);
     this.byzantine.before(this.world);
   }
 
@@ -77,12 +90,17 @@ export class Story implements RunObserver {
     if (violation !== null) this.addViolation(violation);
     const counts = [this.byzantine.summary(), this.retriesText(), this.operations()];
     const details = [...this.summaries.ending(world), ...counts].filter((line) => line !== null);
-    const ending = { at: world.now, text: agreement(world, this.seen), details };
+    const ending = {
+      at: world.now,
+      text: agreement(world, this.seen, this.elections.leaders),
+      details,
+    };
     const moments = this.moments.flatMap(completed);
     // Several link faults may end at once.
     const isNew = ({ at, text, details }: StoryLine, i: number) =>
       moments[i - 1]?.at !== at || moments[i - 1]?.text !== text || details.length > 0;
-    return { moments: this.summaries.onePage(moments.filter(isNew)), ending, nodeIds };
+    const page = this.summaries.onePage(moments.filter(isNew));
+    return { moments: page.map(folded), ending: folded(ending), nodeIds };
   }
 
   /** Adds the violation and, each at its own time, the conflicting operations. */
@@ -101,31 +119,32 @@ export class Story implements RunObserver {
     this.fault = null;
     if (fault === null || this.byzantine.isKnown(fault)) return;
     const about = this.byzantine.describe(this.world, fault);
-    const before = seen.slice();
     if (about === null) return;
     this.addLine(this.world.now, this.elections.failed());
     const isPartition = isPartitionChange(fault);
     const { text, details } = isPartition
-      ? this.partitions.changed(fault, about, before)
+      ? this.partitions.changed(fault, about, seen, this.elections.leaders)
       : { text: about, details: [] };
-    this.addLine(this.world.now, `${text}${this.leaderSuffix(fault, before)}`, details);
+    this.addLine(this.world.now, `${text}${this.leaderSuffix(fault)}`, details);
+    if (messageKinds.includes(fault.kind)) return;
+    this.repeats.restart();
     if (fault.kind === 'wipe') {
       for (const name of fault['nodes'] as string[]) this.entries.forget(this.nodeOf(name));
     }
     seen.forEach((_, node) => this.observeNode(node, -1));
-    // If the logs already agree, there is no recovery to report.
-    if (isEnd(fault)) this.awaited = this.agree(this.entries.decided) ? null : this.entries.decided;
+    // If nothing is committed or the logs already agree, there is no recovery to report.
+    const { decided } = this.entries;
+    if (isEnd(fault)) this.awaited = decided === 0 || this.agree(decided) ? null : decided;
   }
 
   /** A suffix that says that a fault has stopped the leader, or ''. */
-  private leaderSuffix({ kind, nodes }: FaultAction, before: readonly Seen[]): string {
+  private leaderSuffix({ kind, nodes }: FaultAction): string {
     if (!stopKinds.includes(kind)) return '';
-    const leader = leaderOf(before);
-    const name = this.world.nodeIds[leader];
+    const { node = -1, epoch = 0 } = this.elections.leaders[0] ?? {};
+    const name = this.world.nodeIds[node];
     if (name === undefined || !(nodes as string[]).includes(name)) return '';
-    const word = epochWord(this.world.protocol);
     const who = (nodes as string[]).length === 1 ? 'it' : name;
-    return ` (${who} led ${word} ${before[leader]?.epoch})`;
+    return ` (${who} led ${namedEpoch(this.world, epoch)})`;
   }
 
   /** Observes one node, and adds lines for what has changed. */
@@ -134,7 +153,7 @@ export class Story implements RunObserver {
     const { state, status } = world.nodes[node] as World['nodes'][number];
     const seen = state === null || status === 'down' ? null : world.protocol.observe(state);
     this.seen[node] = seen;
-    const change = this.elections.see(world, node, seen, from);
+    const change = this.elections.see(node, seen, from);
     if (change !== null) {
       this.addLine(world.now, change.text, change.type === 'elected' ? change.details : []);
     }
@@ -145,22 +164,25 @@ export class Story implements RunObserver {
     this.partitions.decided(node, decided);
     if (lost.length > 0) this.lost(node, lost);
     // A node that catches up and compacts its own log in one event did not receive a snapshot.
-    if (snapshot > 0 && /Snapshot|^State$/.test(message)) {
+    if (
+      snapshot > 0 &&
+      /Snapshot|^State$/.test(message) &&
+      !this.repeats.folds(world, node, 'install')
+    ) {
       this.addLine(world.now, `${world.nodeIds[node]} installs a snapshot up to entry ${snapshot}`);
     }
   }
 
   private lost(node: number, lost: readonly Entry[]): void {
     const { world, entries } = this;
-    const logs = this.seen.map((one) => one?.log ?? null);
     const committed = lost.filter((entry) => entries.wasDecided(entry));
     const others = lost.filter((entry) => !entries.wasDecided(entry));
     const name = world.nodeIds[node] as string;
-    if (committed.length > 0) {
+    if (committed.length > 0 && !this.repeats.folds(world, node, 'lose')) {
       const electorates = this.seen[node]?.electorates;
       const hasVote = electorates?.some((group) => group.includes(name)) ?? true;
       const isHeld = committed.every(({ index, term }) =>
-        logs.some((log, other) => other !== node && log?.termAt(index) === term),
+        this.seen.some((one, other) => other !== node && one?.log?.termAt(index) === term),
       );
       const why =
         hasVote || !isHeld
@@ -169,12 +191,15 @@ export class Story implements RunObserver {
       this.addLine(world.now, `${name} loses ${which(committed)}, ${why}`);
     }
     if (others.length === 0) return;
-    entries.drop(others, logs);
-    const terms = [...new Set(others.map(({ term }) => term))];
+    entries.drop(others);
+    if (this.repeats.folds(world, node, 'drop')) return;
+    const terms = [...new Set(others.map(({ term }) => epochNumber(world, term)))];
     const word = epochWord(world.protocol);
-    const of = `${word}${terms.length === 1 ? '' : 's'} ${list(terms.map(String))}`;
+    const of = `${word}${terms.length === 1 ? '' : 's'} ${list(terms)}`;
     const what = `${which(others)} of ${of}`;
-    const words = others.flatMap(({ request }) => (request === null ? [] : [request.words]));
+    const words = others.flatMap(({ request }) =>
+      request === null ? [] : [`${describeCommand(request.command)} (${request.client})`],
+    );
     const asked = words.length === 0 ? '' : some(words);
     if (asked !== '' && `${what} ${asked}` === this.lastDropped) {
       this.addLine(world.now, `${name} drops the same entries`);
@@ -193,22 +218,20 @@ export class Story implements RunObserver {
     if (awaited === null || this.partitions.any || !this.agree(awaited)) return;
     this.awaited = null;
     const all = seen.length === 1 ? 'its log has' : `all ${seen.length} logs agree again and have`;
-    const what =
-      awaited === 0
-        ? 'nothing committed yet'
-        : `everything that was committed, up to entry ${awaited}`;
-    this.addLine(world.now, `${all} ${what}`);
+    this.addLine(world.now, `${all} everything that was committed, up to entry ${awaited}`);
   }
 
   /** Whether every log is a prefix of the leader's, and every node has decided up to `decided`. */
   private agree(decided: number): boolean {
     const { seen } = this;
-    const log = seen[leaderOf(seen)]?.log ?? null;
+    const log = seen[this.elections.leaders[0]?.node ?? -1]?.log ?? null;
     if (log === null) return false;
-    return seen.every((one) => {
-      if (one === null || one.log === null || one.decided < decided) return false;
-      return isPrefixOf(one.log, log);
-    });
+    for (let left = seen.length; left > 0; left--) {
+      const one = seen[this.lagging];
+      if (!one?.log || one.decided < decided || !isPrefixOf(one.log, log)) return false;
+      this.lagging = (this.lagging + 1) % seen.length;
+    }
+    return true;
   }
 
   /** Says whether the operations in dropped entries succeeded on a retry. */
@@ -262,6 +285,12 @@ function completed(draft: Draft): StoryLine[] {
     : [{ ...draft, text, details }];
 }
 
+function folded(line: StoryLine): StoryLine {
+  return { ...line, text: foldNames(line.text), details: line.details.map(foldNames) };
+}
+
+/** These can be as frequent as messages, and change no node. */
+const messageKinds: readonly string[] = ['request', 'lose', 'repeat', 'lie'];
 const stopKinds: readonly string[] = kindsWith(({ endedBy }) => typeof endedBy === 'string');
 
 /** Whether this event ends a fault. */

@@ -18,3 +18,5 @@ export {
 } from './schemas.ts';
 export { loneKey, printable, show } from './show.ts';
 export { parseJson } from './json.ts';
+export { epochText, withBallots } from './ballots.ts';
+export { foldNames } from './names.ts';

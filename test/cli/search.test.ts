@@ -227,7 +227,7 @@ test('the progress line shows the speed and the remaining time', () => {
   totals.runs = 5000;
   totals.events = 500_000;
   expect(progressText({ runs: 20_000, timeMs: Infinity }, totals, 1000)).toBe(
-    '5,000 of 20,000 runs  5,000 runs/s  0.50 M events/s  0 states  no violation  3 s left',
+    '5,000 of 20,000 runs  5,000 runs/s  500,000 events/s  0 states  no violation  3 s left',
   );
   expect(progressText({ runs: Infinity, timeMs: 60_000 }, totals, 1000)).toContain('59 s left');
 });

@@ -1,6 +1,6 @@
 /** Live output of a running campaign: new findings, the progress line and metrics. */
 import { lostText, type Review, type Entry, type Coordinator } from '../../campaign/index.ts';
-import { number, type LiveLine, type Session } from '../terminal/index.ts';
+import { perSecond, type LiveLine, type Session } from '../terminal/index.ts';
 import { findingJson, printLine } from './formats.ts';
 import { metricsText, type MetricsOutlet } from './metrics.ts';
 import { labelOf, many, runsText, timeText } from './text.ts';
@@ -66,7 +66,7 @@ export class Watch {
   publish(): void {
     const { coordinator, review, metrics, isJson } = this.watched;
     const { summary, atMs, load } = coordinator;
-    const { rate } = this;
+    const rate = Math.round(this.rate);
     this.publishAtMs = atMs + PUBLISH_MS;
     metrics?.publish(metricsText(coordinator, rate, review.newCount));
     if (!isJson) return;
@@ -79,7 +79,7 @@ export class Watch {
     const { atMs, summary } = this.watched.coordinator;
     const [first] = this.marks;
     if (first === undefined || first.atMs === atMs) return 0;
-    return Math.round((1000 * (summary.total.runs - first.runs)) / (atMs - first.atMs));
+    return (1000 * (summary.total.runs - first.runs)) / (atMs - first.atMs);
   }
 
   private progressText(): string {
@@ -89,7 +89,7 @@ export class Watch {
     const newest = this.newest === undefined ? '' : `, last ${this.newest}`;
     return [
       runsText(summary.total.runs, summary.manifest),
-      load.workers === 0 ? 'no workers' : `${number(this.rate)}/s`,
+      load.workers === 0 ? 'no workers' : `${perSecond(this.rate, 1000)}/s`,
       states > 0 ? many(states, 'state') : many(summary.total.events, 'event'),
       `${many(summary.findings.all.length, 'finding')}${newest}`,
     ].join('  ');

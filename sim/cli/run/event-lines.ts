@@ -1,4 +1,5 @@
 /** The event list of -v: one line per event. With -vv, each is followed by its state changes. */
+import { foldNames, withBallots } from '../../values/index.ts';
 import {
   eventLine,
   nameOf,
@@ -25,14 +26,15 @@ function sendsText(header: TraceHeader, { sends = [] }: TraceEvent): string {
     names.push(nameOf(header, to));
     byType.set(type, names);
   }
-  return [...byType].map(([type, names]) => `  → ${type} ${names.join(' ')}`).join('');
+  return [...byType].map(([type, names]) => `  → ${type} ${foldNames(names.join(' '))}`).join('');
 }
 
 function* patchLines(header: TraceHeader, { changes = [] }: TraceEvent): Generator<string> {
   for (const { node, patches } of changes) {
     for (const { op, path, value } of patches) {
       const place = path.filter((step, i) => i > 0 || step !== 'state').join('.');
-      const text = op === 'remove' ? '' : ` ${JSON.stringify(value)}`;
+      const json = JSON.stringify(value) ?? 'undefined';
+      const text = op === 'remove' ? '' : ` ${withBallots(header.protocol, path, json)}`;
       yield `${' '.repeat(20)}${nameOf(header, node)} ${op} ${place}${text}\n`;
     }
   }

@@ -255,7 +255,8 @@ function textOf(counted: Counted, flags: RunFlags, session: Session): string {
   const nothing = `  ${paint.good(paint.yes)} no invariant is violated${warningsText(verdict)}\n`;
   const inconclusive = outcomeText('inconclusive', session);
   lines.push(...verdict.reasons.map(({ message }) => `  ${inconclusive}: ${message}\n`));
-  if (lines.length === 0 && done > 0) lines.push(nothing, table(coveredRows(counted.covered)));
+  const covered = flags.quiet === true ? '' : table(coveredRows(counted.covered));
+  if (lines.length === 0 && done > 0) lines.push(nothing, covered);
   if (unfinished.length > 0) {
     const seeds = some(unfinished.map((seed) => `seed ${seed}`));
     lines.push(`  ${paint.warn(paint.open)} interrupted and not counted: ${seeds}\n`);

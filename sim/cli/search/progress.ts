@@ -1,8 +1,9 @@
 /** The progress line of a search. */
+import { perSecond } from '../terminal/index.ts';
 import type { SearchTotals } from '../../pipeline/index.ts';
 import type { SearchPlan } from './plan.ts';
 
-/** `12,288 of 20,000 runs  9,012 runs/s  0.88 M events/s  40,211 states  no violation  1 s left` */
+/** `12,288 of 20,000 runs  9,012 runs/s  880,310 events/s  40,211 states  …` */
 export function progressText(
   { runs, timeMs }: Pick<SearchPlan, 'runs' | 'timeMs'>,
   totals: SearchTotals,
@@ -15,8 +16,8 @@ export function progressText(
     Number.isFinite(runs)
       ? `${number(totals.runs)} of ${number(runs)} runs`
       : `${number(totals.runs)} runs`,
-    `${number(rate * 1000)} runs/s`,
-    `${(totals.events / passedMs / 1000).toFixed(2)} M events/s`,
+    `${perSecond(totals.runs, passedMs)} runs/s`,
+    `${perSecond(totals.events, passedMs)} events/s`,
     `${number(totals.states.size)} states`,
     totals.found === null ? 'no violation' : '1 violation',
     ...(Number.isFinite(leftMs) ? [`${number(Math.max(0, leftMs) / 1000)} s left`] : []),

@@ -47,6 +47,8 @@ export class ProgressDisplay {
   private readonly bytes = new Uint8Array(new SharedArrayBuffer(MOST_BYTES));
   private readonly columns: number;
   private worker: Worker | null = null;
+  /** When the command began. The process is older if `npm run sim` had to bundle the sources. */
+  private since = 0;
   private isOver = false;
   private timer: NodeJS.Timeout | undefined;
 
@@ -57,19 +59,17 @@ export class ProgressDisplay {
 
   /** `fallback` is shown while no activity is. */
   begin(fallback: string, isBlocking: boolean): void {
+    this.since = Date.now();
     const show = (text: string, blocks: boolean) => {
       const line = maskSecrets(text || fallback).replaceAll(/\p{Cc}/gu, ' ');
       this.locked(() => {
         this.cells[LENGTH] = new TextEncoder().encodeInto(line, this.bytes).written;
       });
-      if (blocks || 1000 * process.uptime() >= START_MS) this.start();
+      if (blocks || Date.now() - this.since >= START_MS) this.start();
     };
     onActivity(show);
     show('', isBlocking || this.columns > 0);
-    this.timer = setTimeout(
-      () => this.start(),
-      START_MS - 1000 * Math.min(1, process.uptime()),
-    ).unref();
+    this.timer = setTimeout(() => this.start(), START_MS).unref();
   }
 
   end(): void {
@@ -103,8 +103,8 @@ export class ProgressDisplay {
 
   private start(): void {
     if (this.worker !== null) return;
-    const { cells, bytes, columns } = this;
-    const workerData = { cells, bytes, columns, since: performance.timeOrigin };
+    const { cells, bytes, columns, since } = this;
+    const workerData = { cells, bytes, columns, since };
     const threads = process.getBuiltinModule('node:worker_threads');
     // Without NODE_OPTIONS and the flags of this process, it loads none of the user's hooks.
     this.worker = new threads.Worker(DRAWING, { eval: true, execArgv: [], env: {}, workerData });

@@ -1,4 +1,5 @@
 /** Formats times, sends, values and paths for the texts about traces. */
+import { withBallots } from '../../values/index.ts';
 import { exactText, hex32 } from '../../engine/index.ts';
 import { nameOf, type TracedSend, type TraceHeader } from '../format.ts';
 
@@ -23,7 +24,20 @@ export function sendText(header: TraceHeader, send: TracedSend): string {
 /** A value on one line, at most `limit` characters; `absent` when there is none. */
 export function valueText(value: unknown, limit = 60): string {
   if (value === undefined) return 'absent';
-  const text = exactText(value);
+  return cut(exactText(value), limit);
+}
+
+/** Like `valueText`, for the value at `path` in the state of a node. */
+export function fieldText(
+  protocol: string,
+  path: readonly (string | number)[],
+  value: unknown,
+  limit = 60,
+): string {
+  return cut(withBallots(protocol, path, valueText(value, Infinity)), limit);
+}
+
+function cut(text: string, limit: number): string {
   return text.length <= limit ? text : `${text.slice(0, limit - 1)}…`;
 }
 

@@ -1,5 +1,6 @@
-/** Events that deliver JSON, by the type and fields of the message. Their stored names stay. */
-import { jsonFrames, jsonMessageText } from '../../values/index.ts';
+/** Labels for scripted requests and for events that deliver JSON. Their stored names stay. */
+import { describeCommand, type Command, type FaultAction } from '../../engine/index.ts';
+import { foldNames, jsonFrames, jsonMessageText } from '../../values/index.ts';
 import { labelOf, type TraceEvent } from '../format.ts';
 
 interface Carrier {
@@ -12,8 +13,14 @@ const LONGEST = 300;
 
 /** The label for readers: `raft-2<-raft-1 AppendEntries term=3`. */
 export function shownLabel(event: TraceEvent): string {
+  // The engine schedules a scripted request like a fault, but it is none.
+  if (event.fault?.kind === 'request') {
+    const { node, command, skipped } = event.fault as FaultAction;
+    const verb = skipped === undefined ? 'sends' : 'cannot send';
+    return `client ${verb} ${describeCommand(command as Command)} to ${node as string}`;
+  }
   const messages = messagesIn(event);
-  if (messages.length === 0) return labelOf(event);
+  if (messages.length === 0) return foldNames(labelOf(event));
   const [link] = event.stem.split(' ', 1);
   const text = messages.map(jsonMessageText).join(' | ');
   const shown = text.length > LONGEST ? `${text.slice(0, LONGEST).trimEnd()}…` : text;

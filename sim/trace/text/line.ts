@@ -1,9 +1,13 @@
 /** Formats an event and its state changes as one line. */
+import { foldNames } from '../../values/index.ts';
 import { describeCommand, type Command, type FaultAction } from '../../engine/index.ts';
 import { nameOf, type Change, type TraceEvent, type TraceHeader } from '../format.ts';
 import { shownLabel } from './json-label.ts';
 import { programWords } from './program-line.ts';
-import { milliseconds, pathText, dropReasonText, valueText } from './format.ts';
+import { milliseconds, pathText, dropReasonText, fieldText, valueText } from './format.ts';
+
+/** The most lost messages, and the most changed nodes, that one line names. */
+const MOST = 9;
 
 /** `61  118.000ms  n1<-n3 Vote term=2`, followed by the event's consequences. */
 export function eventLine(header: TraceHeader, event: TraceEvent): string {
@@ -18,8 +22,8 @@ export function eventLine(header: TraceHeader, event: TraceEvent): string {
  */
 export function resolvedLabel(event: TraceEvent): string {
   const { fault } = event;
-  if (fault === undefined) return shownLabel(event);
-  return `fault ${describeCommand({ ...(fault as FaultAction), type: fault.kind })}`;
+  if (fault === undefined || fault.kind === 'request') return shownLabel(event);
+  return foldNames(`fault ${describeCommand({ ...(fault as FaultAction), type: fault.kind })}`);
 }
 
 /** Describes an event's consequences: lost messages, changed fields, outcomes and a violation. */
@@ -30,19 +34,22 @@ export function consequences(header: TraceHeader, event: TraceEvent): string[] {
     const { sequence, command } = event.invoked;
     words.push(`#${sequence} ${describeCommand(command as Command)}`);
   }
-  for (const { to, type, dropped } of event.sends ?? []) {
-    if (dropped === undefined) continue;
-    words.push(`(${type} to ${nameOf(header, to)} lost: ${dropReasonText(dropped)})`);
+  const lost = (event.sends ?? []).filter(({ dropped }) => dropped !== undefined);
+  for (const { to, type, dropped = '' } of lost.slice(0, MOST)) {
+    words.push(`(${type} to ${nameOf(header, to)} lost: ${foldNames(dropReasonText(dropped))})`);
   }
+  if (lost.length > MOST) words.push(`(${lost.length - MOST} more lost)`);
   const isProgram = header.protocol === 'programs';
   if (isProgram) words.push(...programWords(event));
-  for (const change of isProgram ? [] : (event.changes ?? [])) {
+  const changes = isProgram ? [] : (event.changes ?? []);
+  for (const change of changes.slice(0, MOST)) {
     const node = change.node === event.actor ? '' : `${nameOf(header, change.node)} `;
-    const list = changedFields(change);
+    const list = fieldsOf(header.protocol, change);
     const shown = list.slice(0, 3).join(', ');
     const more = list.length > 3 ? `, and ${list.length - 3} more` : '';
     words.push(`[${node}${shown}${more}]`);
   }
+  if (changes.length > MOST) words.push(`[and ${changes.length - MOST} more]`);
   for (const { client, sequence, completion } of event.outcomes ?? []) {
     const end = completion.type === 'ok' ? valueText(completion.value) : completion.error;
     const name = header.clients[client] ?? `client ${client}`;
@@ -53,15 +60,19 @@ export function consequences(header: TraceHeader, event: TraceEvent): string[] {
 }
 
 /** `role: "follower" → "leader"`, one text for each patch. */
-export function changedFields({ patches }: Change): string[] {
+export function changedFields(change: Change): string[] {
+  return fieldsOf('', change);
+}
+
+function fieldsOf(protocol: string, { patches }: Change): string[] {
   // A line has room for a few fields, and a role or a term says more than an entry of a table.
   const outerFirst = patches.toSorted((a, b) => a.path.length - b.path.length);
   return outerFirst.map(({ op, path, value, before }) => {
     const place = pathText(path[0] === 'state' ? path.slice(1) : path) || 'state';
     if (op === 'remove') return `${place} removed`;
-    const now = valueText(value, 40);
+    const now = fieldText(protocol, path, value, 40);
     return before === undefined
       ? `${place} = ${now}`
-      : `${place}: ${valueText(before, 40)} → ${now}`;
+      : `${place}: ${fieldText(protocol, path, before, 40)} → ${now}`;
   });
 }
