@@ -1,4 +1,5 @@
 /** Rules about what one node believes. They report a wrong belief before a fault exploits it. */
+import { FEW_NODES, placeIn } from '../protocols/common/index.ts';
 import type { Finding, Invariant, Monitor, NodeId } from '../sim/engine/index.ts';
 import type { World, WorldView } from '../sim/engine/index.ts';
 import { nodeIdOf } from './nodes.ts';
@@ -32,7 +33,18 @@ export function warning(world: WorldView, node: number, problem: string | null):
  * its disk may then have removed what it wrote.
  */
 export function syncedBy<State>(world: WorldView, name: NodeId): Partial<State> | null {
-  const node = (world as World).nodes[world.nodeIds.indexOf(name)];
+  const node = (world as World).nodes[placeIn(world.nodeIds, name)];
   if (node === undefined || node.incarnation > 0 || node.state === null) return null;
   return node.disk.content ?? {};
+}
+
+/**
+ * The peers about which a node's belief is checked after this event. A message is news about its
+ * sender, so among many peers the others wait for the node's next event of another kind.
+ */
+export function peersToCheck(world: WorldView, peers: readonly NodeId[]): readonly NodeId[] {
+  if (peers.length <= FEW_NODES) return peers;
+  const sender = world.nodeIds[(world as World).sender];
+  if (sender === undefined) return peers;
+  return peers.at(-1) === sender || placeIn(peers, sender) >= 0 ? [sender] : [];
 }

@@ -73,7 +73,10 @@ interface Cluster {
 const implementation = (source: RaftSource): Implementation => ({
   // The disk of a server that is down cannot be read, so it may come back in any term.
   lowestTerm: () => 0,
-  bases: (world) => world.nodes.flatMap((_, i) => source.read(world, i)?.log ?? []).map(baseOf),
+  base(world, node) {
+    const log = source.read(world, node)?.log ?? null;
+    return log === null ? null : baseOf(log);
+  },
   describe(entry) {
     const text = JSON.stringify((entry as Copied).command ?? null);
     if (text === 'null') return `term ${entry.term}`;

@@ -45,8 +45,8 @@ export interface Change {
 export interface Implementation {
   /** No server can act in a term below this one any more. */
   lowestTerm(world: WorldView): number;
-  /** The last compacted index of each running server. */
-  bases(world: WorldView): readonly number[];
+  /** The last compacted index of a server. Null while it is down. */
+  base(world: WorldView, node: number): number | null;
   /** `term 2, put key=x value=1`. */
   describe(entry: Entry): string;
 }
@@ -119,9 +119,15 @@ const REMEMBERED = 8192;
 
 /** The position at and below which no remaining log has entries to compare. */
 export function lowestBase(implementation: Implementation, world: WorldView): number {
-  const bases = implementation.bases(world);
-  const highest = Math.max(0, ...bases);
-  return Math.min(highest, Math.max(Math.min(...bases), highest - REMEMBERED));
+  let lowest = Infinity;
+  let highest = 0;
+  for (let node = 0; node < world.nodes.length; node++) {
+    const base = implementation.base(world, node);
+    if (base === null) continue;
+    lowest = Math.min(lowest, base);
+    highest = Math.max(highest, base);
+  }
+  return Math.min(highest, Math.max(lowest, highest - REMEMBERED));
 }
 
 /**

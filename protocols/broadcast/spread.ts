@@ -1,4 +1,5 @@
 /** Dissemination strategies, which determine a broadcast's message cost and latency. */
+import { placeIn } from '../common/index.ts';
 import type { NodeId } from '../../sim/engine/index.ts';
 import type { BroadcastEffects, BroadcastMessage, Post } from './messages.ts';
 import type { BroadcastState } from './state.ts';
@@ -14,21 +15,20 @@ export function spread(
   effects: BroadcastEffects,
 ): void {
   const { self, nodes } = effects;
-  const others = nodes.filter((node) => node !== self && node !== from);
+  const isOther = (node: NodeId) => node !== self && node !== from;
   switch (state.options.spread) {
     case 'direct':
-      if (from === null) sendToEach(state, others, post, effects);
+      if (from === null) sendToEach(state, nodes.filter(isOther), post, effects);
       return;
     case 'flood':
-      sendToEach(state, others, post, effects);
+      sendToEach(state, nodes.filter(isOther), post, effects);
       return;
     case 'tree': {
-      const own = nodes.indexOf(self);
-      const isNear = (node: NodeId) => {
-        const index = nodes.indexOf(node);
-        return parentOf(index) === own || parentOf(own) === index;
-      };
-      sendToEach(state, others.filter(isNear), post, effects);
+      const own = placeIn(nodes, self);
+      const parent = nodes[parentOf(own)];
+      const children = nodes.slice(CHILDREN * own + 1, CHILDREN * (own + 1) + 1);
+      const near = parent === undefined ? children : [parent, ...children];
+      sendToEach(state, near.filter(isOther), post, effects);
     }
   }
 }

@@ -1,6 +1,6 @@
 /** Chain replication: maps messages to handlers. design.md maps the paper's sections to files. */
 import type { Observation, Protocol } from '../../sim/engine/index.ts';
-import { Log } from '../common/index.ts';
+import { placeIn, Log } from '../common/index.ts';
 import { onForward, onGap, onPersisted, onStored, recover } from './forward.ts';
 import { newMachine } from './machine.ts';
 import {
@@ -30,7 +30,7 @@ export function chainReplication(rules: ChainRules = paperRules): ChainReplicati
     durable: ['configuration', 'log', 'handingOver'],
     start(durable, options, effects) {
       const { nodes, self } = effects;
-      const chain = nodes.length === 1 ? nodes : nodes.slice(0, -1);
+      const chain = firstChain(nodes);
       const log = durable?.log ?? new Log();
       const state: ChainState = {
         configuration: durable?.configuration ?? { epoch: 1, chain, joining: null },
@@ -86,12 +86,22 @@ function observe(state: ChainState): Observation {
   };
 }
 
+const firstChains = new WeakMap<readonly string[], readonly string[]>();
+
+/** All nodes but the master. They share one frozen list, and so one index for `placeIn`. */
+function firstChain(nodes: readonly string[]): readonly string[] {
+  if (nodes.length === 1) return nodes;
+  const chain = firstChains.get(nodes) ?? Object.freeze(nodes.slice(0, -1));
+  firstChains.set(nodes, chain);
+  return chain;
+}
+
 /** The node's role: head, tail, middle, joining, master, or outside the chain. */
 export function roleOf(state: ChainState): string {
   const { configuration, self } = state;
   if (isHead(state)) return 'head';
   if (isTail(state)) return 'tail';
-  if (configuration.chain.includes(self)) return 'middle';
+  if (placeIn(configuration.chain, self) >= 0) return 'middle';
   if (configuration.joining === self) return 'joining';
   return isMaster(state) ? 'master' : 'outside';
 }

@@ -3,6 +3,7 @@
  * The paper assumes a replicated master that never fails. Here it is one node with a disk, and the
  * chain cannot change while it is down.
  */
+import { placeIn } from '../common/index.ts';
 import type { NodeId } from '../../sim/engine/index.ts';
 import { advanceStableIndex, announceHandOver, resendUnacknowledged } from './forward.ts';
 import type {
@@ -40,10 +41,10 @@ export function onAlive(
   effects: ChainEffects,
 ): void {
   // Ignore senders that are not part of the cluster.
-  if (!isMaster(state) || !state.nodes.includes(from)) return;
+  if (!isMaster(state) || placeIn(state.nodes, from) < 0) return;
   watch(state, from, effects);
   const { chain, joining } = state.configuration;
-  if (!chain.includes(from) && joining === null) {
+  if (placeIn(chain, from) < 0 && joining === null) {
     decide(state, { chain, joining: from }, effects);
   } else if (epoch < state.configuration.epoch) {
     effects.send(from, { type: 'Configure', ...state.configuration });
@@ -54,7 +55,7 @@ export function onAlive(
 export function onSuspectTimer(state: ChainState, effects: ChainEffects, node: NodeId): void {
   const { chain, joining } = state.configuration;
   if (joining === node) decide(state, { chain, joining: null }, effects);
-  else if (chain.includes(node) && chain.length > 1) {
+  else if (placeIn(chain, node) >= 0 && chain.length > 1) {
     decide(state, { chain: chain.filter((other) => other !== node), joining }, effects);
   } else watch(state, node, effects);
 }
@@ -121,7 +122,11 @@ function decide(
   { chain, joining }: Pick<Configuration, 'chain' | 'joining'>,
   effects: ChainEffects,
 ): void {
-  const configuration = { epoch: state.configuration.epoch + 1, chain, joining };
+  const configuration = {
+    epoch: state.configuration.epoch + 1,
+    chain: Object.freeze(chain),
+    joining,
+  };
   state.configuration = configuration;
   effects.persist();
   for (const node of state.nodes) {

@@ -1,6 +1,6 @@
 /** A node's state, and its position in the chain. */
 import type { NodeId, RequestId, WriteToken } from '../../sim/engine/index.ts';
-import type { Log, Machine } from '../common/index.ts';
+import { placeIn, type Log, type Machine } from '../common/index.ts';
 import type { Configuration, Entry } from './messages.ts';
 import type { ChainOptions } from './options.ts';
 
@@ -62,12 +62,12 @@ export function isTail({ configuration, self, handingOver }: ChainState): boolea
 /** The next server in the chain. For the tail, the joining server if there is one. */
 export function successorOf({ configuration, self }: ChainState): NodeId | null {
   const { chain, joining } = configuration;
-  const place = chain.indexOf(self);
+  const place = placeIn(chain, self);
   return place < 0 ? null : (chain[place + 1] ?? joining);
 }
 
 export function predecessorOf({ configuration, self }: ChainState): NodeId | null {
   const { chain, joining } = configuration;
   if (joining === self) return tailOf(configuration);
-  return chain[chain.indexOf(self) - 1] ?? null;
+  return chain[placeIn(chain, self) - 1] ?? null;
 }

@@ -1,4 +1,5 @@
 /** Helpers for gossip protocols. */
+import { placeIn } from './places.ts';
 import type { Effects, NodeId } from '../../sim/engine/index.ts';
 
 /** A random other node, or undefined if there is none. */
@@ -6,7 +7,7 @@ export function randomPeer<Message, Timer extends string>(
   nodes: readonly NodeId[],
   effects: Effects<Message, Timer>,
 ): NodeId | undefined {
-  const own = nodes.indexOf(effects.self);
+  const own = placeIn(nodes, effects.self);
   const others = own < 0 ? nodes.length : nodes.length - 1;
   if (others === 0) return undefined;
   const drawn = effects.choose(others);

@@ -1,5 +1,5 @@
 /** A snapshot of the bank must account for all the money. */
-import { earlyWarning, syncedBy } from '../../invariants/index.ts';
+import { earlyWarning, peersToCheck, syncedBy } from '../../invariants/index.ts';
 import type { Finding, Invariant, Monitor, WorldView } from '../../sim/engine/index.ts';
 import type { CutOptions, CutState, Recording } from './state.ts';
 
@@ -20,7 +20,7 @@ export const reliableChannels: Invariant = earlyWarning(
     source: 'Chandy and Lamport, ACM TOCS 3(1), 1985, §2.1',
   },
   ({ links }: CutState, world, self) => {
-    for (const receiver of world.nodeIds) {
+    for (const receiver of peersToCheck(world, world.nodeIds)) {
       const number = links[receiver]?.acknowledged ?? 0;
       const disk = number === 0 ? null : syncedBy<CutState>(world, receiver);
       if (disk === null || (disk.links?.[self]?.received ?? 0) >= number) continue;

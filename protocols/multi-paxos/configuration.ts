@@ -2,6 +2,7 @@
  * The acceptors and quorum sizes of each slot. A slot's configuration is known once all slots up to
  * α before it are decided (Paxos Made Simple §3, end).
  */
+import { placeIn } from '../common/index.ts';
 import type { NodeId } from '../../sim/engine/index.ts';
 import type { Configuration } from './messages.ts';
 import type { MultiPaxosRules } from './rules.ts';
@@ -92,7 +93,7 @@ export function prepareRecipients(
 export function isProposer(state: MultiPaxosState, node: NodeId): boolean {
   const { proposers } = state.options;
   if (proposers !== null) return proposers.includes(node);
-  return latestConfiguration(state).acceptors.includes(node);
+  return placeIn(latestConfiguration(state).acceptors, node) >= 0;
 }
 
 export function isLearner({ options }: MultiPaxosState, node: NodeId): boolean {

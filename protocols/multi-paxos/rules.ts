@@ -5,6 +5,7 @@
  * PML: Chandra, Griesemer and Redstone, Paxos Made Live, 2007; FPaxos: Howard, Malkhi and
  * Spiegelman, Flexible Paxos, 2016.
  */
+import { placeIn } from '../common/index.ts';
 import type { NodeId } from '../../sim/engine/index.ts';
 import { ballotOf, roundOf, type Ballot } from './ballot.ts';
 import type { Proposal, SlotProposal, Value } from './messages.ts';
@@ -52,7 +53,7 @@ export const paperRules = {
   /** PMS §2.2: only acceptors count, each of them once. */
   counted: (acceptors: readonly NodeId[], answered: readonly NodeId[]): number => {
     let count = 0;
-    for (const node of answered) if (acceptors.includes(node)) count++;
+    for (const node of answered) if (placeIn(acceptors, node) >= 0) count++;
     return count;
   },
 

@@ -2,7 +2,9 @@
  * Quorum decisions: extended Raft paper §5.2 and §5.3. In a joint configuration (§6), every
  * election and every commit needs a majority of each of the two groups.
  */
+import { FEW_NODES, noteReached, reachedBy } from '../common/index.ts';
 import type { NodeId } from '../../sim/engine/index.ts';
+import { membershipRules } from './membership/rules.ts';
 import { jointCommit, jointVote } from './quorum/joint.ts';
 import { committedIndex, voteResult, type VoteResult } from './quorum/majority.ts';
 import type { RaftRules } from './rules.ts';
@@ -33,7 +35,17 @@ export function agreedIndex(rules: RaftRules, state: RaftState): number {
 }
 
 function indexOf(rules: RaftRules, state: RaftState, group: readonly NodeId[]): number {
-  return rules.majorityMatch(rules.matchesIn(state, group), rules.quorum(group.length));
+  const quorum = rules.quorum(group.length);
+  // A ranking gives the result of the paper's two rules, so it cannot stand in for a mutant's.
+  if (
+    group.length > FEW_NODES &&
+    rules.majorityMatch === committedIndex &&
+    rules.matchesIn === membershipRules.matchesIn
+  ) {
+    const { progress } = state;
+    return reachedBy(progress, group, quorum, (server) => progress[server]?.matchIndex ?? 0);
+  }
+  return rules.majorityMatch(rules.matchesIn(state, group), quorum);
 }
 
 /** The latest heartbeat round that a quorum has acknowledged (dissertation §6.4). */
@@ -44,9 +56,12 @@ export function agreedRound(
   self: NodeId,
 ): number {
   const groups = rules.majorities(state, 'commit');
-  const agreed = groups.map((group) => {
-    const rounds = group.map((server) => (server === self ? round : (acknowledged[server] ?? 0)));
-    return committedIndex(rounds, rules.readQuorum(group.length));
-  });
+  noteReached(acknowledged, self, round);
+  const roundOf = (server: NodeId) => (server === self ? round : (acknowledged[server] ?? 0));
+  const agreed = groups.map((group) =>
+    group.length === 0
+      ? Infinity
+      : reachedBy(acknowledged, group, rules.readQuorum(group.length), roundOf),
+  );
   return jointCommit(agreed);
 }

@@ -1,6 +1,6 @@
 /** InstallSnapshot RPC: extended Raft paper §7, Figure 13. */
 import { deepFreeze, type NodeId } from '../../sim/engine/index.ts';
-import { Machine, type MachineSnapshot } from '../common/index.ts';
+import { noteReached, Machine, type MachineSnapshot } from '../common/index.ts';
 import type { InstallSnapshot, InstallSnapshotReply, RaftEffects } from './messages.ts';
 import { baseConfiguration, followSnapshot } from './membership/log.ts';
 import { ensureFlow, probeFrom } from './flow.ts';
@@ -116,6 +116,7 @@ export function onInstallSnapshotReply(
   if (message.done) {
     progress.snapshot = null;
     progress.matchIndex = Math.max(progress.matchIndex, message.lastIncludedIndex);
+    noteReached(state.progress, from, progress.matchIndex);
     progress.nextIndex = Math.max(progress.nextIndex, progress.matchIndex + 1);
     const flow = ensureFlow(progress, optionsOf(state));
     if (flow !== null) probeFrom(progress, flow, progress.matchIndex + 1);

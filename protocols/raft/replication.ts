@@ -1,4 +1,5 @@
 /** Log replication: extended Raft paper §5.3. */
+import { noteReached } from '../common/index.ts';
 import type { NodeId } from '../../sim/engine/index.ts';
 import { advanceCommitIndex } from './commitment.ts';
 import { membersOf } from './membership/configuration.ts';
@@ -67,6 +68,7 @@ function countOwnCopy(
   const own = state.progress[effects.self];
   if (own === undefined) return;
   own.matchIndex = Math.max(own.matchIndex, index);
+  noteReached(state.progress, effects.self, own.matchIndex);
   own.nextIndex = own.matchIndex + 1;
   advanceCommitIndex(rules, state, effects);
 }
@@ -182,6 +184,7 @@ function onSuccess(
 ): void {
   const before = progress.matchIndex;
   progress.matchIndex = rules.newMatchIndex(progress, reply);
+  noteReached(state.progress, from, progress.matchIndex);
   progress.nextIndex = Math.max(progress.nextIndex, progress.matchIndex + 1);
   const flow = ensureFlow(progress, optionsOf(state));
   if (progress.matchIndex > before) {

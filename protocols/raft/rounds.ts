@@ -2,6 +2,7 @@
  * Heartbeat rounds: Ongaro's dissertation, §6.4. If a majority acknowledges a round, its sender was
  * still the leader when the round started. A lease (§6.4.1) is measured from that moment.
  */
+import { noteReached } from '../common/index.ts';
 import { agreedRound } from './agreement.ts';
 import type { AppendEntriesReply, RaftEffects } from './messages.ts';
 import type { NodeId } from '../../sim/engine/index.ts';
@@ -54,6 +55,7 @@ export function recordRoundReply(
   if (reading === null || reply.round === undefined) return;
   const { acknowledged, begun } = reading;
   acknowledged[from] = Math.max(acknowledged[from] ?? 0, reply.round);
+  noteReached(acknowledged, from, acknowledged[from]);
   const agreed = agreedRound(rules, state, reading, effects.self);
   const confirmed = begun.filter(({ round }) => round <= agreed);
   const latest = confirmed[confirmed.length - 1];

@@ -14,6 +14,7 @@ type Role = 'follower' | 'pre-candidate' | 'candidate' | 'leader';
 /** What a leader knows of one server. */
 export interface Progress {
   nextIndex: number;
+  /** Call `noteReached` after changing it. */
   matchIndex: number;
   /** Whether the server has responded since the last CheckQuorum check. */
   active: boolean;

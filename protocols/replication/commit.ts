@@ -1,5 +1,5 @@
 /** Committing writes: acknowledgement modes, applying, responding, and MySQL's fallback. */
-import { nthLargest } from '../common/index.ts';
+import { reachedBy } from '../common/index.ts';
 import type { ReplicationEffects } from './messages.ts';
 import type { ReplicationRules } from './rules.ts';
 import { newMachine, type ReplicationState } from './state.ts';
@@ -11,8 +11,9 @@ export function advanceCommitIndex(
   effects: ReplicationEffects,
 ): void {
   const awaited = rules.awaited(state.options, state.nodes.length);
-  const matches = Object.values(state.progress).map(({ match }) => match);
-  const backedUp = awaited === 0 ? state.stored : nthLargest(matches, awaited);
+  const { progress, nodes } = state;
+  const matchOf = (node: string) => progress[node]?.match ?? 0;
+  const backedUp = awaited === 0 ? state.stored : reachedBy(progress, nodes, awaited, matchOf);
   if (state.isAlone && backedUp >= state.log.lastIndex) state.isAlone = false;
   const index = state.isAlone ? state.stored : Math.min(state.stored, backedUp);
   if (index > state.committed && rules.mayCommit(state.log.termAt(index), state.epoch)) {

@@ -2,6 +2,7 @@
  * Shipping the log from the primary to its backups, in order and without gaps. The shared `Log`
  * class calls an epoch a term, so `entry.term` and `log.termAt` are epochs here.
  */
+import { noteReached } from '../common/index.ts';
 import type { NodeId, WriteToken } from '../../sim/engine/index.ts';
 import { advanceCommitIndex, apply, rewind } from './commit.ts';
 import type { Acknowledge, Entry, Missing, Replicate, ReplicationEffects } from './messages.ts';
@@ -89,6 +90,7 @@ export function onAcknowledge(
   const progress = progressOf(state, from, epoch);
   if (progress === null) return;
   progress.match = Math.max(progress.match, index);
+  noteReached(state.progress, from, progress.match);
   progress.next = Math.max(progress.next, index + 1);
   advanceCommitIndex(rules, state, effects);
   if (progress.next <= state.log.lastIndex) send(state, from, progress.next, effects);

@@ -78,6 +78,7 @@ export function lead(state: ReplicationState, effects: ReplicationEffects): void
   state.primary = effects.self;
   state.promises = [];
   const next = state.log.lastIndex + 1;
+  state.progress = {};
   for (const node of others(state, effects)) state.progress[node] = { match: 0, next };
   effects.log({ event: 'leader_elected', term: state.epoch });
   effects.setTimer('heartbeat', state.options.heartbeatMs, state.options.heartbeatMs);

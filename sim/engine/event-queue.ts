@@ -7,7 +7,7 @@ import { EndlessError } from './steps.ts';
 const SEQUENCES = 0x100000;
 const SPAN = 0x200000000;
 /** Leaves a margin below `SEQUENCES`: a nearly full queue would be renumbered at every push. */
-const MOST_PENDING = 1_000_000;
+export const MOST_PENDING = 1_000_000;
 const TOO_MANY =
   'more than 1,000,000 events are pending at once, the limit of the simulator: use fewer nodes, ' +
   'clients or requests per second. Where every node writes to every other, as in PBFT, one ' +

@@ -21,6 +21,7 @@ export {
   payloadType,
 } from './event.ts';
 export type { Answer, EventRecord, FaultAction, HeldPart, Payload, PendingEvent } from './event.ts';
+export { MOST_PENDING } from './event-queue.ts';
 export { fingerprint, fingerprintText } from './fingerprint.ts';
 export { finish, hashPlain, hex32, mix, mixNumber, mixString } from './hash.ts';
 export type { AnyMessage, StreamPart } from './message.ts';

@@ -18,6 +18,8 @@ export interface World extends WorldView {
   readonly protocol: AnyProtocol;
   readonly options: unknown;
   readonly nodeIds: readonly NodeId[];
+  /** The actor whose message the current event delivers; -1 for any other event. */
+  readonly sender: number;
   readonly actorIndex: ReadonlyMap<string, number>;
   now: number;
   /** True until `config.startup` says that all nodes are ready. No fault is scheduled before. */
@@ -119,6 +121,8 @@ export interface WorldConfig {
   readonly lastsUs?: number;
   /** The run's budget. With it, a run whose events grow without bound ends early (`storm.ts`). */
   readonly maxEvents?: number | undefined;
+  /** Throws an `EndlessError` if a timed run of the whole duration cannot fit the limits. */
+  readonly checkSize?: () => void;
   /** Called at the start and after each event, until it returns true: all nodes are ready. */
   readonly startup?: (world: World) => boolean;
   /** The seed from which the network draws until then, so that runs can share their start. */

@@ -39,6 +39,7 @@ class Cluster implements World {
   readonly options: unknown;
   readonly keepsOrder: boolean;
   readonly nodeIds: readonly NodeId[];
+  sender = -1;
   readonly actorIndex: ReadonlyMap<string, number>;
   now = 0;
   isStarting: boolean;
@@ -200,6 +201,7 @@ class Cluster implements World {
       if (isWithholding(this, event)) this.lastFaultAt = this.now;
     }
     this.eventIndex++;
+    this.sender = event.kind === EventKind.message ? event.from : -1;
     this.counters.events++;
     (this.counters.byKind[event.kind] as number)++;
     this.observer?.beforeEvent?.(event);

@@ -113,7 +113,8 @@ function observationOf(module: string, found: unknown): Observation {
     return server;
   }
   const defaults = { role: 'node', epoch: 0, leads: false, leader: null, decided: 0, applied: 0 };
-  const seen = { ...defaults, ...found } as Partial<Observation>;
+  // A spread of two objects is many times slower, and this runs after every event.
+  const seen = Object.assign(defaults, found) as Partial<Observation>;
   const { log } = seen;
   const numbers = ['epoch', 'decided', 'applied'] as const;
   const odd = numbers.find((field) => !Number.isFinite(seen[field]));

@@ -1,10 +1,9 @@
 /**
- * How fast the engine is: the bare loop, four protocols, Raft recorded, 1000 nodes.
+ * How fast the engine is: the bare loop, four protocols, Raft recorded.
  */
 import { setFlagsFromString } from 'node:v8';
 import { runInNewContext } from 'node:vm';
 import { raftInvariants } from '../../protocols/raft/invariants/index.ts';
-import { scaledOptions } from '../../protocols/raft/options.ts';
 import { EventKind, kindNames, run, timed, type Invariant, World } from '../../sim/engine/index.ts';
 import { PendingEvents } from '../../sim/engine/pending-events.ts';
 import { Recorder } from '../../sim/trace/index.ts';
@@ -118,28 +117,6 @@ function memory(events: number): readonly number[] {
   });
 }
 
-/** The largest supported cluster, for eight virtual seconds: it elects a leader and commits. */
-function thousandNodes(): object {
-  const latencyUs = 10_000;
-  let world: World | null = null;
-  let events = 0;
-  const seconds = cpuSeconds(() => {
-    const options = scaledOptions(1000, latencyUs / 1000, 0.5);
-    world = raftWorld({ seed: 'big', nodes: 1000, clients: 1, options, network: { latencyUs } });
-    events = run(world, { untilUs: 8_000_000, maxEvents: 5_000_000 }).events;
-  });
-  const decided = (world as World | null)?.nodes.map(({ state }) =>
-    state === null ? 0 : (world as unknown as World).protocol.observe(state).decided,
-  ) ?? [0];
-  return {
-    events,
-    cpuSeconds: seconds,
-    heapMiB: Math.round(process.memoryUsage().heapUsed / 0x100000),
-    decidedAtMost: Math.max(...decided),
-    decidedAtLeast: Math.min(...decided),
-  };
-}
-
 /** Runs all rows; `events` scales them. Figures: events per CPU second of this process. */
 export function engineBench(events = 1_000_000): Record<string, unknown> {
   const bare = best(events * 3, () => bareLoop(events * 3));
@@ -181,7 +158,6 @@ export function engineBench(events = 1_000_000): Record<string, unknown> {
     two_phase_commit4: commit,
     raft5_mix: mixOf(world),
     heapMiB_over_10_million_events: memory(events * 10),
-    raft1000: thousandNodes(),
     goals,
   };
 }

@@ -18,6 +18,10 @@ const benches: Readonly<Record<string, Bench>> = {
     what: 'events per CPU second in timed runs and in the default search, on the same cluster',
     run: async () => (await import('./throughput.ts')).throughputBench(),
   },
+  nodes: {
+    what: 'time, memory and bytes of trace per event from 5 to 1,000 nodes',
+    run: async () => (await import('./nodes.ts')).nodesBench(values.only),
+  },
   messagepack: {
     what: "CPU microseconds per event of our MessagePack code and of the library's",
     run: async () => (await import('./messagepack.ts')).messagePackBench(),
@@ -142,7 +146,7 @@ const benches: Readonly<Record<string, Bench>> = {
 const { values, positionals } = parseArgs({
   options: {
     json: { type: 'boolean' },
-    // The rest is for `reports`, and `only` also for `linux`.
+    // The rest is for `reports`, and `only` also for `linux` and `nodes`.
     only: { type: 'string' },
     print: { type: 'boolean' },
     out: { type: 'string' },

@@ -1,8 +1,9 @@
 /** What an event costs in timed runs and in the default search, on the same cluster. */
 import { run, timed, World } from '../../sim/engine/index.ts';
 import { searchOf } from '../../sim/pipeline/index.ts';
-import type { Subject } from '../../sim/run/index.ts';
+import { subject as subjectOf, type Subject } from '../../sim/run/index.ts';
 import { BLOCK, exploreBatch } from '../../sim/search/index.ts';
+import * as lock from '../examples/lock.ts';
 import { cleanProtocol } from '../helpers/clean-protocols.ts';
 
 const TIMED_RUNS = 30;
@@ -28,8 +29,7 @@ function timedRuns(subject: Subject): number {
 }
 
 /** Both are measured warm: the timed runs on their repetition, the search after its first block. */
-function rates(protocol: string): object {
-  const subject = cleanProtocol(protocol);
+function rates(subject: Subject): object {
   const search = searchOf(subject, { seed: '1' });
   exploreBatch(search, 0, BLOCK);
   timedRuns(subject);
@@ -41,5 +41,10 @@ function rates(protocol: string): object {
 
 export function throughputBench(): object {
   const protocols = ['raft', 'multi-paxos', 'pbft', 'two-phase-commit'];
-  return Object.fromEntries(protocols.map((protocol) => [protocol, rates(protocol)]));
+  // Only a user's module goes through the wrappers of sim/registry/guard.ts.
+  const own = { protocol: './test/examples/lock.ts', cluster_config: { nodes: 3 } };
+  return {
+    ...Object.fromEntries(protocols.map((name) => [name, rates(cleanProtocol(name))])),
+    "a user's lock": rates(subjectOf(own, lock)),
+  };
 }

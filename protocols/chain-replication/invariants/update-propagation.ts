@@ -1,4 +1,5 @@
 /** The Update Propagation Invariant: van Renesse and Schneider 2004, §2. */
+import { placeIn } from '../../common/index.ts';
 import type { Finding, Invariant, Monitor, WorldView } from '../../../sim/engine/index.ts';
 import type { ChainState } from '../state.ts';
 import { describeAt, isSameEntry } from '../../../invariants/index.ts';
@@ -32,12 +33,12 @@ class UpdatePropagation implements Monitor {
     const state = stateOf(world, node);
     if (state === null) return null;
     const { chain } = state.configuration;
-    const place = chain.indexOf(state.self);
+    const place = placeIn(chain, state.self);
     if (place < 0) return null;
     const [before = '', after = ''] = [chain[place - 1], chain[place + 1]];
     return (
-      this.comparePair(world, world.nodeIds.indexOf(before), node) ??
-      this.comparePair(world, node, world.nodeIds.indexOf(after))
+      this.comparePair(world, placeIn(world.nodeIds, before), node) ??
+      this.comparePair(world, node, placeIn(world.nodeIds, after))
     );
   }
 

@@ -1,4 +1,5 @@
 /** Ballots only grow, and a promise is kept: Paxos Made Simple §2.2 (P1a) and §2.5. */
+import { placeIn } from '../../common/index.ts';
 import { finish, mix, type Finding, type WorldView } from '../../../sim/engine/index.ts';
 import { ballotText } from './cluster.ts';
 import { nodeIdOf } from '../../../invariants/index.ts';
@@ -103,7 +104,7 @@ class PromiseKept implements Checker {
     const { ballot, promises } = state;
     const event = world.eventIndex;
     for (const name of promises) {
-      const acceptor = world.nodeIds.indexOf(name);
+      const acceptor = placeIn(world.nodeIds, name);
       if ((this.counted[acceptor]?.ballot ?? 0) >= ballot) continue;
       this.counted[acceptor] = { ballot, proposer: node, event };
       const view = world.nodes[acceptor];

@@ -3,6 +3,7 @@ import type { Fact, WorldView } from '../../../sim/engine/index.ts';
 import type { Proposal } from '../messages.ts';
 import { acceptQuorumOf, ballotText, describeValue, isSameValue, storedBy } from './cluster.ts';
 import { nodeIdOf } from '../../../invariants/index.ts';
+import { nodesOf } from './holders.ts';
 import type { Ledger } from './ledger.ts';
 import { paxosInvariant, type Checker } from './watch.ts';
 
@@ -25,7 +26,9 @@ const quorumChecker: Checker = {
     const proposed = `${describeValue(value)} in slot ${slot} under ballot ${ballotText(ballot)}`;
     const needed = `${acceptQuorumOf(world, acceptors.length)} of ${acceptors.join(' ')}`;
     const held = ledger.holdersOf(slot).map(({ ballot: under, holders, event }): Fact => {
-      const who = holders.map((holder) => nodeIdOf(world, holder)).join(', ');
+      const who = nodesOf(holders)
+        .map((holder) => nodeIdOf(world, holder))
+        .join(', ');
       return { text: `ballot ${ballotText(under)} in slot ${slot} is stored by ${who}`, event };
     });
     return {
@@ -55,7 +58,7 @@ function wasOverwritten(
   const storing = ledger
     .holdersOf(slot)
     .filter((held) => held.ballot >= ballot && isSameValue(held.value, value))
-    .flatMap(({ holders }) => holders);
+    .flatMap(({ holders }) => nodesOf(holders));
   const acceptors = ledger.acceptorsAt(slot);
   const having = world.nodes.filter(
     ({ id, index }) =>
@@ -77,7 +80,7 @@ export const oneProposalABallot = paxosInvariant(
 const conflictChecker: Checker = {
   onConflict({ world, node, slot, proposal }, other) {
     const name = nodeIdOf(world, node);
-    const first = nodeIdOf(world, other.holders[0] ?? node);
+    const first = nodeIdOf(world, nodesOf(other.holders)[0] ?? node);
     const ballot = ballotText(proposal.ballot);
     return {
       message: `ballot ${ballot} has two values in slot ${slot}`,

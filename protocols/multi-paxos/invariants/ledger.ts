@@ -2,14 +2,16 @@
  * Records, for each slot, which proposals are on which acceptors' disks, and which of them a quorum
  * stores. The invariants use this as the ground truth for what is chosen.
  */
+import { placeIn } from '../../common/index.ts';
 import { finish, hashPlain, mix, type NodeId, type WorldView } from '../../../sim/engine/index.ts';
 import type { Configuration, Proposal, Snapshot, Value } from '../messages.ts';
 import { nodeIdOf, Positions } from '../../../invariants/index.ts';
 import { acceptQuorumOf, isSameValue, optionsOf } from './cluster.ts';
+import { isHolder, nodesOf, withHolder, type Holders } from './holders.ts';
 
 /** A proposal and all acceptors that have ever stored it. Immutable, because forks share it. */
 export interface Held extends Proposal {
-  readonly holders: readonly number[];
+  readonly holders: Holders;
   /** Whether the holders include a quorum of the slot's acceptors. */
   readonly isChosen: boolean;
   /** The event in which the first holder stored it. */
@@ -54,8 +56,8 @@ export class Ledger {
     const { held, choice } = this.records.get(slot) ?? nothing;
     const { ballot, value } = proposal;
     const known = held.find((one) => one.ballot === ballot);
-    if (known?.holders.includes(node) === true && known.value === value) return null;
-    const holders = endingWith(known?.holders ?? [], node, node);
+    if (known?.value === value && isHolder(known.holders, node)) return null;
+    const holders = withHolder(known?.holders ?? null, node);
     const event = known?.event ?? world.eventIndex;
     const isChosen = known?.isChosen === true || this.isQuorum(world, slot, holders);
     const next: Held = { ballot, value: known?.value ?? value, holders, isChosen, event };
@@ -127,7 +129,7 @@ export class Ledger {
     let sum = 0;
     this.records.each((slot, { held, choice }) => {
       for (const { ballot, holders, value } of held) {
-        const set = holders.reduce((bits, node) => (bits + finish(place(node))) | 0, 0);
+        const set = nodesOf(holders).reduce((bits, node) => (bits + finish(place(node))) | 0, 0);
         sum = (sum + finish(hashPlain(mix(mix(slot, ballot), set), value))) | 0;
       }
       if (choice !== null) sum = (sum + finish(hashPlain(mix(slot, 7), choice.value))) | 0;
@@ -135,11 +137,12 @@ export class Ledger {
     return sum;
   }
 
-  private isQuorum(world: WorldView, slot: number, holders: readonly number[]): boolean {
+  private isQuorum(world: WorldView, slot: number, holders: Holders): boolean {
     const acceptors = this.acceptorsAt(slot);
     const quorum = acceptQuorumOf(world, acceptors.length);
-    if (holders.length < quorum) return false;
-    return holders.filter((node) => acceptors.includes(nodeIdOf(world, node))).length >= quorum;
+    if (holders.count < quorum) return false;
+    const isAcceptor = (node: number) => placeIn(acceptors, nodeIdOf(world, node)) >= 0;
+    return nodesOf(holders).filter(isAcceptor).length >= quorum;
   }
 }
 

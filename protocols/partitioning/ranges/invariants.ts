@@ -84,9 +84,11 @@ const oneOwner: Monitor = {
   fork: () => oneOwner,
 };
 
-/** O(ranges of all nodes). Remembers each node's initial ranges, which need no disk. */
+/** O(ranges of all nodes) when a disk's ranges change. A node's initial ranges need no disk. */
 class NothingLost implements Monitor {
   private readonly first: Map<number, readonly Extent[]>;
+  /** By node: its ranges at the last check. */
+  private checked: readonly (readonly Extent[])[] = [];
 
   constructor(first: Map<number, readonly Extent[]>) {
     this.first = first;
@@ -104,11 +106,17 @@ class NothingLost implements Monitor {
       }
       if (this.first.size < world.nodes.length) return null;
     }
-    const all = world.nodes.flatMap(({ index, durable }) => {
-      const { held } = (durable ?? {}) as Partial<RangeState>;
+    const storedBy = (index: number): readonly Extent[] => {
+      const { held } = (world.nodes[index]?.durable ?? {}) as Partial<RangeState>;
       return held ?? this.first.get(index) ?? [];
-    });
-    const gap = firstGap(all);
+    };
+    const stored = storedBy(node);
+    const isKept = ({ start, end }: Extent, i: number) =>
+      stored[i]?.start === start && stored[i].end === end;
+    const before = this.checked[node];
+    if (before?.length === stored.length && before.every(isKept)) return null;
+    this.checked = world.nodes.map(({ index }) => storedBy(index));
+    const gap = firstGap(this.checked.flat());
     if (gap === null) return null;
     const name = world.nodeIds[node] ?? '';
     const message = `the keys from ${JSON.stringify(gap)} on are on no disk`;

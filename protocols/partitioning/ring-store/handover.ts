@@ -3,6 +3,7 @@
  * changes (D §4.8). Anti-entropy and handover are one mechanism: a node keeps offering a copy to
  * each node that should have it until that node confirms it.
  */
+import { randomPeer } from '../../common/index.ts';
 import type { NodeId } from '../../../sim/engine/index.ts';
 import { changed, merged } from './membership.ts';
 import type { Fetch, Handover, Store, StoreEffects, TakenOver, Version } from './messages.ts';
@@ -57,9 +58,7 @@ export function changeRing(state: StoreState, joins: boolean, effects: StoreEffe
 /** Sends a peer the copies that it has not confirmed. If there are none, sends only the ring. */
 export function onGossipTimer(rules: StoreRules, state: StoreState, effects: StoreEffects): void {
   const offers = offersOf(state, effects.self);
-  const others = state.nodes.filter((node) => node !== effects.self);
-  const peers = offers.size > 0 ? [...offers.keys()] : others;
-  const peer = peers[peers.length === 0 ? 0 : effects.choose(peers.length)];
+  const peer = randomPeer(offers.size > 0 ? [...offers.keys()] : state.nodes, effects);
   if (peer !== undefined) {
     const items = offers.get(peer) ?? [];
     effects.send(peer, { type: 'Handover', ring: state.ring, items });

@@ -65,9 +65,16 @@ function isLater(one: Version, other: Version): boolean {
   return one.at === other.at ? one.node > other.node : one.at > other.at;
 }
 
+const ringSizes = new WeakMap<Membership, number>();
+
 /** The ring's size. A node is a member if its count of joins and leaves is odd. */
 function sizeOf(ring: Membership): number {
-  return Object.values(ring).filter((changes) => changes % 2 === 1).length;
+  let size = ringSizes.get(ring);
+  if (size === undefined) {
+    size = Object.values(ring).filter((changes) => changes % 2 === 1).length;
+    ringSizes.set(ring, size);
+  }
+  return size;
 }
 
 /** O(clients + keys of this node) after an event that changed its writes or its disk, else O(1). */

@@ -5,13 +5,20 @@ import { ConsistentHashRing } from '../ring.ts';
 /** How often a node has joined or left: it is in the ring when the number is odd. */
 export type Membership = { readonly [node: NodeId]: number };
 
+/** By list of nodes. All nodes start with the same object, so they build its ring only once. */
+const initial = new WeakMap<readonly NodeId[], { members: readonly NodeId[]; ring: Membership }>();
+
 export function initialMembership(
   nodes: readonly NodeId[],
   members: readonly NodeId[],
 ): Membership {
-  return Object.freeze(
+  const known = initial.get(nodes);
+  if (known?.members === members) return known.ring;
+  const ring = Object.freeze(
     Object.fromEntries(nodes.map((node) => [node, members.includes(node) ? 1 : 0])),
   );
+  initial.set(nodes, { members, ring });
+  return ring;
 }
 
 export function isMember(ring: Membership, node: NodeId): boolean {
@@ -26,6 +33,7 @@ export function changed(ring: Membership, node: NodeId, joins: boolean): Members
 
 /** Merges two views, keeping each node's later change. Returns `own` itself if nothing is new. */
 export function merged(own: Membership, other: Membership): Membership {
+  if (own === other) return own;
   const news = Object.entries(other).filter(([node, changes]) => changes > (own[node] ?? 0));
   return news.length === 0 ? own : Object.freeze({ ...own, ...Object.fromEntries(news) });
 }

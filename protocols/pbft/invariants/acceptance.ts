@@ -2,6 +2,7 @@
  * The paper's rules for what a replica may accept. A replica that breaks one is reported at that
  * step, long before a Byzantine node could turn it into a disagreement.
  */
+import { placeIn } from '../../common/index.ts';
 import { nodeIdOf, syncedBy } from '../../../invariants/index.ts';
 import type { Finding, Invariant, World } from '../../../sim/engine/index.ts';
 import type { Slot } from '../message-log.ts';
@@ -61,7 +62,10 @@ function votesProblem(
   known: readonly Vote[] = [],
 ): Problem {
   if (votes === known) return null;
-  return firstProblem(votes, (vote) => {
+  // Votes are appended, so the common start needs no search.
+  let same = 0;
+  while (same < known.length && votes[same] === known[same]) same++;
+  return firstProblem(votes.slice(same), (vote) => {
     if (known.includes(vote)) return null;
     const isSecond = (other: Vote) => other.replica === vote.replica && other.view === vote.view;
     if (votes.filter(isSecond).length > 1) return `two ${type} messages from ${vote.replica}`;
@@ -72,7 +76,7 @@ function votesProblem(
 /** After a restart, the sender could vote for another digest at the same number. */
 function unwrittenVoteProblem({ world, state }: Change, vote: Vote): Problem {
   const { type, replica, view, sequence } = vote;
-  if (replica === state.self || world.isByzantine(world.nodeIds.indexOf(replica))) return null;
+  if (replica === state.self || world.isByzantine(placeIn(world.nodeIds, replica))) return null;
   const disk = syncedBy<PbftState>(world, replica);
   if (disk === null || (disk.view ?? 0) > view || (disk.stable?.sequence ?? 0) >= sequence) {
     return null;
@@ -114,7 +118,7 @@ function viewProblem({ world, state, before }: Change): Problem {
 
 /** A restart would take the sender back to a view that it has promised to leave. */
 function unwrittenProblem({ world, node }: Change, { replica, view }: ViewChange): Problem {
-  const sender = (world as World).nodes[world.nodeIds.indexOf(replica)];
+  const sender = (world as World).nodes[placeIn(world.nodeIds, replica)];
   if (sender === undefined || sender.index === node || world.isByzantine(sender.index)) return null;
   // Once it has stopped, a fault of its disk may be the cause.
   if (sender.incarnation > 0 || sender.state === null) return null;

@@ -1,5 +1,5 @@
 /** A replica counts towards a write quorum only with the version on its disk. */
-import { earlyWarning, syncedBy } from '../../../invariants/index.ts';
+import { earlyWarning, peersToCheck, syncedBy } from '../../../invariants/index.ts';
 import type { Invariant } from '../../../sim/engine/index.ts';
 import type { RegisterState } from '../state.ts';
 import { compareTimestamps, describeVersion } from './replicas.ts';
@@ -14,7 +14,7 @@ export const countedIsStored: Invariant = earlyWarning(
     for (const { phase, key, version, answered } of operations) {
       // The initial version needs no disk.
       if (phase !== 'propagate' || version.counter === 0) continue;
-      for (const replica of answered) {
+      for (const replica of peersToCheck(world, answered)) {
         // The coordinator may count itself early, since its answer waits for its own write.
         const disk = replica === self ? null : syncedBy<RegisterState>(world, replica);
         const stored = disk?.registers?.get(key);

@@ -1,4 +1,5 @@
 /** A timestamp identifies one write: Lynch and Shvartsman 1997. */
+import { Table } from '../../common/index.ts';
 import type { Finding, Invariant, Monitor, WorldView } from '../../../sim/engine/index.ts';
 import type { Version } from '../messages.ts';
 import { compareTimestamps, stateOf } from './replicas.ts';
@@ -8,22 +9,37 @@ export const oneValueATimestamp: Invariant = {
   id: 'quorum-register/one-value-a-timestamp',
   title: 'no two replicas hold different values of a key under one timestamp',
   source: 'Lynch and Shvartsman 1997, §4: timestamps are unique',
-  create: () => new OneValueATimestamp(new Map()),
+  create: () => new OneValueATimestamp(new Map(), new Table(), false),
 };
 
-/** O(keys × nodes) after an event that changed a register, else O(1). */
+/** O(changed keys) after an event. Nodes are compared only after a conflict. */
 class OneValueATimestamp implements Monitor {
-  /** By node: the last observed version of its register table. */
-  private readonly looked: Map<number, number>;
+  /** By node: its registers as they were last seen. */
+  private readonly looked: Map<number, Table<Version>>;
 
-  constructor(looked: Map<number, number>) {
+  /** By timestamp and key: the first value that any node held. */
+  private readonly values: Table<string>;
+  /** A timestamp has had two values. That is harmless if a crash erased the first. */
+  private hasConflict: boolean;
+
+  constructor(looked: Map<number, Table<Version>>, values: Table<string>, hasConflict: boolean) {
+    this.values = values;
+    this.hasConflict = hasConflict;
     this.looked = looked;
   }
 
   afterEvent(world: WorldView, node: number): Finding | null {
     const registers = stateOf(world, node)?.registers;
-    if (registers === undefined || this.looked.get(node) === registers.version) return null;
-    this.looked.set(node, registers.version);
+    const before = this.looked.get(node);
+    if (registers === undefined || before?.version === registers.version) return null;
+    this.looked.set(node, registers.fork());
+    for (const [key, { counter, node: writer, value }] of registers.entriesNotIn(before)) {
+      const [write, text] = [`${counter} ${writer} ${key}`, JSON.stringify(value)];
+      const first = this.values.get(write);
+      if (first === undefined) this.values.set(write, text);
+      else if (first !== text) this.hasConflict = true;
+    }
+    if (!this.hasConflict) return null;
     for (let other = 0; other < world.nodes.length; other++) {
       const theirs = other === node ? undefined : stateOf(world, other)?.registers;
       if (theirs === undefined) continue;
@@ -38,7 +54,7 @@ class OneValueATimestamp implements Monitor {
   }
 
   fork(): OneValueATimestamp {
-    return new OneValueATimestamp(new Map(this.looked));
+    return new OneValueATimestamp(new Map(this.looked), this.values.fork(), this.hasConflict);
   }
 }
 

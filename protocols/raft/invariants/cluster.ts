@@ -22,8 +22,7 @@ export function perNode<T>(world: WorldView, value: T): T[] {
 /** Adapts the built-in Raft to the five properties of Figure 3. */
 export const shipped: Implementation = {
   lowestTerm,
-  bases: ({ nodes }) =>
-    nodes.flatMap(({ state }) => (state as RaftState | null)?.log.baseIndex ?? []),
+  base: (world, node) => raftState(world, node)?.log.baseIndex ?? null,
   describe: describeEntry,
 };
 

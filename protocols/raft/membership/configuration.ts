@@ -2,6 +2,7 @@
  * Configurations and their valid transitions: extended Raft paper §6 (joint consensus);
  * dissertation §4.1 (single-server changes) and §4.2.1 (learners).
  */
+import { placeIn } from '../../common/index.ts';
 import type { NodeId } from '../../../sim/engine/index.ts';
 
 /** The cluster's members. Frozen, because logs, snapshots and states share it. */
@@ -63,7 +64,7 @@ export function groupsOf({ voters, outgoing }: Configuration): readonly (readonl
 
 /** Whether the server has a vote, in C_old or in C_new. */
 export function isVoter({ voters, outgoing }: Configuration, server: NodeId): boolean {
-  return voters.includes(server) || outgoing.includes(server);
+  return placeIn(voters, server) >= 0 || placeIn(outgoing, server) >= 0;
 }
 
 /** All voters of C_old and C_new. */

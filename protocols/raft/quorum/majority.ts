@@ -1,6 +1,6 @@
 /** Majorities of one group of servers: extended Raft paper §5.2 for votes, §5.3 for entries. */
 import type { NodeId } from '../../../sim/engine/index.ts';
-import { nthLargest } from '../../common/index.ts';
+import { placeIn, nthLargest } from '../../common/index.ts';
 
 export type VoteResult = 'won' | 'lost' | 'pending';
 
@@ -12,7 +12,7 @@ export function majorityOf(servers: number): number {
 /** How many of these voters are in the group. */
 export function countIn(group: readonly NodeId[], voters: readonly NodeId[]): number {
   let count = 0;
-  for (let i = 0; i < voters.length; i++) if (group.includes(voters[i] as NodeId)) count++;
+  for (let i = 0; i < voters.length; i++) if (placeIn(group, voters[i] as NodeId) >= 0) count++;
   return count;
 }
 

@@ -1,5 +1,5 @@
 /** A primary's record of a backup is true of that backup's disk. */
-import { earlyWarning, syncedBy } from '../../../invariants/index.ts';
+import { earlyWarning, peersToCheck, syncedBy } from '../../../invariants/index.ts';
 import type { Invariant } from '../../../sim/engine/index.ts';
 import type { ReplicationState } from '../state.ts';
 
@@ -11,7 +11,7 @@ export const countedIsStored: Invariant = earlyWarning(
   },
   ({ role, epoch, log, progress }: ReplicationState, world) => {
     if (role !== 'primary') return null;
-    for (const backup of world.nodeIds) {
+    for (const backup of peersToCheck(world, world.nodeIds)) {
       const match = progress[backup]?.match ?? 0;
       const disk = match === 0 ? null : syncedBy<ReplicationState>(world, backup);
       // A later primary may have replaced the entry.

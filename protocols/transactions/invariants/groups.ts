@@ -21,9 +21,9 @@ interface Replica {
 /** O(groups) after an event, and O(keys) after one that changed what a replica has applied. */
 export class Changes {
   /** By group and node: the last observed version of the contents. */
-  private readonly seen: Map<string, readonly number[]>;
+  private readonly seen: Map<string, number[]>;
 
-  constructor(seen: Map<string, readonly number[]> = new Map()) {
+  constructor(seen: Map<string, number[]> = new Map()) {
     this.seen = seen;
   }
 
@@ -33,11 +33,10 @@ export class Changes {
     const replicas = replicasOf(world, node);
     for (const group of Object.keys(replicas)) {
       const { machine, lastApplied } = replicas[group] as Replica;
-      const versions = this.seen.get(group) ?? [];
+      const versions = this.seen.get(group) ?? world.nodes.map(() => -1);
       if (versions[node] === machine.version) continue;
-      const noted = versions.slice();
-      noted[node] = machine.version;
-      this.seen.set(group, noted);
+      versions[node] = machine.version;
+      this.seen.set(group, versions);
       // `filter` is slow on a frozen list.
       const all = [...machine.snapshot().values];
       const rows = all.filter((value) => !isRecord(value)) as unknown as Changed['rows'];
@@ -48,7 +47,9 @@ export class Changes {
   }
 
   fork(): Changes {
-    return new Changes(new Map(this.seen));
+    return new Changes(
+      new Map([...this.seen].map(([group, versions]) => [group, versions.slice()])),
+    );
   }
 }
 
