@@ -67,8 +67,14 @@ export function dependenciesOf(
   model: Model | null,
   { initial = model?.initialValue ?? null, isRepeatable = true }: ReadRules = {},
 ): Dependencies {
+  const appends = ({ input }: History[number]) =>
+    (input as TransactionInput).ops.some(([f]) => f === 'append');
+  const hasLists = model === null && history.some(appends);
+  // A read of a list reads from the append of its last element.
+  const latest = (value: Value): Value =>
+    hasLists && Array.isArray(value) ? ((value as readonly Value[]).at(-1) ?? initial) : value;
   const steps = history.map(({ input, output, outcome }) =>
-    stepsOf(input, outcome === 'ok' ? output : undefined, model),
+    stepsOf(input, outcome === 'ok' ? output : undefined, model, latest),
   );
   const writers = new Map<string, Map<unknown, Writer>>();
   for (const [index, list] of steps.entries()) {
@@ -91,13 +97,22 @@ export function dependenciesOf(
   return resolve(known, isRepeatable);
 }
 
-function stepsOf(input: unknown, output: unknown, model: Model | null): Step[] | null {
+function stepsOf(
+  input: unknown,
+  output: unknown,
+  model: Model | null,
+  latest: (read: Value) => Value,
+): Step[] | null {
   if (model === null) {
     const reported = output as readonly MicroOperation[] | undefined;
     const ops = reported ?? (input as TransactionInput).ops;
     return ops.map(([f, key, value]) => {
       if (f === 'r')
-        return { key, kind: 'r', value: output === undefined ? undefined : valueKey(value) };
+        return {
+          key,
+          kind: 'r',
+          value: output === undefined ? undefined : valueKey(latest(value)),
+        };
       return { key, kind: 'w', value: valueKey(value) };
     });
   }

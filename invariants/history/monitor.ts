@@ -185,10 +185,12 @@ class HistoryMonitor implements Monitor {
 }
 
 /** Replicas may take the settling time after the last fault, as after the last update. */
-function settlingOf({ protocol, options, faultsPending, lastFaultAt }: WorldView): Settling {
-  const settlesMs = protocol.settlesMs?.(options) ?? 0;
-  if (settlesMs === 0) return { since: 0, forUs: 0 };
-  return { since: faultsPending > 0 ? Infinity : lastFaultAt, forUs: settlesMs * 1000 };
+function settlingOf(world: WorldView): Settling {
+  const { protocol, options, faultsPending, lastFaultAt, clientsConfig } = world;
+  const final = clientsConfig?.workload.finalReads;
+  const forUs = final?.spreadUs ?? 1000 * (protocol.settlesMs?.(options) ?? 0);
+  if (forUs === 0) return { since: 0, forUs };
+  return { since: faultsPending > 0 ? Infinity : lastFaultAt, forUs, isFinal: final !== undefined };
 }
 
 function findingOf(

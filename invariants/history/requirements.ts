@@ -4,6 +4,8 @@ import { toModelOperations } from '../../sim/history/index.ts';
 import type { ClientHistory, History, OperationsConfig } from '../../sim/history/index.ts';
 import { checkCausal } from './causal/check.ts';
 import { checkConvergence } from './convergence.ts';
+import { resultOf } from './eventual/index.ts';
+import { findDisagreement, isRead } from './eventual/final-reads.ts';
 import { checkLinearizable } from './linearizable/check.ts';
 import type { Model } from './model.ts';
 import { models } from './models/index.ts';
@@ -24,6 +26,8 @@ export interface Settling {
   /** The time of the last fault, or Infinity while one is active. */
   readonly since: number;
   readonly forUs: number;
+  /** The run heals all faults and ends with reads. */
+  readonly isFinal?: boolean;
 }
 
 /** Checks a history of one kind of operations. */
@@ -91,15 +95,14 @@ export const causal: Requirement = (history, kind, options = {}) =>
 export const eventual: Requirement = (history, kind, { settling, ...options } = {}) => {
   const words = toModelOperations(history, kind);
   const model = modelOf(kind);
-  const base = { algorithm: 'final reads', operations: history.length, configurations: 0 };
-  if (model === null) {
-    return { ...base, verdict: 'unknown', exhausted: 'transactions have no final reads' };
-  }
-  const updatedAt = lastUpdate(words);
-  if (updatedAt === null) return checkConvergence(words, model, options);
-  const { since, forUs } = settling ?? { since: 0, forUs: 0 };
+  const { since, forUs, isFinal = false } = settling ?? { since: 0, forUs: 0 };
+  const updatedAt = lastUpdate(words, isFinal);
+  if (updatedAt === null) return resultOf('the run ended before quiescence', words);
   const quiescentAt = Math.max(updatedAt, since) + forUs;
-  return checkConvergence(words, model, merged(options, { quiescentAt }));
+  if (model?.access !== undefined)
+    return checkConvergence(words, model, merged(options, { quiescentAt }));
+  if (!isFinal) return resultOf('the run has no final reads', words);
+  return resultOf(findDisagreement(words, quiescentAt), words, options.counterexample);
 };
 
 /** One or more session guarantees. */
@@ -108,14 +111,19 @@ export function session(...guarantees: readonly SessionGuarantee[]): Requirement
     checkSession(toModelOperations(history, kind), modelOf(kind), guarantees, options);
 }
 
-/** The time just after the last update ended, or null if one may still be in flight. */
-function lastUpdate(history: History<object>): number | null {
+/**
+ * The time just after the last update ended, or null if one may still be in flight. Before final
+ * reads, an update without a response counts as ended once its client has gone on.
+ */
+function lastUpdate(history: History<object>, isFinal: boolean): number | null {
   let last = 0;
-  for (const { input, outcome, completedAt } of history) {
-    const { type } = input as { readonly type: string };
-    if (type === 'read' || type === 'get' || type === 'balances' || outcome === 'fail') continue;
-    if (completedAt === null) return null;
-    last = Math.max(last, completedAt);
+  const waiting = new Set<unknown>();
+  for (const operation of history) {
+    const { client, outcome, invokedAt, completedAt } = operation;
+    if (isFinal && waiting.delete(client)) last = Math.max(last, invokedAt);
+    if (isRead(operation) || outcome === 'fail') continue;
+    if (completedAt === null) waiting.add(client);
+    else last = Math.max(last, completedAt);
   }
-  return last + 1;
+  return waiting.size > 0 ? null : last + 1;
 }

@@ -78,6 +78,14 @@ export const conflictResolutionEntry: ProtocolEntry = {
   consistency: 'eventual',
   invariants: conflictInvariants,
   unpromised: [causal],
+  operationsFor(written, mutants) {
+    const type = (written as Written).type ?? neededType(mutants);
+    if (type === 'g-counter' || type === 'pn-counter') return 'counter';
+    return type === 'sequence' ? 'append' : 'register';
+  },
+  // Reads of the other types return siblings or merged values, which no single write explains.
+  decides: (level, { type = defaultOptions.type }) =>
+    level === 'causal' && type !== 'lww-register' ? causal.id : undefined,
   // With physical clocks, writes can tie, and a clock can be behind a version that it has seen.
   waives: ({ clock }) => (clock === 'physical' ? [ownWriteWins.id] : []),
   mutants: conflictMutants.map((mutant) => mutantEntry('conflict-resolution', mutant)),

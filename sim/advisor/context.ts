@@ -6,12 +6,14 @@ import {
   consistencyRequirement,
   networkAssumptions,
   problemType,
+  isMapping,
   readSource,
+  scenarioSchema,
   shapeProblems,
   sortProblems,
   coerceSpelling,
 } from '../scenario/index.ts';
-import type { Located, Path, Problem } from '../scenario/index.ts';
+import type { Located, Mapping, Problem, Source } from '../scenario/index.ts';
 import { show } from '../values/index.ts';
 
 const network = networkAssumptions.shape;
@@ -41,48 +43,51 @@ export const contextSchema = z
 export type Context = z.output<typeof contextSchema>;
 
 export type LoadedContext =
-  | { readonly ok: true; readonly context: Context }
+  | {
+      readonly ok: true;
+      readonly context: Context;
+      /** The keys that only a scenario has. Absent if there is none. */
+      readonly others?: readonly string[];
+    }
   | { readonly ok: false; readonly problems: readonly Problem[] };
 
-/** The optional top-level key that wraps a context. */
-const WRAPPER = 'distributed_context';
-
-/**
- * Parses a context from YAML or JSON, with or without the `distributed_context` wrapper. Returns
- * all problems with their locations, and never throws.
- */
+/** Parses a context from YAML or JSON. Returns all problems with their places, and never throws. */
 export function loadContext(text: string, file: string): LoadedContext {
-  const source = readSource(text, file);
-  if (source.problems.length > 0) return { ok: false, problems: sortProblems(source.problems) };
-  coerceSpelling(contextSchema, unwrapped(source.data).value);
-  const located = problemsOf(source.data, text);
-  if (located.length > 0) {
-    return { ok: false, problems: sortProblems(located.map((problem) => source.locate(problem))) };
-  }
-  return { ok: true, context: contextSchema.parse(unwrapped(source.data).value) };
+  return contextIn(readSource(text, file));
 }
 
-function problemsOf(data: unknown, text: string): Located[] {
-  if (!isMapping(data)) {
-    const found = text.trim() === '' ? 'an empty file' : show(data);
-    const expected = 'expected a context (a mapping with problem_type, cluster_config, …)';
-    return [{ path: [], at: 'value', message: `${expected}, found ${found}` }];
+/** The context among the fields of a file, which may be a whole scenario. */
+export function contextIn(source: Source): LoadedContext {
+  if (source.problems.length > 0) return { ok: false, problems: sortProblems(source.problems) };
+  const others: string[] = [];
+  const data = withoutOthers(source.data, contextSchema.shape, scenarioSchema.shape, others);
+  if (isMapping(data) && 'network_assumptions' in data) {
+    const own = contextSchema.shape.network_assumptions.unwrap().shape;
+    data['network_assumptions'] = withoutOthers(data['network_assumptions'], own, network, others);
   }
-  const { value, root } = unwrapped(data);
-  const beside = root.length === 0 ? [] : Object.keys(data).filter((key) => key !== WRAPPER);
-  return [
-    ...beside.map((key): Located => {
-      const message = `unknown key "${key}" next to ${WRAPPER}: all fields belong under ${WRAPPER}`;
-      return { path: [key], at: 'key', message };
-    }),
-    ...shapeProblems(contextSchema, value, root),
-    ...sizeProblems(value, root),
-  ];
+  coerceSpelling(contextSchema, data);
+  const problems = problemsOf(data).map((problem) => source.locate(problem));
+  if (problems.length > 0) return { ok: false, problems: sortProblems(problems) };
+  return { ok: true, context: contextSchema.parse(data), ...(others.length > 0 && { others }) };
+}
+
+/** Leaves out the keys that are in `all` and not in `own`, and adds them to `others`. */
+function withoutOthers(data: unknown, own: object, all: object, others: string[]): unknown {
+  if (!isMapping(data)) return data;
+  const isOther = (key: string) => Object.hasOwn(all, key) && !Object.hasOwn(own, key);
+  others.push(...Object.keys(data).filter(isOther));
+  return Object.fromEntries(Object.entries(data).filter(([key]) => !isOther(key)));
+}
+
+function problemsOf(data: unknown): Located[] {
+  if (isMapping(data)) return [...shapeProblems(contextSchema, data), ...sizeProblems(data)];
+  const found = data === null ? 'an empty file' : show(data);
+  const expected = 'expected a context (a mapping with problem_type, cluster_config, …)';
+  return [{ path: [], at: 'value', message: `${expected}, found ${found}` }];
 }
 
 /** Checks the 2f+1 and 3f+1 rules, provided that both numbers are valid. */
-function sizeProblems(value: unknown, root: Path): Located[] {
-  if (!isMapping(value)) return [];
+function sizeProblems(value: Mapping): Located[] {
   const { cluster_config: cluster, network_assumptions: links } = value;
   if (!isMapping(cluster)) return [];
   const nodes = clusterConfig.shape.nodes.safeParse(cluster['nodes']);
@@ -96,19 +101,8 @@ function sizeProblems(value: unknown, root: Path): Located[] {
     `${nodes.data} nodes allow at most f = ${most}, and f = ${failures.data} needs ` +
     `${factor * failures.data + 1} nodes`;
   return broken.map(({ sentence }) => ({
-    path: [...root, 'cluster_config', 'failure_tolerance'],
+    path: ['cluster_config', 'failure_tolerance'],
     at: 'value',
     message: `${sentence}: ${nearest}`,
   }));
-}
-
-function unwrapped(data: unknown): { readonly value: unknown; readonly root: Path } {
-  if (isMapping(data) && Object.hasOwn(data, WRAPPER)) {
-    return { value: data[WRAPPER], root: [WRAPPER] };
-  }
-  return { value: data, root: [] };
-}
-
-function isMapping(value: unknown): value is Record<string, unknown> {
-  return typeof value === 'object' && value !== null && !Array.isArray(value);
 }

@@ -2,7 +2,8 @@
 export { advise, outputOf, type Advice, type AdviceOutput } from './advise.ts';
 export { calculateQuorum, validateCluster } from './cluster.ts';
 export type { ClusterAnswer, ClusterQuestion } from './cluster.ts';
-export { contextSchema, loadContext, type Context } from './context.ts';
+export { isMadeFor, scenarioFor } from './scenario.ts';
+export { contextIn, contextSchema, loadContext, type Context } from './context.ts';
 export { examine, findings, type Diagnosis } from './doctor/examine.ts';
 export type { Finding } from './doctor/finding.ts';
 export { ImpossibleStep } from './doctor/variant-runner.ts';

@@ -2,11 +2,12 @@
 
 /**
  * `us`: virtual time. `cut`: runs that used up `max_events`. `searched`: runs of a search. `lied`:
- * runs in which a Byzantine node misbehaved.
+ * runs in which a Byzantine node misbehaved. `unchecked`: runs that did not check the stated
+ * consistency requirement.
  */
 export type TallyName =
   | ('runs' | 'us' | 'cut' | 'searched' | 'lied' | 'stalled' | 'stopping' | 'conclusive')
-  | 'call returned'
+  | ('call returned' | 'unchecked')
   | `machine ${'watched' | 'applied' | 'changed' | 'compared'}`;
 
 /**

@@ -20,6 +20,7 @@ export type WorkloadConfig = {
   readonly limit: number | null;
   /** Only this many first operations of a client may be updates. Null means no limit. */
   readonly updates?: number | null;
+  readonly finalReads?: Workload['finalReads'];
 };
 
 export const defaultWorkload: WorkloadConfig = Object.freeze({
@@ -30,11 +31,11 @@ export const defaultWorkload: WorkloadConfig = Object.freeze({
 });
 
 export function createWorkload(config: WorkloadConfig): Workload {
-  const { clients, limit, updates } = config;
+  const { clients, limit, updates, finalReads } = config;
   const arrivals = createArrivals(config.arrivals, clients);
   const mixed = createOperations(config.operations, clients);
   const reads = createOperations({ ...config.operations, readPercent: 100 }, clients);
-  const last = { operation: limit ?? Infinity, update: updates ?? Infinity };
+  const last = { operation: limit ?? Infinity, update: updates ?? Infinity, finalReads };
   return new MixedWorkload(config.operations.kind, mixed, reads, arrivals, last);
 }
 
@@ -58,7 +59,11 @@ function createOperations(config: OperationsConfig, clients: number): Operations
 interface Last {
   readonly operation: number;
   readonly update: number;
+  readonly finalReads: Workload['finalReads'];
 }
+
+/** A client reads at most this often in the time that writes get to spread. More adds only cost. */
+const FINAL_READS = 20;
 
 class MixedWorkload implements Workload {
   readonly kind: OperationsConfig['kind'];
@@ -81,13 +86,23 @@ class MixedWorkload implements Workload {
     this.last = last;
   }
 
-  next(client: number, sequence: number, choose: Choose): Command | null {
+  get finalReads(): Workload['finalReads'] {
+    return this.last.finalReads;
+  }
+
+  next(client: number, sequence: number, choose: Choose, nowUs = 0): Command | null {
     if (sequence > this.last.operation) return null;
+    // Transactions move on to new keys, so a final read takes the keys of an earlier operation.
+    if (nowUs >= (this.finalReads?.fromUs ?? Infinity))
+      return this.reads.next(client, 1 + choose(sequence), choose);
     const operations = sequence > this.last.update ? this.reads : this.operations;
     return operations.next(client, sequence, choose);
   }
 
   pauseUs(client: number, sequence: number, choose: Choose, nowUs: number): number {
+    const { finalReads: final } = this;
+    if (final !== undefined && nowUs >= final.fromUs)
+      return Math.ceil(final.spreadUs / FINAL_READS);
     return this.arrivals.pauseUs(client, sequence, choose, nowUs);
   }
 

@@ -65,6 +65,7 @@ export function searchOf(subject: Subject, options: SearchOptions): Search {
     runsPrograms: world.protocol.onKill !== undefined,
     runsRaft: !showsRoles && world.invariants.some(({ id }) => id.startsWith('raft/')),
     hasClients: world.clients !== null,
+    hasFinalReads: scenario.workload?.final_reads !== undefined,
     mayServeStale:
       showsRoles &&
       (scenario.workload?.clients ?? 0) > 1 &&

@@ -7,7 +7,7 @@ import { faultsIn, requestsText } from './covered.ts';
 import { raftReasons } from './raft-inconclusive.ts';
 import { described, reason, type Reason } from './reasons.ts';
 import { countsOf, type Tally } from './tally.ts';
-import { namedReasons, serviceReasons } from './untested.ts';
+import { namedReasons, requirementReasons, serviceReasons } from './untested.ts';
 import { isFaultless, neverObserved, unusedFaultKinds } from './warnings.ts';
 
 type Check = (scenario: Scenario, tally: Readonly<Tally>) => readonly Reason[];
@@ -33,7 +33,8 @@ export function inconclusiveReasons(scenario: Scenario, tally: Readonly<Tally>):
   ];
   const reasons = checks.flatMap((check) => check(scenario, tally));
   // Any other reason also says why a named invariant is untested.
-  return reasons.length > 0 ? reasons : namedReasons(scenario, tally);
+  if (reasons.length > 0) return reasons;
+  return [...namedReasons(scenario, tally), ...requirementReasons(scenario, tally)];
 }
 
 const operations: Check = (scenario, tally) => {

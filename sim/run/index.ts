@@ -11,3 +11,6 @@ export { readSubject, subject, subjectOf, trySubject } from './subject.ts';
 export type { ProtocolModule, Subject, SubjectInput } from './subject.ts';
 export { requestsText } from './covered.ts';
 export { warningsOf } from './warnings.ts';
+export { unusedSettings } from './unused-settings.ts';
+export { requirementReasons } from './untested.ts';
+export { protocolText } from './complete.ts';

@@ -3,6 +3,7 @@ import { basename, dirname } from 'node:path';
 import { FAULTY_SHARE } from '../faults/index.ts';
 import { editScenario, loadScenario, nodeKindOf, prepare } from '../scenario/index.ts';
 import { PROGRAMS, readSource, type Catalogue } from '../scenario/index.ts';
+import { completeText } from './complete.ts';
 import { openRepeatable } from './repeatable.ts';
 import { catalogueFor, movedText, withServices } from '../registry/index.ts';
 import type { Opened, Subject } from './subject.ts';
@@ -12,7 +13,7 @@ import type { Opened, Subject } from './subject.ts';
  * are relative to it. A server that would miss most faults gets a `ready` in the scenario's text.
  */
 export async function openScenario(text: string, file: string, known: Catalogue): Promise<Opened> {
-  const opened = await openAsWritten(text, file, known);
+  const opened = await openText(text, file, known, completeText);
   const late = opened.ok ? lateServersOf(opened.open) : new Map<string, number>();
   if (late.size === 0) return opened;
   // Programs may share a YAML anchor, so the whole section is written anew.
@@ -39,14 +40,21 @@ export function withReady<Program>(
 }
 
 /** For a text that must give the same runs as before: that of a trace, or of another thread. */
-export async function openAsWritten(
+export function openAsWritten(text: string, file: string, known: Catalogue): Promise<Opened> {
+  return openText(text, file, known, (same) => same);
+}
+
+async function openText(
   written: string,
   file: string,
   known: Catalogue,
+  complete: typeof completeText,
 ): Promise<Opened> {
-  const text = await withServices(written, file);
+  const served = await withServices(written, file);
+  if (typeof served !== 'string') return { ok: false, problems: served };
+  const catalogue = await catalogueFor(served, file, known);
+  const text = complete(served, { file, catalogue });
   if (typeof text !== 'string') return { ok: false, problems: text };
-  const catalogue = await catalogueFor(text, file, known);
   const loaded = loadScenario(text, { file, catalogue });
   if (!loaded.ok) return loaded;
   const here = movedText(text, dirname(file), '.');

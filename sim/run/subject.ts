@@ -3,12 +3,15 @@ import { isCore } from '../compiled/index.ts';
 import { catalogue, entryOf, withEntry, withStateMachine } from '../registry/index.ts';
 import {
   formatProblems,
+  isMapping,
   loadScenario,
   prepare,
+  readSource,
   stateMachineIn,
   writeYaml,
 } from '../scenario/index.ts';
 import type { Catalogue, Prepared, Problem, Scenario, ScenarioInput } from '../scenario/index.ts';
+import { completeText } from './complete.ts';
 
 export interface Subject {
   /** The YAML text as a trace stores it. Module paths are relative to the current folder. */
@@ -32,6 +35,14 @@ export interface Subject {
 /** A scenario with the same keys as a file. The default name is derived from the protocol. */
 export type SubjectInput = ScenarioInput;
 
+/** The form of the specification. Without `protocol`, it gets the one that `advise` chooses. */
+type ContextInput = Partial<ScenarioInput> &
+  (
+    | Required<Pick<ScenarioInput, 'problem_type'>>
+    | { readonly distributed_context: ContextInput }
+    | { readonly parameters: ContextInput }
+  );
+
 /** The exports of a module with a protocol: `protocol`, `invariants`, `defaultOptions`. */
 export type ProtocolModule = Readonly<Record<string, unknown>>;
 
@@ -41,16 +52,25 @@ export type ProtocolModule = Readonly<Record<string, unknown>>;
  * it. Pass its exports as `module`: `import * as lock from './lock.ts'`. A `state_machine` works
  * the same way. A WebAssembly module needs only its path. Throws an Error that lists all problems.
  */
-export function subject(source: SubjectInput | string, module?: ProtocolModule): Subject {
-  const text = typeof source === 'string' ? source : writeYaml(named(source));
-  const file = typeof source === 'string' ? 'scenario.yaml' : `${fileName(source.protocol)}.yaml`;
-  return subjectOf(text, file, withModule(source, text, module));
+export function subject(
+  source: SubjectInput | ContextInput | string,
+  module?: ProtocolModule,
+): Subject {
+  const protocol = typeof source === 'string' ? undefined : source.protocol;
+  const written = typeof source === 'string' ? source : writeYaml(named(source));
+  const file = `${fileName(protocol ?? 'scenario')}.yaml`;
+  const known = withModule(written, module);
+  const text = completeText(written, { file, catalogue: known });
+  if (typeof text !== 'string') throw unusable(formatProblems(text));
+  return subjectOf(text, file, known);
 }
+
+const unusable = (problems: string): Error => new Error(`the scenario cannot be used\n${problems}`);
 
 /** Like `subject`, for a text with its own catalogue. */
 export function subjectOf(text: string, file: string, known: Catalogue): Subject {
   const found = trySubject(text, file, known);
-  if (typeof found === 'string') throw new Error(`the scenario cannot be used\n${found}`);
+  if (typeof found === 'string') throw unusable(found);
   return found;
 }
 
@@ -68,18 +88,14 @@ export function readSubject(text: string, file: string, catalogue: Catalogue): O
   return { ok: true, open: { text, file, scenario, catalogue, prepare: prepareRun } };
 }
 
-function named({ name, ...rest }: SubjectInput): ScenarioInput {
-  return { name: name ?? `a scenario of ${rest.protocol}`, ...rest };
+function named({ name, ...rest }: SubjectInput | ContextInput): object {
+  return { name: name ?? (rest.protocol && `a scenario of ${rest.protocol}`), ...rest };
 }
 
-function withModule(
-  source: SubjectInput | string,
-  text: string,
-  module?: ProtocolModule,
-): Catalogue {
+function withModule(text: string, module?: ProtocolModule): Catalogue {
   const machine = stateMachineIn(text);
   if (machine !== null) return module ? withStateMachine(catalogue, machine, module) : catalogue;
-  const name = typeof source === 'string' ? protocolIn(source) : source.protocol;
+  const name = protocolIn(text);
   if (module === undefined && !isCore(name)) return catalogue;
   const entry = entryOf(name, module ?? {}, catalogue);
   if (typeof entry === 'string') throw new Error(entry);
@@ -87,7 +103,8 @@ function withModule(
 }
 
 function protocolIn(text: string): string {
-  return /^protocol:\s*['"]?([^\s'"#]+)/m.exec(text)?.[1] ?? '';
+  const { data } = readSource(text, '');
+  return isMapping(data) && typeof data['protocol'] === 'string' ? data['protocol'] : '';
 }
 
 /** `lock` for `./test/examples/lock.ts`. */

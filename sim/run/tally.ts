@@ -2,7 +2,7 @@
 import type { FaultAction, TallyGroup, TallyKey, TallyName, World } from '../engine/index.ts';
 import { familyOf, isMiss } from '../faults/index.ts';
 import { recorderOf } from '../history/index.ts';
-import { faultOf, nodeKindOf, type WithNodes } from '../scenario/index.ts';
+import { entryIn, faultOf, nodeKindOf, requiredId, type WithNodes } from '../scenario/index.ts';
 
 export type Tally = { [Name in TallyName]?: number } & Record<`${TallyGroup} ${string}`, number>;
 
@@ -51,6 +51,11 @@ export function tallyRun(of: WithNodes, world: World, tally: Tally = {}): Tally 
   add(tally, 'operation ok', ok);
   add(tally, 'operation failed', fail);
   add(tally, 'operation unknown', info);
+  const required = scenario.programs === undefined ? requiredId(scenario, entryIn(of)) : null;
+  if (required !== null) {
+    const watcher = world.watchers.find(({ id }) => id === required);
+    if (watcher === undefined || watcher.monitor.judged === false) add(tally, 'unchecked');
+  }
   for (const { id, monitor } of world.watchers) {
     if (monitor.unjudged !== undefined)
       for (const one of monitor.unjudged) add(tally, `open ${one}`);

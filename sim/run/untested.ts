@@ -41,3 +41,14 @@ export function namedReasons(scenario: Scenario, tally: Readonly<Tally>): Reason
   const untested = untestedIn(tally).filter((id) => named.includes(id) && !isEventual({ id }));
   return untested.length === 0 ? [] : [reason('named-untested', { invariants: untested })];
 }
+
+/** A stated consistency requirement that no run checked. */
+export function requirementReasons(scenario: Scenario, tally: Readonly<Tally>): Reason[] {
+  const { consistency_requirement: level, workload, skip = [] } = scenario;
+  if (level === undefined || skip.some((id) => id.endsWith(`/${level}`))) return [];
+  if (tally.unchecked !== tally.runs) return [];
+  if (!workload?.clients) return [reason('requirement-no-clients', { level })];
+  return [
+    reason(level === 'eventual' ? 'requirement-no-reads' : 'requirement-undecided', { level }),
+  ];
+}

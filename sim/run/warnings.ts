@@ -5,6 +5,7 @@ import { faultsIn } from './covered.ts';
 import { raftReasons } from './raft-inconclusive.ts';
 import { reason, type Reason } from './reasons.ts';
 import { countsOf, type Tally } from './tally.ts';
+import { unusedSettings } from './unused-settings.ts';
 
 export function warningsOf(scenario: Scenario, tally: Readonly<Tally>): Reason[] {
   const names = neverObserved(tally).filter((name) => `coded ${name}` in tally);
@@ -13,6 +14,7 @@ export function warningsOf(scenario: Scenario, tally: Readonly<Tally>): Reason[]
   const programs = Object.keys(countsOf(tally, 'early'));
   const isEarly = programs.length > 0 && Object.keys(faultsIn(tally)).length > 0;
   return [
+    ...unusedSettings(scenario, tally),
     ...(isEarly ? [reason('exited-before-faults', { programs })] : []),
     ...(isFaultless(tally) ? [] : unusedFaultKinds(scenario, tally)),
     ...(names.length === 0 ? [] : [reason('value-only-in-code', { names })]),

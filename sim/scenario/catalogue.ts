@@ -133,8 +133,15 @@ export interface ProtocolEntry {
   waives?(written: Readonly<Record<string, unknown>>): readonly string[];
   /** Further invariants that a scenario can request, to show known weaknesses. */
   readonly unpromised?: readonly Invariant[];
-  /** The workload for mutant searches. Default: a register, or appends to strings. */
+  /** What default clients and those of mutant searches do, if a register does not suit it. */
   readonly operations?: 'list-append' | 'map';
+  /** The same for default clients, where it depends on the options. */
+  operationsFor?(
+    written: Readonly<Record<string, unknown>>,
+    mutants: readonly string[],
+  ): 'register' | 'counter' | 'append';
+  /** Its own invariant for a required level, if the history checker cannot read its replies. */
+  decides?(level: string, written: Readonly<Record<string, unknown>>): string | undefined;
   readonly mutants: readonly MutantEntry[];
   /** Protocol-specific forgeries of a message, in addition to those derived from its structure. */
   readonly lies?: OwnLies;

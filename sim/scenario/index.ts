@@ -13,10 +13,11 @@ export { coerceSpelling } from './check/coerce.ts';
 export { brokenRules, validationRules, type ClusterSize } from './check/cluster-rules.ts';
 export { shapeProblems, type Located, type Path } from './check/issues.ts';
 export { formatProblems, sortProblems, type Problem } from './check/problems.ts';
-export { LONGEST_TEXT, readSource } from './check/source.ts';
+export { LONGEST_TEXT, readSource, type Source } from './check/source.ts';
 export { resolveFaults, statedFaults, type StatedFaults } from './fault-model.ts';
 export { liarsIn, mayLie } from './byzantine.ts';
 export {
+  checkSource,
   filesNamedIn,
   loadScenario,
   moduleNamedIn,
@@ -24,7 +25,7 @@ export {
   type Loaded,
   type LoadOptions,
 } from './load.ts';
-export { nodeKindOf } from './node-kind.ts';
+export { entryIn, nodeKindOf } from './node-kind.ts';
 export type {
   CachedResult,
   ClientCall,
@@ -37,7 +38,7 @@ export { factsOf, prepare } from './prepare/prepare.ts';
 export type { Expectation, Prepared, PrepareOptions } from './prepare/prepare.ts';
 export { scriptSteps } from './prepare/script.ts';
 export { directorOf, drawnTimeline, faultModelOf, faultOf } from './prepare/timeline.ts';
-export { chosenIds, knownInvariants } from './requirements.ts';
+export { chosenIds, knownInvariants, requiredId } from './requirements.ts';
 export { operationKinds, workloadConfig } from './schema/clients.ts';
 export {
   clusterConfig,
@@ -78,3 +79,5 @@ export { searchedModelOf } from './prepare/timeline.ts';
 export { clientCount, setupCommand } from './schema/programs.ts';
 export { SERVICE_CHECKS, serviceChecks, type ServiceCheck } from './schema/programs.ts';
 export { schemaPathOf, setupProgram, type SetupProgram } from './phases.ts';
+export { isMapping, type Mapping } from './check/unwrap.ts';
+export { impliedEdits, SLOWEST_MS } from './implied.ts';

@@ -11,7 +11,7 @@ import { isCommand, isServer } from './schema/programs.ts';
 import { beat } from './schema/lesson.ts';
 import { initialNode, scheduleStep } from './schema/schedule.ts';
 import { show } from '../values/index.ts';
-import { readSource } from './check/source.ts';
+import { readSource, type Source } from './check/source.ts';
 import { schemaPathOf } from './phases.ts';
 import { programsIn, withPrograms } from './with-programs.ts';
 
@@ -30,12 +30,16 @@ export type Loaded =
  * errors, only those are reported. Otherwise the result has all schema errors, and the semantic
  * errors of every well-formed section.
  */
-export function loadScenario(text: string, { file, catalogue }: LoadOptions): Loaded {
-  const source = readSource(text, file);
+export function loadScenario(text: string, options: LoadOptions): Loaded {
+  return checkSource(readSource(text, options.file), options);
+}
+
+/** Like `loadScenario`, for a text that has been parsed. It modifies the source's data. */
+export function checkSource(source: Source, { file, catalogue }: LoadOptions): Loaded {
   if (source.problems.length > 0) return { ok: false, problems: sortProblems(source.problems) };
   const data = withPrograms(source.data);
   if (typeof data !== 'object' || data === null || Array.isArray(data)) {
-    const found = text.trim() === '' ? 'an empty file' : show(data);
+    const found = data === null ? 'an empty file' : show(data);
     const expected = 'expected a scenario (a mapping with name, protocol, cluster_config, …)';
     const message = `${expected}, found ${found}`;
     const problem = source.locate({ path: [], at: 'value', message });

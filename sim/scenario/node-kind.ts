@@ -68,6 +68,7 @@ const protocolKind: NodeKind = {
 };
 
 interface Entry {
+  decides?(level: string, written: Scenario['options']): string | undefined;
   readonly nodeKind?: NodeKind;
 }
 
@@ -78,6 +79,9 @@ export type WithNodes = { readonly scenario: Scenario } & (
 );
 
 export function nodeKindOf(of: WithNodes): NodeKind {
-  const entry = 'entry' in of ? of.entry : of.catalogue.protocols.get(of.scenario.protocol);
-  return entry?.nodeKind ?? protocolKind;
+  return entryIn(of)?.nodeKind ?? protocolKind;
+}
+
+export function entryIn(of: WithNodes): Entry | undefined {
+  return 'entry' in of ? of.entry : of.catalogue.protocols.get(of.scenario.protocol);
 }

@@ -26,7 +26,7 @@ export function chosenIds(
   entry: ProtocolEntry,
   catalogue: Catalogue,
 ): readonly string[] {
-  const { invariants, consistency_requirement: required, options = {} } = wanted;
+  const { invariants, options = {} } = wanted;
   const waived = entry.waives?.(options) ?? [];
   const expected = typeof wanted.expect === 'object' ? Object.keys(wanted.expect) : [];
   const showsHarm = expected.length + (wanted.mutants?.length ?? 0) > 0;
@@ -35,12 +35,19 @@ export function chosenIds(
     .map(({ id }) => id)
     .filter((id) => !waived.includes(id));
   const own = invariants ?? promised;
-  const level = invariants === undefined ? (required ?? entry.consistency) : required;
-  const history = hasClients(wanted) && level !== undefined ? [`history/${level}`] : [];
+  const guaranteed = invariants === undefined ? `history/${entry.consistency}` : null;
+  const level = requiredId(wanted, entry) ?? guaranteed;
+  const history = hasClients(wanted) && level !== null ? [level] : [];
   const counted = invariants === undefined && countsEffects(wanted) ? ['history/exactly-once'] : [];
-  const known = catalogue.historyInvariants.map(({ id }) => id);
+  const known = knownInvariants(entry, catalogue).map(({ id }) => id);
   const all = new Set([...own, ...[...history, ...counted].filter((id) => known.includes(id))]);
   return [...all].filter((id) => wanted.skip?.includes(id) !== true);
+}
+
+/** The invariant that checks `consistency_requirement`, or null if the scenario states none. */
+export function requiredId(wanted: Wanted, entry?: Pick<ProtocolEntry, 'decides'>): string | null {
+  const { consistency_requirement: level, options = {} } = wanted;
+  return level === undefined ? null : (entry?.decides?.(level, options) ?? `history/${level}`);
 }
 
 function hasClients({ workload }: Wanted): boolean {

@@ -146,6 +146,8 @@ export interface AboutWorld {
   readonly hasTimeline?: boolean;
   /** Its runs last longer than those of `swarm`. */
   readonly isLong?: boolean;
+  /** Its requirement is checked only at the end of a whole timed run. */
+  readonly hasFinalReads?: boolean;
   /** The faults that the user allows. Default: the fully asynchronous model. */
   readonly faults?: FaultModel;
 }
@@ -178,6 +180,7 @@ export function portfolioFor(portfolio: Portfolio, about: AboutWorld): Portfolio
   return {
     name: portfolio.name,
     arms: mayLie ? withByzantineStrategies(ordinary, owesProgress) : ordinary,
+    ...(about.hasFinalReads === true && { bySeed: wholeRuns }),
     ...(!runsPrograms && { later: laterStrategies(about, mayLie && owesProgress) }),
     blocks: writesTakeTime
       ? [...portfolio.blocks, { arm: crashPoints, first: 5, every: 2 }]
@@ -196,6 +199,8 @@ function laterStrategies(
     ...(outlivesLiars ? [{ arm: phasesLiveness, weight: 100 }] : []),
   ];
 }
+
+const wholeRuns = { arm: timelines, weight: 230, takes: (seed: number) => seed % 4 === 0 };
 
 const timedForPrograms = [
   { arm: aimed, weight: 60 },
@@ -231,7 +236,8 @@ function withinModel(faults: FaultModel, about: AboutWorld): Portfolio {
       ? [{ arm: leaderChanges, weight: 10 }]
       : []),
   ];
-  const mayReorder = (faults.pause !== undefined && about.hasTimeline !== true) || about.mayLie;
+  const hasTimes = about.hasTimeline === true || about.hasFinalReads === true;
+  const mayReorder = (faults.pause !== undefined && !hasTimes) || about.mayLie;
   if (about.runsPrograms === true && about.runsRaft !== true) {
     const takes = (seed: number) => isPaced(seed, about.variesShape === true);
     return { name, arms: timed, bySeed: { arm: paced, weight: 70, takes }, blocks: [] };

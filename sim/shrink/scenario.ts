@@ -27,7 +27,9 @@ export function shrunkScenario(
     ...(nodes < foundIn.nodes
       ? [{ path: ['cluster_config', 'failure_tolerance'], value: undefined }]
       : []),
-    ...(clients === 0 ? gone('workload') : [{ path: ['workload', 'clients'], value: clients }]),
+    ...(clients === 0
+      ? gone('workload', 'consistency_requirement')
+      : [{ path: ['workload', 'clients'], value: clients }]),
     ...(links === 'as configured' ? [] : gone('faults', 'random_faults')),
     ...(links === 'as configured' ? [] : calm(links === 'doubled' ? 1 : 0)),
     ...(instantDisk ? [{ path: ['disk', 'sync_ms'], value: 0 }] : []),

@@ -164,7 +164,7 @@ export interface CheckedOptions {
   readonly eventually: Readonly<Record<string, TimedRule>>;
   readonly sometimes: Readonly<Record<string, TimedRule>>;
   readonly describe?: Describe | undefined;
-  readonly consistency: z.output<typeof consistencyRequirement>;
+  readonly consistency?: undefined | z.output<typeof consistencyRequirement>;
   readonly checks: readonly ServiceCheck[];
   readonly skip: readonly string[];
   readonly independentOfTime: readonly string[];
@@ -216,7 +216,7 @@ const schema = z.strictObject({
       error: "expected a function: (bytes) => 'Vote term=3'",
     })
     .optional(),
-  consistency: consistencyRequirement.default('linearizable'),
+  consistency: consistencyRequirement.optional(),
   checks: serviceChecks.default([]),
   skip: z.array(z.string()).default([]),
   independentOfTime: z.array(z.string()).default([]),

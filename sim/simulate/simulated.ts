@@ -246,7 +246,7 @@ async function scenarioOf(
     always,
     eventually,
     sometimes,
-    histories: recordedHistory(consistency),
+    histories: recordedHistory(consistency ?? 'linearizable'),
   };
   const rules = alwaysInvariants(always, []);
   const timeless = options.independentOfTime.map(

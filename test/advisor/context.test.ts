@@ -82,8 +82,7 @@ colour: red
     '5:24 Cannot tolerate f failures with fewer than 2f+1 nodes ' +
       '(quorum_possible: nodes is 4, f is 2): 4 nodes allow at most f = 1, and f = 2 needs 7 nodes',
     '6:5 unknown key "region"; did you mean regions?',
-    '8:1 unknown key "colour" next to distributed_context: all fields belong under ' +
-      'distributed_context',
+    expect.stringContaining('8:1 unknown key "colour"'),
   ]);
 });
 

@@ -126,6 +126,7 @@ class Validator {
   }
 
   private definition(reference: string): Schema {
+    if (reference === '#') return this.root;
     const definitions = this.root['definitions'] as { readonly [name: string]: Schema };
     const found = definitions[reference.replace('#/definitions/', '')];
     if (found === undefined) throw new Error(`nothing is defined as ${reference}`);

@@ -5,7 +5,9 @@ import { catalogueFor, scenarioFiles } from '../../sim/registry/index.ts';
 import { catalogue } from '../../sim/registry/catalogue.ts';
 import { eventIdentity, run, runPrefix, timed, World } from '../../sim/engine/index.ts';
 import { finish, mixNumber, mixString } from '../../sim/engine/hash.ts';
-import { formatProblems, loadScenario, prepare, type Prepared } from '../../sim/scenario/index.ts';
+import { completeText } from '../../sim/run/complete.ts';
+import { subjectOf } from '../../sim/run/index.ts';
+import { formatProblems, prepare, type Prepared } from '../../sim/scenario/index.ts';
 import type { Recorder } from '../../sim/history/recorder.ts';
 import type { RaftState } from '../../protocols/raft/state.ts';
 import { cli, temporaryFolder } from '../cli/harness.ts';
@@ -20,9 +22,9 @@ const files = scenarioFiles(`${root}scenarios`).filter(
 /** For a scenario with programs, `known` must contain their bundles. */
 function prepared(id: string, known = catalogue, careful = true): Prepared {
   const file = files.find((candidate) => candidate.id === id);
-  const loaded = loadScenario(file?.text ?? '', { file: `${id}.yaml`, catalogue: known });
-  if (!loaded.ok) throw new Error(formatProblems(loaded.problems));
-  const { scenario } = loaded;
+  const text = completeText(file?.text ?? '', { file: `${id}.yaml`, catalogue: known });
+  if (typeof text !== 'string') throw new Error(formatProblems(text));
+  const { scenario } = subjectOf(text, `${id}.yaml`, known);
   return prepare(scenario, { seed: String(scenario.seed ?? 1), catalogue: known, careful });
 }
 

@@ -98,7 +98,7 @@ export const layers: readonly Layer[] = [
   },
   {
     folder: 'sim/run',
-    may: sim('registry programs compiled trace scenario faults history values engine io'),
+    may: sim('advisor registry programs compiled trace scenario faults history values engine io'),
   },
   {
     folder: 'sim/story',

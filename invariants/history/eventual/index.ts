@@ -6,7 +6,7 @@ import { item } from '../arrays.ts';
 import type { Model } from '../model.ts';
 import type { CheckOptions, CheckResult } from '../result.ts';
 import { findLostElement, findUndelivered } from './elements.ts';
-import type { Finder } from './finding.ts';
+import type { Finder, Finding } from './finding.ts';
 import { findWrongSum, findWrongTotal } from './sums.ts';
 
 export { findLostElement };
@@ -35,11 +35,15 @@ export function checkFinalValues(
   model: Model,
   { quiescentAt, counterexample }: FinalValueOptions = {},
 ): CheckResult {
-  const base = { algorithm: 'final values', operations: history.length, configurations: 0 };
   const found = finders[model.name]?.(history, model, quiescentAt) ?? null;
+  return resultOf(found, history, counterexample);
+}
+
+export function resultOf(found: Finding, history: History, counterexample = true): CheckResult {
+  const base = { algorithm: 'final values', operations: history.length, configurations: 0 };
   if (found === null) return { ...base, verdict: 'valid' };
   if (typeof found === 'string') return { ...base, verdict: 'unknown', exhausted: found };
-  if (counterexample === false) return { ...base, verdict: 'invalid' };
+  if (!counterexample) return { ...base, verdict: 'invalid' };
   const positions = found.positions.toSorted((a, b) => a - b);
   const part = positions.map((position) => item(history, position));
   const shown = { history: part, core: part, positions, conflict: positions };

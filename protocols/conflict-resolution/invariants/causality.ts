@@ -1,9 +1,10 @@
 /** Causal consistency: a replica has an update's causes before it has the update. */
-import type { Finding, Invariant, Monitor, WorldView } from '../../../sim/engine/index.ts';
+import type { Finding, Invariant, Monitor, Plain, WorldView } from '../../../sim/engine/index.ts';
 import type { Table } from '../../common/index.ts';
 import type { Item } from '../messages.ts';
 import type { ConflictState } from '../state.ts';
 import { observeChange, includes, stateOf, type Before } from './replicas.ts';
+import { plainKey } from '../../../invariants/history/index.ts';
 import { nodeIdOf } from '../../../invariants/index.ts';
 
 export const causal: Invariant = {
@@ -106,12 +107,19 @@ class CausesFirst implements Monitor {
 }
 
 function answeredSince({ writes, reads }: Answered, state: ConflictState): Set<string> {
-  const written = [...state.writes.entries()].filter(([client, one]) => writes.get(client) !== one);
-  const read = Object.keys(state.seen).filter((name) => reads[name] !== state.seen[name]);
+  // A fork copies the state, so its parts are compared by value.
+  const written = [...state.writes.entries()].filter(
+    ([client, one]) => writes.get(client)?.sequence !== one.sequence,
+  );
+  const read = Object.keys(state.seen).filter((name) => !isSame(reads[name], state.seen[name]));
   return new Set([
     ...written.map(([client]) => client),
     ...read.map((name) => name.slice(0, name.indexOf('/'))),
   ]);
+}
+
+function isSame(one: Plain | undefined, other: Plain = null): boolean {
+  return one === other || (one !== undefined && plainKey(one) === plainKey(other));
 }
 
 /** A key for which `items` lacks an update in `wanted`, or null if it has them all. */

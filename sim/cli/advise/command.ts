@@ -41,6 +41,8 @@ export async function adviseCommand(
   const text = decodeText(readBytes(file, io, '.yaml'));
   const loaded = loadContext(text, file);
   if (!loaded.ok) throw new InputError(loaded.problems);
+  if (loaded.others)
+    io.note(`warning: the advice does not depend on ${loaded.others.join(', ')}\n`);
   const advice = advise(loaded.context);
   const problems = mutantProblems(advice, options.mutants);
   if (problems.length > 0) throw new InputError([], problems);

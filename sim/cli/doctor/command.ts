@@ -1,7 +1,7 @@
 /** `schism doctor`: examines a scenario and prints the findings. */
 import { setImmediate } from 'node:timers/promises';
 import { findings, ImpossibleStep, type Diagnosis, type Finding } from '../../advisor/index.ts';
-import type { Subject } from '../../run/index.ts';
+import { protocolText, type Subject } from '../../run/index.ts';
 import { readSource } from '../../scenario/index.ts';
 import { ExitCode, Interruption, parseSeed, wrapper, type Session } from '../terminal/index.ts';
 import type { DoctorFlags } from './flags.ts';
@@ -36,7 +36,7 @@ export async function doctorCommand(
   if (flags.json === true) {
     io.print(`${JSON.stringify({ scenario: file, ...diagnosis, ...more })}\n`);
   } else {
-    const head = `${file} · ${scenario.protocol} · seed ${seed}`;
+    const head = `${file} · ${protocolText(scenario)} · seed ${seed}`;
     io.print(`${session.paint.bold(head)}\n${session.paint.dim(scenario.name)}\n\n`);
     io.print(diagnosisText(diagnosis, session));
   }

@@ -1,6 +1,6 @@
 /** The result of a run as text: the story, the verdicts and follow-up commands. */
 import { quoted, table, thrownText, type Session } from '../terminal/index.ts';
-import { coveredBy, coveredRows, tallyRun } from '../../run/index.ts';
+import { coveredBy, coveredRows, protocolText, tallyRun } from '../../run/index.ts';
 import { eventLines } from './event-lines.ts';
 import { failureText, formatStory, rareText, type RareNeed } from '../../report/index.ts';
 import type { RunFlags } from './flags.ts';
@@ -18,7 +18,7 @@ export function printHead({ open, file, seed }: Plan, flags: RunFlags, session: 
   const clients = scenario.workload?.clients ?? 0;
   const size = `${count(nodes, 'node')}${clients === 0 ? '' : `, ${count(clients, 'client')}`}`;
   const mutants = scenario.mutants.length === 0 ? '' : ` · with ${list(scenario.mutants)}`;
-  const head = `${file} · ${scenario.protocol}${mutants} · ${size} · seed ${seed}\n`;
+  const head = `${file} · ${protocolText(scenario)}${mutants} · ${size} · seed ${seed}\n`;
   if (flags.json === true) io.note(head);
   else io.print(`${paint.bold(head.trimEnd())}\n${paint.dim(scenario.name)}\n\n`);
 }

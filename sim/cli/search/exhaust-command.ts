@@ -1,7 +1,7 @@
 /** `schism search --strategy exhaustive`: runs the model checker and prints the result. */
 import { checkPlace, exhaust, expectsViolation, placeOf, save } from '../../pipeline/index.ts';
 import { verdictOf, violatedBy, violatedIn, type Verdict } from '../../pipeline/index.ts';
-import { reason } from '../../run/index.ts';
+import { reason, requirementReasons } from '../../run/index.ts';
 import { type ExitCode, Interruption, LiveLine, number, RunError } from '../terminal/index.ts';
 import { UsageError, VERDICT_CODES, type Session } from '../terminal/index.ts';
 import { planModelCheck } from './exhaust-plan.ts';
@@ -50,7 +50,14 @@ function modelCheckVerdict(result: ExhaustResult, isInterrupted: boolean): Verdi
   const { distinct: states } = exploration;
   // No event is possible in a protocol that accepts only signed requests, for example.
   const idle = states <= 1 ? [reason('no-event-possible', {})] : [];
+  const { scenario } = plan.subject;
+  const { clients = 0, final_reads: final } = scenario.workload ?? {};
+  // Final reads need a timed run.
+  const isUnchecked = clients === 0 || final !== undefined;
+  const unchecked = isUnchecked ? requirementReasons(scenario, { runs: 1, unchecked: 1 }) : [];
   const reasons =
-    exploration.reason === 'complete' ? idle : [reason('states-unexplored', { states })];
+    exploration.reason === 'complete'
+      ? [...idle, ...unchecked]
+      : [reason('states-unexplored', { states })];
   return verdictOf({ reasons, isInterrupted, expectsViolation: expectsViolation(plan) });
 }

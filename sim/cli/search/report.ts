@@ -4,7 +4,7 @@ import { begin, boundsText, coveredIn, verdictText, searchFor } from '../../pipe
 import { conditionsText, distinctText } from '../../pipeline/index.ts';
 import type { Distinct, SearchTotals, Saved, Verdict } from '../../pipeline/index.ts';
 import { causeText, keptText, shrinkText, unreachedProbes } from '../../report/index.ts';
-import { coveredRows } from '../../run/index.ts';
+import { coveredRows, protocolText } from '../../run/index.ts';
 import { nodeKindOf } from '../../scenario/index.ts';
 import { number, table, type Session } from '../terminal/index.ts';
 import { list } from '../../faults/index.ts';
@@ -31,7 +31,7 @@ export function printSearchHead(
   const clients = scenario.workload?.clients ?? 0;
   const parts = [
     plan.file,
-    scenario.protocol,
+    protocolText(scenario),
     ...(scenario.mutants.length === 0 ? [] : [`with ${list(scenario.mutants)}`]),
     [
       count(scenario.cluster_config.nodes, 'node'),

@@ -1,4 +1,5 @@
 /** Checks scenario files and reports on each. */
+import { protocolText, unusedSettings } from '../../run/index.ts';
 import { annotate, ExitCode, type Session } from '../terminal/index.ts';
 import { inputErrorOf, openEach, type Attempt } from '../input/index.ts';
 import type { ValidateFlags } from './flags.ts';
@@ -17,7 +18,11 @@ export async function validateCommand(
     io.print(`${JSON.stringify(attempts.map(jsonOf))}\n`);
   } else {
     for (const attempt of attempts) {
-      if ('open' in attempt) io.print(`${paint.good(paint.yes)} ${attempt.file}\n`);
+      if (!('open' in attempt)) continue;
+      const { scenario } = attempt.open;
+      const chosen = scenario.advised === undefined ? '' : ` · ${protocolText(scenario)}`;
+      io.print(`${paint.good(paint.yes)} ${attempt.file}${chosen}\n`);
+      for (const { message } of unusedSettings(scenario)) io.print(`  warning: ${message}\n`);
     }
     if (!isGood) io.note(`${mistakes.message}\n`);
   }

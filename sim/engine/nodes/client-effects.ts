@@ -94,7 +94,7 @@ export class ClientActions implements ClientEffects {
     this.of(client);
     if (event.kind === EventKind.invoke) {
       const sequence = client.sequence + 1;
-      const command = config.workload.next(client.index, sequence, this.choose);
+      const command = config.workload.next(client.index, sequence, this.choose, world.now);
       if (command === null) return;
       client.sequence = sequence;
       client.open = { client: client.id, sequence, command, attempt: 1 };

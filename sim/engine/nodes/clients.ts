@@ -1,12 +1,24 @@
 /** The engine's view of clients: their number, their workload and the history that they record. */
 import type { Command, Completion, ClientProtocol, Plain } from '../protocol.ts';
 
+/** From `fromUs` clients only read. Reads must agree `spreadUs` after the last write or fault. */
+interface FinalReads {
+  readonly fromUs: number;
+  readonly spreadUs: number;
+}
+
 /** Decides what clients do. A stateful workload copies its state in fork(). */
 export interface Workload {
   /** The kind of operations, for checkers. */
   readonly kind?: string;
+  readonly finalReads?: FinalReads | undefined;
   /** The client's next command, or null when it has finished. `choose` draws in [0, bound). */
-  next(client: number, sequence: number, choose: (bound: number) => number): Command | null;
+  next(
+    client: number,
+    sequence: number,
+    choose: (bound: number) => number,
+    nowUs?: number,
+  ): Command | null;
   /**
    * Microseconds from the end of operation `sequence` (0: the start of the run) to the client's
    * next one. An open-loop workload needs `nowUs`, because its operations start at fixed times.

@@ -17,6 +17,7 @@ import type { Located } from './issues.ts';
 import type { Problem } from './problems.ts';
 import { printable } from '../../values/index.ts';
 import { typographyIn } from './typography.ts';
+import { unwrap } from './unwrap.ts';
 import { firstTooDeep, firstInvalidCharacter, PARSABLE } from './unparsable.ts';
 
 /** The maximum length of a scenario, in characters. */
@@ -25,6 +26,8 @@ export const LONGEST_TEXT = 4_000_000;
 export interface Source {
   /** The data as plain values, or undefined if the text cannot be parsed. */
   readonly data: unknown;
+  /** The text has the specification's keys around its fields. `data` does not. */
+  readonly isWrapped?: boolean;
   /** Problems of the text itself: syntax, duplicate keys, tabs, aliases without anchors. */
   readonly problems: readonly Problem[];
   /** Resolves a problem's path to a line and a column. */
@@ -42,8 +45,14 @@ export function readSource(text: string, file: string): Source {
     if (parsed().problems.length > 0) return parsed();
     last = { text, data: parsed().data };
   }
-  const data = normalise(last.data, { left: MOST_VALUES }, 0);
-  return { data, problems: [], locate: (located) => parsed().locate(located) };
+  const whole = normalise(last.data, { left: MOST_VALUES }, 0);
+  const { data, wrappers, problems, written } = unwrap(whole);
+  return {
+    data,
+    isWrapped: wrappers.length > 0,
+    problems: problems.map((located) => parsed().locate(located)),
+    locate: (located) => parsed().locate({ ...located, path: written(located.path) }),
+  };
 }
 
 function parse(text: string, file: string): Source {

@@ -13,6 +13,7 @@ export function clientsOf(
 ): ClientsConfig | null {
   const { workload } = scenario;
   if (workload === undefined || workload.clients === 0) return null;
+  const { final_reads: final } = workload;
   return {
     count: workload.clients,
     protocol,
@@ -23,6 +24,7 @@ export function clientsOf(
       arrivals: arrivalsOf(workload.arrivals),
       limit: workload.limit ?? null,
       updates: workload.updates ?? null,
+      ...(final && { finalReads: { fromUs: final.from, spreadUs: final.spread } }),
     }),
     history,
   };

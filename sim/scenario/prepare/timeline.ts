@@ -48,13 +48,15 @@ function timelineEntries(entries: readonly TimelineEntryConfig[]): TimelineEntry
 
 /** Builds the director that injects a scenario's timeline and its random faults. */
 export function directorOf(scenario: Scenario): Director | null {
-  const { faults, random_faults: random, network_assumptions: network } = scenario;
+  const { faults, random_faults: random, workload } = scenario;
   const planned = plannedFaults(scenario);
-  const timeline = faults.length === 0 ? null : new Timeline(timelineEntries(faults));
-  if (planned.length === 0 && network.partition_probability === 0) return timeline;
-  const healAtUs = random?.until ?? Math.floor((scenario.duration * 3) / 4);
-  const plan = new Plan({ faults: planned, healAtUs });
-  return timeline === null ? plan : combine(timeline, plan);
+  const finalUs = workload?.final_reads?.from;
+  const healAtUs = random?.until ?? Math.floor(((finalUs ?? scenario.duration) * 3) / 4);
+  const directors: Director[] = [];
+  if (faults.length > 0) directors.push(new Timeline(timelineEntries(faults)));
+  if (planned.length > 0) directors.push(new Plan({ faults: planned, healAtUs }));
+  if (finalUs !== undefined) directors.push(new Plan({ faults: [], healAtUs: finalUs }));
+  return directors.length === 0 ? null : directors.reduce((all, one) => combine(all, one));
 }
 
 /** The scenario's fault model by node names; null when it states none. */
@@ -86,7 +88,8 @@ export function drawnTimeline(of: WithNodes, seed: string): TimedFault[] {
   const draw = (bound: number) => valueOf(mix(stream, count++), bound);
   const { drawFaults } = nodeKindOf(of);
   if (drawFaults !== undefined) return drawFaults(model, draw);
-  return drawTimeline(model, nodesOf(clusterOf(scenario)), scenario.duration * FAULTY_SHARE, draw);
+  const withinUs = (scenario.workload?.final_reads?.from ?? scenario.duration) * FAULTY_SHARE;
+  return drawTimeline(model, nodesOf(clusterOf(scenario)), withinUs, draw);
 }
 
 /** The default of `random_faults.every`. */

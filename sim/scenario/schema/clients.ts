@@ -1,6 +1,6 @@
 /** What clients do and when they do it (`workload`). */
 import { z } from 'zod';
-import { pause, probability } from '../../values/index.ts';
+import { duration, pause, probability } from '../../values/index.ts';
 
 export const operationKinds = [
   'register',
@@ -149,6 +149,16 @@ export const workloadConfig = z
       .min(0)
       .optional()
       .describe('After this many operations a client only reads. Default: it keeps writing.'),
+    final_reads: z
+      .strictObject({
+        from: duration.describe('At this time all faults are healed, and clients stop writing.'),
+        spread: duration.describe('Reads must agree this long after the last write and fault.'),
+      })
+      .optional()
+      .describe(
+        'The end of a run that checks eventual consistency. Default: with that requirement, it ' +
+          'is added after `duration`, unless `limit` or `updates` is set.',
+      ),
   })
   .describe('The clients. Each has at most one operation in flight.');
 

@@ -97,10 +97,10 @@ export const diskConfig = z
 export const consistencyRequirement = z
   .enum(['linearizable', 'sequential', 'causal', 'eventual'])
   .describe(
-    'The consistency level that the client history must satisfy. Default: the level that the ' +
-      'protocol guarantees.',
+    'The consistency level that the client history must satisfy. Without `workload` it adds ' +
+      'clients. Default: the level that `protocol` guarantees; without one, eventual.',
   );
 
 export const problemType = z
   .enum(['consensus', 'replication', 'partitioning', 'transaction', 'conflict_resolution'])
-  .describe('The kind of problem that the scenario is about: for lists and for the advisor.');
+  .describe('The kind of problem. Without `protocol`, the scenario gets the one that suits it.');

@@ -32,11 +32,23 @@ export function jsonSchema(catalogue: Catalogue): Json {
     anyOf: [properties['faults'], properties['allowed_faults']],
   };
   const required = (schema['required'] as string[]).filter((key) => !ofProtocols.includes(key));
+  // The specification's keys hold any of the other fields.
+  const wrapper = (description: string) => ({ description, allOf: [{ $ref: '#' }] });
+  properties['parameters'] = wrapper('The parameters of the specification.');
+  properties['distributed_context'] = wrapper('A problem, its cluster and its requirement.');
+  const alone = [
+    'programs',
+    'program',
+    'maelstrom',
+    'problem_type',
+    'parameters',
+    'distributed_context',
+  ];
   return {
     ...schema,
     title: 'A Schism scenario',
     required,
-    anyOf: [ofProtocols, ['programs'], ['program'], ['maelstrom']].map((keys) => ({
+    anyOf: [ofProtocols, ...alone.map((key) => [key])].map((keys) => ({
       required: keys,
     })),
     allOf: protocols.map(({ name, optionsSchema }) => {

@@ -86,13 +86,17 @@ export const scenarioSchema = z
       .default({})
       .describe("The protocol's own options. Omitted options have the protocol's defaults."),
     problem_type: problemType.optional(),
+    advised: z
+      .string()
+      .optional()
+      .describe('Written by Schism: the recommendation of `advise` that chose the protocol.'),
     cluster_config: clusterConfig,
     network_assumptions: networkAssumptions.prefault({}),
     consistency_requirement: consistencyRequirement.optional(),
     disk: diskConfig.prefault({}),
     duration: duration
       .default(10_000_000)
-      .describe('How much virtual time the run lasts. Default 10s.'),
+      .describe('How much virtual time the run lasts. Default: 10s, or 500 latencies if longer.'),
     setup: setupCommand.optional(),
     client: clientModule.optional(),
     clients: clientCount.optional(),

@@ -41,6 +41,9 @@ export const crashes: SearchStrategy = {
       const faultFree = faultFreeAfter(world.counters.events);
       if (world.director instanceof UnderSearch) world.director.isOver = true;
       pass(world, horizon);
+      const { clients, lastsUs: untilUs = 0, maxEvents = horizon } = world.config;
+      if (clients?.workload.finalReads && world.now < untilUs)
+        runWorld(world, { untilUs, maxEvents });
       if (world.violation === null) world.finish();
       const { violation, counters } = world;
       return { events: counters.events, violation, world, worldSeed, ...faultFree };

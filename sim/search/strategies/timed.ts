@@ -211,6 +211,7 @@ function settingOf(context: SearchContext): Setting {
     isWrite: scope.isWrite,
     // `programs/comes-back` needs only a second, and every program has it.
     needsEnd:
+      config.clients?.workload.finalReads !== undefined ||
       config.invariants.some(isEventual) ||
       endingIn(world).some((id) => !id.startsWith('programs/') || mayHang(id)),
     drawRequests(withinUs, draw) {

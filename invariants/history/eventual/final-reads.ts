@@ -1,0 +1,40 @@
+/** Convergence of objects other than registers: counters, strings, lists and accounts. */
+import type { History, Operation, Value } from '../../../sim/history/index.ts';
+import { item } from '../arrays.ts';
+import { show, valueKey } from '../model.ts';
+import type { Finding } from './finding.ts';
+
+type Step = readonly [kind: string, key: string, value: Value];
+type Input = { readonly type: string; readonly key?: string; readonly ops?: readonly Step[] };
+
+export function isRead({ input }: Operation): boolean {
+  const { type, ops } = input as Input;
+  return ops?.every(([kind]) => kind === 'r') ?? ['read', 'get', 'balances'].includes(type);
+}
+
+/** All reads of a key that begin at `quiescentAt` or later must return the same value. */
+export function findDisagreement(history: History, quiescentAt: number): Finding {
+  const first = new Map<string, { readonly position: number; readonly value: Value }>();
+  let isCompared = false;
+  for (const [position, read] of history.entries()) {
+    if (read.outcome !== 'ok' || read.invokedAt < quiescentAt || !isRead(read)) continue;
+    for (const [key, value] of valuesIn(read)) {
+      const earlier = first.get(key) ?? { position, value };
+      first.set(key, earlier);
+      isCompared ||= earlier.position < position;
+      if (valueKey(earlier.value) === valueKey(value)) continue;
+      const one = `${item(history, earlier.position).client} read ${key} as ${show(earlier.value)}`;
+      const both = `${one} and ${read.client} as ${show(value)}`;
+      const because = `${both}, though all updates had finished.`;
+      return { positions: [earlier.position, position], because: [because] };
+    }
+  }
+  return isCompared ? null : 'no key was read twice after quiescence';
+}
+
+function valuesIn({ input, output }: Operation): (readonly [key: string, value: Value])[] {
+  const { type, key = '' } = input as Input;
+  if (type === 'balances') return Object.entries(output as Readonly<Record<string, Value>>);
+  if (type !== 'txn') return [[key, output as Value]];
+  return (output as readonly Step[]).map(([, name, list]) => [name, list ?? []]);
+}
