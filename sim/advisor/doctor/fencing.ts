@@ -1,5 +1,6 @@
 /** The fencing check: pauses or isolates the leader until another one is elected. */
 import { workloadConfig } from '../../scenario/index.ts';
+import { epochText } from '../../values/index.ts';
 import { evidenceOf, remediesOf } from './blame.ts';
 import type { Cause } from './cause.ts';
 import { compare, type Comparison } from './comparison.ts';
@@ -21,7 +22,10 @@ export function fencing(runner: VariantRunner, { fixes }: Cause): Finding {
   const { original } = runner;
   const ownOverlap = original.monitor.byzantine.size === 0 ? original.monitor.sameEpoch : null;
   if (ownOverlap !== null) {
-    const evidence = [seen(`in the original run, ${sameEpochText(ownOverlap)}`), ...without(fixes)];
+    const evidence = [
+      seen(`in the original run, ${sameEpochText(ownOverlap, runner)}`),
+      ...without(fixes),
+    ];
     return finding('fencing', QUESTION, 'no', evidence, fixes.map(remedyOf));
   }
   const paused = deposed(runner, 'pause');
@@ -41,14 +45,14 @@ export function fencing(runner: VariantRunner, { fixes }: Cause): Finding {
   const evidence = trials.flatMap(({ how, comparison }) =>
     evidenceOf(
       comparison,
-      `${how}; ${overlapText(comparison)}`,
+      `${how}; ${overlapText(comparison, runner)}`,
       'with a leader that never returns',
     ),
   );
   const sameEpochOverlaps = trials.flatMap(
     ({ comparison }) => comparison.run.monitor.sameEpoch ?? [],
   );
-  evidence.push(...sameEpochOverlaps.map((overlap) => seen(sameEpochText(overlap))));
+  evidence.push(...sameEpochOverlaps.map((overlap) => seen(sameEpochText(overlap, runner))));
   const harmful = trials.filter(({ comparison }) => comparison.result === 'harmful');
   if (harmful.length > 0 || sameEpochOverlaps.length > 0) {
     const remedies = harmful.flatMap(({ comparison }) => remediesOf(runner, comparison));
@@ -87,14 +91,18 @@ function without(fixes: Cause['fixes']): Evidence[] {
   return fixes.map(({ change, run }) => seen(`without ${change.culprit}: ${describeOutcome(run)}`));
 }
 
-function sameEpochText({ old, fresh, freshEpoch }: Overlap): string {
+function epochIn({ scenario }: VariantRunner, epoch: number): string {
+  return epochText(scenario.protocol, scenario.cluster_config.nodes, epoch);
+}
+
+function sameEpochText({ old, fresh, freshEpoch }: Overlap, runner: VariantRunner): string {
   return (
-    `${old} and ${fresh} were both leader in epoch ${freshEpoch}, so the epoch cannot fence ` +
-    'either'
+    `${old} and ${fresh} were both leader in epoch ${epochIn(runner, freshEpoch)}, so the ` +
+    'epoch cannot fence either'
   );
 }
 
-function overlapText({ run }: Comparison): string {
+function overlapText({ run }: Comparison, runner: VariantRunner): string {
   const [overlap] = run.monitor.overlaps;
   if (overlap === undefined) return 'there were never two leaders at once';
   const { old, oldEpoch, fresh, freshEpoch, endedAfterMs } = overlap;
@@ -103,8 +111,8 @@ function overlapText({ run }: Comparison): string {
       ? 'never stepped down'
       : `stepped down ${Math.round(endedAfterMs)} ms later`;
   return (
-    `${old} still acted as leader of epoch ${oldEpoch} when ${fresh} took over in epoch ` +
-    `${freshEpoch}, and ${end}`
+    `${old} still acted as leader of epoch ${epochIn(runner, oldEpoch)} when ${fresh} took ` +
+    `over in epoch ${epochIn(runner, freshEpoch)}, and ${end}`
   );
 }
 
