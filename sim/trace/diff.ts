@@ -30,7 +30,7 @@ export function diffTraces(left: Trace, right: Trace): TraceDiff {
   for (let index = 0; index < common; index++) {
     const a = left.events[index] as TraceEvent;
     const b = right.events[index] as TraceEvent;
-    const what = compare(a, b);
+    const what = haveStates(left, right) ? compare(a, b) : compare(stateless(a), stateless(b));
     if (what === null) continue;
     return { header, index, what, left: a, right: b, state: statesAt(left, right, index) };
   }
@@ -38,7 +38,7 @@ export function diffTraces(left: Trace, right: Trace): TraceDiff {
     const [a = null, b = null] = [left.events[common], right.events[common]];
     return { header, index: common, what: 'end', left: a, right: b, state: [] };
   }
-  const isSame = same(left.footer, right.footer);
+  const isSame = same(footerOf(left, right), footerOf(right, left));
   const [index, what] = isSame ? [null, null] : [common, 'footer' as const];
   return { header, index, what, left: null, right: null, state: [] };
 }
@@ -50,12 +50,16 @@ export function diffText(left: Trace, right: Trace): string {
     ({ path, left: a, right: b }) => `${pathText(path)}: ${valueText(a)} | ${valueText(b)}`,
   );
   if (diff.index === null) {
-    lines.push(`the same ${left.events.length} events, times, messages and states`);
+    const rest = haveStates(left, right) ? ', messages and states' : ' and messages';
+    lines.push(`the same ${left.events.length} events, times${rest}`);
     return `${lines.join('\n')}\n`;
   }
   if (diff.what === 'footer') {
     lines.push(`the same ${left.events.length} events; the verdicts differ:`);
-    for (const { path, left: a, right: b } of differences(left.footer, right.footer)) {
+    for (const { path, left: a, right: b } of differences(
+      footerOf(left, right),
+      footerOf(right, left),
+    )) {
       lines.push(`  ${pathText(path)}: ${valueText(a)} | ${valueText(b)}`);
     }
     return `${lines.join('\n')}\n`;
@@ -72,6 +76,20 @@ export function diffText(left: Trace, right: Trace): string {
   }
   if (diff.state.length > 20) lines.push(`  and ${diff.state.length - 20} more`);
   return `${lines.join('\n')}\n`;
+}
+
+function haveStates(left: Trace, right: Trace): boolean {
+  return left.header.states !== false && right.header.states !== false;
+}
+
+/** `previous` depends on which states a fault is known to have changed. */
+function stateless(event: TraceEvent): TraceEvent {
+  return { ...event, changes: undefined, previous: undefined };
+}
+
+/** The hashes of the states can be compared only if both traces have them. */
+function footerOf({ footer }: Trace, other: Trace): Trace['footer'] {
+  return other.footer?.stateHashes ? footer : footer && { ...footer, stateHashes: undefined };
 }
 
 function compare(a: TraceEvent, b: TraceEvent): TraceDiff['what'] {
@@ -101,5 +119,6 @@ function side(mark: string, header: TraceHeader, event: TraceEvent | null): stri
 }
 
 function statesAt(left: Trace, right: Trace, index: number): Difference[] {
+  if (index >= 0 && !haveStates(left, right)) return [];
   return differences(stateAt(left, index), stateAt(right, index));
 }

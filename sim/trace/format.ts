@@ -2,10 +2,10 @@
 import { z } from 'zod';
 import { finish, hex32, kindNames, mixString } from '../engine/index.ts';
 
-/** Increases when an older reader could no longer understand a file. */
+/** Increases when a stored file would need another reader. Additions do not increase it. */
 export const formatVersion = 2;
 
-/** A snapshot of all nodes follows after this many events. */
+/** The events in a frame. A snapshot of all nodes may follow each full frame. */
 export const snapshotEvery = 500;
 
 const count = z.int().min(0);
@@ -39,6 +39,8 @@ export const headerSchema = z.strictObject({
   /** Actors are numbered consecutively: the nodes from 0, then the clients. */
   nodes: z.array(z.string()).min(1),
   clients: z.array(z.string()),
+  /** False: the events have no `changes`, and the only snapshot is that of the beginning. */
+  states: z.literal(false).optional(),
 });
 
 /** A node at one moment; `state` is null while it is down. */
@@ -179,6 +181,10 @@ export const footerSchema = z.strictObject({
   hash: hash64,
   /** For Linux executables: the processor's model, and the SHA-256 of each host file they read. */
   host: z.record(z.string(), z.string()).optional(),
+  /** In a trace without states: the hash of each node after the last event. */
+  stateHashes: z.array(hash32).optional(),
+  /** The rest of a run whose trace reached the size limit. The other fields end at that limit. */
+  omitted: z.strictObject({ events: count, violated: z.string().nullable() }).optional(),
 });
 
 export type TraceHeader = z.infer<typeof headerSchema>;

@@ -10,6 +10,7 @@ export { traceDecoder, traceEncoder } from './file/codec.ts';
 export { checksum, frame, frameHead, frameNames, FrameType, magic } from './file/container.ts';
 export { foreignFile } from './file/foreign.ts';
 export { reopen } from './file/reopen.ts';
+export { PAGED_FROM_BYTES, type ByteSource } from './file/read.ts';
 export { readFrame, readPaged, readTrace, type ReadResult } from './file/read.ts';
 export type { Sink } from './file/frames.ts';
 export { joinParts, TraceWriter, writeTrace } from './file/write.ts';
@@ -43,13 +44,15 @@ export type {
   TraceStart,
   Verdict,
 } from './format.ts';
+export { stateHash } from './node-states.ts';
+export { omittedText } from './omitted.ts';
 export { own } from './own.ts';
 export { Recorder, verdictsOf, type About } from './recorder.ts';
 export { endLike, replayTrace } from './replay.ts';
 export type { Divergence, MakeWorld, ReplayReport } from './replay.ts';
 export { followPrepared, replayPrepared, runInSlices, runScenario } from './run-scenario.ts';
 export type { RunObserver, ScenarioRun } from './run-scenario.ts';
-export { stateAfter, stateAt, type ClusterState } from './state.ts';
+export { stateAfter, stateAfterAll, stateAt, type ClusterState } from './state.ts';
 export { jsonTypeOf, shownLabel } from './text/json-label.ts';
 export { changedFields, consequences, eventLine, resolvedLabel } from './text/line.ts';
 export {

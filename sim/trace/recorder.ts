@@ -2,7 +2,7 @@
 import { alongWords, assert, contentHash, EventKind } from '../engine/index.ts';
 import { contentWords, eventStem } from '../engine/index.ts';
 import { kindNames, type Completion, type EndReason } from '../engine/index.ts';
-import type { EventRecord, FaultAction, LogEvent, NodeView, Observer } from '../engine/index.ts';
+import type { EventRecord, FaultAction, LogEvent, Observer } from '../engine/index.ts';
 import type { PendingEvent, SendRecord, Strategy } from '../engine/index.ts';
 import type { World, WorldView } from '../engine/index.ts';
 import { timerText } from './digest.ts';
@@ -12,14 +12,13 @@ import type { TraceEvent, TraceFooter, TraceHeader, Verdict } from './format.ts'
 import { countOlderTwins } from './find.ts';
 import { indexLinks } from './links.ts';
 import { isMessage, Messages } from './messages.ts';
-import { Mirror } from './mirror.ts';
+import { NodeStates, stateHash } from './node-states.ts';
 import { own } from './own.ts';
 import { Rolling, rollSends } from './rolling.ts';
 import { sendOf } from './send.ts';
 import { FrameType } from './file/container.ts';
 import { FrameWriter, type Sink } from './file/frames.ts';
 import { packEvent, plainSend, type RecordedEvent } from './file/pack-event.ts';
-import { SnapshotPacker } from './file/pack-snapshot.ts';
 
 /** The metadata of a trace. */
 export interface About {
@@ -30,6 +29,25 @@ export interface About {
   readonly text: string;
   readonly mutants: readonly string[];
 }
+
+/** What a recording leaves out. The hash of the run always covers all events. */
+export interface Extent {
+  /** False: records the states only at the beginning, and their hashes at the end. */
+  readonly states?: boolean;
+  /** A multiple of `snapshotEvery`. Only the viewer reads a trace that begins after event 0. */
+  readonly firstEvent?: number;
+  /** The trace ends with the event that reaches one of these limits. */
+  readonly mostBytes?: number;
+  readonly mostEvents?: number;
+  /** Called with the number of events in the trace, when the first later one is left out. */
+  readonly onFull?: (events: number) => void;
+}
+
+/** The viewer reads at most 2 GB. The rest is room for the last event and the footer. */
+const MOST_BYTES = 1_900_000_000;
+
+/** The events between two snapshots take at least this many times the bytes of the first. */
+const SNAPSHOT_SPACING = 4;
 
 /**
  * Records one run. Create the world with `recorder.strategy` and with the recorder as its observer,
@@ -42,11 +60,16 @@ export class Recorder implements Observer {
   private readonly sink: Sink;
   private readonly rolling = new Rolling();
   private readonly messages = new Messages();
-  private readonly snapshots = new SnapshotPacker();
-  private readonly hostFacts = new Set<Readonly<Record<string, string>>>();
+  private readonly extent: Required<Extent>;
   private writer: FrameWriter | null = null;
   private world!: World; // `begin` sets it before the first event.
-  private mirrors: Mirror[] = [];
+  private states: NodeStates | null = null;
+  /** The size of the file from which another snapshot is due. */
+  private snapshotDue = 0;
+  /** The footer of a trace that has reached its limit. */
+  private full: TraceFooter | null = null;
+  /** The status and incarnation of each node before the current fault. */
+  private lives: string[] = [];
   /** The last event at each actor; the world's own comes last. */
   private last: number[] = [];
   private parts = noParts();
@@ -58,7 +81,10 @@ export class Recorder implements Observer {
   /** The kind of the current event, or -1 between events. */
   private currentKind = -1;
 
-  constructor(about: About, strategy: Strategy, sink: Sink) {
+  constructor(about: About, strategy: Strategy, sink: Sink, extent: Extent = {}) {
+    const { states = true, firstEvent = 0, onFull = () => {} } = extent;
+    const { mostBytes = MOST_BYTES, mostEvents = Infinity } = extent;
+    this.extent = { states, firstEvent, mostBytes, mostEvents, onFull };
     this.about = about;
     this.sink = sink;
     this.strategy = watchDraws(strategy, (draw) => {
@@ -73,8 +99,6 @@ export class Recorder implements Observer {
     this.world = world;
     this.listening = false;
     indexLinks(world);
-    this.mirrors = world.nodes.map((node) => new Mirror(node));
-    world.nodes.forEach((_, node) => this.noteHostFacts(node));
     this.last = Array.from({ length: world.actors + 1 }, () => -1);
     const { file, text, engine, mutants } = this.about;
     const header: TraceHeader = {
@@ -88,12 +112,13 @@ export class Recorder implements Observer {
       order: this.strategy.order,
       nodes: [...world.nodeIds],
       clients: world.clients.map(({ id }) => id),
+      states: this.extent.states ? undefined : false,
     };
     const { sends, logs, draws } = this.parts;
     this.parts = noParts();
     rollSends(this.rolling, sends);
     this.writer = new FrameWriter(this.sink, header, { sends: sends?.map(plainSend), logs, draws });
-    this.snapshot(this.writer);
+    if (this.extent.firstEvent === 0) this.firstSnapshot(this.writer);
   }
 
   beforeEvent(event: PendingEvent): void {
@@ -103,6 +128,7 @@ export class Recorder implements Observer {
     this.isLost = event.actor >= 0 && world.nodes[event.actor]?.status === 'down';
     this.olderTwins = countOlderTwins(world, event);
     this.along = alongWords(world, event);
+    if (event.kind === EventKind.fault && this.states === null) this.lives = livesOf(world);
   }
 
   onSend(send: SendRecord): void {
@@ -162,18 +188,44 @@ export class Recorder implements Observer {
     rollSends(rolling, parts.sends);
     if (parts.fault !== undefined) rolling.fault(contentHash(parts.fault));
     rolling.event(at, kind, actor, from, timerText(event), content ?? 0);
-    if (writer.event(recorded, packEvent)) this.snapshot(writer);
+    this.write(writer, recorded);
   }
 
   /** Ends the file and returns the rolling hash. `verdicts` may include further invariants. */
   finish(reason: EndReason, verdicts: readonly Verdict[] = verdictsOf(this.world)): string {
-    const { world, writer } = this;
+    const { writer, full } = this;
     assert(writer !== null, 'a recording ends after it began');
+    const footer = this.footer(reason, verdicts);
+    const events = footer.counters.events - (full ?? footer).counters.events;
+    const omitted = { events, violated: footer.violation?.invariant ?? null };
+    writer.value(FrameType.footer, events === 0 ? footer : { ...full, omitted });
+    return footer.hash;
+  }
+
+  private write(writer: FrameWriter, event: RecordedEvent): void {
+    const { extent, states, full } = this;
+    const count = event.index + 1;
+    if (full !== null) {
+      this.states = null;
+      if (event.index === full.counters.events) extent.onFull(event.index);
+    } else if (count > extent.firstEvent) {
+      const isDue = writer.event(event, packEvent) && writer.size >= this.snapshotDue;
+      if (isDue && states !== null) this.snapshot(writer, states.snapshot());
+      if (writer.size < extent.mostBytes && count < extent.mostEvents) return;
+      const open = verdictsOf(this.world).map(({ id }): Verdict => ({ id, outcome: 'unknown' }));
+      this.full = this.footer('events', open);
+    } else if (count === extent.firstEvent) {
+      this.firstSnapshot(writer);
+    }
+  }
+
+  private footer(reason: EndReason, verdicts: readonly Verdict[]): TraceFooter {
+    const { world } = this;
     const { events, sent, dropped, byKind } = world.counters;
     // An event that was cut off at a limit is not in the trace.
     const { currentKind } = this;
     const count = (kind: number) => (byKind[kind] as number) - (kind === currentKind ? 1 : 0);
-    const footer: TraceFooter = {
+    return {
       reason,
       violation: own(world.violation) as never,
       verdicts: [...verdicts],
@@ -185,23 +237,21 @@ export class Recorder implements Observer {
         byKind: Object.fromEntries(kindNames.map((kind, i) => [kind, count(i)])),
       },
       hash: this.rolling.value,
-      ...(this.hostFacts.size > 0 && {
-        host: Object.fromEntries([...this.hostFacts].flatMap((facts) => Object.entries(facts))),
-      }),
+      host: this.states?.host,
+      stateHashes: this.extent.states || currentKind >= 0 ? undefined : world.nodes.map(stateHash),
     };
-    writer.value(FrameType.footer, footer);
-    return footer.hash;
   }
 
-  private noteHostFacts(node: number): void {
-    const state = this.world.nodes[node]?.state;
-    const facts = state && this.world.protocol.hostFacts?.(state);
-    if (facts) this.hostFacts.add(facts);
+  private firstSnapshot(writer: FrameWriter): void {
+    const states = new NodeStates(this.world);
+    this.snapshot(writer, states.snapshot());
+    if (this.extent.states) this.states = states;
   }
 
-  private snapshot(writer: FrameWriter): void {
-    const roots = this.mirrors.map(({ root }) => root);
-    writer.frame(FrameType.snapshot, this.snapshots.pack(this.world.eventIndex, roots));
+  private snapshot(writer: FrameWriter, bytes: Uint8Array): void {
+    const fits = this.snapshotDue === 0 || writer.size + bytes.length < this.extent.mostBytes;
+    if (fits) writer.frame(FrameType.snapshot, bytes);
+    this.snapshotDue = writer.size + SNAPSHOT_SPACING * bytes.length;
   }
 
   private words(event: PendingEvent): string | undefined {
@@ -218,20 +268,17 @@ export class Recorder implements Observer {
     return previous < 0 ? undefined : previous;
   }
 
-  /** An event can change only its own node, but a fault can change any. */
-  private changes({ actor, kind }: PendingEvent, index: number): RecordedEvent['changes'] {
-    let changes: RecordedEvent['changes'];
-    const isFault = kind === EventKind.fault;
-    const to = isFault ? this.mirrors.length : Math.min(actor + 1, this.mirrors.length);
-    for (let node = isFault ? 0 : actor; node < to; node++) {
-      const patches = this.mirrors[node]?.update(this.world.nodes[node] as NodeView) ?? null;
-      if (patches === null) continue;
-      this.noteHostFacts(node);
-      if (changes === undefined) changes = [{ node, patches }];
-      else changes.push({ node, patches });
-      this.last[node] = index;
-    }
-    return changes;
+  /** Without states, a fault counts for the nodes that it stopped, started or made send. */
+  private changes(event: PendingEvent, index: number): RecordedEvent['changes'] {
+    const changes = this.states?.changes(event);
+    if (event.kind !== EventKind.fault) return changes;
+    for (const { node } of changes ?? []) this.last[node] = index;
+    if (this.states !== null) return changes;
+    const senders = new Set(this.parts.sends?.map(({ from }) => from));
+    livesOf(this.world).forEach((life, node) => {
+      if (life !== this.lives[node] || senders.has(node)) this.last[node] = index;
+    });
+    return undefined;
   }
 
   private invoked({ actor, kind }: PendingEvent): TraceEvent['invoked'] {
@@ -239,6 +286,10 @@ export class Recorder implements Observer {
     const open = this.world.clients[actor - this.world.nodes.length]?.open ?? null;
     return open === null ? undefined : { sequence: open.sequence, command: open.command };
   }
+}
+
+function livesOf({ nodes }: World): string[] {
+  return nodes.map(({ status, incarnation }) => `${status} ${incarnation}`);
 }
 
 /** Empty fields for the effects of one event. */

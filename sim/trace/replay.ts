@@ -8,6 +8,7 @@ import { findExact } from './find.ts';
 import { labelOf, type Trace, type TracedNode, type TracedSend } from './format.ts';
 import type { TracedViolation, TraceEvent } from './format.ts';
 import { indexLinks } from './links.ts';
+import { stateHash } from './node-states.ts';
 import { own, same } from './own.ts';
 import { rollEvent, Rolling, rollSends } from './rolling.ts';
 import { sendOf } from './send.ts';
@@ -103,14 +104,15 @@ function follow(
   let unchecked = 0;
   for (const snapshot of snapshots) {
     const to = snapshot.index + 1;
-    const found = perform(events.slice(unchecked, to), trace, rolling, world, strategy, watch);
+    const found = perform(unchecked, to, trace, rolling, world, strategy, watch);
     if (found !== null) return found;
     const differing = compareStates(snapshot.nodes, world, unchecked, snapshot.index);
     if (differing !== null) return differing;
     unchecked = to;
   }
-  const found = perform(events.slice(unchecked), trace, rolling, world, strategy, watch);
+  const found = perform(unchecked, events.length, trace, rolling, world, strategy, watch);
   if (found !== null) return found;
+  if (header.states === false) return compareHashes(trace, world) ?? compareEnd(trace, world);
   const last = events.length - 1;
   return compareStates(stateAt(trace, last), world, unchecked, last) ?? compareEnd(trace, world);
 }
@@ -119,7 +121,8 @@ function follow(
 const HOLD = /[-[,]\s*['"]?hold\s/;
 
 function perform(
-  events: readonly TraceEvent[],
+  from: number,
+  to: number,
   trace: Trace,
   rolling: Rolling,
   world: World,
@@ -127,7 +130,9 @@ function perform(
   watch: Watch,
 ): Divergence | null {
   const mayBeLate = HOLD.test(trace.header.scenario.text);
-  for (const event of events) {
+  // A slice would decode all events of a long trace at once.
+  for (let index = from; index < to; index++) {
+    const event = trace.events[index] as TraceEvent;
     const found = step(event, world, strategy, mayBeLate);
     if (found !== null) return found;
     rollEvent(rolling, event);
@@ -215,6 +220,12 @@ function compareStates(
     return differs(Math.min(from, to), `the state of ${id} differs ${when}: ${list.join('; ')}`);
   }
   return null;
+}
+
+function compareHashes({ events, footer }: Trace, world: World): Divergence | null {
+  const hashes = footer?.stateHashes;
+  const node = hashes && world.nodes.find((one) => stateHash(one) !== hashes[one.index]);
+  return node ? differs(events.length, `the state of ${node.id} differs at the end`) : null;
 }
 
 /** Runs the end-of-run checks in this world, if the recorded run did. */

@@ -8,7 +8,7 @@ import { Digest } from './digest.ts';
 import { ReplayStrategy } from './draws.ts';
 import { followSteps, stepOf, type Followed } from './follow.ts';
 import type { Trace, Verdict } from './format.ts';
-import { Recorder, verdictsOf, type About } from './recorder.ts';
+import { Recorder, verdictsOf, type About, type Extent } from './recorder.ts';
 import { endLike, replayTrace, type ReplayReport } from './replay.ts';
 import type { Sink } from './file/frames.ts';
 
@@ -22,7 +22,7 @@ export interface RunOptions {
   readonly strategy?: Strategy;
   readonly observers?: readonly RunObserver[];
   /** Where the trace is written. Default: no trace. */
-  readonly record?: { readonly about: About; readonly sink: Sink };
+  readonly record?: { readonly about: About; readonly sink: Sink } & Extent;
   /** Polled regularly. If it returns true, the run ends early. */
   readonly interrupted?: () => boolean;
 }
@@ -61,7 +61,8 @@ export function* runInSlices(
   sliceEvents: number,
 ): Generator<World, ScenarioRun, void> {
   const { strategy = timed, observers = [], record, interrupted = () => false } = options;
-  const recorder = record === undefined ? null : new Recorder(record.about, strategy, record.sink);
+  const recorder =
+    record === undefined ? null : new Recorder(record.about, strategy, record.sink, record);
   const digest = recorder === null ? new Digest() : null;
   const watching = [...observers, ...[recorder ?? digest].filter((one) => one !== null)];
   const world = new World(prepared.world, recorder?.strategy ?? strategy, everyone(watching));

@@ -10,9 +10,15 @@ const immer = new Immer({ autoFreeze: false });
 /** All nodes in order; what an event does not change is shared with the states before it. */
 export type ClusterState = readonly TracedNode[];
 
-/** The states after event `index`; -1: before the first. Throws when there is no such event. */
-export function stateAt({ snapshots, events }: Trace, index: number): ClusterState {
+/**
+ * The states after event `index`; -1: before the first. Throws when there is no such event, or when
+ * the trace has no states.
+ */
+export function stateAt({ header, snapshots, events }: Trace, index: number): ClusterState {
   assert(index >= -1 && index < events.length, 'the event is in the trace');
+  if (header.states === false && index >= 0) {
+    throw new RangeError('this trace has no states; to record them, run its seed with -v');
+  }
   let low = 0;
   let high = snapshots.length - 1;
   while (low < high) {
@@ -22,17 +28,26 @@ export function stateAt({ snapshots, events }: Trace, index: number): ClusterSta
   }
   const snapshot = snapshots[low] as Snapshot;
   return immer.produce(snapshot.nodes, (draft) => {
-    const fits = events
-      .slice(snapshot.index + 1, index + 1)
-      .every((event) => applyChanges(draft, event));
-    assert(fits, 'the reader of a trace lets no patch pass that does not fit');
+    for (let i = snapshot.index + 1; i <= index; i++) {
+      const fits = applyChanges(draft, events[i] as TraceEvent);
+      assert(fits, 'the reader of a trace lets no patch pass that does not fit');
+    }
   });
 }
 
 /** The states after an event, given those before it; null when a patch does not fit. */
 export function stateAfter(state: ClusterState, event: TraceEvent): ClusterState | null {
-  if (event.changes === undefined) return state;
+  return event.changes === undefined ? state : stateAfterAll(state, [event]);
+}
+
+/** As `stateAfter`. Each object is copied once, however many of the events change it. */
+export function stateAfterAll(
+  state: ClusterState,
+  events: Iterable<TraceEvent>,
+): ClusterState | null {
   // The viewer asks this of every event: drafts would take six times as long as plain copies.
   const next = [...state];
-  return applyChanges(next, event, new Set()) ? next : null;
+  const copies = new Set<object>();
+  for (const event of events) if (!applyChanges(next, event, copies)) return null;
+  return next;
 }

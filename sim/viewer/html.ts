@@ -8,6 +8,7 @@ import { maskedTrace, maskedValue } from './masked.ts';
 import { packTrace } from './pack-trace.ts';
 import { lastEvents } from './last-events.ts';
 import { openStore } from './model/store.ts';
+import { withStates } from './with-states.ts';
 
 /** Where the build puts the page (scripts/build-viewer.mjs). */
 function bundlePath(): string {
@@ -29,7 +30,8 @@ export function pageOf(source: PageSource): string {
 
 /** Prepares a trace for embedding: takes its usable part, packs it, and applies gzip and base64. */
 export function embedded(path: string, bytes: Uint8Array, opened = openStore(bytes)): PageTrace {
-  const { store, problem } = opened;
+  const { problem } = opened;
+  const store = opened.store && (withStates(opened.store) ?? opened.store);
   const held = store === null ? bytes : packTrace(maskedTrace(lastEvents(store.bytes)));
   // Loaded lazily, because most commands do not need it.
   const { gzipSync } = process.getBuiltinModule('node:zlib');

@@ -7,4 +7,5 @@ export { liveProtocols } from './model/scene.ts';
 export type { PageSource } from './model/source.ts';
 export { openStore } from './model/store.ts';
 export { ownScript } from './own-script.ts';
+export { withStates } from './with-states.ts';
 export { lessonPage } from './site.ts';

@@ -1,21 +1,23 @@
 /** Keeps only the end of a trace that is too long to embed in a page. */
 import { frameHead, FrameType, joinParts, magic } from '../trace/index.ts';
-import { walkFrames } from './model/frames.ts';
+import { walkFrames, type Frame } from './model/frames.ts';
 
 /** The maximum number of embedded events. */
 const EMBEDDED = 300_000;
 
 /**
- * The last `most` events of a trace (in whole blocks of 500), with the snapshot before them. A
- * shorter trace is returned unchanged. The bytes must come from a `Store`.
+ * The last `most` events of a trace, and those back to the snapshot before them. A shorter trace is
+ * returned unchanged. The bytes must come from a `Store`.
  */
 export function lastEvents(bytes: Uint8Array, most = EMBEDDED): Uint8Array {
   const { frames } = walkFrames(bytes);
   const blocks = frames.filter(({ type }) => type === FrameType.events);
   const keep = Math.ceil(most / 500);
   if (blocks.length <= keep) return bytes;
-  const first = blocks[blocks.length - keep];
-  const at = frames.findIndex((one) => one === first) - 1;
+  const { start: first } = blocks[blocks.length - keep] as Frame;
+  const at = frames.findLastIndex(
+    ({ type, start }) => type === FrameType.snapshot && start < first,
+  );
   const parts = [magic, ...[...frames.slice(0, 2), ...frames.slice(at)].map(cut)];
   return joinParts(parts);
 

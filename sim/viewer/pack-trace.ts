@@ -16,7 +16,7 @@ import { packBlock, unpackBlock, type PackedBlock } from './model/packed/pack.ts
 const APART = 40;
 
 /**
- * Packs a valid trace into a fifth to a tenth of its size. Returns the trace unchanged if its
+ * Packs a valid trace into about a quarter of its size. Returns the trace unchanged if its
  * events would not unpack byte for byte, for example because their fields are in another order.
  */
 export function packTrace(bytes: Uint8Array): Uint8Array {

@@ -9,6 +9,8 @@ const fileOf = (path: string) => join(import.meta.dirname, path);
 const folder = temporaryFolder();
 
 test.each([
+  ['31566799/split-brain.msgpack', 3554, '0cabba0df6024b44', null],
+  ['31566799/multi-paxos.msgpack', 590, '8e9a6103db091d62', null],
   ['d006f2f7/account.msgpack', 7, '275ba412be9d3044', 'always/covered'],
   ['69c25a8/backup.msgpack', 76, 'b599c9e0b59305be', null],
 ])('the trace %s opens whole and replays', async (name, events, hash, invariant) => {

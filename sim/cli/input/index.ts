@@ -12,3 +12,4 @@ export {
   type Usable,
 } from './scenario-files.ts';
 export { authorizeCode, readTraceBytes, readTraceFile, unusableTrace } from './trace-file.ts';
+export { onDisk } from './on-disk.ts';

@@ -3,9 +3,10 @@ import { existsSync } from 'node:fs';
 import { dirname, relative, resolve } from 'node:path';
 import { codeNamedIn, foreignFiles } from '../../registry/index.ts';
 import { filesNamedIn, isWritten } from '../../scenario/index.ts';
-import { foreignFile, readPaged, type Trace } from '../../trace/index.ts';
+import { foreignFile, omittedText, readPaged, type Trace } from '../../trace/index.ts';
 import { printable } from '../../values/index.ts';
 import { peek, readBytes, UsageError, type Session, type TrustOptions } from '../terminal/index.ts';
+import { onDisk } from './on-disk.ts';
 
 export interface TraceFile {
   readonly trace: Trace;
@@ -16,11 +17,19 @@ export interface TraceFile {
 
 /** Throws if no part of the file is usable. */
 export function readTraceFile(path: string, session: Session): TraceFile {
-  const bytes = readTraceBytes(path, session);
-  const { trace, problem } = readPaged(bytes);
+  const source = onDisk(path) ?? readTraceBytes(path, session);
+  const { trace, problem } = readPaged(source);
   if (trace === null) throw unusableTrace(path, problem, session);
   if (problem !== null) session.io.note(`${path}: ${problem}\n`);
-  return { trace, bytes, isWhole: problem === null };
+  const omitted = omittedText(trace.footer);
+  if (omitted !== null) session.io.note(`${path}: ${printable(omitted)}\n`);
+  return {
+    trace,
+    get bytes() {
+      return source instanceof Uint8Array ? source : readTraceBytes(path, session);
+    },
+    isWhole: problem === null,
+  };
 }
 
 /**

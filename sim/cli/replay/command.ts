@@ -86,7 +86,8 @@ function strict(
 ): ExitCode {
   const report = replayPrepared(trace, prepared, observers);
   const { divergence, events, hash, violation, notAsked } = report;
-  const outcome = divergence !== null ? 'diverged' : isWhole ? 'same' : 'incomplete';
+  const isAll = isWhole && trace.footer?.omitted === undefined;
+  const outcome = divergence !== null ? 'diverged' : isAll ? 'same' : 'incomplete';
   const { seed } = trace.header;
   const needs = divergence === null ? rareNeeds(trace) : [];
   if (flags.json === true) {
@@ -100,9 +101,13 @@ function strict(
     if (moduleNamedIn(trace.header.scenario.text)?.endsWith('.wasm') === false)
       io.print(nondeterminismHint);
   } else {
-    const all = isWhole ? 'the same run' : 'the intact part is the same run';
-    const sign = isWhole && notAsked === null ? paint.good(paint.yes) : paint.warn(paint.open);
-    io.print(`${sign} ${all}: times, messages, faults and states\n`);
+    const all = isAll
+      ? 'the same run'
+      : `the ${isWhole ? 'recorded' : 'intact'} part is the same run`;
+    const sign = isAll && notAsked === null ? paint.good(paint.yes) : paint.warn(paint.open);
+    const ends = trace.footer?.stateHashes ? 'final states' : 'initial states';
+    const states = trace.header.states === false ? ends : 'states';
+    io.print(`${sign} ${all}: times, messages, faults and ${states}\n`);
     if (violation !== null) io.print(`  ${violationText(violation, momentOf(trace, violation))}\n`);
     if (notAsked !== null) {
       io.print(`  ${notAsked} was violated: ${trace.footer?.violation?.message}\n`);
@@ -114,7 +119,7 @@ function strict(
   }
   if (divergence !== null) return ExitCode.diverged;
   if (!isWhole) return ExitCode.usage;
-  return notAsked === null ? ExitCode.ok : ExitCode.inconclusive;
+  return isAll && notAsked === null ? ExitCode.ok : ExitCode.inconclusive;
 }
 
 /** The likely reasons why a user's protocol diverges from its trace. */
@@ -154,7 +159,8 @@ function lenient(
     io.print(rareText(needs));
     io.print(`seed ${seed} · ${count(performed, 'event')} · hash ${hash}\n`);
   }
-  if (missing !== null) return ExitCode.inconclusive;
+  if (missing !== null || (violation === null && trace.footer?.omitted))
+    return ExitCode.inconclusive;
   return violation === null ? ExitCode.ok : ExitCode.violated;
 }
 

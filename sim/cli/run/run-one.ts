@@ -4,15 +4,17 @@ import { EndlessError, type World } from '../../engine/index.ts';
 import { LogWriter, Metrics } from '../../metrics/index.ts';
 import { confirmedNeeds, runVerdict, type Verdict } from '../../pipeline/index.ts';
 import type { Subject } from '../../run/index.ts';
-import { PROGRAMS, type Prepared } from '../../scenario/index.ts';
+import { filesNamedIn, PROGRAMS, type Prepared } from '../../scenario/index.ts';
 import { joinParts, reopen, runInSlices, runScenario } from '../../trace/index.ts';
 import type { RunObserver, ScenarioRun, Sink, Trace } from '../../trace/index.ts';
 import { isFile, keep, RunError, TextOutput, UsageError, writeBytes } from '../terminal/index.ts';
 import type { Output, Session } from '../terminal/index.ts';
 import { ProgramStory, Story, type StoryData } from '../../story/index.ts';
+import { onDisk } from '../input/index.ts';
 import { Progress } from './progress.ts';
 import type { RunFlags } from './flags.ts';
 import { packageVersion } from '../../package/index.ts';
+import { printable } from '../../values/index.ts';
 
 export interface Plan {
   readonly file: string;
@@ -41,6 +43,9 @@ export interface RunReport {
 /** The number of events between two checks for signals and progress. */
 const SLICE = 1024;
 
+/** From this many nodes on, comparing states after each event costs several times the run. */
+const LARGE_CLUSTER = 100;
+
 export async function runOne(
   plan: Plan,
   flags: RunFlags,
@@ -57,8 +62,20 @@ export async function runOne(
   const witness = { begin: (made: World) => void (world = made), afterEvent() {} };
   const reports = reportsOf(plan);
   const observers = [witness, story, ...reports.observers];
-  const options = { observers, interrupted, ...(sink === null ? {} : { record: { about, sink } }) };
   const progress = new Progress(io, prepared.limits.untilUs);
+  const states = flags.verbose > 0 || needsStates(open);
+  const onFull = (events: number) => {
+    progress.clear();
+    io.note(
+      `the trace has reached its size limit and leaves out all events from ${events} on; ` +
+        'the run and its checks continue\n',
+    );
+  };
+  const options = {
+    observers,
+    interrupted,
+    ...(sink && { record: { about, sink, states, onFull } }),
+  };
   try {
     const began = io.clock();
     const run = await drain(runInSlices(prepared, options, SLICE), progress);
@@ -67,8 +84,10 @@ export async function runOne(
     const needsTrace = run.violation !== null || flags.verbose > 0;
     // A trace that went to a pipe cannot be read back.
     const isKept = trace !== null && isFile(trace.path);
-    const read = () => reopen(isKept ? readFileSync(trace.path) : again());
+    const read = () => reopen(isKept ? (onDisk(trace.path) ?? readFileSync(trace.path)) : again());
     const opened = needsTrace ? read() : null;
+    // The report takes the violation from the trace, and this one ends before it.
+    if (opened?.footer?.omitted && run.violation) io.note(`${printable(run.violation.message)}\n`);
     const needs =
       opened === null ? [] : await confirmedNeeds(open, run.violation, opened, interrupted);
     const verdict = runVerdict(run, prepared, { trace: trace?.path ?? null, needs });
@@ -104,9 +123,16 @@ export async function runOne(
   /** Recreates a trace that was not saved. Runs are deterministic, so it is the same run. */
   function again(): Uint8Array {
     const keep = (part: Uint8Array) => void memory.push(part);
-    if (memory.length === 0) runScenario(open.prepare(seed), { record: { about, sink: keep } });
+    if (memory.length === 0)
+      runScenario(open.prepare(seed), { record: { about, sink: keep, states } });
     return joinParts(memory);
   }
+}
+
+/** The viewer computes missing states from the seed, but it does not run a user's code for that. */
+function needsStates({ scenario, text }: Subject): boolean {
+  if (scenario.protocol === PROGRAMS || scenario.cluster_config.nodes < LARGE_CLUSTER) return true;
+  return filesNamedIn(text).length > 0;
 }
 
 /** The observers for --log and --metrics. */

@@ -41,6 +41,9 @@ export async function exportCommand(
 ): Promise<ExitCode> {
   const { trace, isWhole } = readTraceFile(path, session);
   if (flags.format === 'vitest') await authorizeCode(trace, flags, session);
+  if (trace.header.states === false && ['text', 'jsonl'].includes(flags.format)) {
+    session.io.note(`${path}: this trace has no states; to record them, run its seed with -v\n`);
+  }
   const text = await writers[flags.format](trace, flags.out ?? null);
   if (flags.out === undefined) session.exact.print(text);
   else writeWhole(flags.out, text, [path]);

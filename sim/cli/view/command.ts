@@ -7,6 +7,7 @@ import { embedded, liveProtocols, openStore, pageOf } from '../../viewer/index.t
 import { ExitCode, isFile, quoted, readBytes, UsageError, writeWhole } from '../terminal/index.ts';
 import type { Session } from '../terminal/index.ts';
 import { catalogueOf, replayStory, pageStory } from '../../report/index.ts';
+import { restorer } from './restorer.ts';
 import type { ViewFlags } from './flags.ts';
 import { deliverPage, requirePage } from './built-page.ts';
 import { authorizeCode, readTraceBytes, unusableTrace } from '../input/index.ts';
@@ -57,7 +58,9 @@ export async function viewCommand(
       flags,
       session,
     );
-    return serve(paths, { ...source, story, forks }, flags, session);
+    const restored = restorer(session);
+    for (const { path, store } of files) if (store.header.states === false) restored(path);
+    return serve(paths, { ...source, story, forks, restored }, flags, session);
   }
   const traces = files.map((file) => embedded(file.path, file.store.bytes, file));
   writeWhole(flags.html, pageOf({ traces, ...source, story: story() }), paths);

@@ -15,12 +15,14 @@ const LOOK = 500;
 interface Served extends Omit<PageSource, 'traces' | 'story'> {
   readonly story: () => PageSource['story'];
   readonly forks: Forks | null;
+  /** The bytes to serve in place of a file, if any. */
+  readonly restored: (path: string, around?: number) => Uint8Array | null;
 }
 
 /** Serves until interrupted. `about` is the viewer's data other than the traces. */
 export function serve(
   paths: readonly string[],
-  { story, forks, ...about }: Served,
+  { story, forks, restored, ...about }: Served,
   flags: ViewFlags,
   session: Session,
 ): Promise<ExitCode> {
@@ -36,7 +38,8 @@ export function serve(
   return listen(flags, session, (request, response) => {
     if (request.url === '/fork')
       return forks ? void forks.answer(request, response) : refuse(response, 404);
-    if (request.url !== '/story') return answer(request, response, paths, source, listeners);
+    if (request.url !== '/story')
+      return answer(request, response, paths, source, listeners, restored);
     response.writeHead(200, { 'content-type': 'application/json' });
     response.end(JSON.stringify(story()));
   }).finally(() => {
@@ -91,8 +94,9 @@ function answer(
   paths: readonly string[],
   source: PageSource,
   listeners: Set<ServerResponse>,
+  restored: Served['restored'],
 ): void {
-  const [path] = url.split('?');
+  const [path, query = ''] = url.split('?');
   if (path === '/') return sendPage(pageOf(source), response);
   if (path === '/events') {
     response.writeHead(200, { 'content-type': 'text/event-stream', 'cache-control': 'no-store' });
@@ -104,7 +108,10 @@ function answer(
   const number = /^\/trace\/(\d+)$/.exec(path ?? '')?.[1];
   const file = number === undefined ? undefined : paths[Number(number)];
   if (file === undefined) return refuse(response, 404);
-  sendFile(file, response);
+  const around = /^around=(\d+)$/.exec(query)?.[1];
+  const bytes = restored(file, around === undefined ? undefined : Number(around));
+  if (bytes === null) sendFile(file, response);
+  else response.writeHead(200, { 'content-type': 'application/octet-stream' }).end(bytes);
 }
 
 function sendPage(page: string, response: ServerResponse): void {

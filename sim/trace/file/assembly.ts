@@ -8,7 +8,7 @@ import { issueText } from './issue.ts';
 import { own, same } from '../own.ts';
 import { rollEvent, Rolling, rollSends } from '../rolling.ts';
 import { applyChanges } from '../patch.ts';
-import { FrameList } from './paged.ts';
+import { FrameList, type Reread } from './paged.ts';
 
 /** From this many events on, compiling their schema pays off, if the page's CSP allows it. */
 const COMPILED_FROM = 2000;
@@ -60,11 +60,11 @@ export class Assembly {
     if (this.head === null) return type === FrameType.header;
     if (this.begin === null) return type === FrameType.start;
     if (this.snapshots.length === 0) return type === FrameType.snapshot;
-    // A snapshot must follow each full frame of events.
-    const isDue = this.list.length > (this.snapshots.length - 1) * snapshotEvery;
-    const isFull = isDue && this.list.length % snapshotEvery === 0;
-    if (isFull) return type === FrameType.snapshot;
-    return type === FrameType.footer || (type === FrameType.events && !isDue);
+    if (type === FrameType.footer) return true;
+    // Only the last frame of events may be short.
+    if (this.list.length % snapshotEvery !== 0) return false;
+    if (type !== FrameType.snapshot) return type === FrameType.events;
+    return this.head.states !== false && this.snapshots.last?.index !== this.list.length - 1;
   }
 
   header(header: TraceHeader): string | null {
@@ -80,7 +80,7 @@ export class Assembly {
     return null;
   }
 
-  snapshot(snapshot: Snapshot, payload: Uint8Array): string | null {
+  snapshot(snapshot: Snapshot, payload: Reread): string | null {
     const { index, nodes } = snapshot;
     if (index !== this.list.length - 1) return `a snapshot of event ${index} is out of place`;
     if (nodes.length !== this.head?.nodes.length) return 'a snapshot has to show every node';
@@ -88,16 +88,18 @@ export class Assembly {
     if (differing >= 0) {
       return `the snapshot after event ${index} contradicts the events before it`;
     }
-    if (index < 0) this.state = own(nodes) as TracedNode[];
+    if (index < 0 && this.head.states !== false) this.state = own(nodes) as TracedNode[];
     this.snapshots.push(snapshot, payload);
     return null;
   }
 
   /** Adds events up to the first invalid one. */
-  events(value: unknown, payload: Uint8Array): string | null {
+  events(value: unknown, payload: Reread): string | null {
     if (!Array.isArray(value) || value.length === 0) return 'events: expected a list of events';
+    const end = this.list.length + snapshotEvery;
     for (const item of value as unknown[]) {
       const expected = this.list.length;
+      if (expected === end) return `event ${expected}: its frame is too long`;
       const schema = expected < COMPILED_FROM ? eventSchema : (compiled ??= z.compile(eventSchema));
       const parsed = schema.safeParse(item);
       if (!parsed.success) return issueText(`event ${expected}`, parsed.error);
@@ -124,9 +126,6 @@ export class Assembly {
   private event(event: TraceEvent): string | null {
     const { index, at, actor, from = 0, cause = -1, previous = -1, sends = [] } = event;
     const { last } = this.list;
-    if (this.list.length > 0 && this.list.length % snapshotEvery === 0) {
-      if (this.snapshots.last?.index !== this.list.length - 1) return 'its frame is too long';
-    }
     if (index !== this.list.length) return `its index is ${index}`;
     if (at < (last?.at ?? 0)) return 'its time is earlier than the previous event';
     if (cause >= index || previous >= index) return 'it cannot be caused by a later event';

@@ -20,15 +20,24 @@ export class FrameWriter {
   private readonly packer = new Packer();
   /** The number of buffered events. */
   private pending = 0;
+  private written = 0;
 
   constructor(sink: Sink, header: TraceHeader, start: TraceStart) {
-    this.sink = sink;
-    sink(magic.slice());
+    this.sink = (part) => {
+      this.written += part.length;
+      sink(part);
+    };
+    this.sink(magic.slice());
     this.value(FrameType.header, header);
     this.value(FrameType.start, start);
   }
 
-  /** Returns true if a snapshot must follow. If packing throws, nothing is written. */
+  /** The bytes so far, including the buffered events. */
+  get size(): number {
+    return this.written + this.packer.end;
+  }
+
+  /** Returns true if a snapshot may follow. If packing throws, nothing is written. */
   event<Event extends { readonly index: number }>(
     event: Event,
     pack: (packer: Packer, event: Event) => void,
@@ -43,7 +52,9 @@ export class FrameWriter {
       throw error;
     }
     this.pending++;
-    return (event.index + 1) % snapshotEvery === 0;
+    const isFull = (event.index + 1) % snapshotEvery === 0;
+    if (isFull) this.flush();
+    return isFull;
   }
 
   /** Writes the buffered events, then a frame with one value. */

@@ -13,14 +13,20 @@ function pagedList<T>(
   pageSize: number,
   load: (page: number) => readonly T[],
 ): readonly T[] {
+  // A page of one item is a snapshot, which may be as large as the whole world.
+  const kept = pageSize === 1 ? 1 : PAGES_KEPT;
   const pages = new Map<number, readonly T[]>();
+  let current = -1;
+  let page: readonly T[] = [];
   const itemAt = (index: number) => {
     const number = Math.floor(index / pageSize);
-    const page = pages.get(number) ?? load(number);
+    if (number === current) return page[index % pageSize];
+    page = pages.get(number) ?? load(number);
+    current = number;
     // A Map keeps insertion order, so its first entry is the least recently used.
     pages.delete(number);
     pages.set(number, page);
-    if (pages.size > PAGES_KEPT) pages.delete(pages.keys().next().value as number);
+    if (pages.size > kept) pages.delete(pages.keys().next().value as number);
     return page[index % pageSize];
   };
   const isItem = (key: string | symbol) =>
@@ -37,9 +43,12 @@ function pagedList<T>(
   });
 }
 
+/** Returns the payload of a frame. */
+export type Reread = () => Uint8Array;
+
 /** A paged list over the payloads of frames that are known to be valid. */
-export function listIn(payloads: readonly Uint8Array[], length: number, perFrame: number) {
-  return pagedList(length, perFrame, (page) => [unpack(payloads[page] as Uint8Array)].flat());
+export function listIn(payloads: readonly Reread[], length: number, perFrame: number) {
+  return pagedList(length, perFrame, (page) => [unpack((payloads[page] as Reread)())].flat());
 }
 
 /** The events or snapshots of a file, kept as objects or as undecoded frames. */
@@ -48,14 +57,14 @@ export class FrameList<T> {
   last: T | undefined;
   private readonly perFrame: number;
   private readonly items: T[] | null;
-  private readonly payloads: Uint8Array[] = [];
+  private readonly payloads: Reread[] = [];
 
   constructor(perFrame: number, isPaged: boolean) {
     this.perFrame = perFrame;
     this.items = isPaged ? null : [];
   }
 
-  push(item: T, payload: Uint8Array): void {
+  push(item: T, payload: Reread): void {
     if (this.length++ % this.perFrame === 0) this.payloads.push(payload);
     this.items?.push(item);
     this.last = item;

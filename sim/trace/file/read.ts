@@ -6,6 +6,7 @@ import { foreignFile } from './foreign.ts';
 import { footerSchema, formatVersion, headerSchema, snapshotSchema } from '../format.ts';
 import { startSchema, type Trace } from '../format.ts';
 import { issueText } from './issue.ts';
+import type { Reread } from './paged.ts';
 import { scan } from './scan.ts';
 import { unpack } from './unpack.ts';
 
@@ -14,6 +15,12 @@ export interface ReadResult {
   readonly trace: Trace | null;
   /** Says at which byte the file is damaged and what is usable. Null if it is intact. */
   readonly problem: string | null;
+}
+
+/** The bytes of a file, which need not be in memory. */
+export interface ByteSource {
+  readonly length: number;
+  subarray(from: number, to: number): Uint8Array;
 }
 
 /** In memory, a trace takes five times the size of its file. */
@@ -28,8 +35,8 @@ export function readTrace(bytes: Uint8Array): ReadResult {
  * Like `readTrace`. From `fromBytes` on, events and snapshots are decoded on demand. They are then
  * not ordinary arrays, and `bytes` must not change.
  */
-export function readPaged(bytes: Uint8Array, fromBytes = PAGED_FROM_BYTES): ReadResult {
-  const foreign = foreignFile(bytes);
+export function readPaged(bytes: ByteSource, fromBytes = PAGED_FROM_BYTES): ReadResult {
+  const foreign = foreignFile(bytes.subarray(0, 65_536));
   if (foreign !== null) return { trace: null, problem: foreign };
   const assembly = new Assembly(bytes.length >= fromBytes);
   let at = magic.length;
@@ -52,24 +59,27 @@ interface Frame {
   readonly start: number;
   readonly end: number;
   readonly payload: Uint8Array;
+  readonly reread: Reread;
 }
 
 /** The frame at this byte, or why it is cut off or damaged. */
-export function readFrame(bytes: Uint8Array, start: number): Frame | string {
+export function readFrame(bytes: ByteSource, start: number): Frame | string {
   const left = bytes.length - start;
   const end = `truncated at byte ${bytes.length}`;
   if (left === 0) return `${end}: the run's end is missing`;
-  const type = bytes[start] as number;
+  const head = bytes.subarray(start, start + frameHead);
+  const type = head[0] as number;
   const name = frameNames[type] ?? '';
   if (left < frameHead) return `${end}: a frame begins at byte ${start} and is cut off`;
-  const view = new DataView(bytes.buffer, bytes.byteOffset, bytes.byteLength);
-  const length = view.getUint32(start + 1, true);
+  const view = new DataView(head.buffer, head.byteOffset, head.byteLength);
+  const length = view.getUint32(1, true);
   const missing = length - (left - frameHead);
   if (missing > 0) {
     return `${end}: the ${name} frame at byte ${start} lacks ${missing} of its ${length} bytes`;
   }
-  const stored = view.getUint32(start + 5, true);
-  const computed = checksum(bytes, start, start + frameHead + length);
+  const stored = view.getUint32(5, true);
+  const whole = bytes.subarray(start, start + frameHead + length);
+  const computed = checksum(whole, 0, whole.length);
   if (stored !== computed) {
     const hex = (sum: number) => sum.toString(16).padStart(8, '0');
     return (
@@ -77,16 +87,18 @@ export function readFrame(bytes: Uint8Array, start: number): Frame | string {
       `not ${hex(stored)}`
     );
   }
-  const payload = bytes.subarray(start + frameHead, start + frameHead + length);
-  return { type, start, end: start + frameHead + length, payload };
+  const after = start + whole.length;
+  const reread = () => bytes.subarray(start + frameHead, after);
+  return { type, start, end: after, payload: whole.subarray(frameHead), reread };
 }
 
-function accept(assembly: Assembly, { type, start, payload }: Frame): string | null {
-  const problem = acceptPayload(assembly, type, payload);
+function accept(assembly: Assembly, frame: Frame): string | null {
+  const { start } = frame;
+  const problem = acceptPayload(assembly, frame);
   return problem === null ? null : `damaged at byte ${start}: ${problem}`;
 }
 
-function acceptPayload(assembly: Assembly, type: number, payload: Uint8Array): string | null {
+function acceptPayload(assembly: Assembly, { type, payload, reread }: Frame): string | null {
   const name = frameNames[type] ?? '';
   if (name === '') return `there is no frame of type ${type}`;
   if (!assembly.expects(type)) return `a ${name} frame is out of place`;
@@ -103,9 +115,9 @@ function acceptPayload(assembly: Assembly, type: number, payload: Uint8Array): s
     case FrameType.start:
       return check(startSchema, value, name, (begin) => assembly.start(begin));
     case FrameType.snapshot:
-      return check(snapshotSchema, value, name, (snapshot) => assembly.snapshot(snapshot, payload));
+      return check(snapshotSchema, value, name, (snapshot) => assembly.snapshot(snapshot, reread));
     case FrameType.events:
-      return assembly.events(value, payload);
+      return assembly.events(value, reread);
     default:
       return check(footerSchema, value, name, (footer) => assembly.footer(footer));
   }

@@ -12,7 +12,7 @@ export class TraceWriter {
     this.snapshot(beginning);
   }
 
-  /** Takes the next event; true when a snapshot has to follow it. */
+  /** Takes the next event; true when a snapshot may follow it. */
   event(event: TraceEvent): boolean {
     return this.frames.event(event, packValue);
   }

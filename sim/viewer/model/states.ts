@@ -23,8 +23,9 @@ export class States {
     let state = known.get(from);
     if (state === undefined) {
       const snapshot = store.snapshotAt(index);
-      from = Math.min(index, Math.max(snapshot.index, store.first - 1));
-      state = snapshot.nodes;
+      const last = Math.min(index, Math.max(snapshot.index, store.first - 1));
+      from = Math.max(last, index - REACH);
+      state = store.advance(snapshot.nodes, last + 1, from + 1);
     }
     if (known.size > KEPT) known.clear();
     known.set(from, state);

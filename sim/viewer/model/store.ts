@@ -7,7 +7,7 @@ import {
   FrameType,
   readFrame,
   readPaged,
-  stateAfter,
+  stateAfterAll,
   traceDecoder,
   writeTrace,
   type ClusterState,
@@ -34,7 +34,8 @@ interface Block {
 }
 
 export class Store {
-  readonly header: TraceHeader;
+  /** `isComputed`: the states come from running the seed again. */
+  readonly header: TraceHeader & { readonly isComputed?: true };
   readonly start: TraceStart;
   /** How the protocol's states are shown. */
   readonly panel: Panel;
@@ -56,8 +57,11 @@ export class Store {
   private readonly blocks: readonly Block[];
   /** In run order. `first` is the event after the snapshot. */
   private readonly snapshots: readonly Block[];
-  /** The states before each scanned block. Only for embedded traces, which have few snapshots. */
+  /** The states after every `stride` scanned events. Only for traces with few snapshots. */
   private readonly made: ClusterState[] = [];
+  /** It grows with the cluster, because each of `made` copies the nodes that have changed. */
+  private readonly stride: number;
+  private lastRead: { readonly frame: Frame; readonly snapshot: Snapshot } | null = null;
   private readonly decoded = new Map<number, readonly TraceEvent[]>();
   private readonly decoder = traceDecoder();
 
@@ -72,7 +76,8 @@ export class Store {
     this.footer = last.type === FrameType.footer ? (this.decode(last) as TraceFooter) : null;
     const isSnapshot = ({ type }: Frame) => type === FrameType.snapshot;
     const [beginning] = frames.filter(isSnapshot) as [Frame];
-    this.first = (this.decode(beginning) as Snapshot).index + 1;
+    this.first = this.snapshotIn(beginning).index + 1;
+    this.stride = BLOCK * Math.ceil(this.header.nodes.length / 50);
     // All blocks but the last are full (docs/trace-format.md).
     const blocks: Block[] = [];
     const snapshots: Block[] = [];
@@ -101,7 +106,7 @@ export class Store {
         this.summary.add(event);
         this.scanned = event.index + 1;
       }
-      if (this.snapshots.length < this.blocks.length) this.makeSnapshot(events);
+      if (this.snapshots.length < this.blocks.length) this.makeSnapshot();
       if (isEnough()) break;
     }
     return this.scanned >= this.count;
@@ -114,24 +119,31 @@ export class Store {
 
   /** The events of [from, to), decoded. */
   slice(from: number, to: number): TraceEvent[] {
-    return Array.from({ length: Math.max(0, to - from) }, (_, i) => this.event(from + i));
+    return [...this.between(from, to)];
   }
 
   /** The last available snapshot that includes no event after `index`. */
   snapshotAt(index: number): Snapshot {
-    const block = Math.max(0, Math.floor((index + 1 - this.first) / BLOCK));
+    const block = Math.max(0, Math.floor((index + 1 - this.first) / this.stride));
     const made = Math.min(block, this.made.length - 1);
-    const madeFirst = this.first + made * BLOCK;
+    const madeFirst = this.first + made * this.stride;
     const found = this.snapshots.findLast(({ first }) => first <= index + 1) ?? this.snapshots[0];
     const { first, frame } = found as Block;
     const nodes = made < 0 || first >= madeFirst ? undefined : this.made[made];
     if (nodes !== undefined) return { index: madeFirst - 1, nodes: [...nodes] };
-    return this.decode(frame) as Snapshot;
+    return this.snapshotIn(frame);
+  }
+
+  /** The states after the events of [from, to), given those before them. */
+  advance(state: ClusterState, from: number, to: number): ClusterState {
+    if (this.header.states === false) return state;
+    return stateAfterAll(state, this.between(from, to)) ?? state;
   }
 
   /** The violation found in an event or at the end of the run, or null. */
   get violation(): TracedViolation | null {
-    if (this.footer !== null) return this.footer.violation;
+    // The store may end before the run does.
+    if (this.footer?.counters.events === this.count) return this.footer.violation;
     return this.count > this.first ? (this.event(this.count - 1).violation ?? null) : null;
   }
 
@@ -157,12 +169,23 @@ export class Store {
     return unpackBlock(value as PackedBlock);
   }
 
-  /** Saves the states after a block that was just scanned. */
-  private makeSnapshot(events: readonly TraceEvent[]): void {
-    if (this.made.length === 0) this.made.push(this.snapshotAt(this.first - 1).nodes);
-    let state = this.made.at(-1) as ClusterState;
-    for (const event of events) state = stateAfter(state, event) ?? state;
-    this.made.push(state);
+  private *between(from: number, to: number): Generator<TraceEvent> {
+    for (let index = from; index < to; index++) yield this.event(index);
+  }
+
+  private snapshotIn(frame: Frame): Snapshot {
+    if (this.lastRead?.frame !== frame) {
+      this.lastRead = { frame, snapshot: this.decode(frame) as Snapshot };
+    }
+    return this.lastRead.snapshot;
+  }
+
+  /** Saves the states after a stride that was just scanned. */
+  private makeSnapshot(): void {
+    const { made, scanned, stride, first } = this;
+    if ((scanned - first) % stride !== 0) return;
+    if (made.length === 0) made.push(this.snapshotAt(first - 1).nodes);
+    made.push(this.advance(made.at(-1) as ClusterState, scanned - stride, scanned));
   }
 
   private decode({ start, end }: Frame): unknown {
@@ -217,5 +240,7 @@ function hasOrder(frames: readonly Frame[], isChecked: boolean): boolean {
   if (types[0] !== header || types[1] !== start || types[2] !== snapshot) return false;
   // Only `packTrace` writes packed blocks, and it puts each snapshot before its block.
   if (types.includes(packedEvents)) return isChecked;
-  return types.slice(3, -1).every((type, i) => type === (i % 2 === 0 ? events : snapshot));
+  return types
+    .slice(3, -1)
+    .every((type, i) => type === events || (type === snapshot && types[i + 2] === events));
 }

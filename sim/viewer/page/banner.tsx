@@ -4,6 +4,7 @@ import { divergence, go, problem, panes } from './app-state.ts';
 import { isNarrating } from './lesson-state.ts';
 import { toViolation } from './actions.ts';
 import type { TracePane } from './pane.ts';
+import { PartialBanners } from './partial.tsx';
 
 export function Banners({ pane }: { pane: TracePane }) {
   const { store } = pane;
@@ -20,12 +21,7 @@ export function Banners({ pane }: { pane: TracePane }) {
           ⚠ {pane.problem}
         </p>
       )}
-      {store.first > 0 && (
-        <p class="banner warn-banner">
-          ⚠ This page holds events {store.first} to {store.count - 1} of a run of {store.count}:
-          <code> schism view </code> with the trace shows all of them.
-        </p>
-      )}
+      <PartialBanners store={store} />
       {panes.value.length > 1 && (
         <p class="banner">
           {divergesAt === null ? (

@@ -26,7 +26,7 @@ function readSource(): PageSource {
 
 async function bytesOf({ data, url }: PageTrace): Promise<Uint8Array> {
   if (url !== undefined) {
-    const answer = await fetch(url, { cache: 'no-store' });
+    const answer = await fetch(url + location.search, { cache: 'no-store' });
     return new Uint8Array(await answer.arrayBuffer());
   }
   const stream = new Blob([unpacked(data ?? '')])

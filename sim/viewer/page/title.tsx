@@ -10,7 +10,9 @@ export function nameOfRun({ store }: TracePane): string {
 }
 
 export function Title({ pane }: { pane: TracePane }) {
-  const { header, footer, violation } = pane.store;
+  const { header, footer } = pane.store;
+  // The page may hold only events before the violation.
+  const violation = footer?.violation ?? pane.store.violation;
   const { file } = header.scenario;
   const verdict = violation === null ? passText(footer) : `✗ ${violation.invariant}`;
   const playing = lesson.value;
@@ -36,7 +38,7 @@ export function Title({ pane }: { pane: TracePane }) {
 
 /** An invariant that the run did not exercise does not hold: it is untested. */
 function passText(footer: TraceFooter | null): string {
-  if (footer === null) return '… truncated';
+  if (footer === null || footer.omitted !== undefined) return '… truncated';
   const untested = footer.verdicts.filter(({ outcome }) => outcome === 'unknown').length;
   if (untested === 0) return '✓ holds';
   const holding = footer.verdicts.length - untested;

@@ -1,0 +1,58 @@
+/** The recorder's view of the nodes' states: patches for each event, and snapshots. */
+import { contentHash, EventKind } from '../engine/index.ts';
+import type { NodeView, PendingEvent, World } from '../engine/index.ts';
+import type { RecordedEvent } from './file/pack-event.ts';
+import { SnapshotPacker } from './file/pack-snapshot.ts';
+import { Mirror } from './mirror.ts';
+import { own } from './own.ts';
+
+export class NodeStates {
+  private readonly world: World;
+  private readonly mirrors: readonly Mirror[];
+  private readonly snapshots = new SnapshotPacker();
+  private readonly hostFacts = new Set<Readonly<Record<string, string>>>();
+
+  constructor(world: World) {
+    this.world = world;
+    this.mirrors = world.nodes.map((node) => new Mirror(node));
+    world.nodes.forEach((_, node) => this.noteHostFacts(node));
+  }
+
+  /** What the nodes have used of the host, if anything. */
+  get host(): Record<string, string> | undefined {
+    if (this.hostFacts.size === 0) return undefined;
+    return Object.fromEntries([...this.hostFacts].flatMap((facts) => Object.entries(facts)));
+  }
+
+  /** The bytes are valid until the next call. */
+  snapshot(): Uint8Array {
+    const roots = this.mirrors.map(({ root }) => root);
+    return this.snapshots.pack(this.world.eventIndex, roots);
+  }
+
+  /** An event can change only its own node, but a fault can change any. */
+  changes({ actor, kind }: PendingEvent): RecordedEvent['changes'] {
+    let changes: RecordedEvent['changes'];
+    const isFault = kind === EventKind.fault;
+    const to = isFault ? this.mirrors.length : Math.min(actor + 1, this.mirrors.length);
+    for (let node = isFault ? 0 : actor; node < to; node++) {
+      const patches = this.mirrors[node]?.update(this.world.nodes[node] as NodeView) ?? null;
+      if (patches === null) continue;
+      this.noteHostFacts(node);
+      if (changes === undefined) changes = [{ node, patches }];
+      else changes.push({ node, patches });
+    }
+    return changes;
+  }
+
+  private noteHostFacts(node: number): void {
+    const state = this.world.nodes[node]?.state;
+    const facts = state && this.world.protocol.hostFacts?.(state);
+    if (facts) this.hostFacts.add(facts);
+  }
+}
+
+/** What a trace without states keeps of each node at its end. */
+export function stateHash({ status, incarnation, state }: NodeView): number {
+  return contentHash([status, incarnation, own(state)]) >>> 0;
+}
