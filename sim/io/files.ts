@@ -6,7 +6,7 @@ import { closest, distance } from 'fastest-levenshtein';
 import { UsageError } from './exit.ts';
 
 /** Node reads no file of 2 GiB or more. */
-const MOST_BYTES = 2_000_000_000;
+export const MOST_BYTES = 2_000_000_000;
 
 /**
  * Reads a file that must exist. `-` is standard input. `ext` is used to suggest another file. A

@@ -22,3 +22,4 @@ export { number, table } from './table.ts';
 export { maskSecrets, mayHaveSecrets, passwordsIn, rememberSecrets } from './secrets.ts';
 export { formsOf, knownSecrets, patternOf, rememberSecretFile } from './secrets.ts';
 export { secretMask, secretsAmong } from './secrets.ts';
+export { MOST_BYTES } from './files.ts';

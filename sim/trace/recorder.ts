@@ -43,7 +43,7 @@ export interface Extent {
   readonly onFull?: (events: number) => void;
 }
 
-/** The viewer reads at most 2 GB. The rest is room for the last event and the footer. */
+/** Commands read at most 2 GB. The rest is room for the last event and the footer. */
 const MOST_BYTES = 1_900_000_000;
 
 /** The events between two snapshots take at least this many times the bytes of the first. */

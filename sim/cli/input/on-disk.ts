@@ -1,12 +1,12 @@
 /** Reads a long trace frame by frame, so that it needs no memory for the whole file. */
 import { openSync, readSync, statSync } from 'node:fs';
 import { PAGED_FROM_BYTES, type ByteSource } from '../../trace/index.ts';
-import { peek } from '../terminal/index.ts';
+import { MOST_BYTES, peek } from '../../io/index.ts';
 
-/** Null if the file is short, or is not a readable plain file. */
+/** Null if the file is short or too long, or is not a readable plain file. */
 export function onDisk(path: string, fromBytes = PAGED_FROM_BYTES): ByteSource | null {
   const length = peek(path) === null ? -1 : statSync(path).size;
-  if (length < fromBytes) return null;
+  if (length < fromBytes || length > MOST_BYTES) return null;
   // It stays open until the command ends, because another run may replace the file.
   const file = openSync(path, 'r');
   return {

@@ -78,6 +78,7 @@ function Navigation({ pane, isWrong }: { pane: TracePane; isWrong: boolean }) {
           aria-label="step"
           type="number"
           value={pane.step.value}
+          style={{ minWidth: `${String(pane.store.count).length + 5}ch` }}
           min={-1}
           max={pane.store.count - 1}
           onChange={(event) => go(event.currentTarget.valueAsNumber || 0)}

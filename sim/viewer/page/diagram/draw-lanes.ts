@@ -57,6 +57,8 @@ function drawNode(
   const half = place.rowHeight / 2;
   for (let i = 0; i < events.length; i++) {
     const span = spanAt(spans, events[i] as number);
+    // Lines this close would fill the diagram, so only leaders and stopped nodes have one.
+    if (place.laneWidth < 4 && span?.status === 'up' && !span.leads) continue;
     const y = place.y(firstRow + i);
     const isUp = span?.status === 'up';
     context.setLineDash(span?.status === 'down' ? [2, 5] : span?.status === 'paused' ? [7, 4] : []);

@@ -17,6 +17,10 @@ const NUMBER = 50;
 const TIME = 84;
 const GAP = 8;
 
+/** More lanes are squeezed into the window, and only that of the chosen event has its name. */
+const NAMED_LANES = 40;
+const NAME = 60;
+
 export function SpaceTime({ pane, number }: { pane: TracePane; number: number }) {
   const canvas = useRef<HTMLCanvasElement>(null);
   const { header } = pane.store;
@@ -32,6 +36,9 @@ export function SpaceTime({ pane, number }: { pane: TracePane; number: number })
     pane.eventOf(first + i),
   );
   const chosen = pane.step.value;
+  const isSqueezed = lanes > NAMED_LANES;
+  const nameWidth = isSqueezed ? NAME : laneWidth;
+  const chosenLane = pane.store.columns.actor[chosen];
   const isActive = active.value === number;
   const dim = dimOf(pane);
   // Effects do not subscribe to signals, so read here those that the canvas depends on.
@@ -83,17 +90,23 @@ export function SpaceTime({ pane, number }: { pane: TracePane; number: number })
         <span role="columnheader">step</span>
         <span role="columnheader">time</span>
         <span role="columnheader" class="names">
-          {[...header.nodes, ...header.clients].map((name, i) => (
-            <span
-              key={name}
-              class={focused.value.has(name) ? 'focused' : ''}
-              style={{ left: `${8 + laneWidth * i}px`, width: `${laneWidth}px` }}
-            >
-              {name}
-              {isByzantine(pane, i) && <abbr title="Byzantine">⚑</abbr>}
-              <LaneStatus pane={pane} lane={i} isNarrow={laneWidth < 36} />
-            </span>
-          ))}
+          {[...header.nodes, ...header.clients].map(
+            (name, i) =>
+              (!isSqueezed || i === chosenLane) && (
+                <span
+                  key={name}
+                  class={focused.value.has(name) ? 'focused' : ''}
+                  style={{
+                    left: `${8 + laneWidth * i + (laneWidth - nameWidth) / 2}px`,
+                    width: `${nameWidth}px`,
+                  }}
+                >
+                  {name}
+                  {isByzantine(pane, i) && <abbr title="Byzantine">⚑</abbr>}
+                  <LaneStatus pane={pane} lane={i} isNarrow={nameWidth < 36} />
+                </span>
+              ),
+          )}
         </span>
         <span role="columnheader">event</span>
       </div>
@@ -143,7 +156,7 @@ function columnsIn(
   const time = room < 700 ? 0 : TIME;
   const free = room - NUMBER - time - 5 * GAP;
   const share = time === 0 ? 0.42 : 0.55;
-  const laneWidth = Math.max(20, Math.min(66, (free * share) / lanes));
+  const laneWidth = Math.max(lanes > NAMED_LANES ? 0 : 20, Math.min(66, (free * share) / lanes));
   return { time, laneWidth, width: Math.ceil(laneWidth * lanes + 2 * GAP) };
 }
 
