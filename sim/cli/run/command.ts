@@ -58,7 +58,6 @@ export async function runCommand(
       const warning = obstacleWarning(plan.open);
       if (warning !== null) io.note(`${warning}\n`);
       if (flags.verbose > 0) for (const remark of plan.open.remarks ?? []) io.note(`${remark}\n`);
-      plan.open.prepare(plan.seed).world.checkSize?.();
       const outcome = await runOne(plan, flags, session, () => isInterrupted);
       cases.push(caseOf(outcome));
       printResult(outcome, flags, session);

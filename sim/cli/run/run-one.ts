@@ -54,6 +54,7 @@ export async function runOne(
 ): Promise<RunReport> {
   const { seed, open, file, trace } = plan;
   const prepared = open.prepare(seed);
+  prepared.world.checkSize?.();
   const about = { engine: packageVersion(), file, text: open.text, mutants: open.scenario.mutants };
   const memory: Uint8Array[] = [];
   const sink = sinkOf(plan, flags.verbose > 0 ? memory : null);
