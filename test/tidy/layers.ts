@@ -97,6 +97,11 @@ export const layers: readonly Layer[] = [
     packages: ['fastest-levenshtein', 'tsx', 'zod'],
   },
   {
+    folder: 'sim/advisor',
+    may: sim('registry scenario trace faults history values engine'),
+    packages: ['zod'],
+  },
+  {
     folder: 'sim/run',
     may: sim('advisor registry programs compiled trace scenario faults history values engine io'),
   },
@@ -138,11 +143,6 @@ export const layers: readonly Layer[] = [
     packages: ['fast-check', 'vitest'],
   },
   { folder: 'sim/metrics', may: sim('history engine') },
-  {
-    folder: 'sim/advisor',
-    may: sim('registry scenario trace faults history values engine'),
-    packages: ['zod'],
-  },
   {
     folder: 'sim/campaign',
     may: sim('pipeline report story shrink run registry scenario faults engine io'),
