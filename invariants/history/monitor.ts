@@ -1,6 +1,12 @@
 /** History checkers as invariants of a run. */
 import type { Fact, Finding, Invariant, Monitor, WorldView } from '../../sim/engine/index.ts';
-import { recorderOf, type Recorder, type ClientHistory } from '../../sim/history/index.ts';
+import {
+  recorderOf,
+  toModelOperations,
+  type Recorder,
+  type ClientHistory,
+} from '../../sim/history/index.ts';
+import { isRead } from './eventual/final-reads.ts';
 import { checkExactlyOnce } from './exactly-once.ts';
 import { findMalformedAnswer } from './answers.ts';
 import { label } from './explain.ts';
@@ -178,10 +184,17 @@ class HistoryMonitor implements Monitor {
       };
     }
     const result = this.check(history, kind, { settling: settlingOf(world) });
-    // A history without a success is valid whatever the nodes do.
-    this.isJudged = result.verdict !== 'unknown' && history.some(({ outcome }) => outcome === 'ok');
+    this.isJudged = result.verdict !== 'unknown' && isTelling(world, history, kind);
     return result.verdict === 'invalid' ? findingOf(result, history, kind) : null;
   }
+}
+
+/** Whatever the nodes do, a history without a success is valid, and unchanged replicas agree. */
+function isTelling(world: WorldView, history: ClientHistory, kind: OperationsKind): boolean {
+  if (!history.some(({ outcome }) => outcome === 'ok')) return false;
+  if (world.clientsConfig?.workload.finalReads === undefined) return true;
+  const updates = toModelOperations(history, kind).filter((one) => !isRead(one));
+  return updates.length === 0 || updates.some(({ outcome }) => outcome === 'ok');
 }
 
 /** Replicas may take the settling time after the last fault, as after the last update. */

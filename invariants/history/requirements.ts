@@ -3,6 +3,7 @@ import { merged } from '../../sim/engine/index.ts';
 import { toModelOperations } from '../../sim/history/index.ts';
 import type { ClientHistory, History, OperationsConfig } from '../../sim/history/index.ts';
 import { checkCausal } from './causal/check.ts';
+import { findWrongList } from './causal/lists.ts';
 import { checkConvergence } from './convergence.ts';
 import { resultOf } from './eventual/index.ts';
 import { findDisagreement, isRead } from './eventual/final-reads.ts';
@@ -88,8 +89,12 @@ export function isolation(level: string): Requirement {
 }
 
 /** An operation is visible only after all operations that causally precede it. */
-export const causal: Requirement = (history, kind, options = {}) =>
-  checkCausal(toModelOperations(history, kind), modelOf(kind), 'CM', options);
+export const causal: Requirement = (history, kind, options = {}) => {
+  const words = toModelOperations(history, kind);
+  const result = checkCausal(words, modelOf(kind), 'CM', options);
+  const found = kind === 'list-append' && result.verdict === 'valid' ? findWrongList(words) : null;
+  return found === null ? result : resultOf(found, words, options.counterexample);
+};
 
 /** Once writes have stopped and propagated, all reads of a key agree. */
 export const eventual: Requirement = (history, kind, { settling, ...options } = {}) => {

@@ -38,7 +38,11 @@ function withImplied(
   if (!loaded.ok) return loaded.problems;
   const entry = options.catalogue.protocols.get(loaded.scenario.protocol);
   const hasDuration = 'duration' in source.data;
-  const edits = entry ? impliedEdits(loaded.scenario, { entry, hasDuration, operations }) : [];
+  const { workload } = source.data;
+  const hasOperations = isMapping(workload) && 'operations' in workload;
+  const edits = entry
+    ? impliedEdits(loaded.scenario, { entry, hasDuration, hasOperations, operations })
+    : [];
   return edits.length === 0 ? text : editScenario(text, edits);
 }
 

@@ -41,7 +41,8 @@ export const MESSAGES = {
   'requirement-no-operations': ['{level} consistency was not checked: no operation was recorded;',
     'call `operation` in a client, or remove the requirement'],
   'requirement-no-reads': [
-    '{level} consistency was not checked: no run had reads well after its last write and fault;',
+    '{level} consistency was not checked: no run had a successful write, ' +
+      'and reads well after its last write and fault;',
     'allow more timed runs, or set workload.final_reads and a duration that leaves time for them'],
   'requirement-undecided': ['{level} consistency was decided in no run;',
     'use fewer clients, and operations with unique values, such as `register`'],

@@ -19,6 +19,7 @@ export const SLOWEST_MS = 5000;
 interface Implying {
   readonly entry: ProtocolEntry;
   readonly hasDuration: boolean;
+  readonly hasOperations: boolean;
   /** What default clients do, in place of the protocol's usual operations. */
   readonly operations?: NonNullable<ScenarioInput['workload']>['operations'];
 }
@@ -46,13 +47,19 @@ export function impliedEdits(scenario: Scenario, implying: Implying): Edit[] {
   ];
 }
 
-function defaultClients(scenario: Scenario, { entry, operations }: Implying): Edit[] {
+function defaultClients(
+  scenario: Scenario,
+  { entry, operations, hasOperations }: Implying,
+): Edit[] {
   const { consistency_requirement: level, workload, initial, faults, options, mutants } = scenario;
   // The clients' history would lack these writes, and a read of one would look invented.
   const hasOwnWrites =
     initial !== undefined || faults.some(({ request }) => request && 'key' in request);
-  if (level === undefined || workload !== undefined || hasOwnWrites) return [];
   const suited = entry.operationsFor?.(options, mutants) ?? operations ?? entry.operations;
+  // A user who did not choose the protocol cannot know which operations it accepts.
+  if (workload && scenario.advised !== undefined && !hasOperations && suited)
+    return [{ path: ['workload', 'operations'], value: suited }];
+  if (level === undefined || workload !== undefined || hasOwnWrites) return [];
   // Such a protocol is no store, so its replies would only look wrong.
   if (entry.consistency === 'nothing' && suited === undefined) return [];
   return [{ path: ['workload'], value: { clients: 3, ...(suited && { operations: suited }) } }];

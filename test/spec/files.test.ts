@@ -191,3 +191,39 @@ test.each([causal, eventual])('lists are judged by what was appended (%#)', (che
   expect(check(readsOfList([1, 2], [1, 2]), 'list-append', options).verdict).toBe('valid');
   expect(check(readsOfList([1, 2], [1]), 'list-append', options).verdict).toBe('invalid');
 });
+
+test.each([[[2]], [[1, 9, 2]], [[1, 1, 2]]])(
+  'the list %j is not causal, despite its end',
+  (list) => {
+    expect(causal(readsOfList(list), 'list-append').verdict).toBe('invalid');
+  },
+);
+
+test('a list must hold the causes of its elements, and may lack concurrent appends', () => {
+  const by = (...clients: string[]) =>
+    readsOfList([2]).map((one, i) => Object.assign(one, { client: clients[i] as string }));
+  expect(causal(by('c1', 'c1', 'c3'), 'list-append').verdict).toBe('invalid');
+  expect(causal(by('c1', 'c2', 'c3'), 'list-append').verdict).toBe('valid');
+});
+
+test('clients suit an advised protocol, and replicas that refuse every write do not pass', () => {
+  const input = { problem_type: 'conflict_resolution', ...three, duration: '1s' } as const;
+  expect(judge({ ...input, workload: { clients: 2 } }).required).toBe('holds');
+  const refused = judge({ ...input, workload: { operations: 'register' } });
+  expect(refused.reasons).toEqual(['requirement-no-reads']);
+});
+
+test('a failure of eventual consistency is saved as a scenario that fails again', async () => {
+  const input = JSON.stringify({
+    problem_type: 'replication',
+    cluster_config: { nodes: 5, failure_tolerance: 2 },
+    network_assumptions: { latency_ms: 20, partition_probability: 0.2 },
+    options: { reads: 'replica', apply_ms: 2000 },
+    duration: '1s',
+  });
+  const flags = ['--seed', '1', '--runs', '20', '--jobs', '1', '--out', `${folder}/`];
+  const { out } = await cli(['search', '-', ...flags], { input });
+  const again = await cli(['run', /Scenario +(\S+)/.exec(out)?.[1] ?? '', '--no-trace']);
+  expect(again.out).toContain('history/eventual violated');
+  expect(again.code).toBe(1);
+});

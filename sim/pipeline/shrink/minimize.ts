@@ -120,7 +120,9 @@ function eventsIn(one: Minimized): number {
 }
 
 /** Whether nodes may be late only as far as a fault model or the protocol allows. */
-function keepsTime({ subject: { scenario }, isPunctual }: Failure): boolean {
+function keepsTime({ subject: { scenario }, isPunctual, violation }: Failure): boolean {
+  // Final reads have a deadline, which any replica misses if its events are delayed.
+  if (violation.invariant === 'history/eventual' && scenario.workload?.final_reads) return true;
   return isPunctual === true || (searchedModelOf(scenario) !== null && !scenario.slow_nodes);
 }
 
