@@ -26,9 +26,10 @@ export async function targetOf(file: string, subject: Subject, seed: string): Pr
     expectsViolation: expectsViolation({ subject, seed }),
     batchEvents: nodeKindOf(subject).budgets.batch,
     arms: [
-      ...arms,
-      ...later,
+      // A short campaign reaches only the first strategies, and final reads need this one.
       ...(bySeed ? [bySeed] : []),
+      ...arms.filter(({ arm }) => arm !== bySeed?.arm),
+      ...later,
       ...blocks.map(({ arm }) => ({ arm, weight: 0 })),
     ].map(({ arm, weight }) => ({
       name: arm.name,

@@ -118,7 +118,9 @@ export function describe(shortest: Minimized & Partial<Shortest>, expecting: Sub
       before: countFaults((found?.timeline ?? timeline).faults),
       after: countFaults(timeline.faults),
     },
-    hasOwnFaults: subject.scenario.faults.length > 0 || !!subject.scenario.random_faults,
+    hasOwnFaults:
+      subject.scenario.faults.length + subject.scenario.network_assumptions.partition_probability >
+        0 || !!subject.scenario.random_faults,
     requests: requests && {
       before: requests.of(expecting.scenario, seed).length,
       after: requests.of(subject.scenario, seed).length,
