@@ -94,3 +94,14 @@ test('of a run that is too long the page holds the end, and can step through it'
   expect(new States(part).at(3400)).toEqual(new States(whole).at(3400));
   expect(lastEvents(bytes, 4000)).toBe(bytes);
 });
+
+test('the trace of a large cluster is served with its states (seed 1)', async () => {
+  const [file, path] = [join(folder, 'large.yaml'), join(folder, 'large.msgpack')];
+  writeFileSync(file, 'protocol: raft\ncluster_config: { nodes: 100 }\nduration: 400ms\nseed: 1\n');
+  await cli(['run', file, '--out', path]);
+  const { url, stop } = await served(path);
+  const bytes = await (await fetch(`${url}trace/0?around=5`)).arrayBuffer();
+  await stop();
+  expect(opened(readFileSync(path)).event(0).changes).toBeUndefined();
+  expect(opened(new Uint8Array(bytes)).event(0).changes).toHaveLength(1);
+});

@@ -13,7 +13,7 @@ import { unrelatedEvents, type TracePane } from '../pane.ts';
 import { repaint } from '../theme.ts';
 
 /** Pixels of the columns for step and time, and between all columns (`style/events.css`). */
-const NUMBER = 50;
+const NUMBER = 54;
 const TIME = 84;
 const GAP = 8;
 
