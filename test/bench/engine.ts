@@ -168,5 +168,5 @@ const limits = {
   paxos: 'flat profile: handlers 45 %, invariants 24 %, sending 7 %, garbage 6 %',
   pbft: 'handlers 64 %, of which signatures 15 points; invariants 15 %',
   commit: 'flat profile: handlers 62 %, invariants 11 %',
-  recorded: '770 bytes an event: the run 26 %, comparing states 25 %, packing 18 %, snapshots 10 %',
+  recorded: 'each event is packed, and the state of its node is compared with the one before',
 };
