@@ -10,9 +10,13 @@ import type { ProtocolEntry, Scenario } from '../../sim/scenario/index.ts';
 const TRIAL_NODES = 25;
 const TRIAL_EVENTS = 30_000;
 /** Smaller clusters are not worth a trial. */
-const TRIED_FROM = 300;
+const TRIED_FROM = 150;
 /** The error allowed for an estimate. */
 const MARGIN = 1.15;
+/** The same for an extrapolation over time: random partitions may stop three quarters of a run. */
+const TIME_MARGIN = 4;
+/** A lower `max_events` asks for the beginning of a run. */
+const USUAL_EVENTS = 10_000_000;
 
 type Selector = (message: AnyMessage, options: unknown) => boolean;
 
@@ -48,13 +52,23 @@ function checkSize(world: WorldConfig, scenario: Scenario, load: Load, eventsEac
   const peak = eventsEach * load.peak;
   const growth = linksOf(world.nodes) / linksOf(TRIAL_NODES);
   // Both limits must be passed, so that one wrong estimate refuses no run that could pass.
-  if (peak * growth < MARGIN * MOST_PENDING || delivered * growth < MARGIN * maxEvents) return;
+  const overflows =
+    peak * growth >= MARGIN * MOST_PENDING && delivered * growth >= MARGIN * maxEvents;
+  const messages = delivered * growth * Math.max(1, events / TRIAL_EVENTS);
+  const isSteady =
+    scenario.workload &&
+    (scenario.workload.limit ?? scenario.workload.updates) === undefined &&
+    maxEvents >= USUAL_EVENTS;
+  if (!overflows && !(isSteady && messages >= TIME_MARGIN * maxEvents)) return;
+  const why = overflows
+    ? `${((peak * growth) / 1e6).toFixed(1)} million events would be pending at once, and the ` +
+      'simulator holds one million'
+    : `${Math.round(messages / 1e6)} million messages would arrive, far beyond max_events`;
   const room = Math.min(MOST_PENDING / peak, maxEvents / events) / MARGIN;
   const largest = Math.max(1, Math.floor(Math.sqrt(room * linksOf(TRIAL_NODES))));
   throw new EndlessError(
     `${protocol} cannot run on ${world.nodes} nodes: every node writes to every other, so about ` +
-      `${((peak * growth) / 1e6).toFixed(1)} million events would be pending at once, and the ` +
-      `simulator holds one million. With this workload, duration and max_events, the largest ` +
+      `${why}. With this workload, duration and max_events, the largest ` +
       `cluster that reaches a verdict has about ${largest} nodes`,
     'limit',
     { largest },

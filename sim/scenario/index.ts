@@ -11,7 +11,7 @@ export type {
 } from './catalogue.ts';
 export { coerceSpelling } from './check/coerce.ts';
 export { brokenRules, validationRules, type ClusterSize } from './check/cluster-rules.ts';
-export { shapeProblems, type Located, type Path } from './check/issues.ts';
+export { shapeProblems, type Located } from './check/issues.ts';
 export { formatProblems, sortProblems, type Problem } from './check/problems.ts';
 export { LONGEST_TEXT, readSource, type Source } from './check/source.ts';
 export { resolveFaults, statedFaults, type StatedFaults } from './fault-model.ts';

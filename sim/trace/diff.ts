@@ -4,7 +4,7 @@ import { labelOf, type Trace, type TraceEvent, type TraceHeader } from './format
 import { eventLine } from './text/line.ts';
 import { same } from './own.ts';
 import { stateAt } from './state.ts';
-import { milliseconds, pathText, sendText, valueText } from './text/format.ts';
+import { fieldText, milliseconds, pathText, sendText, valueText } from './text/format.ts';
 
 export interface TraceDiff {
   /** Differences of the headers: versions, seeds, scenarios, mutants. */
@@ -72,7 +72,11 @@ export function diffText(left: Trace, right: Trace): string {
   for (const { path, left: a, right: b } of diff.state.slice(0, 20)) {
     const [node, ...rest] = path;
     const name = left.header.nodes[Number(node)] ?? `node ${node}`;
-    lines.push(`  ${name} ${pathText(rest)}: ${valueText(a)} | ${valueText(b)}`);
+    const values = [
+      fieldText(left.header.protocol, rest, a),
+      fieldText(right.header.protocol, rest, b),
+    ];
+    lines.push(`  ${name} ${pathText(rest)}: ${values.join(' | ')}`);
   }
   if (diff.state.length > 20) lines.push(`  and ${diff.state.length - 20} more`);
   return `${lines.join('\n')}\n`;

@@ -88,9 +88,11 @@ export function beforeText(trace: Trace, { violation, chain }: Explanation): str
   const moment = momentOf(trace, violation);
   if (moment === 'start') return 'nothing happened before it';
   const before = chain.filter((index) => moment === 'end' || index !== violation.event);
+  const hasRequest = chain.some((index) => trace.events[index]?.fault?.kind === 'request');
   return (
     `${before.length} of ${trace.events.length} events lead to the violation; ` +
-    'a<-b: a receives from b; the rest are timers, disk writes and faults'
+    `a<-b: a receives from b; the rest are ${hasRequest ? 'requests, ' : ''}` +
+    'timers, disk writes and faults'
   );
 }
 

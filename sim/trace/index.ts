@@ -63,4 +63,4 @@ export {
   traceText,
 } from './text/render.ts';
 export { shivizEvents, traceShiviz } from './text/shiviz.ts';
-export { milliseconds, pathText, dropReasonText, valueText } from './text/format.ts';
+export { milliseconds, pathText, dropReasonText, fieldText, valueText } from './text/format.ts';

@@ -1,5 +1,5 @@
 /** The fields that a step changed, with links to the previous and next write of each. */
-import { pathText, valueText } from '../../../trace/index.ts';
+import { fieldText, pathText } from '../../../trace/index.ts';
 import { changesOf, type FieldChange } from '../../model/state-diff.ts';
 import { writeOf } from '../../model/writes.ts';
 import { go, showNotice } from '../app-state.ts';
@@ -26,8 +26,8 @@ export function Fields({ pane, changes }: { pane: TracePane; changes: readonly F
           </code>
           <Writes pane={pane} number={store.header.nodes.indexOf(node)} path={path} />
           <span class="values">
-            {kind !== 'added' && <del>{valueText(before, 90)}</del>}
-            {kind !== 'removed' && <ins>{valueText(after, 90)}</ins>}
+            {kind !== 'added' && <del>{fieldText(store.header.protocol, path, before, 90)}</del>}
+            {kind !== 'removed' && <ins>{fieldText(store.header.protocol, path, after, 90)}</ins>}
           </span>
         </li>
       ))}
