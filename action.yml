@@ -24,7 +24,7 @@ runs:
   steps:
     - id: run
       shell: bash
-      run: node "$GITHUB_ACTION_PATH/dist/sim/action/main.js"
+      run: node "$GITHUB_ACTION_PATH/dist/sim/frontends/action/main.js"
       env:
         INPUT_SCENARIOS: ${{ inputs.scenarios }}
         INPUT_NAME: ${{ inputs.name }}

@@ -18,7 +18,7 @@ const own = Object.entries(manifest.exports).flatMap(([name, target]) => {
 
 const root = fileURLToPath(new URL('.', import.meta.url)).replaceAll('\\', '/');
 const core =
-  'protocols|invariants|sim/(?:engine|values|faults|history|scenario|trace|search|model-checker|shrink|programs|node|stand-ins|compiled)';
+  'protocols|invariants|sim/(?:engine|support/values|faults|history|scenario|trace|search|programs/(?:cluster|node|stand-ins)|compiled)';
 const sources = new RegExp(`^${root.replaceAll(/\W/g, '\\$&')}(?:${core})/`);
 
 /**

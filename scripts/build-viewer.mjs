@@ -1,4 +1,4 @@
-// Builds the trace viewer into one self-contained page: sim/viewer/bundle/viewer.html.
+// Builds the trace viewer into one self-contained page: sim/report/viewer/bundle/viewer.html.
 //
 // `npm install` runs this (prepare), so that a first failing run can write its HTML report. It
 // first builds the worker as one classic script, because a worker from a blob may not be a module.
@@ -12,8 +12,8 @@ import { build } from 'vite';
 import { viteSingleFile } from 'vite-plugin-singlefile';
 
 const root = fileURLToPath(new URL('..', import.meta.url));
-const page = join(root, 'sim/viewer/page');
-const bundle = join(root, 'sim/viewer/bundle');
+const page = join(root, 'sim/report/viewer/page');
+const bundle = join(root, 'sim/report/viewer/bundle');
 const { version } = JSON.parse(readFileSync(join(root, 'package.json'), 'utf8'));
 
 // Stubs out the registry's code that reads folders and runs programs. A page never calls it.
@@ -22,7 +22,7 @@ const withoutNode = {
   name: 'without-node',
   enforce: 'pre',
   resolveId(id) {
-    if (/\/(?:programs\/index|maelstrom\/entry)\.ts$/.test(id)) return '\0programs';
+    if (/\/(?:cluster\/index|maelstrom\/entry)\.ts$/.test(id)) return '\0programs';
     return id.startsWith('node:') ? `\0none:${id}` : null;
   },
   async load(id) {
@@ -58,7 +58,7 @@ async function workerText() {
       write: false,
       rolldownOptions,
       target: 'es2022',
-      lib: { entry: 'sim/viewer/fork/worker.ts', formats: ['iife'], name: 'schismWorker' },
+      lib: { entry: 'sim/report/viewer/fork/worker.ts', formats: ['iife'], name: 'schismWorker' },
     },
   });
   const [made] = Array.isArray(result) ? result : [result];

@@ -43,6 +43,6 @@ await writeBundle(dist, sources, false);
 chmodSync(join(dist, 'sim/cli/main.js'), 0o755);
 if (!process.argv.includes('--no-types')) {
   // Each further thread would infer the same types again.
-  const tsc = 'tsc -p tsconfig.build.json --emitDeclarationOnly --singleThreaded';
+  const tsc = 'tsc -p scripts/tsconfig.build.json --emitDeclarationOnly --singleThreaded';
   execSync(tsc, { cwd: root, stdio: 'inherit' });
 }

@@ -1,6 +1,6 @@
 /** Generates the table of docs/inconclusive.md from the reasons' codes. */
 import { readFileSync } from 'node:fs';
-import { DESCRIBED, MESSAGES } from '../sim/run/reasons.ts';
+import { DESCRIBED, MESSAGES } from '../sim/load/run/reasons.ts';
 
 export const pagePath = new URL('../docs/inconclusive.md', import.meta.url);
 

@@ -1,10 +1,11 @@
-// `npm run tools`: installs the packages of tools/, unless they already match its lock file.
+// `npm run tools`: installs the packages of scripts/tools/, unless they already match its lock
+// file.
 
 import { execSync } from 'node:child_process';
 import { statSync } from 'node:fs';
 import { join } from 'node:path';
 
-const cwd = join(import.meta.dirname, '../tools');
+const cwd = join(import.meta.dirname, './tools');
 /** @param {string} file */
 const timeOf = (file) => statSync(join(cwd, file), { throwIfNoEntry: false })?.mtimeMs ?? 0;
 

@@ -4,7 +4,7 @@ import { createRequire } from 'node:module';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { pathToFileURL } from 'node:url';
-import { pageOf } from '../sim/viewer/index.ts';
+import { pageOf } from '../sim/report/viewer/index.ts';
 import { launch } from '../test/viewer/browser.ts';
 import { goTo, projectors, settled } from '../test/viewer/layout.ts';
 

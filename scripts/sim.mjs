@@ -21,7 +21,7 @@ const KEPT_MS = 3_600_000;
 
 /** Changes with any source or dependency. */
 function stamp() {
-  const sources = ['sim', 'protocols', 'invariants', 'scripts'].flatMap((folder) =>
+  const sources = ['sim', 'protocols', 'invariants', 'scripts/bundle'].flatMap((folder) =>
     readdirSync(join(root, folder), { recursive: true, encoding: 'utf8' })
       .filter((path) => /\.(?:ts|mjs)$/.test(path))
       .map((path) => `${folder}/${path}`),

@@ -1,6 +1,6 @@
 /** One import for the usual: to test programs, to search a scenario, to judge a history. */
 export { check, register } from '../invariants/history/index.ts';
-export { search, simulate } from './simulate/index.ts';
+export { search, simulate } from './frontends/simulate/index.ts';
 export type {
   ClientTools,
   ComposeOptions,
@@ -13,5 +13,5 @@ export type {
   Covered,
   Simulated,
   SimulateOptions,
-} from './simulate/index.ts';
-export { observe } from './node/observe.ts';
+} from './frontends/simulate/index.ts';
+export { observe } from './programs/node/observe.ts';

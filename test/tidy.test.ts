@@ -8,7 +8,7 @@ import { read, type Finding } from './tidy/source.ts';
 import { checkWording, proseOf } from './tidy/wording.ts';
 
 const root = fileURLToPath(new URL('..', import.meta.url));
-const folders = ['sim', 'protocols', 'invariants', 'test', 'lint', 'scripts', 'types'];
+const folders = ['sim', 'protocols', 'invariants', 'test', 'scripts'];
 
 const pathsBelow = (folder: string) =>
   readdirSync(`${root}${folder}`, { recursive: true, encoding: 'utf8' }).map(
@@ -20,6 +20,7 @@ const format = ({ path, line, message }: Finding) => `${path}:${line} ${message}
 const files = folders
   .flatMap(pathsBelow)
   .filter((path) => /\.(?:tsx?|mjs)$/.test(path))
+  .filter((path) => !path.startsWith('scripts/tools/'))
   // These folders imitate users' projects, which have their own style.
   .filter((path) => !/^test\/outside\/\w+\/project\//.test(path))
   .toSorted((a, b) => (a < b ? -1 : 1))
@@ -34,7 +35,7 @@ test('docs, scenarios, messages and comments avoid the rejected words', () => {
   const pages = ['docs', 'scenarios', 'traces', ...folders]
     .flatMap(pathsBelow)
     .concat(readdirSync(root))
-    .filter((path) => /\.(?:md|yaml)$/.test(path) && !path.includes('node_modules/'));
+    .filter((path) => /\.(?:md|yaml)$/.test(path) && !/node_modules\/|\.cache\//.test(path));
   expect(pages).toEqual(expect.arrayContaining(['README.md', 'docs/faults.md']));
   const findings = [
     ...pages.flatMap((path) => checkWording(load(path))),

@@ -14,7 +14,7 @@ export function readSources() {
         (path) => `${folder}/${path.replaceAll('\\', '/')}`,
       ),
     )
-    .filter((path) => /(?<!\.d)\.ts$/.test(path) && !path.startsWith('sim/viewer/page/'));
+    .filter((path) => /(?<!\.d)\.ts$/.test(path) && !path.startsWith('sim/report/viewer/page/'));
   return new Map(paths.map((path) => [path.slice(0, -3), readFileSync(join(root, path), 'utf8')]));
 }
 
@@ -38,7 +38,7 @@ export async function writeBundle(folder, sources, isCheckout) {
   const layout = isCheckout
     ? `modules: ${up}, extension: '.ts', hooks: ${up} + '/scripts/bundle/hooks.mjs'`
     : "modules: __dirname, extension: '.js'";
-  const contents = `import { Loader } from './sim/package/load.ts';
+  const contents = `import { Loader } from './sim/support/package/load.ts';
     export const loader = new Loader({ folder: __dirname, ${layout} });`;
   await build({
     ...common,
@@ -54,7 +54,8 @@ export async function writeBundle(folder, sources, isCheckout) {
 }
 
 /**
- * The bundle exports a function that takes what `sim/package/load.ts` supplies. zod would compile
+ * The bundle exports a function that takes what `sim/support/package/load.ts` supplies. zod would
+ * compile
  * a validator for each schema, which is slower overall; the user's zod keeps its own settings.
  */
 const banner = `module.exports = function (schismBundle, require, __later, __metaOf) {'use strict';

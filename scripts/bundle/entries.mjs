@@ -6,14 +6,14 @@ import { dirname, join, posix } from 'node:path';
 export const root = join(import.meta.dirname, '../..');
 
 /** Production code imports this, so it stays a module of its own. It has no state. */
-const OBSERVE = 'sim/node/observe';
+const OBSERVE = 'sim/programs/node/observe';
 
 /** The file that starts a process or thread, and the module whose `start` it calls, if any. */
 export const programs = {
   'sim/cli/main': 'sim/cli/start',
   'sim/cli/campaign/worker': 'sim/cli/campaign/worker',
-  'sim/action/main': 'sim/action/main',
-  'sim/threads/worker': 'sim/threads/worker',
+  'sim/frontends/action/main': 'sim/frontends/action/main',
+  'sim/support/threads/worker': 'sim/support/threads/worker',
 };
 
 /**

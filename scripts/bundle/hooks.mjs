@@ -4,7 +4,7 @@ import { exported } from './entries.mjs';
 
 const root = new URL('../../', import.meta.url).href;
 /** @type {Map<string, string>} entry files, by specifier and by the URL of their source */
-const entries = new Map([['schism/observe', `${root}sim/node/observe.ts`]]);
+const entries = new Map([['schism/observe', `${root}sim/programs/node/observe.ts`]]);
 
 /** @type {import('node:module').InitializeHook<string>} */
 export function initialize(folder) {

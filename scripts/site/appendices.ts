@@ -12,7 +12,7 @@ export const appendices: Readonly<Record<string, (root: string) => string>> = {
 
 /** The package has no READMEs of these folders, so only the site links to them. */
 function simFolders(root: string): string {
-  const links = readdirSync(join(root, 'sim'))
+  const links = readdirSync(join(root, 'sim'), { recursive: true, encoding: 'utf8' })
     .filter((name) => existsSync(join(root, 'sim', name, 'README.md')))
     .map((name) => `- [sim/${name}](../sim/${name})\n`);
   return `\n## All folders\n\n${links.join('')}`;

@@ -3,8 +3,8 @@ import { execFileSync } from 'node:child_process';
 import { cpSync, mkdirSync, rmSync, writeFileSync } from 'node:fs';
 import { dirname, join, resolve } from 'node:path';
 import { parseArgs } from 'node:util';
-import { lessonsIn, play } from '../../sim/viewer/lessons.ts';
-import { siteOf } from '../../sim/viewer/site.ts';
+import { lessonsIn, play } from '../../sim/report/viewer/lessons.ts';
+import { siteOf } from '../../sim/report/viewer/site.ts';
 import { pagesOf, sidebarOf } from './pages.ts';
 import { referencePages } from './reference.ts';
 
@@ -14,8 +14,8 @@ const { values, positionals } = parseArgs({
   allowPositionals: true,
 });
 const folder = resolve(positionals[0] ?? join(root, 'site'));
-// Below tools/, so that pages find Vue. VitePress empties its output, so that is here, too.
-const stage = join(root, 'tools/.cache/site');
+// Below scripts/tools/, so that pages find Vue. VitePress empties its output, so that is here, too.
+const stage = join(root, 'scripts/tools/.cache/site');
 
 function write(path: string, content: string | Uint8Array): void {
   mkdirSync(dirname(join(stage, path)), { recursive: true });
@@ -40,7 +40,7 @@ write(
   `import { configOf } from '../../../site-config.mjs';
 export default configOf(${JSON.stringify({ base, sidebar })});`,
 );
-const vitepress = join(root, 'tools/node_modules/vitepress/bin/vitepress.js');
+const vitepress = join(root, 'scripts/tools/node_modules/vitepress/bin/vitepress.js');
 execFileSync(process.execPath, [vitepress, 'build', stage], { stdio: 'inherit' });
 cpSync(join(stage, '.vitepress/dist'), folder, { recursive: true });
 console.log(`the site, with ${played.length} lessons, is in ${folder}`);

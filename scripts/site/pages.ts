@@ -1,7 +1,7 @@
 /** The site's files: the README and everything that it links to, directly or indirectly. */
 import { existsSync, readdirSync, readFileSync } from 'node:fs';
 import { join, posix } from 'node:path';
-import { isFolder } from '../../sim/io/files.ts';
+import { isFolder } from '../../sim/support/io/files.ts';
 import { appendices } from './appendices.ts';
 
 /** Matches code, which has no links, or the target of a link or link definition. */

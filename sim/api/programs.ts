@@ -1,5 +1,5 @@
 /** The public names of `schism/programs`. */
-import type { Incarnation, ProgramState as AnyProgramState } from '../programs/index.ts';
+import type { Incarnation, ProgramState as AnyProgramState } from '../programs/cluster/index.ts';
 
 /** The state of a node that runs a Node.js program. */
 export interface ProgramState extends AnyProgramState {
@@ -16,7 +16,7 @@ export {
   rememberThatRepeats,
   setAlonePackages,
   takeSharedPackages,
-} from '../programs/index.ts';
+} from '../programs/cluster/index.ts';
 export type {
   Cluster,
   Programs,
@@ -26,4 +26,4 @@ export type {
   Shown,
   TimedRule,
   TimedRules,
-} from '../programs/index.ts';
+} from '../programs/cluster/index.ts';

@@ -23,5 +23,10 @@ export {
   type PlanKind,
   type ScenariosOptions,
   type SchedulesOptions,
-} from '../property/index.ts';
-export { subject, type ProtocolModule, type Subject, type SubjectInput } from '../run/index.ts';
+} from '../frontends/property/index.ts';
+export {
+  subject,
+  type ProtocolModule,
+  type Subject,
+  type SubjectInput,
+} from '../load/run/index.ts';

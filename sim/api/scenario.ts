@@ -47,5 +47,5 @@ export {
   type ScriptStep,
 } from '../scenario/index.ts';
 export type { MutantScript } from '../engine/index.ts';
-export { durationAdvice, formatDuration, parseDuration } from '../values/index.ts';
+export { durationAdvice, formatDuration, parseDuration } from '../support/values/index.ts';
 export { writeFault, type WrittenStep } from '../faults/index.ts';

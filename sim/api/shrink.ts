@@ -11,7 +11,7 @@ export {
   storyText,
   variantOf,
   worldsOf,
-} from '../shrink/index.ts';
+} from '../search/shrink/index.ts';
 export type {
   MakeWorld,
   Need,
@@ -26,4 +26,4 @@ export type {
   Variant,
   LinkFaults,
   LinkFaults as Weather,
-} from '../shrink/index.ts';
+} from '../search/shrink/index.ts';

@@ -21,4 +21,4 @@ export {
   type ClusterAnswer,
   type ClusterQuestion,
   type Context,
-} from '../advisor/index.ts';
+} from '../load/advisor/index.ts';

@@ -2,7 +2,7 @@
 import { existsSync } from 'node:fs';
 import { join } from 'node:path';
 import { fileURLToPath } from 'node:url';
-import { packageRoot } from '../package/index.ts';
+import { packageRoot } from '../support/package/index.ts';
 import { quoted } from './terminal/index.ts';
 
 /** Outside the repository, replaces a shipped scenario's path with its path in the package. */

@@ -152,7 +152,7 @@ function inputErrorJson({ problems }: UsageError): string {
 }
 
 async function versionText(): Promise<string> {
-  const { packageVersion } = await import('../package/index.ts');
+  const { packageVersion } = await import('../support/package/index.ts');
   const { formatVersion } = await import('../trace/index.ts');
   return `schism ${packageVersion()} (trace format ${formatVersion})\n`;
 }

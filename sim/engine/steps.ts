@@ -1,7 +1,7 @@
 /** Lets a protocol supervise the steps of a run, because user code may never return. */
 import type { AnyProtocol } from './protocol.ts';
 
-/** The codes of sim/run/reasons.ts that can end a run. */
+/** The codes of sim/load/run/reasons.ts that can end a run. */
 export type StopCode =
   'not-simulated' | 'limit' | 'storm' | 'not-started' | 'not-supported' | 'not-deterministic';
 

@@ -1,5 +1,5 @@
 /** Bounded liveness for any protocol with a log and a leader, seen only through `observe()`. */
-import { epochText } from '../values/index.ts';
+import { epochText } from '../support/values/index.ts';
 import type { Fact, FaultAction, Finding, Invariant, Monitor, World } from '../engine/index.ts';
 import { decidersOf } from './electorate.ts';
 import type { Fault, RequestFault } from './fault.ts';

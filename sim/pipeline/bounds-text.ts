@@ -1,8 +1,8 @@
 /** Describes the bounds of a search's runs. */
-import type { Subject } from '../run/index.ts';
+import type { Subject } from '../load/run/index.ts';
 import { mayLie, nodeKindOf } from '../scenario/index.ts';
 import type { Search } from '../search/index.ts';
-import { formatDuration } from '../values/index.ts';
+import { formatDuration } from '../support/values/index.ts';
 
 export function boundsText(subject: Subject, { scope, portfolio }: Search): string {
   const { horizon, crashes, drops, duplicates, partitions, lies, operations, maxEpoch } = scope;

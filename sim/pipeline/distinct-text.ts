@@ -1,6 +1,6 @@
 /** The lines of a report about a failure's outage and load, and about further failures. */
 import { list } from '../faults/index.ts';
-import { formatDuration } from '../values/index.ts';
+import { formatDuration } from '../support/values/index.ts';
 import type { Distinct } from './distinct.ts';
 import type { Shortest } from './find.ts';
 import { needsOf, shapeOf } from './grouping.ts';

@@ -1,6 +1,6 @@
 /** Goes on after the first failure, which may hide the one that matters more. */
 import { FINAL_CHECK, type Violation } from '../engine/index.ts';
-import { RunError, type Style } from '../io/index.ts';
+import { RunError, type Style } from '../support/io/index.ts';
 import { nodeKindOf } from '../scenario/index.ts';
 import { BLOCK, type IsWanted } from '../search/index.ts';
 import { find, minimizeFound, type FindOptions, type Shortest } from './find.ts';

@@ -1,9 +1,9 @@
 /** Explores a scenario's whole state space within bounds. */
 import { setImmediate } from 'node:timers/promises';
 import type { Violation } from '../engine/index.ts';
-import { BreadthFirst } from '../model-checker/index.ts';
-import type { Exploration, WorldModel, WorldState } from '../model-checker/index.ts';
-import { trySubject } from '../run/index.ts';
+import { BreadthFirst } from '../search/model-checker/index.ts';
+import type { Exploration, WorldModel, WorldState } from '../search/model-checker/index.ts';
+import { trySubject } from '../load/run/index.ts';
 import { editScenario } from '../scenario/index.ts';
 import type { Shortest } from './find.ts';
 import { begin } from './notes.ts';

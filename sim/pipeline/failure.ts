@@ -2,10 +2,15 @@
 import { endingIn, EventKind, isEventual, run, timed } from '../engine/index.ts';
 import type { FaultAction, Violation, World } from '../engine/index.ts';
 import { permits, probe, PROBE_US, type Fault } from '../faults/index.ts';
-import type { Subject } from '../run/index.ts';
+import type { Subject } from '../load/run/index.ts';
 import { nodeKindOf, searchedModelOf } from '../scenario/index.ts';
 import { UnderSearch, type Found, type RunTimeline } from '../search/index.ts';
-import { variantOf, type MakeWorld, type ShrinkRequest, type Variant } from '../shrink/index.ts';
+import {
+  variantOf,
+  type MakeWorld,
+  type ShrinkRequest,
+  type Variant,
+} from '../search/shrink/index.ts';
 import type { Step } from '../trace/index.ts';
 import { begin } from './notes.ts';
 import { tuned } from './tuning.ts';

@@ -1,6 +1,6 @@
 /** Applies the fault model that a search or a shrink must respect. */
-import { UsageError } from '../io/index.ts';
-import { subjectOf, type Subject } from '../run/index.ts';
+import { UsageError } from '../support/io/index.ts';
+import { subjectOf, type Subject } from '../load/run/index.ts';
 import { editScenario, resolveFaults, statedFaults } from '../scenario/index.ts';
 import { shapeProblems, type StatedFaults } from '../scenario/index.ts';
 

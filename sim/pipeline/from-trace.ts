@@ -1,9 +1,9 @@
 /** The violating run of a trace, ready to be shrunk. */
 import type { Violation } from '../engine/index.ts';
 import type { ReleasedFault, TimedFault } from '../faults/index.ts';
-import { UsageError } from '../io/index.ts';
-import { catalogue } from '../registry/index.ts';
-import { openAsWritten, subjectOf, type Subject } from '../run/index.ts';
+import { UsageError } from '../support/io/index.ts';
+import { catalogue } from '../load/registry/index.ts';
+import { openAsWritten, subjectOf, type Subject } from '../load/run/index.ts';
 import { drawnTimeline, editScenario, faultOf, formatProblems } from '../scenario/index.ts';
 import { nodeKindOf } from '../scenario/index.ts';
 import { stepOf, type Trace } from '../trace/index.ts';

@@ -1,7 +1,7 @@
 /** When two failures count as the same: they have one kind of violation, and one shape. */
 import type { FaultAction, Violation } from '../engine/index.ts';
 import { list, needs, rowOf } from '../faults/index.ts';
-import type { Shrunk } from '../shrink/index.ts';
+import type { Shrunk } from '../search/shrink/index.ts';
 
 /** Numbers in the witness are ignored: order-7 and order-8 are the same kind of failure. */
 export function kindOf({ invariant, witness }: Violation): string {

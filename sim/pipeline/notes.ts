@@ -5,7 +5,7 @@ import { withTimeline } from '../faults/index.ts';
 import { directorOf, type Prepared } from '../scenario/index.ts';
 import { StepNotes, type RunTimeline } from '../search/index.ts';
 import type { Step } from '../trace/index.ts';
-import type { Subject } from '../run/index.ts';
+import type { Subject } from '../load/run/index.ts';
 
 export interface RecordedRun {
   /** See `Failure`. */

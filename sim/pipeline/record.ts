@@ -1,8 +1,8 @@
 /** The artifacts of a violating run: a scenario that reproduces it, and a trace to replay. */
 import { timed, World, type FaultAction, type Violation } from '../engine/index.ts';
-import { packageVersion } from '../package/index.ts';
+import { packageVersion } from '../support/package/index.ts';
 import type { RunTimeline } from '../search/index.ts';
-import { formatDuration } from '../values/index.ts';
+import { formatDuration } from '../support/values/index.ts';
 import {
   passTime,
   quietUntil,
@@ -21,7 +21,7 @@ import {
   type Fault,
   type WrittenStep,
 } from '../faults/index.ts';
-import { recordSteps, requestsInFlight, scheduleOf, type Shrunk } from '../shrink/index.ts';
+import { recordSteps, requestsInFlight, scheduleOf, type Shrunk } from '../search/shrink/index.ts';
 import {
   followPrepared,
   followSteps,
@@ -32,7 +32,7 @@ import {
   type Trace,
 } from '../trace/index.ts';
 import { begin, Notes } from './notes.ts';
-import { subjectOf, trySubject, type Subject } from '../run/index.ts';
+import { subjectOf, trySubject, type Subject } from '../load/run/index.ts';
 import { readyWorld, startupOf, variantText, variantWorld } from './variants.ts';
 
 export interface Recording {

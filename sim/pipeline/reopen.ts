@@ -1,6 +1,6 @@
 /** Passes a scenario to a worker thread, which loads the user's modules and programs again. */
-import { catalogue } from '../registry/index.ts';
-import { openAsWritten, type Subject } from '../run/index.ts';
+import { catalogue } from '../load/registry/index.ts';
+import { openAsWritten, type Subject } from '../load/run/index.ts';
 
 export type SubjectSource = Pick<Subject, 'text' | 'file' | 'tunedOptions'>;
 

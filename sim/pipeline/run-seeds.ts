@@ -4,7 +4,7 @@
  */
 import * as fc from 'fast-check';
 import { finish, mix, mixString } from '../engine/index.ts';
-import type { Subject } from '../run/index.ts';
+import type { Subject } from '../load/run/index.ts';
 import { BLOCK, type Search } from '../search/index.ts';
 
 /** The arguments that make `fc.assert` start at a given run. */

@@ -2,10 +2,17 @@
 import { basename, dirname, join } from 'node:path';
 import { EndlessError, FINAL_CHECK, type Violation } from '../engine/index.ts';
 import { familyOf, type TimedFault } from '../faults/index.ts';
-import { discard, isFolder, openOutput, UsageError, writeWhole, type Style } from '../io/index.ts';
-import { RunError } from '../io/index.ts';
-import { packageVersion } from '../package/index.ts';
-import { movedText } from '../registry/index.ts';
+import {
+  discard,
+  isFolder,
+  openOutput,
+  UsageError,
+  writeWhole,
+  type Style,
+} from '../support/io/index.ts';
+import { RunError } from '../support/io/index.ts';
+import { packageVersion } from '../support/package/index.ts';
+import { movedText } from '../load/registry/index.ts';
 import {
   rareNeeds,
   replayStory,
@@ -14,10 +21,10 @@ import {
   type Reported,
   type Told,
 } from '../report/index.ts';
-import { mayViolate, type Subject } from '../run/index.ts';
+import { mayViolate, type Subject } from '../load/run/index.ts';
 import { nodeKindOf, type Catalogue } from '../scenario/index.ts';
 import { runsOfErrors, type Found } from '../search/index.ts';
-import type { StoryData } from '../story/index.ts';
+import type { StoryData } from '../report/story/index.ts';
 import { joinParts, runScenario } from '../trace/index.ts';
 import { withoutDrawnFaults } from './fault-model.ts';
 import type { Shortest } from './find.ts';

@@ -1,8 +1,8 @@
 /** Runs the blocks of a search, on several threads if asked, until a run fails. */
-import { RunError, UsageError } from '../io/index.ts';
+import { RunError, UsageError } from '../support/io/index.ts';
 import { BLOCK, runBatch } from '../search/index.ts';
 import type { Exploration, IsWanted, Probe, Search } from '../search/index.ts';
-import { inOrder, type Jobs, type Perform, type Task } from '../threads/index.ts';
+import { inOrder, type Jobs, type Perform, type Task } from '../support/threads/index.ts';
 import { SearchTotals } from './totals.ts';
 import { reopen, sourceOf, type SubjectSource } from './reopen.ts';
 import { withSharedStarts } from './run-seeds.ts';

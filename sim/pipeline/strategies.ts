@@ -1,5 +1,5 @@
 /** The search strategies that users can select by name. */
-import type { Subject } from '../run/index.ts';
+import type { Subject } from '../load/run/index.ts';
 import { nearest } from '../scenario/index.ts';
 import {
   arms,
@@ -8,7 +8,7 @@ import {
   strategiesIgnoringModel,
   type Portfolio,
 } from '../search/index.ts';
-import { UsageError } from '../io/index.ts';
+import { UsageError } from '../support/io/index.ts';
 
 /** Not a random strategy: `schism search` handles it separately. */
 export const EXHAUSTIVE = 'exhaustive';

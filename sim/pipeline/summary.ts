@@ -1,6 +1,6 @@
 /** The result of a search as data: what `schism search --json` prints and `search()` returns. */
 import { toldJson, toldStory } from '../report/index.ts';
-import { countsOf, coveredBy, messagesOf, type Covered } from '../run/index.ts';
+import { countsOf, coveredBy, messagesOf, type Covered } from '../load/run/index.ts';
 import { nodeKindOf } from '../scenario/index.ts';
 import { randomStrategyOf, SHARED_SEED } from '../search/index.ts';
 import type { SearchTotals } from './totals.ts';

@@ -1,7 +1,7 @@
 /** The target of a search: a scenario with its rules and fault model. */
 import { isEventual, nodeName, type Invariant } from '../engine/index.ts';
 import { recorderOf } from '../history/index.ts';
-import { tallyRun, wantsViolation, type Subject } from '../run/index.ts';
+import { tallyRun, wantsViolation, type Subject } from '../load/run/index.ts';
 import { drawnTimeline, mayLie, nodeKindOf, searchedModelOf } from '../scenario/index.ts';
 import {
   defaultPortfolio,

@@ -1,5 +1,5 @@
 /** The totals of a search so far, added up block by block. */
-import { addTally, type Tally } from '../run/index.ts';
+import { addTally, type Tally } from '../load/run/index.ts';
 import type { Account, Exploration, Found } from '../search/index.ts';
 
 export class SearchTotals {

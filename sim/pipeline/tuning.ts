@@ -7,7 +7,7 @@
 import { editScenario, isWritten, nodeKindOf, searchedModelOf } from '../scenario/index.ts';
 import { shapeOf } from '../search/index.ts';
 import { withoutDrawnFaults } from './fault-model.ts';
-import { subjectOf, trySubject, type Subject } from '../run/index.ts';
+import { subjectOf, trySubject, type Subject } from '../load/run/index.ts';
 
 const plain: readonly string[] = [];
 

@@ -4,9 +4,9 @@ import { StepNotes, UnderSearch } from '../search/index.ts';
 import { editScenario, liarsIn, mayLie, type Edit, type Scenario } from '../scenario/index.ts';
 import type { Prepared } from '../scenario/index.ts';
 import type { WrittenStep } from '../faults/index.ts';
-import { shrunkScenario, type Variant } from '../shrink/index.ts';
+import { shrunkScenario, type Variant } from '../search/shrink/index.ts';
 import type { Step } from '../trace/index.ts';
-import { trySubject, type Subject } from '../run/index.ts';
+import { trySubject, type Subject } from '../load/run/index.ts';
 
 /** What a variant's scenario expects: this violation, or nothing. */
 type Expected = Pick<Violation, 'invariant'> | null;

@@ -1,11 +1,23 @@
 /** Decides whether a test passed. Entry points only format the result of `verdictOf`. */
 import { NotSimulatedError, type Violation } from '../engine/index.ts';
-import { RunError } from '../io/index.ts';
+import { RunError } from '../support/io/index.ts';
 import type { RareNeed } from '../report/index.ts';
-import { described, inconclusiveReasons, mayViolate, reason, warningsOf } from '../run/index.ts';
-import { tallyRun, undecidedIn, wantsViolation, type Reason, type Tally } from '../run/index.ts';
+import {
+  described,
+  inconclusiveReasons,
+  mayViolate,
+  reason,
+  warningsOf,
+} from '../load/run/index.ts';
+import {
+  tallyRun,
+  undecidedIn,
+  wantsViolation,
+  type Reason,
+  type Tally,
+} from '../load/run/index.ts';
 import type { Expectation, Prepared, Scenario } from '../scenario/index.ts';
-import { count, some } from '../story/index.ts';
+import { count, some } from '../report/story/index.ts';
 import type { ScenarioRun } from '../trace/index.ts';
 import type { Saved } from './save.ts';
 import { expectsViolation, type Target } from './target.ts';

@@ -12,8 +12,8 @@ import {
   type TraceEvent,
 } from '../trace/index.ts';
 import { printable } from './story-text.ts';
-import type { Style } from '../io/index.ts';
-import { foldNames, type StoryData } from '../story/index.ts';
+import type { Style } from '../support/io/index.ts';
+import { foldNames, type StoryData } from './story/index.ts';
 import { ms } from '../faults/index.ts';
 
 /** The number of facts shown, and of events from the chain; `schism explain` shows all. */

@@ -1,9 +1,9 @@
 /** The report of a failure that was found or shrunk. Commands and tests share it. */
 import { OPERATIONS_END, type Violation } from '../engine/index.ts';
 import { list } from '../faults/index.ts';
-import { number, quoted, table, type Style } from '../io/index.ts';
-import type { Shrunk } from '../shrink/index.ts';
-import { foldNames, count, type StoryData } from '../story/index.ts';
+import { number, quoted, table, type Style } from '../support/io/index.ts';
+import type { Shrunk } from '../search/shrink/index.ts';
+import { foldNames, count, type StoryData } from './story/index.ts';
 import type { Trace } from '../trace/index.ts';
 import { failureText } from './failure.ts';
 import { rareText, type RareNeed } from './rare.ts';

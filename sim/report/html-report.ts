@@ -1,8 +1,8 @@
 /** Writes the HTML report of a failing run beside its trace. */
 import { readFileSync } from 'node:fs';
-import { embedded, isBuilt, pageOf } from '../viewer/index.ts';
-import { quoted, UsageError, writeWhole, type Style } from '../io/index.ts';
-import type { StoryData, StoryLine } from '../story/index.ts';
+import { embedded, isBuilt, pageOf } from './viewer/index.ts';
+import { quoted, UsageError, writeWhole, type Style } from '../support/io/index.ts';
+import type { StoryData, StoryLine } from './story/index.ts';
 import { readTrace } from '../trace/index.ts';
 import { rareLines, rareNeeds, type RareNeed } from './rare.ts';
 import { storyLines } from './story-text.ts';

@@ -1,5 +1,5 @@
 /** Scenario results as JUnit XML, which most CI servers can display. */
-import { maskSecrets } from '../io/index.ts';
+import { maskSecrets } from '../support/io/index.ts';
 
 /** The result of one scenario. */
 export interface TestCase {

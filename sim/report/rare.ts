@@ -1,6 +1,6 @@
 /** How real a failure is: what its run has that the contracts allow and Linux rarely shows. */
 import type { LogEvent } from '../engine/index.ts';
-import { number } from '../io/index.ts';
+import { number } from '../support/io/index.ts';
 import { readSource, type RareBehaviour } from '../scenario/index.ts';
 import type { Trace } from '../trace/index.ts';
 

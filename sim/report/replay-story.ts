@@ -1,6 +1,6 @@
 /** Builds the story of a recorded run by running its scenario again with a story observer. */
 import { timed, World } from '../engine/index.ts';
-import { catalogue as shipped, catalogueFor } from '../registry/index.ts';
+import { catalogue as shipped, catalogueFor } from '../load/registry/index.ts';
 import {
   loadScenario,
   prepare,
@@ -9,8 +9,8 @@ import {
   type Prepared,
 } from '../scenario/index.ts';
 import { followSteps, readTrace, runScenario, stepOf } from '../trace/index.ts';
-import { openStore } from '../viewer/index.ts';
-import { ProgramStory, Story, type StoryData, type StoryLine } from '../story/index.ts';
+import { openStore } from './viewer/index.ts';
+import { ProgramStory, Story, type StoryData, type StoryLine } from './story/index.ts';
 
 /** Replaying more events than this would noticeably delay the viewer. */
 const MOST_EVENTS = 100_000;

@@ -1,8 +1,8 @@
 /** The story of a saved trace, for commands that run none of the user's code. */
 import { readFileSync } from 'node:fs';
 import { z } from 'zod';
-import type { StoryLine } from '../story/index.ts';
-import { embedded } from '../viewer/index.ts';
+import type { StoryLine } from './story/index.ts';
+import { embedded } from './viewer/index.ts';
 import { pagePathOf } from './html-report.ts';
 import { replayStory } from './replay-story.ts';
 import { storyLines } from './story-text.ts';

@@ -1,6 +1,6 @@
 /** Formats a story as text, with times on the left and events on the right. */
-import { plainStyle, type Style } from '../io/index.ts';
-import { capital, type StoryLine, type StoryData } from '../story/index.ts';
+import { plainStyle, type Style } from '../support/io/index.ts';
+import { capital, type StoryLine, type StoryData } from './story/index.ts';
 
 /** A story with more lines than this is printed without its middle. */
 const PAGE = 45;

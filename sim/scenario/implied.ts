@@ -3,7 +3,7 @@
  * written into its text when a user opens it, so a stored text gives the same run in any version.
  */
 import { LONGEST_US } from '../engine/index.ts';
-import { formatDuration } from '../values/index.ts';
+import { formatDuration } from '../support/values/index.ts';
 import type { ProtocolEntry } from './catalogue.ts';
 import { largestLatencyMs } from './prepare/clients.ts';
 import { factsOf } from './prepare/prepare.ts';

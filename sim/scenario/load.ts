@@ -10,7 +10,7 @@ import { timelineEntry } from './schema/faults.ts';
 import { isCommand, isServer } from './schema/programs.ts';
 import { beat } from './schema/lesson.ts';
 import { initialNode, scheduleStep } from './schema/schedule.ts';
-import { show } from '../values/index.ts';
+import { show } from '../support/values/index.ts';
 import { readSource, type Source } from './check/source.ts';
 import { schemaPathOf } from './phases.ts';
 import { programsIn, withPrograms } from './with-programs.ts';

@@ -1,7 +1,7 @@
 /** What a `maelstrom` section means for the rest of its scenario: nodes, clients, time, faults. */
 import { entriesOf, pick, withOneLoss } from '../faults/index.ts';
 import type { Draw, FaultModel, FaultName, TimedFault } from '../faults/index.ts';
-import { formatDuration } from '../values/index.ts';
+import { formatDuration } from '../support/values/index.ts';
 import type { Located } from './check/issues.ts';
 import { isFaultModel } from './fault-model.ts';
 import { maelstromConfig, maelstromServices, type MaelstromConfig } from './schema/maelstrom.ts';

@@ -1,9 +1,9 @@
 /** The doctor names the cause of a violation, and blames nothing else. */
 import { readFileSync } from 'node:fs';
 import { describe, expect, test } from 'vitest';
-import { ImpossibleStep, type Finding } from '../../sim/advisor/index.ts';
-import { scriptScenario } from '../../sim/registry/mutant-scenarios.ts';
-import { mutants } from '../../sim/registry/catalogue.ts';
+import { ImpossibleStep, type Finding } from '../../sim/load/advisor/index.ts';
+import { scriptScenario } from '../../sim/load/registry/mutant-scenarios.ts';
+import { mutants } from '../../sim/load/registry/catalogue.ts';
 import { scenarioSchema } from '../../sim/scenario/index.ts';
 import { ask, scenarioOf } from '../helpers/doctor.ts';
 

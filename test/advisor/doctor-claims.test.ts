@@ -2,9 +2,9 @@
 import { writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect, test } from 'vitest';
-import { without } from '../../sim/advisor/doctor/families.ts';
-import { catalogue } from '../../sim/registry/catalogue.ts';
-import { openScenario } from '../../sim/run/open.ts';
+import { without } from '../../sim/load/advisor/doctor/families.ts';
+import { catalogue } from '../../sim/load/registry/catalogue.ts';
+import { openScenario } from '../../sim/load/run/open.ts';
 import { cli, temporaryFolder } from '../cli/harness.ts';
 import { ask, scenarioOf } from '../helpers/doctor.ts';
 

@@ -1,8 +1,8 @@
 /** The doctor's six checks: correct scenarios pass, and each kind of defect is found. */
 import { readFileSync } from 'node:fs';
 import { describe, expect, test } from 'vitest';
-import { examine, type Finding } from '../../sim/advisor/index.ts';
-import { catalogue } from '../../sim/registry/catalogue.ts';
+import { examine, type Finding } from '../../sim/load/advisor/index.ts';
+import { catalogue } from '../../sim/load/registry/catalogue.ts';
 import { ask, scenarioOf } from '../helpers/doctor.ts';
 
 const evidence = ({ evidence: found }: Finding) =>

@@ -1,12 +1,12 @@
 /** Simulating advice: correct predictions pass, and wrong ones are detected. */
 import * as fc from 'fast-check';
 import { beforeAll, describe, expect, test } from 'vitest';
-import { advise, contextSchema, simulateAdvice, verdictOf } from '../../sim/advisor/index.ts';
-import type { Advice, AdviceSimulation } from '../../sim/advisor/index.ts';
-import { scaleDown } from '../../sim/advisor/simulation/scale-down.ts';
-import { faultyScenario, steadyScenario } from '../../sim/advisor/simulation/scenarios.ts';
-import { defaultSetup, setupFor } from '../../sim/advisor/simulation/setups.ts';
-import { catalogue } from '../../sim/registry/catalogue.ts';
+import { advise, contextSchema, simulateAdvice, verdictOf } from '../../sim/load/advisor/index.ts';
+import type { Advice, AdviceSimulation } from '../../sim/load/advisor/index.ts';
+import { scaleDown } from '../../sim/load/advisor/simulation/scale-down.ts';
+import { faultyScenario, steadyScenario } from '../../sim/load/advisor/simulation/scenarios.ts';
+import { defaultSetup, setupFor } from '../../sim/load/advisor/simulation/setups.ts';
+import { catalogue } from '../../sim/load/registry/catalogue.ts';
 import { loadScenario } from '../../sim/scenario/index.ts';
 import { contexts } from '../helpers/contexts.ts';
 

@@ -6,17 +6,23 @@
 import { mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { loadavg, tmpdir } from 'node:os';
 import { join } from 'node:path';
-import { connect, createCampaign, freshIdentity } from '../../sim/campaign/index.ts';
-import { LocalBackend, QueueBackend, Coordinator } from '../../sim/campaign/index.ts';
-import type { Backend, Job, Listener, Manifest, OpenBackend } from '../../sim/campaign/index.ts';
-import type { Tally } from '../../sim/campaign/index.ts';
+import { connect, createCampaign, freshIdentity } from '../../sim/frontends/campaign/index.ts';
+import { LocalBackend, QueueBackend, Coordinator } from '../../sim/frontends/campaign/index.ts';
+import type {
+  Backend,
+  Job,
+  Listener,
+  Manifest,
+  OpenBackend,
+} from '../../sim/frontends/campaign/index.ts';
+import type { Tally } from '../../sim/frontends/campaign/index.ts';
 import { manifestOf } from '../../sim/cli/campaign/running.ts';
 import { settingsOf } from '../../sim/cli/campaign/settings.ts';
 import { processIo } from '../../sim/cli/terminal/process-io.ts';
 import { sessionOf } from '../../sim/cli/terminal/session.ts';
 import { portfolioNamed } from '../../sim/pipeline/index.ts';
 import { searchOf } from '../../sim/pipeline/index.ts';
-import { subject } from '../../sim/run/subject.ts';
+import { subject } from '../../sim/load/run/subject.ts';
 import { exploreBatch } from '../../sim/search/index.ts';
 import { ownRedis } from '../outside/campaign/own-redis.ts';
 import { isInstalled } from '../outside/redis/real-redis.ts';

@@ -1,7 +1,7 @@
 /** Event and fork rates of etcd's Raft in WebAssembly, compared with the native Raft. */
 import { existsSync } from 'node:fs';
 import { run, timed, World } from '../../sim/engine/index.ts';
-import { subject } from '../../sim/run/index.ts';
+import { subject } from '../../sim/load/run/index.ts';
 import type { Row } from './table.ts';
 
 const FORKS = 500;

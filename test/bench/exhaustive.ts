@@ -2,7 +2,7 @@
 import { twoPhaseCommit } from '../models/two-phase-commit.ts';
 import { boundedRaft, type RaftBounds } from '../helpers/exhaustive-raft.ts';
 import { exhaustive } from '../models/explore.ts';
-import type { Model } from '../../sim/model-checker/model.ts';
+import type { Model } from '../../sim/search/model-checker/model.ts';
 
 interface Figures {
   readonly statesPerCpuSecond: number;

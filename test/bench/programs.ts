@@ -7,9 +7,9 @@ import { mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { run, timed, World, type AnyProtocol } from '../../sim/engine/index.ts';
-import { catalogue } from '../../sim/registry/catalogue.ts';
-import { openScenario } from '../../sim/run/open.ts';
-import type { Subject } from '../../sim/run/subject.ts';
+import { catalogue } from '../../sim/load/registry/catalogue.ts';
+import { openScenario } from '../../sim/load/run/open.ts';
+import type { Subject } from '../../sim/load/run/subject.ts';
 
 const NODES = 5;
 const EVENTS = 100_000;

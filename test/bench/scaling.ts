@@ -4,9 +4,9 @@ import { readFileSync } from 'node:fs';
 import { availableParallelism } from 'node:os';
 import { promisify } from 'node:util';
 import { searchOf } from '../../sim/pipeline/index.ts';
-import { subject } from '../../sim/run/index.ts';
+import { subject } from '../../sim/load/run/index.ts';
 import { BLOCK, exploreBatch } from '../../sim/search/index.ts';
-import { inOrder, type Task } from '../../sim/threads/index.ts';
+import { inOrder, type Task } from '../../sim/support/threads/index.ts';
 import { BUILT, costOf } from './process.ts';
 
 const CLEAN = 'scenarios/raft/basic-election.yaml';

@@ -6,10 +6,10 @@ import { tmpdir, userInfo } from 'node:os';
 import { join } from 'node:path';
 import { setTimeout as sleep } from 'node:timers/promises';
 import { createConnection } from 'mysql2/promise';
-import { installedCommand } from '../../sim/linux/index.ts';
-import type { Server } from '../../sim/stand-ins/index.ts';
-import { etcdServer } from '../../sim/stand-ins/real/etcd.ts';
-import { mysqlOptions, mysqlServer } from '../../sim/stand-ins/real/mysql.ts';
+import { installedCommand } from '../../sim/programs/linux/index.ts';
+import type { Server } from '../../sim/programs/stand-ins/index.ts';
+import { etcdServer } from '../../sim/programs/stand-ins/real/etcd.ts';
+import { mysqlOptions, mysqlServer } from '../../sim/programs/stand-ins/real/mysql.ts';
 import { figure } from './table.ts';
 
 const [PORT, PEER_PORT, TICKS] = [21_790, 21_791, 16];

@@ -6,8 +6,8 @@ import { pathToFileURL } from 'node:url';
 import { setFlagsFromString } from 'node:v8';
 import { runInNewContext } from 'node:vm';
 import type { Page } from 'playwright-core';
-import { pageOf } from '../../sim/viewer/html.ts';
-import { Session } from '../../sim/viewer/live/session.ts';
+import { pageOf } from '../../sim/report/viewer/html.ts';
+import { Session } from '../../sim/report/viewer/live/session.ts';
 import { launch } from '../viewer/browser.ts';
 import { goTo, projectors, settled } from '../viewer/layout.ts';
 

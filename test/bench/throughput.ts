@@ -1,7 +1,7 @@
 /** What an event costs in timed runs and in the default search, on the same cluster. */
 import { run, timed, World } from '../../sim/engine/index.ts';
 import { searchOf } from '../../sim/pipeline/index.ts';
-import { subject as subjectOf, type Subject } from '../../sim/run/index.ts';
+import { subject as subjectOf, type Subject } from '../../sim/load/run/index.ts';
 import { BLOCK, exploreBatch } from '../../sim/search/index.ts';
 import * as lock from '../examples/lock.ts';
 import { cleanProtocol } from '../helpers/clean-protocols.ts';
@@ -41,7 +41,7 @@ function rates(subject: Subject): object {
 
 export function throughputBench(): object {
   const protocols = ['raft', 'multi-paxos', 'pbft', 'two-phase-commit'];
-  // Only a user's module goes through the wrappers of sim/registry/guard.ts.
+  // Only a user's module goes through the wrappers of sim/load/registry/guard.ts.
   const own = { protocol: './test/examples/lock.ts', cluster_config: { nodes: 3 } };
   return {
     ...Object.fromEntries(protocols.map((name) => [name, rates(cleanProtocol(name))])),

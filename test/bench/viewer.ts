@@ -13,11 +13,11 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { pathToFileURL } from 'node:url';
 import type { Page } from 'playwright-core';
-import { catalogue } from '../../sim/registry/catalogue.ts';
-import { openScenario } from '../../sim/run/open.ts';
-import { packageVersion } from '../../sim/package/index.ts';
+import { catalogue } from '../../sim/load/registry/catalogue.ts';
+import { openScenario } from '../../sim/load/run/open.ts';
+import { packageVersion } from '../../sim/support/package/index.ts';
 import { runScenario } from '../../sim/trace/run-scenario.ts';
-import { embedded, pageOf } from '../../sim/viewer/html.ts';
+import { embedded, pageOf } from '../../sim/report/viewer/html.ts';
 import { readFileSync } from 'node:fs';
 import { chromiumPath, launch, missing } from '../viewer/browser.ts';
 

@@ -4,7 +4,12 @@
 import { existsSync, mkdirSync, mkdtempSync, readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect, test } from 'vitest';
-import { scenarioCode, type Job, type Manifest, type JobResult } from '../../sim/campaign/index.ts';
+import {
+  scenarioCode,
+  type Job,
+  type Manifest,
+  type JobResult,
+} from '../../sim/frontends/campaign/index.ts';
 import type { reviewJson } from '../../sim/cli/campaign/formats.ts';
 import { cli, temporaryFolder } from '../cli/harness.ts';
 import { outcomeOf, fakeCampaign, quiet, runFake } from './fake-campaign.ts';

@@ -4,9 +4,14 @@ import { hostname } from 'node:os';
 import { join } from 'node:path';
 import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
-import { campaignsIn, summaryOf, type Job, type JobResult } from '../../sim/campaign/index.ts';
-import { StateSample } from '../../sim/campaign/state-sample.ts';
-import { journalOf } from '../../sim/campaign/store.ts';
+import {
+  campaignsIn,
+  summaryOf,
+  type Job,
+  type JobResult,
+} from '../../sim/frontends/campaign/index.ts';
+import { StateSample } from '../../sim/frontends/campaign/state-sample.ts';
+import { journalOf } from '../../sim/frontends/campaign/store.ts';
 import { finish } from '../../sim/engine/index.ts';
 import { temporaryFolder } from '../cli/harness.ts';
 import { outcomeOf, fakeCampaign, runFake } from './fake-campaign.ts';

@@ -1,7 +1,13 @@
 /** Fake campaigns: results are derived from job seeds, and arrive in a seeded order. */
-import { createCampaign, freshIdentity, Coordinator } from '../../sim/campaign/index.ts';
-import type { Campaign, Job, Manifest, OpenBackend, JobResult } from '../../sim/campaign/index.ts';
-import { digest, idOf, type BatchResult } from '../../sim/campaign/records.ts';
+import { createCampaign, freshIdentity, Coordinator } from '../../sim/frontends/campaign/index.ts';
+import type {
+  Campaign,
+  Job,
+  Manifest,
+  OpenBackend,
+  JobResult,
+} from '../../sim/frontends/campaign/index.ts';
+import { digest, idOf, type BatchResult } from '../../sim/frontends/campaign/records.ts';
 import { Rng } from '../../sim/search/index.ts';
 
 export function fakeCampaign(store: string, changes: Partial<Manifest> = {}): Campaign {

@@ -5,7 +5,7 @@ import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { historyInvariants } from '../../invariants/history/monitor.ts';
 import { searchOf } from '../../sim/pipeline/index.ts';
-import { subject } from '../../sim/run/subject.ts';
+import { subject } from '../../sim/load/run/subject.ts';
 import { explore } from '../../sim/search/index.ts';
 import { runScenario } from '../../sim/trace/run-scenario.ts';
 import { cli, temporaryFolder } from './harness.ts';

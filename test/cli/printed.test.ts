@@ -6,8 +6,8 @@ import { Progress } from '../../sim/cli/run/progress.ts';
 import { perSecond, type Io } from '../../sim/cli/terminal/index.ts';
 import { ProgressDisplay } from '../../sim/cli/terminal/progress.ts';
 import type { World } from '../../sim/engine/index.ts';
-import { onActivity } from '../../sim/io/index.ts';
-import { epochText, foldNames, withBallots } from '../../sim/values/index.ts';
+import { onActivity } from '../../sim/support/io/index.ts';
+import { epochText, foldNames, withBallots } from '../../sim/support/values/index.ts';
 import { cli } from './harness.ts';
 
 afterEach(() => void vi.restoreAllMocks());

@@ -3,7 +3,7 @@ import { execFileSync, spawn } from 'node:child_process';
 import { closeSync, constants, openSync, truncateSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect, test } from 'vitest';
-import { readOpen } from '../../sim/io/files.ts';
+import { readOpen } from '../../sim/support/io/files.ts';
 import { cli, temporaryFolder } from './harness.ts';
 import { magic } from '../../sim/trace/index.ts';
 

@@ -3,8 +3,8 @@ import * as fc from 'fast-check';
 import { readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect, test } from 'vitest';
-import { scenarios, schedules } from '../../sim/property/index.ts';
-import { subject, type ProtocolModule } from '../../sim/run/index.ts';
+import { scenarios, schedules } from '../../sim/frontends/property/index.ts';
+import { subject, type ProtocolModule } from '../../sim/load/run/index.ts';
 import { runScenario } from '../../sim/trace/index.ts';
 import { cli, temporaryFolder } from './harness.ts';
 

@@ -2,17 +2,17 @@
 import { readFileSync, writeFileSync, renameSync, symlinkSync } from 'node:fs';
 import { join, resolve } from 'node:path';
 import { expect, test } from 'vitest';
-import { longestPause, type Measured } from '../../sim/advisor/simulation/measure.ts';
+import { longestPause, type Measured } from '../../sim/load/advisor/simulation/measure.ts';
 import { admittedFiles } from '../../sim/cli/campaign/admit.ts';
-import type { Manifest } from '../../sim/campaign/index.ts';
+import type { Manifest } from '../../sim/frontends/campaign/index.ts';
 import { pathInRepository } from '../../sim/cli/campaign/history.ts';
 import { queueAddress } from '../../sim/cli/campaign/settings.ts';
-import { catalogue, outsideProject } from '../../sim/registry/index.ts';
+import { catalogue, outsideProject } from '../../sim/load/registry/index.ts';
 import { junitText } from '../../sim/report/index.ts';
 import { editScenario, loadScenario, programsIn } from '../../sim/scenario/index.ts';
 import { valueText } from '../../sim/trace/index.ts';
 import { exactJson } from '../../sim/engine/index.ts';
-import { Dictionary, valuesOf } from '../../sim/viewer/model/packed/dictionary.ts';
+import { Dictionary, valuesOf } from '../../sim/report/viewer/model/packed/dictionary.ts';
 import { cli, temporaryFolder, tinyScenario } from './harness.ts';
 
 const folder = temporaryFolder();

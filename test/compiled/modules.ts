@@ -2,7 +2,7 @@
 import { mkdtempSync, writeFileSync } from 'node:fs';
 import { join, relative } from 'node:path';
 import { EventKind, timed, World, type Plain } from '../../sim/engine/index.ts';
-import { subject, type SubjectInput } from '../../sim/run/index.ts';
+import { subject, type SubjectInput } from '../../sim/load/run/index.ts';
 
 export const probe = { protocol: './test/compiled/probe.wasm', cluster_config: { nodes: 2 } };
 export const backup = {

@@ -3,7 +3,7 @@ import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
 import type { CoreState } from '../../sim/compiled/process.ts';
 import { runPrefix, timed, World } from '../../sim/engine/index.ts';
-import { subject, type SubjectInput } from '../../sim/run/index.ts';
+import { subject, type SubjectInput } from '../../sim/load/run/index.ts';
 import { ask, backup, probe, probeWorld } from './modules.ts';
 
 const stateOf = (world: World) => world.nodes[0]?.state as CoreState;

@@ -1,6 +1,6 @@
 /** Files are read as their own tools read them. test/outside has the comparison with Compose. */
 import { expect, test } from 'vitest';
-import { readCompose, readStartCommand } from '../../sim/compose/index.ts';
+import { readCompose, readStartCommand } from '../../sim/programs/compose/index.ts';
 import { CASES } from './as-compose.ts';
 import { linesOf, project, useProjects } from './project.ts';
 

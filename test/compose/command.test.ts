@@ -4,8 +4,8 @@ import { existsSync, symlinkSync } from 'node:fs';
 import { join } from 'node:path';
 import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
-import { joinWords, splitWords } from '../../sim/compose/command/words.ts';
-import { resolvePrograms } from '../../sim/compose/index.ts';
+import { joinWords, splitWords } from '../../sim/programs/compose/command/words.ts';
+import { resolvePrograms } from '../../sim/programs/compose/index.ts';
 import { programs } from '../../sim/scenario/index.ts';
 import { linesOf, problemsOf, project, useProjects } from './project.ts';
 

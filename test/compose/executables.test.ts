@@ -1,7 +1,7 @@
 /** A Compose service in another language runs the executable that the user names for it. */
 import { join } from 'node:path';
 import { expect, test } from 'vitest';
-import { fillPrograms, readCompose, resolvePrograms } from '../../sim/compose/index.ts';
+import { fillPrograms, readCompose, resolvePrograms } from '../../sim/programs/compose/index.ts';
 import { programs as schema } from '../../sim/scenario/index.ts';
 import { project, useProjects } from './project.ts';
 

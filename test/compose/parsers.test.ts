@@ -1,13 +1,13 @@
 /** The parsers that we wrote: examples from the Compose documentation's rules, and fuzzing. */
 import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
-import { parseEnvFile } from '../../sim/compose/file/env-file.ts';
-import { substitute } from '../../sim/compose/file/substitute.ts';
-import { Findings } from '../../sim/compose/findings.ts';
-import { readDockerfile } from '../../sim/compose/image/dockerfile.ts';
-import { statementsIn } from '../../sim/compose/image/statements.ts';
-import { readCompose } from '../../sim/compose/index.ts';
-import { maskSecrets, passwordsIn, secretsAmong } from '../../sim/io/index.ts';
+import { parseEnvFile } from '../../sim/programs/compose/file/env-file.ts';
+import { substitute } from '../../sim/programs/compose/file/substitute.ts';
+import { Findings } from '../../sim/programs/compose/findings.ts';
+import { readDockerfile } from '../../sim/programs/compose/image/dockerfile.ts';
+import { statementsIn } from '../../sim/programs/compose/image/statements.ts';
+import { readCompose } from '../../sim/programs/compose/index.ts';
+import { maskSecrets, passwordsIn, secretsAmong } from '../../sim/support/io/index.ts';
 import { problemsOf, project, useProjects } from './project.ts';
 
 useProjects();

@@ -3,7 +3,7 @@ import { mkdirSync, mkdtempSync, realpathSync, rmSync, writeFileSync } from 'nod
 import { tmpdir } from 'node:os';
 import { dirname, join, relative } from 'node:path';
 import { afterAll } from 'vitest';
-import { ComposeError, type Step } from '../../sim/compose/index.ts';
+import { ComposeError, type Step } from '../../sim/programs/compose/index.ts';
 
 /** The folder of a test file's projects. */
 let root: string | undefined;

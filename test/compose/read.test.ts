@@ -2,7 +2,7 @@
 import { join } from 'node:path';
 import { gzipSync } from 'node:zlib';
 import { expect, test } from 'vitest';
-import { findComposeFile, readCompose } from '../../sim/compose/index.ts';
+import { findComposeFile, readCompose } from '../../sim/programs/compose/index.ts';
 import type { ComposeConfig } from '../../sim/scenario/index.ts';
 import { linesOf, local, problemsOf, project, useProjects, type Files } from './project.ts';
 

@@ -1,6 +1,6 @@
 /** The images of real servers become the installed ones. */
 import { expect, test } from 'vitest';
-import { readCompose } from '../../sim/compose/index.ts';
+import { readCompose } from '../../sim/programs/compose/index.ts';
 import { problemsOf, project, useProjects, type Files } from './project.ts';
 
 useProjects();

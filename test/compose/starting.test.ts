@@ -5,7 +5,7 @@ import {
   fillPrograms,
   readCompose,
   resolvePrograms,
-} from '../../sim/compose/index.ts';
+} from '../../sim/programs/compose/index.ts';
 import { programs } from '../../sim/scenario/index.ts';
 import { linesOf, project, useProjects, type Files } from './project.ts';
 

@@ -1,7 +1,7 @@
 /** Every protocol of the registry passes the conformance tests. */
 import { fileURLToPath } from 'node:url';
-import { scenarioFiles } from '../../sim/registry/index.ts';
-import { catalogue } from '../../sim/registry/catalogue.ts';
+import { scenarioFiles } from '../../sim/load/registry/index.ts';
+import { catalogue } from '../../sim/load/registry/catalogue.ts';
 import { protocolConformance } from './protocol.ts';
 
 const root = fileURLToPath(new URL('../..', import.meta.url));

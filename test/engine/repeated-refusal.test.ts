@@ -1,7 +1,7 @@
 /** A duplicated refusal can be mistaken for the refusal of an attempt that succeeded. */
 import { expect, test } from 'vitest';
 import { EventKind, retransmit, timed, World } from '../../sim/engine/index.ts';
-import { subject } from '../../sim/run/index.ts';
+import { subject } from '../../sim/load/run/index.ts';
 
 /** Of an operation that is given up before there is a leader. */
 function outcome(repeats: boolean): string | undefined {

@@ -2,7 +2,7 @@
 import { expect, test } from 'vitest';
 import { EndlessError, run, timed, World } from '../../sim/engine/index.ts';
 import type { AnyMessage, AnyProtocol, Effects } from '../../sim/engine/index.ts';
-import { catalogue } from '../../sim/registry/catalogue.ts';
+import { catalogue } from '../../sim/load/registry/catalogue.ts';
 import { loadScenario, prepare } from '../../sim/scenario/index.ts';
 import { maelstrom, nodeWith } from '../maelstrom/harness.ts';
 

@@ -2,7 +2,7 @@
 import { expect, test } from 'vitest';
 import { faultsBlockProgress } from '../../sim/faults/blocks-progress.ts';
 import { search } from '../../sim/pipeline/index.ts';
-import { subject } from '../../sim/run/index.ts';
+import { subject } from '../../sim/load/run/index.ts';
 import { echoWorld, inject, runUntil } from '../helpers/worlds/echo.ts';
 
 test('no restart brings a destroyed node back, and a minority excuses nothing', () => {

@@ -1,6 +1,6 @@
 /** Minimal scenarios of the correct protocols. A search must find no violation in any of them. */
-import { subject, type Subject, type SubjectInput } from '../../sim/run/subject.ts';
-import { catalogue } from '../../sim/registry/catalogue.ts';
+import { subject, type Subject, type SubjectInput } from '../../sim/load/run/subject.ts';
+import { catalogue } from '../../sim/load/registry/catalogue.ts';
 
 /** The keys of a scenario other than its protocol. */
 export type Words = Omit<SubjectInput, 'protocol' | 'cluster_config'> & { readonly nodes?: number };

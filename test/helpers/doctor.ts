@@ -1,14 +1,14 @@
 /** Runs a single check of `schism doctor`, without the runs that the others need. */
-import { Cause, causeOf } from '../../sim/advisor/doctor/cause.ts';
-import { clocks } from '../../sim/advisor/doctor/clocks.ts';
-import { fencing } from '../../sim/advisor/doctor/fencing.ts';
-import type { Finding } from '../../sim/advisor/doctor/finding.ts';
-import { idempotency } from '../../sim/advisor/doctor/idempotency.ts';
-import { partition } from '../../sim/advisor/doctor/partition.ts';
-import { VariantRunner } from '../../sim/advisor/doctor/variant-runner.ts';
-import { quorum } from '../../sim/advisor/doctor/quorum.ts';
-import { recovery } from '../../sim/advisor/doctor/recovery.ts';
-import { catalogue } from '../../sim/registry/catalogue.ts';
+import { Cause, causeOf } from '../../sim/load/advisor/doctor/cause.ts';
+import { clocks } from '../../sim/load/advisor/doctor/clocks.ts';
+import { fencing } from '../../sim/load/advisor/doctor/fencing.ts';
+import type { Finding } from '../../sim/load/advisor/doctor/finding.ts';
+import { idempotency } from '../../sim/load/advisor/doctor/idempotency.ts';
+import { partition } from '../../sim/load/advisor/doctor/partition.ts';
+import { VariantRunner } from '../../sim/load/advisor/doctor/variant-runner.ts';
+import { quorum } from '../../sim/load/advisor/doctor/quorum.ts';
+import { recovery } from '../../sim/load/advisor/doctor/recovery.ts';
+import { catalogue } from '../../sim/load/registry/catalogue.ts';
 import { loadScenario, type Scenario } from '../../sim/scenario/index.ts';
 
 const questions = { quorum, clocks, partition, fencing, idempotency, recovery, cause: causeOf };

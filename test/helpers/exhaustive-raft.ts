@@ -2,7 +2,7 @@
 import { figure3, internal } from '../../protocols/raft/invariants/index.ts';
 import type { Command } from '../../sim/engine/index.ts';
 import { isInertReply } from '../../protocols/raft/entry-exhaustive-search.ts';
-import { WorldModel } from '../../sim/model-checker/world/model.ts';
+import { WorldModel } from '../../sim/search/model-checker/world/model.ts';
 import { raftWorld } from './worlds/raft.ts';
 
 export interface RaftBounds {

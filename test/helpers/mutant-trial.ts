@@ -1,10 +1,10 @@
 /** The search of `schism mutants` without its shrinking, for trials of every mutant. */
 import { searchOf } from '../../sim/pipeline/index.ts';
-import { catalogue, mutants, mutantScenario } from '../../sim/registry/index.ts';
-import { subject, type Subject } from '../../sim/run/index.ts';
+import { catalogue, mutants, mutantScenario } from '../../sim/load/registry/index.ts';
+import { subject, type Subject } from '../../sim/load/run/index.ts';
 import type { MutantEntry, ProtocolEntry } from '../../sim/scenario/index.ts';
 import { explore, type Portfolio } from '../../sim/search/index.ts';
-import { threadTimeMs } from '../../sim/threads/index.ts';
+import { threadTimeMs } from '../../sim/support/threads/index.ts';
 
 /** The default of `schism mutants --budget`. */
 export const BUDGET_MS = 60_000;

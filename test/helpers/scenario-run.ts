@@ -1,7 +1,7 @@
 /** Runs a scenario given as text, and lets the test observe every event. */
 import { run, runPrefix, timed, World } from '../../sim/engine/index.ts';
-import { subjectOf } from '../../sim/run/subject.ts';
-import { catalogue } from '../../sim/registry/catalogue.ts';
+import { subjectOf } from '../../sim/load/run/subject.ts';
+import { catalogue } from '../../sim/load/registry/catalogue.ts';
 
 /** The world at the end; throws when a step of the script is impossible. */
 export function runText(

@@ -1,7 +1,7 @@
 /** The property that the story of a run says only what happened in it. */
 import * as fc from 'fast-check';
-import { Story } from '../../sim/story/story.ts';
-import { scenarios } from '../../sim/property/index.ts';
+import { Story } from '../../sim/report/story/story.ts';
+import { scenarios } from '../../sim/frontends/property/index.ts';
 import { runScenario } from '../../sim/trace/run-scenario.ts';
 import { falseClaims } from './claims.ts';
 import { Witness } from './witness.ts';

@@ -10,7 +10,7 @@ import {
 import { check, ConsistencyError } from '../../invariants/history/check.ts';
 import type { History, Operation } from '../../sim/history/operation.ts';
 import type { MicroOperation } from '../../sim/history/vocabulary.ts';
-import { historyMatchers } from '../../sim/property/matchers.ts';
+import { historyMatchers } from '../../sim/frontends/property/matchers.ts';
 import { registerHistory } from '../bench/histories.ts';
 
 expect.extend(historyMatchers);

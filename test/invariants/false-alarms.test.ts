@@ -2,8 +2,8 @@
 import { writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect, test } from 'vitest';
-import { catalogue } from '../../sim/registry/index.ts';
-import { subjectOf } from '../../sim/run/index.ts';
+import { catalogue } from '../../sim/load/registry/index.ts';
+import { subjectOf } from '../../sim/load/run/index.ts';
 import { runScenario } from '../../sim/trace/index.ts';
 import { cli, temporaryFolder } from '../cli/harness.ts';
 

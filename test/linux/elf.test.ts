@@ -3,12 +3,12 @@ import { chmodSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
-import { words } from '../../sim/linux/abi.ts';
-import { HEAP } from '../../sim/linux/address-space.ts';
-import { interpreterLine, readElf } from '../../sim/linux/elf.ts';
-import { fileProblem, platformProblem } from '../../sim/linux/problems.ts';
-import { isForLinux } from '../../sim/linux/recognize.ts';
-import { functionsIn } from '../../sim/linux/symbols.ts';
+import { words } from '../../sim/programs/linux/abi.ts';
+import { HEAP } from '../../sim/programs/linux/address-space.ts';
+import { interpreterLine, readElf } from '../../sim/programs/linux/elf.ts';
+import { fileProblem, platformProblem } from '../../sim/programs/linux/problems.ts';
+import { isForLinux } from '../../sim/programs/linux/recognize.ts';
+import { functionsIn } from '../../sim/programs/linux/symbols.ts';
 import { temporaryFolder } from '../cli/harness.ts';
 
 const folder = temporaryFolder();

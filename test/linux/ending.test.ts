@@ -1,6 +1,6 @@
 /** A program that lacks a part is inconclusive. One that only uses such words has failed. */
 import { expect, test } from 'vitest';
-import { missingPartIn } from '../../sim/linux/ending.ts';
+import { missingPartIn } from '../../sim/programs/linux/ending.ts';
 
 test.each([
   [127, './run.sh: 2: exec: java: not found'],

@@ -1,13 +1,13 @@
 /** The timers and errors of a TCP connection, without a program. */
 import { expect, test } from 'vitest';
-import { E } from '../../sim/linux/abi.ts';
-import { Machine } from '../../sim/linux/machine.ts';
-import { Link } from '../../sim/linux/net/link.ts';
-import { networkOf } from '../../sim/linux/net/network.ts';
-import { AF, SOCK } from '../../sim/linux/net/socket.ts';
-import { TcpSocket } from '../../sim/linux/net/tcp.ts';
-import { copyOf } from '../../sim/linux/snapshot.ts';
-import { Outputs, StoredDisk } from '../../sim/node/index.ts';
+import { E } from '../../sim/programs/linux/abi.ts';
+import { Machine } from '../../sim/programs/linux/machine.ts';
+import { Link } from '../../sim/programs/linux/net/link.ts';
+import { networkOf } from '../../sim/programs/linux/net/network.ts';
+import { AF, SOCK } from '../../sim/programs/linux/net/socket.ts';
+import { TcpSocket } from '../../sim/programs/linux/net/tcp.ts';
+import { copyOf } from '../../sim/programs/linux/snapshot.ts';
+import { Outputs, StoredDisk } from '../../sim/programs/node/index.ts';
 
 const newOutputs = () => new Outputs(() => '');
 

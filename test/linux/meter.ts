@@ -1,9 +1,9 @@
 /** Measures this thread's steppers. No process waits for them, so `time` leaves them out. */
 import { readFileSync } from 'node:fs';
-import { LOWEST, STEPPER_BASE } from '../../sim/linux/address-space.ts';
-import { callNumber } from '../../sim/linux/call-names.ts';
-import { Machine } from '../../sim/linux/machine.ts';
-import { Stepper } from '../../sim/linux/stepper.ts';
+import { LOWEST, STEPPER_BASE } from '../../sim/programs/linux/address-space.ts';
+import { callNumber } from '../../sim/programs/linux/call-names.ts';
+import { Machine } from '../../sim/programs/linux/machine.ts';
+import { Stepper } from '../../sim/programs/linux/stepper.ts';
 
 /** The processor time of one real thread. */
 export const secondsOf = (id: number | 'thread-self'): number =>

@@ -1,8 +1,8 @@
 /** Runs one executable on the model of Linux, without the engine. */
-import { openProgram } from '../../sim/linux/executable.ts';
-import { Machine } from '../../sim/linux/machine.ts';
-import { Outputs, StoredDisk, type Input } from '../../sim/node/index.ts';
-import { hostsOf } from '../../sim/programs/network/hosts.ts';
+import { openProgram } from '../../sim/programs/linux/executable.ts';
+import { Machine } from '../../sim/programs/linux/machine.ts';
+import { Outputs, StoredDisk, type Input } from '../../sim/programs/node/index.ts';
+import { hostsOf } from '../../sim/programs/cluster/network/hosts.ts';
 
 interface Settings {
   readonly args?: readonly string[];

@@ -5,8 +5,8 @@
  */
 import { resolve } from 'node:path';
 import { parseArgs } from 'node:util';
-import { callName } from '../../sim/linux/call-names.ts';
-import { tracing } from '../../sim/linux/kernel.ts';
+import { callName } from '../../sim/programs/linux/call-names.ts';
+import { tracing } from '../../sim/programs/linux/kernel.ts';
 import { runAlone } from './run-alone.ts';
 
 const text = { type: 'string' } as const;

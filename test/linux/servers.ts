@@ -1,7 +1,7 @@
 /** Opens the scenarios of real servers, for the bench and the soaks. */
 import { readFileSync } from 'node:fs';
-import { catalogue } from '../../sim/registry/index.ts';
-import { openScenario, type Subject } from '../../sim/run/index.ts';
+import { catalogue } from '../../sim/load/registry/index.ts';
+import { openScenario, type Subject } from '../../sim/load/run/index.ts';
 
 const fileOf = (name: string) => `scenarios/servers/${name}.yaml`;
 

@@ -1,8 +1,8 @@
 /** Which of the host's folders a node sees. */
 import { expect, onTestFinished, test, vi } from 'vitest';
-import * as host from '../../sim/linux/files/host.ts';
-import { HOME, locate, withHostFiles } from '../../sim/linux/files/tree.ts';
-import { StoredDisk } from '../../sim/node/index.ts';
+import * as host from '../../sim/programs/linux/files/host.ts';
+import { HOME, locate, withHostFiles } from '../../sim/programs/linux/files/tree.ts';
+import { StoredDisk } from '../../sim/programs/node/index.ts';
 
 test('a project is visible wherever users keep one, and the state of the host is not', () => {
   const folder = { kind: 'directory', mode: 0o755, size: 0, modified: 0, target: '' } as const;

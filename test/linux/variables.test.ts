@@ -2,7 +2,7 @@
 import { mkdirSync, writeFileSync } from 'node:fs';
 import { dirname, join } from 'node:path';
 import { expect, onTestFinished, test, vi } from 'vitest';
-import { variablesFor } from '../../sim/linux/variables.ts';
+import { variablesFor } from '../../sim/programs/linux/variables.ts';
 import { temporaryFolder } from '../cli/harness.ts';
 
 const folder = temporaryFolder();

@@ -3,10 +3,10 @@ import * as fc from 'fast-check';
 import seedrandom from 'seedrandom';
 import { describe, expect, test } from 'vitest';
 import type { Command } from '../../sim/engine/index.ts';
-import { readOutput, type NodeState } from '../../sim/maelstrom/protocol.ts';
-import { topologyOf } from '../../sim/maelstrom/topology.ts';
-import { checkLogs } from '../../sim/maelstrom/workloads/kafka-check.ts';
-import { serviceNamed } from '../../sim/stand-ins/maelstrom/services.ts';
+import { readOutput, type NodeState } from '../../sim/programs/maelstrom/protocol.ts';
+import { topologyOf } from '../../sim/programs/maelstrom/topology.ts';
+import { checkLogs } from '../../sim/programs/maelstrom/workloads/kafka-check.ts';
+import { serviceNamed } from '../../sim/programs/stand-ins/maelstrom/services.ts';
 import { maelstromConfig } from '../../sim/scenario/index.ts';
 import { drawNemesis } from '../../sim/scenario/maelstrom.ts';
 

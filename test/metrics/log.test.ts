@@ -2,8 +2,8 @@
 import { readFileSync } from 'node:fs';
 import { describe, expect, test } from 'vitest';
 import { z } from 'zod';
-import { LogWriter, timestampOf, type LogLine } from '../../sim/metrics/index.ts';
-import { subject } from '../../sim/run/subject.ts';
+import { LogWriter, timestampOf, type LogLine } from '../../sim/trace/metrics/index.ts';
+import { subject } from '../../sim/load/run/subject.ts';
 import { runScenario } from '../../sim/trace/run-scenario.ts';
 
 /** The fields that docs/metrics.md lists. */

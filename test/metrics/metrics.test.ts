@@ -2,8 +2,8 @@
 import { readFileSync } from 'node:fs';
 import parse from 'parse-prometheus-text-format';
 import { describe, expect, test } from 'vitest';
-import { Metrics } from '../../sim/metrics/index.ts';
-import { subject } from '../../sim/run/subject.ts';
+import { Metrics } from '../../sim/trace/metrics/index.ts';
+import { subject } from '../../sim/load/run/subject.ts';
 import { runScenario } from '../../sim/trace/run-scenario.ts';
 
 function metricsOf(text: string, seed: string) {

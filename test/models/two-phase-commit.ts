@@ -4,7 +4,7 @@
  * one integer: four bits for each resource manager, then two for the transaction manager.
  */
 import { finish, mix } from '../../sim/engine/hash.ts';
-import type { Model } from '../../sim/model-checker/model.ts';
+import type { Model } from '../../sim/search/model-checker/model.ts';
 
 /** States of a resource manager: the low two bits of its four. */
 const WORKING = 0;

@@ -2,9 +2,9 @@
 import { expect, test } from 'vitest';
 import { agreement } from '../../protocols/multi-paxos/invariants/agreement.ts';
 import { searchOf } from '../../sim/pipeline/index.ts';
-import { subjectOf } from '../../sim/run/subject.ts';
-import { mutantScenario } from '../../sim/registry/mutant-scenarios.ts';
-import { catalogue } from '../../sim/registry/catalogue.ts';
+import { subjectOf } from '../../sim/load/run/subject.ts';
+import { mutantScenario } from '../../sim/load/registry/mutant-scenarios.ts';
+import { catalogue } from '../../sim/load/registry/catalogue.ts';
 import { writeYaml } from '../../sim/scenario/write/yaml.ts';
 import { defaultPortfolio, explore } from '../../sim/search/index.ts';
 import { runText } from '../helpers/scenario-run.ts';

@@ -1,6 +1,6 @@
 /** Cases in which a snapshot hides a step from the invariants. */
 import { expect, test } from 'vitest';
-import { GeneratedScenario } from '../../sim/property/index.ts';
+import { GeneratedScenario } from '../../sim/frontends/property/index.ts';
 
 test('a value that is chosen and in a snapshot within one event has been chosen (seed 1)', () => {
   const run = new GeneratedScenario(

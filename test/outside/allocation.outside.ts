@@ -25,7 +25,7 @@ test.for([
 });
 
 test('the time limit ends a loop, also if it fires during a check of its memory', () => {
-  const source = (file: string) => JSON.stringify(resolve('sim/node', file));
+  const source = (file: string) => JSON.stringify(resolve('sim/programs/node', file));
   const file = join(folder, 'checked.mjs');
   writeFileSync(
     file,

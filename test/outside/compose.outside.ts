@@ -1,7 +1,7 @@
 /** The variables that the quick tests expect are those of `docker compose config`. */
 import { execFileSync } from 'node:child_process';
 import { expect, test } from 'vitest';
-import { readCompose } from '../../sim/compose/index.ts';
+import { readCompose } from '../../sim/programs/compose/index.ts';
 import { CASES } from '../compose/as-compose.ts';
 import { project, useProjects } from '../compose/project.ts';
 

@@ -2,7 +2,7 @@
 import { mkdirSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { beforeAll, describe, expect, test } from 'vitest';
-import { lostText } from '../../sim/campaign/index.ts';
+import { lostText } from '../../sim/frontends/campaign/index.ts';
 import { verdictOf, type Verdict } from '../../sim/pipeline/index.ts';
 import { cli } from '../cli/harness.ts';
 import { brief, cases, command, folder, inFolder, RUNS, serve } from '../pipeline/verdict-cases.ts';

@@ -1,7 +1,7 @@
 /** An infinite loop makes a run inconclusive, and is reported with file and line. */
 import { AsyncLocalStorage } from 'node:async_hooks';
 import { afterAll, beforeAll, expect, test } from 'vitest';
-import { limits } from '../../sim/node/endless.ts';
+import { limits } from '../../sim/programs/node/endless.ts';
 import { runPrograms } from '../programs/run-programs.ts';
 
 const before = { ...limits };

@@ -4,8 +4,8 @@ import { join } from 'node:path';
 import { beforeAll, describe, expect, test } from 'vitest';
 import { missingGo } from '../../scripts/wasm/toolchains.ts';
 import { search } from '../../sim/pipeline/search.ts';
-import { catalogue } from '../../sim/registry/index.ts';
-import { openScenario } from '../../sim/run/index.ts';
+import { catalogue } from '../../sim/load/registry/index.ts';
+import { openScenario } from '../../sim/load/run/index.ts';
 import { temporaryFolder } from '../cli/harness.ts';
 import { amount } from '../helpers/amount.ts';
 

@@ -1,7 +1,7 @@
 /** `simulate` has the power of the default search: it finds a real bug of a published package. */
 import { expect, test } from 'vitest';
 import { always } from '../../scenarios/programs/liferaft/rules.ts';
-import { simulate } from '../../sim/simulate/index.ts';
+import { simulate } from '../../sim/frontends/simulate/index.ts';
 import { isSoak } from '../helpers/amount.ts';
 
 const run = '../../scenarios/programs/liferaft/server.ts';

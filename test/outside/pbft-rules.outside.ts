@@ -6,8 +6,8 @@ import { paperRules, type PbftRules } from '../../protocols/pbft/rules.ts';
 import { isVoteSigned } from '../../protocols/pbft/signatures.ts';
 import { erase } from '../../sim/engine/index.ts';
 import { describe, find } from '../../sim/pipeline/index.ts';
-import { catalogue } from '../../sim/registry/index.ts';
-import { subjectOf } from '../../sim/run/index.ts';
+import { catalogue } from '../../sim/load/registry/index.ts';
+import { subjectOf } from '../../sim/load/run/index.ts';
 import { amount } from '../helpers/amount.ts';
 
 function subjectWith(rules: Partial<PbftRules>, more: string) {

@@ -131,8 +131,8 @@ test.each([
 
 test('the watchdog is off under a debugger', () => {
   const look = `
-    import { calls } from './sim/registry/calls.ts';
-    import { watchCalls } from './sim/registry/watchdog.ts';
+    import { calls } from './sim/load/registry/calls.ts';
+    import { watchCalls } from './sim/load/registry/watchdog.ts';
     watchCalls('lock.ts');
     console.log(calls.counter.buffer instanceof SharedArrayBuffer);`;
   const watches = (...debugging: string[]) => {

@@ -13,7 +13,7 @@ writeFileSync(
   join(folder, 'block.mts'),
   `import { readFileSync } from 'node:fs';
   import { processIo } from ${source('sim/cli/terminal/process-io.ts')};
-  import { during, expectBlocking } from ${source('sim/io/activity.ts')};
+  import { during, expectBlocking } from ${source('sim/support/io/activity.ts')};
   const io = processIo();
   io.progress.begin('working', { isBlocking: false, isJson: true });
   during('compiling\\napi', () => {

@@ -3,8 +3,8 @@ import { spawnSync } from 'node:child_process';
 import { readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect, test } from 'vitest';
-import { checkServer, withReport } from '../../sim/programs/reports/raft-state.ts';
-import { scan } from '../../sim/programs/reports/scan.ts';
+import { checkServer, withReport } from '../../sim/programs/cluster/reports/raft-state.ts';
+import { scan } from '../../sim/programs/cluster/reports/scan.ts';
 import { temporaryFolder } from '../cli/harness.ts';
 
 const folder = temporaryFolder();

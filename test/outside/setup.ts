@@ -1,6 +1,6 @@
 /**
  * Builds, packs and installs the package once, before the outside tests. Test files run side by
- * side, so none of them may write to `dist/` or `tools/node_modules`.
+ * side, so none of them may write to `dist/` or install into `scripts/tools`.
  */
 import { execSync } from 'node:child_process';
 import { mkdirSync, mkdtempSync, readdirSync, realpathSync, rmSync, writeFileSync } from 'node:fs';

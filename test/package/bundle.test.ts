@@ -38,12 +38,12 @@ test("import and require give one copy, which uses the caller's fast-check", () 
 
 test.each([[[]], [['--enable-source-maps']]])('a stack names source lines, with %j', (flags) => {
   const stack = run(
-    `try { require('./sim/stand-ins/index.cjs').redis(7); }
+    `try { require('./sim/programs/stand-ins/index.cjs').redis(7); }
     catch (error) { console.log(error.stack); }`,
     flags,
   );
-  const [, line] = /sim\/stand-ins\/index\.ts:(\d+):/.exec(stack) ?? [];
-  const lines = readFileSync('sim/stand-ins/index.ts', 'utf8').split('\n');
+  const [, line] = /sim\/programs\/stand-ins\/index\.ts:(\d+):/.exec(stack) ?? [];
+  const lines = readFileSync('sim/programs/stand-ins/index.ts', 'utf8').split('\n');
   expect(lines[Number(line) - 1]).toContain('redisOptions.parse(options)');
   expect(stack).not.toContain('bundle.cjs');
 });

@@ -5,8 +5,8 @@ import { search } from 'schism';
 import { paperRules, raft } from 'schism/protocols/raft';
 import { expect, test } from 'vitest';
 import manifest from '../../package.json' with { type: 'json' };
-import { subject, type ProtocolModule } from '../../sim/run/subject.ts';
-import { catalogue } from '../../sim/registry/catalogue.ts';
+import { subject, type ProtocolModule } from '../../sim/load/run/subject.ts';
+import { catalogue } from '../../sim/load/registry/catalogue.ts';
 import { runScenario } from '../../sim/trace/run-scenario.ts';
 import { temporaryFolder } from '../cli/harness.ts';
 

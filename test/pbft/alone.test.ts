@@ -1,8 +1,8 @@
 /** The smallest cluster: with f = 0 one replica is enough, and no message ever wakes it. */
 import { expect, test } from 'vitest';
 import { run, timed, World } from '../../sim/engine/index.ts';
-import { subjectOf } from '../../sim/run/subject.ts';
-import { catalogue } from '../../sim/registry/catalogue.ts';
+import { subjectOf } from '../../sim/load/run/subject.ts';
+import { catalogue } from '../../sim/load/registry/catalogue.ts';
 
 const text = `
 name: one replica alone crashes and comes back

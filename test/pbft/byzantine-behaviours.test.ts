@@ -2,8 +2,8 @@
 import { describe, expect, test } from 'vitest';
 import { run, timed, World, type FaultAction } from '../../sim/engine/index.ts';
 import { behaviourNames, type BehaviourName } from '../../sim/faults/index.ts';
-import { subjectOf } from '../../sim/run/subject.ts';
-import { catalogue } from '../../sim/registry/catalogue.ts';
+import { subjectOf } from '../../sim/load/run/subject.ts';
+import { catalogue } from '../../sim/load/registry/catalogue.ts';
 
 /** n2 misbehaves as a backup, and as the primary of view 1 while n1 is partitioned. */
 const scenario = (behaviour: BehaviourName) => `

@@ -2,14 +2,14 @@
 import { describe, expect, test } from 'vitest';
 import { run, timed, World } from '../../sim/engine/index.ts';
 import { failureOf, searchOf, shrinkRequestOf } from '../../sim/pipeline/index.ts';
-import { subjectOf } from '../../sim/run/subject.ts';
-import { mutantScenario } from '../../sim/registry/mutant-scenarios.ts';
-import { catalogue, mutants } from '../../sim/registry/catalogue.ts';
+import { subjectOf } from '../../sim/load/run/subject.ts';
+import { mutantScenario } from '../../sim/load/registry/mutant-scenarios.ts';
+import { catalogue, mutants } from '../../sim/load/registry/catalogue.ts';
 import { loadScenario, prepare } from '../../sim/scenario/index.ts';
 import type { MutantEntry, ProtocolEntry } from '../../sim/scenario/index.ts';
 import { writeYaml } from '../../sim/scenario/write/yaml.ts';
 import { explore, only, swarm } from '../../sim/search/index.ts';
-import { shrink } from '../../sim/shrink/index.ts';
+import { shrink } from '../../sim/search/shrink/index.ts';
 import { amount, isSoak } from '../helpers/amount.ts';
 
 /** All kinds of Byzantine behaviour and random partitions for six seconds, then no faults. */

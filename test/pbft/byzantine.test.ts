@@ -1,8 +1,8 @@
 /** PBFT with Byzantine nodes: f of them break nothing, but f + 1 do. */
 import { describe, expect, test } from 'vitest';
 import { run, timed, World } from '../../sim/engine/index.ts';
-import { subjectOf } from '../../sim/run/subject.ts';
-import { catalogue } from '../../sim/registry/catalogue.ts';
+import { subjectOf } from '../../sim/load/run/subject.ts';
+import { catalogue } from '../../sim/load/registry/catalogue.ts';
 
 /** Randomly chosen Byzantine nodes misbehave randomly until `until`. */
 function worldOf(nodes: number, byzantine: number, seed: number): [World, untilUs: number] {

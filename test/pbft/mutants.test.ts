@@ -3,8 +3,8 @@ import { describe, expect, test } from 'vitest';
 import { pbftMutants } from '../../protocols/pbft/mutants/index.ts';
 import { committed, prepared } from '../../protocols/pbft/mutants/mutant.ts';
 import { run, runPrefix, timed, World } from '../../sim/engine/index.ts';
-import { subjectOf } from '../../sim/run/subject.ts';
-import { catalogue } from '../../sim/registry/catalogue.ts';
+import { subjectOf } from '../../sim/load/run/subject.ts';
+import { catalogue } from '../../sim/load/registry/catalogue.ts';
 
 const SEED = '1';
 const LIVE = 'pbft/liveness';

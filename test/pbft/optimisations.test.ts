@@ -4,8 +4,8 @@ import type { PbftClientState } from '../../protocols/pbft/client.ts';
 import { committed, prepared as prepares } from '../../protocols/pbft/mutants/mutant.ts';
 import type { PbftState } from '../../protocols/pbft/state.ts';
 import { run, runPrefix, timed, World } from '../../sim/engine/index.ts';
-import { subjectOf } from '../../sim/run/subject.ts';
-import { catalogue } from '../../sim/registry/catalogue.ts';
+import { subjectOf } from '../../sim/load/run/subject.ts';
+import { catalogue } from '../../sim/load/registry/catalogue.ts';
 
 /** Four replicas with read-only requests; `more` are further lines of the scenario. */
 function prepared(seed: number, more: string, options = '{ read_only: true }') {

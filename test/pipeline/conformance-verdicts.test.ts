@@ -3,7 +3,7 @@ import { readFileSync } from 'node:fs';
 import { search, simulate } from 'schism';
 import { expect, test } from 'vitest';
 import { pagePath, pageText } from '../../scripts/inconclusive-page.ts';
-import { DESCRIBED, MESSAGES } from '../../sim/run/reasons.ts';
+import { DESCRIBED, MESSAGES } from '../../sim/load/run/reasons.ts';
 import { writeYaml } from '../../sim/scenario/index.ts';
 import { cli } from '../cli/harness.ts';
 import { brief, budget, cases, command, file, folder, inFolder } from './verdict-cases.ts';

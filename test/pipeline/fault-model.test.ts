@@ -7,7 +7,7 @@ import { EventKind, mayHappen, type World } from '../../sim/engine/index.ts';
 import { faultNames } from '../../sim/faults/index.ts';
 import { describe as describeFailure, find, search } from '../../sim/pipeline/index.ts';
 import { strategiesWithinModel, withFaultModel } from '../../sim/pipeline/index.ts';
-import { subject, subjectOf, type Subject } from '../../sim/run/index.ts';
+import { subject, subjectOf, type Subject } from '../../sim/load/run/index.ts';
 import { runScenario } from '../../sim/trace/index.ts';
 import { cli, temporaryFolder } from '../cli/harness.ts';
 import { amount, isSoak } from '../helpers/amount.ts';

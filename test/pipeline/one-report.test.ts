@@ -4,11 +4,16 @@ import { join } from 'node:path';
 import * as fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
 import { simulate } from '../../sim/index.ts';
-import { reportingTo, runMatchers, scenarios, schedules } from '../../sim/property/index.ts';
-import type { Schedule } from '../../sim/property/index.ts';
-import { subject } from '../../sim/run/index.ts';
-import type { StoryLine } from '../../sim/story/index.ts';
-import { isBuilt } from '../../sim/viewer/index.ts';
+import {
+  reportingTo,
+  runMatchers,
+  scenarios,
+  schedules,
+} from '../../sim/frontends/property/index.ts';
+import type { Schedule } from '../../sim/frontends/property/index.ts';
+import { subject } from '../../sim/load/run/index.ts';
+import type { StoryLine } from '../../sim/report/story/index.ts';
+import { isBuilt } from '../../sim/report/viewer/index.ts';
 import { cli, temporaryFolder } from '../cli/harness.ts';
 import { failureOf } from '../simulate/phases/project.ts';
 

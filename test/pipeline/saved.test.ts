@@ -3,7 +3,7 @@ import { readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { simulate, type SimulateOptions } from 'schism';
 import { afterAll, expect, test } from 'vitest';
-import { rulesModule } from '../../sim/programs/index.ts';
+import { rulesModule } from '../../sim/programs/cluster/index.ts';
 import { cli, temporaryFolder } from '../cli/harness.ts';
 
 const folder = temporaryFolder();

@@ -5,8 +5,8 @@ import { threePhaseCommitEntry } from '../../protocols/transactions/commit/entry
 import { threePhaseRules } from '../../protocols/transactions/commit/rules.ts';
 import { erase, firstInTime, timed, World } from '../../sim/engine/index.ts';
 import { describe, find } from '../../sim/pipeline/index.ts';
-import { catalogue } from '../../sim/registry/index.ts';
-import { subjectOf } from '../../sim/run/index.ts';
+import { catalogue } from '../../sim/load/registry/index.ts';
+import { subjectOf } from '../../sim/load/run/index.ts';
 import { followSteps, runScenario, stepOf } from '../../sim/trace/index.ts';
 
 const text = `

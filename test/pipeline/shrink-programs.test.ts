@@ -3,10 +3,10 @@ import { mkdirSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { assert, describe, expect, test } from 'vitest';
 import { timed, World } from '../../sim/engine/index.ts';
-import { plainStyle } from '../../sim/io/index.ts';
+import { plainStyle } from '../../sim/support/io/index.ts';
 import { failureIn, lengthOf, minimize, recordWholeRun, save } from '../../sim/pipeline/index.ts';
 import type { Failure } from '../../sim/pipeline/index.ts';
-import { catalogue } from '../../sim/registry/index.ts';
+import { catalogue } from '../../sim/load/registry/index.ts';
 import {
   causeText,
   keptText,
@@ -15,8 +15,8 @@ import {
   toldJson,
   toldStory,
 } from '../../sim/report/index.ts';
-import { openScenario, subjectOf, type Subject } from '../../sim/run/index.ts';
-import { recordSteps } from '../../sim/shrink/index.ts';
+import { openScenario, subjectOf, type Subject } from '../../sim/load/run/index.ts';
+import { recordSteps } from '../../sim/search/shrink/index.ts';
 import { followSteps, runScenario, stepOf } from '../../sim/trace/index.ts';
 import { temporaryFolder } from '../cli/harness.ts';
 

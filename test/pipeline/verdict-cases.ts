@@ -3,7 +3,7 @@ import { writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect } from 'vitest';
 import type { Verdict } from '../../sim/pipeline/index.ts';
-import type { Programs } from '../../sim/programs/index.ts';
+import type { Programs } from '../../sim/programs/cluster/index.ts';
 import { writeYaml } from '../../sim/scenario/index.ts';
 import { cli, temporaryFolder } from '../cli/harness.ts';
 

@@ -1,8 +1,8 @@
 /** The first line of a failure names the thing and its values, not the kind of assertion. */
 import assert from 'node:assert/strict';
 import { describe, expect, test } from 'vitest';
-import { uncaughtAssertionText } from '../../sim/programs/checks/assertions.ts';
-import { callFinally } from '../../sim/programs/phases/call-finally.ts';
+import { uncaughtAssertionText } from '../../sim/programs/cluster/checks/assertions.ts';
+import { callFinally } from '../../sim/programs/cluster/phases/call-finally.ts';
 
 const firstLine = async (check: () => unknown) =>
   (await callFinally(check, { nodes: [] } as never, {})).finding?.message;

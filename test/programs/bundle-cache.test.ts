@@ -6,9 +6,9 @@ import { syncBuiltinESMExports } from 'node:module';
 import { tmpdir } from 'node:os';
 import { dirname, join } from 'node:path';
 import { afterEach, beforeEach, expect, test, vi } from 'vitest';
-import { cached } from '../../sim/node/code/bundle-cache.ts';
-import { convertCached } from '../../sim/node/code/convert.ts';
-import { listInputs } from '../../sim/node/code/inputs.ts';
+import { cached } from '../../sim/programs/node/code/bundle-cache.ts';
+import { convertCached } from '../../sim/programs/node/code/convert.ts';
+import { listInputs } from '../../sim/programs/node/code/inputs.ts';
 
 let [folder, cache, builds] = ['', '', 0];
 beforeEach(() => {
@@ -130,7 +130,7 @@ test('a second process runs a program and its package without the compiler', () 
   const scenario = { name: 'cached', programs: { one: { run: './main.ts' } }, duration: '1s' };
   const script = `
     import { runFile } from '${new URL('run-programs.ts', import.meta.url).href}';
-    import { Code } from '${new URL('../../sim/node/code/code.ts', import.meta.url).href}';
+    import { Code } from '${new URL('../../sim/programs/node/code/code.ts', import.meta.url).href}';
     const { build } = Code.prototype;
     let builds = 0;
     Code.prototype.build = function (...all) { builds++; return build.apply(this, all); };

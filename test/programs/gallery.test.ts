@@ -1,7 +1,7 @@
 /** The gallery's stories match what its scenarios print, and every kind of fault is injected. */
 import { readFileSync, writeFileSync } from 'node:fs';
 import { expect, test } from 'vitest';
-import { GeneratedScenario } from '../../sim/property/index.ts';
+import { GeneratedScenario } from '../../sim/frontends/property/index.ts';
 import { swarmPlan } from '../../sim/search/index.ts';
 import { cli, temporaryFolder } from '../cli/harness.ts';
 

@@ -1,14 +1,14 @@
 /** A hang is a violation. Reaching a limit of Schism is inconclusive. */
 import { writeFileSync } from 'node:fs';
 import { expect, test } from 'vitest';
-import { always } from '../../sim/programs/checks/rules.ts';
+import { always } from '../../sim/programs/cluster/checks/rules.ts';
 import type { WorldView } from '../../sim/engine/index.ts';
-import { checkSimulated } from '../../sim/programs/not-simulated.ts';
+import { checkSimulated } from '../../sim/programs/cluster/not-simulated.ts';
 import { simulate } from '../../sim/index.ts';
 import { temporaryFolder } from '../cli/harness.ts';
 import { runPrograms } from './run-programs.ts';
 
-const observe = new URL('../../sim/node/observe.ts', import.meta.url).pathname;
+const observe = new URL('../../sim/programs/node/observe.ts', import.meta.url).pathname;
 const calling = (type: string, ms: number) => `
   import { operation } from '${observe}';
   setInterval(() => {}, 1000);

@@ -1,9 +1,9 @@
 /** Runs small programs into a violation, and returns what its story says about the final state. */
 import { writeFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { catalogue } from '../../sim/registry/catalogue.ts';
-import { openScenario } from '../../sim/run/open.ts';
-import { ProgramStory } from '../../sim/story/index.ts';
+import { catalogue } from '../../sim/load/registry/catalogue.ts';
+import { openScenario } from '../../sim/load/run/open.ts';
+import { ProgramStory } from '../../sim/report/story/index.ts';
 import { runScenario } from '../../sim/trace/run-scenario.ts';
 
 let runs = 0;

@@ -1,6 +1,6 @@
 /** The built-in invariants of programs. Each has a run that violates it. */
 import { expect, test } from 'vitest';
-import { always } from '../../sim/programs/checks/rules.ts';
+import { always } from '../../sim/programs/cluster/checks/rules.ts';
 import { runPrograms } from './run-programs.ts';
 
 const supervised = { programs: { one: { run: './one.ts', restart: '100ms' } } };

@@ -87,8 +87,8 @@ const settling = `
   process.nextTick(() => console.log('tick', packed.length));`;
 
 test('a run settles wherever it is called from, and nextTick works for its caller', async () => {
-  const { catalogue } = await import('../../sim/registry/index.ts');
-  const { openScenario } = await import('../../sim/run/open.ts');
+  const { catalogue } = await import('../../sim/load/registry/index.ts');
+  const { openScenario } = await import('../../sim/load/run/open.ts');
   const { runScenario } = await import('../../sim/trace/run-scenario.ts');
   const { mkdtempSync, rmSync, writeFileSync } = await import('node:fs');
   const folder = mkdtempSync(`${(await import('node:os')).tmpdir()}/settles-`);

@@ -4,7 +4,7 @@ import { join } from 'node:path';
 import { getHeapStatistics } from 'node:v8';
 import { expect, onTestFinished, test } from 'vitest';
 import { EventQueue } from '../../sim/engine/index.ts';
-import { heap } from '../../sim/node/heap.ts';
+import { heap } from '../../sim/programs/node/heap.ts';
 import { cli, temporaryFolder, type Result } from '../cli/harness.ts';
 
 const folder = temporaryFolder();

@@ -3,7 +3,7 @@ import { writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect, test } from 'vitest';
 import { find, search } from '../../sim/pipeline/index.ts';
-import { openPrograms } from '../../sim/simulate/simulated.ts';
+import { openPrograms } from '../../sim/frontends/simulate/simulated.ts';
 import { temporaryFolder } from '../cli/harness.ts';
 
 const folder = temporaryFolder();

@@ -4,10 +4,10 @@ import { tmpdir } from 'node:os';
 import { dirname, join } from 'node:path';
 import { afterAll, expect, test } from 'vitest';
 import { run as runWorld, timed, World } from '../../sim/engine/index.ts';
-import { differenceIn } from '../../sim/programs/index.ts';
-import { catalogue } from '../../sim/registry/catalogue.ts';
-import { openScenario } from '../../sim/run/open.ts';
-import type { Opened } from '../../sim/run/subject.ts';
+import { differenceIn } from '../../sim/programs/cluster/index.ts';
+import { catalogue } from '../../sim/load/registry/catalogue.ts';
+import { openScenario } from '../../sim/load/run/open.ts';
+import type { Opened } from '../../sim/load/run/subject.ts';
 import { runFile } from './run-programs.ts';
 
 const folders: string[] = [];

@@ -1,8 +1,8 @@
 /** Reports on standard error: `schism: {…}`. */
 import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
-import { withReport } from '../../sim/programs/reports/raft-state.ts';
-import { BadReport, scan, type Fields } from '../../sim/programs/reports/scan.ts';
+import { withReport } from '../../sim/programs/cluster/reports/raft-state.ts';
+import { BadReport, scan, type Fields } from '../../sim/programs/cluster/reports/scan.ts';
 import { runPrograms } from './run-programs.ts';
 
 function scanned(pieces: readonly string[]) {

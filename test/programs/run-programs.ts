@@ -3,8 +3,8 @@ import { mkdtempSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import type { LogEvent } from '../../sim/engine/index.ts';
-import { catalogue } from '../../sim/registry/catalogue.ts';
-import { openScenario } from '../../sim/run/open.ts';
+import { catalogue } from '../../sim/load/registry/catalogue.ts';
+import { openScenario } from '../../sim/load/run/open.ts';
 import { runScenario } from '../../sim/trace/run-scenario.ts';
 
 export interface Told {

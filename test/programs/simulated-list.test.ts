@@ -1,8 +1,8 @@
 /** The list of simulated modules is up to date. UPDATE_GOLDEN=1 rewrites it. */
 import { readFileSync, writeFileSync } from 'node:fs';
 import { expect, test } from 'vitest';
-import { getRealm } from '../../sim/node/host.ts';
-import { refusals } from '../../sim/node/inside/modules/refusals.ts';
+import { getRealm } from '../../sim/programs/node/host.ts';
+import { refusals } from '../../sim/programs/node/inside/modules/refusals.ts';
 
 const file = new URL('../../docs/simulated.md', import.meta.url);
 

@@ -2,9 +2,9 @@
 import { writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect } from 'vitest';
-import { catalogue } from '../../sim/registry/catalogue.ts';
-import { openScenario } from '../../sim/run/open.ts';
-import { ProgramStory } from '../../sim/story/index.ts';
+import { catalogue } from '../../sim/load/registry/catalogue.ts';
+import { openScenario } from '../../sim/load/run/open.ts';
+import { ProgramStory } from '../../sim/report/story/index.ts';
 import { runScenario } from '../../sim/trace/run-scenario.ts';
 import { temporaryFolder } from '../cli/harness.ts';
 

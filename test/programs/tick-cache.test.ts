@@ -1,7 +1,7 @@
 /** The cache of ticks keeps the runs that are repeated, and drops those of a search. */
 import { expect, test } from 'vitest';
-import { TickCache } from '../../sim/node/history.ts';
-import type { StartOptions } from '../../sim/node/inside/running.ts';
+import { TickCache } from '../../sim/programs/node/history.ts';
+import type { StartOptions } from '../../sim/programs/node/inside/running.ts';
 
 const program = () => {};
 

@@ -2,7 +2,7 @@
 import { writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect, test } from 'vitest';
-import { runMatchers } from '../../sim/property/run-matchers.ts';
+import { runMatchers } from '../../sim/frontends/property/run-matchers.ts';
 import { cli, temporaryFolder } from '../cli/harness.ts';
 
 const folder = temporaryFolder();

@@ -4,8 +4,8 @@ import { timed, World } from '../../sim/engine/index.ts';
 import { shrinkRequestOf } from '../../sim/pipeline/index.ts';
 import { recordRun } from '../../sim/pipeline/record.ts';
 import { begin } from '../../sim/pipeline/notes.ts';
-import { subject } from '../../sim/run/subject.ts';
-import { scheduleOf } from '../../sim/shrink/index.ts';
+import { subject } from '../../sim/load/run/subject.ts';
+import { scheduleOf } from '../../sim/search/shrink/index.ts';
 
 const halves = { protocol: 'raft', disk: { sync_ms: 0 }, mutants: ['quorum-half'] };
 

@@ -12,8 +12,8 @@ import {
   scenarios,
   Schedule,
   schedules,
-} from '../../sim/property/index.ts';
-import { subject } from '../../sim/run/subject.ts';
+} from '../../sim/frontends/property/index.ts';
+import { subject } from '../../sim/load/run/subject.ts';
 import { readTrace } from '../../sim/trace/index.ts';
 import { cli } from '../cli/harness.ts';
 import * as lock from '../examples/lock.ts';

@@ -4,8 +4,8 @@ import { fileURLToPath } from 'node:url';
 import { expect, test } from 'vitest';
 import type { Configuration } from '../../protocols/raft/membership/configuration.ts';
 import { configurationOf, type RaftState } from '../../protocols/raft/state.ts';
-import { catalogue } from '../../sim/registry/catalogue.ts';
-import { openScenario } from '../../sim/run/open.ts';
+import { catalogue } from '../../sim/load/registry/catalogue.ts';
+import { openScenario } from '../../sim/load/run/open.ts';
 import { runScenario } from '../../sim/trace/run-scenario.ts';
 
 /** The servers at the end. Seed: the scenario's own. */

@@ -2,8 +2,8 @@
 import * as fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
 import type { RaftState } from '../../protocols/raft/state.ts';
-import { reporter, schedules } from '../../sim/property/index.ts';
-import { subject } from '../../sim/run/subject.ts';
+import { reporter, schedules } from '../../sim/frontends/property/index.ts';
+import { subject } from '../../sim/load/run/subject.ts';
 import type { ScenarioInput } from '../../sim/scenario/index.ts';
 import { runScenario } from '../../sim/trace/run-scenario.ts';
 import { amount } from '../helpers/amount.ts';

@@ -6,8 +6,8 @@ import { tmpdir } from 'node:os';
 import { join, resolve } from 'node:path';
 import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
-import { reportingTo, schedules } from '../../sim/property/index.ts';
-import { subject } from '../../sim/run/subject.ts';
+import { reportingTo, schedules } from '../../sim/frontends/property/index.ts';
+import { subject } from '../../sim/load/run/subject.ts';
 import * as lock from '../examples/lock.ts';
 
 const page = 'docs/own-protocol.md';

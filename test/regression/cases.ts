@@ -1,8 +1,8 @@
 /** Regression cases: which mutants have a trace, and where it is. */
 import { existsSync } from 'node:fs';
-import { subjectOf, type Subject } from '../../sim/run/subject.ts';
-import { mutantScenario, scriptScenario } from '../../sim/registry/mutant-scenarios.ts';
-import { catalogue, invariants } from '../../sim/registry/catalogue.ts';
+import { subjectOf, type Subject } from '../../sim/load/run/subject.ts';
+import { mutantScenario, scriptScenario } from '../../sim/load/registry/mutant-scenarios.ts';
+import { catalogue, invariants } from '../../sim/load/registry/catalogue.ts';
 import type { MutantEntry, ProtocolEntry } from '../../sim/scenario/index.ts';
 import { writeYaml } from '../../sim/scenario/write/yaml.ts';
 import { isEventual, type WorldConfig } from '../../sim/engine/index.ts';

@@ -7,7 +7,7 @@ import { join } from 'node:path';
 import { expect, test } from 'vitest';
 import { parse } from 'yaml';
 import { timed, World } from '../../sim/engine/index.ts';
-import { subject, type SubjectInput } from '../../sim/run/index.ts';
+import { subject, type SubjectInput } from '../../sim/load/run/index.ts';
 import { followSteps, type Step } from '../../sim/trace/index.ts';
 
 interface Stored {

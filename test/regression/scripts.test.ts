@@ -2,7 +2,7 @@
 import { describe, expect, test } from 'vitest';
 import { World, timed } from '../../sim/engine/index.ts';
 import { begin } from '../../sim/pipeline/notes.ts';
-import type { Subject } from '../../sim/run/subject.ts';
+import type { Subject } from '../../sim/load/run/subject.ts';
 import { followSteps } from '../../sim/trace/index.ts';
 import { cases, scripted, withoutMutant } from './cases.ts';
 

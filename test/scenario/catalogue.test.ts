@@ -2,8 +2,8 @@
 import { readFileSync } from 'node:fs';
 import { fileURLToPath } from 'node:url';
 import { expect, test } from 'vitest';
-import { scenarioFiles } from '../../sim/registry/index.ts';
-import { catalogue } from '../../sim/registry/catalogue.ts';
+import { scenarioFiles } from '../../sim/load/registry/index.ts';
+import { catalogue } from '../../sim/load/registry/catalogue.ts';
 import { loadScenario, type Scenario } from '../../sim/scenario/index.ts';
 
 const folder = fileURLToPath(new URL('../../scenarios', import.meta.url));

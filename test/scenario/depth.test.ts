@@ -1,6 +1,6 @@
 /** Extremely deep nesting is reported as a problem, and does not crash the process. */
 import { expect, test } from 'vitest';
-import { catalogue } from '../../sim/registry/catalogue.ts';
+import { catalogue } from '../../sim/load/registry/catalogue.ts';
 import { loadScenario, readSource } from '../../sim/scenario/index.ts';
 
 const deep = 200_000;

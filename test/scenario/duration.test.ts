@@ -1,6 +1,6 @@
 /** The advice for invalid durations. */
 import { expect, test } from 'vitest';
-import { durationAdvice, parseDuration } from '../../sim/values/duration.ts';
+import { durationAdvice, parseDuration } from '../../sim/support/values/duration.ts';
 
 test('a unit that is missing or spelt out is suggested', () => {
   expect(durationAdvice(10)).toMatch(/did you mean 10ms\?$/);

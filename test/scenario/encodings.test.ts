@@ -4,8 +4,8 @@ import { join } from 'node:path';
 import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { parse } from 'yaml';
-import { decodeText } from '../../sim/io/files.ts';
-import { catalogue } from '../../sim/registry/catalogue.ts';
+import { decodeText } from '../../sim/support/io/files.ts';
+import { catalogue } from '../../sim/load/registry/catalogue.ts';
 import { loadScenario, programsIn } from '../../sim/scenario/index.ts';
 import { cli, temporaryFolder } from '../cli/harness.ts';
 

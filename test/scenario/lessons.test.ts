@@ -3,8 +3,8 @@ import { readFileSync } from 'node:fs';
 import { fileURLToPath } from 'node:url';
 import { expect, test } from 'vitest';
 import { Recorder, type ClientHistory } from '../../sim/history/recorder.ts';
-import { catalogue } from '../../sim/registry/catalogue.ts';
-import { openScenario } from '../../sim/run/open.ts';
+import { catalogue } from '../../sim/load/registry/catalogue.ts';
+import { openScenario } from '../../sim/load/run/open.ts';
 import { runScenario, type ScenarioRun } from '../../sim/trace/run-scenario.ts';
 
 /** Uses the scenario's own seed. */

@@ -3,8 +3,8 @@ import { readFileSync, readdirSync } from 'node:fs';
 import { fileURLToPath } from 'node:url';
 import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
-import { scenarioFiles } from '../../sim/registry/index.ts';
-import { catalogue } from '../../sim/registry/catalogue.ts';
+import { scenarioFiles } from '../../sim/load/registry/index.ts';
+import { catalogue } from '../../sim/load/registry/catalogue.ts';
 import { formatProblems, loadScenario } from '../../sim/scenario/index.ts';
 import { amount } from '../helpers/amount.ts';
 

@@ -3,8 +3,8 @@ import { readFileSync, readdirSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { fileURLToPath } from 'node:url';
 import { expect, test } from 'vitest';
-import { catalogueFor } from '../../sim/registry/index.ts';
-import { catalogue } from '../../sim/registry/catalogue.ts';
+import { catalogueFor } from '../../sim/load/registry/index.ts';
+import { catalogue } from '../../sim/load/registry/catalogue.ts';
 import { formatProblems, loadScenario } from '../../sim/scenario/index.ts';
 
 const folder = fileURLToPath(new URL('malformed', import.meta.url));

@@ -1,6 +1,6 @@
 /** A scenario that is saved in another folder still finds its files. */
 import { expect, test } from 'vitest';
-import { movedText } from '../../sim/registry/user-modules.ts';
+import { movedText } from '../../sim/load/registry/user-modules.ts';
 
 const text = (folder: string) =>
   `always: ${folder}/rules.ts

@@ -5,8 +5,8 @@ import { join } from 'node:path';
 import { expect, test } from 'vitest';
 import type { RaftOptions } from '../../protocols/raft/options.ts';
 import { run, runPrefix, timed, World } from '../../sim/engine/index.ts';
-import { catalogueFor } from '../../sim/registry/index.ts';
-import { catalogue, invariants, mutants } from '../../sim/registry/catalogue.ts';
+import { catalogueFor } from '../../sim/load/registry/index.ts';
+import { catalogue, invariants, mutants } from '../../sim/load/registry/catalogue.ts';
 import {
   formatProblems,
   loadScenario,

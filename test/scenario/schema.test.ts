@@ -3,8 +3,8 @@ import { readFileSync, writeFileSync } from 'node:fs';
 import { fileURLToPath } from 'node:url';
 import { parse } from 'yaml';
 import { expect, test } from 'vitest';
-import { scenarioFiles } from '../../sim/registry/index.ts';
-import { catalogue } from '../../sim/registry/catalogue.ts';
+import { scenarioFiles } from '../../sim/load/registry/index.ts';
+import { catalogue } from '../../sim/load/registry/catalogue.ts';
 import { jsonSchema } from '../../sim/scenario/index.ts';
 import { validate } from '../helpers/json-schema.ts';
 

@@ -1,6 +1,6 @@
 /** Schedules: the effect of each step, and the error for a step that cannot be performed. */
 import { expect, test } from 'vitest';
-import { catalogue } from '../../sim/registry/catalogue.ts';
+import { catalogue } from '../../sim/load/registry/catalogue.ts';
 import { eventLabel, runPrefix, timed, World, type PendingEvent } from '../../sim/engine/index.ts';
 import { formatProblems, loadScenario, prepare } from '../../sim/scenario/index.ts';
 

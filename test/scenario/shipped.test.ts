@@ -1,12 +1,12 @@
 /** Each shipped scenario has its expected outcome, and is deterministic. */
 import { fileURLToPath } from 'node:url';
 import { describe, expect, test } from 'vitest';
-import { catalogueFor, scenarioFiles } from '../../sim/registry/index.ts';
-import { catalogue } from '../../sim/registry/catalogue.ts';
+import { catalogueFor, scenarioFiles } from '../../sim/load/registry/index.ts';
+import { catalogue } from '../../sim/load/registry/catalogue.ts';
 import { eventIdentity, run, runPrefix, timed, World } from '../../sim/engine/index.ts';
 import { finish, mixNumber, mixString } from '../../sim/engine/hash.ts';
-import { completeText } from '../../sim/run/complete.ts';
-import { subjectOf } from '../../sim/run/index.ts';
+import { completeText } from '../../sim/load/run/complete.ts';
+import { subjectOf } from '../../sim/load/run/index.ts';
 import { formatProblems, prepare, type Prepared } from '../../sim/scenario/index.ts';
 import type { Recorder } from '../../sim/history/recorder.ts';
 import type { RaftState } from '../../protocols/raft/state.ts';

@@ -4,7 +4,7 @@ import { parse } from 'yaml';
 import type { Fault } from '../../sim/faults/index.ts';
 import { editScenario } from '../../sim/scenario/index.ts';
 import { writeFault } from '../../sim/faults/kinds/table.ts';
-import { subject } from '../../sim/run/subject.ts';
+import { subject } from '../../sim/load/run/subject.ts';
 
 const text = `# A comment that stays.
 name: steps that were written and are read again

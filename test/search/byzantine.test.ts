@@ -1,10 +1,10 @@
 /** Searches with Byzantine nodes: lies are choices, with a budget and a name, and are shrunk. */
 import { expect, test } from 'vitest';
-import { catalogue } from '../../sim/registry/catalogue.ts';
+import { catalogue } from '../../sim/load/registry/catalogue.ts';
 import { ChoiceClass, Choices, timed, valueOf, type Enabled } from '../../sim/engine/index.ts';
 import { failureOf, searchOf, shrinkRequestOf } from '../../sim/pipeline/index.ts';
-import { subjectOf } from '../../sim/run/subject.ts';
-import { shrink } from '../../sim/shrink/index.ts';
+import { subjectOf } from '../../sim/load/run/subject.ts';
+import { shrink } from '../../sim/search/shrink/index.ts';
 import {
   defaultPortfolio,
   explore,

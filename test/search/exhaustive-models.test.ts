@@ -1,8 +1,8 @@
 /** Exhaustive search of small models: published counts, limits, shortest paths. */
 import { describe, expect, test } from 'vitest';
 import { finish, mix } from '../../sim/engine/index.ts';
-import { BreadthFirst } from '../../sim/model-checker/bfs.ts';
-import type { Model } from '../../sim/model-checker/model.ts';
+import { BreadthFirst } from '../../sim/search/model-checker/bfs.ts';
+import type { Model } from '../../sim/search/model-checker/model.ts';
 import { exhaustive } from '../models/explore.ts';
 import { twoPhaseCommit } from '../models/two-phase-commit.ts';
 

@@ -1,8 +1,8 @@
 /** What exhaustive search is made of: the set of states and renamings. */
 import { expect, test } from 'vitest';
 import { finish } from '../../sim/engine/index.ts';
-import { StateSet } from '../../sim/model-checker/state-set.ts';
-import { Renamings } from '../../sim/model-checker/symmetry.ts';
+import { StateSet } from '../../sim/search/model-checker/state-set.ts';
+import { Renamings } from '../../sim/search/model-checker/symmetry.ts';
 
 test('a set of 100,000 states recognizes each one, by both lanes', () => {
   const set = new StateSet();

@@ -7,8 +7,8 @@ import { runPrefix, valueOf, type World } from '../../sim/engine/index.ts';
 import { parseStep, type ScriptStep } from '../../sim/scenario/schema/script-grammar.ts';
 import { scriptSteps } from '../../sim/scenario/prepare/script.ts';
 import { exhaustive } from '../models/explore.ts';
-import type { WorldModel } from '../../sim/model-checker/world/model.ts';
-import type { WorldState } from '../../sim/model-checker/world/state.ts';
+import type { WorldModel } from '../../sim/search/model-checker/world/model.ts';
+import type { WorldState } from '../../sim/search/model-checker/world/state.ts';
 import { boundedRaft, type RaftBounds } from '../helpers/exhaustive-raft.ts';
 import { raftWorld } from '../helpers/worlds/raft.ts';
 

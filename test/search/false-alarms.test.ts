@@ -1,7 +1,7 @@
 /** Schedules in which an invariant once raised a false alarm. */
 import { expect, test } from 'vitest';
 import { searchOf } from '../../sim/pipeline/index.ts';
-import { subject } from '../../sim/run/subject.ts';
+import { subject } from '../../sim/load/run/subject.ts';
 import { explore, only, quorums } from '../../sim/search/index.ts';
 import { runText } from '../helpers/scenario-run.ts';
 

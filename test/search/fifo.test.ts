@@ -3,9 +3,9 @@ import { describe, expect, test } from 'vitest';
 import { EventKind, run, runPrefix, timed, World } from '../../sim/engine/index.ts';
 import type { Invariant, Protocol } from '../../sim/engine/index.ts';
 import { failureOf, searchOf } from '../../sim/pipeline/index.ts';
-import { subject, type Subject, type SubjectInput } from '../../sim/run/subject.ts';
+import { subject, type Subject, type SubjectInput } from '../../sim/load/run/subject.ts';
 import { arms, explore, only, randomWalk, SearchContext } from '../../sim/search/index.ts';
-import { scheduleOf, shrink, variantOf, worldsOf } from '../../sim/shrink/index.ts';
+import { scheduleOf, shrink, variantOf, worldsOf } from '../../sim/search/shrink/index.ts';
 import { amount } from '../helpers/amount.ts';
 
 interface State {

@@ -2,7 +2,7 @@
 import { expect, test } from 'vitest';
 import { World } from '../../sim/engine/index.ts';
 import { searchOf } from '../../sim/pipeline/index.ts';
-import { subject } from '../../sim/run/index.ts';
+import { subject } from '../../sim/load/run/index.ts';
 import { crashes, explore, only, type Search } from '../../sim/search/index.ts';
 import { amount } from '../helpers/amount.ts';
 

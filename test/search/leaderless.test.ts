@@ -1,9 +1,9 @@
 /** Leaderless protocols: a request starts them, and any node accepts it. */
 import { expect, test } from 'vitest';
 import { searchOf } from '../../sim/pipeline/index.ts';
-import { subject } from '../../sim/run/subject.ts';
-import { mutantScenario } from '../../sim/registry/mutant-scenarios.ts';
-import { catalogue, mutants } from '../../sim/registry/catalogue.ts';
+import { subject } from '../../sim/load/run/subject.ts';
+import { mutantScenario } from '../../sim/load/registry/mutant-scenarios.ts';
+import { catalogue, mutants } from '../../sim/load/registry/catalogue.ts';
 import type { MutantEntry, ProtocolEntry, ScenarioInput } from '../../sim/scenario/index.ts';
 import { branch, explore, only } from '../../sim/search/index.ts';
 import { raft } from '../../protocols/raft/index.ts';

@@ -2,7 +2,7 @@
 import { expect, test } from 'vitest';
 import { World, type AnyProtocol } from '../../sim/engine/index.ts';
 import { searchOf } from '../../sim/pipeline/index.ts';
-import { subject } from '../../sim/run/index.ts';
+import { subject } from '../../sim/load/run/index.ts';
 import { explore, only, worldOf } from '../../sim/search/index.ts';
 import type { Found, Search, SearchStrategy } from '../../sim/search/index.ts';
 import { restarts } from '../../sim/search/phases/index.ts';

@@ -1,9 +1,9 @@
 /** Timing bugs: leases, clock drift and stale leaders. */
 import { expect, test } from 'vitest';
 import { searchOf } from '../../sim/pipeline/index.ts';
-import { subjectOf } from '../../sim/run/subject.ts';
-import { mutantScenario } from '../../sim/registry/mutant-scenarios.ts';
-import { catalogue, mutants } from '../../sim/registry/catalogue.ts';
+import { subjectOf } from '../../sim/load/run/subject.ts';
+import { mutantScenario } from '../../sim/load/registry/mutant-scenarios.ts';
+import { catalogue, mutants } from '../../sim/load/registry/catalogue.ts';
 import { writeYaml } from '../../sim/scenario/write/yaml.ts';
 import {
   BLOCK,

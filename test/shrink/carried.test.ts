@@ -2,8 +2,8 @@
 import { readFileSync } from 'node:fs';
 import { assert, expect, test } from 'vitest';
 import { failureIn, recordWholeRun, shrinkRequestOf } from '../../sim/pipeline/index.ts';
-import { subject } from '../../sim/run/index.ts';
-import { shrink } from '../../sim/shrink/index.ts';
+import { subject } from '../../sim/load/run/index.ts';
+import { shrink } from '../../sim/search/shrink/index.ts';
 
 test('requests that have no part in a violation are removed', async () => {
   const idle = subject(readFileSync('test/shrink/idle-requests.yaml', 'utf8'));

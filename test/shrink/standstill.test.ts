@@ -12,8 +12,8 @@ import {
   type Recording,
 } from '../../sim/pipeline/index.ts';
 import { asLivenessFailure } from '../../sim/pipeline/shrink/liveness.ts';
-import { schedules } from '../../sim/property/index.ts';
-import { subject, subjectOf, type Subject, type SubjectInput } from '../../sim/run/subject.ts';
+import { schedules } from '../../sim/frontends/property/index.ts';
+import { subject, subjectOf, type Subject, type SubjectInput } from '../../sim/load/run/subject.ts';
 import { editScenario } from '../../sim/scenario/index.ts';
 import { replayPrepared, runScenario } from '../../sim/trace/index.ts';
 import * as fixedLeader from './fixed-leader.ts';

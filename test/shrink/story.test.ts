@@ -9,10 +9,10 @@ import {
   shrunkScenario,
   storyText,
   type Shrunk,
-} from '../../sim/shrink/index.ts';
+} from '../../sim/search/shrink/index.ts';
 import { followSteps, readTrace } from '../../sim/trace/index.ts';
 import { replayPrepared, runScenario } from '../../sim/trace/run-scenario.ts';
-import { subject } from '../../sim/run/subject.ts';
+import { subject } from '../../sim/load/run/subject.ts';
 import { requestFor } from './runs.ts';
 
 /** A vote for n1 in term 1 arrives when n3 leads term 2 already, and n1 counts it there. */

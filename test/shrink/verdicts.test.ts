@@ -1,8 +1,8 @@
 /** A shrink that is shared between threads gives the same result as a single thread. */
 import { expect, test, vi } from 'vitest';
-import { sharedVerdicts, shrink } from '../../sim/shrink/index.ts';
-import { Session } from '../../sim/shrink/session.ts';
-import { Verdicts } from '../../sim/shrink/verdicts.ts';
+import { sharedVerdicts, shrink } from '../../sim/search/shrink/index.ts';
+import { Session } from '../../sim/search/shrink/session.ts';
+import { Verdicts } from '../../sim/search/shrink/verdicts.ts';
 import { violatingRun } from './runs.ts';
 
 const request = violatingRun('stale-vote-reply', { from: 1 });

@@ -3,7 +3,7 @@ import { resolve } from 'node:path';
 import { expect, test } from 'vitest';
 import { search } from '../../sim/pipeline/index.ts';
 import { shapeOf } from '../../sim/search/index.ts';
-import { openPrograms } from '../../sim/simulate/simulated.ts';
+import { openPrograms } from '../../sim/frontends/simulate/simulated.ts';
 import { searchPair, speedupOnHardest, summarize } from '../bench/bugs/measure.ts';
 import { testOf, type Pair, type Version } from '../bench/bugs/pair.ts';
 import { pairs } from '../bench/bugs/pairs.ts';

@@ -3,9 +3,9 @@ import { writeFileSync } from 'node:fs';
 import { expect, test, vi } from 'vitest';
 import { shapeOf } from '../../sim/search/index.ts';
 import { simulate } from '../../sim/index.ts';
-import type { Programs } from '../../sim/programs/index.ts';
+import type { Programs } from '../../sim/programs/cluster/index.ts';
 import { resolveFaults } from '../../sim/scenario/index.ts';
-import { redis } from '../../sim/stand-ins/index.ts';
+import { redis } from '../../sim/programs/stand-ins/index.ts';
 import { temporaryFolder } from '../cli/harness.ts';
 
 const folder = temporaryFolder();

@@ -2,8 +2,8 @@
 import { writeFileSync } from 'node:fs';
 import { afterEach, expect, test, vi } from 'vitest';
 import { simulate } from '../../sim/index.ts';
-import { setsField } from '../../sim/programs/checks/fields-in-code.ts';
-import type { Programs } from '../../sim/programs/index.ts';
+import { setsField } from '../../sim/programs/cluster/checks/fields-in-code.ts';
+import type { Programs } from '../../sim/programs/cluster/index.ts';
 import { cli, temporaryFolder } from '../cli/harness.ts';
 
 const folder = temporaryFolder();

@@ -3,9 +3,9 @@ import assert from 'node:assert/strict';
 import { mkdirSync, readdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { afterAll, expect, test } from 'vitest';
-import { moreTimeText } from '../../sim/simulate/failure.ts';
-import { simulated } from '../../sim/simulate/simulated.ts';
-import type { SimulateOptions } from '../../sim/simulate/options.ts';
+import { moreTimeText } from '../../sim/frontends/simulate/failure.ts';
+import { simulated } from '../../sim/frontends/simulate/simulated.ts';
+import type { SimulateOptions } from '../../sim/frontends/simulate/options.ts';
 import { temporaryFolder } from '../cli/harness.ts';
 
 const folder = temporaryFolder();

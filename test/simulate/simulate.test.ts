@@ -5,7 +5,7 @@ import { pathToFileURL } from 'node:url';
 import { simulate } from 'schism';
 import { afterAll, expect, test } from 'vitest';
 import { programsExample } from '../../sim/cli/init/programs.ts';
-import { runnerNamed } from '../../sim/test-runner/index.ts';
+import { runnerNamed } from '../../sim/support/test-runner/index.ts';
 import { cli } from '../cli/harness.ts';
 import { oneWorker } from '../../scenarios/programs/lock/one-worker.ts';
 

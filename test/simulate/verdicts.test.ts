@@ -4,10 +4,10 @@ import { writeFileSync } from 'node:fs';
 import { promisify } from 'node:util';
 import { expect, test } from 'vitest';
 import { search, simulate } from '../../sim/index.ts';
-import type { Programs } from '../../sim/programs/index.ts';
+import type { Programs } from '../../sim/programs/cluster/index.ts';
 import { timed, World } from '../../sim/engine/index.ts';
-import { catalogue } from '../../sim/registry/index.ts';
-import { subjectOf } from '../../sim/run/index.ts';
+import { catalogue } from '../../sim/load/registry/index.ts';
+import { subjectOf } from '../../sim/load/run/index.ts';
 import { cli, temporaryFolder } from '../cli/harness.ts';
 
 const folder = temporaryFolder();

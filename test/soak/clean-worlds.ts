@@ -1,7 +1,7 @@
 /** The worlds in which a clean protocol is soaked: its options varied, and its mutants' worlds. */
-import { subject } from '../../sim/run/subject.ts';
-import { catalogue, mutantScenario } from '../../sim/registry/index.ts';
-import type { Subject } from '../../sim/run/index.ts';
+import { subject } from '../../sim/load/run/subject.ts';
+import { catalogue, mutantScenario } from '../../sim/load/registry/index.ts';
+import type { Subject } from '../../sim/load/run/index.ts';
 import type { ProtocolEntry } from '../../sim/scenario/index.ts';
 import { cleanProtocol, type Words } from '../helpers/clean-protocols.ts';
 

@@ -3,7 +3,7 @@
  * of the default search, then long timed runs with random faults.
  */
 import { searchOf } from '../../sim/pipeline/index.ts';
-import type { Subject } from '../../sim/run/index.ts';
+import type { Subject } from '../../sim/load/run/index.ts';
 import {
   Allotment,
   BLOCK,

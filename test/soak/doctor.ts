@@ -1,9 +1,9 @@
 /** `schism doctor` must name the cause of every violation in the shipped scenarios, and a fix. */
 import { join } from 'node:path';
-import { scenarioFiles } from '../../sim/registry/index.ts';
-import { catalogue } from '../../sim/registry/catalogue.ts';
-import { openScenario } from '../../sim/run/open.ts';
-import { wantsViolation } from '../../sim/run/outcome.ts';
+import { scenarioFiles } from '../../sim/load/registry/index.ts';
+import { catalogue } from '../../sim/load/registry/catalogue.ts';
+import { openScenario } from '../../sim/load/run/open.ts';
+import { wantsViolation } from '../../sim/load/run/outcome.ts';
 import { ask } from '../helpers/doctor.ts';
 import type { Soak } from './soak.ts';
 

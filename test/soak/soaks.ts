@@ -1,5 +1,5 @@
 /** The soaks by their names. */
-import type { Task } from '../../sim/threads/index.ts';
+import type { Task } from '../../sim/support/threads/index.ts';
 import { simulatedAdvice } from './advice.ts';
 import { checkers } from './checkers.ts';
 import { clean } from './clean.ts';

@@ -1,6 +1,6 @@
 /** A task for tests: squares of numbers, with the thread that has computed each. */
 import { isMainThread, threadId } from 'node:worker_threads';
-import type { Task } from '../../sim/threads/index.ts';
+import type { Task } from '../../sim/support/threads/index.ts';
 
 export class Refused extends Error {}
 

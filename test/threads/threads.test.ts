@@ -1,7 +1,7 @@
 /** Parts of a task on real threads: their order, their errors, and when workers start. */
 import { afterEach, expect, test, vi } from 'vitest';
-import { defaultJobs, firstResult, inOrder } from '../../sim/threads/index.ts';
-import { Pool } from '../../sim/threads/pool.ts';
+import { defaultJobs, firstResult, inOrder } from '../../sim/support/threads/index.ts';
+import { Pool } from '../../sim/support/threads/pool.ts';
 import { Refused, task, type Troubles } from './squares.ts';
 
 afterEach(() => void vi.restoreAllMocks());

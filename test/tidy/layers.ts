@@ -17,16 +17,32 @@ const pure =
   /^(?:assert\w*|clone|pick|merged|deepFreeze|\w*[hH]ash\w*|mix\w*|hex32|finish|ModuleError)$/;
 const contract = ['pure sim/engine'];
 const everything = ['sim', 'protocols', 'invariants'];
-const sim = (names: string) => names.split(' ').map((name) => `sim/${name}`);
+/** The modules that lie in a folder of `sim/`, by that folder. */
+const nested = {
+  support: 'io values threads package test-runner',
+  trace: 'metrics',
+  search: 'shrink model-checker',
+  programs: 'node linux stand-ins compose maelstrom cluster',
+  load: 'registry run advisor',
+  report: 'story viewer',
+  frontends: 'simulate property try campaign action',
+};
+export const nestedModules = Object.entries(nested).flatMap(([folder, names]) =>
+  names.split(' ').map((name) => `sim/${folder}/${name}`),
+);
+const sim = (names: string) =>
+  names
+    .split(' ')
+    .map((name) => nestedModules.find((one) => one.endsWith(`/${name}`)) ?? `sim/${name}`);
 
 /** The layers, from the bottom up. A folder that is not here may not exist. */
 export const layers: readonly Layer[] = [
-  { folder: 'sim/package', may: [] },
-  { folder: 'sim/io', may: [], packages: ['fastest-levenshtein'] },
-  { folder: 'sim/test-runner', may: sim('io') },
-  { folder: 'sim/threads', may: sim('package'), packages: ['tsx'] },
+  { folder: 'sim/support/package', may: [] },
+  { folder: 'sim/support/io', may: [], packages: ['fastest-levenshtein'] },
+  { folder: 'sim/support/test-runner', may: sim('io') },
+  { folder: 'sim/support/threads', may: sim('package'), packages: ['tsx'] },
   { folder: 'sim/engine', may: [], packages: ['seedrandom'], browser: true },
-  { folder: 'sim/values', may: ['sim/engine'], packages: ['zod'], browser: true },
+  { folder: 'sim/support/values', may: ['sim/engine'], packages: ['zod'], browser: true },
   { folder: 'sim/faults', may: sim('values engine'), packages: ['zod'], browser: true },
   { folder: 'sim/history', may: ['sim/engine'], browser: true },
   { folder: 'protocols/common', may: contract, browser: true },
@@ -42,18 +58,18 @@ export const layers: readonly Layer[] = [
     packages: ['zod', 'yaml', 'fastest-levenshtein'],
   },
   {
-    folder: 'sim/compose',
+    folder: 'sim/programs/compose',
     may: sim('scenario io'),
     packages: ['dockerfile-ast', 'unbash', 'yaml', 'zod'],
   },
   {
-    folder: 'sim/node',
+    folder: 'sim/programs/node',
     may: sim('compose scenario engine io'),
     packages: ['esbuild', 'readable-stream', 'undici', 'web-streams-polyfill'],
   },
   {
-    folder: 'sim/stand-ins',
-    may: ['sim/node/observe.ts', 'sim/node/bridge.ts'],
+    folder: 'sim/programs/stand-ins',
+    may: ['sim/programs/node/observe.ts', 'sim/programs/node/bridge.ts'],
     packages: [
       '@electric-sql/pglite',
       '@rgrove/parse-xml',
@@ -64,17 +80,17 @@ export const layers: readonly Layer[] = [
       'zod',
     ],
   },
-  { folder: 'sim/stand-ins/decoders', may: sim('stand-ins node values') },
-  { folder: 'sim/stand-ins/servers', may: sim('stand-ins node scenario io') },
-  { folder: 'sim/linux', may: sim('node engine io') },
+  { folder: 'sim/programs/stand-ins/decoders', may: sim('stand-ins node values') },
+  { folder: 'sim/programs/stand-ins/servers', may: sim('stand-ins node scenario io') },
+  { folder: 'sim/programs/linux', may: sim('node engine io') },
   {
-    folder: 'sim/programs',
+    folder: 'sim/programs/cluster',
     may: [...sim('node linux stand-ins compose scenario values engine io'), 'invariants'],
     packages: ['pg-types', 'zod'],
   },
   {
-    folder: 'sim/maelstrom',
-    may: [...sim('programs scenario faults history values engine'), 'invariants'],
+    folder: 'sim/programs/maelstrom',
+    may: [...sim('cluster scenario faults history values engine'), 'invariants'],
     packages: ['zod'],
   },
   {
@@ -88,32 +104,32 @@ export const layers: readonly Layer[] = [
     packages: ['@msgpack/msgpack', 'immer', 'zod'],
   },
   {
-    folder: 'sim/registry',
+    folder: 'sim/load/registry',
     may: [
-      ...sim('scenario faults history engine programs compose maelstrom compiled'),
+      ...sim('scenario faults history engine cluster compose maelstrom compiled'),
       'protocols',
       'invariants',
     ],
     packages: ['fastest-levenshtein', 'tsx', 'zod'],
   },
   {
-    folder: 'sim/advisor',
+    folder: 'sim/load/advisor',
     may: sim('registry scenario trace faults history values engine'),
     packages: ['zod'],
   },
   {
-    folder: 'sim/run',
-    may: sim('advisor registry programs compiled trace scenario faults history values engine io'),
+    folder: 'sim/load/run',
+    may: sim('advisor registry cluster compiled trace scenario faults history values engine io'),
   },
   {
-    folder: 'sim/story',
-    may: sim('registry programs stand-ins maelstrom trace scenario faults history values engine'),
+    folder: 'sim/report/story',
+    may: sim('registry cluster stand-ins maelstrom trace scenario faults history values engine'),
   },
   { folder: 'sim/search', may: sim('trace faults engine') },
-  { folder: 'sim/model-checker', may: sim('engine') },
-  { folder: 'sim/shrink', may: sim('scenario search trace faults values engine') },
+  { folder: 'sim/search/model-checker', may: sim('engine') },
+  { folder: 'sim/search/shrink', may: sim('scenario search trace faults values engine') },
   {
-    folder: 'sim/viewer',
+    folder: 'sim/report/viewer',
     may: [
       ...sim('run registry compiled scenario search shrink faults trace engine package io'),
       'protocols',
@@ -135,16 +151,16 @@ export const layers: readonly Layer[] = [
     packages: ['fast-check'],
   },
   {
-    folder: 'sim/property',
+    folder: 'sim/frontends/property',
     may: [
       ...sim('pipeline report shrink search run registry trace scenario faults history engine io'),
       'invariants',
     ],
     packages: ['fast-check', 'vitest'],
   },
-  { folder: 'sim/metrics', may: sim('history engine') },
+  { folder: 'sim/trace/metrics', may: sim('history engine') },
   {
-    folder: 'sim/campaign',
+    folder: 'sim/frontends/campaign',
     may: sim('pipeline report story shrink run registry scenario faults engine io'),
     packages: ['bullmq', 'esbuild', 'ioredis', 'zod'],
   },
@@ -154,20 +170,20 @@ export const layers: readonly Layer[] = [
     may: everything,
     packages: ['commander', 'fastest-levenshtein', 'tsx', 'yaml', 'zod'],
   },
-  { folder: 'sim/action', may: ['sim/cli'] },
+  { folder: 'sim/frontends/action', may: ['sim/cli'] },
   {
-    folder: 'sim/simulate',
+    folder: 'sim/frontends/simulate',
     may: [
-      ...sim('pipeline report story programs compose run registry scenario search faults'),
+      ...sim('pipeline report story cluster compose run registry scenario search faults'),
       ...sim('stand-ins values engine threads io'),
       'invariants',
     ],
     packages: ['zod'],
   },
   {
-    folder: 'sim/try',
+    folder: 'sim/frontends/try',
     may: [
-      ...sim('simulate pipeline report compose test-runner programs story run trace scenario'),
+      ...sim('simulate pipeline report compose test-runner cluster story run trace scenario'),
       ...sim('stand-ins'),
       ...sim('faults engine io'),
     ],
@@ -175,7 +191,7 @@ export const layers: readonly Layer[] = [
   },
   // What the package exports under its own name.
   { folder: 'sim/api', may: everything },
-  { folder: 'sim/index.ts', may: [...sim('simulate programs node stand-ins'), 'invariants'] },
+  { folder: 'sim/index.ts', may: [...sim('simulate cluster node stand-ins'), 'invariants'] },
 ];
 
 /** Within a protocol's folder: what ties it to scenarios, which may know other protocols. */
@@ -194,7 +210,7 @@ const ownInvariants: Layer = {
 };
 
 /** Folders whose files may import anything: they are not part of what users install. */
-const free = ['test', 'lint', 'scripts', 'types'];
+const free = ['test', 'scripts', 'sim/support/types'];
 
 /** The folders whose code must be the same run after run, on any machine. */
 export const coreFolders = layers.filter((layer) => layer.browser).map(({ folder }) => folder);
@@ -228,11 +244,18 @@ function checkOwn(
   values: readonly string[],
 ): string | null {
   if (!/\.tsx?$/.test(target)) return `imports ${target}: name the file with its extension .ts`;
-  if (isIn(target, 'sim/cli') && !['sim/cli', 'sim/action'].some((user) => isIn(path, user))) {
-    return `only sim/action may import ${target}; move it into sim/pipeline or sim/report`;
+  if (
+    isIn(target, 'sim/cli') &&
+    !['sim/cli', 'sim/frontends/action'].some((user) => isIn(path, user))
+  ) {
+    return `only sim/frontends/action may import ${target}; move it into sim/pipeline`;
   }
-  if (isIn(target, layer.folder) && !isOtherProtocol(path, target)) return null;
-  if (layer.may.some((place) => isIn(target, place))) return null;
+  // A module does not include the modules that lie in its folder.
+  const inner = nestedModules.find((one) => isIn(target, one));
+  const holds = (place: string) =>
+    isIn(target, place) && (inner === undefined || place === 'sim' || isIn(place, inner));
+  if (holds(layer.folder) && !isOtherProtocol(path, target)) return null;
+  if (layer.may.some(holds)) return null;
   if (layer === ownInvariants && layerOf(target) === layer) return null;
   const may = (how: string) => layer.may.some((place) => isIn(`${how} ${target}`, place));
   if (may('pure') && values.every((name) => pure.test(name))) return null;

@@ -11,8 +11,8 @@ function messages(files: Readonly<Record<string, string>>): string[] {
 test('a deep import is found, also of a type and between commands', () => {
   expect(
     messages({
-      'sim/run/a.ts': "import type { A } from '../engine/world.ts';",
-      'sim/run/b.ts': "import { b } from '../engine/index.ts'; import { c } from './deep/c.ts';",
+      'sim/trace/a.ts': "import type { A } from '../engine/world.ts';",
+      'sim/trace/b.ts': "import { b } from '../engine/index.ts'; import { c } from './deep/c.ts';",
       'sim/cli/run/a.ts': "import { a } from '../list/flags.ts';",
       'test/a.ts': "import { a } from '../sim/engine/world.ts';",
     }),
@@ -23,7 +23,7 @@ test('a deep import is found, also of a type and between commands', () => {
 });
 
 test('an entry point that does not list its names is found', () => {
-  expect(messages({ 'sim/run/index.ts': "export * from './a.ts';" })).toHaveLength(1);
+  expect(messages({ 'sim/trace/index.ts': "export * from './a.ts';" })).toHaveLength(1);
 });
 
 test('a cycle through a type and a late import is found; two ways to one file are none', () => {

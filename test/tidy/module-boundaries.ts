@@ -1,9 +1,10 @@
 /** The rules about several files at once: entry points of modules, and import cycles. */
-import { resolve } from './layers.ts';
+import { nestedModules, resolve } from './layers.ts';
 import { importsOf, lineOf, type Finding, type Source } from './source.ts';
 
 /** The first that fits is a file's module; deeper folders belong to it. */
 const modules = [
+  new RegExp(`^(?:${nestedModules.join('|')})/`),
   /^sim\/(?:cli\/[^/]+|history\/formats)\//,
   /^(?:sim|protocols)\/[^/]+\//,
   /^invariants\/history\//,
@@ -14,9 +15,9 @@ const modules = [
 const otherEntryPoints = [
   /^protocols\/.*(?:\/entry|\/panel|\.generated)\.ts$/,
   /^sim\/cli\/[^/]+\/command\.ts$/,
-  /^sim\/maelstrom\/entry\.ts$/,
-  /^sim\/node\/(?:observe|bridge|short-text|inside\/(?:part|http2\/hpack))\.ts$/,
-  /^sim\/stand-ins\/(?:host|decoders\/index)\.ts$/,
+  /^sim\/programs\/maelstrom\/entry\.ts$/,
+  /^sim\/programs\/node\/(?:observe|bridge|short-text|inside\/(?:part|http2\/hpack))\.ts$/,
+  /^sim\/programs\/stand-ins\/(?:host|decoders\/index)\.ts$/,
 ];
 
 export function checkBoundaries(files: readonly Source[]): Finding[] {

@@ -4,10 +4,10 @@ import { dirname, join } from 'node:path';
 import { expect, test } from 'vitest';
 import { read as readSource } from './source.ts';
 
-const folders = 'docs invariants lint protocols scenarios scripts sim test traces'.split(' ');
+const folders = 'docs invariants protocols scenarios scripts sim test traces'.split(' ');
 const files = ['.', ...folders].flatMap((folder) =>
   readdirSync(folder, { recursive: folder !== '.', encoding: 'utf8' })
-    .filter((path) => !path.includes('node_modules'))
+    .filter((path) => !/node_modules|\.cache/.test(path))
     .map((path) => join(folder, path)),
 );
 const pages = files.filter((path) => path.endsWith('.md'));
@@ -91,7 +91,8 @@ test('a missing file, folder or heading is noticed', () => {
   const page = 'sim/engine/README.md';
   const links = '[a](run.ts) [b](gone.ts) [c](#the-engine) [d](#gone) [e](https://example.com)';
   expect(brokenLinks(page, links)).toEqual(['gone.ts', '#gone']);
-  const paths = '`run.ts`, `gone.ts`, `sim/gone/*.ts`, `protocols/<name>/entry.ts` and sim/run.';
+  const paths =
+    '`run.ts`, `gone.ts`, `sim/gone/*.ts`, `protocols/<name>/entry.ts` and sim/load/run.';
   expect(brokenPaths(page, paths)).toEqual(['sim/gone/', 'gone.ts']);
   const code = "// See sim/gone, engine/run.ts, faults/run.ts and ./own.ts.\nopen('sim/other');";
   expect(brokenInComments('a.ts', code)).toEqual(['sim/gone', 'faults/run.ts']);

@@ -1,6 +1,6 @@
 /** Tests the tester: each rule finds a violation planted for it, and lets its neighbours pass. */
 import { expect, test } from 'vitest';
-import { bannedGlobals, bannedMath, bannedMethods } from '../../lint/determinism.mjs';
+import { bannedGlobals, bannedMath, bannedMethods } from '../../scripts/lint/determinism.mjs';
 import { layers } from './layers.ts';
 import { check, maxColumns, maxLines } from './rules.ts';
 import { importsOf, read } from './source.ts';
@@ -114,8 +114,12 @@ test.each([
   ['protocols/raft/a.ts', "import { a } from '../../sim/engine/run.ts';", 'more than types'],
   ['protocols/common/a.ts', "import { a } from '../raft/a.ts';", 'protocols/raft'],
   ['protocols/raft/invariants/a.ts', "import { type A, b } from '../a.ts';", 'more than types'],
-  ['sim/simulate/a.ts', "import '../cli/terminal/index.ts';", 'only sim/action may import'],
-  ['sim/api/a.ts', "import '../cli/terminal/index.ts';", 'only sim/action may import'],
+  [
+    'sim/frontends/simulate/a.ts',
+    "import '../../cli/terminal/index.ts';",
+    'only sim/frontends/action may import',
+  ],
+  ['sim/api/a.ts', "import '../cli/terminal/index.ts';", 'only sim/frontends/action may import'],
   ['sim/attic/a.ts', 'const a = 1;', 'not a layer'],
 ])('%s: %s is refused', (path, code, message) => {
   expect(messages(path, code)).toEqual([expect.stringContaining(message)]);

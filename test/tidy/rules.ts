@@ -1,5 +1,5 @@
 /** The rules of the style guide that a machine can check, each as a function of one file. */
-import * as determinism from '../../lint/determinism.mjs';
+import * as determinism from '../../scripts/lint/determinism.mjs';
 import { checkLayers, coreFolders, isIn } from './layers.ts';
 import { lineOf, type Finding, type Source } from './source.ts';
 
@@ -42,7 +42,7 @@ function checkPurpose({ path, text }: Source): Finding[] {
 
 /** One way to import a thing: by its name. oxlint and Vitest load default exports only. */
 function checkExports(file: Source): Finding[] {
-  const loaded = ['lint', 'types', 'scripts/slowest-files.mjs'];
+  const loaded = ['scripts/lint', 'sim/support/types', 'scripts/slowest-files.mjs'];
   if (loaded.some((place) => isIn(file.path, place))) return [];
   return find(file, /\bexport\s+default\b|\bas\s+default\b/g, () => 'export it by its name');
 }

@@ -12,7 +12,7 @@ const manifest = JSON.parse(read('package.json')) as {
 };
 /** Built files have no pages, and no page links to them, because a checkout may lack them. */
 const shipped = ['README.md', 'LICENSE', ...manifest.files].filter(
-  (path) => !/^!|^dist\b|^sim\/viewer\/bundle/.test(path),
+  (path) => !/^!|^dist\b|^sim\/report\/viewer\/bundle/.test(path),
 );
 
 function deadLinks(page: string, text: string): string[] {
@@ -41,10 +41,10 @@ test('a link to a file that only a checkout has is noticed', () => {
   expect(deadLinks('docs/a.md', text)).toEqual(['sim/engine/run.ts', 'lint']);
 });
 
-test('DECISIONS.md names every dependency', () => {
+test('docs/decisions.md names every dependency', () => {
   const { dependencies, devDependencies, peerDependencies } = manifest;
   const names = Object.keys({ ...dependencies, ...devDependencies, ...peerDependencies });
-  const page = read('DECISIONS.md');
+  const page = read('docs/decisions.md');
   const unnamed = names.filter(
     (name) => !name.startsWith('@types/') && !page.includes(`**${name}**`),
   );

@@ -1,8 +1,8 @@
 /** Livelocks: the cycle that a violation of bounded liveness is reported with. */
 import { expect, test } from 'vitest';
 import { readFileSync } from 'node:fs';
-import { catalogue } from '../../sim/registry/catalogue.ts';
-import { subjectOf } from '../../sim/run/subject.ts';
+import { catalogue } from '../../sim/load/registry/catalogue.ts';
+import { subjectOf } from '../../sim/load/run/subject.ts';
 import { cycleOf } from '../../sim/trace/cycle.ts';
 import { readTrace } from '../../sim/trace/file/read.ts';
 import { runScenario } from '../../sim/trace/run-scenario.ts';

@@ -5,7 +5,7 @@
 import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect, test } from 'vitest';
-import { openStore } from '../../sim/viewer/model/store.ts';
+import { openStore } from '../../sim/report/viewer/model/store.ts';
 import { readTrace, stateAt, traceInfo, writeTrace } from '../../sim/trace/index.ts';
 import { cli } from '../cli/harness.ts';
 

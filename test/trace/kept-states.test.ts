@@ -1,6 +1,6 @@
 /** Plain data in a user's state survives a trace. Anything else is rejected with a reason. */
 import { expect, test } from 'vitest';
-import { subject } from '../../sim/run/subject.ts';
+import { subject } from '../../sim/load/run/subject.ts';
 import { joinParts, readTrace, stateAt } from '../../sim/trace/index.ts';
 import { replayPrepared, runScenario } from '../../sim/trace/run-scenario.ts';
 import { protocol as lock } from '../examples/lock.ts';

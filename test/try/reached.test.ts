@@ -1,7 +1,7 @@
 /** A pass of `schism try` needs more than a health check, and more than refusals. */
 import { expect, test } from 'vitest';
-import { shallowReason, type Attempt } from '../../sim/try/reached.ts';
-import { postgresWrites } from '../../sim/try/writes.ts';
+import { shallowReason, type Attempt } from '../../sim/frontends/try/reached.ts';
+import { postgresWrites } from '../../sim/frontends/try/writes.ts';
 
 const health: Attempt = { operation: 'GET /health', status: 200, source: 'health' };
 const got = (operation: string, status: number, source: Attempt['source'] = 'document') => ({

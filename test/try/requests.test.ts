@@ -2,11 +2,11 @@
 import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { z } from 'zod';
-import { clientOf } from '../../sim/try/client-text.ts';
-import { impliedBy } from '../../sim/try/implied.ts';
-import { generateRequests } from '../../sim/try/openapi.ts';
-import { parseRequest } from '../../sim/try/requests.ts';
-import { KEY } from '../../sim/try/steps.ts';
+import { clientOf } from '../../sim/frontends/try/client-text.ts';
+import { impliedBy } from '../../sim/frontends/try/implied.ts';
+import { generateRequests } from '../../sim/frontends/try/openapi.ts';
+import { parseRequest } from '../../sim/frontends/try/requests.ts';
+import { KEY } from '../../sim/frontends/try/steps.ts';
 import { planOf, sentBy } from './sent.ts';
 
 const posting = (schema: unknown, more = {}) => ({

@@ -1,7 +1,7 @@
 /** Runs the source of a generated client with a stub of `http`. */
 import { runInNewContext } from 'node:vm';
-import type { Plan } from '../../sim/try/client-text.ts';
-import type { Sample } from '../../sim/try/steps.ts';
+import type { Plan } from '../../sim/frontends/try/client-text.ts';
+import type { Sample } from '../../sim/frontends/try/steps.ts';
 
 export const planOf = (sample: Sample, origin = 'http://api'): Plan => ({
   origin,

@@ -3,7 +3,7 @@ import { mkdtempSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect, test } from 'vitest';
 import manifest from '../../package.json' with { type: 'json' };
-import { detectRunner, testCommand, testPath } from '../../sim/test-runner/index.ts';
+import { detectRunner, testCommand, testPath } from '../../sim/support/test-runner/index.ts';
 import { temporaryFolder } from '../cli/harness.ts';
 
 const scratch = temporaryFolder();

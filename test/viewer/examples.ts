@@ -1,12 +1,12 @@
 /** Traces for the tests of the viewer: runs of the scenarios that come with Schism. */
 import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { catalogue } from '../../sim/registry/catalogue.ts';
-import { openScenario } from '../../sim/run/open.ts';
-import { packageVersion } from '../../sim/package/index.ts';
+import { catalogue } from '../../sim/load/registry/catalogue.ts';
+import { openScenario } from '../../sim/load/run/open.ts';
+import { packageVersion } from '../../sim/support/package/index.ts';
 import { joinParts } from '../../sim/trace/index.ts';
 import { runScenario } from '../../sim/trace/run-scenario.ts';
-import { openStore, type Store } from '../../sim/viewer/model/store.ts';
+import { openStore, type Store } from '../../sim/report/viewer/model/store.ts';
 
 const root = join(import.meta.dirname, '../..');
 

@@ -1,13 +1,13 @@
 /** Forks continue a run with edits, and their exported files reproduce them. */
 import { expect, test } from 'vitest';
-import { catalogue } from '../../sim/registry/catalogue.ts';
-import { openScenario } from '../../sim/run/open.ts';
-import { packageVersion } from '../../sim/package/index.ts';
+import { catalogue } from '../../sim/load/registry/catalogue.ts';
+import { openScenario } from '../../sim/load/run/open.ts';
+import { packageVersion } from '../../sim/support/package/index.ts';
 import { identityOf, readTrace, type Trace } from '../../sim/trace/index.ts';
 import { replayPrepared, runScenario } from '../../sim/trace/run-scenario.ts';
-import type { Edit, Continuation } from '../../sim/viewer/fork/edit.ts';
-import { answer } from '../../sim/viewer/fork/fork.ts';
-import type { ForkDone } from '../../sim/viewer/fork/request.ts';
+import type { Edit, Continuation } from '../../sim/report/viewer/fork/edit.ts';
+import { answer } from '../../sim/report/viewer/fork/fork.ts';
+import type { ForkDone } from '../../sim/report/viewer/fork/request.ts';
 import { storedTrace, recorded, scenarioText } from './examples.ts';
 
 function wholeTrace(bytes: Uint8Array): Trace {

@@ -1,8 +1,8 @@
 /** The table of node states: Raft's logs, Paxos's slots, PBFT's votes, transactions. */
 import { expect, test } from 'vitest';
-import { gap, gridOf, type Grid } from '../../sim/viewer/model/grid.ts';
-import { States } from '../../sim/viewer/model/states.ts';
-import type { Store } from '../../sim/viewer/model/store.ts';
+import { gap, gridOf, type Grid } from '../../sim/report/viewer/model/grid.ts';
+import { States } from '../../sim/report/viewer/model/states.ts';
+import type { Store } from '../../sim/report/viewer/model/store.ts';
 import { opened, recorded, scenarioText } from './examples.ts';
 
 const figure8 = opened(await recorded(scenarioText('raft/figure-8'), '1'));

@@ -1,14 +1,14 @@
 /** Every shipped lesson is short, has an answer, and has an event for each beat. */
 import { join } from 'node:path';
 import { expect, test } from 'vitest';
-import { packageVersion } from '../../sim/package/index.ts';
-import { answer } from '../../sim/viewer/fork/fork.ts';
-import { lessonsIn, play } from '../../sim/viewer/lessons.ts';
+import { packageVersion } from '../../sim/support/package/index.ts';
+import { answer } from '../../sim/report/viewer/fork/fork.ts';
+import { lessonsIn, play } from '../../sim/report/viewer/lessons.ts';
 import { cli } from '../cli/harness.ts';
-import { applyAttempt } from '../../sim/viewer/model/lesson.ts';
-import { Effects } from '../../sim/viewer/model/causes.ts';
-import { States } from '../../sim/viewer/model/states.ts';
-import { messagesAt } from '../../sim/viewer/model/trace-scene.ts';
+import { applyAttempt } from '../../sim/report/viewer/model/lesson.ts';
+import { Effects } from '../../sim/report/viewer/model/causes.ts';
+import { States } from '../../sim/report/viewer/model/states.ts';
+import { messagesAt } from '../../sim/report/viewer/model/trace-scene.ts';
 import { opened } from './examples.ts';
 import { promises } from './exercises.ts';
 import { outcomeOf } from './outcome.ts';

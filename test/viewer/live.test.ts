@@ -1,13 +1,13 @@
 /** A live session: its saved files give the same run, and going back loses nothing. */
 import { expect, test } from 'vitest';
-import { answerLive } from '../../sim/viewer/live/answer.ts';
-import type { Action, LiveRequest, Moment, Setup } from '../../sim/viewer/live/request.ts';
-import { Session } from '../../sim/viewer/live/session.ts';
-import { breakableIn } from '../../sim/viewer/live/setup.ts';
-import { liveProtocols } from '../../sim/viewer/model/scene.ts';
+import { answerLive } from '../../sim/report/viewer/live/answer.ts';
+import type { Action, LiveRequest, Moment, Setup } from '../../sim/report/viewer/live/request.ts';
+import { Session } from '../../sim/report/viewer/live/session.ts';
+import { breakableIn } from '../../sim/report/viewer/live/setup.ts';
+import { liveProtocols } from '../../sim/report/viewer/model/scene.ts';
 import { Rng } from '../../sim/search/index.ts';
 import { amount, isSoak } from '../helpers/amount.ts';
-import { States } from '../../sim/viewer/model/states.ts';
+import { States } from '../../sim/report/viewer/model/states.ts';
 import { own } from '../../sim/trace/index.ts';
 import { opened, recorded } from './examples.ts';
 

@@ -1,18 +1,18 @@
 /** The viewer's model must agree with the trace reader on real traces. */
 import { expect, test } from 'vitest';
 import { explain, identityOf, readTrace, stateAt, type Trace } from '../../sim/trace/index.ts';
-import { answer } from '../../sim/viewer/fork/fork.ts';
-import { align, follow } from '../../sim/viewer/model/align.ts';
-import { arrowsIn, sentBy } from '../../sim/viewer/model/arrows.ts';
-import { Effects, whyViolated } from '../../sim/viewer/model/causes.ts';
-import { filterRows, parseFilter } from '../../sim/viewer/model/filter.ts';
-import { pendingAfter } from '../../sim/viewer/model/pending.ts';
-import { formatHash, parseHash } from '../../sim/viewer/model/permalink.ts';
-import { runUntil } from '../../sim/viewer/model/predicate.ts';
-import { changesOf, treeOf } from '../../sim/viewer/model/state-diff.ts';
-import { States } from '../../sim/viewer/model/states.ts';
-import { openStore } from '../../sim/viewer/model/store.ts';
-import { writeOf } from '../../sim/viewer/model/writes.ts';
+import { answer } from '../../sim/report/viewer/fork/fork.ts';
+import { align, follow } from '../../sim/report/viewer/model/align.ts';
+import { arrowsIn, sentBy } from '../../sim/report/viewer/model/arrows.ts';
+import { Effects, whyViolated } from '../../sim/report/viewer/model/causes.ts';
+import { filterRows, parseFilter } from '../../sim/report/viewer/model/filter.ts';
+import { pendingAfter } from '../../sim/report/viewer/model/pending.ts';
+import { formatHash, parseHash } from '../../sim/report/viewer/model/permalink.ts';
+import { runUntil } from '../../sim/report/viewer/model/predicate.ts';
+import { changesOf, treeOf } from '../../sim/report/viewer/model/state-diff.ts';
+import { States } from '../../sim/report/viewer/model/states.ts';
+import { openStore } from '../../sim/report/viewer/model/store.ts';
+import { writeOf } from '../../sim/report/viewer/model/writes.ts';
 import { storedTrace, opened, recorded, scenarioText } from './examples.ts';
 
 const bytes = await recorded(scenarioText('split-brain'), '42');

@@ -1,7 +1,7 @@
 /** A step of a run, as the stage shows it, in one line that a test can match. */
-import { nodesOf } from '../../sim/viewer/model/scene.ts';
-import { States } from '../../sim/viewer/model/states.ts';
-import type { Store } from '../../sim/viewer/model/store.ts';
+import { nodesOf } from '../../sim/report/viewer/model/scene.ts';
+import { States } from '../../sim/report/viewer/model/states.ts';
+import type { Store } from '../../sim/report/viewer/model/store.ts';
 
 /** `n1 leader t1 voted n1 [no-op a✓, x=1] | n2 down [] | holds` */
 export function outcomeOf(

@@ -3,11 +3,11 @@
  */
 import { runInThisContext } from 'node:vm';
 import { expect, test } from 'vitest';
-import { panelFor } from '../../sim/viewer/model/panel.ts';
-import { ownScript } from '../../sim/viewer/own-script.ts';
+import { panelFor } from '../../sim/report/viewer/model/panel.ts';
+import { ownScript } from '../../sim/report/viewer/own-script.ts';
 import { readTrace } from '../../sim/trace/index.ts';
-import { answer } from '../../sim/viewer/fork/fork.ts';
-import type { ForkRequest } from '../../sim/viewer/fork/request.ts';
+import { answer } from '../../sim/report/viewer/fork/fork.ts';
+import type { ForkRequest } from '../../sim/report/viewer/fork/request.ts';
 import { recorded } from './examples.ts';
 
 const name = './test/examples/lock.ts';

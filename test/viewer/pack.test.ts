@@ -3,12 +3,12 @@ import { readdirSync } from 'node:fs';
 import { gunzipSync } from 'node:zlib';
 import { expect, test } from 'vitest';
 import { readTrace, stateAt, writeTrace, type Trace } from '../../sim/trace/index.ts';
-import { States } from '../../sim/viewer/model/states.ts';
-import { openStore, type Store } from '../../sim/viewer/model/store.ts';
-import { packTrace } from '../../sim/viewer/pack-trace.ts';
-import { lastEvents } from '../../sim/viewer/last-events.ts';
+import { States } from '../../sim/report/viewer/model/states.ts';
+import { openStore, type Store } from '../../sim/report/viewer/model/store.ts';
+import { packTrace } from '../../sim/report/viewer/pack-trace.ts';
+import { lastEvents } from '../../sim/report/viewer/last-events.ts';
 import { storedTrace, recorded } from './examples.ts';
-import { embedded } from '../../sim/viewer/index.ts';
+import { embedded } from '../../sim/report/viewer/index.ts';
 
 const long = await recorded(
   `name: a long run

@@ -1,10 +1,10 @@
 /** The replay behind the stage, and the forks that it asks for. */
 import { expect, test } from 'vitest';
-import type { Edit } from '../../sim/viewer/fork/edit.ts';
-import { answer } from '../../sim/viewer/fork/fork.ts';
-import { probe } from '../../sim/viewer/fork/probe.ts';
-import type { Probed } from '../../sim/viewer/fork/request.ts';
-import type { Store } from '../../sim/viewer/model/store.ts';
+import type { Edit } from '../../sim/report/viewer/fork/edit.ts';
+import { answer } from '../../sim/report/viewer/fork/fork.ts';
+import { probe } from '../../sim/report/viewer/fork/probe.ts';
+import type { Probed } from '../../sim/report/viewer/fork/request.ts';
+import type { Store } from '../../sim/report/viewer/model/store.ts';
 import { opened, recorded, scenarioText } from './examples.ts';
 
 let runs = 0;

@@ -7,8 +7,8 @@ import { get } from 'node:http';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterAll, expect, test } from 'vitest';
-import { States } from '../../sim/viewer/model/states.ts';
-import { lastEvents } from '../../sim/viewer/last-events.ts';
+import { States } from '../../sim/report/viewer/model/states.ts';
+import { lastEvents } from '../../sim/report/viewer/last-events.ts';
 import { cli, main } from '../cli/harness.ts';
 import { storedTrace, opened, recorded, scenarioText } from './examples.ts';
 

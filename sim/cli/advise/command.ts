@@ -12,7 +12,7 @@ import {
   type Advice,
   type AdviceSimulation,
   type SimulationOptions,
-} from '../../advisor/index.ts';
+} from '../../load/advisor/index.ts';
 import type { AdviseFlags } from './flags.ts';
 import { adviceText } from './text.ts';
 import {

@@ -1,5 +1,5 @@
 /** The results of `advise --simulate` as JSON. */
-import { verdictOf, type Figures, type AdviceSimulation } from '../../advisor/index.ts';
+import { verdictOf, type Figures, type AdviceSimulation } from '../../load/advisor/index.ts';
 
 /** The format is documented in docs/commands.md. */
 export function simulationJson(simulation: AdviceSimulation): object {

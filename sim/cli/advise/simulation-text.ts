@@ -5,9 +5,9 @@ import {
   type Consistency,
   type Figures,
   type AdviceSimulation,
-} from '../../advisor/index.ts';
+} from '../../load/advisor/index.ts';
 import { wrapper, type Session } from '../terminal/index.ts';
-import { count } from '../../story/index.ts';
+import { count } from '../../report/story/index.ts';
 
 export function simulationText(simulation: AdviceSimulation, session: Session): string {
   const { paint } = session;

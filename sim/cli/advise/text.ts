@@ -1,8 +1,8 @@
 /** A recommendation as text. */
-import { outputOf, type Advice } from '../../advisor/index.ts';
+import { outputOf, type Advice } from '../../load/advisor/index.ts';
 import { wrapper, type Session } from '../terminal/index.ts';
 import { list } from '../../faults/index.ts';
-import { count } from '../../story/index.ts';
+import { count } from '../../report/story/index.ts';
 
 export function adviceText(file: string, advice: Advice, session: Session): string {
   const { paint } = session;

@@ -1,9 +1,9 @@
 /** Decides which files a queue worker may load for a campaign. */
 import { readFileSync } from 'node:fs';
 import { resolve } from 'node:path';
-import { CampaignError, type Manifest } from '../../campaign/index.ts';
-import { codeNamedIn, outsideProject } from '../../registry/index.ts';
-import { printable } from '../../values/index.ts';
+import { CampaignError, type Manifest } from '../../frontends/campaign/index.ts';
+import { codeNamedIn, outsideProject } from '../../load/registry/index.ts';
+import { printable } from '../../support/values/index.ts';
 import { isFile } from '../terminal/index.ts';
 
 /** Returns the code files that the scenarios name. Throws if one is outside the project. */

@@ -1,5 +1,5 @@
 /** A stacked area chart of counts over the duration of a campaign. */
-import type { Point } from '../../campaign/index.ts';
+import type { Point } from '../../frontends/campaign/index.ts';
 import { number } from '../terminal/index.ts';
 import { markup, type Markup } from './markup.ts';
 import { timeText } from './text.ts';

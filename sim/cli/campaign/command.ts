@@ -1,6 +1,11 @@
 /** Dispatches the `schism campaign` subcommands, and implements those that do not search. */
-import { CampaignError, createCampaign, mergedEntries, Review } from '../../campaign/index.ts';
-import { mergedManifest, summaryOf, type Campaign } from '../../campaign/index.ts';
+import {
+  CampaignError,
+  createCampaign,
+  mergedEntries,
+  Review,
+} from '../../frontends/campaign/index.ts';
+import { mergedManifest, summaryOf, type Campaign } from '../../frontends/campaign/index.ts';
 import { codeOf, ExitCode, makeFolder, UsageError, writingProblem } from '../terminal/index.ts';
 import type { Session } from '../terminal/index.ts';
 import { InputError } from '../input/index.ts';

@@ -1,6 +1,6 @@
 /** Writes a campaign's report files and prints its result. */
 import { dirname, join } from 'node:path';
-import type { Manifest, Review } from '../../campaign/index.ts';
+import type { Manifest, Review } from '../../frontends/campaign/index.ts';
 import {
   annotate,
   attempts,

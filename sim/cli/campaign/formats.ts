@@ -1,7 +1,7 @@
 /** Machine-readable campaign results: JSON, JUnit, SARIF and GitHub annotations. */
-import { coveredBy, messagesOf } from '../../run/index.ts';
-import type { Finding, Review, Reviewed } from '../../campaign/index.ts';
-import { packageVersion } from '../../package/index.ts';
+import { coveredBy, messagesOf } from '../../load/run/index.ts';
+import type { Finding, Review, Reviewed } from '../../frontends/campaign/index.ts';
+import { packageVersion } from '../../support/package/index.ts';
 import type { Session, UserProblem } from '../terminal/index.ts';
 import { junitText, rareLines, type TestCase } from '../../report/index.ts';
 import { pathInRepository } from './history.ts';

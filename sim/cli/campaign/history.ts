@@ -1,8 +1,8 @@
 /** Looks up campaigns in a store, and chooses the earlier ones to compare with. */
 import { spawnSync } from 'node:child_process';
 import { join, relative, sep } from 'node:path';
-import { campaignsIn, summaryOf } from '../../campaign/index.ts';
-import type { Baseline, Campaign, Manifest, Summary } from '../../campaign/index.ts';
+import { campaignsIn, summaryOf } from '../../frontends/campaign/index.ts';
+import type { Baseline, Campaign, Manifest, Summary } from '../../frontends/campaign/index.ts';
 import { UsageError, type Session } from '../terminal/index.ts';
 import type { CampaignFlags } from './flags.ts';
 

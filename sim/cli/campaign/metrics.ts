@@ -1,8 +1,8 @@
 /** Publishes a running campaign's Prometheus metrics, over HTTP or in a file. */
 import { once } from 'node:events';
 import { createServer } from 'node:http';
-import type { Coordinator } from '../../campaign/index.ts';
-import { exposition, type Family } from '../../metrics/index.ts';
+import type { Coordinator } from '../../frontends/campaign/index.ts';
+import { exposition, type Family } from '../../trace/metrics/index.ts';
 import { codeOf, discard, openOutput, UsageError, writeWhole } from '../terminal/index.ts';
 import { wholeNumber } from '../input/index.ts';
 

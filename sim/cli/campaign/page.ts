@@ -1,6 +1,13 @@
 /** The HTML report of a campaign: one file without scripts, with the traces embedded. */
 import { basename, relative, sep } from 'node:path';
-import type { Coverage, Point, Summary, Tally, Review, Reviewed } from '../../campaign/index.ts';
+import type {
+  Coverage,
+  Point,
+  Summary,
+  Tally,
+  Review,
+  Reviewed,
+} from '../../frontends/campaign/index.ts';
 import { unreachedProbes } from '../../report/index.ts';
 import { number } from '../terminal/index.ts';
 import { chart, colourOf } from './chart.ts';

@@ -6,15 +6,15 @@ import {
   engineCode,
   Review,
   type Baseline,
-} from '../../campaign/index.ts';
+} from '../../frontends/campaign/index.ts';
 import {
   freshIdentity,
   LocalBackend,
   QueueBackend,
   serve,
   Coordinator,
-} from '../../campaign/index.ts';
-import type { Campaign, Manifest, Server } from '../../campaign/index.ts';
+} from '../../frontends/campaign/index.ts';
+import type { Campaign, Manifest, Server } from '../../frontends/campaign/index.ts';
 import type { Problem } from '../../scenario/index.ts';
 import {
   attempts,
@@ -28,7 +28,7 @@ import {
   type Session,
 } from '../terminal/index.ts';
 import { InputError } from '../input/index.ts';
-import { count, some } from '../../story/index.ts';
+import { count, some } from '../../report/story/index.ts';
 import { admittedFiles } from './admit.ts';
 import type { CampaignFlags, Run } from './flags.ts';
 import { checkOutputs, conclude, printHead, resumeCall } from './conclude.ts';

@@ -1,11 +1,11 @@
 /** Validates the flags of a campaign. */
-import { entryFile } from '../../package/index.ts';
+import { entryFile } from '../../support/package/index.ts';
 import { availableParallelism } from 'node:os';
-import type { Manifest, PoolOptions } from '../../campaign/index.ts';
+import type { Manifest, PoolOptions } from '../../frontends/campaign/index.ts';
 import { attempts, chooseSeed, UsageError, type Session, type Io } from '../terminal/index.ts';
 import { milliseconds, MOST_RUNS, machineNamed, wholeNumber } from '../input/index.ts';
 import type { CampaignFlags } from './flags.ts';
-import { MOST_JOBS } from '../../threads/index.ts';
+import { MOST_JOBS } from '../../support/threads/index.ts';
 
 /** Settings that may differ between machines, and between a start and a resume. */
 export interface Settings {

@@ -1,6 +1,6 @@
 /** Opens the files and folders that `campaign start` is given. */
 import { relative } from 'node:path';
-import { targetOf, yamlIn, type Manifest, type Target } from '../../campaign/index.ts';
+import { targetOf, yamlIn, type Manifest, type Target } from '../../frontends/campaign/index.ts';
 import { NotSimulatedError } from '../../engine/index.ts';
 import { unsearchable } from '../../pipeline/index.ts';
 import type { Problem } from '../../scenario/index.ts';

@@ -1,8 +1,14 @@
 /** Text about a campaign, shared by the terminal and the HTML report. */
 import { rareLines } from '../../report/index.ts';
 import { outcomeText } from '../../pipeline/index.ts';
-import { addTally, coveredBy, coveredRows, type Reason, type Tally } from '../../run/index.ts';
-import type { Finding, Manifest, Summary, Review, Reviewed } from '../../campaign/index.ts';
+import { addTally, coveredBy, coveredRows, type Reason, type Tally } from '../../load/run/index.ts';
+import type {
+  Finding,
+  Manifest,
+  Summary,
+  Review,
+  Reviewed,
+} from '../../frontends/campaign/index.ts';
 import { number, table, type Session } from '../terminal/index.ts';
 
 /** The terminal shows this many reasons for "inconclusive"; the HTML report shows all. */

@@ -1,5 +1,10 @@
 /** Live output of a running campaign: new findings, the progress line and metrics. */
-import { lostText, type Review, type Entry, type Coordinator } from '../../campaign/index.ts';
+import {
+  lostText,
+  type Review,
+  type Entry,
+  type Coordinator,
+} from '../../frontends/campaign/index.ts';
 import { perSecond, type LiveLine, type Session } from '../terminal/index.ts';
 import { findingJson, printLine } from './formats.ts';
 import { metricsText, type MetricsOutlet } from './metrics.ts';

@@ -1,11 +1,11 @@
 /** A worker process. It receives the manifest, then performs one job at a time. */
 import { readFileSync } from 'node:fs';
 import { Worker } from 'node:worker_threads';
-import { CampaignError, checkCode, perform } from '../../campaign/index.ts';
-import type { Job, Manifest, Target, WorkerReply } from '../../campaign/index.ts';
+import { CampaignError, checkCode, perform } from '../../frontends/campaign/index.ts';
+import type { Job, Manifest, Target, WorkerReply } from '../../frontends/campaign/index.ts';
 import { NotSimulatedError, ModuleError } from '../../engine/index.ts';
-import { openScenario, type Subject } from '../../run/index.ts';
-import { catalogue } from '../../registry/index.ts';
+import { openScenario, type Subject } from '../../load/run/index.ts';
+import { catalogue } from '../../load/registry/index.ts';
 import { formatProblems } from '../../scenario/index.ts';
 import { withFaultsFlag, withMachineIfAny } from '../input/index.ts';
 import { RunError } from '../terminal/index.ts';

@@ -9,7 +9,7 @@ import type {
 } from '../../../invariants/history/index.ts';
 import { otherNames, promises } from '../../history/formats/index.ts';
 import { toJson } from '../../history/index.ts';
-import { during } from '../../io/index.ts';
+import { during } from '../../support/io/index.ts';
 import { initialOf } from './initial.ts';
 import type { CheckFlags } from './flags.ts';
 import { pageOf } from './page.ts';

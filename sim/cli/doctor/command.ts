@@ -1,7 +1,12 @@
 /** `schism doctor`: examines a scenario and prints the findings. */
 import { setImmediate } from 'node:timers/promises';
-import { findings, ImpossibleStep, type Diagnosis, type Finding } from '../../advisor/index.ts';
-import { protocolText, type Subject } from '../../run/index.ts';
+import {
+  findings,
+  ImpossibleStep,
+  type Diagnosis,
+  type Finding,
+} from '../../load/advisor/index.ts';
+import { protocolText, type Subject } from '../../load/run/index.ts';
 import { readSource } from '../../scenario/index.ts';
 import { ExitCode, Interruption, parseSeed, wrapper, type Session } from '../terminal/index.ts';
 import type { DoctorFlags } from './flags.ts';

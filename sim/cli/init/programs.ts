@@ -1,5 +1,10 @@
 /** The example of `init --programs`: a shop whose retries charge a customer twice. */
-import { importPath, testFileText, testPath, type TestRunner } from '../../test-runner/index.ts';
+import {
+  importPath,
+  testFileText,
+  testPath,
+  type TestRunner,
+} from '../../support/test-runner/index.ts';
 
 const payments = `// A payment service: it charges for every request that it receives.
 import { createServer } from 'node:http';

@@ -1,7 +1,7 @@
 /** The files of `schism init --raft`: a skeleton of Raft, and the stages that grade it. */
 import { readdirSync, readFileSync } from 'node:fs';
 import { basename, extname } from 'node:path';
-import { packageRoot } from '../../package/index.ts';
+import { packageRoot } from '../../support/package/index.ts';
 import { compilerText } from './texts.ts';
 
 interface Language {

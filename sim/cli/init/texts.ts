@@ -1,5 +1,5 @@
 /** What `init` writes: a scenario, its test and a workflow, each explained in its comments. */
-import { testFileText, type TestRunner } from '../../test-runner/index.ts';
+import { testFileText, type TestRunner } from '../../support/test-runner/index.ts';
 
 /** Points editors to the schema; the path is relative to the scenario. */
 const schemaLine = (schema: string) => `# yaml-language-server: $schema=${schema}`;

@@ -1,6 +1,6 @@
 /** Parses `--faults`, the fault model on the command line. */
 import { withFaultModel } from '../../pipeline/index.ts';
-import type { Subject } from '../../run/index.ts';
+import type { Subject } from '../../load/run/index.ts';
 import { readSource } from '../../scenario/index.ts';
 import { UsageError } from '../terminal/index.ts';
 

@@ -1,6 +1,6 @@
 /** Parses `--machine`, which replaces the `machine` of a scenario. */
 import { withMachine } from '../../pipeline/index.ts';
-import type { Subject } from '../../run/index.ts';
+import type { Subject } from '../../load/run/index.ts';
 import { machineNames, nodeKindOf, type MachineName } from '../../scenario/index.ts';
 import { UsageError } from '../terminal/index.ts';
 

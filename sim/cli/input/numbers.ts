@@ -1,7 +1,7 @@
 /** Parses the numbers and durations in flags. */
-import { durationAdvice, parseDuration } from '../../values/index.ts';
+import { durationAdvice, parseDuration } from '../../support/values/index.ts';
 import { UsageError } from '../terminal/index.ts';
-import { defaultJobs, MOST_JOBS, type Jobs } from '../../threads/index.ts';
+import { defaultJobs, MOST_JOBS, type Jobs } from '../../support/threads/index.ts';
 
 export const MOST_RUNS = 1e12;
 

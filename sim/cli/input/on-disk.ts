@@ -1,7 +1,7 @@
 /** Reads a long trace frame by frame, so that it needs no memory for the whole file. */
 import { openSync, readSync, statSync } from 'node:fs';
 import { PAGED_FROM_BYTES, type ByteSource } from '../../trace/index.ts';
-import { MOST_BYTES, peek } from '../../io/index.ts';
+import { MOST_BYTES, peek } from '../../support/io/index.ts';
 
 /** Null if the file is short or too long, or is not a readable plain file. */
 export function onDisk(path: string, fromBytes = PAGED_FROM_BYTES): ByteSource | null {

@@ -1,6 +1,6 @@
 /** Opens the scenario files of a command, and collects their problems. */
-import { catalogue, codeNamedIn, rememberChosen } from '../../registry/index.ts';
-import { openScenario, type Subject } from '../../run/index.ts';
+import { catalogue, codeNamedIn, rememberChosen } from '../../load/registry/index.ts';
+import { openScenario, type Subject } from '../../load/run/index.ts';
 import { LONGEST_TEXT, type Problem } from '../../scenario/index.ts';
 import {
   attempts,

@@ -1,10 +1,10 @@
 /** Reads a trace file, or the intact part of a damaged one. */
 import { existsSync } from 'node:fs';
 import { dirname, relative, resolve } from 'node:path';
-import { codeNamedIn, foreignFiles } from '../../registry/index.ts';
+import { codeNamedIn, foreignFiles } from '../../load/registry/index.ts';
 import { filesNamedIn, isWritten } from '../../scenario/index.ts';
 import { foreignFile, omittedText, readPaged, type Trace } from '../../trace/index.ts';
-import { printable } from '../../values/index.ts';
+import { printable } from '../../support/values/index.ts';
 import { peek, readBytes, UsageError, type Session, type TrustOptions } from '../terminal/index.ts';
 import { onDisk } from './on-disk.ts';
 

@@ -2,11 +2,17 @@
 import { existsSync } from 'node:fs';
 import { join } from 'node:path';
 import { fileURLToPath } from 'node:url';
-import { catalogue, faults, invariants, mutants, scenarioFiles } from '../../registry/index.ts';
-import { openScenario } from '../../run/index.ts';
+import {
+  catalogue,
+  faults,
+  invariants,
+  mutants,
+  scenarioFiles,
+} from '../../load/registry/index.ts';
+import { openScenario } from '../../load/run/index.ts';
 import { ExitCode, UsageError, type Session } from '../terminal/index.ts';
 import { listed, type Listed, type ListFlags } from './flags.ts';
-import { packageRoot } from '../../package/index.ts';
+import { packageRoot } from '../../support/package/index.ts';
 import { tracesIn } from './traces.ts';
 import { isCore } from '../../compiled/index.ts';
 import { moduleNamedIn, programsIn, readSource } from '../../scenario/index.ts';

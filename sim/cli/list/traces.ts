@@ -1,8 +1,8 @@
 /** Lists the regression traces from their summary files. Decoding all traces would take seconds. */
 import { existsSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { mutants } from '../../registry/index.ts';
-import { count } from '../../story/index.ts';
+import { mutants } from '../../load/registry/index.ts';
+import { count } from '../../report/story/index.ts';
 
 /** What `<protocol>/<mutant>.json` holds. The bug itself is described by its mutant. */
 export interface TraceSummary {

@@ -1,14 +1,14 @@
 /** `schism maelstrom test`: builds a scenario from the flags, runs it and prints the result. */
 import { basename } from 'node:path';
 import type { World } from '../../engine/index.ts';
-import { statisticsOf } from '../../maelstrom/index.ts';
+import { statisticsOf } from '../../programs/maelstrom/index.ts';
 import { checkPlace, find, integerSeed, outcomeText, save } from '../../pipeline/index.ts';
 import { searchVerdict, summaryOf, throwWithTrace, verdictText } from '../../pipeline/index.ts';
-import { catalogue } from '../../registry/index.ts';
+import { catalogue } from '../../load/registry/index.ts';
 import { causeText, keptText, shrinkProgressText, shrinkText } from '../../report/index.ts';
-import { openScenario } from '../../run/index.ts';
+import { openScenario } from '../../load/run/index.ts';
 import type { MaelstromConfig } from '../../scenario/index.ts';
-import { count } from '../../story/index.ts';
+import { count } from '../../report/story/index.ts';
 import { InputError, MOST_RUNS, wholeNumber } from '../input/index.ts';
 import { attempts, chooseSeed, ExitCode, Interruption, LiveLine } from '../terminal/index.ts';
 import { VERDICT_CODES, type Session } from '../terminal/index.ts';

@@ -1,7 +1,7 @@
 /** The statistics and the logs of a Maelstrom test as text. */
 import { actorName, EventKind, type Observer, type World } from '../../engine/index.ts';
 import { ms } from '../../faults/index.ts';
-import type { Outcomes, Quantiles, Statistics } from '../../maelstrom/index.ts';
+import type { Outcomes, Quantiles, Statistics } from '../../programs/maelstrom/index.ts';
 import type { Prepared } from '../../scenario/index.ts';
 import { runScenario } from '../../trace/index.ts';
 import { number, table, type Io } from '../terminal/index.ts';

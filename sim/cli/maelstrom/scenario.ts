@@ -1,9 +1,9 @@
 /** Converts Maelstrom's flags to a scenario. */
 import { isAbsolute, relative } from 'node:path';
-import { problemsOf } from '../../maelstrom/entry.ts';
+import { problemsOf } from '../../programs/maelstrom/entry.ts';
 import { maelstromConfig, resolveFaults, serversOf } from '../../scenario/index.ts';
 import { shapeProblems, writeYaml } from '../../scenario/index.ts';
-import { formatDuration } from '../../values/index.ts';
+import { formatDuration } from '../../support/values/index.ts';
 import { machineNamed } from '../input/index.ts';
 import { attempts } from '../terminal/index.ts';
 import type { MaelstromFlags } from './flags.ts';

@@ -1,5 +1,5 @@
 /** `schism mutants`: reports which mutants the search catches, by which invariant, and how fast. */
-import { catalogue, mutants } from '../../registry/index.ts';
+import { catalogue, mutants } from '../../load/registry/index.ts';
 import { nearest, PROGRAMS } from '../../scenario/index.ts';
 import {
   attempts,
@@ -15,7 +15,7 @@ import { searchMutants, type MutantPlan, type MutantRow, type Wanted } from './s
 import type { MutantsFlags } from './flags.ts';
 import { jobsOf, milliseconds, wholeNumber } from '../input/index.ts';
 import { portfolioNamed, verdictOf } from '../../pipeline/index.ts';
-import { reason } from '../../run/index.ts';
+import { reason } from '../../load/run/index.ts';
 
 /** In a larger cluster, a search covers almost none of the possible behaviour. */
 const MOST_NODES = 100;

@@ -1,14 +1,20 @@
 /** Searches for each mutant with several seeds, and measures the cost. */
 import { existsSync, readFileSync } from 'node:fs';
 import { failureOf, minimize, search } from '../../pipeline/index.ts';
-import { subjectOf, trySubject, type Subject } from '../../run/index.ts';
-import { catalogue, mutants, mutantScenario } from '../../registry/index.ts';
-import { packageRoot } from '../../package/index.ts';
+import { subjectOf, trySubject, type Subject } from '../../load/run/index.ts';
+import { catalogue, mutants, mutantScenario } from '../../load/registry/index.ts';
+import { packageRoot } from '../../support/package/index.ts';
 import { editScenario, writeYaml } from '../../scenario/index.ts';
 import type { MutantEntry, ProtocolEntry } from '../../scenario/index.ts';
 import type { Found } from '../../search/index.ts';
 import { readTrace } from '../../trace/index.ts';
-import { inOrder, threadTimeMs, type Jobs, type Perform, type Task } from '../../threads/index.ts';
+import {
+  inOrder,
+  threadTimeMs,
+  type Jobs,
+  type Perform,
+  type Task,
+} from '../../support/threads/index.ts';
 import { noteDeath, type Io } from '../terminal/index.ts';
 
 /** The combined result of the searches for one mutant. */

@@ -1,18 +1,18 @@
 /** `schism replay`: replays a trace, strictly or leniently. */
 import type { Observer, Violation } from '../../engine/index.ts';
 import { rareNeeds, rareText } from '../../report/index.ts';
-import { missingRules } from '../../run/index.ts';
+import { missingRules } from '../../load/run/index.ts';
 import { moduleNamedIn, type Prepared } from '../../scenario/index.ts';
 import { followPrepared, momentOf, replayPrepared, whenText } from '../../trace/index.ts';
 import type { Divergence, Moment, Trace } from '../../trace/index.ts';
 import { ExitCode, UsageError, type Session } from '../terminal/index.ts';
 import { inspect } from './inspect.ts';
 import type { ReplayFlags } from './flags.ts';
-import { count } from '../../story/index.ts';
+import { count } from '../../report/story/index.ts';
 import { openTrace } from '../../pipeline/index.ts';
 import { authorizeCode, readTraceFile } from '../input/index.ts';
-import { packageVersion } from '../../package/index.ts';
-import { printable } from '../../values/index.ts';
+import { packageVersion } from '../../support/package/index.ts';
+import { printable } from '../../support/values/index.ts';
 
 /** Returns the exit code. */
 export async function replayCommand(
@@ -51,7 +51,7 @@ async function isOtherHost(
   { io, paint }: Session,
 ): Promise<boolean> {
   if (footer?.host === undefined) return false;
-  const { hostDifferences } = await import('../../programs/index.ts');
+  const { hostDifferences } = await import('../../programs/cluster/index.ts');
   const host = hostDifferences(footer.host);
   if (host.length === 0) return false;
   const lines = host.map(({ name, recorded, actual }) => {

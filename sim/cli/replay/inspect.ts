@@ -18,7 +18,7 @@ export async function inspect(
   { io }: Session,
 ): Promise<Inspected> {
   const { at, node, label } = placeIn(trace, flags);
-  const { inspectPrograms } = await import('../../programs/index.ts');
+  const { inspectPrograms } = await import('../../programs/cluster/index.ts');
   io.note(`${node} will pause in its own code at event ${at}: ${label}\n`);
   io.note('waiting for a debugger: open chrome://inspect in Chrome, or attach your editor\n');
   const inspection = inspectPrograms();

@@ -1,5 +1,5 @@
 /** `schism run`: validates all scenario files, then runs them one by one. */
-import { obstacleWarning } from '../../run/index.ts';
+import { obstacleWarning } from '../../load/run/index.ts';
 import { basename, dirname, join } from 'node:path';
 import {
   annotate,

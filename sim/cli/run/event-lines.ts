@@ -1,5 +1,5 @@
 /** The event list of -v: one line per event. With -vv, each is followed by its state changes. */
-import { foldNames, withBallots } from '../../values/index.ts';
+import { foldNames, withBallots } from '../../support/values/index.ts';
 import {
   eventLine,
   nameOf,

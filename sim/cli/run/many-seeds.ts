@@ -11,8 +11,8 @@ import {
   type Covered,
   type Subject,
   type Tally,
-} from '../../run/index.ts';
-import { packageVersion } from '../../package/index.ts';
+} from '../../load/run/index.ts';
+import { packageVersion } from '../../support/package/index.ts';
 import { rareText, type RareNeed } from '../../report/index.ts';
 import { nodeKindOf } from '../../scenario/index.ts';
 import { joinParts, reopen as readBack, runInSlices, runScenario } from '../../trace/index.ts';
@@ -32,8 +32,8 @@ import {
 } from '../terminal/index.ts';
 import type { RunFlags } from './flags.ts';
 import { machineFlag, scriptText } from './report.ts';
-import { count, some } from '../../story/index.ts';
-import { inOrder, type Jobs, type Perform, type Task } from '../../threads/index.ts';
+import { count, some } from '../../report/story/index.ts';
+import { inOrder, type Jobs, type Perform, type Task } from '../../support/threads/index.ts';
 import { confirmedNeeds, outcomeText, reopen, sourceOf } from '../../pipeline/index.ts';
 import { verdictOf, violatedBy, warningsText } from '../../pipeline/index.ts';
 import type { SubjectSource, Verdict, Violated } from '../../pipeline/index.ts';

@@ -1,6 +1,6 @@
 /** The result of a run as JSON. */
 import { storyJson, storyLines } from '../../report/index.ts';
-import { coveredBy, messagesOf, tallyRun } from '../../run/index.ts';
+import { coveredBy, messagesOf, tallyRun } from '../../load/run/index.ts';
 import type { RunReport } from './run-one.ts';
 
 /** The format is documented in docs/commands.md. */

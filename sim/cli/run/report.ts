@@ -1,12 +1,12 @@
 /** The result of a run as text: the story, the verdicts and follow-up commands. */
 import { quoted, table, thrownText, type Session } from '../terminal/index.ts';
-import { coveredBy, coveredRows, protocolText, tallyRun } from '../../run/index.ts';
+import { coveredBy, coveredRows, protocolText, tallyRun } from '../../load/run/index.ts';
 import { eventLines } from './event-lines.ts';
 import { failureText, formatStory, rareText, type RareNeed } from '../../report/index.ts';
 import type { RunFlags } from './flags.ts';
 import type { RunReport, Plan } from './run-one.ts';
 import { list, ms } from '../../faults/index.ts';
-import { count } from '../../story/index.ts';
+import { count } from '../../report/story/index.ts';
 import { verdictLine, verdictTable } from './verdicts.ts';
 
 /** Printed before the run starts, so that the seed is visible even if the run hangs. */

@@ -1,20 +1,20 @@
 /** Runs one scenario once, recording its story and trace. The run can be interrupted. */
 import { readFileSync } from 'node:fs';
 import { EndlessError, type World } from '../../engine/index.ts';
-import { LogWriter, Metrics } from '../../metrics/index.ts';
+import { LogWriter, Metrics } from '../../trace/metrics/index.ts';
 import { confirmedNeeds, runVerdict, type Verdict } from '../../pipeline/index.ts';
-import type { Subject } from '../../run/index.ts';
+import type { Subject } from '../../load/run/index.ts';
 import { filesNamedIn, PROGRAMS, type Prepared } from '../../scenario/index.ts';
 import { joinParts, reopen, runInSlices, runScenario } from '../../trace/index.ts';
 import type { RunObserver, ScenarioRun, Sink, Trace } from '../../trace/index.ts';
 import { isFile, keep, RunError, TextOutput, UsageError, writeBytes } from '../terminal/index.ts';
 import type { Output, Session } from '../terminal/index.ts';
-import { ProgramStory, Story, type StoryData } from '../../story/index.ts';
+import { ProgramStory, Story, type StoryData } from '../../report/story/index.ts';
 import { onDisk } from '../input/index.ts';
 import { Progress } from './progress.ts';
 import type { RunFlags } from './flags.ts';
-import { packageVersion } from '../../package/index.ts';
-import { printable } from '../../values/index.ts';
+import { packageVersion } from '../../support/package/index.ts';
+import { printable } from '../../support/values/index.ts';
 
 export interface Plan {
   readonly file: string;

@@ -1,12 +1,12 @@
 /** The verdict of each invariant, and the summary line. */
 import { handlersDoNotThrow } from '../../engine/index.ts';
 import { outcomeText, warningsText } from '../../pipeline/index.ts';
-import { messagesOf } from '../../run/index.ts';
+import { messagesOf } from '../../load/run/index.ts';
 import type { RunReport } from './run-one.ts';
 import type { Verdict } from '../../trace/index.ts';
 import { wrapper, type Session } from '../terminal/index.ts';
 import { list, ms } from '../../faults/index.ts';
-import { count } from '../../story/index.ts';
+import { count } from '../../report/story/index.ts';
 
 /** In each group, this many invariants that hold get a full line. The most important come first. */
 const MAX_DESCRIBED = 5;

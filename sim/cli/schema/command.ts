@@ -1,5 +1,5 @@
 /** The JSON Schema of scenarios as text. */
-import { catalogue } from '../../registry/index.ts';
+import { catalogue } from '../../load/registry/index.ts';
 import { jsonSchema } from '../../scenario/index.ts';
 
 export function schemaText(): string {

@@ -1,9 +1,9 @@
 /** Validates the flags and scenario of an exhaustive search, and derives its bounds. */
 import { endingIn, isEventual, type Invariant } from '../../engine/index.ts';
 import { begin, type ExhaustTarget } from '../../pipeline/index.ts';
-import type { Subject } from '../../run/index.ts';
+import type { Subject } from '../../load/run/index.ts';
 import { nearest, type Problem } from '../../scenario/index.ts';
-import { WorldModel } from '../../model-checker/index.ts';
+import { WorldModel } from '../../search/model-checker/index.ts';
 import { attempts, chooseSeed, UsageError, type Session } from '../terminal/index.ts';
 import { milliseconds, InputError, openSubject, wholeNumber } from '../input/index.ts';
 import type { SearchFlags } from './flags.ts';

@@ -3,7 +3,7 @@ import { PROGRAMS } from '../../scenario/index.ts';
 import type { Exhausted, Saved, Verdict } from '../../pipeline/index.ts';
 import { failureText, keptText } from '../../report/index.ts';
 import { number, table, type Session } from '../terminal/index.ts';
-import { count } from '../../story/index.ts';
+import { count } from '../../report/story/index.ts';
 import type { SearchFlags } from './flags.ts';
 import type { ExhaustPlan } from './exhaust-plan.ts';
 import { verdictLine } from './report.ts';

@@ -8,7 +8,7 @@ import {
 } from '../../pipeline/index.ts';
 import type { Target } from '../../pipeline/index.ts';
 import type { Problem } from '../../scenario/index.ts';
-import type { Jobs } from '../../threads/index.ts';
+import type { Jobs } from '../../support/threads/index.ts';
 import { attempts, chooseSeed, UsageError, type Session } from '../terminal/index.ts';
 import { jobsOf, milliseconds, InputError, MOST_RUNS, openSubject } from '../input/index.ts';
 import { wholeNumber, withFaultsFlag, withMachineFlag } from '../input/index.ts';

@@ -4,11 +4,11 @@ import { begin, boundsText, coveredIn, verdictText, searchFor } from '../../pipe
 import { conditionsText, distinctText } from '../../pipeline/index.ts';
 import type { Distinct, SearchTotals, Saved, Verdict } from '../../pipeline/index.ts';
 import { causeText, keptText, shrinkText, unreachedProbes } from '../../report/index.ts';
-import { coveredRows, protocolText } from '../../run/index.ts';
+import { coveredRows, protocolText } from '../../load/run/index.ts';
 import { nodeKindOf } from '../../scenario/index.ts';
 import { number, table, type Session } from '../terminal/index.ts';
 import { list } from '../../faults/index.ts';
-import { count } from '../../story/index.ts';
+import { count } from '../../report/story/index.ts';
 import type { SearchFlags } from './flags.ts';
 import type { SearchPlan } from './plan.ts';
 

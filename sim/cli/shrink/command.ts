@@ -11,9 +11,9 @@ import {
   toldStory,
 } from '../../report/index.ts';
 import type { ShrinkProgress } from '../../report/index.ts';
-import { missingRules, trySubject } from '../../run/index.ts';
+import { missingRules, trySubject } from '../../load/run/index.ts';
 import { editScenario } from '../../scenario/index.ts';
-import { storyOf, storyText, type Shrunk } from '../../shrink/index.ts';
+import { storyOf, storyText, type Shrunk } from '../../search/shrink/index.ts';
 import { attempts, ExitCode, Interruption, LiveLine, UsageError } from '../terminal/index.ts';
 import type { Session } from '../terminal/index.ts';
 import { authorizeCode, jobsOf, readTraceFile, wholeNumber } from '../input/index.ts';

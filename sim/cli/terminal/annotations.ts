@@ -1,6 +1,6 @@
 /** GitHub annotations, shown beside a line of a pull request. Inactive outside GitHub Actions. */
 import { relative, resolve } from 'node:path';
-import type { UserProblem } from '../../io/index.ts';
+import type { UserProblem } from '../../support/io/index.ts';
 import type { Io } from './io.ts';
 
 /** GitHub shows this many errors per step, and silently drops the rest. */

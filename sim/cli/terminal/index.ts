@@ -24,8 +24,8 @@ export {
   writeBytes,
   writeWhole,
   writingProblem,
-} from '../../io/index.ts';
-export type { Output, UserProblem } from '../../io/index.ts';
+} from '../../support/io/index.ts';
+export type { Output, UserProblem } from '../../support/io/index.ts';
 export { annotate } from './annotations.ts';
 export { acceptFormerFlags, helpAfterOptions } from './help.ts';
 export { Interruption } from './interruption.ts';

@@ -1,5 +1,5 @@
 /** An activity whose text changes often, such as a count of runs. */
-import { Activity, number } from '../../io/index.ts';
+import { Activity, number } from '../../support/io/index.ts';
 import type { Io } from './io.ts';
 
 /** Wall-clock milliseconds between updates. */

@@ -1,6 +1,6 @@
 /** Colours and symbols, if the terminal supports them. */
 import { styleText } from 'node:util';
-import type { Paint } from '../../io/index.ts';
+import type { Paint } from '../../support/io/index.ts';
 import type { Io } from './io.ts';
 
 /**

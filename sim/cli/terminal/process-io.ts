@@ -1,7 +1,7 @@
 /** The streams, environment and signals of this process. */
 import { constants } from 'node:os';
-import { ExitCode } from '../../io/index.ts';
-import { codeOf, maskSecrets, readOpen, writingProblem } from '../../io/index.ts';
+import { ExitCode } from '../../support/io/index.ts';
+import { codeOf, maskSecrets, readOpen, writingProblem } from '../../support/io/index.ts';
 import type { Io } from './io.ts';
 import { ProgressDisplay } from './progress.ts';
 

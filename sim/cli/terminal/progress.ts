@@ -3,7 +3,7 @@
  * thread draws it, because most of the work never returns to this thread's event loop.
  */
 import type { Worker } from 'node:worker_threads';
-import { maskSecrets, onActivity } from '../../io/index.ts';
+import { maskSecrets, onActivity } from '../../support/io/index.ts';
 
 /** The cells that both threads share. They and the text change only under `LOCK`. */
 const [LOCK, IS_DRAWN, OUTPUTS, IS_PAUSED, LENGTH] = [0, 1, 2, 3, 4];

@@ -2,7 +2,7 @@
 import { withoutCommands } from './annotations.ts';
 import { callName } from './call.ts';
 import type { Io } from './io.ts';
-import type { Paint } from '../../io/index.ts';
+import type { Paint } from '../../support/io/index.ts';
 import { paintFor } from './paint.ts';
 
 /** The options that every command has. */

@@ -3,14 +3,14 @@
  * between machines.
  */
 import { fileURLToPath } from 'node:url';
-import { packageRoot } from '../../package/index.ts';
-import { UsageError, type UserProblem } from '../../io/index.ts';
+import { packageRoot } from '../../support/package/index.ts';
+import { UsageError, type UserProblem } from '../../support/io/index.ts';
 
 /**
  * Returns `thrown at want (lock.ts:52:7)` for the innermost frame outside the engine, or ''.
  */
 export function thrownText(thrown: unknown): string {
-  const call = innermost(thrown, ['sim/engine', 'sim/registry', 'sim/trace', 'sim/cli']);
+  const call = innermost(thrown, ['sim/engine', 'sim/load/registry', 'sim/trace', 'sim/cli']);
   return call === null ? '' : `\n  thrown ${call}\n`;
 }
 

@@ -1,13 +1,13 @@
 /** `schism trace refresh`: updates stored traces after a protocol has changed. */
 import { failureIn, recordFailure, minimize, openTrace } from '../../pipeline/index.ts';
-import type { Subject } from '../../run/index.ts';
-import { packageVersion } from '../../package/index.ts';
+import type { Subject } from '../../load/run/index.ts';
+import { packageVersion } from '../../support/package/index.ts';
 import { joinParts, replayPrepared, runScenario, type Trace } from '../../trace/index.ts';
 import { ExitCode, Interruption, UsageError, writeWhole } from '../terminal/index.ts';
 import type { Session } from '../terminal/index.ts';
 import type { RefreshFlags } from './flags.ts';
 import { authorizeCode, readTraceFile } from '../input/index.ts';
-import { defaultJobs } from '../../threads/index.ts';
+import { defaultJobs } from '../../support/threads/index.ts';
 
 /** The result for one trace. `bytes` is null if the file stays unchanged. */
 interface Refreshed {

@@ -1,10 +1,10 @@
 /** Runs `schism try`, and prints its progress and its result. */
-import { maskSecrets } from '../../io/index.ts';
+import { maskSecrets } from '../../support/io/index.ts';
 import { integerSeed, outcomeText } from '../../pipeline/index.ts';
 import { rareLines } from '../../report/index.ts';
-import { messagesOf, requestsText, type Reason } from '../../run/index.ts';
-import { count } from '../../story/index.ts';
-import { failedTexts, tryService, type Progress, type Report } from '../../try/index.ts';
+import { messagesOf, requestsText, type Reason } from '../../load/run/index.ts';
+import { count } from '../../report/story/index.ts';
+import { failedTexts, tryService, type Progress, type Report } from '../../frontends/try/index.ts';
 import { InputError, machineNamed, milliseconds, MOST_RUNS, wholeNumber } from '../input/index.ts';
 import { chooseSeed, type ExitCode, Interruption, LiveLine, quoted } from '../terminal/index.ts';
 import { UsageError, VERDICT_CODES, type Session } from '../terminal/index.ts';

@@ -1,5 +1,5 @@
 /** The built viewer: it must exist, and a page of it is written or served. */
-import { isBuilt } from '../../viewer/index.ts';
+import { isBuilt } from '../../report/viewer/index.ts';
 import { ExitCode, UsageError, writeWhole, type Session } from '../terminal/index.ts';
 import type { ViewFlags } from './flags.ts';
 

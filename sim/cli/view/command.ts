@@ -1,9 +1,9 @@
 /** `schism view`: serves the viewer, or writes it as an HTML file. */
 import { resolve } from 'node:path';
-import { foreignFiles, commandFilesIn } from '../../registry/index.ts';
-import { printable } from '../../values/index.ts';
+import { foreignFiles, commandFilesIn } from '../../load/registry/index.ts';
+import { printable } from '../../support/values/index.ts';
 import { hint, moduleNamedIn, stateMachineIn } from '../../scenario/index.ts';
-import { embedded, liveProtocols, openStore, pageOf } from '../../viewer/index.ts';
+import { embedded, liveProtocols, openStore, pageOf } from '../../report/viewer/index.ts';
 import { ExitCode, isFile, quoted, readBytes, UsageError, writeWhole } from '../terminal/index.ts';
 import type { Session } from '../terminal/index.ts';
 import { catalogueOf, replayStory, pageStory } from '../../report/index.ts';
@@ -149,7 +149,7 @@ async function ownModuleIn(
     );
     return {};
   }
-  const { ownScript } = await import('../../viewer/index.ts');
+  const { ownScript } = await import('../../report/viewer/index.ts');
   const { script, note } = await ownScript(name);
   if (script !== null) return { own: script };
   io.note(`${note}\n`);

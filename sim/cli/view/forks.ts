@@ -5,11 +5,16 @@
 import { randomUUID } from 'node:crypto';
 import type { IncomingMessage, ServerResponse } from 'node:http';
 import { buffer } from 'node:stream/consumers';
-import { packageVersion } from '../../package/index.ts';
-import { catalogue, catalogueFor } from '../../registry/index.ts';
+import { packageVersion } from '../../support/package/index.ts';
+import { catalogue, catalogueFor } from '../../load/registry/index.ts';
 import { PROGRAMS } from '../../scenario/index.ts';
 import { traceDecoder, traceEncoder, type TraceHeader } from '../../trace/index.ts';
-import { answer, openStore, type ForkRequest, type WorkerAnswer } from '../../viewer/index.ts';
+import {
+  answer,
+  openStore,
+  type ForkRequest,
+  type WorkerAnswer,
+} from '../../report/viewer/index.ts';
 import { authorizeCode, readTraceBytes } from '../input/index.ts';
 import { UsageError, type Session } from '../terminal/index.ts';
 import type { ViewFlags } from './flags.ts';

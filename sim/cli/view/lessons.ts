@@ -1,8 +1,8 @@
 /** `schism view --lessons`: lists the shipped lessons, or opens one. */
 import { fileURLToPath } from 'node:url';
-import { packageRoot } from '../../package/index.ts';
+import { packageRoot } from '../../support/package/index.ts';
 import { hint } from '../../scenario/index.ts';
-import { lessonPage, lessonsIn, play } from '../../viewer/index.ts';
+import { lessonPage, lessonsIn, play } from '../../report/viewer/index.ts';
 import { ExitCode, UsageError, type Session } from '../terminal/index.ts';
 import { deliverPage, requirePage } from './built-page.ts';
 import type { ViewFlags } from './flags.ts';

@@ -1,6 +1,6 @@
 /** Adds the states to served traces that have none. */
 import { statSync } from 'node:fs';
-import { openStore, withStates } from '../../viewer/index.ts';
+import { openStore, withStates } from '../../report/viewer/index.ts';
 import { readTraceBytes } from '../input/index.ts';
 import { isFile, UsageError, type Session } from '../terminal/index.ts';
 

@@ -3,7 +3,7 @@ import { createReadStream, statSync, unwatchFile, watchFile } from 'node:fs';
 import { createServer, type IncomingMessage, type ServerResponse } from 'node:http';
 import { spawn } from 'node:child_process';
 import { basename } from 'node:path';
-import { pageOf, type PageSource } from '../../viewer/index.ts';
+import { pageOf, type PageSource } from '../../report/viewer/index.ts';
 import { ExitCode, UsageError, type Session } from '../terminal/index.ts';
 import type { ViewFlags } from './flags.ts';
 import type { Forks } from './forks.ts';

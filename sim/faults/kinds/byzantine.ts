@@ -1,6 +1,12 @@
 /** Byzantine faults. */
 import { z } from 'zod';
-import { duration, formatDuration, nodeRefs, ppm, probability } from '../../values/index.ts';
+import {
+  duration,
+  formatDuration,
+  nodeRefs,
+  ppm,
+  probability,
+} from '../../support/values/index.ts';
 import {
   endByzantine,
   performAmnesia,

@@ -1,6 +1,6 @@
 /** Clock faults. */
 import { z } from 'zod';
-import { formatDuration, nodeRefs, signedDuration } from '../../values/index.ts';
+import { formatDuration, nodeRefs, signedDuration } from '../../support/values/index.ts';
 import { endClockStep, performClockDrift, performClockStep } from '../effects/clocks.ts';
 import { list, ms, percent, verb } from '../format.ts';
 import { anyNode, during, form, lasting, type Rows } from './row.ts';

@@ -1,6 +1,6 @@
 /** Faults of connections, DNS names and addresses. */
 import { z } from 'zod';
-import { nodeRef, nodeRefs } from '../../values/index.ts';
+import { nodeRef, nodeRefs } from '../../support/values/index.ts';
 import { performBlackhole, performBreak } from '../effects/connections.ts';
 import { endDns, performDns, performNewAddress } from '../effects/dns.ts';
 import { endStall, performStall } from '../effects/stall.ts';

@@ -1,6 +1,6 @@
 /** Disk faults: one kind, with several problems. */
 import { z } from 'zod';
-import { duration, formatDuration, nodeRefs } from '../../values/index.ts';
+import { duration, formatDuration, nodeRefs } from '../../support/values/index.ts';
 import { endDiskProblems, performDisk } from '../effects/disks.ts';
 import { list, ms } from '../format.ts';
 import { anyNode, during, form, lasting, type Aim, type Rows, type TimedFault } from './row.ts';

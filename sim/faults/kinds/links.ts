@@ -7,7 +7,7 @@ import {
   nodeRefs,
   ppm,
   probability,
-} from '../../values/index.ts';
+} from '../../support/values/index.ts';
 import type { MessageFault } from '../fault.ts';
 import { endLinkFaults, performLinkFault } from '../effects/links.ts';
 import { linkFaultsEnd, list, ms, percent } from '../format.ts';

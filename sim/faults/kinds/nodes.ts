@@ -1,7 +1,7 @@
 /** Faults of machines and processes. */
 import { z } from 'zod';
 import { LONGEST_US } from '../../engine/index.ts';
-import { duration, formatDuration, nodeRefs } from '../../values/index.ts';
+import { duration, formatDuration, nodeRefs } from '../../support/values/index.ts';
 import {
   performCrash,
   performDestroy,

@@ -1,7 +1,7 @@
 /** The kinds of network partitions. */
 import { z } from 'zod';
 import type { World } from '../../engine/index.ts';
-import { duration, formatDuration, nodeRef, nodeRefs } from '../../values/index.ts';
+import { duration, formatDuration, nodeRef, nodeRefs } from '../../support/values/index.ts';
 import type { PartitionFault } from '../fault.ts';
 import { endPartitions, performPartition } from '../effects/partitions.ts';
 import type { ResolvedPartition } from '../shapes.ts';

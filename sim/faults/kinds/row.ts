@@ -1,7 +1,7 @@
 /** A row defines one kind of fault. This file has its type, and helpers to build rows. */
 import type { z } from 'zod';
 import type { World } from '../../engine/index.ts';
-import { nodeRefs } from '../../values/index.ts';
+import { nodeRefs } from '../../support/values/index.ts';
 import type { Fault, FaultKind, HealFault, NodeRef, ReleasedFault } from '../fault.ts';
 import type { Performed } from '../performed.ts';
 import { list, verb } from '../format.ts';

@@ -1,7 +1,7 @@
 /** Steps of schedules and searches: heal, send a request, drop or duplicate one message. */
 import { z } from 'zod';
 import { describeCommand, type FaultAction } from '../../engine/index.ts';
-import { commandValue, nodeRef } from '../../values/index.ts';
+import { commandValue, nodeRef } from '../../support/values/index.ts';
 import { byzantineFaultsEnd } from '../byzantine/format.ts';
 import type { RequestFault } from '../fault.ts';
 import { performHeal } from '../effects/heal.ts';

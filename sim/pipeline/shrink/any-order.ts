@@ -3,10 +3,10 @@
  * depend on time, the few events that matter show the same bug in any order.
  */
 import { FINAL_CHECK, isEventual } from '../../engine/index.ts';
-import { subjectOf } from '../../run/index.ts';
+import { subjectOf } from '../../load/run/index.ts';
 import { editScenario } from '../../scenario/index.ts';
 import type { Failure } from '../failure.ts';
-import type { Shrunk } from '../../shrink/index.ts';
+import type { Shrunk } from '../../search/shrink/index.ts';
 
 /** A timed run of this many events is told as it is. */
 export const SHORT_ENOUGH = 30;

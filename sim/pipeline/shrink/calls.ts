@@ -1,8 +1,8 @@
 /** Removes whole clients, and the calls of a client function that a failure does not need. */
 import type { World } from '../../engine/index.ts';
-import { subjectOf, type Subject } from '../../run/index.ts';
+import { subjectOf, type Subject } from '../../load/run/index.ts';
 import { editScenario, nodeKindOf, prepare, type ClientCall } from '../../scenario/index.ts';
-import { formatDuration } from '../../values/index.ts';
+import { formatDuration } from '../../support/values/index.ts';
 import type { Failure } from '../failure.ts';
 import type { Replayer, Work } from './replay.ts';
 

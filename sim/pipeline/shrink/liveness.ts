@@ -1,10 +1,10 @@
 /** Liveness failures in one form: "these steps, then time passes without faults". */
 import { timed, World, type FaultAction } from '../../engine/index.ts';
 import { familyOf, PROBE_US, PROBES, PROGRESS, type Fault } from '../../faults/index.ts';
-import { trySubject, type Subject } from '../../run/index.ts';
+import { trySubject, type Subject } from '../../load/run/index.ts';
 import { editScenario } from '../../scenario/index.ts';
 import { UnderSearch } from '../../search/index.ts';
-import { isSameKind, resolvedFault } from '../../shrink/index.ts';
+import { isSameKind, resolvedFault } from '../../search/shrink/index.ts';
 import { followSteps, type Step } from '../../trace/index.ts';
 import { shrinkRequestOf, type Failure } from '../failure.ts';
 import { Notes } from '../notes.ts';

@@ -2,7 +2,7 @@
 import { EventKind, eventStem, type Observer, type World } from '../../engine/index.ts';
 import type { TimedFault } from '../../faults/index.ts';
 import { rareIn } from '../../report/index.ts';
-import { subjectOf, type Subject } from '../../run/index.ts';
+import { subjectOf, type Subject } from '../../load/run/index.ts';
 import {
   behaviourNames,
   editScenario,

@@ -1,7 +1,7 @@
 /** Makes a failure as short as possible. Every entry point shrinks through this file. */
 import { nodeKindOf, searchedModelOf } from '../../scenario/index.ts';
-import type { Shrunk } from '../../shrink/index.ts';
-import type { Jobs } from '../../threads/index.ts';
+import type { Shrunk } from '../../search/shrink/index.ts';
+import type { Jobs } from '../../support/threads/index.ts';
 import { needsTime, shrinkRequestOf, type Failure } from '../failure.ts';
 import { settlerOf } from '../target.ts';
 import { inAnyOrder, isIndependentOfTime, SHORT_ENOUGH } from './any-order.ts';

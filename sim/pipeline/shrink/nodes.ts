@@ -4,9 +4,9 @@
  */
 import { ModuleError, NotSimulatedError } from '../../engine/index.ts';
 import type { TimedFault } from '../../faults/index.ts';
-import { openAsWritten } from '../../run/index.ts';
+import { openAsWritten } from '../../load/run/index.ts';
 import { editScenario, serversOf } from '../../scenario/index.ts';
-import { catalogue } from '../../registry/index.ts';
+import { catalogue } from '../../load/registry/index.ts';
 import { runScenario } from '../../trace/index.ts';
 import type { Failure } from '../failure.ts';
 import { Notes, prepareWith } from '../notes.ts';

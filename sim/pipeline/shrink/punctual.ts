@@ -4,9 +4,9 @@
  */
 import { EventKind, firstInTime, timed, World, type PendingEvent } from '../../engine/index.ts';
 import type { ReleasedFault, TimedFault } from '../../faults/index.ts';
-import type { Subject } from '../../run/index.ts';
+import type { Subject } from '../../load/run/index.ts';
 import { searchedModelOf } from '../../scenario/index.ts';
-import { isSameKind } from '../../shrink/index.ts';
+import { isSameKind } from '../../search/shrink/index.ts';
 import { followSteps, runScenario } from '../../trace/index.ts';
 import { needsTime, type Failure } from '../failure.ts';
 import { prepareWith } from '../notes.ts';

@@ -1,7 +1,7 @@
 /** Finds out whether a run that is not shrunk needs what Linux rarely shows. */
 import type { Violation } from '../../engine/index.ts';
 import { rareNeeds, type RareNeed } from '../../report/index.ts';
-import type { Subject } from '../../run/index.ts';
+import type { Subject } from '../../load/run/index.ts';
 import { nodeKindOf } from '../../scenario/index.ts';
 import type { Trace } from '../../trace/index.ts';
 import { onLinux, withMachine } from './machine.ts';

@@ -1,7 +1,7 @@
 /** Runs the candidates of a timed shrink. Its shrinkers share this loop and its budget. */
 import { FINAL_CHECK, ModuleError, NotSimulatedError, timed, World } from '../../engine/index.ts';
 import type { Observer, Violation } from '../../engine/index.ts';
-import { isSameKind, rangesToRemove } from '../../shrink/index.ts';
+import { isSameKind, rangesToRemove } from '../../search/shrink/index.ts';
 import { followSteps, runInSlices } from '../../trace/index.ts';
 import type { Failure } from '../failure.ts';
 import { prepareWith } from '../notes.ts';

@@ -1,5 +1,5 @@
 /** Removes the requests that a failure does not need. */
-import { subjectOf } from '../../run/index.ts';
+import { subjectOf } from '../../load/run/index.ts';
 import { editScenario, nodeKindOf, prepare } from '../../scenario/index.ts';
 import { needsTime, type Failure } from '../failure.ts';
 import type { Replayer, Work } from './replay.ts';

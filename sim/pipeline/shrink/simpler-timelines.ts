@@ -1,6 +1,6 @@
 /** The candidates of a timeline shrink: fewer, earlier and shorter faults. */
 import type { TimedFault } from '../../faults/index.ts';
-import { fewer } from '../../shrink/index.ts';
+import { fewer } from '../../search/shrink/index.ts';
 
 /** An event other than a fault. */
 export interface Moment {

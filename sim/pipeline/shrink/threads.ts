@@ -1,7 +1,12 @@
 /** Shrinks a run by its events; a long shrink moves to worker threads and can be interrupted. */
 import type { ShrinkProgress } from '../../report/index.ts';
-import { sharedVerdicts, shrink, type ShrinkRequest, type Shrunk } from '../../shrink/index.ts';
-import { firstResult, type Jobs, type Task } from '../../threads/index.ts';
+import {
+  sharedVerdicts,
+  shrink,
+  type ShrinkRequest,
+  type Shrunk,
+} from '../../search/shrink/index.ts';
+import { firstResult, type Jobs, type Task } from '../../support/threads/index.ts';
 import { shrinkRequestOf, type Failure } from '../failure.ts';
 import { reopen, sourceOf, type SubjectSource } from '../reopen.ts';
 

@@ -3,7 +3,7 @@ import { EventKind, eventStem, FINAL_CHECK } from '../../engine/index.ts';
 import type { Observer, Violation, World } from '../../engine/index.ts';
 import { programOf } from '../../faults/index.ts';
 import type { RunTimeline } from '../../search/index.ts';
-import { variantOf, type Shrunk } from '../../shrink/index.ts';
+import { variantOf, type Shrunk } from '../../search/shrink/index.ts';
 import { runScenario } from '../../trace/index.ts';
 import { needsTime, type Failure } from '../failure.ts';
 import { Notes, prepareWith } from '../notes.ts';

@@ -3,7 +3,7 @@ import { nodeName } from '../../engine/index.ts';
 import { faultKinds, writableKinds, type NodeRef, type WritableKind } from '../../faults/index.ts';
 import type { ProtocolEntry, ScriptCommand } from '../catalogue.ts';
 import { parseCondition } from '../schema/condition.ts';
-import { formatDuration } from '../../values/index.ts';
+import { formatDuration } from '../../support/values/index.ts';
 import { namesIn } from './fault-names.ts';
 import type { Located, Path } from './issues.ts';
 import { linkEndProblem, nodeProblem, regionProblem, type Names } from '../schema/nodes.ts';

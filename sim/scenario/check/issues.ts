@@ -1,6 +1,6 @@
 /** Rewords zod's issues: what was expected, what was found, and the closest valid word. */
 import type { z } from 'zod';
-import { loneKey, placeholders, printable, show } from '../../values/index.ts';
+import { loneKey, placeholders, printable, show } from '../../support/values/index.ts';
 import { hint, nearest } from '../suggest.ts';
 
 export type Path = readonly (string | number)[];

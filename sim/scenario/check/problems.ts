@@ -1,5 +1,5 @@
 /** Problems in a file, and their formatting with the source line and a caret. */
-import { printable } from '../../values/index.ts';
+import { printable } from '../../support/values/index.ts';
 
 export interface Problem {
   readonly file: string;

@@ -15,7 +15,7 @@ import {
 import { keepAsTyped } from './as-typed.ts';
 import type { Located } from './issues.ts';
 import type { Problem } from './problems.ts';
-import { printable } from '../../values/index.ts';
+import { printable } from '../../support/values/index.ts';
 import { typographyIn } from './typography.ts';
 import { unwrap } from './unwrap.ts';
 import { firstTooDeep, firstInvalidCharacter, PARSABLE } from './unparsable.ts';

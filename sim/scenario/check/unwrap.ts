@@ -1,5 +1,5 @@
 /** The specification puts its fields under `parameters` and `distributed_context`. */
-import { show } from '../../values/index.ts';
+import { show } from '../../support/values/index.ts';
 import type { Located, Path } from './issues.ts';
 
 export type Mapping = Record<string, unknown>;

@@ -18,7 +18,7 @@ import { namesLosses } from '../fault-model.ts';
 import { peersOf } from '../peers.ts';
 import type { Names } from '../schema/nodes.ts';
 import type { Scenario } from '../schema/scenario.ts';
-import { ppm } from '../../values/index.ts';
+import { ppm } from '../../support/values/index.ts';
 import type { InitialNodeConfig } from '../schema/schedule.ts';
 import { chosenIds, knownInvariants } from '../requirements.ts';
 import { parseStep, type ScriptStep } from '../schema/script-grammar.ts';

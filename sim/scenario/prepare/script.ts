@@ -11,7 +11,7 @@ import {
   type World,
 } from '../../engine/index.ts';
 import { awaitCondition, holds, type Condition, type Fault } from '../../faults/index.ts';
-import { formatDuration } from '../../values/index.ts';
+import { formatDuration } from '../../support/values/index.ts';
 import type { ScriptStep } from '../schema/script-grammar.ts';
 import { nearest } from '../suggest.ts';
 

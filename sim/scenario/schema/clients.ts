@@ -1,6 +1,6 @@
 /** What clients do and when they do it (`workload`). */
 import { z } from 'zod';
-import { duration, pause, probability } from '../../values/index.ts';
+import { duration, pause, probability } from '../../support/values/index.ts';
 
 export const operationKinds = [
   'register',

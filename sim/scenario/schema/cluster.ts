@@ -1,6 +1,6 @@
 /** The cluster and what connects it: `cluster_config`, `network_assumptions`, `disk`. */
 import { z } from 'zod';
-import { latencyShape, probability } from '../../values/index.ts';
+import { latencyShape, probability } from '../../support/values/index.ts';
 
 export const clusterConfig = z
   .strictObject({

@@ -2,7 +2,7 @@
 import { z } from 'zod';
 import { besideFields, faultKinds, writableKinds, type WritableKind } from '../../faults/index.ts';
 import { conditionForms, conditionProblem, parseCondition } from './condition.ts';
-import { duration, pause } from '../../values/index.ts';
+import { duration, pause } from '../../support/values/index.ts';
 
 /** The kinds of fault as optional fields of an entry; the checks demand exactly one. */
 type FaultFields = {

@@ -1,7 +1,7 @@
 /** The schema of `lesson`: a question, a narration and exercises for a scenario. */
 import { z } from 'zod';
 import { condition } from './faults.ts';
-import { duration, nodeRef, prose } from '../../values/index.ts';
+import { duration, nodeRef, prose } from '../../support/values/index.ts';
 
 export const beat = z
   .strictObject({

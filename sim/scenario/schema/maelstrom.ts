@@ -1,6 +1,6 @@
 /** The schema of `maelstrom`: a node that speaks Maelstrom's protocol, and its test. */
 import { z } from 'zod';
-import { duration } from '../../values/index.ts';
+import { duration } from '../../support/values/index.ts';
 
 const maelstromWorkloads = [
   'broadcast',

@@ -1,5 +1,5 @@
 /** Validates the names of nodes, groups, regions and clients. */
-import { placeholders } from '../../values/index.ts';
+import { placeholders } from '../../support/values/index.ts';
 import { hint } from '../suggest.ts';
 
 /** What names may refer to. */

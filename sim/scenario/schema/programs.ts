@@ -1,6 +1,6 @@
 /** The schema of `programs`: what runs on each node, in how many copies and which environment. */
 import { z } from 'zod';
-import { duration, pause } from '../../values/index.ts';
+import { duration, pause } from '../../support/values/index.ts';
 
 const word = z
   .union([z.string(), z.number(), z.boolean()], { error: 'expected text, a number, true or false' })

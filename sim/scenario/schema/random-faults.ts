@@ -1,6 +1,6 @@
 /** Faults drawn from the seed (`random_faults`): what a plan may contain. */
 import { z } from 'zod';
-import { duration } from '../../values/index.ts';
+import { duration } from '../../support/values/index.ts';
 
 const randomKinds = [
   'partitions',

@@ -1,6 +1,6 @@
 /** How clients retry (`retry`). The keys are those of the advisor's `retry_config`. */
 import { z } from 'zod';
-import { probability } from '../../values/index.ts';
+import { probability } from '../../support/values/index.ts';
 
 /** The error codes that `retry_config` uses. */
 const retryOnCodes = [

@@ -8,7 +8,7 @@ import {
   problemType,
 } from './cluster.ts';
 import { workloadConfig } from './clients.ts';
-import { duration, prose } from '../../values/index.ts';
+import { duration, prose } from '../../support/values/index.ts';
 import { statedFaults } from '../fault-model.ts';
 import { timelineEntry } from './faults.ts';
 import { lesson } from './lesson.ts';

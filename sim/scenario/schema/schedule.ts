@@ -2,7 +2,7 @@
 import { z } from 'zod';
 import { besideFields } from '../../faults/index.ts';
 import { faultFields } from './faults.ts';
-import { commandValue, nodeRef } from '../../values/index.ts';
+import { commandValue, nodeRef } from '../../support/values/index.ts';
 
 const term = z.int().min(0).max(1_000_000_000);
 

@@ -1,7 +1,7 @@
 /** Parses the steps of a schedule. */
 import { faultKinds, verbKinds, type Condition, type ReleasedFault } from '../../faults/index.ts';
 import { conditionHelp, parseCondition } from './condition.ts';
-import { durationAdvice, parseDuration } from '../../values/index.ts';
+import { durationAdvice, parseDuration } from '../../support/values/index.ts';
 import { actorProblem, linkEndProblem, nodeProblem, type Names } from './nodes.ts';
 import { hint } from '../suggest.ts';
 

@@ -1,7 +1,7 @@
 /** A fault as an entry of a scenario's timeline. */
 import type { FaultAction } from '../../engine/index.ts';
 import { rowOf, type Fault } from '../../faults/index.ts';
-import { formatDuration } from '../../values/index.ts';
+import { formatDuration } from '../../support/values/index.ts';
 
 /** Times are in microseconds. Null for a kind that a timeline cannot have. */
 export function writeEntry(action: FaultAction, atUs: number, forUs?: number): object | null {

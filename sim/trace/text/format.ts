@@ -1,5 +1,5 @@
 /** Formats times, sends, values and paths for the texts about traces. */
-import { withBallots } from '../../values/index.ts';
+import { withBallots } from '../../support/values/index.ts';
 import { exactText, hex32 } from '../../engine/index.ts';
 import { nameOf, type TracedSend, type TraceHeader } from '../format.ts';
 

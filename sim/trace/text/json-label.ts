@@ -1,6 +1,6 @@
 /** Labels for scripted requests and for events that deliver JSON. Their stored names stay. */
 import { describeCommand, type Command, type FaultAction } from '../../engine/index.ts';
-import { foldNames, jsonFrames, jsonMessageText } from '../../values/index.ts';
+import { foldNames, jsonFrames, jsonMessageText } from '../../support/values/index.ts';
 import { labelOf, type TraceEvent } from '../format.ts';
 
 interface Carrier {

@@ -1,5 +1,5 @@
 /** Formats an event and its state changes as one line. */
-import { foldNames } from '../../values/index.ts';
+import { foldNames } from '../../support/values/index.ts';
 import { describeCommand, type Command, type FaultAction } from '../../engine/index.ts';
 import { nameOf, type Change, type TraceEvent, type TraceHeader } from '../format.ts';
 import { shownLabel } from './json-label.ts';

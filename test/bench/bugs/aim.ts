@@ -1,5 +1,5 @@
 /** The share of faults that strike while a request has done a write and has not answered. */
-import { simulate } from '../../../sim/simulate/index.ts';
+import { simulate } from '../../../sim/frontends/simulate/index.ts';
 import type { Row } from '../table.ts';
 
 const RUNS = Number(process.env['BUGS_AIM_RUNS'] ?? 240);

@@ -5,7 +5,7 @@ import { join } from 'node:path';
 import { fileURLToPath } from 'node:url';
 import { search as searchTarget } from '../../../sim/pipeline/search.ts';
 import type { IsWanted } from '../../../sim/search/index.ts';
-import { openPrograms } from '../../../sim/simulate/simulated.ts';
+import { openPrograms } from '../../../sim/frontends/simulate/simulated.ts';
 import { simulatePair, testOf, type Pair } from './pair.ts';
 
 /** The figures that the error of `simulate` reports for a failure. */

@@ -4,7 +4,7 @@ import {
   simulate,
   type ProgramOptions,
   type SimulateOptions,
-} from '../../../sim/simulate/index.ts';
+} from '../../../sim/frontends/simulate/index.ts';
 
 type Rules<Name extends string> = NonNullable<SimulateOptions<Name>['always']>;
 

@@ -8,8 +8,8 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { setTimeout as sleep } from 'node:timers/promises';
 import { build } from 'esbuild';
-import { observePath } from '../../../sim/node/code/build.ts';
-import type { Shown } from '../../../sim/programs/index.ts';
+import { observePath } from '../../../sim/programs/node/code/build.ts';
+import type { Shown } from '../../../sim/programs/cluster/index.ts';
 import type { Pair, Version } from './pair.ts';
 
 /** Pairs that need only signals, one process per program, and `always` rules. */

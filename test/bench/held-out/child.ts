@@ -1,7 +1,7 @@
 /** One default search, bundled with a patched protocol. Arguments: scenario, seed, milliseconds. */
 import { writeSync } from 'node:fs';
 import { searchOf } from '../../../sim/pipeline/index.ts';
-import { subject } from '../../../sim/run/index.ts';
+import { subject } from '../../../sim/load/run/index.ts';
 import { BLOCK, exploreBatch } from '../../../sim/search/index.ts';
 
 export interface Searched {

@@ -1,9 +1,9 @@
 /** Measures one pair. */
 import { mkdirSync, rmSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { plainStyle } from '../../../sim/io/index.ts';
+import { plainStyle } from '../../../sim/support/io/index.ts';
 import { causeText, replayStory, shrinkText } from '../../../sim/report/index.ts';
-import { subjectOf } from '../../../sim/run/index.ts';
+import { subjectOf } from '../../../sim/load/run/index.ts';
 import { bisect, play } from './guilty.ts';
 import { judge, storyIn } from './judge.ts';
 import type { Pair } from './pair.ts';

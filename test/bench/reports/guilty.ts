@@ -3,10 +3,10 @@ import { contentHash, EventKind, takeSteps, timed, World } from '../../../sim/en
 import type { Observer, Payload, Violation } from '../../../sim/engine/index.ts';
 import type { Recording } from '../../../sim/pipeline/index.ts';
 import { settlerOf } from '../../../sim/pipeline/target.ts';
-import { programOn } from '../../../sim/programs/index.ts';
-import type { Subject } from '../../../sim/run/index.ts';
-import { isSameKind } from '../../../sim/shrink/index.ts';
-import { findMove, moveOf, type Move } from '../../../sim/shrink/move.ts';
+import { programOn } from '../../../sim/programs/cluster/index.ts';
+import type { Subject } from '../../../sim/load/run/index.ts';
+import { isSameKind } from '../../../sim/search/shrink/index.ts';
+import { findMove, moveOf, type Move } from '../../../sim/search/shrink/move.ts';
 import { followSteps, runScenario, stepOf } from '../../../sim/trace/index.ts';
 
 export interface Sent {

@@ -1,6 +1,6 @@
 /** What the measure needs to know of a pair of a wrong and a fixed program. */
 import type { Saved } from '../../../sim/pipeline/index.ts';
-import type { Subject } from '../../../sim/run/index.ts';
+import type { Subject } from '../../../sim/load/run/index.ts';
 
 export interface Failed {
   /** The text that the user gets. */

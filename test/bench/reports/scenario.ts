@@ -1,10 +1,10 @@
 /** A pair whose test is a scenario, searched as `schism search` or `schism maelstrom test` does. */
-import { plainStyle } from '../../../sim/io/index.ts';
+import { plainStyle } from '../../../sim/support/io/index.ts';
 import { failureIn, find, minimize, recordWholeRun, save } from '../../../sim/pipeline/index.ts';
 import type { Failure, Recording, Shortest } from '../../../sim/pipeline/index.ts';
-import { catalogue, catalogueFor } from '../../../sim/registry/index.ts';
+import { catalogue, catalogueFor } from '../../../sim/load/registry/index.ts';
 import { causeText, shrinkText } from '../../../sim/report/index.ts';
-import { openScenario, subjectOf, type Subject } from '../../../sim/run/index.ts';
+import { openScenario, subjectOf, type Subject } from '../../../sim/load/run/index.ts';
 import { editScenario, writeYaml, type Edit } from '../../../sim/scenario/index.ts';
 import { runScenario } from '../../../sim/trace/index.ts';
 import type { Failed } from './pair.ts';

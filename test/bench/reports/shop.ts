@@ -2,8 +2,12 @@
 import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { postgres } from 'schism/stand-ins';
-import { ClientSource } from '../../../sim/simulate/index.ts';
-import type { ClientTools, FinalTools, SimulateOptions } from '../../../sim/simulate/index.ts';
+import { ClientSource } from '../../../sim/frontends/simulate/index.ts';
+import type {
+  ClientTools,
+  FinalTools,
+  SimulateOptions,
+} from '../../../sim/frontends/simulate/index.ts';
 import type { Pair } from './pair.ts';
 import { simulatedPair, type Test } from './simulated.ts';
 

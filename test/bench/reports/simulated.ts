@@ -1,11 +1,15 @@
 /** A pair of Node programs, tested as `simulate` tests them. */
 import { join } from 'node:path';
 import { timed, World } from '../../../sim/engine/index.ts';
-import { programStates } from '../../../sim/programs/index.ts';
-import { placeOf } from '../../../sim/programs/phases/processes.ts';
-import { subjectOf } from '../../../sim/run/index.ts';
-import { failureText } from '../../../sim/simulate/failure.ts';
-import { openPrograms, testPrograms, type SimulateOptions } from '../../../sim/simulate/index.ts';
+import { programStates } from '../../../sim/programs/cluster/index.ts';
+import { placeOf } from '../../../sim/programs/cluster/phases/processes.ts';
+import { subjectOf } from '../../../sim/load/run/index.ts';
+import { failureText } from '../../../sim/frontends/simulate/failure.ts';
+import {
+  openPrograms,
+  testPrograms,
+  type SimulateOptions,
+} from '../../../sim/frontends/simulate/index.ts';
 import type { Pair } from './pair.ts';
 import { copyWrong } from './strip.ts';
 

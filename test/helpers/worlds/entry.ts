@@ -16,7 +16,7 @@ import {
   defaultWorkload,
   type WorkloadConfig,
 } from '../../../sim/history/workload.ts';
-import { catalogue } from '../../../sim/registry/catalogue.ts';
+import { catalogue } from '../../../sim/load/registry/catalogue.ts';
 
 export interface EntryWorld {
   readonly protocol: string;

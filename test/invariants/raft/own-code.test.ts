@@ -2,7 +2,7 @@
 import { mkdtempSync, writeFileSync } from 'node:fs';
 import { join, resolve } from 'node:path';
 import { describe, expect, test } from 'vitest';
-import { panelFor } from '../../../sim/viewer/model/panel.ts';
+import { panelFor } from '../../../sim/report/viewer/model/panel.ts';
 import { cli, temporaryFolder } from '../../cli/harness.ts';
 
 const parent = temporaryFolder();
@@ -19,7 +19,7 @@ async function run(code: string, scenario: object, command: string[] = ['--no-tr
 describe('programs', () => {
   const head = `import * as fs from 'node:fs';
     import { hostname } from 'node:os';
-    import { observe } from ${JSON.stringify(resolve('sim/node/observe.ts'))};
+    import { observe } from ${JSON.stringify(resolve('sim/programs/node/observe.ts'))};
     const show = (role, term, terms = [], commitIndex = 0) =>
       observe({ role, term, commitIndex, log: terms.map((term) => ({ term })) });
     const isFirst = hostname() === 'n-1';

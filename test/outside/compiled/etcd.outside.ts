@@ -4,7 +4,7 @@ import { beforeAll, describe, expect, test } from 'vitest';
 import { buildEtcd, missingForEtcd } from '../../../scripts/wasm/etcd.ts';
 import type { CoreState } from '../../../sim/compiled/process.ts';
 import { run, timed, World, type AnyMessage } from '../../../sim/engine/index.ts';
-import { subject } from '../../../sim/run/index.ts';
+import { subject } from '../../../sim/load/run/index.ts';
 import { cli, temporaryFolder } from '../../cli/harness.ts';
 import { scenarioFile } from '../../compiled/modules.ts';
 import { amount } from '../../helpers/amount.ts';

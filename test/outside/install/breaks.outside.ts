@@ -19,18 +19,23 @@ const released = `
 
 function api(source: string, ...flags: string[]) {
   writeFileSync(join(cwd, 'index.ts'), source);
-  const { status, stdout } = spawnSync(process.execPath, [resolve('tools/api.mjs'), ...flags], {
-    cwd,
-  });
+  const { status, stdout } = spawnSync(
+    process.execPath,
+    [resolve('scripts/tools/api.mjs'), ...flags],
+    {
+      cwd,
+    },
+  );
   return { status, lines: String(stdout).split('\n').filter(Boolean) };
 }
 
 test('renames and additions pass, and each kind of break is named', () => {
   spawnSync('npm run --silent tools', { shell: true });
   mkdirSync(join(cwd, 'test/released/one'), { recursive: true });
+  mkdirSync(join(cwd, 'scripts'));
   const files = {
     'package.json': '{ "exports": { ".": { "default": "./dist/index.js" } } }',
-    'tsconfig.build.json':
+    'scripts/tsconfig.build.json':
       '{ "compilerOptions": { "strict": true, "lib": ["es2015"], "types": [] } }',
     'test/released/known-breaks.txt': 'one schism limit is no longer exported\n',
   };

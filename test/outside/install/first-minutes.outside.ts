@@ -34,7 +34,7 @@ test('what init writes fails with the change that it names, and passes without',
 });
 
 test('the language server of editors finds the schema by the line that init writes', async () => {
-  const load = createRequire(join(checkout.folder, 'tools/package.json'));
+  const load = createRequire(join(checkout.folder, 'scripts/tools/package.json'));
   const { getLanguageService } = load('yaml-language-server') as {
     getLanguageService: (host: object) => {
       configure(settings: object): void;
@@ -107,7 +107,7 @@ test('publint and attw find nothing wrong with the tarball', async () => {
 });
 
 test('no released name has disappeared or changed its type', async () => {
-  expect(await checkout.run('node tools/api.mjs --check')).toBe('');
+  expect(await checkout.run('node scripts/tools/api.mjs --check')).toBe('');
 });
 
 test('a protocol in TypeScript runs with nothing else installed', async () => {

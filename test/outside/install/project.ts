@@ -62,8 +62,8 @@ export class Project {
 
 export const checkout = new Project(root);
 
-/** The command of a package in tools/. */
-export const tool = (path: string) => `node "${join(root, 'tools/node_modules', path)}"`;
+/** The command of a package in scripts/tools/. */
+export const tool = (path: string) => `node "${join(root, 'scripts/tools/node_modules', path)}"`;
 
 /** The code blocks of one language on a page of the repository. */
 export function blocks(page: string, language: string): string[] {

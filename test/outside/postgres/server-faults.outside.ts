@@ -3,7 +3,7 @@ import { writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { describe, expect, test } from 'vitest';
 import { simulate } from '../../../sim/index.ts';
-import { postgres } from '../../../sim/stand-ins/index.ts';
+import { postgres } from '../../../sim/programs/stand-ins/index.ts';
 import { temporaryFolder } from '../../cli/harness.ts';
 import { hasServer, prelude, runClient } from './clients.ts';
 

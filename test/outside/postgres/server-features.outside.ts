@@ -1,8 +1,8 @@
 /** Postgres features run in virtual time and are deterministic, in two versions of the server. */
 import { describe, expect, test } from 'vitest';
-import { Findings } from '../../../sim/compose/findings.ts';
-import { initScriptOf } from '../../../sim/compose/image/init.ts';
-import { closeServers } from '../../../sim/stand-ins/servers/states.ts';
+import { Findings } from '../../../sim/programs/compose/findings.ts';
+import { initScriptOf } from '../../../sim/programs/compose/image/init.ts';
+import { closeServers } from '../../../sim/programs/stand-ins/servers/states.ts';
 import { hasServer, runClient } from './clients.ts';
 
 const newer = process.env['SCHISM_NEWER_POSTGRES'];

@@ -5,8 +5,13 @@ import { chmodSync, existsSync, mkdirSync, readdirSync } from 'node:fs';
 import { readlinkSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { afterEach, describe, expect, test, vi } from 'vitest';
-import { closeServers, limits, register, takeStep } from '../../../sim/stand-ins/servers/states.ts';
-import { limits as requestLimits } from '../../../sim/stand-ins/servers/supervisor.ts';
+import {
+  closeServers,
+  limits,
+  register,
+  takeStep,
+} from '../../../sim/programs/stand-ins/servers/states.ts';
+import { limits as requestLimits } from '../../../sim/programs/stand-ins/servers/supervisor.ts';
 import { cli, main, temporaryFolder } from '../../cli/harness.ts';
 import { hasServer, runClient } from './clients.ts';
 

@@ -3,7 +3,7 @@ import { once } from 'node:events';
 import type { AddressInfo } from 'node:net';
 import { Redis } from 'ioredis';
 import { afterAll, beforeAll, describe, expect, test } from 'vitest';
-import { start } from '../../../sim/stand-ins/redis/start.ts';
+import { start } from '../../../sim/programs/stand-ins/redis/start.ts';
 import { expectGolden } from '../../helpers/golden.ts';
 import { converse } from '../../programs/stand-ins/redis/ask.ts';
 import { differences } from '../../programs/stand-ins/redis/differences.ts';

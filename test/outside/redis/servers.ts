@@ -3,10 +3,10 @@ import { EventEmitter } from 'node:events';
 import { existsSync, writeFileSync } from 'node:fs';
 import { connect, createServer, type Server, type Socket } from 'node:net';
 import { join } from 'node:path';
-import { redisOptions } from '../../../sim/stand-ins/redis/options.ts';
-import { start as startRedis } from '../../../sim/stand-ins/redis/start.ts';
-import { sentinelOptions } from '../../../sim/stand-ins/sentinel/options.ts';
-import { start as startSentinel } from '../../../sim/stand-ins/sentinel/start.ts';
+import { redisOptions } from '../../../sim/programs/stand-ins/redis/options.ts';
+import { start as startRedis } from '../../../sim/programs/stand-ins/redis/start.ts';
+import { sentinelOptions } from '../../../sim/programs/stand-ins/sentinel/options.ts';
+import { start as startSentinel } from '../../../sim/programs/stand-ins/sentinel/start.ts';
 import { spawnRedis, type Stop } from './real-redis.ts';
 
 export type Start = (options: Readonly<Record<string, unknown>>) => Promise<Stop> | Stop;

@@ -4,8 +4,8 @@ import { readFileSync, writeFileSync } from 'node:fs';
 import { relative } from 'node:path';
 import { describe, expect, test } from 'vitest';
 import { simulate } from '../../../sim/index.ts';
-import { installedCommand } from '../../../sim/linux/index.ts';
-import { mongodb, mysql } from '../../../sim/stand-ins/index.ts';
+import { installedCommand } from '../../../sim/programs/linux/index.ts';
+import { mongodb, mysql } from '../../../sim/programs/stand-ins/index.ts';
 import { cli, temporaryFolder } from '../../cli/harness.ts';
 import { isSoak } from '../../helpers/amount.ts';
 

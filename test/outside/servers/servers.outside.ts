@@ -2,9 +2,9 @@
 import { readFileSync, writeFileSync } from 'node:fs';
 import { describe, expect, test } from 'vitest';
 import { simulate } from '../../../sim/index.ts';
-import { installedCommand } from '../../../sim/linux/index.ts';
+import { installedCommand } from '../../../sim/programs/linux/index.ts';
 import { search as searchRuns } from '../../../sim/pipeline/index.ts';
-import { etcd, nats, redis } from '../../../sim/stand-ins/index.ts';
+import { etcd, nats, redis } from '../../../sim/programs/stand-ins/index.ts';
 import { cli, temporaryFolder } from '../../cli/harness.ts';
 import { amount } from '../../helpers/amount.ts';
 import { opened } from '../../linux/servers.ts';

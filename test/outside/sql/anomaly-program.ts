@@ -1,7 +1,7 @@
 /** Runs one script of an anomaly: `anomaly-program.ts P4 0 serializable`. */
 import { setTimeout as sleep } from 'node:timers/promises';
 import { Client } from 'pg';
-import { observe } from '../../../sim/node/observe.ts';
+import { observe } from '../../../sim/programs/node/observe.ts';
 import { anomalies, Session } from './anomalies.ts';
 
 const [name = '', side, level = ''] = process.argv.slice(2);

@@ -1,5 +1,8 @@
 /** Whether these tests can run: they need a Postgres server that Schism can drive. */
-import { findInstallation, HOW_TO_INSTALL } from '../../../sim/stand-ins/servers/installation.ts';
+import {
+  findInstallation,
+  HOW_TO_INSTALL,
+} from '../../../sim/programs/stand-ins/servers/installation.ts';
 
 const installation = findInstallation(process.env['SCHISM_POSTGRES'] || undefined);
 export const hasServer = typeof installation !== 'string';

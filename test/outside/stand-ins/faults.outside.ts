@@ -3,8 +3,8 @@ import { fileURLToPath } from 'node:url';
 import { expect, test } from 'vitest';
 import { faultNames, type FaultName } from '../../../sim/faults/model.ts';
 import { simulate } from '../../../sim/index.ts';
-import { http, mqtt, redis, sentinel } from '../../../sim/stand-ins/index.ts';
-import type { SimulateOptions } from '../../../sim/simulate/options.ts';
+import { http, mqtt, redis, sentinel } from '../../../sim/programs/stand-ins/index.ts';
+import type { SimulateOptions } from '../../../sim/frontends/simulate/options.ts';
 import { runFile } from '../../programs/run-programs.ts';
 import { amount, isSoak } from '../../helpers/amount.ts';
 

@@ -6,7 +6,7 @@ import { join } from 'node:path';
 import { promisify } from 'node:util';
 import { beforeAll, expect, onTestFinished, test, vi } from 'vitest';
 import { simulate } from '../../../sim/index.ts';
-import { s3, smtp } from '../../../sim/stand-ins/index.ts';
+import { s3, smtp } from '../../../sim/programs/stand-ins/index.ts';
 import { cli, temporaryFolder } from '../../cli/harness.ts';
 import { runFile } from '../../programs/run-programs.ts';
 import { freePort } from '../free-port.ts';

@@ -4,9 +4,9 @@ import { cpSync, mkdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs'
 import { join } from 'node:path';
 import { afterAll, beforeAll, expect, test } from 'vitest';
 import type { jsonOf } from '../../../sim/cli/try/command.ts';
-import { installedCommand } from '../../../sim/linux/index.ts';
-import { dataChecksOf } from '../../../sim/try/stages.ts';
-import { startProject } from '../../../sim/try/start.ts';
+import { installedCommand } from '../../../sim/programs/linux/index.ts';
+import { dataChecksOf } from '../../../sim/frontends/try/stages.ts';
+import { startProject } from '../../../sim/frontends/try/start.ts';
 import { cli, temporaryFolder } from '../../cli/harness.ts';
 import { amount, isSoak } from '../../helpers/amount.ts';
 

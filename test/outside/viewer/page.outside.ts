@@ -5,7 +5,7 @@ import { join } from 'node:path';
 import { pathToFileURL } from 'node:url';
 import type { Browser, Page } from 'playwright-core';
 import { afterAll, beforeAll, describe, expect, test } from 'vitest';
-import { pageOf, embedded } from '../../../sim/viewer/html.ts';
+import { pageOf, embedded } from '../../../sim/report/viewer/html.ts';
 import { cli } from '../../cli/harness.ts';
 import { chromiumPath, launch, missing, openPage } from '../../viewer/browser.ts';
 import { recorded, scenarioText } from '../../viewer/examples.ts';

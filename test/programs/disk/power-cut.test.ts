@@ -1,13 +1,13 @@
 /** For any seed, a power cut keeps what was synced and leaves no data that was never written. */
 import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
-import { bytesOf, SECTOR, withBytes, withSize } from '../../../sim/node/disk/content.ts';
-import * as disks from '../../../sim/node/disk/disk.ts';
-import { withContent } from '../../../sim/node/disk/file-data.ts';
-import { changeNames } from '../../../sim/node/disk/names.ts';
-import { afterPowerCut } from '../../../sim/node/disk/power-cut.ts';
-import { Syncs } from '../../../sim/node/disk/sync.ts';
-import { Machine } from '../../../sim/node/inside/machine.ts';
+import { bytesOf, SECTOR, withBytes, withSize } from '../../../sim/programs/node/disk/content.ts';
+import * as disks from '../../../sim/programs/node/disk/disk.ts';
+import { withContent } from '../../../sim/programs/node/disk/file-data.ts';
+import { changeNames } from '../../../sim/programs/node/disk/names.ts';
+import { afterPowerCut } from '../../../sim/programs/node/disk/power-cut.ts';
+import { Syncs } from '../../../sim/programs/node/disk/sync.ts';
+import { Machine } from '../../../sim/programs/node/inside/machine.ts';
 
 const STRICT = { isStrict: true, isDataOnly: false };
 

@@ -3,7 +3,7 @@ import channels from 'node:diagnostics_channel';
 import { EventEmitter } from 'node:events';
 import path from 'node:path';
 import { expect, test, vi } from 'vitest';
-import { acceptChanges, undoChanges, watch } from '../../../sim/node/patches/watched.ts';
+import { acceptChanges, undoChanges, watch } from '../../../sim/programs/node/patches/watched.ts';
 import { runPrograms } from '../run-programs.ts';
 
 const IMPORTS = `

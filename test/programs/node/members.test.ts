@@ -3,7 +3,7 @@
  */
 import { execFileSync } from 'node:child_process';
 import { expect, test } from 'vitest';
-import { getRealm } from '../../../sim/node/host.ts';
+import { getRealm } from '../../../sim/programs/node/host.ts';
 import { runPrograms } from '../run-programs.ts';
 
 /** Objects whose methods are compared, beside the exports of the modules. */

@@ -2,7 +2,7 @@
 import { readFileSync, writeFileSync } from 'node:fs';
 import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
-import { Journal } from '../../../sim/stand-ins/durable.ts';
+import { Journal } from '../../../sim/programs/stand-ins/durable.ts';
 import { temporaryFolder } from '../../cli/harness.ts';
 
 const path = `${temporaryFolder()}/journal`;

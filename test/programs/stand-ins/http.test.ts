@@ -3,9 +3,9 @@ import { once } from 'node:events';
 import type { Server } from 'node:http';
 import type { AddressInfo } from 'node:net';
 import { expect, test, vi } from 'vitest';
-import { start } from '../../../sim/stand-ins/http/start.ts';
-import { http } from '../../../sim/stand-ins/index.ts';
-import { httpOptions, type HttpRoutes } from '../../../sim/stand-ins/http/options.ts';
+import { start } from '../../../sim/programs/stand-ins/http/start.ts';
+import { http } from '../../../sim/programs/stand-ins/index.ts';
+import { httpOptions, type HttpRoutes } from '../../../sim/programs/stand-ins/http/options.ts';
 
 async function withService(routes: HttpRoutes, body: (url: string) => Promise<void>) {
   const settings = { ...httpOptions.parse({ routes }), port: 0, tls_port: null };

@@ -6,9 +6,9 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { connect, type MqttClient } from 'mqtt';
 import { expect, test, vi } from 'vitest';
-import { DOOR } from '../../../sim/node/observe.ts';
-import { mqttOptions, type MqttOptions } from '../../../sim/stand-ins/mqtt/options.ts';
-import { start } from '../../../sim/stand-ins/mqtt/start.ts';
+import { DOOR } from '../../../sim/programs/node/observe.ts';
+import { mqttOptions, type MqttOptions } from '../../../sim/programs/stand-ins/mqtt/options.ts';
+import { start } from '../../../sim/programs/stand-ins/mqtt/start.ts';
 
 /** A client, with all messages that it has received since it connected. */
 interface Guest {

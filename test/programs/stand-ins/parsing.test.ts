@@ -1,9 +1,13 @@
 /** The protocol parsers accept input that is split anywhere, and survive arbitrary bytes. */
 import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
-import { parametersOf, startupMessage } from '../../../sim/stand-ins/postgres/greeting.ts';
-import { encode, MessageReader } from '../../../sim/stand-ins/postgres/messages.ts';
-import { ProtocolError, request, Requests } from '../../../sim/stand-ins/redis/requests.ts';
+import { parametersOf, startupMessage } from '../../../sim/programs/stand-ins/postgres/greeting.ts';
+import { encode, MessageReader } from '../../../sim/programs/stand-ins/postgres/messages.ts';
+import {
+  ProtocolError,
+  request,
+  Requests,
+} from '../../../sim/programs/stand-ins/redis/requests.ts';
 
 const settings = { seed: 1, numRuns: 300 };
 const bytes = fc.uint8Array({ maxLength: 40 }).map((all) => Buffer.from(all));

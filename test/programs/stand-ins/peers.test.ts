@@ -3,7 +3,7 @@
  */
 import { expect, test } from 'vitest';
 import manifest from '../../../package.json' with { type: 'json' };
-import { missingPeer } from '../../../sim/stand-ins/peers.ts';
+import { missingPeer } from '../../../sim/programs/stand-ins/peers.ts';
 
 test('npm accepts any version of a peer', () => {
   expect(new Set(Object.values(manifest.peerDependencies))).toEqual(new Set(['*']));

@@ -2,10 +2,14 @@
 import { writeFileSync } from 'node:fs';
 import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
-import { bucketInHost, operationOf, parseAddress } from '../../../sim/stand-ins/s3/address.ts';
-import { checksum, decodeChunks } from '../../../sim/stand-ins/s3/checksums.ts';
-import { readXml, S3Error, textOf, xmlReply } from '../../../sim/stand-ins/s3/reply.ts';
-import { StreamDecoder } from '../../../sim/stand-ins/decoders/index.ts';
+import {
+  bucketInHost,
+  operationOf,
+  parseAddress,
+} from '../../../sim/programs/stand-ins/s3/address.ts';
+import { checksum, decodeChunks } from '../../../sim/programs/stand-ins/s3/checksums.ts';
+import { readXml, S3Error, textOf, xmlReply } from '../../../sim/programs/stand-ins/s3/reply.ts';
+import { StreamDecoder } from '../../../sim/programs/stand-ins/decoders/index.ts';
 import { temporaryFolder } from '../../cli/harness.ts';
 import { runFile } from '../run-programs.ts';
 

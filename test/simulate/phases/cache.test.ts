@@ -3,10 +3,10 @@ import { mkdirSync, writeFileSync } from 'node:fs';
 import { dirname, join } from 'node:path';
 import { setTimeout as sleep } from 'node:timers/promises';
 import { afterEach, expect, test, vi } from 'vitest';
-import { Incarnation } from '../../../sim/node/incarnation.ts';
-import { programStates } from '../../../sim/programs/index.ts';
-import { catalogue } from '../../../sim/registry/index.ts';
-import { openScenario } from '../../../sim/run/index.ts';
+import { Incarnation } from '../../../sim/programs/node/incarnation.ts';
+import { programStates } from '../../../sim/programs/cluster/index.ts';
+import { catalogue } from '../../../sim/load/registry/index.ts';
+import { openScenario } from '../../../sim/load/run/index.ts';
 import { runScenario } from '../../../sim/trace/index.ts';
 import { temporaryFolder } from '../../cli/harness.ts';
 

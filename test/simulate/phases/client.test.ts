@@ -3,7 +3,7 @@ import { basename } from 'node:path';
 import { createRequire } from 'node:module';
 import { expect, test } from 'vitest';
 import { simulate } from '../../../sim/index.ts';
-import { clientFile } from '../../../sim/programs/index.ts';
+import { clientFile } from '../../../sim/programs/cluster/index.ts';
 import { cli } from '../../cli/harness.ts';
 import { failureOf, project, server } from './project.ts';
 

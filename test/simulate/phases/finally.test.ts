@@ -1,7 +1,7 @@
 /** `finally` checks the end state of each run, in the test. */
 import { expect, test } from 'vitest';
 import { simulate } from '../../../sim/index.ts';
-import { redis } from '../../../sim/stand-ins/index.ts';
+import { redis } from '../../../sim/programs/stand-ins/index.ts';
 import { cli } from '../../cli/harness.ts';
 import { failureOf, project } from './project.ts';
 

@@ -1,7 +1,7 @@
 /** `setup` runs once, and every run starts from its result. */
 import { expect, test } from 'vitest';
 import { simulate } from '../../../sim/index.ts';
-import { redis } from '../../../sim/stand-ins/index.ts';
+import { redis } from '../../../sim/programs/stand-ins/index.ts';
 import { cli } from '../../cli/harness.ts';
 import { failureOf, project } from './project.ts';
 

@@ -1,10 +1,10 @@
 /** Properties of Sentinel's reply parser and of the queue of expiring keys. */
 import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
-import { Database } from '../../../../sim/stand-ins/redis/database.ts';
-import { encode, type Reply } from '../../../../sim/stand-ins/redis/reply.ts';
-import { ProtocolError } from '../../../../sim/stand-ins/redis/requests.ts';
-import { parseReply } from '../../../../sim/stand-ins/sentinel/replies.ts';
+import { Database } from '../../../../sim/programs/stand-ins/redis/database.ts';
+import { encode, type Reply } from '../../../../sim/programs/stand-ins/redis/reply.ts';
+import { ProtocolError } from '../../../../sim/programs/stand-ins/redis/requests.ts';
+import { parseReply } from '../../../../sim/programs/stand-ins/sentinel/replies.ts';
 
 const settings = { seed: 1, numRuns: 100 };
 const text = fc

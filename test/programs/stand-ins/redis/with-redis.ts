@@ -5,8 +5,8 @@ import type { AddressInfo } from 'node:net';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { Redis } from 'ioredis';
-import { start } from '../../../../sim/stand-ins/redis/start.ts';
-import type { Settings } from '../../../../sim/stand-ins/redis/settings.ts';
+import { start } from '../../../../sim/programs/stand-ins/redis/start.ts';
+import type { Settings } from '../../../../sim/programs/stand-ins/redis/settings.ts';
 
 export interface Running {
   readonly port: number;

@@ -1,0 +1,92 @@
+/**
+ * Performs one job: either runs a batch, or shrinks one of its failing runs and writes the story.
+ */
+import { plainStyle } from '../../support/io/index.ts';
+import { describe, find, kindOf, lengthOf, search, shapeOf } from '../../pipeline/index.ts';
+import { nodeKindOf } from '../../scenario/index.ts';
+import { causeText } from '../../report/index.ts';
+import { mayViolate, type Subject } from '../../load/run/index.ts';
+import type { Failure, Job, JobResult, BatchResult, Target } from './records.ts';
+import { sampled } from './state-sample.ts';
+
+/** The event budget of a shrink, as a multiple of a batch's events. */
+const SHRINK_BATCHES = 60;
+
+/** `onRun` is called after each run, and before each shrink attempt. */
+export async function perform(
+  job: Job,
+  target: Target,
+  subject: Subject,
+  onRun: () => void,
+): Promise<JobResult> {
+  if (job.shrink === undefined) return runBatch(job, subject, onRun);
+  const { run } = job.shrink;
+  const beat = () => {
+    onRun();
+    return false;
+  };
+  // Repeat the batch from its first run, because a strategy may learn from earlier runs.
+  const { shortest } = await find(
+    { subject, seed: job.seed, strategy: job.arm },
+    {
+      runs: run + 1,
+      isWanted: (number) => beat() || number === run,
+      shrink: { budget: SHRINK_BATCHES * target.batchEvents, isOutOfTime: beat },
+    },
+  );
+  if (shortest === null) {
+    const why = 'the failure does not reproduce: the code under test is not deterministic';
+    return { type: 'lost', why, isOurs: false };
+  }
+  const saved = describe(shortest, subject);
+  const { violation, isExpected, shrunk, kept, storyData } = saved;
+  return {
+    type: 'shrunk',
+    invariant: violation.invariant,
+    message: violation.message,
+    isExpected,
+    shape: shapeOf(shrunk),
+    before: shrunk?.before ?? shortest.failure.steps.length,
+    events: lengthOf(shortest),
+    isMinimal: shrunk?.isMinimal ?? false,
+    needs: saved.rare,
+    kept: kept && {
+      text: kept.text,
+      hasSchedule: kept.hasSchedule,
+      trace: Buffer.from(kept.bytes).toString('base64'),
+      story: causeText({ ...saved, isExpected: false }, plainStyle()),
+      ...(storyData && { tale: storyData }),
+    },
+  };
+}
+
+async function runBatch(job: Job, subject: Subject, onRun: () => void): Promise<BatchResult> {
+  const since = process.cpuUsage();
+  const { expectation } = subject.prepare(job.seed);
+  const failures = new Map<string, Failure>();
+  const target = { subject, seed: job.seed, strategy: job.arm };
+  const { events, states, probes, tally } = await search(target, {
+    runs: job.runs,
+    isWanted(run, violation) {
+      onRun();
+      if (violation === null) return false;
+      const { invariant, message } = violation;
+      const kind = kindOf(violation);
+      const isExpected = mayViolate(expectation, invariant);
+      const failure = failures.get(kind) ?? { invariant, message, isExpected, kind, run, count: 0 };
+      failure.count++;
+      failures.set(kind, failure);
+      return false;
+    },
+  });
+  const { user, system } = process.cpuUsage(since);
+  return {
+    type: 'played',
+    events,
+    states: nodeKindOf(subject).showsRoles ? sampled(states, job.level) : [],
+    probes: Object.fromEntries([...probes].filter(([, runs]) => runs > 0)),
+    tally,
+    failures: [...failures.values()],
+    cpuMs: Math.round((user + system) / 1000),
+  };
+}

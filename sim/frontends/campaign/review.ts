@@ -1,0 +1,181 @@
+/** The data behind every campaign report: findings compared with earlier ones, and the verdict. */
+import { existsSync, readFileSync } from 'node:fs';
+import { basename, join } from 'node:path';
+import { ExitCode, quoted, VERDICT_CODES, type Style } from '../../support/io/index.ts';
+import { verdictOf, writeArtifacts, type Verdict, type Violated } from '../../pipeline/index.ts';
+import type { ArtifactPaths } from '../../report/index.ts';
+import { described, type Reason } from '../../load/run/index.ts';
+import { count } from '../../report/story/index.ts';
+import { goneFindings, noveltyOf, type Finding, type Novelty } from './findings.ts';
+import { lockHolder } from './lock.ts';
+import type { Job, Manifest } from './records.ts';
+import type { Summary } from './summary.ts';
+
+/** For each scenario, the earlier campaigns whose findings count as known. */
+export type Baseline = ReadonlyMap<string, readonly Summary[]>;
+
+export interface Reviewed extends Finding {
+  readonly novelty: Novelty;
+  readonly paths: ArtifactPaths | null;
+  /** The command that reproduces it: a replay, or a search of its batch if there is no trace. */
+  readonly replay: string;
+}
+
+const RETIRED = 'no longer searched, because its batches were abandoned repeatedly';
+
+export class Review {
+  readonly folder: string;
+  readonly summary: Summary;
+  /** The ids of the campaigns that this one is compared with. */
+  readonly since: readonly string[];
+  isInterrupted = false;
+  private readonly before: readonly Finding[];
+  private readonly style: Style;
+
+  constructor(folder: string, summary: Summary, baseline: Baseline, style: Style) {
+    this.folder = folder;
+    this.summary = summary;
+    this.style = style;
+    const earlier = [...new Set([...baseline.values()].flat())];
+    this.since = earlier.map(({ manifest }) => manifest.id);
+    this.before = earlier.flatMap((campaign) => {
+      const { findings, damage } = campaign;
+      if (damage.length > 0) style.io.note(`${damage[0]}: known findings may be reported as new\n`);
+      return findings.all.filter(({ job }) => baseline.get(job.file)?.includes(campaign));
+    });
+  }
+
+  /** Sorted: new findings first, expected ones last. */
+  get findings(): Reviewed[] {
+    const rank = ({ isExpected, novelty }: Reviewed) =>
+      (isExpected ? 3 : 0) + ['new', 'variant', 'known'].indexOf(novelty);
+    const all = this.summary.findings.all.map((finding) => this.reviewed(finding));
+    return all.toSorted((a, b) => rank(a) - rank(b));
+  }
+
+  /** The number of new unexpected findings. Reads no file. */
+  get newCount(): number {
+    const isNew = (one: Finding) => !one.isExpected && noveltyOf(one, this.before) === 'new';
+    return this.summary.findings.all.filter(isNew).length;
+  }
+
+  get gone(): Finding[] {
+    const { findings, scenarios } = this.summary;
+    return goneFindings(findings.all, this.before, (file) => (scenarios.get(file)?.runs ?? 0) > 0);
+  }
+
+  get state(): 'running' | 'finished' | 'stopped' {
+    if (lockHolder(this.folder) !== null) return 'running';
+    return this.summary.isFinished ? 'finished' : 'stopped';
+  }
+
+  /** A reason that concerns one scenario has its file in `data.scenario`. */
+  get verdict(): Verdict {
+    const { manifest, scenarios, lost, damage, isCutShort } = this.summary;
+    const { findings, isInterrupted } = this;
+    const incomplete = [
+      ...damage,
+      ...(manifest.merged?.missingShards ?? []).map((shard) => `shard ${shard} is missing`),
+      ...(isCutShort ? ['the campaign is not finished'] : []),
+    ];
+    const warnings: Reason[] = [];
+    const ofScenarios = [...scenarios].flatMap(([scenario, coverage]): readonly Reason[] => {
+      const { isRetired, runs, target, happened } = coverage;
+      if (isRetired) return [described('batch-abandoned', RETIRED, { scenario })];
+      const { reasons, warnings: own = [] } = verdictOf({
+        // Journals written by earlier versions have neither the scenario nor its counts.
+        runs: { scenario: target.scenario, tally: { runs, ...happened } },
+        expectsViolation: target.expectsViolation,
+        failures: findings.filter(({ job }) => job.file === scenario).map(violatedOf),
+      });
+      const named = (one: Reason) => ({ ...one, data: { ...one.data, scenario } });
+      warnings.push(...own.map(named));
+      return reasons.map(named);
+    });
+    const reasons = [
+      ...incomplete.map((text) => described('campaign-incomplete', text)),
+      ...manifest.skipped.flatMap(({ file, why, code }) =>
+        code === undefined ? [] : [described(code, why, { scenario: file })],
+      ),
+      ...lost.map((one) =>
+        described(one.code ?? 'batch-abandoned', lostText(one, manifest), {
+          scenario: one.job.file,
+        }),
+      ),
+      ...ofScenarios,
+    ];
+    return verdictOf({ failures: findings.map(violatedOf), reasons, warnings, isInterrupted });
+  }
+
+  get exitCode(): ExitCode {
+    if (this.isInterrupted) return ExitCode.interrupted;
+    const { outcome } = this.verdict;
+    const isOurs = outcome !== 'failed' && this.summary.lost.some((one) => one.isOurs);
+    return isOurs ? ExitCode.internal : VERDICT_CODES[outcome];
+  }
+
+  /** Writes the trace, scenario and HTML report from the journal, replacing existing files. */
+  keep(finding: Finding): Reviewed {
+    const { kept = null } = finding.shrunk ?? {};
+    if (kept !== null) {
+      const place = { name: finding.id, out: `${this.stemOf(finding)}.msgpack` };
+      const bytes = Buffer.from(kept.trace, 'base64');
+      writeArtifacts(
+        { ...kept, bytes, ...(kept.tale && { storyData: kept.tale }) },
+        place,
+        this.style,
+      );
+    }
+    return this.reviewed(finding);
+  }
+
+  private reviewed(finding: Finding): Reviewed {
+    const paths = this.pathsOf(finding);
+    const { job } = finding;
+    const search = `search ${quoted(job.file)} ${flagsOf(job, this.summary.manifest)}`;
+    const replay = `${this.style.call} ${paths ? `replay ${quoted(paths.trace)}` : search}`;
+    return { ...finding, novelty: noveltyOf(finding, this.before), paths, replay };
+  }
+
+  /** Null unless the trace on disk matches the one in the journal. */
+  private pathsOf(finding: Finding): ArtifactPaths | null {
+    const [trace, scenario = null, page = null] = ['msgpack', 'yaml', 'html']
+      .map((ending) => `${this.stemOf(finding)}.${ending}`)
+      .map((path) => (existsSync(path) ? path : undefined));
+    const kept = finding.shrunk?.kept;
+    if (trace === undefined || readFileSync(trace, 'base64') !== kept?.trace) return null;
+    return { trace, scenario: kept.hasSchedule ? scenario : null, page };
+  }
+
+  private stemOf({ job, id }: Finding): string {
+    const name = basename(job.file).replace(/\.ya?ml$/i, '');
+    return join(
+      this.folder,
+      'findings',
+      `${name.replaceAll(/[^\p{L}\p{M}\p{N}_.-]+/gu, '-')}-${id}`,
+    );
+  }
+}
+
+export function lostText(
+  { job, why, isOurs }: Summary['lost'][number],
+  manifest: Manifest,
+): string {
+  const what =
+    job.shrink === undefined ? count(job.runs, 'run') : `shrinking run ${job.shrink.run + 1}`;
+  const blame = isOurs ? ' (internal error in Schism: please report it)' : '';
+  return `abandoned ${what} of search ${flagsOf(job, manifest)}: ${why}${blame}`;
+}
+
+function flagsOf({ file, arm, seed }: Job, { faults, machine, targets }: Manifest): string {
+  // A campaign applies `--machine` only where there is one; `search` refuses it elsewhere.
+  const hasMachine = targets.find((one) => one.file === file)?.scenario?.machine !== undefined;
+  const host = machine !== undefined && hasMachine ? ` --machine ${quoted(machine)}` : '';
+  const model = faults === undefined ? '' : ` --faults ${quoted(faults)}`;
+  return `--strategy ${arm} --seed ${quoted(seed)}${model}${host}`;
+}
+
+function violatedOf({ invariant, message, isExpected, paths, shrunk }: Reviewed): Violated {
+  const needs = shrunk?.needs ?? [];
+  return { invariant, message, expected: isExpected, trace: paths?.trace ?? null, needs };
+}

@@ -1,0 +1,54 @@
+/** The scenarios that a campaign searches, and how it divides their runs into batches. */
+import { existsSync, readdirSync } from 'node:fs';
+import { join } from 'node:path';
+import { boundsText, expectsViolation, searchFor } from '../../pipeline/index.ts';
+import type { Subject } from '../../load/run/index.ts';
+import { nodeKindOf } from '../../scenario/index.ts';
+import { scenarioCode } from './code.ts';
+import type { Target } from './records.ts';
+
+/**
+ * A portfolio divides runs, and gives few to slow strategies. A campaign divides time, so they need
+ * more weight.
+ */
+const LEAST_WEIGHT = 25;
+/** A timed run is roughly this many times longer than an untimed one. */
+const TIMED = 20;
+const timedArms = ['swarm', 'crashes', 'timelines', 'aimed', 'paced', 'leader-changes'];
+
+export async function targetOf(file: string, subject: Subject, seed: string): Promise<Target> {
+  const search = searchFor({ subject, seed });
+  const { arms, later = [], bySeed, blocks } = search.portfolio;
+  return {
+    file,
+    name: subject.scenario.name,
+    code: await scenarioCode(file),
+    expectsViolation: expectsViolation({ subject, seed }),
+    batchEvents: nodeKindOf(subject).budgets.batch,
+    arms: [
+      // A short campaign reaches only the first strategies, and final reads need this one.
+      ...(bySeed ? [bySeed] : []),
+      ...arms.filter(({ arm }) => arm !== bySeed?.arm),
+      ...later,
+      ...blocks.map(({ arm }) => ({ arm, weight: 0 })),
+    ].map(({ arm, weight }) => ({
+      name: arm.name,
+      weight: Math.max(LEAST_WEIGHT, weight),
+      runEvents: search.scope.horizon * (timedArms.includes(arm.name) ? TIMED : 1),
+    })),
+    probes: (search.probes ?? []).map(({ id, title }) => ({ id, title })),
+    bounds: boundsText(subject, search),
+    scenario: subject.scenario,
+  };
+}
+
+/** Skips node_modules, hidden folders and the output of earlier searches. */
+export function yamlIn(folder: string): string[] {
+  if (existsSync(join(folder, 'journal.jsonl'))) return [];
+  return readdirSync(folder, { withFileTypes: true }).flatMap((entry) => {
+    const path = join(folder, entry.name);
+    if (/^(?:\..*|node_modules|out)$/.test(entry.name)) return [];
+    if (entry.isDirectory()) return yamlIn(path);
+    return /\.ya?ml$/i.test(path) ? [path] : [];
+  });
+}

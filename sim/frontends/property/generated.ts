@@ -1,0 +1,72 @@
+/** A generated scenario. It runs the first time that its result is read. */
+import * as fc from 'fast-check';
+import type { Violation, World } from '../../engine/index.ts';
+import { historyOf, type ClientHistory } from '../../history/index.ts';
+import { catalogue } from '../../load/registry/index.ts';
+import { openScenario, subject } from '../../load/run/index.ts';
+import type { ProtocolModule, Subject, SubjectInput } from '../../load/run/index.ts';
+import { formatProblems } from '../../scenario/index.ts';
+import { runScenario, type ScenarioRun } from '../../trace/index.ts';
+import { recordWholeRun, type Recording } from '../../pipeline/index.ts';
+import { holdsIn } from './holds.ts';
+
+export class GeneratedScenario {
+  readonly subject: Subject;
+  readonly seed: string;
+  private done: ScenarioRun | null = null;
+
+  /** `input` is an object or YAML text, as for `subject()`. */
+  constructor(input: SubjectInput | Subject | string, seed: string, module?: ProtocolModule) {
+    this.subject = typeof input === 'object' && 'prepare' in input ? input : subject(input, module);
+    this.seed = seed;
+  }
+
+  /**
+   * For YAML with programs, which must be bundled first. Paths are relative to the working
+   * directory.
+   */
+  static async open(text: string, seed: string): Promise<GeneratedScenario> {
+    const opened = await openScenario(text, 'scenario.yaml', catalogue);
+    if (opened.ok) return new GeneratedScenario(opened.open, seed);
+    throw new Error(`the scenario is invalid\n${formatProblems(opened.problems)}`);
+  }
+
+  /** The run, with events in virtual-time order. It is executed once. */
+  get run(): ScenarioRun {
+    this.done ??= runScenario(this.subject.prepare(this.seed));
+    return this.done;
+  }
+
+  get violation(): Violation | null {
+    return this.run.violation;
+  }
+
+  /** The world at the end of the run. Do not modify it. */
+  get world(): World {
+    return this.run.world;
+  }
+
+  /** The clients' operations and their results. */
+  get history(): ClientHistory {
+    return historyOf(this.world);
+  }
+
+  /** Whether no invariant is violated or, given an id, whether that invariant holds. */
+  holds(invariant?: string): boolean {
+    return holdsIn(this.subject, this.violation, invariant);
+  }
+
+  /** The scenario, and a trace of its run. */
+  keep(): Recording | null {
+    return recordWholeRun(this.subject, this.seed);
+  }
+
+  /** The scenario as YAML. */
+  toString(): string {
+    return this.subject.text.trimEnd();
+  }
+
+  [fc.toStringMethod](): string {
+    return this.toString();
+  }
+}

@@ -1,0 +1,69 @@
+/** Vitest matchers for histories, such as `expect(history).toBeLinearizable(casRegister())`. */
+import { check } from '../../../invariants/history/index.ts';
+import type { CheckResult, Model, TransactionModel } from '../../../invariants/history/index.ts';
+import type { History } from '../../history/index.ts';
+
+/** The result that Vitest expects from a matcher. */
+interface MatcherResult {
+  readonly pass: boolean;
+  message(): string;
+}
+
+// A model's type parameters are invariant, so each call infers its own.
+type AnyModel<State, Input, Output> = Model<State, Input, Output> | TransactionModel;
+
+interface HistoryMatchers {
+  /** Checks the history against a model. An `unknown` verdict fails, also with `.not`. */
+  toBeLinearizable<State, Input, Output>(model: Model<State, Input, Output>): void;
+  toBeSequential<State, Input, Output>(model: Model<State, Input, Output>): void;
+  /** Checks causal convergence of a history of reads and unique writes. */
+  toBeCausal<State, Input, Output>(model: AnyModel<State, Input, Output>): void;
+  /** Checks transactions at an isolation level. Default: strict-serializable. */
+  toBeIsolated(model: TransactionModel, level?: string): void;
+  /** Checks any consistency level by name. */
+  toHaveConsistency<State, Input, Output>(
+    model: AnyModel<State, Input, Output>,
+    consistency: string,
+  ): void;
+}
+
+// Extends Chai's interface, because the type parameters of Vitest's own differ between versions.
+declare global {
+  namespace Chai {
+    interface Assertion extends HistoryMatchers {}
+  }
+}
+
+type Checked = Parameters<typeof check>[1];
+
+/** Register these once with `expect.extend(historyMatchers)`, in a setup file or a test file. */
+export const historyMatchers = {
+  toBeLinearizable: (history: History, model: Checked) =>
+    checkHistory(history, model, 'linearizable'),
+  toBeSequential: (history: History, model: Checked) => checkHistory(history, model, 'sequential'),
+  toBeCausal: (history: History, model: Checked) => checkHistory(history, model, 'causal'),
+  toBeIsolated: (history: History, model: TransactionModel, level = 'strict-serializable') =>
+    checkHistory(history, model, level),
+  toHaveConsistency: (history: History, model: Checked, consistency: string) =>
+    checkHistory(history, model, consistency),
+};
+
+function checkHistory(history: History, model: Checked, consistency: string): MatcherResult {
+  const result = check(history, model, { consistency });
+  if (result.verdict === 'unknown') {
+    // Neither the assertion nor its negation may pass on an unknown verdict.
+    throw new Error(`It is unknown whether the history is ${consistency}: ${result.exhausted}.`);
+  }
+  return {
+    pass: result.verdict === 'valid',
+    message: () =>
+      result.verdict === 'valid'
+        ? `Expected the history not to be ${consistency}, but it is.`
+        : explain(result, consistency),
+  };
+}
+
+function explain({ counterexample }: CheckResult, consistency: string): string {
+  const because = counterexample?.because.map((sentence) => `  ${sentence}`) ?? [];
+  return [`The history is not ${consistency}:`, ...because].join('\n');
+}

@@ -1,0 +1,105 @@
+/** A fast-check reporter that tells the failing run once, saves it, and says how to repeat it. */
+import { existsSync, readFileSync } from 'node:fs';
+import * as fc from 'fast-check';
+import { maskSecrets, plainStyle, table } from '../../support/io/index.ts';
+import { stemOf, writeArtifacts, writeSaved } from '../../pipeline/index.ts';
+import type { Place, Recording } from '../../pipeline/index.ts';
+import { causeText, formatStory, keptText, rareNeeds, rareText } from '../../report/index.ts';
+import { replayStory, shrinkText } from '../../report/index.ts';
+import { GeneratedScenario } from './generated.ts';
+import { describeSchedule, Schedule } from './schedule.ts';
+
+/**
+ * Pass this to `fc.assert`: `{ seed: 1, reporter }`. When the property fails, it saves the
+ * counterexample's scenario (with its steps as `schedule:`) and trace in the folder `out`. Then it
+ * throws an Error with what went wrong, the run, and the options that reproduce it.
+ */
+export function reporter<T>(details: fc.RunDetails<T>): void {
+  report(details, 'out');
+}
+
+/** Like `reporter`, with another folder: `{ seed: 1, reporter: reportingTo('traces') }`. */
+export function reportingTo(folder: string): <T>(details: fc.RunDetails<T>) => void {
+  return (details) => report(details, folder);
+}
+
+type Run = Schedule | GeneratedScenario;
+
+interface Told {
+  /** Begins with the violation, if there is one. */
+  readonly run: string;
+  readonly files: string;
+}
+
+function report<T>(details: fc.RunDetails<T>, folder: string): void {
+  if (!details.failed) return;
+  const { errorInstance: cause, seed } = details;
+  const values: unknown[] = Array.isArray(details.counterexample) ? details.counterexample : [];
+  const run = values.find((one) => one instanceof Schedule || one instanceof GeneratedScenario);
+  const usual = () => fc.defaultReportMessage(details) ?? 'Property failed';
+  if (run === undefined) throw new Error(usual(), cause === null ? {} : { cause });
+  const place = (kept: Recording) => freePlace(run, seed, folder, kept);
+  const told = run instanceof Schedule ? scheduleText(run, place) : scenarioText(run, place);
+  const said = cause instanceof Error ? cause.message : fc.stringify(cause);
+  // `toHold` has the whole run in its message, and test runners print the cause of an error.
+  const addsNothing = said === RETURNED_FALSE || /^Expected .* to hold, but \S+ is viol/.test(said);
+  const own = said === RETURNED_FALSE ? 'The property returned false' : said.split('\n')[0];
+  const others = values.filter((one) => one !== run).map((one) => fc.stringify(one));
+  const rows = [
+    ...(others.length === 0 ? [] : [['With', others.join(', ')] as const]),
+    ['Reproduce', `${optionsText(run, details)} in the options of fc.assert`] as const,
+  ];
+  const message = [
+    addsNothing && run.violation !== null ? '' : `${own}\n\n`,
+    `${told.run}\n${table(rows)}${told.files}`,
+    details.verbose === fc.VerbosityLevel.None ? '' : `\n${usual()}`,
+  ];
+  throw new Error(maskSecrets(message.join('').trimEnd()), addsNothing ? {} : { cause });
+}
+
+const RETURNED_FALSE = 'Property failed by returning false';
+
+/** Following the rest of a schedule's path would run Schism's shrinker again. */
+function optionsText<T>(run: Run, { seed, counterexamplePath }: fc.RunDetails<T>): string {
+  const path = run instanceof Schedule ? counterexamplePath?.split(':')[0] : counterexamplePath;
+  return `{ seed: ${seed}, path: "${path}", endOnFailure: true }`;
+}
+
+function scheduleText(run: Schedule, place: (kept: Recording) => Place): Told {
+  const saved = describeSchedule(run);
+  // The first line of a schedule's text has the seed of its world, which is of no use here.
+  const steps = () => `${run.toString().replace(/^.*\n/, '')}\n`;
+  if (saved === null) return { run: steps(), files: '' };
+  const notes: string[] = [];
+  const style = plainStyle(notes);
+  const cause = causeText(saved, style);
+  if (saved.kept === null) return { run: `${cause}\n${steps()}`, files: '' };
+  const paths = writeSaved(saved, run.subject, place(saved.kept), style);
+  const files = paths === null ? notes.join('') : keptText(paths, style);
+  return { run: `${cause}${saved.shrunk ? shrinkText(saved) : ''}`, files };
+}
+
+/** The scenario is the value that fast-check has generated, so it is shown with its story. */
+function scenarioText(run: GeneratedScenario, place: (kept: Recording) => Place): Told {
+  const head = run.violation === null ? '' : `${run.violation.message}\n\n`;
+  const scenario = `${head}${run.toString().replaceAll(/^/gm, '  ')}\n`;
+  const kept = run.keep();
+  if (kept === null) return { run: scenario, files: '' };
+  const notes: string[] = [];
+  const style = plainStyle(notes);
+  const storyData = replayStory(kept.bytes, run.subject.catalogue);
+  const paths = writeArtifacts({ ...kept, storyData }, place(kept), style);
+  const story = storyData === null ? '' : `\n${formatStory(storyData, style)}`;
+  const files = paths === null ? notes.join('') : keptText(paths, style);
+  return { run: `${scenario}${rareText(rareNeeds(kept.trace))}${story}`, files };
+}
+
+/** Returns `lock-1`, or `lock-1-2` if another test has saved a different run under that name. */
+function freePlace({ subject }: Run, seed: number, folder: string, { bytes }: Recording): Place {
+  const wanted = `${subject.file.replace(/\.ya?ml$/, '')}-${seed}`;
+  for (let n = 1; ; n++) {
+    const place = { name: n === 1 ? wanted : `${wanted}-${n}`, out: `${folder}/` };
+    const trace = `${stemOf(place)}.msgpack`;
+    if (!existsSync(trace) || readFileSync(trace).equals(bytes)) return place;
+  }
+}

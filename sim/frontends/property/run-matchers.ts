@@ -1,0 +1,91 @@
+/**
+ * Vitest matchers for runs: `expect(run).toHold()`, `expect(run).toViolate('raft/log-matching')`.
+ */
+import type { EndReason, Violation } from '../../engine/index.ts';
+import { GeneratedScenario } from './generated.ts';
+import { Schedule } from './schedule.ts';
+
+type Verdicts = readonly { readonly id: string; readonly outcome: string }[];
+
+/** A schedule, a generated scenario, a `ScenarioRun`, or any object with a `violation`. */
+interface Ended {
+  readonly violation: Violation | null;
+  /** Why the run ended, if known. A generated scenario has it in `run`. */
+  readonly reason?: EndReason;
+  readonly verdicts?: Verdicts;
+  readonly run?: { readonly reason: EndReason; readonly verdicts?: Verdicts };
+  toString?(): string;
+}
+
+interface RunMatchers {
+  /**
+   * Asserts that no invariant (or the given one) is violated, and that `max_events` did not end the
+   * run. A given invariant must also have been tested.
+   */
+  toHold(invariant?: string): void;
+  /** Asserts that some invariant (or the given one) is violated. */
+  toViolate(invariant?: string): void;
+}
+
+// Extends Chai's interface, because the type parameters of Vitest's own differ between versions.
+declare global {
+  namespace Chai {
+    interface Assertion extends RunMatchers {}
+  }
+}
+
+/** Register these once with `expect.extend(runMatchers)`, in a setup file or a test file. */
+export const runMatchers = {
+  toHold: (run: Ended, invariant?: string) => {
+    const isOwn = run instanceof Schedule || run instanceof GeneratedScenario;
+    const pass = (isOwn ? run.holds(invariant) : !isViolated(run, invariant)) && !isCutShort(run);
+    if (pass && isUntested(run, invariant)) {
+      return {
+        pass: false,
+        message: () => `Expected ${invariant} to hold, but the run did not test it.`,
+      };
+    }
+    return {
+      pass,
+      message: () => failureMessage(run, `${invariant ?? 'every invariant'} ${to(pass)} hold`),
+    };
+  },
+  toViolate: (run: Ended, invariant?: string) => {
+    const pass = isViolated(run, invariant);
+    return {
+      pass,
+      message: () => failureMessage(run, `${invariant ?? 'an invariant'} ${to(pass)} be violated`),
+    };
+  },
+};
+
+function isViolated({ violation }: Ended, invariant?: string): boolean {
+  return violation !== null && (invariant === undefined || violation.invariant === invariant);
+}
+
+function isUntested({ verdicts, run }: Ended, invariant?: string): boolean {
+  const all = verdicts ?? run?.verdicts ?? [];
+  return all.some(({ id, outcome }) => id === invariant && outcome === 'unknown');
+}
+
+/**
+ * A run that hit `max_events` proves nothing: an invariant could still have been violated later.
+ */
+function isCutShort({ violation, reason, run }: Ended): boolean {
+  return violation === null && (reason ?? run?.reason) === 'events';
+}
+
+/** Vitest shows the message of a passing matcher only under `.not`. */
+const to = (pass: boolean): string => (pass ? 'not to' : 'to');
+
+function failureMessage(run: Ended, asked: string): string {
+  const { violation } = run;
+  if (isCutShort(run)) return `Expected ${asked}, but the run was cut short by max_events.`;
+  if (violation === null) return `Expected ${asked}, but no invariant is violated.`;
+  const facts = violation.facts.map(({ text }) => `  ${text}`);
+  const head = `Expected ${asked}, but ${violation.invariant} is violated: ${violation.message}`;
+  // A schedule prints its steps, and a scenario prints its YAML.
+  const text = run.toString?.() ?? '';
+  const steps = text.startsWith('[object') ? '' : text;
+  return [head, ...facts, steps].filter((line) => line !== '').join('\n');
+}

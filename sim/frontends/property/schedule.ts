@@ -1,0 +1,166 @@
+/** A run as a fast-check value: its sequence of named events, and its outcome. */
+import * as fc from 'fast-check';
+import type { Violation, World } from '../../engine/index.ts';
+import { historyOf, type ClientHistory } from '../../history/index.ts';
+import {
+  describe,
+  recordFailure,
+  Notes,
+  replayRecorded,
+  variantWorld,
+} from '../../pipeline/index.ts';
+import type { Failure, Recording, Minimized, RecordedRun, Saved } from '../../pipeline/index.ts';
+import type { Subject } from '../../load/run/index.ts';
+import { variantOf, type Variant } from '../../search/shrink/index.ts';
+import { followSteps, type Step } from '../../trace/index.ts';
+import { holdsIn } from './holds.ts';
+
+/** The outcome of a run. Its events are recorded only on demand. */
+export interface Ended {
+  readonly world: World;
+  readonly violation: Violation | null;
+  /** Executes the run again to record its events. */
+  tell(): RecordedRun;
+  /** Set when the run is the result of a shrink. */
+  readonly minimized?: Minimized;
+}
+
+/**
+ * One run of a subject. The outcome is computed once: by the search that generated the run or, for
+ * a shrink candidate, by replaying its steps on first access.
+ */
+export class Schedule {
+  readonly subject: Subject;
+  /** The seed of its world. */
+  readonly seed: string;
+  private readonly given: readonly Step[] | null;
+  private chosen: Variant | null;
+  private known: Ended | null;
+  private recorded: RecordedRun | null = null;
+
+  /** Takes either a known `outcome`, or the `steps` to replay. */
+  constructor(
+    subject: Subject,
+    seed: string,
+    from: { readonly outcome: Ended } | { readonly steps: readonly Step[] },
+    variant: Variant | null = null,
+  ) {
+    this.subject = subject;
+    this.seed = seed;
+    this.chosen = variant;
+    this.given = 'steps' in from ? from.steps : null;
+    this.known = 'outcome' in from ? from.outcome : null;
+  }
+
+  /** The simplifications that shrinking made to the scenario's world. */
+  get variant(): Variant {
+    this.chosen ??= variantOf(this.subject.prepare(this.seed).world);
+    return this.chosen;
+  }
+
+  /** The first violation of the run, or null. */
+  get violation(): Violation | null {
+    return this.outcome.violation;
+  }
+
+  /** The world at the end of the run. Do not modify it. */
+  get world(): World {
+    return this.outcome.world;
+  }
+
+  /** The run's events by name, including those of the scenario's own schedule. */
+  get steps(): readonly Step[] {
+    return this.record().steps;
+  }
+
+  /** The clients' operations and their results. */
+  get history(): ClientHistory {
+    return historyOf(this.world);
+  }
+
+  /** Whether no invariant is violated or, given an id, whether that invariant holds. */
+  holds(invariant?: string): boolean {
+    return holdsIn(this.subject, this.violation, invariant);
+  }
+
+  /** The run as input for the shrinker, or null if no invariant is violated. */
+  caught(): (Failure & { readonly inTime: boolean }) | null {
+    const { violation, subject, seed } = this;
+    if (violation === null) return null;
+    const { labels: _, ...recorded } = this.record();
+    return { subject, seed, violation, inTime: false, ...recorded };
+  }
+
+  /** A scenario that reproduces this run, and its trace. Null if no invariant is violated. */
+  keep(): Recording | null {
+    return describeSchedule(this)?.kept ?? null;
+  }
+
+  /** The shrink result that this schedule came from, if any. */
+  get minimized(): Minimized | null {
+    return this.known?.minimized ?? null;
+  }
+
+  /** The numbered steps and the violation. */
+  toString(): string {
+    const { violation } = this;
+    const { labels } = this.record();
+    const width = String(labels.length).length;
+    const lines = labels.map((label, i) => `  ${String(i + 1).padStart(width)}. ${label}`);
+    const end =
+      violation === null
+        ? 'no invariant is violated'
+        : `${violation.invariant}: ${violation.message}`;
+    return `Schedule, world ${this.seed}\n${lines.join('\n')}\n  ${end}`;
+  }
+
+  [fc.toStringMethod](): string {
+    return this.toString();
+  }
+
+  private get outcome(): Ended {
+    this.known ??= follow(this.subject, this.seed, this.variant, this.given ?? []);
+    return this.known;
+  }
+
+  private record(): RecordedRun {
+    this.recorded ??= this.outcome.tell();
+    return this.recorded;
+  }
+}
+
+/** The run with its trace, scenario and story, or null if no invariant is violated. */
+export function describeSchedule(schedule: Schedule): Saved | null {
+  const failure = schedule.caught();
+  if (failure === null) return null;
+  const { subject, variant, minimized } = schedule;
+  return describe(minimized ?? { failure: { ...failure, variant }, shrunk: null }, subject);
+}
+
+/** Converts a shrink result to a Schedule. Null if shrinking failed. */
+export function scheduleOf(minimized: Minimized): Schedule | null {
+  const { failure, shrunk } = minimized;
+  if (shrunk === null) return null;
+  const { subject, seed } = failure;
+  const kept = recordFailure(minimized);
+  if (kept === null) return null;
+  const world = replayRecorded(kept, subject);
+  const labels = shrunk.steps.map(({ label }) => label);
+  const steps = shrunk.steps.map(({ label: _label, need: _need, ...step }) => step);
+  const tell = () => ({ steps, labels, atEnd: failure.atEnd });
+  const outcome = { world, violation: shrunk.violation, tell, minimized };
+  return new Schedule(subject, seed, { outcome }, shrunk.variant);
+}
+
+/** Performs the steps that are still possible, then runs the end-of-run checks. */
+function follow(subject: Subject, seed: string, variant: Variant, steps: readonly Step[]): Ended {
+  const notes = new Notes();
+  const world = variantWorld(subject, variant, seed, null);
+  if (world === null) throw new Error('the variant of a schedule has to exist');
+  notes.watch(world);
+  followSteps(world, steps);
+  const atEnd = world.violation === null && world.finish() !== null;
+  const { violation } = world;
+  const recorded = { steps: notes.steps, labels: notes.labels, atEnd };
+  return { world, violation, tell: () => recorded };
+}

@@ -1,0 +1,13 @@
+/** `simulate` and `search`: a whole search as one line of a test. */
+export type { ReleasedFaultName as FaultName } from '../../faults/index.ts';
+export type { ComposeOptions } from './compose.ts';
+export type { Faults, ProgramOptions, SimulateOptions } from './options.ts';
+export { search } from './search.ts';
+export type { Searched, SearchOptions } from './searched.ts';
+export { simulate } from './simulate.ts';
+export type { Covered } from '../../load/run/index.ts';
+export type { ClientTools, FinalTools } from '../../programs/cluster/index.ts';
+export { SimulationError } from './error.ts';
+export type { Reported } from './failure.ts';
+export { ClientSource } from './client-source.ts';
+export { openPrograms, testPrograms, type Simulated } from './simulated.ts';

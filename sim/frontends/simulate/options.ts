@@ -1,0 +1,306 @@
+/** The options of `simulate`: their types, defaults and validation. */
+import { z } from 'zod';
+import type { FaultName, ReleasedFaultName } from '../../faults/index.ts';
+import { strategiesWithinModel } from '../../pipeline/index.ts';
+import type { Describe, ClientTools, Finally, FinalTools } from '../../programs/cluster/index.ts';
+import type { RuleTime, Shown, TimedRule } from '../../programs/cluster/index.ts';
+import { standIns, type StandIn } from '../../programs/stand-ins/index.ts';
+import {
+  consistencyRequirement,
+  machineConfig,
+  programConfig,
+  programs,
+  resolveFaults,
+  shapeProblems,
+  statedFaults,
+} from '../../scenario/index.ts';
+import { setupCommand } from '../../scenario/index.ts';
+import { clientCount, phaseProblems, USUAL_FAULTS, withClients } from '../../scenario/index.ts';
+import type { Located, ProgramsConfig, ScenarioInput, StatedFaults } from '../../scenario/index.ts';
+import type { MachineBehaviour, MachineConfig } from '../../scenario/index.ts';
+import { serviceChecks, type ServiceCheck } from '../../scenario/index.ts';
+import { composeConfig, type ComposeConfig } from '../../scenario/index.ts';
+import { duration } from '../../support/values/index.ts';
+import { ClientSource } from './client-source.ts';
+import { SimulationError } from './error.ts';
+import { missingFiles, missingSetup } from './missing-files.ts';
+
+export interface ProgramOptions {
+  /** A file relative to the test (`./worker.ts`), a command (`npm start`), or a stand-in. */
+  readonly run: string | StandIn;
+  /**
+   * `'node'` runs it on the real `node` executable, with native add-ons, worker threads and child
+   * processes. That is slower than the default, the simulated Node.js, and needs Linux on x64.
+   */
+  readonly runtime?: 'node';
+  /** `run` names a module that says how to run an installed server. */
+  readonly server?: true;
+  /** The options for that module. */
+  readonly options?: Readonly<Record<string, unknown>>;
+  /** Its working directory, relative to the test. */
+  readonly cwd?: string;
+  /**
+   * Aliases for its host. With `'localhost'`, other programs reach it on their loopback address.
+   */
+  readonly hosts?: readonly string[];
+  /** How many machines run it; default 1. Two workers are the hosts worker-1 and worker-2. */
+  readonly count?: number;
+  /** Its environment variables. It inherits none from the real machine. */
+  readonly env?: Readonly<Record<string, string | number | boolean>>;
+  readonly args?: readonly (string | number | boolean)[];
+  /** The delay after which a supervisor restarts it when it exits, such as `'1s'`. */
+  readonly restart?: string;
+  /** Later versions of it: each `'upgrade'` starts the next one. */
+  readonly next?: readonly string[];
+  /** When it is ready; `'exit'` is for a job. Default: when it listens, if it ever does. */
+  readonly ready?: { readonly port: number } | { readonly url: string } | 'exit';
+  /** It starts when these programs are ready. */
+  readonly after?: readonly string[];
+}
+
+/**
+ * Gets the state that each running node has passed to `observe`, with its host name as `id`.
+ * Returns true if the rule holds. Otherwise it returns false, or a message that says why not.
+ */
+type RuleOf<Name extends string> = (
+  programs: Readonly<Record<Name, readonly Shown[]>>,
+  time: RuleTime,
+) => boolean | string;
+
+/** `true`: the kind may hit any program. A host such as `worker-2` can be named too. */
+export type Faults<Name extends string = string> =
+  | readonly ReleasedFaultName[]
+  | { readonly [Kind in FaultName]?: boolean | readonly (Name | `${Name}-${number}`)[] };
+
+export interface SimulateOptions<Name extends string = string> {
+  /** The programs, by host name. */
+  readonly programs: Readonly<Record<Name, ProgramOptions>>;
+  /**
+   * The only faults that are injected: kinds, `['kill', 'pause']`, or kinds with the programs that
+   * they may hit, `{ kill: ['worker'], pause: true }`. Default: crash, partition, pause and clock.
+   */
+  readonly faults?: Faults<NoInfer<Name>>;
+  /**
+   * Harsh behaviours of a real machine, such as TCP writes that arrive in several chunks. With the
+   * default, `'harsh'`, each run enables some at random. `'mild'` enables none. `'linux'`, or
+   * `{ linux: true }` in a variable of this type, has only what Linux does with ext4 and Ethernet.
+   * `{ split_writes: false }` sets a single one.
+   */
+  readonly machine?:
+    'harsh' | 'mild' | { readonly [Behaviour in MachineBehaviour | 'linux']?: boolean };
+  /**
+   * A file or a command that runs once, with the variables of the first service: `'npm run
+   * migrate'`. Every run starts from the databases and files that it leaves.
+   */
+  readonly setup?: string;
+  /**
+   * The workload: a function, or a module that exports one. Each client calls it in a loop. The
+   * function is passed as source text, so it cannot use variables or imports of the test.
+   */
+  readonly client?: string | ((tools: ClientTools) => unknown);
+  /** How many clients run, each on a machine that faults do not hit; default 2. */
+  readonly clients?: number;
+  /**
+   * Runs in the test at the end of each run, when the faults have ended and the system is quiet. It
+   * gets each stand-in under its name, and fails by throwing.
+   */
+  readonly finally?: (tools: FinalTools<NoInfer<Name>>) => unknown;
+  /** The virtual time between the last calls of the clients and `finally`; default `'5s'`. */
+  readonly quiet?: string;
+  /** Rules that must hold at every moment (safety), by title. */
+  readonly always?: Readonly<Record<string, RuleOf<NoInfer<Name>>>>;
+  /** Rules that must become true after the last fault (liveness), by title. */
+  readonly eventually?: Readonly<Record<string, RuleOf<NoInfer<Name>>>>;
+  /** Rules that must be true at some moment of at least one run, or the test is inconclusive. */
+  readonly sometimes?: Readonly<Record<string, RuleOf<NoInfer<Name>>>>;
+  /** Turns a binary message into text for the report: `(bytes) => 'Vote term=3'`. */
+  readonly describe?: Describe;
+  /** The consistency model for the history that `operation` records; default linearizable. */
+  readonly consistency?: ScenarioInput['consistency_requirement'];
+  /** Checks for HTTP services that need no rule; `schism try` uses all four. */
+  readonly checks?: readonly ServiceCheck[];
+  /** Ids of built-in checks to turn off, such as `'programs/no-uncaught-error'`. */
+  readonly skip?: readonly string[];
+  /**
+   * Titles of `always` rules, or ids of checks, that must hold however slow programs and messages
+   * are. Their failures are told in far fewer events. Whatever rests on a lease does not qualify.
+   */
+  readonly independentOfTime?: readonly string[];
+  /**
+   * The real time for searching and shrinking, not counting loading. Default: SCHISM_TIME, or up to
+   * 4s, because Vitest stops a test after 5s.
+   */
+  readonly time?: string;
+  /** The maximum number of runs; default: as many as fit into `time`. */
+  readonly runs?: number;
+  /** How long each run lasts, in virtual time; default: runs of 2 s to several minutes. */
+  readonly duration?: string;
+  /**
+   * The seed of the first run. Later runs count up from it. Default: SCHISM_SEED, or a random one.
+   */
+  readonly seed?: number;
+  /** One strategy in place of the portfolio, such as `'timelines'`. */
+  readonly strategy?: string;
+  /** Ends the search or the shrink early. What was found by then is reported. */
+  readonly signal?: AbortSignal;
+}
+
+/** The validated options, with defaults. */
+export interface CheckedOptions {
+  /** The programs in the syntax of a scenario file. `programs` has them parsed. */
+  readonly written: NonNullable<ScenarioInput['programs']>;
+  readonly programs: ProgramsConfig;
+  readonly compose?: ComposeConfig | undefined;
+  readonly faults: StatedFaults;
+  readonly machine?: MachineConfig | undefined;
+  /** False: the test names no faults, and has the default ones. */
+  readonly hasOwnFaults: boolean;
+  readonly client?: SimulateOptions['client'] | ClientSource | undefined;
+  readonly clients?: number | undefined;
+  readonly setup?: string | undefined;
+  readonly finally?: Finally | undefined;
+  readonly quiet?: number | undefined;
+  readonly always: Readonly<Record<string, TimedRule>>;
+  readonly eventually: Readonly<Record<string, TimedRule>>;
+  readonly sometimes: Readonly<Record<string, TimedRule>>;
+  readonly describe?: Describe | undefined;
+  readonly consistency?: undefined | z.output<typeof consistencyRequirement>;
+  readonly checks: readonly ServiceCheck[];
+  readonly skip: readonly string[];
+  readonly independentOfTime: readonly string[];
+  /** Null: the default. */
+  readonly timeMs: number | null;
+  readonly runs: number;
+  readonly durationUs: number;
+  readonly hasDefaultDuration: boolean;
+  readonly seed: number | undefined;
+  readonly strategy: string;
+  readonly signal: AbortSignal | undefined;
+}
+
+const rule = z.custom<TimedRule>((value) => typeof value === 'function', {
+  error: 'expected a function: ({ worker }) => worker.length > 0',
+});
+const rules = z.record(z.string().min(1), rule).default({});
+
+const service = z.object({ standIn: z.string(), options: z.record(z.string(), z.unknown()) });
+
+const schema = z.strictObject({
+  compose: composeConfig.optional(),
+  programs: z
+    .record(programs.keyType, programConfig.extend({ run: z.union([z.string(), service]) }))
+    .refine((all) => Object.keys(all).length > 0, { error: 'expected at least one program' }),
+  faults: statedFaults.default([...USUAL_FAULTS]),
+  machine: machineConfig.optional(),
+  client: z
+    .custom<CheckedOptions['client']>(
+      (value) => ['string', 'function'].includes(typeof value) || value instanceof ClientSource,
+      {
+        error: "expected a function, or a file that exports one: './client.ts'",
+      },
+    )
+    .optional(),
+  clients: clientCount.optional(),
+  finally: z
+    .custom<Finally>((value) => typeof value === 'function', {
+      error: 'expected a function: async finally({ postgres }) { … }',
+    })
+    .optional(),
+  setup: setupCommand.optional(),
+  quiet: duration.optional(),
+  always: rules,
+  eventually: rules,
+  sometimes: rules,
+  describe: z
+    .custom<Describe>((value) => typeof value === 'function', {
+      error: "expected a function: (bytes) => 'Vote term=3'",
+    })
+    .optional(),
+  consistency: consistencyRequirement.optional(),
+  checks: serviceChecks.default([]),
+  skip: z.array(z.string()).default([]),
+  independentOfTime: z.array(z.string()).default([]),
+  time: duration.optional(),
+  runs: z.int().min(1).default(Number.MAX_SAFE_INTEGER),
+  duration: duration.optional(),
+  seed: z.int().min(0).max(Number.MAX_SAFE_INTEGER).optional(),
+  strategy: z.enum(strategiesWithinModel).default('portfolio'),
+  signal: z.instanceof(AbortSignal).optional(),
+});
+
+/** Paths are relative to `folder`. Throws one error that lists all problems with their places. */
+export function readOptions(options: unknown, folder: string): CheckedOptions {
+  const read = schema.safeParse(options);
+  const problems = [
+    ...[...shapeProblems(schema, options), ...faultProblems(options)].map(
+      ({ path, message }) => `${placeOf(path)}${message}`,
+    ),
+    ...missingFiles(options, folder),
+    ...missingSetup(options, folder),
+  ];
+  if (!read.success || problems.length > 0) throw invalidOptionsError(problems);
+  const { time, duration: durationUs, seed, signal, ...rest } = read.data;
+  const { programs: asWritten, faults } = options as SimulateOptions;
+  return {
+    ...rest,
+    written: eachProgram(asWritten, withStandInName) as CheckedOptions['written'],
+    programs: eachProgram(read.data.programs, withStandInName),
+    hasOwnFaults: faults !== undefined,
+    timeMs: time === undefined ? null : time / 1000,
+    durationUs: durationUs ?? defaultDurationUs(rest.faults),
+    hasDefaultDuration: durationUs === undefined,
+    seed,
+    signal,
+  };
+}
+
+/** A process that is stopped has 10 s to exit, so a run has to last longer than that. */
+function defaultDurationUs(faults: StatedFaults): number {
+  const hasStop = Array.isArray(faults) ? faults.includes('stop') : Boolean(faults.stop);
+  return hasStop ? 20_000_000 : 10_000_000;
+}
+
+/** Checked even when the programs have mistakes, as far as their names can be read. */
+function faultProblems(options: unknown): Located[] {
+  const program = programConfig.pick({ count: true, next: true, after: true, ready: true }).strip();
+  const named = z.record(z.string(), program.catch({ count: 1, next: [] }));
+  const { data } = z
+    .looseObject({ programs: named, faults: schema.shape.faults })
+    .safeParse(options);
+  if (data === undefined) return [];
+  const cluster = {
+    programs: withClients(data.programs, { client: data['client'], clients: data['clients'] }),
+    nodes: 0,
+  };
+  const { problems } = resolveFaults(data.faults, cluster, ['faults']);
+  return [...problems, ...phaseProblems(data, data.programs)];
+}
+
+export function invalidOptionsError(problems: readonly string[]): SimulationError {
+  const count = problems.length === 1 ? 'a problem' : `${problems.length} problems`;
+  return new SimulationError(`the options of simulate have ${count}:\n  ${problems.join('\n  ')}`, {
+    problems,
+  });
+}
+
+function eachProgram<From, To>(all: Readonly<Record<string, From>>, change: (one: From) => To) {
+  const changed = Object.entries(all).map(([name, one]) => [name, change(one)] as const);
+  return Object.fromEntries(changed);
+}
+
+type StandInName = keyof typeof standIns;
+
+/** Converts a stand-in to the syntax of a scenario: its name, and its non-default options. */
+function withStandInName<Program extends { readonly run: string | StandIn }>(program: Program) {
+  const { run } = program;
+  if (typeof run === 'string') return { ...program, run };
+  const known = Object.hasOwn(standIns, run.standIn) ? standIns[run.standIn as StandInName] : null;
+  const usually = (known as z.ZodType | null)?.safeParse({}).data as typeof run.options | undefined;
+  const own = Object.entries(run.options).filter(([name, value]) => usually?.[name] !== value);
+  return { ...program, run: run.standIn, options: Object.fromEntries(own) };
+}
+
+/** `programs.worker.run: ` */
+function placeOf(path: readonly (string | number)[]): string {
+  return path.length === 0 ? '' : `${path.join('.')}: `;
+}

@@ -1,0 +1,154 @@
+/** Implements `search()`: passes a scenario file to the pipeline, and formats the outcome. */
+import { z } from 'zod';
+import {
+  chooseSeed,
+  decodeText,
+  plainStyle,
+  readBytes,
+  UsageError,
+} from '../../support/io/index.ts';
+import {
+  checkPlace,
+  DEFAULT_RUNS,
+  conditionsText,
+  distinctText,
+  findDistinct,
+  placeOf,
+  saveDistinct,
+  searchVerdict,
+  stopVerdict,
+  summaryOf,
+  throwWithTrace,
+  unsearchable,
+  withFaultModel,
+  withMachine,
+  type Verdict,
+} from '../../pipeline/index.ts';
+import { catalogue } from '../../load/registry/index.ts';
+import { causeText, keptText, shrinkText } from '../../report/index.ts';
+import { messagesOf, openScenario, type Covered, type Subject } from '../../load/run/index.ts';
+import { formatProblems, hint, shapeProblems, statedFaults } from '../../scenario/index.ts';
+import { machineNames, nodeKindOf, type MachineName } from '../../scenario/index.ts';
+import { MOST_JOBS } from '../../support/threads/index.ts';
+import { duration } from '../../support/values/index.ts';
+import { SimulationError } from './error.ts';
+import type { Faults } from './options.ts';
+
+const schema = z.strictObject({
+  runs: z.coerce.number().pipe(z.int().min(1)).optional(),
+  time: duration.optional(),
+  seed: z.union([z.number(), z.string().min(1).max(100)]).optional(),
+  jobs: z.coerce.number().pipe(z.int().min(1).max(MOST_JOBS)).optional(),
+  out: z.string().optional(),
+  faults: statedFaults.optional(),
+  machine: z.enum(machineNames).optional(),
+  signal: z.instanceof(AbortSignal).optional(),
+});
+
+/** Throws a `SimulationError` or a `UsageError` where the test has to fail. */
+export function searched(file: string, options: SearchOptions): Promise<Searched> {
+  return searchFile(file, options).catch((error: unknown) => {
+    throw inconclusiveError(file, stopVerdict(error));
+  });
+}
+
+function inconclusiveError(file: string, verdict: Verdict): SimulationError {
+  const reasons = messagesOf(verdict.reasons).join('\n');
+  return new SimulationError(`inconclusive: ${file}: ${reasons}`, { verdict });
+}
+
+async function searchFile(file: string, options: SearchOptions): Promise<Searched> {
+  const mistakes = shapeProblems(schema, options).map(({ path: [name], at, message }) =>
+    at === 'key'
+      ? `search has no option "${name}"${hint(String(name), Object.keys(schema.shape))}`
+      : `${name}: ${message}`,
+  );
+  const written = await open(file).catch((error: unknown) => {
+    if (!(error instanceof UsageError)) throw error;
+    mistakes.push(error.message);
+    return null;
+  });
+  if (written === null || mistakes.length > 0) throw new UsageError(mistakes.join('\n'));
+  const { runs, time, jobs, out, faults, machine, signal, ...given } = schema.parse(options);
+  if (machine !== undefined && nodeKindOf(written).machine === undefined) {
+    throw new UsageError(`machine: applies to programs only, and ${file} has none`);
+  }
+  const hosted = machine === undefined ? written : withMachine(written, machine);
+  const subject = faults === undefined ? hosted : withFaultModel(hosted, faults, 'faults');
+  const seed = chooseSeed(
+    given.seed?.toString(),
+    subject.scenario.seed,
+    process.env['SCHISM_SEED'],
+  );
+  const problems = unsearchable(subject, seed);
+  if (problems.length > 0) throw new UsageError(`${file}: ${problems.join('\n')}`);
+  const place = placeOf(file, seed, out);
+  checkPlace(place, file);
+  const target = { file, subject, seed };
+  const until = time === undefined ? Infinity : performance.now() + time / 1000;
+  const notes: string[] = [];
+  const style = plainStyle(notes);
+  const budget = runs ?? (time === undefined ? DEFAULT_RUNS : Infinity);
+  const { totals, failures } = await findDistinct(target, {
+    runs: budget,
+    jobs: { threads: jobs ?? 1, isLazy: false },
+    isOutOfTime: () => performance.now() >= until,
+    ...(signal && { signal }),
+  }).catch((error: unknown) => throwWithTrace(error, target, place, style));
+  const all = saveDistinct(failures, target, place, style);
+  const [first, ...others] = all;
+  const saved = first?.saved ?? null;
+  if (saved === null) signal?.throwIfAborted();
+  const verdict = searchVerdict(target, { totals, saved, others, runs: budget });
+  if (verdict.outcome === 'inconclusive') throw inconclusiveError(file, verdict);
+  if (saved !== null && verdict.outcome === 'failed') {
+    const files = saved.paths === null ? notes.join('') : keptText(saved.paths, style);
+    const which = `  ${file}: ${saved.violation.invariant} is violated (seed ${seed})\n`;
+    const how = shrinkText(saved) + conditionsText(first?.shortest);
+    const report = `${causeText(saved, style)}${how}${which}\n${files}${distinctText(all)}`;
+    throw new SimulationError(report, { verdict });
+  }
+  for (const message of messagesOf(verdict.warnings ?? [])) console.warn(`warning: ${message}`);
+  return summaryOf(target, { totals, saved, verdict });
+}
+
+async function open(file: string): Promise<Subject> {
+  const noInput = { readInput: () => new Uint8Array() };
+  const opened = await openScenario(decodeText(readBytes(file, noInput, '.yaml')), file, catalogue);
+  if (opened.ok) return opened.open;
+  throw new UsageError(formatProblems(opened.problems).trimEnd());
+}
+
+/** The budget of a search; each field is the flag of `schism search` with the same name. */
+export interface SearchOptions {
+  /** The maximum number of runs. Default 20,000; with `time`, no limit. */
+  readonly runs?: number;
+  /** A limit in real time, such as `30s`. The result then depends on the machine's speed. */
+  readonly time?: string;
+  /** Overrides the seed of the scenario. */
+  readonly seed?: number | string;
+  /** Worker threads; the result is the same for any number. Default 1. */
+  readonly jobs?: number;
+  /** The folder for the trace, scenario and HTML report of a violation. Default `out/`. */
+  readonly out?: string;
+  /** The fault model, in place of the scenario's: `{ kill: ['worker'], partition: true }`. */
+  readonly faults?: Faults;
+  /** For programs: in place of the scenario's `machine`. */
+  readonly machine?: MachineName;
+  /** Ends the search or the shrink early. What was found by then is reported. */
+  readonly signal?: AbortSignal;
+}
+
+/** A search that ended as its scenario expects. */
+export interface Searched {
+  readonly seed: string;
+  readonly runs: number;
+  readonly events: number;
+  readonly covered: Covered;
+  /** The violation that the scenario expects; null where it expects none. */
+  readonly found: {
+    readonly invariant: string;
+    readonly message: string;
+    readonly trace: string | null;
+  } | null;
+}

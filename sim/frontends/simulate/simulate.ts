@@ -1,0 +1,55 @@
+/** `simulate`: runs the user's programs under faults, from a test. */
+import type { FaultName } from '../../faults/index.ts';
+import { requestsText } from '../../load/run/index.ts';
+import type { MachineName } from '../../scenario/index.ts';
+import { count } from '../../report/story/index.ts';
+import { callerOf } from './caller.ts';
+import type { ComposeOptions } from './compose.ts';
+import type { SimulateOptions } from './options.ts';
+// Loaded with the test file, so that loading does not count towards the test's timeout.
+import { simulated, type Simulated } from './simulated.ts';
+import { SimulationError } from './error.ts';
+import { inMainRealm } from './main-realm.ts';
+
+const work = inMainRealm('./simulated.js', { simulated });
+const errors = inMainRealm('./error.js', { SimulationError });
+
+/** Programs read these fields of `SimulateOptions`, so only `simulate` takes the further names. */
+type WithMachine<Options extends Pick<SimulateOptions, 'machine'> & { readonly faults?: unknown }> =
+  Omit<Options, 'machine' | 'faults'> & {
+    readonly machine?: MachineName | NonNullable<Options['machine']>;
+    readonly faults?: readonly FaultName[] | NonNullable<Options['faults']>;
+  };
+
+/** As the other forms, with `machine: 'linux'`, or `destroy`, `wipe` or `stall` in a list. */
+export function simulate(options: WithMachine<ComposeOptions>): Promise<Simulated>;
+export function simulate<const Name extends string>(
+  options: WithMachine<SimulateOptions<Name>>,
+): Promise<Simulated>;
+/**
+ * Runs the programs many times, with different faults at different times, until a rule is violated
+ * or the time is up. On a violation it rejects with the story of the shrunk run, its seed, and the
+ * paths of its trace and HTML report in the folder `out`.
+ */
+export function simulate(options: ComposeOptions): Promise<Simulated>;
+export function simulate<const Name extends string>(
+  options: SimulateOptions<Name>,
+): Promise<Simulated>;
+export async function simulate(options: unknown): Promise<Simulated> {
+  const caller = callerOf(simulate);
+  const asked: { stack?: string } = {};
+  Error.captureStackTrace(asked, simulate);
+  try {
+    const passed = await work.simulated(options, caller);
+    const { runs, requests } = passed.covered;
+    if (requests !== undefined) console.log(`${count(runs, 'run')}, ${requestsText(requests)}`);
+    return passed;
+  } catch (error) {
+    if (error instanceof errors.SimulationError) {
+      // Make the stack point to the line of the test.
+      const calls = (asked.stack ?? '').split('\n').filter((line) => /^ +at /.test(line));
+      error.stack = [`Error: ${error.message}`, ...calls].join('\n');
+    }
+    throw error;
+  }
+}

@@ -1,0 +1,289 @@
+/** Implements `simulate`: turns its options into a scenario, and passes that to the pipeline. */
+import { randomInt } from 'node:crypto';
+import { dirname, relative } from 'node:path';
+import { recordedHistory } from '../../../invariants/history/index.ts';
+import { ModuleError } from '../../engine/index.ts';
+import { plainStyle, RunError } from '../../support/io/index.ts';
+import {
+  coveredIn,
+  distinctText,
+  findDistinct,
+  integerSeed,
+  lengthOf,
+  searchVerdict,
+  stopVerdict,
+  throwWithTrace,
+  type Distinct,
+  type Verdict,
+} from '../../pipeline/index.ts';
+import { alwaysInvariants } from '../../programs/cluster/index.ts';
+import { catalogue, movedText, withCluster } from '../../load/registry/index.ts';
+import {
+  obstacleWarning,
+  openRepeatable,
+  messagesOf,
+  readSubject,
+  type Covered,
+  type Subject,
+} from '../../load/run/index.ts';
+import { hasPhases, withClients, writeYaml } from '../../scenario/index.ts';
+import { firstSeedNear } from '../../search/index.ts';
+import { count } from '../../report/story/index.ts';
+import { formatDuration } from '../../support/values/index.ts';
+import { withServices } from './compose.ts';
+import { SimulationError } from './error.ts';
+import { failureText, fileNameOf, moreTimeText, reproduceText, saveFailure } from './failure.ts';
+import type { Reported } from './failure.ts';
+import { invalidOptionsError, readOptions, type CheckedOptions } from './options.ts';
+import { misspeltNotes, phasesOf, withLateServers } from './phases.ts';
+
+/** The result of a test that found no violation. */
+export interface Simulated {
+  readonly runs: number;
+  /** The seed of the first run. */
+  readonly seed: number;
+  readonly covered: Covered;
+}
+
+/** The time that is reserved for writing the files of a failure. */
+const FOR_FILES_MS = 300;
+/** A test that passes with fewer runs gets a warning. */
+const FEW_RUNS = 20;
+
+/** For a caller that reports a test in its own way, as `schism try` does. */
+interface Watcher {
+  warn(text: string): void;
+  onRun?(run: number): void;
+  onSearched?(covered: Covered, hasFound: boolean): void;
+}
+
+interface Tested extends Simulated {
+  readonly verdict: Verdict;
+  /** The first of `failures`. */
+  readonly failure: Reported | null;
+  readonly failures: readonly (Distinct & Reported)[];
+  /** The budget of runs. */
+  readonly wantedRuns: number;
+  /** The option `time`; null for the default. */
+  readonly timeMs: number | null;
+  /** Processor time of the search, without loading and shrinking. */
+  readonly cpuMs: number;
+}
+
+const folderOf = (caller: string | null) => (caller === null ? process.cwd() : dirname(caller));
+
+/** The scenario that a test with these options would search. */
+export async function openPrograms(given: unknown, caller: string): Promise<Subject> {
+  const folder = folderOf(caller);
+  const filled = await withServices(given, folder, { warn() {} });
+  return scenarioOf(readOptions(filled, folder), folder, caller);
+}
+
+/** Formats the verdict for a test runner: throws unless the test passed. */
+export async function simulated(given: unknown, caller: string | null): Promise<Simulated> {
+  const tested = await testPrograms(given, caller, console, true).catch(throwStopped);
+  const { verdict, failure, runs, seed, covered, cpuMs, timeMs } = tested;
+  if (failure !== null) {
+    const [events, faults] = [lengthOf(failure.shortest), failure.saved.faults?.after ?? 0];
+    const listed = distinctText(tested.failures);
+    const found = { runs, cpuMs, events, faults };
+    throw new SimulationError(`${failureText(failure)}\n${listed}`.trimEnd(), { verdict, found });
+  }
+  (given as Pick<CheckedOptions, 'signal'>).signal?.throwIfAborted();
+  if (verdict.outcome !== 'passed') {
+    const more = verdict.reasons.some(({ code }) => code === 'one-run')
+      ? [moreTimeText(timeMs)]
+      : [];
+    const reasons = [...messagesOf(verdict.reasons), ...more].join('\n');
+    throw new SimulationError(`inconclusive: ${reasons}`, { verdict });
+  }
+  for (const message of messagesOf(verdict.warnings ?? [])) console.warn(`warning: ${message}`);
+  if (runs < Math.min(FEW_RUNS, tested.wantedRuns)) {
+    console.warn(`simulate had time for only ${count(runs, 'run')}. ${moreTimeText(timeMs)}`);
+  }
+  return { runs, seed, covered };
+}
+
+/** A rule that throws, or a program that never returns, fails the test with the run's seed. */
+function throwStopped(error: unknown): never {
+  const { cause, data } = error instanceof RunError ? error : { cause: null, data: {} };
+  const how = data.seed === undefined ? '' : `\n\n${reproduceText(data.seed)}`;
+  if (cause instanceof ModuleError) {
+    throw new SimulationError(cause.message + how, {}, { cause: cause.cause });
+  }
+  const verdict = stopVerdict(error);
+  throw new SimulationError(`inconclusive: ${messagesOf(verdict.reasons).join()}${how}`, {
+    verdict,
+  });
+}
+
+/**
+ * Throws for invalid options, and for what `stopVerdict` turns into a verdict. With `goesOn`, the
+ * first failure does not end the search.
+ */
+export async function testPrograms(
+  given: unknown,
+  caller: string | null,
+  watcher: Watcher,
+  goesOn = false,
+): Promise<Tested> {
+  const called = performance.now();
+  const folder = folderOf(caller);
+  const { SCHISM_SEED, SCHISM_TIME } = process.env;
+  const filled = await withServices(given, folder, watcher);
+  const options = readOptions(SCHISM_TIME ? withTime(filled, SCHISM_TIME) : filled, folder);
+  const { runs, strategy, signal } = options;
+  const seed = options.seed ?? seedOf(SCHISM_SEED);
+  const asWritten = await scenarioOf(options, folder, caller);
+  const withReady = withLateServers(options, asWritten);
+  const subject = withReady === null ? asWritten : await scenarioOf(withReady, folder, caller);
+  // Run the setup now at the latest, so that it does not count as search time.
+  subject.prepare(String(seed));
+  const warning = obstacleWarning(subject);
+  if (warning !== null) console.warn(warning);
+  const [loaded, cpu] = [performance.now(), process.cpuUsage()];
+  const until = loaded + (options.timeMs ?? defaultTimeMs(loaded - called)) - FOR_FILES_MS;
+  const isOutOfTime = () => performance.now() > until;
+  const { hasDefaultDuration } = options;
+  const target = {
+    subject: { ...subject, hasDefaultDuration },
+    seed: String(seed),
+    strategy,
+    hasConsecutiveSeeds: true,
+  };
+  let cpuMs = 0;
+  const { totals, failures: distinct } = await findDistinct(target, {
+    runs,
+    goesOn,
+    isOutOfTime,
+    ...(signal && { signal }),
+    shrink: { until },
+    isWanted: (run) => (watcher.onRun?.(run), true),
+    onSearched(searched) {
+      watcher.onSearched?.(coveredIn(target, searched), searched.found !== null);
+      const { user, system } = process.cpuUsage(cpu);
+      cpuMs = (user + system) / 1000;
+    },
+  }).catch((error: unknown) => {
+    const runSeed = Number((error as Partial<RunError>).data?.seed);
+    const place = { name: fileNameOf(caller, runSeed), out: undefined };
+    return throwWithTrace(error, target, place, plainStyle());
+  });
+  const failures: (Distinct & Reported)[] = [];
+  for (const one of distinct) {
+    const test = { options, caller, runSeed: seed + one.run };
+    failures.push({ ...one, ...(await saveFailure(one.shortest, test)) });
+  }
+  const [failure = null] = failures;
+  // The test did not ask for the default faults, so an unused one does not make it inconclusive.
+  const { allowed_faults: _, ...unasked } = subject.scenario;
+  const asked = options.hasOwnFaults ? subject : { ...subject, scenario: unasked };
+  const verdict = searchVerdict(
+    { ...target, subject: asked },
+    {
+      totals,
+      saved: failure?.saved ?? null,
+      others: failures.slice(1),
+      runs,
+      reasons: failure === null ? misspeltNotes(subject.scenario, totals.tally) : [],
+      isInterrupted: signal?.aborted === true,
+    },
+  );
+  const covered = coveredIn(target, totals);
+  const { timeMs } = options;
+  return {
+    verdict,
+    failure,
+    failures,
+    runs: totals.runs,
+    wantedRuns: runs,
+    seed,
+    covered,
+    cpuMs,
+    timeMs,
+  };
+}
+
+/**
+ * Vitest ends a test after 5 s. The default leaves room for the loading, unless that was slow
+ * enough to show that the test has a longer timeout.
+ */
+function defaultTimeMs(loadingMs: number): number {
+  return loadingMs < 3500 ? Math.min(4000, 4500 - loadingMs) : 4000;
+}
+
+/** SCHISM_TIME applies only if the test sets no `time`. It lets a nightly job search longer. */
+function withTime(options: unknown, time: string): unknown {
+  return typeof options === 'object' && options !== null ? { time, ...options } : options;
+}
+
+/** Parses SCHISM_SEED as the command line does. Without it, the seed is random. */
+function seedOf(word: string | undefined): number {
+  return word === undefined || word === ''
+    ? firstSeedNear(randomInt(2 ** 31))
+    : integerSeed(word) >>> 0;
+}
+
+/** Builds a scenario from the options. Its paths are relative to the working directory. */
+async function scenarioOf(
+  options: CheckedOptions,
+  folder: string,
+  caller: string | null,
+): Promise<Subject> {
+  const { written, programs, always, eventually, sometimes, consistency, faults, durationUs } =
+    options;
+  const phases = await phasesOf(options, folder);
+  const cluster = {
+    programs: withClients(programs, phases),
+    client: phases.client,
+    setup: phases.setup,
+    checks: options.checks,
+    finally: options.finally,
+    describe: options.describe,
+    compose: options.compose,
+    hasPhases: hasPhases({ programs, ...phases }),
+    folder,
+    always,
+    eventually,
+    sometimes,
+    histories: recordedHistory(consistency ?? 'linearizable'),
+  };
+  const rules = alwaysInvariants(always, []);
+  const timeless = options.independentOfTime.map(
+    (name) => rules.find(({ title }) => title === name)?.id ?? name,
+  );
+  const scenario = {
+    name: `the programs of ${caller === null ? 'a test' : relative('.', caller)}`,
+    ...(options.compose !== undefined && { compose: options.compose }),
+    programs: written,
+    ...phases,
+    consistency_requirement: consistency,
+    duration: formatDuration(durationUs),
+    allowed_faults: faults,
+    ...(options.machine !== undefined && { machine: options.machine }),
+    ...(options.checks.length > 0 && { checks: options.checks }),
+    ...(options.independentOfTime.length > 0 && { independent_of_time: timeless }),
+    ...(options.skip.length > 0 && { skip: options.skip }),
+  };
+  const text = movedText(writeYaml(scenario), folder, '.');
+  const open = async () => {
+    const known = await withCluster(cluster, catalogue).catch(refused);
+    const read = readSubject(text, 'scenario.yaml', known);
+    if (read.ok) return read.open;
+    // The user has never seen this scenario, so its lines mean nothing to them.
+    throw invalidOptionsError(read.problems.map(({ message }) => message));
+  };
+  // A seed reproduces a run only if the programs are deterministic.
+  const opened = await openRepeatable(await open(), open).catch((error: unknown) => {
+    if (!(error instanceof ModuleError)) throw error;
+    // A rule throws before any fault. The search hits the same error, and reports it with a seed.
+    return open().then((subject) => ({ ok: true, open: subject }) as const);
+  });
+  if (opened.ok) return opened.open;
+  throw new SimulationError(opened.problems.map(({ message }) => message).join('\n'));
+}
+
+function refused(error: unknown): never {
+  if (!(error instanceof Error) || error.name !== 'BundleError') throw error;
+  throw new SimulationError(`the programs cannot be run: ${error.message}`);
+}

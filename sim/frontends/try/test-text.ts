@@ -1,0 +1,39 @@
+/** The source of the test that repeats what `schism try` has run. */
+import { testFileText, type TestRunner } from '../../support/test-runner/index.ts';
+import { fields, indented, quote, WIDTH } from './literals.ts';
+
+export interface WrittenTest {
+  readonly title: string;
+  /** What it found, if anything. */
+  readonly comment: string | undefined;
+  readonly options: object;
+  /** The source of a client of its own. */
+  readonly client: string | undefined;
+}
+
+/** `shared`: the options of `simulate` that all tests have, without the client. */
+export function testText(
+  runner: TestRunner,
+  shared: object,
+  client: string,
+  tests: readonly WrittenTest[],
+  timeoutMs: number,
+): string {
+  const type = 'compose' in shared ? 'ComposeOptions' : 'SimulateOptions';
+  const isTyped = runner.suffix.endsWith('.ts');
+  const all = [...fields(shared, WIDTH - 2), client];
+  return testFileText(runner, {
+    comment: ['Written by `schism try`. Edit `client`, and add `finally` to check your data.'],
+    imports: { schism: ['simulate', ...(isTyped ? [`type ${type}`] : [])] },
+    declarations: `const service${isTyped ? `: ${type}` : ''} = {\n${indented(all)}\n};`,
+    tests: tests.map(({ title, comment, options, client: own }) => {
+      const given = ['...service', ...fields(options, WIDTH - 4), ...(own ? [own] : [])];
+      return {
+        title: quote(title),
+        ...(comment !== undefined && { comment: comment.replaceAll(/[\s\p{C}]+/gu, ' ') }),
+        body: `simulate({\n${indented(given)}\n})`.split('\n'),
+        timeoutMs,
+      };
+    }),
+  });
+}

@@ -1,0 +1,309 @@
+/** Works out the options of `simulate` for a project, runs them, and writes them into a test. */
+import { existsSync, mkdirSync, realpathSync, writeFileSync } from 'node:fs';
+import { dirname, join, resolve } from 'node:path';
+import { ComposeError } from '../../programs/compose/index.ts';
+import { codeOf, maskSecrets, UsageError, writingProblem } from '../../support/io/index.ts';
+import { foldersOf, unknownHostText } from '../../programs/cluster/index.ts';
+import { stopVerdict, verdictOf, violatedIn } from '../../pipeline/index.ts';
+import type { Verdict, Violated } from '../../pipeline/index.ts';
+import { described, reason, type Reason } from '../../load/run/index.ts';
+import { SERVICE_CHECKS, type MachineName } from '../../scenario/index.ts';
+import { ClientSource, SimulationError, testPrograms, type Reported } from '../simulate/index.ts';
+import {
+  detectRunner,
+  runnerNamed,
+  testCommand,
+  testPath,
+} from '../../support/test-runner/index.ts';
+import type { TestRunner } from '../../support/test-runner/index.ts';
+import { causeOf } from './cause.ts';
+import { clientOf } from './client-text.ts';
+import type { Wanted } from './project.ts';
+import type { Reached } from './reached.ts';
+import { switchOf } from './real-node.ts';
+import { dataChecksOf, stagesOf, type Stage } from './stages.ts';
+import { startProject } from './start.ts';
+import { testText, type WrittenTest } from './test-text.ts';
+import type { Wishes } from './wishes.ts';
+
+export interface TryOptions extends Wishes, Wanted {
+  readonly setup?: string | undefined;
+  readonly machine?: MachineName | undefined;
+  readonly skip?: readonly string[] | undefined;
+  /** The budget of all stages together. */
+  readonly runs: number;
+  readonly timeMs: number;
+  readonly signal: AbortSignal;
+}
+
+export interface Progress {
+  /** What was read or decided. It is also in the report. */
+  onSummary(text: string): void;
+  /** `run`: how many runs of this step are done. */
+  onStep(step: string, run?: number): void;
+}
+
+interface Finding extends Violated {
+  readonly place: string | null;
+  readonly seed: number;
+  readonly page: string | null;
+}
+
+export interface Report {
+  readonly verdict: Verdict;
+  readonly summary: string[];
+  readonly seed: number;
+  readyMs: number | null;
+  /** What one run without faults reached. */
+  reached: Reached | null;
+  runs: number;
+  /** By HTTP status, or `no answer`. */
+  readonly requests: Record<string, number>;
+  /** The checks of data that the clients could turn on. */
+  dataChecks: readonly string[];
+  /** The service checks that no stage exercised. */
+  untested: readonly string[];
+  readonly findings: Finding[];
+  test: { readonly file: string; readonly command: string } | null;
+}
+
+/** A report in the making, with the reasons of all stages. */
+type Draft = Omit<Report, 'verdict'> & { reasons: Reason[] };
+
+/** Tests the project in the current folder. Throws a `UsageError` for the user's mistakes. */
+export async function tryService(options: TryOptions, progress: Progress): Promise<Report> {
+  const summary: string[] = [];
+  const say = (text: string) => {
+    // Another attempt reads the same project.
+    if (summary.includes(maskSecrets(text))) return;
+    summary.push(maskSecrets(text));
+    progress.onSummary(maskSecrets(text));
+  };
+  for (const onRealNode: string[] = []; ;) {
+    const report = await attempt({ ...options, onRealNode }, progress, summary, say);
+    const next = report.test === null ? switchOf(report.verdict, onRealNode) : null;
+    if (next === null) return report;
+    say(`  ${next.why}`);
+    onRealNode.push(next.program);
+  }
+}
+
+type Say = (text: string) => void;
+
+async function attempt(options: TryOptions, progress: Progress, summary: string[], say: Say) {
+  const draft: Draft = {
+    summary,
+    seed: options.seed,
+    readyMs: null,
+    reached: null,
+    runs: 0,
+    requests: {},
+    dataChecks: [],
+    untested: SERVICE_CHECKS.map((name) => `service/${name}`),
+    findings: [],
+    reasons: [],
+    test: null,
+  };
+  await work(options, progress, draft, say).catch((error) =>
+    draft.reasons.push(...reasonsIn(error)),
+  );
+  const { reasons: _, ...report } = draft;
+  return { ...report, verdict: combined(draft, options.signal) };
+}
+
+function combined({ findings, reasons }: Draft, signal: AbortSignal): Verdict {
+  return verdictOf({
+    failures: findings.map(({ place: _place, seed: _seed, page: _page, ...failure }) => failure),
+    reasons: [...new Map(reasons.map((one) => [one.message, one])).values()],
+    isInterrupted: signal.aborted,
+  });
+}
+
+async function work(
+  options: TryOptions,
+  progress: Progress,
+  report: Draft,
+  say: Say,
+): Promise<void> {
+  const runner = detectRunner('.') ?? runnerNamed('node', '.');
+  const anyTest = testPath(runner, 'sim');
+  const { setup, machine, signal } = options;
+  // A slow exit loses nothing by itself; graceful-shutdown checks the requests.
+  const skip = ['programs/stops-in-time', ...(options.skip ?? [])];
+  const rest = {
+    ...(setup !== undefined && { setup }),
+    checks: SERVICE_CHECKS,
+    skip,
+  };
+  progress.onStep('loading and starting the programs');
+  const { project, programs, load, answered } = await startProject(options, rest, anyTest, say);
+  report.readyMs = load.readyMs;
+  report.reached = load.reached;
+  report.dataChecks = dataChecksOf(load);
+  report.untested = [...report.untested, ...report.dataChecks];
+  say(load.summary);
+
+  const file = freePath(runner, load.service);
+  const stages = stagesOf(project, load);
+  const weights = stages.reduce((sum, { weight }) => sum + weight, 0);
+  const budgetOf = (weight: number) => ({
+    runs: Math.ceil((options.runs * weight) / weights),
+    time: `${Math.ceil((options.timeMs * weight) / weights / 1000)}s`,
+  });
+  const { service, ready, warmUpS } = load;
+  const own = (programs['programs'] ?? {}) as Readonly<Record<string, object>>;
+  const waits = {
+    ...(ready !== null && { [service]: { ...own[service], ready } }),
+    ...(warmUpS > 0 && { 'warm-up': { run: `sleep ${warmUpS}`, after: [service], ready: 'exit' } }),
+  };
+  const shared = {
+    ...programs,
+    ...(Object.keys(waits).length > 0 && { programs: { ...own, ...waits } }),
+    // The type of the written test's options knows `linux` only in this form.
+    ...(machine && { machine: machine === 'linux' ? { linux: true } : machine }),
+    ...budgetOf(3),
+  };
+  const { source, shown } = clientOf(load, clientRoot(file));
+  if (source !== shown)
+    say(
+      '  a client cannot read a secret of these requests from a file: ' +
+        'the test has *** for it, and the client beside a trace its value',
+    );
+  const { stopSignal } = project.apps.find(({ name }) => name === service) ?? {};
+  const tests: WrittenTest[] = [];
+  let isUnbroken = false;
+  for (const stage of stages) {
+    const { title, faults, weight, flow } = stage;
+    const apart = flow && clientOf({ ...load, flows: [flow] }, clientRoot(file));
+    // A race that needs no fault would end every later search at once.
+    const raced = report.findings
+      .map(({ invariant }) => invariant)
+      .filter((id) => id === 'service/no-duplicate');
+    const changed = {
+      faults,
+      // Only the failures of dependencies gain from long outages.
+      ...(faults.kill === undefined && { duration: '10s' }),
+      ...(weight !== 3 && budgetOf(weight)),
+      ...(raced.length > 0 && { skip: [...skip, ...raced] }),
+    };
+    const client = new ClientSource(apart?.source ?? source);
+    const given = { ...shared, skip, client, ...changed, seed: options.seed, signal };
+    const tested = signal.aborted ? null : await search(stage, given, file, progress, report);
+    const found = tested?.failure ? findingIn(tested.failure, report, answered, stopSignal) : null;
+    if (tested?.failure === null && 'break' in faults) isUnbroken = !tested.covered.faults['break'];
+    const comment = found === null ? undefined : `schism try found: ${found.message}`;
+    const seed = found && { seed: found.seed };
+    tests.push({ title, comment, options: { ...changed, ...seed }, client: apart?.shown });
+    // Without any fault, both stages meet the same bug.
+    const isKnown = report.findings.some(
+      (one) => one.invariant === found?.invariant && one.place === found.place,
+    );
+    if (found !== null && !isKnown) report.findings.push(found);
+  }
+  // The stages notice the same problems, but know less about their causes.
+  const unused = load.isIsolated && isUnbroken ? reason('dependency-unused', {}) : null;
+  const cause = load.inconclusiveReason ?? unused;
+  if (cause !== null) {
+    const vague: Reason['code'][] = [
+      'no-request-succeeded',
+      'check-no-answer-after-fault',
+      'fault-kinds-unused',
+    ];
+    report.reasons = [cause, ...report.reasons.filter(({ code }) => !vague.includes(code))];
+  }
+  const { outcome } = combined(report, signal);
+  if (outcome !== 'passed' && outcome !== 'failed') return;
+  // Loading a large service may take a minute or two, and `time` does not include it.
+  const timeoutMs = 1000 * (Number.parseInt(shared.time) + 150);
+  writeNew(file, testText(runner, shared, shown, tests, timeoutMs));
+  report.test = { file, command: testCommand(runner, file) };
+}
+
+async function search(
+  { title, flow, weight }: Stage,
+  given: { readonly skip: readonly string[] },
+  file: string,
+  progress: Progress,
+  report: Draft,
+) {
+  progress.onStep(`checking that ${title}`);
+  const tested = await testPrograms(given, resolve(file), {
+    onRun: (run) => progress.onStep(title, run + 1),
+    onSearched({ runs, requests = {}, untested = [] }, hasFound) {
+      const isSkipped = (id: string) => given.skip.includes(id);
+      if (runs > 0 && flow === undefined)
+        report.untested = report.untested.filter((id) => untested.includes(id) || isSkipped(id));
+      report.runs += runs;
+      for (const [status, n] of Object.entries(requests)) {
+        report.requests[status] = (report.requests[status] ?? 0) + n;
+      }
+      if (hasFound) progress.onStep('shrinking the failure');
+    },
+    warn() {},
+  }).catch((error: unknown) => void report.reasons.push(...reasonsIn(error)));
+  const reasons = tested?.verdict.outcome === 'inconclusive' ? tested.verdict.reasons : [];
+  // A search without faults has little time, and the later ones repeat its requests.
+  report.reasons.push(...reasons.filter(({ code }) => weight > 1 || code !== 'one-run'));
+  return tested;
+}
+
+/** Null if the failure may be due to a host that the simulation lacks. That becomes a reason. */
+function findingIn(
+  reported: Reported,
+  report: Draft,
+  answered: readonly string[],
+  signal?: string,
+): Finding | null {
+  const { text, place, missingHost, hasFaults } = causeOf(reported, signal);
+  if (missingHost !== undefined || (!hasFaults && answered.length > 0)) {
+    const why =
+      missingHost === undefined
+        ? `it gets only a default answer from ${answered.join(', ')}: ` +
+          'write a test with the real ones (run: http)'
+        : unknownHostText(missingHost);
+    report.reasons.push(described('not-supported', `${text}, but ${why}`));
+    return null;
+  }
+  const { saved, runSeed: seed } = reported;
+  if (saved.violation.invariant === 'service/no-lost-write' && !hasFaults) {
+    const remedy = 'If the service removes it on purpose, pass --skip service/no-lost-write';
+    report.reasons.push(described('not-supported', `${text}. ${remedy}`));
+    return null;
+  }
+  const message = maskSecrets(place === null ? text : `${text} (${place})`);
+  return { ...violatedIn(saved), message, place, seed, page: saved.paths?.page ?? null };
+}
+
+/** Why nothing could be tested. Throws for a mistake of the user's, and for one of ours. */
+function reasonsIn(error: unknown): readonly Reason[] {
+  if (error instanceof ComposeError && error.isUnsupported) {
+    return [described('not-supported', error.message)];
+  }
+  if (error instanceof ComposeError || error instanceof SimulationError) {
+    throw new UsageError(maskSecrets(error.problems?.join('\n') ?? error.message));
+  }
+  return stopVerdict(error).reasons;
+}
+
+/** A client sees the project whose node_modules has its module, and that folder may be a link. */
+function clientRoot(test: string): string {
+  const [root] = foldersOf(resolve(test));
+  const modules = join(root, 'node_modules');
+  return existsSync(modules) ? foldersOf(realpathSync(modules))[0] : root;
+}
+
+function freePath(runner: TestRunner, service: string): string {
+  for (let n = 1; ; n++) {
+    const path = testPath(runner, `${service}${n === 1 ? '' : `-${n}`}.sim`);
+    if (!existsSync(path)) return path;
+  }
+}
+
+function writeNew(path: string, text: string): void {
+  try {
+    mkdirSync(dirname(path), { recursive: true });
+    writeFileSync(path, text, { flag: 'wx' });
+  } catch (error) {
+    throw new UsageError(writingProblem(path, codeOf(error)));
+  }
+}

@@ -1,0 +1,63 @@
+/** Makes a scenario of a file in the form of the specification. */
+import { catalogue } from '../registry/index.ts';
+import { isMapping, type Mapping } from '../../scenario/index.ts';
+import { advise } from './advise.ts';
+import { configure } from './configure.ts';
+import type { Context } from './context.ts';
+import { defaultSetup, type Setup } from './simulation/setups.ts';
+
+interface ContextScenario {
+  readonly data: Mapping;
+  /** What suits default clients. */
+  readonly operations?: Setup['operations'];
+}
+
+/** Adds what a context implies to the fields of its file. What the file states has priority. */
+export function scenarioFor(context: Context, written: Mapping): ContextScenario {
+  const advice = advise(context);
+  const { situation, participants, protocol } = advice;
+  const { regions: _, ...cluster } = context.cluster_config ?? { nodes: situation.nodes };
+  const regions = situation.regions.slice(0, cluster.nodes);
+  const data = {
+    ...written,
+    cluster_config: { ...cluster, ...(regions.length > 0 && { regions }) },
+    consistency_requirement: context.consistency_requirement,
+  };
+  if ('protocol' in written) return { data };
+  // The advice gives few nodes of a large cluster a vote. A scenario runs all that it names.
+  const { nodes } = cluster;
+  const all = participants.nodes === nodes ? participants : { ...situation, nodes, group: nodes };
+  const { quorum_size } = configure(protocol, all).configuration;
+  const configuration = { ...advice.configuration, quorum_size };
+  const setup = defaultSetup(advice);
+  const advised = setup.options({ ...advice, participants: all, configuration });
+  const { options = {}, skip = [] } = written;
+  const { without = [], operations } = setup;
+  const waived = without.filter((id) => !id.startsWith('history/'));
+  return {
+    operations,
+    data: {
+      protocol: setup.protocol,
+      ...data,
+      advised: protocol,
+      options: isMapping(options) ? { ...advised, ...options } : options,
+      ...(waived.length > 0 &&
+        Array.isArray(skip) && { skip: [...(skip as unknown[]), ...waived] }),
+    },
+  };
+}
+
+const logs = ['raft', 'multi-paxos', 'pbft'];
+
+const madeFor: Readonly<Record<Context['problem_type'], readonly string[]>> = {
+  consensus: [...logs, 'two-generals'],
+  replication: [...logs, 'replication', 'chain-replication', 'quorum-register'],
+  partitioning: ['range-partitioning', 'consistent-hashing'],
+  transaction: ['two-phase-commit', 'three-phase-commit', 'commit-over-raft', 'percolator', 'saga'],
+  conflict_resolution: ['conflict-resolution'],
+};
+
+/** Users know what their own protocols and programs are for. */
+export function isMadeFor(protocol: string, problem: Context['problem_type']): boolean {
+  return !catalogue.protocols.has(protocol) || madeFor[problem].includes(protocol);
+}

@@ -1,0 +1,167 @@
+/** Simulates a recommendation, in normal operation and in each of its failure scenarios. */
+import { catalogue } from '../../registry/index.ts';
+import { assert } from '../../../engine/index.ts';
+import {
+  loadScenario,
+  prepare,
+  type Scenario,
+  type ScenarioInput,
+} from '../../../scenario/index.ts';
+import type { Advice } from '../advise.ts';
+import type { Trial } from '../trial.ts';
+import { measure, type Measured } from './measure.ts';
+import { scaleDown } from './scale-down.ts';
+import { faultyScenario, steadyScenario, type Times } from './scenarios.ts';
+import { defaultSetup, setupFor, type Setup } from './setups.ts';
+import { consistencyOf, figuresOf, recoveryOf } from './summary.ts';
+import type { Consistency, Figures, Recovery } from './summary.ts';
+
+/** The result of one failure scenario. */
+interface FailureResult extends Figures, Recovery {
+  readonly scenario: string;
+  readonly promise: Trial['promise'];
+  readonly consistency: Consistency;
+  /** The first run, for charts. `times` is null if the scenario injects no fault. */
+  readonly sample: { readonly measured: Measured; readonly times: Times | null };
+}
+
+export interface AdviceSimulation {
+  /** The protocol's name in the registry. */
+  readonly protocol: string;
+  /** The number of simulated nodes. A large cluster is scaled down. */
+  readonly nodes: number;
+  /** Whether the simulation used exactly the recommended configuration. */
+  readonly isExact: boolean;
+  /** The ways in which the simulation differs from the advice. */
+  readonly remarks: readonly string[];
+  readonly runs: number;
+  readonly seed: string;
+  readonly steady: Figures & {
+    readonly consistency: Consistency;
+    readonly sample: { readonly measured: Measured };
+  };
+  readonly failures: readonly FailureResult[];
+}
+
+export interface SimulationOptions {
+  readonly seed: string;
+  /** The number of runs per scenario. Their seeds are `<seed>-1`, `<seed>-2`, … */
+  readonly runs: number;
+  /** Known bugs to inject into the protocol. */
+  readonly mutants?: readonly string[];
+}
+
+/** The number of finished runs, and the total. */
+export interface SimulationProgress {
+  readonly done: number;
+  readonly of: number;
+}
+
+/** Returns the reasons why these mutants cannot be injected, if any. */
+export function mutantProblems(asked: Advice, mutants: readonly string[]): readonly string[] {
+  const { advice } = scaleDown(asked);
+  const loaded = load({
+    ...steadyScenario(advice, defaultSetup(advice)),
+    mutants: [...mutants],
+  });
+  return loaded.ok ? [] : loaded.problems.map(({ message }) => message);
+}
+
+/** Runs the whole simulation. The same advice and options give the same result. */
+export function simulateAdvice(advice: Advice, options: SimulationOptions): AdviceSimulation {
+  const runs = simulationSteps(advice, options);
+  let step = runs.next();
+  while (step.done !== true) step = runs.next();
+  return step.value;
+}
+
+/** Yields before each run, so that the caller can show progress or stop. */
+export function* simulationSteps(
+  asked: Advice,
+  { runs, seed, mutants = [] }: SimulationOptions,
+): Generator<SimulationProgress, AdviceSimulation> {
+  const { advice, isExact, remarks } = scaleDown(asked);
+  const { failures, participants } = advice;
+  const own = defaultSetup(advice);
+  // If failures are simulated with replicated groups, normal operation is measured with them too.
+  const usual = setupFor(own, failures.find(({ trial }) => trial.where !== undefined)?.trial ?? {});
+  let done = 0;
+  function* runAll(setup: Setup, input: ScenarioInput): Generator<SimulationProgress, Measured[]> {
+    const scenario = opened({ ...input, mutants: setup === own ? [...mutants] : [] });
+    const measured: Measured[] = [];
+    for (let i = 1; i <= runs; i++) {
+      yield { done: done++, of: runs * (1 + failures.length) };
+      measured.push(measure(prepare(scenario, { seed: `${seed}-${i}`, catalogue })));
+    }
+    return measured;
+  }
+  const steady = yield* runAll(usual, steadyScenario(advice, usual));
+  const results: FailureResult[] = [];
+  for (const { scenario, trial } of failures) {
+    const setup = setupFor(own, trial);
+    const { input, times } = faultyScenario(advice, setup, trial);
+    const measured = yield* runAll(setup, input);
+    results.push({
+      scenario,
+      promise: trial.promise,
+      ...recoveryOf(measured, trial, times),
+      ...figuresOf(measured, advice),
+      consistency: consistencyOf(measured, setup),
+      sample: {
+        measured: measured[0] as Measured,
+        times: trial.faults.length === 0 ? null : times,
+      },
+    });
+  }
+  return {
+    protocol: own.protocol,
+    nodes: participants.nodes,
+    isExact,
+    remarks: [
+      ...remarks,
+      ...(usual === own ? [] : [inTwoParts(own, usual)]),
+      ...(mutants.length === 0 ? [] : [`injected bugs: ${mutants.join(', ')}`]),
+    ],
+    runs,
+    seed,
+    steady: {
+      ...figuresOf(steady, advice),
+      consistency: consistencyOf(steady, usual),
+      sample: { measured: steady[0] as Measured },
+    },
+    failures: results,
+  };
+}
+
+/**
+ * `passed`: every guarantee held. `failed`: one was violated. `inconclusive`: a fault had no
+ * target, an invariant was not exercised, or the configuration had to be scaled down.
+ */
+export function verdictOf(simulation: AdviceSimulation): 'passed' | 'failed' | 'inconclusive' {
+  const { steady, failures, isExact } = simulation;
+  const held = [steady, ...failures].map(({ consistency }) => consistency.held);
+  const recovered = failures.map((failure) => failure.recovered);
+  const isServed = steady.operations > 0;
+  if (!isServed || held.includes(false) || recovered.includes(false)) return 'failed';
+  const isTested = isExact && !held.includes(null) && !recovered.includes(null);
+  return isTested ? 'passed' : 'inconclusive';
+}
+
+/** Loads a generated scenario. A problem in it is an internal error. */
+function opened(input: ScenarioInput): Scenario {
+  const loaded = load(input);
+  const problems = loaded.ok ? '' : loaded.problems.map(({ message }) => message).join('; ');
+  assert(loaded.ok, `the generated scenario is valid ${problems}`);
+  return loaded.scenario;
+}
+
+function load(input: ScenarioInput) {
+  return loadScenario(JSON.stringify(input), { file: 'simulation', catalogue });
+}
+
+function inTwoParts(own: Setup, usual: Setup): string {
+  return (
+    `routing is simulated with ${own.protocol}, with each range on one node; replicated ranges ` +
+    `are simulated with ${usual.protocol}, with fixed routes`
+  );
+}

@@ -1,0 +1,140 @@
+/** Checks client histories against a user's state machine or its specification. */
+import { checkLinearizable, checkSequential } from '../../../../invariants/history/index.ts';
+import { canonical, describeOperation, type Model } from '../../../../invariants/history/index.ts';
+import type {
+  Command,
+  Finding,
+  Invariant,
+  Monitor,
+  Plain,
+  WorldView,
+} from '../../../engine/index.ts';
+import { historyOf, recorderOf, type History } from '../../../history/index.ts';
+import { commandText } from './invariants.ts';
+import type { OwnMachine, Transition, Value } from './machine.ts';
+import { appliedBy } from './protocol.ts';
+
+const checkers = {
+  'history/linearizable': checkLinearizable,
+  'history/sequential': checkSequential,
+} as const;
+
+/** Adapts the built-in history invariants that work with any model. */
+export function historyInvariantsOf(
+  shipped: readonly Invariant[],
+  machine: OwnMachine,
+  specification: OwnMachine,
+): Invariant[] {
+  const model = modelOf(specification);
+  return shipped.flatMap((invariant) => {
+    const check = checkers[invariant.id as keyof typeof checkers] as Check | undefined;
+    return check ? [{ ...invariant, create: () => new HistoryMonitor(check, model, machine) }] : [];
+  });
+}
+
+type Check = typeof checkLinearizable;
+
+/** Returns null if `apply` throws, which rules out the order of commands being tried. */
+function tryStep(machine: OwnMachine, state: Value, command: Command): Transition | null {
+  try {
+    return machine.step(state, command, 'model', 0);
+  } catch {
+    return null;
+  }
+}
+
+function modelOf(machine: OwnMachine): Model<Value, Command, Plain> {
+  return {
+    name: 'state-machine',
+    initial: machine.initial,
+    step(state, command, output) {
+      const next = tryStep(machine, state, command);
+      if (next === null) return null;
+      const fits = output === undefined || canonical(output) === canonical(next.result.data);
+      return fits ? next.after : null;
+    },
+    keyOf: ({ text }) => text,
+    describe: (command, output) =>
+      `${commandText(command)} → ${output === undefined ? '?' : JSON.stringify(output)}`,
+  };
+}
+
+/**
+ * The history is checked after each of the first `WINDOW` replies, and then whenever the number of
+ * replies doubles. A run therefore stops soon after a violation.
+ */
+const WINDOW = 40;
+
+/** A check that needs more steps is inconclusive. */
+const MAX_STEPS_PER_OPERATION = 200;
+const COUNTEREXAMPLE_STEPS = 1000;
+
+class HistoryMonitor implements Monitor {
+  judged = false;
+  private readonly check: Check;
+  private readonly model: Model;
+  private readonly machine: OwnMachine;
+  private answers = 0;
+  /**
+   * A nondeterministic `apply` cannot serve as a model. `state-machine/deterministic` reports it.
+   */
+  private isErratic = false;
+
+  constructor(check: Check, model: Model, machine: OwnMachine) {
+    this.check = check;
+    this.model = model;
+    this.machine = machine;
+  }
+
+  afterEvent({ nodes }: WorldView, node: number): null {
+    for (const { before, command, after, result } of appliedBy(nodes[node]?.state ?? null)) {
+      const again = tryStep(this.machine, before, command);
+      this.isErratic ||= again?.after.text !== after.text || again.result.text !== result.text;
+    }
+    return null;
+  }
+
+  afterClient(world: WorldView): Finding | null {
+    const answers = recorderOf(world)?.answers ?? 0;
+    const due = this.answers < WINDOW ? this.answers + 1 : 2 * this.answers;
+    if (answers < due) return null;
+    this.answers = answers;
+    return this.atStop(world);
+  }
+
+  atStop(world: WorldView): Finding | null {
+    const history = historyOf(world);
+    const result = this.isErratic || history.length === 0 ? null : this.checkHistory(history);
+    this.judged = result !== null && result.verdict !== 'unknown';
+    if (result?.verdict !== 'invalid') return null;
+    const { because = [], positions = [] } = result.counterexample ?? {};
+    const facts = positions
+      .flatMap((position) => history[position] ?? [])
+      .map((operation) => ({
+        text: `${operation.client}'s ${describeOperation(operation, this.model)}`,
+        event: operation.completeEvent ?? operation.invokeEvent ?? 0,
+      }));
+    return { message: because.join(' ') || 'no order explains what the clients saw', facts };
+  }
+
+  /** Each step calls the user's `apply`, which is slow, so the number of steps is limited. */
+  private checkHistory(history: History): ReturnType<Check> {
+    let left = MAX_STEPS_PER_OPERATION * Math.max(history.length, WINDOW);
+    const step: Model['step'] = (...given) => {
+      left--;
+      return this.model.step(...given);
+    };
+    const model = { ...this.model, step };
+    const mayContinue = () => left > 0;
+    const budget = left;
+    const result = this.check(history, model, { mayContinue, counterexample: false });
+    if (result.verdict !== 'invalid') return result;
+    // Shrinking checks thousands of invalid histories, so limit the work on the counterexample too.
+    left = budget - left + COUNTEREXAMPLE_STEPS;
+    return this.check(history, model, { mayContinue });
+  }
+
+  fork(): HistoryMonitor {
+    return Object.assign(new HistoryMonitor(this.check, this.model, this.machine), this);
+  }
+}

@@ -1,0 +1,313 @@
+/** Loads a user's protocol from the module that a scenario names. */
+import { dirname, relative, resolve, sep } from 'node:path';
+import { z } from 'zod';
+import { coreEntry, isCore, loadCore } from '../../compiled/index.ts';
+import type { AnyProtocol, Invariant } from '../../engine/index.ts';
+import { guardedEntry, guardedInvariants, guardedProtocol } from './guard.ts';
+import {
+  editScenario,
+  isWritten,
+  moduleNamedIn,
+  programsIn,
+  PROGRAMS,
+} from '../../scenario/index.ts';
+import type { Catalogue, ProgramsSection, ProtocolEntry } from '../../scenario/index.ts';
+import type { Cluster, Describe, TimedRules } from '../../programs/cluster/index.ts';
+import { recordedHistory } from '../../../invariants/history/index.ts';
+import { movedSetup, projectPathsIn } from './compose.ts';
+import { loadModule, type Module } from './load-module.ts';
+import { observesRaft, withRaft } from './own-raft.ts';
+import { hasPhases, stateMachineIn } from '../../scenario/index.ts';
+import { withStateMachine } from './state-machine/entry.ts';
+import { watchCalls } from './watchdog.ts';
+
+/**
+ * Extends the catalogue with the module that the scenario names, relative to `file`. The module
+ * exports either `entry` (a `ProtocolEntry`), or `protocol` (a `Protocol`) with optional
+ * `invariants` and `defaultOptions`. An invalid module is reported as a problem of the scenario.
+ */
+export async function catalogueFor(
+  text: string,
+  file: string,
+  catalogue: Catalogue,
+): Promise<Catalogue> {
+  const cluster = programsIn(text);
+  if (cluster !== null) return withPrograms(cluster, dirname(file), catalogue);
+  const name = moduleNamedIn(text);
+  if (name === null) return loadStateMachine(stateMachineIn(text), dirname(file), catalogue);
+  const found = await loadEntry(name, resolve(dirname(file), name), catalogue);
+  if (typeof found === 'string') return { ...catalogue, failures: new Map([[name, found]]) };
+  return withEntry(catalogue, found);
+}
+
+async function loadStateMachine(name: string | null, folder: string, catalogue: Catalogue) {
+  if (name === null) return catalogue;
+  const module = await loadModule(name, resolve(folder, name));
+  if (typeof module === 'string') return { ...catalogue, failures: new Map([[name, module]]) };
+  watchCalls(name);
+  return withStateMachine(catalogue, name, module);
+}
+
+/**
+ * Adds a user's protocol. If a history invariant throws on its data, the error names the module.
+ */
+export function withEntry(catalogue: Catalogue, entry: ProtocolEntry): Catalogue {
+  return {
+    ...catalogue,
+    protocols: new Map([...catalogue.protocols, [entry.name, entry]]),
+    historyInvariants: guardedInvariants(entry.name, catalogue.historyInvariants),
+  };
+}
+
+/** Bundles the programs and loads their rules. The program runtime is imported only when needed. */
+async function withPrograms(
+  section: ProgramsSection,
+  folder: string,
+  catalogue: Catalogue,
+): Promise<Catalogue> {
+  const { programs, always, eventually, sometimes, consistency_requirement: level } = section;
+  const failed = (why: string) => ({ ...catalogue, failures: new Map([[PROGRAMS, why]]) });
+  const rules: Record<string, TimedRules> = {};
+  for (const [name, module] of Object.entries({ always, eventually, sometimes })) {
+    const found =
+      module === undefined ? {} : await loadRules(name, module, resolve(folder, module));
+    if (typeof found === 'string') return failed(found);
+    // One module may hold both the rules and `describe`.
+    const isRule = ([title]: [string, unknown]) =>
+      title !== 'describe' || module !== section.describe;
+    rules[name] = Object.fromEntries(Object.entries(found).filter(isRule));
+  }
+  const describe =
+    section.describe === undefined ? undefined : await loadDescribe(section.describe, folder);
+  if (typeof describe === 'string') return failed(describe);
+  try {
+    const { always: all = {}, eventually: last = {}, sometimes: once = {} } = rules;
+    const histories = recordedHistory(level);
+    const cluster = { programs, folder, always: all, eventually: last, sometimes: once, histories };
+    const modules = [...new Set([always, eventually, sometimes])].filter(
+      (module) => module !== undefined,
+    );
+    return await withCluster(
+      {
+        ...cluster,
+        named: section.invariants,
+        client: section.client,
+        setup: section.setup,
+        describe,
+        checks: section.checks,
+        compose: section.compose,
+        hasPhases: hasPhases(section),
+      },
+      catalogue,
+      modules.join(' and ') || undefined,
+      section.maelstrom,
+    );
+  } catch (error) {
+    if (error instanceof Error && error.name === 'BundleError') {
+      return failed(error.message.replaceAll(`${resolve(folder)}${sep}`, ''));
+    }
+    throw error;
+  }
+}
+
+/**
+ * Adds programs and their rules to the catalogue. `rules` names the rules' modules in errors.
+ * Throws a `BundleError` for an invalid program.
+ */
+export async function withCluster(
+  cluster: Cluster,
+  catalogue: Catalogue,
+  rules = 'the rules',
+  maelstrom?: ProgramsSection['maelstrom'],
+): Promise<Catalogue> {
+  const { programsEntry } = await import('../../programs/cluster/index.ts');
+  const entry = await (maelstrom === undefined
+    ? programsEntry(cluster, loadModule)
+    : (await import('../../programs/maelstrom/entry.ts')).maelstromEntry(maelstrom, cluster));
+  // These invariants report errors against the program themselves, so do not blame the rules.
+  const invariants = entry.invariants.flatMap((one) =>
+    /^(?:raft|finally)\//.test(one.id) ? [one] : guardedInvariants(rules, [one]),
+  );
+  const guarded = { ...entry, invariants };
+  return { ...catalogue, protocols: new Map([...catalogue.protocols, [PROGRAMS, guarded]]) };
+}
+
+async function loadDescribe(module: string, folder: string): Promise<Describe | string> {
+  const exported = await loadModule(module, resolve(folder, module));
+  if (typeof exported === 'string') return exported;
+  const found = exported['describe'] ?? exported['default'];
+  if (typeof found === 'function') return found as Describe;
+  return `the module ${module} exports no function describe, such as (bytes) => 'Vote'`;
+}
+
+/** Loads a module's rules: the export called `name`, or else all exported functions. */
+async function loadRules(name: string, module: string, path: string): Promise<TimedRules | string> {
+  const exported = await loadModule(module, path);
+  if (typeof exported === 'string') return exported;
+  const rules = isObject(exported[name]) ? exported[name] : exported;
+  const found = Object.entries(rules).filter(([, rule]) => typeof rule === 'function');
+  if (found.length > 0) return Object.fromEntries(found) as TimedRules;
+  return `the module ${module} exports no rule: export at least one function`;
+}
+
+/** Rewrites the relative paths in a scenario so that it can be saved in another folder. */
+export function movedText(text: string, from: string, to: string): string {
+  const moved = (path: string) => {
+    const seen = relative(to, resolve(from, path)).replaceAll('\\', '/');
+    return seen.startsWith('../') ? seen : `./${seen}`;
+  };
+  const edits = filesIn(text).flatMap(({ path, value }) => {
+    const seen = typeof value === 'string' ? moved(value) : value.map(moved);
+    return String(seen) === String(value) ? [] : [{ path, value: seen }];
+  });
+  edits.push(...movedSetup(programsIn(text), moved));
+  return edits.length === 0 ? text : editScenario(text, edits);
+}
+
+/** The fields of a scenario that name user files, with their relative paths. */
+function filesIn(text: string): { path: string[]; value: string | string[] }[] {
+  const protocol = moduleNamedIn(text);
+  if (protocol !== null) return [{ path: ['protocol'], value: protocol }];
+  const machine = stateMachineIn(text);
+  if (machine !== null) return [{ path: ['state_machine'], value: machine }];
+  const cluster = programsIn(text);
+  if (cluster === null) return [];
+  const { programs, always, eventually, sometimes, describe, client, setup } = cluster;
+  const isShort = !isWritten(text, ['programs']);
+  const named = Object.entries(programs).flatMap(([name, { run, next, options }]) => [
+    {
+      path: ['programs', name, 'options', 'bin'],
+      value: z.string().catch('').parse(options['bin']),
+    },
+    { path: isShort ? ['program'] : ['programs', name, 'run'], value: run },
+    { path: ['programs', name, 'next'], value: next },
+  ]);
+  const rules = Object.entries({ always, eventually, sometimes, describe, client, setup }).flatMap(
+    ([name, value]) => (value === undefined ? [] : [{ path: [name], value }]),
+  );
+  const isRelative = (value: string | string[]) => /^\.{1,2}\//.test(String(value));
+  const bin = cluster.maelstrom && [{ path: ['maelstrom', 'bin'], value: cluster.maelstrom.bin }];
+  const files = [...(bin ?? named), ...rules].filter(({ value }) => isRelative(value));
+  return [...files, ...(isShort ? [] : projectPathsIn(cluster))];
+}
+
+async function loadEntry(
+  name: string,
+  path: string,
+  known: Catalogue,
+): Promise<ProtocolEntry | string> {
+  if (isCore(name)) return loadCore(name, path);
+  const module = await loadModule(name, path);
+  if (typeof module === 'string') return module;
+  watchCalls(name);
+  return entryOf(name, module, known);
+}
+
+/** Converts a module's exports to a catalogue entry, or returns an error message. */
+export function entryOf(name: string, module: Module, known: Catalogue): ProtocolEntry | string {
+  const { entry, protocol, wasm } = module;
+  // The viewer has no file system, so it passes the bytes of a WebAssembly module.
+  if (isCore(name)) return wasm instanceof ArrayBuffer ? coreEntry(name, wasm) : loadCore(name);
+  if (isObject(entry) && 'create' in entry && 'options' in entry) {
+    const missing = lacking(entry, entryParts);
+    if (missing !== null) return `the "entry" of the module ${name} has no ${missing}`;
+    return withRaft(guardedEntry(name, { ...(entry as unknown as ProtocolEntry), name }), false);
+  }
+  if (isObject(protocol) && 'onMessage' in protocol && 'start' in protocol) {
+    const missing = lacking(protocol, protocolParts);
+    if (missing !== null) return `the "protocol" of the module ${name} has no ${missing}`;
+    const { invariants = [] } = module;
+    const isWrong = !Array.isArray(invariants) || invariants.some((one) => !isInvariant(one));
+    if (isWrong) return `the module ${name}: "invariants" must be a list of { id, title, create }`;
+    const own = wrap(name, protocol as unknown as AnyProtocol, invariants as Invariant[], module);
+    const whole = 'defaultOptions' in module ? own : inheriting(own, known);
+    return withRaft(whole, observesRaft(protocol as unknown as AnyProtocol));
+  }
+  return `the module ${name} exports neither "protocol" (a Protocol) nor "entry" (a ProtocolEntry)`;
+}
+
+/** The required fields of an export, each with its check. */
+type Parts = Readonly<Record<string, (part: unknown) => boolean>>;
+
+const isFunction = (part: unknown) => typeof part === 'function';
+
+const protocolParts: Parts = {
+  'start (a function)': isFunction,
+  'observe (a function)': isFunction,
+  'onMessage (a table of handlers)': isObject,
+  'onTimer (a table of handlers)': isObject,
+};
+
+const entryParts: Parts = {
+  'create (a function)': isFunction,
+  'options (a function)': isFunction,
+  'optionsSchema (a zod object)': (part) => isObject(part) && isFunction(part['safeParse']),
+  'invariants (a list)': (part) => Array.isArray(part) && part.every(isInvariant),
+  'mutants (a list)': (part) => Array.isArray(part),
+};
+
+function lacking(whole: Record<string, unknown>, parts: Parts): string | null {
+  const missing = Object.keys(parts).filter((part) => {
+    const [field = ''] = part.split(' ');
+    return parts[part]?.(whole[field]) !== true;
+  });
+  return missing.length === 0 ? null : missing.join(', no ');
+}
+
+function isInvariant(value: unknown): boolean {
+  return isObject(value) && typeof value['id'] === 'string' && isFunction(value['create']);
+}
+
+/**
+ * Builds an entry for a bare protocol. The scenario's options override `defaultOptions`, and each
+ * must have the type of its default. An `entry` export has its own schema instead.
+ */
+function wrap(
+  name: string,
+  protocol: AnyProtocol,
+  invariants: readonly Invariant[],
+  module: Module,
+): ProtocolEntry {
+  const defaults = isObject(module['defaultOptions']) ? module['defaultOptions'] : {};
+  const fields = Object.keys(defaults).map((field) => [field, like(defaults[field])] as const);
+  const guarded = guardedProtocol(name, protocol);
+  return {
+    name,
+    description: protocol.paper,
+    create: () => guarded,
+    optionsSchema: z.strictObject(Object.fromEntries(fields)),
+    options: (written) => ({ ...defaults, ...written }),
+    consistency: 'eventual',
+    invariants: guardedInvariants(name, invariants),
+    mutants: [],
+  };
+}
+
+/**
+ * A modified built-in protocol inherits the original's options, clients and invariants. It does not
+ * inherit the mutants or the assumptions of exhaustive search, which depend on the original's
+ * rules.
+ */
+function inheriting(own: ProtocolEntry, known: Catalogue): ProtocolEntry {
+  const protocol = own.create([]);
+  const original = known.protocols.get(protocol.name);
+  if (original === undefined || original.create([]).paper !== protocol.paper) return own;
+  const kept = original.invariants.filter(({ id }) => !own.invariants.some((one) => one.id === id));
+  const invariants = [...guardedInvariants(own.name, kept), ...own.invariants];
+  const entry = { ...original, name: own.name, create: () => protocol, invariants, mutants: [] };
+  delete entry.exhaustion;
+  return entry;
+}
+
+/**
+ * The schema of an option: the type of its default, or any value if that is a list, object or null.
+ */
+function like(value: unknown): z.ZodType {
+  if (typeof value === 'number') return z.number().optional();
+  if (typeof value === 'boolean') return z.boolean().optional();
+  return (typeof value === 'string' ? z.string() : z.unknown()).optional();
+}
+
+function isObject(value: unknown): value is Record<string, unknown> {
+  return typeof value === 'object' && value !== null;
+}

@@ -1,0 +1,78 @@
+/** What the runs covered, as data and as text. It tells the user how much a pass means. */
+import { formatDuration } from '../../support/values/index.ts';
+import { countsOf, type Tally } from './tally.ts';
+import { untestedIn } from './untested.ts';
+
+export interface Covered {
+  readonly runs: number;
+  /** The virtual time of all runs together. */
+  readonly virtualMs: number;
+  /** How many faults were injected, by kind. */
+  readonly faults: Readonly<Record<string, number>>;
+  /** Operations of clients by outcome: `ok`, `failed`, `unknown`. */
+  readonly operations: Readonly<Record<string, number>>;
+  /** The `fetch` calls of `client` by HTTP status or `no answer`; absent without any. */
+  readonly requests?: Readonly<Record<string, number>>;
+  /** The ids of the invariants that no run exercised; absent without any. */
+  readonly untested?: readonly string[];
+  /** Whether the last tenth of the runs still reached new states; null: not measured. */
+  readonly newStates: boolean | null;
+  /** The engines and versions that `postgres()` used. Absent without that stand-in. */
+  readonly engines?: readonly string[];
+}
+
+export function coveredBy(tally: Readonly<Tally>, newStates: boolean | null = null): Covered {
+  const engines = Object.keys(countsOf(tally, 'engine'));
+  const requests = countsOf(tally, 'status');
+  const untested = untestedIn(tally);
+  return {
+    runs: tally['runs'] ?? 0,
+    virtualMs: Math.round((tally['us'] ?? 0) / 1000),
+    faults: faultsIn(tally),
+    operations: countsOf(tally, 'operation'),
+    ...(Object.keys(requests).length > 0 && { requests }),
+    ...(untested.length > 0 && { untested }),
+    newStates,
+    ...(engines.length > 0 && { engines }),
+  };
+}
+
+/** The end of a fault and the request of an administrator are scheduled like faults. */
+const ENDS = /^(?:heal|restart|resume|end|request)\b/;
+
+export function faultsIn(tally: Readonly<Tally>): Record<string, number> {
+  const all = Object.entries(countsOf(tally, 'fault'));
+  return Object.fromEntries(all.filter(([kind]) => !ENDS.test(kind)));
+}
+
+/** `9,400 requests: 409 × 62 %, 201 × 31 %, no answer × 7 %` */
+export function requestsText(requests: Readonly<Record<string, number>>): string {
+  const counts = Object.entries(requests).toSorted(([, m], [, n]) => n - m);
+  const all = counts.reduce((sum, [, n]) => sum + n, 0);
+  const shares = counts.map(([status, n]) => {
+    const percent = Math.round((100 * n) / all);
+    return `${status} × ${percent === 100 && n < all ? '>99' : percent || '<1'} %`;
+  });
+  return `${all.toLocaleString('en')} ${all === 1 ? 'request' : 'requests'}: ${shares.join(', ')}`;
+}
+
+/** Formats the coverage as table rows. */
+export function coveredRows(covered: Covered): (readonly [string, string])[] {
+  const { runs, virtualMs, faults, operations, newStates } = covered;
+  const listed = (counts: Covered['faults']) =>
+    Object.entries(counts)
+      .map(([name, n]) => `${n.toLocaleString('en')} ${name}`)
+      .join(', ');
+  const time = formatDuration((runs > 1 ? Math.ceil(virtualMs / 1000) * 1000 : virtualMs) * 1000);
+  const states = `; the last runs ${newStates ? 'still reached' : 'reached no'} new states`;
+  const played = `${runs.toLocaleString('en')} ${runs === 1 ? 'run' : 'runs'}`;
+  const rows = [
+    ['Covered', `${played}, ${time} of virtual time${newStates === null ? '' : states}`],
+    ['Faults', listed(faults) || 'none'],
+    ['Requests', listed(operations)],
+    ['Clients', covered.requests === undefined ? '' : requestsText(covered.requests)],
+    ['Untested', covered.untested?.join(', ') ?? ''],
+    ['Engine', covered.engines?.join(', ') ?? ''],
+  ] as const;
+  return rows.filter(([, text]) => text !== '');
+}

@@ -1,0 +1,163 @@
+/**
+ * The single definition of "inconclusive": runs without a violation pass only if everything that
+ * the scenario asks for happened in at least one of them.
+ */
+import { faultOf, liarsIn, mayLie, type Scenario } from '../../scenario/index.ts';
+import { faultsIn, requestsText } from './covered.ts';
+import { raftReasons } from './raft-inconclusive.ts';
+import { described, reason, type Reason } from './reasons.ts';
+import { countsOf, type Tally } from './tally.ts';
+import { namedReasons, requirementReasons, serviceReasons } from './untested.ts';
+import { isFaultless, neverObserved, unusedFaultKinds } from './warnings.ts';
+
+type Check = (scenario: Scenario, tally: Readonly<Tally>) => readonly Reason[];
+
+/** Lists what the scenario asked for but never happened, each with a likely cause and a fix. */
+export function inconclusiveReasons(scenario: Scenario, tally: Readonly<Tally>): Reason[] {
+  const missing = missingRules(scenario);
+  if (missing !== null) return [missing];
+  if (tally.cut === tally.runs) return [reason('max-events', { events: scenario.max_events })];
+  const checks = [
+    operations,
+    clients,
+    lateServers,
+    serviceReasons,
+    stateMachine,
+    faults,
+    faultKinds,
+    byzantineNodes,
+    rules,
+    hangs,
+    values,
+    raftReasons,
+  ];
+  const reasons = checks.flatMap((check) => check(scenario, tally));
+  // Any other reason also says why a named invariant is untested.
+  if (reasons.length > 0) return reasons;
+  return [...namedReasons(scenario, tally), ...requirementReasons(scenario, tally)];
+}
+
+const operations: Check = (scenario, tally) => {
+  const {
+    workload,
+    programs,
+    duration,
+    consistency_requirement: level = 'linearizable',
+  } = scenario;
+  if (scenario.expect === 'standstill') return [];
+  // A workload that judges its own runs, as Maelstrom's do, has the last word.
+  if ('conclusive' in tally) return [];
+  const [why] = Object.keys(countsOf(tally, 'inconclusive'));
+  if (why !== undefined) return [described('workload-undecided', why)];
+  const outcomes = countsOf(tally, 'operation');
+  if (programs !== undefined) {
+    const isOpen = tally[`open programs/${level}`] === tally.runs;
+    if (Object.keys(outcomes).length === 0 || (!isOpen && 'ok' in outcomes)) return [];
+    return [reason('no-checkable-operations', { level })];
+  }
+  if ((workload?.clients ?? 0) === 0 || 'ok' in outcomes) return [];
+  const latency = String(scenario.network_assumptions.latency_ms);
+  return [reason('no-operation-confirmed', { durationMs: duration / 1000, latency })];
+};
+
+const clients: Check = ({ client }, tally) => {
+  if (client === undefined) return [];
+  const statuses = countsOf(tally, 'status');
+  const hasFetched = Object.keys(statuses).length > 0;
+  const hasSuccess = hasFetched
+    ? Object.keys(statuses).some((status) => Number(status) < 400)
+    : tally['call returned'] !== undefined;
+  if (hasSuccess) return [];
+  const [error] = Object.keys(countsOf(tally, 'unanswered'));
+  const silent = Object.keys(countsOf(tally, 'silent')).join(', ');
+  const clues = [
+    hasFetched ? requestsText(statuses) : 'no call of client returned',
+    ...(error === undefined ? [] : [`most failed with ${error}`]),
+    ...(silent === '' ? [] : [`${silent} never listened`]),
+  ];
+  return [reason('no-request-succeeded', { clues: clues.join('; ') })];
+};
+
+const lateServers: Check = (_, tally) =>
+  Object.entries(countsOf(tally, 'late')).flatMap(([key, runs]) => {
+    const [program = '', port] = key.split(' ');
+    return runs === tally.runs ? [reason('late-server', { program, port: Number(port) })] : [];
+  });
+
+const stateMachine: Check = ({ state_machine: machine, cluster_config, workload }, tally) => {
+  if (machine === undefined || tally['machine watched'] === undefined) return [];
+  if (tally['machine applied'] === undefined) {
+    return workload?.clients ? [] : [reason('no-command', { machine })];
+  }
+  if (tally['machine changed'] === undefined) return [reason('state-unchanged', { machine })];
+  if (tally['machine compared'] === undefined && cluster_config.nodes > 1) {
+    return [reason('replicas-not-compared', { machine })];
+  }
+  return ['history/linearizable', 'history/sequential']
+    .filter((id) => tally[`open ${id}`] === tally.runs)
+    .map((invariant) => reason('history-undecided', { invariant }));
+};
+
+const faults: Check = ({ faults: entries, random_faults: random, duration }, tally) => {
+  const durationMs = duration / 1000;
+  // Entries with a condition wait for the one before them, so the first is the cause.
+  const index = entries.findIndex((_, i) => tally[`entry ${i}`] === undefined);
+  const [missing, entry] = [entries[index], index + 1];
+  if (missing === undefined) {
+    const isMet = random === undefined || Object.keys(faultsIn(tally)).length > 0;
+    return isMet ? [] : [reason('no-random-fault', { durationMs })];
+  }
+  const { when, at = 0 } = missing;
+  if (`missed ${faultOf(missing).kind}` in tally)
+    return [reason('fault-matched-no-node', { entry })];
+  if (when === undefined) return [reason('fault-too-late', { entry, atMs: at / 1000 })];
+  return [reason('fault-condition-unmet', { entry, when, durationMs })];
+};
+
+const faultKinds: Check = (scenario, tally) =>
+  isFaultless(tally) ? unusedFaultKinds(scenario, tally) : [];
+
+const hangs: Check = ({ duration }, { runs, stalled, stopping }) => [
+  ...(stalled === runs ? [reason('operation-pending', { durationMs: duration / 1000 })] : []),
+  ...(stopping === runs ? [reason('still-stopping', { durationMs: duration / 1000 })] : []),
+];
+
+const byzantineNodes: Check = (scenario, tally) => {
+  if (!mayLie(scenario.network_assumptions) || tally.lied !== undefined) return [];
+  const { named, drawn } = liarsIn(scenario);
+  if (named.length + drawn > 0) return [reason('no-byzantine-fault', {})];
+  return [reason('no-byzantine-tolerance', { nodes: scenario.cluster_config.nodes })];
+};
+
+const rules: Check = (_, tally) =>
+  Object.entries(countsOf(tally, 'open')).flatMap(([invariant, runs]) => {
+    if (runs !== tally.runs) return [];
+    const [kind] = invariant.split('/');
+    if (kind === 'finally') return [reason('finally-never-ran', {})];
+    if (kind === 'sometimes') return [reason('sometimes-never-true', { invariant })];
+    return kind === 'eventually' ? [reason('eventually-had-no-time', { invariant })] : [];
+  });
+
+const values: Check = (_, tally) => {
+  const unseen = neverObserved(tally).filter((name) => !(`coded ${name}` in tally));
+  return unseen.length === 0 ? [] : [reason('value-never-observed', { names: unseen })];
+};
+
+/** Describes the test rules that a saved scenario cannot evaluate, or returns null. */
+export function missingRules({ test, name }: Scenario): Reason | null {
+  // Earlier versions recorded this in the scenario's name.
+  const [, file] =
+    /^the programs of (.*) \(its rules are judged by the test only\)$/.exec(name) ?? [];
+  if (file !== undefined) {
+    return described(
+      'rules-in-test',
+      `the rules of ${file} cannot be evaluated here: run that test`,
+      { file },
+    );
+  }
+  if (test === undefined || test.rules.length === 0) return null;
+  const rules = test.rules.map((title) => `"${title}"`).join(', ');
+  const [what, uses] = test.rules.length === 1 ? ['rule', 'it uses'] : ['rules', 'they use'];
+  const why = `the ${what} ${rules} cannot be evaluated here, because ${uses} variables of`;
+  return described('rules-in-test', `${why} ${test.file}: run that test`, { ...test });
+}

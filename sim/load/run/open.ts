@@ -1,0 +1,82 @@
+/** Turns the text of a scenario into a runnable subject. */
+import { basename, dirname } from 'node:path';
+import { FAULTY_SHARE } from '../../faults/index.ts';
+import { editScenario, loadScenario, nodeKindOf, prepare } from '../../scenario/index.ts';
+import { PROGRAMS, readSource, type Catalogue } from '../../scenario/index.ts';
+import { completeText } from './complete.ts';
+import { openRepeatable } from './repeatable.ts';
+import { catalogueFor, movedText, withServices } from '../registry/index.ts';
+import type { Opened, Subject } from './subject.ts';
+
+/**
+ * Reads and validates a scenario. `file` appears in error messages, and paths to the user's modules
+ * are relative to it. A server that would miss most faults gets a `ready` in the scenario's text.
+ */
+export async function openScenario(text: string, file: string, known: Catalogue): Promise<Opened> {
+  const opened = await openText(text, file, known, completeText);
+  const late = opened.ok ? lateServersOf(opened.open) : new Map<string, number>();
+  if (late.size === 0) return opened;
+  // Programs may share a YAML anchor, so the whole section is written anew.
+  const { programs } = readSource(text, file).data as { programs?: Record<string, object> };
+  const value = withReady(programs ?? {}, late);
+  return openAsWritten(editScenario(text, [{ path: ['programs'], value }]), file, known);
+}
+
+/** The port of each server that runs must wait for. Times that a scenario states never move. */
+export function lateServersOf(subject: Subject): ReadonlyMap<string, number> {
+  const { scenario, catalogue } = subject;
+  const { lateServers } = catalogue.protocols.get(scenario.protocol) ?? {};
+  const { faults, random_faults: random, schedule, duration } = scenario;
+  if (lateServers === undefined || faults.length + schedule.length > 0 || random) return new Map();
+  return lateServers(subject.prepare('1').world, scenario, duration * FAULTY_SHARE);
+}
+
+export function withReady<Program>(
+  programs: Readonly<Record<string, Program>>,
+  ports: ReadonlyMap<string, number>,
+): Record<string, Program> {
+  const late = [...ports].map(([name, port]) => [name, { ...programs[name], ready: { port } }]);
+  return { ...programs, ...(Object.fromEntries(late) as Record<string, Program>) };
+}
+
+/** For a text that must give the same runs as before: that of a trace, or of another thread. */
+export function openAsWritten(text: string, file: string, known: Catalogue): Promise<Opened> {
+  return openText(text, file, known, (same) => same);
+}
+
+async function openText(
+  written: string,
+  file: string,
+  known: Catalogue,
+  complete: typeof completeText,
+): Promise<Opened> {
+  const served = await withServices(written, file);
+  if (typeof served !== 'string') return { ok: false, problems: served };
+  const catalogue = await catalogueFor(served, file, known);
+  const text = complete(served, { file, catalogue });
+  if (typeof text !== 'string') return { ok: false, problems: text };
+  const loaded = loadScenario(text, { file, catalogue });
+  if (!loaded.ok) return loaded;
+  const here = movedText(text, dirname(file), '.');
+  const isMoved = here !== text;
+  const { scenario } = loaded;
+  // Rewriting the paths does not change the programs, so they need not be bundled again.
+  if (isMoved && scenario.protocol !== PROGRAMS) return openAsWritten(here, basename(file), known);
+  const open: Subject = {
+    text: here,
+    file: isMoved ? basename(file) : file,
+    scenario,
+    catalogue,
+    remarks: [],
+    prepare: (seed) => prepare(scenario, { seed, catalogue }),
+  };
+  if (nodeKindOf(open).fingerprint === undefined) return { ok: true, open };
+  return openRepeatable(open, async () => {
+    const others = await catalogueFor(text, file, known);
+    return {
+      ...open,
+      catalogue: others,
+      prepare: (seed) => prepare(scenario, { seed, catalogue: others }),
+    };
+  });
+}

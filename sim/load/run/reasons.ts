@@ -1,0 +1,201 @@
+/** Every reason why a test without a violation does not pass. docs/inconclusive.md lists them. */
+import type { StopCode } from '../../engine/index.ts';
+import { formatDuration } from '../../support/values/index.ts';
+
+/**
+ * The parts of each message: what happened, and then the remedy. `{name}` is a field of the
+ * reason's data. A name that ends in `Ms` is a virtual duration.
+ */
+// prettier-ignore
+export const MESSAGES = {
+  'no-runs': ['no run was completed;', 'allow more time'],
+  'one-run': ['there was time for only one run;', 'allow more time'],
+  'max-events': ['every run is cut short after {events} events (max_events);',
+    'give it a shorter duration'],
+  'expected-violation-missing': [
+    'no violation within these bounds, but the scenario expects one;',
+    'allow more runs or more faults, or correct `expect`'],
+  'no-checkable-operations': ['no run recorded operations that can be checked as {level};',
+    'check the host names, and that both writes and reads get a response'],
+  'no-operation-confirmed': [
+    'no operation was confirmed in {durationMs} with latency_ms {latency};',
+    'raise the duration or reduce the faults, or write `expect: standstill` if this is intended'],
+  'no-request-succeeded': ['no client request succeeded ({clues});',
+    'check the host, port and path, and whether the service needs a setup'],
+  'late-server': ['{program} listens only after the run has ended;',
+    'give it ready: { port: {port} }, from which the times of faults then count'],
+  'check-no-request': ['no run tested {invariant}: no program received an HTTP request;',
+    'add a client that sends requests'],
+  'check-no-answer': ['no run tested {invariant}: no request was answered;',
+    'raise the duration, so that a hang can be told from a slow answer'],
+  'check-no-request-after-fault': ['no run tested {invariant}: no request followed a fault;',
+    'add faults, or raise the duration'],
+  'check-no-answer-after-fault': ['no run tested {invariant}:',
+    'no request succeeded after the last fault; end every fault, and allow 90 s after it'],
+  'check-no-stop': ['no run tested {invariant}: no service received SIGTERM;',
+    'add the fault `stop`'],
+  'named-untested': ['no run tested {invariants}, which the scenario names;',
+    'add the faults or requests that exercise it, or raise the duration'],
+  'requirement-no-clients': ['{level} consistency was not checked, because there are no clients;',
+    'add workload: { clients: 3 }, or remove consistency_requirement'],
+  'requirement-no-operations': ['{level} consistency was not checked: no operation was recorded;',
+    'call `operation` in a client, or remove the requirement'],
+  'requirement-no-reads': [
+    '{level} consistency was not checked: no run had a successful write, ' +
+      'and reads well after its last write and fault;',
+    'allow more timed runs, or set workload.final_reads and a duration that leaves time for them'],
+  'requirement-undecided': ['{level} consistency was decided in no run;',
+    'use fewer clients, and operations with unique values, such as `register`'],
+  'requirement-skipped': ['{level} consistency was not checked, because `skip` names it'],
+  'regions-unused': ['regions change nothing here, because every link has the same latency;',
+    'add network_assumptions.region_latency_ms, or a fault that names a region'],
+  'problem-type-unused': [
+    'problem_type: {problem} changes nothing here, and {protocol} is made for another problem;',
+    'remove `protocol` to get the advised one'],
+  'tolerance-unused': ['no node failed, so failure_tolerance: {failures} was not tested;',
+    'search the scenario, or add faults: [crash]'],
+  'partitions-unused': ['no partition began with partition_probability: {probability};',
+    'search the scenario, or raise that probability, the duration or the number of nodes'],
+  'spread-unused': ['`spread` changes nothing with the latency shape {shape};', 'remove it'],
+  'no-command': ['{machine} got no command;', 'add workload: { clients: 3 }'],
+  'state-unchanged': ['no command changed the state of {machine};',
+    'apply has to change its argument in place'],
+  'replicas-not-compared': ['no two replicas applied the same command of {machine};',
+    'raise the duration'],
+  'history-undecided': ['{invariant} was decided in no run;',
+    'use fewer clients, and an apply that is deterministic'],
+  'fault-matched-no-node': ['entry {entry} of faults was never injected: it matched no node.',
+    '{leader} matches no node before an election ("when: leader elected" waits for one),',
+    'and a node that is down cannot fail again'],
+  'fault-too-late': ['entry {entry} of faults was never injected: no run reached {atMs};',
+    'move it earlier, or raise the duration'],
+  'fault-condition-unmet': ['entry {entry} of faults was never injected:',
+    '"when: {when}" did not become true early enough in {durationMs};',
+    'use "at" instead, or raise the duration'],
+  'no-random-fault': ['none of random_faults was injected in {durationMs};',
+    'lower "every", or raise the duration'],
+  'fault-kinds-unused': ['no fault of these kinds was injected in {runs} runs: {kinds};',
+    'allow more runs or more time, or leave out a kind that has nothing to hit'],
+  'operation-pending': ['an operation was pending for most of the {durationMs}:',
+    'too short to call it a hang; raise the duration'],
+  'still-stopping': [
+    'a program that received SIGTERM was still within its grace period after {durationMs};',
+    'raise the duration'],
+  'no-byzantine-tolerance': ['the scenario has Byzantine nodes, but none misbehaved:',
+    '{nodes} nodes tolerate no Byzantine node; use 4 or more with a failure_tolerance of at',
+    'least 1, or name one and set beyond_tolerance: true'],
+  'no-byzantine-fault': ['the scenario has Byzantine nodes, but none misbehaved:',
+    'add a `byzantine` entry to faults, raise the duration, or search the scenario'],
+  'finally-never-ran': ['finally never ran:',
+    'no run ended with its faults over and every stand-in up; raise the duration'],
+  'sometimes-never-true': ['{invariant} was true in no run;',
+    'allow the faults that lead to it, or allow more runs'],
+  'eventually-had-no-time': ['{invariant} never became true, but had less than a second to do so;',
+    'raise the duration'],
+  'value-never-observed': ['rules read {names}, which no program ever observed;',
+    'check the spelling. For an optional field whose name the program computes,',
+    "test `'name' in program`"],
+  'value-only-in-code': ['rules read {names}, which the code can show but no run did;',
+    'unless that happens only on error, check that the program gets as far as its `observe`'],
+  'raft-other-shape': ["Raft's invariants are off, because an observation does not fit them:",
+    '{problem}'],
+  'malformed-reply': ['some replies were malformed, so their requests count as indefinite:',
+    '{reply}'],
+  'exited-before-faults': ['{programs} had exited before the faults began, so none hit that work;',
+    "keep such a program running with a timer, or give it ready: 'exit' if it only prepares"],
+  'note-never-made': ["finally reads noted('{name}'), but no client notes it;",
+    'check the spelling'],
+  'raft-no-server': ['no run tested {invariants}:',
+    'no node called observe({ role, term, commitIndex, log })'],
+  'raft-no-leader': ["no run tested {invariants}: no node observed the role 'leader';",
+    'raise the duration, or fix the election'],
+  'raft-no-entry': ['no run tested {invariants}: no log had an entry;',
+    'add a client that sends commands'],
+  'raft-no-commit': ['no run tested {invariants}: no commitIndex rose above 0;',
+    'add a client that sends commands, or fix the commit rule'],
+  'raft-liveness-untested': ['no run tested raft/liveness:',
+    'it needs 10 election timeouts after the last fault, with a majority running;',
+    'raise the duration, or observe `electionTimeoutMs`'],
+  'states-unexplored': ['no violation so far, but not everything within the bounds was explored;',
+    'allow more states and time, or lower the bounds'],
+  'no-event-possible': ['no event is possible within these bounds, so nothing was tested;',
+    'raise the bounds'],
+  'dependency-unused': ['no request reaches a dependency of the service.',
+    'Name a URL that does, as in: schism try /orders'],
+  'only-health-check': [
+    'nothing but the health check or the home page succeeded: {operations} did not.',
+    'Name a request that does, with valid data, as in: schism try /orders/1'],
+  'behind-login': ['no request got past the login: {operations}.',
+    "State it: --login 'POST /login BODY' or --header 'x-api-key: KEY', or name the URLs to test"],
+  'login-failed': ['the login fails: {attempt}.',
+    "State it: --login 'POST /login BODY', after one for a sign-up, or --header 'x-api-key: KEY'"],
+  'routes-unknown': ['only the health check succeeded; the routes of {program} are unknown.',
+    'Name URLs, as in: schism try /orders, or pass --openapi or --requests'],
+  'mutant-not-caught': ['the mutant {mutant} was not caught;', 'raise --budget'],
+} as const;
+
+/** Reasons whose message is written where the details are known: their meaning and remedy. */
+// prettier-ignore
+export const DESCRIBED = {
+  'not-simulated': ['A program uses something that Schism does not simulate.',
+    'Avoid the call in the test, or replace the service with a stand-in.'],
+  'limit': ['A run reached a limit of Schism, such as a step that never returns.',
+    'Open the saved trace: it ends at the cause.'],
+  'storm': ['A run grows without bound: messages multiply, or answer each other for ever.',
+    'Stop answering the messages that it names. If the load is intended, raise `max_events`.'],
+  'not-started': ['A program or the setup failed, or did not become ready, before any fault.',
+    'Correct its command, environment or `ready`; the message has its output.'],
+  'not-supported': ['The Compose file has a service that Schism cannot run, or lacks one.',
+    'Add the service, leave it out with `without`, or replace it with a stand-in.'],
+  'not-deterministic': ['A Linux executable did different things in two runs with the same inputs.',
+    'Take random numbers from the kernel, not from the processor.'],
+  'rules-in-test': ['A saved scenario has rules that use variables of the test that saved it.',
+    'Run that test.'],
+  'invariants-untested': ['A single run ended before invariants that it must decide were tested.',
+    'Raise the duration or `max_events`.'],
+  'runs-undecided': ['Some runs of `run --runs` ended before their invariants were tested.',
+    'Repeat one with `--seed`: its verdict says why.'],
+  'workload-undecided': ['No run of a Maelstrom workload had a history that can be judged.',
+    'Correct the reply that the message names, or raise `--time-limit`.'],
+  'batch-abandoned': ['A campaign gave up a batch of runs, or a scenario after several batches.',
+    'Repeat the batch with the `search` flags in the message.'],
+  'campaign-incomplete': ['A campaign was stopped, lacks a shard, or has a damaged journal.',
+    'Run `campaign resume`, or merge all shards.'],
+} as const satisfies Record<StopCode, unknown> & Record<string, readonly [string, string]>;
+
+type Templated = keyof typeof MESSAGES;
+type ReasonCode = Templated | keyof typeof DESCRIBED;
+type Value = string | number | readonly string[];
+
+/** Programs compare `code` and read `data`. The wording of `message` may change. */
+export interface Reason {
+  readonly code: ReasonCode;
+  readonly data: Readonly<Record<string, Value>>;
+  readonly message: string;
+}
+
+/** The names in braces. `{leader}` is the syntax of scenarios. */
+type Fields<Text> = Text extends `${string}{${infer Name}}${infer Rest}`
+  ? Exclude<Name, `${string} ${string}` | 'leader'> | Fields<Rest>
+  : never;
+
+export function reason<Code extends Templated>(
+  code: Code,
+  data: Record<Fields<(typeof MESSAGES)[Code][number]>, Value> & Reason['data'],
+): Reason {
+  const fields: Reason['data'] = data;
+  const message = MESSAGES[code].join(' ').replaceAll(/\{(\w+)\}/g, (text, name: string) => {
+    const value = fields[name] ?? text;
+    if (typeof value === 'object') return value.join(', ');
+    return name.endsWith('Ms') ? formatDuration(Math.round(1000 * Number(value))) : String(value);
+  });
+  return { code, data, message };
+}
+
+export function described(code: ReasonCode, message: string, data: Reason['data'] = {}): Reason {
+  return { code, data, message };
+}
+
+export function messagesOf(reasons: readonly Reason[]): string[] {
+  return reasons.map(({ message }) => message);
+}

@@ -1,0 +1,54 @@
+/** A check that the scenario asks for, and that no run judged, makes a test inconclusive. */
+import { isEventual } from '../../engine/index.ts';
+import type { Scenario } from '../../scenario/index.ts';
+import { reason, type Reason } from './reasons.ts';
+import { countsOf, type Tally } from './tally.ts';
+
+/** By what a service check lacked, the most specific first. */
+const CODES = {
+  'late-answer': 'check-no-answer-after-fault',
+  answer: 'check-no-answer',
+  fault: 'check-no-request-after-fault',
+  stop: 'check-no-stop',
+  request: 'check-no-request',
+} as const;
+
+/** The ids of the invariants that every run left untested. */
+export function untestedIn(tally: Readonly<Tally>): string[] {
+  const open = Object.entries(countsOf(tally, 'open'));
+  return open.filter(([, runs]) => runs === tally.runs).map(([id]) => id);
+}
+
+export function serviceReasons({ checks = [] }: Scenario, tally: Readonly<Tally>): Reason[] {
+  return [...new Set(checks)].flatMap((name) => {
+    const invariant = `service/${name}`;
+    const runsLacking = (what: string) => tally[`lacks ${invariant} ${what}`] ?? 0;
+    const lacks = Object.entries(CODES).filter(([what]) => runsLacking(what) > 0);
+    const [first] = lacks;
+    const runs = lacks.reduce((sum, [what]) => sum + runsLacking(what), 0);
+    return first !== undefined && runs === tally.runs ? [reason(first[1], { invariant })] : [];
+  });
+}
+
+/**
+ * A single run reports these by itself. Only some strategies of a search test liveness, so a short
+ * search would lack it with some seeds.
+ */
+export function namedReasons(scenario: Scenario, tally: Readonly<Tally>): Reason[] {
+  const { invariants = [], expect } = scenario;
+  if (tally.runs === 1 || expect === 'standstill') return [];
+  const named = [...invariants, ...(typeof expect === 'string' ? [] : Object.keys(expect))];
+  const untested = untestedIn(tally).filter((id) => named.includes(id) && !isEventual({ id }));
+  return untested.length === 0 ? [] : [reason('named-untested', { invariants: untested })];
+}
+
+/** A stated consistency requirement that no run checked. */
+export function requirementReasons(scenario: Scenario, tally: Readonly<Tally>): Reason[] {
+  const { consistency_requirement: level, workload, skip = [] } = scenario;
+  if (level === undefined || skip.some((id) => id.endsWith(`/${level}`))) return [];
+  if (tally.unchecked !== tally.runs) return [];
+  if (!workload?.clients) return [reason('requirement-no-clients', { level })];
+  return [
+    reason(level === 'eventual' ? 'requirement-no-reads' : 'requirement-undecided', { level }),
+  ];
+}

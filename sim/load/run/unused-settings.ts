@@ -1,0 +1,41 @@
+/** Warns of each stated setting that had no effect on the runs. */
+import { isMadeFor } from '../advisor/index.ts';
+import { familyOf } from '../../faults/index.ts';
+import { networkAssumptions, type Scenario } from '../../scenario/index.ts';
+import { faultsIn } from './covered.ts';
+import { reason, type Reason } from './reasons.ts';
+import { countsOf, type Tally } from './tally.ts';
+
+/** Without a tally, only those that no run can use. */
+export function unusedSettings(scenario: Scenario, tally?: Readonly<Tally>): Reason[] {
+  const { problem_type: problem, protocol, advised, skip = [] } = scenario;
+  const { consistency_requirement: level, cluster_config: cluster } = scenario;
+  const { partition_probability: probability, shape, spread } = scenario.network_assumptions;
+  const { failure_tolerance: failures = 0 } = cluster;
+  const lacks = (...families: readonly unknown[]) =>
+    tally !== undefined &&
+    !Object.keys(faultsIn(tally)).some((kind) => families.includes(familyOf(kind)));
+  const found: Reason[] = [];
+  if (level !== undefined && skip.some((id) => id.endsWith(`/${level}`)))
+    found.push(reason('requirement-skipped', { level }));
+  // Released tests of programs state a level that they do not use, and must go on passing.
+  if (level && scenario.programs && tally && Object.keys(countsOf(tally, 'operation')).length === 0)
+    found.push(reason('requirement-no-operations', { level }));
+  if (problem !== undefined && advised === undefined && !isMadeFor(protocol, problem))
+    found.push(reason('problem-type-unused', { problem, protocol }));
+  if (cluster.regions !== undefined && !usesRegions(scenario))
+    found.push(reason('regions-unused', {}));
+  // Next to a problem, the tolerance is a requirement. Elsewhere it only checks the cluster's size.
+  if (problem !== undefined && failures > 0 && lacks('nodes', 'liars'))
+    found.push(reason('tolerance-unused', { failures }));
+  if (probability > 0 && (cluster.nodes === 1 || lacks('partitions')))
+    found.push(reason('partitions-unused', { probability }));
+  if (!['uniform', 'normal'].includes(shape) && spread !== networkAssumptions.parse({}).spread)
+    found.push(reason('spread-unused', { shape }));
+  return found;
+}
+
+function usesRegions({ network_assumptions: network, faults, schedule }: Scenario): boolean {
+  if (network.region_latency_ms !== undefined) return true;
+  return JSON.stringify([faults, schedule]).includes('{region:');
+}

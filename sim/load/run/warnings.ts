@@ -1,0 +1,51 @@
+/** What a pass did not test, although the test may well be right as it is. */
+import { entriesOf, type FaultName } from '../../faults/index.ts';
+import { faultModelOf, type Scenario } from '../../scenario/index.ts';
+import { faultsIn } from './covered.ts';
+import { raftReasons } from './raft-inconclusive.ts';
+import { reason, type Reason } from './reasons.ts';
+import { countsOf, type Tally } from './tally.ts';
+import { unusedSettings } from './unused-settings.ts';
+
+export function warningsOf(scenario: Scenario, tally: Readonly<Tally>): Reason[] {
+  const names = neverObserved(tally).filter((name) => `coded ${name}` in tally);
+  const [problem] = Object.keys(countsOf(tally, 'unfit'));
+  const [reply] = Object.keys(countsOf(tally, 'malformed'));
+  const programs = Object.keys(countsOf(tally, 'early'));
+  const isEarly = programs.length > 0 && Object.keys(faultsIn(tally)).length > 0;
+  return [
+    ...unusedSettings(scenario, tally),
+    ...(isEarly ? [reason('exited-before-faults', { programs })] : []),
+    ...(isFaultless(tally) ? [] : unusedFaultKinds(scenario, tally)),
+    ...(names.length === 0 ? [] : [reason('value-only-in-code', { names })]),
+    ...(problem === undefined ? [] : [reason('raft-other-shape', { problem })]),
+    ...(reply === undefined ? [] : [reason('malformed-reply', { reply })]),
+    ...raftReasons(scenario, tally, 'unreached'),
+  ];
+}
+
+/** The `program.field` names that rules read and that no run had. */
+export function neverObserved(tally: Readonly<Tally>): string[] {
+  return Object.keys(countsOf(tally, 'read')).filter((name) => !(`shown ${name}` in tally));
+}
+
+/** With some seeds, fewer runs have no fault: a `break` strikes only while a connection is open. */
+const ENOUGH_RUNS = 20;
+
+/** Whether many runs had no fault at all. Which kinds struck otherwise depends on the seed. */
+export function isFaultless(tally: Readonly<Tally>): boolean {
+  return (tally.runs ?? 0) >= ENOUGH_RUNS && Object.keys(faultsIn(tally)).length === 0;
+}
+
+/** A single run injects only a few faults of its model, so it need not cover every kind. */
+export function unusedFaultKinds(scenario: Scenario, tally: Readonly<Tally>): Reason[] {
+  const { runs = 0, searched } = tally;
+  if (runs <= 1 || (searched === undefined && scenario.drawsFaults !== true)) return [];
+  const absent = Object.entries(faultModelOf(scenario) ?? {}).filter(([kind, targets]) => {
+    const draft = { kind: kind as FaultName, who: 0, atUs: 1_000_000, forUs: 1_000_000 };
+    const entries = entriesOf(draft, targets, targets);
+    return entries.some(({ fault }) => tally[`fault ${fault.kind}`] === undefined);
+  });
+  if (absent.length === 0) return [];
+  return [reason('fault-kinds-unused', { runs, kinds: absent.map(([kind]) => kind) })];
+}

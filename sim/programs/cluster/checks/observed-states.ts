@@ -1,0 +1,133 @@
+/** What programs have passed to `observe`, as rules see it. */
+import { finish, hashPlain } from '../../../engine/index.ts';
+import type { Fact, NodeView, TallyKey, WorldView } from '../../../engine/index.ts';
+import { nearest } from '../../../scenario/index.ts';
+import type { ProgramState } from '../protocol.ts';
+import { isInCode } from './fields-in-code.ts';
+import { programsMissed, valuesMissed } from './values-read.ts';
+
+/** The state that one running node has passed to `observe`, and its host name as `id`. */
+export type Shown = { readonly id: string } & Readonly<Record<string, unknown>>;
+/** The observed states, by program name. Nodes that are down are absent. */
+export type Programs = Readonly<Record<string, readonly Shown[]>>;
+/** Virtual time, in milliseconds. */
+export interface RuleTime {
+  /** Since the run began. */
+  readonly nowMs: number;
+  /** Since the last fault ended; 0 while a fault is active or still to come. */
+  readonly sinceFaultMs: number;
+}
+/** Returns true if the rule holds. Otherwise it returns false, or a message that says why not. */
+export type TimedRule = (programs: Programs, time: RuleTime) => boolean | string;
+
+export const stateOf = ({ state }: NodeView): ProgramState | null => state as ProgramState | null;
+/** A program that has exited with code 0 keeps its last observed state. */
+export const isRunning = (state: ProgramState | null): state is ProgramState =>
+  state !== null && (state.ended === null || state.ended.code === 0);
+
+/** Tracks each node's observed state and the event that set it, for the facts of a violation. */
+export class ObservedStates {
+  private shown: readonly unknown[] = [];
+  private since: readonly number[] = [];
+  /** The time at which the rule last read the clock; null if its result does not depend on it. */
+  private clockReadAt: number | null = null;
+  /** Every `program.field` observed in this run. Replaced, never changed: forks share it. */
+  private fields: ReadonlySet<string> = new Set();
+
+  /** Whether no program has observed anything in this run. */
+  get isEmpty(): boolean {
+    return this.fields.size === 0;
+  }
+  /** The clock for the next call of the rule. */
+  time({ now, lastFaultAt, faultsPending }: WorldView): RuleTime {
+    this.clockReadAt = null;
+    const read = (us: number) => {
+      this.clockReadAt = now;
+      return us / 1000;
+    };
+    return {
+      get nowMs() {
+        return read(now);
+      },
+      get sinceFaultMs() {
+        return read(faultsPending > 0 ? 0 : now - lastFaultAt);
+      },
+    };
+  }
+  isClockStale({ now }: WorldView): boolean {
+    return this.clockReadAt !== null && this.clockReadAt !== now;
+  }
+  /** Updates the observed states. Returns whether the rule must be evaluated again. */
+  update(world: WorldView): boolean {
+    const shown = world.nodes.map((node) => {
+      const state = stateOf(node);
+      return isRunning(state) ? state.shown : undefined;
+    });
+    if (shown.length === this.shown.length && shown.every((one, i) => one === this.shown[i])) {
+      return this.isClockStale(world);
+    }
+    this.since = shown.map((one, i) =>
+      one === this.shown[i] ? (this.since[i] ?? world.eventIndex) : world.eventIndex,
+    );
+    world.nodes.forEach((node, i) => {
+      if (shown[i] === this.shown[i]) return;
+      for (const field of Object.keys(shown[i] ?? {})) {
+        const name = `${stateOf(node)?.program}.${field}`;
+        if (!this.fields.has(name)) this.fields = new Set(this.fields).add(name);
+      }
+    });
+    this.shown = shown;
+    return true;
+  }
+  /** The observed fields, and the missing ones that the rule read: another run may have those. */
+  tallied(world: WorldView, rule: TimedRule, programs: Programs, time: RuleTime): TallyKey[] {
+    const call = (watched: Programs) => rule(watched, time);
+    const values = valuesMissed(call, programs);
+    const coded = values.filter((name) => !this.fields.has(name) && isInCode(world, name));
+    return [
+      ...[...programsMissed(call, programs), ...values].map((name) => `read ${name}` as const),
+      ...coded.map((name) => `coded ${name}` as const),
+      ...[...this.fields].map((name) => `shown ${name}` as const),
+    ];
+  }
+  /** A misspelt name makes a rule false as easily as a bug does. */
+  spellingHint(rule: TimedRule, programs: Programs, time: RuleTime): string {
+    const hints = valuesMissed((watched) => rule(watched, time), programs).flatMap((name) => {
+      const dot = name.indexOf('.') + 1;
+      const known = [...this.fields].filter((one) => one.startsWith(name.slice(0, dot)));
+      const fields = known.map((one) => one.slice(dot));
+      const meant = known.includes(name) ? null : nearest(name.slice(dot), fields);
+      if (meant === null) return [];
+      return ` (it reads ${name}, which was never observed; did you mean ${meant}?)`;
+    });
+    return hints.join('');
+  }
+  facts(world: WorldView): Fact[] {
+    return world.nodes.flatMap((node, i): Fact[] => {
+      const [{ id }, shown] = [node, this.shown[i]];
+      if (typeof shown !== 'object' || shown === null || Object.keys(shown).length === 0) return [];
+      if (Object.keys(shown).join() === 'engine' && !stateOf(node)?.life.isUserCode) return [];
+      const event = this.since[i] ?? -1;
+      const text = `${id} reported ${describe(shown)}`;
+      return [{ text, node: id, ...(event < 0 ? {} : { event }) }];
+    });
+  }
+  fork(): ObservedStates {
+    const copy = new ObservedStates();
+    copy.shown = this.shown;
+    copy.since = this.since;
+    copy.clockReadAt = this.clockReadAt;
+    copy.fields = this.fields;
+    return copy;
+  }
+  hash(): number {
+    return finish(hashPlain(7, this.shown));
+  }
+}
+
+function describe(shown: unknown): string {
+  if (typeof shown !== 'object' || shown === null) return JSON.stringify(shown);
+  return Object.entries(shown)
+    .map(([name, value]) => `${name}: ${JSON.stringify(value)}`)
+    .join(', ');
+}

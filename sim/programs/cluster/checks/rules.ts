@@ -1,0 +1,228 @@
+/** Turns the user's `always`, `eventually` and `sometimes` rules into invariants. */
+import { types } from 'node:util';
+import type {
+  Finding,
+  Invariant,
+  Monitor,
+  TallyKey,
+  World,
+  WorldView,
+} from '../../../engine/index.ts';
+import type { Programs, RuleTime, Shown, TimedRule } from './observed-states.ts';
+import { isRunning, ObservedStates, stateOf } from './observed-states.ts';
+import { fieldsRead, nonVacuous, programsMissed } from './values-read.ts';
+
+export type { Programs, RuleTime, Shown, TimedRule };
+/** A rule that does not read the time. */
+export type Rule = (programs: Programs) => boolean | string;
+/** Rules by their titles. */
+export type Rules = Readonly<Record<string, Rule>>;
+export type TimedRules = Readonly<Record<string, TimedRule>>;
+
+const SOURCE = 'the rules of the scenario';
+
+/** Evaluates a rule. Any result but a boolean or a string is a bug in the rule, not a violation. */
+function evaluate(
+  rule: TimedRule,
+  world: WorldView,
+  names: readonly string[],
+  time: RuleTime,
+): boolean | string {
+  let result: unknown;
+  try {
+    result = rule(observedBy(world, names), time);
+  } catch (error) {
+    const down = world.nodes.filter((node) => !isRunning(stateOf(node))).map(({ id }) => id);
+    const [unknown] = programsMissed((watched) => rule(watched, time), observedBy(world, names));
+    if (types.isNativeError(error) && unknown !== undefined) {
+      error.message += `. No program is called ${unknown}; the programs are ${names.join(', ')}`;
+    } else if (types.isNativeError(error) && down.length > 0) {
+      error.message += `. These nodes were down, so the rule did not get them: ${down.join(', ')}`;
+    }
+    throw error;
+  }
+  if (typeof result === 'boolean' || typeof result === 'string') return result;
+  throw new TypeError('it must return true, false, or a string that describes the violation');
+}
+
+function observedBy(world: WorldView, names: readonly string[]): Programs {
+  const programs = new Map<string, Shown[]>(names.map((name) => [name, []]));
+  for (const node of world.nodes) {
+    const state = stateOf(node);
+    if (!isRunning(state)) continue;
+    programs.get(state.program)?.push({ id: node.id, ...state.shown });
+  }
+  return Object.fromEntries(programs);
+}
+
+abstract class RuleMonitor {
+  protected readonly title: string;
+  protected readonly rule: TimedRule;
+  protected readonly names: readonly string[];
+  protected readonly states: ObservedStates;
+
+  constructor(
+    title: string,
+    rule: TimedRule,
+    names: readonly string[],
+    states = new ObservedStates(),
+  ) {
+    this.title = title;
+    this.rule = rule;
+    this.names = names;
+    this.states = states;
+  }
+  tallied(world: WorldView): TallyKey[] {
+    return this.states.tallied(
+      world,
+      this.rule,
+      observedBy(world, this.names),
+      new ObservedStates().time(world),
+    );
+  }
+  protected finding(message: string, world: WorldView): Finding {
+    const { states, rule, names } = this;
+    const hint = states.spellingHint(
+      rule,
+      observedBy(world, names),
+      new ObservedStates().time(world),
+    );
+    return { message: message + hint, facts: states.facts(world) };
+  }
+}
+
+/** Never violated. It counts as tested once it has been true. */
+class Sometimes extends RuleMonitor implements Monitor {
+  reached = 0;
+  private isTrue = false;
+
+  get judged(): boolean {
+    return this.reached > 0;
+  }
+  afterEvent(world: WorldView): null {
+    if (!this.states.update(world)) return null;
+    const rule = nonVacuous(this.rule, () => true);
+    const isTrue = evaluate(rule, world, this.names, this.states.time(world)) === true;
+    if (isTrue && !this.isTrue) this.reached++;
+    this.isTrue = isTrue;
+    return null;
+  }
+  fork(): Sometimes {
+    const copy = new Sometimes(this.title, this.rule, this.names, this.states.fork());
+    copy.reached = this.reached;
+    copy.isTrue = this.isTrue;
+    return copy;
+  }
+}
+
+class Always extends RuleMonitor implements Monitor {
+  judged = true;
+
+  afterEvent(world: WorldView): Finding | null {
+    if (!this.states.update(world)) return null;
+    const result = evaluate(this.rule, world, this.names, this.states.time(world));
+    if (result === true) return null;
+    const message = typeof result === 'string' ? result : `the rule "${this.title}" returned false`;
+    return this.finding(message, world);
+  }
+  /** A program that hangs causes no more events. */
+  atStop(world: WorldView): Finding | null {
+    const finding = this.states.isClockStale(world) ? this.afterEvent(world) : null;
+    this.judged = finding !== null || !this.states.isEmpty || !this.readsUnknownValue(world);
+    return finding;
+  }
+  /** A value that the code shows only on error is known: its absence is what the rule checks. */
+  private readsUnknownValue(world: WorldView): boolean {
+    const keys = this.tallied(world);
+    const countOf = (kind: string) => keys.filter((key) => key.startsWith(kind)).length;
+    return countOf('read ') > countOf('coded ');
+  }
+  fork(): Always {
+    return new Always(this.title, this.rule, this.names, this.states.fork());
+  }
+  hash(): number {
+    return this.states.hash();
+  }
+}
+
+/**
+ * The rule must hold at some moment in the second half of the time after the last fault. Earlier, a
+ * program's observed state may still date from before the fault.
+ */
+class Eventually extends RuleMonitor implements Monitor {
+  judged = false;
+  /** The last time at which the rule held. */
+  private heldUntil = -1;
+  private result: boolean | string = false;
+
+  afterEvent(world: WorldView): null {
+    if (!this.states.update(world)) return null;
+    if (this.result === true) this.heldUntil = world.now;
+    // Skip a program that a fault keeps down, but not one that has failed by itself.
+    const rule = nonVacuous(this.rule, (program) =>
+      world.nodes.some((node) => stateOf(node)?.program === program),
+    );
+    this.result = evaluate(rule, world, this.names, this.states.time(world));
+    return null;
+  }
+  atEnd(world: WorldView): Finding | null {
+    if (this.states.isClockStale(world)) this.afterEvent(world);
+    const { now, lastFaultAt, faultsPending } = world;
+    const holds = this.result === true || this.heldUntil > (lastFaultAt + now) / 2;
+    this.judged = holds || (faultsPending === 0 && now >= lastFaultAt + PATIENCE_US);
+    if (holds || !this.judged) return null;
+    const ms = (us: number) => `${Math.round(us / 1000)} ms`;
+    const calm = lastFaultAt > 0 ? `the ${ms(now - lastFaultAt)} after the last fault` : ms(now);
+    const what =
+      this.heldUntil > lastFaultAt
+        ? `has not been true since ${ms(this.heldUntil)}`
+        : `never became true in ${calm}`;
+    const why = typeof this.result === 'string' ? `: ${this.result}` : '';
+    return this.finding(`"${this.title}" ${what}${why}`, world);
+  }
+  fork(): Eventually {
+    const copy = new Eventually(this.title, this.rule, this.names, this.states.fork());
+    copy.judged = this.judged;
+    copy.heldUntil = this.heldUntil;
+    copy.result = this.result;
+    return copy;
+  }
+}
+
+/** The minimum time that programs get to recover after the last fault. */
+const PATIENCE_US = 1_000_000;
+
+const slug = (title: string) =>
+  title
+    .toLowerCase()
+    .replaceAll(/[^\p{L}\p{N}]+/gu, '-')
+    .replace(/^-|-$/g, '');
+
+/** Titles that differ only in punctuation, such as `a < b` and `a > b`, get numbered ids. */
+function invariantsOf(
+  kind: string,
+  RuleKind: typeof Always | typeof Eventually | typeof Sometimes,
+) {
+  return (rules: TimedRules, names: readonly string[]): Invariant[] => {
+    const taken = new Set<string>();
+    return Object.entries(rules).map(([title, rule]) => {
+      const first = `${kind}/${slug(title) || 'rule'}`;
+      let id = first;
+      for (let n = 2; taken.has(id); n++) id = `${first}-${n}`;
+      taken.add(id);
+      const reads = (world: WorldView) =>
+        fieldsRead((all) => rule(all, new ObservedStates().time(world)), observedBy(world, names));
+      return { id, title, source: SOURCE, reads, create: () => new RuleKind(title, rule, names) };
+    });
+  };
+}
+export const always = invariantsOf('always', Always);
+export const eventually = invariantsOf('eventually', Eventually);
+export const sometimes = invariantsOf('sometimes', Sometimes);
+
+/** The hosts and fields that a rule reads in this state. Null for an invariant that is no rule. */
+export function fieldsReadBy(world: World, id: string): [host: string, field: string][] | null {
+  const invariant = world.config.invariants.find((one) => one.id === id);
+  type Reader = { readonly reads?: (world: WorldView) => [string, string][] } | undefined;
+  return (invariant as Reader)?.reads?.(world) ?? null;
+}

@@ -1,0 +1,154 @@
+/** The checks for HTTP services that `checks` turns on. They need no rule and no `observe`. */
+import type { Finding, Invariant, NodeView, World } from '../../../../engine/index.ts';
+import { SERVICE_CHECKS, type ServiceCheck } from '../../../../scenario/index.ts';
+import { stopSignalOf } from '../../phases/processes.ts';
+import { isCalm, isHeldUp, isLastStopped } from '../hangs.ts';
+import { PATIENCE_US, seconds, ServiceMonitor, stateOf } from './monitor.ts';
+import type { Lack, Seen } from './monitor.ts';
+import { Recovery } from './recovery.ts';
+
+/** An error this far into an outage is a retry budget that has run out. */
+const GIVING_UP_US = 10_000_000;
+
+/**
+ * Under a supervisor, a deliberate exit is a way to recover, and so is failing to start while a
+ * dependency is down, or giving up in a long outage. Other uncaught errors are not.
+ */
+class NoExit extends ServiceMonitor {
+  get judged(): boolean {
+    return this.processes.size > 0;
+  }
+
+  protected lack(): null {
+    return null;
+  }
+
+  protected afterTick(world: World, node: NodeView): Finding | null {
+    const state = stateOf(node);
+    const process = this.processes.get(node.index);
+    if (state === null || process === undefined || world.isStarting) return null;
+    const text = state.reporter?.workerError;
+    if (text !== undefined && process.hasListened) {
+      const [first] = text.split('\n', 1);
+      const message = `a worker of ${node.id} exits with an uncaught ${first}`;
+      const facts = [{ text, node: node.id, event: world.eventIndex }];
+      return { message, facts, witness: { node: node.id } };
+    }
+    if (state.ended === null) return null;
+    const { code, error } = state.ended;
+    const { hasListened, isFirst } = process;
+    const isDeliberate = error === undefined;
+    if (!(hasListened || (isFirst && code !== 0))) return null;
+    const hasGivenUp = world.faultsPending > 0 && world.now - world.lastFaultAt >= GIVING_UP_US;
+    if ((isDeliberate || hasGivenUp) && state.restartMs !== null) return null;
+    const { id } = node;
+    const message = isDeliberate
+      ? `${id} exits with code ${code}, and nothing restarts it`
+      : `${id} exits with an uncaught ${error.split('\n', 1).join('')}`;
+    const facts = isDeliberate ? [] : [{ text: error, node: id, event: world.eventIndex }];
+    return { message, facts, witness: { node: id } };
+  }
+}
+
+/** A search extends a run if a request has been open for this long at its end. */
+const SLOW_US = 1_000_000;
+
+class NoHang extends ServiceMonitor {
+  judged = false;
+
+  protected lack(): Lack | null {
+    if (this.hasAnswers) return null;
+    return this.hasRequests ? 'answer' : 'request';
+  }
+
+  protected afterTick(): null {
+    return null;
+  }
+
+  /** The oldest open request, and since when it has been open with no fault active. */
+  private oldest(world: World) {
+    const all = [...this.processes].flatMap(([node, { open }]) =>
+      open.map((request) => ({ ...request, node: world.nodeIds[node] as string })),
+    );
+    const [first] = all.toSorted((a, b) => a.at - b.at);
+    return first && { ...first, since: Math.max(first.at, world.lastFaultAt) };
+  }
+
+  overtimeUntil(world: World): number {
+    const { since = Infinity } = this.oldest(world) ?? {};
+    return isCalm(world) && world.now - since >= SLOW_US ? since + PATIENCE_US + SLOW_US : 0;
+  }
+
+  atEnd(world: World): Finding | null {
+    const oldest = this.oldest(world);
+    const waitedUs = world.now - (oldest?.since ?? world.now);
+    const isHung = isCalm(world) && waitedUs >= PATIENCE_US;
+    this.judged = isHung || (this.hasAnswers && waitedUs < SLOW_US);
+    if (oldest === undefined || !isHung) return null;
+    const { node, text, at, event } = oldest;
+    const when = world.lastFaultAt > at ? 'the last fault' : 'it arrived';
+    return {
+      message: `${node} has not answered ${text} ${seconds(waitedUs)} after ${when}`,
+      facts: [{ text: `${node} received ${text} at ${Math.round(at / 1000)} ms`, node, event }],
+      witness: { node, request: text },
+    };
+  }
+}
+
+/**
+ * A request that is dropped this long after SIGTERM is put down to a deliberate shutdown deadline.
+ */
+const DRAIN_US = 5_000_000;
+
+class GracefulShutdown extends ServiceMonitor {
+  /** Makes a search aim faults at the moments at which a request is in flight. */
+  reached = 0;
+  /** A request was in flight at a SIGTERM, and has ended since. */
+  judged = false;
+  private wasStopped = false;
+
+  /** A service that answers at once never has a request in flight. That is no lack. */
+  protected lack(): Lack | null {
+    if (!this.wasStopped) return 'stop';
+    return this.hasRequests ? null : 'request';
+  }
+
+  protected afterTick(
+    world: World,
+    { id, index }: NodeView,
+    requests: readonly Seen[],
+  ): Finding | null {
+    const { now, lastFaultAt, eventIndex } = world;
+    if (requests.some((one) => one.outcome === 'open' && one.event === eventIndex)) this.reached++;
+    const isStopped = isLastStopped(world, index);
+    this.wasStopped ||= isStopped;
+    if (!isStopped || isHeldUp(world)) return null;
+    this.judged ||= requests.some(({ outcome, at }) => outcome !== 'open' && at < lastFaultAt);
+    if (now - lastFaultAt >= DRAIN_US) return null;
+    const lost = requests.find(({ outcome, at }) => outcome === 'dropped' && at < lastFaultAt);
+    if (lost === undefined) return null;
+    const { text, at, event } = lost;
+    const signal = stopSignalOf(this.processes.get(index)?.life);
+    return {
+      message: `${id} drops ${text}, which was in flight when it received ${signal}`,
+      facts: [{ text: `${id} received ${text} at ${Math.round(at / 1000)} ms`, node: id, event }],
+      witness: { node: id, request: text },
+    };
+  }
+}
+
+const CHECKS = {
+  'no-exit': ['no process exits', NoExit],
+  recovery: ['the service answers again after the last fault', Recovery],
+  'no-hang': ['no request hangs', NoHang],
+  'graceful-shutdown': ['SIGTERM drops no request in flight', GracefulShutdown],
+} as const satisfies Record<ServiceCheck, unknown>;
+
+export function serviceChecks(names: readonly ServiceCheck[]): Invariant[] {
+  const isChosen = SERVICE_CHECKS.some((name) => !names.includes(name));
+  return [...new Set(names)].map((name) => {
+    const [title, Check] = CHECKS[name];
+    const id = `service/${name}`;
+    return { id, title, source: '`checks`', create: () => new Check(id, isChosen) };
+  });
+}

@@ -1,0 +1,270 @@
+/** Turns the programs of a scenario into a catalogue entry, so that they run like any protocol. */
+import { resolve } from 'node:path';
+import { fileURLToPath } from 'node:url';
+import { z, type ZodType } from 'zod';
+import {
+  BundleError,
+  compileProgram,
+  type CompiledProgram,
+  type Executable,
+  layoutOf,
+  resultCache,
+} from '../node/index.ts';
+import type { Invariant } from '../../engine/index.ts';
+import { CLIENT, hostNames, isCommand, isFilePath, PROGRAMS } from '../../scenario/index.ts';
+import type { ComposeConfig, ProgramConfig, ProgramsConfig } from '../../scenario/index.ts';
+import { isServer, schemaPathOf, setupProgram } from '../../scenario/index.ts';
+import type { ProtocolEntry, SetupProgram } from '../../scenario/index.ts';
+import type { Resolved } from '../compose/index.ts';
+import { operationsEnd, stopsInTime } from './checks/hangs.ts';
+import { always, eventually, sometimes, type TimedRules } from './checks/rules.ts';
+import { withDescribe, type Describe } from './describe.ts';
+import { collectObstacles, nothingRefused } from './not-simulated.ts';
+import { comesBack, noUncaughtError, noMisuse } from './checks/built-in.ts';
+import type { Finally } from './phases/call-finally.ts';
+import { FinalCheck } from './phases/final-check.ts';
+import { hostsFor, hostsOf } from './network/hosts.ts';
+import { programsKind } from './kind.ts';
+import { ownExecutable } from './runtimes.ts';
+import { asClient, clientFilesOf } from './phases/clients.ts';
+import { lateServersAmong, phasesOf } from './phases/index.ts';
+import { roleOf } from './phases/state.ts';
+import type { ServiceCheck } from '../../scenario/index.ts';
+import { serviceChecks } from './checks/service/checks.ts';
+import { dataChecks } from './checks/service/data.ts';
+import { isAllLinux, programsProtocol, type NodeSpec } from './protocol.ts';
+import { serverSpecs, type LoadModule } from './servers/prepare.ts';
+import { raftInvariants } from './checks/raft.ts';
+import { choosePostgres, missingPeer } from '../stand-ins/host.ts';
+import { standIns } from '../stand-ins/index.ts';
+
+export interface Cluster {
+  readonly programs: ProgramsConfig;
+  /** The Compose file that supplies variables, commands and options for its services. */
+  readonly compose?: ComposeConfig | undefined;
+  /** The folder that the paths of programs are relative to. */
+  readonly folder: string;
+  readonly always: TimedRules;
+  readonly eventually: TimedRules;
+  readonly sometimes?: TimedRules;
+  readonly describe?: Describe | undefined;
+  /** Checks the operations that programs record as clients. */
+  readonly histories: Invariant;
+  /** The ids of the invariants that the scenario names. */
+  readonly named?: readonly string[];
+  readonly checks?: readonly ServiceCheck[] | undefined;
+  /** A file or a command that runs once, before all runs. */
+  readonly setup?: string | undefined;
+  /** The module that the clients run. */
+  readonly client?: string | undefined;
+  readonly finally?: Finally | undefined;
+  /** Whether faults wait until the programs are ready. */
+  readonly hasPhases?: boolean;
+  /** Builds the nodes from one spec for each program, in place of `count`. */
+  readonly arrange?: (specs: readonly NodeSpec<CompiledProgram>[]) => NodeSpec<CompiledProgram>[];
+}
+
+interface Runnable {
+  readonly file: string;
+  readonly args: readonly string[];
+  /** What runs behind a stand-in that has several engines. */
+  readonly engine?: string | undefined;
+}
+
+/** Resolves a program to a user's file, or to a stand-in with its options as the first argument. */
+function runnable(
+  config: ProgramConfig,
+  { folder, programs, client }: Cluster,
+  host: string,
+): Runnable {
+  const { run, args, options } = config;
+  if (run === CLIENT && client !== undefined) return { file: resolve(folder, client), args };
+  if (isFilePath(run) || isCommand(run)) return { file: resolve(folder, run), args };
+  const schema = (standIns as Readonly<Record<string, ZodType>>)[run];
+  if (schema === undefined) {
+    const known = Object.keys(standIns).join(', ');
+    throw new BundleError(
+      `there is no stand-in "${run}": use one of ${known}, or a path that starts with ./`,
+    );
+  }
+  if (config.runtime !== undefined)
+    throw new BundleError(`${host}: a stand-in has no runtime; remove that key`);
+  const checked = schema.safeParse(options);
+  if (!checked.success) {
+    const [issue] = checked.error.issues;
+    throw new BundleError(`options of ${run}: ${issue?.path.join('.')}: ${issue?.message}`);
+  }
+  if (run !== 'postgres' && options['bin'] !== undefined)
+    throw new BundleError(`options of ${run}: bin needs engine: 'server'`);
+  const missing = run === 'postgres' ? null : missingPeer(run);
+  if (missing !== null) throw new BundleError(missing);
+  const { program, settings, engine } =
+    run === 'postgres'
+      ? choosePostgres(host, programs)
+      : { program: run, settings: checked.data, engine: undefined };
+  const ending = import.meta.url.endsWith('.ts') ? 'ts' : 'js';
+  const file = fileURLToPath(new URL(`../stand-ins/${program}/main.${ending}`, import.meta.url));
+  return { file, args: [JSON.stringify(settings), ...args], engine };
+}
+
+/** The parsers for commands and Compose files are loaded only if there are any. */
+async function resolved(cluster: Cluster, setup: SetupProgram | undefined): Promise<Resolved> {
+  const { compose, folder } = cluster;
+  const programs = { ...cluster.programs, ...(setup && { [setup.name]: setup.config }) };
+  const isPlain = Object.values(programs).every(
+    (one) => !isCommand(one.run) && !one.cwd && schemaPathOf(one) === null,
+  );
+  if (isPlain && !compose)
+    return { programs, steps: new Map(), containers: new Set(), mounts: new Map(), notes: [] };
+  const { ComposeError, resolvePrograms } = await import('../compose/index.ts');
+  try {
+    return resolvePrograms(programs, compose, folder, setup);
+  } catch (error) {
+    throw error instanceof ComposeError ? new BundleError(error.message) : error;
+  }
+}
+
+const services = new Map<string, Promise<CompiledProgram>>();
+
+/**
+ * Each stand-in is loaded once per process, because it never changes and may take seconds to load.
+ */
+function compileStandIn(file: string): Promise<CompiledProgram> {
+  const ready =
+    services.get(file) ??
+    compileProgram(file).then((made): CompiledProgram => ({ ...made, isStandIn: true }));
+  services.set(file, ready);
+  return ready;
+}
+
+/** Stand-ins restart by default, because their exit (on a full disk, say) is not the user's bug. */
+function restartOf({ run, restart }: ProgramConfig): number | null {
+  if (restart !== undefined) return restart / 1000;
+  return isFilePath(run) || isCommand(run) || run === CLIENT ? null : 1000;
+}
+
+/** Compiles every program. Throws a `BundleError` if one of them is invalid. */
+export async function programsEntry(cluster: Cluster, load?: LoadModule): Promise<ProtocolEntry> {
+  const { folder } = cluster;
+  const setup =
+    cluster.setup === undefined ? undefined : setupProgram(cluster.programs, cluster.setup);
+  const { programs: all, steps, containers, mounts, stopSignals } = await resolved(cluster, setup);
+  const { [setup?.name ?? '']: _, ...programs } = all;
+  const names = Object.keys(programs);
+  const specs: NodeSpec[] = [];
+  const [engines, executables] = [new Set<string>(), new Set<string>()];
+  // Sequential, because all programs evaluate their packages in the same realm.
+  for (const [program, config] of Object.entries(all)) {
+    const ids = hostNames({ [program]: config });
+    const visible = program === setup?.name ? all : programs;
+    const hosts = { ...hostsFor(program, visible, containers.has(program)), executables };
+    if (isServer(config)) {
+      const made = await serverSpecs(program, config, { folder, programs, hosts, load });
+      engines.add(made[0]?.role?.server?.title ?? program);
+      specs.push(...made);
+      continue;
+    }
+    const { file, args, engine } = runnable(config, { ...cluster, programs }, ids[0] ?? program);
+    const command = steps.get(program);
+    if (engine !== undefined) engines.add(engine);
+    const versions: Executable[] = [];
+    const mounted = mounts.get(program) ?? [];
+    for (const version of [file, ...config.next.map((one) => resolve(folder, one))]) {
+      // A later version replaces the command's last file.
+      const own = command?.map((step) =>
+        version !== file && step === command.at(-1) ? { ...step, file: version } : step,
+      );
+      const name = version === file ? config.run : version;
+      const given = { program, config, file: version, name, steps: own, mounts: mounted };
+      if (config.run === CLIENT) versions.push(asClient(await compileProgram(version)));
+      else if (isFilePath(config.run) || isCommand(config.run))
+        versions.push(await ownExecutable(given));
+      else versions.push(await compileStandIn(version));
+    }
+    const restartMs = restartOf(config);
+    // A Linux machine lays its mounts over the host's files itself.
+    const layout = versions[0]?.checksItself
+      ? []
+      : layoutOf(mounted, versions[0]?.folders[0] ?? '');
+    for (const id of ids) {
+      const spec = {
+        id,
+        program,
+        versions,
+        restartMs,
+        env: config.env,
+        args,
+        hosts,
+        ...(layout.length > 0 && { layout }),
+        stopSignal: stopSignals?.get(program),
+        ...(cluster.checks?.length && versions[0]?.checksItself && { watchesHttp: true }),
+      };
+      specs.push(cluster.hasPhases === true ? { ...spec, role: roleOf(config) } : spec);
+    }
+  }
+  for (const { id, versions } of specs) if (versions[0]?.checksItself) executables.add(id);
+  const obstacles = collectObstacles(specs);
+  const cache = resultCache(
+    [all, [...containers], cluster.hasPhases, specs.map(({ args, layout }) => [args, layout])],
+    specs.flatMap(({ versions }) => versions),
+  );
+  const setupSpec = setup && specs.pop();
+  if (cluster.arrange !== undefined) {
+    // The released type of `arrange` names the fields of Node.js programs.
+    const arranged = cluster.arrange(specs.splice(0) as NodeSpec<CompiledProgram>[]);
+    const hosts = hostsOf(arranged.map(({ id }) => id));
+    specs.push(...arranged.map((spec) => ({ ...spec, hosts })));
+  }
+  const protocol = withDescribe(programsProtocol(specs), cluster.describe);
+  const hasOperations = specs.flatMap(({ versions }) => versions).some(({ isClient }) => isClient);
+  const last = cluster.finally && new FinalCheck(cluster.finally, programs);
+  const rules = [
+    ...always(cluster.always, names),
+    ...eventually(cluster.eventually, names),
+    ...sometimes(cluster.sometimes ?? {}, names),
+  ];
+  const raft = raftInvariants({
+    isDefault: specs.some(({ versions }) => versions.some(({ mayBeRaft }) => mayBeRaft)),
+    isNamed: cluster.named?.some((id) => id.startsWith('raft/')) === true,
+    hasOtherChecks: rules.length > 0 || last !== undefined,
+  });
+  const start: Pick<ProtocolEntry, 'configure' | 'awaitReady' | 'lateServers'> =
+    cluster.hasPhases === true
+      ? phasesOf(specs, setupSpec, cluster, cache)
+      : cluster.arrange === undefined
+        ? { lateServers: lateServersAmong(specs, cache) }
+        : {};
+  const { fingerprint, ...kind } = programsKind([...engines], cache, start.lateServers);
+  // An event of a real server takes about a millisecond, and a short run has a thousand.
+  if (specs.some(({ role }) => role?.server))
+    kind.budgets = { ...kind.budgets, shrink: 250_000, anyOrder: 1000 };
+  const isCheckedFirst = fingerprint && !isAllLinux(specs);
+  return {
+    name: PROGRAMS,
+    description: 'ordinary programs, each on its own machine',
+    nodeKind: isCheckedFirst ? { ...kind, fingerprint } : kind,
+    create: () => protocol,
+    optionsSchema: z.strictObject({}),
+    options: () => ({}),
+    consistency: 'nothing',
+    obstacles,
+    hosts: specs.map(({ id }) => id),
+    ...start,
+    ...(last && { settle: () => last.settle() }),
+    invariants: [
+      nothingRefused,
+      ...rules,
+      ...raft.invariants,
+      ...serviceChecks(cluster.checks ?? []),
+      ...dataChecks(clientFilesOf(cluster, specs)),
+      noUncaughtError,
+      noMisuse,
+      comesBack,
+      stopsInTime,
+      ...(hasOperations ? [cluster.histories, operationsEnd] : []),
+      ...(last ? [last.invariant] : []),
+    ],
+    unpromised: raft.unpromised,
+    mutants: [],
+  };
+}

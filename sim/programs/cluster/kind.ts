@@ -1,0 +1,121 @@
+/** Programs as a kind of node: what the search, the shrinker and the reports need of them. */
+import {
+  finish,
+  mix,
+  mixString,
+  type Plain,
+  type TallyKey,
+  type World,
+} from '../../engine/index.ts';
+import type { ResultCache } from '../node/index.ts';
+import {
+  drawMachine,
+  type NodeKind,
+  type ProtocolEntry,
+  type Scenario,
+} from '../../scenario/index.ts';
+import { isWrite } from './network/writes.ts';
+import { finishedEarly } from './phases/startup.ts';
+import { programOn, programStates, type ProgramState } from './protocol.ts';
+
+/** `engines`: what runs behind the Postgres stand-ins, such as `Postgres 15.18`. */
+export function programsKind(
+  engines: readonly string[],
+  cache: ResultCache,
+  lateServers: ProtocolEntry['lateServers'],
+): NodeKind {
+  /** Servers that listen only after the run. Runs wait for them, except under a timeline. */
+  const missed = ({ config, violation, now }: World, scenario: Scenario) =>
+    (violation === null && lateServers?.(config, scenario, Math.max(now, scenario.duration))) || [];
+  return {
+    showsRoles: false,
+    failsBy: 'faults',
+    // In any order, most candidates start their programs again.
+    budgets: { shrink: 800_000, batch: 4000, anyOrder: 20_000 },
+    machine: drawMachine,
+    calls: ({ nodes }) =>
+      nodes.flatMap((node) =>
+        (programOn(node)?.life.lastTick.calls ?? []).map((call) => ({ ...call, host: node.id })),
+      ),
+    isWrite,
+    stateOf: shownState,
+    shownBy(state) {
+      const { shown, operations, ended } = state as ProgramState;
+      return [shown, operations.version, ended !== null];
+    },
+    cache,
+    tally: (world, scenario) => [
+      ...engines.map((engine) => [`engine ${engine}`, 1] as const),
+      ...(scenario.client === undefined ? [] : programStates(world).flatMap(clientCounts)),
+      ...unansweredCounts(world),
+      ...finishedEarly(world).map((name): Count => [`early ${name}`, 1]),
+      ...[...missed(world, scenario)].map(([name, port]): Count => [`late ${name} ${port}`, 1]),
+      ...operationCounts(world, scenario),
+    ],
+    fingerprint(state) {
+      const { life, said, shown } = (state ?? {}) as Partial<ProgramState>;
+      return [life?.hash(0), said, shown];
+    },
+  };
+}
+
+type Count = readonly [TallyKey, number];
+
+/** `status 201`, `unanswered CAUSE` and `call returned` of a client; `silent PROGRAM`. */
+function clientCounts({ reports, phase, program }: ProgramState): Count[] {
+  if (phase === 'starting') return [[`silent ${program}`, 1]];
+  const counted = reports?.since(0).filter(([kind]) => kind !== 'note' && kind !== 'health');
+  return counted?.map(([kind, text]) => [`${kind} ${text}` as TallyKey, 1]) ?? [];
+}
+
+/** A younger request was merely in flight when the run ended. */
+const UNANSWERED_MS = 1000;
+
+/** A request that hangs never reports its outcome. */
+function unansweredCounts({ nodes, now }: World): Count[] {
+  return nodes.flatMap((node) => {
+    const steady = node.clock.readMonotonic(now) / 1000;
+    const open = programOn(node)?.life.lastTick.openFetches ?? [];
+    return open
+      .filter((at) => steady - at >= UNANSWERED_MS)
+      .map((): Count => ['status no answer', 1]);
+  });
+}
+
+/**
+ * The history check of programs counts their operations itself. Without it only those since each
+ * program's last restart are known.
+ */
+function operationCounts(world: World, { consistency_requirement: level }: Scenario): Count[] {
+  if (world.watchers.some(({ id }) => id === `programs/${level ?? 'linearizable'}`)) return [];
+  const counts = { ok: 0, fail: 0, info: 0 };
+  for (const { input, outcome } of programStates(world).flatMap((one) => one.operations.since(0))) {
+    counts.info += input === null ? -1 : 1;
+    if (input === null) counts[outcome]++;
+  }
+  const named = { ok: counts.ok, failed: counts.fail, unknown: counts.info };
+  return Object.entries(named).map(([name, n]) => [`operation ${name}`, n]);
+}
+
+/** Replicas of one program are interchangeable, so their hashes are added. */
+function shownState(world: World): number {
+  let sum = 0;
+  for (const state of programStates(world)) {
+    const process = mix(mixString(1, state.program), state.ended?.code ?? -1);
+    sum = (sum + finish(coarse(process, state.shown, 2))) | 0;
+  }
+  return sum >>> 0;
+}
+
+/** Counters, times and ids differ in every run, so only their size or presence counts. */
+function coarse(hash: number, value: Plain | undefined, depth: number): number {
+  const magnitude = (n: number) => Math.sign(n) * Math.ceil(Math.log2(1 + Math.abs(n)));
+  if (typeof value === 'number') return mix(hash, magnitude(value));
+  if (typeof value !== 'object' || value === null) return mixString(hash, wordOf(String(value)));
+  const fields = Object.entries<Plain | undefined>(value as Record<string, Plain>);
+  if (Array.isArray(value) || depth === 0) return mix(hash, magnitude(fields.length));
+  const named = fields.filter(([name]) => wordOf(name) === name);
+  return named.reduce((all, [name, field]) => coarse(mixString(all, name), field, depth - 1), hash);
+}
+
+const wordOf = (text: string): string => (/\d/.test(text) ? '0' : text);

@@ -1,0 +1,143 @@
+/**
+ * Calls `finally` with the stand-ins of a finished run, and turns what it throws into a finding.
+ */
+import { readFileSync } from 'node:fs';
+import { relative } from 'node:path';
+import { fileURLToPath } from 'node:url';
+import { inspect, stripVTControlCharacters } from 'node:util';
+import { NotSimulatedError, type Fact, type Finding, type World } from '../../../engine/index.ts';
+import { hostNames, type ProgramsConfig } from '../../../scenario/index.ts';
+import { assertionText, type Thrown } from '../checks/assertions.ts';
+import { programOn, programStates } from '../protocol.ts';
+import { serverView } from '../servers/view.ts';
+import { StandInFork, QuestionError } from './ask.ts';
+import { serverOf } from './processes.ts';
+import { strict, viewOf, type StandInView } from './views.ts';
+
+/** TypeScript cannot know the names in a Compose file. These need no check for `undefined`. */
+type UsualName =
+  'postgres' | 'db' | 'database' | 'redis' | 'cache' | 'maildev' | 'mailhog' | 'mailpit' | 'minio';
+
+/** Like parsed JSON, a noted value is untyped. */
+type Noted = ReturnType<typeof JSON.parse>;
+
+/** Each stand-in under its host name, and the values that clients recorded with `note`. */
+export type FinalTools<Name extends string = string> = Readonly<
+  Record<Name | `${Name}-${number}`, StandInView> &
+    Record<string extends Name ? UsualName : never, StandInView>
+> & { readonly noted: <Value = Noted>(name: string) => Value[] };
+
+export type Finally = (tools: FinalTools) => unknown;
+
+export interface Called {
+  readonly finding: Finding | null;
+  /** The names for which `noted` had no value. */
+  readonly unnoted: readonly string[];
+}
+
+/** Rejects if the test itself has a mistake. */
+export async function callFinally(
+  check: Finally,
+  world: World,
+  programs: ProgramsConfig,
+): Promise<Called> {
+  const unnoted = new Set<string>();
+  const noted = (name: string) => {
+    const reports = programStates(world).flatMap((state) => state.reports?.since(0) ?? []);
+    const notes = reports.filter(([kind, text]) => kind === 'note' && text === name);
+    if (notes.length === 0) unnoted.add(name);
+    // Strict comparisons and `sort` need a copy that belongs to this realm and is not frozen.
+    return notes.map(([, , value]) => JSON.parse(JSON.stringify(value ?? null)) as unknown);
+  };
+  const tools = new Proxy<Record<string | symbol, unknown>>(
+    { ...viewsIn(world, programs), noted },
+    {
+      get(all, name) {
+        if (name in all || typeof name === 'symbol') return all[name];
+        throw new QuestionError(`its argument has no ${name}, only ${Object.keys(all).join(', ')}`);
+      },
+    },
+  );
+  try {
+    const result = await check(tools as FinalTools);
+    const fails = result === false || typeof result === 'string';
+    const message =
+      typeof result === 'string' && result !== ''
+        ? `finally: ${result}`
+        : `finally returned ${JSON.stringify(fails && result)}`;
+    return { finding: fails ? { message, facts: [] } : null, unnoted: [...unnoted] };
+  } catch (error) {
+    const isMistake = error instanceof QuestionError || nameOf(error) === 'ReferenceError';
+    if (isMistake || error instanceof NotSimulatedError) throw error;
+    return { finding: findingOf(error), unnoted: [...unnoted] };
+  }
+}
+
+function viewsIn(world: World, programs: ProgramsConfig): Record<string, object> {
+  const views = Object.entries(programs).flatMap(([name, config]) =>
+    hostNames({ [name]: config }).flatMap((host) => {
+      // A peer answers for a machine that was destroyed.
+      const indexes = [host, ...(world.config.peersOf?.(host) ?? [])].map((id) =>
+        world.nodeIds.indexOf(id),
+      );
+      const index = indexes.find((one) => world.nodes[one]?.state) ?? -1;
+      const life = programOn(world.nodes[index])?.life;
+      const server = life && serverOf(life);
+      const asking = () => {
+        const fork = new StandInFork(world, index);
+        return fork.ask.bind(fork);
+      };
+      const view = server ? serverView(world, server) : viewOf(config.run, asking);
+      return view === null ? [] : [[host, strict(view, host)] as const];
+    }),
+  );
+  return Object.fromEntries(views);
+}
+
+/** Under Jest an error comes from another realm, so `instanceof` does not work. */
+const nameOf = (error: unknown) => (Object(error) as Partial<Error>).name;
+
+const LONGEST = 1000;
+const MOST_LINES = 20;
+
+function findingOf(error: unknown): Finding {
+  const thrown = Object(error) as Thrown;
+  const text = stripVTControlCharacters(thrown.message ?? String(error)).slice(0, LONGEST);
+  const [first = '', ...more] = text.split('\n').filter((line) => line.trim() !== '');
+  // Vitest shortens the values in its message; Jest and node:assert print them on further lines.
+  const shown = (value: unknown) =>
+    (typeof value === 'string'
+      ? value.replaceAll(/\s+/g, ' ')
+      : inspect(value, { breakLength: Infinity, depth: 4 })
+    ).slice(0, LONGEST);
+  const hasValues = more.length === 0 && 'actual' in thrown && thrown.expected !== undefined;
+  const values = hasValues
+    ? [`actual: ${shown(thrown.actual)}`, `expected: ${shown(thrown.expected)}`]
+    : more.slice(0, MOST_LINES);
+  const place = placeOf(thrown.stack ?? '');
+  const texts = [...values, place === null ? '' : `finally fails at ${place}`];
+  const facts = texts.filter((one) => one !== '').map((one): Fact => ({ text: one }));
+  const message = assertionText(thrown, first, place === null ? '' : lineAt(place));
+  // The witness makes the shrinker keep the same failing assertion.
+  return { message: message ?? first, facts, ...(place !== null && { witness: place }) };
+}
+
+/** Empty if the file cannot be read, as for evaluated code. */
+function lineAt(place: string): string {
+  const [, file = '', line] = /^(.*):(\d+)$/.exec(place) ?? [];
+  try {
+    return readFileSync(file, 'utf8').split('\n')[Number(line) - 1] ?? '';
+  } catch {
+    return '';
+  }
+}
+
+/** The first frame in the user's own files: `api.test.ts:12`. */
+function placeOf(stack: string): string | null {
+  for (const [, name = '', line] of stack.matchAll(/^ +at (?:.*\()?(.+?):(\d+):\d+\)?$/gm)) {
+    if (/node_modules|^node:|^async /.test(name)) continue;
+    const path = name.startsWith('file:///') ? fileURLToPath(name) : name;
+    return `${relative('.', path).replaceAll('\\', '/')}:${line}`;
+  }
+  return null;
+}

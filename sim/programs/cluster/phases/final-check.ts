@@ -1,0 +1,117 @@
+/**
+ * The `finally` of a test as an invariant. Runs are synchronous and `finally` is not. So a finished
+ * run queues its check, and the pipeline awaits `settle` and then calls the monitors again.
+ * Outcomes are cached by end state, so a run that is repeated for its trace needs no second call.
+ */
+import { FINAL_CHECK, ModuleError, NotSimulatedError, run } from '../../../engine/index.ts';
+import type { Finding, Invariant, Monitor, World } from '../../../engine/index.ts';
+import type { ProgramsConfig } from '../../../scenario/index.ts';
+import { isCalm } from '../checks/hangs.ts';
+import { programStates, type ProgramState } from '../protocol.ts';
+import { callFinally, type Called, type Finally } from './call-finally.ts';
+
+/** Extra time before a failure counts, so that retries and leases of 30 and 60 s can expire. */
+const SECOND_CHANCE_US = 90_000_000;
+const [MOST_EVENTS, MOST_OUTCOMES] = [200_000, 10_000];
+
+type Outcome = Called | { readonly error: unknown } | 'not quiet';
+
+export class FinalCheck {
+  private readonly check: Finally;
+  private readonly programs: ProgramsConfig;
+  private readonly outcomes = new Map<string, Outcome>();
+  private readonly queued = new Map<string, World>();
+
+  constructor(check: Finally, programs: ProgramsConfig) {
+    this.check = check;
+    this.programs = programs;
+  }
+
+  get invariant(): Invariant {
+    return {
+      id: FINAL_CHECK,
+      title: 'finally passes when the faults have ended and the system is quiet',
+      source: 'the test',
+      create: () => new Ending((world) => this.outcomeOf(world)),
+    };
+  }
+
+  settle(): Promise<void> | null {
+    return this.queued.size === 0 ? null : this.runQueued();
+  }
+
+  private outcomeOf(world: World): Outcome | undefined {
+    const { config, now } = world;
+    const hashes = programStates(world).map(({ life }) => [life.hash(0), life.hash(1)]);
+    const disks = programStates(world).map(({ life }) => life.diskAtStart.digest);
+    const key = JSON.stringify([config.seed, config.options, now, hashes, disks]);
+    if (!this.outcomes.has(key)) this.queued.set(key, world.fork());
+    return this.outcomes.get(key);
+  }
+
+  private async runQueued(): Promise<void> {
+    for (const [key, world] of this.queued) {
+      this.outcomes.set(key, await this.decide(world).catch((error: unknown) => ({ error })));
+      this.queued.delete(key);
+      const [oldest = ''] = this.outcomes.keys();
+      if (this.outcomes.size > MOST_OUTCOMES) this.outcomes.delete(oldest);
+    }
+  }
+
+  private async decide(world: World): Promise<Outcome> {
+    const { check, programs } = this;
+    const first = this.isQuiet(world) ? await callFinally(check, world, programs) : null;
+    if (first?.finding === null) return first;
+    world.watchers = [];
+    const untilUs = (world.config.lastsUs ?? 0) + SECOND_CHANCE_US;
+    run(world, { untilUs, maxEvents: MOST_EVENTS });
+    // A client that still waits now will not get its answer.
+    return this.areStandInsUp(world) ? callFinally(check, world, programs) : 'not quiet';
+  }
+
+  private isQuiet(world: World): boolean {
+    const isCalling = ({ program, ended }: ProgramState) =>
+      this.programs[program]?.run === 'client' && ended === null;
+    return this.areStandInsUp(world) && !programStates(world).some(isCalling);
+  }
+
+  private areStandInsUp(world: World): boolean {
+    return programStates(world).every(({ life, ended }) => life.isUserCode || ended === null);
+  }
+}
+
+class Ending implements Monitor {
+  judged = false;
+  private unnoted: readonly string[] = [];
+  private readonly outcomeOf: (world: World) => Outcome | undefined;
+
+  constructor(outcomeOf: Ending['outcomeOf']) {
+    this.outcomeOf = outcomeOf;
+  }
+
+  afterEvent(): null {
+    return null;
+  }
+
+  atEnd(world: World): Finding | null {
+    const outcome = isCalm(world) ? this.outcomeOf(world) : undefined;
+    if (outcome === undefined || outcome === 'not quiet') return null;
+    if ('error' in outcome) {
+      const { error } = outcome;
+      throw error instanceof NotSimulatedError
+        ? error
+        : new ModuleError('the test', 'finally', error);
+    }
+    this.judged = true;
+    this.unnoted = outcome.unnoted;
+    return outcome.finding;
+  }
+
+  tallied(): string[] {
+    return this.unnoted.map((name) => `unnoted ${name}`);
+  }
+
+  fork(): Ending {
+    return new Ending(this.outcomeOf);
+  }
+}

@@ -1,0 +1,157 @@
+/** Starts programs in dependency order, and decides when all of them are ready. */
+import { EventKind, NotSimulatedError, takeSteps } from '../../../engine/index.ts';
+import type { PendingEvent, World } from '../../../engine/index.ts';
+import { formatDuration } from '../../../support/values/index.ts';
+import type { ProgramState, NodeSpec } from '../protocol.ts';
+import { probeText } from '../servers/local.ts';
+import { logText } from '../servers/running.ts';
+import type { Role } from './state.ts';
+
+export const STARTUP_LIMITS = { untilUs: 180_000_000, events: 200_000 };
+
+const stateAt = ({ nodes }: World, i: number) => nodes[i]?.state as ProgramState | undefined;
+
+const finished = new WeakMap<World, readonly string[]>();
+
+/** The programs that may be the test's load, and had exited before its faults began. */
+export const finishedEarly = (world: World): readonly string[] => finished.get(world) ?? [];
+
+export class Startup {
+  private readonly specs: readonly NodeSpec[];
+  /** The programs that never listen: they are ready as soon as they run. */
+  private readonly excused: ReadonlySet<string>;
+
+  constructor(specs: readonly NodeSpec[], excused: ReadonlySet<string>) {
+    this.specs = specs;
+    this.excused = excused;
+  }
+
+  /**
+   * Starts the programs whose dependencies are ready. Once all are, starts the clients and returns
+   * true.
+   */
+  advance(world: World): boolean {
+    const unready = this.unready(world);
+    const isReady = unready.length === 0;
+    const { lastsUs = 0, quietUs } = world.config;
+    for (const { index, timers } of world.nodes) {
+      const { ready, after } = this.roleAt(index);
+      if (stateAt(world, index)?.phase !== 'waiting' || timers.size > 0) continue;
+      const isDue = !unready.some((i) => after.includes(this.specs[i]?.program ?? ''));
+      if (ready === 'client' ? isReady : isDue) this.begin(world, index);
+      if (ready === 'client' && isReady && quietUs !== undefined)
+        arm(world, index, 'quiet', lastsUs);
+    }
+    if (isReady) finished.set(world, this.exitedLoad(world));
+    return isReady;
+  }
+
+  /** Beside clients, or if another waits for it, a program that exits only prepares the run. */
+  private exitedLoad(world: World): string[] {
+    const prepares = (name: string) =>
+      this.specs.some(({ role }) => role?.ready === 'client' || role?.after.includes(name));
+    const exited = this.specs.filter(
+      ({ role }, i) => role?.ready === 'listens' && stateAt(world, i)?.ended?.code === 0,
+    );
+    return exited.map(({ program }) => program).filter((name) => !prepares(name));
+  }
+
+  /** Runs the world until all are ready, or until a violation. */
+  finish(world: World, limits = STARTUP_LIMITS): void {
+    if (runWhileStarting(world, limits)) return;
+    const failed = this.unready(world).filter((i) => hasFailed(stateAt(world, i)));
+    const causes = (failed.length > 0 ? failed : this.unready(world)).flatMap((i) => {
+      const state = stateAt(world, i) as ProgramState;
+      return state.phase === 'waiting'
+        ? []
+        : [whyNotReady(this.specs[i] as NodeSpec, state, world)];
+    });
+    throw new NotSimulatedError(causes.join('\n'), 'not-started');
+  }
+
+  private begin(world: World, index: number): void {
+    arm(world, index, 'begin', 0);
+    if (this.specs[index]?.versions[0]?.isStandIn === true) return;
+    // From here on the runs differ, so this is where the snapshots of real servers are taken.
+    for (const [i, { role }] of this.specs.entries()) {
+      if (role?.server !== undefined && stateAt(world, i)?.phase === 'ready')
+        (world.own(i).state as ProgramState).life.endStartup?.();
+    }
+  }
+
+  /** The indexes of the nodes that are not ready. */
+  private unready(world: World): number[] {
+    return world.nodes.flatMap(({ index }) => (this.isReady(world, index) ? [] : [index]));
+  }
+
+  private roleAt(index: number): Role {
+    return this.specs[index]?.role as Role;
+  }
+
+  private isReady(world: World, index: number): boolean {
+    const state = stateAt(world, index) as ProgramState;
+    const { ready } = this.roleAt(index);
+    if (ready === 'client' || state.phase === 'ready') return true;
+    if (state.phase === 'waiting') return false;
+    if (state.ended !== null) return state.ended.code === 0 && typeof ready === 'string';
+    return ready === 'listens' && this.excused.has(state.program);
+  }
+}
+
+export function arm(world: World, index: number, timer: string, inUs: number, key = ''): void {
+  const { schedule, now, eventIndex } = world;
+  schedule.arm(EventKind.timer, world.own(index).timers, index, timer, key, now + inUs, eventIndex);
+}
+
+/** Writes to the standard input of a node's program, after a delay. */
+export function sendInput(world: World, index: number, text: string, inUs: number): void {
+  arm(world, index, 'input', inUs, text);
+}
+
+/** It has exited with an error before it was ready, and no supervisor will start it again. */
+function hasFailed(state: ProgramState | undefined): boolean {
+  return state?.phase === 'starting' && state.restartMs === null && (state.ended?.code ?? 0) !== 0;
+}
+
+/** Performs events up to a time, for as long as the condition holds. */
+export function runWhile(world: World, untilUs: number, holds: () => boolean): void {
+  const canContinue = () => world.violation === null && world.nextTime() <= untilUs && holds();
+  if (!canContinue()) return;
+  takeSteps(world.protocol, () => {
+    world.perform(world.next() as PendingEvent);
+    return canContinue();
+  });
+}
+
+/** False if a program has failed, a limit was reached, or nothing is left to happen. */
+export function runWhileStarting(world: World, limits: typeof STARTUP_LIMITS): boolean {
+  const isHealthy = () => !world.nodes.some((_, i) => hasFailed(stateAt(world, i)));
+  const isWithin = () => world.counters.events < limits.events;
+  runWhile(world, limits.untilUs, () => world.isStarting && isWithin() && isHealthy());
+  return !world.isStarting || world.violation !== null;
+}
+
+function whyNotReady({ id, role }: NodeSpec, state: ProgramState, world: World): string {
+  const { ended, lastLine, reports, life } = state;
+  const { ready, server } = role as Role;
+  const ports = () => [...life.servers().keys()].map((key) => key.split(' ').at(-1)).join(', ');
+  let why = 'it does not listen';
+  if (ended !== null) {
+    const [error] = ended.error?.split('\n') ?? [];
+    why = `it exited with code ${ended.code}${error === undefined ? '' : `: ${error}`}`;
+  } else if (ready === 'exit') why = 'it has not exited; does it close its connections?';
+  else if (typeof ready === 'object' && 'url' in ready) {
+    why = `GET ${ready.url}: ${reports?.since(0).at(-1)?.[1] ?? 'no answer'}`;
+  } else if (typeof ready === 'object' && 'port' in ready) {
+    why = `it does not listen on port ${ready.port}${ports() === '' ? '' : `, but on ${ports()}`}`;
+  }
+  const waited = formatDuration(1000 * Math.round(world.now / 1000));
+  const isFinal = hasFailed(state) || world.next() === null;
+  const never = ready === 'exit' ? 'does not succeed' : 'never becomes ready';
+  const when = isFinal ? never : `is not ready after ${waited}`;
+  if (server !== undefined) {
+    const cause = probeText(state, server.probes) + logText(state, null);
+    return `${id}, ${server.title}, ${when}: ${cause}`;
+  }
+  return `${id} ${when}: ${why}${lastLine === undefined ? '' : `. It last printed: ${lastLine}`}`;
+}

@@ -1,0 +1,85 @@
+/** The start-up phase of a node: waiting for others, starting, or ready. */
+import { CLIENT, type ProgramConfig } from '../../../scenario/index.ts';
+import {
+  type StoredDisk,
+  type Outputs,
+  type End,
+  type StartOptions,
+  Operations,
+  type Report,
+} from '../../node/index.ts';
+import type { LocalState } from '../servers/local.ts';
+import type { RunningServer, ServerLog } from '../servers/running.ts';
+
+export interface Role {
+  /** `listens`: the default. A client starts when all others are ready. */
+  readonly ready: NonNullable<ProgramConfig['ready']> | 'listens' | 'client';
+  after: readonly string[];
+  /** A real server is ready when its probes have passed, whatever `ready` says. */
+  readonly server?: RunningServer;
+  /** Set once, when the setup has run. */
+  prepared?: Prepared | undefined;
+}
+
+/** What the setup has left for one node. */
+export interface Prepared {
+  /** How long the setup took. */
+  readonly setupMs: number;
+  readonly disk?: StoredDisk;
+  /** Replace the spec's own arguments. */
+  readonly args?: readonly string[];
+  /** It is a job that has run in the setup, and does not run again. */
+  readonly isDone?: boolean;
+}
+
+/** These fields are absent in a scenario without phases, so its traces stay the same. */
+export interface PhaseState extends LocalState, ServerLog {
+  phase?: 'waiting' | 'starting' | 'ready';
+  readonly reports?: Operations<Report>;
+  /** The last line that it printed while it was starting. */
+  lastLine?: string;
+  readonly setupMs?: number;
+}
+
+export function roleOf({ run, ready, after = [] }: ProgramConfig): Role {
+  return { ready: run === CLIENT ? 'client' : (ready ?? 'listens'), after };
+}
+
+/** A machine that restarts after a fault waits for no other, as under Docker. */
+export function firstPhase(
+  role: Role | undefined,
+  isFirstStart: boolean,
+): PhaseState & { readonly ended?: End } {
+  if (role === undefined) return {};
+  const waits = role.ready === 'client' || role.after.length > 0;
+  const { setupMs, isDone = false } = role.prepared ?? {};
+  const phase = isFirstStart && !isDone ? (waits ? 'waiting' : 'starting') : 'ready';
+  return {
+    phase,
+    reports: new Operations<Report>(),
+    ...(setupMs !== undefined && { setupMs }),
+    ...(isDone && { ended: { code: 0, isDone } }),
+  };
+}
+
+export function readyPortOf(role: Role | undefined): Pick<StartOptions, 'readyPort'> {
+  if (role?.server !== undefined) return {};
+  if (role?.ready === 'listens') return { readyPort: 0 };
+  return typeof role?.ready === 'object' && 'port' in role.ready
+    ? { readyPort: role.ready.port }
+    : {};
+}
+
+export function healthUrlOf(role: Role | undefined): string | null {
+  return typeof role?.ready === 'object' && 'url' in role.ready ? role.ready.url : null;
+}
+
+export function advancePhase(state: PhaseState, { reports, isListening, said }: Outputs): void {
+  for (const report of reports) state.reports?.add(report);
+  if (state.phase !== 'starting') return;
+  const line = said.at(-1);
+  if (line !== undefined) state.lastLine = line.slice(0, 300);
+  if (isListening || reports.some(([kind, text]) => kind === 'call' || text === 'passed')) {
+    state.phase = 'ready';
+  }
+}

@@ -1,0 +1,62 @@
+/** The objects that `finally` gets for the stand-ins. They call `stand-ins/questions.ts`. */
+import type { Plain } from '../../../engine/index.ts';
+import { redisView, type EtcdView, type MongodbView, type NatsView } from '../../stand-ins/host.ts';
+import { QuestionError } from './ask.ts';
+import { s3View, smtpView, type S3View, type SmtpView } from './mail-and-s3-views.ts';
+import { postgresView, type PostgresView } from './postgres-view.ts';
+
+/** Calls a handler of the stand-in, and returns its result. */
+export type Ask = (name: string, ...given: Plain[]) => unknown;
+
+type Word = string | number;
+type Command<Result> = (...args: Word[]) => Promise<Result>;
+
+/** Every command is a method, as in ioredis. */
+interface RedisView {
+  /** `call('XLEN', 'events')` */
+  readonly call: Command<unknown>;
+  readonly get: Command<string | null>;
+  readonly hget: Command<string | null>;
+  readonly hgetall: Command<Record<string, string>>;
+  readonly keys: Command<string[]>;
+  readonly lrange: Command<string[]>;
+  readonly smembers: Command<string[]>;
+  readonly zrange: Command<string[]>;
+  readonly exists: Command<number>;
+  readonly llen: Command<number>;
+  readonly scard: Command<number>;
+  readonly zcard: Command<number>;
+  readonly ttl: Command<number>;
+}
+
+/** A host name does not determine its stand-in, so this type has the members of all of them. */
+export type StandInView = PostgresView &
+  S3View &
+  RedisView &
+  SmtpView &
+  Omit<EtcdView, 'get'> &
+  NatsView &
+  MongodbView;
+
+/** By the name of the stand-in. */
+const views: Readonly<Record<string, (ask: Ask) => object>> = {
+  postgres: postgresView,
+  redis: (ask) => redisView((words) => ask('command', ...words)),
+  s3: s3View,
+  smtp: smtpView,
+};
+
+/** Null if the stand-in has no view. `asking` is called only if it has one. */
+export const viewOf = (standIn: string, asking: () => Ask): object | null =>
+  Object.hasOwn(views, standIn) ? (views[standIn]?.(asking()) ?? null) : null;
+
+/** Reading a member that the view lacks is a mistake of the test. */
+export function strict(view: object, host: string): object {
+  return new Proxy(view, {
+    get(_, name) {
+      const member: unknown = Reflect.get(view, name);
+      if (member !== undefined || typeof name === 'symbol' || name === 'then') return member;
+      throw new QuestionError(`${host} has no ${name}; it has ${Object.keys(view).join(', ')}`);
+    },
+  });
+}

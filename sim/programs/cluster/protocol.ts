@@ -1,0 +1,307 @@
+/** Runs programs as a protocol of the engine. Each node runs one, and its id is its host name. */
+import type { AnyMessage, AnyProtocol, Effects, NodeId } from '../../engine/index.ts';
+import type { Plain, PowerLoss, WorldView } from '../../engine/index.ts';
+import type { MachinePlan } from '../../scenario/index.ts';
+import { isolated, losePower, momentOf, needsReset, Operations, planFor } from '../node/index.ts';
+import { StoredDisk, takeStepsInTime, TickCache } from '../node/index.ts';
+import type { Datagram, End, Executable, Hosts, Input, Note } from '../node/index.ts';
+import type { Placed, Process, Segment } from '../node/index.ts';
+import { describePart, nameOfPart, shortText } from '../stand-ins/decoders/index.ts';
+import { takeInput } from './checks/service/wire.ts';
+import { kernel, timeoutOf } from './network/kernel.ts';
+import { checkSimulated } from './not-simulated.ts';
+import { begin, firstDisk, placeOf, serverOf, stepAfter } from './phases/processes.ts';
+import { advancePhase, firstPhase, healthUrlOf } from './phases/state.ts';
+import type { PhaseState, Role } from './phases/state.ts';
+import { readReports, type Reporter } from './reports/index.ts';
+import { localSegments, receiveLocal } from './servers/local.ts';
+import { failedStart, readLog } from './servers/running.ts';
+import { beforeSync, plainObservation, serverObservation, type BeforeSync } from './checks/raft.ts';
+
+/** The configuration of the program on one node. */
+export interface NodeSpec<Program = Executable> {
+  readonly id: NodeId;
+  /** The name of the program. Several nodes may run the same program. */
+  readonly program: string;
+  /** Its versions, oldest first: an update starts the next one. */
+  readonly versions: readonly Program[];
+  /** The delay after which a supervisor restarts it; null if it has no supervisor. */
+  readonly restartMs: number | null;
+  readonly env: Readonly<Record<string, string>>;
+  readonly args: readonly string[];
+  readonly hosts: Hosts;
+  readonly stopSignal?: string | undefined;
+  /** What its container adds to a new disk. */
+  readonly layout?: readonly Placed[];
+  /**
+   * Absent in a scenario without phases: the program then starts at once, and nothing waits for it.
+   */
+  readonly role?: Role;
+  /** The id of its first process. Default: 1, as in a container. */
+  readonly pid?: number;
+  /** Receives its standard output. Without this, the output is logged. */
+  pipe?(this: void, state: ProgramState, text: string, effects: Effects<AnyMessage, string>): void;
+}
+
+/**
+ * A node's state. The program's own memory is not visible here. Traces store these fields by name,
+ * and users read them, so `life`, `shown` and `said` cannot be renamed.
+ */
+export interface ProgramState extends PhaseState {
+  life: Process;
+  readonly program: string;
+  /** The delay after which a supervisor restarts it; null if it has no supervisor. */
+  readonly restartMs: number | null;
+  /** Its disk at the last sync, or when the node started. */
+  disk: StoredDisk;
+  /** What a crash before the start of this process has done to the disk. */
+  losses: readonly string[];
+  /** The state that the program has passed to `observe`. */
+  shown: Readonly<Record<string, Plain>>;
+  /** What it printed in its last tick. */
+  said: readonly string[];
+  /** The operations that it recorded as a client. */
+  readonly operations: Operations;
+  /** Synchronous syncs in flight, each with the operations that complete only after it. */
+  blocked: {
+    readonly token: number;
+    readonly disk: StoredDisk;
+    readonly ends: Note[];
+    readonly before?: BeforeSync;
+  }[];
+  ended: End | null;
+  /** It has received SIGTERM. When it exits, its node is down. */
+  isStopping?: true;
+  reporter?: Reporter;
+}
+
+/** The state of a node that runs a program; null while it is down, or if there is no such node. */
+export const programOn = (node: { readonly state: object | null } | undefined) =>
+  (node?.state ?? null) as ProgramState | null;
+
+/** The states of the nodes that are up. */
+export const programStates = ({ nodes }: Pick<WorldView, 'nodes'>): ProgramState[] =>
+  nodes.flatMap((node) => programOn(node) ?? []);
+
+/** A chunk of a connection, or a datagram. A reset on behalf of a dead process has neither. */
+type Message = AnyMessage & {
+  readonly items?: Segment['items'];
+  readonly got?: number;
+  readonly datagram?: Datagram;
+};
+type Actions = Effects<Message, 'wake' | 'restart' | 'retransmit' | 'begin' | 'quiet' | 'probe'>;
+
+const LONGEST_MS = 7_200_000;
+const LINUX_SLOWNESS = 5;
+const NOTHING = Object.freeze({});
+
+export function isAllLinux(specs: readonly NodeSpec[]): boolean {
+  const own = specs.flatMap(({ versions }) => versions).filter(({ isStandIn }) => !isStandIn);
+  return own.length > 0 && own.every(({ checksItself }) => checksItself);
+}
+
+export function programsProtocol(specs: readonly NodeSpec[]): AnyProtocol {
+  const byId = new Map(specs.map((spec) => [spec.id, spec]));
+  const cache = new TickCache(specs.length, nameOfPart);
+  const hasLinux = specs.some(({ versions }) => versions[0]?.checksItself);
+  const explainTimeout = () => cache.explainTimeout?.() ?? 'a step of this run does not finish';
+  const protocol = {
+    name: 'programs',
+    paper: 'programs as they are',
+    durable: ['disk'],
+    start(
+      durable: { readonly disk: StoredDisk } | null,
+      machine: MachinePlan,
+      effects: Actions,
+    ): ProgramState {
+      const spec = byId.get(effects.self) as NodeSpec;
+      if (spec === specs[0] && effects.incarnation === 0) cache.beginRun();
+      const disk = durable?.disk ?? firstDisk(spec);
+      const state: ProgramState = {
+        life: begin({ spec, cache }, disk.disk, planFor(machine, spec.id), effects),
+        program: spec.program,
+        restartMs: spec.restartMs,
+        disk,
+        losses: disk.losses,
+        shown: NOTHING,
+        said: [],
+        operations: new Operations(),
+        blocked: [],
+        ended: null,
+        ...firstPhase(spec.role, effects.incarnation === 0),
+      };
+      if (state.phase !== 'waiting') launch(state, spec, effects);
+      return state;
+    },
+    // A message is named after its content (`GET`, `EVALSHA`), so one handler serves every name.
+    onMessage: new Proxy(
+      {},
+      { get: (_, name) => (typeof name === 'string' ? onMessage : undefined) },
+    ),
+    kernel,
+    onTimer: {
+      retransmit: (state: ProgramState, effects: Actions, direction: string) =>
+        take(state, { kind: 'part', from: effects.self, part: timeoutOf(direction) }, effects),
+      wake: (state: ProgramState, effects: Actions) => take(state, { kind: 'wake' }, effects),
+      restart: (state: ProgramState, effects: Actions) => replace(state, undefined, effects),
+      probe,
+      begin(state: ProgramState, effects: Actions): void {
+        state.phase = 'starting';
+        launch(state, byId.get(effects.self) as NodeSpec, effects);
+      },
+      input: (state: ProgramState, effects: Actions, text: string) =>
+        writeToInput(state, text, effects),
+      quiet: (state: ProgramState, effects: Actions) =>
+        take(state, { kind: 'signal', name: 'SIGTERM' }, effects),
+    },
+    onRequest() {},
+    onPersisted(state: ProgramState, token: number, effects: Actions): void {
+      if (state.blocked[0]?.token === token) {
+        for (const note of state.blocked.shift()?.ends ?? []) state.operations.add(note);
+      }
+      take(state, { kind: 'synced' }, effects);
+    },
+    observe: (state: ProgramState) => serverObservation(state) ?? plainObservation(state),
+    takesPuts: false,
+    summary: ({ said }: ProgramState) => said.at(-1) ?? '',
+    describe: ({ items = [], datagram, stream }: Message) =>
+      datagram === undefined
+        ? describePart({ items, up: true, ...stream })
+        : `:${datagram.port} ${shortText(datagram.data, 60)}`,
+    versions: Math.max(...specs.map(({ versions }) => versions.length)),
+    onStop(state: ProgramState, effects: Actions): void {
+      state.isStopping = true;
+      const name = byId.get(effects.self)?.stopSignal ?? 'SIGTERM';
+      take(state, { kind: 'signal', name }, effects);
+      if (state.ended !== null) effects.exit?.();
+    },
+    onKill(state: ProgramState, effects: Actions): void {
+      take(state, { kind: 'hang up' }, effects);
+      // The page cache outlives the process, which may have ended by itself before.
+      const written = state.life.written();
+      if (written.digest === 0) return;
+      state.disk = new StoredDisk(written);
+      effects.persist({ barrier: false });
+    },
+    onPowerLoss(
+      { life, blocked }: ProgramState,
+      loss: PowerLoss<ProgramState>,
+      effects: Actions,
+    ): Partial<ProgramState> {
+      const waiting = blocked.map(({ disk }) => disk.disk);
+      const cached = { written: life.written(), waiting, plan: life.harsh };
+      return { disk: losePower(cached, loss, effects) };
+    },
+    takeSteps: (step: () => boolean) =>
+      isolated(() => {
+        // Linux executables are limited in processor time, and a step may replay a whole process.
+        if (isAllLinux(specs)) while (step());
+        else takeStepsInTime(step, explainTimeout, hasLinux ? LINUX_SLOWNESS : 1);
+      }),
+    hostFacts: ({ life }: ProgramState) => life.hostFacts?.(),
+    streams: ({ life }: ProgramState) => life.streams(),
+  };
+  return protocol as unknown as AnyProtocol;
+}
+
+/** Starts a process of the node's command in place of the one that has ended. */
+function replace(state: ProgramState, step: number | undefined, effects: Actions): void {
+  const { spec, cache } = placeOf(state.life);
+  state.life = begin({ spec, cache, step }, state.life.written(), state.life.harsh, effects);
+  Object.assign(state, { ended: null, blocked: [], losses: [], shown: NOTHING });
+  delete state.reporter;
+  launch(state, spec as NodeSpec, effects);
+}
+
+function launch(state: ProgramState, { role }: NodeSpec, effects: Actions): void {
+  const isLast = stepAfter(state.life, { code: 0 }) === null;
+  take(state, { kind: 'start' }, effects);
+  if (isLast && role?.server !== undefined) return probe(state, effects);
+  const url = isLast ? healthUrlOf(role) : null;
+  if (state.phase === 'starting' && url !== null) take(state, { kind: 'health', url }, effects);
+}
+
+function probe(state: ProgramState, effects: Actions): void {
+  for (const part of localSegments(state, serverOf(state.life)?.probes ?? [], effects))
+    take(state, { kind: 'part', from: effects.self, part }, effects);
+}
+
+export function writeToInput(state: ProgramState, text: string, effects: Actions): void {
+  take(state, { kind: 'stdin', text }, effects);
+}
+
+function onMessage(state: ProgramState, from: NodeId, message: Message, effects: Actions): void {
+  const { stream, items = [], got = 0, datagram } = message;
+  if (datagram !== undefined) {
+    take(state, { kind: 'datagram', from, datagram }, effects);
+  } else if (stream !== undefined && state.ended === null && state.phase !== 'waiting') {
+    const { key, up, reset = false } = stream;
+    const nextInMs = effects.nextPartInMs ?? Infinity;
+    take(state, { kind: 'part', from, part: { key, up, reset, items, got, nextInMs } }, effects);
+  } else if (stream !== undefined && stream.reset !== true && needsReset({ items, got })) {
+    // The process has exited, so its kernel resets the connection.
+    effects.send(from, { type: 'Reset', stream: { key: stream.key, up: !stream.up, reset: true } });
+  }
+}
+
+/** Gives a program an input, and applies its outputs as effects of the engine. */
+function take(state: ProgramState, input: Input, effects: Actions): void {
+  if (state.ended !== null || state.phase === 'waiting') return;
+  const moment = momentOf(effects, state.setupMs);
+  const { life } = state;
+  if (effects.isStarting !== true) life.endStartup?.();
+  const outputs = takeInput(life, input, moment);
+  const { acts, wakeAt, end, harsh, logs } = outputs;
+  const { said: lines, shown, notes } = readReports(state, outputs, effects.self);
+  const server = life.isUserCode ? undefined : serverOf(life);
+  const said = server === undefined ? lines : readLog(state, server, lines);
+  if (state.reports !== undefined) advancePhase(state, outputs);
+  for (const act of acts) {
+    if (receiveLocal(state, act)) continue;
+    if (act.kind === 'part') effects.send(act.to, act.message);
+    else if (act.kind === 'stdout')
+      (placeOf(state.life).spec as NodeSpec).pipe?.(state, act.text, effects);
+    else if (act.kind === 'datagram') {
+      effects.send(act.to, { type: 'Datagram', datagram: act.datagram });
+    } else {
+      state.disk = act.synced;
+      const { waiting: disk } = act;
+      const token = effects.persist({ barrier: disk !== null });
+      if (disk !== null) state.blocked.push({ token, disk, ends: [], ...beforeSync(state.shown) });
+    }
+  }
+  for (const one of harsh)
+    effects.log({ event: 'machine', context: { host: effects.self, ...one } });
+  state.said = said;
+  for (const text of said) effects.log({ event: 'printed', context: { text } });
+  for (const one of logs) effects.log(one);
+  for (const note of notes) {
+    const sync = note.input === null ? state.blocked.at(-1) : undefined;
+    if (sync === undefined) state.operations.add(note);
+    else sync.ends.push(structuredClone(note));
+  }
+  if (shown !== null) state.shown = shown;
+  checkSimulated(state, end, effects.self);
+  if (end !== null) {
+    const next = stepAfter(state.life, end);
+    if (next !== null && input.kind !== 'hang up' && state.isStopping !== true) {
+      if (end.error !== undefined) effects.log({ event: 'printed', context: { text: end.error } });
+      return replace(state, next, effects);
+    }
+    if (server !== undefined && state.phase === 'starting') throw failedStart(state, server, end);
+    state.ended = end;
+    // A program that has finished its work successfully is not restarted.
+    const isOver = input.kind !== 'hang up' && (end.isDone !== true || end.code !== 0);
+    if (state.isStopping === true) effects.exit?.();
+    else if (isOver && state.restartMs !== null) {
+      effects.setTimer('restart', state.restartMs, state.restartMs);
+    }
+  }
+  if (wakeAt === null) return;
+  if (wakeAt === Infinity || end !== null) effects.cancelTimer('wake');
+  else {
+    const ms = Math.ceil((wakeAt - moment.steady) * 1000) / 1000;
+    const soon = Math.min(Math.max(ms, 0), LONGEST_MS);
+    effects.setTimer('wake', soon, soon);
+  }
+}

@@ -1,0 +1,118 @@
+/** Finds the reports in what a program writes to standard error: `schism: {…}`. */
+import type { Plain } from '../../../engine/index.ts';
+import { parseJson } from '../../../support/values/index.ts';
+
+export type Fields = Readonly<Record<string, Plain>>;
+
+/** A mistake in a report. `text` is the report as it was printed. */
+export class BadReport extends Error {
+  constructor(problem: string, text: string) {
+    super(`${problem}. It printed: ${text.length > 200 ? `${text.slice(0, 200)}…` : text}`);
+  }
+}
+
+export interface Scanned {
+  readonly reports: readonly { readonly fields: Fields; readonly text: string }[];
+  /** The end of the text, if it may be the start of a report. It belongs before the next text. */
+  readonly rest: string;
+}
+
+/** The other openings are how Go and Python print a map or the bytes of JSON. */
+const OPENINGS = ['{', 'map[', '[123 ', "b'{"];
+const STARTS = ['schism: ', 'schism:'].flatMap((word) => OPENINGS.map((one) => word + one));
+const START = /schism: ?(?=\{|map\[|\[123 |b'\{)/g;
+const LONGEST_START = Math.max(...STARTS.map(({ length }) => length));
+
+const MOST_CHARACTERS = 16_000_000;
+const MOST_DEPTH = 100;
+
+export const hasReport = (line: string): boolean => line.search(START) >= 0;
+
+/**
+ * A logger may put anything before and after a report, and threads may share a line, so a report
+ * ends at its closing brace. Throws a `BadReport`.
+ */
+export function scan(text: string): Scanned {
+  const reports: Scanned['reports'][number][] = [];
+  let from = 0;
+  for (;;) {
+    START.lastIndex = from;
+    const found = START.exec(text);
+    if (found === null) return { reports, rest: unfinishedStart(text, from) };
+    const [at, opening] = [found.index, START.lastIndex];
+    from = opening;
+    if (isPrintedProperty(text, at)) continue;
+    // A structured logger prints the message as a string: msg="schism: {\"term\":3}".
+    const isQuoted = text.startsWith('{\\"', opening);
+    const end = isQuoted ? endOfString(text, opening) : endOfObject(text, opening);
+    const printed = text.slice(at, end ?? text.length);
+    if (printed.length > MOST_CHARACTERS) {
+      throw new BadReport(`it is longer than ${MOST_CHARACTERS} characters`, printed);
+    }
+    if (end === null) return { reports, rest: printed };
+    const json = text.slice(opening, end);
+    const fields = isQuoted ? unquoted(json, printed) : (parsed(json, printed) as Fields);
+    reports.push({ fields, text: printed });
+    from = end;
+  }
+}
+
+/** `console.error({ schism: { on: true } })` is no report. */
+function isPrintedProperty(text: string, at: number): boolean {
+  const around = text.slice(Math.max(0, at - 2), at + 40);
+  return /^[{, ] schism: \{\s+[^\s"]/.test(around);
+}
+
+function unfinishedStart(text: string, from: number): string {
+  if (text.endsWith('\n')) return '';
+  for (let at = Math.max(from, text.length - LONGEST_START); at < text.length; at++) {
+    const tail = text.slice(at);
+    if (STARTS.some((start) => start.startsWith(tail))) return tail;
+  }
+  return '';
+}
+
+/** The position of the closing quote or of the line's end; null if neither was written yet. */
+function endOfString(text: string, from: number): number | null {
+  for (let at = from; at < text.length; at++) {
+    if (text[at] === '"' || text[at] === '\n') return at;
+    if (text[at] === '\\' && text[at + 1] !== '\n') at++;
+  }
+  return null;
+}
+
+/** The position after the closing brace, or of the line's end; null if neither was written yet. */
+function endOfObject(text: string, from: number): number | null {
+  let depth = 0;
+  for (let at = from; at < text.length; at++) {
+    const character = text[at];
+    if (character === '"') {
+      const end = endOfString(text, at + 1);
+      if (end === null || text[end] === '\n') return end;
+      at = end;
+    } else if (character === '\n') return at;
+    else if (character === '{' || character === '[') depth++;
+    else if ((character === '}' || character === ']') && --depth === 0) return at + 1;
+    if (depth > MOST_DEPTH) {
+      throw new BadReport(`it has more than ${MOST_DEPTH} levels`, text.slice(from, at));
+    }
+  }
+  return null;
+}
+
+function unquoted(escaped: string, printed: string): Fields {
+  const message = parsed(`"${escaped}"`, printed) as string;
+  return parsed(message.slice(0, endOfObject(message, 0) ?? 0), printed) as Fields;
+}
+
+function parsed(json: string, printed: string): unknown {
+  try {
+    return parseJson(json);
+  } catch {
+    throw new BadReport(
+      'it is not a JSON object on one line. Encode it as JSON, and print the line with one call, ' +
+        'so that no other thread writes into it',
+      printed,
+    );
+  }
+}

@@ -1,0 +1,178 @@
+/** Finds the executable of a real server, and works out how each of its machines starts. */
+import { resolve } from 'node:path';
+import { z } from 'zod';
+import { installedCommand, linuxExecutable, outputOf } from '../../linux/index.ts';
+import { BundleError, type Executable, type Hosts } from '../../node/index.ts';
+import {
+  hostNames,
+  isFilePath,
+  type ProgramConfig,
+  type ProgramsConfig,
+} from '../../../scenario/index.ts';
+import { servers } from '../../stand-ins/host.ts';
+import type { Launch, Server, ServerNode } from '../../stand-ins/index.ts';
+import type { NodeSpec } from '../protocol.ts';
+
+/** Returns the exports of a user's module, or why it cannot be loaded. */
+export type LoadModule = (
+  name: string,
+  path: string,
+) => Promise<Readonly<Record<string, unknown>> | string>;
+
+interface Place {
+  readonly folder: string;
+  readonly programs: ProgramsConfig;
+  readonly hosts: Hosts;
+  readonly load: LoadModule | undefined;
+}
+
+const RESTART_US = 1_000_000;
+
+const method = z.custom((value) => typeof value === 'function', { error: 'expected a function' });
+const absolute = z.string().startsWith('/', { error: 'expected an absolute path' });
+const bytes = z.union([z.string(), z.custom(ArrayBuffer.isView)]);
+
+const serverShape = z.strictObject({
+  executables: z.array(z.string().min(1)).min(1),
+  install: z.string(),
+  tested: z.array(z.string()).optional(),
+  options: z.object({ parse: method }).optional(),
+  start: method,
+  view: method.optional(),
+  hidesPeers: z.boolean().optional(),
+  logLine: method.optional(),
+});
+
+const launchShape = z.strictObject({
+  args: z.array(z.string()).optional(),
+  env: z.record(z.string(), z.string()).optional(),
+  // A new folder anywhere else would hide the host's folder of that name.
+  files: z
+    .record(z.string(), bytes)
+    .refine((all) => Object.keys(all).every((path) => /^\/(?:data|run|tmp)\//.test(path)), {
+      error: 'expected paths below /data, /run or /tmp',
+    })
+    .optional(),
+  init: z.array(z.tuple([absolute], z.string())).optional(),
+  after: z.array(z.string()).optional(),
+  ready: z.array(
+    z.strictObject({
+      port: z.int().min(1).max(65_535),
+      send: bytes.optional(),
+      expect: z.union([method, z.object({ test: method })]).optional(),
+    }),
+  ),
+});
+
+/** One spec for each of `count`. Throws a `BundleError` with the cause and the remedy. */
+export async function serverSpecs(
+  program: string,
+  config: ProgramConfig,
+  { folder, programs, hosts, load }: Place,
+): Promise<NodeSpec[]> {
+  const { run } = config;
+  const definition = config.server ? await loaded(run, folder, load) : servers[run];
+  if (definition === undefined) throw new BundleError(`there is no server "${run}"`);
+  if (config.next.length > 0) throw new BundleError(`${program}: a server cannot have \`next\``);
+  const parse = () => definition.options?.parse(config.options) ?? config.options;
+  const options = attempt(`options of ${run}`, parse);
+  const executable = executableOf(program, definition, config.options['bin'], folder);
+  const main = await linuxExecutable(executable, executable, config.env);
+  const version = definition.tested ? await outputOf(executable, ['--version'], config.env) : '';
+  const title = titleOf(executable, version, definition.tested);
+  const ids = hostNames({ [program]: config });
+  const addressOf = (host: string) => hosts.address(host.toLowerCase()) ?? host;
+  const specs: NodeSpec[] = [];
+  for (const host of ids) {
+    const node: ServerNode<unknown> = { host, hosts: ids, addressOf, options, executable, version };
+    const launch: Launch = attempt(`start() of ${run}`, () => {
+      const made = definition.start(node);
+      launchShape.parse(made);
+      return made;
+    });
+    const env = { ...launch.env, ...config.env };
+    const before = [];
+    for (const [path = '', ...args] of launch.init ?? []) {
+      const step = asService(await linuxExecutable(path, path, env), path, { env, args });
+      before.push({ ...step, onFailure: undefined });
+    }
+    const args = [...(launch.args ?? []), ...config.args];
+    const awaited = Object.entries(programs)
+      .filter(([name, one]) => hostNames({ [name]: one }).some((id) => launch.after?.includes(id)))
+      .flatMap(([name]) => (name === program ? [] : name));
+    const server = { title, definition, node, probes: launch.ready };
+    specs.push({
+      id: host,
+      program,
+      versions: [{ ...asService(main, executable, { env, args }), before }],
+      restartMs: (config.restart ?? RESTART_US) / 1000,
+      env,
+      args,
+      hosts,
+      layout: Object.entries(launch.files ?? {}).map(([path, content]) =>
+        path.endsWith('/') ? { path } : { path, bytes: Buffer.from(content) },
+      ),
+      role: { ready: 'listens', after: [...(config.after ?? []), ...awaited], server },
+    });
+  }
+  return specs;
+}
+
+const asService = (
+  executable: Executable,
+  path: string,
+  given: NonNullable<Executable['given']>,
+): Executable => ({
+  ...executable,
+  given,
+  // The cache holds what the other programs do beside it, which its libraries hardly affect.
+  inputs: { name: JSON.stringify([path, given]), readAt: Date.now(), files: () => [path] },
+  isStandIn: true,
+  isClient: false,
+  mayBeRaft: false,
+});
+
+async function loaded(run: string, folder: string, load: LoadModule | undefined) {
+  if (!isFilePath(run) || load === undefined)
+    throw new BundleError(
+      `with \`server\`, \`run\` names a module such as ./server.ts, not ${run}`,
+    );
+  const module = await load(run, resolve(folder, run));
+  if (typeof module === 'string') throw new BundleError(module);
+  const exported = module['server'] ?? module['default'];
+  attempt(`the export "server" of ${run}`, () => serverShape.parse(exported));
+  return exported as Server<unknown>;
+}
+
+/** Calls code of the server's module, whose errors are the user's to fix. */
+function attempt<Result>(what: string, call: () => Result): Result {
+  try {
+    return call();
+  } catch (error) {
+    const { issues, message = String(error) } = Object(error) as Partial<z.ZodError>;
+    const problems = issues?.map(({ path, message: why }) => [...path, why].join(': '));
+    throw new BundleError(`${what}: ${problems?.join('; ') ?? message}`);
+  }
+}
+
+function executableOf(program: string, server: Server<unknown>, bin: unknown, folder: string) {
+  const names = typeof bin === 'string' ? [bin] : server.executables;
+  const [found] = names.flatMap((name) => installedCommand(name, folder) ?? []);
+  if (found !== undefined) return found;
+  const remedy =
+    typeof bin === 'string'
+      ? 'correct the option bin'
+      : `${server.install}, or name the executable in the option bin`;
+  throw new BundleError(
+    `${program} needs ${names.join(' or ')}, which is not installed: ${remedy}`,
+  );
+}
+
+/** `etcd 3.4.23`, or `etcd 3.7.0 (tested only with 3.4)` */
+function titleOf(path: string, version: string, tested: readonly string[] | undefined): string {
+  const name = path.slice(path.lastIndexOf('/') + 1);
+  if (tested === undefined) return name;
+  const [number = 'of an unknown version'] = /\d+(?:\.\d+)+/.exec(version.replace(path, '')) ?? [];
+  const isTested = tested.some((one) => `${number}.`.startsWith(`${one}.`));
+  return `${name} ${number}${isTested ? '' : ` (tested only with ${tested.join(', ')})`}`;
+}

@@ -1,0 +1,64 @@
+/** A real server in a run: its one-time initialisation, its log and its exits. */
+import { ModuleError, NotSimulatedError } from '../../../engine/index.ts';
+import { disks, syncAll, withLayout, type Disk, type End } from '../../node/index.ts';
+import type { Probe, Server, ServerNode } from '../../stand-ins/index.ts';
+
+export interface RunningServer {
+  /** Its name and version. */
+  readonly title: string;
+  readonly definition: Server<unknown>;
+  readonly node: ServerNode<unknown>;
+  readonly probes: readonly Probe[];
+}
+
+export interface ServerLog {
+  /** The last lines that a real server has printed. */
+  lastLines?: readonly string[];
+  /** A server that refuses an argument says so first, and then prints its usage. */
+  firstLine?: string | undefined;
+}
+
+const [LAST_LINES, LONGEST_LINE] = [8, 400];
+/** It lies on the disk, so that a machine that loses its disk is initialised again. */
+const MARK = '.initialised';
+
+export const isInitialised = (disk: Disk): boolean =>
+  Boolean(disks.entryOf(disks.inodeOf(disk, disks.ROOT), MARK)?.inode);
+
+export function asInitialised(given: Disk): Disk {
+  if (isInitialised(given)) return given;
+  const disk = withLayout(given, [{ path: `/${MARK}` }]);
+  syncAll(disk);
+  return disk;
+}
+
+/** Keeps the last lines, and returns those that reports show. */
+export function readLog(state: ServerLog, server: RunningServer, lines: readonly string[]) {
+  if (lines.length === 0) return lines;
+  state.firstLine ??= lines.find((line) => line.trim() !== '')?.slice(0, LONGEST_LINE);
+  const last = lines.filter((line) => line.trim() !== '').slice(-LAST_LINES);
+  const kept = [...(state.lastLines ?? []), ...last.map((line) => line.slice(0, LONGEST_LINE))];
+  state.lastLines = kept.slice(-LAST_LINES);
+  const { definition, node } = server;
+  if (definition.logLine === undefined) return lines;
+  try {
+    return lines.flatMap((line) => definition.logLine?.(line) ?? []);
+  } catch (error) {
+    throw new ModuleError(node.host, 'logLine', error);
+  }
+}
+
+/** Its exit and its last lines. */
+export function logText({ lastLines = [] }: ServerLog, end: End | null): string {
+  const how = end === null ? '' : `: it ${end.summary ?? `exited with code ${end.code}`}`;
+  return [lastLines.length === 0 ? how : `${how}. It last printed:`, ...lastLines].join('\n  ');
+}
+
+/** No fault comes before a server is ready, so a restart would only repeat the exit. */
+export function failedStart(state: ServerLog, { node, title }: RunningServer, end: End): Error {
+  const { firstLine, lastLines = [] } = state;
+  const first =
+    firstLine && !lastLines.includes(firstLine) ? `\nIt first printed: ${firstLine}` : '';
+  const message = `${node.host}, ${title}, does not start${logText(state, end)}${first}`;
+  return new NotSimulatedError(message, 'not-started');
+}

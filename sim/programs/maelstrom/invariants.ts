@@ -1,0 +1,174 @@
+/** A Maelstrom test checks for well-formed messages, a valid history, and enough successes. */
+import type { Finding, Invariant, Monitor, WorldView } from '../../engine/index.ts';
+import { historyOf, recorderOf, type ClientHistory } from '../../history/index.ts';
+import { maelstromServices, RECOVERY_US, type MaelstromConfig } from '../../scenario/index.ts';
+import { finalUs } from './clients.ts';
+import { bodyText } from './format.ts';
+import type { NodeState } from './protocol.ts';
+import { nodeOf } from './topology.ts';
+import { WellFormed } from './well-formed.ts';
+import { workloads } from './workloads/index.ts';
+import type { Anomaly, Body, Verdict } from './workloads/workload.ts';
+
+const source = 'the documentation of Maelstrom';
+
+const stdioOf = ({ nodes }: WorldView, node: number) =>
+  (nodes[node]?.state as NodeState | null | undefined)?.stdio;
+
+export function invariantsFor(config: MaelstromConfig): Invariant[] {
+  const { workload, availability } = config;
+  const { title, isEventual } = workloads[workload];
+  const all: Invariant[] = [
+    {
+      id: 'maelstrom/protocol',
+      title: 'nodes keep running, and write only well-formed messages',
+      source,
+      create: () => WellFormed.of(config),
+    },
+    {
+      id: `maelstrom/${workload}`,
+      kind: isEventual ? 'eventually' : 'always',
+      title,
+      source,
+      create: () => new HistoryMonitor(config),
+    },
+  ];
+  return availability === undefined ? all : [...all, available(availability, config)];
+}
+
+/** Up to this many replies, the history is checked after each, so that a run stops at its bug. */
+const WINDOW = 40;
+
+class HistoryMonitor implements Monitor {
+  judged = false;
+  private readonly config: MaelstromConfig;
+  private checkAt = 1;
+  private whyUndecided: string | null = null;
+
+  constructor(config: MaelstromConfig) {
+    this.config = config;
+  }
+
+  afterEvent(): null {
+    return null;
+  }
+
+  afterClient(world: WorldView): Finding | null {
+    const answers = recorderOf(world)?.answers ?? 0;
+    if (answers < this.checkAt || workloads[this.config.workload].isEventual) return null;
+    this.checkAt = answers < WINDOW ? answers + 1 : 2 * answers;
+    return this.atStop(world);
+  }
+
+  atStop(world: WorldView): Finding | null {
+    const { config } = this;
+    const workload = workloads[config.workload];
+    const history = historyOf(world);
+    const isEarly = world.faultsPending > 0 || world.lastFaultAt + RECOVERY_US > finalUs(config);
+    const verdict: Verdict =
+      workload.isEventual && isEarly
+        ? 'faults continued after the time limit, so nodes had no time to recover'
+        : workload.check(history, config, finalUs(config));
+    this.whyUndecided = typeof verdict === 'string' ? verdict : null;
+    this.judged = this.whyUndecided === null && whyNoSuccess(history, config) === undefined;
+    return verdict === null || typeof verdict === 'string'
+      ? null
+      : findingOf(verdict, history, config);
+  }
+
+  /** The first reason why this run is inconclusive, if it has no violation. */
+  tallied(world: WorldView): string[] {
+    const history = historyOf(world);
+    const why =
+      whyNotReady(world) ??
+      whyNoSuccess(history, this.config) ??
+      this.whyUndecided?.replace(/^/, 'no verdict: ');
+    return why === undefined ? ['conclusive'] : [`inconclusive ${why}`];
+  }
+
+  fork(): HistoryMonitor {
+    return Object.assign(new HistoryMonitor(this.config), this);
+  }
+}
+
+function whyNotReady(world: WorldView): string | undefined {
+  for (const { id, index, state } of world.nodes) {
+    const phase = stdioOf(world, index)?.phase ?? 'ready';
+    if (phase === 'ready' || maelstromServices.includes(id)) continue;
+    const how =
+      (state as NodeState).ended !== null
+        ? 'it has exited; a node keeps reading its standard input'
+        : stdioOf(world, index)?.rest
+          ? 'its output does not end with a line break'
+          : `reply with the type "${phase}_ok", and its msg_id as "in_reply_to"`;
+    return `${id} never confirmed ${phase}: ${how}`;
+  }
+  return undefined;
+}
+
+/** A history without successes is valid whatever the nodes do. */
+function whyNoSuccess(history: ClientHistory, config: MaelstromConfig): string | undefined {
+  const { replies, isEventual } = workloads[config.workload];
+  const succeeded = history.filter(({ output }) => output && (output as Body).type !== 'error');
+  const listed = config.operations?.map(({ body }) => body.type);
+  if (history.length === 0) return 'no request was made: raise the rate or the time limit';
+  for (const type of Object.keys(replies)) {
+    const asked = history.filter(({ input }) => input.type === type);
+    // A compare-and-set that is rightly refused has been tested, and a short run may lack a type.
+    const isOptional = type === 'cas' ? asked.some(({ output }) => output) : asked.length === 0;
+    const isEssential = type === Object.keys(replies)[0] && (listed?.includes(type) ?? true);
+    if ((isOptional && !isEssential) || succeeded.some(({ input }) => input.type === type))
+      continue;
+    const last = asked.findLast(({ error }) => error !== undefined)?.error;
+    const why = last === undefined ? 'raise the rate or the time limit' : `the last got: ${last}`;
+    return `no ${type} request succeeded; ${why}`;
+  }
+  if (!isEventual) return undefined;
+  const finals = succeeded.filter(({ invokedAt }) => invokedAt >= finalUs(config));
+  const read = new Set(finals.map(({ client }) => nodeOf(client, config)));
+  const silent = Array.from({ length: config.node_count }, (_, i) => i).find((i) => !read.has(i));
+  return silent === undefined ? undefined : `the final read of n${silent} did not succeed`;
+}
+
+/** Without a limit, a counter's anomaly would list all its additions. */
+const MOST_FACTS = 12;
+
+function findingOf(anomaly: Anomaly, history: ClientHistory, config: MaelstromConfig): Finding {
+  const facts = anomaly.positions.slice(-MOST_FACTS).map((position) => {
+    const operation = history[position] as ClientHistory[number];
+    const { client, input, output, error = 'no reply yet' } = operation;
+    const reply = output === undefined ? error : bodyText(output as Body);
+    const text = `${client} → n${nodeOf(client, config)} ${bodyText(input)}: ${reply}`;
+    return { text, event: operation.completeEvent ?? operation.invokeEvent ?? 0 };
+  });
+  return { message: anomaly.message, facts, witness: config.workload };
+}
+
+function available(least: number, config: MaelstromConfig): Invariant {
+  const create = (judged: boolean): Monitor => ({
+    get judged() {
+      return judged;
+    },
+    afterEvent: () => null,
+    atEnd(world) {
+      // Pending requests have had no time to succeed.
+      const history = historyOf(world).filter(({ completeEvent }) => completeEvent !== undefined);
+      const positions = [...history.keys()].filter((i) => history[i]?.outcome !== 'ok');
+      const ok = history.length - positions.length;
+      judged = history.length > 0;
+      if (ok >= least * history.length) return null;
+      const percent = Number((100 * least).toFixed(4));
+      const message = `${ok} of ${history.length} requests succeeded; expected ${percent} %`;
+      return findingOf({ message, positions }, history, config);
+    },
+    fork: () => create(judged),
+  });
+  const title = 'enough requests succeed';
+  return {
+    id: 'maelstrom/availability',
+    kind: 'eventually',
+    title,
+    source,
+    create: () => create(false),
+  };
+}

@@ -1,0 +1,33 @@
+/** Converts histories of messages to the input of the history checkers. */
+import { z } from 'zod';
+import type { CheckResult } from '../../../../invariants/history/index.ts';
+import type { ClientHistory, History } from '../../../history/index.ts';
+import type { Body, Verdict } from './workload.ts';
+
+export const anything = z
+  .unknown()
+  .refine((value) => value !== undefined, { error: 'it is missing' });
+
+/** A request of this type with these fields. */
+export const shape = (type: string, fields: z.ZodRawShape = {}) =>
+  z.object({ type: z.literal(type), ...fields });
+
+/** The history in the vocabulary of a checker. */
+export function translated(
+  history: ClientHistory,
+  input: (request: Body, reply: Body | undefined) => object,
+  output: (request: Body, reply: Body) => unknown,
+): History {
+  return history.map((operation) => {
+    const [request, reply] = [operation.input, operation.output as Body | undefined];
+    const asked = { ...operation, input: input(request, reply) };
+    return reply === undefined ? asked : { ...asked, output: output(request, reply) };
+  });
+}
+
+export function verdictOf({ verdict, counterexample, exhausted }: CheckResult): Verdict {
+  if (verdict === 'valid') return null;
+  if (verdict === 'unknown') return `the checker could not decide: ${exhausted}`;
+  const { because = [], positions = [] } = counterexample ?? {};
+  return { message: because.join(' ') || 'no order explains what the clients saw', positions };
+}

@@ -1,0 +1,39 @@
+/** echo and unique-ids. */
+import { check, models, type Model } from '../../../../invariants/history/index.ts';
+import { replyOf } from '../messages.ts';
+import { anything, shape, translated, verdictOf } from './checked.ts';
+import type { Body, Workload } from './workload.ts';
+
+export const echo: Workload = {
+  title: 'every reply holds the payload of its request',
+  requestShapes: shape('echo', { echo: anything }),
+  replies: { echo: replyOf({ echo: anything }) },
+  requests: (_, draw) => () => ({ type: 'echo', echo: `Please echo ${draw(128)}` }),
+  check(history) {
+    for (const [position, { client, input, output }] of history.entries()) {
+      if (output === undefined) continue;
+      const [sent, got] = [input, output as Body].map((body) => JSON.stringify(body['echo']));
+      if (sent === got) continue;
+      return { message: `${client} sent ${sent} and got ${got} back`, positions: [position] };
+    }
+    return null;
+  },
+};
+
+export const uniqueIds: Workload = {
+  title: 'no id is generated twice',
+  requestShapes: shape('generate'),
+  replies: { generate: replyOf({ id: anything }) },
+  requests: () => () => ({ type: 'generate' }),
+  check(history) {
+    const ids = translated(
+      history,
+      (_, reply) => ({ type: 'generate', id: reply?.['id'] }),
+      (_, reply) => reply['id'],
+    );
+    const verdict = verdictOf(check(ids, models['unique-ids']?.() as Model));
+    if (verdict === null || typeof verdict === 'string') return verdict;
+    const id = JSON.stringify(ids[verdict.positions.at(-1) ?? 0]?.output);
+    return { ...verdict, message: `the id ${id} was generated twice` };
+  },
+};

@@ -1,0 +1,106 @@
+/** lin-kv, txn-list-append and txn-rw-register. */
+import { z } from 'zod';
+import { check, map, type TransactionModel } from '../../../../invariants/history/index.ts';
+import type { Plain } from '../../../engine/index.ts';
+import type { ClientHistory } from '../../../history/index.ts';
+import { list, replyOf } from '../messages.ts';
+import { anything, shape, translated, verdictOf } from './checked.ts';
+import { Keys } from './keys.ts';
+import type { Anomaly, Body, Workload } from './workload.ts';
+
+export const linKv: Workload = {
+  title: 'reads, writes and compare-and-sets are linearizable',
+  requestShapes: z.union([
+    shape('read', { key: anything }),
+    shape('write', { key: anything, value: anything }),
+    shape('cas', { key: anything, from: anything, to: anything }),
+  ]),
+  replies: { write: replyOf(), read: replyOf({ value: anything }), cas: replyOf() },
+  answers: { read: [20], cas: [20, 22] },
+  requests({ key_count: count = 1, max_writes_per_key: most }, draw) {
+    const keys = new Keys(count, most, draw);
+    return () => {
+      const [key, kind] = [keys.any(), draw(4)];
+      if (kind < 2) return { type: 'read', key };
+      if (kind === 2) return { type: 'write', key, value: keys.write(key) };
+      return {
+        type: 'cas',
+        key,
+        from: Math.max(0, keys.latest(key) - draw(2)),
+        to: keys.write(key),
+      };
+    };
+  },
+  check(history) {
+    const operations = translated(
+      history,
+      (request) => ({ ...request, key: JSON.stringify(request['key']) }),
+      ({ type }, reply) => {
+        if (type === 'cas') return { swapped: reply.type === 'cas_ok' };
+        return reply.type === 'read_ok' ? (reply['value'] ?? null) : null;
+      },
+    );
+    return verdictOf(check(operations, map()));
+  },
+};
+
+type Step = readonly [kind: string, key: Plain, value: Plain];
+
+const stepsOf = (body: Body) => body['txn'] as readonly Step[];
+const withTextKeys = (body: Body, initial: Plain = null) =>
+  stepsOf(body).map(([kind, key, value]) => [
+    kind,
+    JSON.stringify(key),
+    value === initial ? null : value,
+  ]);
+
+function transactions(model: TransactionModel, write: string): Workload {
+  const value = model === 'list-append' ? z.array(z.unknown()).nullable() : z.unknown();
+  const step = z.union(
+    [z.tuple([z.literal('r'), z.unknown(), value]), z.tuple([z.literal(write)], z.unknown())],
+    { error: `expected ["r", key, what was read] or ["${write}", key, value]` },
+  );
+  return {
+    title: 'transactions satisfy their consistency models',
+    requestShapes: shape('txn', { txn: z.array(step) }),
+    replies: { txn: replyOf({ txn: list(step) }) },
+    requests({ key_count: count = 10, max_txn_length: length, max_writes_per_key: most }, draw) {
+      const keys = new Keys(count, most, draw);
+      const next = (): Step => {
+        const key = keys.any();
+        return draw(2) === 0 ? ['r', key, null] : [write, key, keys.write(key)];
+      };
+      return () => ({ type: 'txn', txn: Array.from({ length: 1 + draw(length) }, next) });
+    },
+    check(history, { consistency_models: levels }) {
+      const altered = findAltered(history);
+      if (altered !== null) return altered;
+      // Maelstrom lets a register begin with 0, which is what a map of integers gives in Go.
+      const writesZero = history.some(({ input }) => stepsOf(input).some((one) => one[2] === 0));
+      const operations = translated(
+        history,
+        (request) => ({ type: 'txn', ops: withTextKeys(request) }),
+        (_, reply) => withTextKeys(reply, writesZero ? null : 0),
+      );
+      const verdicts = levels.map((consistency) =>
+        verdictOf(check(operations, model, { consistency })),
+      );
+      const anomaly = verdicts.find((one) => typeof one === 'object' && one !== null);
+      return anomaly ?? verdicts.find((one) => one !== null) ?? null;
+    },
+  };
+}
+
+/** The checkers trust a reply to be its request with the reads filled in. */
+function findAltered(history: ClientHistory): Anomaly | null {
+  const asked = (body: Body) =>
+    JSON.stringify(stepsOf(body).map((step) => (step[0] === 'r' ? step.slice(0, 2) : step)));
+  const position = history.findIndex(
+    ({ input, output }) => output !== undefined && asked(input) !== asked(output as Body),
+  );
+  const message = 'a reply is not its transaction with the reads filled in';
+  return position < 0 ? null : { message, positions: [position] };
+}
+
+export const txnListAppend = transactions('list-append', 'append');
+export const txnRwRegister = transactions('rw-register', 'w');

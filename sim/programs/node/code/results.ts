@@ -1,0 +1,61 @@
+/**
+ * Caches what running a cluster has shown: its setup, its trial start and the determinism check.
+ * A result stays on disk until a setting, a file that a program has read, or Schism changes.
+ */
+import { readdirSync } from 'node:fs';
+import { join } from 'node:path';
+import { fileURLToPath } from 'node:url';
+import { expectBlocking } from '../../../support/io/index.ts';
+import type { CachedResult } from '../../../scenario/index.ts';
+import type { Executable } from '../process.ts';
+import { runtime } from '../runtime.ts';
+import { recall, store } from './bundle-cache.ts';
+import { listInputs } from './inputs.ts';
+
+export type ResultCache = <Value>(key: unknown) => CachedResult<Value>;
+
+/** Faster work costs about as much as checking its files. */
+const SLOW_MS = 150;
+
+function listRuntime(): string[] {
+  const own = fileURLToPath(import.meta.url);
+  const files = ['programs', 'engine', 'scenario'].flatMap((name) => {
+    const folder = fileURLToPath(new URL(`../../../${name}`, import.meta.url));
+    const paths = readdirSync(folder, { recursive: true, encoding: 'utf8' });
+    return paths.map((one) => join(folder, one));
+  });
+  return [...files, ...listInputs([own], own)];
+}
+
+/** `settings`: everything about the cluster that is not in the inputs of its programs, as JSON. */
+export function resultCache(settings: unknown, programs: readonly Executable[]): ResultCache {
+  const all = programs.flatMap((one) => [...(one.before ?? []), one]).map(({ inputs }) => inputs);
+  const inputs = all.filter((one) => one !== undefined);
+  const host = [process.execPath, process.version, process.env['SCHISM_SHARE']];
+  return <Value>(key: unknown): CachedResult<Value> => {
+    const name = JSON.stringify([key, host, settings, inputs.map((one) => one.name)]);
+    const began = Date.now();
+    // A debugger must be able to stop in the setup.
+    const isUsable = inputs.length === all.length && !runtime.isInspected;
+    const keep = (value: Value) => {
+      if (!isUsable) return;
+      const first = Math.min(...inputs.map((one) => one.readAt));
+      const readAt = new Map(listRuntime().map((path) => [path, first]));
+      for (const one of inputs) {
+        for (const path of one.files())
+          readAt.set(path, Math.min(one.readAt, readAt.get(path) ?? Infinity));
+      }
+      store(name, { value, files: [...readAt.keys()] }, (path) => readAt.get(path) ?? 0);
+    };
+    return {
+      recall() {
+        const known = isUsable ? (recall(name) as Value | undefined) : undefined;
+        // These programs were slow to start, so their runs will be too.
+        if (known !== undefined) expectBlocking();
+        return known;
+      },
+      store: keep,
+      storeIfSlow: (value) => (Date.now() - began < SLOW_MS ? undefined : keep(value)),
+    };
+  };
+}

@@ -1,0 +1,306 @@
+/**
+ * One incarnation of a program, represented by the list of its inputs. The running instance is only
+ * a cache. It cannot be cloned, so a fork starts a new instance and replays the recorded inputs.
+ */
+import type { Readable } from 'node:stream';
+import { isDeepStrictEqual } from 'node:util';
+import { EndlessError, finish, hashPlain, mix, mixNumber } from '../../engine/index.ts';
+import type { OpenStream, Plain } from '../../engine/index.ts';
+import type { Disk } from './disk/disk.ts';
+import { placeOfLoop } from './endless.ts';
+import { Outputs, entryOf, findCached, type Entry, type Input, type TickCache } from './history.ts';
+import type { Moment } from './history.ts';
+import type { HostPlan } from './inside/harsh.ts';
+import type { Instance } from './inside/instance.ts';
+import { excessText } from './inside/limits.ts';
+import { listens } from './inside/net/ports.ts';
+import type { StartOptions } from './inside/running.ts';
+import { isolated } from './patches/isolation.ts';
+import { beginTick, endTick } from './allocation.ts';
+import type { Divergence, Process } from './process.ts';
+import { silentWorld, type Realm } from './realm.ts';
+import { reviewRequests } from './requests.ts';
+import { runtime } from './runtime.ts';
+
+/** The wall clocks of programs start on 1 January 2026. */
+const EPOCH = Date.UTC(2026, 0, 1);
+
+/** What all forks of an incarnation share. */
+interface Origin {
+  readonly realm: Realm;
+  readonly cache: TickCache;
+  readonly startOptions: StartOptions;
+  finalTick?: Outputs;
+}
+
+export class Incarnation implements Process {
+  private readonly origin: Origin;
+  private last: Entry;
+
+  private constructor(origin: Origin, last: Entry) {
+    this.origin = origin;
+    this.last = last;
+  }
+  static begin(realm: Realm, cache: TickCache, options: StartOptions): Incarnation {
+    const { startOptions, entry } = cache.begin(options);
+    return new Incarnation({ realm, cache, startOptions }, entry);
+  }
+  get version(): number {
+    return this.last.number;
+  }
+  fork(): Incarnation {
+    return new Incarnation(this.origin, this.last);
+  }
+  hash(lane: number): number {
+    const unknown: Entry[] = [];
+    let entry: Entry | null = this.last;
+    for (; entry !== null && entry.lanes === null; entry = entry.before) unknown.push(entry);
+    const { seed } = this.origin.startOptions;
+    let lanes = entry?.lanes ?? ([mix(seed, 1), mix(seed, 2)] as const);
+    for (const one of unknown.reverse()) {
+      lanes = one.lanes = [hashEntry(lanes[0], one), hashEntry(lanes[1], one)];
+    }
+    return lanes[lane === 0 ? 0 : 1];
+  }
+  get refused(): string | null {
+    return this.last.outputs.refused;
+  }
+  get lastTick(): Outputs {
+    return this.last.outputs;
+  }
+  get finalTick(): Outputs | undefined {
+    return this.origin.finalTick;
+  }
+  toPlain(): Plain {
+    return { inputs: this.version };
+  }
+
+  take(input: Input, moment: Moment): Outputs {
+    const found = runtime.isInspected ? null : findCached(this.last, input, moment);
+    if (found !== null) {
+      if (found.outputs.endless !== null) throw new EndlessError(found.outputs.endless);
+      this.last = found;
+      if (found.outputs.end !== null) this.origin.finalTick = found.outputs;
+      return found.outputs;
+    }
+    const { cache } = this.origin;
+    const it = this.currentInstance();
+    cache.explainTimeout = () => this.explainLoop(input, moment);
+    const outputs = tryTick(this.origin, it, input, moment);
+    cache.explainTimeout = null;
+    if (outputs === null) {
+      // The program read a stack that was not captured. Repeat the tick with stacks.
+      cache.stackReaders.add(this.origin.startOptions.program);
+      it.dispose();
+      return this.take(input, moment);
+    }
+    this.last = entryOf(this.last, input, moment, outputs);
+    if (outputs.end !== null) this.origin.finalTick = outputs;
+    cache.add(this.last);
+    cache.park(it, this.last);
+    return outputs;
+  }
+
+  written(): Disk {
+    const { disk } = this.origin.startOptions;
+    // Avoid `withInstance` if possible, because it may have to replay the program.
+    const isUnchanged = (this.last.outputs.diskDigest ?? disk.digest) === disk.digest;
+    return isUnchanged ? disk : this.withInstance((it) => ({ ...it.disk }));
+  }
+
+  servers(): ReadonlyMap<string, unknown> {
+    return this.withInstance(({ servers }) => servers);
+  }
+
+  streams(): OpenStream[] {
+    // Loopback connections are not on the simulated network.
+    return this.withInstance(({ id, sockets }) =>
+      [...sockets.values()]
+        .filter(({ link }) => link.peer !== id)
+        .map(({ link }) => link.toStream()),
+    );
+  }
+
+  findDivergence(): Divergence | null {
+    const it = this.create();
+    try {
+      return isolated(() => {
+        for (const entry of since(null, this.last)) {
+          const outputs = runTick(this.origin, it, entry.input, entry.moment);
+          if (!isDeepStrictEqual(outputs, entry.outputs)) return { entry, outputs };
+        }
+        return null;
+      });
+    } finally {
+      it.dispose();
+    }
+  }
+
+  get id(): object {
+    return this.origin;
+  }
+  get shared(): StartOptions['shared'] {
+    return this.origin.startOptions.shared;
+  }
+  get diskAtStart(): Disk {
+    return this.origin.startOptions.disk;
+  }
+  get harsh(): HostPlan {
+    return this.origin.startOptions.harsh ?? {};
+  }
+  get isUserCode(): boolean {
+    return this.origin.startOptions.isStandIn !== true;
+  }
+
+  /** Runs a new instance through all inputs again; the run itself is not affected. */
+  replay(beforeInput: (moment: Moment) => void): void {
+    const it = this.origin.realm.create(this.origin.startOptions, silentWorld);
+    try {
+      isolated(() => {
+        for (const { input, moment } of since(null, this.last)) {
+          beforeInput(moment);
+          runTick(this.origin, it, input, moment);
+        }
+      });
+    } finally {
+      it.dispose();
+    }
+  }
+
+  /** Locates the infinite loop of a tick, and caches the message. */
+  private explainLoop(input: Input, moment: Moment): string {
+    const { cache, startOptions, realm } = this.origin;
+    let place: string | null = null;
+    // Retry, because the profiler misses code that V8 optimized inside a loop before profiling
+    // began.
+    for (let tries = 0; place === null && tries < 3; tries++) {
+      const it = realm.create(startOptions, silentWorld);
+      for (const entry of since(null, this.last))
+        runTick(this.origin, it, entry.input, entry.moment);
+      place = placeOfLoop(() => runTick(this.origin, it, input, moment));
+    }
+    const outputs = new Outputs(cache.nameOf);
+    const where = place === null ? '' : `${place}: `;
+    outputs.endless =
+      `${where}${startOptions.id} does not return to its event loop at ` +
+      `${Math.round(moment.steady)} ms: is there an infinite loop?`;
+    cache.add(entryOf(this.last, input, moment, outputs));
+    return outputs.endless;
+  }
+
+  private withInstance<Result>(read: (it: Instance) => Result): Result {
+    const it = this.currentInstance();
+    this.origin.cache.park(it, this.last);
+    return read(it);
+  }
+
+  /** Capturing a stack for each error is expensive, and most programs never read one. */
+  private get needsStacks(): boolean {
+    const { cache, startOptions } = this.origin;
+    return (
+      runtime.isInspected ||
+      startOptions.isStandIn === true ||
+      cache.stackReaders.has(startOptions.program)
+    );
+  }
+  private create(): Instance {
+    const it = this.origin.realm.create(this.origin.startOptions, silentWorld);
+    if (!this.needsStacks) it.stacks = 'skipped';
+    return it;
+  }
+
+  /** The instance at the last entry. Replays the inputs since the nearest parked instance. */
+  private currentInstance(): Instance {
+    const { cache } = this.origin;
+    let at: Entry | null = this.last;
+    while (at !== null && at.it === null) at = at.before;
+    if (at?.it?.stacks === 'skipped' && this.needsStacks) {
+      cache.unpark(at)?.dispose();
+      return this.currentInstance();
+    }
+    const it = (at === null ? null : cache.unpark(at)) ?? this.create();
+    const missed = since(at, this.last);
+    if (missed.length > 0) {
+      isolated(() =>
+        missed.forEach(({ input, moment }) => runTick(this.origin, it, input, moment)),
+      );
+    }
+    return it;
+  }
+}
+
+/** The entries after `from`, up to `to`. If `from` is null, all of them. */
+function since(from: Entry | null, to: Entry): Entry[] {
+  const entries: Entry[] = [];
+  let entry: Entry | null = to;
+  for (; entry !== null && entry !== from; entry = entry.before) {
+    if (entry.before !== null) entries.push(entry);
+  }
+  return entries.reverse();
+}
+
+/** Returns null if the program read a stack that was not captured, which voids the tick. */
+function tryTick(origin: Origin, it: Instance, input: Input, moment: Moment): Outputs | null {
+  try {
+    const outputs = runTick(origin, it, input, moment);
+    return it.stacks === 'missed' ? null : outputs;
+  } catch (error) {
+    if (it.stacks === 'missed') return null;
+    throw error;
+  }
+}
+
+function runTick({ realm, cache }: Origin, it: Instance, input: Input, moment: Moment): Outputs {
+  const outputs = new Outputs(cache.nameOf);
+  it.world = outputs;
+  it.diskError = moment.diskError;
+  it.dns = moment.dns;
+  beginTick();
+  if (input.kind === 'wake') it.woke();
+  else realm.run(it, EPOCH + moment.wall, moment.steady, () => deliver(realm, it, input));
+  // Whatever the order of events, Node handles at most one read before an overdue timer.
+  if (input.kind === 'wake' || it.timers.next < moment.steady - 1) fireTimers(realm, it, moment);
+  endTick();
+  while (runtime.afterTick.length > 0) runtime.afterTick.pop()?.();
+  it.plan();
+  outputs.diskDigest = it.disk.digest;
+  if (it.startOptions.readyPort !== undefined)
+    outputs.isListening = listens(it.servers, it.startOptions.readyPort);
+  outputs.hasServer = it.servers.size > 0;
+  outputs.requests = reviewRequests(it);
+  outputs.openFetches = it.own.openFetches;
+  outputs.calls = it.own.calls;
+  it.world = silentWorld;
+  outputs.refused = it.own.refusedInUse;
+  const excess = it.excess === null ? cache.heap.afterTick(it.id) : excessText(it.id, it.excess);
+  if (excess === null) return outputs;
+  it.dispose();
+  const code = it.excess === 'answers' ? 'storm' : 'limit';
+  throw new EndlessError(`at ${Math.round(moment.steady)} ms ${excess}`, code);
+}
+
+function deliver({ inside }: Realm, it: Instance, input: Input): void {
+  if (input.kind === 'part') inside.receive(input.from, input.part);
+  else if (input.kind === 'datagram') inside.receiveDatagram(input.from, input.datagram);
+  else if (input.kind === 'stdin') (it.own.process['stdin'] as Readable).push(input.text);
+  else if (input.kind === 'signal') it.signal(input.name);
+  else if (input.kind === 'health') inside.pollHealth(input.url);
+  else if (input.kind === 'ask') inside.ask(input.name, input.given);
+  else if (input.kind === 'synced') it.syncs.complete();
+  else if (input.kind === 'start') it.start();
+  else it.hangUp({ code: 137 });
+}
+
+/** Fires all due timers in order, each followed by its microtasks. */
+function fireTimers(realm: Realm, it: Instance, { wall, steady }: Moment): void {
+  // The engine counts in microseconds, and rounds.
+  const now = steady + 0.002;
+  for (let timer = it.timers.take(now); timer !== null; timer = it.timers.take(now)) {
+    const due = timer;
+    realm.run(it, EPOCH + wall, steady, () => it.fire(due));
+  }
+}
+
+function hashEntry(hash: number, { input, moment }: Entry): number {
+  return finish(hashPlain(mixNumber(mixNumber(mix(hash, 7), moment.wall), moment.steady), input));
+}

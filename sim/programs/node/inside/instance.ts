@@ -1,0 +1,241 @@
+/**
+ * One simulated process, from its start to its exit: its clocks, randomness and pending work. A
+ * tick is one input plus everything that it triggers at the same virtual time: nextTick callbacks,
+ * promises and immediates.
+ */
+import { constants } from 'node:os';
+import type { NodeId, Plain } from '../../../engine/index.ts';
+import type { Disk } from '../disk/disk.ts';
+import { Syncs } from '../disk/sync.ts';
+import { runtime } from '../runtime.ts';
+import { createBuiltins } from './builtins.ts';
+import type { StartOptions, Builtins, Holding, Listening, OpenSocket, Running } from './running.ts';
+import { asUncaught, stackOf } from './errors.ts';
+import { Harsh } from './harsh.ts';
+import { isWaiting } from './idle.ts';
+import { limits, type Limit } from './limits.ts';
+import { EventLoop } from './loop/event-loop.ts';
+import { emit } from './process.ts';
+import { silentWorld, type End, type World } from './part.ts';
+
+/** Thrown by process.exit(). The process has ended even if the program catches it. */
+const EXIT = Symbol('the process has ended');
+
+/** Signals that do not end a process. */
+const HARMLESS = /^SIG(?:CHLD|CONT|PIPE|URG|USR1|WINCH)$/;
+
+export class Instance extends EventLoop implements Running {
+  readonly startOptions: StartOptions;
+  readonly id: NodeId;
+  world: World;
+  /** Its machine's disk, with the page cache. */
+  readonly disk: Disk;
+  readonly syncs: Syncs = new Syncs(this);
+  /** A description of the resource limit that the process has exceeded, or null. */
+  excess: Limit | null = null;
+  stacks: Running['stacks'] = 'captured';
+  private printed = 0;
+  private lines = 0;
+  isDiskFull = false;
+  /** The error that disk operations currently fail with, or null if the disk works. */
+  diskError: 'ENOSPC' | 'EIO' | null = null;
+  dns: Running['dns'] = null;
+  readonly harsh: Harsh = new Harsh(this);
+  /** The connections that have output to send at the end of this tick. */
+  pendingOutput: Running['pendingOutput'] = [];
+  readonly sockets = new Map<string, OpenSocket>();
+  readonly servers = new Map<string, Listening>();
+  /** Other handles that may keep the process alive. */
+  readonly holding = new Set<Holding>();
+  /** Counters for the operations, connections and ephemeral ports of this process. */
+  operations = 0;
+  connections = 0;
+  ports = 40_000;
+  /** The state that this process shares with no other. */
+  readonly own: Builtins;
+  private observed: Readonly<Record<string, Plain>> = {};
+  private woken = Infinity;
+  /** The state of the main file's evaluation, including its top-level `await`s. */
+  private main: 'not started' | 'running' | 'over' = 'not started';
+  private hasEmittedBeforeExit = false;
+
+  constructor(startOptions: StartOptions, world: World) {
+    super(startOptions.seed);
+    this.startOptions = startOptions;
+    this.id = startOptions.id;
+    this.world = world;
+    this.disk = { ...startOptions.disk };
+    this.own = createBuiltins(this);
+  }
+
+  /** Sends the sockets' buffered output at the end of a tick. This runs no program code. */
+  flush(): void {
+    for (const link of this.pendingOutput.splice(0)) link.flush();
+  }
+
+  /** Schedules the next wake-up with the simulator, if its time has changed. */
+  plan(): void {
+    if (this.end !== null) return;
+    const { next } = this.timers;
+    if (next === this.woken) return;
+    this.woken = next;
+    this.world.wake(next);
+  }
+  /** Called on a wake-up, so that the next `plan` schedules a new one. */
+  woke(): void {
+    this.woken = Infinity;
+  }
+
+  /** Handles an uncaught error as Node does: calls the handlers, or ends the process. */
+  fail(error: unknown, origin = 'uncaughtException'): void {
+    if (this.end !== null) return;
+    try {
+      if (!this.catches(error, origin)) this.finish({ code: 1, error: stackOf(error) });
+    } catch (second) {
+      this.hangUp({ code: 7, error: stackOf(second) });
+    }
+  }
+  private catches(thrown: unknown, origin: string): boolean {
+    const error = origin === 'uncaughtException' ? thrown : asUncaught(thrown);
+    emit('uncaughtExceptionMonitor', error, origin);
+    const { captureUncaught } = this.own;
+    captureUncaught?.(error);
+    return captureUncaught !== null || emit('uncaughtException', error, origin);
+  }
+  /** Called if a rejected promise has no handler after all nextTick callbacks and microtasks. */
+  rejected(reason: unknown, promise: unknown): void {
+    this.nextTick(() => {
+      if (!emit('unhandledRejection', reason, promise)) this.fail(reason, 'unhandledRejection');
+    }, []);
+  }
+  exit(code: number): never {
+    runtime.onExit?.();
+    this.finish({ code });
+    throw EXIT;
+  }
+  /**
+   * If a limit is exceeded, ends the process and its run at once, without calling `exit` listeners.
+   */
+  checkLimit(limit: Limit, amount: number): void {
+    if (amount <= limits[limit].most) return;
+    this.excess ??= limit;
+    this.dispose();
+    throw EXIT;
+  }
+  checkAnswers(writes: number): void {
+    this.checkLimit('answers', writes);
+  }
+  print(stream: 'stdout' | 'stderr', text: string, end = '\n'): void {
+    this.checkLimit('printed', (this.printed += text.length));
+    this.checkLimit('lines', ++this.lines);
+    if (stream === 'stdout' && this.startOptions.isPiped === true) this.world.pipe?.(text + end);
+    else this.world.print(stream, text, end);
+  }
+  /** Ends the process from within, and calls its `exit` listeners. */
+  finish(end: End): void {
+    if (this.end !== null) return;
+    const { process } = this.own;
+    if (end.code !== 0) process.exitCode = end.code;
+    if (process['_exiting'] === true) return;
+    process['_exiting'] = true;
+    try {
+      emit('exit', end.code);
+    } catch (error) {
+      if (error !== EXIT && end.error === undefined) end = this.failInExit(end, error);
+    }
+    const { refused } = this.own;
+    const isRefused = refused !== null && end.error?.includes(refused) === true;
+    this.hangUp({ ...end, code: Number(process.exitCode ?? 0), ...(isRefused && { refused }) });
+  }
+  /**
+   * Handles an error thrown by an `exit` listener. An exit code that the program has set is kept.
+   */
+  private failInExit(end: End, error: unknown): End {
+    const { process } = this.own;
+    try {
+      if (this.catches(error, 'uncaughtException')) return end;
+    } catch {
+      // The handler has called process.exit(), or failed too.
+    }
+    if (Number((process.exitCode ??= 1)) !== 0) return { code: 1, error: stackOf(error) };
+    this.world.print('stderr', stackOf(error));
+    return end;
+  }
+  /** Ends the process. The machine stays up, so its kernel closes the process's connections. */
+  hangUp(end: End): void {
+    if (this.end !== null) return;
+    for (const socket of this.sockets.values()) socket.link.hangUp();
+    this.end = end;
+    const { world } = this;
+    this.dispose();
+    world.ended(end);
+    // Pending promises still settle, but must have no effect on the simulation.
+    this.world = silentWorld;
+  }
+
+  /** Evaluates the program's main file. */
+  start(): void {
+    this.started = this.wall;
+    this.startedSteady = this.steady;
+    const running = this.startOptions.program();
+    this.main = 'running';
+    const over = () => {
+      this.main = 'over';
+    };
+    if (running instanceof Promise) running.then(over, (error: unknown) => this.fail(error));
+    else over();
+  }
+  protected get isWaiting(): boolean {
+    return isWaiting(this);
+  }
+  /** Whether the event loop has nothing left to do. */
+  get isDone(): boolean {
+    if (this.end !== null || this.main === 'not started' || this.isBusy) return false;
+    const isDone = !this.isWaiting && !this.hasImmediates;
+    if (!isDone) this.hasEmittedBeforeExit = false;
+    return isDone;
+  }
+  /** Exits as Node does when its event loop is empty. A `beforeExit` listener may add more work. */
+  leave(): void {
+    const { exitCode } = this.own.process;
+    if (!this.hasEmittedBeforeExit) {
+      this.hasEmittedBeforeExit = true;
+      if (this.own.events.emit('beforeExit', Number(exitCode ?? 0))) return;
+    }
+    const isOver = this.main === 'over';
+    if (!isOver) this.world.print('stderr', 'Warning: Detected unsettled top-level await');
+    this.finish({ code: Number(exitCode ?? (isOver ? 0 : 13)), isDone: true });
+  }
+  /** Delivers a signal. Most signals end a process that has no listener for them. */
+  signal(name: string): void {
+    const number = constants.signals[name as 'SIGTERM'];
+    if (name !== 'SIGKILL' && (this.own.events.emit(name, name, number) || HARMLESS.test(name)))
+      return;
+    this.hangUp({ code: 128 + number });
+  }
+
+  /** An observed value stays until another value is observed under the same name. */
+  observe(view: Readonly<Record<string, Plain>>): void {
+    this.observed = Object.freeze({ ...this.observed, ...view });
+    this.world.observe(this.observed);
+  }
+
+  /** Releases what would prevent garbage collection, such as the native HTTP parsers. */
+  dispose(): void {
+    this.end ??= { code: 0 };
+    this.dropQueues();
+    this.pendingOutput = [];
+    for (const socket of this.sockets.values()) {
+      const { parser } = socket as { parser?: { socket: unknown; close?(): void } | null };
+      const owner = parser?.socket;
+      // A request handler may end the process while the parser's native code is still on the stack.
+      // Node may also have put the parser back into its pool by the end of the tick.
+      if (parser) runtime.afterTick.push(() => parser.socket === owner && parser.close?.());
+      (socket as { parser?: unknown }).parser = null;
+    }
+    this.sockets.clear();
+    this.servers.clear();
+    this.holding.clear();
+    for (const release of this.own.releases.splice(0)) release();
+  }
+}

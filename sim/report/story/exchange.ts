@@ -1,0 +1,182 @@
+/** One message between two programs, its outcome, and its story line. */
+import { ms } from '../../faults/index.ts';
+import type { DecodedMessage } from '../../programs/stand-ins/decoders/index.ts';
+import { LATE_US, type Line, type Timeline } from './timeline.ts';
+
+/**
+ * In a hang, a shorter wait at the end of the run counts as one iteration of a loop, not as stuck.
+ */
+export const STUCK_US = 1_000_000;
+
+export class Exchange {
+  readonly from: number;
+  readonly to: number;
+  readonly line: Line;
+  readonly decoded: DecodedMessage;
+  readonly sentAt: number;
+  /** What the server replied, whether or not the client got it. */
+  reply: DecodedMessage | null = null;
+  /**
+   * The indexes of the events in which it was sent, its pieces arrived, the reply was sent, and
+   * that arrived.
+   */
+  readonly events: {
+    readonly sent: number;
+    readonly arrived: number[];
+    replied?: number;
+    answered?: number;
+  };
+  /** The pieces of it and of its reply that have been sent and not received. */
+  piecesDue = 1;
+  private readonly timeline: Timeline;
+  private hasArrived = false;
+  /** The line of a late arrival. */
+  private arrival: Line | null = null;
+  /** The line of a reply that comes long after its request. */
+  private lateReply: Line | null = null;
+  /** When it was sent, if that is worth saying. */
+  private age = '';
+  private answeredAt: number | null = null;
+  private failure: string | null = null;
+
+  constructor(timeline: Timeline, from: number, to: number, decoded: DecodedMessage) {
+    this.timeline = timeline;
+    this.from = from;
+    this.to = to;
+    this.decoded = decoded;
+    this.sentAt = timeline.now;
+    this.events = { sent: timeline.event, arrived: [] };
+    this.line = timeline.add('message', [from, to], decoded.isRoutine === true ? '' : decoded.name);
+  }
+
+  get isRequest(): boolean {
+    return this.decoded.part === 'ask';
+  }
+  /** Whether the sender has neither a reply nor an error. */
+  get isOpen(): boolean {
+    return this.answeredAt === null && this.failure === null;
+  }
+  get isAnswered(): boolean {
+    return this.answeredAt !== null;
+  }
+  /** Whether it or its reply has arrived only in part. */
+  get isCut(): boolean {
+    const last = this.isAnswered ? this.reply : this.hasArrived ? this.decoded : null;
+    return (
+      last !== null &&
+      (last.isPartial?.() === true ||
+        (this.piecesDue > 0 && (this.isAnswered || this.reply === null)))
+    );
+  }
+  get hasFailed(): boolean {
+    return this.answeredAt === null ? this.failure !== null : this.reply?.isError === true;
+  }
+
+  /** It has arrived, or a further piece of it. */
+  arrive(): void {
+    const { timeline, line, from, to, decoded, hasArrived } = this;
+    this.hasArrived = true;
+    this.piecesDue--;
+    this.events.arrived.push(timeline.event);
+    if (!this.isRequest && decoded.isRoutine !== true) {
+      this.age = timeline.deliver(line, this.sentAt);
+      return;
+    }
+    line.inputs.push(timeline.event);
+    if (decoded.isRoutine === true) return;
+    // What an SQL statement sees depends on when the server gets it.
+    if (decoded.statement !== undefined) timeline.move(line);
+    else if (!hasArrived && (timeline.now - this.sentAt >= LATE_US || this.failure !== null)) {
+      this.arrival = Object.assign(timeline.add('message', [to, from], decoded.name), {
+        request: line,
+      });
+      line.isSingle = true;
+    } else if (this.arrival === null) {
+      timeline.receive(line, to);
+      if (line.at > this.sentAt && timeline.isOutdated(line))
+        this.age = ` (sent at ${ms(this.sentAt)})`;
+    }
+    this.arrival?.inputs.push(timeline.event);
+  }
+  /** The reply has arrived, or a further piece of it. */
+  answer(): void {
+    const { timeline, line, from, to, decoded } = this;
+    this.piecesDue--;
+    this.answeredAt = timeline.now;
+    this.events.answered = timeline.event;
+    line.inputs.push(timeline.event);
+    if (decoded.isRoutine === true || decoded.statement !== undefined) return;
+    if (timeline.isOutdated(line) || timeline.now - (this.arrival ?? line).at >= LATE_US) {
+      this.lateReply = timeline.add('message', [from, to], '');
+    }
+  }
+  /** The first reason counts: a client that gave up does not see the reset that follows. */
+  fail(reason: string): void {
+    if (this.isOpen) this.failure = reason;
+  }
+
+  /** Writes its lines, now that the outcome is known. */
+  write(isHang: boolean): void {
+    const { timeline, line, arrival, lateReply, reply, sentAt } = this;
+    const text = this.decoded.text();
+    const [from, to] = [timeline.name(this.from), timeline.name(this.to)];
+    const isWaiting = this.isRequest ? this.isOpen : this.isOpen && !this.hasArrived;
+    line.isUnfinished = isWaiting && timeline.now - sentAt < (isHang ? STUCK_US : LATE_US);
+    const isLost = this.isRequest ? this.answeredAt === null : !this.hasArrived;
+    const isLate = (this.answeredAt ?? (this.isRequest ? sentAt : line.at)) - sentAt >= LATE_US;
+    // Redis clients expect these errors: they ignore one, and send the script after the other.
+    const isExpected = this.decoded.name === 'CLIENT' || reply?.text().startsWith('NOSCRIPT ');
+    const isRefused = this.hasFailed && (isLost || isExpected !== true);
+    line.hasFailed = isRefused;
+    line.isUnreceived = !this.isRequest && isLost;
+    const isSlow = isLate || (isLost && !line.isUnfinished);
+    line.isTrouble = isRefused || (isSlow && !(timeline.hasSlowNodes && this.decoded.isRoutine));
+    if (!line.isTrouble && (this.decoded.isRoutine === true || (isExpected === true && !isLost))) {
+      line.text = '';
+      return;
+    }
+    // An outdated request is worth noting only if it changes something.
+    const age = line.inputs.some(
+      (event) => event !== this.events.answered && timeline.changes.has(event),
+    )
+      ? this.age
+      : '';
+    const outcome = this.isRequest ? `${this.outcome(to)}${age}` : this.deliveryText();
+    line.text = `${from} → ${to} ${text}${outcome}${this.isCut ? ' (incomplete)' : ''}`;
+    line.said = `${text}\n${reply?.text() ?? ''}`;
+    line.tag = `${reply?.name} ${reply?.text() === '0'}`;
+    // The line of the request is far above the change that its reply makes.
+    if (lateReply !== null && timeline.changes.has(lateReply.event)) {
+      const request = `${text}, sent at ${ms(sentAt)}`;
+      lateReply.text = `${from} receives the reply of ${to} to ${request}: ${reply?.text()}`;
+      lateReply.inputs[0] = lateReply.event;
+    }
+    if (arrival === null) return;
+    const replies = reply !== null && isLost ? `, and replies ${reply.text()}` : '';
+    arrival.text = `${to} receives ${text} from ${from}, sent at ${ms(sentAt)}${replies}`;
+    arrival.isTrouble = true;
+  }
+
+  private deliveryText(): string {
+    if (this.hasArrived) return this.age;
+    return this.line.isUnfinished === true ? ' (in flight)' : ' (not received)';
+  }
+
+  /** `: 200 ok`, `: no reply yet` */
+  outcome(server: string): string {
+    const { answeredAt, sentAt, failure } = this;
+    const reply = this.reply?.text();
+    if (answeredAt !== null) {
+      const took = answeredAt - sentAt;
+      return `: ${reply}${took < LATE_US ? '' : `, after ${ms(took)}`}`;
+    }
+    if (this.line.isUnfinished === true) {
+      return reply === undefined ? ': no reply yet' : `: ${reply} (reply in flight)`;
+    }
+    const seen = `: ${failure ?? `no reply in ${ms(this.timeline.now - sentAt)}`}`;
+    if (this.arrival !== null || this.decoded.name === 'Connect') return seen;
+    if (!this.hasArrived) return `${seen} (${server} did not receive it)`;
+    if (reply === undefined) return `${seen} (${server} received it and did not reply)`;
+    return `${seen} (${server} handled it, but the reply was not received: ${reply})`;
+  }
+}

@@ -1,0 +1,68 @@
+/** Story lines for a program's file writes and syncs, and for the data that a crash loses. */
+import { bytesOf, filesOf, type Disk, type ProgramState } from '../../programs/cluster/index.ts';
+import { shortText } from '../../programs/stand-ins/decoders/index.ts';
+
+type Contents = ReadonlyMap<string, Buffer>;
+
+/** Comparing a larger disk after every event would slow the run down. */
+const [MOST_FILES, MOST_BYTES] = [100, 100_000];
+const MOST_CHANGES = 3;
+/** `shorten.ts` decides what remains of a long write. */
+const LONGEST = 2000;
+const EMPTY = Buffer.alloc(0);
+
+/** The disk of one node. */
+export class Files {
+  private written: Contents = new Map();
+  private unsynced: ReadonlySet<string> = new Set();
+  private isTooLarge = false;
+  private digest = 0;
+
+  /** What has changed since the last call. */
+  changes({ life, losses }: ProgramState, isStart: boolean): string[] {
+    const lost = isStart ? losses : [];
+    // The files that a new process finds on disk are not its own writes.
+    if (isStart) this.writes(life.diskAtStart);
+    const writes = this.isTooLarge ? [] : this.writes(life.written());
+    // A simulated service's writes follow from its requests, which have their own lines.
+    const own = life.isUserCode ? writes : [];
+    return [...lost.slice(0, MOST_CHANGES), ...own.slice(0, MOST_CHANGES)];
+  }
+
+  private writes(disk: Disk): string[] {
+    if (this.isTooLarge || disk.digest === this.digest) return [];
+    this.digest = disk.digest;
+    const files = filesOf(disk);
+    const size = files.reduce((sum, [, { data }]) => sum + data.cached.content.size, 0);
+    this.isTooLarge = files.length > MOST_FILES || size > MOST_BYTES;
+    if (this.isTooLarge) return [];
+    const before = this.written;
+    const now = new Map(files.map(([path, { data }]) => [path, bytesOf(data.cached.content)]));
+    const dirty = files.filter(([, { data }]) => data.dirty.length > 0);
+    const unsynced = new Set(dirty.map(([path]) => path));
+    const isUnsynced = (path: string) => unsynced.has(path);
+    const removed = [...before.keys()].filter((path) => !now.has(path));
+    const changes = [...now].flatMap(([path, bytes]) => {
+      const old = before.get(path);
+      if (old?.equals(bytes) === true) {
+        return this.unsynced.has(path) && !isUnsynced(path) ? [`syncs ${path}`] : [];
+      }
+      const source = removed.findIndex((other) => before.get(other)?.equals(bytes));
+      const what =
+        source < 0
+          ? writeText(path, old ?? EMPTY, bytes)
+          : `renames ${removed.splice(source, 1)[0]} to ${path}`;
+      return [`${what}${isUnsynced(path) ? ' (not synced)' : ''}`];
+    });
+    this.written = now;
+    this.unsynced = unsynced;
+    return [...changes, ...removed.map((path) => `deletes ${path}`)];
+  }
+}
+
+function writeText(path: string, old: Buffer, bytes: Buffer): string {
+  if (bytes.length === 0) return `${old.length === 0 ? 'creates' : 'truncates'} ${path}`;
+  const isAppend = old.length > 0 && bytes.subarray(0, old.length).equals(old);
+  const text = shortText(bytes.subarray(isAppend ? old.length : 0).toString('latin1'), LONGEST);
+  return `${isAppend ? 'appends to' : 'writes'} ${path}: ${text}`;
+}

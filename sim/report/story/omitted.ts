@@ -1,0 +1,48 @@
+/** Says what a story leaves out, so that a reader can tell that from what did not happen. */
+import { list, ms } from '../../faults/index.ts';
+import { count, some } from './format.ts';
+import type { Line } from './timeline.ts';
+import { groupBy } from './words.ts';
+
+/** Each in the singular and the plural. */
+const NAMES = {
+  fault: ['fault', 'faults'],
+  process: ['start or exit', 'starts and exits'],
+  state: ['change of state', 'changes of state'],
+  statement: ['SQL statement', 'SQL statements'],
+  message: ['message', 'messages'],
+  unreceived: ['message that never arrived', 'messages that never arrived'],
+  connection: ['change of a connection', 'changes of connections'],
+  disk: ['file write', 'file writes'],
+  log: ['log line', 'log lines'],
+} as const;
+
+const kindOf = ({ kind, transaction, isUnreceived }: Line): keyof typeof NAMES =>
+  isUnreceived === true ? 'unreceived' : transaction === undefined ? kind : 'statement';
+
+/** `… 21 other lines omitted: 12 messages and 9 file writes`. `lines`: all of the run. */
+export function omittedText(
+  omitted: readonly Line[],
+  lines: readonly Line[],
+  kept: ReadonlySet<Line>,
+): string {
+  const groups: ReadonlyMap<string, Line[]> = groupBy(omitted, (line) => [kindOf(line)]);
+  const parts = Object.entries(NAMES).flatMap(([kind, [one, many]]) => {
+    const { length } = groups.get(kind) ?? [];
+    return length === 0 ? [] : [count(length, one, many)];
+  });
+  const all = count(omitted.length, 'other line');
+  return `… ${all} omitted: ${list(parts)}${wholeText(lines, kept)}`;
+}
+
+/** In a request that is shown whole, a missing lock or ROLLBACK was never sent. */
+function wholeText(lines: readonly Line[], kept: ReadonlySet<Line>): string {
+  const calls = lines.filter(
+    ({ request, touch, transaction }) => request && kept.has(request) && (touch ?? transaction),
+  );
+  if (calls.length === 0) return '';
+  const cut = new Set(calls.filter((call) => !kept.has(call)).map(({ request }) => request));
+  const times = [...cut].map((request) => ms(request?.at ?? 0));
+  const except = cut.size === 0 ? '' : `, except at ${some(times)}`;
+  return `; each request above has all its calls${except}`;
+}

@@ -1,0 +1,75 @@
+/** File and line in the user's code: where a program threw, and where it is stuck. */
+import { stripVTControlCharacters } from 'node:util';
+import type { World } from '../../engine/index.ts';
+import { ms } from '../../faults/index.ts';
+import { findWaits, programOn, type ProgramState } from '../../programs/cluster/index.ts';
+import { cut } from '../../programs/stand-ins/decoders/index.ts';
+import type { Connection } from './connection.ts';
+import { STUCK_US } from './exchange.ts';
+
+type End = NonNullable<ProgramState['ended']>;
+
+/** Node's exit code for a top-level `await` that nothing can settle any more. */
+const UNSETTLED = 13;
+const MOST_WAITS = 3;
+/** The request also has a line of its own. */
+const LONGEST_QUOTE = 120;
+
+/** `exits with code 2`, `exits with an uncaught TypeError: no id (at worker.ts:12)` */
+export function endText({ code, error, summary }: End): string {
+  if (summary !== undefined)
+    return stripVTControlCharacters(summary)
+      .replace(/^exited/, 'exits')
+      .replace(/^was/, 'is');
+  if (error === undefined) return code === 0 ? 'exits' : `exits with code ${code}`;
+  const [first = ''] = stripVTControlCharacters(error).split('\n');
+  const place = ownFrame(error);
+  return `exits with an uncaught ${first}${place === undefined ? '' : ` (at ${place})`}`;
+}
+
+function ownFrame(stack: string): string | undefined {
+  const frames = [...stack.matchAll(/^ {4}at (?:.* \()?(.+:\d+):\d+\)?$/gm)];
+  return frames.map(([, place = '']) => place).find((place) => !place.includes('node_modules/'));
+}
+
+/** Where the user's programs wait at the end of a failed run. */
+export function waitTexts(
+  { nodes, now, violation }: World,
+  connections: ReadonlyMap<string, Connection>,
+  isHang: boolean,
+): string[] {
+  return nodes.flatMap(({ id }, node) => {
+    const state = programOn(nodes[node]);
+    if (state === null) return [];
+    const { life, ended } = state;
+    if (!life.isUserCode) return [];
+    if (ended?.error !== undefined) {
+      // An error that a library created outside any call from user code has no user frame.
+      const isPlaceless = id === violation?.node && ownFrame(ended.error) === undefined;
+      const place = isPlaceless ? findWaits(life, Infinity).resumed : null;
+      return place === null ? [] : [`${id} got the error from the await at ${place}`];
+    }
+    if (ended === null ? !isHang : ended.code !== UNSETTLED) return [];
+    const { pending, sockets } = findWaits(
+      life,
+      ended === null ? (now - STUCK_US) / 1000 : Infinity,
+    );
+    const awaits = pending
+      .filter(({ place }, i) => pending.findIndex((other) => other.place === place) === i)
+      .map(({ place, since }) => `${id} has been waiting at ${place} since ${ms(since * 1000)}`);
+    const stuck = [...connections].flatMap(([key, connection]) => {
+      if (connection.exchanges[0]?.from !== node) return [];
+      const request = connection.exchanges.find(
+        ({ isRequest, isOpen, sentAt }) => isRequest && isOpen && now - sentAt >= STUCK_US,
+      );
+      const place = sockets.get(key);
+      const used = place === undefined ? '' : ` (last used at ${place})`;
+      const halfOpen = connection.halfOpenText();
+      if (halfOpen !== null) return [`${halfOpen}${used}`];
+      if (request === undefined || place === undefined) return [];
+      const quote = cut(request.decoded.text(), LONGEST_QUOTE);
+      return [`${id} has no reply to ${quote} on its connection${used}`];
+    });
+    return [...awaits.slice(0, MOST_WAITS), ...stuck.slice(0, MOST_WAITS)];
+  });
+}

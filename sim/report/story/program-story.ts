@@ -1,0 +1,317 @@
+/**
+ * The story of a run of ordinary programs. It records a line for every message, log line, change
+ * of state, file write, fault and exit; `select.ts` chooses those that explain a violation.
+ */
+import { stripVTControlCharacters } from 'node:util';
+import type { AnyMessage, EventRecord, FaultAction, LogEvent } from '../../engine/index.ts';
+import { EventKind, type SendRecord, type Violation, type World } from '../../engine/index.ts';
+import { OPERATIONS_END } from '../../engine/index.ts';
+import { faultText, list, ms, verb } from '../../faults/index.ts';
+import { describeOf, programOn, programStates } from '../../programs/cluster/index.ts';
+import type { ProgramState } from '../../programs/cluster/index.ts';
+import type { RunObserver } from '../../trace/index.ts';
+import { Describer } from './describer.ts';
+import type { Connection } from './connection.ts';
+import { Files } from './files.ts';
+import { finalState, isRoutineEnd, stalls, startsAtOnce } from './final-state.ts';
+import { fold, joinBroadcasts } from './fold.ts';
+import { Held } from './held/index.ts';
+import { JsonMessages } from './messages.ts';
+import { omittedText } from './omitted.ts';
+import { endText, waitTexts } from './places.ts';
+import { RAFT_FIELDS, RaftLines } from './raft-lines.ts';
+import { linkRequests } from './requests.ts';
+import { overview, selectLines } from './select.ts';
+import { shortener } from './shorten.ts';
+import { isPartitionChange, overlapText } from './sides.ts';
+import { Sources } from './sources.ts';
+import { shownText, unchangedText, type View } from './state-changes.ts';
+import { Issuers } from './sql/issuers.ts';
+import { SqlLines } from './sql/lines.ts';
+import type { StoryData } from './story-data.ts';
+import { tallyLines, type Tally } from './tally.ts';
+import { Timeline, type Line } from './timeline.ts';
+import { Traffic } from './traffic.ts';
+import { count } from './format.ts';
+import { namedBy } from './words.ts';
+
+type Connections = ReadonlyMap<string, Connection>;
+
+/** The lines of a story. A passing run with more shows only faults and exits. */
+const PAGE = 40;
+
+interface Seen {
+  /** Identifies the node's process; null: the node is down. */
+  readonly process: object | null;
+  readonly shown: View;
+  readonly ended: ProgramState['ended'];
+}
+
+const DOWN: Seen = { process: null, shown: {}, ended: null };
+
+export class ProgramStory implements RunObserver {
+  private world!: World;
+  private timeline!: Timeline;
+  private traffic!: Traffic;
+  private raft!: RaftLines;
+  private messages!: JsonMessages;
+  private sql!: SqlLines;
+  private sources!: Sources;
+  private describer!: Describer;
+  private readonly issuers = new Issuers();
+  private readonly held = new Held();
+  private programs: string[] = [];
+  private seen: Seen[] = [];
+  private files: Files[] = [];
+  private readonly lastStates = new Map<number, { line: Line; before: View; now: View }>();
+  /** By node: `db is Postgres 15.18`. */
+  private readonly engines = new Map<number, string>();
+  private readonly tally: Tally = { errorExits: [], restarts: [] };
+  /** What the current event has done so far. Programs start before `begin` is called. */
+  private fault: FaultAction | null = null;
+  private printed: { node: number; text: string }[] = [];
+  private statements: { node: number; log: LogEvent }[] = [];
+  private sends: SendRecord[] = [];
+  private isStarting = false;
+
+  private readonly hasSlowNodes: boolean;
+
+  constructor({ slow_nodes }: { readonly slow_nodes?: boolean | undefined } = {}) {
+    this.hasSlowNodes = slow_nodes === true;
+  }
+
+  begin(world: World): void {
+    const { nodes, nodeIds } = world;
+    this.world = world;
+    this.timeline = new Timeline(
+      [...nodeIds, ...world.clients.map(({ id }) => id)],
+      this.hasSlowNodes,
+    );
+    this.messages = new JsonMessages(this.timeline, world);
+    this.describer = new Describer(describeOf(world));
+    this.traffic = new Traffic(this.timeline, this.describer, world);
+    this.raft = new RaftLines(this.timeline);
+    this.sql = new SqlLines(this.timeline);
+    this.sources = new Sources(this.timeline, this.raft, this.messages);
+    this.programs = programStates({ nodes }).map(({ program }) => program);
+    this.seen = nodes.map(() => DOWN);
+    this.files = nodes.map(() => new Files());
+    const first = nodeIds.filter((_, i) => startsAtOnce(programOn(nodes[i])));
+    const names = first.length > 9 ? `${first.length} nodes` : list(first);
+    this.timeline.add('process', [], `${names} ${verb(first.length, 'starts', 'start')}`);
+    this.isStarting = world.isStarting;
+    this.record(-1);
+  }
+
+  onLog(node: number, log: LogEvent): void {
+    const { event, context } = log;
+    if (/^sql(?:_wait|_result)?$/.test(event)) this.statements.push({ node, log });
+    const text = context?.['text'];
+    if (event !== 'printed' || typeof text !== 'string') return;
+    this.printed.push({ node, text });
+  }
+  onSend(send: SendRecord): void {
+    this.sends.push(send);
+    this.held.send(send);
+  }
+  onFault(done: FaultAction): void {
+    this.fault = done;
+  }
+
+  afterEvent(_world: unknown, record: EventRecord): void {
+    const { kind, actor, name, payload } = record.event;
+    this.timeline.now = this.world.now;
+    this.timeline.event = record.index;
+    this.sources.seeEvent(record);
+    this.messages.arrive(payload, actor);
+    if (kind === EventKind.message) {
+      this.traffic.arrive(payload as AnyMessage, isRunning(this.seen[actor]), this.sends);
+    }
+    for (const { node, log } of this.statements.splice(0)) {
+      this.sql.see(node, log, (client) => this.traffic.find(node, client));
+    }
+    if (kind === EventKind.timer && name === 'restart') this.restart('process', [actor]);
+    if (this.fault !== null) this.recordFault(this.fault);
+    if (kind === EventKind.timer && name === 'begin' && this.isStarting) {
+      this.timeline.add('process', [actor], `${this.timeline.name(actor)} starts`);
+    }
+    this.record(actor);
+    if (this.isStarting && !this.world.isStarting && this.world.now > 0) {
+      this.timeline.add('process', [], 'all programs are ready');
+    }
+    this.isStarting = this.world.isStarting;
+    this.fault = null;
+  }
+
+  /** The story so far. */
+  finish(): StoryData {
+    const { world, timeline } = this;
+    const { violation, nodeIds, now } = world;
+    timeline.now = now;
+    const connections = this.traffic.write(violation !== null && isHang(violation));
+    this.sql.write(connections.values());
+    if (violation?.invariant.startsWith('always/') === true) this.completeStates();
+    if (violation !== null) this.linkRequests(connections);
+    const lines = joinBroadcasts(timeline);
+    const details = [...this.describer.problems, ...this.engines.values()];
+    if (!this.hasSlowNodes) details.push(...stalls(world));
+    const { kept, ending } =
+      violation === null
+        ? { kept: overview(lines, PAGE), ending: [] }
+        : this.explain(lines, violation, connections, details.length);
+    if (violation === null) this.issuers.write(connections, kept);
+    const shorten = shortener(lines, violation === null ? new Set() : namedBy(violation));
+    const { moments, omitted } = fold(violation === null ? [...kept] : lines, kept, shorten);
+    if (violation === null) {
+      const exchanges = [...connections.values()].flatMap((connection) => connection.exchanges);
+      // The tally counts connections, which Maelstrom's nodes do not have.
+      const programs = world.clients.length > 0 ? [] : this.programs;
+      details.push(...tallyLines(programs, exchanges, this.tally));
+    } else {
+      const text = `violation of ${violation.invariant}: ${violation.message}`;
+      moments.push({ at: violation.at, text, details: [] });
+      details.push(...ending);
+    }
+    const left = violation === null ? lines.filter((line) => !kept.has(line)) : omitted;
+    if (left.length > 0) details.push(omittedText(left, lines, kept));
+    return { moments, ending: { at: now, text: finalState(world), details }, nodeIds };
+  }
+
+  /** A rule compares fields, so each node's last state line also gets those that did not change. */
+  private completeStates(): void {
+    for (const { line, before, now } of this.lastStates.values()) {
+      line.text += unchangedText(before, now);
+    }
+    this.lastStates.clear();
+  }
+
+  /** The lines of a failure, and what waits or is held. `notes`: other lines of its final state. */
+  private explain(lines: Line[], violation: Violation, all: Connections, notes: number) {
+    const [{ world }, hangs] = [this, isHang(violation)];
+    const question = this.sources.question(world, violation, lines, hangs);
+    const held = this.held.find(world, all, this.sql, hangs);
+    const select = (page?: number) => {
+      const kept = new Set([...selectLines(lines, question, page), ...held.lines]);
+      this.issuers.write(all, kept);
+      return kept;
+    };
+    const first = select();
+    const ending = [...waitTexts(world, all, hangs), ...held.texts()];
+    // The violation, the final state and the count of omitted lines have one line each.
+    const room = PAGE - 3 - notes - ending.length;
+    return { kept: first.size > room ? select(room - held.lines.length) : first, ending };
+  }
+
+  private linkRequests(connections: Connections): void {
+    linkRequests(connections.values(), {
+      isUserCode: (node) => this.issuers.knows(node),
+      taskOf: (call) => this.issuers.taskOf(call, connections),
+      name: (node) => this.timeline.name(node),
+    });
+  }
+
+  /** Records what the event has done. `actor`: the node that it happened to; -1 for a fault. */
+  private record(actor: number): void {
+    const before = this.seen;
+    const nodes = [...before.keys()].filter((node) => actor < 0 || node === actor);
+    this.seen = this.world.nodes.map(programOn).map((state): Seen => {
+      if (state === null) return DOWN;
+      const { life, shown, ended } = state;
+      return { process: life.id, shown, ended };
+    });
+    const hasStopped = (node: number) =>
+      isRunning(before[node]) &&
+      (!isRunning(this.seen[node]) || this.seen[node]?.process !== before[node]?.process);
+    const stopped = nodes.filter(hasStopped);
+    // An upgrade stops one process and starts the next in the same event.
+    const replaced = stopped.filter((node) => isRunning(this.seen[node]));
+    for (const node of replaced) this.traffic.lose(node);
+    for (const node of nodes) this.recordChanges(node, before[node] ?? DOWN);
+    for (const send of this.sends.splice(0)) {
+      if (this.messages.send(send)) continue;
+      this.traffic.send(send, stopped.includes(send.from), this.fault?.kind === 'break');
+    }
+    for (const node of stopped) if (!replaced.includes(node)) this.traffic.lose(node);
+    for (const node of nodes) this.recordExit(node, before[node] ?? DOWN);
+  }
+
+  private recordChanges(node: number, before: Seen): void {
+    const { timeline } = this;
+    const name = timeline.name(node);
+    const state = programOn(this.world.nodes[node]);
+    const isStart = state !== null && state.life.id !== before.process;
+    for (const change of state === null ? [] : (this.files[node]?.changes(state, isStart) ?? [])) {
+      timeline.add('disk', [node], `${name} ${change}`);
+    }
+    // An executable prints its own stack trace, which the report shows below the story.
+    const stack = state?.ended?.summary === undefined ? '' : `\n${state.ended.error}\n`;
+    for (const { text } of this.printed.filter((one) => one.node === node)) {
+      if (this.messages.repeats(text) || stack.includes(`\n${text}\n`)) continue;
+      const [first, ...rest] = stripVTControlCharacters(text)
+        .trim()
+        .split(/\s*\n\s*/);
+      const more = rest.length === 0 ? '' : ` (and ${count(rest.length, 'more line')})`;
+      if (first !== '') timeline.add('log', [node], `${name} logs: ${first}${more}`);
+    }
+    this.printed = this.printed.filter((one) => one.node !== node);
+    if (state === null) return;
+    this.issuers.see(node, state, timeline.event);
+    this.held.see(node, state);
+    const seen = this.world.protocol.observe(state);
+    this.raft.see(node, seen, isStart);
+    if (state.shown === before.shown) return;
+    this.sources.seeState(node, isStart ? {} : before.shown, state.shown);
+    const engine = state.life.isUserCode ? undefined : state.shown['engine'];
+    if (typeof engine === 'string') this.engines.set(node, `${name} is ${engine}`);
+    const omitted = seen.log !== null ? RAFT_FIELDS : engine === undefined ? [] : ['engine'];
+    const news = shownText(isStart ? {} : before.shown, state.shown, omitted);
+    if (news === '') return;
+    const line = timeline.add('state', [node], `${name} state: ${news}`);
+    // State that a process recovers at startup must not be folded into a loop.
+    if (isStart) line.tag = 'start';
+    this.lastStates.set(node, { line, before: isStart ? {} : before.shown, now: state.shown });
+  }
+
+  private recordExit(node: number, before: Seen): void {
+    const { process, ended } = this.seen[node] ?? DOWN;
+    const name = this.timeline.name(node);
+    if (isRoutineEnd(programOn(this.world.nodes[node]))) return;
+    if (process === null) {
+      // The process exited on SIGTERM. A crash or kill already has its fault's line.
+      const hasExited = this.fault === null || this.fault.kind === 'stop';
+      if (hasExited && isRunning(before)) this.timeline.add('process', [node], `${name} exits`);
+    } else if (ended !== null && (before.ended === null || process !== before.process)) {
+      if (ended.code !== 0) this.tally.errorExits.push(node);
+      this.timeline.add('process', [node], `${name} ${endText(ended)}`);
+    }
+  }
+
+  private recordFault(fault: FaultAction): void {
+    const { nodeIds } = this.world;
+    const names = Array.isArray(fault['nodes']) ? (fault['nodes'] as string[]) : [];
+    const nodes = names.map((name) => nodeIds.indexOf(name));
+    const own = faultText(fault, nodeIds.length);
+    if (own === null) return;
+    const text = (isPartitionChange(fault) && overlapText(this.world, fault)) || own;
+    if (fault.kind === 'restart') this.restart('fault', nodes);
+    else this.timeline.add('fault', nodes, text);
+  }
+
+  /** When nothing came between them, a stop and the next start share a line. */
+  private restart(kind: Line['kind'], nodes: readonly number[]): void {
+    const { timeline } = this;
+    const { last, now } = timeline;
+    const what = verb(nodes.length, 'restarts', 'restart');
+    this.tally.restarts.push(...nodes);
+    if (last?.kind === kind && last.nodes.join() === nodes.join()) {
+      last.text += ` and ${what}${now === last.at ? '' : ` ${ms(now - last.at)} later`}`;
+    } else timeline.add(kind, nodes, `${list(nodes.map((node) => timeline.name(node)))} ${what}`);
+  }
+}
+
+const isRunning = ({ process, ended }: Seen = DOWN): boolean => process !== null && ended === null;
+
+/** These invariants are checked at the end of the run, but the cause may be much earlier. */
+const isHang = ({ invariant }: Violation): boolean =>
+  invariant.startsWith('eventually/') ||
+  ['programs/comes-back', OPERATIONS_END, 'service/no-hang'].includes(invariant);

@@ -1,0 +1,133 @@
+/** Story lines for programs that implement Raft: terms, leaders and logs instead of raw JSON. */
+import type { LogView, Observation, Violation } from '../../engine/index.ts';
+import { list } from '../../faults/index.ts';
+import type { Timeline } from './timeline.ts';
+
+/** The fields of `observe` that these lines replace. */
+export const RAFT_FIELDS = ['role', 'term', 'commitIndex', 'lastApplied', 'log', 'snapshot'];
+
+interface Change {
+  readonly verb:
+    'starts' | 'leads' | 'follows' | 'stands' | 'drops' | 'appends' | 'commits' | 'compacts';
+  readonly text: string;
+  /** The first and last index of the entries that it is about. */
+  readonly entries?: readonly [number, number];
+}
+
+/** How much a change, and the input behind it, helps to explain a violation. */
+const SCORE = {
+  ofTheEntry: 175,
+  leads: 150,
+  drops: 140,
+  starts: 140,
+  last: 135,
+  follows: 80,
+  stands: 70,
+  appends: 90,
+  commits: 75,
+  compacts: 90,
+} as const;
+
+export class RaftLines {
+  private readonly timeline: Timeline;
+  /** By node: its last observation, also while it is down. */
+  private readonly seen: (Observation | undefined)[] = [];
+  /** Nodes whose new process has observed nothing yet. */
+  private readonly starting = new Set<number>();
+  private readonly changes: (Change & { readonly node: number; readonly event: number })[] = [];
+
+  constructor(timeline: Timeline) {
+    this.timeline = timeline;
+  }
+
+  /** Adds one line for all that an event has changed. */
+  see(node: number, now: Observation, isStart: boolean): void {
+    const { timeline } = this;
+    const { log, epoch } = now;
+    // A server may report nothing until its first election.
+    const isFirstChange = !isStart && this.seen[node] === undefined && log?.lastIndex === 0;
+    const before = isFirstChange ? { ...now, epoch: 0, leads: false } : this.seen[node];
+    if (isStart) this.starting.add(node);
+    if (log === null || (now === before && !isStart)) return;
+    this.seen[node] = now;
+    const isNew = (this.starting.delete(node) && !isFirstChange) || !before?.log;
+    if (before === undefined && epoch === 0 && log.lastIndex === 0) return;
+    const begins = before === undefined && !isStart ? 'first reports itself' : 'starts';
+    const changes: Change[] = isNew
+      ? [{ verb: 'starts', text: `${begins} in term ${epoch} with ${logText(log)}` }]
+      : [...roleChange(before, now, log), ...logChanges(before.log, log), ...commit(before, now)];
+    if (changes.length === 0) return;
+    timeline.add(
+      'state',
+      [node],
+      `${timeline.name(node)} ${list(changes.map(({ text }) => text))}`,
+    );
+    this.changes.push(...changes.map((change) => ({ ...change, node, event: timeline.event })));
+  }
+
+  /** The events that changed a server, each with a score for this violation. */
+  roots({ message, facts }: Violation): [event: number, score: number][] {
+    const index = Number(/\bindex (\d+)/.exec(message)?.[1]);
+    const named = new Set(facts.map(({ node }) => node));
+    const last = new Map(this.changes.map((one) => [`${one.node} ${one.verb}`, one]));
+    return this.changes.map((change) => {
+      const { node, event, verb, entries: [from, to] = [0, -1] } = change;
+      if (from <= index && index <= to) return [event, SCORE.ofTheEntry];
+      const isLast = last.get(`${node} ${verb}`) === change && named.has(this.timeline.name(node));
+      return [event, Math.max(SCORE[verb], isLast && to >= 0 ? SCORE.last : 0)];
+    });
+  }
+}
+
+function roleChange(before: Observation, now: Observation, log: LogView): Change[] {
+  const { epoch, leads, role } = now;
+  if (leads && !(before.leads && before.epoch === epoch)) {
+    return [{ verb: 'leads', text: `becomes leader of term ${epoch} with ${logText(log)}` }];
+  }
+  if (before.leads && !leads) return [{ verb: 'follows', text: `steps down in term ${epoch}` }];
+  if (role === 'candidate' && epoch !== before.epoch) {
+    return [{ verb: 'stands', text: `becomes candidate in term ${epoch}` }];
+  }
+  return [];
+}
+
+function logChanges(old: LogView, log: LogView): Change[] {
+  const changes: Change[] = [];
+  if (log.firstIndex > old.firstIndex) {
+    const text = `has a snapshot up to entry ${log.firstIndex - 1}`;
+    changes.push({ verb: 'compacts', text, entries: [old.firstIndex, log.firstIndex - 1] });
+  }
+  let next = Math.max(old.firstIndex, log.firstIndex);
+  while (next <= old.lastIndex && old.termAt(next) === log.termAt(next)) next++;
+  for (const [verb, one] of [
+    ['drops', old],
+    ['appends', log],
+  ] as const) {
+    if (next > one.lastIndex) continue;
+    changes.push({
+      verb,
+      text: `${verb} ${entriesText(one, next)}`,
+      entries: [next, one.lastIndex],
+    });
+  }
+  return changes;
+}
+
+function commit({ decided: before }: Observation, { decided }: Observation): Change[] {
+  const text = `commits up to entry ${decided}`;
+  return decided > before ? [{ verb: 'commits', text, entries: [before + 1, decided] }] : [];
+}
+
+function logText(log: LogView): string {
+  const { lastIndex } = log;
+  if (lastIndex === 0) return 'an empty log';
+  return `a log up to entry ${lastIndex} (term ${log.termAt(lastIndex)})`;
+}
+
+/** `entries 3–5 (terms 1 to 2)`: from an index to the end of the log. */
+function entriesText(log: LogView, from: number): string {
+  const { lastIndex } = log;
+  const [first, last] = [log.termAt(from), log.termAt(lastIndex)];
+  const terms = first === last ? `term ${first}` : `terms ${first} to ${last}`;
+  return `${from === lastIndex ? `entry ${from}` : `entries ${from}–${lastIndex}`} (${terms})`;
+}

@@ -1,0 +1,305 @@
+/**
+ * The story of a protocol run: leaders, partitions, lost entries and recovery. It reads only
+ * observations, faults and outcomes, so it works for any protocol.
+ */
+import { foldNames } from '../../support/values/index.ts';
+import { EventKind, payloadType, type Completion, type EventRecord } from '../../engine/index.ts';
+import type { FaultAction, PendingEvent, Violation, World, WorldView } from '../../engine/index.ts';
+import { describeCommand, type LogEvent } from '../../engine/index.ts';
+import type { RunObserver } from '../../trace/index.ts';
+import { kindsWith, list } from '../../faults/index.ts';
+import { conflictOf } from './conflict.ts';
+import { Partitions, type Seen } from './partitions.ts';
+import { isPartitionChange } from './sides.ts';
+import { Elections } from './elections.ts';
+import { Entries, type Entry } from './entries.ts';
+import { ByzantineLines } from './byzantine.ts';
+import { Repeats } from './repeats.ts';
+import { Summaries } from './summaries.ts';
+import { agreement, isPrefixOf, opening } from './agreement.ts';
+import {
+  count,
+  epochNumber,
+  epochWord,
+  namedEpoch,
+  ranges,
+  some,
+  type DeferredText,
+} from './format.ts';
+import type { StoryLine, StoryData } from './story-data.ts';
+
+export class Story implements RunObserver {
+  private readonly moments: Draft[] = [];
+  private world!: World; // `begin` sets it before the first event.
+  private seen: Seen[] = [];
+  private entries = new Entries(0);
+  private elections!: Elections;
+  private partitions!: Partitions;
+  private readonly byzantine = new ByzantineLines();
+  private readonly summaries = new Summaries();
+  private readonly repeats = new Repeats((text) => this.addLine(this.world.now, text));
+  private fault: FaultAction | null = null;
+  private readonly outcomes = { ok: 0, fail: 0, info: 0 };
+  private lastDropped = '';
+  /** Set from the end of a fault until all logs agree: the decided index when the fault ended. */
+  private awaited: number | null = null;
+  /** The node that `agree` last found behind. It is asked first, and usually still is. */
+  private lagging = 0;
+
+  begin(world: World): void {
+    this.world = world;
+    const { nodeIds } = world;
+    this.seen = nodeIds.map(() => null);
+    this.entries = new Entries(nodeIds.length);
+    this.elections = new Elections(world);
+    this.partitions = new Partitions(world, this.entries);
+    this.addLine(0, opening(world));
+    nodeIds.forEach((_, node) => this.observeNode(node, -1));
+  }
+
+  beforeEvent(event: PendingEvent): void {
+    this.elections.before(event);
+    this.byzantine.before(this.world);
+  }
+
+  onLog(_node: number, event: LogEvent): void {
+    this.byzantine.onLog(event);
+  }
+
+  onFault(done: FaultAction): void {
+    this.fault = done;
+  }
+
+  onOutcome(_client: number, _sequence: number, { type }: Completion): void {
+    this.outcomes[type]++;
+  }
+
+  afterEvent(_world: WorldView, { event }: EventRecord): void {
+    if (event.kind === EventKind.fault) this.afterFault();
+    else if (event.actor < this.seen.length)
+      this.observeNode(event.actor, event.from, payloadType(event.payload));
+    else return;
+    this.agreed();
+  }
+
+  /** The story so far. */
+  finish(): StoryData {
+    const { world } = this;
+    this.addLine(world.now, this.elections.failed());
+    const { violation, nodeIds } = world;
+    if (violation !== null) this.addViolation(violation);
+    const counts = [this.byzantine.summary(), this.retriesText(), this.operations()];
+    const details = [...this.summaries.ending(world), ...counts].filter((line) => line !== null);
+    const ending = {
+      at: world.now,
+      text: agreement(world, this.seen, this.elections.leaders),
+      details,
+    };
+    const moments = this.moments.flatMap(completed);
+    // Several link faults may end at once.
+    const isNew = ({ at, text, details }: StoryLine, i: number) =>
+      moments[i - 1]?.at !== at || moments[i - 1]?.text !== text || details.length > 0;
+    const page = this.summaries.onePage(moments.filter(isNew));
+    return { moments: page.map(folded), ending: folded(ending), nodeIds };
+  }
+
+  /** Adds the violation and, each at its own time, the conflicting operations. */
+  private addViolation(violation: Violation): void {
+    const { at, invariant, message } = violation;
+    const operations = conflictOf(this.world, violation);
+    this.moments.push(...operations);
+    this.moments.sort((a, b) => a.at - b.at);
+    const [first = '', ...more] = message.split(/(?<=\.) /);
+    if (more.length === 0) this.addLine(at, `violation of ${invariant}: ${message}`);
+    else this.addLine(at, `violation of ${invariant}`, [first, ...more]);
+  }
+
+  private afterFault(): void {
+    const { fault, seen } = this;
+    this.fault = null;
+    if (fault === null || this.byzantine.isKnown(fault)) return;
+    const about = this.byzantine.describe(this.world, fault);
+    if (about === null) return;
+    this.addLine(this.world.now, this.elections.failed());
+    const isPartition = isPartitionChange(fault);
+    const { text, details } = isPartition
+      ? this.partitions.changed(fault, about, seen, this.elections.leaders)
+      : { text: about, details: [] };
+    this.addLine(this.world.now, `${text}${this.leaderSuffix(fault)}`, details);
+    if (messageKinds.includes(fault.kind)) return;
+    this.repeats.restart();
+    if (fault.kind === 'wipe') {
+      for (const name of fault['nodes'] as string[]) this.entries.forget(this.nodeOf(name));
+    }
+    seen.forEach((_, node) => this.observeNode(node, -1));
+    // If nothing is committed or the logs already agree, there is no recovery to report.
+    const { decided } = this.entries;
+    if (isEnd(fault)) this.awaited = decided === 0 || this.agree(decided) ? null : decided;
+  }
+
+  /** A suffix that says that a fault has stopped the leader, or ''. */
+  private leaderSuffix({ kind, nodes }: FaultAction): string {
+    if (!stopKinds.includes(kind)) return '';
+    const { node = -1, epoch = 0 } = this.elections.leaders[0] ?? {};
+    const name = this.world.nodeIds[node];
+    if (name === undefined || !(nodes as string[]).includes(name)) return '';
+    const who = (nodes as string[]).length === 1 ? 'it' : name;
+    return ` (${who} led ${namedEpoch(this.world, epoch)})`;
+  }
+
+  /** Observes one node, and adds lines for what has changed. */
+  private observeNode(node: number, from: number, message = ''): void {
+    const { world, entries } = this;
+    const { state, status } = world.nodes[node] as World['nodes'][number];
+    const seen = state === null || status === 'down' ? null : world.protocol.observe(state);
+    this.seen[node] = seen;
+    const change = this.elections.see(node, seen, from);
+    if (change !== null) {
+      this.addLine(world.now, change.text, change.type === 'elected' ? change.details : []);
+    }
+    if (seen === null) return;
+    const stands = this.summaries.see(world, node);
+    if (stands !== null) this.moments.push(stands);
+    const { lost, snapshot, decided } = entries.see(node, seen);
+    this.partitions.decided(node, decided);
+    if (lost.length > 0) this.lost(node, lost);
+    // A node that catches up and compacts its own log in one event did not receive a snapshot.
+    if (
+      snapshot > 0 &&
+      /Snapshot|^State$/.test(message) &&
+      !this.repeats.folds(world, node, 'install')
+    ) {
+      this.addLine(world.now, `${world.nodeIds[node]} installs a snapshot up to entry ${snapshot}`);
+    }
+  }
+
+  private lost(node: number, lost: readonly Entry[]): void {
+    const { world, entries } = this;
+    const committed = lost.filter((entry) => entries.wasDecided(entry));
+    const others = lost.filter((entry) => !entries.wasDecided(entry));
+    const name = world.nodeIds[node] as string;
+    if (committed.length > 0 && !this.repeats.folds(world, node, 'lose')) {
+      const electorates = this.seen[node]?.electorates;
+      const hasVote = electorates?.some((group) => group.includes(name)) ?? true;
+      const isHeld = committed.every(({ index, term }) =>
+        this.seen.some((one, other) => other !== node && one?.log?.termAt(index) === term),
+      );
+      const why =
+        hasVote || !isHeld
+          ? 'which was already committed'
+          : 'which was committed; it is not a voter, and other nodes still have the data';
+      this.addLine(world.now, `${name} loses ${which(committed)}, ${why}`);
+    }
+    if (others.length === 0) return;
+    entries.drop(others);
+    if (this.repeats.folds(world, node, 'drop')) return;
+    const terms = [...new Set(others.map(({ term }) => epochNumber(world, term)))];
+    const word = epochWord(world.protocol);
+    const of = `${word}${terms.length === 1 ? '' : 's'} ${list(terms)}`;
+    const what = `${which(others)} of ${of}`;
+    const words = others.flatMap(({ request }) =>
+      request === null ? [] : [`${describeCommand(request.command)} (${request.client})`],
+    );
+    const asked = words.length === 0 ? '' : some(words);
+    if (asked !== '' && `${what} ${asked}` === this.lastDropped) {
+      this.addLine(world.now, `${name} drops the same entries`);
+      return;
+    }
+    this.lastDropped = `${what} ${asked}`;
+    // Another node may still have the entries and commit them later, as in Figure 8 of the Raft
+    // paper.
+    const ended = () => (entries.wereSaved(others) ? 'not committed so far' : 'never committed');
+    this.addLine(world.now, () => `${name} drops ${what}, ${ended()}`, asked === '' ? [] : [asked]);
+  }
+
+  /** After a fault has ended, adds one line when all logs agree again. */
+  private agreed(): void {
+    const { awaited, seen, world } = this;
+    if (awaited === null || this.partitions.any || !this.agree(awaited)) return;
+    this.awaited = null;
+    const all = seen.length === 1 ? 'its log has' : `all ${seen.length} logs agree again and have`;
+    this.addLine(world.now, `${all} everything that was committed, up to entry ${awaited}`);
+  }
+
+  /** Whether every log is a prefix of the leader's, and every node has decided up to `decided`. */
+  private agree(decided: number): boolean {
+    const { seen } = this;
+    const log = seen[this.elections.leaders[0]?.node ?? -1]?.log ?? null;
+    if (log === null) return false;
+    for (let left = seen.length; left > 0; left--) {
+      const one = seen[this.lagging];
+      if (!one?.log || one.decided < decided || !isPrefixOf(one.log, log)) return false;
+      this.lagging = (this.lagging + 1) % seen.length;
+    }
+    return true;
+  }
+
+  /** Says whether the operations in dropped entries succeeded on a retry. */
+  private retriesText(): string | null {
+    const { dropped } = this.entries;
+    if (dropped.size === 0) return null;
+    const found = [...dropped.values()].filter((place) => place !== null);
+    const places = found.toSorted((a, b) => a - b);
+    const many = dropped.size === 1 ? 'operation' : `${dropped.size} operations`;
+    const all = `${many} in dropped entries`;
+    if (places.length === 0) return `the ${all} never took effect`;
+    const where = `${places.length === 1 ? 'entry' : 'entries'} ${some(places.map(String), 4)}`;
+    if (places.length === dropped.size) return `the ${all} succeeded on a retry (${where})`;
+    return `of the ${all}, ${places.length} succeeded on a retry (${where})`;
+  }
+
+  private operations(): string | null {
+    const { ok, fail, info } = this.outcomes;
+    const open = this.world.clients.filter((client) => client.open !== null).length;
+    if (ok + fail + info + open === 0) return null;
+    const parts = [`${count(ok, 'operation')} confirmed to clients`];
+    if (fail > 0) parts.push(`${fail} refused`);
+    if (info > 0) parts.push(`${info} with an unknown outcome`);
+    if (open > 0) parts.push(`${open} still pending`);
+    return parts.join(', ');
+  }
+
+  private nodeOf(name: string): number {
+    return this.world.nodeIds.indexOf(name);
+  }
+
+  private addLine(at: number, text: DeferredText, details: readonly DeferredText[] = []): void {
+    this.moments.push({ at, event: this.world.eventIndex, text, details });
+  }
+}
+
+/** A line whose text may depend on how the run ends. */
+interface Draft extends Omit<StoryLine, 'text' | 'details'> {
+  readonly text: DeferredText;
+  readonly details: readonly DeferredText[];
+}
+
+function completed(draft: Draft): StoryLine[] {
+  const complete = (late: DeferredText) => (typeof late === 'string' ? late : late());
+  const text = complete(draft.text);
+  const details = draft.details.map(complete).filter((line) => line !== null);
+  if (text === null) return [];
+  // Keep the same object if possible: `Summaries.onePage` recognizes its lines by identity.
+  return text === draft.text && draft.details.length === 0
+    ? [draft as StoryLine]
+    : [{ ...draft, text, details }];
+}
+
+function folded(line: StoryLine): StoryLine {
+  return { ...line, text: foldNames(line.text), details: line.details.map(foldNames) };
+}
+
+/** These can be as frequent as messages, and change no node. */
+const messageKinds: readonly string[] = ['request', 'lose', 'repeat', 'lie'];
+const stopKinds: readonly string[] = kindsWith(({ endedBy }) => typeof endedBy === 'string');
+
+/** Whether this event ends a fault. */
+function isEnd({ kind }: FaultAction): boolean {
+  return ['heal', 'end', 'restart', 'resume'].includes(kind);
+}
+
+/** `entries 3–5, 8` */
+function which(entries: readonly Entry[]): string {
+  const word = entries.length === 1 ? 'entry' : 'entries';
+  return `${word} ${ranges(entries.map(({ index }) => index))}`;
+}

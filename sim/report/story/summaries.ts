@@ -1,0 +1,46 @@
+/** The protocol's own node summaries: every change in a short run, and the final state. */
+import type { World } from '../../engine/index.ts';
+import { count, LARGE } from './format.ts';
+import type { StoryLine } from './story-data.ts';
+import { groupBy } from './words.ts';
+
+/** A story with more lines than this shows only the final summaries. */
+const PAGE = 40;
+
+export class Summaries {
+  private readonly latest = new Map<number, string>();
+  private readonly changes = new Set<StoryLine>();
+
+  /** Observes a running node. Returns a line if its summary changed and there is room. */
+  see({ protocol, nodeIds, nodes, now, eventIndex }: World, node: number): StoryLine | null {
+    if (this.changes.size > PAGE) return null;
+    const state = nodes[node]?.state ?? null;
+    const text = state === null ? undefined : protocol.summary?.(state);
+    if (text === undefined || text === this.latest.get(node)) return null;
+    this.latest.set(node, text);
+    if (eventIndex < 0) return null;
+    const change = { at: now, event: eventIndex, text: `${nodeIds[node]}: ${text}`, details: [] };
+    this.changes.add(change);
+    return change;
+  }
+
+  /** Removes the summary changes if the story is too long. */
+  onePage(moments: readonly StoryLine[]): readonly StoryLine[] {
+    return moments.length <= PAGE ? moments : moments.filter((one) => !this.changes.has(one));
+  }
+
+  /** `n1 n2: x=5`: one line for each group of nodes with the same summary. */
+  ending({ protocol, nodes }: World): string[] {
+    const groups = [
+      ...groupBy(nodes, ({ state }) => {
+        const text = state === null ? undefined : protocol.summary?.(state);
+        return text === undefined ? [] : [text];
+      }),
+    ];
+    const left = groups.splice(LARGE).flatMap(([, same]) => same).length;
+    return [
+      ...groups.map(([text, same]) => `${same.map(({ id }) => id).join(' ')}: ${text}`),
+      ...(left === 0 ? [] : [`and ${count(left, 'more node')}`]),
+    ];
+  }
+}

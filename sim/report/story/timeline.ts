@@ -1,0 +1,138 @@
+/** All candidate lines for the story of a run of programs, in time order. */
+import { ms } from '../../faults/index.ts';
+import type { Touch } from './touches.ts';
+
+/** A message or reply that takes this long is reported as late. */
+export const LATE_US = 100_000;
+
+export interface Line {
+  /** In microseconds. */
+  at: number;
+  /** Orders lines of the same time. */
+  order: number;
+  /** The index of the event in which it happened; -1 is the start. */
+  readonly event: number;
+  /** The events in which its message, and then the reply, arrived. */
+  readonly inputs: number[];
+  readonly kind: 'fault' | 'process' | 'message' | 'connection' | 'log' | 'state' | 'disk';
+  /** The nodes that it is about, the acting one first. */
+  readonly nodes: readonly number[];
+  /** An empty line is not shown. */
+  text: string;
+  /** For a message: its content, and that of its reply on a second line. */
+  said?: string;
+  /** The request that its sender was serving. */
+  request?: Line;
+  /** Others refer to it, so it is never joined with an equal message to another node. */
+  isSingle?: boolean;
+  /** For a message to a database or another stand-in. */
+  touch?: Touch | undefined;
+  /** Distinguishes lines that differ only in a significant number, such as an HTTP status. */
+  tag?: string;
+  /** Something failed, was lost or came late. */
+  isTrouble?: boolean;
+  /** Its request got an error, or no reply. */
+  hasFailed?: boolean;
+  /** It is shown as part of one request, and does not stand for similar lines of others. */
+  isFollowed?: boolean;
+  /** The run ended while its message was in flight, which says nothing about the programs. */
+  isUnfinished?: boolean;
+  /** A message that expects no reply, and was lost or is still in flight. */
+  isUnreceived?: boolean;
+  /** Why it stands out. It is shown after an arrow. */
+  mark?: string;
+  /** For an SQL statement: all lines of its transaction, including this one. */
+  transaction?: readonly Line[];
+  /** See `StoryLine`. */
+  place?: string;
+  statement?: string;
+  /** Its transaction ran at the same time as another one, and may have raced with it. */
+  isRace?: boolean;
+}
+
+export class Timeline {
+  readonly names: readonly string[];
+  /** Events happen in any order, so a delay is nothing to report. */
+  readonly hasSlowNodes: boolean;
+  now = 0;
+  event = -1;
+  /** In the order in which they were added, including those without text. */
+  readonly lines: Line[] = [];
+  /** The events that changed the observed state of a node. */
+  readonly changes = new Set<number>();
+  private orders = 0;
+  /** For each node, the order of the latest line about something that it did or received. */
+  private readonly latest: number[] = [];
+  /** For each node, the last event that changed its observed state. */
+  private readonly changedIn: number[] = [];
+
+  constructor(names: readonly string[], hasSlowNodes = false) {
+    this.hasSlowNodes = hasSlowNodes;
+    this.names = names;
+  }
+
+  name(node: number): string {
+    return this.names[node] ?? `node ${node}`;
+  }
+
+  add(kind: Line['kind'], nodes: readonly number[], text: string): Line {
+    const { now: at, event } = this;
+    const line: Line = { at, order: ++this.orders, event, inputs: [], kind, nodes, text };
+    this.lines.push(line);
+    if (nodes[0] !== undefined) this.latest[nodes[0]] = line.order;
+    if (kind === 'state' && nodes[0] !== undefined) {
+      this.changes.add(event);
+      this.changedIn[nodes[0]] = event;
+    }
+    return line;
+  }
+
+  /** Whether the sender of a line's message has changed its observed state since it sent it. */
+  isOutdated({ nodes: [from = -1], event }: Line): boolean {
+    return (this.changedIn[from] ?? -1) > event;
+  }
+
+  /**
+   * A message that expects no reply is listed when it arrives, just above its effects. Returns
+   * ` (sent at 20 ms)` if it is late or outdated, and '' otherwise.
+   */
+  deliver(line: Line, sentAt: number): string {
+    const took = this.now - sentAt;
+    const isOld = took >= LATE_US || (took >= 1000 && this.isOutdated(line));
+    this.move(line);
+    this.receive(line, line.nodes[1] ?? -1);
+    line.inputs.push(this.event);
+    return isOld ? ` (sent at ${ms(sentAt)})` : '';
+  }
+
+  /** A copy of a message that has arrived before arrives now. */
+  repeat({ nodes, event }: Line, said: string): void {
+    const [from, to] = nodes.map((node) => this.name(node));
+    const line = this.add('message', nodes, `${from} → ${to} ${said} (a duplicate)`);
+    Object.assign(line, { event, said, inputs: [this.event], isTrouble: true });
+  }
+
+  /**
+   * A request is listed where it was sent, unless its receiver did something else in the meantime.
+   * Then it moves to its arrival, so that a story shows the order in which a server saw requests.
+   */
+  receive(line: Line, node: number): void {
+    if ((this.latest[node] ?? 0) > line.order) this.move(line);
+    this.latest[node] = line.order;
+  }
+
+  /** Moves a line to the current time. */
+  move(line: Line): void {
+    line.at = this.now;
+    line.order = ++this.orders;
+  }
+
+  /** The most recently added line that has text. */
+  get last(): Line | undefined {
+    return this.lines.findLast(({ text }) => text !== '');
+  }
+
+  sorted(): Line[] {
+    return this.lines.filter(({ text }) => text !== '').sort((a, b) => a.order - b.order);
+  }
+}

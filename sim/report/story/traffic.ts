@@ -1,0 +1,97 @@
+/** All traffic between programs: connections and datagrams. */
+import type { AnyMessage, SendRecord, WorldView } from '../../engine/index.ts';
+import { programOn, serverOf } from '../../programs/cluster/index.ts';
+import { payloadText } from '../../programs/stand-ins/decoders/index.ts';
+import { Connection, type Chunk } from './connection.ts';
+import type { Describer } from './describer.ts';
+import { Exchange } from './exchange.ts';
+import type { Timeline } from './timeline.ts';
+
+type Message = AnyMessage & {
+  readonly datagram?: { readonly port: number; readonly data: string };
+};
+
+export class Traffic {
+  private readonly timeline: Timeline;
+  private readonly connections = new Map<string, Connection>();
+  private readonly byClient = new Map<string, Connection>();
+  private readonly datagrams = new Map<Message, Exchange>();
+  private readonly describer: Describer;
+  /** By node: it is a real server, whose traffic with other such servers is left out. */
+  private readonly hidesPeers: readonly boolean[];
+
+  constructor(timeline: Timeline, describer: Describer, { nodes }: WorldView) {
+    this.hidesPeers = nodes
+      .map(programOn)
+      .map((state) => Boolean(state && serverOf(state.life)?.definition.hidesPeers));
+    this.describer = describer;
+    this.timeline = timeline;
+  }
+
+  /** `isExiting`: the sender's process ends in this event. `isBreak`: a `break` fault sent it. */
+  send({ from, to, payload }: SendRecord, isExiting: boolean, isBreak: boolean): void {
+    if (this.hidesPeers[from] && this.hidesPeers[to]) return;
+    const { stream, datagram } = payload as Message;
+    const describe = (port: number) => (sender: number, receiver: number) =>
+      this.describer.between(this.timeline.name(sender), this.timeline.name(receiver), port);
+    if (datagram !== undefined) {
+      const text = () => payloadText(datagram.data, describe(datagram.port)(from, to)) || '0 bytes';
+      const decoded = { name: 'Datagram', words: '', text, part: 'notice' } as const;
+      this.datagrams.set(payload as Message, new Exchange(this.timeline, from, to, decoded));
+    }
+    if (stream === undefined) return;
+    if (stream.up && !this.connections.has(stream.key)) {
+      const [opening] = (payload as Chunk).items ?? [];
+      const ports = typeof opening === 'object' ? opening : null;
+      const opened = new Connection(this.timeline, from, to, describe(Number(ports?.port)));
+      this.connections.set(stream.key, opened);
+      this.byClient.set(`${to} ${this.timeline.name(from)}:${ports?.from}`, opened);
+    }
+    const connection = this.connections.get(stream.key);
+    if (isBreak) connection?.break();
+    connection?.send(payload as Chunk, isExiting);
+  }
+
+  /** A message has reached a node. `sends`: what the node sent in response. */
+  arrive(message: Message, isRunning: boolean, sends: readonly SendRecord[]): void {
+    const { stream } = message;
+    const sent = this.datagrams.get(message);
+    if (isRunning && sent !== undefined) {
+      // The network has duplicated it.
+      const isCopy = sent.line.inputs.length > 0;
+      if (isCopy) this.timeline.repeat(sent.line, sent.decoded.text());
+      else sent.arrive();
+    }
+    if (stream === undefined) return;
+    const isRejected = sends.some(({ payload }) => {
+      const sent = (payload as Message).stream;
+      return sent?.key === stream.key && sent.reset === true;
+    });
+    this.connections.get(stream.key)?.arrive(message as Chunk, isRejected);
+  }
+
+  /** The latest connection to a node from `worker-1:49152`. */
+  find(server: number, client: string): Connection | undefined {
+    return this.byClient.get(`${server} ${client}`);
+  }
+
+  /** The process on this node has ended. */
+  lose(node: number): void {
+    for (const connection of this.connections.values()) connection.lose(node);
+  }
+
+  /** Writes the lines of all messages, and returns the connections by their keys. */
+  write(isHang: boolean): ReadonlyMap<string, Connection> {
+    /** For each client and server, when a connection between them first ended. */
+    const ends = new Map<string, number>();
+    for (const connection of this.connections.values()) {
+      const [opening] = connection.exchanges;
+      const pair = `${opening?.from} ${opening?.to}`;
+      const end = ends.get(pair) ?? Infinity;
+      connection.write(end <= (opening?.sentAt ?? 0), isHang);
+      ends.set(pair, Math.min(end, connection.endedAt));
+    }
+    for (const datagram of this.datagrams.values()) datagram.write(isHang);
+    return this.connections;
+  }
+}

@@ -1,0 +1,35 @@
+/** The words of a text that may identify something: an id, a key, a name. */
+import type { Violation } from '../../engine/index.ts';
+
+/** Words of English, of SQL and of assertions, which do not relate a line to a violation. */
+const COMMON = new Set(
+  `actual and are assert assertionerror but deep equal error expected fails false finally for from
+  has have into its not null returned row rows set strictly that the true undefined value values
+  was were where with`.split(/\s+/),
+);
+
+/** Times, source places and the placeholders of SQL identify nothing. */
+const NOISE = /[\d.]+ ms\b|\S+\.[cm]?[jt]sx?:\d+(?::\d+)?|\$\d+|\n +at .*/g;
+
+export function wordsIn(text: string): string[] {
+  const words = text.replaceAll(NOISE, ' ').match(/-?[\p{L}\d_]+(?:[-@.][\p{L}\d_]+)*/gu) ?? [];
+  const isTelling = (word: string) => /\d|.../.test(word) && !COMMON.has(word.toLowerCase());
+  return [...new Set(words.filter(isTelling))];
+}
+
+/** What a violation names, in its message and its facts. */
+export const namedBy = ({ message, facts }: Violation): Set<string> =>
+  new Set([message, ...facts.map(({ text }) => text)].flatMap(wordsIn));
+
+export function groupBy<Item, Key>(
+  items: readonly Item[],
+  keysOf: (item: Item, i: number) => readonly Key[],
+): Map<Key, Item[]> {
+  const groups = new Map<Key, Item[]>();
+  items.forEach((item, i) => {
+    for (const key of keysOf(item, i)) {
+      if (groups.get(key)?.push(item) === undefined) groups.set(key, [item]);
+    }
+  });
+  return groups;
+}

@@ -1,0 +1,40 @@
+/** Writes HTML reports: the built viewer with traces embedded. */
+import { existsSync, readFileSync } from 'node:fs';
+import { basename } from 'node:path';
+import { fileURLToPath } from 'node:url';
+import { packageRoot } from '../../support/package/index.ts';
+import type { PageSource, PageTrace } from './model/source.ts';
+import { maskedTrace, maskedValue } from './masked.ts';
+import { packTrace } from './pack-trace.ts';
+import { lastEvents } from './last-events.ts';
+import { openStore } from './model/store.ts';
+import { withStates } from './with-states.ts';
+
+/** Where the build puts the page (scripts/build-viewer.mjs). */
+function bundlePath(): string {
+  return fileURLToPath(new URL('sim/report/viewer/bundle/viewer.html', packageRoot()));
+}
+
+export const isBuilt = (): boolean => existsSync(bundlePath());
+
+const EMPTY = /(<script id="schism-source" type="application\/json">)\s*null\s*(<\/script>)/;
+
+/** Embeds `source` in the viewer. Throws if the viewer has not been built. */
+export function pageOf(source: PageSource): string {
+  const page = readFileSync(bundlePath(), 'utf8');
+  const masked = source.story ? { ...source, story: maskedValue(source.story) } : source;
+  // In a script element only "<" can end the text early.
+  const json = JSON.stringify(masked).replaceAll('<', String.raw`\u003c`);
+  return page.replace(EMPTY, (_all, open: string, close: string) => `${open}${json}${close}`);
+}
+
+/** Prepares a trace for embedding: takes its usable part, packs it, and applies gzip and base64. */
+export function embedded(path: string, bytes: Uint8Array, opened = openStore(bytes)): PageTrace {
+  const { problem } = opened;
+  const store = opened.store && (withStates(opened.store) ?? opened.store);
+  const held = store === null ? bytes : packTrace(maskedTrace(lastEvents(store.bytes)));
+  // Loaded lazily, because most commands do not need it.
+  const { gzipSync } = process.getBuiltinModule('node:zlib');
+  const data = gzipSync(held, { level: 9 }).toString('base64');
+  return { name: basename(path), data, isChecked: store !== null, ...(problem && { problem }) };
+}

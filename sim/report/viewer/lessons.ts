@@ -1,0 +1,137 @@
+/** Lessons are scenarios that teach. Running one finds the event of each of its beats. */
+import type { World, WorldView } from '../../engine/index.ts';
+import { awaitCondition, holds, type Condition, type Wait } from '../../faults/index.ts';
+import { catalogue, scenarioFiles } from '../../load/registry/index.ts';
+import { openScenario } from '../../load/run/index.ts';
+import { packageVersion } from '../../support/package/index.ts';
+import { formatProblems, parseCondition, type Scenario } from '../../scenario/index.ts';
+import { joinParts, runScenario, type RunObserver } from '../../trace/index.ts';
+import type { PlayedLesson } from './model/lesson.ts';
+
+type Lesson = NonNullable<Scenario['lesson']>;
+
+export interface LessonEntry {
+  /** The scenario's id, such as `raft/figure-8`. */
+  readonly id: string;
+  readonly text: string;
+  readonly name: string;
+  readonly protocol: string;
+  readonly lesson: Lesson;
+}
+
+export interface Played {
+  readonly entry: LessonEntry;
+  readonly lesson: PlayedLesson;
+  /** The trace. */
+  readonly bytes: Uint8Array;
+  readonly events: number;
+}
+
+const levels = ['intro', 'core', 'deep'] as const;
+
+/** All lessons in a folder, from intro to deep, each after its prerequisites. */
+export async function lessonsIn(folder: string): Promise<LessonEntry[]> {
+  const found: LessonEntry[] = [];
+  for (const { id, text } of scenarioFiles(folder)) {
+    if (!/^lesson:/m.test(text)) continue;
+    const opened = await openScenario(text, `${id}.yaml`, catalogue);
+    if (!opened.ok) throw new Error(formatProblems(opened.problems));
+    const { lesson, name, protocol } = opened.open.scenario;
+    if (lesson !== undefined) found.push({ id, text, name, protocol, lesson });
+  }
+  return levels.flatMap((level) => inOrder(found.filter(({ lesson }) => lesson.level === level)));
+}
+
+/** Lessons with prerequisites come first, then those that start a new topic. */
+function inOrder(lessons: readonly LessonEntry[]): LessonEntry[] {
+  const ordered = new Set<LessonEntry>();
+  const begins = ({ lesson }: LessonEntry) => lesson.needs.length === 0;
+  const add = (entry: LessonEntry, above: readonly LessonEntry[]) => {
+    const needed = lessons.filter(({ id }) => entry.lesson.needs.includes(id));
+    for (const one of needed) if (!above.includes(one)) add(one, [...above, entry]);
+    ordered.add(entry);
+  };
+  for (const entry of lessons) if (!begins(entry)) add(entry, []);
+  for (const entry of lessons) add(entry, []);
+  return [...ordered];
+}
+
+/** Runs a lesson's scenario with its own seed, and finds the event of each beat. */
+export async function play(entry: LessonEntry): Promise<Played> {
+  const { id, text, lesson } = entry;
+  const file = `${id.replace(/^.*\//, '')}.yaml`;
+  const opened = await openScenario(text, file, catalogue);
+  if (!opened.ok) throw new Error(formatProblems(opened.problems));
+  const { open } = opened;
+  const { scenario } = open;
+  const binding = new Binding(lesson.beats.map(({ when }) => conditionOf(when)));
+  const parts: Uint8Array[] = [];
+  const about = { engine: packageVersion(), file, text, mutants: scenario.mutants };
+  const run = runScenario(open.prepare(String(scenario.seed ?? 1)), {
+    observers: [binding],
+    record: { about, sink: (part) => void parts.push(part) },
+  });
+  const beats = lesson.beats.map(({ say, focus = [], pause }, i) => ({
+    event: binding.events[i] ?? null,
+    say: say.trim(),
+    focus,
+    pause,
+  }));
+  const played: PlayedLesson = {
+    id,
+    title: lesson.title,
+    level: lesson.level,
+    minutes: lesson.time === undefined ? null : Math.round(lesson.time / 60_000_000),
+    question: lesson.question?.trim() ?? null,
+    choices: lesson.choices ?? [],
+    answer: lesson.answer ?? 0,
+    hint: lesson.hint ?? null,
+    beats,
+    try: lesson.try.map(({ say, replace = null, by = '', shows = null }) => {
+      return { say, replace, by, shows };
+    }),
+    source: lesson.source,
+  };
+  return { entry, lesson: played, bytes: joinParts(parts), events: run.events };
+}
+
+/** Waits for the conditions in order, each from the event at which the previous one held. */
+class Binding implements RunObserver {
+  readonly events: number[] = [];
+  private readonly conditions: readonly Condition[];
+  private wait: Wait | null = null;
+
+  constructor(conditions: readonly Condition[]) {
+    this.conditions = conditions;
+  }
+
+  begin(world: World): void {
+    this.await(world);
+  }
+
+  afterEvent(view: WorldView, { event, index }: Parameters<RunObserver['afterEvent']>[1]): void {
+    // The view that the engine passes is the world itself.
+    const world = view as World;
+    for (;;) {
+      const condition = this.conditions[this.events.length];
+      if (condition === undefined || this.wait === null) return;
+      if (!holds(world, condition, this.wait, event.actor)) return;
+      this.events.push(index);
+      this.await(world);
+      // Two beats may share an event, but one election satisfies only one `leader-elected`.
+      if (this.conditions[this.events.length]?.type === 'leader-elected') return;
+    }
+  }
+
+  private await(world: World): void {
+    const next = this.conditions[this.events.length];
+    this.wait = next === undefined ? null : awaitCondition(world, next);
+  }
+}
+
+function conditionOf(text: string): Condition {
+  const parsed = parseCondition(text);
+  // Unreachable: the scenario has been validated.
+  if (typeof parsed === 'string') throw new Error(parsed);
+  return parsed;
+}

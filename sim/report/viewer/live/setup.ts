@@ -1,0 +1,57 @@
+/** The scenario of a live cluster, and the rules that a teacher can switch off in it. */
+import { catalogue } from '../../../load/registry/index.ts';
+import type { MutantEntry } from '../../../scenario/index.ts';
+import { lampIds, type LiveProtocol } from '../model/scene.ts';
+import type { Breakable, Setup } from './request.ts';
+
+export const LATENCY_MS = 15;
+
+/** Short timeouts keep a class from waiting, and snapshots keep the memory level. */
+const options: Readonly<Record<LiveProtocol, object>> = {
+  raft: { election_timeout_ms: [120, 240], heartbeat_ms: 60, snapshot_threshold: 32 },
+  'multi-paxos': { election_timeout_ms: [120, 240], heartbeat_ms: 60, snapshot_threshold: 32 },
+  pbft: {},
+};
+
+/** The fields of the scenario, without a schedule. */
+export function fieldsOf(
+  { protocol, nodes, mutant, hasClient }: Setup,
+  byzantine: readonly string[],
+): Record<string, unknown> {
+  const arrivals = { kind: 'closed', pause_min: '100ms', pause_max: '200ms' };
+  const workload = { clients: 1, operations: { kind: 'register', reads: 0 }, arrivals };
+  // A full batch would carry the new leader's entry too, and hide bugs such as Figure 8.
+  const single = protocol === 'raft' && mutant !== null ? { max_entries: 1 } : {};
+  return {
+    name: `a live session of ${protocol}`,
+    protocol,
+    options: { ...options[protocol], ...single },
+    cluster_config: { nodes },
+    network_assumptions: { latency_ms: LATENCY_MS, ...(byzantine.length > 0 && { byzantine }) },
+    ...((byzantine.length > 0 || nodes < 4) && { beyond_tolerance: true }),
+    disk: { sync_ms: 0 },
+    ...(hasClient && { workload }),
+    duration: '2h',
+    max_events: 1_000_000_000,
+    seed: 1,
+    mutants: mutant === null ? [] : [mutant],
+    invariants: lampIds(protocol),
+  };
+}
+
+/** The faults that the stage has a control for. */
+const BY_HAND = new Set(['crash', 'reorder', 'partition', 'loss', 'duplicate', 'liar', 'backup']);
+
+/** The mutants that the stage's controls can expose to one of its lamps. */
+export function mutantsOf(protocol: LiveProtocol): MutantEntry[] {
+  const lamps = lampIds(protocol);
+  return (catalogue.protocols.get(protocol)?.mutants ?? []).filter(
+    ({ control, needs, violates }) =>
+      !control &&
+      needs.every((need) => BY_HAND.has(need)) &&
+      violates.some((id) => lamps.includes(id)),
+  );
+}
+
+export const breakableIn = (protocol: LiveProtocol): Breakable[] =>
+  mutantsOf(protocol).map(({ id, description, minNodes }) => ({ id, description, minNodes }));

@@ -1,0 +1,195 @@
+/** The state of all nodes as a table: a row per node, a column per position, transaction or key. */
+import type { Panel, PanelCell, PanelRow } from '../../../engine/index.ts';
+import type { TracedNode } from '../../../trace/index.ts';
+import { isFields, projectionOf, type Projection } from './projection.ts';
+
+export interface GridCell extends PanelCell {
+  /** Another node has a different value in this column. */
+  readonly conflicts: boolean;
+}
+
+export interface GridRow extends Projection {
+  readonly node: string;
+  /** By visible column. An empty position up to `last` is a hole in the log. */
+  readonly cells: ReadonlyMap<number | string, GridCell>;
+  readonly folded: number;
+  /** The highest position that the node has. */
+  readonly last: number;
+  /** By column: the node's own marks, such as `commit`. */
+  readonly marks: ReadonlyMap<number, readonly string[]>;
+}
+
+/** The indexes that one leader keeps for the other nodes, such as match and next. */
+export interface Progress {
+  readonly leader: string;
+  readonly epoch: number;
+  readonly words: readonly string[];
+  /** By node: one value for each word. */
+  readonly values: ReadonlyMap<string, readonly (number | undefined)[]>;
+}
+
+export interface Grid {
+  /** `gap` stands for omitted columns. */
+  readonly columns: readonly (number | string)[];
+  readonly rows: readonly GridRow[];
+  readonly progress: readonly Progress[];
+}
+
+/** The placeholder for omitted columns. */
+export const gap = '⋯';
+
+/**
+ * At most the last `WHOLE` columns are shown. Tables of up to `SHORT` columns are never shortened.
+ */
+const WHOLE = 200;
+const SHORT = 7;
+
+/**
+ * Returns null if no node has a row, and an error message if the panel throws. Unless `isWhole` is
+ * set, long logs are shortened to the end of each log and the first position at which they differ.
+ */
+export function gridOf(
+  panel: Panel,
+  names: readonly string[],
+  cluster: readonly TracedNode[],
+  isWhole = false,
+): Grid | string | null {
+  let read: readonly (PanelRow | null)[];
+  try {
+    read = cluster.map(({ state }) => rowOf(panel, state));
+  } catch (error) {
+    // The trace may be from another version, or the panel may be a user's. Still show the rest.
+    return `the panel cannot show this state: ${error instanceof Error ? error.message : ''}`;
+  }
+  if (read.every((row) => row === null)) return null;
+  const conflicting = findConflicts(read);
+  const columns = columnsOf(read, conflicting, isWhole);
+  const shown = new Set(columns);
+  const rows = cluster.map((node, i): GridRow => {
+    const own = read[i] ?? { cells: [] };
+    const cells = own.cells
+      .filter(({ at }) => shown.has(at))
+      .map((cell): [number | string, GridCell] => [
+        cell.at,
+        { ...cell, conflicts: conflicting.has(cell.at) && cell.content !== '' },
+      ]);
+    const name = names[i] as string;
+    return {
+      node: name,
+      ...projectionOf(panel, node),
+      cells: new Map(cells),
+      folded: own.folded ?? 0,
+      last: max(own.cells.map(({ at }) => (typeof at === 'number' ? at : 0))),
+      marks: marksOf(own),
+    };
+  });
+  const progress = rows.flatMap((row, i) => progressOf(row, read[i]?.others));
+  return { columns, rows, progress };
+}
+
+/** Rows are cached by state, because a step usually changes only one node. */
+const known = new WeakMap<object, PanelRow | null>();
+
+function rowOf(panel: Panel, state: unknown): PanelRow | null {
+  if (typeof state !== 'object' || state === null) return null;
+  let row = known.get(state);
+  if (row === undefined) {
+    row = panel.row(state);
+    known.set(state, row);
+  }
+  return row;
+}
+
+/** Sorted names, or consecutive log positions, shortened if the log is long. */
+function columnsOf(
+  rows: readonly (PanelRow | null)[],
+  conflicting: ReadonlySet<number | string>,
+  isWhole: boolean,
+): readonly (number | string)[] {
+  const known = [...new Set(rows.flatMap((row) => row?.cells.map(({ at }) => at) ?? []))];
+  const names = known.filter((at) => typeof at === 'string');
+  if (names.length > 0) return namesOf(names, rows, isWhole);
+  const [first, last] = known.length === 0 ? [1, 0] : [min(known), max(known)];
+  const from = Math.max(first, last - WHOLE + 1);
+  const all = Array.from({ length: last - from + 1 }, (_, i) => from + i);
+  if (isWhole || all.length <= SHORT) return all;
+  const ends = rows.flatMap((row) => (row === null ? [] : [max(row.cells.map(({ at }) => at))]));
+  const firstConflict = all.find((at) => conflicting.has(at)) ?? last;
+  const shown = all.filter(
+    (at) =>
+      at > last - 4 || at === firstConflict || ends.some((end) => at === end || at === end - 1),
+  );
+  return shown.flatMap((at, i) => (at === (shown[i - 1] ?? from - 1) + 1 ? [at] : [gap, at]));
+}
+
+/** If there are many transactions, hides the decided ones, except for the last three. */
+function namesOf(
+  names: string[],
+  rows: readonly (PanelRow | null)[],
+  isWhole: boolean,
+): readonly string[] {
+  const all = names.sort(inOrder).slice(-WHOLE);
+  if (isWhole || all.length <= SHORT) return all;
+  const cells = rows.flatMap((row) => row?.cells ?? []);
+  const open = new Set(cells.filter(({ stage }) => stage !== 'decided').map(({ at }) => at));
+  const shown = all.filter((at, i) => open.has(at) || i >= all.length - 3);
+  return shown.length === all.length ? all : [gap, ...shown];
+}
+
+const min = (list: readonly unknown[]) => Math.min(...(list as number[]));
+const max = (list: readonly unknown[]) => Math.max(0, ...(list as number[]));
+
+/** Sorts `n1.1.10` after `n1.1.9`. */
+function inOrder(a: string, b: string): number {
+  return a.localeCompare(b, 'en', { numeric: true });
+}
+
+/** The columns in which the nodes disagree. */
+function findConflicts(rows: readonly (PanelRow | null)[]): ReadonlySet<number | string> {
+  const first = new Map<number | string, string>();
+  const conflicting = new Set<number | string>();
+  for (const row of rows) {
+    for (const { at, content } of row?.cells ?? []) {
+      if (content === '') continue;
+      const known = first.get(at);
+      if (known === undefined) first.set(at, content);
+      else if (known !== content) conflicting.add(at);
+    }
+  }
+  return conflicting;
+}
+
+function marksOf(own: PanelRow): Map<number, string[]> {
+  const marks = new Map<number, string[]>();
+  for (const [word, position] of Object.entries(own.marks ?? {})) {
+    if (position <= 0) continue;
+    marks.set(position, [...(marks.get(position) ?? []), word]);
+  }
+  return marks;
+}
+
+function progressOf({ node, epoch }: GridRow, others: PanelRow['others'] = {}): Progress[] {
+  const words = [...new Set(Object.values(others).flatMap(Object.keys))];
+  const values = Object.entries(others)
+    .filter(([name]) => name !== node)
+    .map(([name, kept]) => [name, words.map((word) => kept[word])] as const);
+  return values.length === 0 ? [] : [{ leader: node, epoch, words, values: new Map(values) }];
+}
+
+/**
+ * A crashed node's disk as a state that its panel can read: the durable fields, and the volatile
+ * ones as they were when the run began. Null if the panel cannot read it.
+ */
+export function stateOnDisk(panel: Panel, initial: unknown, disk: unknown): object | null {
+  if (!isFields(disk) || !isFields(initial)) return null;
+  const state = { ...initial, ...disk };
+  try {
+    panel.lead(state);
+    const row = panel.row(state);
+    // Marks, such as the commit index, are volatile or belong to a running leader.
+    known.set(state, row === null ? null : { cells: row.cells, folded: row.folded ?? 0 });
+    return state;
+  } catch {
+    return null;
+  }
+}

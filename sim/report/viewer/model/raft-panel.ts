@@ -1,0 +1,44 @@
+/** The log panel for a user's Raft implementation, drawn from the state that its servers expose. */
+import { commandOf, isRaftState, readRaftState } from '../../../../invariants/index.ts';
+import { logPanel, requestText } from '../../../../protocols/common/index.ts';
+import type { Observation, Panel, PanelCell } from '../../../engine/index.ts';
+import { isFields } from './projection.ts';
+
+/** `observed` returns `{ role, term, commitIndex, log }`; other states get the usual panel. */
+export function raftPanel(observed: (state: unknown) => unknown, leadFields?: string[]): Panel {
+  const read = (state: unknown): Observation | null => {
+    const shown = observed(state);
+    const seen = isFields(shown) && isRaftState(shown) ? readRaftState(shown) : null;
+    return typeof seen === 'string' ? null : seen;
+  };
+  const { columns, legend } = logPanel;
+  return {
+    columns,
+    legend,
+    ...(leadFields && { leadFields }),
+    epochText: (term) => logPanel.epochText(term),
+    lead(state) {
+      const { role, epoch, leads } = read(state) ?? logPanel.lead(state);
+      return { role, epoch, leads };
+    },
+    row(state) {
+      const seen = read(state);
+      if (seen === null || seen.log === null) return logPanel.row(state);
+      const { log, decided, applied } = seen;
+      const cells: PanelCell[] = [];
+      for (let at = log.firstIndex; at <= log.lastIndex; at++) {
+        const [epoch, text] = [log.termAt(at), commandText(commandOf(log.at?.(at)))];
+        const stage = at <= decided ? 'decided' : 'held';
+        cells.push({ at, epoch, text, stage, content: `${epoch} ${text}` });
+      }
+      return { cells, folded: log.firstIndex - 1, marks: { commit: decided, applied } };
+    },
+  };
+}
+
+function commandText(command: unknown): string {
+  if (typeof command === 'string') return command;
+  return isFields(command) || (command ?? null) === null
+    ? requestText({ command: command ?? { type: 'no-op' } })
+    : JSON.stringify(command);
+}

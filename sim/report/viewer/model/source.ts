@@ -1,0 +1,52 @@
+/** The data that a page shows. It is embedded by the command line or fetched from the server. */
+import type { PlayedLesson } from './lesson.ts';
+import type { LiveProtocol } from './scene.ts';
+
+export interface PageTrace {
+  /** The file's name without folders. */
+  readonly name: string;
+  /** Base64 of the gzipped bytes; absent if the page fetches the trace from a server. */
+  readonly data?: string;
+  /** The checksums were verified when the trace was embedded. */
+  readonly isChecked?: boolean;
+  /** The damage in the file after the part that the page holds. */
+  readonly problem?: string;
+  /** The trace's URL on the server. */
+  readonly url?: string;
+}
+
+/** A line of the story that the terminal prints. */
+export interface StoryLine {
+  /** Microseconds. */
+  readonly at: number;
+  /** The index of its event. If absent, the last event up to `at` is used. */
+  readonly event?: number;
+  readonly text: string;
+  readonly details: readonly string[];
+  /** For an SQL statement: the source line that issued it, and its `id` in `sql.ts`. */
+  readonly place?: string;
+  readonly statement?: string;
+  /** It qualifies the failure, so the page shows it at once. */
+  readonly isWarning?: true;
+}
+
+export interface PageSource {
+  readonly traces: readonly PageTrace[];
+  /** The story of the first trace. A served page fetches it from `story`. */
+  readonly story?: readonly StoryLine[] | null;
+  /** The command that runs the first trace again. */
+  readonly replay?: string;
+  /** The URL of the server-sent events that announce changed files. */
+  readonly events?: string;
+  /** The page runs a live cluster of this protocol. */
+  readonly live?: LiveProtocol;
+  /** The secret with which the page may ask its server to fork a run of programs. */
+  readonly forkToken?: string;
+  readonly lesson?: PlayedLesson;
+  /** A script with the user's own protocol (sim/report/viewer/own-script.ts): forks need it. */
+  readonly own?: string;
+  /** The URL of the list of lessons. */
+  readonly index?: string;
+  /** The next lesson. */
+  readonly next?: { readonly title: string; readonly href: string };
+}

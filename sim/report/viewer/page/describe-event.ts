@@ -1,0 +1,72 @@
+/** Describes an event: a symbol and a line for the list, and a sentence for screen readers. */
+import type { FaultAction } from '../../../engine/index.ts';
+import { faultText, withForgedFields } from '../../../faults/index.ts';
+import {
+  consequences,
+  milliseconds,
+  resolvedLabel,
+  type TraceEvent,
+} from '../../../trace/index.ts';
+import { forgeryOf } from '../model/trace-scene.ts';
+import type { TracePane } from './pane.ts';
+
+export interface EventDescription {
+  readonly glyph: string;
+  readonly text: string;
+  readonly rest: string;
+  /** For the style sheet. */
+  readonly tone: 'violation' | 'fault' | 'lost' | 'leader' | 'client' | 'disk' | 'plain';
+}
+
+export function describeEvent(pane: TracePane, event: TraceEvent): EventDescription {
+  const { header, summary } = pane.store;
+  const text = faultIn(pane, event) ?? withArrow(labelIn(pane, event));
+  const rest = consequences(header, event).join('  ');
+  const isLeader = summary.elections.includes(event.index);
+  if (event.violation !== undefined) return { glyph: '▲!', text, rest, tone: 'violation' };
+  if (event.kind === 'fault') return { glyph: '■', text, rest, tone: 'fault' };
+  if (event.lost === true) return { glyph: '✕', text, rest, tone: 'lost' };
+  if (isLeader) return { glyph: '★', text, rest: `leads  ${rest}`, tone: 'leader' };
+  switch (event.kind) {
+    case 'timer':
+    case 'client-timer':
+      return { glyph: '◇', text, rest, tone: 'plain' };
+    case 'invoke':
+      return { glyph: '◆', text, rest, tone: 'client' };
+    case 'request':
+    case 'response':
+      return { glyph: '●', text, rest, tone: 'client' };
+    case 'disk':
+      return { glyph: '▬', text, rest, tone: 'disk' };
+    default:
+      return { glyph: '●', text, rest, tone: 'plain' };
+  }
+}
+
+/** What a fault did, as a sentence; null for other events. */
+function faultIn({ store }: TracePane, { fault, logs = [] }: TraceEvent): string | null {
+  if (fault === undefined) return null;
+  const logged = logs.map(({ event }) => event);
+  return faultText(withForgedFields(fault as FaultAction, logged), store.header.nodes.length);
+}
+
+/** The label of an event; a forged message also names its changed fields. */
+function labelIn(pane: TracePane, event: TraceEvent): string {
+  const forgery = event.kind === 'fault' ? null : forgeryOf(pane.store, event.cause);
+  if (forgery === null) return resolvedLabel(event);
+  return `⚑ ${event.stem} (${forgery}) ${event.words ?? ''}`.trimEnd();
+}
+
+/** `n2 ← n1 Vote`, without the content hash. */
+export function withArrow(label: string): string {
+  return label.replace('<-', ' ← ').replace(/#[0-9a-f]{8}\b/, '');
+}
+
+/** `step 61, 118.000ms, n1: violation raft/election-safety, …` */
+export function screenReaderText(pane: TracePane, event: TraceEvent): string {
+  const text = faultIn(pane, event) ?? labelIn(pane, event);
+  const { rest } = describeEvent(pane, event);
+  const name = pane.nameOf(event.actor);
+  const bad = event.violation === undefined ? '' : `violation ${event.violation.invariant}, `;
+  return `step ${event.index}, ${milliseconds(event.at)}, ${name}: ${bad}${text} ${rest}`.trim();
+}

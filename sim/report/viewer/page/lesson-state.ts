@@ -1,0 +1,82 @@
+/** The state of a lesson: the current beat, and how much of the run is revealed. */
+import { batch, computed, effect, signal } from '@preact/signals';
+import { beatAt, stepOf, type Attempt, type PlayedLesson } from '../model/lesson.ts';
+import { active, go, lesson, panes, show } from './app-state.ts';
+
+/**
+ * The index of the current beat (one narrated step of the lesson). It is -1 during the opening
+ * question, and equals the number of beats at the end.
+ */
+export const beat = signal(-1);
+/** The learner's choice, from 1. */
+export const guess = signal<number | null>(null);
+/** The change that the learner last ran. Its explanation is then shown. */
+export const tried = signal<Attempt | null>(null);
+
+/** During the beats, the page hides most controls and the rest of the run. */
+export const isNarrating = computed(
+  () => lesson.value !== null && beat.value < lesson.value.beats.length,
+);
+export const isAsking = computed(() => lesson.value !== null && beat.value < 0);
+
+/** A fork has left the lesson's run, so its beats do not apply. */
+const isTelling = () => isNarrating.value && active.value === 0;
+
+/** The nodes that the current beat highlights. */
+export const focused = computed((): ReadonlySet<string> => {
+  const current = isTelling() ? lesson.value?.beats[beat.value]?.focus : undefined;
+  return new Set(current);
+});
+
+/** Starts a lesson. The run stays hidden until the question is answered. */
+export function begin(playing: PlayedLesson): void {
+  const [run] = panes.value;
+  if (run === undefined) return;
+  batch(() => {
+    lesson.value = playing;
+    run.horizon.value = run.store.first - 1;
+    run.go(run.store.first - 1);
+  });
+}
+
+/** Goes to a beat, back to the question, or to the end, where the whole run is visible. */
+export function toBeat(playing: PlayedLesson, to: number): void {
+  const [run] = panes.value;
+  if (run === undefined) return;
+  const { beats } = playing;
+  const step = to < 0 ? run.store.first - 1 : stepOf(playing, to);
+  batch(() => {
+    show([run]);
+    beat.value = Math.max(-1, Math.min(beats.length, to));
+    run.horizon.value = to >= beats.length ? Infinity : Math.max(run.store.first - 1, step);
+    go(step);
+  });
+}
+
+/** Records a finished lesson for the list of lessons (`sim/report/viewer/site.ts`). */
+effect(() => {
+  const playing = lesson.value;
+  if (playing === null || isNarrating.value) return;
+  try {
+    localStorage.setItem(`schism done ${playing.id}`, '1');
+  } catch {
+    // Local storage may be unavailable. The lesson is then not marked.
+  }
+});
+
+/** When the learner steps through the run manually, show the beat of that step. */
+effect(() => {
+  const step = panes.value[0]?.step.value;
+  const playing = lesson.value;
+  const at = beat.peek();
+  if (playing === null || step === undefined || at < 0 || !isNarrating.peek()) return;
+  if (active.value !== 0) return;
+  if (stepOf(playing, at) !== step) beat.value = beatAt(playing, step);
+});
+
+/** The reading time for a step during playback; null if playback should stop there. */
+export function readingMs(step: number): number | null {
+  const current = isTelling() ? lesson.value?.beats[beat.value] : undefined;
+  if (current === undefined || current.event !== step) return 0;
+  return current.pause ? null : 1000 + 50 * current.say.length;
+}

@@ -1,0 +1,160 @@
+/** A trace on the stage: a lesson, a failure, or a run of programs. Each action forks it. */
+import { useEffect } from 'preact/hooks';
+import { milliseconds } from '../../../../trace/index.ts';
+import type { Edit } from '../../fork/edit.ts';
+import { stateOnDisk } from '../../model/grid.ts';
+import { isElectionTimer, nodesOf, type Scene, type SceneNode } from '../../model/scene.ts';
+import { cutsAt, lampsAt, messagesAt } from '../../model/trace-scene.ts';
+import { active, go, isPlaying, lesson, notice, show, source } from '../app-state.ts';
+import { describeEvent } from '../describe-event.ts';
+import { canFork, forget, forkProblem, forkWith, isRunning } from '../fork-state.ts';
+import { LessonBar } from '../lesson-bar.tsx';
+import { beat, focused, isNarrating, toBeat } from '../lesson-state.ts';
+import type { TracePane } from '../pane.ts';
+import { disksOf, isByzantine, replayed, replayProblem } from '../replayed.ts';
+import { nameOfRun } from '../title.tsx';
+import { Keyed } from './action-bar.tsx';
+import { shortened } from './messages.tsx';
+import { clock, isAtRest, isStageOpen, jumpTo, shownStep } from './playhead.ts';
+import type { Controls } from './selection.ts';
+import { Stage } from './stage.tsx';
+
+function sceneOf(pane: TracePane, step: number): Scene {
+  const { store, states } = pane;
+  const { panel, header, violation } = store;
+  const world = replayed(pane);
+  const disks = disksOf(pane);
+  const cluster = states.at(step).map((node, i) => {
+    if (disks[i] === undefined) return node;
+    return { ...node, state: stateOnDisk(panel, states.at(-1)[i]?.state, disks[i]) };
+  });
+  const timeOf = (index: number) => (index < store.first ? 0 : store.event(index).at);
+  const [now, then] = [timeOf(step), timeOf(Math.min(step + 1, store.count - 1))];
+  const timerOf = (node: number): SceneNode['timer'] => {
+    const timer = world?.nodes[node]?.timers.find(isElectionTimer);
+    if (timer === undefined) return null;
+    const whole = Math.max(1, timer.deadline - timer.setAt);
+    return { left: (timer.deadline - now) / whole, rate: (then - now) / whole };
+  };
+  const isViolated = violation !== null && step >= Math.min(violation.event, store.count - 1);
+  return {
+    protocol: header.protocol,
+    at: step,
+    ...nodesOf(panel, header.nodes, cluster, (node) => ({
+      isByzantine: isByzantine(pane, node),
+      timer: timerOf(node),
+    })),
+    clients: header.clients,
+    messages: messagesAt(store, pane.effects.value, step),
+    cuts: world?.cuts ?? cutsAt(store, step),
+    lamps: lampsAt(store, isViolated),
+    violation: isViolated ? violation.message : null,
+  };
+}
+
+export function TraceStage({ pane }: { pane: TracePane }) {
+  const step = Math.max(pane.store.first - 1, shownStep.value);
+  const controls: Controls = {
+    // The stage offers the other actions only in a live session.
+    act: (...actions) => forkWith(pane, step, actions as Edit[]),
+    freeze() {
+      isPlaying.value = false;
+      go(step);
+    },
+    isLive: false,
+    takesRequests: pane.store.header.protocol !== 'programs',
+  };
+  // A notice or a refusal is about the step at which it appeared.
+  useEffect(() => {
+    const first = pane.step.peek();
+    return pane.step.subscribe((cursor) => {
+      if (cursor !== first) [notice.value, forkProblem.value] = ['', null];
+    });
+  }, [pane]);
+  const isReplayed = replayProblem(pane) !== null || replayed(pane)?.step === step;
+  return (
+    <Stage
+      scene={sceneOf(pane, step)}
+      clock={clock}
+      controls={canFork(pane) ? controls : null}
+      focus={focused.value}
+      header={<Header pane={pane} />}
+      narration={<LessonBar />}
+      caption={<Caption pane={pane} step={step} />}
+      timeline={<Timeline pane={pane} />}
+      isSettled={isAtRest.value && isReplayed && !isRunning.value}
+    />
+  );
+}
+
+function Header({ pane }: { pane: TracePane }) {
+  const { index, live } = source.value;
+  const playing = lesson.value;
+  const back = () => {
+    forget();
+    if (playing !== null) toBeat(playing, beat.value);
+  };
+  return (
+    <>
+      {index !== undefined && <a href={index}>← all lessons</a>}
+      <h1>{playing?.title ?? nameOfRun(pane)}</h1>
+      {active.value === 1 && (
+        <Keyed keyName="q" run={back}>
+          back to the first run
+        </Keyed>
+      )}
+      {live !== undefined && (
+        <Keyed keyName="v" run={() => show([])}>
+          back to the live cluster
+        </Keyed>
+      )}
+      <Keyed keyName="r" id="events" run={() => (isStageOpen.value = false)}>
+        events
+      </Keyed>
+    </>
+  );
+}
+
+function Caption({ pane, step }: { pane: TracePane; step: number }) {
+  if (forkProblem.value !== null) return <span class="bad">{forkProblem.value}</span>;
+  if (isRunning.value) return <>running …</>;
+  if (notice.value !== '' && lesson.value === null) return <>{notice.value}</>;
+  if (step < pane.store.first) return <>Before the first event.</>;
+  const { text } = describeEvent(pane, pane.store.event(step));
+  return <>{shortened(text, 230)}</>;
+}
+
+function Timeline({ pane }: { pane: TracePane }) {
+  const { store } = pane;
+  const step = pane.step.value;
+  const seek = (to: number) => {
+    go(to);
+    jumpTo(pane.step.value);
+  };
+  // While a lesson is told, the arrows belong to its beats.
+  const [before, after] =
+    isNarrating.value && active.value === 0 ? 'kj' : ['ArrowLeft', 'ArrowRight'];
+  return (
+    <div class="bar" role="group" aria-label="timeline">
+      <Keyed keyName=" " id="play" run={() => (isPlaying.value = !isPlaying.value)}>
+        {isPlaying.value ? 'freeze' : 'play'}
+      </Keyed>
+      <Keyed keyName={before as string} run={() => go(step - 1)}>
+        step back
+      </Keyed>
+      <Keyed keyName={after as string} run={() => go(step + 1)}>
+        step
+      </Keyed>
+      <input
+        type="range"
+        class="timeline"
+        aria-label="step"
+        min={store.first - 1}
+        max={store.count - 1}
+        value={step}
+        onInput={({ currentTarget }) => seek(currentTarget.valueAsNumber)}
+      />
+      <span class="time">{milliseconds(pane.event?.at ?? 0).replace(/\.\d+/, '')}</span>
+    </div>
+  );
+}

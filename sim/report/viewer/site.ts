@@ -1,0 +1,137 @@
+/** The static site of all lessons. It works from any web server and from disk. */
+import { escapeHtml } from '../../engine/index.ts';
+import { embedded, pageOf } from './html.ts';
+import type { Played } from './lessons.ts';
+import type { PageSource } from './model/source.ts';
+import { openStore } from './model/store.ts';
+import { thumbnail } from './thumbnail.ts';
+
+export interface SiteFile {
+  /** Relative to the site's folder. */
+  readonly path: string;
+  readonly text: string;
+}
+
+/** The page of one lesson. `around` links to the list of lessons and to the next lesson. */
+export function lessonPage(
+  { entry, lesson, bytes }: Played,
+  around: Pick<PageSource, 'index' | 'next'> = {},
+): string {
+  const name = `${entry.id.replaceAll('/', '-')}.msgpack`;
+  return pageOf({ traces: [embedded(name, bytes)], lesson, ...around });
+}
+
+/** An index, and a page for each lesson. */
+export function siteOf(all: readonly Played[]): SiteFile[] {
+  const pages = all.map((played, i) => {
+    const after = all[i + 1];
+    const next = after && { title: after.lesson.title, href: pathOf(after) };
+    const around = { index: 'index.html', ...(next && { next }) };
+    return { path: pathOf(played), text: lessonPage(played, around) };
+  });
+  return [{ path: 'index.html', text: indexPage(all) }, ...pages];
+}
+
+function pathOf({ entry }: Played): string {
+  return `${entry.id.replaceAll('/', '-')}.html`;
+}
+
+const LEVELS = {
+  intro: ['First steps', 'You only need to know that messages take time and machines fail.'],
+  core: ['How protocols break', 'Each lesson removes one rule and shows why it is needed.'],
+  deep: ['For implementers', 'Bugs that were found years after the paper.'],
+} as const;
+
+function indexPage(all: readonly Played[]): string {
+  const sections = (['intro', 'core', 'deep'] as const).map((level) => {
+    const [title, text] = LEVELS[level];
+    const cards = all.flatMap((played, i) =>
+      played.lesson.level === level ? [card(played, i + 1)] : [],
+    );
+    const list = `<ul>\n${cards.join('\n')}\n</ul>`;
+    return cards.length === 0 ? '' : `<h2>${title}</h2>\n<p>${text}</p>\n${list}`;
+  });
+  const [first] = all;
+  return `<!doctype html>
+<html lang="en">
+<head>
+<meta charset="utf-8">
+<meta name="viewport" content="width=device-width, initial-scale=1">
+<link rel="icon" href="data:,">
+<title>Schism: ${all.length} lessons on distributed protocols</title>
+<style>${STYLE}</style>
+</head>
+<body>
+<main>
+<header>
+<h1>Watch protocols break</h1>
+<p class="lead">${all.length} short runs of distributed protocols. You guess what will happen; then
+you follow every message, and see the state of every node; then you change a rule, and watch
+another outcome.</p>
+${first === undefined ? '' : `<a class="begin" href="${pathOf(first)}">Start with lesson 1 →</a>`}
+</header>
+${sections.join('\n')}
+<footer>
+<p>Made with Schism, a deterministic simulator: the same seed gives the same run everywhere. Each
+page runs by itself: no account, no server.</p>
+</footer>
+</main>
+<script>${MARK_DONE}</script>
+</body>
+</html>
+`;
+}
+
+/** A card must not reveal how its lesson ends. */
+function card(played: Played, number: number): string {
+  const { entry, lesson } = played;
+  const minutes = lesson.minutes === null ? '' : ` · ${lesson.minutes} min`;
+  const { store } = openStore(played.bytes);
+  store?.scan();
+  return `<li><a href="${pathOf(played)}" data-lesson="${escapeHtml(entry.id)}">
+${store === null ? '' : thumbnail(store)}
+<h3><span>${number}</span> ${escapeHtml(lesson.title)}</h3>
+<p>${escapeHtml(lesson.question ?? entry.name)}</p>
+<p class="facts">${escapeHtml(entry.protocol)}${minutes}<b hidden> · ✓ done</b></p>
+</a></li>`;
+}
+
+/** Marks finished lessons, which `page/lesson-state.ts` records in local storage. */
+const MARK_DONE = `
+function mark() {
+  for (const link of document.querySelectorAll('[data-lesson]')) {
+    const isDone = localStorage.getItem('schism done ' + link.dataset.lesson) !== null;
+    link.querySelector('b').hidden = !isDone;
+  }
+}
+addEventListener('pageshow', mark);
+`;
+
+const STYLE = `
+:root { color-scheme: light dark; font: 16px/1.5 system-ui, sans-serif;
+  --ink: light-dark(#1b1f26, #e8eaee); --paper: light-dark(#fff, #15181d);
+  --panel: light-dark(#f5f6f8, #1d2128); --quiet: light-dark(#555d6b, #a6afbd);
+  --accent: light-dark(#005a9c, #7cc4ff); --bad: light-dark(#b3261e, #ff8f85);
+  --good: light-dark(#00664a, #5fd3a8); --line: light-dark(#c3c9d3, #434b58); }
+body { margin: 0; color: var(--ink); background: var(--paper); }
+main { max-width: 76rem; margin: 0 auto; padding: 3rem 1.2rem 4rem; }
+h1 { font-size: 2.6rem; line-height: 1.15; margin: 0; letter-spacing: -.02em; }
+h2 { margin: 3rem 0 0; } h2 + p { margin: .2rem 0 0; color: var(--quiet); }
+h3 { margin: .8rem 0 .3rem; font-size: 1.1rem; } h3 span { color: var(--quiet); font-weight: 400; }
+.lead { max-width: 46rem; font-size: 1.15rem; }
+.begin { display: inline-block; padding: .6rem 1.2rem; border-radius: 8px; font-weight: 600;
+  color: var(--paper); background: var(--accent); text-decoration: none; }
+ul { list-style: none; padding: 0; display: grid; gap: 1.2rem;
+  grid-template-columns: repeat(auto-fill, minmax(min(20rem, 100%), 1fr)); }
+li a { display: flex; flex-direction: column; height: 100%; box-sizing: border-box;
+  padding: 1rem 1.1rem; color: inherit; text-decoration: none; background: var(--panel);
+  border: 1px solid var(--line); border-radius: 10px; }
+li a:hover { border-color: var(--accent); }
+li a:hover h3, li a:focus h3 { color: var(--accent); }
+li svg { width: 100%; }
+a:focus-visible { outline: 3px solid var(--accent); outline-offset: 2px; }
+li p { margin: .2rem 0; }
+.facts { margin-top: auto; padding-top: .8rem; color: var(--quiet); font-size: .9rem; }
+.facts b { color: var(--good); }
+footer { margin-top: 3rem; color: var(--quiet); }
+`;

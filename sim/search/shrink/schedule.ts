@@ -1,0 +1,95 @@
+/** Writes a shrunk run as a scenario's `schedule`. */
+import {
+  byAge,
+  eventIdentity,
+  eventLabel,
+  EventKind,
+  eventStem,
+  findPending,
+} from '../../engine/index.ts';
+import type { PendingEvent, Request, World } from '../../engine/index.ts';
+import { writeFault, type Fault, type RequestFault, type WrittenStep } from '../../faults/index.ts';
+import { findOldest, wantedOf, type Step } from '../../trace/index.ts';
+import { formatDuration } from '../../support/values/index.ts';
+
+/**
+ * Performs the steps in a fresh world and gives each event its shortest unambiguous name: the stem,
+ * else the label, else the identity. Null if a step has no such name, because it is one of several
+ * equal messages but not the oldest. With `keepsTimes`, a fault that was due later keeps its time.
+ */
+export function scheduleOf(
+  world: World,
+  steps: readonly Step[],
+  keepsTimes = false,
+): readonly WrittenStep[] | null {
+  const written: WrittenStep[] = [];
+  for (const step of steps) {
+    if (world.violation !== null) break;
+    world.next();
+    const { fault, identity, nth } = step;
+    const wanted = wantedOf(world, identity);
+    const event = wanted === null ? null : findOldest(world, wanted, nth);
+    if (fault !== undefined) {
+      const line = faultLine(world, fault as Fault);
+      if (line === null) return null;
+      if (keepsTimes && event !== null && event.at > world.now)
+        written.push(`skip ${formatDuration(event.at - world.now)}`);
+      // A scripted request is written when it arrives, because a schedule delivers it at once.
+      if (fault.kind !== 'request') written.push(line);
+      world.perform(event ?? world.scheduleFault(world.now, fault));
+    } else if (event === null) {
+      return null;
+    } else {
+      const line = isHandedOver(event) ? requestLine(world, event) : stepName(world, event);
+      if (line === null) return null;
+      written.push(line);
+      world.perform(event);
+    }
+  }
+  return written;
+}
+
+/** The scripted requests that `scheduleOf` omits because they have not arrived yet. */
+export function requestsInFlight(world: World): WrittenStep[] {
+  const requests: PendingEvent[] = [];
+  world.schedule.each((event) => {
+    if (isHandedOver(event) && world.nodes[event.actor]?.status === 'up') requests.push(event);
+  });
+  return requests.toSorted(byAge).map((event) => requestLine(world, event));
+}
+
+function isHandedOver({ kind, from }: PendingEvent): boolean {
+  return kind === EventKind.request && from < 0;
+}
+
+function faultLine(world: World, fault: Fault): WrittenStep | null {
+  if (fault.kind !== 'lose' && fault.kind !== 'repeat') return writeFault(fault);
+  const message = findPending(world, fault.message);
+  const name = message === null ? null : shortest(world, message);
+  return name === null ? null : writeFault({ ...fault, message: name });
+}
+
+function requestLine(world: World, { actor, payload }: PendingEvent): WrittenStep {
+  const { command } = payload as Request;
+  const node = world.nodeIds[actor] as string;
+  return writeFault({ kind: 'request', node, command: command as RequestFault['command'] });
+}
+
+function stepName(world: World, event: PendingEvent): string | null {
+  const name = shortest(world, event);
+  if (name === null) return null;
+  switch (event.kind) {
+    case EventKind.invoke:
+      return name;
+    case EventKind.timer:
+    case EventKind.clientTimer:
+      return `fire ${name}`;
+    default:
+      return `deliver ${name}`;
+  }
+}
+
+function shortest(world: World, event: PendingEvent): string | null {
+  const names = [eventStem(world, event), eventLabel(world, event), eventIdentity(world, event)];
+  return names.find((name) => findPending(world, name) === event) ?? null;
+}

@@ -1,0 +1,251 @@
+/**
+ * The state of one shrink: the shortest violating list of moves so far, with snapshots along it. A
+ * candidate starts from the snapshot before its first difference.
+ */
+import { NotSimulatedError, EventKind, ModuleError, takeSteps } from '../../engine/index.ts';
+import type { FaultAction, Violation, World } from '../../engine/index.ts';
+import { findMove, handshakeFor, isExactly, moveOf, type Move } from './move.ts';
+import { performNoted, type ShownBy } from './note.ts';
+import type { MakeWorld, Variant } from './variant.ts';
+import { isSameKind } from './violation.ts';
+import { Verdicts } from './verdicts.ts';
+
+export interface SessionOptions {
+  readonly makeWorld: MakeWorld;
+  /** The violation to reproduce. */
+  readonly violation: Violation;
+  /** Continues a run after its last step, for violations that appear only then (liveness). */
+  readonly settle: (world: World) => Violation | null;
+  readonly mustSettle?: boolean | undefined;
+  readonly allows?: ((fault: FaultAction) => boolean) | undefined;
+  readonly shownBy?: ShownBy | undefined;
+  /** Events that all candidates together may perform. */
+  readonly budget: number;
+  /** The most events that were pending at once in the original run. */
+  readonly mostPending: number;
+  readonly interrupted: () => boolean;
+  /** Called after each candidate that was accepted. */
+  readonly accepted: (session: Session) => void;
+}
+
+/** An improved run that shares its first `shared` moves with the current best. */
+export interface Better {
+  readonly moves: readonly Move[];
+  readonly shared: number;
+}
+
+/** Tries a candidate by index. It changes only the session's counters. */
+type Probe = (index: number) => Better | null;
+
+interface Snapshot {
+  /** How many moves have been performed. */
+  readonly at: number;
+  readonly world: World;
+}
+
+/** The most snapshots along a run, and the least distance between two. */
+const SNAPSHOTS = 48;
+const STRIDE = 3;
+
+/** The number of events between two sweeps of the event queue. */
+const SWEEP = 128;
+
+/**
+ * Each move scans all pending events. A candidate with this many more pending events than the
+ * original has diverged, and following it would take quadratic time.
+ */
+const BACKLOG = 4000;
+
+/** The most segments that are delivered to make way for one move. */
+const HANDSHAKE = 3;
+
+/** How many candidates ahead threads may work. */
+const WINDOW = 64;
+
+/**
+ * Returns null if a user's module fails on a candidate. The module may assume a cluster size or an
+ * event order that the shrinker has changed.
+ */
+function ifUsable<Result>(candidate: () => Result): Result | null {
+  try {
+    return candidate();
+  } catch (error) {
+    if (error instanceof ModuleError || error instanceof NotSimulatedError) return null;
+    throw error;
+  }
+}
+
+export class Session {
+  /** The best so far; empty before `begin`. */
+  moves: readonly Move[] = [];
+  variant: Variant;
+  violation: Violation;
+  /** Candidates tried. */
+  replays = 0;
+  /** Events performed, excluding those that snapshots saved. */
+  events = 0;
+  private readonly options: SessionOptions;
+  private readonly verdicts: Verdicts;
+  private root: World | null = null;
+  private snapshots: Snapshot[] = [];
+
+  constructor(options: SessionOptions, variant: Variant, verdicts: Int32Array = new Int32Array()) {
+    this.options = options;
+    this.verdicts = new Verdicts(verdicts);
+    this.variant = variant;
+    this.violation = options.violation;
+  }
+
+  /** True if the budget is spent or the shrink was interrupted. */
+  get isOver(): boolean {
+    return this.events >= this.options.budget || this.options.interrupted();
+  }
+
+  /**
+   * Performs the moves from the start of a variant of the world. They become the best if they reach
+   * the violation and are no longer than the current best.
+   */
+  begin(moves: readonly Move[], variant: Variant): boolean {
+    return ifUsable(() => this.beginWith(moves, variant)) ?? false;
+  }
+
+  private beginWith(moves: readonly Move[], variant: Variant): boolean {
+    const root = this.isOver ? null : this.options.makeWorld(variant);
+    if (root === null) return false;
+    const world = root.fork();
+    const performed = this.perform(world, moves, true);
+    const isLonger = this.root !== null && performed.length > this.moves.length;
+    if (isLonger || this.check(world) === null) return false;
+    this.variant = variant;
+    this.root = root;
+    this.adopt(performed, 0);
+    return true;
+  }
+
+  /** Tries candidates in their order until one becomes the best; returns its number, or -1. */
+  tryEach(count: number, probe: Probe): number {
+    for (let from = 0; from < count; from += WINDOW) {
+      const to = Math.min(count, from + WINDOW);
+      const slot = this.verdicts.reserve(to - from);
+      for (let index = from; index < to; index++) {
+        if (this.isOver) return -1;
+        const better = slot === null ? probe(index) : this.share(probe, index, to, slot - from);
+        if (better === null) continue;
+        this.adopt(better.moves, better.shared);
+        return index;
+      }
+    }
+    return -1;
+  }
+
+  /** `probe(index)`, shared with other threads. A candidate's slot is its index plus `offset`. */
+  private share(probe: Probe, index: number, to: number, offset: number): Better | null {
+    const { verdicts, replays, events } = this;
+    for (;;) {
+      const cost = verdicts.failure(offset + index);
+      this.replays = replays + (cost?.replays ?? 0);
+      this.events = events + (cost?.events ?? 0);
+      if (cost !== null) return null;
+      const slot = verdicts.take(offset + index, offset + to);
+      const isDue = slot === offset + index;
+      try {
+        const better = probe(slot - offset);
+        const spent = { replays: this.replays - replays, events: this.events - events };
+        verdicts.publish(slot, better === null ? spent : null);
+        if (isDue) return better;
+      } catch (error) {
+        // A later candidate's error counts only if the shrink reaches that candidate.
+        if (isDue) throw error;
+        verdicts.publish(slot, null);
+      }
+    }
+  }
+
+  /**
+   * Tries a run that shares its first `shared` moves with the best. It is accepted if it reaches
+   * the violation in fewer events, or with `asLong` in no more events.
+   */
+  tryMoves(moves: readonly Move[], shared: number, asLong = false): boolean {
+    return this.tryEach(1, () => this.probe(moves, shared, asLong)) === 0;
+  }
+
+  /** Like `tryMoves`, without accepting the run. */
+  probe(moves: readonly Move[], shared: number, asLong = false): Better | null {
+    return ifUsable(() => {
+      const { world, at } = this.resume(shared);
+      const performed = this.perform(world, moves.slice(at));
+      const length = at + performed.length - (asLong ? 1 : 0);
+      if (length >= this.moves.length || this.check(world) === null) return null;
+      return { moves: [...this.moves.slice(0, at), ...performed], shared };
+    });
+  }
+
+  /** Probes the run without these positions (ascending). */
+  probeWithout(positions: readonly number[]): Better | null {
+    const gone = new Set(positions);
+    const rest = this.moves.filter((_, i) => !gone.has(i));
+    return gone.size === 0 ? null : this.probe(rest, positions[0] as number);
+  }
+
+  /** A fork of the latest snapshot at or before `position`, and its position `at`. */
+  resume(position: number): { readonly world: World; readonly at: number } {
+    let best: Snapshot = { at: 0, world: this.root as World }; // After `begin`.
+    for (const snapshot of this.snapshots) if (snapshot.at <= position) best = snapshot;
+    return { world: best.world.fork(), at: best.at };
+  }
+
+  /** The violation of a finished run, if it is of the wanted kind. */
+  check(world: World): Violation | null {
+    if (world.violation !== null && this.options.mustSettle === true) return null;
+    const { counters } = world;
+    const before = counters.events;
+    const violation = world.violation ?? this.options.settle(world);
+    this.events += counters.events - before;
+    return violation !== null && isSameKind(violation, this.options.violation) ? violation : null;
+  }
+
+  /** Performs the moves that are possible, and returns them. `byLabel`: see `findMove`. */
+  perform(world: World, moves: readonly Move[], byLabel = false): readonly Move[] {
+    const before = world.counters.events;
+    const performed: Move[] = [];
+    let [next, detours] = [0, 0];
+    takeSteps(world.protocol, () => {
+      const move = moves[next++];
+      if (move === undefined || world.violation !== null) return false;
+      const isFault = move.kind === EventKind.fault;
+      if (isFault && this.options.allows?.(move.payload as FaultAction) === false) return true;
+      const found = findMove(world, move, byLabel);
+      const event = found ?? (detours++ < HANDSHAKE ? handshakeFor(world, move) : null);
+      if (found === null && event !== null) next--;
+      else detours = 0;
+      if (event === null) return true;
+      performed.push(found && isExactly(world, event, move) ? move : moveOf(world, event));
+      if (world.perform(event) !== null) return false;
+      if (performed.length % SWEEP === 0) world.schedule.sweep();
+      return world.schedule.size <= this.options.mostPending + BACKLOG;
+    });
+    this.replays++;
+    this.events += world.counters.events - before;
+    return performed;
+  }
+
+  /** Replays the new best run to annotate its moves and take snapshots. */
+  private adopt(moves: readonly Move[], shared: number): void {
+    this.snapshots = this.snapshots.filter(({ at }) => at <= shared);
+    const { world, at } = this.resume(shared);
+    const stride = Math.max(STRIDE, Math.ceil(moves.length / SNAPSHOTS));
+    const noted = moves.slice(0, at);
+    takeSteps(world.protocol, () => {
+      const i = noted.length;
+      if (i === moves.length) return false;
+      if (i >= at + stride && i % stride === 0) this.snapshots.push({ at: i, world: world.fork() });
+      noted.push(performNoted(world, moves[i] as Move, this.options.shownBy));
+      if (noted.length % SWEEP === 0) world.schedule.sweep();
+      return true;
+    });
+    this.events += moves.length - at;
+    this.moves = noted;
+    this.violation = this.check(world) ?? this.violation;
+    this.options.accepted(this);
+  }
+}

@@ -1,0 +1,176 @@
+/** Shrinks a violating run to one in which every event is needed. */
+import { EventKind } from '../../engine/index.ts';
+import type { FaultAction, PendingEvent, Violation, World } from '../../engine/index.ts';
+import { followSteps, type Step } from '../../trace/index.ts';
+import { moveOf, stepOfMove, type Move } from './move.ts';
+import type { ShownBy } from './note.ts';
+import { brief, thorough, type Pass } from './passes/index.ts';
+import { atOnce, resolved } from './passes/world.ts';
+import { Session } from './session.ts';
+import type { MakeWorld, Variant } from './variant.ts';
+import { whyNeeded, type Need } from './why.ts';
+
+export interface ShrinkRequest {
+  readonly makeWorld: MakeWorld;
+  /** The variant of the world in which the violation was found. */
+  readonly variant: Variant;
+  /** The run that was found, event by event, timed or not. */
+  readonly steps: readonly Step[];
+  readonly violation: Violation;
+  /**
+   * For violations that appear only at the end of a run: continues a world after its last step and
+   * checks the monitors. It may modify the world.
+   */
+  readonly settle?: (world: World) => Violation | null;
+  /** True: a violation during the steps does not count, only one that `settle` finds. */
+  readonly mustSettle?: boolean;
+  /** Whether a candidate may have this fault. Default: any fault. */
+  readonly allows?: (fault: FaultAction) => boolean;
+  /** With this, the events that change nothing are first removed together. */
+  readonly shownBy?: ShownBy | undefined;
+  /** Events that all candidates together may perform. Default 50 million. */
+  readonly budget?: number;
+  /** Leaves out the passes that try pairs and slices of the run. Default: false. */
+  readonly isBrief?: boolean;
+  readonly onProgress?: (progress: Progress) => void;
+  /** Polled before each candidate. True ends the shrink with the best run so far. */
+  readonly interrupted?: () => boolean;
+  /** Zeroed shared memory, through which threads with the same request split the work. */
+  readonly verdicts?: Int32Array;
+}
+
+export interface Progress {
+  /** The name of the current pass. */
+  readonly pass: string;
+  readonly before: number;
+  readonly now: number;
+  readonly replays: number;
+}
+
+export interface ShrunkStep extends Step {
+  /** For display: `n2<-n1 AppendEntries term=3 prev=4 +2`. */
+  readonly label: string;
+  /** Why it is needed; null when the shrink ended before that was known. */
+  readonly need: Need | null;
+}
+
+export interface Shrunk {
+  readonly steps: readonly ShrunkStep[];
+  readonly violation: Violation;
+  /** The world in which the steps lead to it. */
+  readonly variant: Variant;
+  /** The world in which it was found. */
+  readonly foundIn: Variant;
+  /** True: without any single one of the steps the violation does not happen. */
+  readonly isMinimal: boolean;
+  /** The number of events before shrinking. */
+  readonly before: number;
+  /** The cost: candidates tried, and events performed in them. */
+  readonly replays: number;
+  readonly events: number;
+  /** The events that each pass removed, in order. Passes that removed none are omitted. */
+  readonly passes: readonly { readonly name: string; readonly removed: number }[];
+}
+
+const BUDGET = 50_000_000;
+
+/**
+ * Shrinks a run while the same invariant is violated with the same kind of witness. The result is
+ * never longer than the input. Null if the steps do not reach the violation in this variant of the
+ * world. It is deterministic unless interrupted.
+ */
+export function shrink(request: ShrinkRequest): Shrunk | null {
+  const { makeWorld, variant, steps, violation, budget = BUDGET } = request;
+  const { settle = () => null, interrupted = () => false, onProgress } = request;
+  let pass = 'replay';
+  const accepted = ({ moves, replays }: Session) => {
+    onProgress?.({ pass, before: steps.length, now: moves.length, replays });
+  };
+  const given = follow(request);
+  if (given === null) return null;
+  const { mostPending } = given;
+  const options = { makeWorld, violation, settle, budget, mostPending, interrupted, accepted };
+  const { allows, mustSettle, shownBy } = request;
+  const session = new Session(
+    { ...options, allows, mustSettle, shownBy },
+    variant,
+    request.verdicts,
+  );
+  // `splice` releases the original moves, which would otherwise stay in memory throughout.
+  if (!begin(session, given.moves.splice(0))) return null;
+  const removed = new Map<string, number>();
+  let needs: readonly Need[] | null = null;
+  /** Returns whether the pass removed anything. */
+  const perform = ({ name, run }: Pass): boolean => {
+    pass = name;
+    const length = session.moves.length;
+    if (!session.isOver) run(session);
+    const gone = length - session.moves.length;
+    if (gone > 0) removed.set(name, (removed.get(name) ?? 0) + gone);
+    return gone > 0;
+  };
+  const { passes, last: costly } = request.isBrief === true ? brief : thorough;
+  // With `settle`, every candidate costs a whole run, so detours are not tried.
+  const last = costly.filter(({ name }) => name !== 'detours' || request.settle === undefined);
+  do {
+    const isShorter = passes.map(perform).includes(true) || last.some(perform);
+    if (!isShorter) needs = whyNeeded(session);
+  } while (needs === null && !session.isOver);
+  return {
+    steps: session.moves.map((move, i) => ({
+      ...stepOfMove(move),
+      label: move.label,
+      need: needs?.[i] ?? null,
+    })),
+    violation: session.violation,
+    variant: session.variant,
+    foundIn: variant,
+    isMinimal: needs !== null,
+    before: steps.length,
+    replays: session.replays,
+    events: session.events,
+    passes: [...removed].map(([name, count]) => ({ name, removed: count })),
+  };
+}
+
+/** Whether the run, or a part of it, leads to the violation. */
+function begin(session: Session, moves: readonly Move[]): boolean {
+  // Draws depend on time, so a fault may need its resolved form or its original time.
+  const forms = [atOnce, (move: Move) => resolved(atOnce(move)), (move: Move) => move];
+  for (const part of excerptsOf(moves)) {
+    if (forms.some((form) => session.begin(part.map(form), session.variant))) return true;
+  }
+  return false;
+}
+
+/**
+ * Yields growing excerpts of a long run, and finally all of it. Its start, its end and the faults
+ * in between often suffice, and then no candidate is as long as the run.
+ */
+function* excerptsOf(moves: readonly Move[]): Generator<readonly Move[]> {
+  for (let kept = 500; 10 * kept < moves.length; kept *= 2) {
+    const isKept = (i: number) => i < kept || i >= moves.length - kept;
+    yield moves.filter(({ kind }, i) => isKept(i) || kind === EventKind.fault);
+  }
+  yield moves;
+}
+
+/** Replays the steps in the original world, and returns those that happen as moves. */
+function follow({ makeWorld, variant, steps }: ShrinkRequest) {
+  let mostPending = 0;
+  const moves: Move[] = [];
+  const beforeEvent = (event: PendingEvent) => {
+    if (world === null) return;
+    const move = moveOf(world, event);
+    moves.push(event.kind === EventKind.fault ? { ...move, at: event.at } : move);
+    mostPending = Math.max(mostPending, world.schedule.size);
+  };
+  const onFault = (done: FaultAction) => {
+    const last = moves.at(-1);
+    if (last !== undefined) moves[moves.length - 1] = { ...last, done };
+  };
+  const world = makeWorld(variant, { beforeEvent, onFault, afterEvent() {} });
+  if (world === null) return null;
+  followSteps(world, steps);
+  return { moves, mostPending };
+}

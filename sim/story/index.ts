@@ -1,6 +1,0 @@
-/** Summarizes a run as a timeline of leaders, faults and messages. */
-export { ProgramStory } from './program-story.ts';
-export { Story } from './story.ts';
-export type { StoryLine, StoryData } from './story-data.ts';
-export { capital, count, some } from './format.ts';
-export { foldNames } from '../values/index.ts';

@@ -1,0 +1,39 @@
+/** The location and version of the Schism package. */
+import { existsSync, readFileSync } from 'node:fs';
+
+/** The package's root folder, both when running from source and from the build. */
+export function packageRoot(): URL {
+  const found = ['../../../', '../../../../']
+    .map((up) => new URL(up, import.meta.url))
+    .find((folder) => existsSync(new URL('package.json', folder)));
+  if (found === undefined) throw new Error('the package has lost its package.json');
+  return found;
+}
+
+export function packageVersion(): string {
+  const text = readFileSync(new URL('package.json', packageRoot()), 'utf8');
+  return (JSON.parse(text) as { version: string }).version;
+}
+
+export interface Bundle {
+  /** The folder of the entry files. */
+  readonly folder: URL;
+  /** The exports of an entry, by its source path without the extension. */
+  load(name: string): unknown;
+}
+
+/** A parameter of the bundle (load.ts). Separate modules do not have it. */
+declare const schismBundle: Bundle | undefined;
+const bundle = typeof schismBundle === 'undefined' ? null : schismBundle;
+
+/** The file that starts a module in a new thread or process; null when running from the sources. */
+export function entryFile(source: string): URL | null {
+  if (bundle === null && import.meta.url.endsWith('.ts')) return null;
+  return new URL(source.replace(/\.ts$/, '.js'), bundle?.folder ?? new URL('dist/', packageRoot()));
+}
+
+/** Imports an entry of the bundle, such as a module that exports a `task`, by its source path. */
+export async function importOwn(source: string): Promise<unknown> {
+  if (bundle !== null) return bundle.load(source.replace(/\.ts$/, ''));
+  return import(new URL(source, packageRoot()).href);
+}

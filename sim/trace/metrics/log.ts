@@ -1,0 +1,76 @@
+/** Writes the log of a run as JSON lines; see docs/metrics.md. */
+import { exactJson } from '../../engine/index.ts';
+import type { EventRecord, LogEvent, Observer, Plain, World } from '../../engine/index.ts';
+import { epochOf } from './epoch.ts';
+
+/** The value of `skill` in every line. */
+const SKILL = 'distributed-systems';
+
+/** The `node_id` of events that no node sees, such as partitions. */
+const NETWORK = 'network';
+
+/** The start of virtual time, in milliseconds since the Unix epoch. */
+const BEGINNING_MS = 946_684_800_000;
+
+/** One line, with its fields in output order. */
+export interface LogLine {
+  readonly level: 'INFO' | 'WARN';
+  /** ISO 8601, of virtual time: a run begins at 2000-01-01T00:00:00.000Z. */
+  readonly timestamp: string;
+  readonly skill: typeof SKILL;
+  readonly node_id: string;
+  /** The term, ballot or view. For the network, the highest of all nodes. */
+  readonly term: number;
+  readonly event: LogEvent['event'];
+  readonly context: { readonly [field: string]: Plain | undefined };
+}
+
+/** Gives each log event to `sink`, as a line that ends with a line feed. */
+export class LogWriter implements Observer {
+  private readonly sink: (line: string) => void;
+  private world: World | null = null;
+  /** Events that nodes log at startup, before `begin` is called. */
+  private readonly early: [number, LogEvent][] = [];
+
+  constructor(sink: (line: string) => void) {
+    this.sink = sink;
+  }
+
+  begin(world: World): void {
+    this.world = world;
+    for (const [node, event] of this.early.splice(0)) this.onLog(node, event);
+  }
+
+  afterEvent(_world: unknown, _record: EventRecord): void {}
+
+  onLog(node: number, event: LogEvent): void {
+    // Stories and traces name forged fields; the log keeps to its fixed set of events.
+    if (event.event === 'message_forged') return;
+    if (this.world === null) this.early.push([node, event]);
+    else this.sink(`${exactJson(lineOf(this.world, node, event))}\n`);
+  }
+}
+
+/** `node` is -1 for the network. */
+function lineOf(world: World, node: number, logged: LogEvent): LogLine {
+  const { event, level = 'INFO', context = {} } = logged;
+  const node_id = world.nodeIds[node] ?? NETWORK;
+  const term = logged.term ?? epochOf(world, node);
+  // The log format repeats the new leader and its term in the context.
+  const elected = event === 'leader_elected' ? { node_id, term } : {};
+  const timestamp = timestampOf(world.now);
+  return {
+    level,
+    timestamp,
+    skill: SKILL,
+    node_id,
+    term,
+    event,
+    context: { ...elected, ...context },
+  };
+}
+
+/** Formats microseconds of virtual time as ISO 8601 with milliseconds. */
+export function timestampOf(us: number): string {
+  return new Date(BEGINNING_MS + Math.floor(us / 1000)).toISOString();
+}
