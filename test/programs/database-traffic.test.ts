@@ -2,7 +2,7 @@
 import { serialize } from 'bson';
 import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
-import { StreamDecoder } from '../../sim/programs/stand-ins/decoders/index.ts';
+import { StreamDecoder } from '../../sim/programs/wire/index.ts';
 import { login, packetOf } from '../../sim/programs/stand-ins/real/mysql-protocol.ts';
 
 type Talk = readonly (readonly [up: boolean, bytes: Buffer])[];

@@ -3,8 +3,8 @@ import * as fc from 'fast-check';
 import { generate } from 'mqtt-packet';
 import { serialize } from 'pg-protocol';
 import { expect, test } from 'vitest';
-import { StreamDecoder } from '../../sim/programs/stand-ins/decoders/index.ts';
-import { describePart, nameOfPart } from '../../sim/programs/stand-ins/decoders/parts.ts';
+import { StreamDecoder } from '../../sim/programs/wire/index.ts';
+import { describePart, nameOfPart } from '../../sim/programs/wire/parts.ts';
 
 const latin = (bytes: Uint8Array | string) => Buffer.from(bytes).toString('latin1');
 

@@ -22,7 +22,7 @@ const nested = {
   support: 'io values threads package test-runner',
   trace: 'metrics',
   search: 'shrink model-checker',
-  programs: 'node linux stand-ins compose maelstrom cluster',
+  programs: 'node linux stand-ins wire compose maelstrom cluster',
   load: 'registry run advisor',
   report: 'story viewer',
   frontends: 'simulate property try campaign action',
@@ -80,12 +80,12 @@ export const layers: readonly Layer[] = [
       'zod',
     ],
   },
-  { folder: 'sim/programs/stand-ins/decoders', may: sim('stand-ins node values') },
+  { folder: 'sim/programs/wire', may: sim('stand-ins node values') },
   { folder: 'sim/programs/stand-ins/servers', may: sim('stand-ins node scenario io') },
   { folder: 'sim/programs/linux', may: sim('node engine io') },
   {
     folder: 'sim/programs/cluster',
-    may: [...sim('node linux stand-ins compose scenario values engine io'), 'invariants'],
+    may: [...sim('node linux stand-ins wire compose scenario values engine io'), 'invariants'],
     packages: ['pg-types', 'zod'],
   },
   {
@@ -123,7 +123,9 @@ export const layers: readonly Layer[] = [
   },
   {
     folder: 'sim/report/story',
-    may: sim('registry cluster stand-ins maelstrom trace scenario faults history values engine'),
+    may: sim(
+      'registry cluster stand-ins wire maelstrom trace scenario faults history values engine',
+    ),
   },
   { folder: 'sim/search', may: sim('trace faults engine') },
   { folder: 'sim/search/model-checker', may: sim('engine') },
@@ -184,7 +186,7 @@ export const layers: readonly Layer[] = [
     folder: 'sim/frontends/try',
     may: [
       ...sim('simulate pipeline report compose test-runner cluster story run trace scenario'),
-      ...sim('stand-ins'),
+      ...sim('stand-ins wire'),
       ...sim('faults engine io'),
     ],
     packages: ['fast-check', 'yaml'],

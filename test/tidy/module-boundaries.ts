@@ -17,7 +17,8 @@ const otherEntryPoints = [
   /^sim\/cli\/[^/]+\/command\.ts$/,
   /^sim\/programs\/maelstrom\/entry\.ts$/,
   /^sim\/programs\/node\/(?:observe|bridge|short-text|inside\/(?:part|http2\/hpack))\.ts$/,
-  /^sim\/programs\/stand-ins\/(?:host|decoders\/index)\.ts$/,
+  /^sim\/programs\/stand-ins\/(?:host|real\/(?:bson|mysql-protocol)|s3\/address)\.ts$/,
+  /^sim\/programs\/stand-ins\/postgres.*\/(?:messages|statements|texts)\.ts$/,
 ];
 
 export function checkBoundaries(files: readonly Source[]): Finding[] {

@@ -1,6 +1,6 @@
 /** Which tables a service writes: from the log of Postgres, and from the traffic of the others. */
 import type { Process } from '../../programs/cluster/index.ts';
-import { StreamDecoder, type DecodedMessage } from '../../programs/stand-ins/decoders/index.ts';
+import { StreamDecoder, type DecodedMessage } from '../../programs/wire/index.ts';
 
 export interface Write {
   readonly table: string;

@@ -48,7 +48,7 @@ export type {
 export { serverOf } from './phases/processes.ts';
 export { programOn, programStates, writeToInput, type ProgramState } from './protocol.ts';
 export type { Statement } from '../stand-ins/host.ts';
-export type { Item } from '../stand-ins/decoders/index.ts';
+export type { Item } from '../wire/index.ts';
 export { clientFile } from './phases/client-file.ts';
 export { findExit } from './checks/service/exit.ts';
 export type { Finally, FinalTools } from './phases/call-finally.ts';

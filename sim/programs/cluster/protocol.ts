@@ -6,7 +6,7 @@ import { isolated, losePower, momentOf, needsReset, Operations, planFor } from '
 import { StoredDisk, takeStepsInTime, TickCache } from '../node/index.ts';
 import type { Datagram, End, Executable, Hosts, Input, Note } from '../node/index.ts';
 import type { Placed, Process, Segment } from '../node/index.ts';
-import { describePart, nameOfPart, shortText } from '../stand-ins/decoders/index.ts';
+import { describePart, nameOfPart, shortText } from '../wire/index.ts';
 import { takeInput } from './checks/service/wire.ts';
 import { kernel, timeoutOf } from './network/kernel.ts';
 import { checkSimulated } from './not-simulated.ts';

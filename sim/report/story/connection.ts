@@ -2,11 +2,7 @@
 import type { AnyMessage, StreamPart } from '../../engine/index.ts';
 import { ms } from '../../faults/index.ts';
 import type { Item } from '../../programs/cluster/index.ts';
-import {
-  StreamDecoder,
-  type BinaryText,
-  type DecodedMessage,
-} from '../../programs/stand-ins/decoders/index.ts';
+import { StreamDecoder, type BinaryText, type DecodedMessage } from '../../programs/wire/index.ts';
 import { Exchange } from './exchange.ts';
 import type { Line, Timeline } from './timeline.ts';
 

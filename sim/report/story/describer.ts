@@ -1,6 +1,6 @@
 /** Calls the user's function that describes binary messages, and survives its mistakes. */
 import type { Describe } from '../../programs/cluster/index.ts';
-import type { BinaryText } from '../../programs/stand-ins/decoders/index.ts';
+import type { BinaryText } from '../../programs/wire/index.ts';
 
 const LONGEST = 2000;
 

@@ -1,6 +1,6 @@
 /** One message between two programs, its outcome, and its story line. */
 import { ms } from '../../faults/index.ts';
-import type { DecodedMessage } from '../../programs/stand-ins/decoders/index.ts';
+import type { DecodedMessage } from '../../programs/wire/index.ts';
 import { LATE_US, type Line, type Timeline } from './timeline.ts';
 
 /**

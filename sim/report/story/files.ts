@@ -1,6 +1,6 @@
 /** Story lines for a program's file writes and syncs, and for the data that a crash loses. */
 import { bytesOf, filesOf, type Disk, type ProgramState } from '../../programs/cluster/index.ts';
-import { shortText } from '../../programs/stand-ins/decoders/index.ts';
+import { shortText } from '../../programs/wire/index.ts';
 
 type Contents = ReadonlyMap<string, Buffer>;
 

@@ -3,7 +3,7 @@ import { stripVTControlCharacters } from 'node:util';
 import type { World } from '../../engine/index.ts';
 import { ms } from '../../faults/index.ts';
 import { findWaits, programOn, type ProgramState } from '../../programs/cluster/index.ts';
-import { cut } from '../../programs/stand-ins/decoders/index.ts';
+import { cut } from '../../programs/wire/index.ts';
 import type { Connection } from './connection.ts';
 import { STUCK_US } from './exchange.ts';
 

@@ -1,5 +1,5 @@
 /** Which data a statement, command or call reads or writes, as far as its text tells. */
-import type { DecodedMessage } from '../../programs/stand-ins/decoders/index.ts';
+import type { DecodedMessage } from '../../programs/wire/index.ts';
 
 export interface Touch {
   /** Tables, the key of a Redis command, or the path of a call. */

@@ -1,7 +1,7 @@
 /** All traffic between programs: connections and datagrams. */
 import type { AnyMessage, SendRecord, WorldView } from '../../engine/index.ts';
 import { programOn, serverOf } from '../../programs/cluster/index.ts';
-import { payloadText } from '../../programs/stand-ins/decoders/index.ts';
+import { payloadText } from '../../programs/wire/index.ts';
 import { Connection, type Chunk } from './connection.ts';
 import type { Describer } from './describer.ts';
 import { Exchange } from './exchange.ts';

@@ -9,7 +9,7 @@ import {
 } from '../../../sim/programs/stand-ins/s3/address.ts';
 import { checksum, decodeChunks } from '../../../sim/programs/stand-ins/s3/checksums.ts';
 import { readXml, S3Error, textOf, xmlReply } from '../../../sim/programs/stand-ins/s3/reply.ts';
-import { StreamDecoder } from '../../../sim/programs/stand-ins/decoders/index.ts';
+import { StreamDecoder } from '../../../sim/programs/wire/index.ts';
 import { temporaryFolder } from '../../cli/harness.ts';
 import { runFile } from '../run-programs.ts';
 

@@ -3,7 +3,7 @@ import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { statementText } from '../../../sim/programs/stand-ins/postgres-server/texts.ts';
 import { encode, int32 } from '../../../sim/programs/stand-ins/postgres/messages.ts';
-import { StreamDecoder } from '../../../sim/programs/stand-ins/decoders/index.ts';
+import { StreamDecoder } from '../../../sim/programs/wire/index.ts';
 
 const count = (n: number) => Buffer.from([0, n]);
 const values = (text: string) => Buffer.concat([count(1), int32(text.length), Buffer.from(text)]);

@@ -1,7 +1,7 @@
 /** A process's pooled connections, its unread responses, and the emitter of its error. */
 import { ms, verb } from '../../../faults/index.ts';
 import type { Holdings } from '../../../programs/cluster/index.ts';
-import { shortText } from '../../../programs/stand-ins/decoders/index.ts';
+import { shortText } from '../../../programs/wire/index.ts';
 import type { Connection } from '../connection.ts';
 import { count } from '../format.ts';
 import { fewOf, isOld, placed, type Ending } from './ending.ts';

@@ -1,6 +1,12 @@
 /** MySQL: each statement with its parameters, and its rows or its error. Logins are never shown. */
-import { CLIENT, Fields, isComplete, packetsIn, resultOf } from '../real/mysql-protocol.ts';
-import type { Column, Result } from '../real/mysql-protocol.ts';
+import {
+  CLIENT,
+  Fields,
+  isComplete,
+  packetsIn,
+  resultOf,
+} from '../stand-ins/real/mysql-protocol.ts';
+import type { Column, Result } from '../stand-ins/real/mysql-protocol.ts';
 import { cut, joined, LONGEST_BODY, type DecodedMessage } from './message.ts';
 
 /** The server greets first: packet 0, protocol 10, and its version. */

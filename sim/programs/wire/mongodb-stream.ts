@@ -1,5 +1,5 @@
 /** MongoDB: each command and its reply as JSON, without the fields of sessions and of clocks. */
-import { bson, type Document } from '../real/bson.ts';
+import { bson, type Document } from '../stand-ins/real/bson.ts';
 import { cut, joined, LONGEST_BODY, type DecodedMessage } from './message.ts';
 
 const [OP_QUERY, OP_MSG, HEADER, MORE_TO_COME] = [2004, 2013, 16, 2];

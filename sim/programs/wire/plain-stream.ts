@@ -1,5 +1,5 @@
 /** A connection in a program's own protocol. Requests and replies cannot be matched there. */
-import { jsonFrames, jsonMessageText } from '../../../support/values/index.ts';
+import { jsonFrames, jsonMessageText } from '../../support/values/index.ts';
 import { cut, LONGEST_BODY, notice, REST, textOf, type DecodedMessage } from './message.ts';
 import { payloadText, type BinaryText } from './payload.ts';
 

@@ -1,5 +1,5 @@
 /** S3: one line for each call, by operation, bucket and key, and without its signature. */
-import { bucketInHost, operationOf, parseAddress } from '../s3/address.ts';
+import { bucketInHost, operationOf, parseAddress } from '../stand-ins/s3/address.ts';
 import { bodyText, headAndBody, readHttp } from './http.ts';
 import { bytesText, cut, joined, shortText, type DecodedMessage } from './message.ts';
 

@@ -1,7 +1,7 @@
 /**
  * The content of a message as text. It stays long here, because only a story knows what is alike.
  */
-import { jsonFrames, jsonMessageText, readJsonMessage } from '../../../support/values/index.ts';
+import { jsonFrames, jsonMessageText, readJsonMessage } from '../../support/values/index.ts';
 import { bytesText, cut, LONGEST_BODY, textOf } from './message.ts';
 
 /** Describes binary data, or returns null to leave it to `payloadText`. */

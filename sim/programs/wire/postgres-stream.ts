@@ -1,7 +1,11 @@
 /** A whole Postgres connection for a story: one request and one reply for each statement. */
-import { Statements, type Statement, type StatementResult } from '../postgres-server/statements.ts';
-import { errorField, MessageReader, textAt } from '../postgres/messages.ts';
-import { IN_STORY, resultText } from '../postgres-server/texts.ts';
+import {
+  Statements,
+  type Statement,
+  type StatementResult,
+} from '../stand-ins/postgres-server/statements.ts';
+import { errorField, MessageReader, textAt } from '../stand-ins/postgres/messages.ts';
+import { IN_STORY, resultText } from '../stand-ins/postgres-server/texts.ts';
 import { readPostgres } from './postgres.ts';
 import { cut, joined, LONGEST_BODY, type DecodedMessage } from './message.ts';
 

@@ -1,5 +1,5 @@
 /** Decodes binary HTTP/2 for a story: one line for each request and each response, as of gRPC. */
-import { FieldReader } from '../../node/inside/http2/hpack.ts';
+import { FieldReader } from '../node/inside/http2/hpack.ts';
 import { cut, joined, LONGEST_BODY, numberAt, textOf, type DecodedMessage } from './message.ts';
 import { documentText, type BinaryText } from './payload.ts';
 
