@@ -1,8 +1,10 @@
-/** How the tests run: every file under test/ whose name ends in .test.ts, two workers at most. */
+/** The three projects of tests: `quick` is `npm test`; `slow` and `outside` are the second tier. */
+import { readdirSync, readFileSync } from 'node:fs';
 import { fileURLToPath } from 'node:url';
 import { defineConfig } from 'vitest/config';
 import manifest from './package.json' with { type: 'json' };
 import { noticeProtocols } from './scripts/protocol-lists.mjs';
+import { LongestFirst } from './test/helpers/longest-first.ts';
 
 noticeProtocols();
 
@@ -31,24 +33,55 @@ const v8 = [
   '--max-semi-space-size=64',
 ];
 
-/** Node loads the core itself: vitest makes every use of an import a call of a getter. */
-export const nativeCore = {
+const common = {
+  pool: 'forks',
+  // Modules keep no state that a test could leave behind, so files share what is loaded.
+  isolate: false,
   execArgv: ['--import', new URL('scripts/sources/register.mjs', import.meta.url).href, ...v8],
   // Progress depends on the wall clock, and tests compare standard error.
   env: { SCHISM_PROGRESS: '0' },
+  // Node loads the core itself: vitest makes every use of an import a call of a getter.
   server: { deps: { external: [sources] } },
 };
 
-export default defineConfig({
+const unitTests = (name: string, include: string[], tags: string) => ({
   resolve: { alias: own },
   test: {
-    include: ['test/**/*.test.ts'],
-    pool: 'forks',
-    ...nativeCore,
-    maxWorkers: 2,
-    // Modules keep no state that a test could leave behind, so files share what is loaded.
-    isolate: false,
+    ...common,
+    name,
+    include,
+    tags: [{ name: 'slow' }],
+    tagsFilter: [tags],
     testTimeout: 120_000,
     hookTimeout: 120_000,
+  },
+});
+
+const withSlowTests = readdirSync(`${root}test`, { recursive: true, encoding: 'utf8' })
+  .map((path) => `test/${path.replaceAll('\\', '/')}`)
+  .filter((path) => path.endsWith('.test.ts'))
+  .filter((path) => readFileSync(root + path, 'utf8').includes('helpers/slow.ts'));
+
+export default defineConfig({
+  test: {
+    maxWorkers: 2,
+    sequence: { sequencer: LongestFirst },
+    projects: [
+      unitTests('quick', ['test/**/*.test.ts'], '!slow'),
+      unitTests('slow', withSlowTests, 'slow'),
+      {
+        resolve: { alias: own },
+        test: {
+          ...common,
+          name: 'outside',
+          include: ['test/outside/**/*.outside.ts'],
+          globalSetup: 'test/outside/setup.ts',
+          setupFiles: 'test/outside/fresh-helpers.ts',
+          // Only a guard against hangs: installs and builds are slow on a busy host.
+          testTimeout: 400_000,
+          hookTimeout: 400_000,
+        },
+      },
+    ],
   },
 });

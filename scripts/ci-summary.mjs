@@ -1,15 +1,29 @@
 // Ends a CI run: names what failed, then prints one line "N passed, M failed"; exit 1 if any did.
-// Called as: node scripts/ci-summary.mjs <steps.txt> <vitest-report.json>
+// Its argument is the file to which .ci/run and ci-reporter.ts have appended their results.
 
-import { existsSync, readFileSync } from 'node:fs';
-import { summarize } from './ci-counts.mjs';
+import { readFileSync, writeFileSync } from 'node:fs';
+import { dirname, join } from 'node:path';
 
-const [stepsFile = '', reportFile = ''] = process.argv.slice(2);
-const steps = readFileSync(stepsFile, 'utf8');
-const report = existsSync(reportFile) ? JSON.parse(readFileSync(reportFile, 'utf8')) : null;
+const [results = ''] = process.argv.slice(2);
+const lines = readFileSync(results, 'utf8').split('\n');
+/** @param {string} word the first of a line */
+const all = (word) =>
+  lines.filter((line) => line.startsWith(`${word} `)).map((line) => line.slice(word.length + 1));
 
-const { passed, failures, skipped } = summarize(steps, report);
-for (const failure of failures) console.log(`failed: ${failure}`);
-if (skipped > 0) console.log(`${skipped} skipped (the reasons are printed above)`);
-console.log(`${passed} passed, ${failures.length} failed`);
-process.exitCode = failures.length > 0 ? 1 : 0;
+const long = all('seconds')
+  .map((line) => ({ file: line.replace(/^\d+ /, ''), seconds: Number.parseInt(line, 10) }))
+  .filter(({ seconds }) => seconds >= 3)
+  .toSorted((a, b) => b.seconds - a.seconds);
+const table = Object.fromEntries(long.map(({ file, seconds }) => [file, seconds]));
+writeFileSync(join(dirname(results), 'seconds.json'), `${JSON.stringify(table, null, 2)}\n`);
+
+console.log('The slowest files:');
+for (const { file, seconds } of long.slice(0, 20))
+  console.log(`${String(seconds).padStart(5)} s  ${file}`);
+for (const word of ['skipped', 'time', 'failed']) {
+  for (const line of all(word)) console.log(`${word}: ${line}`);
+}
+console.log(
+  ['passed', 'failed', 'skipped'].map((word) => `${all(word).length} ${word}`).join(', '),
+);
+process.exitCode = all('failed').length > 0 ? 1 : 0;

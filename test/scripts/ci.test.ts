@@ -1,54 +1,51 @@
-/** Tests that CI counts every failure, also of what never became a test. */
-import { expect, onTestFinished, test, vi } from 'vitest';
-import { summarize } from '../../scripts/ci-counts.mjs';
-import SlowestFiles from '../../scripts/slowest-files.mjs';
+/** CI counts each test once, in its tier, and every failure, also of what never became a test. */
+import { spawnSync } from 'node:child_process';
+import { mkdirSync, mkdtempSync, rmSync, writeFileSync } from 'node:fs';
+import { resolve } from 'node:path';
+import { expect, onTestFinished, test } from 'vitest';
+import { temporaryFolder } from '../cli/harness.ts';
+import { slow } from '../helpers/slow.ts';
 
-const file = (name: string, status: string, ...tests: string[]) => ({
-  name,
-  status,
-  assertionResults: tests.map((result, index) => ({
-    status: result,
-    fullName: `${name} ${index}`,
-  })),
+const folder = temporaryFolder();
+const node = (...args: string[]) => spawnSync(process.execPath, args, { encoding: 'utf8' });
+
+test.each([
+  ['passed a\npassed b\nskipped c: too long\n', 0, /c: too long\n2 passed, 0 failed, 1 skipped\n$/],
+  ['failed step lint\npassed a\n', 1, /failed: step lint\n1 passed, 1 failed, 0 skipped\n$/],
+  ['seconds 9 slow a\nseconds 90 outside b\n', 0, /90 s {2}outside b\n +9 s {2}slow a\n/],
+])('the summary of %j', (results, code, text) => {
+  writeFileSync(`${folder}/results.txt`, results);
+  const { status, stdout } = node('scripts/ci-summary.mjs', `${folder}/results.txt`);
+  expect([status, stdout]).toEqual([code, expect.stringMatching(text)]);
 });
 
-test('steps and tests are added up', () => {
-  const report = { success: true, testResults: [file('a', 'passed', 'passed', 'passed')] };
-  expect(summarize('passed types\npassed lint\n', report)).toEqual({
-    passed: 4,
-    failures: [],
-    skipped: 0,
-  });
-});
+const head = `import { test } from 'vitest';
+  import { slow } from ${JSON.stringify(resolve('test/helpers/slow.ts'))};\n`;
+const files = {
+  'vitest.config.mjs': `const project = (name, filter, ...include) =>
+      ({ test: { name, include, tags: [{ name: 'slow' }], tagsFilter: [filter] } });
+    const projects = [project('quick', '!slow', '**/*.ts'), project('slow', 'slow', 'mixed.ts')];
+    export default { test: { projects } };`,
+  'mixed.ts': `${head}test('short', () => {});
+    slow.each([1, 2])('long %i', (n) => { if (n === 2) throw new Error('its message'); });
+    slow.skipIf(true)('no server', () => {});`,
+  'broken.ts': `throw new Error('does not load');`,
+  'outside/liferaft.outside.ts': `${head}test.skipIf(true)('two leaders within 1,000 runs', () => {});`,
+};
 
-test('failed steps and failed tests are named, skipped tests are counted apart', () => {
-  const testResults = [file('a', 'failed', 'failed', 'passed', 'skipped', 'pending')];
-  expect(summarize('failed lint\npassed types\n', { success: false, testResults })).toEqual({
-    passed: 2,
-    failures: ['step lint', 'test a 0'],
-    skipped: 2,
-  });
-});
-
-test('a test file that does not load is a failure', () => {
-  const testResults = [file('a', 'failed'), file('b', 'passed', 'passed')];
-  expect(summarize('', { success: false, testResults }).failures).toEqual(['test file a']);
-});
-
-test('the twenty slowest files are listed, with the time of their imports', () => {
-  const log = vi.spyOn(console, 'log').mockImplementation(() => {});
-  onTestFinished(() => log.mockRestore());
-  const files = Array.from({ length: 30 }, (_, i) => ({
-    relativeModuleId: `file-${i}`,
-    diagnostic: () => ({ collectDuration: i === 0 ? 90_000 : 500, duration: 1000 * i }),
-  }));
-  new SlowestFiles().onTestRunEnd(files as never);
-  const lines = String(log.mock.calls[0]?.[0]).split('\n');
-  expect(lines.slice(1, 3)).toEqual(['   90.0 s  file-0', '   29.5 s  file-29']);
-  expect(lines).toHaveLength(21);
-});
-
-test('no report, and an error outside of all tests, are failures', () => {
-  expect(summarize('', null).failures).toHaveLength(1);
-  expect(summarize('', { success: false, testResults: [] }).failures).toHaveLength(1);
+slow('a failed test, a file that does not load and a skip that is not listed are failures', () => {
+  // Inside the checkout, where the files find Vitest.
+  mkdirSync('out', { recursive: true });
+  const root = resolve(mkdtempSync('out/ci-'));
+  onTestFinished(() => rmSync(root, { recursive: true }));
+  mkdirSync(`${root}/outside`);
+  for (const [name, text] of Object.entries(files)) writeFileSync(`${root}/${name}`, text);
+  const flags = [`--reporter=${resolve('scripts/ci-reporter.ts')}`, `--outputFile=${root}/all.txt`];
+  const ran = node('node_modules/vitest/vitest.mjs', 'run', '--root', root, ...flags);
+  expect(ran.stdout, ran.stderr).toContain('FAILED mixed.ts > long 2\nits message');
+  expect(ran.stdout).toContain('FAILED broken.ts, outside of its tests\ndoes not load');
+  const { stdout } = node('scripts/ci-summary.mjs', `${root}/all.txt`);
+  expect(stdout).toContain('failed: mixed.ts > no server: it did not run');
+  expect(stdout).toMatch(/skipped: outside.*too long for CI[^]*time: The quick and slow tests/);
+  expect(stdout).toContain('\n2 passed, 3 failed, 1 skipped\n');
 });

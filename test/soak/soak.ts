@@ -1,5 +1,5 @@
 /** A long check, cut into numbered parts that threads can share. */
-import { run, type World } from '../../sim/engine/index.ts';
+import { isEventual, run, type World } from '../../sim/engine/index.ts';
 
 export interface Soak {
   /** What the amount counts. */
@@ -16,6 +16,8 @@ export interface Part {
   /** Its share of the amount. */
   readonly done: number;
   readonly alarms?: readonly string[];
+  /** The alarm is a missed bound on liveness, which unlucky timeouts can cause too. */
+  readonly mayBeLuck?: boolean;
   /** Printed as sums over the parts. */
   readonly counts?: Readonly<Record<string, number>>;
   /** What is in use after it, such as memory. Printed with the progress. */
@@ -28,7 +30,10 @@ export function judgedRun(world: World, untilUs: number): Part {
   const done = world.counters.events;
   if (violation === null) return { done };
   const facts = violation.facts.map(({ text }) => `\n  ${text}`).join('');
-  return { done, alarms: [`${violation.invariant}: ${violation.message}${facts}`] };
+  const mayBeLuck = world.config.invariants.some(
+    (one) => one.id === violation.invariant && isEventual(one),
+  );
+  return { done, mayBeLuck, alarms: [`${violation.invariant}: ${violation.message}${facts}`] };
 }
 
 /** Runs the first parts of a soak, for tests. */

@@ -6,9 +6,9 @@ import type { Soak } from './soak.ts';
 
 const root = join(import.meta.dirname, '../..');
 
-function suite(script: string, ending: string): Soak {
+function suite(ending: string): Soak {
   return {
-    what: `run of the files of \`npm run ${script}\` that have a longer version`,
+    what: `run of the *${ending} files that have a longer version`,
     amount: 1,
     parts: () => 1,
     run() {
@@ -17,12 +17,12 @@ function suite(script: string, ending: string): Soak {
         .map((path) => join('test', path))
         .filter((path) => readFileSync(join(root, path), 'utf8').includes('helpers/amount.ts'));
       const env = { ...process.env, SCHISM_SOAK: '1' };
-      const command = `npm run ${script} -- ${files.join(' ')}`;
+      const command = `npm run test:all -- ${files.join(' ')}`;
       const { status } = spawnSync(command, { cwd: root, env, shell: true, stdio: 'inherit' });
-      return { done: 1, alarms: status === 0 ? [] : [`SCHISM_SOAK=1 npm run ${script} fails`] };
+      return { done: 1, alarms: status === 0 ? [] : ['SCHISM_SOAK=1 npm run test:all fails'] };
     },
   };
 }
 
-export const tests = suite('test', '.test.ts');
-export const outside = suite('test:outside', '.outside.ts');
+export const tests = suite('.test.ts');
+export const outside = suite('.outside.ts');

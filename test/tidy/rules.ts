@@ -42,7 +42,7 @@ function checkPurpose({ path, text }: Source): Finding[] {
 
 /** One way to import a thing: by its name. oxlint and Vitest load default exports only. */
 function checkExports(file: Source): Finding[] {
-  const loaded = ['scripts/lint', 'sim/support/types', 'scripts/slowest-files.mjs'];
+  const loaded = ['scripts/lint', 'sim/support/types', 'scripts/ci-reporter.ts'];
   if (loaded.some((place) => isIn(file.path, place))) return [];
   return find(file, /\bexport\s+default\b|\bas\s+default\b/g, () => 'export it by its name');
 }
@@ -67,7 +67,7 @@ function checkBannedWords(file: Source): Finding[] {
  */
 function checkTests(file: Source): Finding[] {
   if (!file.path.endsWith('.test.ts')) return [];
-  const asleep = /\b(?:test|it|describe|suite|bench)\b[\w.]*\.(?:only|skip|todo)\b/g;
+  const asleep = /\b(?:test|slow|it|describe|suite|bench)\b[\w.]*\.(?:only|skip|todo)\b/g;
   const found = find(file, asleep, (word) => `${word}: let it run, or delete it`);
   if (/\b(?:console\.\w+|findCorpus)\(/.test(file.code)) return found;
   return found.concat(

@@ -1,0 +1,71 @@
+/**
+ * A reporter for Vitest. It prints a file's failures as soon as the file ends, and the tier's
+ * processor time at the end. It appends each result to `--outputFile`, for ci-summary.mjs.
+ */
+import { appendFileSync, existsSync, readFileSync } from 'node:fs';
+import type { Reporter, TestCase, TestModule, Vitest } from 'vitest/node';
+import { reasonToSkip } from '../test/helpers/skips.ts';
+
+/** Processor seconds, by the projects of a tier: 2 and 30 minutes on two cores. */
+const BUDGETS: Readonly<Record<string, number>> = { quick: 240, 'slow and outside': 3600 };
+
+export default class CiReporter implements Reporter {
+  private results: string | null = null;
+
+  onInit({ config, projects }: Vitest): void {
+    if (typeof config.outputFile === 'string') this.results = config.outputFile;
+    const tier = projects.map(({ name }) => name).join(' and ');
+    // A worker's time counts only once it has exited.
+    process.on('exit', () => {
+      const line = timeText(tier);
+      console.log(line);
+      this.record(`time ${line}`);
+    });
+  }
+
+  onTestModuleEnd(file: TestModule): void {
+    const { relativeModuleId: path, project, children } = file;
+    for (const suite of [file, ...children.allSuites()]) {
+      const errors = suite.errors();
+      if (errors.length > 0) this.fail(`${path}, outside of its tests`, errors);
+    }
+    for (const test of children.allTests()) {
+      // Vitest reports the tests of the other tier as skipped.
+      if (test.tags.includes('slow') === (project.name === 'slow')) this.judge(path, test);
+    }
+    const { collectDuration, duration } = file.diagnostic();
+    this.record(
+      `seconds ${Math.round((collectDuration + duration) / 1000)} ${project.name} ${path}`,
+    );
+  }
+
+  private judge(path: string, test: TestCase): void {
+    const name = `${path} > ${test.fullName}`;
+    const { state, errors = [] } = test.result();
+    const reason = state === 'skipped' ? reasonToSkip(path, test.fullName) : undefined;
+    if (state === 'passed') this.record(`passed ${name}`);
+    else if (state === 'failed') this.fail(name, errors);
+    else if (reason !== undefined) this.record(`skipped ${name}: ${reason}`);
+    else this.record(`failed ${name}: it did not run, and test/helpers/skips.ts does not list it`);
+  }
+
+  private fail(name: string, errors: readonly { message: string; diff?: string }[]): void {
+    const messages = errors.flatMap(({ message, diff }) => (diff ? [message, diff] : [message]));
+    console.log([`FAILED ${name}`, ...messages].join('\n'));
+    this.record(`failed ${name}`);
+  }
+
+  private record(line: string): void {
+    if (this.results !== null) appendFileSync(this.results, `${line.replaceAll('\n', ' ')}\n`);
+  }
+}
+
+function timeText(tier: string): string {
+  const real = `The ${tier} tests took ${Math.round(process.uptime())} s`;
+  if (!existsSync('/proc/self/stat')) return `${real}; processor time is measured only on Linux`;
+  const stat = readFileSync('/proc/self/stat', 'utf8');
+  // The fields utime, stime, cutime and cstime, in hundredths of a second.
+  const ticks = stat.slice(stat.lastIndexOf(')')).split(' ').slice(12, 16);
+  const used = Math.round(ticks.reduce((sum, one) => sum + Number(one), 0) / 100);
+  return `${real}, and ${used} processor seconds (budget: ${BUDGETS[tier] ?? 'none'})`;
+}

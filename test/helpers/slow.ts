@@ -1,0 +1,16 @@
+/** `slow` is `test` for the second tier: `npm run test:all` and CI run it, `npm test` does not. */
+import { test, TestRunner, type TestFunction, type TestOptions } from 'vitest';
+
+type Rest = [TestFunction, number?] | [TestOptions, TestFunction];
+
+export const slow = TestRunner.createTaskCollector(function (
+  this: TestOptions,
+  name: string,
+  ...[first, second]: Rest
+) {
+  const [options, body] =
+    typeof first === 'function'
+      ? [second ? { timeout: Number(second) } : {}, first]
+      : [first, second];
+  test(name, { ...this, ...options, tags: ['slow'] }, body as TestFunction);
+});
