@@ -1,4 +1,5 @@
 /** Runs the command line in this process, with streams that a test can read. */
+import { spawnSync } from 'node:child_process';
 import { mkdtempSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
@@ -66,3 +67,9 @@ ${more}`;
 
 /** The arguments with which Node runs the command line as a process, from any folder. */
 export const main = [join(import.meta.dirname, '../../scripts/sim.mjs')];
+
+/** For a command that starts workers: they load ten times as fast from the bundle. */
+export function cliProcess(args: readonly string[]): Result {
+  const ran = spawnSync(process.execPath, [...main, ...args], { encoding: 'utf8' });
+  return { code: ran.status ?? -1, out: ran.stdout, err: ran.stderr };
+}

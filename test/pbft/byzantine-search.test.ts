@@ -10,7 +10,8 @@ import type { MutantEntry, ProtocolEntry } from '../../sim/scenario/index.ts';
 import { writeYaml } from '../../sim/scenario/write/yaml.ts';
 import { explore, only, swarm } from '../../sim/search/index.ts';
 import { shrink } from '../../sim/search/shrink/index.ts';
-import { amount, isSoak } from '../helpers/amount.ts';
+import { amount } from '../helpers/amount.ts';
+import { slow } from '../helpers/slow.ts';
 
 /** All kinds of Byzantine behaviour and random partitions for six seconds, then no faults. */
 function byzantineScenario(nodes: number, kinds: string): string {
@@ -94,19 +95,16 @@ expect: violates
 beyond_tolerance: true
 `;
 
-test.runIf(isSoak)(
-  'a search finds that f + 1 Byzantine nodes make correct replicas prepare differently',
-  () => {
-    const subject = subjectOf(twoOfFour, 'two-of-four.yaml', catalogue);
-    const { found } = explore(searchOf(subject, { seed: '1', scope: { lies: 8 } }), { runs: 4096 });
-    expect(found).not.toBe(null);
-    if (found === null) return;
-    const shrunk = shrink(shrinkRequestOf(failureOf(subject, found)));
-    const kinds = shrunk?.steps.flatMap(({ fault }) => (fault === undefined ? [] : [fault.kind]));
-    const byzantine = kinds?.filter((kind) => ['lie', 'twin', 'amnesia'].includes(kind));
-    expect(byzantine?.length).toBeGreaterThan(0);
-  },
-);
+slow('a search finds that f + 1 Byzantine nodes make correct replicas prepare differently', () => {
+  const subject = subjectOf(twoOfFour, 'two-of-four.yaml', catalogue);
+  const { found } = explore(searchOf(subject, { seed: '1', scope: { lies: 8 } }), { runs: 4096 });
+  expect(found).not.toBe(null);
+  if (found === null) return;
+  const shrunk = shrink(shrinkRequestOf(failureOf(subject, found)));
+  const kinds = shrunk?.steps.flatMap(({ fault }) => (fault === undefined ? [] : [fault.kind]));
+  const byzantine = kinds?.filter((kind) => ['lie', 'twin', 'amnesia'].includes(kind));
+  expect(byzantine?.length).toBeGreaterThan(0);
+});
 
 test('f + 1 colluding nodes break agreement, and the search finds it', () => {
   const text = twoOfFour.replace(', pbft/prepared-unique', '');

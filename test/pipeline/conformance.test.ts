@@ -9,7 +9,7 @@ import { catalogue, mutants, mutantScenario } from '../../sim/load/registry/inde
 import { openScenario, type Subject } from '../../sim/load/run/index.ts';
 import { writeYaml } from '../../sim/scenario/index.ts';
 import { readTrace } from '../../sim/trace/index.ts';
-import { cli, temporaryFolder } from '../cli/harness.ts';
+import { cli, cliProcess, temporaryFolder } from '../cli/harness.ts';
 
 const folder = temporaryFolder();
 const out = `${folder}/out/`;
@@ -48,7 +48,7 @@ async function reportsOn(path: string, runs: number): Promise<Record<string, str
     fc.assert(property, { seed: 1, numRuns: runs, endOnFailure: true, reporter }),
   );
   const store = `${path}.store`;
-  const campaign = await cli(['campaign', 'start', path, ...flags, '--store', store]);
+  const campaign = cliProcess(['campaign', 'start', path, ...flags, '--store', store]);
   const story = /"story":("(?:[^"\\]|\\.)*")/.exec(
     readFileSync(`${/(\S+)\/report\.html/.exec(campaign.out)?.[1]}/journal.jsonl`, 'utf8'),
   );

@@ -2,9 +2,10 @@
 import { writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect, test } from 'vitest';
-import { find, search } from '../../sim/pipeline/index.ts';
+import { find } from '../../sim/pipeline/index.ts';
 import { openPrograms } from '../../sim/frontends/simulate/simulated.ts';
 import { temporaryFolder } from '../cli/harness.ts';
+import { judgeTimeline } from '../helpers/timeline.ts';
 
 const folder = temporaryFolder();
 let files = 0;
@@ -30,8 +31,6 @@ interface Case {
   /** An expression for the path of call number `i`. */
   path?: string;
   more?: object;
-  /** Some failures count only if requests have succeeded before the first fault. */
-  seed?: string;
 }
 
 async function targetOf({ lost, reconnectsMs = 1e6, timeoutMs = 1e6, ...rest }: Case) {
@@ -60,11 +59,19 @@ async function targetOf({ lost, reconnectsMs = 1e6, timeoutMs = 1e6, ...rest }: 
     ...rest.more,
   };
   const subject = await openPrograms(options, api);
-  return { subject, seed: rest.seed ?? '1', strategy: 'timelines', hasConsecutiveSeeds: true };
+  return { subject, seed: '1', strategy: 'timelines', hasConsecutiveSeeds: true };
 }
 
+/** Some failures count only if requests have succeeded before the first fault. */
+const atUs = 3_000_000;
+
 async function verdictOf(given: Case) {
-  return (await search(await targetOf(given), { runs: 2 })).found?.violation.message ?? 'passes';
+  const { subject } = await targetOf(given);
+  const { found, tally } = await judgeTimeline(subject, [
+    { atUs, fault: { kind: 'break', nodes: ['db'] } },
+  ]);
+  expect(tally['fault break']).toBe(1);
+  return found?.violation.message ?? 'passes';
 }
 
 const refuses = 'setTimeout(() => response.writeHead(503).end(), 2900);';
@@ -87,13 +94,13 @@ test.each<[string, Case, RegExp]>([
   ],
   [
     'waits for its pool, and answers 500',
-    { usual: asks, lost: refuses.replace('503', '500'), seed: '8' },
+    { usual: asks, lost: refuses.replace('503', '500') },
     /gets 500/,
   ],
   ['still rejects invalid input', { lost: validating(refuses) }, /gets 503/],
   [
     'no longer asks its database for a GET',
-    { usual: asks, lost: '', timeoutMs: 3000, method: 'GET', seed: '3' },
+    { usual: asks, lost: '', timeoutMs: 3000, method: 'GET' },
     /GET .* gets no answer/,
   ],
   ['fails in a test with finally', { lost: refuses, more: ends }, /not recover.* gets 503/],
@@ -117,8 +124,11 @@ test('a long poll may find its queue empty after a fault', async () => {
 test('a destroyed replica need not listen', async () => {
   const api = { run: file('http.createServer((_, one) => one.end()).listen(80)'), count: 3 };
   const more = { programs: { api }, faults: { destroy: ['api'] } };
-  const { found, tally } = await search(await targetOf({ lost: '', more }), { runs: 2 });
-  expect([found?.violation.message, tally['fault destroy']]).toEqual([undefined, 2]);
+  const { subject } = await targetOf({ lost: '', more });
+  const { found, tally } = await judgeTimeline(subject, [
+    { atUs, fault: { kind: 'destroy', nodes: ['api-2'] } },
+  ]);
+  expect([found?.violation.message, tally['fault destroy']]).toEqual([undefined, 1]);
 });
 
 const isFull = `if (count < 3) response.end(); else ${refuses}`;
@@ -152,8 +162,11 @@ test('a run goes on until a server that drains after SIGTERM is replaced', async
     checks: ['recovery'],
     skip: ['programs/stops-in-time'],
   };
-  const target = { subject: await openPrograms(options, api), seed: '1', strategy: 'timelines' };
-  const { found, tally } = await search(target, { runs: 1 });
+  const stop = {
+    atUs,
+    fault: { kind: 'stop', nodes: ['api'], graceUs: 10_000_000, restartUs: 1_000_000 },
+  } as const;
+  const { found, tally } = await judgeTimeline(await openPrograms(options, api), [stop]);
   expect(found).toBeNull();
   expect(tally['fault kill']).toBe(1);
   expect(tally['open service/recovery']).toBeUndefined();

@@ -16,7 +16,8 @@ import {
   type Search,
 } from '../../sim/search/index.ts';
 import { driftClocks } from '../../sim/search/clocks.ts';
-import { amount, isSoak } from '../helpers/amount.ts';
+import { amount } from '../helpers/amount.ts';
+import { slow } from '../helpers/slow.ts';
 import { raftSearch } from '../helpers/raft-search.ts';
 
 /** The world in which a mutant of leases is searched; clean: without the mutant. */
@@ -37,7 +38,7 @@ test('finds a lease that outlives its leader', () => {
 });
 
 // One run in 2,000 finds it. Without the soak, the mutant's trace in traces/raft shows the bug.
-test.runIf(isSoak)('finds a promise that a restart forgets, while the leader counts on it', () => {
+slow('finds a promise that a restart forgets, while the leader counts on it', () => {
   const { found } = explore(leases('lease-not-reset-on-restart'), { runs: 20 * BLOCK });
   expect(found?.violation.invariant).toBe('history/linearizable');
 });

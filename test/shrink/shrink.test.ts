@@ -7,7 +7,7 @@ import { isSameKind, polish, shrink, type Shrunk } from '../../sim/search/shrink
 import type { ShrinkRequest } from '../../sim/search/shrink/index.ts';
 import { followSteps, joinParts, readTrace, Recorder, stepOf } from '../../sim/trace/index.ts';
 import type { Step } from '../../sim/trace/index.ts';
-import { isSoak } from '../helpers/amount.ts';
+import { slow } from '../helpers/slow.ts';
 import { raftWorld } from '../helpers/worlds/raft.ts';
 import { survivable } from '../helpers/survivable-faults.ts';
 import { requestFor, violatingRun } from './runs.ts';
@@ -101,19 +101,16 @@ describe('a shrink', () => {
     expect(steps.filter(({ identity }) => /^c\d/.test(identity))).toEqual([]);
   });
 
-  test.runIf(isSoak)(
-    'brings a run of more than 1,000 events with four servers down to fewer than 20',
-    () => {
-      const weights = { deliver: 10, client: 2, election: 0.05, timer: 0.5, crash: 0 };
-      const long = violatingRun(
-        'commit-mode-not-median',
-        { from: 20, atLeast: 1000, maxEvents: 3000, weights },
-        { nodes: 4, clients: 4 },
-      );
-      expect(long.steps.length).toBeGreaterThan(1000);
-      expect(shrinkOrFail(long).steps.length).toBeLessThan(22);
-    },
-  );
+  slow('brings a run of more than 1,000 events with four servers down to fewer than 20', () => {
+    const weights = { deliver: 10, client: 2, election: 0.05, timer: 0.5, crash: 0 };
+    const long = violatingRun(
+      'commit-mode-not-median',
+      { from: 20, atLeast: 1000, maxEvents: 3000, weights },
+      { nodes: 4, clients: 4 },
+    );
+    expect(long.steps.length).toBeGreaterThan(1000);
+    expect(shrinkOrFail(long).steps.length).toBeLessThan(22);
+  });
 
   test('replaces elections by a heartbeat that does the same', () => {
     const weights = { deliver: 10, client: 2, election: 0.7, timer: 0.5, crash: 0 };

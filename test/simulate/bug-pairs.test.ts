@@ -9,6 +9,7 @@ import { testOf, type Pair, type Version } from '../bench/bugs/pair.ts';
 import { pairs } from '../bench/bugs/pairs.ts';
 import { STRESSED } from '../bench/bugs/stress.ts';
 import { amount } from '../helpers/amount.ts';
+import { slow } from '../helpers/slow.ts';
 
 const named = (name: string) => pairs.find((pair) => pair.name === name) as Pair;
 
@@ -19,55 +20,60 @@ test('there are at least 25 pairs with distinct names, five of them for the stre
   expect(names.filter((name) => STRESSED.includes(name))).toHaveLength(5);
 });
 
-test.each([
-  ['bad-shutdown', 'acknowledged records are stored'],
-  ['reply-after-timeout', 'a reply belongs to its request'],
-  ['cron-twice', 'each minute is billed once'],
-])('%s is found with seed 1000000, and its fix passes', async (name, rule) => {
-  // The number of runs is the limit, so the result does not depend on the machine.
-  const options = { seed: 1_000_000, runs: 40, time: '100s' };
-  const buggy = await searchPair(named(name), 'buggy', options);
-  expect(buggy.error).toContain(rule);
-  expect(buggy.found?.faults).toBeGreaterThan(0);
-  const fixed = await searchPair(named(name), 'fixed', { ...options, runs: amount(15, 40) });
-  expect(fixed).toEqual({ found: null, error: null });
-});
+/** The violation of each seed's run. Nothing is shrunk. */
+async function* violations(name: string, version: Version, seeds: readonly number[]) {
+  const pair = named(name);
+  const opened = await openPrograms(testOf(pair, version), resolve('test/bench/bugs/pair.ts'));
+  const subject = { ...opened, hasDefaultDuration: pair.duration === undefined };
+  for (const seed of seeds) {
+    const target = { subject, seed: String(seed), hasConsecutiveSeeds: true };
+    const { found } = await search(target, { runs: 1 });
+    if (found !== null) yield { seed, message: found.violation.message };
+  }
+}
 
-const outages = [
-  ['no-failover', 'the app is served', 1],
-  ['registered-once', 'the service is listed', 1],
-  ['outbox-by-id', 'no row is left behind', 1],
-  ['retry-budget', 'the worker polls', 5],
-  ['leak-per-reconnect', 'the pool has a free slot', 8],
-] as const;
+const SEEDS = Array.from({ length: 2000 }, (_, i) => i + 1);
+const seedsOf = (shape: string) =>
+  SEEDS.filter((seed) => ['default', ...Object.values(shapeOf(String(seed)))].includes(shape));
 
-// These failures are slow to shrink, so the quick suite has only the first.
-test.each(outages.slice(0, amount(1, 5)))(
-  'the default search finds %s, and its fix passes',
-  async (name, rule, seed) => {
-    const options = { seed, runs: amount(4, 200), time: '100s' };
-    expect((await searchPair(named(name), 'buggy', options)).error).toContain(rule);
-    const fixed = await searchPair(named(name), 'fixed', options);
-    expect(fixed).toEqual({ found: null, error: null });
+// Each bound is so far below the measured rate that other random draws would meet it too.
+slow.each([
+  ['default', 'bad-shutdown', 6, 12, 'acknowledged records are stored'],
+  ['default', 'reply-after-timeout', 6, 30, 'a reply belongs to its request'],
+  ['default', 'cron-twice', 8, 60, 'each minute is billed once'],
+  ['default', 'no-failover', 2, 120, 'the app is served'],
+  ['default', 'registered-once', 4, 15, 'the service is listed'],
+  ['default', 'outbox-by-id', 4, 15, 'no row is left behind'],
+  ['outage', 'retry-budget', 3, 6, 'the worker polls'],
+  ['repeats', 'leak-per-reconnect', 3, 6, 'the pool has a free slot'],
+  ['held', 'lease-without-fencing', 9, 60, 'no increment is lost'],
+  ['cut', 'torn-log-tail', 8, 60, 'acknowledged records are stored'],
+  ['recovery', 'list-then-watch', 10, 60, 'no change is missed'],
+  ['flapping', 'replica-lag', 8, 60, 'the app reads its writes'],
+])(
+  '%s runs find %s at least %i times in %i, and its fix passes',
+  async (shape, name, least, runs, rule) => {
+    const seeds = seedsOf(shape);
+    const finds: number[] = [];
+    for await (const { seed, message } of violations(name, 'buggy', seeds.slice(0, runs))) {
+      if (message.includes(rule)) finds.push(seed);
+      if (finds.length === least) break;
+    }
+    expect(finds).toHaveLength(least);
+    const others = SEEDS.slice(0, amount(shape === 'default' ? 15 : 0, 200));
+    const wrong = await violations(name, 'fixed', [...new Set([...finds, ...others])]).next();
+    expect(wrong.value).toBeUndefined();
   },
 );
 
-test.each([
-  ['held', 'lease-without-fencing', 'no increment is lost', 7],
-  ['cut', 'torn-log-tail', 'acknowledged records are stored', 68],
-  ['recovery', 'list-then-watch', 'no change is missed', 33],
-  ['flapping', 'replica-lag', 'the app reads its writes', 27],
-])('one %s run finds %s, and its fix passes', async (pace, name, rule, seed) => {
-  expect(shapeOf(String(seed))).toEqual({ pace });
-  const violationIn = async (version: Version) => {
-    const caller = resolve('test/bench/bugs/pair.ts');
-    const opened = await openPrograms(testOf(named(name), version), caller);
-    const subject = { ...opened, hasDefaultDuration: true };
-    const target = { subject, seed: String(seed), hasConsecutiveSeeds: true };
-    return (await search(target, { runs: 1 })).found?.violation.message;
-  };
-  expect(await violationIn('buggy')).toContain(rule);
-  expect(await violationIn('fixed')).toBeUndefined();
+slow('the benchmark reads its figures from the error of simulate', async () => {
+  // The number of runs is the limit, so the result does not depend on the machine.
+  const [pair, options] = [named('bad-shutdown'), { seed: 1, runs: 40, time: '100s' }];
+  const buggy = await searchPair(pair, 'buggy', options);
+  expect(buggy.error).toContain('acknowledged records are stored');
+  expect(buggy.found?.faults).toBeGreaterThan(0);
+  const fixed = await searchPair(pair, 'fixed', { ...options, runs: 15 });
+  expect(fixed).toEqual({ found: null, error: null });
 });
 
 test('a miss counts as the whole budget', () => {

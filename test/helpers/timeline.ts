@@ -1,0 +1,22 @@
+/** Judges stored faults as a search judges drawn ones, so that a test of a check needs no luck. */
+import type { TimedFault } from '../../sim/faults/index.ts';
+import type { Subject } from '../../sim/load/run/index.ts';
+import { searchFor, settlerOf } from '../../sim/pipeline/target.ts';
+import { runBatch, type Exploration } from '../../sim/search/index.ts';
+
+/** One run, with the further ones by which a check confirms or excuses a failure. */
+export async function judgeTimeline(subject: Subject, faults: TimedFault[]): Promise<Exploration> {
+  const search = searchFor({
+    subject,
+    seed: '1',
+    strategy: 'timelines',
+    hasConsecutiveSeeds: true,
+  });
+  const scope = { ...search.scope, faultsOf: () => faults };
+  const playing = runBatch({ ...search, scope }, 0, 1, () => true);
+  for (;;) {
+    const { done, value } = playing.next(true);
+    if (done === true) return value;
+    await settlerOf(subject)();
+  }
+}
