@@ -1,11 +1,11 @@
 // `npm run build`: writes dist/. With `-- --no-types` it skips the declarations, the slowest part.
 
 import { execSync } from 'node:child_process';
-import { chmodSync, renameSync, rmSync } from 'node:fs';
-import { join } from 'node:path';
+import { chmodSync, readFileSync, renameSync, rmSync } from 'node:fs';
+import { join, posix } from 'node:path';
 import { build } from 'esbuild';
 import { readSources, writeBundle } from './bundle/bundle.mjs';
-import { exported, root, write } from './bundle/entries.mjs';
+import { exported, OBSERVE, root, write } from './bundle/entries.mjs';
 import { noticeProtocols } from './protocol-lists.mjs';
 
 const dist = join(root, 'dist');
@@ -35,6 +35,22 @@ async function writeModules(names) {
   }
 }
 
+/**
+ * Removes the declarations that no export leads to.
+ * @param {string[]} names
+ */
+function pruneDeclarations(names) {
+  const reached = new Set([...exported().values(), OBSERVE]);
+  for (const name of reached) {
+    const text = readFileSync(join(dist, `${name}.d.ts`), 'utf8');
+    for (const [, path = ''] of text.matchAll(/(?:from |import[ (])['"](\.[^'"]*)\.[jt]s['"]/g)) {
+      const target = posix.join(name, '..', path);
+      if (names.includes(target)) reached.add(target);
+    }
+  }
+  for (const name of names) if (!reached.has(name)) rmSync(join(dist, `${name}.d.ts`));
+}
+
 noticeProtocols();
 rmSync(dist, { recursive: true, force: true });
 const sources = readSources();
@@ -45,4 +61,5 @@ if (!process.argv.includes('--no-types')) {
   // Each further thread would infer the same types again.
   const tsc = 'tsc -p scripts/tsconfig.build.json --emitDeclarationOnly --singleThreaded';
   execSync(tsc, { cwd: root, stdio: 'inherit' });
+  pruneDeclarations([...sources.keys()]);
 }

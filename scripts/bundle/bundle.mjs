@@ -86,6 +86,7 @@ async function bundle(outfile, sources) {
     write: false,
     metafile: true,
     sourcemap: 'external',
+    sourcesContent: false,
     legalComments: 'none',
     mainFields: ['module', 'main'],
     external: ['esbuild', 'fast-check', 'tsx', ...Object.keys(peerDependencies)],

@@ -6,7 +6,7 @@ import { dirname, join, posix } from 'node:path';
 export const root = join(import.meta.dirname, '../..');
 
 /** Production code imports this, so it stays a module of its own. It has no state. */
-const OBSERVE = 'sim/programs/node/observe';
+export const OBSERVE = 'sim/programs/node/observe';
 
 /** The file that starts a process or thread, and the module whose `start` it calls, if any. */
 export const programs = {

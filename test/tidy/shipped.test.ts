@@ -15,11 +15,16 @@ const shipped = ['README.md', 'LICENSE', ...manifest.files].filter(
   (path) => !/^!|^dist\b|^sim\/report\/viewer\/bundle/.test(path),
 );
 
+/** The package has only the pages of these folders. */
+const SOURCES = /^(?:protocols|invariants)\/.*\.ts$/;
+
 function deadLinks(page: string, text: string): string[] {
   const prose = text.replaceAll(/^ *```[^]*?^ *```|`[^`]*`/gm, '');
   return (prose.match(/(?<=\]\(|^\[[\w-]+\]: )[^\s):#]+(?=[\s)#])/gm) ?? [])
     .map((link) => join(dirname(page), link))
-    .filter((path) => !shipped.some((one) => `${path}/`.startsWith(`${one}/`)));
+    .filter(
+      (path) => SOURCES.test(path) || !shipped.some((one) => `${path}/`.startsWith(`${one}/`)),
+    );
 }
 
 test('no page of the package links to a file outside it', () => {
