@@ -74,7 +74,7 @@ test.each<[string, Words]>([
 test.each<[string, Words]>([
   ['pbft', { workload: { clients: 0 } }],
   ['pbft', { duration: '15ms' }],
-  ['pbft', { nodes: 600 }],
+  ['pbft', { nodes: 600, duration: '100ms' }],
   ['broadcast', { duration: '1s' }],
 ])('%s with %j fits the queue, and is not refused', (protocol, words) => {
   expect(checkSize(protocol, words)).not.toThrow();
@@ -106,4 +106,9 @@ test.each([
   const world: World = new World({ ...config, invariants }, timed, observer);
   expect(run(world, limits).violation?.message).toContain('n31');
   expect(world.sender).toBe(30);
+});
+
+test('a run that fits the queue but not max_events is refused too', () => {
+  const words = { nodes: 400, duration: '10s', workload: { clients: 2 } };
+  expect(checkSize('pbft', words)).toThrow(/far beyond max_events.* about \d+ nodes/);
 });
