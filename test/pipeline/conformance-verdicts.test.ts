@@ -111,6 +111,10 @@ const exempt = {
   'it needs a compiler: test/outside/linux.outside.ts': 'not-deterministic',
   'it is a warning: test/maelstrom/fidelity.test.ts': 'malformed-reply',
   'it is a warning: test/simulate/outages.test.ts': 'exited-before-faults',
+  'it is in test/spec/files.test.ts':
+    'requirement-no-clients requirement-no-reads requirement-undecided requirement-skipped ' +
+    'requirement-no-operations problem-type-unused regions-unused tolerance-unused ' +
+    'partitions-unused spread-unused',
   'it takes many runs': 'fault-kinds-unused named-untested',
   'a search extends the run until it can decide': 'check-no-answer check-no-answer-after-fault',
   'a search adds what the scenario lacks': 'no-byzantine-fault',

@@ -40,6 +40,8 @@ function drawScenario(seed: number): Data {
   const isRare = (key: string) => key in given || key === 'protocol';
   const data: Data = { seed };
   for (const [key, field] of Object.entries(schema.properties)) {
+    // These only wrap the other keys: test/spec/files.test.ts draws them.
+    if (key === 'parameters' || key === 'distributed_context') continue;
     const isDrawn = needed.includes(key) || drawer.chance(isRare(key) ? 0.05 : 0.4);
     if (isDrawn) data[key] = given[key] ?? drawer.draw(field);
   }

@@ -1,4 +1,5 @@
 /** A file in the form of the specification is a scenario whose requirement is checked. */
+import { writeFileSync } from 'node:fs';
 import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { causal, eventual } from '../../invariants/history/requirements.ts';
@@ -226,4 +227,17 @@ test('a failure of eventual consistency is saved as a scenario that fails again'
   const again = await cli(['run', /Scenario +(\S+)/.exec(out)?.[1] ?? '', '--no-trace']);
   expect(again.out).toContain('history/eventual violated');
   expect(again.code).toBe(1);
+});
+
+test('a requirement that is skipped, or that programs do not use, is a warning', async () => {
+  const skip = ['history/eventual'];
+  const { warnings } = judge({ problem_type: 'consensus', duration: '1s', skip });
+  expect(warnings).toEqual(['requirement-skipped']);
+  writeFileSync(`${folder}/app.mjs`, 'setInterval(() => {}, 1000);');
+  writeFileSync(
+    `${folder}/app.yaml`,
+    'program: ./app.mjs\nconsistency_requirement: causal\nseed: 1',
+  );
+  const { code, out } = await cli(['run', `${folder}/app.yaml`, '--no-trace', '--json']);
+  expect([code, out]).toEqual([0, expect.stringContaining('requirement-no-operations')]);
 });
