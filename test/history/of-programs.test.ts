@@ -2,7 +2,7 @@
 import { expect, test } from 'vitest';
 import { recordedHistory } from '../../invariants/history/of-programs.ts';
 import type { Plain, WorldView } from '../../sim/engine/index.ts';
-import { Operations } from '../../sim/programs/node/operations.ts';
+import { Operations } from '../../sim/programs/machine/operations.ts';
 
 type Call = readonly [input: Plain, output: Plain];
 const give = (type: string, value: Plain): Call => [{ type, key: 'k', value }, 'OK'];

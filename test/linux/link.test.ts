@@ -7,7 +7,7 @@ import { networkOf } from '../../sim/programs/linux/net/network.ts';
 import { AF, SOCK } from '../../sim/programs/linux/net/socket.ts';
 import { TcpSocket } from '../../sim/programs/linux/net/tcp.ts';
 import { copyOf } from '../../sim/programs/linux/snapshot.ts';
-import { Outputs, StoredDisk } from '../../sim/programs/node/index.ts';
+import { Outputs, StoredDisk } from '../../sim/programs/machine/index.ts';
 
 const newOutputs = () => new Outputs(() => '');
 

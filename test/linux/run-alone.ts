@@ -1,7 +1,7 @@
 /** Runs one executable on the model of Linux, without the engine. */
 import { openProgram } from '../../sim/programs/linux/executable.ts';
 import { Machine } from '../../sim/programs/linux/machine.ts';
-import { Outputs, StoredDisk, type Input } from '../../sim/programs/node/index.ts';
+import { Outputs, StoredDisk, type Input } from '../../sim/programs/machine/index.ts';
 import { hostsOf } from '../../sim/programs/cluster/network/hosts.ts';
 
 interface Settings {

@@ -2,7 +2,7 @@
 import { expect, onTestFinished, test, vi } from 'vitest';
 import * as host from '../../sim/programs/linux/files/host.ts';
 import { HOME, locate, withHostFiles } from '../../sim/programs/linux/files/tree.ts';
-import { StoredDisk } from '../../sim/programs/node/index.ts';
+import { StoredDisk } from '../../sim/programs/machine/index.ts';
 
 test('a project is visible wherever users keep one, and the state of the host is not', () => {
   const folder = { kind: 'directory', mode: 0o755, size: 0, modified: 0, target: '' } as const;

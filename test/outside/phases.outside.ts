@@ -3,8 +3,8 @@ import { mkdirSync, symlinkSync } from 'node:fs';
 import { dirname, resolve } from 'node:path';
 import { describe, expect, test } from 'vitest';
 import { simulate } from '../../sim/index.ts';
-import { setups } from '../../sim/programs/stand-ins/servers/after-setup.ts';
-import { findInstallation } from '../../sim/programs/stand-ins/servers/installation.ts';
+import { setups } from '../../sim/programs/stand-ins/postgres/host/after-setup.ts';
+import { findInstallation } from '../../sim/programs/stand-ins/postgres/host/installation.ts';
 import { postgres } from '../../sim/programs/stand-ins/index.ts';
 import { failureOf, project } from '../simulate/phases/project.ts';
 

@@ -1,7 +1,7 @@
 /** The service checks read the requests of a Linux program from the bytes of its connections. */
 import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
-import { Outputs, type Input, type Item } from '../../sim/programs/node/index.ts';
+import { Outputs, type Input, type Item } from '../../sim/programs/machine/index.ts';
 import { requestsIn } from '../../sim/programs/cluster/checks/service/wire.ts';
 
 type Step = readonly ['in' | 'out', Item] | readonly ['exit'];

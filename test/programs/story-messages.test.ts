@@ -5,7 +5,7 @@ import * as fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
 import { StreamDecoder } from '../../sim/programs/wire/index.ts';
 import { payloadText } from '../../sim/programs/wire/payload.ts';
-import { statementText } from '../../sim/programs/stand-ins/postgres-server/texts.ts';
+import { statementText } from '../../sim/programs/stand-ins/postgres/server/texts.ts';
 import { shortener } from '../../sim/report/story/shorten.ts';
 import type { Line } from '../../sim/report/story/timeline.ts';
 import type { TraceEvent } from '../../sim/trace/format.ts';

@@ -22,7 +22,7 @@ const nested = {
   support: 'io values threads package test-runner',
   trace: 'metrics',
   search: 'shrink model-checker',
-  programs: 'node linux stand-ins wire compose maelstrom cluster',
+  programs: 'machine node linux stand-ins wire compose maelstrom cluster',
   load: 'registry run advisor',
   report: 'story viewer',
   frontends: 'simulate property try campaign action',
@@ -62,9 +62,10 @@ export const layers: readonly Layer[] = [
     may: sim('scenario io'),
     packages: ['dockerfile-ast', 'unbash', 'yaml', 'zod'],
   },
+  { folder: 'sim/programs/machine', may: ['type sim/scenario', 'sim/engine'] },
   {
     folder: 'sim/programs/node',
-    may: sim('compose scenario engine io'),
+    may: sim('machine compose scenario engine io'),
     packages: ['esbuild', 'readable-stream', 'undici', 'web-streams-polyfill'],
   },
   {
@@ -80,12 +81,18 @@ export const layers: readonly Layer[] = [
       'zod',
     ],
   },
-  { folder: 'sim/programs/wire', may: sim('stand-ins node values') },
-  { folder: 'sim/programs/stand-ins/servers', may: sim('stand-ins node scenario io') },
-  { folder: 'sim/programs/linux', may: sim('node engine io') },
+  { folder: 'sim/programs/wire', may: sim('stand-ins machine node values') },
+  {
+    folder: 'sim/programs/stand-ins/postgres/host',
+    may: sim('stand-ins machine node scenario io'),
+  },
+  { folder: 'sim/programs/linux', may: sim('machine engine io') },
   {
     folder: 'sim/programs/cluster',
-    may: [...sim('node linux stand-ins wire compose scenario values engine io'), 'invariants'],
+    may: [
+      ...sim('machine node linux stand-ins wire compose scenario values engine io'),
+      'invariants',
+    ],
     packages: ['pg-types', 'zod'],
   },
   {

@@ -16,7 +16,9 @@ const otherEntryPoints = [
   /^protocols\/.*(?:\/entry|\/panel|\.generated)\.ts$/,
   /^sim\/cli\/[^/]+\/command\.ts$/,
   /^sim\/programs\/maelstrom\/entry\.ts$/,
-  /^sim\/programs\/node\/(?:observe|bridge|short-text|inside\/(?:part|http2\/hpack))\.ts$/,
+  /^sim\/programs\/node\/(?:observe|bridge|inside\/http2\/hpack)\.ts$/,
+  // The realm of the simulated Node.js bundles these, and `index.ts` would add the whole engine.
+  /^sim\/programs\/machine\/(?:disk\/.*|net\/.*|clocks|harsh|part|short-text)\.ts$/,
   /^sim\/programs\/stand-ins\/(?:host|real\/(?:bson|mysql-protocol)|s3\/address)\.ts$/,
   /^sim\/programs\/stand-ins\/postgres.*\/(?:messages|statements|texts)\.ts$/,
 ];

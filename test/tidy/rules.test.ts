@@ -120,6 +120,9 @@ test.each([
     'only sim/frontends/action may import',
   ],
   ['sim/api/a.ts', "import '../cli/terminal/index.ts';", 'only sim/frontends/action may import'],
+  ['sim/programs/linux/a.ts', "import type { A } from '../node/index.ts';", 'may not import'],
+  ['sim/programs/node/a.ts', "import type { A } from '../linux/index.ts';", 'may not import'],
+  ['sim/programs/machine/a.ts', "import type { A } from '../node/index.ts';", 'may not import'],
   ['sim/attic/a.ts', 'const a = 1;', 'not a layer'],
 ])('%s: %s is refused', (path, code, message) => {
   expect(messages(path, code)).toEqual([expect.stringContaining(message)]);

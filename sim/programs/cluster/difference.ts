@@ -4,7 +4,7 @@
  */
 import { isDeepStrictEqual } from 'node:util';
 import type { NodeId } from '../../engine/index.ts';
-import type { Act, Outputs, Input, Divergence } from '../node/index.ts';
+import type { Act, Outputs, Input, Divergence } from '../machine/index.ts';
 import type { ProgramState } from './protocol.ts';
 
 interface ProgramNode {

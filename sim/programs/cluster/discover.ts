@@ -1,7 +1,7 @@
 /** The trial start: one run without faults that finds out who listens where, and when. */
 import { EventKind, ModuleError, NotSimulatedError, timed, World } from '../../engine/index.ts';
 import type { Observer, PendingEvent, WorldConfig, WorldView } from '../../engine/index.ts';
-import type { Segment } from '../node/index.ts';
+import type { Segment } from '../machine/index.ts';
 import { drawMachine, type Scenario } from '../../scenario/index.ts';
 import { TRIAL_SEED } from './phases/shared-start.ts';
 import { runWhile, runWhileStarting, Startup, STARTUP_LIMITS } from './phases/startup.ts';

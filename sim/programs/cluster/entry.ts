@@ -2,14 +2,8 @@
 import { resolve } from 'node:path';
 import { fileURLToPath } from 'node:url';
 import { z, type ZodType } from 'zod';
-import {
-  BundleError,
-  compileProgram,
-  type CompiledProgram,
-  type Executable,
-  layoutOf,
-  resultCache,
-} from '../node/index.ts';
+import { BundleError, type Executable } from '../machine/index.ts';
+import { compileProgram, layoutOf, resultCache, type CompiledProgram } from '../node/index.ts';
 import type { Invariant } from '../../engine/index.ts';
 import { CLIENT, hostNames, isCommand, isFilePath, PROGRAMS } from '../../scenario/index.ts';
 import type { ComposeConfig, ProgramConfig, ProgramsConfig } from '../../scenario/index.ts';

@@ -1,35 +1,11 @@
 /** Runs the user's programs as nodes of a simulated cluster. */
-export {
-  BundleError,
-  rulesModule,
-  bytesOf,
-  type Disk,
-  filesOf,
-  foldersOf,
-  inspectPrograms,
-  alonePackages,
-  EVERY_PACKAGE,
-  isKnownToRepeat,
-  rememberThatRepeats,
-  setAlonePackages,
-  takeSharedPackages,
-  findCallers,
-  findHoldings,
-  type Holdings,
-  type Origin,
-  findWaits,
-  findRoutes,
-  PROBED,
-  type Sighting,
-  type Route,
-  type Served,
-  watchReads,
-  type Reads,
-  type ClientTools,
-  type Incarnation,
-  type Process,
-  unknownHostText,
-} from '../node/index.ts';
+export { BundleError, bytesOf, filesOf, type Disk, type Process } from '../machine/index.ts';
+export { rulesModule, foldersOf, inspectPrograms, alonePackages } from '../node/index.ts';
+export { EVERY_PACKAGE, isKnownToRepeat, rememberThatRepeats } from '../node/index.ts';
+export { setAlonePackages, takeSharedPackages, findCallers, findHoldings } from '../node/index.ts';
+export { findWaits, findRoutes, PROBED, watchReads, unknownHostText } from '../node/index.ts';
+export type { Holdings, Origin, Sighting, Route, Served, Reads } from '../node/index.ts';
+export type { ClientTools, Incarnation } from '../node/index.ts';
 export { hostDifferences } from '../linux/index.ts';
 export { fieldsReadBy } from './checks/rules.ts';
 export { describeOf, type Describe } from './describe.ts';

@@ -1,6 +1,7 @@
 /** Ends a run that has reached a limit of Schism, before any invariant can blame a program. */
 import { ModuleError, NotSimulatedError, type Invariant } from '../../engine/index.ts';
-import { withOffer, type Executable, type End, type Process } from '../node/index.ts';
+import type { Executable, End, Process } from '../machine/index.ts';
+import { withOffer } from '../node/index.ts';
 import { CLIENT } from '../../scenario/index.ts';
 
 /** These errors in a stand-in are bugs in Schism. Other exits, as on a full disk, are realistic. */

@@ -2,10 +2,10 @@
 import type { AnyMessage, AnyProtocol, Effects, NodeId } from '../../engine/index.ts';
 import type { Plain, PowerLoss, WorldView } from '../../engine/index.ts';
 import type { MachinePlan } from '../../scenario/index.ts';
-import { isolated, losePower, momentOf, needsReset, Operations, planFor } from '../node/index.ts';
-import { StoredDisk, takeStepsInTime, TickCache } from '../node/index.ts';
-import type { Datagram, End, Executable, Hosts, Input, Note } from '../node/index.ts';
-import type { Placed, Process, Segment } from '../node/index.ts';
+import { losePower, momentOf, needsReset, Operations, planFor } from '../machine/index.ts';
+import { StoredDisk, type Datagram, type End, type Executable } from '../machine/index.ts';
+import type { Hosts, Input, Note, Placed, Process, Segment } from '../machine/index.ts';
+import { isolated, takeStepsInTime, TickCache } from '../node/index.ts';
 import { describePart, nameOfPart, shortText } from '../wire/index.ts';
 import { takeInput } from './checks/service/wire.ts';
 import { kernel, timeoutOf } from './network/kernel.ts';

@@ -2,16 +2,11 @@
 import { existsSync, realpathSync } from 'node:fs';
 import { basename, dirname, join } from 'node:path';
 import type { Step } from '../compose/index.ts';
-import {
-  isForLinux,
-  linuxExecutable,
-  realCommand,
-  USUAL_PATH,
-  type Missing,
-} from '../linux/index.ts';
-import { BundleError, compileCommand, compileProgram, EXIT, foldersOf } from '../node/index.ts';
-import { nodeOptionsFor, sourceOf } from '../node/index.ts';
-import type { End, Executable, Exit, Placed } from '../node/index.ts';
+import { derivedFiles, isForLinux, linuxExecutable, realCommand } from '../linux/index.ts';
+import { USUAL_PATH, type Missing } from '../linux/index.ts';
+import { BundleError, type End, type Executable, type Placed } from '../machine/index.ts';
+import { compileCommand, compileProgram, EXIT, foldersOf, nodeOptionsFor } from '../node/index.ts';
+import { derivedText, sourceOf, type Exit } from '../node/index.ts';
 import { isFilePath, type ProgramConfig } from '../../scenario/index.ts';
 
 type Mounts = readonly { readonly path: string; readonly source?: string | undefined }[];
@@ -73,6 +68,7 @@ async function onRealNode(step: Step, program: string, mounts: Mounts): Promise<
   if (!existsSync(step.file)) throw new BundleError(`Could not resolve "${step.file}"`);
   const cwd = realpathSync(step.cwd);
   const [root] = foldersOf(join(cwd, 'index.js'));
+  Object.assign(derivedFiles, { sourceOf, textOf: derivedText });
   const given = nodeOptionsFor({ ...step, cwd });
   const folders = [join(root, 'node_modules/.bin'), dirname(process.execPath), ...USUAL_PATH];
   const executable = await linuxExecutable(

@@ -1,5 +1,5 @@
 /** Checks that a program is deterministic, by giving each input to two processes. */
-import type { Input, Moment, Outputs, ProcessOptions } from '../node/index.ts';
+import type { Input, Moment, Outputs, ProcessOptions } from '../machine/index.ts';
 import { callName } from './call-names.ts';
 import { Machine, type Stop } from './machine.ts';
 

@@ -1,5 +1,5 @@
 /** Describes how a program has ended, with the stack trace that it has printed. */
-import type { End } from '../node/index.ts';
+import type { End } from '../machine/index.ts';
 import { SIG, SIGNALS } from './abi.ts';
 import { callNumber } from './call-names.ts';
 import type { Kernel, Thread } from './kernel.ts';

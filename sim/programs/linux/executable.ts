@@ -2,7 +2,7 @@
 import { realpathSync, statSync } from 'node:fs';
 import { dirname } from 'node:path';
 import { NativeError } from '../../support/io/index.ts';
-import { BundleError, Outputs, StoredDisk, type Executable } from '../node/index.ts';
+import { BundleError, Outputs, StoredDisk, type Executable } from '../machine/index.ts';
 import { readElf } from './elf.ts';
 import { forgetHostFiles, hostBytes } from './files/host.ts';
 import { Incarnation } from './incarnation.ts';

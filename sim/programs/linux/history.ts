@@ -1,6 +1,6 @@
 /** The steps that a process has taken in all runs so far, as a tree. The runs share its start. */
 import { isDeepStrictEqual } from 'node:util';
-import type { Disk, Input, Moment, Outputs, ProcessOptions } from '../node/index.ts';
+import type { Disk, Input, Moment, Outputs, ProcessOptions } from '../machine/index.ts';
 import type { Stop } from './machine.ts';
 import type { Network } from './net/network.ts';
 

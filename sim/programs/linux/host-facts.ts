@@ -3,8 +3,7 @@ import { createHash } from 'node:crypto';
 import { realpathSync } from 'node:fs';
 import { cpus } from 'node:os';
 import { relative } from 'node:path';
-import { sourceOf } from '../node/index.ts';
-import { forgetHostFiles, hostBytes, hostEntry } from './files/host.ts';
+import { derivedFiles, forgetHostFiles, hostBytes, hostEntry } from './files/host.ts';
 
 /** The model of the processor, and the SHA-256 of each file by its path. */
 type Facts = Readonly<Record<string, string>>;
@@ -46,7 +45,9 @@ export function hostFactsOf(files: readonly string[]): Facts {
   const known = facts.get(files) ?? {
     [PROCESSOR]: processorModel(),
     ...Object.fromEntries(
-      files.map(sourceOf).map((path) => [nameOf(path), digestOf(path) ?? 'unreadable']),
+      files
+        .map(derivedFiles.sourceOf)
+        .map((path) => [nameOf(path), digestOf(path) ?? 'unreadable']),
     ),
   };
   facts.set(files, known);

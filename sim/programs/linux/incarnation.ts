@@ -4,7 +4,7 @@
  */
 import { EndlessError, finish, hashPlain, hex32, mix, mixNumber } from '../../engine/index.ts';
 import { NotSimulatedError, type OpenStream, type Plain } from '../../engine/index.ts';
-import type { Disk, HostPlan, Input, Moment, Outputs, Process } from '../node/index.ts';
+import type { Disk, HostPlan, Input, Moment, Outputs, Process } from '../machine/index.ts';
 import { hostFactsOf } from './host-facts.ts';
 import type { Step } from './history.ts';
 import type { NodeCache, Start } from './node-cache.ts';

@@ -1,5 +1,6 @@
 /** Runs unmodified Linux executables as nodes, on a model of the kernel. */
 export { linuxExecutable, outputOf } from './executable.ts';
+export { derivedFiles } from './files/host.ts';
 export { hostDifferences } from './host-facts.ts';
 export type { Missing } from './machine.ts';
 export { installedCommand, isForLinux } from './recognize.ts';

@@ -2,7 +2,7 @@
  * The state of one node's kernel, and what all calls share. The state holds no closure and no
  * `#private` field, and a call that waits is simply made again, so `snapshot.ts` can copy it.
  */
-import type { Disk, Moment, Outputs, ProcessOptions } from '../node/index.ts';
+import type { Disk, Moment, Outputs, ProcessOptions } from '../machine/index.ts';
 import { MICROSECOND, words } from './abi.ts';
 import { REG, type Stepper } from './stepper.ts';
 

@@ -1,7 +1,7 @@
 /** One running node: turns the inputs of the engine into steps of its kernel. */
 import { mix, mixNumber, mixString, type StopCode } from '../../engine/index.ts';
-import { withLayout, type Placed } from '../node/index.ts';
-import type { End, Input, Moment, Outputs, ProcessOptions } from '../node/index.ts';
+import { withLayout, type Placed, type End, type Input, type Moment } from '../machine/index.ts';
+import type { Outputs, ProcessOptions } from '../machine/index.ts';
 import { MILLISECOND, SECOND, SIG, SIGNALS } from './abi.ts';
 import { addThread, endProcess, execute, firstSettings } from './calls/processes.ts';
 import { raiseInProcess, sentBy } from './calls/signals.ts';

@@ -1,6 +1,6 @@
 /** What is kept of one node between runs: its histories, idle machines and snapshots. */
 import { isDeepStrictEqual } from 'node:util';
-import { Outputs, type ProcessOptions, type TickCache } from '../node/index.ts';
+import { Outputs, type NameOf, type ProcessOptions } from '../machine/index.ts';
 import { CheckedMachine, notDeterministic } from './determinism.ts';
 import { History, optionsAtStart, type Cause, type Step } from './history.ts';
 import { Machine, type Program } from './machine.ts';
@@ -40,7 +40,7 @@ function dispose(kept: readonly Kept[]): void {
 
 export class NodeCache {
   private readonly program: Program;
-  private readonly nameOf: TickCache['nameOf'];
+  private readonly nameOf: NameOf;
   /** Restarts and the snapshots of a shrink have their own lists, so that they evict no start. */
   private readonly histories = { starts: [] as History[], restarts: [] as History[] };
   private readonly snapshots = { starts: [] as Kept[], runs: [] as Kept[] };
@@ -48,7 +48,7 @@ export class NodeCache {
   /** The first start and the first run are executed twice. */
   private readonly checked = { start: false, steps: 0, runSeed: '' };
 
-  constructor(program: Program, nameOf: TickCache['nameOf']) {
+  constructor(program: Program, nameOf: NameOf) {
     this.program = program;
     this.nameOf = nameOf;
   }

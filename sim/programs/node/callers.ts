@@ -5,7 +5,7 @@
  */
 import { promiseHooks } from 'node:v8';
 import type { Call } from './inside/timer-queue.ts';
-import type { Process } from './process.ts';
+import type { Process } from '../machine/index.ts';
 import { runtime } from './runtime.ts';
 import { callSites, frameOf, isOwn } from './waits.ts';
 

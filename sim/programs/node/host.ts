@@ -8,7 +8,7 @@ import type { TickCache } from './history.ts';
 import { Incarnation } from './incarnation.ts';
 import type { Instance } from './inside/instance.ts';
 import type { StartOptions, Shared } from './inside/running.ts';
-import type { Executable, ProcessOptions } from './process.ts';
+import type { Executable, ProcessOptions } from '../machine/index.ts';
 import { silentWorld, Realm } from './realm.ts';
 import { alonePackages, EVERY_PACKAGE, noteShared, STATEFUL } from './sharing.ts';
 
@@ -16,6 +16,16 @@ let realm: Promise<Realm> | null = null;
 export function getRealm(): Promise<Realm> {
   realm ??= bundleInside().then((inside) => new Realm(inside));
   return realm;
+}
+
+/** Only this runtime has packages that processes share. */
+declare module '../machine/process.ts' {
+  interface Executable {
+    readonly shared?: Shared | null;
+  }
+  interface Process {
+    readonly shared?: Shared | null;
+  }
 }
 
 /** A program for the simulated Node.js. */

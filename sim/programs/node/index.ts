@@ -1,46 +1,24 @@
 /** The simulated Node.js: compiles a program, and runs its processes tick by tick. */
 export { findCallers, type Origin } from './callers.ts';
 export { layoutOf } from './code/command.ts';
-export { BundleError } from './code/index.ts';
 export { foldersOf } from './code/located.ts';
 export { resultCache, type ResultCache } from './code/results.ts';
 export { rulesModule, asExpression } from './code/rules-module.ts';
-export { bytesOf, type Content } from './disk/content.ts';
-export type { Disk, Inode } from './disk/disk.ts';
-export * as disks from './disk/operations.ts';
-export { withLayout, type Placed } from './disk/layout.ts';
-export { diskAtStart, withoutDiskBehaviours, losePower } from './disk/machine.ts';
-export { filesOf, StoredDisk } from './disk/stored.ts';
-export { syncAll } from './disk/sync.ts';
 export { takeStepsInTime } from './endless.ts';
 export { findHoldings, type Holdings } from './held/index.ts';
-export { type Act, Outputs, type Input, momentOf, type Moment, TickCache } from './history.ts';
+export { TickCache } from './history.ts';
 export { compileCommand, compileProgram, type CompiledProgram } from './host.ts';
 export type { Incarnation } from './incarnation.ts';
-export { Harsh, planFor, type HostPlan } from './inside/harsh.ts';
 export { unknownHostText } from './inside/net/errors.ts';
-export * as tcp from './inside/net/shared.ts';
-export {
-  type End,
-  HEALTH,
-  PROBE,
-  type Item,
-  type Syn,
-  type Segment,
-  needsReset,
-  type Datagram,
-} from './inside/part.ts';
 export type { ClientTools } from './inside/phases/client.ts';
 export { DATA_NOTE, type DataNote } from './inside/phases/data.ts';
-export type { Forwarded, Hosts, Shared, StartOptions } from './inside/running.ts';
+export type { Shared, StartOptions } from './inside/running.ts';
 export { inspectPrograms } from './inspect.ts';
-export { Operations, type Report, type Note } from './operations.ts';
 export { isolated } from './patches/isolation.ts';
-export type { Divergence, Executable, Process, ProcessOptions } from './process.ts';
 export { derivedText, nodeOptionsFor } from './real/compile.ts';
 export { EXIT, OBSERVED, sourceOf, WORKER_ERROR, type Exit } from './real/names.ts';
 export { withOffer } from './real/offer.ts';
-export { isDocument, STREAM_MS, type Request } from './requests.ts';
+export { isDocument, STREAM_MS } from './requests.ts';
 export { watchReads, type Reads } from './served/reads.ts';
 export type { Route, Served } from './served/routers.ts';
 export { findRoutes } from './served/routes.ts';

@@ -26,7 +26,7 @@ interface Runtime {
   context: Context;
   /** Evaluates a large part of the realm on first use. */
   loadPart: (name: string) => unknown;
-  /** Gives a step to the real server behind a stand-in; see `servers/`. */
+  /** Gives a step to the real server behind a stand-in; see `stand-ins/postgres/host/`. */
   takeStep: TakeStep | null;
   /** Prototypes, classes and modules on which each program's changes are isolated. */
   sharedObjects: WeakSet<object>;

@@ -3,7 +3,7 @@
  * the program is replayed after the run, with promise hooks on.
  */
 import { promiseHooks } from 'node:v8';
-import type { Process } from './process.ts';
+import type { Process } from '../machine/index.ts';
 import { sourcePlace } from './source-places.ts';
 import { runtime } from './runtime.ts';
 

@@ -1,7 +1,7 @@
 /** A decoded message between two programs, and the helpers that all decoders share. */
-import type { Statement } from '../stand-ins/postgres-server/statements.ts';
+import type { Statement } from '../stand-ins/postgres/server/statements.ts';
 
-export { bytesText, cut, shortText, textOf } from '../node/short-text.ts';
+export { bytesText, cut, shortText, textOf } from '../machine/short-text.ts';
 
 export interface DecodedMessage {
   /** One word that is the same from run to run: `EVALSHA`, `GET`, `200`, `PUBLISH`. */

@@ -1,5 +1,5 @@
 /** The name and description of the event that delivers a chunk of a connection. */
-import { PROBE, type Item, type Segment } from '../node/inside/part.ts';
+import { PROBE, type Item, type Segment } from '../machine/part.ts';
 import { redisName } from './redis.ts';
 import type { DecodedMessage } from './message.ts';
 import { decodeMessages, unknownMessage } from './read.ts';

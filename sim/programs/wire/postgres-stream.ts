@@ -3,9 +3,9 @@ import {
   Statements,
   type Statement,
   type StatementResult,
-} from '../stand-ins/postgres-server/statements.ts';
+} from '../stand-ins/postgres/server/statements.ts';
 import { errorField, MessageReader, textAt } from '../stand-ins/postgres/messages.ts';
-import { IN_STORY, resultText } from '../stand-ins/postgres-server/texts.ts';
+import { IN_STORY, resultText } from '../stand-ins/postgres/server/texts.ts';
 import { readPostgres } from './postgres.ts';
 import { cut, joined, LONGEST_BODY, type DecodedMessage } from './message.ts';
 

@@ -3,7 +3,7 @@ import { once } from 'node:events';
 import type { AddressInfo } from 'node:net';
 import { Pool, type PoolClient, type QueryConfig } from 'pg';
 import { afterAll, beforeAll, describe, expect, test } from 'vitest';
-import { start } from '../../../sim/programs/stand-ins/postgres/start.ts';
+import { start } from '../../../sim/programs/stand-ins/postgres/pglite/start.ts';
 import { temporaryFolder } from '../../cli/harness.ts';
 import { isInstalled, startRealPostgres } from './real-postgres.ts';
 

@@ -1,6 +1,6 @@
 /** Runs small `pg` programs against `postgres()`. */
 import { createRequire } from 'node:module';
-import { findInstallation } from '../../../sim/programs/stand-ins/servers/installation.ts';
+import { findInstallation } from '../../../sim/programs/stand-ins/postgres/host/installation.ts';
 import { runPrograms, type Told } from '../../programs/run-programs.ts';
 
 const installation = findInstallation(process.env['SCHISM_POSTGRES']);

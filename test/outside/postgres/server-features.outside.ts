@@ -2,7 +2,7 @@
 import { describe, expect, test } from 'vitest';
 import { Findings } from '../../../sim/programs/compose/findings.ts';
 import { initScriptOf } from '../../../sim/programs/compose/image/init.ts';
-import { closeServers } from '../../../sim/programs/stand-ins/servers/states.ts';
+import { closeServers } from '../../../sim/programs/stand-ins/postgres/host/states.ts';
 import { hasServer, runClient } from './clients.ts';
 
 const newer = process.env['SCHISM_NEWER_POSTGRES'];

@@ -10,8 +10,8 @@ import {
   limits,
   register,
   takeStep,
-} from '../../../sim/programs/stand-ins/servers/states.ts';
-import { limits as requestLimits } from '../../../sim/programs/stand-ins/servers/supervisor.ts';
+} from '../../../sim/programs/stand-ins/postgres/host/states.ts';
+import { limits as requestLimits } from '../../../sim/programs/stand-ins/postgres/host/supervisor.ts';
 import { cli, main, temporaryFolder } from '../../cli/harness.ts';
 import { hasServer, runClient } from './clients.ts';
 

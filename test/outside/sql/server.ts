@@ -2,7 +2,7 @@
 import {
   findInstallation,
   HOW_TO_INSTALL,
-} from '../../../sim/programs/stand-ins/servers/installation.ts';
+} from '../../../sim/programs/stand-ins/postgres/host/installation.ts';
 
 const installation = findInstallation(process.env['SCHISM_POSTGRES'] || undefined);
 export const hasServer = typeof installation !== 'string';

@@ -1,13 +1,18 @@
 /** For any seed, a power cut keeps what was synced and leaves no data that was never written. */
 import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
-import { bytesOf, SECTOR, withBytes, withSize } from '../../../sim/programs/node/disk/content.ts';
-import * as disks from '../../../sim/programs/node/disk/disk.ts';
-import { withContent } from '../../../sim/programs/node/disk/file-data.ts';
-import { changeNames } from '../../../sim/programs/node/disk/names.ts';
-import { afterPowerCut } from '../../../sim/programs/node/disk/power-cut.ts';
-import { Syncs } from '../../../sim/programs/node/disk/sync.ts';
-import { Machine } from '../../../sim/programs/node/inside/machine.ts';
+import {
+  bytesOf,
+  SECTOR,
+  withBytes,
+  withSize,
+} from '../../../sim/programs/machine/disk/content.ts';
+import * as disks from '../../../sim/programs/machine/disk/disk.ts';
+import { withContent } from '../../../sim/programs/machine/disk/file-data.ts';
+import { changeNames } from '../../../sim/programs/machine/disk/names.ts';
+import { afterPowerCut } from '../../../sim/programs/machine/disk/power-cut.ts';
+import { Syncs } from '../../../sim/programs/machine/disk/sync.ts';
+import { Machine } from '../../../sim/programs/machine/clocks.ts';
 
 const STRICT = { isStrict: true, isDataOnly: false };
 

@@ -1,7 +1,7 @@
 /** How stories decode a Postgres connection: one request and one reply for each statement. */
 import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
-import { statementText } from '../../../sim/programs/stand-ins/postgres-server/texts.ts';
+import { statementText } from '../../../sim/programs/stand-ins/postgres/server/texts.ts';
 import { encode, int32 } from '../../../sim/programs/stand-ins/postgres/messages.ts';
 import { StreamDecoder } from '../../../sim/programs/wire/index.ts';
 

@@ -1,7 +1,7 @@
 /** The invariants that are checked for all programs, without any rule from the user. */
 import { NotSimulatedError } from '../../../engine/index.ts';
 import type { Finding, Invariant, Monitor, NodeView, WorldView } from '../../../engine/index.ts';
-import type { End } from '../../node/index.ts';
+import type { End } from '../../machine/index.ts';
 import { serverOf } from '../phases/processes.ts';
 import type { ProgramState } from '../protocol.ts';
 import { logText } from '../servers/running.ts';

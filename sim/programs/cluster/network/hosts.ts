@@ -1,7 +1,7 @@
 /** The names and addresses of the nodes, and the ports that are forwarded from `localhost`. */
 import type { NodeId } from '../../../engine/index.ts';
 import { hostNames, type ProgramConfig, type ProgramsConfig } from '../../../scenario/index.ts';
-import type { Forwarded, Hosts } from '../../node/index.ts';
+import type { Forwarded, Hosts } from '../../machine/index.ts';
 import { standIns } from '../../stand-ins/index.ts';
 
 /** 10.0.0.1 is the first node. */

@@ -1,7 +1,7 @@
 /** The part of TCP that the Linux kernel handles without the program. */
 import type { AnyMessage, Kernel, StreamPart } from '../../../engine/index.ts';
 import type { MachinePlan } from '../../../scenario/index.ts';
-import { planFor, tcp, PROBE, type Syn, type Segment, type Process } from '../../node/index.ts';
+import { planFor, tcp, PROBE, type Syn, type Segment, type Process } from '../../machine/index.ts';
 
 type Message = AnyMessage & Partial<Pick<Segment, 'items' | 'got' | 'givesUpMs'>>;
 

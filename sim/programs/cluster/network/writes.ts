@@ -1,6 +1,6 @@
 /** Tells the requests that may change a server's data from those that only read it. */
 import type { AnyMessage } from '../../../engine/index.ts';
-import type { Item } from '../../node/index.ts';
+import type { Item } from '../../machine/index.ts';
 
 /** Handshakes, and the usual reads of HTTP and Redis. Bytes of an unknown protocol may write. */
 const NO_WRITE = new RegExp(

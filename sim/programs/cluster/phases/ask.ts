@@ -1,6 +1,7 @@
 /** Queries a fork of a stand-in. This does not affect the run or appear in its trace. */
 import type { Effects, AnyMessage, Plain, World } from '../../../engine/index.ts';
-import { momentOf, type Input, type Moment, type Process, isolated } from '../../node/index.ts';
+import { momentOf, type Input, type Moment, type Process } from '../../machine/index.ts';
+import { isolated } from '../../node/index.ts';
 import { checkSimulated } from '../not-simulated.ts';
 import type { ProgramState } from '../protocol.ts';
 

@@ -1,19 +1,8 @@
 /** Creates the processes of a node. A command such as `migrate && start` has several in a row. */
 import type { AnyMessage, Effects } from '../../../engine/index.ts';
-import {
-  type Disk,
-  diskAtStart,
-  withoutDiskBehaviours,
-  type TickCache,
-  type Executable,
-  type HostPlan,
-  type End,
-  type StartOptions,
-  type Placed,
-  type Process,
-  StoredDisk,
-  withLayout,
-} from '../../node/index.ts';
+import { diskAtStart, withoutDiskBehaviours, StoredDisk, withLayout } from '../../machine/index.ts';
+import type { Disk, Executable, HostPlan, End, Placed, Process } from '../../machine/index.ts';
+import type { TickCache, StartOptions } from '../../node/index.ts';
 import { asInitialised, isInitialised, type RunningServer } from '../servers/running.ts';
 import { startSeedOf, TRIAL_SEED } from './shared-start.ts';
 import { readyPortOf, type Role } from './state.ts';

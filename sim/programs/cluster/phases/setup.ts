@@ -7,7 +7,7 @@ import { expectBlocking } from '../../../support/io/index.ts';
 import { EventKind, NotSimulatedError, timed, World } from '../../../engine/index.ts';
 import type { Observer, WorldConfig } from '../../../engine/index.ts';
 import { awaitedBy, type CachedResult } from '../../../scenario/index.ts';
-import { StoredDisk, syncAll, type Disk } from '../../node/index.ts';
+import { StoredDisk, syncAll, type Disk } from '../../machine/index.ts';
 import { discover } from '../discover.ts';
 import { nothingRefused } from '../not-simulated.ts';
 import { programOn, programsProtocol, type NodeSpec } from '../protocol.ts';

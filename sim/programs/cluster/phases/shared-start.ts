@@ -3,7 +3,7 @@
  * one snapshot. A snapshot holds the programs' own random generators, so the groups are small.
  */
 import { mixString } from '../../../engine/index.ts';
-import type { Executable } from '../../node/index.ts';
+import type { Executable } from '../../machine/index.ts';
 import type { Role } from './state.ts';
 
 interface NodeSpec {

@@ -1,13 +1,8 @@
 /** The start-up phase of a node: waiting for others, starting, or ready. */
 import { CLIENT, type ProgramConfig } from '../../../scenario/index.ts';
-import {
-  type StoredDisk,
-  type Outputs,
-  type End,
-  type StartOptions,
-  Operations,
-  type Report,
-} from '../../node/index.ts';
+import { Operations, type StoredDisk, type Outputs, type End } from '../../machine/index.ts';
+import type { Report } from '../../machine/index.ts';
+import type { StartOptions } from '../../node/index.ts';
 import type { LocalState } from '../servers/local.ts';
 import type { RunningServer, ServerLog } from '../servers/running.ts';
 

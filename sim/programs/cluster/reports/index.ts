@@ -1,13 +1,7 @@
 /** `observe` and `operation` for programs in any language, as lines on standard error. */
 import { ModuleError } from '../../../engine/index.ts';
-import {
-  EXIT,
-  OBSERVED,
-  WORKER_ERROR,
-  type Note,
-  type Operations,
-  type Outputs,
-} from '../../node/index.ts';
+import type { Note, Operations, Outputs } from '../../machine/index.ts';
+import { EXIT, OBSERVED, WORKER_ERROR } from '../../node/index.ts';
 import { checkServer, withReport } from './raft-state.ts';
 import { BadReport, hasReport, scan, type Fields } from './scan.ts';
 

@@ -3,7 +3,7 @@
  * does not use the network, so no fault hits it and no story shows it.
  */
 import { ModuleError, type AnyMessage, type Effects } from '../../../engine/index.ts';
-import type { Act, Item, Segment } from '../../node/index.ts';
+import type { Act, Item, Segment } from '../../machine/index.ts';
 import type { Probe } from '../../stand-ins/index.ts';
 
 /** Replaced, never changed. */

@@ -2,7 +2,7 @@
 import { resolve } from 'node:path';
 import { z } from 'zod';
 import { installedCommand, linuxExecutable, outputOf } from '../../linux/index.ts';
-import { BundleError, type Executable, type Hosts } from '../../node/index.ts';
+import { BundleError, type Executable, type Hosts } from '../../machine/index.ts';
 import {
   hostNames,
   isFilePath,

@@ -1,6 +1,6 @@
 /** A real server in a run: its one-time initialisation, its log and its exits. */
 import { ModuleError, NotSimulatedError } from '../../../engine/index.ts';
-import { disks, syncAll, withLayout, type Disk, type End } from '../../node/index.ts';
+import { disks, syncAll, withLayout, type Disk, type End } from '../../machine/index.ts';
 import type { Probe, Server, ServerNode } from '../../stand-ins/index.ts';
 
 export interface RunningServer {

@@ -1,5 +1,5 @@
 /** Mappings. `mprotect` and `munmap` come here only among the shared mappings of files. */
-import { disks } from '../../node/index.ts';
+import { disks } from '../../machine/index.ts';
 import { E, HIGH, MAP, O, PAGE, PROT, roundUp } from '../abi.ts';
 import { FILE_MAPPINGS, HEAP, HEAP_SIZE, LOWEST, reserve, STEPPER_BASE } from '../address-space.ts';
 import { callNumber } from '../call-names.ts';

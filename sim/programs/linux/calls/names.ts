@@ -1,5 +1,5 @@
 /** Directories and the names in them. */
-import { disks } from '../../node/index.ts';
+import { disks } from '../../machine/index.ts';
 import { AT, E, roundUp, words } from '../abi.ts';
 import { fail, notModelled } from '../errors.ts';
 import { DiskFile } from '../files/disk-file.ts';

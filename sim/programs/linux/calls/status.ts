@@ -1,5 +1,5 @@
 /** The attributes of files. Each belongs to the node's user, who may read and write all of them. */
-import { disks, type Inode } from '../../node/index.ts';
+import { disks, type Inode } from '../../machine/index.ts';
 import { AT, E, HIGH, S, USER, wordAt, words } from '../abi.ts';
 import { fail } from '../errors.ts';
 import { DiskFile } from '../files/disk-file.ts';

@@ -1,5 +1,5 @@
 /** An open file or directory of the node's file system. */
-import { disks, syncAll, type Content, type Inode } from '../../node/index.ts';
+import { disks, syncAll, type Content, type Inode } from '../../machine/index.ts';
 import { E, O } from '../abi.ts';
 import { fail } from '../errors.ts';
 import type { Kernel, Process, Status, Thread } from '../kernel.ts';

@@ -1,6 +1,5 @@
 /** The host's files, which nodes may read. They are assumed not to change while a test runs. */
 import { closeSync, lstatSync, openSync, readdirSync, readlinkSync, readSync } from 'node:fs';
-import { derivedText, sourceOf } from '../../node/index.ts';
 import { E } from '../abi.ts';
 import type { Bytes } from '../elf.ts';
 import { fail } from '../errors.ts';
@@ -15,6 +14,12 @@ export interface HostEntry {
   /** The content of a file that Schism derives from a host file, such as compiled TypeScript. */
   readonly derived?: Buffer;
 }
+
+/** Set by a runtime that has the host derive files. Any other path is its own source. */
+export const derivedFiles = {
+  sourceOf: (path: string): string => path,
+  textOf: (_path: string): string | null => null,
+};
 
 const entries = new Map<string, HostEntry | null>();
 
@@ -31,8 +36,9 @@ export function hostEntry(path: string): HostEntry | null {
 }
 
 function lookUp(path: string): HostEntry | null {
-  if (sourceOf(path) !== path) {
-    const text = hostEntry(sourceOf(path))?.kind === 'file' ? derivedText(path) : null;
+  const source = derivedFiles.sourceOf(path);
+  if (source !== path) {
+    const text = hostEntry(source)?.kind === 'file' ? derivedFiles.textOf(path) : null;
     if (text === null) return null;
     const derived = Buffer.from(text);
     return { kind: 'file', mode: 0o644, size: derived.length, modified: 0, target: '', derived };

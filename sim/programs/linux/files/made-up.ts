@@ -1,5 +1,5 @@
 /** The devices, and the few files of /proc, /sys and /etc that runtimes read. */
-import { tcp } from '../../node/index.ts';
+import { tcp } from '../../machine/index.ts';
 import { E, S, USER } from '../abi.ts';
 import { STACK_SIZE, STACK_TOP } from '../address-space.ts';
 import { PROCESSORS, randomBytes, type OpenFile, type Status, type Thread } from '../kernel.ts';

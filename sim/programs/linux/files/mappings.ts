@@ -3,7 +3,7 @@
  * that `fork` remains a snapshot. As in Linux, a page is write-protected until a store faults.
  * Stores move to the disk before anything else can look at the file.
  */
-import { disks, type Content } from '../../node/index.ts';
+import { disks, type Content } from '../../machine/index.ts';
 import { PAGE, PROT, roundUp } from '../abi.ts';
 import { callNumber } from '../call-names.ts';
 import { notModelled } from '../errors.ts';

@@ -2,7 +2,7 @@
  * The file system of a node: its simulated disk, with the host's files beneath it. A host file gets
  * an inode when it is first looked up, and a private copy when it is first written.
  */
-import { disks, type Content, type Disk, type Inode } from '../../node/index.ts';
+import { disks, type Content, type Disk, type Inode } from '../../machine/index.ts';
 import { AT, E, MILLISECOND, S } from '../abi.ts';
 import type { Bytes } from '../elf.ts';
 import { fail } from '../errors.ts';

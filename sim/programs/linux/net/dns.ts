@@ -1,5 +1,5 @@
 /** The name server of a node, at Docker's address. Every resolver finds it in /etc/resolv.conf. */
-import { tcp } from '../../node/index.ts';
+import { tcp } from '../../machine/index.ts';
 import type { Network } from './network.ts';
 
 export const NAME_SERVER = { host: '127.0.0.11', port: 53 };

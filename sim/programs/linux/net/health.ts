@@ -1,5 +1,5 @@
 /** The health check of `ready: { url }`. As under Docker, it runs on the node's own machine. */
-import { HEALTH, tcp } from '../../node/index.ts';
+import { HEALTH, tcp } from '../../machine/index.ts';
 import { E } from '../abi.ts';
 import { notModelled } from '../errors.ts';
 import { dial, Link, type LinkEnd } from './link.ts';

@@ -1,5 +1,5 @@
 /** What TCP and UDP sockets share: IP addresses and ports. IPv6 has only the loopback interface. */
-import { tcp } from '../../node/index.ts';
+import { tcp } from '../../machine/index.ts';
 import { E } from '../abi.ts';
 import { fail } from '../errors.ts';
 import type { Kernel, Thread } from '../kernel.ts';

@@ -1,5 +1,5 @@
 /** The node's two network interfaces, and the requests of netdevice(7) that describe them. */
-import { tcp } from '../../node/index.ts';
+import { tcp } from '../../machine/index.ts';
 import { E, ints } from '../abi.ts';
 import { give, type Thread } from '../kernel.ts';
 import { networkOf } from './network.ts';

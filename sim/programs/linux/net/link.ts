@@ -1,6 +1,6 @@
 /** The connection of a socket, with the timers that the kernel keeps for it. */
 import type { NodeId, OpenStream } from '../../../engine/index.ts';
-import { PROBE, tcp, type Segment, type Syn } from '../../node/index.ts';
+import { PROBE, tcp, type Segment, type Syn } from '../../machine/index.ts';
 import { E } from '../abi.ts';
 import { Alarm, type Network } from './network.ts';
 

@@ -1,7 +1,7 @@
 /** A node's side of the simulated network: its ports, its connections and their timers. */
 import type { DnsView, NodeId, OpenStream } from '../../../engine/index.ts';
-import { Harsh, needsReset, tcp } from '../../node/index.ts';
-import type { Datagram, Outputs, ProcessOptions, Segment, Syn } from '../../node/index.ts';
+import { Harsh, needsReset, tcp, type Datagram, type Outputs } from '../../machine/index.ts';
+import type { ProcessOptions, Segment, Syn } from '../../machine/index.ts';
 import { MILLISECOND } from '../abi.ts';
 import { draw, type Kernel, type KernelNetwork, type OpenFile } from '../kernel.ts';
 

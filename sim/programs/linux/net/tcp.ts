@@ -1,6 +1,6 @@
 /** TCP sockets: the states and errors that Linux shows a program, above the shared connection. */
 import type { NodeId } from '../../../engine/index.ts';
-import { tcp, type Segment, type Syn } from '../../node/index.ts';
+import { tcp, type Segment, type Syn } from '../../machine/index.ts';
 import { E, POLL } from '../abi.ts';
 import type { Kernel, Thread } from '../kernel.ts';
 import { InetSocket, type Endpoint } from './inet.ts';

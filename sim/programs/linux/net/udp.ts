@@ -1,5 +1,5 @@
 /** UDP sockets. The engine may lose, duplicate and reorder their datagrams. */
-import { tcp, type Datagram } from '../../node/index.ts';
+import { tcp, type Datagram } from '../../machine/index.ts';
 import { E } from '../abi.ts';
 import { notModelled } from '../errors.ts';
 import type { Kernel, Thread } from '../kernel.ts';

@@ -2,11 +2,7 @@
 import { buildSync, stop, type BuildFailure, type BuildOptions, type Message } from 'esbuild';
 import { resolve } from 'node:path';
 import { fileURLToPath } from 'node:url';
-
-/** A user's file has a syntax error or an unresolved import. The message has the file and line. */
-export class BundleError extends Error {
-  override readonly name = 'BundleError';
-}
+import { BundleError } from '../../machine/index.ts';
 
 /** A file compiled to CommonJS, with its source map. */
 export interface Text {

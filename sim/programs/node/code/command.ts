@@ -1,7 +1,7 @@
 /** The project and the working directory of a process that a command starts. */
 import { existsSync, readFileSync, realpathSync, statSync } from 'node:fs';
 import { join, sep } from 'node:path';
-import type { Placed } from '../disk/layout.ts';
+import type { Placed } from '../../machine/disk/layout.ts';
 import { foldersOf, placeOf, type Folders } from './located.ts';
 
 /** What a command line adds to an entry file. These are real paths, not simulated ones. */

@@ -5,7 +5,7 @@
 import { readFileSync } from 'node:fs';
 import { createRequire } from 'node:module';
 import { join } from 'node:path';
-import { BundleError } from './build.ts';
+import { BundleError } from '../../machine/index.ts';
 import { foldersWith } from './located.ts';
 
 interface Compiler {

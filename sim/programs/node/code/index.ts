@@ -1,5 +1,4 @@
 /** Compiles the files of a project to code that the realm can evaluate. */
-export { BundleError } from './build.ts';
 export { codeOf, type Code } from './code.ts';
 export { abandonBuild } from './build.ts';
 export { cwdIn, type Command } from './command.ts';

@@ -7,7 +7,7 @@ import { join } from 'node:path';
 import { fileURLToPath } from 'node:url';
 import { expectBlocking } from '../../../support/io/index.ts';
 import type { CachedResult } from '../../../scenario/index.ts';
-import type { Executable } from '../process.ts';
+import type { Executable } from '../../machine/index.ts';
 import { runtime } from '../runtime.ts';
 import { recall, store } from './bundle-cache.ts';
 import { listInputs } from './inputs.ts';

@@ -2,7 +2,7 @@
  * Finds what a process holds at the end of a failed run. It is replayed with hooks that a search
  * never has, so this costs a search nothing.
  */
-import type { Process } from '../process.ts';
+import type { Process } from '../../machine/index.ts';
 import { Emitters, type UnhandledError } from './emitters.ts';
 import { Hooks } from './hooks.ts';
 import { Pools, type PoolState } from './pools.ts';

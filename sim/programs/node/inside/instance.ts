@@ -5,18 +5,18 @@
  */
 import { constants } from 'node:os';
 import type { NodeId, Plain } from '../../../engine/index.ts';
-import type { Disk } from '../disk/disk.ts';
-import { Syncs } from '../disk/sync.ts';
+import type { Disk } from '../../machine/disk/disk.ts';
+import { Syncs } from '../../machine/disk/sync.ts';
 import { runtime } from '../runtime.ts';
 import { createBuiltins } from './builtins.ts';
 import type { StartOptions, Builtins, Holding, Listening, OpenSocket, Running } from './running.ts';
 import { asUncaught, stackOf } from './errors.ts';
-import { Harsh } from './harsh.ts';
+import { Harsh } from '../../machine/harsh.ts';
 import { isWaiting } from './idle.ts';
 import { limits, type Limit } from './limits.ts';
 import { EventLoop } from './loop/event-loop.ts';
 import { emit } from './process.ts';
-import { silentWorld, type End, type World } from './part.ts';
+import { silentWorld, type End, type World } from '../../machine/part.ts';
 
 /** Thrown by process.exit(). The process has ended even if the program catches it. */
 const EXIT = Symbol('the process has ended');

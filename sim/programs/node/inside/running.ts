@@ -1,16 +1,17 @@
 /**
  * A running program as the simulated Node modules see it. Types only; instance.ts implements them.
  */
+import type { ProcessOptions } from '../../machine/index.ts';
 import type { DnsView, NodeId, OpenStream, Plain } from '../../../engine/index.ts';
-import type { Disk } from '../disk/disk.ts';
-import type { Syncs } from '../disk/sync.ts';
+import type { Disk } from '../../machine/disk/disk.ts';
+import type { Syncs } from '../../machine/disk/sync.ts';
 import type { Handlers } from '../bridge.ts';
 import type { EventEmitter } from 'node:events';
 import type { ServerResponse } from 'node:http';
-import type { Harsh, HostPlan, PlannedCall } from './harsh.ts';
+import type { Harsh, PlannedCall } from '../../machine/harsh.ts';
 import type { Limit } from './limits.ts';
-import type { Machine } from './machine.ts';
-import type { End, Segment, World } from './part.ts';
+import type { Machine } from '../../machine/clocks.ts';
+import type { End, Segment, World } from '../../machine/part.ts';
 import type { Call, Immediate, Timers } from './timer-queue.ts';
 
 export interface Running extends Machine {
@@ -72,58 +73,17 @@ export interface Listening {
   holds?: boolean;
 }
 
-/** Names and addresses of all nodes. */
-export interface Hosts {
-  /** The address of a host name, or null if it is unknown. */
-  address(name: string): string | null;
-  node(address: string): NodeId | null;
-  /** The nodes of the programs that have this name, or have it among their `hosts`. */
-  nodesNamed?(name: string): readonly NodeId[];
-  /** Where a connection to a loopback port goes if nothing listens there. */
-  forward?(port: number): Forwarded | null;
-  /** The nodes that run on the model of Linux, and so speak only real protocols. */
-  readonly executables?: ReadonlySet<NodeId>;
-}
-
-export interface Forwarded {
-  readonly node: NodeId;
-  readonly port: number;
-  /**
-   * The target stands for a service on the developer's machine, so it may listen on loopback only.
-   */
-  readonly isLocal: boolean;
-}
-
 /** A compiled file. It is called with its module's variables for each evaluation. */
 export type Program = (...given: unknown[]) => unknown;
 
-export interface StartOptions {
-  readonly id: NodeId;
+export interface StartOptions extends Omit<ProcessOptions, 'runSeed' | 'start'> {
   readonly program: Program;
-  /** A simulated service, not the user's code. */
-  readonly isStandIn?: true;
-  /** The simulator reads its standard output as data, and not as a log. */
-  readonly isPiped?: boolean;
   /** Its files and packages, or null if it has none. */
   readonly shared: Shared | null;
-  readonly seed: number;
-  /** Its process id; default 1. */
-  readonly pid?: number;
-  /** How often its node has been restarted. */
-  readonly incarnation?: number;
-  /** The harsh behaviours of its machine, if any. */
-  readonly harsh?: HostPlan;
-  /** The program is ready when it listens on this port (0 means any). If absent, nothing waits. */
-  readonly readyPort?: number;
-  readonly hosts: Hosts;
-  readonly env: Readonly<Record<string, string>>;
-  readonly args: readonly string[];
   /** The path of the main file as the program sees it: /app/worker.ts */
   readonly file: string;
   /** Its working directory; default /app. */
   readonly cwd?: string;
-  /** What its disk holds when it starts. */
-  readonly disk: Disk;
   /** The host folders that contain its code, starting with the program's own. */
   readonly folders: readonly string[];
 }

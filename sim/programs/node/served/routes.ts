@@ -1,7 +1,7 @@
 /** Lists the routes of a web application in the simulated Node.js, by a replay with hooks. */
 import { Hooks } from '../held/hooks.ts';
 import type { Source } from '../inside/running.ts';
-import type { Process } from '../process.ts';
+import type { Process } from '../../machine/index.ts';
 import { Routers, type Served } from './routers.ts';
 
 /** Null if the process cannot be replayed, because it does not run in the simulated Node.js. */

@@ -1,6 +1,6 @@
 /** Replays a process to find the line of the user's code that caused its exit. */
 import { callSites, findHoldings, frameOf, isOwn, runtime } from '../../../node/index.ts';
-import type { Process } from '../../../node/index.ts';
+import type { Process } from '../../../machine/index.ts';
 
 export interface Exit {
   /** What emitted an "error" event without a listener: `pool`, `client`, or a class name. */

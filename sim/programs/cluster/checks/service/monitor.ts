@@ -1,5 +1,5 @@
 /** The base class of the service checks. It tracks each user process and its open requests. */
-import type { Request } from '../../../node/index.ts';
+import type { Request } from '../../../machine/index.ts';
 import type { Finding, Monitor, NodeView, TallyKey, World } from '../../../../engine/index.ts';
 import type { ProgramState } from '../../protocol.ts';
 import { replierOf } from './wire.ts';

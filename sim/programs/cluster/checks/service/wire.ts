@@ -1,5 +1,5 @@
 /** Reads the HTTP/1 requests of a Linux program, and their outcomes, from its connections. */
-import type { Input, Item, Moment, Outputs, Process, Request } from '../../../node/index.ts';
+import type { Input, Item, Moment, Outputs, Process, Request } from '../../../machine/index.ts';
 import { isDocument, STREAM_MS } from '../../../node/index.ts';
 import { placeOf } from '../../phases/processes.ts';
 import { NO_MESSAGE, readMessages, type Message } from './http-messages.ts';

@@ -1,6 +1,6 @@
 /** The functions of `fs` that read and set the attributes of a file. */
 import { constants } from 'node:fs';
-import { record, updateInode, type Inode } from '../../disk/disk.ts';
+import { record, updateInode, type Inode } from '../../../machine/disk/disk.ts';
 import { running } from '../../runtime.ts';
 import {
   descriptorOf,

@@ -1,7 +1,7 @@
 /** `copyFile` and `cp`. */
 import { constants } from 'node:fs';
 import { posix } from 'node:path';
-import { updateInode, type Inode } from '../../disk/disk.ts';
+import { updateInode, type Inode } from '../../../machine/disk/disk.ts';
 import { running } from '../../runtime.ts';
 import { coded, expectFunction, expectType } from '../wrong-argument.ts';
 import { boolean, flagsOf, integer, pathOf, smallModeOf, type Options } from './arguments.ts';

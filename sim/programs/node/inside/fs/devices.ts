@@ -1,5 +1,5 @@
 /** The character devices of `/dev`, and the standard descriptors. They are not on the disk. */
-import { inodeOf, ROOT, type Inode } from '../../disk/disk.ts';
+import { inodeOf, ROOT, type Inode } from '../../../machine/disk/disk.ts';
 import { running } from '../../runtime.ts';
 
 export interface Device {

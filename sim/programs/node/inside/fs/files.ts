@@ -1,8 +1,13 @@
 /** The system calls on open files. */
 import { constants } from 'node:fs';
-import { readInto, withBytes, withSize, type Content } from '../../disk/content.ts';
-import { inodeOf, record, updateInode, type Inode } from '../../disk/disk.ts';
-import { cleanData, withContent, withFailedSync, writtenBack } from '../../disk/file-data.ts';
+import { readInto, withBytes, withSize, type Content } from '../../../machine/disk/content.ts';
+import { inodeOf, record, updateInode, type Inode } from '../../../machine/disk/disk.ts';
+import {
+  cleanData,
+  withContent,
+  withFailedSync,
+  writtenBack,
+} from '../../../machine/disk/file-data.ts';
 import { running } from '../../runtime.ts';
 import { SYNC_FLAGS, type Transfer } from './arguments.ts';
 import { deviceInode, devices, type Device } from './devices.ts';

@@ -1,6 +1,6 @@
 /** Modules that only the simulated disk has: those that a program wrote, or reaches by a link. */
 import { posix } from 'node:path';
-import { bytesOf } from '../../disk/content.ts';
+import { bytesOf } from '../../../machine/disk/content.ts';
 import { running } from '../../runtime.ts';
 import { contentOf, find, lookUp, ownMap } from './tree.ts';
 import { refusal } from '../refusal.ts';

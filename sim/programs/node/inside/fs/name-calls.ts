@@ -1,6 +1,6 @@
 /** The functions of `fs` that create, list, move and remove directory entries. */
 import { posix } from 'node:path';
-import type { Inode } from '../../disk/disk.ts';
+import type { Inode } from '../../../machine/disk/disk.ts';
 import { running } from '../../runtime.ts';
 import { expectType } from '../wrong-argument.ts';
 import { boolean, encoded, integer, modeOf, optionsOf, pathOf, type Options } from './arguments.ts';

@@ -1,6 +1,6 @@
 /** The files of a program's project, which appear under /app. No other host files can be read. */
 import fs from 'node:fs';
-import { contentOf, type Content } from '../../disk/content.ts';
+import { contentOf, type Content } from '../../../machine/disk/content.ts';
 import { running } from '../../runtime.ts';
 
 const ROOT = '/app/';

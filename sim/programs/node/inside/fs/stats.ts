@@ -1,5 +1,5 @@
 /** What stat() and readdir() return. */
-import type { Inode, Kind } from '../../disk/disk.ts';
+import type { Inode, Kind } from '../../../machine/disk/disk.ts';
 import { contentOf } from './tree.ts';
 
 const TYPE_BITS = 0o170000;

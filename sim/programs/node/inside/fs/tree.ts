@@ -1,8 +1,21 @@
 /** Resolves paths on the running program's disk, and creates, moves and removes entries. */
-import type { Content } from '../../disk/content.ts';
-import { addInode, dropInode, entriesIn, entryOf, inodeOf, ROOT } from '../../disk/disk.ts';
-import { setEntry, updateInode, type Edit, type Inode, type Kind } from '../../disk/disk.ts';
-import { changeNames } from '../../disk/names.ts';
+import type { Content } from '../../../machine/disk/content.ts';
+import {
+  addInode,
+  dropInode,
+  entriesIn,
+  entryOf,
+  inodeOf,
+  ROOT,
+} from '../../../machine/disk/disk.ts';
+import {
+  setEntry,
+  updateInode,
+  type Edit,
+  type Inode,
+  type Kind,
+} from '../../../machine/disk/disk.ts';
+import { changeNames } from '../../../machine/disk/names.ts';
 import { running } from '../../runtime.ts';
 import { fileError } from './errors.ts';
 import { packagedContent, packagedKind, packagedNames } from './packaged.ts';

@@ -1,8 +1,8 @@
 /**
  * The nextTick, immediate and timer queues of one process, run in the order of Node's event loop.
  */
-import { Machine } from '../machine.ts';
-import type { End } from '../part.ts';
+import { Machine } from '../../../machine/clocks.ts';
+import type { End } from '../../../machine/part.ts';
 import { Timers, type Call, type Immediate, type Timer } from '../timer-queue.ts';
 
 /** Rounds of immediates per virtual millisecond, so that time passes during a setImmediate loop. */

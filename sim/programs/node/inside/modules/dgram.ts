@@ -4,12 +4,12 @@ import type { NodeId } from '../../../../engine/index.ts';
 import { running } from '../../runtime.ts';
 import { expectOptions, isGiven, type Options } from '../net/arguments.ts';
 import { expectBufferSize, expectRemotePort, joined, slice } from '../net/datagram-arguments.ts';
-import { networkError } from '../net/errors.ts';
+import { networkError, addressesOf } from '../net/errors.ts';
 import { DELAY_MS } from '../net/loopback.ts';
-import { addressesOf, bindable, familyOf, loopbackFor, ownerOf, sourceOf } from '../net/names.ts';
-import { ANY, ANY_4, ANY_6, findListener, isTaken, portKey } from '../net/ports.ts';
+import { bindable, familyOf, loopbackFor, ownerOf, sourceOf } from '../../../machine/net/names.ts';
+import { ANY, ANY_4, ANY_6, findListener, isTaken, portKey } from '../../../machine/net/ports.ts';
 import { perProcess } from '../overlay.ts';
-import type { Datagram } from '../part.ts';
+import type { Datagram } from '../../../machine/part.ts';
 import { refusal, refuseOptions, refusing } from '../refusal.ts';
 import type { Call } from '../timer-queue.ts';
 import { coded, expectSignal, expectType } from '../wrong-argument.ts';
@@ -87,7 +87,8 @@ class Socket extends EventEmitter {
     const found = addressesOf(host, this.type === 'udp4' ? 4 : 6);
     if (!Array.isArray(found)) return found as Error;
     const address = found[0] as string;
-    const own = address === ANY && this.settings.ipv6Only === true ? ANY_6 : bindable(address);
+    const own =
+      address === ANY && this.settings.ipv6Only === true ? ANY_6 : bindable(address, running());
     if (own === null) return networkError('EADDRNOTAVAIL', 'bind', address, wanted);
     const port = wanted || running().ports++;
     const key = portKey(own, port);
@@ -163,7 +164,7 @@ class Socket extends EventEmitter {
       return coded('ERR_IP_BLOCKED', `IP(${address}) is blocked by net.BlockList`);
     }
     const it = running();
-    const [peer, to] = [ownerOf(address), loopbackFor(address)];
+    const [peer, to] = [ownerOf(address, running()), loopbackFor(address)];
     if (peer === null && isForMany(address)) {
       throw refusal(`broadcast and multicast are not simulated: ${BY_NAME}`);
     }
@@ -287,7 +288,11 @@ Object.assign(Socket.prototype, refusing('dgram.Socket', MULTICAST, `multicast; 
 /** A datagram for a port on which no socket listens is lost. */
 export function receiveDatagram(from: NodeId, datagram: Datagram): void {
   const bytes = Buffer.from(datagram.data, 'latin1');
-  findListener(sockets(), datagram)?.deliver(bytes, sourceOf(from, datagram.to), datagram.from);
+  findListener(sockets(), datagram)?.deliver(
+    bytes,
+    sourceOf(from, datagram.to, running()),
+    datagram.from,
+  );
 }
 
 export const dgramModule = {

@@ -4,8 +4,8 @@ import { isIP } from 'node:net';
 import { promisify } from 'node:util';
 import { expectHints, expectOptions, expectPort, familyNumber } from '../net/arguments.ts';
 import type { Options as Connecting } from '../net/arguments.ts';
-import { lookupError } from '../net/errors.ts';
-import { addressesOf, isLoopback, lookUp, ownerOf } from '../net/names.ts';
+import { lookupError, addressesOf } from '../net/errors.ts';
+import { isLoopback, lookUp, ownerOf } from '../../../machine/net/names.ts';
 import { perProcess } from '../overlay.ts';
 import { advise } from '../refusal.ts';
 import { expectType, missing, wrongType, wrongValue } from '../wrong-argument.ts';
@@ -32,7 +32,7 @@ function queryError(code: string, name: string, record: string): Error {
 
 /** A query to the name server. Nodes have one IPv4 address each, and no other records. */
 function query(name: string, record: string): string {
-  const found = lookUp(name);
+  const found = lookUp(name, running());
   if (typeof found !== 'string' && record === 'A') return found[0] as string;
   const code = found === 'EAI_AGAIN' ? 'ESERVFAIL' : typeof found === 'string' ? found : 'ENODATA';
   throw queryError(code, name, record);
@@ -41,7 +41,7 @@ function query(name: string, record: string): string {
 function nameOf(address: string, syscall: string): string {
   if (isLoopback(address)) return 'localhost';
   const fails = running().dns?.fails === true;
-  const name = fails ? null : ownerOf(address);
+  const name = fails ? null : ownerOf(address, running());
   if (name === null) throw lookupError(fails ? 'EAI_AGAIN' : 'ENOTFOUND', address, syscall);
   return name;
 }

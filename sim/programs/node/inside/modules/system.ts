@@ -3,7 +3,7 @@ import os from 'node:os';
 import perfHooks from 'node:perf_hooks';
 import v8 from 'node:v8';
 import { running } from '../../runtime.ts';
-import { ownAddress } from '../net/index.ts';
+import { ownAddress } from '../../../machine/net/names.ts';
 import { ownHook } from '../async-context.ts';
 import { perProcess } from '../overlay.ts';
 import { performance, performanceClasses } from '../performance.ts';
@@ -50,7 +50,7 @@ export const osModule = {
   },
   networkInterfaces: () => ({
     lo: networkInterface('127.0.0.1', true),
-    eth0: networkInterface(ownAddress(), false),
+    eth0: networkInterface(ownAddress(running()), false),
   }),
   setPriority(first: number, second?: number) {
     expectPid(second === undefined ? 0 : first);

@@ -2,9 +2,9 @@
 import { running } from '../../runtime.ts';
 import type { Listening } from '../running.ts';
 import { isGiven, type Options } from './arguments.ts';
-import { networkError } from './errors.ts';
-import { addressesOf, bindable, familyOf } from './names.ts';
-import { ANY, ANY_4, ANY_6, isTaken, portKey } from './ports.ts';
+import { networkError, addressesOf } from './errors.ts';
+import { bindable, familyOf } from '../../../machine/net/names.ts';
+import { ANY, ANY_4, ANY_6, isTaken, portKey } from '../../../machine/net/ports.ts';
 import { createSocketFile, hasSocketFile, removeSocketFile } from './socket-file.ts';
 
 export interface Binding {
@@ -28,7 +28,7 @@ export function bind(server: Listening, { host, port, path, ipv6Only }: Options)
   const found = addressesOf(host || (it.startOptions.isStandIn === true ? ANY_4 : ANY));
   if (!Array.isArray(found)) return found as Error;
   const address = found[0] as string;
-  const own = address === ANY && ipv6Only === true ? ANY_6 : bindable(address);
+  const own = address === ANY && ipv6Only === true ? ANY_6 : bindable(address, running());
   const wanted = Number(port ?? 0);
   if (own === null) return networkError('EADDRNOTAVAIL', 'listen', address, wanted);
   if (isTaken(it.servers, own, wanted))

@@ -3,15 +3,15 @@ import { isIP } from 'node:net';
 import { running } from '../../runtime.ts';
 import { replacedLookup } from '../modules/dns.ts';
 import { perProcess } from '../overlay.ts';
-import type { Syn } from '../part.ts';
+import type { Syn } from '../../../machine/part.ts';
 import type { Timer } from '../timer-queue.ts';
 import { coded } from '../wrong-argument.ts';
 import { familyNumber, isGiven, type Options } from './arguments.ts';
-import { CONNECT_MS } from './connection.ts';
-import { networkError } from './errors.ts';
-import { addressesOf, bindable, isLoopback, loopbackFor, ownAddress } from './names.ts';
-import { ownerOf, routeTo, sourceOf } from './names.ts';
-import { isTaken, OWN } from './ports.ts';
+import { CONNECT_MS } from '../../../machine/net/connection.ts';
+import { networkError, addressesOf } from './errors.ts';
+import { bindable, isLoopback, loopbackFor, ownAddress } from '../../../machine/net/names.ts';
+import { ownerOf, routeTo, sourceOf } from '../../../machine/net/names.ts';
+import { isTaken, OWN } from '../../../machine/net/ports.ts';
 import { hasSocketFile } from './socket-file.ts';
 
 /** The defaults that `net.setDefaultAutoSelectFamily` and related functions set. */
@@ -129,14 +129,14 @@ export class Dialer {
     const attemptMs = options.autoSelectFamilyAttemptTimeout ?? defaults().attemptMs;
     // Loopback responds at once, so a pause of the process must not time out the attempt.
     this.wait(this.untried.length > 0 && to === undefined ? attemptMs : CONNECT_MS);
-    const peer = ownerOf(address);
+    const peer = ownerOf(address, running());
     // An address outside the cluster never responds.
     if (peer === null) return;
     const it = running();
     const localPort = options.localPort || it.ports++;
-    const localAddress = to === undefined ? ownAddress() : sourceOf(it.id, to);
+    const localAddress = to === undefined ? ownAddress(running()) : sourceOf(it.id, to, running());
     const ends = { remoteAddress: to ?? address, remotePort: port, localAddress, localPort };
-    socket.open(...routeTo(peer, { port, from: localPort, to }, it.servers), ends);
+    socket.open(...routeTo(peer, { port, from: localPort, to }, it.servers, running()), ends);
   }
 
   private problemWith(address: string, isLocal: boolean): Error | null {
@@ -145,7 +145,7 @@ export class Dialer {
       return coded('ERR_IP_BLOCKED', `IP(${address}) is blocked by net.BlockList`);
     }
     if (!localAddress && !localPort) return null;
-    const bound = localAddress ? bindable(localAddress) : OWN;
+    const bound = localAddress ? bindable(localAddress, running()) : OWN;
     const failure = (code: string) =>
       networkError(code, 'bind', localAddress ?? '0.0.0.0', localPort);
     if (bound === null) return failure('EADDRNOTAVAIL');

@@ -1,4 +1,6 @@
 /** Network errors, with the same fields as in Node. */
+import { isIP } from 'node:net';
+import { lookUp } from '../../../machine/net/names.ts';
 import { advise } from '../refusal.ts';
 import { running } from '../../runtime.ts';
 
@@ -58,4 +60,13 @@ export function notFound(hostname: string): NetworkError {
   running().world.lacksHost?.(hostname);
   advise(unknownHostText(hostname));
   return lookupError('ENOTFOUND', hostname);
+}
+
+/** Like getaddrinfo: returns the addresses of one family, or of both if `family` is 0. */
+export function addressesOf(host: string, family = 0): readonly string[] | Error {
+  const found = lookUp(host, running());
+  if (found === 'ENOTFOUND') return notFound(host);
+  if (found === 'EAI_AGAIN') return lookupError(found, host);
+  const fitting = found.filter((one) => family === 0 || one === host || isIP(one) === family);
+  return fitting.length > 0 ? fitting : lookupError('ENOTFOUND', host);
 }

@@ -10,7 +10,6 @@ import { Socket, streamOptions } from './socket.ts';
 
 export { listenerMethods, makeListener, receive, type Server } from './server.ts';
 export { Socket } from './socket.ts';
-export { ownAddress } from './names.ts';
 
 const connect = (...given: unknown[]): Socket => {
   const [options] = normalize(given);

@@ -1,12 +1,12 @@
 /** The connection of a `net.Socket`: joins it to Node's streams, callbacks and timers. */
 import type { NodeId, OpenStream } from '../../../../engine/index.ts';
 import { running } from '../../runtime.ts';
-import { PROBE, type Syn, type Segment } from '../part.ts';
+import { PROBE, type Syn, type Segment } from '../../../machine/part.ts';
 import { setImmediate } from '../timers.ts';
-import { Connection } from './connection.ts';
+import { Connection } from '../../../machine/net/connection.ts';
 import { networkError } from './errors.ts';
 import { Growth } from './growth.ts';
-import type { Alarm, Entry, Host, InboxTask } from './inbox.ts';
+import type { Alarm, Entry, Host, InboxTask } from '../../../machine/net/inbox.ts';
 import type { KeepAlive } from './keep-alive.ts';
 import { transmit } from './loopback.ts';
 import type { SocketEnd } from './socket-end.ts';

@@ -1,7 +1,7 @@
 /** Loopback traffic stays on its machine, so network faults do not affect it. */
 import type { NodeId } from '../../../../engine/index.ts';
 import { running } from '../../runtime.ts';
-import type { Segment } from '../part.ts';
+import type { Segment } from '../../../machine/part.ts';
 
 /** A small delay, so that virtual time advances while two local sockets reply to each other. */
 export const DELAY_MS = 0.05;

@@ -3,16 +3,16 @@ import { EventEmitter } from 'node:events';
 import { getDefaultHighWaterMark } from 'node:stream';
 import type { NodeId } from '../../../../engine/index.ts';
 import { running } from '../../runtime.ts';
-import { needsReset, type Syn, type Segment } from '../part.ts';
+import { needsReset, type Syn, type Segment } from '../../../machine/part.ts';
 import type { Listening } from '../running.ts';
 import { refuseOptions } from '../refusal.ts';
 import { coded, expectSignal, wrongType, wrongValue } from '../wrong-argument.ts';
 import { expectOptions, expectPort, isGiven, normalize, type Options } from './arguments.ts';
 import { bind, unbind, type Binding } from './binding.ts';
-import { receiverOf, resetFor, synIn } from './connection.ts';
+import { receiverOf, resetFor, synIn } from '../../../machine/net/connection.ts';
 import { receiveHere, transmit } from './loopback.ts';
-import { familyOf, ownAddress, sourceOf } from './names.ts';
-import { ANY, findListener } from './ports.ts';
+import { familyOf, ownAddress, sourceOf } from '../../../machine/net/names.ts';
+import { ANY, findListener } from '../../../machine/net/ports.ts';
 import { Socket } from './socket.ts';
 
 /** The options that a server passes on to its sockets. Node's http server has them as fields. */
@@ -219,6 +219,11 @@ function endsOf(server: Server, from: NodeId, { port, to, from: remotePort }: Sy
   if (typeof port === 'string') return null;
   const isDual = (server.address() as { address: string }).address === ANY;
   const shown = (address: string) => (isDual && address !== '::1' ? `::ffff:${address}` : address);
-  const remoteAddress = shown(sourceOf(from, to));
-  return { remoteAddress, remotePort, localAddress: shown(to ?? ownAddress()), localPort: port };
+  const remoteAddress = shown(sourceOf(from, to, running()));
+  return {
+    remoteAddress,
+    remotePort,
+    localAddress: shown(to ?? ownAddress(running())),
+    localPort: port,
+  };
 }

@@ -1,17 +1,17 @@
 /** net.Socket on a simulated connection. */
 import { addAbortSignal, Duplex, type DuplexOptions } from 'node:stream';
 import { running, runtime } from '../../runtime.ts';
-import type { Syn } from '../part.ts';
+import type { Syn } from '../../../machine/part.ts';
 import { refuseOptions } from '../refusal.ts';
 import type { Timer } from '../timer-queue.ts';
 import { setImmediate } from '../timers.ts';
 import { coded, wrongValue } from '../wrong-argument.ts';
 import { expectPlace, expectTimeout, normalize, type Options } from './arguments.ts';
-import { connectionKey } from './connection.ts';
+import { connectionKey } from '../../../machine/net/connection.ts';
 import { Dialer, type Ends } from './dialer.ts';
 import { KeepAlive } from './keep-alive.ts';
 import { Link } from './link.ts';
-import { familyOf } from './names.ts';
+import { familyOf } from '../../../machine/net/names.ts';
 
 type Done = (error?: Error | null) => void;
 

@@ -1,7 +1,7 @@
 /** Calls a test's client function repeatedly, and reports the outcomes of its requests. */
 import { running } from '../../runtime.ts';
 import { plain } from '../../plain.ts';
-import type { PlannedCall } from '../harsh.ts';
+import type { PlannedCall } from '../../../machine/harsh.ts';
 import { evaluate } from '../loader.ts';
 import type { Source } from '../running.ts';
 import { Load } from './load.ts';

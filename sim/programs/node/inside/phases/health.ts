@@ -2,7 +2,7 @@
 import type * as Http from 'node:http';
 import { running } from '../../runtime.ts';
 import { find } from '../modules/index.ts';
-import { HEALTH } from '../part.ts';
+import { HEALTH } from '../../../machine/part.ts';
 
 /** Polls until the check passes. Polling does not keep the process alive. */
 export function pollHealth(url: string, pauseMs = HEALTH.firstPauseMs): void {

@@ -1,5 +1,5 @@
 /** When a test's clients call, and what they pick. */
-import type { LoadPlan } from '../harsh.ts';
+import type { LoadPlan } from '../../../machine/harsh.ts';
 
 /** All clients start their calls at multiples of this interval, so that their requests overlap. */
 const TICK_MS = 500;

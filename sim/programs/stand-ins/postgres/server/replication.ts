@@ -4,8 +4,8 @@
  */
 import { connect, type Socket } from 'node:net';
 import { join } from 'node:path';
-import { parametersOf, startupMessage } from '../postgres/greeting.ts';
-import { encode, MessageReader } from '../postgres/messages.ts';
+import { parametersOf, startupMessage } from '../greeting.ts';
+import { encode, MessageReader } from '../messages.ts';
 import { StepLog } from './step-log.ts';
 
 export interface Primary {

@@ -1,8 +1,8 @@
 /** The plain data that programs exchange with each other and with the simulator. */
-import type { LogEvent, NodeId, Plain } from '../../../engine/index.ts';
-import type { RareBehaviour } from '../../../scenario/index.ts';
-import type { Disk } from '../disk/disk.ts';
-import type { Note, Report } from '../operations.ts';
+import type { LogEvent, NodeId, Plain } from '../../engine/index.ts';
+import type { RareBehaviour } from '../../scenario/index.ts';
+import type { Disk } from './disk/disk.ts';
+import type { Note, Report } from './operations.ts';
 
 /** The SYN that opens a connection. */
 export type Syn = {
@@ -102,7 +102,7 @@ export interface World {
   /** Sets the monotonic time at which the program must run next. */
   wake(at: number): void;
   print(stream: 'stdout' | 'stderr', text: string, end?: string): void;
-  /** Receives standard output byte for byte, if `StartOptions.isPiped` is set. */
+  /** Receives standard output byte for byte, if `ProcessOptions.isPiped` is set. */
   pipe?(text: string): void;
   ended(end: End): void;
   /** Publishes the values that the program exposes to invariants, by name. */

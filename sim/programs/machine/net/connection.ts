@@ -3,7 +3,7 @@
  * its socket writes in one tick is sent as one `Segment`, which arrives once and in order.
  * Acknowledgements are sent only for flow control. It holds no closure, so it can be copied.
  */
-import type { NodeId } from '../../../../engine/index.ts';
+import type { NodeId } from '../../../engine/index.ts';
 import { PROBE, type Item, type Segment, type Syn } from '../part.ts';
 import { Inbox, type Alarm, type Entry, type Host, type InboxTask } from './inbox.ts';
 

@@ -1,5 +1,5 @@
 /** Runs a script as psql does: statement by statement, with variables and `\connect`. */
-import type { InitScript } from '../postgres/options.ts';
+import type { InitScript } from '../options.ts';
 import { ServerError } from './cache.ts';
 
 /** The last result of a query. */

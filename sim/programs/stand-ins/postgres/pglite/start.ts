@@ -1,14 +1,14 @@
 /** Serves PGlite over the Postgres protocol. This file handles startup, and PGlite the rest. */
 import { createServer, type Server, type Socket } from 'node:net';
-import { observe } from '../../node/observe.ts';
-import { inconclusive } from '../misuse.ts';
-import { answerQuestions } from '../questions.ts';
+import { observe } from '../../../node/observe.ts';
+import { inconclusive } from '../../misuse.ts';
+import { answerQuestions } from '../../questions.ts';
 import { openBackend } from './backend.ts';
 import { Database } from './database.ts';
-import { greet, isCancelRequest, parametersOf, refuseClient } from './greeting.ts';
+import { greet, isCancelRequest, parametersOf, refuseClient } from '../greeting.ts';
 import { limitationBehind, unsupportedIn, USE_THE_SERVER } from './limits.ts';
-import { encode, errorField, int32, MessageReader, type Message } from './messages.ts';
-import type { PostgresSettings } from './options.ts';
+import { encode, errorField, int32, MessageReader, type Message } from '../messages.ts';
+import type { PostgresSettings } from '../options.ts';
 import { firstValue, Session, type Connection } from './session.ts';
 
 /** The message types that a client may send after startup. */

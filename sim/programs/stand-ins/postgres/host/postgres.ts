@@ -1,13 +1,13 @@
 /** One real Postgres server: applies the schema, takes a snapshot, and then takes steps. */
 import { basename, join } from 'node:path';
-import type { Outcome, Output, Step } from '../../node/bridge.ts';
-import { isCancelRequest, parametersOf, startupMessage } from '../postgres/greeting.ts';
-import { encode, textAt } from '../postgres/messages.ts';
-import type { InitScript } from '../postgres/options.ts';
+import type { Outcome, Output, Step } from '../../../node/bridge.ts';
+import { isCancelRequest, parametersOf, startupMessage } from '../greeting.ts';
+import { encode, textAt } from '../messages.ts';
+import type { InitScript } from '../options.ts';
 import { ServerError } from './cache.ts';
 import type { Installation } from './installation.ts';
-import { explain, messagesIn, missingIn, NO_SUCH_ROLE, tableIn } from './postgres-replies.ts';
-import { clusterTemplate, DEFAULT_NAME } from './postgres-template.ts';
+import { explain, messagesIn, missingIn, NO_SUCH_ROLE, tableIn } from './replies.ts';
+import { clusterTemplate, DEFAULT_NAME } from './template.ts';
 import { quotedName, quotedText, runScript, SqlError, type Session } from './psql.ts';
 import type { Server } from './states.ts';
 import { Supervisor, type Command } from './supervisor.ts';

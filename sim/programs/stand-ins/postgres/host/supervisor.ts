@@ -4,7 +4,7 @@ import { chownSync, closeSync, mkdtempSync, openSync, readFileSync, readSync } f
 import { rmSync, writeSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { basename, dirname, join } from 'node:path';
-import type { Outcome, Output } from '../../node/bridge.ts';
+import type { Outcome, Output } from '../../../node/bridge.ts';
 import { compiledLibrary, ServerError } from './cache.ts';
 
 /** In the order of native/clients.h. */

@@ -1,7 +1,7 @@
 /** Takes the snapshot of a real server after the setup, so that no run repeats its migrations. */
-import type { Outcome, State, Step } from '../../node/bridge.ts';
-import type { ServerSettings } from '../postgres-server/start.ts';
-import { decode } from '../postgres/messages.ts';
+import type { Outcome, State, Step } from '../../../node/bridge.ts';
+import type { ServerSettings } from '../server/start.ts';
+import { decode } from '../messages.ts';
 import { hash, ServerError } from './cache.ts';
 import { PostgresServer, type Setup } from './postgres.ts';
 import { register, takeStep, type Server } from './states.ts';

@@ -1,7 +1,7 @@
 /** Reads the real server's replies to logins and to the statements of its setup. */
-import type { Outcome } from '../../node/bridge.ts';
-import { limitAdvice } from '../postgres-server/limits.ts';
-import { decode, errorField, textAt, type Message } from '../postgres/messages.ts';
+import type { Outcome } from '../../../node/bridge.ts';
+import { limitAdvice } from '../server/limits.ts';
+import { decode, errorField, textAt, type Message } from '../messages.ts';
 import type { Table } from './psql.ts';
 import type { Command } from './supervisor.ts';
 

@@ -1,6 +1,6 @@
 /** Parses the messages of one connection, and logs its statements for reports. */
-import { bridge } from '../../node/bridge.ts';
-import { errorField, MessageReader, textAt, type Message } from '../postgres/messages.ts';
+import { bridge } from '../../../node/bridge.ts';
+import { errorField, MessageReader, textAt, type Message } from '../messages.ts';
 import { cut, IN_TRACE, resultText, statementText } from './texts.ts';
 import type { Limits, Result, Values } from './texts.ts';
 

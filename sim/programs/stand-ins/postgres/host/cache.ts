@@ -1,11 +1,11 @@
 /** What is built once on a machine: the preloaded library, and an empty database cluster. */
-import { compiledC } from '../../../support/io/index.ts';
+import { compiledC } from '../../../../support/io/index.ts';
 
 export {
   cachedPath,
   NativeError as ServerError,
   shortHash as hash,
-} from '../../../support/io/index.ts';
+} from '../../../../support/io/index.ts';
 
 const FLAGS = [
   '-O1',
@@ -20,7 +20,7 @@ const FLAGS = [
 /** The library that is preloaded into the server. */
 export const compiledLibrary = (): string =>
   compiledC(
-    'sim/programs/stand-ins/servers/native',
+    'sim/programs/stand-ins/postgres/host/native',
     'library.so',
     FLAGS,
     (why) =>

@@ -1,11 +1,11 @@
 /** Passes bytes between simulated sockets and a real Postgres server. It parses no SQL. */
 import { createServer, type Socket } from 'node:net';
-import { observe } from '../../node/observe.ts';
-import type { Output } from '../../node/bridge.ts';
-import { inconclusive, misused } from '../misuse.ts';
-import { greet, parametersOf } from '../postgres/greeting.ts';
-import { encode, errorField } from '../postgres/messages.ts';
-import { answerQuestions } from '../questions.ts';
+import { observe } from '../../../node/observe.ts';
+import type { Output } from '../../../node/bridge.ts';
+import { inconclusive, misused } from '../../misuse.ts';
+import { greet, parametersOf } from '../greeting.ts';
+import { encode, errorField } from '../messages.ts';
+import { answerQuestions } from '../../questions.ts';
 import { Database } from './database.ts';
 import { limitAdvice } from './limits.ts';
 import { answerTest, type Login } from './questions.ts';

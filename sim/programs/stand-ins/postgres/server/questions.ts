@@ -1,8 +1,8 @@
 /** Runs the test's own queries on a real Postgres server, using separate connections. */
-import type { Output, Step } from '../../node/bridge.ts';
-import { parametersOf, startupMessage } from '../postgres/greeting.ts';
-import { decode } from '../postgres/messages.ts';
-import { answerQuestions } from '../questions.ts';
+import type { Output, Step } from '../../../node/bridge.ts';
+import { parametersOf, startupMessage } from '../greeting.ts';
+import { decode } from '../messages.ts';
+import { answerQuestions } from '../../questions.ts';
 import type { Database } from './database.ts';
 
 export interface Login {

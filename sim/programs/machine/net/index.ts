@@ -1,4 +1,4 @@
-/** The model of the network that needs no Node.js program. Linux executables use it too. */
+/** TCP connections, ports and names. */
 export { CONNECT_MS, Connection, connectionKey, WINDOW } from './connection.ts';
 export { receiverOf, resetFor, synIn } from './connection.ts';
 export type { Alarm, Entry, Host, InboxTask } from './inbox.ts';

@@ -1,14 +1,15 @@
 /** Chooses the engine behind `postgres()`, and prepares the real server. */
 import { isDeepStrictEqual } from 'node:util';
-import { hostNames, type ProgramsConfig } from '../../../scenario/index.ts';
-import { BundleError, runtime } from '../../node/index.ts';
-import { installedVersion, missingPeer } from '../peers.ts';
-import type { ServerSettings } from '../postgres-server/start.ts';
-import { postgresOptions, type PostgresSettings } from '../postgres/options.ts';
+import { hostNames, type ProgramsConfig } from '../../../../scenario/index.ts';
+import { BundleError } from '../../../machine/index.ts';
+import { runtime } from '../../../node/index.ts';
+import { installedVersion, missingPeer } from '../../peers.ts';
+import type { ServerSettings } from '../server/start.ts';
+import { postgresOptions, type PostgresSettings } from '../options.ts';
 import { hash, ServerError } from './cache.ts';
 import { findInstallation, HOW_TO_INSTALL, type Installation } from './installation.ts';
 import { setups } from './after-setup.ts';
-import { DEFAULT_NAME } from './postgres-template.ts';
+import { DEFAULT_NAME } from './template.ts';
 import { PostgresServer } from './postgres.ts';
 import { register, takeStep } from './states.ts';
 
@@ -101,7 +102,7 @@ function embedded(options: PostgresSettings, alternative: string): Choice {
   const missing = missingPeer('postgres');
   if (missing !== null) throw new BundleError(missing + alternative);
   const engine = `PGlite ${installedVersion('@electric-sql/pglite')}`;
-  return { program: 'postgres', settings: { port, directory, schema, engine }, engine };
+  return { program: 'postgres/pglite', settings: { port, directory, schema, engine }, engine };
 }
 
 function real(
@@ -138,5 +139,5 @@ function real(
       silenceMs: options.promote_after_ms ?? PROMOTE_AFTER_MS,
     },
   };
-  return { program: 'postgres-server', settings: served, engine };
+  return { program: 'postgres/server', settings: served, engine };
 }

@@ -1,19 +1,36 @@
-/**
- * What sim/programs/cluster and the story need of a program and of its processes. The simulated
- * Node.js
- * implements both interfaces. Another runtime may leave out whatever is optional.
- */
-import type { Forkable, OpenStream } from '../../engine/index.ts';
+/** What a runtime implements: a program, and its processes. It may leave out what is optional. */
+import type { Forkable, NodeId, OpenStream } from '../../engine/index.ts';
 import type { Disk } from './disk/disk.ts';
-import type { Entry, Input, Moment, Outputs, TickCache } from './history.ts';
-import type { HostPlan } from './inside/harsh.ts';
-import type { Shared, StartOptions } from './inside/running.ts';
+import type { HostPlan } from './harsh.ts';
+import type { Hosts } from './net/names.ts';
+import type { Input, Moment, NameOf, Outputs, Tick } from './tick.ts';
+
+/** A user's program cannot be compiled or started. The message has the place and the cause. */
+export class BundleError extends Error {
+  override readonly name = 'BundleError';
+}
 
 /** The machine and the settings of one process. */
-export type ProcessOptions = Omit<
-  StartOptions,
-  'program' | 'shared' | 'file' | 'folders' | 'cwd'
-> & {
+export interface ProcessOptions {
+  readonly id: NodeId;
+  /** A simulated service, not the user's code. */
+  readonly isStandIn?: true;
+  /** The simulator reads its standard output as data, and not as a log. */
+  readonly isPiped?: boolean;
+  readonly seed: number;
+  /** Its process id; default 1. */
+  readonly pid?: number;
+  /** How often its node has been restarted. */
+  readonly incarnation?: number;
+  /** The harsh behaviours of its machine, if any. */
+  readonly harsh?: HostPlan;
+  /** The program is ready when it listens on this port (0 means any). If absent, nothing waits. */
+  readonly readyPort?: number;
+  readonly hosts: Hosts;
+  readonly env: Readonly<Record<string, string>>;
+  readonly args: readonly string[];
+  /** What its disk holds when it starts. */
+  readonly disk: Disk;
   /** The seed of the whole run; absent in the trial start. */
   readonly runSeed?: string;
   /**
@@ -21,14 +38,16 @@ export type ProcessOptions = Omit<
    * `endStartup`. Absent for a restart.
    */
   readonly start?: { readonly seed: number; readonly isLong: boolean };
-};
+}
 
 /** A program that can be started on any node. */
-export interface Executable extends Pick<StartOptions, 'folders' | 'isStandIn'> {
-  /** The process does nothing before its first input. It need not use the cluster's `cache`. */
-  start(options: ProcessOptions, cache: TickCache): Process;
+export interface Executable extends Pick<ProcessOptions, 'isStandIn'> {
+  /** The host folders that contain its code, starting with the program's own. */
+  readonly folders: readonly string[];
+  /** The process does nothing before its first input. All of a cluster get the same `cache`. */
+  start(options: ProcessOptions, cache: { readonly nameOf: NameOf }): Process;
   /** The variables and arguments from its command, which replace those of its spec. */
-  readonly given?: Pick<StartOptions, 'env' | 'args'>;
+  readonly given?: Pick<ProcessOptions, 'env' | 'args'>;
   /** The processes that its command runs before it, as in `migrate && start`. */
   readonly before?: readonly (Executable & { readonly onFailure: number | undefined })[];
   /** Whether it may record operations as a client. */
@@ -48,8 +67,6 @@ export interface Executable extends Pick<StartOptions, 'folders' | 'isStandIn'> 
     /** Every host path that its processes have read or looked for so far. */
     files(): readonly string[];
   };
-  /** Node.js only: the packages that its processes share. */
-  readonly shared?: Shared | null;
 }
 
 /** One process, which is a function of its options and inputs. `version` counts the inputs. */
@@ -82,8 +99,6 @@ export interface Process extends Forkable {
   hostFacts?(): Readonly<Record<string, string>>;
   /** Replays all inputs on a new instance. Returns the first tick whose outputs differ, or null. */
   findDivergence(): Divergence | null;
-  /** Node.js only: the packages that it shares with other processes. */
-  readonly shared?: Shared | null;
   /**
    * Node.js only: runs a new instance through all inputs again, while hooks collect stacks and
    * waits. Without it, a story names no lines of the program.
@@ -93,6 +108,6 @@ export interface Process extends Forkable {
 
 /** A tick whose outputs differed in a replay. */
 export interface Divergence {
-  readonly entry: Pick<Entry, 'input' | 'moment' | 'outputs'>;
+  readonly entry: Tick;
   readonly outputs: Outputs;
 }

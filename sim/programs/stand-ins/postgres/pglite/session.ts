@@ -3,7 +3,7 @@
  * transactions overlap and no connection leaves session state behind. Otherwise the run is
  * inconclusive.
  */
-import { inconclusive } from '../misuse.ts';
+import { inconclusive } from '../../misuse.ts';
 import type { Database } from './database.ts';
 import {
   definesRoutine,
@@ -13,7 +13,7 @@ import {
   mayWrite,
 } from './limits.ts';
 import { unsupportedIn, USE_THE_SERVER, withoutComments } from './limits.ts';
-import { decode, encode, errorField, textAt, type Message } from './messages.ts';
+import { decode, encode, errorField, textAt, type Message } from '../messages.ts';
 
 export interface Connection {
   readonly id: number;

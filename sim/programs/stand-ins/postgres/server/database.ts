@@ -1,6 +1,6 @@
 /** Sends steps to the real server with this node's clocks and randomness, and runs its timer. */
 import { hostname } from 'node:os';
-import { bridge, type Output, type State, type Step } from '../../node/bridge.ts';
+import { bridge, type Output, type State, type Step } from '../../../node/bridge.ts';
 import type { StepLog } from './step-log.ts';
 
 export class Database {

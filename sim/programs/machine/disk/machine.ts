@@ -1,7 +1,7 @@
 /** What happens to a node's disk at a start and at a power cut, while no program runs. */
 import type { Effects, AnyMessage, PowerLoss } from '../../../engine/index.ts';
-import { Harsh, type HostPlan } from '../inside/harsh.ts';
-import { silentWorld, type HarshReport } from '../inside/part.ts';
+import { Harsh, type HostPlan } from '../harsh.ts';
+import { silentWorld, type HarshReport } from '../part.ts';
 import type { Disk } from './disk.ts';
 import { afterPowerCut } from './power-cut.ts';
 import { StoredDisk } from './stored.ts';

@@ -4,8 +4,8 @@
  * after a reset if necessary. The server must give the same replies again.
  */
 import { isDeepStrictEqual } from 'node:util';
-import { during, expectBlocking } from '../../../support/io/index.ts';
-import type { Outcome, State, Step, TakeStep } from '../../node/bridge.ts';
+import { during, expectBlocking } from '../../../../support/io/index.ts';
+import type { Outcome, State, Step, TakeStep } from '../../../node/bridge.ts';
 import { EndlessRequest } from './supervisor.ts';
 
 /** A program that gives the same replies to the same list of steps. */

@@ -1,15 +1,34 @@
 /** Resolves names to addresses and back, for both runtimes. A node's name is its host name. */
 import { isIP } from 'node:net';
-import type { DnsView, NodeId } from '../../../../engine/index.ts';
-import { running } from '../../runtime.ts';
+import type { DnsView, NodeId } from '../../../engine/index.ts';
 import type { Syn } from '../part.ts';
-import type { Hosts } from '../running.ts';
-import { lookupError, notFound } from './errors.ts';
 import { ANY, ANY_4, findListener, OWN } from './ports.ts';
 
 const LOOPBACK = '127.0.0.1';
 
-/** The machine that asks. The default is that of the running Node.js program. */
+/** Names and addresses of all nodes. */
+export interface Hosts {
+  /** The address of a host name, or null if it is unknown. */
+  address(name: string): string | null;
+  node(address: string): NodeId | null;
+  /** The nodes of the programs that have this name, or have it among their `hosts`. */
+  nodesNamed?(name: string): readonly NodeId[];
+  /** Where a connection to a loopback port goes if nothing listens there. */
+  forward?(port: number): Forwarded | null;
+  /** The nodes that run on the model of Linux, and so speak only real protocols. */
+  readonly executables?: ReadonlySet<NodeId>;
+}
+
+export interface Forwarded {
+  readonly node: NodeId;
+  readonly port: number;
+  /**
+   * The target stands for a service on the developer's machine, so it may listen on loopback only.
+   */
+  readonly isLocal: boolean;
+}
+
+/** The machine that asks. */
 export interface Site {
   readonly id: NodeId;
   readonly dns: DnsView | null;
@@ -33,7 +52,7 @@ export const isLoopback = (address: string): boolean =>
 export type LookupFailure = 'ENOTFOUND' | 'EAI_AGAIN';
 
 /** The addresses of a host name or an address, IPv4 first. */
-export function lookUp(host: string, site: Site = running()): readonly string[] | LookupFailure {
+export function lookUp(host: string, site: Site): readonly string[] | LookupFailure {
   if (isIP(host) !== 0) return [host];
   const { dns, id } = site;
   const name = host.toLowerCase().replace(/\.$/, '');
@@ -51,15 +70,6 @@ export function lookUp(host: string, site: Site = running()): readonly string[] 
   return rotated.map((node) => addressOf(target(node.toLowerCase()) ?? node, site) as string);
 }
 
-/** Like getaddrinfo: returns the addresses of one family, or of both if `family` is 0. */
-export function addressesOf(host: string, family = 0): readonly string[] | Error {
-  const found = lookUp(host);
-  if (found === 'ENOTFOUND') return notFound(host);
-  if (found === 'EAI_AGAIN') return lookupError(found, host);
-  const fitting = found.filter((one) => family === 0 || one === host || isIP(one) === family);
-  return fitting.length > 0 ? fitting : lookupError('ENOTFOUND', host);
-}
-
 /** A node's current address. Each `new-address` fault increments its second octet. */
 function addressOf(node: NodeId, { startOptions, dns }: Site): string | null {
   const first = startOptions.hosts.address(node.toLowerCase());
@@ -68,7 +78,7 @@ function addressOf(node: NodeId, { startOptions, dns }: Site): string | null {
 }
 
 /** The node that has this address, or null if it is outside the cluster. */
-export function ownerOf(given: string, site: Site = running()): NodeId | null {
+export function ownerOf(given: string, site: Site): NodeId | null {
   const { startOptions, id } = site;
   const address = unmapped(given);
   if (isLoopback(address) || address === ANY_4 || address === ANY) return id;
@@ -76,13 +86,13 @@ export function ownerOf(given: string, site: Site = running()): NodeId | null {
   return node !== null && addressOf(node, site) === address ? node : null;
 }
 
-/** The running program's address in the cluster. */
-export function ownAddress(site: Site = running()): string {
+/** The machine's address in the cluster. */
+export function ownAddress(site: Site): string {
   return addressOf(site.id, site) ?? LOOPBACK;
 }
 
 /** Converts a local address to its form in the port table. Returns null if it is not local. */
-export function bindable(given: string, site: Site = running()): string | null {
+export function bindable(given: string, site: Site): string | null {
   const address = unmapped(given);
   if (isLoopback(address) || address === ANY_4 || address === ANY) return address;
   return address === ownAddress(site) ? OWN : null;
@@ -99,7 +109,7 @@ export function loopbackFor(given: string): string | undefined {
 /**
  * The source address of traffic from a node. `to` is set if the traffic went to a loopback address.
  */
-export function sourceOf(from: NodeId, to: string | undefined, site: Site = running()): string {
+export function sourceOf(from: NodeId, to: string | undefined, site: Site): string {
   if (to === undefined) return addressOf(from, site) ?? LOOPBACK;
   return to === '::1' ? to : LOOPBACK;
 }
@@ -109,7 +119,7 @@ export function routeTo(
   owner: NodeId,
   { port, from, to }: { port: number; from: number; to: string | undefined },
   servers: ReadonlyMap<string, unknown>,
-  { startOptions }: Site = running(),
+  { startOptions }: Site,
 ): [NodeId, Syn] {
   const isFree = to !== undefined && findListener(servers, { port, to }) === undefined;
   const far = isFree ? startOptions.hosts.forward?.(port) : null;

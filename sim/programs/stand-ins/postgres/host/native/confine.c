@@ -1,6 +1,6 @@
 /* Programs connect as a superuser, so Postgres itself would let them use the host. Here the server
  * gets its own folder, may read its installation, and gets EPERM for all else. The stand-in takes
- * that error for a limit of Schism (../../postgres-server/limits.ts). */
+ * that error for a limit of Schism (../../server/limits.ts). */
 #include "shared.h"
 #include <limits.h>
 #include <linux/fcntl.h>

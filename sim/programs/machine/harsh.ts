@@ -4,8 +4,8 @@ import type {
   MachinePlan,
   RareBehaviour,
   Scenario,
-} from '../../../scenario/index.ts';
-import { Machine } from './machine.ts';
+} from '../../scenario/index.ts';
+import { Machine } from './clocks.ts';
 import type { World } from './part.ts';
 
 /**

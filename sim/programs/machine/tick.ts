@@ -1,0 +1,161 @@
+/** A tick: one input of a process, the moment at which it arrives, and the outputs it causes. */
+import type { AnyMessage, DnsView, Effects, LogEvent, NodeId, Plain } from '../../engine/index.ts';
+import type { Disk } from './disk/disk.ts';
+import { StoredDisk } from './disk/stored.ts';
+import type { PlannedCall } from './harsh.ts';
+import type { Note, Report } from './operations.ts';
+import type { Datagram, End, HarshReport, Item, Segment, World } from './part.ts';
+
+export interface Tick {
+  readonly input: Input;
+  readonly moment: Moment;
+  readonly outputs: Outputs;
+}
+
+/** Everything that can happen to a program. */
+export type Input =
+  | { readonly kind: 'start' | 'wake' | 'synced' | 'hang up' }
+  | { readonly kind: 'part'; readonly from: NodeId; readonly part: Segment }
+  | { readonly kind: 'datagram'; readonly from: NodeId; readonly datagram: Datagram }
+  | { readonly kind: 'stdin'; readonly text: string }
+  | { readonly kind: 'health'; readonly url: string }
+  | { readonly kind: 'ask'; readonly name: string; readonly given: readonly Plain[] }
+  | { readonly kind: 'signal'; readonly name: string };
+
+/** The node's two clocks, and the faults of its disk and DNS, when an input arrives. */
+export interface Moment {
+  readonly wall: number;
+  readonly steady: number;
+  readonly diskError: 'ENOSPC' | 'EIO' | null;
+  readonly dns: DnsView | null;
+}
+
+const diskErrors = { full: 'ENOSPC', failing: 'EIO' } as const;
+
+/** `setupMs` is the duration of the setup. The wall clock of a run continues from there. */
+export function momentOf(effects: Effects<AnyMessage, string>, setupMs = 0): Moment {
+  const wall = effects.now();
+  const refusal = effects.diskRefusal?.() ?? null;
+  const diskError = refusal === null ? null : diskErrors[refusal];
+  return {
+    wall: wall + setupMs,
+    steady: effects.monotonic?.() ?? wall,
+    diskError,
+    dns: effects.dns?.() ?? null,
+  };
+}
+
+/** A chunk of a connection as the engine delivers it. */
+interface PartMessage {
+  readonly type: string;
+  readonly stream: Omit<Segment, 'items' | 'got'>;
+  readonly items: readonly Item[];
+  readonly got: number;
+  readonly givesUpMs?: number;
+}
+
+/** Names the event that delivers a chunk, after the protocol that the chunk speaks. */
+export type NameOf = (segment: Segment) => string;
+
+/** An action that is visible outside the program. The order of actions is preserved. */
+export type Act =
+  | { readonly kind: 'part'; readonly to: NodeId; readonly message: PartMessage }
+  | { readonly kind: 'datagram'; readonly to: NodeId; readonly datagram: Datagram }
+  | { readonly kind: 'stdout'; readonly text: string }
+  | { readonly kind: 'disk'; readonly synced: StoredDisk; readonly waiting: StoredDisk | null };
+
+/** An HTTP request that a program has received. */
+export interface Request {
+  /** Unique within one process. */
+  readonly id: number;
+  /** `GET /orders?page=2` */
+  readonly text: string;
+  /** `dropped`: the program closed the connection or ended. A number is the status that it sent. */
+  readonly outcome: number | 'open' | 'dropped';
+}
+
+export const NO_REQUESTS: readonly Request[] = Object.freeze([]);
+
+/** What a program did in one tick. */
+export class Outputs implements World {
+  readonly acts: Act[] = [];
+  readonly said: string[] = [];
+  /** Its standard error, byte for byte. */
+  stderr = '';
+  /** The operations that it started or finished as a client. */
+  readonly notes: Note[] = [];
+  readonly reports: Report[] = [];
+  /** Whether it listens on `ProcessOptions.readyPort`. */
+  isListening = false;
+  hasServer = false;
+  requests: readonly Request[] = NO_REQUESTS;
+  /** When each `fetch` of a test's client began that has no response yet, on the steady clock. */
+  openFetches: readonly number[] | undefined;
+  /** The calls that a test's client has begun. */
+  calls: readonly PlannedCall[] | undefined;
+  /** The names that it has looked up, and that the cluster does not have. */
+  unknownHosts: readonly string[] | undefined;
+  readonly harsh: HarshReport[] = [];
+  readonly logs: LogEvent[] = [];
+  /** When its next timer is due; null if that has not changed. */
+  wakeAt: number | null = null;
+  end: End | null = null;
+  shown: Readonly<Record<string, Plain>> | null = null;
+  /** The digest of its disk after the tick. */
+  diskDigest: number | null = null;
+  /** If the tick never ends, the message that locates the loop. */
+  endless: string | null = null;
+  /** The first unsupported call that the program made, in this tick or before. */
+  refused: string | null = null;
+
+  private readonly nameOf: NameOf;
+
+  constructor(nameOf: NameOf) {
+    this.nameOf = nameOf;
+  }
+  send(to: NodeId, segment: Segment): void {
+    const { key, up, reset, items, got, givesUpMs } = segment;
+    const stream = reset === true ? { key, up, reset } : { key, up };
+    const type = this.nameOf(segment);
+    const message = { type, stream, items, got, ...(givesUpMs !== undefined && { givesUpMs }) };
+    this.acts.push({ kind: 'part', to, message });
+  }
+  sendDatagram(to: NodeId, datagram: Datagram): void {
+    this.acts.push({ kind: 'datagram', to, datagram });
+  }
+  persist(afterSync: Disk, beforeSync: Disk | null): void {
+    const synced = new StoredDisk(afterSync);
+    this.acts.push({ kind: 'disk', synced, waiting: beforeSync && new StoredDisk(beforeSync) });
+  }
+  wake(at: number): void {
+    this.wakeAt = at;
+  }
+  print(stream: string, text: string, end = '\n'): void {
+    if (stream === 'stderr') this.stderr += text + end;
+    this.said.push(text);
+  }
+  pipe(text: string): void {
+    this.acts.push({ kind: 'stdout', text });
+  }
+  ended(end: End): void {
+    this.end = end;
+  }
+  observe(view: Readonly<Record<string, Plain>>): void {
+    this.shown = view;
+  }
+  note(note: Note): void {
+    this.notes.push(note);
+  }
+  report(report: Report): void {
+    this.reports.push(report);
+  }
+  lacksHost(hostname: string): void {
+    this.unknownHosts = [...(this.unknownHosts ?? []), hostname];
+  }
+  reportHarsh(report: HarshReport): void {
+    this.harsh.push(report);
+  }
+  log(event: LogEvent): void {
+    this.logs.push(event);
+  }
+}
