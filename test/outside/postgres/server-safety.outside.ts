@@ -11,7 +11,7 @@ import {
   register,
   takeStep,
 } from '../../../sim/programs/stand-ins/postgres/host/states.ts';
-import { limits as requestLimits } from '../../../sim/programs/stand-ins/postgres/host/supervisor.ts';
+import * as supervisor from '../../../sim/programs/stand-ins/postgres/host/supervisor.ts';
 import { cli, main, temporaryFolder } from '../../cli/harness.ts';
 import { hasServer, runClient } from './clients.ts';
 
@@ -102,10 +102,10 @@ describe.skipIf(!hasServer)('the real server', () => {
   });
 
   test('stops a statement that never ends, and names it', async () => {
-    const { cpuMs } = requestLimits;
-    requestLimits.cpuMs = 300;
+    const { cpuMs } = supervisor.limits;
+    supervisor.limits.cpuMs = 300;
     const ran = runClient("await (await connect())('DO $$ BEGIN LOOP END LOOP; END $$')", server);
-    await expect(ran.finally(() => (requestLimits.cpuMs = cpuMs))).rejects.toMatchObject({
+    await expect(ran.finally(() => (supervisor.limits.cpuMs = cpuMs))).rejects.toMatchObject({
       name: 'NotSimulatedError',
       message: expect.stringMatching(/limit of 0.3 s .*: DO \$\$ BEGIN LOOP/) as string,
     });
