@@ -3,8 +3,8 @@ import { setImmediate } from 'node:timers/promises';
 import type { Violation } from '../engine/index.ts';
 import { BreadthFirst } from '../search/model-checker/index.ts';
 import type { Exploration, WorldModel, WorldState } from '../search/model-checker/index.ts';
-import { trySubject } from '../load/run/index.ts';
-import { editScenario } from '../scenario/index.ts';
+import { tryChanged } from '../load/run/index.ts';
+import { removing, setting } from '../scenario/index.ts';
 import type { Shortest } from './find.ts';
 import { begin } from './notes.ts';
 import type { Target } from './target.ts';
@@ -63,15 +63,9 @@ export async function exhaust(
 }
 
 function asRun({ subject, seed }: Target, schedule: readonly unknown[]): Shortest | null {
-  const text = editScenario(subject.text, [
-    { path: ['faults'], value: undefined },
-    { path: ['random_faults'], value: undefined },
-    { path: ['schedule'], value: schedule },
-    { path: ['after_schedule'], value: 'stop' },
-    { path: ['expect'], value: 'violates' },
-  ]);
-  const scheduled = trySubject(text, subject.file, subject.catalogue);
-  if (typeof scheduled === 'string') return null;
+  const edits = setting({ schedule, after_schedule: 'stop', expect: 'violates' });
+  const scheduled = tryChanged(subject, [...removing('faults', 'random_faults'), ...edits]);
+  if (scheduled === null) return null;
   const { world, failure: refusal, steps } = begin(scheduled, seed);
   const { violation } = world;
   if (refusal !== null || violation === null) return null;

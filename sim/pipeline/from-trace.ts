@@ -3,9 +3,8 @@ import type { Violation } from '../engine/index.ts';
 import type { ReleasedFault, TimedFault } from '../faults/index.ts';
 import { UsageError } from '../support/io/index.ts';
 import { catalogue } from '../load/registry/index.ts';
-import { openAsWritten, subjectOf, type Subject } from '../load/run/index.ts';
-import { drawnTimeline, editScenario, faultOf, formatProblems } from '../scenario/index.ts';
-import { nodeKindOf } from '../scenario/index.ts';
+import { changed, openAsWritten, type Subject } from '../load/run/index.ts';
+import { drawnTimeline, faultOf, formatProblems, nodeKindOf, removing } from '../scenario/index.ts';
 import { stepOf, type Trace } from '../trace/index.ts';
 import type { Failure } from './failure.ts';
 import { withoutDrawnFaults } from './fault-model.ts';
@@ -49,9 +48,8 @@ function withTimelineApart(written: Subject, seed: string): Pick<Failure, 'subje
   });
   if (fixed.length < entries.length) return { subject };
   const faults = [...fixed, ...drawnTimeline(written, seed)];
-  const text = editScenario(subject.text, [{ path: ['faults'], value: undefined }]);
   return {
-    subject: subjectOf(text, subject.file, subject.catalogue),
+    subject: changed(subject, removing('faults')),
     timeline: { faults: faults.toSorted((a, b) => a.atUs - b.atUs), durationUs: duration },
   };
 }

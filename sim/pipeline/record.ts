@@ -12,7 +12,7 @@ import {
 } from './failure.ts';
 import type { Minimized } from './shrink/minimize.ts';
 import { isWithinModel, withPauses } from './pauses.ts';
-import { editScenario, readSource, writeEntry, type Edit } from '../scenario/index.ts';
+import { LONGEST_TEXT, removing, setting, writeEntry, type Edit } from '../scenario/index.ts';
 import {
   faultText,
   probe,
@@ -32,8 +32,8 @@ import {
   type Trace,
 } from '../trace/index.ts';
 import { begin, Notes } from './notes.ts';
-import { subjectOf, trySubject, type Subject } from '../load/run/index.ts';
-import { readyWorld, startupOf, variantText, variantWorld } from './variants.ts';
+import { draftOf, subjectOf, tryChanged, type Subject } from '../load/run/index.ts';
+import { readyWorld, startupOf, variantEdits, variantWorld } from './variants.ts';
 
 export interface Recording {
   /** The scenario. It has the steps as its `schedule` if a schedule can express them. */
@@ -78,19 +78,17 @@ export function withTimeline(
   timeline: RunTimeline,
 ): Subject | null {
   const { faults, durationUs } = timeline;
-  const own = readSource(subject.text, subject.file).data as { readonly faults?: object[] };
+  const own = (draftOf(subject).at('faults') ?? []) as readonly object[];
   const entries = [
-    ...(own.faults ?? []).filter((_, i) => (subject.scenario.faults[i]?.at ?? 0) < durationUs),
+    ...own.filter((_, i) => (subject.scenario.faults[i]?.at ?? 0) < durationUs),
     ...faults.map(({ fault, atUs, forUs }) => writeEntry(fault, atUs, forUs)),
   ];
-  const text = editScenario(subject.text, [
+  return tryChanged(subject, [
     { path: ['lesson'], value: undefined },
     { path: ['duration'], value: formatDuration(durationUs) },
     { path: ['seed'], value: /^\d{1,15}$/.test(seed) ? Number(seed) : seed },
     { path: ['faults'], value: entries.length === 0 ? undefined : entries },
   ]);
-  const written = trySubject(text, subject.file, subject.catalogue);
-  return typeof written === 'string' ? null : written;
 }
 
 /** A violating run, shrunk or not. */
@@ -109,21 +107,15 @@ export function recordRun(searched: Subject, run: Run, seed: string): Recording 
     return recordWithFaultFreePhase(searched, run, run.faultFree, seed);
   const subject = withoutIdleTuning(searched, run, seed);
   // A schedule can skip time, so an invariant with a deadline may fail before this one.
-  const only = [{ path: ['invariants'], value: [run.violation.invariant] }];
-  const text = editScenario(subject.text, only);
-  const narrow = trySubject(text, subject.file, subject.catalogue);
-  return (
-    recordAsSchedule(subject, run, seed) ??
-    (typeof narrow === 'string' ? null : recordAsSchedule(narrow, run, seed))
-  );
+  const narrow = tryChanged(subject, setting({ invariants: [run.violation.invariant] }));
+  return recordAsSchedule(subject, run, seed) ?? (narrow && recordAsSchedule(narrow, run, seed));
 }
 
 /** Removes the options that the search tuned and the run does not need. */
 function withoutIdleTuning(searched: Subject, run: Run, seed: string): Subject {
   return (searched.tunedOptions ?? []).reduce((subject, path) => {
-    const text = editScenario(subject.text, [{ path, value: undefined }]);
-    const plainer = trySubject(text, subject.file, subject.catalogue);
-    if (typeof plainer === 'string') return subject;
+    const plainer = tryChanged(subject, [{ path, value: undefined }]);
+    if (plainer === null) return subject;
     // Other options change the messages, so the same steps may now overtake events that are due.
     const config = variantWorld(plainer, run.variant, seed, run.violation)?.config;
     if (config !== undefined && !isWithinModel(config, run.steps)) return subject;
@@ -134,6 +126,7 @@ function withoutIdleTuning(searched: Subject, run: Run, seed: string): Subject {
 /** Runs the scenario unchanged and records its trace. */
 export function recordWholeRun(subject: Subject, seed: string): Recording | null {
   const { text, file, scenario } = subject;
+  if (text.length > LONGEST_TEXT) return null;
   const parts: Uint8Array[] = [];
   const about = { engine: packageVersion(), file, text, mutants: scenario.mutants };
   const sink = (part: Uint8Array) => void parts.push(part);
@@ -152,13 +145,12 @@ function recordWithFaultFreePhase(
 ): Recording | null {
   const { variant, violation } = run;
   const write = (schedule: readonly WrittenStep[], ...edits: Edit[]) => {
-    const text = variantText(subject, variant, violation, schedule, seed);
-    const going = editScenario(text, [{ path: ['after_schedule'], value: undefined }, ...edits]);
-    return trySubject(going, subject.file, subject.catalogue);
+    const stopping = variantEdits(subject, variant, violation, schedule, seed);
+    return tryChanged(subject, [...stopping, ...removing('after_schedule'), ...edits]);
   };
   const bare = write([]);
   const world = variantWorld(subject, variant, seed, violation);
-  if (typeof bare === 'string' || world === null) return null;
+  if (bare === null || world === null) return null;
   const steps = withPauses(bare.prepare(seed).world, run.steps);
   const written = scheduleOf(world, nameable(world, steps));
   const requests = requestsInFlight(world);
@@ -178,8 +170,7 @@ function recordWithFaultFreePhase(
   const inSchedule = isEarly ? [] : closing.map((fault) => writeFault(fault as Fault));
   const schedule = written && [...written, ...inSchedule, ...requests, ...probes];
   const scheduled = schedule && write(schedule, duration, ...(isEarly ? [timeline] : []));
-  const kept =
-    scheduled === null || typeof scheduled === 'string' ? null : recordWholeRun(scheduled, seed);
+  const kept = scheduled && recordWholeRun(scheduled, seed);
   if (kept?.trace.footer?.violation?.invariant === violation.invariant) return kept;
   return isEarly ? null : recordEveryEvent(subject, run, phase, seed);
 }
@@ -229,27 +220,26 @@ function recordEveryEvent(
 
 function recordAsSchedule(subject: Subject, run: Run, seed: string): Recording | null {
   const { variant, violation } = run;
-  const { file, catalogue } = subject;
   const write = (schedule: readonly WrittenStep[]) =>
-    trySubject(variantText(subject, variant, violation, schedule, seed), file, catalogue);
+    tryChanged(subject, variantEdits(subject, variant, violation, schedule, seed));
   const isViolated = (found: Violation | null) => found?.invariant === violation.invariant;
   const bare = write([]);
-  if (typeof bare === 'string') return null;
+  if (bare === null) return null;
   const steps = withPauses(bare.prepare(seed).world, run.steps);
   const failing = (keepsTimes: boolean): Subject | null => {
     const fresh = readyWorld(bare.prepare(seed));
     const schedule = scheduleOf(fresh, nameable(fresh, steps), keepsTimes);
     const written = schedule && write(schedule);
     // A step may name a node that the variant has removed, which makes the schedule invalid.
-    if (written === null || typeof written === 'string') return null;
-    return isViolated(runScenario(written.prepare(seed)).violation) ? written : null;
+    if (!written || !isViolated(runScenario(written.prepare(seed)).violation)) return null;
+    return written.text.length > LONGEST_TEXT ? null : written;
   };
   const scheduled = failing(false);
   // Random draws depend on the time, so a run may need a fault to end just when it did.
   const punctual = scheduled === null && failing(true);
   if (punctual) return recordWholeRun(punctual, seed);
   const [kept, hasSchedule] = [scheduled ?? bare, scheduled !== null];
-  const { text } = kept;
+  const { text, file } = kept;
   const about = { engine: packageVersion(), file, text, mutants: subject.scenario.mutants };
   // A schedule may move a step (a request is written where it arrives), so record what it does.
   const done = hasSchedule ? begin(kept, seed).steps : [...startupOf(kept, seed), ...steps];

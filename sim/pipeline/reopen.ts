@@ -1,11 +1,12 @@
 /** Passes a scenario to a worker thread, which loads the user's modules and programs again. */
 import { catalogue } from '../load/registry/index.ts';
-import { openAsWritten, type Subject } from '../load/run/index.ts';
+import { draftOf, openAsWritten, withDraft, type Subject } from '../load/run/index.ts';
 
 export type SubjectSource = Pick<Subject, 'text' | 'file' | 'tunedOptions'>;
 
-export function sourceOf({ text, file, tunedOptions }: Subject): SubjectSource {
-  return { text, file, ...(tunedOptions && { tunedOptions }) };
+export function sourceOf(subject: Subject): SubjectSource {
+  const { file, tunedOptions } = subject;
+  return withDraft({ file, ...(tunedOptions && { tunedOptions }) }, draftOf(subject));
 }
 
 export async function reopen(source: SubjectSource): Promise<Subject> {

@@ -1,42 +1,36 @@
 /** Simplified variants of a subject: fewer nodes and clients, fewer link faults, faster disks. */
 import { timed, World, type Observer, type Violation, type WorldConfig } from '../engine/index.ts';
 import { StepNotes, UnderSearch } from '../search/index.ts';
-import { editScenario, liarsIn, mayLie, type Edit, type Scenario } from '../scenario/index.ts';
-import type { Prepared } from '../scenario/index.ts';
+import { impliedSections, liarsIn, mayLie, removing, setting } from '../scenario/index.ts';
+import type { Edit, Prepared, Scenario } from '../scenario/index.ts';
 import type { WrittenStep } from '../faults/index.ts';
-import { shrunkScenario, type Variant } from '../search/shrink/index.ts';
+import { shrunkEdits, type Variant } from '../search/shrink/index.ts';
 import type { Step } from '../trace/index.ts';
-import { trySubject, type Subject } from '../load/run/index.ts';
+import { perSubject, tryChanged, type Subject } from '../load/run/index.ts';
 
 /** What a variant's scenario expects: this violation, or nothing. */
 type Expected = Pick<Violation, 'invariant'> | null;
 
-/** The text of a scenario that performs the steps in the variant and stops. */
-export function variantText(
+/** The edits for a scenario that performs the steps in the variant and stops. */
+export function variantEdits(
   subject: Subject,
   variant: Variant,
   expected: Expected,
   schedule: readonly WrittenStep[],
   seed: string,
-): string {
+): Edit[] {
   const invariant = expected?.invariant ?? '';
-  const whole = editScenario(subject.text, [
-    ...withoutNodes(subject.scenario, variant.nodes),
-    ...withNamedByzantineNodes(subject.scenario),
-  ]);
-  const foundIn = { ...variant, nodes: subject.scenario.cluster_config.nodes };
-  const shrunk = { variant, foundIn, violation: { invariant } };
-  const implied = subject.scenario.maelstrom ? ['workload', 'network_assumptions'] : [];
-  const text = editScenario(
-    shrunkScenario(whole, shrunk, schedule, seed),
-    implied.map((key) => ({ path: [key], value: undefined })),
-  );
+  const { scenario } = subject;
+  const foundIn = { ...variant, nodes: scenario.cluster_config.nodes };
   const known = subject.prepare(seed).world.invariants.some(({ id }) => id === invariant);
-  if (known) return text;
-  // A handler that throws violates an invariant that a scenario cannot name.
-  return editScenario(text, [
-    { path: ['expect'], value: expected === null ? 'holds' : 'violates' },
-  ]);
+  return [
+    ...withoutNodes(scenario, variant.nodes),
+    ...withNamedByzantineNodes(scenario),
+    ...shrunkEdits({ variant, foundIn, violation: { invariant } }, schedule, seed),
+    ...removing(...impliedSections(scenario)),
+    // A handler that throws violates an invariant that a scenario cannot name.
+    ...(known ? [] : setting({ expect: expected === null ? 'holds' : 'violates' })),
+  ];
 }
 
 /** Removes the initial disk contents of the removed nodes. */
@@ -59,32 +53,17 @@ function changesTolerance({ scenario }: Subject, { nodes }: Variant): boolean {
   return mayLie(network) && !scenario.beyond_tolerance && nodes !== cluster.nodes;
 }
 
-/** A `maelstrom` section implies the clients and the network, and they cannot be written. */
+/** Whether the variant differs in a section that cannot be written. */
 function changesImplied({ scenario }: Subject, { clients, weather }: Variant): boolean {
-  const isOther = clients !== scenario.workload?.clients || weather === 'doubled';
-  return scenario.maelstrom !== undefined && isOther;
+  const implied = impliedSections(scenario);
+  if (implied.includes('workload') && clients !== scenario.workload?.clients) return true;
+  return implied.includes('network_assumptions') && weather === 'doubled';
 }
 
-/** A cache by variant and expectation. Null marks an invalid scenario. */
-const made = new WeakMap<Subject, Map<string, Subject | null>>();
-
-/**
- * Builds the variant from scenario text, so that the shrunk scenario is exactly the saved one.
- * Returns null if that text is invalid, for example because a mutant needs more nodes.
- */
-function variantOfSubject(subject: Subject, variant: Variant, expected: Expected): Subject | null {
-  const known = made.get(subject) ?? new Map<string, Subject | null>();
-  made.set(subject, known);
-  const key = `${JSON.stringify(variant)} ${expected?.invariant}`;
-  let found = known.get(key);
-  if (found === undefined) {
-    const text = variantText(subject, variant, expected, [], 'variant');
-    const parsed = trySubject(text, subject.file, subject.catalogue);
-    found = typeof parsed === 'string' ? null : parsed;
-    known.set(key, found);
-  }
-  return found;
-}
+/** Null if its scenario is invalid, for example because a mutant needs more nodes. */
+const variantOfSubject = perSubject((subject, variant: Variant, expected: Expected) =>
+  tryChanged(subject, variantEdits(subject, variant, expected, [], 'variant')),
+);
 
 /** A world of the variant before its first event; null when there is no such variant. */
 export function variantWorld(
@@ -96,7 +75,7 @@ export function variantWorld(
   isPunctual = false,
 ): World | null {
   if (changesTolerance(subject, variant) || changesImplied(subject, variant)) return null;
-  const found = variantOfSubject(subject, variant, violation);
+  const found = variantOfSubject(subject, variant, violation && { invariant: violation.invariant });
   if (found === null) return null;
   const prepared = found.prepare(seed);
   const config = isPunctual ? punctual(prepared.world) : prepared.world;

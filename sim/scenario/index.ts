@@ -21,6 +21,7 @@ export {
   filesNamedIn,
   loadScenario,
   moduleNamedIn,
+  pathAt,
   stateMachineIn,
   type Loaded,
   type LoadOptions,
@@ -65,8 +66,16 @@ export type { ComposeConfig, ProgramConfig, ProgramsConfig } from './schema/prog
 export { scenarioSchema, type Scenario, type ScenarioInput } from './schema/scenario.ts';
 export { parseStep, type ScriptStep } from './schema/script-grammar.ts';
 export { hint, nearest } from './suggest.ts';
-export { composeIn, PROGRAMS, programsIn, type ProgramsSection } from './with-programs.ts';
-export { editScenario, isWritten, type Edit } from './write/edit.ts';
+export {
+  composeIn,
+  PROGRAMS,
+  programsIn,
+  programsOf,
+  type ProgramsSection,
+} from './with-programs.ts';
+export { editScenario, isWritten, removing, setting, type Edit } from './write/edit.ts';
+export { Draft } from './draft.ts';
+export { impliedSections, smallerClusters } from './maelstrom.ts';
 export { writeEntry } from './write/entry.ts';
 export { writeYaml } from './write/yaml.ts';
 export { CLIENT_TIMEOUT_US, drawNemesis, RECOVERY_US, serversOf } from './maelstrom.ts';

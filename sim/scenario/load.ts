@@ -2,6 +2,7 @@
 import { coerceSpelling, matchWord } from './check/coerce.ts';
 import type { Catalogue } from './catalogue.ts';
 import { checkMeaning } from './check/scenario.ts';
+import { Draft } from './draft.ts';
 import { isFaultModel } from './fault-model.ts';
 import { shapeProblems, type Located } from './check/issues.ts';
 import { sortProblems, type Problem } from './check/problems.ts';
@@ -80,18 +81,16 @@ function takeFaultModel(data: Record<string, unknown>): { readonly drawsFaults: 
 
 /** The module that a text names as its protocol (`./my-protocol.ts`), if it does. */
 export function moduleNamedIn(text: string): string | null {
-  return pathAt(text, 'protocol');
+  return pathAt(Draft.of(text), 'protocol');
 }
 
 /** The module that a text names as its state machine, if it does. */
 export function stateMachineIn(text: string): string | null {
-  return /state_machine|\\/.test(text) ? pathAt(text, 'state_machine') : null;
+  return /state_machine|\\/.test(text) ? pathAt(Draft.of(text), 'state_machine') : null;
 }
 
-function pathAt(text: string, key: string): string | null {
-  const { data } = readSource(text, '');
-  if (typeof data !== 'object' || data === null || !Object.hasOwn(data, key)) return null;
-  const path = (data as Record<string, unknown>)[key];
+export function pathAt(draft: Draft, key: string): string | null {
+  const path = draft.at(key);
   return typeof path === 'string' && /^\.{1,2}\//.test(path) ? path : null;
 }
 

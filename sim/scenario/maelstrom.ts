@@ -6,6 +6,8 @@ import type { Located } from './check/issues.ts';
 import { isFaultModel } from './fault-model.ts';
 import { maelstromConfig, maelstromServices, type MaelstromConfig } from './schema/maelstrom.ts';
 import type { ProgramsConfig } from './schema/programs.ts';
+import type { Scenario } from './schema/scenario.ts';
+import { setting, type Edit } from './write/edit.ts';
 
 /** From the end of requests and faults to the final reads, as in Maelstrom. */
 export const RECOVERY_US = 10_000_000;
@@ -64,6 +66,24 @@ const replaced = {
   random_faults: 'name the kinds under faults: [partition]',
   retry: 'its clients never retry',
 };
+
+/** The sections that a shrink must not write, because they follow from another one. */
+export function impliedSections({ maelstrom }: Scenario): string[] {
+  return maelstrom ? ['workload', 'network_assumptions'] : [];
+}
+
+/** The smallest first. Only nodes that learn their peers from `init` work in any number. */
+export function smallerClusters(scenario: Scenario): { edits: Edit[]; gone: string[] }[] {
+  const config = scenario.maelstrom;
+  // A smaller cluster is less available under the same faults, although the node is correct.
+  if (!config || config.availability !== undefined) return [];
+  // The requests are drawn for the clients, which stay.
+  const { node_count: count, concurrency = count } = config;
+  return Array.from({ length: count - 1 }, (_, i) => ({
+    edits: setting({ node_count: i + 1, concurrency }, 'maelstrom'),
+    gone: serversOf(config).slice(i + 1),
+  }));
+}
 
 /** Reports sections that conflict with `maelstrom`, and clients that do not exist. */
 export function maelstromProblems(raw: Data, config: MaelstromConfig | undefined): Located[] {

@@ -14,7 +14,7 @@ import {
 import { composeConfig, setupCommand, type ComposeConfig } from './schema/programs.ts';
 import type { Problem } from './check/problems.ts';
 import { consistencyRequirement } from './schema/cluster.ts';
-import { readSource } from './check/source.ts';
+import { readSource, type Source } from './check/source.ts';
 
 /** The protocol that runs programs, as the catalogue names it. */
 export const PROGRAMS = 'programs';
@@ -66,9 +66,11 @@ export type ProgramsSection = z.output<typeof section>;
 /** Returns the programs in a text, or null if there are none or they are invalid. */
 export function programsIn(text: string): ProgramsSection | null {
   // This runs several times for every scenario, so avoid parsing where possible.
-  if (!/program|maelstrom|\\/.test(text)) return null;
-  const known = section.safeParse(withPrograms(readSource(text, '').data));
-  return known.success ? known.data : null;
+  return /program|maelstrom|\\/.test(text) ? programsOf(readSource(text, '')) : null;
+}
+
+export function programsOf({ data }: Source): ProgramsSection | null {
+  return section.safeParse(withPrograms(data)).data ?? null;
 }
 
 interface ComposeSection {

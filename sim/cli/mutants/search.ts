@@ -1,11 +1,10 @@
 /** Searches for each mutant with several seeds, and measures the cost. */
 import { existsSync, readFileSync } from 'node:fs';
 import { failureOf, minimize, search } from '../../pipeline/index.ts';
-import { subjectOf, trySubject, type Subject } from '../../load/run/index.ts';
+import { subjectOf, tryChanged, type Subject } from '../../load/run/index.ts';
 import { catalogue, mutants, mutantScenario } from '../../load/registry/index.ts';
 import { packageRoot } from '../../support/package/index.ts';
-import { editScenario, writeYaml } from '../../scenario/index.ts';
-import type { MutantEntry, ProtocolEntry } from '../../scenario/index.ts';
+import { Draft, setting, type MutantEntry, type ProtocolEntry } from '../../scenario/index.ts';
 import type { Found } from '../../search/index.ts';
 import { readTrace } from '../../trace/index.ts';
 import {
@@ -139,8 +138,8 @@ function opened(wanted: Wanted): { mutant: MutantEntry; subject: Subject } {
   // The names were validated by the command.
   const mutant = mutants().find((one) => one.protocol === protocol && one.id === id) as MutantEntry;
   const entry = catalogue.protocols.get(protocol) as ProtocolEntry;
-  const text = writeYaml(mutantScenario(mutant, entry, nodes));
-  last = { wanted, mutant, subject: subjectOf(text, `${id}.yaml`, catalogue) };
+  const draft = Draft.of(mutantScenario(mutant, entry, nodes));
+  last = { wanted, mutant, subject: subjectOf(draft, `${id}.yaml`, catalogue) };
   return last;
 }
 
@@ -186,9 +185,8 @@ async function searchNamed(
   violates: readonly string[],
   budget: MutantBudget,
 ): Promise<NamedSearch | null> {
-  const text = editScenario(subject.text, [{ path: ['invariants'], value: violates }]);
-  const narrow = trySubject(text, subject.file, catalogue);
-  if (typeof narrow === 'string') return null;
+  const narrow = tryChanged(subject, setting({ invariants: violates }));
+  if (narrow === null) return null;
   const { found, ...cost } = await searchOnce(narrow, '1', budget);
   return { invariant: found?.violation.invariant ?? null, ...cost };
 }

@@ -11,8 +11,8 @@ import {
   toldStory,
 } from '../../report/index.ts';
 import type { ShrinkProgress } from '../../report/index.ts';
-import { missingRules, trySubject } from '../../load/run/index.ts';
-import { editScenario } from '../../scenario/index.ts';
+import { missingRules, tryChanged } from '../../load/run/index.ts';
+import { removing } from '../../scenario/index.ts';
 import { storyOf, storyText, type Shrunk } from '../../search/shrink/index.ts';
 import { attempts, ExitCode, Interruption, LiveLine, UsageError } from '../terminal/index.ts';
 import type { Session } from '../terminal/index.ts';
@@ -90,12 +90,7 @@ export async function shrinkCommand(
 
 /** The scenario without its schedule, which would only lead to the same violation again. */
 function searchable({ subject, seed }: Failure): Target {
-  const text = editScenario(subject.text, [
-    { path: ['schedule'], value: undefined },
-    { path: ['after_schedule'], value: undefined },
-  ]);
-  const found = trySubject(text, subject.file, subject.catalogue);
-  return { subject: typeof found === 'string' ? subject : found, seed };
+  return { subject: tryChanged(subject, removing('schedule', 'after_schedule')) ?? subject, seed };
 }
 
 function report(

@@ -1,7 +1,8 @@
 /** Exports a trace as a Vitest regression test, which asserts that the violated invariant holds. */
 import { dirname, relative } from 'node:path';
 import { isCore } from '../../compiled/index.ts';
-import { editScenario, moduleNamedIn, stateMachineIn, PROGRAMS } from '../../scenario/index.ts';
+import { draftOf } from '../../load/run/index.ts';
+import { moduleNamedIn, PROGRAMS, setting, stateMachineIn } from '../../scenario/index.ts';
 import { runScenario, type Trace } from '../../trace/index.ts';
 import { UsageError } from '../terminal/index.ts';
 import { openTrace } from '../../pipeline/index.ts';
@@ -19,7 +20,7 @@ export async function traceVitest(trace: Trace, out: string | null): Promise<str
       "the trace's scenario alone violates no invariant, so it cannot be exported as a test";
     throw new UsageError(`${why}; use schism replay to reproduce the recorded events`);
   }
-  const text = editScenario(subject.text, [{ path: ['expect'], value: 'holds' }]);
+  const { text } = draftOf(subject).with(setting({ expect: 'holds' }));
   const named = moduleNamedIn(text) ?? stateMachineIn(text);
   const module = named !== null && isCore(named) ? null : named;
   const given = ['scenario', quoted(seed), ...(module === null ? [] : ['protocol'])];

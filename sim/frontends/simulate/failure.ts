@@ -6,8 +6,8 @@ import { conditionsText, save, stemOf, type Place, type Shortest } from '../../p
 import type { Saved } from '../../pipeline/index.ts';
 import { rulesModule } from '../../programs/cluster/index.ts';
 import { causeText, keptText, shrinkText } from '../../report/index.ts';
-import { subjectOf, type Subject } from '../../load/run/index.ts';
-import { editScenario, filesNamedIn, type Edit } from '../../scenario/index.ts';
+import { changed, type Subject } from '../../load/run/index.ts';
+import { filesNamedIn, type Edit } from '../../scenario/index.ts';
 import type { CheckedOptions } from './options.ts';
 
 /** A time that is clearly more than the test had. */
@@ -114,12 +114,11 @@ async function namingTest(subject: Subject, test: Test, place: Place): Promise<S
   const isWritten = copy.exported.length > 0 && tryToWrite(path, copy.text);
   const left = isWritten ? copy.left : Object.keys({ ...always, ...eventually });
   const rules = test.options.finally === undefined ? left : [...left, 'finally'];
-  const text = editScenario(subject.text, [
+  return changed(subject, [
     { path: ['test'], value: rules.length === 0 ? { file } : { file, rules } },
     ...(isWritten ? copy.exported : []).map((kind) => ({ path: [kind], value: path })),
     ...copyOfClient(subject, place),
   ]);
-  return subjectOf(text, subject.file, subject.catalogue);
 }
 
 /** Copies a client function out of the cache, which is not shared along with the trace. */

@@ -17,16 +17,16 @@ import {
   type Verdict,
 } from '../../pipeline/index.ts';
 import { alwaysInvariants } from '../../programs/cluster/index.ts';
-import { catalogue, movedText, withCluster } from '../../load/registry/index.ts';
+import { catalogue, movedDraft, withCluster } from '../../load/registry/index.ts';
 import {
+  messagesOf,
   obstacleWarning,
   openRepeatable,
-  messagesOf,
   readSubject,
-  type Covered,
-  type Subject,
+  withFields,
 } from '../../load/run/index.ts';
-import { hasPhases, withClients, writeYaml } from '../../scenario/index.ts';
+import type { Covered, Subject } from '../../load/run/index.ts';
+import { Draft, hasPhases, withClients } from '../../scenario/index.ts';
 import { firstSeedNear } from '../../search/index.ts';
 import { count } from '../../report/story/index.ts';
 import { formatDuration } from '../../support/values/index.ts';
@@ -146,7 +146,7 @@ export async function testPrograms(
   const isOutOfTime = () => performance.now() > until;
   const { hasDefaultDuration } = options;
   const target = {
-    subject: { ...subject, hasDefaultDuration },
+    subject: withFields(subject, { hasDefaultDuration }),
     seed: String(seed),
     strategy,
     hasConsecutiveSeeds: true,
@@ -177,7 +177,7 @@ export async function testPrograms(
   const [failure = null] = failures;
   // The test did not ask for the default faults, so an unused one does not make it inconclusive.
   const { allowed_faults: _, ...unasked } = subject.scenario;
-  const asked = options.hasOwnFaults ? subject : { ...subject, scenario: unasked };
+  const asked = options.hasOwnFaults ? subject : withFields(subject, { scenario: unasked });
   const verdict = searchVerdict(
     { ...target, subject: asked },
     {
@@ -265,10 +265,10 @@ async function scenarioOf(
     ...(options.independentOfTime.length > 0 && { independent_of_time: timeless }),
     ...(options.skip.length > 0 && { skip: options.skip }),
   };
-  const text = movedText(writeYaml(scenario), folder, '.');
+  const draft = movedDraft(Draft.of(scenario), folder, '.');
   const open = async () => {
     const known = await withCluster(cluster, catalogue).catch(refused);
-    const read = readSubject(text, 'scenario.yaml', known);
+    const read = readSubject(draft, 'scenario.yaml', known);
     if (read.ok) return read.open;
     // The user has never seen this scenario, so its lines mean nothing to them.
     throw invalidOptionsError(read.problems.map(({ message }) => message));

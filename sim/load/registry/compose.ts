@@ -1,8 +1,15 @@
 /** Fills the `programs` of a scenario from the Compose file that it names. */
 import { dirname } from 'node:path';
 import { isDeepStrictEqual } from 'node:util';
-import { composeIn, editScenario, isCommand, isWritten, programsIn } from '../../scenario/index.ts';
-import { schemaPathOf, setupProgram } from '../../scenario/index.ts';
+import {
+  composeIn,
+  Draft,
+  isCommand,
+  programsIn,
+  schemaPathOf,
+  setting,
+  setupProgram,
+} from '../../scenario/index.ts';
 import type { Problem, ProgramsSection } from '../../scenario/index.ts';
 
 /**
@@ -15,16 +22,9 @@ export async function withServices(text: string, file: string): Promise<string |
   try {
     const { programs } = fillPrograms(section.compose, section.programs, dirname(file));
     if (isDeepStrictEqual(programs, section.programs)) return text;
-    const added = Object.entries(programs).flatMap(([name, program]) =>
-      Object.entries(program ?? {}).map(([key, value]) => ({
-        path: ['programs', name, key],
-        value,
-      })),
-    );
-    return editScenario(
-      text,
-      added.filter(({ path }) => !isWritten(text, path)),
-    );
+    const draft = Draft.of(text);
+    const all = Object.keys(programs).flatMap((id) => setting(programs[id] ?? {}, 'programs', id));
+    return draft.with(all.filter(({ path }) => draft.at(...path) === undefined)).text;
   } catch (error) {
     if (!(error instanceof ComposeError)) throw error;
     return error.problems.map(section.problem);

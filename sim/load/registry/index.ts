@@ -5,6 +5,7 @@ export { faults } from './faults.ts';
 export { mutantScenario, scriptScenario } from './mutant-scenarios.ts';
 export { scenarioFiles } from './scenarios.ts';
 export { commandFilesIn, withServices } from './compose.ts';
-export { catalogueFor, entryOf, movedText, withCluster, withEntry } from './user-modules.ts';
+export { catalogueFor, entryOf, withCluster, withEntry } from './user-modules.ts';
+export { movedDraft, movedText } from './user-modules.ts';
 export { codeNamedIn, foreignFiles, outsideProject, rememberChosen } from './named-code.ts';
 export { withStateMachine } from './state-machine/entry.ts';

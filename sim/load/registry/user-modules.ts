@@ -5,11 +5,14 @@ import { coreEntry, isCore, loadCore } from '../../compiled/index.ts';
 import type { AnyProtocol, Invariant } from '../../engine/index.ts';
 import { guardedEntry, guardedInvariants, guardedProtocol } from './guard.ts';
 import {
-  editScenario,
-  isWritten,
+  Draft,
+  hasPhases,
   moduleNamedIn,
-  programsIn,
+  pathAt,
   PROGRAMS,
+  programsIn,
+  programsOf,
+  stateMachineIn,
 } from '../../scenario/index.ts';
 import type { Catalogue, ProgramsSection, ProtocolEntry } from '../../scenario/index.ts';
 import type { Cluster, Describe, TimedRules } from '../../programs/cluster/index.ts';
@@ -17,7 +20,6 @@ import { recordedHistory } from '../../../invariants/history/index.ts';
 import { movedSetup, projectPathsIn } from './compose.ts';
 import { loadModule, type Module } from './load-module.ts';
 import { observesRaft, withRaft } from './own-raft.ts';
-import { hasPhases, stateMachineIn } from '../../scenario/index.ts';
 import { withStateMachine } from './state-machine/entry.ts';
 import { watchCalls } from './watchdog.ts';
 
@@ -152,28 +154,31 @@ async function loadRules(name: string, module: string, path: string): Promise<Ti
 
 /** Rewrites the relative paths in a scenario so that it can be saved in another folder. */
 export function movedText(text: string, from: string, to: string): string {
+  return movedDraft(Draft.of(text), from, to).text;
+}
+
+export function movedDraft(draft: Draft, from: string, to: string): Draft {
+  const cluster = programsOf(draft.source(''));
   const moved = (path: string) => {
     const seen = relative(to, resolve(from, path)).replaceAll('\\', '/');
     return seen.startsWith('../') ? seen : `./${seen}`;
   };
-  const edits = filesIn(text).flatMap(({ path, value }) => {
+  const edits = filesIn(draft, cluster).flatMap(({ path, value }) => {
     const seen = typeof value === 'string' ? moved(value) : value.map(moved);
     return String(seen) === String(value) ? [] : [{ path, value: seen }];
   });
-  edits.push(...movedSetup(programsIn(text), moved));
-  return edits.length === 0 ? text : editScenario(text, edits);
+  return draft.with([...edits, ...movedSetup(cluster, moved)]);
 }
 
 /** The fields of a scenario that name user files, with their relative paths. */
-function filesIn(text: string): { path: string[]; value: string | string[] }[] {
-  const protocol = moduleNamedIn(text);
-  if (protocol !== null) return [{ path: ['protocol'], value: protocol }];
-  const machine = stateMachineIn(text);
-  if (machine !== null) return [{ path: ['state_machine'], value: machine }];
-  const cluster = programsIn(text);
+function filesIn(draft: Draft, cluster: ProgramsSection | null) {
+  for (const key of ['protocol', 'state_machine']) {
+    const value = pathAt(draft, key);
+    if (value !== null) return [{ path: [key], value }];
+  }
   if (cluster === null) return [];
   const { programs, always, eventually, sometimes, describe, client, setup } = cluster;
-  const isShort = !isWritten(text, ['programs']);
+  const isShort = draft.at('programs') === undefined;
   const named = Object.entries(programs).flatMap(([name, { run, next, options }]) => [
     {
       path: ['programs', name, 'options', 'bin'],

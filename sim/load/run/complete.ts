@@ -1,21 +1,25 @@
 /** Writes out what a user's file leaves to Schism: the protocol, clients, the end of the run. */
 import { contextIn, scenarioFor } from '../advisor/index.ts';
-import { checkSource, editScenario, impliedEdits, isMapping } from '../../scenario/index.ts';
-import { readSource, SLOWEST_MS, writeYaml } from '../../scenario/index.ts';
+import { checkSource, Draft, impliedEdits, isMapping, SLOWEST_MS } from '../../scenario/index.ts';
 import type { LoadOptions, Mapping, Problem, Scenario, Source } from '../../scenario/index.ts';
 
-type Completed = string | readonly Problem[];
+type Completed = Draft | readonly Problem[];
 
 const OF_PROGRAMS = ['programs', 'program', 'compose', 'maelstrom'];
 
-/** Returns the whole text, or the problems at their places in the user's text. */
-export function completeText(text: string, options: LoadOptions): Completed {
-  const source = readSource(text, options.file);
+export function completeText(text: string, options: LoadOptions): string | readonly Problem[] {
+  const whole = completed(Draft.of(text), options);
+  return whole instanceof Draft ? whole.text : whole;
+}
+
+/** Returns the whole scenario, or the problems at their places in the user's text. */
+export function completed(draft: Draft, options: LoadOptions): Completed {
+  const source = draft.source(options.file);
   const { data, isWrapped, problems } = source;
-  if (!isMapping(data) || problems.length > 0) return text;
-  if (OF_PROGRAMS.some((key) => key in data)) return isWrapped ? writeYaml(data) : text;
+  if (!isMapping(data) || problems.length > 0) return draft;
+  if (OF_PROGRAMS.some((key) => key in data)) return isWrapped ? Draft.of(data) : draft;
   const isContext = isWrapped === true || ('problem_type' in data && !('protocol' in data));
-  if (!isContext) return withImplied(text, { ...source, data }, options);
+  if (!isContext) return withImplied(draft, { ...source, data }, options);
   const loaded = contextIn(source);
   if (!loaded.ok) return loaded.problems;
   if ((loaded.context.network_assumptions.latency_ms ?? 0) > SLOWEST_MS) {
@@ -25,11 +29,11 @@ export function completeText(text: string, options: LoadOptions): Completed {
     return [source.locate({ path: ['network_assumptions', 'latency_ms'], at: 'value', message })];
   }
   const { data: whole, operations } = scenarioFor(loaded.context, data);
-  return withImplied(writeYaml(whole), { ...source, data: whole }, options, operations);
+  return withImplied(Draft.of(whole), { ...source, data: whole }, options, operations);
 }
 
 function withImplied(
-  text: string,
+  draft: Draft,
   source: Source & { readonly data: Mapping },
   options: LoadOptions,
   operations?: ReturnType<typeof scenarioFor>['operations'],
@@ -43,7 +47,7 @@ function withImplied(
   const edits = entry
     ? impliedEdits(loaded.scenario, { entry, hasDuration, hasOperations, operations })
     : [];
-  return edits.length === 0 ? text : editScenario(text, edits);
+  return draft.with(edits);
 }
 
 /** The protocol for the first line of a report. */

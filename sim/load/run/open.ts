@@ -1,12 +1,12 @@
 /** Turns the text of a scenario into a runnable subject. */
 import { basename, dirname } from 'node:path';
 import { FAULTY_SHARE } from '../../faults/index.ts';
-import { editScenario, loadScenario, nodeKindOf, prepare } from '../../scenario/index.ts';
-import { PROGRAMS, readSource, type Catalogue } from '../../scenario/index.ts';
+import { Draft, nodeKindOf, prepare, PROGRAMS, setting } from '../../scenario/index.ts';
+import type { Catalogue } from '../../scenario/index.ts';
 import { completeText } from './complete.ts';
 import { openRepeatable } from './repeatable.ts';
-import { catalogueFor, movedText, withServices } from '../registry/index.ts';
-import type { Opened, Subject } from './subject.ts';
+import { catalogueFor, movedDraft, withServices } from '../registry/index.ts';
+import { readSubject, withDraft, withFields, type Opened, type Subject } from './subject.ts';
 
 /**
  * Reads and validates a scenario. `file` appears in error messages, and paths to the user's modules
@@ -17,9 +17,9 @@ export async function openScenario(text: string, file: string, known: Catalogue)
   const late = opened.ok ? lateServersOf(opened.open) : new Map<string, number>();
   if (late.size === 0) return opened;
   // Programs may share a YAML anchor, so the whole section is written anew.
-  const { programs } = readSource(text, file).data as { programs?: Record<string, object> };
-  const value = withReady(programs ?? {}, late);
-  return openAsWritten(editScenario(text, [{ path: ['programs'], value }]), file, known);
+  const draft = Draft.of(text);
+  const programs = withReady((draft.at('programs') ?? {}) as Record<string, object>, late);
+  return openAsWritten(draft.with(setting({ programs })).text, file, known);
 }
 
 /** The port of each server that runs must wait for. Times that a scenario states never move. */
@@ -55,28 +55,20 @@ async function openText(
   const catalogue = await catalogueFor(served, file, known);
   const text = complete(served, { file, catalogue });
   if (typeof text !== 'string') return { ok: false, problems: text };
-  const loaded = loadScenario(text, { file, catalogue });
-  if (!loaded.ok) return loaded;
-  const here = movedText(text, dirname(file), '.');
-  const isMoved = here !== text;
-  const { scenario } = loaded;
+  const draft = Draft.of(text);
+  const read = readSubject(draft, file, catalogue);
+  if (!read.ok) return read;
+  const here = movedDraft(draft, dirname(file), '.');
+  const name = here === draft ? file : basename(file);
+  const { scenario } = read.open;
   // Rewriting the paths does not change the programs, so they need not be bundled again.
-  if (isMoved && scenario.protocol !== PROGRAMS) return openAsWritten(here, basename(file), known);
-  const open: Subject = {
-    text: here,
-    file: isMoved ? basename(file) : file,
-    scenario,
-    catalogue,
-    remarks: [],
-    prepare: (seed) => prepare(scenario, { seed, catalogue }),
-  };
+  if (here !== draft && scenario.protocol !== PROGRAMS)
+    return openAsWritten(here.text, name, known);
+  const open = withFields(read.open, withDraft({ file: name, remarks: [] }, here));
   if (nodeKindOf(open).fingerprint === undefined) return { ok: true, open };
   return openRepeatable(open, async () => {
-    const others = await catalogueFor(text, file, known);
-    return {
-      ...open,
-      catalogue: others,
-      prepare: (seed) => prepare(scenario, { seed, catalogue: others }),
-    };
+    const others = { catalogue: await catalogueFor(text, file, known) };
+    const prepareRun = (seed: string) => prepare(scenario, { seed, ...others });
+    return withFields(open, { ...others, prepare: prepareRun });
   });
 }

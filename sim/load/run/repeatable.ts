@@ -8,7 +8,7 @@ import { during } from '../../support/io/index.ts';
 import { NotSimulatedError, type World, type WorldView } from '../../engine/index.ts';
 import { drawMachine, loadScenario, nodeKindOf, prepare, PROGRAMS } from '../../scenario/index.ts';
 import { runInSlices } from '../../trace/index.ts';
-import type { Opened, Subject } from './subject.ts';
+import { draftOf, withFields, type Opened, type Subject } from './subject.ts';
 
 /** The number of events that are executed twice. */
 const EVENTS = 500;
@@ -40,7 +40,7 @@ export async function openRepeatable(
   again: () => Promise<Subject>,
 ): Promise<Opened> {
   const runtime = await import('../../programs/cluster/index.ts');
-  const name = `${open.file}\n${open.text}`;
+  const name = `${open.file}\n${JSON.stringify(draftOf(open).data)}`;
   const shared = runtime.takeSharedPackages();
   const before = runtime.alonePackages();
   if (runtime.isKnownToRepeat(name)) return { ok: true, open };
@@ -60,7 +60,7 @@ export async function openRepeatable(
     const found = alone.length === 0 ? open : await openWith(alone);
     if (alone.length > 0) runtime.setAlonePackages([...before, ...alone]);
     runtime.rememberThatRepeats(name);
-    return { ok: true, open: { ...found, remarks } };
+    return { ok: true, open: withFields(found, { remarks }) };
   };
   const known = cached?.recall();
   if (known !== undefined && duration <= (known.upToUs ?? Infinity)) return accept(known);

@@ -1,23 +1,16 @@
 /** A validated scenario that can be prepared for any number of runs. */
 import { isCore } from '../../compiled/index.ts';
 import { catalogue, entryOf, withEntry, withStateMachine } from '../registry/index.ts';
-import {
-  formatProblems,
-  isMapping,
-  loadScenario,
-  prepare,
-  readSource,
-  stateMachineIn,
-  writeYaml,
-} from '../../scenario/index.ts';
+import { checkSource, Draft, formatProblems, pathAt, prepare } from '../../scenario/index.ts';
 import type {
   Catalogue,
+  Edit,
   Prepared,
   Problem,
   Scenario,
   ScenarioInput,
 } from '../../scenario/index.ts';
-import { completeText } from './complete.ts';
+import { completed } from './complete.ts';
 
 export interface Subject {
   /** The YAML text as a trace stores it. Module paths are relative to the current folder. */
@@ -63,54 +56,77 @@ export function subject(
   module?: ProtocolModule,
 ): Subject {
   const protocol = typeof source === 'string' ? undefined : source.protocol;
-  const written = typeof source === 'string' ? source : writeYaml(named(source));
+  const written = Draft.of(typeof source === 'string' ? source : named(source));
   const file = `${fileName(protocol ?? 'scenario')}.yaml`;
-  const known = withModule(written, module);
-  const text = completeText(written, { file, catalogue: known });
-  if (typeof text !== 'string') throw unusable(formatProblems(text));
-  return subjectOf(text, file, known);
+  const known = withModule(Draft.of(written.source(file).data ?? {}), module);
+  const draft = completed(written, { file, catalogue: known });
+  if (!(draft instanceof Draft)) throw unusable(draft);
+  return subjectOf(draft, file, known);
 }
 
-const unusable = (problems: string): Error => new Error(`the scenario cannot be used\n${problems}`);
+const unusable = (problems: readonly Problem[]): Error =>
+  new Error(`the scenario cannot be used\n${formatProblems(problems)}`);
 
-/** Like `subject`, for a text with its own catalogue. */
-export function subjectOf(text: string, file: string, known: Catalogue): Subject {
-  const found = trySubject(text, file, known);
-  if (typeof found === 'string') throw unusable(found);
-  return found;
+/** Like `subject`, for a scenario with its own catalogue. */
+export function subjectOf(given: Draft | string, file: string, known: Catalogue): Subject {
+  const read = readSubject(typeof given === 'string' ? Draft.of(given) : given, file, known);
+  if (!read.ok) throw unusable(read.problems);
+  return read.open;
 }
 
-/** Returns the subject, or a description of all problems in the text. */
-export function trySubject(text: string, file: string, known: Catalogue): Subject | string {
-  const read = readSubject(text, file, known);
-  return read.ok ? read.open : formatProblems(read.problems);
-}
-
-export function readSubject(text: string, file: string, catalogue: Catalogue): Opened {
-  const loaded = loadScenario(text, { file, catalogue });
+export function readSubject(draft: Draft, file: string, catalogue: Catalogue): Opened {
+  const loaded = checkSource(draft.source(file), { file, catalogue });
   if (!loaded.ok) return loaded;
   const { scenario } = loaded;
   const prepareRun = (seed: string) => prepare(scenario, { seed, catalogue });
-  return { ok: true, open: { text, file, scenario, catalogue, prepare: prepareRun } };
+  return { ok: true, open: withDraft({ file, scenario, catalogue, prepare: prepareRun }, draft) };
+}
+
+/** Not a field, so that the text decides for a subject that a user has built or spread. */
+const drafts = new WeakMap<object, Draft>();
+
+export function draftOf(of: Subject): Draft {
+  if (!drafts.has(of)) drafts.set(of, Draft.of(of.text));
+  return drafts.get(of) as Draft;
+}
+
+export function withDraft<T extends object>(fields: T, draft: Draft): T & Pick<Subject, 'text'> {
+  drafts.set(fields, draft);
+  const text = { enumerable: true, configurable: true, get: () => draft.text };
+  return Object.defineProperty(fields, 'text', text) as T & Pick<Subject, 'text'>;
+}
+
+/** `{ ...base, ...fields }` without writing the text. */
+export function withFields(base: Subject, fields: Partial<Omit<Subject, 'text'>>): Subject {
+  const [own, more] = [base, fields].map((one) => Object.getOwnPropertyDescriptors(one));
+  const copy = Object.defineProperties({}, { ...own, ...more, text: { configurable: true } });
+  return withDraft(copy as Subject, drafts.get(fields) ?? draftOf(base));
+}
+
+/** The subject of the edited scenario, without the optional fields. Throws if it is invalid. */
+export function changed(base: Subject, edits: readonly Edit[]): Subject {
+  return subjectOf(draftOf(base).with(edits), base.file, base.catalogue);
+}
+
+/** Like `changed`, but null if the edited scenario is invalid. */
+export function tryChanged(base: Subject, edits: readonly Edit[]): Subject | null {
+  const read = readSubject(draftOf(base).with(edits), base.file, base.catalogue);
+  return read.ok ? read.open : null;
 }
 
 function named({ name, ...rest }: SubjectInput | ContextInput): object {
   return { name: name ?? (rest.protocol && `a scenario of ${rest.protocol}`), ...rest };
 }
 
-function withModule(text: string, module?: ProtocolModule): Catalogue {
-  const machine = stateMachineIn(text);
+function withModule(draft: Draft, module?: ProtocolModule): Catalogue {
+  const machine = pathAt(draft, 'state_machine');
   if (machine !== null) return module ? withStateMachine(catalogue, machine, module) : catalogue;
-  const name = protocolIn(text);
+  const protocol = draft.at('protocol');
+  const name = typeof protocol === 'string' ? protocol : '';
   if (module === undefined && !isCore(name)) return catalogue;
   const entry = entryOf(name, module ?? {}, catalogue);
   if (typeof entry === 'string') throw new Error(entry);
   return withEntry(catalogue, entry);
-}
-
-function protocolIn(text: string): string {
-  const { data } = readSource(text, '');
-  return isMapping(data) && typeof data['protocol'] === 'string' ? data['protocol'] : '';
 }
 
 /** `lock` for `./test/examples/lock.ts`. */
@@ -121,3 +137,13 @@ function fileName(protocol: string): string {
 export type Opened =
   | { readonly ok: true; readonly open: Subject }
   | { readonly ok: false; readonly problems: readonly Problem[] };
+
+/** Caches a function of a subject. Its other arguments are compared as JSON. */
+export function perSubject<Rest extends unknown[], T>(make: (of: Subject, ...rest: Rest) => T) {
+  const made = new WeakMap<Subject, Map<string, T>>();
+  return (of: Subject, ...rest: Rest): T => {
+    const [known, key] = [made.get(of) ?? new Map<string, T>(), JSON.stringify(rest)];
+    if (!known.has(key)) made.set(of, known.set(key, make(of, ...rest)));
+    return known.get(key) as T;
+  };
+}

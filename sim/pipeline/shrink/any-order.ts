@@ -3,8 +3,8 @@
  * depend on time, the few events that matter show the same bug in any order.
  */
 import { FINAL_CHECK, isEventual } from '../../engine/index.ts';
-import { subjectOf } from '../../load/run/index.ts';
-import { editScenario } from '../../scenario/index.ts';
+import { changed } from '../../load/run/index.ts';
+import { removing, setting } from '../../scenario/index.ts';
 import type { Failure } from '../failure.ts';
 import type { Shrunk } from '../../search/shrink/index.ts';
 
@@ -29,13 +29,9 @@ export function inAnyOrder(first: {
 }): Failure {
   const { timeline, isPunctual: _, ...failure } = first.failure;
   const { subject, violation } = failure;
-  const text = editScenario(subject.text, [
-    { path: ['slow_nodes'], value: true },
-    // The other invariants may depend on time.
-    { path: ['invariants'], value: [violation.invariant] },
-    ...['skip', 'expect'].map((key) => ({ path: [key], value: undefined })),
-  ]);
-  const slow = { ...failure, subject: subjectOf(text, subject.file, subject.catalogue) };
+  // The other invariants may depend on time.
+  const edits = setting({ slow_nodes: true, invariants: [violation.invariant] });
+  const slow = { ...failure, subject: changed(subject, [...edits, ...removing('skip', 'expect')]) };
   if (timeline !== undefined || first.shrunk === null) return slow;
   const { steps, variant } = first.shrunk;
   return { ...slow, steps, variant };

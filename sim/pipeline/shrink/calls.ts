@@ -1,7 +1,7 @@
 /** Removes whole clients, and the calls of a client function that a failure does not need. */
 import type { World } from '../../engine/index.ts';
-import { subjectOf, type Subject } from '../../load/run/index.ts';
-import { editScenario, nodeKindOf, prepare, type ClientCall } from '../../scenario/index.ts';
+import { changed, withFields, type Subject } from '../../load/run/index.ts';
+import { nodeKindOf, prepare, setting, type ClientCall } from '../../scenario/index.ts';
 import { formatDuration } from '../../support/values/index.ts';
 import type { Failure } from '../failure.ts';
 import type { Replayer, Work } from './replay.ts';
@@ -27,7 +27,8 @@ export function* shrinkCalls(failure: Failure, replayer: Replayer): Work<Failure
     Object.fromEntries(hosts.map((id) => [id, some.filter(({ host }) => host === id).map(write)]));
   const only = (some: readonly ClientCall[]): Subject => {
     const calls = byHost(some, ({ at, draws }) => ({ at, draws }));
-    return { ...subject, prepare: () => prepare({ ...scenario, calls }, { seed, catalogue }) };
+    const prepareFewer = () => prepare({ ...scenario, calls }, { seed, catalogue });
+    return withFields(subject, { prepare: prepareFewer });
   };
   const checksTheEnd = failure.atEnd;
 
@@ -55,8 +56,7 @@ export function* shrinkCalls(failure: Failure, replayer: Replayer): Work<Failure
   const kept = yield* replayer.fewest(of(needed), fails);
   if (kept.length === all.length) return failure;
   const value = byHost(kept, ({ at, draws }) => ({ at: formatDuration(at), draws }));
-  const text = editScenario(subject.text, [{ path: ['calls'], value }]);
-  return { ...failure, subject: subjectOf(text, subject.file, catalogue) };
+  return { ...failure, subject: changed(subject, setting({ calls: value })) };
 }
 
 /**

@@ -1,8 +1,8 @@
 /** Liveness failures in one form: "these steps, then time passes without faults". */
 import { timed, World, type FaultAction } from '../../engine/index.ts';
 import { familyOf, PROBE_US, PROBES, PROGRESS, type Fault } from '../../faults/index.ts';
-import { trySubject, type Subject } from '../../load/run/index.ts';
-import { editScenario } from '../../scenario/index.ts';
+import { tryChanged, type Subject } from '../../load/run/index.ts';
+import { removing, setting } from '../../scenario/index.ts';
 import { UnderSearch } from '../../search/index.ts';
 import { isSameKind, resolvedFault } from '../../search/shrink/index.ts';
 import { followSteps, type Step } from '../../trace/index.ts';
@@ -52,18 +52,14 @@ export function asLivenessFailure(found: Failure): Failure | null {
 
 /** Removes the faults, which become steps, and the other invariants, which could fail first. */
 function withoutTimeline(subject: Subject, invariant: string): Subject | null {
-  const { scenario, file, catalogue } = subject;
+  const { scenario } = subject;
   const isPartitioned = scenario.network_assumptions.partition_probability > 0;
-  const text = editScenario(subject.text, [
+  return tryChanged(subject, [
     ...withNamedByzantineNodes(scenario),
-    ...['faults', 'random_faults', 'expect'].map((key) => ({ path: [key], value: undefined })),
-    ...(isPartitioned
-      ? [{ path: ['network_assumptions', 'partition_probability'], value: 0 }]
-      : []),
-    { path: ['invariants'], value: [invariant] },
+    ...removing('faults', 'random_faults', 'expect'),
+    ...(isPartitioned ? setting({ partition_probability: 0 }, 'network_assumptions') : []),
+    ...setting({ invariants: [invariant] }),
   ]);
-  const plain = trySubject(text, file, catalogue);
-  return typeof plain === 'string' ? null : plain;
 }
 
 /** The run with each fault as it was performed, so that its steps need no timeline. */

@@ -2,13 +2,8 @@
 import { EventKind, eventStem, type Observer, type World } from '../../engine/index.ts';
 import type { TimedFault } from '../../faults/index.ts';
 import { rareIn } from '../../report/index.ts';
-import { subjectOf, type Subject } from '../../load/run/index.ts';
-import {
-  behaviourNames,
-  editScenario,
-  machineBehaviours,
-  nodeKindOf,
-} from '../../scenario/index.ts';
+import { changed, draftOf, withFields, type Subject } from '../../load/run/index.ts';
+import { behaviourNames, machineBehaviours, nodeKindOf, setting } from '../../scenario/index.ts';
 import type { MachineBehaviour, MachineName, MachinePlan } from '../../scenario/index.ts';
 import type { Trace } from '../../trace/index.ts';
 import type { Failure } from '../failure.ts';
@@ -112,8 +107,8 @@ export function* shrinkMachine(
     yield* preferLinux();
   }
   const { subject, timeline } = best.failure;
-  const isSame = subject.text === failure.subject.text && timeline === failure.timeline;
-  return isSame
+  const stated = (one: Subject) => JSON.stringify(draftOf(one).at('machine'));
+  return stated(subject) === stated(failure.subject) && timeline === failure.timeline
     ? failure
     : { ...best.failure, hasRare: best.plan.linux === false && best.hasRare !== false };
 }
@@ -157,9 +152,7 @@ export function withMachine(subject: Subject, plan: MachinePlan | MachineName): 
     typeof plan === 'object' &&
     plan.linux === undefined &&
     behaviourNames.every((name) => plan[name] === false);
-  const value = isMild ? 'mild' : plan;
-  const text = editScenario(subject.text, [{ path: ['machine'], value }]);
-  return { ...subject, ...subjectOf(text, subject.file, subject.catalogue) };
+  return withFields(subject, changed(subject, setting({ machine: isMild ? 'mild' : plan })));
 }
 
 function observerOf(run: Run): Observer {

@@ -1,11 +1,8 @@
-/**
- * Tries a failure on fewer Maelstrom nodes. They learn their cluster from `init`, so any number of
- * them is a fair test. Other programs name their peers in their own configuration.
- */
+/** Tries a failure on fewer nodes, if its scenario allows that. */
 import { ModuleError, NotSimulatedError } from '../../engine/index.ts';
 import type { TimedFault } from '../../faults/index.ts';
-import { openAsWritten } from '../../load/run/index.ts';
-import { editScenario, serversOf } from '../../scenario/index.ts';
+import { draftOf, openAsWritten } from '../../load/run/index.ts';
+import { smallerClusters } from '../../scenario/index.ts';
 import { catalogue } from '../../load/registry/index.ts';
 import { runScenario } from '../../trace/index.ts';
 import type { Failure } from '../failure.ts';
@@ -13,25 +10,17 @@ import { Notes, prepareWith } from '../notes.ts';
 import { isSameFailure } from './replay.ts';
 
 /** Each try loads the nodes again. */
-const SIZES = [1, 2, 3];
+const MOST_TRIES = 3;
 
 /** The failure on the smallest cluster that has it, or the same object. */
 export async function shrinkNodes(failure: Failure, isOver: () => boolean): Promise<Failure> {
   const { subject, timeline, violation, steps } = failure;
-  const { maelstrom: config, faults: own } = subject.scenario;
-  // A smaller cluster is less available under the same faults, although the node is correct.
-  if (!config || !timeline || own.length > 0 || config.availability !== undefined) return failure;
-  const servers = serversOf(config);
-  for (const size of SIZES.filter((one) => one < servers.length)) {
+  if (!timeline || subject.scenario.faults.length > 0) return failure;
+  for (const { edits, gone } of smallerClusters(subject.scenario).slice(0, MOST_TRIES)) {
     if (isOver()) break;
-    // The requests are drawn for the clients, which stay.
-    const text = editScenario(subject.text, [
-      { path: ['maelstrom', 'node_count'], value: size },
-      { path: ['maelstrom', 'concurrency'], value: config.concurrency ?? servers.length },
-    ]);
-    const opened = await openAsWritten(text, subject.file, catalogue);
+    const opened = await openAsWritten(draftOf(subject).with(edits).text, subject.file, catalogue);
     if (!opened.ok) continue;
-    const faults = timeline.faults.flatMap((one) => without(one, servers.slice(size)));
+    const faults = timeline.faults.flatMap((one) => without(one, gone));
     const smaller = { ...failure, subject: opened.open, timeline: { ...timeline, faults } };
     const run = play(smaller);
     if (run === null || run.steps.length > steps.length) continue;

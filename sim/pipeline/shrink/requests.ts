@@ -1,6 +1,6 @@
 /** Removes the requests that a failure does not need. */
-import { subjectOf } from '../../load/run/index.ts';
-import { editScenario, nodeKindOf, prepare } from '../../scenario/index.ts';
+import { changed, withFields } from '../../load/run/index.ts';
+import { nodeKindOf, prepare } from '../../scenario/index.ts';
 import { needsTime, type Failure } from '../failure.ts';
 import type { Replayer, Work } from './replay.ts';
 
@@ -20,7 +20,7 @@ export function* shrinkRequests(failure: Failure, replayer: Replayer): Work<Fail
   const latestUs = needsTime(failure) || failure.atEnd ? Infinity : violation.at + LATER_US;
   function* fails(some: typeof all): Work<boolean> {
     const prepareFewer = () => prepare(only(scenario, some).scenario, { seed, catalogue });
-    const fewer = { ...failure, subject: { ...subject, prepare: prepareFewer } };
+    const fewer = { ...failure, subject: withFields(subject, { prepare: prepareFewer }) };
     const world = yield* replayer.fails(fewer);
     return world !== null && world.now <= latestUs;
   }
@@ -28,6 +28,5 @@ export function* shrinkRequests(failure: Failure, replayer: Replayer): Work<Fail
   // Later requests still decide which keys the final reads ask for.
   const first = begun.length < all.length && (yield* fails(begun)) ? begun : all;
   const { edit } = only(scenario, yield* replayer.fewest(first, fails, SHARE));
-  const text = editScenario(subject.text, [edit]);
-  return { ...failure, subject: subjectOf(text, subject.file, catalogue) };
+  return { ...failure, subject: changed(subject, [edit]) };
 }

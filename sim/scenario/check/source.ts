@@ -39,13 +39,23 @@ let last: { readonly text: string; readonly data: unknown } | undefined;
 
 /** Parses any text without throwing. The caller may modify the data. */
 export function readSource(text: string, file: string): Source {
-  let source: Source | undefined;
-  const parsed = () => (source ??= parse(text, file));
   if (last?.text !== text) {
-    if (parsed().problems.length > 0) return parsed();
-    last = { text, data: parsed().data };
+    const parsed = parse(text, file);
+    if (parsed.problems.length > 0) return parsed;
+    last = { text, data: parsed.data };
   }
-  const whole = normalise(last.data, { left: MOST_VALUES }, 0);
+  return readValue(last.data, () => text, file);
+}
+
+/** Like `readSource`. It needs the value's text only to locate a problem. */
+export function readValue(value: unknown, text: () => string, file: string): Source {
+  let source: Source | undefined, whole: unknown;
+  const parsed = () => (source ??= parse(text(), file));
+  try {
+    whole = normalise(value, { left: MOST_VALUES }, 0);
+  } catch {
+    return parsed();
+  }
   const { data, wrappers, problems, written } = unwrap(whole);
   return {
     data,

@@ -8,6 +8,15 @@ export interface Edit {
   readonly value: unknown;
 }
 
+/** An edit for each of these fields, in the section at `path`. */
+export function setting(fields: object, ...path: readonly string[]): Edit[] {
+  return Object.entries(fields).map(([key, value]): Edit => ({ path: [...path, key], value }));
+}
+
+export function removing(...keys: readonly string[]): Edit[] {
+  return keys.map((key) => ({ path: [key], value: undefined }));
+}
+
 /** Whether the text sets this path explicitly. */
 export function isWritten(text: string, path: readonly string[]): boolean {
   return parseDocument(text).hasIn(path);

@@ -4,7 +4,7 @@ export { fewer } from './fewer.ts';
 export { resolvedFault } from './passes/world.ts';
 export { polish, type Polished } from './polish.ts';
 export { recordSteps, type Recording } from './record.ts';
-export { shrunkScenario } from './scenario.ts';
+export { shrunkEdits, shrunkScenario } from './scenario.ts';
 export { requestsInFlight, scheduleOf } from './schedule.ts';
 export { shrink } from './shrink.ts';
 export type { Progress, ShrinkRequest, Shrunk, ShrunkStep } from './shrink.ts';

@@ -1,7 +1,7 @@
 /**
  * Derives the scenario of a shrunk run from the original, without the parts that it does not need.
  */
-import { editScenario, type Edit } from '../../scenario/index.ts';
+import { Draft, removing, setting, type Edit } from '../../scenario/index.ts';
 import type { WrittenStep } from '../../faults/index.ts';
 import type { Shrunk } from './shrink.ts';
 
@@ -16,44 +16,39 @@ interface ShrunkSummary extends Pick<Shrunk, 'variant' | 'foundIn'> {
  */
 export function shrunkScenario(
   text: string,
-  { variant, foundIn, violation }: ShrunkSummary,
+  shrunk: ShrunkSummary,
   schedule: readonly WrittenStep[],
   seed: string,
 ): string {
-  const { nodes, clients, weather: links, instantDisk } = variant;
-  const edits: Edit[] = [
-    { path: ['cluster_config', 'nodes'], value: nodes },
-    // The tolerance applied to the larger cluster.
-    ...(nodes < foundIn.nodes
-      ? [{ path: ['cluster_config', 'failure_tolerance'], value: undefined }]
-      : []),
+  const edits = shrunkEdits(shrunk, schedule, seed);
+  return Draft.of(text).with(edits).text;
+}
+
+export function shrunkEdits(
+  run: ShrunkSummary,
+  schedule: readonly WrittenStep[],
+  seed: string,
+): Edit[] {
+  const { nodes, clients, weather: links, instantDisk } = run.variant;
+  // The tolerance applied to the larger cluster.
+  const tolerance = nodes < run.foundIn.nodes && { failure_tolerance: undefined };
+  const network = { loss: 0, duplicate: links === 'doubled' ? 1 : 0, partition_probability: 0 };
+  const calm = [...removing('faults', 'random_faults'), ...setting(network, 'network_assumptions')];
+  const expect = expectation(run.violation.invariant);
+  return [
+    ...setting({ nodes, ...tolerance }, 'cluster_config'),
     ...(clients === 0
-      ? gone('workload', 'consistency_requirement')
-      : [{ path: ['workload', 'clients'], value: clients }]),
-    ...(links === 'as configured' ? [] : gone('faults', 'random_faults')),
-    ...(links === 'as configured' ? [] : calm(links === 'doubled' ? 1 : 0)),
-    ...(instantDisk ? [{ path: ['disk', 'sync_ms'], value: 0 }] : []),
+      ? removing('workload', 'consistency_requirement')
+      : setting({ clients }, 'workload')),
+    ...(links === 'as configured' ? [] : calm),
+    ...(instantDisk ? setting({ sync_ms: 0 }, 'disk') : []),
     // A lesson refers to moments that no longer exist.
-    ...gone('lesson', 'seed', 'schedule', 'after_schedule', 'expect'),
-    { path: ['seed'], value: seed },
-    { path: ['schedule'], value: schedule },
-    { path: ['after_schedule'], value: 'stop' },
-    { path: ['expect'], value: expectation(violation.invariant) },
+    ...removing('lesson', 'seed', 'schedule', 'after_schedule', 'expect'),
+    ...setting({ seed, schedule, after_schedule: 'stop', expect }),
   ];
-  return editScenario(text, edits);
 }
 
 /** A scenario cannot name the built-in `protocol/` invariants. */
 function expectation(invariant: string): unknown {
   return invariant.startsWith('protocol/') ? 'violates' : { [invariant]: 'violates' };
-}
-
-function gone(...keys: readonly string[]): Edit[] {
-  return keys.map((key) => ({ path: [key], value: undefined }));
-}
-
-/** Turns off the network's random faults. */
-function calm(duplicate: number): Edit[] {
-  const network = (key: string, value: unknown) => ({ path: ['network_assumptions', key], value });
-  return [network('loss', 0), network('duplicate', duplicate), network('partition_probability', 0)];
 }

@@ -1,12 +1,8 @@
 /** Simulates a recommendation, in normal operation and in each of its failure scenarios. */
 import { catalogue } from '../../registry/index.ts';
 import { assert } from '../../../engine/index.ts';
-import {
-  loadScenario,
-  prepare,
-  type Scenario,
-  type ScenarioInput,
-} from '../../../scenario/index.ts';
+import { checkSource, Draft, prepare } from '../../../scenario/index.ts';
+import type { Scenario, ScenarioInput } from '../../../scenario/index.ts';
 import type { Advice } from '../advise.ts';
 import type { Trial } from '../trial.ts';
 import { measure, type Measured } from './measure.ts';
@@ -156,7 +152,7 @@ function opened(input: ScenarioInput): Scenario {
 }
 
 function load(input: ScenarioInput) {
-  return loadScenario(JSON.stringify(input), { file: 'simulation', catalogue });
+  return checkSource(Draft.of(input).source('simulation'), { file: 'simulation', catalogue });
 }
 
 function inTwoParts(own: Setup, usual: Setup): string {

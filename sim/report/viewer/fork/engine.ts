@@ -3,13 +3,15 @@ import { assert, valueOf, type DrawKey, type Strategy } from '../../../engine/in
 import type { RequestFault } from '../../../faults/index.ts';
 import { catalogue, entryOf, withStateMachine } from '../../../load/registry/index.ts';
 import {
-  editScenario,
+  Draft,
   formatProblems,
   loadScenario,
   moduleNamedIn,
+  prepare,
+  setting,
   stateMachineIn,
 } from '../../../scenario/index.ts';
-import { prepare, type Catalogue, type Prepared } from '../../../scenario/index.ts';
+import type { Catalogue, Prepared } from '../../../scenario/index.ts';
 import type { TraceHeader } from '../../../trace/index.ts';
 import { ownModuleOf } from '../model/own-module.ts';
 
@@ -63,10 +65,7 @@ export function parseRequest(
 
 /** Replaces top-level fields in the scenario's text. */
 export function rewritten(text: string, fields: Readonly<Record<string, unknown>>): string {
-  return editScenario(
-    text,
-    Object.entries(fields).map(([field, value]) => ({ path: [field], value })),
-  );
+  return Draft.of(text).with(setting(fields)).text;
 }
 
 /** A strategy that returns the random values recorded in a trace, and the seed's for all others. */
