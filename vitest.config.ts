@@ -21,7 +21,11 @@ const own = Object.entries(manifest.exports).flatMap(([name, target]) => {
 const root = fileURLToPath(new URL('.', import.meta.url)).replaceAll('\\', '/');
 const core =
   'protocols|invariants|sim/(?:engine|support/values|faults|history|scenario|trace|search|programs/(?:cluster|node|stand-ins)|compiled)';
-const sources = new RegExp(`^${root.replaceAll(/\W/g, '\\$&')}(?:${core})/`);
+
+/** Node loads these folders itself: vitest makes every use of an import a call of a getter. */
+const native = (folders: string) => ({
+  deps: { external: [new RegExp(`^${root.replaceAll(/\W/g, '\\$&')}(?:${folders})/`)] },
+});
 
 /**
  * V8 compiles the same code anew for each protocol that passes through it, which is a quarter of
@@ -40,8 +44,6 @@ const common = {
   execArgv: ['--import', new URL('scripts/sources/register.mjs', import.meta.url).href, ...v8],
   // Progress depends on the wall clock, and tests compare standard error.
   env: { SCHISM_PROGRESS: '0' },
-  // Node loads the core itself: vitest makes every use of an import a call of a getter.
-  server: { deps: { external: [sources] } },
 };
 
 const unitTests = (name: string, include: string[], tags: string) => ({
@@ -50,6 +52,7 @@ const unitTests = (name: string, include: string[], tags: string) => ({
     ...common,
     name,
     include,
+    server: native(core),
     tags: [{ name: 'slow' }],
     tagsFilter: [tags],
     testTimeout: 120_000,
@@ -75,6 +78,7 @@ export default defineConfig({
           ...common,
           name: 'outside',
           include: ['test/outside/**/*.outside.ts'],
+          server: native('sim|protocols|invariants'),
           globalSetup: 'test/outside/setup.ts',
           setupFiles: 'test/outside/fresh-helpers.ts',
           // Only a guard against hangs: installs and builds are slow on a busy host.

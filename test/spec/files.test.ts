@@ -3,7 +3,7 @@ import { writeFileSync } from 'node:fs';
 import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { causal, eventual } from '../../invariants/history/requirements.ts';
-import { runVerdict } from '../../sim/pipeline/index.ts';
+import { runVerdict, search } from '../../sim/pipeline/index.ts';
 import { catalogue } from '../../sim/load/registry/index.ts';
 import { openAsWritten, subject } from '../../sim/load/run/index.ts';
 import { consistencyRequirement, problemType, requiredId } from '../../sim/scenario/index.ts';
@@ -120,10 +120,8 @@ test.each([
   ['percolator', 'linearizable', {}],
 ])('%s fails a search for %s with %o', async (protocol, level, options) => {
   const input = JSON.stringify({ protocol, options, ...three, consistency_requirement: level });
-  const flags = ['--seed', '1', '--runs', '3000', '--jobs', '1', '--out', `${folder}/`];
-  const { code, out } = await cli(['search', '-', ...flags], { input });
-  expect(out).toContain(`/${level} is violated`);
-  expect(code).toBe(1);
+  const { found } = await search({ subject: subject(input), seed: '1' }, { runs: 3000 });
+  expect(found?.violation.invariant).toMatch(new RegExp(`/${level}$`));
 });
 
 test('a run for eventual consistency heals a fault that has no end', () => {

@@ -11,7 +11,7 @@ import { failureOf, project, server } from './project.ts';
 
 const file = project();
 const few = { seed: 1, runs: 2, time: '60s', duration: '1s', faults: [] } as const;
-const slow = file('slow.mjs', server(12_000));
+const slowServer = file('slow.mjs', server(12_000));
 const clock = file(
   'clock.mjs',
   `import { observe } from 'schism/observe';
@@ -20,8 +20,8 @@ const clock = file(
 );
 
 test.each([
-  ['listens', slow, undefined, 12_000],
-  ['listens on its port', slow, { port: 3000 }, 12_000],
+  ['listens', slowServer, undefined, 12_000],
+  ['listens on its port', slowServer, { port: 3000 }, 12_000],
   ['has exited', file('job.mjs', 'setTimeout(() => {}, 700);'), 'exit', 700],
   [
     'passes its health check',
@@ -58,7 +58,7 @@ test('the times of a scenario file count from readiness', async () => {
 
 test.each([
   [
-    { run: slow, ready: { port: 80 } },
+    { run: slowServer, ready: { port: 80 } },
     'api never becomes ready: it does not listen on port 80, but on 3000',
   ],
   [
@@ -81,8 +81,8 @@ test.each([
 
 test('mistakes in the order are reported together', async () => {
   const programs = {
-    api: { run: slow, after: ['job', 'postgress'] },
-    job: { run: slow, after: ['api'], ready: 'exit' },
+    api: { run: slowServer, after: ['job', 'postgress'] },
+    job: { run: slowServer, after: ['api'], ready: 'exit' },
   } as const;
   const message = await failureOf(simulate({ programs, clients: 2, faults: { kill: ['job'] } }));
   expect(message).toContain('programs.api.after.1: there is no program "postgress"');
