@@ -20,7 +20,7 @@ const own = Object.entries(manifest.exports).flatMap(([name, target]) => {
 
 const root = fileURLToPath(new URL('.', import.meta.url)).replaceAll('\\', '/');
 const core =
-  'protocols|invariants|sim/(?:engine|support/values|faults|history|scenario|trace|search|programs/(?:cluster|node|stand-ins)|compiled)';
+  'protocols|invariants|sim/(?:engine|support/values|faults|history|scenario|trace|search|programs/(?:cluster|machine|node|stand-ins|wire)|compiled)';
 
 /** Node loads these folders itself: vitest makes every use of an import a call of a getter. */
 const native = (folders: string) => ({

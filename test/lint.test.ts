@@ -5,6 +5,7 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { fileURLToPath } from 'node:url';
 import { expect, test } from 'vitest';
+import { slow } from './helpers/slow.ts';
 
 const root = fileURLToPath(new URL('..', import.meta.url));
 
@@ -67,7 +68,7 @@ const expected = planted.flatMap(([, ...rules], index) =>
   rules.map((rule) => `${index + 1} ${rule}`),
 );
 
-test('every planted breach of determinism is found in a core folder, and nothing else', () => {
+slow('every planted breach of determinism is found in a core folder, and nothing else', () => {
   for (const folder of ['sim/engine', 'sim/faults', 'sim/history', 'protocols/raft/log']) {
     expect(lint(`${folder}/planted.ts`, lines)).toEqual(expected);
   }

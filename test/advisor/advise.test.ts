@@ -8,6 +8,7 @@ import {
   type AdviceOutput,
 } from '../../sim/load/advisor/index.ts';
 import { contexts } from '../helpers/contexts.ts';
+import { slow } from '../helpers/slow.ts';
 
 type Asked = Parameters<typeof contextSchema.parse>[0];
 
@@ -161,7 +162,7 @@ test('losing a region stops the service only if no majority remains', () => {
   );
 });
 
-test('every context gets a protocol, a reason for each value, and a failure scenario', () => {
+slow('every context gets a protocol, a reason for each value, and a failure scenario', () => {
   fc.assert(
     fc.property(contexts, (context) => {
       const { protocol, configuration, failure_scenarios: failures, rationale } = ask(context);

@@ -6,6 +6,7 @@ import { scriptScenario } from '../../sim/load/registry/mutant-scenarios.ts';
 import { mutants } from '../../sim/load/registry/catalogue.ts';
 import { scenarioSchema } from '../../sim/scenario/index.ts';
 import { ask, scenarioOf } from '../helpers/doctor.ts';
+import { slow } from '../helpers/slow.ts';
 
 const changes = ({ remedies }: Finding) => remedies.map(({ change }) => change);
 
@@ -45,7 +46,7 @@ faults: [{ at: 400ms, partition: [[n1], [n2, n3], [n4, n5]], for: 1s }]`),
   expect(second?.outcome).toBe('all 6 invariants held');
 });
 
-test('a violation that needs no skew is not blamed on clocks', () => {
+slow('a violation that needs no skew is not blamed on clocks', () => {
   const flood = scenarioOf(`name: every node forwards to every other
 protocol: broadcast
 options: { spread: flood, order: fifo }
@@ -131,7 +132,7 @@ describe('the cause of a violation is named, with a change that helps', () => {
     expect(cause.remedies[0]?.outcome).toMatch(/invariants? held$/);
   });
 
-  test("every mutant with a script is named as the cause of the script's violation", () => {
+  slow("every mutant with a script is named as the cause of the script's violation", () => {
     const missed = mutants().flatMap((mutant) => {
       const script = scriptScenario(mutant);
       if (script === null) return [];

@@ -7,6 +7,7 @@ import { catalogue } from '../../sim/load/registry/catalogue.ts';
 import { openScenario } from '../../sim/load/run/open.ts';
 import { cli, temporaryFolder } from '../cli/harness.ts';
 import { ask, scenarioOf } from '../helpers/doctor.ts';
+import { slow } from '../helpers/slow.ts';
 
 const folder = temporaryFolder();
 const head = 'name: examined\nseed: 1\nduration: 1s\ncluster_config: { nodes: 3 }\n';
@@ -53,9 +54,15 @@ async function ofPrograms(more: string) {
   return opened.open;
 }
 
-test('faults find programs by their names, in experiments and in a schedule', async () => {
-  const { scenario, catalogue: known } = await ofPrograms('schedule: [crash app-1]');
-  expect(ask('clocks', scenario, known).answer).toBe('no');
-  expect(ask('partition', scenario, known).remedies[0]?.change).toContain("[['app-1'], ['app-2']]");
-  expect(without(scenario, 'nodes').schedule).toEqual([]);
-}, 120_000);
+slow(
+  'faults find programs by their names, in experiments and in a schedule',
+  async () => {
+    const { scenario, catalogue: known } = await ofPrograms('schedule: [crash app-1]');
+    expect(ask('clocks', scenario, known).answer).toBe('no');
+    expect(ask('partition', scenario, known).remedies[0]?.change).toContain(
+      "[['app-1'], ['app-2']]",
+    );
+    expect(without(scenario, 'nodes').schedule).toEqual([]);
+  },
+  120_000,
+);

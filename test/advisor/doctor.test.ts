@@ -4,6 +4,7 @@ import { describe, expect, test } from 'vitest';
 import { examine, type Finding } from '../../sim/load/advisor/index.ts';
 import { catalogue } from '../../sim/load/registry/catalogue.ts';
 import { ask, scenarioOf } from '../helpers/doctor.ts';
+import { slow } from '../helpers/slow.ts';
 
 const evidence = ({ evidence: found }: Finding) =>
   found.map(({ by, text }) => `${by}: ${text}`).join('\n');
@@ -144,7 +145,7 @@ test('transactions are counted by what they append', () => {
   expect(ask('fencing', commit).answer).toBe('does not apply');
 });
 
-test('a scenario without a partition or a description fails those checks', () => {
+slow('a scenario without a partition or a description fails those checks', () => {
   const plain = scenarioOf(scenario('protocol: raft'));
   const partition = ask('partition', plain);
   expect(partition.answer).toBe('no');

@@ -7,6 +7,7 @@ import { defaultSetup } from '../../sim/load/advisor/simulation/setups.ts';
 import { consistencyOf } from '../../sim/load/advisor/simulation/summary.ts';
 import { amount } from '../helpers/amount.ts';
 import { requests } from '../helpers/requests.ts';
+import { slow } from '../helpers/slow.ts';
 
 /** Applies `problemOf` to the advice for every request, and returns the problems. */
 function wrong(problemOf: (advice: Advice) => string | null): string[] {
@@ -71,7 +72,7 @@ test('the simulation uses exactly the printed configuration', () => {
   expect(found.slice(0, 5)).toEqual([]);
 });
 
-test('every number in a failure scenario follows from the configuration', () => {
+slow('every number in a failure scenario follows from the configuration', () => {
   const found = wrong(({ situation, participants, configuration, failures }) => {
     const { quorum_size: quorum, timeout_ms: timeout, heartbeat_ms: heartbeat } = configuration;
     const { nodes, group, failures: f } = participants;
@@ -94,7 +95,7 @@ test('every number in a failure scenario follows from the configuration', () => 
   expect(found.slice(0, 5)).toEqual([]);
 });
 
-test('a sample of small clusters passes the simulation (seed 1)', () => {
+slow('a sample of small clusters passes the simulation (seed 1)', () => {
   const small = requests.filter(({ cluster_config: cluster }) => (cluster?.nodes ?? 0) <= 5);
   const drawn = fc.sample(fc.constantFrom(...small), { seed: 1, numRuns: amount(2, 5) });
   const failed = drawn.flatMap((request) => {

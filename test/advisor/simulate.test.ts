@@ -9,6 +9,7 @@ import { defaultSetup, setupFor } from '../../sim/load/advisor/simulation/setups
 import { catalogue } from '../../sim/load/registry/catalogue.ts';
 import { loadScenario } from '../../sim/scenario/index.ts';
 import { contexts } from '../helpers/contexts.ts';
+import { slow } from '../helpers/slow.ts';
 
 function adviceOn(context: Parameters<typeof contextSchema.parse>[0]): Advice {
   return advise(contextSchema.parse(context));
@@ -62,7 +63,7 @@ describe('raft with 5 nodes', () => {
     expect(crash?.availability).toBeGreaterThan(0.9);
   });
 
-  test('gives the same figures again', () => {
+  slow('gives the same figures again', () => {
     expect(simulateAdvice(advice, { seed: '7', runs: 1 })).toEqual(simulation);
   });
 });
@@ -97,7 +98,7 @@ test('service during a predicted outage fails the simulation', () => {
   expect(kept.failures[0]?.recovered).toBe(true);
 });
 
-test.each([
+slow.each([
   ['replication', 'the old primary returns and still acts as primary (split-brain)'],
   ['conflict_resolution', 'a replica crashes'],
 ] as const)('the prediction for %s on two nodes holds when %s', (problem, scenario) => {
@@ -107,7 +108,7 @@ test.each([
   expect(simulation.failures).toMatchObject([{ scenario, recovered: true }]);
 });
 
-test.each(['s23', 's198'])(
+slow.each(['s23', 's198'])(
   'one crash among three nodes may block all clients (seed %s)',
   (seed) => {
     const advice = adviceOn({ problem_type: 'transaction', cluster_config: { nodes: 3 } });
@@ -119,7 +120,7 @@ test.each(['s23', 's198'])(
   },
 );
 
-test('a fault lasts long enough for transactions to be served in it, among nine nodes, too', () => {
+slow('a fault lasts long enough for transactions to be served in it, among nine nodes, too', () => {
   const advice = adviceOn({
     problem_type: 'transaction',
     cluster_config: { nodes: 9 },
@@ -152,7 +153,7 @@ test.each([
   },
 );
 
-test('a range survives one crash, and recovers after two of its three nodes crash', () => {
+slow('a range survives one crash, and recovers after two of its three nodes crash', () => {
   const advice = adviceOn({
     problem_type: 'partitioning',
     consistency_requirement: 'causal',
@@ -196,7 +197,7 @@ test('a scaled-down configuration is inconclusive at best', () => {
   expect(advice.configuration.timeout_ms).toBe(large.configuration.timeout_ms);
 });
 
-test('every generated scenario is valid, however slow the network (seed 5)', () => {
+slow('every generated scenario is valid, however slow the network (seed 5)', () => {
   fc.assert(
     fc.property(contexts, (context) => {
       const { advice } = scaleDown(adviceOn(context));

@@ -13,6 +13,7 @@ import {
 import type { reviewJson } from '../../sim/cli/campaign/formats.ts';
 import { cli, temporaryFolder } from '../cli/harness.ts';
 import { outcomeOf, fakeCampaign, quiet, runFake } from './fake-campaign.ts';
+import { slow } from '../helpers/slow.ts';
 
 const root = temporaryFolder();
 const fresh = () => mkdtempSync(join(root, 'store-'));
@@ -47,7 +48,7 @@ test('a folder without scenarios and a store without campaigns say how to begin'
   expect((await cli(['campaign', 'resume', '--store', folder])).err).toContain('campaign start');
 });
 
-test('a finding is new, then known, then has a variant, then is gone', async () => {
+slow('a finding is new, then known, then has a variant, then is gone', async () => {
   const store = fresh();
   const night = async (day: number, answer: (job: Job) => JobResult, ...args: string[]) => {
     const commit = { hash: String(day).repeat(40), isClean: true };

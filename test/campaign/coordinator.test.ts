@@ -15,6 +15,7 @@ import { journalOf } from '../../sim/frontends/campaign/store.ts';
 import { finish } from '../../sim/engine/index.ts';
 import { temporaryFolder } from '../cli/harness.ts';
 import { outcomeOf, fakeCampaign, runFake } from './fake-campaign.ts';
+import { slow } from '../helpers/slow.ts';
 
 const store = temporaryFolder();
 const campaign = fakeCampaign(store);
@@ -58,7 +59,7 @@ test('many failures are one finding, with the shortest of the few that are shrun
   expect(done.filter(({ shrink }) => shrink)).toHaveLength(1 + Math.floor(Math.log2(failures)));
 });
 
-test('a campaign that is interrupted repeatedly runs each job once', async () => {
+slow('a campaign that is interrupted repeatedly runs each job once', async () => {
   const other = fakeCampaign(store);
   const all: string[] = [];
   for (let order = 1; !summaryOf(other).isFinished; order++) {
@@ -67,7 +68,7 @@ test('a campaign that is interrupted repeatedly runs each job once', async () =>
   expect(all.toSorted()).toEqual(whole.ids);
 });
 
-test('a journal that is truncated and damaged anywhere resumes to the same result', async () => {
+slow('a journal that is truncated and damaged anywhere resumes to the same result', async () => {
   const place = fc.noBias(fc.nat(journal.length - 1));
   const property = fc.asyncProperty(
     place,

@@ -7,12 +7,13 @@ import type { Fault } from '../../sim/faults/index.ts';
 import { amount } from '../helpers/amount.ts';
 import { casesOf, findViolated, limits, worldOf } from '../helpers/random-faults.ts';
 import { survivable } from '../helpers/survivable-faults.ts';
+import { slow } from '../helpers/slow.ts';
 
 const SEED = 20261128;
 const protocol = 'chain-replication';
 const cases = casesOf('chain', survivable, [1, 2, 3, 4, 5]);
 
-test('loses nothing and is linearizable under every survivable fault', () => {
+slow('loses nothing and is linearizable under every survivable fault', () => {
   let answers = 0;
   fc.assert(
     fc.property(cases, (value) => {

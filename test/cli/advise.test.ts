@@ -7,6 +7,7 @@ import { z } from 'zod';
 import { contexts } from '../helpers/contexts.ts';
 import { expectGolden } from '../helpers/golden.ts';
 import { cli, temporaryFolder } from './harness.ts';
+import { slow } from '../helpers/slow.ts';
 
 const folder = temporaryFolder();
 
@@ -135,7 +136,7 @@ test('--simulate --json adds what was measured', async () => {
   });
 });
 
-test('the output says when the simulation is scaled down', async () => {
+slow('the output says when the simulation is scaled down', async () => {
   const { code, out } = await cli(['advise', '-', '--simulate', '--runs', '1'], {
     input: '{ problem_type: partitioning, cluster_config: { nodes: 80 } }',
   });
@@ -181,7 +182,7 @@ test('--runs must be a number', async () => {
   expect(code).toBe(2);
 });
 
-test('--report writes self-contained HTML and SVG', async () => {
+slow('--report writes self-contained HTML and SVG', async () => {
   const page = join(folder, 'advice.html');
   const picture = join(folder, 'advice.svg');
   const args = ['advise', '-', '--simulate', '--runs', '1', '--report'];

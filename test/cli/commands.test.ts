@@ -5,6 +5,7 @@ import { join } from 'node:path';
 import { beforeAll, describe, expect, test } from 'vitest';
 import { callName } from '../../sim/cli/terminal/call.ts';
 import { cli, temporaryFolder, tinyScenario } from './harness.ts';
+import { slow } from '../helpers/slow.ts';
 
 /** `--no` makes npx run only installed packages. */
 const npx = 'npx --no schism';
@@ -119,7 +120,7 @@ test('validate accepts good scenarios, and lists all problems of invalid ones', 
 });
 
 describe('list', () => {
-  test('names protocols, scenarios, invariants, faults and mutants', async () => {
+  slow('names protocols, scenarios, invariants, faults and mutants', async () => {
     const { out } = await cli(['list']);
     for (const name of [
       'raft ',

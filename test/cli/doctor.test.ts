@@ -4,10 +4,11 @@ import { join } from 'node:path';
 import { expect, test } from 'vitest';
 import { expectGolden } from '../helpers/golden.ts';
 import { cli, temporaryFolder, tinyScenario } from './harness.ts';
+import { slow } from '../helpers/slow.ts';
 
 const folder = temporaryFolder();
 
-test('findings are printed with their evidence, and the exit code is 0 if all pass', async () => {
+slow('findings are printed with their evidence, and the exit code is 0 if all pass', async () => {
   const { code, out, err } = await cli(['doctor', 'scenarios/split-brain.yaml']);
   expectGolden('cli/doctor.txt', out.replaceAll(/\d+/g, '#'));
   expect(err).toBe('');

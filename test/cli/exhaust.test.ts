@@ -5,6 +5,7 @@ import { writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { describe, expect, test } from 'vitest';
 import { cli, temporaryFolder } from './harness.ts';
+import { slow } from '../helpers/slow.ts';
 
 const folder = temporaryFolder();
 
@@ -47,7 +48,7 @@ async function json(file: string, bounds: string): Promise<Result> {
 }
 
 describe('exit codes', () => {
-  test('0 when all states are explored without a violation; no proof is claimed', async () => {
+  slow('0 when all states are explored without a violation; no proof is claimed', async () => {
     const { code, out } = await exhaust(clean, 'requests=0');
     expect(code).toBe(0);
     expect(out).toContain('no violation within these bounds');
@@ -56,7 +57,7 @@ describe('exit codes', () => {
     expect(out).not.toMatch(/correct|proved/);
   });
 
-  test('1 with a shortest path, which replays as a scenario of its own', async () => {
+  slow('1 with a shortest path, which replays as a scenario of its own', async () => {
     const out = `${folder}/one/`;
     const found = await exhaust(broken, 'requests=0,crashes=1', '--out', out);
     expect(found.code).toBe(1);
@@ -67,12 +68,12 @@ describe('exit codes', () => {
     expect(run.code).toBe(0);
   });
 
-  test('0 when the scenario expects the violation', async () => {
+  slow('0 when the scenario expects the violation', async () => {
     const { code } = await exhaust(wanted, 'requests=0,crashes=1', '--out', `${folder}/two/`);
     expect(code).toBe(0);
   });
 
-  test('3 when the violation that is expected needs more than the bounds', async () => {
+  slow('3 when the violation that is expected needs more than the bounds', async () => {
     const { code, out } = await exhaust(wanted, 'requests=0,crashes=0');
     expect(code).toBe(3);
     expect(out).toContain('inconclusive: no violation within these bounds');
@@ -93,7 +94,7 @@ describe('exit codes', () => {
   });
 });
 
-test('an inertness claim that a mutant falsifies is detected and dropped', async () => {
+slow('an inertness claim that a mutant falsifies is detected and dropped', async () => {
   const stale = scenario('stale.yaml', 'mutants: [stale-vote-reply]');
   const two = await json(stale, 'requests=0');
   expect(two.falseClaim).toMatch(/RequestVoteReply .* still has an effect/);
@@ -102,7 +103,7 @@ test('an inertness claim that a mutant falsifies is detected and dropped', async
   expect(three.found?.actions).toBe(7);
 });
 
-test('equal bounds explore equally many states', async () => {
+slow('equal bounds explore equally many states', async () => {
   const [one, other] = [await json(clean, 'requests=0'), await json(clean, 'requests=0')];
   expect(one).toEqual(other);
 });

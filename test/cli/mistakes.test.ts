@@ -3,6 +3,7 @@ import { existsSync, mkdirSync, readFileSync, symlinkSync, writeFileSync } from 
 import { basename, dirname, join } from 'node:path';
 import { expect, test } from 'vitest';
 import { cli, temporaryFolder, tinyScenario } from './harness.ts';
+import { slow } from '../helpers/slow.ts';
 
 const folder = temporaryFolder();
 const file = (name: string, content: string | Uint8Array): string => {
@@ -124,7 +125,7 @@ test('a misspelt name points to the list of names', async () => {
 if (!existsSync('/proc/self')) console.log('NOTICE: some tests here need Linux: skipped');
 
 // procfs rejects new folders with an unusual error code.
-test.runIf(existsSync('/proc/self'))('a folder that cannot be created is reported', async () => {
+slow.runIf(existsSync('/proc/self'))('a folder that cannot be created is reported', async () => {
   for (const args of [
     ['init', '/proc/nowhere'],
     [tiny, '-o', '/proc/nowhere/x'],

@@ -11,6 +11,7 @@ import {
 import { join } from 'node:path';
 import { expect, test } from 'vitest';
 import { cli, temporaryFolder, tinyScenario } from './harness.ts';
+import { slow } from '../helpers/slow.ts';
 
 const folder = temporaryFolder();
 
@@ -65,7 +66,7 @@ test.runIf(existsSync('/dev/full'))(
   },
 );
 
-test("a run of a user's protocol replays from another folder", async () => {
+slow("a run of a user's protocol replays from another folder", async () => {
   for (const name of ['scenarios', 'results']) mkdirSync(join(folder, name));
   file('lock.ts', `export * from '${process.cwd()}/test/examples/lock.ts';\n`);
   const own = 'name: a lock with a lease\nprotocol: ../lock.ts\ncluster_config: { nodes: 3 }\n';
@@ -85,7 +86,7 @@ test('a broken symlink is not suggested as its own correction', async () => {
   expect(err).toBe(`cannot read ${join(folder, 'link.yaml')}: it is a broken symbolic link\n`);
 });
 
-test("a symlink's target is replaced only by a complete file", async () => {
+slow("a symlink's target is replaced only by a complete file", async () => {
   const behind = file('behind.msgpack', 'precious');
   const link = join(folder, 'link.msgpack');
   symlinkSync(behind, link);

@@ -9,6 +9,7 @@ import { subject } from '../../sim/load/run/subject.ts';
 import { explore } from '../../sim/search/index.ts';
 import { runScenario } from '../../sim/trace/run-scenario.ts';
 import { cli, temporaryFolder } from './harness.ts';
+import { slow } from '../helpers/slow.ts';
 
 const folder = temporaryFolder();
 
@@ -98,7 +99,7 @@ function answering(value: unknown) {
   return { protocol };
 }
 
-test('no reply of any shape makes a built-in invariant throw (seed 81)', () => {
+slow('no reply of any shape makes a built-in invariant throw (seed 81)', () => {
   const answer = fc.jsonValue({ maxDepth: 3 });
   const property = fc.property(fc.constantFrom(...kinds), answer, (kind, value) => {
     const input = {

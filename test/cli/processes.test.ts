@@ -5,6 +5,7 @@ import { readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect, test } from 'vitest';
 import { cli, temporaryFolder } from './harness.ts';
+import { slow } from '../helpers/slow.ts';
 
 const folder = temporaryFolder();
 const source = `${process.cwd()}/test/helpers/lockd.ts`;
@@ -38,7 +39,7 @@ faults:
   expect(out).toMatch(/700 ms {2}n3 restarts/);
 });
 
-test('a search finds the lost lock, and its trace and scenario reproduce it', async () => {
+slow('a search finds the lost lock, and its trace and scenario reproduce it', async () => {
   const found = join(folder, 'found');
   const { code, out } = await cli(['search', scenario('search.yaml', ''), '--out', found]);
   expect(out).toContain('lockd/one-holder violated');

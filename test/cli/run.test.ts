@@ -3,6 +3,7 @@ import { existsSync, mkdirSync, readdirSync, readFileSync, writeFileSync } from 
 import { join } from 'node:path';
 import { describe, expect, test } from 'vitest';
 import { cli, temporaryFolder, tinyScenario } from './harness.ts';
+import { slow } from '../helpers/slow.ts';
 
 const folder = temporaryFolder();
 
@@ -137,7 +138,7 @@ describe('--json', () => {
     expect(results.map((result) => result.scenario)).toEqual([tiny, figure8]);
   });
 
-  test('keeps the hash whether or not a trace is written', async () => {
+  slow('keeps the hash whether or not a trace is written', async () => {
     const path = join(folder, 'hash.msgpack');
     const [recorded, bare] = await Promise.all([
       cli([tiny, '--json', '--out', path]),
@@ -173,7 +174,7 @@ describe('the trace', () => {
     expect(existsSync(made)).toBe(false);
   });
 
-  test('includes the folder in its name if two scenarios have the same name', async () => {
+  slow('includes the folder in its name if two scenarios have the same name', async () => {
     mkdirSync(join(folder, 'a'));
     mkdirSync(join(folder, 'b'));
     const files = ['a', 'b'].map((name) => scenario(`${name}/same.yaml`, tinyScenario('seed: 1')));
@@ -182,7 +183,7 @@ describe('the trace', () => {
     expect(existsSync(join(folder, 'b-same-1.msgpack'))).toBe(true);
   });
 
-  test('gets a number if the folders have the same name too', async () => {
+  slow('gets a number if the folders have the same name too', async () => {
     const files = ['a', 'b'].map((name) => {
       mkdirSync(join(folder, name, 'deep'), { recursive: true });
       return scenario(`${name}/deep/same.yaml`, tinyScenario('seed: 1'));
@@ -202,7 +203,7 @@ describe('the trace', () => {
 });
 
 describe('what is shown', () => {
-  test('-v prints every event in one line, -vv its patches as well', async () => {
+  slow('-v prints every event in one line, -vv its patches as well', async () => {
     const path = join(folder, 'v.msgpack');
     const plain = await cli([tiny, '--out', path]);
     const events = Number(/· (\d+) events/.exec(plain.out)?.[1]);
@@ -294,7 +295,7 @@ test('the JUnit report lists invalid scenarios as errors, and the others as skip
 describe('with many seeds', () => {
   const unreliable = 'scenarios/raft/figure-8-unreliable.yaml';
 
-  test('the violations of each invariant are counted, with their seeds', async () => {
+  slow('the violations of each invariant are counted, with their seeds', async () => {
     const { code, out } = await cli([unreliable, '--runs', '12']);
     expect(out).toContain('raft/leader-completeness is violated in 2 runs: seeds 50, 56');
     expect(out).toContain(`${unreliable} --seed 50`);

@@ -6,6 +6,7 @@ import { SearchTotals } from '../../sim/pipeline/index.ts';
 import { progressText } from '../../sim/cli/search/progress.ts';
 import { unreachedProbes } from '../../sim/report/unreached.ts';
 import { cli, temporaryFolder } from './harness.ts';
+import { slow } from '../helpers/slow.ts';
 
 const folder = temporaryFolder();
 
@@ -39,7 +40,7 @@ interface Result {
 }
 
 describe('exit codes', () => {
-  test('0 when nothing is violated, which is not called a proof', async () => {
+  slow('0 when nothing is violated, which is not called a proof', async () => {
     const { code, out } = await cli(['search', clean, '--runs', '300']);
     expect(code).toBe(0);
     expect(out).toContain('no violation within these bounds');
@@ -48,13 +49,13 @@ describe('exit codes', () => {
     expect(out).toMatch(/Bounds {4}per run, at most 150 events, 3 crashes/);
   });
 
-  test('1 when something is violated that should hold', async () => {
+  slow('1 when something is violated that should hold', async () => {
     const { code, out } = await cli(['search', broken, '--out', `${folder}/one/`]);
     expect(code).toBe(1);
     expect(out).toContain('failed: raft/leader-completeness is violated');
   });
 
-  test('0 when the scenario expects the violation', async () => {
+  slow('0 when the scenario expects the violation', async () => {
     const { code, out } = await cli(['search', known, '--out', `${folder}/known/`]);
     expect(code).toBe(0);
     expect(out).toContain('raft/leader-completeness is violated, as the scenario expects');
@@ -92,7 +93,7 @@ describe('what is found', () => {
     expect(run.out).toContain('leader-completeness is violated, as the scenario expects');
   });
 
-  test('may need options that the scenario does not set: only those are written', async () => {
+  slow('may need options that the scenario does not set: only those are written', async () => {
     const text = `name: whatever Raft does by itself
 protocol: raft
 cluster_config: { nodes: 3 }
@@ -105,7 +106,7 @@ mutants: [commit-old-term]
     expect(kept).toMatch(/^options:\n {2}max_entries: 1\n\w/m);
   });
 
-  test('gets shorter or stays as it is when several are shrunk', async () => {
+  slow('gets shorter or stays as it is when several are shrunk', async () => {
     const search = async (attempts: string) => {
       const args = [
         'search',
@@ -131,7 +132,7 @@ mutants: [commit-old-term]
   });
 });
 
-test('a search says when no operation of a client has ever succeeded', async () => {
+slow('a search says when no operation of a client has ever succeeded', async () => {
   const search = async (more: string) => {
     const asked = scenario('asked.yaml', `workload: { clients: 1 }\n${more}`);
     return (await cli(['search', asked, '--runs', '40', '--strategy', 'phases'])).out;
@@ -151,7 +152,7 @@ test('a restart counts as unreached only in a search in which a node went down',
   expect(unreachedProbes(probes, new Map(), { 'fault kill': 1 })).toEqual(probes);
 });
 
-test('a liveness violation is saved with the request in flight when faults end', async () => {
+slow('a liveness violation is saved with the request in flight when faults end', async () => {
   const text = `name: no backup watches the primary
 protocol: pbft
 mutants: [pbft-backup-timer-not-started]
@@ -232,7 +233,7 @@ test('the progress line shows the speed and the remaining time', () => {
   expect(progressText({ runs: Infinity, timeMs: 60_000 }, totals, 1000)).toContain('59 s left');
 });
 
-test('a liveness violation is saved as a scenario that reproduces it', async () => {
+slow('a liveness violation is saved as a scenario that reproduces it', async () => {
   const text = `name: a follower that never learns of the newer term
 protocol: raft
 options: { pre_vote: true }

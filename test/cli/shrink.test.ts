@@ -3,6 +3,7 @@ import { readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { beforeAll, describe, expect, test } from 'vitest';
 import { cli, temporaryFolder, tinyScenario } from './harness.ts';
+import { slow } from '../helpers/slow.ts';
 
 const folder = temporaryFolder();
 const figure8 = join(folder, 'figure-8.msgpack');
@@ -20,7 +21,7 @@ interface Shrunk {
 }
 
 describe('schism shrink', () => {
-  test('lists each remaining step, and why it is needed', async () => {
+  slow('lists each remaining step, and why it is needed', async () => {
     const { code, out } = await cli(['shrink', figure8, '--out', `${folder}/`]);
     expect(code).toBe(0);
     const [, before, after] = /Shrunk (\d+) → (\d+) events/.exec(out) ?? [];
@@ -34,7 +35,7 @@ describe('schism shrink', () => {
     expect(run.out).toContain('leader-completeness is violated, as the scenario expects');
   });
 
-  test('leaves a shrunk trace as it is', async () => {
+  slow('leaves a shrunk trace as it is', async () => {
     await cli(['shrink', figure8, '--out', `${folder}/`]);
     const { out } = await cli(['shrink', shrunk, '--json', '--out', `${folder}/again/`]);
     const result = JSON.parse(out) as Shrunk;
@@ -64,7 +65,7 @@ describe('schism shrink', () => {
     );
   });
 
-  test('keeps the best so far when it is interrupted', async () => {
+  slow('keeps the best so far when it is interrupted', async () => {
     const args = ['shrink', figure8, '--shrink-attempts', '5', '--out', `${folder}/interrupted/`];
     const { code, out } = await cli(args, { interrupt: true });
     expect(code).toBe(130);
@@ -75,7 +76,7 @@ describe('schism shrink', () => {
 });
 
 describe('schism mutants', () => {
-  test('prints its measurements as JSON in the documented format', async () => {
+  slow('prints its measurements as JSON in the documented format', async () => {
     const only = 'no-prev-check,vote-cleared-checkquorum';
     const args = ['mutants', '--only', only, '--budget', '200ms', '--seeds', '2', '--json'];
     const { code, out } = await cli([...args, '--strategy', 'quorums']);
@@ -126,7 +127,7 @@ describe('schism mutants', () => {
     expect(out).toContain('1 of 1 bugs caught');
   });
 
-  test('searches each of the cluster sizes that are large enough for a bug', async () => {
+  slow('searches each of the cluster sizes that are large enough for a bug', async () => {
     const only = 'quorum-half,quorum-third';
     const args = ['mutants', '--only', only, '--nodes', '3,5', '--budget', '5s', '--seeds', '1'];
     const { code, out } = await cli([...args, '--json']);

@@ -7,6 +7,7 @@ import { scenarios, schedules } from '../../sim/frontends/property/index.ts';
 import { subject, type ProtocolModule } from '../../sim/load/run/index.ts';
 import { runScenario } from '../../sim/trace/index.ts';
 import { cli, temporaryFolder } from './harness.ts';
+import { slow } from '../helpers/slow.ts';
 
 const folder = temporaryFolder();
 const manual = readFileSync(join(import.meta.dirname, '../../docs/state-machines.md'), 'utf8');
@@ -24,7 +25,7 @@ function variant(name: string, from = '', to = '', more = ''): string {
 }
 const run = (file: string) => cli(['run', file, '--seed', '1', '--no-trace', '--no-html']);
 
-test('a clock in apply is found, explained, shrunk and replayed', async () => {
+slow('a clock in apply is found, explained, shrunk and replayed', async () => {
   const file = variant('clock', 'state.sold++;', 'state.sold++; state.at = Date.now();');
   const { code, out } = await cli(['search', file, '-s', '1', '-n', '50', '-j', '1', '-o', folder]);
   expect(code).toBe(1);

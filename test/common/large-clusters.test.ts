@@ -7,6 +7,7 @@ import { placeIn, nthLargest, noteReached, reachedBy } from '../../protocols/com
 import { isHolder, nodesOf, withHolder } from '../../protocols/multi-paxos/invariants/holders.ts';
 import { erase, fingerprintText, run, timed, World } from '../../sim/engine/index.ts';
 import { cleanProtocol, type Words } from '../helpers/clean-protocols.ts';
+import { slow } from '../helpers/slow.ts';
 
 const names = Object.freeze(Array.from({ length: 24 }, (_, i) => `n${i + 1}`));
 
@@ -63,7 +64,7 @@ const checkSize = (protocol: string, words: Words) => () =>
     .prepare('1')
     .world.checkSize?.();
 
-test.each<[string, Words]>([
+slow.each<[string, Words]>([
   ['pbft', {}],
   ['consistent-cut', {}],
   ['broadcast', { options: { spread: 'flood' }, workload: { clients: 8 } }],
@@ -80,7 +81,7 @@ test.each<[string, Words]>([
   expect(checkSize(protocol, words)).not.toThrow();
 });
 
-test('Raft commits at the same events with a ranking as by counting', () => {
+slow('Raft commits at the same events with a ranking as by counting', () => {
   const counting = {
     ...paperRules,
     majorityMatch: (matches: number[], quorum: number) => nthLargest(matches, quorum),

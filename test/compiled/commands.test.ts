@@ -6,12 +6,13 @@ import { expect, test } from 'vitest';
 import { schedules, subject } from 'schism/property';
 import { cli, temporaryFolder } from '../cli/harness.ts';
 import { backup, probe, scenarioFile } from './modules.ts';
+import { slow } from '../helpers/slow.ts';
 
 const folder = temporaryFolder();
 const out = ['-o', `${folder}/`];
 const workload = { clients: 2 };
 
-test('a search finds the lost write, and what it writes replays, shrinks and exports', async () => {
+slow('a search finds the lost write, and what it writes replays, shrinks and exports', async () => {
   const found = await cli(['search', 'scenarios/compiled/backup.yaml', ...out]);
   expect(found.out).toMatch(/(history\/linearizable|core\/agreement) violated/);
   expect(Number(/Shrunk \d+ → (\d+) events/.exec(found.out)?.[1])).toBeLessThan(20);
@@ -23,7 +24,7 @@ test('a search finds the lost write, and what it writes replays, shrinks and exp
   expect(exported.out).toMatch(/new GeneratedScenario\(scenario, '[^']*'\);/);
 });
 
-test('a property fails for the buggy module, and holds for the fixed one', () => {
+slow('a property fails for the buggy module, and holds for the fixed one', () => {
   const fails = (fixed: boolean) => {
     const runs = schedules(subject({ ...backup, workload, options: { mended: fixed } }));
     const safe = fc.property(runs, (run) => run.holds());
@@ -32,7 +33,7 @@ test('a property fails for the buggy module, and holds for the fixed one', () =>
   expect([fails(false), fails(true)]).toEqual([true, false]);
 });
 
-test('exhaustive search finds two values of one version, and none after the fix', async () => {
+slow('exhaustive search finds two values of one version, and none after the fix', async () => {
   const explore = (fixed: boolean) => {
     const input = { ...backup, cluster_config: { nodes: 2 }, options: { mended: fixed } };
     const bounds = ['--bounds', 'requests=2,crashes=1,repeat=0'];
@@ -45,7 +46,7 @@ test('exhaustive search finds two values of one version, and none after the fix'
   expect((await explore(true)).out).toMatch(/no violation[^]*completely/);
 });
 
-test('links that a module declares fifo keep order unless the scenario overrides it', async () => {
+slow('links that a module declares fifo keep order unless the scenario overrides it', async () => {
   const search = (more: object) => {
     const writes = { clients: 2, operations: { kind: 'register', reads: 0 } } as const;
     const file = scenarioFile(folder, { ...probe, workload: writes, ...more });
@@ -83,7 +84,7 @@ test('a search without clients sends a module writes, even before any node leads
   expect(runs.join()).toContain('put');
 });
 
-test('a misspelt handler does not pass silently', async () => {
+slow('a misspelt handler does not pass silently', async () => {
   const protocol = join(folder, 'misspelt.wasm');
   const bytes = readFileSync(backup.protocol, 'latin1');
   writeFileSync(protocol, bytes.replaceAll('schism_timeout', 'shcism_timeout'), 'latin1');

@@ -8,6 +8,7 @@ import { HEADER, InvalidModuleError } from '../../sim/compiled/binary/index.ts';
 import { compile } from '../../sim/compiled/compile.ts';
 import { cli, temporaryFolder } from '../cli/harness.ts';
 import { probe, scenarioFile } from './modules.ts';
+import { slow } from '../helpers/slow.ts';
 
 const folder = temporaryFolder();
 const good = readFileSync(probe.protocol);
@@ -65,7 +66,7 @@ test.each([
   expect(readdirSync(dirname(file))).toEqual(['core.yaml']);
 });
 
-test('a file with any bytes changed is compiled or refused', () => {
+slow('a file with any bytes changed is compiled or refused', () => {
   const changes = fc.array(fc.tuple(fc.nat(good.length - 1), fc.nat(255)), { maxLength: 3 });
   const property = fc.property(changes, (all) => {
     const bytes = new Uint8Array(good);

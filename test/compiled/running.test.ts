@@ -5,6 +5,7 @@ import type { CoreState } from '../../sim/compiled/process.ts';
 import { runPrefix, timed, World } from '../../sim/engine/index.ts';
 import { subject, type SubjectInput } from '../../sim/load/run/index.ts';
 import { ask, backup, probe, probeWorld } from './modules.ts';
+import { slow } from '../helpers/slow.ts';
 
 const stateOf = (world: World) => world.nodes[0]?.state as CoreState;
 
@@ -121,7 +122,7 @@ test.each([
   expect(play([...synced, ...steps])).toMatchObject({ failure: null, printed: [records] });
 });
 
-test('a torn write leaves the beginning of its record, and corruption changes one', () => {
+slow('a torn write leaves the beginning of its record, and corruption changes one', () => {
   const outcomes = (problem: 'torn-write' | 'corrupt-entry') => {
     const steps = [...synced, write(23), { disk: { nodes: 'n1', problem } }, ...reboot];
     return new Set(['1', '2', '3', '4', '5', '6'].flatMap((seed) => play(steps, seed).printed));

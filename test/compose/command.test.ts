@@ -8,6 +8,7 @@ import { joinWords, splitWords } from '../../sim/programs/compose/command/words.
 import { resolvePrograms } from '../../sim/programs/compose/index.ts';
 import { programs } from '../../sim/scenario/index.ts';
 import { linesOf, problemsOf, project, useProjects } from './project.ts';
+import { slow } from '../helpers/slow.ts';
 
 useProjects();
 
@@ -165,7 +166,7 @@ test('any words survive quoting and splitting', () => {
   fc.assert(fc.property(fc.array(word), survives), { seed: 1, numRuns: 500 });
 });
 
-test('any line gives steps or problems', () => {
+slow('any line gives steps or problems', () => {
   const pieces =
     `node npm yarn sh -c -- server.js start run env cd . [ ] [[ ]] if then fi for do done
     while nc $A \${A:- } $( ) " ' \\ && || ; | & = A=1 { f() exec nodemon dotenv set shift prisma

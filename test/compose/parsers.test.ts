@@ -9,6 +9,7 @@ import { statementsIn } from '../../sim/programs/compose/image/statements.ts';
 import { readCompose } from '../../sim/programs/compose/index.ts';
 import { maskSecrets, passwordsIn, secretsAmong } from '../../sim/support/io/index.ts';
 import { problemsOf, project, useProjects } from './project.ts';
+import { slow } from '../helpers/slow.ts';
 
 useProjects();
 
@@ -78,7 +79,7 @@ test('SQL is split at the semicolons outside of texts, comments and parentheses'
   fc.assert(fc.property(fc.array(statement), isSplit), seeded);
 });
 
-test('any value at any key of a service gives programs or problems with a line', () => {
+slow('any value at any key of a service gives programs or problems with a line', () => {
   const keys = `image build command entrypoint environment env_file depends_on healthcheck deploy
     ports volumes networks extends links configs profiles working_dir __proto__`.split(/\s+/);
   const words = ['', '.', 'a', 'redis', 'postgres', 'node x', '1:2', '${', '"', 'constructor'];

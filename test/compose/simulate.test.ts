@@ -9,6 +9,7 @@ import { openStore } from '../../sim/report/viewer/index.ts';
 import { cli } from '../cli/harness.ts';
 import { failureOf } from '../simulate/phases/project.ts';
 import { project, useProjects } from './project.ts';
+import { slow } from '../helpers/slow.ts';
 
 useProjects();
 
@@ -19,7 +20,7 @@ const PING = `const ping = (port, host) => new Promise((done) => net.connect(por
   .on('error', (error) => done(error.code)).on('data', (data) => done(String(data).trim()))
   .write('PING\\r\\n'));`;
 
-test('the processes of a command run in a row on one disk, after their preloads', async () => {
+slow('the processes of a command run in a row on one disk, after their preloads', async () => {
   const cwd = project({
     'package.json': JSON.stringify({
       scripts: {
@@ -42,7 +43,7 @@ test('the processes of a command run in a row on one disk, after their preloads'
   expect(await failureOf(simulate({ ...once, programs }))).toContain('Error: ignored');
 });
 
-test('aliases, the shared name of replicas, and ports on localhost', async () => {
+slow('aliases, the shared name of replicas, and ports on localhost', async () => {
   const folder = project({
     'web.mjs': `${IMPORTS} import os from 'node:os';
       net.createServer((socket) => socket.on('error', () => {}).end(os.hostname())).listen(80);`,
@@ -145,7 +146,7 @@ const shop = () =>
     'scenario.yaml': 'compose: ./compose.yaml\nprograms: { api: { count: 2 } }\nduration: 2s\n',
   });
 
-test('a failure replays, and its report, page and scenario have no secrets', async () => {
+slow('a failure replays, and its report, page and scenario have no secrets', async () => {
   const message = await failureOf(simulate({ ...once, compose: join(shop(), 'compose.yaml') }));
   // A container does not reach published ports on its own localhost.
   expect(message).toContain('-NOAUTH,ECONNRE ***');

@@ -5,6 +5,7 @@ import { typeNames } from '../../protocols/conflict-resolution/types/index.ts';
 import { run, type Violation, type World } from '../../sim/engine/index.ts';
 import { Plan } from '../../sim/faults/index.ts';
 import { entryWorld, type EntryWorld } from '../helpers/worlds/entry.ts';
+import { slow } from '../helpers/slow.ts';
 
 const EVENTUAL = 'history/eventual';
 const protocol = 'conflict-resolution';
@@ -37,7 +38,7 @@ function violationsOf(wanted: Partial<EntryWorld>): readonly Violation[] {
 
 // A counter does not take the writes of a register.
 describe.each(typeNames.filter((type) => !type.endsWith('counter')))('clients of %s', (type) => {
-  test('read the same of all replicas once the gossip has settled', () => {
+  slow('read the same of all replicas once the gossip has settled', () => {
     expect(violationsOf({ options: { type } })).toEqual([]);
   });
 });

@@ -14,6 +14,7 @@ import { amount } from '../helpers/amount.ts';
 import { entryWorld, type EntryWorld } from '../helpers/worlds/entry.ts';
 import { casesOf, findViolated, worldOf } from '../helpers/random-faults.ts';
 import { survivable } from '../helpers/survivable-faults.ts';
+import { slow } from '../helpers/slow.ts';
 
 const SEED = 20261128;
 const RUNS = amount(3, 8);
@@ -37,7 +38,7 @@ const variants = typeNames.flatMap((type) =>
 );
 
 describe.each(variants)('$type by $gossip', (options) => {
-  test('converges under every survivable fault', () => {
+  slow('converges under every survivable fault', () => {
     let judged = 0;
     fc.assert(
       fc.property(cases, (value) => {
@@ -57,7 +58,7 @@ describe.each(variants)('$type by $gossip', (options) => {
   });
 });
 
-test('a run is deterministic, and a fork behaves like its parent', () => {
+slow('a run is deterministic, and a fork behaves like its parent', () => {
   const options = { type: 'or-set', gossip: 'delta' };
   const short = { untilUs: 3_000_000, maxEvents: 20_000 };
   fc.assert(

@@ -7,6 +7,7 @@ import {
 } from '../../protocols/conflict-resolution/hybrid-clock.ts';
 import { replicatedTypes, type TypeName } from '../../protocols/conflict-resolution/types/index.ts';
 import type { Command, Plain } from '../../sim/engine/protocol.ts';
+import { slow } from '../helpers/slow.ts';
 
 /** Replicas of one key that update and merge by hand. */
 function replica(name: TypeName, node: string) {
@@ -118,7 +119,7 @@ describe('hybrid logical clocks (Kulkarni et al. 2014, §3)', () => {
     expect(timestampOf(after)).toBeGreaterThan(timestampOf(ahead));
   });
 
-  test('never go back, however many events one microsecond has', () => {
+  slow('never go back, however many events one microsecond has', () => {
     let clock = at(7, 0);
     for (let event = 0; event < 10_000; event++) {
       const later = tick('hybrid', clock, event < 9000 ? 7 : 8);

@@ -5,6 +5,7 @@ import type { AnyMessage, AnyProtocol, Effects } from '../../sim/engine/index.ts
 import { catalogue } from '../../sim/load/registry/catalogue.ts';
 import { loadScenario, prepare } from '../../sim/scenario/index.ts';
 import { maelstrom, nodeWith } from '../maelstrom/harness.ts';
+import { slow } from '../helpers/slow.ts';
 
 type Message = AnyMessage & { id?: string; n?: number };
 type Actions = Effects<Message, 'tick'>;
@@ -110,7 +111,7 @@ const storms: Record<string, [System, RegExp, number]> = {
   ],
 };
 
-test.each(Object.entries(storms))('%s ends early', (_name, [system, text, mostEvents]) => {
+slow.each(Object.entries(storms))('%s ends early', (_name, [system, text, mostEvents]) => {
   const ended = runWith(system);
   expect(ended.reason).toBe('storm');
   expect(ended.message).toMatch(text);
@@ -161,13 +162,13 @@ const busy: Record<string, System> = {
   },
 };
 
-test.each(Object.entries(busy))('%s runs to its end', (_name, system) => {
+slow.each(Object.entries(busy))('%s runs to its end', (_name, system) => {
   const { reason, events } = runWith(system);
   expect(reason).toBe('time');
   expect(events).toBeGreaterThan(250_000);
 });
 
-test('Maelstrom nodes that answer errors with errors are inconclusive', async () => {
+slow('Maelstrom nodes that answer errors with errors are inconclusive', async () => {
   const node = nodeWith(
     'storm',
     `if (body.type !== 'echo') return reply({ type: 'error', code: 10 });

@@ -12,6 +12,7 @@ import type { History, Operation } from '../../sim/history/operation.ts';
 import type { MicroOperation } from '../../sim/history/vocabulary.ts';
 import { historyMatchers } from '../../sim/frontends/property/matchers.ts';
 import { registerHistory } from '../bench/histories.ts';
+import { slow } from '../helpers/slow.ts';
 
 expect.extend(historyMatchers);
 
@@ -186,7 +187,7 @@ test('a consistency that makes no sense for the model is refused', () => {
   expect(() => check([], map(), { consistency: 'linearisable' })).toThrow(/expected one of/);
 });
 
-test('unique values need no search, few values a short one', () => {
+slow('unique values need no search, few values a short one', () => {
   const unique = check(registerHistory(1, 10, 100_000, 0), casRegister());
   expect(unique).toMatchObject({ verdict: 'valid', algorithm: 'zones', configurations: 0 });
   const few = check(registerHistory(3, 10, 20_000, 5), casRegister());

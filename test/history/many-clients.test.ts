@@ -10,6 +10,7 @@ import { type Body, bankBody, setBody, uniqueQueueBody } from './bodies.ts';
 import { isLinearizable } from './oracles/linearizable.ts';
 import { randomHistory } from './random.ts';
 import { kinds } from './shapes.ts';
+import { slow } from '../helpers/slow.ts';
 
 const never = 2 ** 30;
 const crowd = (body: Body, crashOneIn: number): History =>
@@ -17,7 +18,7 @@ const crowd = (body: Body, crashOneIn: number): History =>
 const judged = (history: History, name: string) =>
   check(history, models[name]?.() as Model, { configurations: 100_000, counterexample: false });
 
-test('a bank of eight accounts is valid', () => {
+slow('a bank of eight accounts is valid', () => {
   const [accounts, opening] = ['abcdefgh'.split(''), 12];
   const body: Body = {
     ...bankBody,

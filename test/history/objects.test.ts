@@ -4,6 +4,7 @@ import { models, type Model } from '../../invariants/history/index.ts';
 import { check } from '../../invariants/history/check.ts';
 import type { History, Operation } from '../../sim/history/operation.ts';
 import { objectHistory } from '../bench/histories.ts';
+import { slow } from '../helpers/slow.ts';
 
 /** One after the other, each by a client of its own. */
 const inTurn = (...rows: readonly (readonly [object, unknown])[]): Operation[] =>
@@ -118,7 +119,7 @@ test('a dequeue without an answer may have taken an element that is missed, but 
 });
 
 describe('10,000 operations of 50 clients are checked within the limits', () => {
-  test.each(['queue', 'set', 'counter'])('a %s', (kind) => {
+  slow.each(['queue', 'set', 'counter'])('a %s', (kind) => {
     const history = objectHistory(kind, 1, 50, 10_000);
     const { verdict, configurations } = check(history, modelOf(kind), { counterexample: false });
     expect(verdict).toBe('valid');

@@ -8,6 +8,7 @@ import { readHistory } from '../../sim/history/formats/index.ts';
 import { eachJson } from '../../sim/history/formats/json.ts';
 import { toJson } from '../../sim/history/to-json.ts';
 import type { Value } from '../../sim/history/vocabulary.ts';
+import { slow } from '../helpers/slow.ts';
 
 const options = { seed: 20, numRuns: 400 };
 
@@ -90,7 +91,7 @@ const word = fc.constantFrom(
   ',',
 );
 
-test('a damaged history is rejected or checked, and never crashes the reader', () => {
+slow('a damaged history is rejected or checked, and never crashes the reader', () => {
   const damage = fc.record({
     at: fc.nat(300),
     length: fc.nat(12),

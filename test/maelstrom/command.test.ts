@@ -4,8 +4,9 @@ import { join } from 'node:path';
 import { expect, test } from 'vitest';
 import { cli } from '../cli/harness.ts';
 import { folder, maelstrom, nodeFile, nodeWith, written } from './harness.ts';
+import { slow } from '../helpers/slow.ts';
 
-test('a lost broadcast is shrunk to one request and one fault, and is saved', async () => {
+slow('a lost broadcast is shrunk to one request and one fault, and is saved', async () => {
   const flags = '-w broadcast --nemesis partition';
   expect((await maelstrom(nodeFile('sets'), flags)).code).toBe(0);
   const { code, out } = await maelstrom(nodeFile('sets'), `${flags} no-retry`);
@@ -30,7 +31,7 @@ test('messages per operation and stable latencies follow from the topology', asy
   expect(statistics.stableLatencies.at(-1).ms).toBeLessThanOrEqual(300);
 });
 
-test('a node that answers nothing is inconclusive', async () => {
+slow('a node that answers nothing is inconclusive', async () => {
   const { code, out } = await maelstrom(nodeWith('mute', ''), '-w lin-kv');
   expect([code, out]).toEqual([3, expect.stringContaining('no write request succeeded')]);
   expect(out).toContain('--log-stderr');

@@ -1,6 +1,7 @@
 /** Nodes with the habits of other languages get the verdict that Maelstrom gives them. */
 import { expect, test } from 'vitest';
 import { maelstrom, nodeWith } from './harness.ts';
+import { slow } from '../helpers/slow.ts';
 
 /** A broadcast node for a cluster of one. `read` is an expression for the fields of a read. */
 const single = (read: string, other = '{}') =>
@@ -95,7 +96,7 @@ const cases: [name: string, flags: string, code: string, exit: number, text: str
   ],
 ];
 
-test.each(cases)('%s', async (name, flags, code, exit, text) => {
+slow.each(cases)('%s', async (name, flags, code, exit, text) => {
   const start = 'const started = Date.now();';
   const result = await maelstrom(nodeWith(name, code, start), `--time-limit 2 -w ${flags}`);
   expect([result.code, result.out + result.err]).toEqual([exit, expect.stringContaining(text)]);
@@ -111,7 +112,7 @@ test('messages are counted until the last reply', async () => {
   expect(statistics.messages.servers).toBe(2 * 150);
 });
 
-test('a story leaves out logs that repeat a message, also while nodes start', async () => {
+slow('a story leaves out logs that repeat a message, also while nodes start', async () => {
   const start = `console.error('Received {"type":"init"}'); console.error('warming up');`;
   const node = nodeWith('chatty', 'reply({ echo: 0 });', start);
   const { out } = await maelstrom(node, '-w echo --node-count 1 --time-limit 1');

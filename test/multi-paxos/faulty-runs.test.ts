@@ -8,6 +8,7 @@ import { paxosWorld, type PaxosWorld } from '../helpers/worlds/paxos.ts';
 import { survivable } from '../helpers/survivable-faults.ts';
 import { multiPaxos as soak } from '../soak/multi-paxos.ts';
 import { alarmsOf } from '../soak/soak.ts';
+import { slow } from '../helpers/slow.ts';
 
 /** Random events that clean Multi-Paxos survives here; `npm run soak` runs many more. */
 const EVENTS_IN_CI = 100_000;
@@ -34,7 +35,7 @@ function worldOf(seed: string, extra: Partial<PaxosWorld> = {}): World {
   });
 }
 
-test(`correct Multi-Paxos violates nothing in ${EVENTS_IN_CI} events, with leases`, () => {
+slow(`correct Multi-Paxos violates nothing in ${EVENTS_IN_CI} events, with leases`, () => {
   return expect(alarmsOf(soak, EVENTS_IN_CI)).resolves.toEqual([]);
 });
 

@@ -3,8 +3,9 @@ import { execFileSync } from 'node:child_process';
 import { mkdirSync, mkdtempSync, readdirSync, readFileSync } from 'node:fs';
 import { rmSync, writeFileSync } from 'node:fs';
 import { join, resolve } from 'node:path';
-import { afterAll, beforeAll, expect, test } from 'vitest';
+import { afterAll, beforeAll, expect } from 'vitest';
 import { secondNode } from '../../scripts/second-node.mjs';
+import { slow } from '../helpers/slow.ts';
 
 // Inside the checkout, where the bundle finds its dependencies.
 mkdirSync('.cache', { recursive: true });
@@ -22,7 +23,7 @@ function run(code: string, flags: string[] = [], node = process.execPath): strin
 
 const caches = () => readdirSync(folder).filter((name) => name.endsWith('.cache'));
 
-test("import and require give one copy, which uses the caller's fast-check", () => {
+slow("import and require give one copy, which uses the caller's fast-check", () => {
   const said = run(`
     const { Arbitrary } = await import('fast-check');
     const { ScheduleArbitrary } = await import('./sim/api/property.mjs');
@@ -36,7 +37,7 @@ test("import and require give one copy, which uses the caller's fast-check", () 
   expect(said).toBe('true true true undefined');
 });
 
-test.each([[[]], [['--enable-source-maps']]])('a stack names source lines, with %j', (flags) => {
+slow.each([[[]], [['--enable-source-maps']]])('a stack names source lines, with %j', (flags) => {
   const stack = run(
     `try { require('./sim/programs/stand-ins/index.cjs').redis(7); }
     catch (error) { console.log(error.stack); }`,
@@ -50,7 +51,7 @@ test.each([[[]], [['--enable-source-maps']]])('a stack names source lines, with 
 
 const LOAD = "console.log(typeof require('./sim/api/history.cjs').check)";
 
-test('a damaged code cache is replaced', () => {
+slow('a damaged code cache is replaced', () => {
   for (const name of caches()) rmSync(join(folder, name));
   run(LOAD);
   const path = join(folder, String(caches()[0]));
@@ -60,7 +61,7 @@ test('a damaged code cache is replaced', () => {
   expect(readFileSync(path).subarray(1000, 100_000).equals(Buffer.alloc(99_000, 0xff))).toBe(false);
 });
 
-test('the bundle starts where nothing can be written', () => {
+slow('the bundle starts where nothing can be written', () => {
   for (const name of caches()) rmSync(join(folder, name));
   const flag = process.version.startsWith('v20.') ? '--experimental-permission' : '--permission';
   expect(run(LOAD, [flag, '--allow-fs-read=*', '--no-warnings'])).toBe('function');
@@ -69,7 +70,7 @@ test('the bundle starts where nothing can be written', () => {
 
 const other = secondNode();
 if (other === null) console.log('NOTICE: no second Node (npm run second-node): test skipped');
-test.skipIf(other === null)('another version of Node has its own code cache', () => {
+slow.skipIf(other === null)('another version of Node has its own code cache', () => {
   run(LOAD);
   const before = caches().length;
   expect(run(LOAD, [], other as string)).toBe('function');

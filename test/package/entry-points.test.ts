@@ -9,6 +9,7 @@ import { subject, type ProtocolModule } from '../../sim/load/run/subject.ts';
 import { catalogue } from '../../sim/load/registry/catalogue.ts';
 import { runScenario } from '../../sim/trace/run-scenario.ts';
 import { temporaryFolder } from '../cli/harness.ts';
+import { slow } from '../helpers/slow.ts';
 
 const out = temporaryFolder();
 
@@ -57,7 +58,7 @@ test('a search that finds nothing says how far it went', async () => {
   expect(result).toMatchObject({ runs: 10, seed: '4', found: null });
 });
 
-test('a search that finds a violation rejects with story, page and replay command', async () => {
+slow('a search that finds a violation rejects with story, page and replay command', async () => {
   const said = await search('../../scenarios/raft/hidden-error.yaml', { out }).catch(String);
   expect(said).toContain('raft/leader-completeness is violated (seed 3)');
   expect(said).toContain('becomes leader of term');

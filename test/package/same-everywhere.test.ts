@@ -4,6 +4,7 @@ import { join } from 'node:path';
 import { describe, expect, test } from 'vitest';
 import { secondNode } from '../../scripts/second-node.mjs';
 import { cli, main } from '../cli/harness.ts';
+import { slow } from '../helpers/slow.ts';
 
 const root = join(import.meta.dirname, '../..');
 const scenarios = ['scenarios/split-brain.yaml', 'scenarios/raft/lossy-reordering-network.yaml'];
@@ -34,7 +35,7 @@ describe('the hash of a run', () => {
     expect(hashes(other as string, main, root)).toEqual(here);
   });
 
-  test('is the same from the bundle of the command line', () => {
+  slow('is the same from the bundle of the command line', () => {
     expect(hashes(process.execPath, main, root)).toEqual(here);
   });
 });

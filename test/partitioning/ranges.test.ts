@@ -11,6 +11,7 @@ import {
 import type { RangeState } from '../../protocols/partitioning/ranges/state.ts';
 import type { World } from '../../sim/engine/index.ts';
 import { everyFault, runText } from '../helpers/scenario-run.ts';
+import { slow } from '../helpers/slow.ts';
 
 function scenarioFile(name: string): string {
   return readFileSync(
@@ -68,7 +69,7 @@ ${more}`;
 
 const busy = '{ boundaries: [k4, k7], balance: true, balance_ms: 200, split_operations: 5 }';
 
-test('ranges that balance themselves are linearizable under every fault (8 seeds)', () => {
+slow('ranges that balance themselves are linearizable under every fault (8 seeds)', () => {
   let changes = 0;
   for (let seed = 1; seed <= 8; seed++) {
     const world = runText(faulty(busy), String(seed));
@@ -116,7 +117,7 @@ function busiestShare(name: string): number {
   return Math.max(...all) / all.reduce((sum, one) => sum + one, 0);
 }
 
-test('a hot spot keeps one node busy; split and moved, no node has more than two thirds', () => {
+slow('a hot spot keeps one node busy; split and moved, no node has more than two thirds', () => {
   expect(busiestShare('hot-spot')).toBe(1);
   expect(busiestShare('hot-spot-split')).toBeLessThan(2 / 3);
 });

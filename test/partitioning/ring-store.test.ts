@@ -8,6 +8,7 @@ import {
 } from '../../protocols/partitioning/ring-store/membership.ts';
 import { ringMutants } from '../../protocols/partitioning/ring-store/mutants.ts';
 import { everyFault, runText } from '../helpers/scenario-run.ts';
+import { slow } from '../helpers/slow.ts';
 
 describe('the ring as nodes know it', () => {
   const ring = initialMembership(['n1', 'n2', 'n3'], ['n1']);
@@ -47,7 +48,7 @@ random_faults: { ${everyFault}, until: 4s }
 ${more}`;
 }
 
-test.each([
+slow.each([
   ['three copies, two of which confirm', 'copies: 3'],
   ['a single copy', 'copies: 1, write_quorum: 1, read_quorum: 1'],
 ])('with %s nothing is lost, and copies agree in the end (6 seeds)', (_how, options) => {

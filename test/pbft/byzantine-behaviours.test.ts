@@ -1,9 +1,10 @@
 /** Each Byzantine behaviour alone: one Byzantine replica of four breaks nothing in PBFT. */
-import { describe, expect, test } from 'vitest';
+import { describe, expect } from 'vitest';
 import { run, timed, World, type FaultAction } from '../../sim/engine/index.ts';
 import { behaviourNames, type BehaviourName } from '../../sim/faults/index.ts';
 import { subjectOf } from '../../sim/load/run/subject.ts';
 import { catalogue } from '../../sim/load/registry/catalogue.ts';
+import { slow } from '../helpers/slow.ts';
 
 /** n2 misbehaves as a backup, and as the primary of view 1 while n1 is partitioned. */
 const scenario = (behaviour: BehaviourName) => `
@@ -41,7 +42,7 @@ describe.each(behaviourNames)('with a replica whose behaviour is %s', (behaviour
     onFault: (done) => (lies += isOf(behaviour, done) ? 1 : 0),
   });
 
-  test('the others agree, execute what clients have signed, and answer linearizably', () => {
+  slow('the others agree, execute what clients have signed, and answer linearizably', () => {
     const watched = config.invariants.map(({ id }) => id);
     const promised = ['pbft/agreement', 'pbft/validity', 'history/linearizable'];
     expect(watched).toEqual(expect.arrayContaining(promised));
@@ -49,7 +50,7 @@ describe.each(behaviourNames)('with a replica whose behaviour is %s', (behaviour
     expect(lies).toBeGreaterThan(0);
   });
 
-  test('every client continues after the Byzantine behaviour ends', () => {
+  slow('every client continues after the Byzantine behaviour ends', () => {
     const before = world.clients.map(({ sequence }) => sequence);
     run(world, { untilUs: 7 * SECOND, maxEvents: MOST });
     world.finish();

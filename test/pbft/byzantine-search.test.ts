@@ -1,5 +1,5 @@
 /** PBFT with Byzantine nodes and bad networks. A search finds the effects of collusion. */
-import { describe, expect, test } from 'vitest';
+import { describe, expect } from 'vitest';
 import { run, timed, World } from '../../sim/engine/index.ts';
 import { failureOf, searchOf, shrinkRequestOf } from '../../sim/pipeline/index.ts';
 import { subjectOf } from '../../sim/load/run/subject.ts';
@@ -54,7 +54,7 @@ const clusters = [
 describe.each(clusters.slice(0, amount(1, 2)))(
   '%i replicas, %i of them Byzantine (%s)',
   (nodes, f, kinds, seeds) => {
-    test(`agree, answer linearizably, and resume once faults end (${seeds} runs)`, () => {
+    slow(`agree, answer linearizably, and resume once faults end (${seeds} runs)`, () => {
       for (let seed = 1; seed <= seeds; seed++) {
         const name = `${nodes} ${kinds} ${seed}`;
         const { world, lies } = worldOf(byzantineScenario(nodes, kinds), name);
@@ -73,7 +73,7 @@ describe.each(clusters.slice(0, amount(1, 2)))(
   },
 );
 
-test.each([
+slow.each([
   ['pbft-preprepare-any-sender', 'pbft/one-pre-prepare'],
   ['pbft-tentative-f1', 'pbft/believed-is-prepared'],
 ])('a search finds that %s violates %s', (name, invariant) => {
@@ -106,7 +106,7 @@ slow('a search finds that f + 1 Byzantine nodes make correct replicas prepare di
   expect(byzantine?.length).toBeGreaterThan(0);
 });
 
-test('f + 1 colluding nodes break agreement, and the search finds it', () => {
+slow('f + 1 colluding nodes break agreement, and the search finds it', () => {
   const text = twoOfFour.replace(', pbft/prepared-unique', '');
   const subject = subjectOf(`${text}workload: { clients: 2 }\n`, 'collusion.yaml', catalogue);
   const { found } = explore(searchOf(subject, { seed: '1', portfolio: only(swarm) }), { runs: 20 });

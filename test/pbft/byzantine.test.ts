@@ -3,6 +3,7 @@ import { describe, expect, test } from 'vitest';
 import { run, timed, World } from '../../sim/engine/index.ts';
 import { subjectOf } from '../../sim/load/run/subject.ts';
 import { catalogue } from '../../sim/load/registry/catalogue.ts';
+import { slow } from '../helpers/slow.ts';
 
 /** Randomly chosen Byzantine nodes misbehave randomly until `until`. */
 function worldOf(nodes: number, byzantine: number, seed: number): [World, untilUs: number] {
@@ -25,7 +26,7 @@ beyond_tolerance: true
 }
 
 describe('with f Byzantine nodes', () => {
-  test.each([
+  slow.each([
     [4, 1, 1],
     [4, 1, 2],
     [4, 1, 3],
@@ -55,7 +56,7 @@ test('with f + 1 Byzantine nodes, some run violates a guarantee (seeds 1 to 10)'
 });
 
 // Its vote in a STATE has the type `Checkpoin1`, and a replica that keeps a proof forwards it.
-test("a Byzantine node's vote of an unknown type is not part of a proof (seed 54)", () => {
+slow("a Byzantine node's vote of an unknown type is not part of a proof (seed 54)", () => {
   const text = `
 name: a Byzantine node corrupts the proof of a checkpoint
 protocol: pbft

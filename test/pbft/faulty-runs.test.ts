@@ -9,6 +9,7 @@ import { linearizable, pbftWorld, type PbftWorld } from '../helpers/worlds/pbft.
 import { survivable } from '../helpers/survivable-faults.ts';
 import { pbft as soak } from '../soak/pbft.ts';
 import { alarmsOf } from '../soak/soak.ts';
+import { slow } from '../helpers/slow.ts';
 
 /** Random events that clean PBFT survives here; `npm run soak -- pbft` runs many more. */
 const EVENTS_IN_CI = 50_000;
@@ -53,7 +54,7 @@ describe('PBFT under crashes, partitions and loss', () => {
     }
   });
 
-  test('is deterministic, and a fork behaves like its parent', () => {
+  slow('is deterministic, and a fork behaves like its parent', () => {
     for (let seed = 0; seed < amount(1, 2); seed++) {
       const whole = worldOf(seed);
       run(whole, until(END));
@@ -67,7 +68,7 @@ describe('PBFT under crashes, partitions and loss', () => {
     }
   });
 
-  test(`violates nothing in ${EVENTS_IN_CI} random events`, () => {
+  slow(`violates nothing in ${EVENTS_IN_CI} random events`, () => {
     return expect(alarmsOf(soak, EVENTS_IN_CI)).resolves.toEqual([]);
   });
 });

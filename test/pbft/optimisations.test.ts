@@ -6,6 +6,7 @@ import type { PbftState } from '../../protocols/pbft/state.ts';
 import { run, runPrefix, timed, World } from '../../sim/engine/index.ts';
 import { subjectOf } from '../../sim/load/run/subject.ts';
 import { catalogue } from '../../sim/load/registry/catalogue.ts';
+import { slow } from '../helpers/slow.ts';
 
 /** Four replicas with read-only requests; `more` are further lines of the scenario. */
 function prepared(seed: number, more: string, options = '{ read_only: true }') {
@@ -44,7 +45,7 @@ function commandsOrdered(world: World): string[] {
 }
 
 describe('with one Byzantine node', () => {
-  test.each([
+  slow.each([
     ['{ read_only: true }', 1],
     ['{ read_only: true }', 2],
     ['{ read_only: true }', 3],

@@ -8,6 +8,7 @@ import { writeYaml } from '../../sim/scenario/index.ts';
 import { cli } from '../cli/harness.ts';
 import { brief, budget, cases, command, file, folder, inFolder } from './verdict-cases.ts';
 import { out, overflow, raft, RUNS } from './verdict-cases.ts';
+import { slow } from '../helpers/slow.ts';
 
 const library = (call: Promise<unknown>) =>
   call.then(
@@ -15,7 +16,7 @@ const library = (call: Promise<unknown>) =>
     (error) => (error.verdict === undefined ? error.message : brief(error.verdict)),
   );
 
-test.each(cases)('every entry point says: $expected', async ({ expected, options, path }) => {
+slow.each(cases)('every entry point says: $expected', async ({ expected, options, path }) => {
   const given = { faults: [], ...options, seed: 1, runs: RUNS, time: '100s' };
   const one = brief(await command(['run', path, '--seed', '1', '--no-html', '--out', out]));
   const many = brief(await command(['run', path, ...budget]));
@@ -86,7 +87,7 @@ test('a search with time for one run is inconclusive', async () => {
   expect(verdicts).toEqual(verdicts.map(() => 'inconclusive one-run'));
 });
 
-test('a search waits for a program that is still stopping, and a single run says so', async () => {
+slow('a search waits for a program that is still stopping, and a single run says so', async () => {
   const run = file('deaf.cjs', "process.on('SIGTERM', () => {}); setInterval(() => {}, 500);");
   const faults = [{ at: '500ms', stop: 'app' }];
   const scenario = { name: 'a', programs: { app: { run } }, duration: '1s', faults };

@@ -10,6 +10,7 @@ import { openScenario, type Subject } from '../../sim/load/run/index.ts';
 import { writeYaml } from '../../sim/scenario/index.ts';
 import { readTrace } from '../../sim/trace/index.ts';
 import { cli, cliProcess, temporaryFolder } from '../cli/harness.ts';
+import { slow } from '../helpers/slow.ts';
 
 const folder = temporaryFolder();
 const out = `${folder}/out/`;
@@ -101,7 +102,7 @@ describe('a bug in programs', () => {
       line?.replaceAll(/\d+ ms/g, 'ms'),
     );
 
-  test.each(Object.entries(bugs))('%s', async (name, { server, client, faults, kind, rule }) => {
+  slow.each(Object.entries(bugs))('%s', async (name, { server, client, faults, kind, rule }) => {
     const programs = {
       server: { run: file(`${kind}-server.mjs`, server) },
       client: { run: file(`${kind}-client.mjs`, client) },

@@ -75,7 +75,7 @@ function isAllowed(model: Record<string, string[]>, fault: Done): boolean {
   return may(kind === 'clock-step' ? 'clock' : kind, nodes ?? between);
 }
 
-test('every reported failure replays as a timed run with allowed faults only', async () => {
+slow('every reported failure replays as a timed run with allowed faults only', async () => {
   const kinds = ['crash', 'pause', 'partition', 'one-way', 'loss', 'delay', 'duplicate', 'clock'];
   const targets = fc.oneof(fc.constant(NODES), fc.subarray(NODES, { minLength: 1 }));
   const models = fc.dictionary(fc.constantFrom(...kinds), targets, { minKeys: 2, size: 'large' });
@@ -121,7 +121,7 @@ describe('a failure detector that is right while heartbeats are on time', () => 
   );
 });
 
-test('every kind of the table can be named, and is then injected', async () => {
+slow('every kind of the table can be named, and is then injected', async () => {
   const idle = subject({ protocol: 'raft', cluster_config: { nodes: 3 }, duration: '100ms' });
   const ofPrograms = new Set(['upgrade', 'dns', 'new-address']);
   for (const name of faultNames.filter((kind) => !ofPrograms.has(kind))) {
@@ -154,7 +154,7 @@ seed: 1
     return { runs, events, message: found?.message };
   };
 
-  test('in a scenario and behind --faults', async () => {
+  slow('in a scenario and behind --faults', async () => {
     const plain = file('plain.yaml', '');
     const stated = await searched(file('stated.yaml', 'faults: { pause: [n2, n3], clock: true }'));
     expect(stated.message).toContain('is suspected');
@@ -217,7 +217,7 @@ seed: 1
     },
   );
 
-  test('and any text behind --faults is a model or a mistake', async () => {
+  slow('and any text behind --faults is a model or a mistake', async () => {
     const plain = file('plain.yaml', '');
     const word = fc.constantFrom(
       ...'clock n1 __proto__ : , + = { } [ ] true null 1'.split(' '),

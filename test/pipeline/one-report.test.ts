@@ -16,6 +16,7 @@ import type { StoryLine } from '../../sim/report/story/index.ts';
 import { isBuilt } from '../../sim/report/viewer/index.ts';
 import { cli, temporaryFolder } from '../cli/harness.ts';
 import { failureOf } from '../simulate/phases/project.ts';
+import { slow } from '../helpers/slow.ts';
 
 expect.extend(runMatchers);
 const folder = temporaryFolder();
@@ -56,7 +57,7 @@ async function expectEverywhere(report: string): Promise<string> {
 if (!isBuilt()) console.log('NOTICE: the viewer is not built, so its lines are not compared');
 
 describe.skipIf(!isBuilt())('the terminal, the page, explain and JSON show the same lines', () => {
-  test.each([
+  slow.each([
     ['run', 'scenarios/lessons/quorum-of-half.yaml'],
     ['search', halves, '-j1'],
   ])('of %s', async (...command) => {
@@ -68,7 +69,7 @@ describe.skipIf(!isBuilt())('the terminal, the page, explain and JSON show the s
     expect(storyIn((await cli(['explain', trace])).out)).toEqual(storyIn(out));
   });
 
-  test("of a test's finally, which no command can evaluate", async () => {
+  slow("of a test's finally, which no command can evaluate", async () => {
     const run = join(folder, 'api.mjs');
     writeFileSync(
       run,
@@ -116,7 +117,7 @@ describe('a failed property', () => {
     throw new Error('it passed');
   }
 
-  test('tells its run once, with one seed and a line that does not shrink again', () => {
+  slow('tells its run once, with one seed and a line that does not shrink again', () => {
     let calls = 0;
     const property = fc.property(anyRun, (run: Schedule) => {
       calls++;

@@ -5,6 +5,7 @@ import { simulate, type SimulateOptions } from 'schism';
 import { afterAll, expect, test } from 'vitest';
 import { rulesModule } from '../../sim/programs/cluster/index.ts';
 import { cli, temporaryFolder } from '../cli/harness.ts';
+import { slow } from '../helpers/slow.ts';
 
 const folder = temporaryFolder();
 const out = ['--out', `${folder}/`];
@@ -42,7 +43,7 @@ const counter = program(
 );
 const killed = { programs: { counter }, faults: ['kill'] } as const;
 
-test('the failure and the replay name the files that the trace needs', async () => {
+slow('the failure and the replay name the files that the trace needs', async () => {
   const { trace, message } = await failure({
     ...killed,
     always: { 'it runs once': ({ counter }) => !counter?.some(({ isAgain }) => isAgain) },
@@ -56,7 +57,7 @@ test('the failure and the replay name the files that the trace needs', async () 
   });
 });
 
-test('run, replay and shrink judge the rule of the test', async () => {
+slow('run, replay and shrink judge the rule of the test', async () => {
   const { scenario, trace, message } = await failure({
     ...killed,
     always: { 'it runs once': ({ counter }) => !counter?.some(({ isAgain }) => isAgain) },
@@ -78,7 +79,7 @@ test('run, replay and shrink judge the rule of the test', async () => {
   expect((await cli([JSON.parse(shrink.out).scenario, '--no-trace'])).code).toBe(1);
 });
 
-test('a rule that uses variables of the test makes every command inconclusive', async () => {
+slow('a rule that uses variables of the test makes every command inconclusive', async () => {
   const field = 'isAgain';
   const { scenario, trace } = await failure({
     ...killed,
@@ -133,7 +134,7 @@ test('a rule that throws gives the seed of its run, and the programs that were d
   expect((await failure({ ...killed, always, seed, runs: 1 })).message).toBe(message);
 });
 
-test('the seed of a failure finds it in the first run', async () => {
+slow('the seed of a failure finds it in the first run', async () => {
   const options = {
     ...killed,
     always: { once: ({ counter }) => counter?.[0]?.['isAgain'] !== true },
@@ -143,7 +144,7 @@ test('the seed of a failure finds it in the first run', async () => {
   expect((await failure({ ...options, seed, runs: 1 })).message).toContain('Found in run 1 ');
 });
 
-test('stop lets a process finish its shutdown, and finds one that does not', async () => {
+slow('stop lets a process finish its shutdown, and finds one that does not', async () => {
   const worker = (name: string, handler: string) =>
     program(
       name,
@@ -163,7 +164,7 @@ test('stop lets a process finish its shutdown, and finds one that does not', asy
   expect((await clean(worker('quits', 'process.exit(0)'))).message).toContain('receives SIGTERM');
 });
 
-test('a process that ignores SIGTERM fails its test, unless that check is skipped', async () => {
+slow('a process that ignores SIGTERM fails its test, unless that check is skipped', async () => {
   const deaf = program('deaf', "setInterval(() => {}, 1000); process.on('SIGTERM', () => {});");
   const options = { programs: { deaf }, faults: ['stop'], duration: '20s' } as const;
   const { message, scenario } = await failure(options);
@@ -189,7 +190,7 @@ test('a refused module makes a test inconclusive', async () => {
   expect(message).toMatch(/^inconclusive: forks needs what Schism does not simulate/);
 });
 
-test('timed runs of a search last as long as the scenario says', async () => {
+slow('timed runs of a search last as long as the scenario says', async () => {
   const late = program('late', 'setTimeout(() => observe({ isLate: true }), 61_000);');
   writeFileSync(join(folder, 'rules.mjs'), 'export const early = ({ late }) => !late[0]?.isLate;');
   const scenario = join(folder, 'late.yaml');
@@ -221,7 +222,7 @@ test('a report does not deny the faults of the timeline', async () => {
   expect(report).toContain("the scenario's own faults suffice");
 });
 
-test('an abort ends a search within a run, and a shrink with the failure that it has', async () => {
+slow('an abort ends a search within a run, and a shrink with the failure that it has', async () => {
   const busy = program('busy', 'let n = 0; setInterval(() => observe({ n: ++n }), 1);');
   const aborting = (isDue: (n: number) => boolean) => {
     const controller = new AbortController();

@@ -1,5 +1,5 @@
 /** A shrunk run accuses only the bug: it keeps the assumptions of the correct protocol. */
-import { assert, expect, test } from 'vitest';
+import { assert, expect } from 'vitest';
 import { threePhaseCommit } from '../../protocols/transactions/commit/index.ts';
 import { threePhaseCommitEntry } from '../../protocols/transactions/commit/entry.ts';
 import { threePhaseRules } from '../../protocols/transactions/commit/rules.ts';
@@ -8,6 +8,7 @@ import { describe, find } from '../../sim/pipeline/index.ts';
 import { catalogue } from '../../sim/load/registry/index.ts';
 import { subjectOf } from '../../sim/load/run/index.ts';
 import { followSteps, runScenario, stepOf } from '../../sim/trace/index.ts';
+import { slow } from '../helpers/slow.ts';
 
 const text = `
 protocol: three-phase-commit
@@ -21,7 +22,7 @@ const create = () => erase(threePhaseCommit(rules));
 const protocols = new Map([['three-phase-commit', { ...threePhaseCommitEntry, create }]]);
 const wrong = subjectOf(text, 'test.yaml', { ...catalogue, protocols });
 
-test('the correct three-phase commit passes a shrunk run', async () => {
+slow('the correct three-phase commit passes a shrunk run', async () => {
   const { shortest } = await find({ subject: wrong, seed: '2' }, { runs: 2000 });
   assert(shortest?.found);
   const { kept } = describe(shortest, wrong);

@@ -19,6 +19,7 @@ import { openScenario, subjectOf, type Subject } from '../../sim/load/run/index.
 import { recordSteps } from '../../sim/search/shrink/index.ts';
 import { followSteps, runScenario, stepOf } from '../../sim/trace/index.ts';
 import { temporaryFolder } from '../cli/harness.ts';
+import { slow } from '../helpers/slow.ts';
 
 const folder = temporaryFolder();
 const style = plainStyle();
@@ -90,7 +91,7 @@ async function shrunk(failure: Failure, name: string, options = {}) {
   return { shortest, saved: save(shortest, failure.subject, { name, out: `${folder}/` }, style) };
 }
 
-test('a service keeps only the calls that matter, with their picks', async () => {
+slow('a service keeps only the calls that matter, with their picks', async () => {
   const failure = await failing({
     programs: { api: { run: './api.cjs' } },
     client: './client.cjs',
@@ -107,7 +108,7 @@ test('a service keeps only the calls that matter, with their picks', async () =>
   expect(runScenario(again.prepare(trace.header.seed)).violation?.message).toContain('third b');
 });
 
-test('a Maelstrom test keeps only the node and the request that matter', async () => {
+slow('a Maelstrom test keeps only the node and the request that matter', async () => {
   const maelstrom = { workload: 'broadcast', bin: './no-read.cjs', node_count: 3, rate: 20 };
   const failure = await failing({ maelstrom: { ...maelstrom, time_limit: '2s' } });
   const { saved } = await shrunk(failure, 'read');
@@ -125,7 +126,7 @@ describe('a rule that is independent of time', () => {
   };
   const declared = { ...pings, independent_of_time: ['always/no-stale-pong'] };
 
-  test('is told in any order, and the timed run stays the regression test', async () => {
+  slow('is told in any order, and the timed run stays the regression test', async () => {
     const { saved } = await shrunk(await failing(declared), 'told');
     const { told, kept, paths } = saved;
     assert(told && kept && paths);
@@ -149,7 +150,7 @@ describe('a rule that is independent of time', () => {
     expect(world.violation).toBeNull();
   });
 
-  test('begins when the programs are ready, and can be shrunk further from its trace', async () => {
+  slow('begins when the programs are ready, and can be shrunk further from its trace', async () => {
     const programs = {
       api: { run: './api.cjs' },
       node: { ...pings.programs.node, after: ['api'] },
@@ -161,7 +162,7 @@ describe('a rule that is independent of time', () => {
     expect(further.shrunk?.steps.length).toBeLessThanOrEqual(10);
   });
 
-  test('first loses the events that change nothing, if it is long', async () => {
+  slow('first loses the events that change nothing, if it is long', async () => {
     const faults = [{ at: '3001ms', pause: 'node-2', for: '250ms' }];
     const failure = await failing({ ...declared, faults, duration: '4s' });
     const { passes = [], steps } = (await minimize(failure, {})).anyOrder?.shrunk ?? {};
@@ -170,7 +171,7 @@ describe('a rule that is independent of time', () => {
     expect(steps?.length).toBeLessThanOrEqual(30);
   });
 
-  test('has a story also if its scenario has no schedule', async () => {
+  slow('has a story also if its scenario has no schedule', async () => {
     const faults = [{ at: '0ms', duplicate: 1 }];
     const network_assumptions = { latency_ms: 100, spread: 1 };
     const slow = await open({
@@ -186,7 +187,7 @@ describe('a rule that is independent of time', () => {
     expect(replayStory(bytes, slow.catalogue)?.moments.at(-1)?.text).toContain(violation.message);
   });
 
-  test('is told for a Maelstrom node too', async () => {
+  slow('is told for a Maelstrom node too', async () => {
     const failure = await failing({
       maelstrom: { workload: 'echo', bin: './echo.cjs', node_count: 2, time_limit: '3s' },
       independent_of_time: ['programs/no-uncaught-error'],
@@ -196,7 +197,7 @@ describe('a rule that is independent of time', () => {
     expect(told?.shrunk.steps.length).toBeLessThanOrEqual(20);
   });
 
-  test('has to be declared', async () => {
+  slow('has to be declared', async () => {
     expect((await shrunk(await failing(pings), 'timed')).saved.told).toBeUndefined();
     await expect(open({ ...pings, independent_of_time: ['always/no-stale'] })).rejects.toThrow(
       'there is no invariant "always/no-stale"',
@@ -219,7 +220,7 @@ describe('an idle fault', () => {
     invariants: ['programs/no-uncaught-error'],
   });
 
-  test('goes even if there is no time at all', async () => {
+  slow('goes even if there is no time at all', async () => {
     const { saved } = await shrunk(await failing(idle('redis')), 'idle', { until: 0 });
     expect(saved.faults?.after).toBe(0);
   });

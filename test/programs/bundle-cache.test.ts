@@ -9,6 +9,7 @@ import { afterEach, beforeEach, expect, test, vi } from 'vitest';
 import { cached } from '../../sim/programs/node/code/bundle-cache.ts';
 import { convertCached } from '../../sim/programs/node/code/convert.ts';
 import { listInputs } from '../../sim/programs/node/code/inputs.ts';
+import { slow } from '../helpers/slow.ts';
 
 let [folder, cache, builds] = ['', '', 0];
 beforeEach(() => {
@@ -120,7 +121,7 @@ test('a file that is loaded at run time is converted again only after it has cha
   expect(code()).toContain('changed');
 });
 
-test('a second process runs a program and its package without the compiler', () => {
+slow('a second process runs a program and its package without the compiler', () => {
   write({
     'package.json': '{}',
     'main.ts': `import { name } from 'dep'; console.log(await Promise.resolve(name as string));`,

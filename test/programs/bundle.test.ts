@@ -5,6 +5,7 @@ import { tmpdir } from 'node:os';
 import { dirname, join } from 'node:path';
 import { afterEach, beforeEach, expect, test } from 'vitest';
 import { runFile } from './run-programs.ts';
+import { slow } from '../helpers/slow.ts';
 
 let folder = '';
 beforeEach(() => {
@@ -53,7 +54,7 @@ const packages = {
 };
 const names = ['plain', 'transpiled', 'modern', 'dual'];
 
-test.each(names)('an ES module imports the default and the names of a %s package', async (name) => {
+slow.each(names)('an ES module imports the default and the names of a %s package', async (name) => {
   write({
     ...packages,
     'main.mjs': `
@@ -161,7 +162,7 @@ test('a compiled file that is named at run time loads the same modules as in Nod
   expect(await simulated('main.js')).toEqual(inNode('main.js'));
 });
 
-test('a file that is resolved at run time is the same module as in static imports', async () => {
+slow('a file that is resolved at run time is the same module as in static imports', async () => {
   write({
     ...packages,
     'package.json': '{}',

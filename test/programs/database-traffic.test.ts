@@ -4,6 +4,7 @@ import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { StreamDecoder } from '../../sim/programs/wire/index.ts';
 import { login, packetOf } from '../../sim/programs/stand-ins/real/mysql-protocol.ts';
+import { slow } from '../helpers/slow.ts';
 
 type Talk = readonly (readonly [up: boolean, bytes: Buffer])[];
 
@@ -65,7 +66,7 @@ test.each([20, 999])('requests and replies are decoded, in pieces of %i bytes', 
   ]);
 });
 
-test('damaged traffic throws no error', () => {
+slow('damaged traffic throws no error', () => {
   const damage = fc.array(fc.tuple(fc.nat(10), fc.nat(60), fc.nat(255)), { maxLength: 6 });
   const property = fc.property(fc.constantFrom(mysql, mongodb), damage, (talk, changes) => {
     const copy = talk.map(([up, bytes]) => [up, Buffer.from(bytes)] as const);

@@ -5,6 +5,7 @@ import { serialize } from 'pg-protocol';
 import { expect, test } from 'vitest';
 import { StreamDecoder } from '../../sim/programs/wire/index.ts';
 import { describePart, nameOfPart } from '../../sim/programs/wire/parts.ts';
+import { slow } from '../helpers/slow.ts';
 
 const latin = (bytes: Uint8Array | string) => Buffer.from(bytes).toString('latin1');
 
@@ -141,7 +142,7 @@ test('a story shows the rows of Postgres and the payloads of MQTT', () => {
   }
 });
 
-test('any data gets a one-word name and a short line of text (seed 5)', () => {
+slow('any data gets a one-word name and a short line of text (seed 5)', () => {
   const samples = [
     command('set', 'a', '1'),
     '*2\r\n$3\r\nfoo\r\n*1\r\n:1\r\n',

@@ -4,9 +4,10 @@ import fs from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { fileURLToPath } from 'node:url';
-import { expect, test } from 'vitest';
+import { expect } from 'vitest';
 import { play, type Step } from './disk-steps.ts';
 import { runPrograms } from './run-programs.ts';
+import { slow } from '../helpers/slow.ts';
 
 const path = fc.constantFrom('/a', '/b', '/d', '/d/a', '/d/e', '/d/e/f', '/a/x');
 const file = fc.constantFrom('#0', '#1');
@@ -48,7 +49,7 @@ const step = fc.oneof(
   call('accessSync', path),
 );
 
-test('sequences of calls give the same results as on a real disk', async () => {
+slow('sequences of calls give the same results as on a real disk', async () => {
   const all = fc.sample(fc.array(step, { minLength: 5, maxLength: 30 }), { numRuns: 300, seed: 7 });
   const steps = fileURLToPath(new URL('./disk-steps.ts', import.meta.url));
   const { said } = await runPrograms({

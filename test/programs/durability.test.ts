@@ -1,6 +1,7 @@
 /** What a program finds on its disk after a fault, and how the disk behaves during one. */
 import { expect, test } from 'vitest';
 import { runPrograms } from './run-programs.ts';
+import { slow } from '../helpers/slow.ts';
 
 const crash = { at: '1s', crash: 'one', for: '100ms' };
 const disk = (problem: string) => ({ at: '500ms', disk: { nodes: 'one', problem }, for: '1s' });
@@ -62,7 +63,7 @@ const overwrite = "fs.writeSync(fs.openSync(a, 'r+'), 'NE')";
 const unsynced = "fs.writeFileSync(b, 'NE'); fs.renameSync(b, a)";
 const renamed = "fs.writeFileSync(b, 'NE', { flush: true }); fs.renameSync(b, a)";
 
-test.each([
+slow.each([
   [append, ['old', 'old\0\0', 'oldNE'], '1'],
   [inPlace, ['old', '', '\0\0', 'NE'], '1'],
   [overwrite, ['old', 'NEd'], '1'],
@@ -89,7 +90,7 @@ test('on a mild machine a power cut keeps no unsynced data, and any sync saves n
   expect(await after(work, { machine: 'mild' })).toEqual(new Set(['NE']));
 });
 
-test('a kill keeps the cache, and syncs it only on a mild machine', async () => {
+slow('a kill keeps the cache, and syncs it only on a mild machine', async () => {
   const kill = { at: '500ms', kill: 'one', for: '100ms' };
   expect(await after(overwrite, { faults: [kill] })).toEqual(new Set(['NEd']));
   const faults = [kill, crash];
@@ -103,7 +104,7 @@ test('files and names are written back after 30 s', async () => {
   expect(await after(unsynced, at('31s'))).toEqual(new Set(['NE']));
 });
 
-test('a sync that succeeds after one that failed does not write the pages', async () => {
+slow('a sync that succeeds after one that failed does not write the pages', async () => {
   const retried = `${append}; later(600, () => { try { sync(a); } catch {} }); later(1600, () => {`;
   const faults = [disk('failing'), { ...crash, at: '2s' }];
   expect(await after(`${retried} sync(a) })`, { faults })).toEqual(new Set(['old\0\0']));

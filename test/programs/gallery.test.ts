@@ -4,12 +4,13 @@ import { expect, test } from 'vitest';
 import { GeneratedScenario } from '../../sim/frontends/property/index.ts';
 import { swarmPlan } from '../../sim/search/index.ts';
 import { cli, temporaryFolder } from '../cli/harness.ts';
+import { slow } from '../helpers/slow.ts';
 
 const folder = temporaryFolder();
 const file = 'docs/gallery.md';
 const stories = /(?<=```console\n\$ npx --no schism (\S+)\n)[\s\S]*?(?=```)/g;
 
-test('each story of the gallery is what its scenario prints, and ends as expected', async () => {
+slow('each story of the gallery is what its scenario prints, and ends as expected', async () => {
   const text = readFileSync(file, 'utf8');
   const found = [...text.matchAll(stories)];
   expect(found).toHaveLength(5);
@@ -36,7 +37,7 @@ test('timed runs of programs have every kind of fault that a process may meet', 
   }
 });
 
-test('the test that is exported from a trace of programs opens them, and fails', async () => {
+slow('the test that is exported from a trace of programs opens them, and fails', async () => {
   const trace = `${folder}/pause.msgpack`;
   await cli(['scenarios/programs/found/lock-pause.yaml', '-o', trace]);
   const { out } = await cli(['trace', 'export', '--format', 'vitest', trace]);

@@ -7,6 +7,7 @@ import { checkSimulated } from '../../sim/programs/cluster/not-simulated.ts';
 import { simulate } from '../../sim/index.ts';
 import { temporaryFolder } from '../cli/harness.ts';
 import { runPrograms } from './run-programs.ts';
+import { slow } from '../helpers/slow.ts';
 
 const observe = new URL('../../sim/programs/node/observe.ts', import.meta.url).pathname;
 const calling = (type: string, ms: number) => `
@@ -43,14 +44,14 @@ function searched(name: string, text: string, more = {}) {
   });
 }
 
-test('a search extends a short run until an open operation has had enough time', async () => {
+slow('a search extends a short run until an open operation has had enough time', async () => {
   await expect(searched('never', calling('read', 1e6))).rejects.toThrow('is still open after');
   const slow = `${calling('read', 60_000)}
     await operation({ type: 'write', key: 'x', value: 1 }, async () => {});`;
   expect((await searched('slow', slow)).covered.operations).toEqual({ ok: 4 });
 });
 
-test('a search extends a run until a grace period is over', async () => {
+slow('a search extends a run until a grace period is over', async () => {
   const deaf = `setInterval(() => {}, 1000); process.on('SIGTERM', () => {});`;
   await expect(
     searched('deaf', deaf, { faults: ['stop'], duration: '3s', runs: 10 }),

@@ -6,6 +6,7 @@ import { join } from 'node:path';
 import { describe, expect, test } from 'vitest';
 import { temporaryFolder } from '../cli/harness.ts';
 import { heldIn } from './held-lines.ts';
+import { slow } from '../helpers/slow.ts';
 
 const folder = temporaryFolder();
 const held = heldIn(
@@ -36,7 +37,7 @@ describe('responses', () => {
     ]);
   });
 
-  test('of fetch, but not a small one, nor one that is read slowly', async () => {
+  slow('of fetch, but not a small one, nor one that is read slowly', async () => {
     const client = `
       globalThis.kept = [await fetch('http://server/small')];
       kept.push(await fetch('http://server/big'));`;
@@ -53,7 +54,7 @@ describe('responses', () => {
 });
 
 describe('an uncaught error event', () => {
-  test('names the emitter and its line', async () => {
+  slow('names the emitter and its line', async () => {
     const client = `
       const socket = net.connect(81, 'server');`;
     expect(await held({ server: '', client })).toEqual([
@@ -88,7 +89,7 @@ describe('an uncaught error event', () => {
   });
 });
 
-test('a lock in Redis', async () => {
+slow('a lock in Redis', async () => {
   const ioredis = JSON.stringify(createRequire(import.meta.url).resolve('ioredis'));
   const worker = (start: number, release: string) => `import Redis from ${ioredis};
     const redis = new Redis({ host: 'redis' }); await sleep(${start});

@@ -6,6 +6,7 @@ import { expect, onTestFinished, test } from 'vitest';
 import { EventQueue } from '../../sim/engine/index.ts';
 import { heap } from '../../sim/programs/node/heap.ts';
 import { cli, temporaryFolder, type Result } from '../cli/harness.ts';
+import { slow } from '../helpers/slow.ts';
 
 const folder = temporaryFolder();
 const trace = join(folder, 'run.msgpack');
@@ -22,7 +23,7 @@ function run(text: string, more = '', command = ['run', '--no-html']): Promise<R
   return cli([...command, file, '--out', trace]);
 }
 
-test.for([
+slow.for([
   ['prints more than 128 MB', `console.log('x'.repeat(135e6));`],
   ['prints more than 1,000,000 times', `for (;;) console.log('x');`],
   [
@@ -41,7 +42,7 @@ test.for([
   expect(await cli(['replay', trace])).toMatchObject({ code: 0 });
 });
 
-test('a program that leaks is named before the heap is full', async () => {
+slow('a program that leaks is named before the heap is full', async () => {
   const { most } = heap;
   onTestFinished(() => void (heap.most = most));
   const { used_heap_size: objects, external_memory: buffers } = getHeapStatistics();
@@ -53,7 +54,7 @@ test('a program that leaks is named before the heap is full', async () => {
   expect(code).toBe(3);
 });
 
-test('a search keeps the trace of the run that met a limit, with its faults', async () => {
+slow('a search keeps the trace of the run that met a limit, with its faults', async () => {
   const text = `import fs from 'node:fs';
     if (fs.existsSync('/tmp/started')) fs.truncateSync('/tmp/started', 2e9);
     fs.writeFileSync('/tmp/started', '');

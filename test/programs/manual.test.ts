@@ -4,12 +4,13 @@ import { resolve } from 'node:path';
 import { expect, test } from 'vitest';
 import { temporaryFolder } from '../cli/harness.ts';
 import { runFile, runPrograms } from './run-programs.ts';
+import { slow } from '../helpers/slow.ts';
 
 const folder = temporaryFolder();
 const blocks = readFileSync('docs/programs.md', 'utf8').matchAll(/```(?:yaml|ts)\n([^]*?)```/g);
 const [scenario = '', rules = '', client = ''] = [...blocks].map(([, text]) => text);
 
-test('the scenario breaks the rule of the page (seed 7)', async () => {
+slow('the scenario breaks the rule of the page (seed 7)', async () => {
   writeFileSync(`${folder}/rules.ts`, rules);
   const text = scenario.replace('./worker.ts', resolve('scenarios/programs/lock/worker.ts'));
   const { violation } = await runFile(text, `${folder}/lock.yaml`, '7');

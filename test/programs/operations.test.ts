@@ -1,6 +1,7 @@
 /** History checkers check the operations that programs record as clients. */
 import { expect, test } from 'vitest';
 import { runPrograms } from './run-programs.ts';
+import { slow } from '../helpers/slow.ts';
 
 /** Two stores of one value. Writes reach the second one late, or at once. */
 const store = (delay: number) => `
@@ -25,7 +26,7 @@ const client = `
   const { status } = await operation('read', 'x', () => fetch('http://second'));
   console.log(status);`;
 
-test('a read that misses a finished write is a violation, with both operations', async () => {
+slow('a read that misses a finished write is a violation, with both operations', async () => {
   const late = { first: store(500), second: store(500), client };
   const { said, violation } = await runPrograms(late);
   expect(said).toEqual(['client: 200']);
@@ -33,7 +34,7 @@ test('a read that misses a finished write is a violation, with both operations',
   expect((await runPrograms(late, { consistency_requirement: 'eventual' })).violation).toBe(null);
 });
 
-test('a copy that is made before the answer is linearizable', async () => {
+slow('a copy that is made before the answer is linearizable', async () => {
   const { violation } = await runPrograms({ first: store(0), second: store(0), client });
   expect(violation).toBe(null);
 });

@@ -6,6 +6,7 @@ import { find } from '../../sim/pipeline/index.ts';
 import { openPrograms } from '../../sim/frontends/simulate/simulated.ts';
 import { temporaryFolder } from '../cli/harness.ts';
 import { judgeTimeline } from '../helpers/timeline.ts';
+import { slow } from '../helpers/slow.ts';
 
 const folder = temporaryFolder();
 let files = 0;
@@ -83,7 +84,7 @@ const validating = (then: string) =>
   `if (count % 4) { ${then} } else response.writeHead(400).end();`;
 const ends = { finally() {} };
 
-test.each<[string, Case, RegExp]>([
+slow.each<[string, Case, RegExp]>([
   ['fails slowly, each time for a new id', { lost: refuses }, /not recover.* still gets 503/],
   ['lets its clients time out', { lost: '', timeoutMs: 3000 }, /not recover.* gets no answer/],
   ['outlasts a long timeout', { lost: '', timeoutMs: 10_000 }, /not recover.* gets no answer/],
@@ -109,15 +110,15 @@ test.each<[string, Case, RegExp]>([
   expect(await verdictOf({ ...given, reconnectsMs: 30_000 })).toBe('passes');
 });
 
-test('a request that hangs fails a test with finally', async () => {
+slow('a request that hangs fails a test with finally', async () => {
   expect(await verdictOf({ lost: '', more: ends })).toContain('has not answered POST /orders/');
 });
 
-test('a GET on which clients give up may be a long poll', async () => {
+slow('a GET on which clients give up may be a long poll', async () => {
   expect(await verdictOf({ lost: '', timeoutMs: 3000, method: 'GET' })).toBe('passes');
 });
 
-test('a long poll may find its queue empty after a fault', async () => {
+slow('a long poll may find its queue empty after a fault', async () => {
   expect(await verdictOf({ usual: asks, lost: asking(''), timeoutMs: 3000 })).toBe('passes');
 });
 
@@ -133,7 +134,7 @@ test('a destroyed replica need not listen', async () => {
 
 const isFull = `if (count < 3) response.end(); else ${refuses}`;
 
-test.each<[string, string, Partial<Case>]>([
+slow.each<[string, string, Partial<Case>]>([
   ['is full', isFull, {}],
   ['is full in a test with finally', isFull, { more: ends }],
   ['holds a long poll', 'if (count < 3) response.end();', { timeoutMs: 3000 }],
@@ -142,12 +143,12 @@ test.each<[string, string, Partial<Case>]>([
   expect(await verdictOf({ lost: usual, usual, ...rest })).toBe('passes');
 });
 
-test('a rare failure without faults does not excuse a dead service', async () => {
+slow('a rare failure without faults does not excuse a dead service', async () => {
   const usual = 'response.writeHead(count % 9 ? 200 : 503).end();';
   expect(await verdictOf({ lost: refuses, usual })).toContain('does not recover');
 });
 
-test('a run goes on until a server that drains after SIGTERM is replaced', async () => {
+slow('a run goes on until a server that drains after SIGTERM is replaced', async () => {
   const api = file(`const server = http.createServer((_, one) => setTimeout(() => one.end(), 900));
     process.on('SIGTERM', () => server.close());
     server.listen(80);`);
@@ -172,7 +173,7 @@ test('a run goes on until a server that drains after SIGTERM is replaced', async
   expect(tally['open service/recovery']).toBeUndefined();
 });
 
-test('a failure that begins long after its fault is shrunk too', async () => {
+slow('a failure that begins long after its fault is shrunk too', async () => {
   const lost = `globalThis.since ??= Date.now();
     setTimeout(() => response.writeHead(Date.now() - since > 70_000 ? 503 : 200).end(), 2900);`;
   const target = await targetOf({ lost, more: { duration: '150s' } });

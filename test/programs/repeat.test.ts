@@ -9,6 +9,7 @@ import { catalogue } from '../../sim/load/registry/catalogue.ts';
 import { openScenario } from '../../sim/load/run/open.ts';
 import type { Opened } from '../../sim/load/run/subject.ts';
 import { runFile } from './run-programs.ts';
+import { slow } from '../helpers/slow.ts';
 
 const folders: string[] = [];
 afterAll(() => {
@@ -92,7 +93,7 @@ test('a program that counts its starts on a built-in function is refused', async
   );
 });
 
-test('a replayed program has the same outputs after each event', async () => {
+slow('a replayed program has the same outputs after each event', async () => {
   const file = folderWith({
     'server.ts': `
       import http from 'node:http';
@@ -153,7 +154,7 @@ test('state in a package does not leak between nodes, and that package is named'
   ]);
 });
 
-test('a package loads with the environment, name, randomness and timers of its node', async () => {
+slow('a package loads with the environment, name, randomness and timers of its node', async () => {
   const file = folderWith({
     ...packaged('mode', `module.exports = process.env.MODE;`),
     ...packaged('host', `module.exports = require('os').hostname();`),

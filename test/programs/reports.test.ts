@@ -4,6 +4,7 @@ import { expect, test } from 'vitest';
 import { withReport } from '../../sim/programs/cluster/reports/raft-state.ts';
 import { BadReport, scan, type Fields } from '../../sim/programs/cluster/reports/scan.ts';
 import { runPrograms } from './run-programs.ts';
+import { slow } from '../helpers/slow.ts';
 
 function scanned(pieces: readonly string[]) {
   let rest = '';
@@ -95,7 +96,7 @@ const reporting = (...reports: (object | string)[]) => `
 const leader = { role: 'leader', term: 1, commitIndex: 0, log: null };
 const entry = (logFrom: number, command: string) => ({ logFrom, log: [{ term: 1, command }] });
 
-test("Raft's invariants read the reports", async () => {
+slow("Raft's invariants read the reports", async () => {
   const a = reporting(leader, entry(1, 'x'), entry(2, 'y'), { commitIndex: 2 });
   const follower = (last: string) =>
     reporting({ ...leader, role: 'follower' }, entry(1, 'x'), entry(2, last));

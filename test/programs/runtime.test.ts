@@ -1,6 +1,7 @@
 /** Ordinary programs run with simulated time, randomness, network and disk. */
 import { expect, test } from 'vitest';
 import { runPrograms } from './run-programs.ts';
+import { slow } from '../helpers/slow.ts';
 
 const server = `
 import http from 'node:http';
@@ -100,7 +101,7 @@ test('time zone, locale and randomness are the same on every machine', async () 
   expect((await runPrograms({ one: text }, {}, '2')).said[1]).not.toBe(said[1]);
 });
 
-test('the same seed gives the same run', async () => {
+slow('the same seed gives the same run', async () => {
   const client = `
     for (;;) {
       await fetch('http://server/').then((r) => r.text(), () => 0);

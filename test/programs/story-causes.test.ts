@@ -3,6 +3,7 @@ import { describe, expect, test } from 'vitest';
 import { ProgramStory } from '../../sim/report/story/index.ts';
 import { runScenario } from '../../sim/trace/run-scenario.ts';
 import { line, matching, NEVER, SAFE, storyTeller } from './story-lines.ts';
+import { slow } from '../helpers/slow.ts';
 
 const { run, story } = storyTeller();
 
@@ -16,7 +17,7 @@ const server = `
   }).listen(80);`;
 
 describe('selection', () => {
-  test('a hang keeps a one-off line and folds the polling after it', async () => {
+  slow('a hang keeps a one-off line and folds the polling after it', async () => {
     const client = `
       await fetch('http://server/busy');
       for (let i = 0; ; i++) await sleep(100), await fetch('http://server/poll?n=' + i);`;
@@ -25,7 +26,7 @@ describe('selection', () => {
     expect(matching(lines, /poll/)).toEqual([line(/n=0: 200 0 \(and \d\d similar, until/)]);
   });
 
-  test('a hang shows the last progress, the attempt after it, and the await', async () => {
+  slow('a hang shows the last progress, the attempt after it, and the await', async () => {
     const client = `
       setInterval(() => observe({ now: Date.now() }), 100);
       for (let i = 0; i < 20; i++) await fetch('http://server/job/' + i);
@@ -40,7 +41,7 @@ describe('selection', () => {
     expect(lines.length).toBeLessThan(12);
   });
 
-  test('a loop is folded although its lists grow and its long values are cut', async () => {
+  slow('a loop is folded although its lists grow and its long values are cut', async () => {
     const client = `
       const socket = net.connect(80, 'server');
       for (const ids = [0]; ; ids.push(ids.length * 7)) {
@@ -54,7 +55,7 @@ describe('selection', () => {
     expect(matching(lines, /state/)).toHaveLength(2);
   });
 
-  test('a round of a loop is shown when the violation names its value', async () => {
+  slow('a round of a loop is shown when the violation names its value', async () => {
     const client = `
       for (let i = 0; i < 50; i++) await fetch('http://server/job-' + i);
       observe({ bad: true });`;
@@ -64,7 +65,7 @@ describe('selection', () => {
     expect(matching(lines, /GET \/job-1\d/)).toEqual([line(/job-17/)]);
   });
 
-  test('a program that cannot have had an influence is left out', async () => {
+  slow('a program that cannot have had an influence is left out', async () => {
     const client = `
       for (let i = 0; i < 30; i++) await fetch('http://server/' + i);
       observe({ bad: true });`;
@@ -73,7 +74,7 @@ describe('selection', () => {
     expect(matching(lines, /tick|omitted/)).toEqual([line(/^… \d+ other lines omitted: \d+ /)]);
   });
 
-  test('requests of two clients appear in the order in which the server saw them', async () => {
+  slow('requests of two clients appear in the order in which the server saw them', async () => {
     const increment = (delay: number, last: string) => `
       await sleep(${delay});
       const body = String(Number(await (await fetch('http://server/n')).text()) + 1);
@@ -106,7 +107,7 @@ describe('connections', () => {
     ]);
   });
 
-  test('an idle timeout, a reset and a lost message say who did what', async () => {
+  slow('an idle timeout, a reset and a lost message say who did what', async () => {
     const programs = {
       server: `net.createServer((socket) => {
         socket.on('error', () => {}).setTimeout(300, () => socket.destroy());
@@ -167,7 +168,7 @@ describe('source places', () => {
     ]);
   });
 
-  test('building a story changes neither its run nor the next', async () => {
+  slow('building a story changes neither its run nor the next', async () => {
     const client = `
       fs.writeFileSync('/data/a', 'x');
       await fetch('http://server/never');`;

@@ -1,6 +1,7 @@
 /** The story of a long run follows the facts in conflict, and the values that they name. */
 import { expect, test } from 'vitest';
 import { line, matching, NEVER, SAFE, storyTeller } from './story-lines.ts';
+import { slow } from '../helpers/slow.ts';
 
 const { story } = storyTeller();
 
@@ -8,7 +9,7 @@ const UDP = `const socket = dgram.createSocket('udp4').bind(7000);
   const send = (to, body) => socket.send(JSON.stringify(body), 7000, to);
   const on = (handle) => socket.on('message', (data) => handle(JSON.parse(data)));`;
 
-test('the vote behind each election is shown, however long ago it came', async () => {
+slow('the vote behind each election is shown, however long ago it came', async () => {
   const server = (name: string, ms: number) => `${UDP}
     const show = (role) => observe({ role, term: 1, commitIndex: 0, log: [] });
     on(({ type }) => type === 'Vote' && show('leader'));
@@ -29,7 +30,7 @@ test('the vote behind each election is shown, however long ago it came', async (
   expect(lines.length).toBeLessThan(40);
 });
 
-test('the input that last changed a value that the rule read is shown', async () => {
+slow('the input that last changed a value that the rule read is shown', async () => {
   const store = `${UDP} on(({ n }) =>
     observe({ seen: n, ...(n === 41 && { limit: 1 }), used: n > 150 ? 2 : 0 }));`;
   const feed = `${UDP} let n = 0; setInterval(() => send('store', { type: 'Tick', n: n++ }), 20);`;
@@ -76,7 +77,7 @@ test('the network does not heal while another partition lasts', async () => {
   ]);
 });
 
-test('requests share a line only if they were sent together', async () => {
+slow('requests share a line only if they were sent together', async () => {
   const server = 'http.createServer((_, answer) => answer.end()).listen(80);';
   const client = `const get = (host, path) => new Promise((done) =>
       http.get({ host, path }, (reply) => reply.resume().on('end', done)));
@@ -120,7 +121,7 @@ const counters = {
 };
 const standIns = { redis: { run: 'redis' } };
 
-test('two requests that interleave on one key are shown, each behind its commands', async () => {
+slow('two requests that interleave on one key are shown, each behind its commands', async () => {
   const lines = await story(counters, SAFE, [], { standIns });
   expect(matching(lines, /hits/).map((one) => one.replace(/, after \d+ ms/, ''))).toEqual([
     'a → api POST /hits/90: 200',
@@ -132,7 +133,7 @@ test('two requests that interleave on one key are shown, each behind its command
   ]);
 });
 
-test('the id that a violation names is followed through its request', async () => {
+slow('the id that a violation names is followed through its request', async () => {
   const rules = "export const always = { ok: ({ b }) => !b[0]?.bad || 'a7 is wrong' };";
   expect(matching(await story(counters, rules, [], { standIns }), /→.*\ba7\b/)).toEqual([
     line(/^a → api POST \/a7\/20: 200/),
@@ -141,7 +142,7 @@ test('the id that a violation names is followed through its request', async () =
   ]);
 });
 
-test('a story says which kinds of lines it omits, and whether its requests are whole', async () => {
+slow('a story says which kinds of lines it omits, and whether its requests are whole', async () => {
   expect((await story(counters, SAFE, [], { standIns })).at(-1)).toMatch(
     /^… \d+ other lines omitted: .*\d+ messages; each request above .* except at \d+ ms/,
   );
@@ -155,7 +156,7 @@ test('a write after the reply to its request is marked', async () => {
   ]);
 });
 
-test('a long final state takes its room from the other lines', async () => {
+slow('a long final state takes its room from the other lines', async () => {
   const stuck = 'net.createServer().listen(80); await new Promise(() => {});';
   const programs = Object.fromEntries(Array.from({ length: 12 }, (_, i) => [`p${i}`, stuck]));
   const talker = `for (const a of 'abcdefgh') for (const b of 'abcdefgh') {

@@ -11,6 +11,7 @@ import type { Line } from '../../sim/report/story/timeline.ts';
 import type { TraceEvent } from '../../sim/trace/format.ts';
 import { shownLabel } from '../../sim/trace/text/json-label.ts';
 import { line, matching, SAFE, storyTeller } from './story-lines.ts';
+import { slow } from '../helpers/slow.ts';
 
 const { folder, story } = storyTeller();
 
@@ -95,7 +96,7 @@ describe('a response in pieces', () => {
     expect(matching(lines, /→|closes/)).toEqual(['client → server GET /: 200 {"user":"ada"}']);
   });
 
-  test('says when its end never comes', async () => {
+  slow('says when its end never comes', async () => {
     const lines = await story({ server: server('', 'response.destroy()'), client }, SAFE);
     expect(matching(lines, /→|closes/)).toEqual([
       'client → server GET /: 200 {"user":"ada" (incomplete)',
@@ -157,7 +158,7 @@ describe('binary messages', () => {
   };
   const asBytes = ['a → b 2 bytes <0107>', 'a → b 5 bytes <02000000 09>'];
 
-  test('are shown as bytes, or as the user describes them', async () => {
+  slow('are shown as bytes, or as the user describes them', async () => {
     expect(await told()).toEqual(asBytes);
     const describer = '(bytes, { to, port }) => `Vote\\n${bytes.at(-1)}\\u0007 ${to}:${port}`';
     expect(await told(describer)).toEqual(['a → b Vote 7 b:7000', 'a → b Vote 9 b:80']);

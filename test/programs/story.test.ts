@@ -3,6 +3,7 @@ import { writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect, test } from 'vitest';
 import { cli, temporaryFolder } from '../cli/harness.ts';
+import { slow } from '../helpers/slow.ts';
 
 const folder = temporaryFolder();
 
@@ -38,7 +39,7 @@ http.createServer(({ url }, response) => {
   response.end('x');
 }).listen(80);`;
 
-test('a story has requests with replies, output, observed state, faults and exits', async () => {
+slow('a story has requests with replies, output, observed state, faults and exits', async () => {
   const client = `
     import { observe } from 'schism/observe';
     await fetch('http://server/a');

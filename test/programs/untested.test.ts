@@ -4,6 +4,7 @@ import { join } from 'node:path';
 import { expect, test } from 'vitest';
 import { runMatchers } from '../../sim/frontends/property/run-matchers.ts';
 import { cli, temporaryFolder } from '../cli/harness.ts';
+import { slow } from '../helpers/slow.ts';
 
 const folder = temporaryFolder();
 const files = {
@@ -41,7 +42,7 @@ async function run(rest: object, flags: string[] = []) {
   return { code, out, outcomeOf };
 }
 
-test.each([
+slow.each([
   ['service/recovery', 'untested', 3, { checks: ['recovery'], ...gone }],
   ['service/recovery', 'untested', 3, { checks: all, ...gone }],
   ['service/recovery', 'untested', 3, { checks: ['recovery'] }],
@@ -69,7 +70,7 @@ test.each([
   expect([ran.outcomeOf(id), ran.code]).toEqual([outcome, code]);
 });
 
-test('the summary has untested checks, and requests that hang', async () => {
+slow('the summary has untested checks, and requests that hang', async () => {
   const mixed = { checks: all, ...gone, client: './mixed.mjs', clients: 2 };
   const { out } = await run(mixed, ['--runs', '2', '--jobs', '1']);
   expect(out).toMatch(/200 × 9\d %, no answer × \d %/);
@@ -86,7 +87,7 @@ test('a history without a success is unknown', async () => {
   expect([await codeOf('fail'), await codeOf('info'), await codeOf('ok')]).toEqual([3, 3, 0]);
 });
 
-test('a rule is untested if no program shows what it reads', async () => {
+slow('a rule is untested if no program shows what it reads', async () => {
   writeFileSync(join(folder, 'rules.mjs'), 'export const few = ({ api }) => !(api[0]?.open > 9);');
   const { code, outcomeOf } = await run({ always: './rules.mjs', duration: '1s' });
   expect([outcomeOf('always/few'), code]).toEqual(['untested', 3]);
@@ -100,7 +101,7 @@ test('toHold fails for an invariant that was not tested', () => {
   ]);
 });
 
-test('many runs that never test a named invariant are inconclusive', async () => {
+slow('many runs that never test a named invariant are inconclusive', async () => {
   const named = { expect: { 'programs/stops-in-time': 'holds' }, duration: '1s' };
   const { code, out } = await run(named, ['--runs', '2', '--jobs', '1']);
   expect(out).toContain('no run tested programs/stops-in-time');

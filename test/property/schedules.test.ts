@@ -18,6 +18,7 @@ import { readTrace } from '../../sim/trace/index.ts';
 import { cli } from '../cli/harness.ts';
 import * as lock from '../examples/lock.ts';
 import { amount } from '../helpers/amount.ts';
+import { slow } from '../helpers/slow.ts';
 
 expect.extend(runMatchers);
 
@@ -43,14 +44,14 @@ describe('schedules', () => {
     fc.assert(fc.property(anyRun, holds), { seed: 11, numRuns: amount(10, 50) });
   });
 
-  test('are the same for the same seed, and another for another', () => {
+  slow('are the same for the same seed, and another for another', () => {
     const texts = (seed: number) =>
       fc.sample(schedules(subject(raft)), { seed, numRuns: 4 }).map(String);
     expect(texts(5)).toEqual(texts(5));
     expect(texts(5)).not.toEqual(texts(6));
   });
 
-  test('that violate an invariant shrink in one step to one in which every event is needed', () => {
+  slow('that violate an invariant shrink in one step to one in which every event is needed', () => {
     const found = fc.check(fc.property(schedules(forgetful, { batch: 64 }), holds), { seed: 2 });
     const [run] = found.counterexample ?? [];
     expect(found.numShrinks).toBe(1);
@@ -63,7 +64,7 @@ describe('schedules', () => {
     }
   });
 
-  test('are found again by seed and path', () => {
+  slow('are found again by seed and path', () => {
     const property = fc.property(schedules(forgetful, { batch: 64 }), holds);
     const { seed, counterexample, counterexamplePath } = fc.check(property, { seed: 1 });
     const path = counterexamplePath as string; // It failed.
@@ -82,7 +83,7 @@ describe('schedules', () => {
     ]);
   });
 
-  test('begin with the schedule of the scenario, and shrink it as well', () => {
+  slow('begin with the schedule of the scenario, and shrink it as well', () => {
     const scripted = subject({
       ...raft,
       mutants: ['term-not-persisted'],
@@ -95,7 +96,7 @@ describe('schedules', () => {
     expect(found.counterexample?.[0].steps.length).toBeLessThan(20);
   });
 
-  test('given as examples shrink without a context', () => {
+  slow('given as examples shrink without a context', () => {
     const options = { seed: 1, endOnFailure: true };
     const found = fc.check(fc.property(schedules(forgetful, { batch: 64 }), holds), options);
     const [long] = found.counterexample as [Schedule];
@@ -107,7 +108,7 @@ describe('schedules', () => {
 });
 
 describe('a failed property', () => {
-  test('prints seed, path, steps and replay line, and leaves a trace that replays', async () => {
+  slow('prints seed, path, steps and replay line, and leaves a trace that replays', async () => {
     const leased = subject(
       {
         protocol: './test/examples/lock.ts',
@@ -145,7 +146,7 @@ describe('a failed property', () => {
 });
 
 describe('fault plans', () => {
-  test('are timelines that a scenario takes, whatever the cluster', () => {
+  slow('are timelines that a scenario takes, whatever the cluster', () => {
     const anyPlan = fc
       .integer({ min: 1, max: 7 })
       .chain((nodes) => faultPlans({ nodes }).map((faults) => ({ nodes, faults })));
@@ -202,7 +203,7 @@ describe('scenarios', () => {
     expect(text).toContain('at: 0ms\n    for: 1ms\n');
   });
 
-  test('of clean Raft hold, clients and all', () => {
+  slow('of clean Raft hold, clients and all', () => {
     const clean = scenarios({ base: { protocol: 'raft' }, faults: { withinMs: 1000 } });
     fc.assert(
       fc.property(clean, (scenario) => scenario.holds()),
@@ -216,7 +217,7 @@ test('a scenario with mistakes is refused with all of them', () => {
   expect(() => subject(wrong)).toThrow(/term-not-persisted\?[\s\S]*problems/);
 });
 
-test('the matchers say what is violated, and what was asked', () => {
+slow('the matchers say what is violated, and what was asked', () => {
   const found = fc.check(fc.property(schedules(forgetful, { batch: 64 }), holds), { seed: 1 });
   const [run] = found.counterexample as [Schedule];
   expect(() => expect(run).toHold()).toThrow(/raft\/election-safety is violated: n\d and n\d/);

@@ -7,6 +7,7 @@ import { Plan, type Fault, type PlannedFault } from '../../sim/faults/index.ts';
 import { amount } from '../helpers/amount.ts';
 import { registerWorld, type RegisterWorld } from '../helpers/worlds/register.ts';
 import { survivable } from '../helpers/survivable-faults.ts';
+import { slow } from '../helpers/slow.ts';
 
 const SEED = 20260118;
 /** In microseconds: faults occur until FAULTY, and the network is healthy until END. */
@@ -51,7 +52,7 @@ function worldOf({ seed, nodes, faults }: Case, extra: Partial<RegisterWorld> = 
 }
 
 describe('the register with its defaults', () => {
-  test('gives linearizable histories under every survivable fault', () => {
+  slow('gives linearizable histories under every survivable fault', () => {
     let answers = 0;
     fc.assert(
       fc.property(cases, (value) => {
@@ -65,7 +66,7 @@ describe('the register with its defaults', () => {
     expect(answers).toBeGreaterThan(5_000);
   });
 
-  test('is deterministic, and a fork behaves like its parent', () => {
+  slow('is deterministic, and a fork behaves like its parent', () => {
     fc.assert(
       fc.property(cases, fc.integer({ min: 1, max: 2000 }), (value, forkAt) => {
         const whole = worldOf(value);

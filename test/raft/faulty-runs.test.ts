@@ -20,6 +20,7 @@ import { raftWorld, type RaftWorld } from '../helpers/worlds/raft.ts';
 import { survivable } from '../helpers/survivable-faults.ts';
 import { soakedRaft, raft as soak } from '../soak/raft.ts';
 import { alarmsOf } from '../soak/soak.ts';
+import { slow } from '../helpers/slow.ts';
 
 const SEED = 20260117;
 /** In microseconds: faults occur until FAULTY, and the network is healthy until END. */
@@ -113,7 +114,7 @@ function whatHappens(seen: Set<string>): Observer {
 }
 
 describe('Raft under random fault plans', () => {
-  test('keeps every invariant, liveness after the last fault included', () => {
+  slow('keeps every invariant, liveness after the last fault included', () => {
     let events = 0;
     fc.assert(
       fc.property(cases, (value) => {
@@ -127,7 +128,7 @@ describe('Raft under random fault plans', () => {
     expect(events).toBeGreaterThan(1000 * PLANS);
   });
 
-  test('gives equal hashes and equal worlds for equal seeds', () => {
+  slow('gives equal hashes and equal worlds for equal seeds', () => {
     fc.assert(
       fc.property(cases, (value) => {
         const [first, second] = [new Digest(), new Digest()];
@@ -151,7 +152,7 @@ describe('Raft under random fault plans', () => {
     expect(new Set(hashes).size).toBe(4);
   });
 
-  test('a fork behaves like its parent and does not influence it', () => {
+  slow('a fork behaves like its parent and does not influence it', () => {
     fc.assert(
       fc.property(cases, fc.integer({ min: 1, max: 6000 }), (value, forkAt) => {
         const undisturbed = worldOf(value);
@@ -171,11 +172,11 @@ describe('Raft under random fault plans', () => {
     );
   });
 
-  test(`violates nothing in ${EVENTS_IN_CI} random events with all features on`, () => {
+  slow(`violates nothing in ${EVENTS_IN_CI} random events with all features on`, () => {
     return expect(alarmsOf(soak, EVENTS_IN_CI)).resolves.toEqual([]);
   });
 
-  test('four of these runs together exercise every feature', () => {
+  slow('four of these runs together exercise every feature', () => {
     const seen = new Set<string>();
     for (const index of [0, 2, 4, 6]) {
       run(soakedRaft(index, whatHappens(seen)), { untilUs: 25_000_000, maxEvents: 1_000_000 });

@@ -7,6 +7,7 @@ import { subject } from '../../sim/load/run/subject.ts';
 import type { ScenarioInput } from '../../sim/scenario/index.ts';
 import { runScenario } from '../../sim/trace/run-scenario.ts';
 import { amount } from '../helpers/amount.ts';
+import { slow } from '../helpers/slow.ts';
 
 const SEED = 20261127;
 const NODES = 6;
@@ -69,7 +70,7 @@ function scenarioOf({ seed, preVote, checkQuorum, snapshotThreshold, commands }:
 }
 
 describe('Raft whose membership changes', () => {
-  test('keeps every invariant under random faults, liveness after the last one included', () => {
+  slow('keeps every invariant under random faults, liveness after the last one included', () => {
     let changed = 0;
     fc.assert(
       fc.property(cases, (value) => {
@@ -84,7 +85,7 @@ describe('Raft whose membership changes', () => {
     expect(changed).toBeGreaterThan(35);
   });
 
-  test('keeps every invariant whatever the schedule', () => {
+  slow('keeps every invariant whatever the schedule', () => {
     const scenario = subject({
       protocol: 'raft',
       options: { members: ['n1', 'n2', 'n3'], max_entries: 1, snapshot_threshold: 2 },

@@ -9,6 +9,7 @@ import { expect, test } from 'vitest';
 import { reportingTo, schedules } from '../../sim/frontends/property/index.ts';
 import { subject } from '../../sim/load/run/subject.ts';
 import * as lock from '../examples/lock.ts';
+import { slow } from '../helpers/slow.ts';
 
 const page = 'docs/own-protocol.md';
 const guide = readFileSync(page, 'utf8');
@@ -24,7 +25,7 @@ test('the test of a protocol of your own is quoted as it is, and has about 20 li
   expect(example.trimEnd().split('\n').length).toBeLessThanOrEqual(20);
 });
 
-test('a failed property prints what the guide shows', () => {
+slow('a failed property prints what the guide shows', () => {
   const folder = mkdtempSync(join(tmpdir(), 'schism-readme-'));
   const scenario = {
     protocol: './test/examples/lock.ts',
@@ -51,7 +52,7 @@ test('a failed property prints what the guide shows', () => {
   expect(`${said}\n`).toBe(block.exec(guide)?.[0]);
 });
 
-test("the README's Raft property fails with the lines that the README shows", async () => {
+slow("the README's Raft property fails with the lines that the README shows", async () => {
   const blocks = /```ts\n([^]*?)```[^]*?```text\n([^]*?)```/.exec(
     readFileSync('README.md', 'utf8'),
   );

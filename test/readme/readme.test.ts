@@ -3,6 +3,7 @@ import { spawnSync } from 'node:child_process';
 import { readdirSync, readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { describe, expect, test } from 'vitest';
+import { slow } from '../helpers/slow.ts';
 
 const root = join(import.meta.dirname, '../..');
 const read = (page: string) => readFileSync(join(root, page), 'utf8');
@@ -62,7 +63,7 @@ describe('the README', () => {
     expect(shown.length).toBeGreaterThanOrEqual(3);
   });
 
-  test.each(shown)('shows what `schism $command` prints', ({ file, whole, command, output }) => {
+  slow.each(shown)('shows what `schism $command` prints', ({ file, whole, command, output }) => {
     // The manual is for the installed package, which prints its own way to call it.
     const real = outputOf(command).replaceAll('npm run sim --', 'npx --no schism');
     expect(real, 'it prints nothing: are the files there that it reads?').not.toBe('');

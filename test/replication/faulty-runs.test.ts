@@ -9,6 +9,7 @@ import type { Fault } from '../../sim/faults/index.ts';
 import { amount } from '../helpers/amount.ts';
 import { casesOf, findViolated, limits, worldOf } from '../helpers/random-faults.ts';
 import { survivable } from '../helpers/survivable-faults.ts';
+import { slow } from '../helpers/slow.ts';
 
 const SEED = 20261128;
 const protocol = 'replication';
@@ -17,7 +18,7 @@ const cases = casesOf('replication', survivable, [1, 2, 3, 4, 5]);
 const modes = ['synchronous', 'semi-synchronous'] as const;
 
 describe.each(modes)('%s replication', (acknowledgement) => {
-  test('loses nothing and is linearizable under every survivable fault', () => {
+  slow('loses nothing and is linearizable under every survivable fault', () => {
     let answers = 0;
     fc.assert(
       fc.property(cases, (value) => {
@@ -31,7 +32,7 @@ describe.each(modes)('%s replication', (acknowledgement) => {
   });
 });
 
-test('a run is deterministic, and a fork behaves like its parent', () => {
+slow('a run is deterministic, and a fork behaves like its parent', () => {
   fc.assert(
     fc.property(cases, fc.integer({ min: 1, max: 2000 }), (value, forkAt) => {
       const whole = worldOf(value, { protocol });

@@ -3,6 +3,7 @@ import { readFileSync } from 'node:fs';
 import { fileURLToPath } from 'node:url';
 import { expect, test } from 'vitest';
 import { cli } from '../cli/harness.ts';
+import { slow } from '../helpers/slow.ts';
 
 const folder = fileURLToPath(new URL('../../scenarios', import.meta.url));
 
@@ -56,14 +57,14 @@ const promises: Readonly<Record<string, readonly string[]>> = {
   ],
 };
 
-test.each(Object.entries(promises))('%s prints the expected story', async (id, parts) => {
+slow.each(Object.entries(promises))('%s prints the expected story', async (id, parts) => {
   const told = await story(id);
   const places = parts.map((part) => told.indexOf(part));
   expect(places).not.toContain(-1);
   expect(places).toEqual(places.toSorted((a, b) => a - b));
 });
 
-test.each([
+slow.each([
   [
     'byzantine/f-plus-one-liars',
     'with one Byzantine node',
@@ -82,7 +83,7 @@ test.each([
   expect(told).toContain('✓ holds');
 });
 
-test('every forged message in a story names a changed field', async () => {
+slow('every forged message in a story names a changed field', async () => {
   const told = await story('byzantine/equivocating-primary');
   const lies = told.split('\n').filter((line) => line.includes(' lies to '));
   expect(lies.length).toBeGreaterThan(10);

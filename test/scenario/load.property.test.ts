@@ -7,6 +7,7 @@ import { scenarioFiles } from '../../sim/load/registry/index.ts';
 import { catalogue } from '../../sim/load/registry/catalogue.ts';
 import { formatProblems, loadScenario } from '../../sim/scenario/index.ts';
 import { amount } from '../helpers/amount.ts';
+import { slow } from '../helpers/slow.ts';
 
 const root = fileURLToPath(new URL('../..', import.meta.url));
 const malformed = `${root}test/scenario/malformed`;
@@ -48,7 +49,7 @@ test('random words from scenarios never make the loader throw', () => {
   );
 });
 
-test('a scenario with random typos never makes the loader throw', () => {
+slow('a scenario with random typos never makes the loader throw', () => {
   const slip = fc.record({
     at: fc.nat(),
     length: fc.nat({ max: 12 }),
@@ -68,7 +69,7 @@ test('a scenario with random typos never makes the loader throw', () => {
   );
 });
 
-test('a value of the wrong type never makes the loader throw', () => {
+slow('a value of the wrong type never makes the loader throw', () => {
   const strange = fc.constantFrom(null, true, -1, 1e300, NaN, '', 'n1', [], {}, [[]], { a: null });
   const line = fc.record({ text: fc.constantFrom(...texts), at: fc.nat(), value: strange });
   fc.assert(

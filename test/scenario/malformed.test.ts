@@ -6,6 +6,7 @@ import { expect, test } from 'vitest';
 import { catalogueFor } from '../../sim/load/registry/index.ts';
 import { catalogue } from '../../sim/load/registry/catalogue.ts';
 import { formatProblems, loadScenario } from '../../sim/scenario/index.ts';
+import { slow } from '../helpers/slow.ts';
 
 const folder = fileURLToPath(new URL('malformed', import.meta.url));
 const golden = fileURLToPath(new URL('../golden/malformed-scenarios.txt', import.meta.url));
@@ -19,7 +20,7 @@ async function messagesOf(file: string): Promise<string> {
   return loaded.ok ? 'accepted\n' : formatProblems(loaded.problems);
 }
 
-test('each malformed file is refused with its exact messages', async () => {
+slow('each malformed file is refused with its exact messages', async () => {
   const messages = await Promise.all(files.map(messagesOf));
   const sections = files.map((file, i) => `== ${file}\n${messages[i]}`);
   const found = sections.join('\n');

@@ -7,6 +7,7 @@ import { scenarioFiles } from '../../sim/load/registry/index.ts';
 import { catalogue } from '../../sim/load/registry/catalogue.ts';
 import { jsonSchema } from '../../sim/scenario/index.ts';
 import { validate } from '../helpers/json-schema.ts';
+import { slow } from '../helpers/slow.ts';
 
 type Json = { readonly [key: string]: unknown };
 
@@ -49,7 +50,7 @@ test('the schema for editors is the one in the repository', () => {
   expect(readFileSync(path, 'utf8')).toBe(text);
 });
 
-test('the schema for editors accepts every scenario that comes with Schism', () => {
+slow('the schema for editors accepts every scenario that comes with Schism', () => {
   for (const { id, text } of scenarioFiles(`${root}scenarios`)) {
     expect(validate(schema, parse(text)), id).toEqual([]);
   }

@@ -17,6 +17,7 @@ import {
 } from '../../sim/search/index.ts';
 import { byzantineRounds } from '../../sim/search/portfolio.ts';
 import { ByzantineRounds } from '../../sim/search/strategies/byzantine-rounds.ts';
+import { slow } from '../helpers/slow.ts';
 
 const withByzantine = `
 name: a leader of four servers may lie
@@ -108,7 +109,7 @@ test('a round plan has at most two partitions and one to three lies, fixed by it
   }
 });
 
-test.each(['portfolio', 'byzantine-rounds'])(
+slow.each(['portfolio', 'byzantine-rounds'])(
   '%s finds what one Byzantine node does to Raft',
   (name) => {
     const portfolio = name === 'portfolio' ? defaultPortfolio : only(byzantineRounds);

@@ -2,10 +2,11 @@
 import { expect, test } from 'vitest';
 import { exhaustive } from '../models/explore.ts';
 import { boundedRaft } from '../helpers/exhaustive-raft.ts';
+import { slow } from '../helpers/slow.ts';
 
 const type = 'change-membership';
 
-test('two servers that become three violate nothing, in any order of events', () => {
+slow('two servers that become three violate nothing, in any order of events', () => {
   const model = boundedRaft({
     members: ['n1', 'n2'],
     changes: [{ type, add: 'n3' }],

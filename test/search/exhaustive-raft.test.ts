@@ -11,6 +11,7 @@ import type { WorldModel } from '../../sim/search/model-checker/world/model.ts';
 import type { WorldState } from '../../sim/search/model-checker/world/state.ts';
 import { boundedRaft, type RaftBounds } from '../helpers/exhaustive-raft.ts';
 import { raftWorld } from '../helpers/worlds/raft.ts';
+import { slow } from '../helpers/slow.ts';
 
 /** Mutant, what must be allowed to happen, the invariant, and the length of a shortest path. */
 const shortest: readonly (readonly [id: string, RaftBounds, invariant: string, length: number])[] =
@@ -78,7 +79,7 @@ test.each(silent)('%s: no violation, explored completely', (_what, bounds) => {
   expect(model.auditInert()).toBeNull();
 });
 
-test('dup-vote-count breaks four servers with two duplicated messages, and not with one', () => {
+slow('dup-vote-count breaks four servers with two duplicated messages, and not with one', () => {
   const bounds = { mutants: ['dup-vote-count'], nodes: 4, terms: 1, elections: 2 };
   const violated = (repeats: number) =>
     exhaustive(boundedRaft({ ...bounds, repeats, forgetInert: true })).violation?.path.length;
@@ -86,7 +87,7 @@ test('dup-vote-count breaks four servers with two duplicated messages, and not w
   expect(violated(1)).toBeUndefined();
 });
 
-test('the same bounds give the same counts and the same path', () => {
+slow('the same bounds give the same counts and the same path', () => {
   const explore = () => exhaustive(boundedRaft({ mutants: ['vote-not-persisted'], crashes: 1 }));
   const [{ violation: first, ...counts }, { violation: second, ...again }] = [explore(), explore()];
   expect(again).toEqual(counts);
@@ -96,7 +97,7 @@ test('the same bounds give the same counts and the same path', () => {
 describe('reductions', () => {
   const bounds: RaftBounds = { elections: 2, terms: 1, crashes: 1 };
 
-  test('symmetry joins at most six states of three servers, and nearly always six', () => {
+  slow('symmetry joins at most six states of three servers, and nearly always six', () => {
     const plain = exhaustive(boundedRaft({ ...bounds, symmetric: false })).distinct;
     const joined = exhaustive(boundedRaft(bounds)).distinct;
     expect(plain / joined).toBeGreaterThan(5.5);

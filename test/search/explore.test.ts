@@ -25,6 +25,7 @@ import { followSteps } from '../../sim/trace/index.ts';
 import { amount } from '../helpers/amount.ts';
 import { raftSearch, type RaftSearch } from '../helpers/raft-search.ts';
 import { runText } from '../helpers/scenario-run.ts';
+import { slow } from '../helpers/slow.ts';
 
 function find(wanted: RaftSearch, runs: number): [Search, Found] {
   const search = raftSearch(wanted);
@@ -34,7 +35,7 @@ function find(wanted: RaftSearch, runs: number): [Search, Found] {
 }
 
 describe('a search', () => {
-  test('gives equal results for equal seeds, other runs for other seeds', () => {
+  slow('gives equal results for equal seeds, other runs for other seeds', () => {
     const runs = amount(40, 200);
     const one = explore(raftSearch({ seed: 'same' }), { runs });
     const two = explore(raftSearch({ seed: 'same' }), { runs });
@@ -57,7 +58,7 @@ describe('a search', () => {
     expect(shared).toEqual(whole);
   });
 
-  test('counts every run under its strategy', () => {
+  slow('counts every run under its strategy', () => {
     const { arms: accounts, runs, events } = explore(raftSearch({ seed: 'sum' }), { runs: 200 });
     const sum = [...accounts.values()];
     expect(sum.reduce((total, account) => total + account.runs, 0)).toBe(runs);
@@ -65,13 +66,13 @@ describe('a search', () => {
     expect(accounts.size).toBeGreaterThan(5);
   });
 
-  test('sees its probes come true', () => {
+  slow('sees its probes come true', () => {
     const { probes, states } = explore(raftSearch({ seed: 'probes' }), { runs: 600 });
     for (const [id, count] of probes) expect(count, id).toBeGreaterThan(0);
     expect(states.size).toBeGreaterThan(300);
   });
 
-  test('stops when it is told to', () => {
+  slow('stops when it is told to', () => {
     let calls = 0;
     const { runs } = explore(raftSearch({ scope: { horizon: 5 } }), { runs: 100 * BLOCK }, () => {
       calls++;
@@ -119,7 +120,7 @@ describe('the portfolio', () => {
     },
   );
 
-  test('finds Figure 8 with three nodes by Leader Completeness', () => {
+  slow('finds Figure 8 with three nodes by Leader Completeness', () => {
     const [, found] = find({ mutant: 'commit-old-term', seed: 'figure 8' }, 30_000);
     expect(found.violation.invariant).toBe('raft/leader-completeness');
   });

@@ -4,6 +4,7 @@ import { searchOf } from '../../sim/pipeline/index.ts';
 import { subject } from '../../sim/load/run/subject.ts';
 import { explore, only, quorums } from '../../sim/search/index.ts';
 import { runText } from '../helpers/scenario-run.ts';
+import { slow } from '../helpers/slow.ts';
 
 interface FalseAlarm {
   readonly what: string;
@@ -295,7 +296,7 @@ test('an option with weaker guarantees is checked against those, unless the scen
   expect(clocks('hybrid')).toContain('conflict-resolution/own-write-wins');
 });
 
-test('a search does not duplicate client requests, which would make refusals meaningless', () => {
+slow('a search does not duplicate client requests, which would make refusals meaningless', () => {
   const raft = subject(`
 name: a write that is refused once and performed once
 protocol: raft

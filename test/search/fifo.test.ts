@@ -7,6 +7,7 @@ import { subject, type Subject, type SubjectInput } from '../../sim/load/run/sub
 import { arms, explore, only, randomWalk, SearchContext } from '../../sim/search/index.ts';
 import { scheduleOf, shrink, variantOf, worldsOf } from '../../sim/search/shrink/index.ts';
 import { amount } from '../helpers/amount.ts';
+import { slow } from '../helpers/slow.ts';
 
 interface State {
   sent: number;
@@ -85,7 +86,7 @@ describe.each(arms)('$name', (arm) => {
   const clean = amount(most / 12, most);
   const options = { seed: '1', portfolio: only(arm) };
 
-  test('reorders or duplicates messages between nodes only without fifo', () => {
+  slow('reorders or duplicates messages between nodes only without fifo', () => {
     const search = (scenario: Partial<SubjectInput>, runs: number) =>
       explore(searchOf(counter(isOutOfOrder, scenario), options), { runs }).found;
     expect(search(fifo, Math.ceil(clean))).toBeNull();

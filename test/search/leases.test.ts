@@ -10,6 +10,7 @@ import { writeYaml } from '../../sim/scenario/write/yaml.ts';
 import { defaultScope, explore, Follow, ScopedBounds } from '../../sim/search/index.ts';
 import { amount } from '../helpers/amount.ts';
 import { entryWorld } from '../helpers/worlds/entry.ts';
+import { slow } from '../helpers/slow.ts';
 
 /** A random walk that never chooses the expiry of a lease. */
 class LateLeases extends Follow {
@@ -79,7 +80,7 @@ function searched(mutants: readonly string[], runs = 2048): Violation | undefine
   return explore(searchOf(subject, { seed: '1' }), { runs }).found?.violation;
 }
 
-test('a search finds that a lease without a margin fails under clock drift', () => {
+slow('a search finds that a lease without a margin fails under clock drift', () => {
   expect(searched(['paxos-master-lease-skew'])?.invariant).toBe('history/linearizable');
   expect(searched([], amount(150, 2048))).toBeUndefined();
 });

@@ -12,6 +12,7 @@ import { amount } from '../helpers/amount.ts';
 import { cleanProtocol } from '../helpers/clean-protocols.ts';
 import { errors, subjectWith } from '../helpers/mutant-trial.ts';
 import { runText } from '../helpers/scenario-run.ts';
+import { slow } from '../helpers/slow.ts';
 
 function searchFor(id: string, arm = phases) {
   const mutant = errors.find((one) => one.id === id) as MutantEntry;
@@ -23,7 +24,7 @@ const deep = [
   ['pbft-signer-vs-relay', 'pbft/committed-is-prepared'],
 ] as const;
 
-test.each(deep.slice(0, amount(1, 2)))(
+slow.each(deep.slice(0, amount(1, 2)))(
   'phases find %s, in steps that violate %s again',
   (id, invariant) => {
     const search = searchFor(id);
@@ -42,7 +43,7 @@ test.each([
   expect(found?.violation.invariant).toBe(invariant);
 });
 
-test('phases inject no fault that the scope forbids', () => {
+slow('phases inject no fault that the scope forbids', () => {
   const { makeWorld, seed } = searchOf(cleanProtocol('raft'), { seed: '1' });
   const runs = phases.begin(new SearchContext(makeWorld, faultless, seed));
   const notes = new StepNotes();
@@ -51,7 +52,7 @@ test('phases inject no fault that the scope forbids', () => {
   expect(notes.steps.filter(({ fault }) => fault !== undefined)).toEqual([]);
 });
 
-test.each(['raft', 'pbft', 'percolator', 'quorum-register'])(
+slow.each(['raft', 'pbft', 'percolator', 'quorum-register'])(
   "in %s, phases let a client's next operation overtake one whose end is open (seed 1)",
   (protocol) => {
     const { makeWorld, scope, seed } = searchOf(cleanProtocol(protocol), { seed: '1' });

@@ -1,8 +1,9 @@
 /** No false alarm: clean Raft survives every strategy. */
-import { expect, test } from 'vitest';
+import { expect } from 'vitest';
 import { arms, explore, only } from '../../sim/search/index.ts';
 import { amount } from '../helpers/amount.ts';
 import { raftSearch, type RaftSearch } from '../helpers/raft-search.ts';
+import { slow } from '../helpers/slow.ts';
 
 const EVENTS = amount(100_000, 2_000_000);
 const RUNS = amount(4, 64);
@@ -14,7 +15,7 @@ const worlds: readonly RaftSearch[] = [
   { nodes: 4, clients: 2, options: { preVote: true, checkQuorum: true, maxEntriesPerAppend: 64 } },
 ];
 
-test.each(arms.map((arm) => [arm.name, arm] as const))(
+slow.each(arms.map((arm) => [arm.name, arm] as const))(
   `%s finds nothing wrong with clean Raft in its share of ${EVENTS} events`,
   (_name, arm) => {
     let events = 0;

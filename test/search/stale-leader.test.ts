@@ -43,7 +43,7 @@ slow('finds a promise that a restart forgets, while the leader counts on it', ()
   expect(found?.violation.invariant).toBe('history/linearizable');
 });
 
-test('finds nothing wrong with leases whose clocks stay within the bound', () => {
+slow('finds nothing wrong with leases whose clocks stay within the bound', () => {
   const runs = amount(200, BLOCK);
   const { found, events } = explore(leases('lease-no-vote-guard', true), { runs });
   expect(found).toBeNull();

@@ -1,11 +1,12 @@
 /** An entry of a log goes only together with its copies and their replies. */
 import { readFileSync } from 'node:fs';
-import { assert, expect, test } from 'vitest';
+import { assert, expect } from 'vitest';
 import { failureIn, recordWholeRun, shrinkRequestOf } from '../../sim/pipeline/index.ts';
 import { subject } from '../../sim/load/run/index.ts';
 import { shrink } from '../../sim/search/shrink/index.ts';
+import { slow } from '../helpers/slow.ts';
 
-test('requests that have no part in a violation are removed', async () => {
+slow('requests that have no part in a violation are removed', async () => {
   const idle = subject(readFileSync('test/shrink/idle-requests.yaml', 'utf8'));
   const kept = recordWholeRun(idle, 'run/3');
   const failure = kept && (await failureIn(kept.trace));

@@ -9,6 +9,7 @@ import type { Step } from '../../sim/trace/index.ts';
 import { amount } from '../helpers/amount.ts';
 import { lockdWorld } from '../helpers/lockd.ts';
 import { violatingRun } from './runs.ts';
+import { slow } from '../helpers/slow.ts';
 
 /** A random walk of this seed, which has to end with two holders of the lock. */
 function found(servers: number, seed: number): ShrinkRequest {
@@ -48,7 +49,7 @@ const walks = [
   [3, 12, 213, 28],
 ] as const;
 
-test.each(walks.slice(0, amount(3, 4)))(
+slow.each(walks.slice(0, amount(3, 4)))(
   'with %i servers (seed %i) %i events become at most %i',
   (servers, seed, before, most) => {
     const request = found(servers, seed);

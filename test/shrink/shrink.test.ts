@@ -53,7 +53,7 @@ describe.each(runs)('a run of %s, found from seed %i on', (id, from) => {
     expect(again.steps).toEqual(shrunk.steps);
   });
 
-  test('is shrunk to the same steps every time, at the same cost', () => {
+  slow('is shrunk to the same steps every time, at the same cost', () => {
     expect(shrink(request)).toEqual(shrunk);
   });
 });
@@ -61,7 +61,7 @@ describe.each(runs)('a run of %s, found from seed %i on', (id, from) => {
 describe('a shrink', () => {
   const request = violatingRun('prev-index-only', { from: 1 });
 
-  test('that is interrupted keeps the best so far, and says that more could go', () => {
+  slow('that is interrupted keeps the best so far, and says that more could go', () => {
     let last = request.steps.length;
     for (const asked of [1, 5, 20, 60, 150]) {
       let count = 0;
@@ -112,7 +112,7 @@ describe('a shrink', () => {
     expect(shrinkOrFail(long).steps.length).toBeLessThan(22);
   });
 
-  test('replaces elections by a heartbeat that does the same', () => {
+  slow('replaces elections by a heartbeat that does the same', () => {
     const weights = { deliver: 10, client: 2, election: 0.7, timer: 0.5, crash: 0 };
     const long = violatingRun(
       'vote-cleared-same-term',
@@ -128,7 +128,7 @@ describe('a shrink', () => {
     expect(steps.map(({ label }) => label)).toContainEqual(expect.stringMatching(/heartbeat$/));
   });
 
-  test('leaves out servers that are not needed, unless their number is to stay', () => {
+  slow('leaves out servers that are not needed, unless their number is to stay', () => {
     const five = violatingRun('stale-vote-reply', { from: 1 }, { nodes: 5 });
     const { variant, steps } = shrinkOrFail(five);
     expect(variant.nodes).toBe(3);
@@ -139,7 +139,7 @@ describe('a shrink', () => {
     expect(large.steps.length).toBeGreaterThan(steps.length);
   });
 
-  test('of several violations keeps the shortest', () => {
+  slow('of several violations keeps the shortest', () => {
     const found = [1, 100, 200].map((from) => violatingRun('prev-index-only', { from }));
     const all = found.map((one) => shrinkOrFail(one).steps.length);
     const polished = polish(found.length, (index) => found[index] ?? null);
@@ -149,7 +149,7 @@ describe('a shrink', () => {
 });
 
 describe('a violation that came from randomness and timing', () => {
-  test('a timed run of thousands of events under random faults comes down to a dozen', () => {
+  slow('a timed run of thousands of events under random faults comes down to a dozen', () => {
     const wanted = {
       seed: 't12',
       mutants: ['commit-mode-not-median'],

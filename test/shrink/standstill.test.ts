@@ -17,6 +17,7 @@ import { subject, subjectOf, type Subject, type SubjectInput } from '../../sim/l
 import { editScenario } from '../../sim/scenario/index.ts';
 import { replayPrepared, runScenario } from '../../sim/trace/index.ts';
 import * as fixedLeader from './fixed-leader.ts';
+import { slow } from '../helpers/slow.ts';
 
 const shipped = (name: string) => subject(readFileSync(`scenarios/${name}.yaml`, 'utf8'));
 
@@ -58,24 +59,24 @@ describe('the trace of a run', () => {
     expectShrunk(await failureOfRun(shipped('raft/split-votes-for-ever')), 0);
   });
 
-  test('with dropped messages shrinks, and its saved trace shrinks again', async () => {
+  slow('with dropped messages shrinks, and its saved trace shrinks again', async () => {
     const kept = expectShrunk(await failureOfRun(shipped('paxos/log-holes-left')), 12);
     expectShrunk((await failureIn(kept.trace)) as Failure, 12);
   });
 
-  test('with held messages shrinks', async () => {
+  slow('with held messages shrinks', async () => {
     const text = shipped('paxos/log-holes-left').text.replaceAll('- drop', '- hold');
     expectShrunk(await failureOfRun(subject(text)), 12);
   });
 
-  test('with a timeline keeps the minority that stayed down', async () => {
+  slow('with a timeline keeps the minority that stayed down', async () => {
     const { text } = shipped('paxos/rejections-missing');
     const shorter = subject(text.replace('for: 40s', 'for: 9s').replace('at: 45s', 'at: 12s'));
     const kept = expectShrunk(await failureOfRun(shorter), 20);
     expect(kept.text).toMatch(/- crash n3\nexpect/);
   });
 
-  test('with random faults loses them', async () => {
+  slow('with random faults loses them', async () => {
     const scenario = subject({
       protocol: 'multi-paxos',
       mutants: ['paxos-dueling'],
@@ -90,7 +91,7 @@ describe('the trace of a run', () => {
 describe('the fault-free phase', () => {
   const dueling = { protocol: 'multi-paxos', mutants: ['paxos-dueling'], duration: '8s' };
 
-  test('restarts a majority and restores only the partition that never ended', async () => {
+  slow('restarts a majority and restores only the partition that never ended', async () => {
     const faults = [
       { at: '10ms', crash: ['n1', 'n2'], for: '50ms' },
       { at: '20ms', isolate: 'n1', for: '50ms' },
@@ -121,7 +122,7 @@ describe('the fault-free phase', () => {
 });
 
 describe('a failure that a search found', () => {
-  test.each(['swarm', 'timelines', 'liveness'])('with %s shrinks', async (strategy) => {
+  slow.each(['swarm', 'timelines', 'liveness'])('with %s shrinks', async (strategy) => {
     const scenario = subject({
       protocol: 'multi-paxos',
       mutants: ['paxos-dueling'],
@@ -131,7 +132,7 @@ describe('a failure that a search found', () => {
     expectShrunk(failure, 20);
   });
 
-  test('with fast-check shrinks', () => {
+  slow('with fast-check shrinks', () => {
     const arbitrary = schedules(subject(splitVotes));
     const property = fc.property(arbitrary, (schedule) => schedule.holds());
     const [schedule] = fc.check(property, { seed: 1, numRuns: 500 }).counterexample ?? [];
@@ -155,7 +156,7 @@ describe(PROGRESS, () => {
     expectShrunk(failure, 0, 'options');
   });
 
-  test('is checked by the default search where a scenario names it', async () => {
+  slow('is checked by the default search where a scenario names it', async () => {
     expectShrunk(
       await failureOfSearch(log({ ...waitsForAll, ...named }), 'portfolio'),
       0,
@@ -163,7 +164,7 @@ describe(PROGRESS, () => {
     );
   });
 
-  test.each([
+  slow.each([
     ['a log that waits for a majority', log(named)],
     ['Raft', subject({ protocol: 'raft', cluster_config: { nodes: 3 }, ...named })],
   ])('holds for %s', async (_, scenario) => {

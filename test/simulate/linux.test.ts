@@ -2,6 +2,7 @@
 import { describe, expect, test } from 'vitest';
 import { cli } from '../cli/harness.ts';
 import { messages, NET, scenarioFiles, smallSplit, type Case } from './linux-programs.ts';
+import { slow } from '../helpers/slow.ts';
 
 const { folder, scenario } = scenarioFiles();
 
@@ -172,12 +173,12 @@ const alsoOnLinux: [string, Case][] = [
   ],
 ];
 
-test.each(onlyByDefault)('%s fails only by default, as %s', async (_, code, one) => {
+slow.each(onlyByDefault)('%s fails only by default, as %s', async (_, code, one) => {
   expect(await rareInFailure(scenario(one))).toEqual([code]);
   expect(await rareInFailure(scenario(one, { linux: true }))).toBeNull();
 });
 
-test.each(alsoOnLinux)('%s fails on Linux too', async (_, one) => {
+slow.each(alsoOnLinux)('%s fails on Linux too', async (_, one) => {
   expect(await rareInFailure(scenario(one, { linux: true }))).toEqual([]);
 });
 
@@ -194,7 +195,7 @@ describe('a port whose process is down', () => {
   });
   const onLinux = { linux: true, proxied_ports: undefined };
 
-  test('accepts only by default', async () => {
+  slow('accepts only by default', async () => {
     const one = dialling(`.on('connect', fail).on('error', () => {})`);
     expect(await rareInFailure(scenario(one))).toEqual(['proxied-port']);
     expect(await rareInFailure(scenario(one, onLinux))).toBeNull();

@@ -6,6 +6,7 @@ import { afterAll, expect, test } from 'vitest';
 import { simulate, type SimulateOptions } from '../../sim/index.ts';
 import { cli, temporaryFolder } from '../cli/harness.ts';
 import { runPrograms } from '../programs/run-programs.ts';
+import { slow } from '../helpers/slow.ts';
 
 const folder = temporaryFolder();
 const saved: string[] = [];
@@ -57,7 +58,7 @@ async function failure(run: string, more: Partial<SimulateOptions> = {}, env = {
   return text === null ? null : { text, stem };
 }
 
-test('a server that parses each chunk fails with one split, which replays', async () => {
+slow('a server that parses each chunk fails with one split, which replays', async () => {
   const found = await failure(byChunk);
   expect(found?.text).toContain('SyntaxError');
   expect(found?.text.match(/Needs .*/g)).toEqual([
@@ -72,11 +73,11 @@ test('a server that reads lines passes', async () => {
   expect(await failure(byLine, { machine: { split_writes: true } })).toBeNull();
 });
 
-test.each(['mild', { split_writes: false }] as const)('machine: %j hides it', async (machine) => {
+slow.each(['mild', { split_writes: false }] as const)('machine: %j hides it', async (machine) => {
   expect(await failure(byChunk, { machine })).toBeNull();
 });
 
-test('a failure that needs no split is saved with a mild machine', async () => {
+slow('a failure that needs no split is saved with a mild machine', async () => {
   const found = await failure(byLine, { machine: { split_writes: true } }, { FAIL_AT: 15 });
   expect(found?.text).toContain('a bug of its own');
   expect(found?.text).not.toContain('Needs');

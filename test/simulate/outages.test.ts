@@ -7,6 +7,7 @@ import type { Programs } from '../../sim/programs/cluster/index.ts';
 import { resolveFaults } from '../../sim/scenario/index.ts';
 import { redis } from '../../sim/programs/stand-ins/index.ts';
 import { temporaryFolder } from '../cli/harness.ts';
+import { slow } from '../helpers/slow.ts';
 
 const folder = temporaryFolder();
 
@@ -40,7 +41,7 @@ const givingUp = (name: string, how: string) =>
 const impatient = givingUp('impatient', `throw new Error('no db')`);
 const outage = { faults: { kill: ['db'] }, machine: 'mild', seed: OUTAGE, runs: 1 };
 
-test('a report has the length of outage that a failure needs', async () => {
+slow('a report has the length of outage that a failure needs', async () => {
   const given = {
     ...outage,
     programs: { db, api: givingUp('silent', 'observe({ idle: true })') },
@@ -57,13 +58,13 @@ test('a report has the length of outage that a failure needs', async () => {
   expect(await said({ ...given, duration: '10s' })).toBe('passes');
 });
 
-test('a program that gives up loudly is not blamed, whether or not it is restarted', async () => {
+slow('a program that gives up loudly is not blamed, whether or not it is restarted', async () => {
   expect(await said({ ...outage, programs: { db, api: impatient } })).toBe('passes');
   const programs = { db, api: { ...impatient, restart: '1s' } };
   expect(await said({ ...outage, programs, checks: ['no-exit'] })).toBe('passes');
 });
 
-test('a program whose last attempt times out after the outage is not blamed', async () => {
+slow('a program whose last attempt times out after the outage is not blamed', async () => {
   const slow = givingUp('slow', `setTimeout(() => { throw new Error('no db'); }, 18_000)`);
   // Some of these outages last 35 s.
   const given = { ...outage, programs: { db, api: slow } };
@@ -73,13 +74,13 @@ test('a program whose last attempt times out after the outage is not blamed', as
   }
 });
 
-test('a program that fails on the return of its server is blamed', async () => {
+slow('a program that fails on the return of its server is blamed', async () => {
   const how = `setInterval(() => net.connect(80, 'db', () => null.x).on('error', () => {}), 2000)`;
   const programs = { db, api: givingUp('returning', how) };
   expect(await said({ ...outage, programs })).toContain('TypeError');
 });
 
-test('a long run repeats one fault more often than a pool has connections', async () => {
+slow('a long run repeats one fault more often than a pool has connections', async () => {
   const api = givingUp('patient', 'open()');
   const given = { programs: { db, api }, faults: { kill: ['db'] }, time: '100s' } as const;
   const { covered } = await simulate({ ...given, seed: REPEATS, runs: 1 });
@@ -96,7 +97,7 @@ test('a pass warns of a program that has done its work before the faults begin',
   warn.mockRestore();
 });
 
-test('a rule that holds only for a run of the usual length is not blamed in another', async () => {
+slow('a rule that holds only for a run of the usual length is not blamed in another', async () => {
   const app = program('ticks', 'let n = 0; setInterval(() => observe({ n: ++n }), 1000)');
   const given = { programs: { db, app }, faults: { kill: ['db'] }, runs: 1 };
   const count = ({ app }: Programs) => Number(app?.[0]?.['n'] ?? 0);
@@ -106,7 +107,7 @@ test('a rule that holds only for a run of the usual length is not blamed in anot
   expect(await said({ ...given, always, seed: OUTAGE })).toBe('passes');
 });
 
-test('in some runs clients meet on one of many keys, and in some they call in bursts', async () => {
+slow('in some runs clients meet on one of many keys, and in some they call in bursts', async () => {
   const api = program(
     'keys',
     `const seen = new Set(); let times = [];

@@ -4,6 +4,7 @@ import { afterAll, expect, test } from 'vitest';
 import { search, simulate } from '../../sim/index.ts';
 import { cli } from '../cli/harness.ts';
 import { messages, scenarioFiles, smallSplit } from './linux-programs.ts';
+import { slow } from '../helpers/slow.ts';
 
 const { folder, file, scenario } = scenarioFiles();
 
@@ -37,7 +38,7 @@ async function simulated(
   return { text, stem };
 }
 
-test('simulate, replay, explain and the page say that it needs a small split', async () => {
+slow('simulate, replay, explain and the page say that it needs a small split', async () => {
   const programs = messages(7, `socket.write('{"a":1}')`);
   const { text, stem } = await simulated(programs, 'harsh');
   expect(head(text, 5)).toMatch(NOTE);
@@ -51,13 +52,13 @@ test('simulate, replay, explain and the page say that it needs a small split', a
   expect((await simulated(programs, 'linux')).text).toBe('');
 });
 
-test('the shrinker prefers a split that Linux makes', async () => {
+slow('the shrinker prefers a split that Linux makes', async () => {
   const { text } = await simulated(messages(2000, `socket.write('x'.repeat(2000))`), 'harsh');
   expect(text).toMatch(/Needs split_writes: .* cut after 1448/);
   expect(text).not.toContain('rare on Linux');
 });
 
-test('search says it, and takes --machine', async () => {
+slow('search says it, and takes --machine', async () => {
   const search = ['search', scenario(smallSplit), '-s', '1', '--runs', '4', '--jobs', '1'];
   const args = [...search, '--faults', 'none', '-o', `${folder}/`];
   expect(head((await cli(args)).out)).toMatch(NOTE);
@@ -68,7 +69,7 @@ test('search says it, and takes --machine', async () => {
   expect(raft).toMatchObject({ code: 2, err: expect.stringContaining('programs only') });
 });
 
-test('run says it in its text, JSON, JUnit and page, and takes --machine', async () => {
+slow('run says it in its text, JSON, JUnit and page, and takes --machine', async () => {
   const run = ['run', scenario(smallSplit), '-s', '1'];
   const saving = [...run, '-o', `${folder}/one.msgpack`, '--junit', `${folder}/junit.xml`];
   expect(head((await cli(saving)).out)).toMatch(NOTE);
@@ -97,7 +98,7 @@ test('run does not blame a split that its failure does not need', async () => {
   expect((await cli(['explain', trace])).out).toContain('This failure may need');
 });
 
-test('the function search says it, and takes machine', async () => {
+slow('the function search says it, and takes machine', async () => {
   const options = { seed: 1, runs: 4, faults: [], out: `${folder}/` };
   await expect(search(scenario(smallSplit), options)).rejects.toThrow(NOTE);
   const passed = await search(scenario(smallSplit), { ...options, machine: 'linux' });

@@ -5,6 +5,7 @@ import { simulate } from '../../sim/index.ts';
 import { setsField } from '../../sim/programs/cluster/checks/fields-in-code.ts';
 import type { Programs } from '../../sim/programs/cluster/index.ts';
 import { cli, temporaryFolder } from '../cli/harness.ts';
+import { slow } from '../helpers/slow.ts';
 
 const folder = temporaryFolder();
 afterEach(() => void vi.restoreAllMocks());
@@ -27,7 +28,7 @@ const never = (field: string) => ({
   always: { fine: ({ app = [] }: Programs) => app.every((one) => !one[field]) },
 });
 
-test('a rule may read a value that appears only on error, but not a misspelt one', async () => {
+slow('a rule may read a value that appears only on error, but not a misspelt one', async () => {
   file(
     'alarm.mjs',
     `import { observe } from 'schism'; export const alarm = () => observe({ lost: 1 });`,
@@ -61,7 +62,7 @@ test.each([
   expect(setsField(source, 'lost')).toBe(isSet);
 });
 
-test('every command that passes prints the warning, and has it in its verdict', async () => {
+slow('every command that passes prints the warning, and has it in its verdict', async () => {
   program('flag.mjs', 'if (process.argv.length > 9) observe({ lost: true });');
   file('rules.mjs', 'export const fine = ({ app }) => app.every(({ lost }) => !lost);');
   const text =
@@ -108,7 +109,7 @@ test.each([1, 2, 3])(
   },
 );
 
-test('many runs without any of the faults that the test names are inconclusive', async () => {
+slow('many runs without any of the faults that the test names are inconclusive', async () => {
   await expect(
     warnings(program('idle.mjs', ''), { faults: ['break'], runs: 20 }, 2),
   ).rejects.toThrow('inconclusive: no fault of these kinds was injected in 20 runs: break');

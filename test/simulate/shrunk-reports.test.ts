@@ -7,6 +7,7 @@ import { moreTimeText } from '../../sim/frontends/simulate/failure.ts';
 import { simulated } from '../../sim/frontends/simulate/simulated.ts';
 import type { SimulateOptions } from '../../sim/frontends/simulate/options.ts';
 import { temporaryFolder } from '../cli/harness.ts';
+import { slow } from '../helpers/slow.ts';
 
 const folder = temporaryFolder();
 mkdirSync(folder, { recursive: true });
@@ -47,7 +48,7 @@ const service: SimulateOptions = {
   },
 };
 
-test('calls are removed although the assertion then lists fewer rows', async () => {
+slow('calls are removed although the assertion then lists fewer rows', async () => {
   const text = await report({
     ...service,
     clients: 4,
@@ -59,7 +60,7 @@ test('calls are removed although the assertion then lists fewer rows', async () 
   expect(text).toMatch(/^twice has the extra items \[\{ to: '\w+' \}\]/);
 });
 
-test('less load does not turn one complaint of `finally` into another', async () => {
+slow('less load does not turn one complaint of `finally` into another', async () => {
   const text = await report({
     ...service,
     finally: ({ noted }) => (noted('sold').length < 4 ? 'too few sales' : 'sold twice'),

@@ -8,6 +8,7 @@ import { programsExample } from '../../sim/cli/init/programs.ts';
 import { runnerNamed } from '../../sim/support/test-runner/index.ts';
 import { cli } from '../cli/harness.ts';
 import { oneWorker } from '../../scenarios/programs/lock/one-worker.ts';
+import { slow } from '../helpers/slow.ts';
 
 const messageOf = (promise: Promise<unknown>) =>
   promise.then(
@@ -46,7 +47,7 @@ async function patiently(seed: string, run: () => Promise<unknown>): Promise<str
   }
 }
 
-test('the README shows an example and what it prints, and its run replays', async () => {
+slow('the README shows an example and what it prints, and its run replays', async () => {
   const readme = readFileSync('README.md', 'utf8');
   const example = readFileSync('scenarios/programs/lock/one-worker.ts', 'utf8');
   expect(readme).toContain(
@@ -110,7 +111,7 @@ function program(name: string, text: string): string {
 }
 const patient = { seed: 1, runs: 20, time: '100s' };
 
-test('a torn write breaks a file that is replaced in place, and none that is renamed', async () => {
+slow('a torn write breaks a file that is replaced in place, and none that is renamed', async () => {
   const store = (name: string, target: string) => {
     const text = `
       import fs from 'node:fs';
@@ -129,7 +130,7 @@ test('a torn write breaks a file that is replaced in place, and none that is ren
   expect(await store('safe', '/data/b')).toMatchObject({ runs: 20, seed: 1 });
 });
 
-test('an update lets old and new versions run side by side', async () => {
+slow('an update lets old and new versions run side by side', async () => {
   const run = program('old', 'observe({ version: 1 });');
   const next = [program('new', 'observe({ version: 2 });')];
   const message = await messageOf(
@@ -144,7 +145,7 @@ test('an update lets old and new versions run side by side', async () => {
   expect(message).toContain('state: version = 2');
 });
 
-test('a test that could not fail does not pass', async () => {
+slow('a test that could not fail does not pass', async () => {
   const programs = { one: { run: program('idle', 'setInterval(() => {}, 100);') } };
   await expect(simulate({ programs, faults: ['partition'] })).rejects.toThrow(
     'faults: partition needs two machines',
@@ -155,7 +156,7 @@ test('a test that could not fail does not pass', async () => {
   );
 });
 
-test('a test is inconclusive if no operation got a reply', async () => {
+slow('a test is inconclusive if no operation got a reply', async () => {
   const text = `
     import { operation } from 'schism/observe';
     await operation('write', 'x', 1, () => fetch('http://mistyped')).catch(() => {});`;
@@ -163,7 +164,7 @@ test('a test is inconclusive if no operation got a reply', async () => {
   await expect(simulate({ ...patient, programs })).rejects.toThrow('inconclusive: no run recorded');
 });
 
-test('an eventually rule that was true only briefly is violated', async () => {
+slow('an eventually rule that was true only briefly is violated', async () => {
   const run = program('brief', 'observe({ up: true }); setTimeout(observe, 200, { up: false });');
   const message = await messageOf(
     simulate({

@@ -9,6 +9,7 @@ import { timed, World } from '../../sim/engine/index.ts';
 import { catalogue } from '../../sim/load/registry/index.ts';
 import { subjectOf } from '../../sim/load/run/index.ts';
 import { cli, temporaryFolder } from '../cli/harness.ts';
+import { slow } from '../helpers/slow.ts';
 
 const folder = temporaryFolder();
 
@@ -112,7 +113,7 @@ test('a sometimes rule has to be true in some run', async () => {
   await expect(reaches(-1)).rejects.toThrow('inconclusive: sometimes/far was true in no run');
 });
 
-test('a rule does not come true because its program is down', async () => {
+slow('a rule does not come true because its program is down', async () => {
   const run = file(
     'never-ready.mjs',
     `import { observe } from 'schism/observe';
@@ -172,7 +173,7 @@ test.for([
   });
 });
 
-test('each kind of fault that a test names strikes in enough runs', async () => {
+slow('each kind of fault that a test names strikes in enough runs', async () => {
   const faults = ['crash', 'kill', 'pause', 'clock', 'disk'] as const;
   const { covered } = await simulate({ ...options(), faults: [...faults, 'torn-write'], runs: 30 });
   expect(Object.keys(covered.faults).toSorted()).toEqual([
@@ -220,7 +221,7 @@ test('a refusal that the program catches is neither a pass nor a violation', asy
   await simulate({ ...spawns, skip: ['programs/nothing-refused'] });
 });
 
-test('faults are aimed at the moment at which a sometimes rule becomes true', async () => {
+slow('faults are aimed at the moment at which a sometimes rule becomes true', async () => {
   // Of 300 equal timer events, only a kill after one leaves the marker on the disk.
   const run = file(
     'window.mjs',

@@ -10,6 +10,7 @@ import { consistencyRequirement, problemType, requiredId } from '../../sim/scena
 import { runScenario } from '../../sim/trace/index.ts';
 import { cli, temporaryFolder } from '../cli/harness.ts';
 import { amount } from '../helpers/amount.ts';
+import { slow } from '../helpers/slow.ts';
 
 const folder = temporaryFolder();
 const three = { cluster_config: { nodes: 3 } };
@@ -65,24 +66,31 @@ function opens(context: Parameters<typeof subject>[0]): boolean {
   }
 }
 
-test('any file of the whole schema opens, or is refused by a rule or a limit', () => {
+slow('any file of the whole schema opens, or is refused by a rule or a limit', () => {
   const any = contexts(1000, fc.integer({ min: 1, max: 6000 }));
   const opened = fc.sample(any, { seed: 1, numRuns: amount(60, 2000) }).filter(opens);
   expect(opened.length).toBeGreaterThan(20);
 });
 
-test('a file that opens runs to a pass with its requirement checked', () => {
-  const any = contexts(amount(7, 1000), fc.integer({ min: amount(10, 1), max: amount(200, 6000) }));
-  fc.assert(
-    fc.property(any, (context) => {
-      if (!opens(context)) return;
-      const { required, reasons, outcome } = judge({ distributed_context: context });
-      expect(required).toBe('holds');
-      if (outcome !== 'passed') expect(reasons).toEqual(['no-byzantine-tolerance']);
-    }),
-    { seed: 1, numRuns: amount(20, 200), endOnFailure: true },
-  );
-}, 7_200_000);
+slow(
+  'a file that opens runs to a pass with its requirement checked',
+  () => {
+    const any = contexts(
+      amount(7, 1000),
+      fc.integer({ min: amount(10, 1), max: amount(200, 6000) }),
+    );
+    fc.assert(
+      fc.property(any, (context) => {
+        if (!opens(context)) return;
+        const { required, reasons, outcome } = judge({ distributed_context: context });
+        expect(required).toBe('holds');
+        if (outcome !== 'passed') expect(reasons).toEqual(['no-byzantine-tolerance']);
+      }),
+      { seed: 1, numRuns: amount(20, 200), endOnFailure: true },
+    );
+  },
+  7_200_000,
+);
 
 test('the keys around the fields change nothing, and a completed text stays as it is', () => {
   const context = { problem_type: 'replication', ...three } as const;
@@ -111,7 +119,7 @@ test.each([
   expect(out.split('\n')[0]).toContain('raft, chosen by advise');
 });
 
-test.each([
+slow.each([
   ['conflict-resolution', 'linearizable', {}],
   ['conflict-resolution', 'causal', {}],
   ['conflict-resolution', 'causal', { type: 'mv-register' }],
@@ -212,7 +220,7 @@ test('clients suit an advised protocol, and replicas that refuse every write do 
   expect(refused.reasons).toEqual(['requirement-no-reads']);
 });
 
-test('a failure of eventual consistency is saved as a scenario that fails again', async () => {
+slow('a failure of eventual consistency is saved as a scenario that fails again', async () => {
   const input = JSON.stringify({
     problem_type: 'replication',
     cluster_config: { nodes: 5, failure_tolerance: 2 },

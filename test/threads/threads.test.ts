@@ -3,6 +3,7 @@ import { afterEach, expect, test, vi } from 'vitest';
 import { defaultJobs, firstResult, inOrder } from '../../sim/support/threads/index.ts';
 import { Pool } from '../../sim/support/threads/pool.ts';
 import { Refused, task, type Troubles } from './squares.ts';
+import { slow } from '../helpers/slow.ts';
 
 afterEach(() => void vi.restoreAllMocks());
 
@@ -23,18 +24,18 @@ async function squares(troubles: Troubles, threads: number) {
 
 const all = [0, 1, 4, 9, 16];
 
-test('results come in their order, although three threads have computed them', async () => {
+slow('results come in their order, although three threads have computed them', async () => {
   const { values, threads, deaths } = await squares({}, 3);
   expect([values, threads.size, deaths]).toEqual([all, 3, []]);
 });
 
-test.each([1, 3])('the error of part %i keeps its class and waits for its turn', async (part) => {
+slow.each([1, 3])('the error of part %i keeps its class and waits for its turn', async (part) => {
   const { values, error } = await squares({ throwsAt: part }, 2);
   expect(values).toEqual(all.slice(0, part));
   expect(error).toBeInstanceOf(Refused);
 });
 
-test.each([
+slow.each([
   [{ workerExitsAt: 1 }, '1: it exited with code 0'],
   [{ workerCannotOpen: true }, '1: not in a worker'],
 ])('a worker that dies is reported and loses nothing: %o', async (troubles, death) => {
@@ -58,7 +59,7 @@ test.each(['loading', 'working'] as const)(
   },
 );
 
-test('there is a first result unless all workers fail', async () => {
+slow('there is a first result unless all workers fail', async () => {
   expect(await firstResult(task, { throwsAt: 0 }, 2)).toMatchObject({ result: { square: 1 } });
   expect(await firstResult(task, { throwsAt: 0 }, 1)).toBeNull();
 });

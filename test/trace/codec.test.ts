@@ -9,6 +9,7 @@ import { unpack } from '../../sim/trace/file/unpack.ts';
 import { eventSchema } from '../../sim/trace/format.ts';
 import { own } from '../../sim/trace/own.ts';
 import { scan } from '../../sim/trace/file/scan.ts';
+import { slow } from '../helpers/slow.ts';
 
 const back = (value: unknown) => {
   const bytes = traceEncoder().encode(value);
@@ -61,7 +62,7 @@ function expectLibraryBytes(bytes: Uint8Array, value: unknown): void {
   expect(Buffer.compare(bytes, traceEncoder().encode(own(value)))).toBe(0);
 }
 
-test('any value is written, repeated and read as the library does it (seed 3)', () => {
+slow('any value is written, repeated and read as the library does it (seed 3)', () => {
   const edges = [5, 7, 8, 15, 16, 31, 32, 53].flatMap((bits) =>
     [-1, 0, 1].map((by) => 2 ** bits + by),
   );

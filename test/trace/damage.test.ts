@@ -9,6 +9,7 @@ import { scan } from '../../sim/trace/file/scan.ts';
 import { joinParts, writeTrace } from '../../sim/trace/file/write.ts';
 import { expectGolden } from '../helpers/golden.ts';
 import { recordPinger } from '../helpers/worlds/pinger.ts';
+import { slow } from '../helpers/slow.ts';
 
 const small = recordPinger({ seed: '1', nodes: 2, clients: 1 }, 14).bytes;
 const whole = readTrace(small).trace as Trace;
@@ -144,7 +145,7 @@ test('each damaged trace is explained by one sentence that says what is left', (
   expectGolden('damaged-traces.txt', text.join(''));
 });
 
-test('every truncation is noticed, and what is left is the beginning', () => {
+slow('every truncation is noticed, and what is left is the beginning', () => {
   for (let length = 0; length < small.length; length++) {
     const { trace, problem } = readTrace(small.subarray(0, length));
     expect(problem).toMatch(
@@ -158,7 +159,7 @@ test('every truncation is noticed, and what is left is the beginning', () => {
   }
 });
 
-test('every single flipped bit is noticed', () => {
+slow('every single flipped bit is noticed', () => {
   const { bytes } = recordPinger({ seed: '1', nodes: 1 }, 9);
   const count = readTrace(bytes).trace?.events.length;
   for (let at = 0; at < bytes.length; at++) {
@@ -204,7 +205,7 @@ test('plain values of any kind in a frame of any kind never throw (seed 22)', ()
   );
 });
 
-test('one field of one event changed to anything is refused or still adds up (seed 23)', () => {
+slow('one field of one event changed to anything is refused or still adds up (seed 23)', () => {
   const fields = [...new Set(whole.events.flatMap((event) => Object.keys(event)))];
   const cases = fc.record({
     index: fc.nat({ max: whole.events.length - 1 }),
@@ -241,7 +242,7 @@ test('the scanner passes what the encoder writes, and nothing with a byte more o
   expect(scan(encode(nested(101), { maxDepth: 200 }))).toContain('100 deep');
 });
 
-test('a trace that is read page by page is the same trace, whole or cut off', () => {
+slow('a trace that is read page by page is the same trace, whole or cut off', () => {
   const { bytes } = recordPinger({ seed: '1', nodes: 2 }, 4700);
   for (const file of [bytes, long.subarray(0, -300)]) {
     const [paged, kept] = [readPaged(file, 0), readTrace(file)];

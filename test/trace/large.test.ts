@@ -14,6 +14,7 @@ import { lastEvents } from '../../sim/report/viewer/last-events.ts';
 import { States } from '../../sim/report/viewer/model/states.ts';
 import type { Store } from '../../sim/report/viewer/model/store.ts';
 import { cli, temporaryFolder } from '../cli/harness.ts';
+import { slow } from '../helpers/slow.ts';
 
 const folder = temporaryFolder();
 const scenario = (nodes: number, duration: string) => `protocol: raft
@@ -55,7 +56,7 @@ const full = record({});
 const bare = record({ states: false });
 const last = full.run.events - 1;
 
-test('large snapshots are rare, and the trace still replays', () => {
+slow('large snapshots are rare, and the trace still replays', () => {
   const { trace, bytes } = full;
   expect(trace.snapshots.length).toBeGreaterThan(1);
   expect(trace.snapshots.length).toBeLessThan(last / 500);
@@ -77,7 +78,7 @@ test('a trace without states has the same events', () => {
   expect(() => stateAt(bare.trace, 0)).toThrow('no states');
 });
 
-test('a final state that differs is found by replay and by the viewer', () => {
+slow('a final state that differs is found by replay and by the viewer', () => {
   const footer = bare.trace.footer as TraceFooter;
   const trace = {
     ...bare.trace,
@@ -88,13 +89,13 @@ test('a final state that differs is found by replay and by the viewer', () => {
   expect(withStates(storeOf(writeTrace(trace)))).toBeNull();
 });
 
-test('the viewer takes no states from another run', () => {
+slow('the viewer takes no states from another run', () => {
   const header = { ...bare.trace.header, seed: '2' };
   const footer = { ...(bare.trace.footer as TraceFooter), stateHashes: undefined };
   expect(withStates(storeOf(writeTrace({ ...bare.trace, header, footer })))).toBeNull();
 });
 
-test.each([0, 1700, last])('the viewer computes the states around event %i', (index) => {
+slow.each([0, 1700, last])('the viewer computes the states around event %i', (index) => {
   const store = withStates(storeOf(bare.bytes), index, 70 * 1200) as Store;
   expect(store.count - store.first).toBeLessThan(1700);
   expect(store.event(index)).toEqual(full.trace.events[index]);
@@ -102,7 +103,7 @@ test.each([0, 1700, last])('the viewer computes the states around event %i', (in
   expect(new States(store).at(index)).toEqual(stateAt(full.trace, index));
 });
 
-test('a trace that is read from the disk frame by frame is the same', () => {
+slow('a trace that is read from the disk frame by frame is the same', () => {
   const source = onDisk(saved('full.msgpack', full.bytes), 0) ?? new Uint8Array();
   for (const trace of [readPaged(source, 0).trace, reopen(source, 0)]) {
     expect(Buffer.from(writeTrace(trace as Trace)).equals(full.bytes)).toBe(true);

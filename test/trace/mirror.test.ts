@@ -10,6 +10,7 @@ import { Mirror } from '../../sim/trace/mirror.ts';
 import { contentOf } from '../../sim/trace/part.ts';
 import { STEADY } from '../../sim/trace/compiled-comparer.ts';
 import { amount } from '../helpers/amount.ts';
+import { slow } from '../helpers/slow.ts';
 
 const nodeOf = (state: object) => ({ status: 'up', incarnation: 0, state }) as NodeView;
 const asWritten = <T>(value: T) => JSON.parse(JSON.stringify(value)) as T;
@@ -45,7 +46,7 @@ function rewritten(old: unknown, now: unknown): unknown {
   return old;
 }
 
-test('patches lead from each state to the next, mutable, frozen or forkable (seed 7)', () => {
+slow('patches lead from each state to the next, mutable, frozen or forkable (seed 7)', () => {
   const steps = fc.array(fc.tuple(fc.constantFrom('mutable', 'frozen', 'forkable'), value));
   const property = fc.property(steps, (list) => {
     let content: unknown = null;

@@ -13,6 +13,7 @@ import { amount } from '../helpers/amount.ts';
 import { about, makePinger, pingerWorld, recordPinger, stormy } from '../helpers/worlds/pinger.ts';
 import type { PingerSetup } from '../helpers/worlds/pinger.ts';
 import type { PingerState } from '../helpers/pinger.ts';
+import { slow } from '../helpers/slow.ts';
 
 /** The trace of a run that read back without a problem. */
 function traceOf(bytes: Uint8Array): Trace {
@@ -69,7 +70,7 @@ test('an unrecorded run has the hash that its trace would have (seed 12)', () =>
   );
 });
 
-test('patches reproduce every state (seed 13)', () => {
+slow('patches reproduce every state (seed 13)', () => {
   fc.assert(
     fc.property(setups, (setup) => {
       const states: unknown[] = [];

@@ -11,6 +11,7 @@ import { joinParts } from '../../sim/trace/file/write.ts';
 import { about, makePinger, pingerWorld, recordPinger, stormy } from '../helpers/worlds/pinger.ts';
 import type { PingerSetup } from '../helpers/worlds/pinger.ts';
 import { raftWorld } from '../helpers/worlds/raft.ts';
+import { slow } from '../helpers/slow.ts';
 
 const setup: PingerSetup = { seed: '7', faults: stormy, lossPpm: 50_000, clients: 2 };
 const trace = traceOf(recordPinger(setup, 300).bytes);
@@ -44,7 +45,7 @@ test('a replay in the same world is the same run, event by event', () => {
   expect(report.hash).toBe(trace.footer?.hash);
 });
 
-test('any run replays: timed or in any order, drawn from the seed or not (seed 31)', () => {
+slow('any run replays: timed or in any order, drawn from the seed or not (seed 31)', () => {
   const cases = fc.record({
     seed: fc.nat().map(String),
     order: fc.option(fc.nat(), { nil: undefined }),

@@ -3,6 +3,7 @@ import { describe, expect, test } from 'vitest';
 import { commitMutants } from '../../protocols/transactions/commit/mutants.ts';
 import { deadlockPolicies } from '../../protocols/transactions/locking/deadlocks.ts';
 import { everyFault, runText } from '../helpers/scenario-run.ts';
+import { slow } from '../helpers/slow.ts';
 
 /** Four clients append to lists on three shards. */
 function scenario(protocol: string, options: string, faults: string, more = ''): string {
@@ -30,7 +31,7 @@ function answered(text: string, seeds: number): number {
 
 describe('two-phase commit', () => {
   const policies = deadlockPolicies.filter((policy) => policy !== 'none');
-  test.each(policies)('is strictly serializable under every fault with %s (6 seeds)', (policy) => {
+  slow.each(policies)('is strictly serializable under every fault with %s (6 seeds)', (policy) => {
     const text = scenario('two-phase-commit', `{ deadlocks: ${policy} }`, everyFault);
     expect(answered(text, 6)).toBeGreaterThan(150);
   });
@@ -41,7 +42,7 @@ describe('two-phase commit', () => {
   });
 });
 
-test('three-phase commit keeps its guarantees and does not block under crashes (10 seeds)', () => {
+slow('three-phase commit keeps its guarantees and does not block under crashes (10 seeds)', () => {
   const text = scenario('three-phase-commit', '{}', 'kinds: [crashes], every: 1s');
   expect(answered(text, 10)).toBeGreaterThan(400);
 });

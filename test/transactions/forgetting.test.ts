@@ -6,6 +6,7 @@ import type { ReplicatedState } from '../../protocols/transactions/replicated/st
 import type { World } from '../../sim/engine/index.ts';
 import { amount } from '../helpers/amount.ts';
 import { everyFault, runText } from '../helpers/scenario-run.ts';
+import { slow } from '../helpers/slow.ts';
 
 const scenario = (seconds: number, more: string) => `name: transactions that go on for long
 protocol: commit-over-raft
@@ -31,7 +32,7 @@ function recordsOf(machine: Machine): readonly TransactionRecord[] {
     .map(([, record]) => record as TransactionRecord);
 }
 
-test('a group has a record for each client, not for each request (seed 1)', () => {
+slow('a group has a record for each client, not for each request (seed 1)', () => {
   const world = runText(scenario(10, ''), '1');
   const requests = world.clients.reduce((sum, { sequence }) => sum + sequence, 0);
   expect(requests).toBeGreaterThan(200);
@@ -56,7 +57,7 @@ test('only a coordinator that crashed leaves something behind in a record (seeds
   }
 });
 
-test('a vote applied only by a node that then crashed does not count as removed (seed 38)', () => {
+slow('a vote applied only by a node that then crashed does not count as removed (seed 38)', () => {
   const groups = 'groups: { g1: [n1, n2, n3], g2: [n3, n4, n5] }';
   const text = `name: a vote in a group whose leader crashes
 protocol: commit-over-raft

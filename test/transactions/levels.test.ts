@@ -4,6 +4,7 @@ import { percolatorMutants } from '../../protocols/transactions/percolator/mutan
 import { replicatedMutants } from '../../protocols/transactions/replicated/mutants.ts';
 import { sagaMutants } from '../../protocols/transactions/saga/mutants.ts';
 import { everyFault, runText } from '../helpers/scenario-run.ts';
+import { slow } from '../helpers/slow.ts';
 
 function scenario(protocol: string, options: string, more = ''): string {
   return `name: transactions under random faults
@@ -17,7 +18,7 @@ random_faults: { ${everyFault} }
 ${more}`;
 }
 
-test.each([
+slow.each([
   ['percolator', 'keeps strong snapshot isolation', '{}', ''],
   [
     'percolator with locked reads',

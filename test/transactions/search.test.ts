@@ -6,6 +6,7 @@ import { subjectOf } from '../../sim/load/run/subject.ts';
 import { catalogue } from '../../sim/load/registry/catalogue.ts';
 import { crashes, explore, only } from '../../sim/search/index.ts';
 import { amount } from '../helpers/amount.ts';
+import { slow } from '../helpers/slow.ts';
 
 test('a search finds nothing wrong with two-phase commit under crashes and loss', () => {
   const file = 'scenarios/transactions/two-phase-commit.yaml';
@@ -20,7 +21,7 @@ cluster_config: { nodes: 3 }
 workload: { clients: 2 }
 `;
 
-test('crashes at any event do not make three-phase commit decide twice, or block', () => {
+slow('crashes at any event do not make three-phase commit decide twice, or block', () => {
   const subject = subjectOf(crashing('three-phase-commit'), 'test.yaml', catalogue);
   expect(explore(searchOf(subject, { seed: '1' }), { runs: amount(100, 2048) }).found).toBeNull();
 });

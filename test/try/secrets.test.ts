@@ -17,6 +17,7 @@ import { parseRequest } from '../../sim/frontends/try/requests.ts';
 import { maskedValue } from '../../sim/report/viewer/masked.ts';
 import { project, useProjects } from '../compose/project.ts';
 import { planOf, sentBy } from './sent.ts';
+import { slow } from '../helpers/slow.ts';
 
 useProjects();
 
@@ -44,7 +45,7 @@ const MARK = 'Zq7Xw';
 const tail = fc.string({ unit: fc.constantFrom(...Array.from('aB3 "$&+/=%é€{')), maxLength: 150 });
 const secrets = fc.tuple(fc.nat(), tail).map(([n, text]) => `${MARK}${n}-key-${text}end`);
 
-test('a drawn secret is sent as it is, and is in no text that is shown', () => {
+slow('a drawn secret is sent as it is, and is in no text that is shown', () => {
   const holds = async (secret: string, cut: number) => {
     const folder = withEnv(`API_KEY='${secret}'\n`);
     const typed = secret.replaceAll(' ', '%20');

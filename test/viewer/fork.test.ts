@@ -9,6 +9,7 @@ import type { Edit, Continuation } from '../../sim/report/viewer/fork/edit.ts';
 import { answer } from '../../sim/report/viewer/fork/fork.ts';
 import type { ForkDone } from '../../sim/report/viewer/fork/request.ts';
 import { storedTrace, recorded, scenarioText } from './examples.ts';
+import { slow } from '../helpers/slow.ts';
 
 function wholeTrace(bytes: Uint8Array): Trace {
   const { trace, problem } = readTrace(bytes);
@@ -51,14 +52,14 @@ function done(result: ReturnType<typeof answer>): ForkDone {
 
 const splitBrain = recorded(scenarioText('split-brain'), '42').then(wholeTrace);
 
-test('a fork without edits is the run itself', async () => {
+slow('a fork without edits is the run itself', async () => {
   const trace = await splitBrain;
   const result = done(forkAt(trace, 700, [], 'run'));
   expect(result.hash).toBe(trace.footer?.hash);
   expect(await hashOfYaml(result)).toBe(result.hash);
 });
 
-test.each<[string, (trace: Trace) => Edit[]]>([
+slow.each<[string, (trace: Trace) => Edit[]]>([
   ['drop', ({ events }) => [{ type: 'drop', event: nextMessage(events, 500) }]],
   ['duplicate', ({ events }) => [{ type: 'duplicate', event: nextMessage(events, 500) }]],
   ['deliver', ({ events }) => [{ type: 'deliver', event: nextMessage(events, 500) }]],

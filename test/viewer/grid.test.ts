@@ -4,6 +4,7 @@ import { gap, gridOf, type Grid } from '../../sim/report/viewer/model/grid.ts';
 import { States } from '../../sim/report/viewer/model/states.ts';
 import type { Store } from '../../sim/report/viewer/model/store.ts';
 import { opened, recorded, scenarioText } from './examples.ts';
+import { slow } from '../helpers/slow.ts';
 
 const figure8 = opened(await recorded(scenarioText('raft/figure-8'), '1'));
 
@@ -83,7 +84,7 @@ test('two-phase commit shows who is in doubt when the coordinator is gone', asyn
   expect(texts).toEqual([undefined, 'prepared x', 'prepared y']);
 });
 
-test('a chain names its head and tail; the tail knows first that all have it', async () => {
+slow('a chain names its head and tail; the tail knows first that all have it', async () => {
   const run = opened(await recorded(scenarioText('chain-replication/stale-tail'), '1'));
   const { rows } = gridAt(run, run.count - 1);
   expect(rows.map(({ role }) => role)).toEqual(['head', 'middle', 'tail', 'master']);
@@ -98,7 +99,7 @@ test('replicas show what a client would read, and where they differ', async () =
   expect(cells.map((cell) => cell?.conflicts)).toEqual([undefined, true, true]);
 });
 
-test('a compensating saga is marked, and its shards show the undone steps', async () => {
+slow('a compensating saga is marked, and its shards show the undone steps', async () => {
   const text = scenarioText('transactions/saga');
   const run = opened(await recorded(`${text}\nmax_events: 3000`, '1'));
   const rows = gridAt(run, run.count - 1, true).rows.flatMap(({ cells }) => [...cells.values()]);
@@ -108,7 +109,7 @@ test('a compensating saga is marked, and its shards show the undone steps', asyn
   expect(undone.length).toBeGreaterThan(0);
 });
 
-test('Percolator shows the newest version of a key, and whose lock is on it', async () => {
+slow('Percolator shows the newest version of a key, and whose lock is on it', async () => {
   const text = scenarioText('transactions/percolator');
   const run = opened(await recorded(`${text}\nmax_events: 1001`, '1'));
   const states = new States(run);

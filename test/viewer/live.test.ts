@@ -10,6 +10,7 @@ import { amount, isSoak } from '../helpers/amount.ts';
 import { States } from '../../sim/report/viewer/model/states.ts';
 import { own } from '../../sim/trace/index.ts';
 import { opened, recorded } from './examples.ts';
+import { slow } from '../helpers/slow.ts';
 
 const raft: Setup = { protocol: 'raft', nodes: 5, mutant: null, hasClient: true };
 
@@ -27,7 +28,7 @@ function randomAction({ scene }: Moment, below: (bound: number) => number): Acti
   return all[below(all.length)] as Action;
 }
 
-test.each(liveProtocols)(
+slow.each(liveProtocols)(
   '%s: after random actions and rewinds, the scenario agrees',
   async (protocol) => {
     for (let seed = 1; seed <= amount(1, 200); seed++) {
@@ -107,7 +108,7 @@ const rules = liveProtocols.flatMap((protocol) =>
     .map(({ id }) => [id, protocol] as const),
 );
 
-test.each(rules)('"show me" finds a short failure of %s', (mutant, protocol) => {
+slow.each(rules)('"show me" finds a short failure of %s', (mutant, protocol) => {
   const setup = { ...raft, protocol, mutant };
   for (let slice = 0; ; slice++) {
     const answer = answerLive({ type: 'search', setup, slice }, '');

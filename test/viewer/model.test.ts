@@ -14,6 +14,7 @@ import { States } from '../../sim/report/viewer/model/states.ts';
 import { openStore } from '../../sim/report/viewer/model/store.ts';
 import { writeOf } from '../../sim/report/viewer/model/writes.ts';
 import { storedTrace, opened, recorded, scenarioText } from './examples.ts';
+import { slow } from '../helpers/slow.ts';
 
 const bytes = await recorded(scenarioText('split-brain'), '42');
 const trace = readTrace(bytes).trace as Trace;
@@ -176,7 +177,7 @@ test('a pending event happens later, or stays in flight', () => {
   expect(items.some(({ happens }) => happens === next?.index)).toBe(true);
 });
 
-test('two runs are aligned by name: first the common part, then each event once', async () => {
+slow('two runs are aligned by name: first the common part, then each event once', async () => {
   const other = opened(await recorded(scenarioText('split-brain'), '42'));
   const same = align(store, other);
   expect(same.divergence).toBe(store.count);
@@ -202,7 +203,7 @@ test('a permalink survives a round trip', () => {
   expect(parseHash('#step=x&slice=0')).toEqual({});
 });
 
-test('a damaged trace reports the position of the damage, and its prefix is usable', () => {
+slow('a damaged trace reports the position of the damage, and its prefix is usable', () => {
   const broken = bytes.slice();
   broken[1_000_000] = (broken[1_000_000] as number) ^ 0xff;
   const { store: part, problem } = openStore(broken);

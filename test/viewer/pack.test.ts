@@ -9,6 +9,7 @@ import { packTrace } from '../../sim/report/viewer/pack-trace.ts';
 import { lastEvents } from '../../sim/report/viewer/last-events.ts';
 import { storedTrace, recorded } from './examples.ts';
 import { embedded } from '../../sim/report/viewer/index.ts';
+import { slow } from '../helpers/slow.ts';
 
 const long = await recorded(
   `name: a long run
@@ -51,7 +52,7 @@ function unpacked(store: Store, wanted?: Trace['snapshots']): Uint8Array {
   return writeTrace({ header, start, snapshots, events: store.slice(0, count), footer });
 }
 
-test('a packed trace gives back the original file, byte for byte (seed 5)', () => {
+slow('a packed trace gives back the original file, byte for byte (seed 5)', () => {
   const store = opened(longPacked);
   store.scan();
   expect(Buffer.compare(unpacked(store, trace.snapshots), long)).toBe(0);
@@ -67,11 +68,11 @@ test.each(traces)('so does the recorded violation %s', (name) => {
   expect(Buffer.compare(unpacked(store), storedTrace(name))).toBe(0);
 });
 
-test('a page of a long run takes under a fifth of its events and all snapshots (seed 5)', () => {
+slow('a page of a long run takes under a fifth of its events and all snapshots (seed 5)', () => {
   expect(longPacked.length).toBeLessThan(unpacked(opened(long)).length / 5);
 });
 
-test('states are correct both before and after the scan', () => {
+slow('states are correct both before and after the scan', () => {
   const store = opened(longPacked);
   for (const index of [23_999, 20_400, 777, -1]) {
     expect(new States(store).at(index)).toEqual(stateAt(trace, index));
@@ -103,7 +104,7 @@ test('a trace file with packed blocks is rejected with a message', () => {
 
 const middle = long.length >> 1;
 
-test.each([
+slow.each([
   ['cut off', long.subarray(0, middle)],
   ['changed', long.with(middle, ~(long[middle] as number))],
 ])('a long trace that is %s is packed as far as the reader of traces gets', (_how, bytes) => {

@@ -6,6 +6,7 @@ import { probe } from '../../sim/report/viewer/fork/probe.ts';
 import type { Probed } from '../../sim/report/viewer/fork/request.ts';
 import type { Store } from '../../sim/report/viewer/model/store.ts';
 import { opened, recorded, scenarioText } from './examples.ts';
+import { slow } from '../helpers/slow.ts';
 
 let runs = 0;
 
@@ -36,7 +37,7 @@ function fork(store: Store, step: number, edit: Edit) {
 
 const raft = 'name: probe\nprotocol: raft\ncluster_config: { nodes: 3 }\nduration: 1s\n';
 
-test('timers come due when the run says, forwards and backwards', async () => {
+slow('timers come due when the run says, forwards and backwards', async () => {
   const { store, at } = await replay(
     `${raft}workload: { clients: 3, operations: register }`.replace('1s', '2s'),
   );

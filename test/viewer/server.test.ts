@@ -11,6 +11,7 @@ import { States } from '../../sim/report/viewer/model/states.ts';
 import { lastEvents } from '../../sim/report/viewer/last-events.ts';
 import { cli, main } from '../cli/harness.ts';
 import { storedTrace, opened, recorded, scenarioText } from './examples.ts';
+import { slow } from '../helpers/slow.ts';
 
 const root = join(import.meta.dirname, '../..');
 const folder = mkdtempSync(join(tmpdir(), 'schism-serve-'));
@@ -32,7 +33,7 @@ async function served(path: string): Promise<{ url: string; stop: () => Promise<
   return { url, stop };
 }
 
-test('the page, its trace and file changes are served to this machine only', async () => {
+slow('the page, its trace and file changes are served to this machine only', async () => {
   const path = join(folder, 'run.msgpack');
   const bytes = storedTrace('vote-not-persisted');
   writeFileSync(path, bytes);
@@ -77,7 +78,7 @@ test('a violating run leaves a page beside its trace, unless it is told not to',
   expect([existsSync(other), existsSync(join(folder, 'other.html'))]).toEqual([true, false]);
 });
 
-test('an input that cannot be shown is reported with exit code 2', async () => {
+slow('an input that cannot be shown is reported with exit code 2', async () => {
   const none = await cli(['view']);
   expect([none.code, none.err]).toEqual([2, expect.stringContaining('name one trace to view')]);
   const yaml = await cli(['view', join(root, 'scenarios/split-brain.yaml')]);
@@ -86,7 +87,7 @@ test('an input that cannot be shown is reported with exit code 2', async () => {
   expect([lesson.code, lesson.err]).toEqual([2, expect.stringContaining('there is no lesson')]);
 });
 
-test('of a run that is too long the page holds the end, and can step through it', async () => {
+slow('of a run that is too long the page holds the end, and can step through it', async () => {
   const bytes = await recorded(scenarioText('split-brain'), '42');
   const [whole, part] = [opened(bytes), opened(lastEvents(bytes, 1000))];
   expect([part.first, part.count]).toEqual([3000, 3554]);
@@ -95,7 +96,7 @@ test('of a run that is too long the page holds the end, and can step through it'
   expect(lastEvents(bytes, 4000)).toBe(bytes);
 });
 
-test('the trace of a large cluster is served with its states (seed 1)', async () => {
+slow('the trace of a large cluster is served with its states (seed 1)', async () => {
   const [file, path] = [join(folder, 'large.yaml'), join(folder, 'large.msgpack')];
   writeFileSync(file, 'protocol: raft\ncluster_config: { nodes: 100 }\nduration: 400ms\nseed: 1\n');
   await cli(['run', file, '--out', path]);

@@ -6,6 +6,7 @@ import type { Finding, Invariant } from '../../../sim/engine/index.ts';
 import { amount } from '../../helpers/amount.ts';
 import { Naive, type Property } from '../../helpers/naive-raft-invariants.ts';
 import { Cluster, noOp, put } from '../../helpers/raft-cluster.ts';
+import { slow } from '../../helpers/slow.ts';
 
 const SEED = 20260501;
 const SERVERS = 3;
@@ -103,7 +104,7 @@ function compareOn(invariant: Invariant, all: readonly Step[]): { ours: number; 
 describe(`over random states (seed ${SEED})`, () => {
   const exact = figure3.filter(({ id }) => id !== 'raft/leader-completeness');
 
-  test.each(exact.map((invariant) => [invariant.id, invariant] as const))(
+  slow.each(exact.map((invariant) => [invariant.id, invariant] as const))(
     '%s is violated exactly when and exactly where the naive reading says so',
     (_id, invariant) => {
       let violated = 0;
@@ -119,7 +120,7 @@ describe(`over random states (seed ${SEED})`, () => {
     },
   );
 
-  test('leader completeness is as the naive reading says, as long as logs match', () => {
+  slow('leader completeness is as the naive reading says, as long as logs match', () => {
     const [, , logMatching, leaderCompleteness] = figure3 as [
       Invariant,
       Invariant,

@@ -13,6 +13,7 @@ import { changeNames } from '../../../sim/programs/machine/disk/names.ts';
 import { afterPowerCut } from '../../../sim/programs/machine/disk/power-cut.ts';
 import { Syncs } from '../../../sim/programs/machine/disk/sync.ts';
 import { Machine } from '../../../sim/programs/machine/clocks.ts';
+import { slow } from '../../helpers/slow.ts';
 
 const STRICT = { isStrict: true, isDataOnly: false };
 
@@ -31,7 +32,7 @@ const fileStep = fc.oneof(
   fc.tuple(fc.constantFrom('truncate', 'begin sync', 'end sync'), place, place),
 );
 
-test('each sector is one that the file had since its last completed sync (seed 1)', () => {
+slow('each sector is one that the file had since its last completed sync (seed 1)', () => {
   const property = fc.property(fc.array(fileStep, { maxLength: 25 }), fc.nat(), (steps, seed) => {
     const disk = newDisk();
     const syncs = new Syncs({ disk, world: { persist() {} } });

@@ -1,6 +1,7 @@
 /** The simulated kernel's TCP behaviour: timers, handshakes and buffers under faults. */
 import { describe, expect, test } from 'vitest';
 import { runPrograms } from '../run-programs.ts';
+import { slow } from '../../helpers/slow.ts';
 
 const prelude = `import net from 'node:net';
   import dns from 'node:dns/promises';
@@ -102,7 +103,7 @@ describe('a paused process', () => {
   });
 });
 
-test('the kernel buffers 4 MB for a stalled reader, and a kill loses the rest', async () => {
+slow('the kernel buffers 4 MB for a stalled reader, and a kill loses the rest', async () => {
   const server = serve(`let size = 0;
     at(2000, () => socket.on('data', (data) => (size += data.length)));
     socket.on('end', () => say(size));`);

@@ -1,12 +1,13 @@
 /** Each network fault or behaviour exposes a buggy program, and the fixed program passes. */
-import { expect, test } from 'vitest';
+import { expect } from 'vitest';
 import { simulatePair, type Pair } from '../../bench/bugs/pair.ts';
 import { pairs } from '../../bench/bugs/pairs.ts';
 import { temporaryFolder } from '../../cli/harness.ts';
+import { slow } from '../../helpers/slow.ts';
 
 const folder = temporaryFolder();
 
-test.each([
+slow.each([
   ['split-character', {}, /Needs split_writes: server/],
   ['forgotten-connection', { blackhole: true }, /are dropped silently/],
   ['cached-address', { 'new-address': ['server'] }, /server restarts at a new address/],

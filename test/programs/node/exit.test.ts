@@ -4,10 +4,11 @@ import { createRequire } from 'node:module';
 import { constants } from 'node:os';
 import { expect, test } from 'vitest';
 import { runPrograms } from '../run-programs.ts';
+import { slow } from '../../helpers/slow.ts';
 
 const throwing = `process.on('exit', () => { throw new Error('in the listener'); });`;
 
-test.each([
+slow.each([
   throwing,
   `${throwing} process.exitCode = 4;`,
   `${throwing} process.on('uncaughtException', () => console.log('caught'));`,

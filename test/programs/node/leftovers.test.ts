@@ -5,6 +5,7 @@ import path from 'node:path';
 import { expect, test, vi } from 'vitest';
 import { acceptChanges, undoChanges, watch } from '../../../sim/programs/node/patches/watched.ts';
 import { runPrograms } from '../run-programs.ts';
+import { slow } from '../../helpers/slow.ts';
 
 const IMPORTS = `
   import { EventEmitter } from 'node:events';
@@ -42,14 +43,14 @@ test.each([
   expectHostUnchanged();
 });
 
-test('a change after many ticks is undone when the run ends', async () => {
+slow('a change after many ticks is undone when the run ends', async () => {
   const late = `let turns = 0; setInterval(() => { if (++turns === 200) { ${CHANGE} } }, 10);`;
   expect(await looks({ a: looksAt(3000) + late })).toEqual([`a: ${CHANGED}`]);
   expectHostUnchanged();
   expect(await looks({ b: looksAt(1) })).toEqual([`b: ${UNCHANGED}`]);
 });
 
-test('changes at a restart do not reach a node that ran just before it', async () => {
+slow('changes at a restart do not reach a node that ran just before it', async () => {
   const programs = { a: looksAt(10) + CHANGE, b: `${looksAt(3000)} setInterval(() => {}, 10);` };
   const { said } = await runPrograms(programs, { faults: [{ at: '2s', kill: 'a', for: '100ms' }] });
   expect(said.filter((line) => line.includes('='))).toEqual([

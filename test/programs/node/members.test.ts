@@ -5,6 +5,7 @@ import { execFileSync } from 'node:child_process';
 import { expect, test } from 'vitest';
 import { getRealm } from '../../../sim/programs/node/host.ts';
 import { runPrograms } from '../run-programs.ts';
+import { slow } from '../../helpers/slow.ts';
 
 /** Objects whose methods are compared, beside the exports of the modules. */
 const SAMPLES = [
@@ -46,7 +47,7 @@ const walk = (subjects: readonly string[]) => `
   }
   process.exit(0);`;
 
-test('no member of a module is absent', async ({ skip }) => {
+slow('no member of a module is absent', async ({ skip }) => {
   if (!process.versions.node.startsWith('20.')) skip('programs see the API of Node 20');
   const { inside } = await getRealm();
   const text = walk([...inside.simulatedNames.map((name) => `require('${name}')`), ...SAMPLES]);

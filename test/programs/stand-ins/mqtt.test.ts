@@ -9,6 +9,7 @@ import { expect, test, vi } from 'vitest';
 import { DOOR } from '../../../sim/programs/node/observe.ts';
 import { mqttOptions, type MqttOptions } from '../../../sim/programs/stand-ins/mqtt/options.ts';
 import { start } from '../../../sim/programs/stand-ins/mqtt/start.ts';
+import { slow } from '../../helpers/slow.ts';
 
 /** A client, with all messages that it has received since it connected. */
 interface Guest {
@@ -39,7 +40,7 @@ async function withBroker(
   }
 }
 
-test('a message reaches the subscribers of its topic', async () => {
+slow('a message reaches the subscribers of its topic', async () => {
   await withBroker({}, async (enter) => {
     const [reader, writer] = [await enter('reader'), await enter('writer')];
     await reader.client.subscribeAsync('rooms/+/heat', { qos: 1 });

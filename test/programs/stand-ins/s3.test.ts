@@ -12,6 +12,7 @@ import { readXml, S3Error, textOf, xmlReply } from '../../../sim/programs/stand-
 import { StreamDecoder } from '../../../sim/programs/wire/index.ts';
 import { temporaryFolder } from '../../cli/harness.ts';
 import { runFile } from '../run-programs.ts';
+import { slow } from '../../helpers/slow.ts';
 
 const settings = { seed: 1, numRuns: 200 };
 const folder = temporaryFolder();
@@ -104,7 +105,7 @@ function runClient(text: string, service: object, faults: object[] = []) {
   return runFile(scenario, `${folder}/test.yaml`, '1');
 }
 
-test('a confirmed object survives a power cut, and versioning is inconclusive', async () => {
+slow('a confirmed object survives a power cut, and versioning is inconclusive', async () => {
   const client = `const url = 'https://service/files/a';
     await fetch(url, { method: 'PUT', body: 'kept' });
     await new Promise((done) => setTimeout(done, 3000));

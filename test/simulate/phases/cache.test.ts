@@ -9,6 +9,7 @@ import { catalogue } from '../../../sim/load/registry/index.ts';
 import { openScenario } from '../../../sim/load/run/index.ts';
 import { runScenario } from '../../../sim/trace/index.ts';
 import { temporaryFolder } from '../../cli/harness.ts';
+import { slow } from '../../helpers/slow.ts';
 
 const top = temporaryFolder();
 afterEach(() => void vi.restoreAllMocks());
@@ -72,7 +73,7 @@ const withSetup = (WORD = 'one') => ({
 });
 const NEW = 'module.exports = "new";';
 
-test.each<[string, Files, object?]>([
+slow.each<[string, Files, object?]>([
   ['an imported file', { 'own.cjs': NEW }],
   ['a dependency', { 'node_modules/dependency/index.js': NEW }],
   ['a file that is required at run time', { 'late/a.cjs': NEW }],
@@ -98,7 +99,7 @@ test.each<[string, Files, object?]>([
   if (!/^a (?:module|package) that/.test(name)) expect(third.seen).toContain('new');
 });
 
-test('the options of a stand-in and of the network are part of the key', async () => {
+slow('the options of a stand-in and of the network are part of the key', async () => {
   const folder = join(top, 'options');
   await write(folder, project);
   const { programs, setup } = withSetup();
@@ -112,7 +113,7 @@ test('the options of a stand-in and of the network are part of the key', async (
   expect(await isSetUp({}, { network_assumptions: { latency_ms: 77 } })).toBe(true);
 });
 
-test('the trial start runs once, and again when a server starts later', async () => {
+slow('the trial start runs once, and again when a server starts later', async () => {
   const folder = join(top, 'trial');
   const api = (ms: number) =>
     `setTimeout(() => require('net').createServer((one) => one.end()).listen(80), ${ms});`;

@@ -6,12 +6,13 @@ import { simulate } from '../../../sim/index.ts';
 import { clientFile } from '../../../sim/programs/cluster/index.ts';
 import { cli } from '../../cli/harness.ts';
 import { failureOf, project, server } from './project.ts';
+import { slow } from '../../helpers/slow.ts';
 
 const file = project();
 const few = { seed: 1, runs: 3, time: '60s', duration: '3s' } as const;
 const api = { run: file('api.mjs', server(5000, "({ url }) => (url === '/a' ? 201 : 409)")) };
 
-test('requests may fail during faults, and a pass counts them by status', async () => {
+slow('requests may fail during faults, and a pass counts them by status', async () => {
   const { covered } = await simulate({
     ...few,
     programs: { api },
@@ -25,7 +26,7 @@ test('requests may fail during faults, and a pass counts them by status', async 
   expect(Object.keys(covered.requests ?? {}).toSorted()).toEqual(['201', '409', 'no answer']);
 });
 
-test.each([
+slow.each([
   ['http://api:3000/b', '409 × 100 %'],
   ['http://api:80/a', 'ECONNREFUSED'],
 ])('without a successful request to %s the test is inconclusive', async (url, clue) => {
@@ -35,7 +36,7 @@ test.each([
   expect(message).toContain(clue);
 });
 
-test('what a client throws is a violation that shrinks and replays', async () => {
+slow('what a client throws is a violation that shrinks and replays', async () => {
   const counter = server(5000, '(() => { let n = 0; return () => (n++ ? 200 : 201); })()');
   const message = await failureOf(
     simulate({

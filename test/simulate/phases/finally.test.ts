@@ -4,6 +4,7 @@ import { simulate } from '../../../sim/index.ts';
 import { redis } from '../../../sim/programs/stand-ins/index.ts';
 import { cli } from '../../cli/harness.ts';
 import { failureOf, project } from './project.ts';
+import { slow } from '../../helpers/slow.ts';
 
 const file = project();
 const few = { seed: 1, runs: 2, time: '60s', duration: '2s' } as const;
@@ -45,7 +46,7 @@ const keepsAll = (delayMs: number, more: object) =>
     ...more,
   });
 
-test('a confirmed write that a crash loses is found, shrunk and replayed', async () => {
+slow('a confirmed write that a crash loses is found, shrunk and replayed', async () => {
   const message = await failureOf(keepsAll(200, { runs: 20, faults: { kill: ['api'] } }));
   expect(message).toContain('finally/passes');
   expect(message).toMatch(/finally fails at .*finally\.test\.ts:\d+/);
@@ -60,7 +61,7 @@ test('a confirmed write that a crash loses is found, shrunk and replayed', async
   expect(again.split('\n')[0]).toBe(message.split('\n')[0]);
 });
 
-test('a service that stores before it confirms passes', async () => {
+slow('a service that stores before it confirms passes', async () => {
   expect(await keepsAll(-1, { runs: 5, faults: { kill: ['api'] } })).toMatchObject({ runs: 5 });
 });
 
@@ -70,7 +71,7 @@ test('work that ends a minute after the last request is not a violation', async 
 
 type Check = NonNullable<Parameters<typeof simulate<'cache' | 'api'>>[0]['finally']>;
 
-test.each<[string, Check]>([
+slow.each<[string, Check]>([
   [
     'finally failed: its argument has no postgres, only cache, noted',
     (tools) => Reflect.get(tools, 'postgres'),

@@ -8,6 +8,7 @@ import { openAsWritten, type Subject } from '../../../sim/load/run/index.ts';
 import { joinParts, runScenario } from '../../../sim/trace/index.ts';
 import { cli } from '../../cli/harness.ts';
 import { failureOf, project, server } from './project.ts';
+import { slow } from '../../helpers/slow.ts';
 
 const file = project();
 const few = { seed: 1, runs: 2, time: '60s', duration: '1s', faults: [] } as const;
@@ -56,7 +57,7 @@ test('the times of a scenario file count from readiness', async () => {
   expect(code).toBe(0);
 });
 
-test.each([
+slow.each([
   [
     { run: slowServer, ready: { port: 80 } },
     'api never becomes ready: it does not listen on port 80, but on 3000',
@@ -91,7 +92,7 @@ test('mistakes in the order are reported together', async () => {
   expect(message).toContain('"job" is a client or a job');
 });
 
-test('a server that would miss all faults is waited for, even without `ready`', async () => {
+slow('a server that would miss all faults is waited for, even without `ready`', async () => {
   const api = file('late.mjs', server(2000, '(_, observe) => (observe({ asked: true }), 200)'));
   const load = file(
     'load.mjs',
@@ -124,7 +125,7 @@ describe('a scenario file whose server listens after its duration', () => {
     `programs: { api: { run: ./${api}.mjs }, caller: { run: ./caller.mjs } }
 duration: 2s\nseed: 1\n${faults}`;
 
-  test.each([
+  slow.each([
     ['crashing', 'faults: [pause]', 1, 'no-uncaught-error'],
     ['crashing', '', 1, 'no-uncaught-error'],
     ['fine', '', 0, ''],
@@ -152,7 +153,7 @@ duration: 2s\nseed: 1\n${faults}`;
     expect([code, out]).toEqual([3, expect.stringContaining('give it ready: { port: 3000 }')]);
   });
 
-  test('its trace replays, and so does one that was recorded without waiting', async () => {
+  slow('its trace replays, and so does one that was recorded without waiting', async () => {
     const text = scenario('crashing', '');
     const path = file('traced.yaml', text);
     const trace = `${path}.msgpack`;

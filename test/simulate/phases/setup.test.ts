@@ -4,6 +4,7 @@ import { simulate } from '../../../sim/index.ts';
 import { redis } from '../../../sim/programs/stand-ins/index.ts';
 import { cli } from '../../cli/harness.ts';
 import { failureOf, project } from './project.ts';
+import { slow } from '../../helpers/slow.ts';
 
 const file = project();
 const few = { seed: 1, runs: 2, time: '60s', duration: '1s', faults: [] } as const;
@@ -41,7 +42,7 @@ test.each([{ save: '' }, { save: '60 1' }, { append_only: 'always' }] as const)(
   },
 );
 
-test('a Redis without persistence loses the data of the setup in a crash', async () => {
+slow('a Redis without persistence loses the data of the setup in a crash', async () => {
   const message = await failureOf(
     simulate({
       ...few,

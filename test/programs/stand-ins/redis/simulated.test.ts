@@ -2,6 +2,7 @@
 import { readFileSync } from 'node:fs';
 import { expect, test } from 'vitest';
 import { runFile, runPrograms } from '../../run-programs.ts';
+import { slow } from '../../../helpers/slow.ts';
 
 /** `ask(host, line)` returns the last line of the reply. */
 const prelude = `
@@ -65,7 +66,7 @@ test.each(['CONFIG SET maxmemory 1mb', 'CLIENT TRACKING'])('%s is not simulated'
   });
 });
 
-test('a failover loses the writes that a cut-off primary acknowledges', async () => {
+slow('a failover loses the writes that a cut-off primary acknowledges', async () => {
   const file = 'scenarios/programs/failover.yaml';
   const text = readFileSync(file, 'utf8');
   expect((await runFile(text, file, '1')).violation).toBe('invoice 2 is issued twice');
