@@ -144,6 +144,7 @@ seed: 1
     join(folder, 'detector.ts'),
     `export * from '${process.cwd()}/test/pipeline/detector.ts';`,
   );
+  writeFileSync(join(folder, 'package.json'), '{ "type": "module" }');
   const file = (name: string, more: string) => {
     writeFileSync(join(folder, name), head + more);
     return join(folder, name);
