@@ -4,9 +4,9 @@
  */
 import { expect, test } from 'vitest';
 import { always } from '../../scenarios/programs/lock/rules.ts';
-import { simulate } from '../../sim/index.ts';
 import { cli, temporaryFolder } from '../cli/harness.ts';
 import { amount } from '../helpers/amount.ts';
+import { firstFailure } from './first-failure.ts';
 
 const out = temporaryFolder();
 
@@ -36,6 +36,9 @@ test.each(['crash', 'pause', 'clock'] as const)('%s alone gives two holders', as
   const env = { REDIS: 'redis-1,redis-2,redis-3' };
   const worker = { run: '../../scenarios/programs/lock/worker.ts', count: 2, env };
   const programs = { redis: { run: 'redis', count: 3 }, worker };
-  const found = simulate({ programs, always, faults: [fault], seed: 1, time: '100s' });
-  await expect(found).rejects.toThrow('worker-1 and worker-2 hold the lock');
+  const found = firstFailure(
+    { programs, always, faults: [fault], runs: 3000 },
+    import.meta.filename,
+  );
+  expect(await found).toContain('worker-1 and worker-2 hold the lock');
 });

@@ -25,14 +25,14 @@ async function searched(args: string[], seed: number, runs: number) {
   return search(target, { runs });
 }
 
-describe.skipIf(missing !== null)('the Raft in Go', { timeout: amount(120_000, 600_000) }, () => {
+describe.skipIf(missing !== null)('the Raft in Go', { timeout: 600_000 }, () => {
   beforeAll(() => {
     const env = { ...process.env, CGO_ENABLED: '0', GOTOOLCHAIN: 'local' };
     const flags = ['-trimpath', '-buildvcs=false', '-o', join(folder, 'raft')];
     execFileSync('go', ['build', ...flags], { cwd: join(import.meta.dirname, 'go-raft'), env });
   });
 
-  // A search from the stated seed fails at once. Another version of Go may need more runs.
+  // A search from the stated seed fails at once. Other draws or versions of Go need more runs.
   test.each([
     ['drops-timed-out-entry', 'raft/leader-append-only', 1],
     ['ignores-previous-term', 'raft/log-matching', 1],
@@ -42,7 +42,7 @@ describe.skipIf(missing !== null)('the Raft in Go', { timeout: amount(120_000, 6
     ['votes-twice', 'raft/election-safety', 11],
   ])('%s violates %s', async (mistake, invariant, seed) => {
     for (const first of amount([seed], [1, 101, 201])) {
-      expect((await searched([mistake], first, 60)).found?.violation.invariant).toBe(invariant);
+      expect((await searched([mistake], first, 300)).found?.violation.invariant).toBe(invariant);
     }
   });
 

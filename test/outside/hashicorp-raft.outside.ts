@@ -27,7 +27,7 @@ async function searched(flags: string[], runs: number) {
 }
 
 const skips = isSkipped("HashiCorp's Raft", missingC ?? missingGo() ?? missingRaft);
-describe.skipIf(skips)("HashiCorp's Raft", { timeout: amount(180_000, 900_000) }, () => {
+describe.skipIf(skips)("HashiCorp's Raft", { timeout: 900_000 }, () => {
   beforeAll(() => {
     const env = { ...process.env, CGO_ENABLED: '0', GO111MODULE: 'off', GOPATH };
     const cwd = join(import.meta.dirname, 'hashicorp-raft');

@@ -6,13 +6,13 @@ import { trialsOf } from '../bench/held-out/trials.ts';
 const world = { cluster_config: { nodes: 1 }, workload: { clients: 2, operations: 'register' } };
 const NEXT = 'state.given++;';
 
-async function trial(find: string, replace: string, { cpuMs = 300, mutants = [] as string[] }) {
+async function trial(find: string, replace: string, { runs = 50, mutants = [] as string[] }) {
   const set = {
     protocol: 'unique-ids',
     worlds: { one: { ...world, mutants } },
     mutants: [{ id: 'tried', world: 'one', file: 'unique-ids/index.ts', find, replace }],
   };
-  const budget = { seed: '1', cpuMs, controlMs: mutants.length > 0 ? cpuMs : 300 };
+  const budget = { seed: '1', mutant: { runs }, control: { runs: mutants.length > 0 ? runs : 50 } };
   const trials = [];
   for await (const one of trialsOf(set, budget)) trials.push(one);
   return trials;
@@ -22,7 +22,7 @@ test.each([
   ['unique-ids/uniqueness', 'effects.persist();', "state.latest = 'same';"],
   ['protocol/handlers-do-not-throw', `state.lastMs = ms; ${NEXT}`, "throw new Error('no');"],
 ])('a patch that breaks %s is found by it', async (invariant, find, replace) => {
-  const trials = await trial(find, replace, { cpuMs: 20_000 });
+  const trials = await trial(find, replace, { runs: 20_000 });
   expect(trials).toMatchObject([{ outcome: 'found', invariant }]);
 });
 
@@ -36,7 +36,7 @@ test.each([
 });
 
 test('nothing is found in a world that fails without the patch', async () => {
-  const trials = await trial(NEXT, NEXT, { cpuMs: 20_000, mutants: ['id-time-forgotten'] });
+  const trials = await trial(NEXT, NEXT, { runs: 20_000, mutants: ['id-time-forgotten'] });
   expect(trials).toMatchObject([{ outcome: 'control fails' }]);
 });
 
@@ -53,7 +53,7 @@ test.each([
   ['transactions/vote-covers-work', 'partial-workspace-votes'],
   ['transactions/answer-is-committed', 'reads-take-no-locks'],
 ])('the early warning %s catches the known mutant %s', async (invariant, id) => {
-  const budget = { seed: '1', cpuMs: 120_000, controlMs: 1 };
+  const budget = { seed: '1', mutant: { runs: 100_000 } };
   const trials = [];
   for (const set of [...readSets(), ...readSets('second')]) {
     const mutants = set.mutants.filter((mutant) => mutant.id === id);

@@ -3,7 +3,7 @@ import { spawn, spawnSync } from 'node:child_process';
 import { once } from 'node:events';
 import { readFileSync, writeFileSync } from 'node:fs';
 import { join, relative, resolve } from 'node:path';
-import { expect, test, vi } from 'vitest';
+import { expect, onTestFinished, test, vi } from 'vitest';
 import { temporaryFolder } from '../cli/harness.ts';
 
 vi.setConfig({ testTimeout: 600_000 });
@@ -51,11 +51,14 @@ test('a long trace shrinks to the same few events with one thread and with three
 });
 
 test('Ctrl-C ends a search on three threads with a report', async () => {
-  const child = spawn(process.execPath, [built, 'search', own, '--until-fail', '--jobs=3', ...out]);
-  await once(child.stdout, 'data');
-  let text = '';
+  const args = [built, 'search', own, '--until-fail', '--jobs=3', ...out];
+  const child = spawn(process.execPath, args, { env: { ...process.env, SCHISM_PROGRESS: '' } });
+  onTestFinished(() => void child.kill('SIGKILL'));
+  let [text, progress] = ['', ''];
   child.stdout.on('data', (part: Buffer) => (text += String(part)));
-  setTimeout(() => child.kill('SIGINT'), 3000);
+  child.stderr.on('data', (part: Buffer) => (progress += String(part)));
+  await vi.waitUntil(() => progress.includes('runs/s'), 300_000);
+  child.kill('SIGINT');
   expect(await once(child, 'close')).toEqual([130, null]);
   expect(text).toContain('interrupted');
 });

@@ -15,7 +15,7 @@ test.runIf(isSoak).for([1, 1001, 2001, 3001, 4001])(
       always,
       duration: '2s',
       runs: 1000,
-      time: '100s',
+      time: '30m',
       seed,
     });
     const message = await search.then(

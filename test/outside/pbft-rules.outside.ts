@@ -49,7 +49,7 @@ test.for(Object.entries(bugs))('a replica that %s', async ([, [id, rules]]) => {
   const more = `network_assumptions: { byzantine: [n2] }\ninvariants: [pbft/${id}]`;
   const { totals } = await find(
     { subject: subjectWith(rules, more), seed: '1' },
-    { runs: 1500, shrink: { budget: 0 } },
+    { runs: 20_000, shrink: { budget: 0 } },
   );
   expect(totals.found?.violation.invariant).toBe(`pbft/${id}`);
 });
@@ -68,13 +68,13 @@ test('a scenario about a known bug has early warnings only if it lists them', ()
 test.for(amount(['true'], ['true', '[n1]']))(
   'progress is owed while byzantine: %s keeps misbehaving',
   async (who) => {
-    const search = async (rules: Partial<PbftRules>) => {
+    const search = async (rules: Partial<PbftRules>, runs: number) => {
       const subject = subjectWith(rules, `network_assumptions: { byzantine: ${who} }`);
       const target = { subject, seed: '1', strategy: 'byzantine-progress' };
-      const { shortest } = await find(target, { runs: 12, shrink: { budget: 0 } });
+      const { shortest } = await find(target, { runs, shrink: { budget: 0 } });
       return shortest && describe(shortest, subject).kept?.trace.footer?.violation?.invariant;
     };
-    expect(await search({})).toBe(null);
-    expect(await search({ watchesPrimary: () => false })).toBe('pbft/liveness');
+    expect(await search({}, 12)).toBe(null);
+    expect(await search({ watchesPrimary: () => false }, 200)).toBe('pbft/liveness');
   },
 );

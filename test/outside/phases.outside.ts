@@ -47,10 +47,11 @@ const client = file(
     if ((await fetch('http://api' + email)).ok) note('added', email);
   };`,
 );
-const few = { seed: 1, runs: 6, time: '100s', duration: '3s', client, clients: 1 } as const;
+const few = { seed: 1, runs: 6, time: '30m', duration: '3s', client, clients: 1 } as const;
 
 describe.each(engines)('%s', (engine) => {
   test('every run starts from the rows of the setup, which survive crashes', async () => {
+    const earlier = new Set(setups.values());
     const admins = new Set<string>();
     const { covered } = await simulate({
       ...few,
@@ -69,7 +70,8 @@ describe.each(engines)('%s', (engine) => {
     });
     expect(covered).toMatchObject({ runs: 6, faults: { crash: expect.any(Number) as number } });
     expect(admins.size).toBe(1);
-    if (engine === 'server') expect([...setups.values()].some(({ replay }) => replay)).toBe(true);
+    const own = [...setups.values()].filter((one) => !earlier.has(one));
+    if (engine === 'server') expect(own.some(({ replay }) => replay)).toBe(true);
   });
 
   test('a folder of migrations is applied in order, without the ways back', async () => {

@@ -27,6 +27,8 @@ export function setup(project: TestProject): () => void {
   writeFileSync(join(installed, 'package.json'), '{ "name": "mine", "private": true }\n');
   const flags = '--save-dev --silent --no-audit --no-fund --prefer-offline --prefix .';
   execSync(`npm install ${flags} "${tarball}"`, { ...options, cwd: installed });
+  // Go would compile its standard library twice for each target: with this flag and without.
+  process.env['GOFLAGS'] = `${process.env['GOFLAGS'] ?? ''} -trimpath`;
   project.provide('tarball', tarball);
   project.provide('installed', installed);
   return () => rmSync(folder, { recursive: true, force: true });

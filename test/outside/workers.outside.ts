@@ -1,7 +1,9 @@
 /** `schism search` with worker threads that load the sources. */
-import { existsSync, writeFileSync } from 'node:fs';
+import { existsSync, readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect, test } from 'vitest';
+import { subject } from '../../sim/load/run/index.ts';
+import { search as searchRuns } from '../../sim/pipeline/index.ts';
 import { BLOCK } from '../../sim/search/index.ts';
 import { cli, temporaryFolder } from '../cli/harness.ts';
 
@@ -11,6 +13,18 @@ function file(name: string, text: string): string {
   const path = join(folder, name);
   writeFileSync(path, text);
   return path;
+}
+
+const strategy = 'random-walk';
+
+/** A seed whose first failure is in the second block, which a worker runs. */
+async function lateSeed(path: string): Promise<string> {
+  const target = { subject: subject(readFileSync(path, 'utf8')), strategy };
+  for (let seed = 3; seed < 100; seed++) {
+    const { found } = await searchRuns({ ...target, seed: String(seed) }, { runs: 2 * BLOCK });
+    if (found !== null && found.run >= BLOCK) return String(seed);
+  }
+  throw new Error('no seed fails first in the second block');
 }
 
 test('what is found is the same for any number of jobs', async () => {
@@ -24,9 +38,9 @@ disk: { sync_ms: 0 }
 mutants: [vote-not-persisted]
 `,
   );
+  const seed = await lateSeed(rare);
   const search = async (jobs: string) => {
-    // One strategy, so that the run stays the same when the portfolio changes.
-    const args = ['search', rare, '--strategy=random-walk', '--seed=3', '--json', '--jobs', jobs];
+    const args = ['search', rare, '--strategy', strategy, '--seed', seed, '--json', '--jobs', jobs];
     const { out } = await cli([...args, '--out', `${folder}/jobs/`]);
     return JSON.parse(out) as {
       runs: number;

@@ -1,8 +1,11 @@
-/** One default search, bundled with a patched protocol. Arguments: scenario, seed, milliseconds. */
+/** One default search, bundled with a patched protocol. Arguments: scenario, seed, limit. */
 import { writeSync } from 'node:fs';
 import { searchOf } from '../../../sim/pipeline/index.ts';
 import { subject } from '../../../sim/load/run/index.ts';
 import { BLOCK, exploreBatch } from '../../../sim/search/index.ts';
+
+/** The benchmark limits processor time, and tests count runs. */
+export type Limit = { readonly cpuMs: number } | { readonly runs: number };
 
 export interface Searched {
   /** Null: none was violated. */
@@ -11,7 +14,8 @@ export interface Searched {
   readonly cpuMs: number;
 }
 
-const [scenario = '', seed = '', budgetMs] = process.argv.slice(2);
+const [scenario = '', seed = '', given = ''] = process.argv.slice(2);
+const limit = { cpuMs: Infinity, runs: Infinity, ...(JSON.parse(given) as Limit) };
 const world = subject(scenario);
 const since = process.cpuUsage();
 const search = searchOf(world, { seed });
@@ -24,8 +28,9 @@ for (let block = 0; ; block++) {
     runs++;
     const { user, system } = process.cpuUsage(since);
     const cpuMs = Math.round((user + system) / 1000);
-    if (cpuMs >= Number(budgetMs)) end({ invariant: null, runs, cpuMs });
+    if (cpuMs >= limit.cpuMs) end({ invariant: null, runs, cpuMs });
     if (violation !== null) end({ invariant: violation.invariant, runs, cpuMs });
+    if (runs >= limit.runs) end({ invariant: null, runs, cpuMs });
     return false;
   });
 }

@@ -10,7 +10,7 @@ export async function heldOutBench(): Promise<object> {
     HELD_OUT_MS: ms = '3000',
     HELD_OUT_CONTROL_MS: controlMs = ms,
   } = process.env;
-  const budget = { seed, cpuMs: Number(ms), controlMs: Number(controlMs) };
+  const budget = { seed, mutant: { cpuMs: Number(ms) }, control: { cpuMs: Number(controlMs) } };
   const protocols: Record<string, string> = {};
   const all: Trial[] = [];
   for (const set of readSets(name)) {

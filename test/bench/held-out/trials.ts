@@ -4,14 +4,14 @@ import { rmSync } from 'node:fs';
 import { join } from 'node:path';
 import { context, type Plugin } from 'esbuild';
 import { stringify } from 'yaml';
-import type { Searched } from './child.ts';
+import type { Limit, Searched } from './child.ts';
 import { patched, ROOT, type MutantSet, type Source } from './set.ts';
 
 export interface Budget {
   readonly seed: string;
-  readonly cpuMs: number;
-  /** For the unpatched protocol in each world. */
-  readonly controlMs: number;
+  readonly mutant: Limit;
+  /** For the unpatched protocol in each world. Without it, that is not searched. */
+  readonly control?: Limit;
 }
 
 export interface Trial extends Partial<Searched> {
@@ -27,20 +27,21 @@ export async function* trialsOf(set: MutantSet, budget: Budget): AsyncGenerator<
   const { protocol, worlds, mutants } = set;
   let source: Source | null = null;
   const bundler = await bundlerOf(() => source);
-  const search = async (world: string, changed: Source | null, cpuMs: number) => {
+  const search = async (world: string, changed: Source | null, limit: Limit) => {
     source = changed;
     await bundler.rebuild();
-    return searchBundle(stringify({ name: world, protocol, ...worlds[world] }), budget.seed, cpuMs);
+    return searchBundle(stringify({ name: world, protocol, ...worlds[world] }), budget.seed, limit);
   };
   try {
     for (const world of new Set(mutants.map((mutant) => mutant.world))) {
-      const control = await search(world, null, budget.controlMs);
+      const control = budget.control && (await search(world, null, budget.control));
       for (const mutant of mutants.filter((one) => one.world === world)) {
         const id = `${protocol}/${mutant.id}`;
         const changed = patched(mutant);
         if (changed === null) yield { id, outcome: 'does not apply' };
-        else if (control.outcome !== 'missed') yield { id, ...control, outcome: 'control fails' };
-        else yield { id, ...(await search(world, changed, budget.cpuMs)) };
+        else if (control && control.outcome !== 'missed')
+          yield { id, ...control, outcome: 'control fails' };
+        else yield { id, ...(await search(world, changed, budget.mutant)) };
       }
     }
   } finally {
@@ -71,12 +72,13 @@ function bundlerOf(changed: () => Source | null) {
   });
 }
 
-function searchBundle(scenario: string, seed: string, cpuMs: number): Omit<Trial, 'id'> {
-  const { status, stdout } = spawnSync(process.execPath, [BUNDLE, scenario, seed, String(cpuMs)], {
+function searchBundle(scenario: string, seed: string, limit: Limit): Omit<Trial, 'id'> {
+  const args = [BUNDLE, scenario, seed, JSON.stringify(limit)];
+  const { status, stdout } = spawnSync(process.execPath, args, {
     encoding: 'utf8',
     stdio: ['ignore', 'pipe', 'inherit'],
     // A patched handler may never return.
-    timeout: 60_000 + 10 * cpuMs,
+    timeout: 'cpuMs' in limit ? 60_000 + 10 * limit.cpuMs : 1_200_000,
   });
   if (status !== 0) return { outcome: 'search fails' };
   const searched = JSON.parse(stdout) as Searched;

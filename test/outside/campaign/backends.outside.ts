@@ -1,7 +1,6 @@
 /** Conformance: both backends give the same guarantees, with and without failures. */
 import { appendFileSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { setTimeout as sleep } from 'node:timers/promises';
 import parse from 'parse-prometheus-text-format';
 import { afterAll, describe, expect, test } from 'vitest';
 import { freePort } from '../free-port.ts';
@@ -30,15 +29,16 @@ describe.each(backends)('on %s', (_name, backend) => {
     expect([await campaign.code, expected.runs]).toEqual([1, 1000]);
   });
 
-  test('a SIGKILL every few seconds loses nothing reported, and changes nothing', async () => {
+  test('a SIGKILL after each report of progress loses nothing reported, and changes nothing', async () => {
     const folder = project();
+    let done = 0;
     for (const args of amount([start, resume], [start, resume, resume])) {
       const campaign = schism(folder, `${args} --jobs 1`, 'export NAP=50');
-      await until(() => campaign.lines('started').length);
-      await sleep(amount(2500, 5000));
+      await until(() => campaign.lines('progress').some(({ runs }) => runs > done));
       campaign.child.kill('SIGKILL');
       expect(await campaign.code).toBe(null);
       const { runs, findings, state } = await schism(folder, 'campaign status --json').result();
+      done = runs;
       expect(state).toBe('stopped');
       expect(runs).toBeGreaterThanOrEqual(campaign.lines('progress').at(-1)?.runs ?? 0);
       for (const { id } of campaign.lines('finding'))

@@ -3,7 +3,7 @@ import { appendFileSync, existsSync } from 'node:fs';
 import { join } from 'node:path';
 import { setTimeout as sleep } from 'node:timers/promises';
 import { Redis } from 'ioredis';
-import { describe, expect, onTestFinished, test } from 'vitest';
+import { afterAll, describe, expect, test } from 'vitest';
 import { isInstalled } from '../redis/real-redis.ts';
 import { amount } from '../../helpers/amount.ts';
 import { ownRedis } from './own-redis.ts';
@@ -13,22 +13,26 @@ if (!isInstalled) console.warn('NOTICE: no redis-server, so campaigns over a que
 
 const expected = answerOf(await schism(project(), `${START} --jobs 1`).result());
 
+const closing: (() => unknown)[] = [];
+afterAll(() => Promise.all(closing.map((close) => close())));
+
 async function redisFor(...given: Parameters<typeof ownRedis>) {
   const redis = await ownRedis(...given);
-  onTestFinished(redis.kill);
+  closing.push(redis.kill);
   return redis;
 }
 
 function clientOf(url: string): Redis {
   const client = new Redis(url);
-  onTestFinished(() => client.disconnect());
+  closing.push(() => client.disconnect());
   return client;
 }
 
 const machine = (url: string, before?: string, folder = project()) =>
   schism(folder, `campaign work --once --jobs 1 --queue ${url}`, before);
 
-describe.skipIf(!isInstalled)('over a queue', () => {
+// These mostly wait for locks to expire and for clients to retry, so they run side by side.
+describe.skipIf(!isInstalled).concurrent('over a queue', () => {
   test('one machine is killed, one leaves, one joins late: the result is the same', async () => {
     const { url } = await redisFor();
     const client = clientOf(url);

@@ -4,7 +4,7 @@ import { once } from 'node:events';
 import { mkdirSync, mkdtempSync, readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { transformSync } from 'esbuild';
-import { afterEach, vi } from 'vitest';
+import { afterAll, vi } from 'vitest';
 import type { reviewJson } from '../../../sim/cli/campaign/formats.ts';
 import { temporaryFolder } from '../../cli/harness.ts';
 
@@ -15,7 +15,7 @@ const folders = temporaryFolder();
 const children: ChildProcess[] = [];
 
 vi.setConfig({ testTimeout: 400_000 });
-afterEach(() => children.splice(0).forEach((child) => child.kill('SIGKILL')));
+afterAll(() => children.splice(0).forEach((child) => child.kill('SIGKILL')));
 
 const lock = transformSync(readFileSync(join(root, 'test/examples/lock.ts')), { loader: 'ts' });
 

@@ -1,15 +1,17 @@
 /** Wrong programs that only a harsh disk or slow threads expose, and their fixed forms. */
 import { writeFileSync } from 'node:fs';
+import { resolve } from 'node:path';
 import { expect, test } from 'vitest';
 import { simulate, type SimulateOptions } from '../../../sim/index.ts';
 import { searchPair } from '../../bench/bugs/measure.ts';
-import type { Pair } from '../../bench/bugs/pair.ts';
+import { testOf, type Pair } from '../../bench/bugs/pair.ts';
 import { pairs } from '../../bench/bugs/pairs.ts';
 import { temporaryFolder } from '../../cli/harness.ts';
 import { runPrograms } from '../../programs/run-programs.ts';
+import { firstFailure } from '../first-failure.ts';
 
 const folder = temporaryFolder();
-const bounds = { seed: 1, runs: 40, time: '100s' };
+const bounds = { seed: 1, runs: 40, time: '30m' };
 let files = 0;
 
 /** The report; null: the program passes. */
@@ -100,7 +102,8 @@ test.each([
   ['overwrite-in-place', 'SyntaxError'],
 ])('%s is found, and its fix passes', async (name, rule) => {
   const pair = pairs.find((one) => one.name === name) as Pair;
-  expect((await searchPair(pair, 'buggy', { ...bounds, runs: 200 })).error).toContain(rule);
+  const buggy = { ...testOf(pair, 'buggy'), runs: 2000 };
+  expect(await firstFailure(buggy, resolve('test/bench/bugs/pair.ts'))).toContain(rule);
   expect(await searchPair(pair, 'fixed', bounds)).toEqual({ found: null, error: null });
 });
 

@@ -7,12 +7,12 @@ import { fileURLToPath } from 'node:url';
 import { promisify } from 'node:util';
 import { afterAll, beforeAll, expect, test } from 'vitest';
 import { runFile, type Told } from '../../programs/run-programs.ts';
+import { play } from '../play.ts';
 import { offline } from '../services/services.ts';
-import { services } from './services.ts';
+import { scenarioOf, services } from './services.ts';
 
 const run = promisify(execFile);
 const beside = (name: string) => fileURLToPath(new URL(name, import.meta.url));
-const SOURCES = new URL('../../../scripts/sources/register.mjs', import.meta.url).href;
 const folder = mkdtempSync(join(tmpdir(), 'frameworks-'));
 const TIMEOUT_MS = 600_000;
 
@@ -34,8 +34,7 @@ afterAll(() => rmSync(folder, { recursive: true }));
 test.each(Object.keys(services))(
   '%s: a user signs up and logs in, and a seed repeats its run',
   async (name) => {
-    const args = ['--import', SOURCES, beside('play.ts'), folder, name];
-    const runs = JSON.parse((await run(process.execPath, args)).stdout) as Told[];
+    const runs = await play(scenarioOf(name), folder, [7, 8, 7]);
     for (const { said, violation } of runs) {
       expect(violation).toBe(null);
       expect(said).toContain('client: 201 200 401');

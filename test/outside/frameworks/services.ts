@@ -10,3 +10,19 @@ export const services: Readonly<Record<string, string>> = {
   next: 'node .next/standalone/next/server.js',
   'next, by its command': 'npx next start',
 };
+
+export function scenarioOf(name: string): object {
+  const [cwd] = name.split(',');
+  const env = { DATABASE_URL: 'postgres://postgres:postgres@postgres/postgres' };
+  const schema = cwd === 'next' ? 'create table users (email text, hash text)' : '';
+  return {
+    name: 'a user signs up and logs in',
+    programs: {
+      postgres: { run: 'postgres', options: { schema } },
+      ...(cwd === 'nest' && { redis: { run: 'redis' } }),
+      api: { run: services[name], cwd: `./${cwd}`, env },
+      client: { run: './client.mjs' },
+    },
+    duration: '6s',
+  };
+}

@@ -5,7 +5,7 @@ import { delimiter, join, resolve } from 'node:path';
 import { expect, test } from 'vitest';
 import { createProgram } from '../../../sim/cli/program.ts';
 import { processIo } from '../../../sim/cli/terminal/index.ts';
-import { main, temporaryFolder, tinyScenario } from '../../cli/harness.ts';
+import { temporaryFolder, tinyScenario } from '../../cli/harness.ts';
 
 const root = temporaryFolder();
 const node = (name: string) => `import '${resolve(`test/maelstrom/nodes/${name}.ts`)}';\n`;
@@ -35,7 +35,7 @@ function project(): string {
     mkdirSync(join(folder, name), { recursive: true });
   }
   for (const [name, text] of Object.entries(files)) writeFileSync(join(folder, name), text);
-  const script = `#!/bin/sh\nexec "${process.execPath}" "${main[0]}" "$@"\n`;
+  const script = `#!/bin/sh\nexec "${process.execPath}" "${resolve('dist/sim/cli/main.js')}" "$@"\n`;
   writeFileSync(join(folder, 'bin/schism'), script, { mode: 0o755 });
   return folder;
 }
@@ -59,6 +59,9 @@ const commands = createProgram(processIo()).commands.map((command) => command.na
 /** This has no examples in its help. */
 const withoutExamples = ['init'];
 
+/** A search that two helps show runs once. No other example reads its files. */
+const searched = new Set<string>();
+
 test.each(['', ...commands.filter((name) => !withoutExamples.includes(name))])(
   'the examples of `schism %s --help` work',
   async (name) => {
@@ -69,6 +72,8 @@ test.each(['', ...commands.filter((name) => !withoutExamples.includes(name))])(
     expect(examples.length).toBeGreaterThan(0);
     for (const [, text = '', line = ''] of examples) {
       const expected = /exit[\s#]+code[\s#]+(\d+)/.exec(text)?.[1] ?? '0';
+      if (searched.has(`${expected} ${line}`)) continue;
+      if (line.startsWith('schism search')) searched.add(`${expected} ${line}`);
       const { code, output } = await shell(line, folder);
       expect(code, `${line}\n${output.slice(-2000)}`).toBe(Number(expected));
     }

@@ -30,7 +30,6 @@ function api(source: string, ...flags: string[]) {
 }
 
 test('renames and additions pass, and each kind of break is named', () => {
-  spawnSync('npm run --silent tools', { shell: true });
   mkdirSync(join(cwd, 'test/released/one'), { recursive: true });
   mkdirSync(join(cwd, 'scripts'));
   const files = {

@@ -73,7 +73,8 @@ async function findsTwoHolders(project: Project, runner: 'vitest' | 'node:test')
   const [seed] = /(?<=SCHISM_SEED=)\d+/.exec(checkout.read('README.md')) ?? [];
   const said = await project.run(`${command} ${file}`, 1, {
     SCHISM_SEED: seed,
-    SCHISM_TIME: '300s',
+    // That seed fails in its first run, which needs no time. One way in also shrinks it.
+    SCHISM_TIME: runner === 'vitest' ? '300s' : '1ms',
   });
   const [replay = ''] = /npx --no schism replay \S+/.exec(said) ?? [];
   expect(replay, said).not.toBe('');

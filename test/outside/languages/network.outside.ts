@@ -87,7 +87,8 @@ describe.skipIf(isSkipped('the network of executables', missingC))('an executabl
     const [file, text] = [join(folder, 'split.yaml'), `${pair(what)}duration: 1s\nfaults: [pause]`];
     const opened = await openScenario(text, file, catalogue);
     if (!opened.ok) throw new Error(opened.problems[0]?.message);
-    const { found, tally } = await search({ subject: opened.open, seed: '1' }, { runs: 6 });
+    const runs = invariant === undefined ? 6 : 200;
+    const { found, tally } = await search({ subject: opened.open, seed: '1' }, { runs });
     expect(found?.violation.invariant).toBe(invariant);
     if (found === null) expect(tally).toHaveProperty('runs', 6);
   });

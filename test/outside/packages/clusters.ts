@@ -55,3 +55,16 @@ export const clusters: Readonly<Record<string, Cluster>> = {
   'http-proxy-middleware': pair('express', 'proxied'),
   gRPC: { ...peers('grpc'), prints: [/OUT_OF_RANGE: negative/, /DEADLINE_EXCEEDED/] },
 };
+
+export function scenarioOf({ server, client, hasRedis, duration = '20s' }: Cluster): object {
+  const services = hasRedis ? { redis: { run: 'redis' } } : {};
+  return {
+    name: 'a client gets its answers through a partition and a crash',
+    programs: { ...services, server: { run: `./${server}` }, client: { run: `./${client}` } },
+    duration,
+    faults: [
+      { at: '1s', partition: [['client'], ['server', ...Object.keys(services)]], for: '1s' },
+      { at: '3500ms', crash: 'server', for: '500ms' },
+    ],
+  };
+}

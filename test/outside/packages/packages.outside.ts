@@ -9,13 +9,13 @@ import { afterAll, beforeAll, describe, expect, test } from 'vitest';
 import { secondNode } from '../../../scripts/second-node.mjs';
 import type { Told } from '../../programs/run-programs.ts';
 import { amount } from '../../helpers/amount.ts';
-import { clusters } from './clusters.ts';
+import { play } from '../play.ts';
+import { clusters, scenarioOf } from './clusters.ts';
 
 type Answer = Readonly<Record<'n' | 'square' | 'born' | 'at', number>>;
 
 const run = promisify(execFile);
 const beside = (name: string) => fileURLToPath(new URL(name, import.meta.url));
-const SOURCES = new URL('../../../scripts/sources/register.mjs', import.meta.url).href;
 const folder = mkdtempSync(join(tmpdir(), 'packages-'));
 const PATIENCE_MS = 600_000;
 
@@ -26,11 +26,6 @@ beforeAll(async () => {
 }, PATIENCE_MS);
 afterAll(() => rmSync(folder, { recursive: true }));
 
-async function play(node: string, name: string, ...seeds: string[]): Promise<Told[]> {
-  const args = ['--import', SOURCES, beside('play.ts'), folder, name, ...seeds];
-  return JSON.parse((await run(node, args, { maxBuffer: 2 ** 26 })).stdout) as Told[];
-}
-
 test('the lock of the packages names no registry', () => {
   expect(readFileSync(beside('project/package-lock.json'), 'utf8')).not.toContain('"resolved"');
 });
@@ -39,10 +34,10 @@ const names = Object.keys(clusters);
 /** The clusters that are also run under a second version of Node. */
 const compared = names.filter((_, index) => index % amount(4, 1) === 0);
 
-describe.each(Object.entries(clusters))('%s', (name, { prints = [] }) => {
+describe.each(Object.entries(clusters))('%s', (name, cluster) => {
   let runs: Told[] = [];
   beforeAll(async () => {
-    runs = await play(process.execPath, name, '7', '8', '7');
+    runs = await play(scenarioOf(cluster), folder, [7, 8, 7]);
   }, PATIENCE_MS);
 
   test('twenty right answers come from two lives of the server, none through the cut', () => {
@@ -59,7 +54,7 @@ describe.each(Object.entries(clusters))('%s', (name, { prints = [] }) => {
       ).toEqual(squares);
       expect([...new Set(answers.map(({ born }) => born))]).toEqual([0, 4000]);
       expect(answers.filter(({ at }) => at > 1100 && at < 2000)).toEqual([]);
-      for (const line of prints) expect(all).toMatch(line);
+      for (const line of cluster.prints ?? []) expect(all).toMatch(line);
       expect(all).not.toContain(folder);
     }
   });
@@ -73,7 +68,7 @@ describe.each(Object.entries(clusters))('%s', (name, { prints = [] }) => {
     'a second version of Node gives the same run',
     async ({ skip }) => {
       const node = secondNode() ?? skip('npm run second-node brings one');
-      expect(await play(node, name, '8')).toEqual([runs[1]]);
+      expect(await play(scenarioOf(cluster), folder, [8], node)).toEqual([runs[1]]);
     },
   );
 });

@@ -2,10 +2,11 @@
 import { writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { describe, expect, test } from 'vitest';
-import { simulate } from '../../../sim/index.ts';
+import { simulate, type SimulateOptions } from '../../../sim/index.ts';
 import { postgres } from '../../../sim/programs/stand-ins/index.ts';
 import { temporaryFolder } from '../../cli/harness.ts';
 import { hasServer, prelude, runClient } from './clients.ts';
+import { firstFailure } from '../first-failure.ts';
 
 const schema = 'CREATE TABLE t (n int); CREATE TABLE once (n int PRIMARY KEY)';
 const folder = temporaryFolder();
@@ -35,11 +36,13 @@ const writer = `
 
 describe.skipIf(!hasServer)('faults of the real server', () => {
   const run = join(folder, 'writer.ts');
-  const search = (programs: object, faults: object, runs: number) => {
-    writeFileSync(run, prelude + writer);
-    const options = { programs, faults, runs, seed: 1, duration: '1s', time: '100s' };
-    return simulate(options as Parameters<typeof simulate>[0]);
-  };
+  writeFileSync(run, prelude + writer);
+  type Programs = SimulateOptions['programs'];
+  type Faults = NonNullable<SimulateOptions['faults']>;
+  const search = (programs: Programs, faults: Faults, runs: number) =>
+    simulate({ programs, faults, runs, seed: 1, duration: '1s', time: '30m' });
+  const found = (programs: Programs, faults: Faults) =>
+    firstFailure({ programs, faults, runs: 300, duration: '1s' }, import.meta.filename);
   const db = { run: postgres({ engine: 'server', schema }) };
 
   test('recovery keeps every confirmed commit after kills and power cuts', async () => {
@@ -51,7 +54,7 @@ describe.skipIf(!hasServer)('faults of the real server', () => {
 
   test('a retry after a lost answer inserts twice, unless it is idempotent', async () => {
     const env = { INSERT: 'INSERT INTO t VALUES ($1)' };
-    await expect(search({ db, app: { run, env } }, ['break'], 30)).rejects.toThrow('twice');
+    expect(await found({ db, app: { run, env } }, ['break'])).toContain('twice');
     await search({ db, app: { run } }, ['break'], 15);
   });
 
@@ -93,7 +96,7 @@ describe.skipIf(!hasServer)('faults of the real server', () => {
   test('a failover to an asynchronous replica loses confirmed commits', async () => {
     const replica = { run: postgres({ replica_of: 'db', promote_after_ms: 200 }) };
     const programs = { db, replica, app: { run, env: { HOSTS: 'db,replica' } } };
-    await expect(search(programs, { crash: ['db'] }, 40)).rejects.toThrow('a commit is lost');
+    expect(await found(programs, { crash: ['db'] })).toContain('a commit is lost');
   });
 
   test('a replica refuses clients, takes over with what it got, and stays primary', async () => {

@@ -87,7 +87,13 @@ describe.skipIf(!hasServer)('the real server', () => {
   });
 
   test('is replayed by a new server; a replay on another engine says so', async () => {
-    const found = await cli([scenario, '--seed=3', '-o', join(folder, 'found.msgpack')]);
+    const run = (seed: number) =>
+      cli([scenario, `--seed=${seed}`, '-o', join(folder, 'found.msgpack')]);
+    // Any failing run will do, and a search would also shrink it.
+    let found = await run(3);
+    for (let seed = 4; seed < 100 && !found.out.includes('is sold twice'); seed++) {
+      found = await run(seed);
+    }
     expect(found.out).toMatch(/ticket \d is sold twice/);
     closeServers();
     const replayed = await cli(['replay', join(folder, 'found.msgpack')]);

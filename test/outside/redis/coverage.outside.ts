@@ -24,11 +24,11 @@ describe.skipIf(!isInstalled)('compared with the real Redis', () => {
   afterAll(() => void vi.unstubAllGlobals());
 
   /** The reply on a new connection, and whether it would end a simulation as inconclusive. */
-  async function ask(port: number, words: string[]): Promise<[string, boolean]> {
+  async function ask(port: number, words: string[], ms?: number): Promise<[string, boolean]> {
     const line = await Line.open(port);
     reports = [];
     line.send(words);
-    const reply = await line.next(200);
+    const reply = await line.next(ms);
     line.close();
     return [reply, reports.length > 0];
   }
@@ -37,8 +37,8 @@ describe.skipIf(!isInstalled)('compared with the real Redis', () => {
     expect(commands.length).toBeGreaterThan(300);
     await withRedis(async ({ port }) => {
       for (const name of commands) {
-        // A surplus of arguments keeps most commands from doing anything.
-        const [reply] = await ask(port, [...name.split('|'), 'x', 'x', 'x']);
+        // A surplus of arguments keeps most commands from doing anything. Some never reply.
+        const [reply] = await ask(port, [...name.split('|'), 'x', 'x', 'x'], 200);
         expect.soft(reply, name).not.toMatch(/unknown (?:command|subcommand '(?!x'))/);
       }
     });

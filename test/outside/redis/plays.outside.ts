@@ -13,30 +13,25 @@ const name = 'redis-plays.txt';
 const scripts = [...readRecord(name)];
 const withSentinel = scripts.filter(([title]) => title.startsWith('Sentinel'));
 
-describe('the stand-ins reply as recorded', () => {
-  test.concurrent.each(scripts)('%s', async (_title, script) => {
+// The scripts mostly wait for timers, so they run side by side.
+describe.concurrent('the stand-ins reply as recorded', () => {
+  test.each(scripts)('%s', async (_title, script) => {
     expect(await play({ redis: ourRedis, sentinel: ourSentinel }, script)).toEqual(script);
   });
 });
 
-describe.skipIf(!isInstalled)('with the real servers', () => {
+describe.skipIf(!isInstalled).concurrent('with the real servers', () => {
   test('their replies match the recording', async () => {
     const real = { redis: realRedis, sentinel: realSentinel };
     const played = scripts.map(async ([title, script]) => format(title, await play(real, script)));
     expectGolden(name, (await Promise.all(played)).join(''));
   });
 
-  test.concurrent.each(withSentinel)(
-    'our Sentinel with real servers: %s',
-    async (_title, script) => {
-      expect(await play({ redis: realRedis, sentinel: ourSentinel }, script)).toEqual(script);
-    },
-  );
+  test.each(withSentinel)('our Sentinel with real servers: %s', async (_title, script) => {
+    expect(await play({ redis: realRedis, sentinel: ourSentinel }, script)).toEqual(script);
+  });
 
-  test.concurrent.each(withSentinel)(
-    'the real Sentinel with our servers: %s',
-    async (_title, script) => {
-      expect(await play({ redis: ourRedis, sentinel: realSentinel }, script)).toEqual(script);
-    },
-  );
+  test.each(withSentinel)('the real Sentinel with our servers: %s', async (_title, script) => {
+    expect(await play({ redis: ourRedis, sentinel: realSentinel }, script)).toEqual(script);
+  });
 });

@@ -72,7 +72,8 @@ describe.skipIf(!canRun)('real servers', () => {
       `sync_interval: ${interval}, bin: ${JSON.stringify(newerNats)}`,
     );
     const subject = await opened('jetstream-synced', text);
-    const { found } = await searchRuns({ subject, seed: '1' }, { runs: amount(12, 100) });
+    const runs = invariant === undefined ? amount(12, 100) : 300;
+    const { found } = await searchRuns({ subject, seed: '1' }, { runs });
     expect(found?.violation.invariant).toBe(invariant);
   });
 

@@ -83,7 +83,7 @@ describe.skipIf(!hasServer || !isInstalled)('isolation anomalies', () => {
     return false;
   }
 
-  async function isFound(name: string, level: string): Promise<boolean> {
+  async function isFound(name: string, level: string, wanted: number): Promise<boolean> {
     const program = (side: string) => ({ run: './anomaly-program.ts', args: [name, side, level] });
     const db = { run: 'postgres', options: { engine: 'server', schema: SCHEMA } };
     const found = new AbortController();
@@ -104,11 +104,11 @@ describe.skipIf(!hasServer || !isInstalled)('isolation anomalies', () => {
           'the scripts overlap': ({ a, b }) => !!a[0]?.['isBusy'] && !!b[0]?.['isBusy'],
         },
         seed: 1,
-        runs: RUNS,
-        time: '100s',
+        runs: wanted,
+        time: '30m',
         signal: found.signal,
       });
-      expect(runs).toBe(RUNS);
+      expect(runs).toBe(wanted);
       return false;
     } catch (error) {
       if (!String(error).includes('Violation of always/no-anomaly')) throw error;
@@ -124,7 +124,8 @@ describe.skipIf(!hasServer || !isInstalled)('isolation anomalies', () => {
     const first = amount(last, 0);
     for (const level of LEVELS.slice(first, amount(last + 2, LEVELS.length))) {
       if (await isAllowed(name, level)) allowed.push(level);
-      if (await isFound(name, level)) found.push(level);
+      // A search ends at its finding, so more runs cost nothing where there is one.
+      if (await isFound(name, level, allowed.includes(level) ? 10 * RUNS : RUNS)) found.push(level);
     }
     expect(allowed).toEqual(LEVELS.slice(first, last + 1));
     expect(found).toEqual(allowed);

@@ -16,7 +16,8 @@ const blocks = (language: string) =>
   );
 
 function shell(command: string) {
-  const env = { ...process.env, SCHISM_SEED: '1' };
+  const npm = { npm_config_audit: 'false', npm_config_prefer_offline: 'true' };
+  const env = { ...process.env, ...npm, SCHISM_SEED: '1' };
   const { stdout, stderr, status } = spawnSync(command, {
     cwd: folder,
     env,

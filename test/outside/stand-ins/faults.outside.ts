@@ -7,17 +7,22 @@ import { http, mqtt, redis, sentinel } from '../../../sim/programs/stand-ins/ind
 import type { SimulateOptions } from '../../../sim/frontends/simulate/options.ts';
 import { runFile } from '../../programs/run-programs.ts';
 import { amount, isSoak } from '../../helpers/amount.ts';
+import { firstFailure } from '../first-failure.ts';
 
 /** RUNS and SEED make the search longer, or another one. */
 const { RUNS = '40', SEED = '1' } = process.env;
 
 /** Processes are ended only among the services: the client's memory is what checks them. */
-function search(options: SimulateOptions, without: readonly FaultName[] = ['upgrade']) {
+function underFaults(options: SimulateOptions, without: readonly FaultName[] = ['upgrade']) {
   const services = Object.keys(options.programs).filter((name) => name !== 'app');
   const kinds = faultNames.filter((kind) => ![...without, 'wipe', 'destroy'].includes(kind));
   const faults = Object.fromEntries(kinds.map((kind) => [kind, services]));
-  return simulate({ faults, duration: '40s', time: '30m', runs: +RUNS, seed: +SEED, ...options });
+  return { faults, duration: '40s', time: '30m', runs: +RUNS, seed: +SEED, ...options };
 }
+
+const search = (...given: Parameters<typeof underFaults>) => simulate(underFaults(...given));
+const found = (options: SimulateOptions) =>
+  firstFailure({ ...underFaults(options), runs: 1000 }, import.meta.filename);
 
 /** With the default `repl_timeout`, a blackhole would stop replication for most of a run. */
 const durable = { append_only: 'always', repl_timeout: 5, repl_ping_replica_period: 1 } as const;
@@ -53,7 +58,7 @@ test.each(lossy.slice(0, amount(1, 2)))(
   async (options) => {
     const programs = { redis: { run: redis(options) }, app: client };
     await search({ programs, eventually });
-    await expect(search({ programs, always, runs: 200 })).rejects.toThrow('a write is lost');
+    expect(await found({ programs, always })).toContain('a write is lost');
   },
 );
 
@@ -69,8 +74,8 @@ test.runIf(isSoak)('writes resume after a failover', async () => {
 });
 
 test('without WAIT the search finds a write that a failover loses', async () => {
-  const found = search({ programs: withSentinels(0), always, faults: ['partition'], runs: 200 });
-  await expect(found).rejects.toThrow('a write is lost');
+  const failure = await found({ programs: withSentinels(0), always, faults: ['partition'] });
+  expect(failure).toContain('a write is lost');
 });
 
 test('an MQTT broker with sessions on disk delivers every acknowledged message', async () => {

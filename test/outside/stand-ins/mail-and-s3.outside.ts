@@ -5,12 +5,13 @@ import { cpSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { promisify } from 'node:util';
 import { beforeAll, expect, onTestFinished, test, vi } from 'vitest';
-import { simulate } from '../../../sim/index.ts';
+import { simulate, type SimulateOptions } from '../../../sim/index.ts';
 import { s3, smtp } from '../../../sim/programs/stand-ins/index.ts';
 import { cli, temporaryFolder } from '../../cli/harness.ts';
 import { runFile } from '../../programs/run-programs.ts';
 import { freePort } from '../free-port.ts';
 import { amount } from '../../helpers/amount.ts';
+import { firstFailure } from '../first-failure.ts';
 
 const run = promisify(execFile);
 const folder = temporaryFolder();
@@ -167,18 +168,19 @@ test('finally reads the mails and the objects', async () => {
 });
 
 test('a confirmed mail is never lost or cut, but a retry can duplicate it', async () => {
-  const search = (runs: number, check: (subjects: string[]) => void) =>
-    simulate({
-      programs: { mail: { run: smtp() }, app: { run: join(folder, 'newsletter.js') } },
-      faults: { crash: ['mail'], kill: ['mail'], break: true, partition: true },
-      finally({ mail }) {
-        for (const { text } of mail.messages) expect(text).toHaveLength(5000);
-        check(mail.messages.map(({ subject }) => subject));
-      },
-      runs,
-      ...bounds,
-    });
-  await search(amount(20, 60), (subjects) => expect(new Set(subjects).size).toBe(10));
-  const exact = search(60, (subjects) => expect(subjects, 'a duplicate').toHaveLength(10));
-  await expect(exact).rejects.toThrow('a duplicate');
+  const newsletter = (check: (subjects: string[]) => void): SimulateOptions<'mail' | 'app'> => ({
+    programs: { mail: { run: smtp() }, app: { run: join(folder, 'newsletter.js') } },
+    faults: { crash: ['mail'], kill: ['mail'], break: true, partition: true },
+    finally({ mail }) {
+      for (const { text } of mail.messages) expect(text).toHaveLength(5000);
+      check(mail.messages.map(({ subject }) => subject));
+    },
+    ...bounds,
+  });
+  const complete = newsletter((subjects) => expect(new Set(subjects).size).toBe(10));
+  await simulate({ ...complete, runs: amount(20, 60) });
+  const exact = newsletter((subjects) => expect(subjects, 'a duplicate').toHaveLength(10));
+  expect(await firstFailure({ ...exact, runs: 600 }, import.meta.filename)).toContain(
+    'a duplicate',
+  );
 });

@@ -1,8 +1,9 @@
 /** Each service check finds a wrong service, and passes a right one that looks much like it. */
-import { simulate, type SimulateOptions } from 'schism';
+import { simulate, type SimulateOptions } from '../../../sim/index.ts';
 import { expect, test } from 'vitest';
 import { SERVICE_CHECKS } from '../../../sim/scenario/index.ts';
 import { failureOf, project } from '../../simulate/phases/project.ts';
+import { firstFailure } from '../first-failure.ts';
 
 const write = project();
 const store = write(
@@ -22,12 +23,12 @@ const right = {
 
 let files = 0;
 
-function outcomeOf(
+function optionsOf(
   change: Partial<typeof right>,
   faults: NonNullable<SimulateOptions['faults']>,
   restart?: string,
   client: SimulateOptions['client'] & {} = async () => (await fetch('http://api/items')).text(),
-): Promise<string> {
+): SimulateOptions {
   const parts = { ...right, ...change };
   const run = write(
     `api-${++files}.cjs`,
@@ -54,22 +55,25 @@ function outcomeOf(
     ${parts.onSigterm}`,
   );
   const api = { run, after: ['store'], ...(restart !== undefined && { restart }) };
-  return failureOf(
-    simulate<string>({
-      programs: { store: { run: store }, api },
-      faults,
-      clients: 1,
-      client,
-      checks: SERVICE_CHECKS,
-      skip: ['programs/stops-in-time'],
-      duration: '4s',
-      machine: 'mild',
-      seed: 1,
-      runs: 12,
-      time: '5m',
-    }),
-  );
+  return {
+    programs: { store: { run: store }, api },
+    faults,
+    clients: 1,
+    client,
+    checks: SERVICE_CHECKS,
+    skip: ['programs/stops-in-time'],
+    duration: '4s',
+    machine: 'mild',
+    seed: 1,
+    runs: 12,
+    time: '5m',
+  };
 }
+
+type Service = Parameters<typeof optionsOf>;
+const outcomeOf = (...service: Service) => failureOf(simulate(optionsOf(...service)));
+const found = (...service: Service) =>
+  firstFailure({ ...optionsOf(...service), runs: 200 }, import.meta.filename);
 
 const [broken, stopped] = [{ break: ['store'] }, { stop: ['api'] }];
 const exits = { onClose: 'process.exit(1);' };
@@ -109,7 +113,7 @@ test.each([
     undefined,
   ],
 ])('a wrong service: %s', async (expected, change, faults, restart) => {
-  expect(await outcomeOf(change, faults, restart)).toContain(expected);
+  expect(await found(change, faults, restart)).toContain(expected);
 });
 
 test.each([
@@ -164,7 +168,7 @@ test.each([
     `${beginsJson} setTimeout(() => response.write('1'), 10_000);`,
   ],
 ])('a response that never ends is a hang: %s', async (_, handle) => {
-  expect(await outcomeOf({ handle }, stopped)).toContain('no-hang: api has not answered');
+  expect(await found({ handle }, stopped)).toContain('no-hang: api has not answered');
 });
 
 test('a feed of JSON that never ends is no hang', async () => {
@@ -185,7 +189,7 @@ test('a download that the client does not read is no hang', async () => {
 
 test('a POST that fails at once is an outage, unless others still reach the store', async () => {
   const post = async () => (await fetch('http://api/items', { method: 'POST' })).text();
-  expect(await outcomeOf({ onClose: '' }, broken, undefined, post)).toContain(
+  expect(await found({ onClose: '' }, broken, undefined, post)).toContain(
     'POST /items still gets 500',
   );
   const handle = `const n = (globalThis.n = (globalThis.n ?? 0) + 1);

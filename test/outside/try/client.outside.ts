@@ -1,5 +1,5 @@
 /** `once` and `http` of a client, and its checks of data on wrong services and right ones. */
-import { simulate, type SimulateOptions } from 'schism';
+import { simulate, type SimulateOptions } from '../../../sim/index.ts';
 import { expect, test } from 'vitest';
 import { failureOf, project } from '../../simulate/phases/project.ts';
 

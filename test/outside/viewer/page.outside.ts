@@ -247,7 +247,8 @@ describe.skipIf(chromiumPath === null)('the page', () => {
 
   test('a damaged trace says where it broke, and its beginning is shown', async () => {
     const broken = quiet.slice();
-    broken[1_000_000] = (broken[1_000_000] ?? 0) ^ 0xff;
+    const middle = broken.length >> 1;
+    broken[middle] = (broken[middle] ?? 0) ^ 0xff;
     const { page } = await open(written('broken', [broken]));
     expect(await page.textContent('[role=alert]')).toMatch(/damaged at byte \d+.*can be used/);
     expect(await page.locator('.row').count()).toBeGreaterThan(10);
