@@ -71,7 +71,7 @@ async function verdictOf(given: Case) {
   const { found, tally } = await judgeTimeline(subject, [
     { atUs, fault: { kind: 'break', nodes: ['db'] } },
   ]);
-  expect(tally['fault break']).toBe(1);
+  expect(tally?.['fault break']).toBe(1);
   return found?.violation.message ?? 'passes';
 }
 
@@ -129,7 +129,7 @@ test('a destroyed replica need not listen', async () => {
   const { found, tally } = await judgeTimeline(subject, [
     { atUs, fault: { kind: 'destroy', nodes: ['api-2'] } },
   ]);
-  expect([found?.violation.message, tally['fault destroy']]).toEqual([undefined, 1]);
+  expect([found?.violation.message, tally?.['fault destroy']]).toEqual([undefined, 1]);
 });
 
 const isFull = `if (count < 3) response.end(); else ${refuses}`;
@@ -169,8 +169,8 @@ slow('a run goes on until a server that drains after SIGTERM is replaced', async
   } as const;
   const { found, tally } = await judgeTimeline(await openPrograms(options, api), [stop]);
   expect(found).toBeNull();
-  expect(tally['fault kill']).toBe(1);
-  expect(tally['open service/recovery']).toBeUndefined();
+  expect(tally?.['fault kill']).toBe(1);
+  expect(tally?.['open service/recovery']).toBeUndefined();
 });
 
 slow('a failure that begins long after its fault is shrunk too', async () => {
