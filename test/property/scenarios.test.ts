@@ -59,7 +59,8 @@ function refusedKey(out: string, keys: readonly string[]): string | undefined {
 test('no scenario of the schema ends with exit code 70', { timeout: 6000 * SEEDS }, async () => {
   const internal: string[] = [];
   let played = 0;
-  for (let seed = 1; seed <= SEEDS; seed++) {
+  // About half of the draws run, so draw until enough have.
+  for (let seed = 1; seed <= (played < SEEDS / 2 ? 2 * SEEDS : SEEDS); seed++) {
     const data = drawScenario(seed);
     // Most draws are refused: the keys at fault go one by one, until the rest runs.
     for (;;) {
