@@ -3,11 +3,10 @@ import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { reporter, schedules, subject } from 'schism/property';
 import * as lock from './lock.ts';
-import { slow } from '../helpers/slow.ts';
 
 const cluster = { protocol: './test/examples/lock.ts', cluster_config: { nodes: 3 } };
 
-slow('one node at a time holds the lock, whatever network, disks and crashes do', () => {
+test('one node at a time holds the lock, whatever network, disks and crashes do', () => {
   const anyRun = schedules(subject(cluster, lock), { batch: 10 });
   const safe = fc.property(anyRun, (run) => run.holds());
   fc.assert(safe, { seed: 1, numRuns: 100, reporter });

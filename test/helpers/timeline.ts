@@ -1,4 +1,4 @@
-/** Judges stored faults as a search judges drawn ones, so that a test of a check needs no luck. */
+/** Judges stored faults as a search judges drawn ones, so that a test of a check pins no seed. */
 import type { Fault, TimedFault } from '../../sim/faults/index.ts';
 import type { Subject } from '../../sim/load/run/index.ts';
 import { searchFor, settlerOf } from '../../sim/pipeline/target.ts';

@@ -8,6 +8,7 @@ import { isEventual, run } from '../../sim/engine/index.ts';
 import { Plan, type Fault, type PlannedFault } from '../../sim/faults/index.ts';
 import { Recorder } from '../../sim/history/recorder.ts';
 import { paxosWorld } from '../helpers/worlds/paxos.ts';
+import { slow } from '../helpers/slow.ts';
 
 /** Seeds hunt-1 to hunt-10. Stops at the first violation. */
 const MAX_SEEDS = 10;
@@ -81,7 +82,7 @@ describe(`within ${MAX_SEEDS} seeds`, () => {
     },
   );
 
-  test('correct Multi-Paxos violates nothing when its master reads under a lease', () => {
+  slow('correct Multi-Paxos violates nothing when its master reads under a lease', () => {
     for (let seed = 1; seed <= MAX_SEEDS; seed++) {
       expect(findViolated([], seed, { reads: 'lease' }), `hunt-${seed}`).toBeNull();
     }

@@ -1,11 +1,12 @@
 /** What a handover costs clients, measured against a crash. */
 import { readFileSync } from 'node:fs';
 import { fileURLToPath } from 'node:url';
-import { expect, test } from 'vitest';
+import { expect } from 'vitest';
 import { Recorder } from '../../sim/history/recorder.ts';
 import { catalogue } from '../../sim/load/registry/catalogue.ts';
 import { openScenario } from '../../sim/load/run/open.ts';
 import { runScenario } from '../../sim/trace/run-scenario.ts';
+import { slow } from '../helpers/slow.ts';
 
 /** Four times in each scenario the leader goes, at these times (µs). */
 const CHANGES = [1, 2, 3, 4].map((second) => second * 1_000_000);
@@ -32,7 +33,7 @@ function mean(numbers: readonly number[]): number {
   return numbers.reduce((sum, number) => sum + number, 0) / numbers.length;
 }
 
-test('a handover interrupts service for less than a third of the time of a crash', async () => {
+slow('a handover interrupts service for less than a third of the time of a crash', async () => {
   const handovers: number[] = [];
   const crashes: number[] = [];
   for (const seed of ['1', '2', '3', '4', '5']) {

@@ -33,7 +33,7 @@ function load(text: string): void {
   expect(formatProblems(loaded.problems)).toContain('x.yaml:');
 }
 
-test('arbitrary text never makes the loader throw', () => {
+slow('arbitrary text never makes the loader throw', () => {
   const text = fc.oneof(
     fc.string({ unit: 'binary', maxLength: 200 }),
     fc.string({ maxLength: 200 }),

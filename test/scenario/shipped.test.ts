@@ -12,6 +12,7 @@ import type { Recorder } from '../../sim/history/recorder.ts';
 import type { RaftState } from '../../protocols/raft/state.ts';
 import { cli, temporaryFolder } from '../cli/harness.ts';
 import { amount } from '../helpers/amount.ts';
+import { slow } from '../helpers/slow.ts';
 
 const root = fileURLToPath(new URL('../..', import.meta.url));
 /** test/outside runs those that need a compiled third-party module or an installed server. */
@@ -59,7 +60,8 @@ function play(
 }
 
 describe.each(files.map(({ id }) => id))('%s', (id) => {
-  test('has its expected outcome, and the same run twice', async () => {
+  const inTier = id.startsWith('programs/') ? slow : test;
+  inTier('has its expected outcome, and the same run twice', async () => {
     const text = files.find((file) => file.id === id)?.text ?? '';
     const known = await catalogueFor(text, `${root}scenarios/${id}.yaml`, catalogue);
     const { expectation } = prepared(id, known);

@@ -30,7 +30,8 @@ const files = {
     slow.each([1, 2])('long %i', (n) => { if (n === 2) throw new Error('its message'); });
     slow.skipIf(true)('no server', () => {});`,
   'broken.ts': `throw new Error('does not load');`,
-  'outside/liferaft.outside.ts': `${head}test.skipIf(true)('two leaders within 1,000 runs', () => {});`,
+  'outside/liferaft.outside.ts': `${head}
+    test.skipIf(true)('two leaders within 1,000 runs', () => {});`,
 };
 
 slow('a failed test, a file that does not load and a skip that is not listed are failures', () => {
