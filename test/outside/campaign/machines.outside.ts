@@ -1,5 +1,5 @@
 /** Several machines, each a process with its own checkout: over a real Redis, and as shards. */
-import { appendFileSync, existsSync } from 'node:fs';
+import { appendFileSync, existsSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { setTimeout as sleep } from 'node:timers/promises';
 import { Redis } from 'ioredis';
@@ -51,7 +51,8 @@ describe.skipIf(!isInstalled).concurrent('over a queue', () => {
 
   test('Redis is down for a while and restarts empty: the result is the same', async () => {
     const { url, port, kill } = await redisFor();
-    const [worker, leaving] = [machine(url, SLOW), machine(url, SLOW)];
+    const folder = project();
+    const [worker, leaving] = [machine(url, SLOW, folder), machine(url, SLOW)];
     await Promise.all([worker.hasSaid('ready'), leaving.hasSaid('ready')]);
     const campaign = schism(project(), `${START} --jobs 0 --queue ${url}`);
     await campaign.hasPlayed();
@@ -61,6 +62,7 @@ describe.skipIf(!isInstalled).concurrent('over a queue', () => {
     // Longer than a worker's lock on its job lasts.
     await sleep(amount(11_000, 60_000));
     expect(await leaving.code).toBe(130);
+    writeFileSync(join(folder, 'awake'), '');
     await redisFor([], port);
     expect(answerOf(await campaign.result())).toEqual(expected);
     expect(campaign.said.err).toMatch(/is unreachable.*is reachable again/s);

@@ -19,10 +19,11 @@ afterAll(() => children.splice(0).forEach((child) => child.kill('SIGKILL')));
 
 const lock = transformSync(readFileSync(join(root, 'test/examples/lock.ts')), { loader: 'ts' });
 
-/** NAP slows runs down even on the fastest machine, without changing their events. */
+/** NAP slows runs down on any machine, until the file `awake` exists. It changes no event. */
 const own = `import * as lock from './lock.mjs';
 const cell = new Int32Array(new SharedArrayBuffer(4));
-const nap = () => Atomics.wait(cell, 0, 0, +(process.env.NAP ?? 0));
+const isAwake = () => !process.env.NAP || process.getBuiltinModule('fs').existsSync('awake');
+const nap = () => isAwake() || Atomics.wait(cell, 0, 0, +process.env.NAP);
 const troubles = {
   none() {},
   loop() { for (;;); },
