@@ -29,7 +29,7 @@ describe.each(backends)('on %s', (_name, backend) => {
     expect([await campaign.code, expected.runs]).toEqual([1, 1000]);
   });
 
-  test('a SIGKILL after each report of progress loses nothing reported, and changes nothing', async () => {
+  test('a SIGKILL after each report loses nothing reported, and changes nothing', async () => {
     const folder = project();
     let done = 0;
     for (const args of amount([start, resume], [start, resume, resume])) {

@@ -8,6 +8,7 @@ import { processIo } from '../../../sim/cli/terminal/index.ts';
 import { temporaryFolder, tinyScenario } from '../../cli/harness.ts';
 
 const root = temporaryFolder();
+const built = resolve('dist/sim/cli/main.js');
 const node = (name: string) => `import '${resolve(`test/maelstrom/nodes/${name}.ts`)}';\n`;
 
 /** The user's own files that the examples refer to. */
@@ -35,7 +36,7 @@ function project(): string {
     mkdirSync(join(folder, name), { recursive: true });
   }
   for (const [name, text] of Object.entries(files)) writeFileSync(join(folder, name), text);
-  const script = `#!/bin/sh\nexec "${process.execPath}" "${resolve('dist/sim/cli/main.js')}" "$@"\n`;
+  const script = `#!/bin/sh\nexec "${process.execPath}" "${built}" "$@"\n`;
   writeFileSync(join(folder, 'bin/schism'), script, { mode: 0o755 });
   return folder;
 }
