@@ -1,22 +1,17 @@
 /** The steps that a process has taken in all runs so far, as a tree. The runs share its start. */
 import { isDeepStrictEqual } from 'node:util';
-import type { Disk, Input, Moment, Outputs, ProcessOptions } from '../machine/index.ts';
+import { emptyTick, hasCause, Step } from '../machine/index.ts';
+import type { Disk, NameOf, ProcessOptions, Tick } from '../machine/index.ts';
 import type { Stop } from './machine.ts';
 import type { Network } from './net/network.ts';
 
 /** What decides a step, besides the steps before it. */
-export interface Cause {
-  readonly input: Input;
-  readonly moment: Moment;
+export interface Cause extends Omit<Tick, 'outputs'> {
   /** Those of the history during the start, and those of the run afterwards. */
   readonly options: ProcessOptions;
 }
 
-export interface Step extends Cause {
-  /** Null for the first. */
-  readonly before: Step | null;
-  readonly number: number;
-  readonly outputs: Outputs;
+export interface Taken extends Cause, Tick {
   /** Set if the run cannot go on. */
   readonly stop: Stop | null;
   /** The hash of all calls up to its end. */
@@ -26,10 +21,6 @@ export interface Step extends Cause {
   readonly hostFiles: readonly string[];
   readonly servers: Network['servers'];
   readonly streams: Network['streams'];
-  /** The steps that have followed it. */
-  readonly next: Step[];
-  /** Two hashes of all inputs up to here, computed on demand. */
-  lanes: readonly [number, number] | null;
 }
 
 const MOST_STEPS = 50_000;
@@ -45,14 +36,17 @@ export function optionsAtStart(run: ProcessOptions): ProcessOptions {
 
 export class History {
   readonly options: ProcessOptions;
-  readonly first: Step[] = [];
+  readonly root: Step<Taken>;
   private steps = 0;
   /** The runs of the latest seed. A shrink varies the machine. */
   private runs: ProcessOptions[] = [];
-  private endOfStart: Step | null = null;
+  private endOfStart: Step<Taken>;
 
-  constructor(options: ProcessOptions) {
+  constructor(options: ProcessOptions, nameOf: NameOf) {
+    const unused = { stop: null, calls: 0, hostFiles: [], servers: new Map(), streams: [] };
     this.options = options;
+    this.root = new Step<Taken>({ ...emptyTick(nameOf), ...unused, options, disk: options.disk });
+    this.endOfStart = this.root;
   }
 
   /** Equal options become one object. A shrink often returns to a seed, and a search never. */
@@ -64,37 +58,21 @@ export class History {
     return this.runs.at(-1) as ProcessOptions;
   }
 
-  find(before: Step | null, { input, moment, options }: Cause): Step | undefined {
-    return (before?.next ?? this.first).find(
-      (one) =>
-        one.options === options && isSameMoment(one.moment, moment) && isSame(one.input, input),
-    );
+  find({ next }: Step<Taken>, { input, moment, options }: Cause): Step<Taken> | undefined {
+    return next.find(({ data }) => data.options === options && hasCause(data, input, moment));
   }
 
-  add(step: Step): void {
-    const { before, options } = step;
-    (before?.next ?? this.first).push(step);
+  add(before: Step<Taken>, taken: Taken): Step<Taken> {
+    const step = before.add(taken);
     this.steps++;
-    if (options === this.options) this.endOfStart = step;
+    if (taken.options === this.options) this.endOfStart = step;
+    return step;
   }
 
   /** Keeps only the latest start. Worlds that exist keep their own steps. */
   private forgetRuns(): void {
-    [this.runs, this.steps] = [[], 0];
-    this.endOfStart?.next.splice(0);
-    for (let step = this.endOfStart; step !== null; step = step.before) {
-      const siblings = step.before?.next ?? this.first;
-      if (siblings.length !== 1 || siblings[0] !== step) siblings.splice(0, Infinity, step);
-    }
+    [this.runs, this.steps, this.endOfStart.next] = [[], 0, []];
+    for (let step = this.endOfStart; step.before !== null; step = step.before)
+      if (step.before.next.length !== 1 || step.before.next[0] !== step) step.before.next = [step];
   }
 }
-
-const isSameMoment = (a: Moment, b: Moment) =>
-  a.steady === b.steady &&
-  a.wall === b.wall &&
-  a.diskError === b.diskError &&
-  (a.dns === b.dns || isDeepStrictEqual(a.dns, b.dns));
-
-/** Most inputs have nothing but their kind. */
-const isSame = (a: Input, b: Input) =>
-  a.kind === b.kind && (a.kind === 'wake' || a.kind === 'synced' || isDeepStrictEqual(a, b));

@@ -1,8 +1,8 @@
 /** What is kept of one node between runs: its histories, idle machines and snapshots. */
 import { isDeepStrictEqual } from 'node:util';
-import { Outputs, type NameOf, type ProcessOptions } from '../machine/index.ts';
+import { Outputs, wayTo, type NameOf, type ProcessOptions, type Step } from '../machine/index.ts';
 import { CheckedMachine, notDeterministic } from './determinism.ts';
-import { History, optionsAtStart, type Cause, type Step } from './history.ts';
+import { History, optionsAtStart, type Cause, type Taken } from './history.ts';
 import { Machine, type Program } from './machine.ts';
 import { networkOf } from './net/network.ts';
 import { canCopy, copyOf } from './snapshot.ts';
@@ -15,7 +15,7 @@ export interface Start {
 
 interface Kept {
   readonly machine: Machine;
-  readonly at: Step;
+  readonly at: Step<Taken>;
 }
 
 const [MOST_STARTS, MOST_RESTARTS, MOST_PARKED, MOST_SNAPSHOTS] = [2, 4, 2, 2];
@@ -72,7 +72,7 @@ export class NodeCache {
     const list = isRestart ? restarts : starts;
     const history =
       list.find(({ options: one }) => one.seed === wanted.seed && isDeepStrictEqual(one, wanted)) ??
-      new History(wanted);
+      new History(wanted, this.nameOf);
     use(list, history, isRestart ? MOST_RESTARTS : MOST_STARTS);
     return { history, options: history.beginRun(options) };
   }
@@ -82,47 +82,42 @@ export class NodeCache {
     this.checked.steps = 0;
   }
 
-  newOutputs(): Outputs {
+  private newOutputs(): Outputs {
     return new Outputs(this.nameOf);
   }
 
   /** The step that follows `before`. The program runs only if that is not known. */
-  stepAfter(start: Start, before: Step | null, cause: Cause): Step {
+  stepAfter(start: Start, before: Step<Taken>, cause: Cause): Step<Taken> {
     const found = start.history.find(before, cause);
     if (found !== undefined) return found;
     occupied.add(this);
-    let machine = before === null ? this.newMachine(start) : this.machineAt(start, before);
-    if (before !== null && before.options !== cause.options) {
+    const earlier = before.data;
+    let machine = before.number === 0 ? this.newMachine(start) : this.machineAt(start, before);
+    if (earlier.options !== cause.options) {
       if (start.options.start !== undefined) this.takeSnapshot(start, machine, before);
       if (!(machine instanceof CheckedMachine) && canCopy(machine) && this.checksRun(start))
         machine = this.doubled(machine, copyOf(machine));
     }
     this.run(machine, cause);
     const { callsHash: calls, disk, world: outputs, hostFiles } = machine.kernel;
-    const earlier = before?.disk ?? start.options.disk;
-    const step: Step = {
+    const step = start.history.add(before, {
       // A spread is slow here.
       input: cause.input,
       moment: cause.moment,
       options: cause.options,
-      before,
-      number: (before?.number ?? 0) + 1,
       outputs,
       stop: machine.stop,
       calls,
-      disk: disk.digest === earlier.digest ? earlier : { ...disk },
-      hostFiles: before?.hostFiles.length === hostFiles.size ? before.hostFiles : [...hostFiles],
+      disk: disk.digest === earlier.disk.digest ? earlier.disk : { ...disk },
+      hostFiles: earlier.hostFiles.length === hostFiles.size ? earlier.hostFiles : [...hostFiles],
       servers: networkOf(machine.kernel).servers,
       streams: networkOf(machine.kernel).streams,
-      next: [],
-      lanes: null,
-    };
-    start.history.add(step);
+    });
     if (machine instanceof CheckedMachine && cause.options === start.options) {
       this.checked.runSeed = start.options.runSeed ?? '';
-      this.checked.steps = step.stop === null ? this.checked.steps + 1 : 0;
+      this.checked.steps = machine.stop === null ? this.checked.steps + 1 : 0;
     }
-    if (outputs.end === null && step.stop === null)
+    if (outputs.end === null && machine.stop === null)
       dispose(use(this.parked, { machine, at: step }, MOST_PARKED));
     return step;
   }
@@ -132,37 +127,31 @@ export class NodeCache {
   }
 
   /** Takes the nearest machine at this step or before it, and brings it up to date. */
-  private machineAt(start: Start, last: Step): Machine {
-    const missed: Step[] = [];
-    let machine: Machine | undefined;
-    for (let step: Step | null = last; step !== null; step = step.before) {
-      machine = this.unpark(step) ?? this.restore(step);
-      if (machine !== undefined) break;
-      missed.push(step);
-    }
-    if (machine !== undefined && missed.length === 0) return machine;
-    machine ??= new Machine(this.program, start.history.options, this.newOutputs());
+  private machineAt(start: Start, last: Step<Taken>): Machine {
+    const kept = [...this.parked, ...this.snapshots.starts, ...this.snapshots.runs];
+    const { from, missed } = wayTo(last, (step) => kept.some(({ at }) => at === step));
+    const machine = this.unpark(from) ?? this.restore(from) ?? this.boot(start);
+    if (missed.length === 0) return machine;
     const { calls } = machine.kernel;
-    for (const step of missed.reverse()) {
-      const { before } = step;
-      if (before !== null && before.options !== step.options && start.options.start !== undefined)
+    for (const { before, data } of missed) {
+      if (before && before.data.options !== data.options && start.options.start !== undefined)
         this.takeSnapshot(start, machine, before);
-      this.run(machine, step);
+      this.run(machine, data);
     }
-    if (machine.kernel.callsHash !== last.calls)
-      machine.halt(notDeterministic(machine, last.moment));
+    if (machine.kernel.callsHash !== last.data.calls)
+      machine.halt(notDeterministic(machine, last.data.moment));
     // Runs part here, so the next one may need it too.
     else if (machine.kernel.calls - calls > WORTH_A_SNAPSHOT)
       this.takeSnapshot(start, machine, last);
     return machine;
   }
 
-  private unpark(step: Step): Machine | undefined {
+  private unpark(step: Step<Taken>): Machine | undefined {
     const index = this.parked.findIndex(({ at }) => at === step);
     return index < 0 ? undefined : this.parked.splice(index, 1)[0]?.machine;
   }
 
-  private restore(step: Step): Machine | undefined {
+  private restore(step: Step<Taken>): Machine | undefined {
     for (const list of [this.snapshots.starts, this.snapshots.runs]) {
       const found = list.find(({ at }) => at === step);
       if (found === undefined) continue;
@@ -172,20 +161,23 @@ export class NodeCache {
     return undefined;
   }
 
-  private takeSnapshot({ history, options }: Start, machine: Machine, at: Step): void {
-    const isStart = at.options === history.options && options.start !== undefined;
+  private takeSnapshot({ history, options }: Start, machine: Machine, at: Step<Taken>): void {
+    const isStart = at.data.options === history.options && options.start !== undefined;
     const list = isStart ? this.snapshots.starts : this.snapshots.runs;
     if (list.some((one) => one.at === at) || !canCopy(machine)) return;
     const original = machine instanceof CheckedMachine ? machine.twin : machine;
     dispose(use(list, { machine: copyOf(original), at }, MOST_SNAPSHOTS));
   }
 
+  private boot({ history }: Start): Machine {
+    return new Machine(this.program, history.options, this.newOutputs());
+  }
+
   private newMachine(start: Start): Machine {
-    const fresh = () => new Machine(this.program, start.history.options, this.newOutputs());
     const isLong = start.options.start?.isLong === true;
     const isChecked = isLong ? !this.checked.start : this.checksRun(start);
     this.checked.start ||= isLong;
-    return isChecked ? this.doubled(fresh(), fresh()) : fresh();
+    return isChecked ? this.doubled(this.boot(start), this.boot(start)) : this.boot(start);
   }
 
   private doubled(machine: Machine, twin: Machine): Machine {

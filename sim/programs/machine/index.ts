@@ -14,5 +14,7 @@ export { HEALTH, needsReset, PROBE } from './part.ts';
 export type { Datagram, End, Item, Segment, Syn } from './part.ts';
 export type { Divergence, Executable, Process, ProcessOptions } from './process.ts';
 export { BundleError } from './process.ts';
+export { emptyTick, hasCause, RecordedProcess } from './recorded.ts';
+export { Step, wayTo } from './steps.ts';
 export { momentOf, NO_REQUESTS, Outputs } from './tick.ts';
-export type { Act, Input, Moment, NameOf, Request } from './tick.ts';
+export type { Act, Input, Moment, NameOf, Request, Tick } from './tick.ts';

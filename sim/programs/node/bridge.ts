@@ -30,7 +30,7 @@ export interface Outcome {
 
 /** A server's state after a list of steps. */
 export interface State {
-  readonly outcome: Outcome;
+  readonly data: { readonly outcome: Outcome };
 }
 
 /** `setup` names a prepared database; `before` is null for its first step. */

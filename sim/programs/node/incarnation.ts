@@ -4,12 +4,11 @@
  */
 import type { Readable } from 'node:stream';
 import { isDeepStrictEqual } from 'node:util';
-import { EndlessError, finish, hashPlain, mix, mixNumber } from '../../engine/index.ts';
-import type { OpenStream, Plain } from '../../engine/index.ts';
-import { Outputs, type Disk, type Input, type Moment, type HostPlan } from '../machine/index.ts';
-import type { Divergence, Process } from '../machine/index.ts';
+import { EndlessError, type OpenStream, type Plain } from '../../engine/index.ts';
+import { hasCause, Outputs, RecordedProcess, wayTo } from '../machine/index.ts';
+import type { Disk, Divergence, Input, Moment, Process, Tick } from '../machine/index.ts';
+import type { TickCache } from './history.ts';
 import { placeOfLoop } from './endless.ts';
-import { entryOf, findCached, type Entry, type TickCache } from './history.ts';
 import type { Instance } from './inside/instance.ts';
 import { excessText } from './inside/limits.ts';
 import { listens } from '../machine/net/ports.ts';
@@ -27,59 +26,29 @@ const EPOCH = Date.UTC(2026, 0, 1);
 interface Origin {
   readonly realm: Realm;
   readonly cache: TickCache;
-  readonly startOptions: StartOptions;
-  finalTick?: Outputs;
+  readonly options: StartOptions;
 }
 
-export class Incarnation implements Process {
-  private readonly origin: Origin;
-  private last: Entry;
-
-  private constructor(origin: Origin, last: Entry) {
-    this.origin = origin;
-    this.last = last;
-  }
+export class Incarnation extends RecordedProcess<Origin, Tick> implements Process {
   static begin(realm: Realm, cache: TickCache, options: StartOptions): Incarnation {
     const { startOptions, entry } = cache.begin(options);
-    return new Incarnation({ realm, cache, startOptions }, entry);
-  }
-  get version(): number {
-    return this.last.number;
+    return new Incarnation({ realm, cache, options: startOptions }, entry);
   }
   fork(): Incarnation {
     return new Incarnation(this.origin, this.last);
   }
   hash(lane: number): number {
-    const unknown: Entry[] = [];
-    let entry: Entry | null = this.last;
-    for (; entry !== null && entry.lanes === null; entry = entry.before) unknown.push(entry);
-    const { seed } = this.origin.startOptions;
-    let lanes = entry?.lanes ?? ([mix(seed, 1), mix(seed, 2)] as const);
-    for (const one of unknown.reverse()) {
-      lanes = one.lanes = [hashEntry(lanes[0], one), hashEntry(lanes[1], one)];
-    }
-    return lanes[lane === 0 ? 0 : 1];
-  }
-  get refused(): string | null {
-    return this.last.outputs.refused;
-  }
-  get lastTick(): Outputs {
-    return this.last.outputs;
-  }
-  get finalTick(): Outputs | undefined {
-    return this.origin.finalTick;
+    return this.hashInputs(lane, this.origin.options.seed, 7);
   }
   toPlain(): Plain {
     return { inputs: this.version };
   }
 
   take(input: Input, moment: Moment): Outputs {
-    const found = runtime.isInspected ? null : findCached(this.last, input, moment);
-    if (found !== null) {
-      if (found.outputs.endless !== null) throw new EndlessError(found.outputs.endless);
-      this.last = found;
-      if (found.outputs.end !== null) this.origin.finalTick = found.outputs;
-      return found.outputs;
+    const found = this.last.next.find(({ data }) => hasCause(data, input, moment));
+    if (found !== undefined && !runtime.isInspected) {
+      if (found.data.outputs.endless !== null) throw new EndlessError(found.data.outputs.endless);
+      return this.advanceTo(found);
     }
     const { cache } = this.origin;
     const it = this.currentInstance();
@@ -88,21 +57,19 @@ export class Incarnation implements Process {
     cache.explainTimeout = null;
     if (outputs === null) {
       // The program read a stack that was not captured. Repeat the tick with stacks.
-      cache.stackReaders.add(this.origin.startOptions.program);
+      cache.stackReaders.add(this.origin.options.program);
       it.dispose();
       return this.take(input, moment);
     }
-    this.last = entryOf(this.last, input, moment, outputs);
-    if (outputs.end !== null) this.origin.finalTick = outputs;
-    cache.add(this.last);
+    this.advanceTo(cache.add(this.last, { input, moment, outputs }));
     cache.park(it, this.last);
     return outputs;
   }
 
   written(): Disk {
-    const { disk } = this.origin.startOptions;
+    const { disk } = this.origin.options;
     // Avoid `withInstance` if possible, because it may have to replay the program.
-    const isUnchanged = (this.last.outputs.diskDigest ?? disk.digest) === disk.digest;
+    const isUnchanged = (this.lastTick.diskDigest ?? disk.digest) === disk.digest;
     return isUnchanged ? disk : this.withInstance((it) => ({ ...it.disk }));
   }
 
@@ -123,7 +90,7 @@ export class Incarnation implements Process {
     const it = this.create();
     try {
       return isolated(() => {
-        for (const entry of since(null, this.last)) {
+        for (const { data: entry } of wayTo(this.last).missed) {
           const outputs = runTick(this.origin, it, entry.input, entry.moment);
           if (!isDeepStrictEqual(outputs, entry.outputs)) return { entry, outputs };
         }
@@ -134,30 +101,21 @@ export class Incarnation implements Process {
     }
   }
 
-  get id(): object {
-    return this.origin;
-  }
   get shared(): StartOptions['shared'] {
-    return this.origin.startOptions.shared;
+    return this.origin.options.shared;
   }
   get diskAtStart(): Disk {
-    return this.origin.startOptions.disk;
-  }
-  get harsh(): HostPlan {
-    return this.origin.startOptions.harsh ?? {};
-  }
-  get isUserCode(): boolean {
-    return this.origin.startOptions.isStandIn !== true;
+    return this.origin.options.disk;
   }
 
   /** Runs a new instance through all inputs again; the run itself is not affected. */
   replay(beforeInput: (moment: Moment) => void): void {
-    const it = this.origin.realm.create(this.origin.startOptions, silentWorld);
+    const it = this.origin.realm.create(this.origin.options, silentWorld);
     try {
       isolated(() => {
-        for (const { input, moment } of since(null, this.last)) {
-          beforeInput(moment);
-          runTick(this.origin, it, input, moment);
+        for (const { data } of wayTo(this.last).missed) {
+          beforeInput(data.moment);
+          runTick(this.origin, it, data.input, data.moment);
         }
       });
     } finally {
@@ -167,23 +125,26 @@ export class Incarnation implements Process {
 
   /** Locates the infinite loop of a tick, and caches the message. */
   private explainLoop(input: Input, moment: Moment): string {
-    const { cache, startOptions, realm } = this.origin;
+    const { cache, options, realm } = this.origin;
     let place: string | null = null;
     // Retry, because the profiler misses code that V8 optimized inside a loop before profiling
     // began.
     for (let tries = 0; place === null && tries < 3; tries++) {
-      const it = realm.create(startOptions, silentWorld);
-      for (const entry of since(null, this.last))
-        runTick(this.origin, it, entry.input, entry.moment);
+      const it = realm.create(options, silentWorld);
+      this.repeat(it);
       place = placeOfLoop(() => runTick(this.origin, it, input, moment));
     }
     const outputs = new Outputs(cache.nameOf);
     const where = place === null ? '' : `${place}: `;
     outputs.endless =
-      `${where}${startOptions.id} does not return to its event loop at ` +
+      `${where}${options.id} does not return to its event loop at ` +
       `${Math.round(moment.steady)} ms: is there an infinite loop?`;
-    cache.add(entryOf(this.last, input, moment, outputs));
+    cache.add(this.last, { input, moment, outputs });
     return outputs.endless;
+  }
+
+  private repeat(it: Instance, steps = wayTo(this.last).missed): void {
+    for (const { data } of steps) runTick(this.origin, it, data.input, data.moment);
   }
 
   private withInstance<Result>(read: (it: Instance) => Result): Result {
@@ -194,15 +155,13 @@ export class Incarnation implements Process {
 
   /** Capturing a stack for each error is expensive, and most programs never read one. */
   private get needsStacks(): boolean {
-    const { cache, startOptions } = this.origin;
+    const { cache, options } = this.origin;
     return (
-      runtime.isInspected ||
-      startOptions.isStandIn === true ||
-      cache.stackReaders.has(startOptions.program)
+      runtime.isInspected || options.isStandIn === true || cache.stackReaders.has(options.program)
     );
   }
   private create(): Instance {
-    const it = this.origin.realm.create(this.origin.startOptions, silentWorld);
+    const it = this.origin.realm.create(this.origin.options, silentWorld);
     if (!this.needsStacks) it.stacks = 'skipped';
     return it;
   }
@@ -210,31 +169,15 @@ export class Incarnation implements Process {
   /** The instance at the last entry. Replays the inputs since the nearest parked instance. */
   private currentInstance(): Instance {
     const { cache } = this.origin;
-    let at: Entry | null = this.last;
-    while (at !== null && at.it === null) at = at.before;
-    if (at?.it?.stacks === 'skipped' && this.needsStacks) {
-      cache.unpark(at)?.dispose();
+    const { from, missed } = wayTo(this.last, (step) => cache.parked.has(step));
+    const it = cache.unpark(from) ?? this.create();
+    if (it.stacks === 'skipped' && this.needsStacks) {
+      it.dispose();
       return this.currentInstance();
     }
-    const it = (at === null ? null : cache.unpark(at)) ?? this.create();
-    const missed = since(at, this.last);
-    if (missed.length > 0) {
-      isolated(() =>
-        missed.forEach(({ input, moment }) => runTick(this.origin, it, input, moment)),
-      );
-    }
+    if (missed.length > 0) isolated(() => this.repeat(it, missed));
     return it;
   }
-}
-
-/** The entries after `from`, up to `to`. If `from` is null, all of them. */
-function since(from: Entry | null, to: Entry): Entry[] {
-  const entries: Entry[] = [];
-  let entry: Entry | null = to;
-  for (; entry !== null && entry !== from; entry = entry.before) {
-    if (entry.before !== null) entries.push(entry);
-  }
-  return entries.reverse();
 }
 
 /** Returns null if the program read a stack that was not captured, which voids the tick. */
@@ -297,8 +240,4 @@ function fireTimers(realm: Realm, it: Instance, { wall, steady }: Moment): void 
     const due = timer;
     realm.run(it, EPOCH + wall, steady, () => it.fire(due));
   }
-}
-
-function hashEntry(hash: number, { input, moment }: Entry): number {
-  return finish(hashPlain(mixNumber(mixNumber(mix(hash, 7), moment.wall), moment.steady), input));
 }

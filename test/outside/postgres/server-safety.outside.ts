@@ -169,7 +169,7 @@ describe('the list of steps', () => {
     counting('unsteady', false);
     const first = takeStep('unsteady', 'db', null, step(1));
     takeStep('unsteady', 'db', first, step(2));
-    const [output] = takeStep('unsteady', 'db', first, step(3)).outcome.outputs;
+    const [output] = takeStep('unsteady', 'db', first, step(3)).data.outcome.outputs;
     expect(output).toMatchObject({
       kind: 'failed',
       why: expect.stringContaining('different replies') as string,

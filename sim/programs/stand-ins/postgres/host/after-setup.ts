@@ -44,7 +44,7 @@ export function repliesTo(nodes: readonly Node[]): string {
 
 function repliesOf(host: string, setup: string, steps: readonly string[]): string {
   let state: State | null = null;
-  return repliesIn(steps.map((step) => (state = takeStep(setup, host, state, step)).outcome));
+  return repliesIn(steps.map((step) => (state = takeStep(setup, host, state, step)).data.outcome));
 }
 
 function settingsIn([first = '']: readonly string[]): Partial<ServerSettings> {

@@ -4,8 +4,9 @@
  * after a reset if necessary. The server must give the same replies again.
  */
 import { isDeepStrictEqual } from 'node:util';
+import { Step as KnownStep, wayTo } from '../../../machine/index.ts';
 import { during, expectBlocking } from '../../../../support/io/index.ts';
-import type { Outcome, State, Step, TakeStep } from '../../../node/bridge.ts';
+import type { Outcome, Step, TakeStep } from '../../../node/bridge.ts';
 import { EndlessRequest } from './supervisor.ts';
 
 /** A program that gives the same replies to the same list of steps. */
@@ -16,27 +17,26 @@ export interface Server {
   close(): void;
 }
 
-interface Known extends State {
-  readonly id: number;
-  readonly before: Known | null;
-  readonly step: string;
-}
+/** `step` is JSON. */
+type Known = KnownStep<{ readonly step: string; readonly outcome: Outcome }>;
 
 interface Live {
   readonly server: Server;
+  /** Null before the first step. */
   at: Known | null;
 }
 
 export const limits = { knownBytes: 64 << 20, servers: 8 };
 /** The estimated memory of one state's objects. */
 const STATE_BYTES = 400;
+const NOTHING: Outcome = { outputs: [], wakeAt: 0, hasSynced: false };
 
 const starters = new Map<string, () => Server>();
 /** One for each node, because two nodes would reset a shared one at every step. Newest last. */
 const live = new Map<string, Live>();
-const known = new Map<string, Known>();
+const roots = new Map<string, Known>();
+const continued: Known[] = [];
 let knownBytes = 0;
-let lastId = 0;
 
 /** Starts the first server of a setup at once, so that its errors come before any run. */
 export function register(setup: string, host: string, start: () => Server): void {
@@ -49,19 +49,16 @@ export function register(setup: string, host: string, start: () => Server): void
 /** Stops all servers and forgets all answers. */
 export function closeServers(): void {
   for (const name of live.keys()) close(name);
-  known.clear();
-  knownBytes = 0;
+  forget();
 }
 
 export const takeStep: TakeStep = (setup, host, state, step) => {
-  const before = state as Known | null;
-  const key = `${before?.id ?? setup} ${step}`;
-  const found = known.get(key);
+  if (!roots.has(setup)) roots.set(setup, new KnownStep({ step: '', outcome: NOTHING }));
+  const before = (state ?? roots.get(setup)) as Known;
+  const found = before.next.find(({ data }) => data.step === step);
   if (found !== undefined) return found;
-  const failure = before?.outcome.outputs.find(({ kind }) => kind === 'failed');
-  if (before !== null && failure !== undefined) return before;
+  if (before.data.outcome.outputs.some(({ kind }) => kind === 'failed')) return before;
   const name = `${setup} ${host}`;
-  let next: Known;
   try {
     const one = liveServer(name, starters.get(setup));
     // If this call is interrupted, the server is not used again.
@@ -69,16 +66,15 @@ export const takeStep: TakeStep = (setup, host, state, step) => {
     interrupted?.server.close();
     interrupted = one;
     bringTo(one, before);
-    next = one.at = { id: ++lastId, before, step, outcome: play(one.server, step) };
+    one.at = remember(before, step, play(one.server, step));
     interrupted = null;
     live.set(name, one);
+    return one.at;
   } catch (error) {
     interrupted?.server.close();
     interrupted = null;
-    next = { id: ++lastId, before, step, outcome: failed(error) };
+    return remember(before, step, failed(error));
   }
-  remember(key, next);
-  return next;
 };
 
 let interrupted: Live | null = null;
@@ -101,13 +97,11 @@ function close(name: string): void {
   live.delete(name);
 }
 
-function bringTo({ server, at }: Live, target: Known | null): void {
-  const way: Known[] = [];
-  let state = target;
-  for (; state !== at && state !== null; state = state.before) way.push(state);
-  if (state !== at) server.reset();
-  for (const { step, outcome } of way.toReversed()) {
-    if (isDeepStrictEqual(play(server, step), outcome)) continue;
+function bringTo({ server, at }: Live, target: Known): void {
+  const { from, missed } = wayTo(target, (step) => step === at);
+  if (at !== null && from !== at) server.reset();
+  for (const { data } of missed) {
+    if (isDeepStrictEqual(play(server, data.step), data.outcome)) continue;
     throw new Error(
       'the real server gave different replies to the same requests, so this run is not ' +
         'reproducible; look for an extension or a function that reads the real machine',
@@ -118,17 +112,20 @@ function bringTo({ server, at }: Live, target: Known | null): void {
 function failed(error: unknown): Outcome {
   const connection = error instanceof EndlessRequest ? error.connection : 0;
   const why = error instanceof Error ? error.message : String(error);
-  return { outputs: [{ kind: 'failed', connection, why }], wakeAt: 0, hasSynced: false };
+  return { ...NOTHING, outputs: [{ kind: 'failed', connection, why }] };
 }
 
 /** Beyond the limit, only the runs in progress keep their states. */
-function remember(key: string, state: Known): void {
-  const sizes = state.outcome.outputs.map((one) => (one.kind === 'data' ? one.bytes.length : 0));
-  const bytes = sizes.reduce((sum, size) => sum + size, STATE_BYTES + 2 * key.length);
+function remember(before: Known, step: string, outcome: Outcome): Known {
+  const sizes = outcome.outputs.map((one) => (one.kind === 'data' ? one.bytes.length : 0));
+  const bytes = sizes.reduce((sum, size) => sum + size, STATE_BYTES + 2 * step.length);
+  if (knownBytes + bytes > limits.knownBytes) forget();
   knownBytes += bytes;
-  if (knownBytes > limits.knownBytes) {
-    known.clear();
-    knownBytes = bytes;
-  }
-  known.set(key, state);
+  continued.push(before);
+  return before.add({ step, outcome });
+}
+
+function forget(): void {
+  for (const step of continued.splice(0)) step.next = [];
+  knownBytes = 0;
 }

@@ -41,7 +41,7 @@ export class Database {
     const text = bytes?.toString('latin1') ?? '';
     const step = JSON.stringify([kind, connection, this.readWall(seed), steady, seed, text]);
     this.state = bridge().takeStep(this.setup, this.host, this.state, step);
-    const { outputs, wakeAt, hasSynced } = this.state.outcome;
+    const { outputs, wakeAt, hasSynced } = this.state.data.outcome;
     this.steps.push(step);
     this.unsynced.push(step);
     if (hasSynced) {
