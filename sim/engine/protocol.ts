@@ -237,6 +237,8 @@ export interface Protocol<
   takeSteps?(step: () => boolean): void;
   /** What a node has read from the host, such as hashes of files. A trace records it. */
   hostFacts?(state: object): Readonly<Record<string, string>> | undefined;
+  /** How many times the usual a node's events and restarts cost. A search then spends fewer. */
+  costs?(state: object): { readonly event: number; readonly restart: number } | undefined;
   /** The engine signs scripted requests, which have no client to sign them. */
   readonly signsRequests?: true;
   /** How a client of this protocol behaves; default in protocols/common/client.ts. */

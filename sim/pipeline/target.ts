@@ -51,7 +51,7 @@ export function searchOf(subject: Subject, options: SearchOptions): Search {
   const { seed, portfolio = defaultPortfolio, scope = {} } = options;
   const { world } = subject.prepare(seed);
   const { scenario } = subject;
-  const { showsRoles, drawFaults, stateOf, isWrite } = nodeKindOf(subject);
+  const { runsPrograms = false, showsRoles, drawFaults, stateOf, isWrite } = nodeKindOf(subject);
   const drawing = { ...subject, scenario: { ...scenario, drawsFaults: true as const } };
   const faults = searchedModelOf(scenario);
   const about = {
@@ -62,7 +62,7 @@ export function searchOf(subject: Subject, options: SearchOptions): Search {
     toleratesLies: world.invariants.some((one) => isEventual(one) && one.correctOnly === true),
     leansOnClocks: driftBoundOf(world) !== null,
     assumesSynchrony: world.protocol.assumesSynchrony === true,
-    runsPrograms: world.protocol.onKill !== undefined,
+    runsPrograms,
     runsRaft: !showsRoles && world.invariants.some(({ id }) => id.startsWith('raft/')),
     hasClients: world.clients !== null,
     hasFinalReads: scenario.workload?.final_reads !== undefined,

@@ -6,6 +6,8 @@ import type { Scenario } from './schema/scenario.ts';
 import type { Edit } from './write/edit.ts';
 
 export interface NodeKind {
+  /** Its nodes are processes, which a search runs only in the order of time. */
+  readonly runsPrograms?: boolean;
   /** The engine sees roles, epochs and logs, so abstract states and all probes apply. */
   readonly showsRoles: boolean;
   /** What a failure is shrunk and told by when its scenario has no fault model. */

@@ -26,7 +26,7 @@ import { roleOf } from './phases/state.ts';
 import type { ServiceCheck } from '../../scenario/index.ts';
 import { serviceChecks } from './checks/service/checks.ts';
 import { dataChecks } from './checks/service/data.ts';
-import { isAllLinux, programsProtocol, type NodeSpec } from './protocol.ts';
+import { allOwnHave, programsProtocol, type NodeSpec } from './protocol.ts';
 import { serverSpecs, type LoadModule } from './servers/prepare.ts';
 import { raftInvariants } from './checks/raft.ts';
 import { choosePostgres, missingPeer } from '../stand-ins/host.ts';
@@ -176,8 +176,7 @@ export async function programsEntry(cluster: Cluster, load?: LoadModule): Promis
       else versions.push(await compileStandIn(version));
     }
     const restartMs = restartOf(config);
-    // A Linux machine lays its mounts over the host's files itself.
-    const layout = versions[0]?.checksItself
+    const layout = versions[0]?.mountsItself
       ? []
       : layoutOf(mounted, versions[0]?.folders[0] ?? '');
     for (const id of ids) {
@@ -191,12 +190,12 @@ export async function programsEntry(cluster: Cluster, load?: LoadModule): Promis
         hosts,
         ...(layout.length > 0 && { layout }),
         stopSignal: stopSignals?.get(program),
-        ...(cluster.checks?.length && versions[0]?.checksItself && { watchesHttp: true }),
+        ...(cluster.checks?.length && versions[0]?.isOpaque && { watchesHttp: true }),
       };
       specs.push(cluster.hasPhases === true ? { ...spec, role: roleOf(config) } : spec);
     }
   }
-  for (const { id, versions } of specs) if (versions[0]?.checksItself) executables.add(id);
+  for (const { id, versions } of specs) if (versions[0]?.isOpaque) executables.add(id);
   const obstacles = collectObstacles(specs);
   const cache = resultCache(
     [all, [...containers], cluster.hasPhases, specs.map(({ args, layout }) => [args, layout])],
@@ -232,7 +231,7 @@ export async function programsEntry(cluster: Cluster, load?: LoadModule): Promis
   // An event of a real server takes about a millisecond, and a short run has a thousand.
   if (specs.some(({ role }) => role?.server))
     kind.budgets = { ...kind.budgets, shrink: 250_000, anyOrder: 1000 };
-  const isCheckedFirst = fingerprint && !isAllLinux(specs);
+  const isCheckedFirst = fingerprint && !allOwnHave(specs, 'checksItself');
   return {
     name: PROGRAMS,
     description: 'ordinary programs, each on its own machine',

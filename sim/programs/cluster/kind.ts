@@ -28,6 +28,7 @@ export function programsKind(
   const missed = ({ config, violation, now }: World, scenario: Scenario) =>
     (violation === null && lateServers?.(config, scenario, Math.max(now, scenario.duration))) || [];
   return {
+    runsPrograms: true,
     showsRoles: false,
     failsBy: 'faults',
     // In any order, most candidates start their programs again.

@@ -92,18 +92,17 @@ type Message = AnyMessage & {
 type Actions = Effects<Message, 'wake' | 'restart' | 'retransmit' | 'begin' | 'quiet' | 'probe'>;
 
 const LONGEST_MS = 7_200_000;
-const LINUX_SLOWNESS = 5;
 const NOTHING = Object.freeze({});
 
-export function isAllLinux(specs: readonly NodeSpec[]): boolean {
+export function allOwnHave(specs: readonly NodeSpec[], ability: keyof Executable): boolean {
   const own = specs.flatMap(({ versions }) => versions).filter(({ isStandIn }) => !isStandIn);
-  return own.length > 0 && own.every(({ checksItself }) => checksItself);
+  return own.length > 0 && own.every((program) => program[ability]);
 }
 
 export function programsProtocol(specs: readonly NodeSpec[]): AnyProtocol {
   const byId = new Map(specs.map((spec) => [spec.id, spec]));
   const cache = new TickCache(specs.length, nameOfPart);
-  const hasLinux = specs.some(({ versions }) => versions[0]?.checksItself);
+  const slowness = Math.max(1, ...specs.map(({ versions }) => versions[0]?.ownStepLimit ?? 1));
   const explainTimeout = () => cache.explainTimeout?.() ?? 'a step of this run does not finish';
   const protocol = {
     name: 'programs',
@@ -194,11 +193,11 @@ export function programsProtocol(specs: readonly NodeSpec[]): AnyProtocol {
     },
     takeSteps: (step: () => boolean) =>
       isolated(() => {
-        // Linux executables are limited in processor time, and a step may replay a whole process.
-        if (isAllLinux(specs)) while (step());
-        else takeStepsInTime(step, explainTimeout, hasLinux ? LINUX_SLOWNESS : 1);
+        if (allOwnHave(specs, 'ownStepLimit')) while (step());
+        else takeStepsInTime(step, explainTimeout, slowness);
       }),
     hostFacts: ({ life }: ProgramState) => life.hostFacts?.(),
+    costs: ({ life }: ProgramState) => life.costs,
     streams: ({ life }: ProgramState) => life.streams(),
   };
   return protocol as unknown as AnyProtocol;

@@ -57,6 +57,10 @@ export async function linuxExecutable(
     mayBeRaft: true,
     obstacles: [],
     checksItself: true,
+    ownStepLimit: 5,
+    sharesStarts: true,
+    mountsItself: true,
+    isOpaque: true,
     start(options, { nameOf }) {
       const [caches, key] = options.isStandIn
         ? [servers, JSON.stringify([path, mtimeMs, options.id, options.args])]

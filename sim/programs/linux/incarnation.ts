@@ -9,7 +9,10 @@ import type { NodeCache, Start } from './node-cache.ts';
 
 type Origin = Start & { readonly cache: NodeCache };
 
+const COSTS = { event: 20, restart: 7 };
+
 export class Incarnation extends RecordedProcess<Origin, Taken> implements Process {
+  readonly costs = COSTS;
   /** Its steps do not depend on the seed of the run yet. */
   private isStarting: boolean;
 

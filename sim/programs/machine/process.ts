@@ -1,5 +1,5 @@
 /** What a runtime implements: a program, and its processes. It may leave out what is optional. */
-import type { Forkable, NodeId, OpenStream } from '../../engine/index.ts';
+import type { AnyProtocol, Forkable, NodeId, OpenStream } from '../../engine/index.ts';
 import type { Disk } from './disk/disk.ts';
 import type { HostPlan } from './harsh.ts';
 import type { Hosts } from './net/names.ts';
@@ -58,6 +58,14 @@ export interface Executable extends Pick<ProcessOptions, 'isStandIn'> {
   readonly obstacles: readonly string[];
   /** Its processes check that they are deterministic, so no run before the first need do it. */
   readonly checksItself?: true;
+  /** It ends its own endless steps, which may take this many times as long as usual. */
+  readonly ownStepLimit?: number;
+  /** Runs can continue from a snapshot of its start; see `ProcessOptions.start`. */
+  readonly sharesStarts?: true;
+  /** It lays its container's mounts over the host's files itself. */
+  readonly mountsItself?: true;
+  /** Only its bytes are seen: it speaks no imitated protocol, and reports no requests. */
+  readonly isOpaque?: true;
   /** Without it, no result about a cluster with this program is cached on disk. */
   readonly inputs?: {
     /** Identifies the program and its command. */
@@ -97,6 +105,7 @@ export interface Process extends Forkable {
   streams(): OpenStream[];
   /** What it has read from the host, if a trace should record that. */
   hostFacts?(): Readonly<Record<string, string>>;
+  readonly costs?: ReturnType<NonNullable<AnyProtocol['costs']>>;
   /** Replays all inputs on a new instance. Returns the first tick whose outputs differ, or null. */
   findDivergence(): Divergence | null;
   /**

@@ -32,8 +32,6 @@ export const paced = timedStrategy(
 
 /** Each may be a restart, which costs a service more than the rest of its run. */
 const FAULTS = 20;
-/** The restart of a Linux process counts as this many. */
-const LINUX_RESTART = 7;
 /** A fault comes at the latest this long after the last one, because a program may be idle. */
 const PATIENCE_US = 2_500_000;
 /** Programs reconnect and retry within this time of a fault's end. */
@@ -214,8 +212,8 @@ class Pacer extends Aimer {
 
   private strike(world: World, strike: Strike): true {
     const { state = null } = world.nodes[world.nodeIds.indexOf(strike.node)] ?? {};
-    const isLinux = state !== null && world.protocol.hostFacts?.(state);
-    this.left -= isLinux && endsProcess(strike.kind) ? LINUX_RESTART : 1;
+    const costs = state && world.protocol.costs?.(state);
+    this.left -= costs && endsProcess(strike.kind) ? costs.restart : 1;
     if (ENDLESS.includes(strike.kind)) this.left = 0;
     this.overUs = this.hit(world, strike);
     const restUs = strike.restUs ?? 1000 * pick(this.draw, this.pace.restsMs);

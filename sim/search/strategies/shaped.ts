@@ -38,8 +38,6 @@ const REPEATS_US = 40 * SECOND;
 
 /** On average, a sequel costs at most this many usual runs, unless it has few events anyway. */
 const [SEQUEL_RUNS, CHEAP_EVENTS, MOST_EVENTS] = [2, 1500, 20_000];
-/** An event of a Linux process costs about this many of a Node program. */
-const LINUX_WEIGHT = 20;
 /** Sparse calls of clients make the time after the usual duration this much cheaper. */
 const SPARSE_GAIN = 4;
 
@@ -178,12 +176,14 @@ function repeats(player: Player, setting: Setting, { world, traffic }: Prelude):
 /** How often a longer run may be played. Its cost is estimated from the usual one. */
 function percentOf(usual: World, us: number, setting: Setting, isSparse: boolean): number {
   const { nodes, protocol, config, counters, now } = usual;
-  const hasLinux = nodes.some(({ state }) => state !== null && protocol.hostFacts?.(state));
+  const cost = Math.max(
+    ...nodes.map(({ state }) => (state && protocol.costs?.(state)?.event) ?? 1),
+  );
   const hasClients =
     config.quietUs !== undefined || setting.nodes.some((id) => programOf(id) === 'client');
-  const gain = isSparse && hasClients && !hasLinux ? SPARSE_GAIN : 1;
+  const gain = isSparse && hasClients && cost <= 1 ? SPARSE_GAIN : 1;
   const events = (counters.events * us) / Math.max(now, SECOND) / gain;
-  const weighted = events * (hasLinux ? LINUX_WEIGHT : 1);
+  const weighted = events * cost;
   if (weighted > MOST_EVENTS || 4 * events > setting.maxEvents) return 0;
   if (weighted <= CHEAP_EVENTS) return 100;
   return (100 * SEQUEL_RUNS * gain * Math.max(now, setting.durationUs)) / us;

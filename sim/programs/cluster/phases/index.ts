@@ -10,7 +10,7 @@ import type { ResultCache } from '../../node/index.ts';
 import type { ProtocolEntry, Scenario } from '../../../scenario/index.ts';
 import { discover, plainWorld, type Discovery } from '../discover.ts';
 import { nothingRefused } from '../not-simulated.ts';
-import { isAllLinux, type NodeSpec } from '../protocol.ts';
+import { allOwnHave, type NodeSpec } from '../protocol.ts';
 import { runSetup } from './setup.ts';
 import { awaitServers, startSeedOf } from './shared-start.ts';
 import { Startup } from './startup.ts';
@@ -50,8 +50,8 @@ export function lateServersAmong(
 ): NonNullable<ProtocolEntry['lateServers']> {
   let found: Discovery | undefined;
   return (config, scenario, lateUs) => {
-    // No other node can connect to a single program, and a Linux executable has no port.
-    if (specs.length === 1 || isAllLinux(specs)) return new Map();
+    // No other node can connect to a single program, and opaque ones are not searched for late ports.
+    if (specs.length === 1 || allOwnHave(specs, 'isOpaque')) return new Map();
     found ??= discovered(specs, plainWorld(config, scenario), cache);
     const late = found.delays.filter((one) => one.refusedUs <= lateUs && one.listensUs > lateUs);
     return new Map(late.map(({ program, port }) => [program, port]));
@@ -73,8 +73,8 @@ export function phasesOf(
   cache: ResultCache,
 ): Pick<ProtocolEntry, 'configure' | 'awaitReady'> {
   awaitServers(specs);
-  const hasLinux = specs.some(({ versions }) => versions[0]?.checksItself);
-  const shared = hasLinux && { startSeed: (seed: string) => `start ${startSeedOf(seed, true)}` };
+  const isShared = specs.some(({ versions }) => versions[0]?.sharesStarts);
+  const shared = isShared && { startSeed: (seed: string) => `start ${startSeedOf(seed, true)}` };
   const apply = (prepared: Learned['prepared']) => {
     for (const { id, role } of specs) (role as Role).prepared = prepared.get(id);
   };

@@ -69,7 +69,7 @@ export function begin(
   // The initialisation of a server is the same in all runs.
   const startSeed = hasInit && program !== last ? 0 : startSeedOf(runSeed, isLong);
   const isFirst = incarnation === 0 && (!isLong || effects.isStarting === true);
-  const start = program.checksItself && isFirst && { start: { seed: startSeed, isLong } };
+  const start = program.sharesStarts && isFirst && { start: { seed: startSeed, isLong } };
   const life = program.start({ ...options, ...ids, ...run, ...start }, place.cache);
   places.set(life.id, { ...place, step, before });
   return life;
