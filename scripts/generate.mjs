@@ -1,4 +1,4 @@
-// `npm run generate`: the lists of protocols, the schema, docs/inconclusive.md and the viewer.
+// `npm run generate`: the lists of protocols, the schema, two tables of the manual and the viewer.
 
 import { writeFileSync } from 'node:fs';
 import { writeProtocolLists } from './protocol-lists.mjs';
@@ -7,7 +7,7 @@ import { writeProtocolLists } from './protocol-lists.mjs';
 writeProtocolLists('// Unfinished.\n');
 const { schemaText } = await import('../sim/cli/schema/command.ts');
 writeFileSync(new URL('../schema/scenario.schema.json', import.meta.url), schemaText());
-const { pagePath, pageText } = await import('./inconclusive-page.ts');
-writeFileSync(pagePath, pageText());
+const pages = [await import('./inconclusive-page.ts'), await import('./calls-page.ts')];
+for (const { pagePath, pageText } of pages) writeFileSync(pagePath, pageText());
 await import('./build-viewer.mjs');
 writeProtocolLists();

@@ -60,3 +60,9 @@ test('a reset that overtakes the end of the stream is ECONNRESET to a reader', (
   socket.receive(kernel, 99);
   expect(socket.receive(kernel, 99)).toBe(E.CONNRESET);
 });
+
+test('a snapshot that meets a closure fails, and shows it', () => {
+  const { machine, link } = connected();
+  Object.assign(link, { later: new Set([() => link.peer]) });
+  expect(() => copyOf(machine)).toThrow(/cannot copy a closure.*link\.peer/);
+});

@@ -19,6 +19,8 @@ export function copyOf(machine: Machine): Machine {
 
 /** Buffers are shared, because the model never changes one that it has stored. */
 function copy(value: unknown, copies: Map<unknown, unknown>): unknown {
+  if (typeof value === 'function')
+    throw new Error(`a snapshot cannot copy a closure in a machine's state: ${String(value)}`);
   if (typeof value !== 'object' || value === null || value instanceof Uint8Array) return value;
   if (copies.has(value)) return copies.get(value);
   const begin = <Copy>(empty: Copy): Copy => {

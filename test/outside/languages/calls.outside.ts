@@ -5,7 +5,7 @@ import { join } from 'node:path';
 import { beforeAll, describe, expect, test } from 'vitest';
 import { callName, callNumber } from '../../../sim/programs/linux/call-names.ts';
 import { handlers } from '../../../sim/programs/linux/calls/index.ts';
-import { ABSENT_CALLS } from '../../../sim/programs/linux/calls/system.ts';
+import { support } from '../../../sim/programs/linux/calls/support.ts';
 import { temporaryFolder } from '../../cli/harness.ts';
 import { runAlone } from '../../linux/run-alone.ts';
 import { isSkipped, missingC } from './nodes.ts';
@@ -15,6 +15,7 @@ const parts = [
   'files', 'folders', 'pipes', 'polling', 'sockets', 'signals', 'timers', 'threads', 'processes',
   'memory', 'machine', 'disk', 'tcp', 'udp', 'local',
 ];
+const ABSENT_CALLS = support.flatMap(({ level, names }) => (level === 'absent' ? names : []));
 const program = join(temporaryFolder(), 'calls');
 const onLinux = (part: string) =>
   execFileSync(program, [part], { encoding: 'utf8', timeout: 60_000 });

@@ -1,6 +1,7 @@
-/** The table of system calls. A call that is not in it makes the run inconclusive. */
+/** The handler of each call in `support.ts`. Any other call makes the run inconclusive. */
+import { E } from '../abi.ts';
 import { callNumber } from '../call-names.ts';
-import type { Handler } from '../kernel.ts';
+import type { Calls, Handler } from '../kernel.ts';
 import { childCalls } from './children.ts';
 import { counterCalls } from './counters.ts';
 import { descriptorCalls } from './descriptors.ts';
@@ -16,18 +17,20 @@ import { signalCalls } from './signal-calls.ts';
 import { socketOptionCalls } from './socket-options.ts';
 import { socketCalls } from './sockets.ts';
 import { statusCalls } from './status.ts';
+import { support } from './support.ts';
 import { systemCalls } from './system.ts';
 import { timeCalls } from './time.ts';
 import { timerCalls } from './timers.ts';
 
 // prettier-ignore
-const subjects = [
+export const implemented = Object.assign({},
   childCalls, counterCalls, descriptorCalls, fileCalls, futexCalls, lockCalls, memoryCalls,
   nameCalls, pollCalls, processCalls, signalCalls, socketCalls, statusCalls, systemCalls, timeCalls,
   timerCalls, messageCalls, socketOptionCalls,
-];
+) as Calls;
 
 /** By the number of the call. */
 export const handlers: (Handler | undefined)[] = Array.from({ length: 512 }, () => undefined);
-for (const [name, handler] of subjects.flatMap((calls) => Object.entries(calls)))
-  handlers[callNumber(name)] = handler;
+for (const { level, names } of support)
+  for (const name of names)
+    handlers[callNumber(name)] = level === 'absent' ? () => E.NOSYS : implemented[name];

@@ -7,16 +7,6 @@ import { expectFlags } from '../files/open-file.ts';
 import { give, PROCESSORS, randomBytes, type Calls, type Thread } from '../kernel.ts';
 import { processOf } from './children.ts';
 
-/**
- * Older kernels lack these calls, and every runtime that uses one falls back on `ENOSYS`. Any other
- * call that is not modelled makes the run inconclusive.
- */
-// prettier-ignore
-export const ABSENT_CALLS = [
-  'clone3', 'rseq', 'statx', 'io_uring_setup', 'pkey_alloc', 'pidfd_open', 'get_mempolicy',
-  'set_mempolicy', 'copy_file_range', 'memfd_create', 'openat2',
-];
-
 const PR = {
   SET_NAME: 15,
   GET_NAME: 16,
@@ -64,7 +54,6 @@ const always = (result: number, names: readonly string[]): Calls =>
   Object.fromEntries(names.map((name) => [name, () => result]));
 
 export const systemCalls = {
-  ...always(E.NOSYS, ABSENT_CALLS),
   ...always(USER, ['getuid', 'geteuid', 'getgid', 'getegid']),
   ...always(0, ['getgroups', 'sched_getscheduler']),
   /** A node has no capabilities. The header begins with the version, and the first has one set. */

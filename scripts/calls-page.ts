@@ -1,0 +1,15 @@
+/** Generates the table of system calls in docs/linux.md. */
+import { readFileSync } from 'node:fs';
+import { support } from '../sim/programs/linux/calls/support.ts';
+
+export const pagePath = new URL('../docs/linux.md', import.meta.url);
+
+const HEAD = '| calls | support | caveat |\n| --- | --- | --- |\n';
+
+export function pageText(): string {
+  const [before, after = ''] = readFileSync(pagePath, 'utf8').split(HEAD);
+  const rows = support.map(
+    ({ names, level, caveat }) => `| \`${names.join('`, `')}\` | ${level} | ${caveat} |\n`,
+  );
+  return `${before}${HEAD}${rows.join('')}${after.replace(/^(?:\|.*\n)*/, '')}`;
+}

@@ -1,0 +1,65 @@
+/** How far each system call is supported. docs/linux.md is generated from this table. */
+
+const MODELLED = `
+  accept accept4 alarm brk capget chdir chown clock_getres close dup dup2 dup3 epoll_create
+  epoll_create1 epoll_ctl epoll_pwait epoll_pwait2 epoll_wait eventfd eventfd2 exit exit_group
+  fchdir fchown fchownat fork ftruncate getcwd getegid geteuid getgid getgroups getpeername
+  getpgid getpgrp getpid getppid getrandom getresgid getresuid getrlimit getsid getsockname gettid
+  gettimeofday getuid lchown link linkat lseek membarrier mkdir mkdirat mprotect munmap nanosleep
+  pause pipe pipe2 poll ppoll pread64 preadv pselect6 pwrite64 pwritev read readlink readlinkat
+  readv rename renameat rmdir rt_sigaction rt_sigpending rt_sigprocmask rt_sigreturn rt_sigsuspend
+  rt_sigtimedwait sched_get_priority_max sched_get_priority_min sched_yield select sendfile
+  set_tid_address setpgid setsid shutdown sigaltstack signalfd signalfd4 socketpair symlink
+  symlinkat time timer_delete timer_getoverrun timer_gettime timerfd_gettime truncate umask uname
+  unlink unlinkat vfork wait4 waitid write writev`;
+const ABSENT = `
+  clone3 copy_file_range get_mempolicy io_uring_setup memfd_create openat2 pidfd_open pkey_alloc
+  rseq set_mempolicy statx`;
+
+/** The caveat of `partial` names what is inconclusive, and that of `simplified` what differs. */
+const CAVEATS = {
+  modelled: { [MODELLED]: '' },
+  partial: {
+    mmap: '`MAP_32BIT`; a shared file at a fixed address; a store to a page that is mapped twice',
+    'mremap madvise': '`MREMAP_FIXED`, `MREMAP_DONTUNMAP` and `MADV_REMOVE` on a shared file',
+    clone: 'namespaces; processes that share memory, descriptors or signal handlers',
+    execve: 'an executable that the node has written',
+    futex: 'futexes with priorities',
+    'kill tkill tgkill rt_sigqueueinfo': 'a signal that stops a process',
+    'getitimer setitimer timer_create timerfd_create': 'timers of processor time',
+    'fcntl ioctl prctl arch_prctl': 'uncommon commands',
+    flock: 'a lock on a pipe, socket or device',
+    close_range: '`CLOSE_RANGE_UNSHARE`',
+    renameat2: 'flags other than `RENAME_NOREPLACE`',
+    'preadv2 pwritev2': 'flags other than `RWF_NOWAIT`, `RWF_DSYNC` and `RWF_SYNC`',
+    getpriority: 'the priority of a group or a user',
+    'socket bind connect': 'families other than IP, Unix and netlink; the events of netlink',
+    'sendto sendmsg sendmmsg': 'broadcast, multicast, urgent data; control data but `SCM_RIGHTS`',
+    'recvfrom recvmsg': 'urgent data',
+  },
+  simplified: {
+    'open openat creat': 'a node may read and write any file, whatever its mode; no `O_TMPFILE`',
+    'access faccessat faccessat2 chmod fchmod fchmodat': 'a mode forbids no read or write',
+    'stat fstat lstat newfstatat utimensat': 'a file has one time, in milliseconds',
+    'getxattr lgetxattr fgetxattr listxattr llistxattr flistxattr': 'always `EOPNOTSUPP`',
+    'fsync fdatasync msync sync syncfs': 'the call returns at once, and later output waits',
+    fallocate: 'it reserves no space',
+    getdents64: 'the order of a folder is the same in all runs',
+    'statfs fstatfs sysinfo getrusage times mincore getcpu': 'the figures are made up',
+    'readahead fadvise64 sync_file_range mlock munlock': 'no effect',
+    'setpriority sched_setscheduler sched_setaffinity': 'no effect on the order of threads',
+    'sched_getscheduler sched_getparam sched_getaffinity': 'always the default',
+    'setrlimit prlimit64': 'only the limit on descriptors is enforced',
+    set_robust_list: 'a robust mutex does not notice that its owner has ended',
+    clock_gettime: 'processor time is the monotonic time',
+    'clock_nanosleep timer_settime timerfd_settime': 'a jump of the clock changes no wait',
+    listen: 'the queue has no limit',
+    'getsockopt setsockopt': 'some options have no effect; an unknown one is inconclusive',
+    recvmmsg: 'it waits only for its first message',
+  },
+  absent: { [ABSENT]: '`ENOSYS`, as in older kernels; runtimes fall back on other calls' },
+};
+
+export const support = Object.entries<Record<string, string>>(CAVEATS).flatMap(([level, rows]) =>
+  Object.entries(rows).map(([all, caveat]) => ({ level, names: all.trim().split(/\s+/), caveat })),
+);
