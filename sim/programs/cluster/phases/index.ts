@@ -50,7 +50,7 @@ export function lateServersAmong(
 ): NonNullable<ProtocolEntry['lateServers']> {
   let found: Discovery | undefined;
   return (config, scenario, lateUs) => {
-    // No other node can connect to a single program, and opaque ones are not searched for late ports.
+    // No other node can connect to a single program, and opaque ones are not examined.
     if (specs.length === 1 || allOwnHave(specs, 'isOpaque')) return new Map();
     found ??= discovered(specs, plainWorld(config, scenario), cache);
     const late = found.delays.filter((one) => one.refusedUs <= lateUs && one.listensUs > lateUs);

@@ -9,7 +9,7 @@ import { refusal } from '../refusal.ts';
 import { setImmediate } from '../timers.ts';
 import { coded } from '../wrong-argument.ts';
 
-/** The prefix of each handshake line. `decoders/stream.ts` omits these lines from stories. */
+/** The prefix of each handshake line. `wire/stream.ts` omits these lines from stories. */
 const MARK = '\x16TLS';
 type Done = (error?: Error | null) => void;
 
