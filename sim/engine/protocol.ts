@@ -217,10 +217,7 @@ export interface Protocol<
    * state is discarded afterwards.
    */
   onKill?(state: State, effects: Effects<Message, Timer>): void;
-  /**
-   * Called on SIGTERM. The process may `exit` within the grace period, after which it is killed.
-   * Default: it ends immediately.
-   */
+  /** Called on SIGTERM. It may `exit` in the grace period, or is killed. Default: ends at once. */
   onStop?(state: State, effects: Effects<Message, Timer>): void;
   /**
    * Returns the durable fields after a crash that tears unsynced writes. `syncing` is the oldest
