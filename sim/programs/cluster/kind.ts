@@ -14,7 +14,7 @@ import {
   type ProtocolEntry,
   type Scenario,
 } from '../../scenario/index.ts';
-import { isWrite } from './network/writes.ts';
+import { isWrite } from '../wire/index.ts';
 import { finishedEarly } from './phases/startup.ts';
 import { programOn, programStates, type ProgramState } from './protocol.ts';
 

@@ -1,71 +1,83 @@
-/** Decodes HTTP/1: the method, path and body of a request, the status and body of a response. */
-import { bytesText, joined, shortText, type Reader } from './message.ts';
-import { documentText, type BinaryText } from './payload.ts';
+/** The parser of HTTP/1. Its state is immutable, so that runs can share it. */
 
-const LONGEST_PATH = 80;
-const MOST_HEADERS = 3;
-/** Headers that libraries add to every message, and credentials, which must stay out of CI logs. */
-const HIDDEN = new RegExp(
-  '^(?:host|connection|keep-alive|date|server|user-agent|vary|te|transfer-encoding|upgrade|' +
-    'origin|pragma|cache-control|x-powered-by|(?:accept|content-|sec-|access-control-).*|' +
-    'cross-origin-.*|origin-agent-cluster|referrer-policy|strict-transport-security|' +
-    'x-(?:content-type|download|frame)-options|x-dns-prefetch-control|x-xss-protection|' +
-    'x-permitted-cross-domain-policies|' +
-    '.*(?:auth|cookie|api-?key|secret|password|access-token).*)$',
-  'i',
-);
-/** Express adds one to every response. Conditional writes use strong tags, which are shown. */
-const WEAK_ETAG = /^etag: *W\//i;
-
-export const readHttp: Reader = (data, up) => {
-  const end = data.indexOf('\r\n');
-  const line = data.slice(0, end < 0 ? 0 : end);
-  if (!up) {
-    const status = /^HTTP\/1\.\d (\d{3})(?: (.*))?$/.exec(line);
-    if (status === null) return null;
-    const [, code = '', reason = ''] = status;
-    const text = () => joined(code, contentText(...headAndBody(data)));
-    const isError = Number(code) >= 400;
-    return [{ name: code, words: shortText(reason, 40), text, part: 'answer', isError }];
-  }
-  const request = /^([A-Z]+) (\S+) HTTP\/1\.\d$/.exec(line);
-  if (request === null) return null;
-  const [, method = '', path = ''] = request;
-  const length = /\r\ncontent-length: *(\d{1,10})\r\n/i.exec(data)?.[1] ?? '0';
-  const words = shortText(path, LONGEST_PATH);
-  const body = length === '0' ? '' : ` (${bytesText(Number(length))})`;
-  const text = () => joined(method, words, contentText(...headAndBody(data)));
-  return [{ name: method, words: `${words}${body}`, text, part: 'ask' }];
-};
-
-/** The application's own headers and the body: `[idempotency-key: 7] {"amount":5}`. */
-export function contentText(head: string, body: string, binaryText?: BinaryText): string {
-  const headers = head
-    .split('\r\n')
-    .slice(1)
-    .filter((header) => !HIDDEN.test(header.split(':', 1)[0] ?? '') && !WEAK_ETAG.test(header))
-    .slice(0, MOST_HEADERS)
-    .map((header) => shortText(header, 200));
-  const own = headers.length === 0 ? '' : `[${headers.join(', ')}]`;
-  return joined(own, isUpgrade(head) ? '' : bodyText(body, binaryText));
+export interface Head {
+  readonly text: string;
+  /** The method and the target, or the status and its reason. */
+  readonly name: string;
+  readonly target: string;
+  /** For a response: what it answers. */
+  readonly request?: Head | undefined;
 }
 
-export const isUpgrade = (data: string): boolean => /^HTTP\/1\.\d 101\b/.test(data);
-
-export function headAndBody(data: string): [string, string] {
-  const end = data.indexOf('\r\n\r\n');
-  return end < 0 ? [data, ''] : [data.slice(0, end), data.slice(end + 4)];
+/** How far the current message in one direction has been read. */
+interface Side {
+  /** Null until it is complete. */
+  readonly head: Head | null;
+  /** The start of the head, or of a line between chunks. */
+  readonly unread: string;
+  /** The bytes left of the body or chunk; Infinity if the body ends with the connection. */
+  readonly left: number;
+  readonly next: 'end' | 'chunk' | 'trailer';
 }
 
-/** A body, or a later piece of one, without the framing of chunked encoding. */
-export function bodyText(data: string, binaryText?: BinaryText): string {
-  const size = /(?:\r\n)?([\da-f]{1,8})\r\n/iy;
-  let [body, place] = ['', 0];
-  for (let found = size.exec(data); found !== null; found = size.exec(data)) {
-    place = size.lastIndex + parseInt(found[1] as string, 16);
-    body += data.slice(size.lastIndex, place);
-    size.lastIndex = place;
+export type HttpState = Readonly<{ up: Side; down: Side; unanswered: readonly Head[] }>;
+/** `other` is the last piece: data that is not HTTP/1. */
+type Piece = { kind: 'head' | 'end'; head: Head } | { kind: 'body' | 'other'; bytes: string };
+
+const IDLE: Side = { head: null, unread: '', left: 0, next: 'end' };
+export const NEW_HTTP: HttpState = { up: IDLE, down: IDLE, unanswered: [] };
+const LONGEST_HEAD = 100_000;
+
+/** Only the first line has to be complete. */
+export function headOf(text: string, up: boolean, request?: Head): Head | null {
+  const line = up ? /^([A-Z]+) (\S+) HTTP\/1\.\d\r\n/ : /^HTTP\/1\.\d (\d{3})(?: (.*))?\r\n/;
+  const [, name, target = ''] = line.exec(text) ?? [];
+  return name === undefined ? null : { text, name, target, request };
+}
+
+export const headerOf = ({ text }: Head, name: string): string | undefined =>
+  new RegExp(`\r\n${name}: *(.*)`, 'i').exec(text)?.[1];
+
+export function parseHttp(before: HttpState, added: string, up: boolean): [Piece[], HttpState] {
+  const [pieces, unanswered, side] = [[] as Piece[], [...before.unanswered], up ? 'up' : 'down'];
+  let { head, left, next, unread } = up ? before.up : before.down;
+  const stateWith = (now: Side) => ({ ...before, unanswered, [side]: now });
+  for (unread += added; head?.name !== '101';) {
+    const bytes = unread.slice(0, Math.max(0, next === 'chunk' ? left - 2 : left));
+    if (bytes !== '') pieces.push({ kind: 'body', bytes });
+    [unread, left] = [unread.slice(left), Math.max(0, left - unread.length)];
+    if (head !== null && left === 0 && next === 'end') {
+      pieces.push({ kind: 'end', head });
+      head = null;
+    }
+    const separator = head === null ? '\r\n\r\n' : '\r\n';
+    const end = unread.indexOf(separator);
+    if (end < 0 && unread.length > LONGEST_HEAD) break;
+    if (end < 0) return [pieces, stateWith({ head, unread, left, next })];
+    const text: string = unread.slice(0, end + separator.length);
+    if (head === null) {
+      head = headOf(text, up, up ? undefined : unanswered[0]);
+      if (head === null) break;
+      // `100 Continue` comes before the real response.
+      if (/^1(?!01)/.test(head.name)) head = null;
+      else {
+        if (up) unanswered.push(head);
+        else unanswered.shift();
+        pieces.push({ kind: 'head', head });
+        [left, next] = bodyOf(head, up);
+      }
+    } else if (next === 'trailer') next = end === 0 ? 'end' : 'trailer';
+    else if (/^[\da-f]/i.test(text)) {
+      const size = Number.parseInt(text, 16) || 0;
+      [left, next] = size === 0 ? [0, 'trailer'] : [size + 2, 'chunk'];
+    } else break;
+    unread = unread.slice(text.length);
   }
-  const isChunked = place > 0 && place <= data.length && data.slice(place).trim() === '';
-  return documentText(isChunked ? body : data, binaryText);
+  return [[...pieces, { kind: 'other', bytes: unread }], stateWith(IDLE)];
+}
+
+function bodyOf(head: Head, up: boolean): [number, Side['next']] {
+  if (head.request?.name === 'HEAD' || /^[23]04/.test(head.name)) return [0, 'end'];
+  if (/\r\ntransfer-encoding:.*chunked/i.test(head.text)) return [0, 'chunk'];
+  return [Number(/\r\ncontent-length: *(\d+)/i.exec(head.text)?.[1] ?? (up ? 0 : Infinity)), 'end'];
 }

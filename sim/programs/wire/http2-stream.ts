@@ -1,9 +1,10 @@
 /** Decodes binary HTTP/2 for a story: one line for each request and each response, as of gRPC. */
 import { FieldReader } from '../node/inside/http2/hpack.ts';
+import { httpAccess } from './access.ts';
 import { cut, joined, LONGEST_BODY, numberAt, textOf, type DecodedMessage } from './message.ts';
 import { documentText, type BinaryText } from './payload.ts';
 
-const PREFACE = 'PRI * HTTP/2.0\r\n\r\nSM\r\n\r\n';
+export const PREFACE = 'PRI * HTTP/2.0\r\n\r\nSM\r\n\r\n';
 const [DATA, HEADERS, RST_STREAM, HEAD] = [0, 1, 3, 9];
 const DEEPEST = 8;
 
@@ -14,7 +15,10 @@ const newSide = (skip: number) => ({ skip, rest: '', fields: new FieldReader() }
 export class Http2Stream {
   private readonly sides = { up: newSide(PREFACE.length), down: newSide(0) };
   /** By stream, the path of a request; with `grpc`, its body is in Protocol Buffers. */
-  private readonly calls = new Map<number, { readonly path: string; readonly isGrpc: boolean }>();
+  private readonly calls = new Map<
+    number,
+    Readonly<{ method: string; path: string; isGrpc: boolean }>
+  >();
 
   read(data: string, up: boolean, binaryText?: BinaryText): readonly DecodedMessage[] {
     const side = up ? this.sides.up : this.sides.down;
@@ -30,9 +34,11 @@ export class Http2Stream {
           ? this.headers(id, side.fields, body)
           : this.body(type, id, body, binaryText);
       if (what === '') continue;
-      const path = this.calls.get(id)?.path ?? '';
-      const text = cut(joined(up ? '' : 'reply to', path, what), LONGEST_BODY);
-      messages.push({ name: 'Data', words: text, text: () => text, part: 'notice' });
+      const { method = '', path = '', isGrpc } = this.calls.get(id) ?? {};
+      const shown = isGrpc ? path.replace(/.*\./, '') : path;
+      const text = cut(joined(up ? '' : 'reply to', shown, what), LONGEST_BODY);
+      const request = up && { access: () => httpAccess(method, path, body.slice(isGrpc ? 5 : 0)) };
+      messages.push({ name: 'Data', words: text, text: () => text, part: 'notice', ...request });
     }
     return messages;
   }
@@ -48,7 +54,7 @@ export class Http2Stream {
     const [path, status] = [fields.get(':path'), fields.get('grpc-status') ?? '0'];
     const isGrpc = fields.get('content-type')?.startsWith('application/grpc') === true;
     if (path !== undefined)
-      this.calls.set(id, { isGrpc, path: isGrpc ? path.replace(/.*\./, '') : path });
+      this.calls.set(id, { isGrpc, path, method: fields.get(':method') ?? '' });
     if (status !== '0') return `status ${status} ${fields.get('grpc-message') ?? ''}`;
     return this.calls.get(id)?.isGrpc ? '' : (fields.get(':method') ?? fields.get(':status') ?? '');
   }

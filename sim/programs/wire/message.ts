@@ -1,5 +1,6 @@
 /** A decoded message between two programs, and the helpers that all decoders share. */
 import type { Statement } from '../stand-ins/postgres/server/statements.ts';
+import type { Access } from './access.ts';
 
 export { bytesText, cut, shortText, textOf } from '../machine/short-text.ts';
 
@@ -22,6 +23,10 @@ export interface DecodedMessage {
   readonly isRoutine?: boolean;
   /** The SQL statement of a request to Postgres. */
   readonly statement?: Statement;
+  /** What a request reads or writes. */
+  readonly access?: () => Access;
+  /** For a reply of Redis: true for `OK` and 1, false for nil and 0. */
+  readonly isDone?: boolean | undefined;
   /** Whether it is an error reply. */
   readonly isError?: boolean;
 }

@@ -1,9 +1,11 @@
 /** MongoDB: each command and its reply as JSON, without the fields of sessions and of clocks. */
 import { bson, type Document } from '../stand-ins/real/bson.ts';
+import type { Access } from './access.ts';
 import { cut, joined, LONGEST_BODY, type DecodedMessage } from './message.ts';
 
 const [OP_QUERY, OP_MSG, HEADER, MORE_TO_COME] = [2004, 2013, 16, 2];
 const ROUTINE = /^(?:hello|ismaster|ping|sasl|buildInfo|endSessions|killCursors|replSet|_|$)/i;
+const READ = /^(?:find|getMore|count|distinct|aggregate|explain|list\w+|\w+Stat(?:u?s))$/;
 const HIDDEN = /^(?:\$\w+|lsid|txnNumber|ordered|ok|operationTime|opTime|electionId|pwd)$/;
 
 export function opensMongodb(data: string): boolean {
@@ -42,8 +44,28 @@ export class MongodbStream {
     const isRoutine = ROUTINE.test(name) || body['$db'] === 'local';
     const collection = typeof target === 'string' ? target : '';
     const text = () => cut(joined(name, collection, isRoutine ? '' : jsonOf(rest)), LONGEST_BODY);
-    return { name: 'Command', words: '', text, part: isOneWay ? 'notice' : 'ask', isRoutine };
+    const part = isOneWay ? 'notice' : 'ask';
+    return {
+      name: 'Command',
+      words: '',
+      text,
+      part,
+      isRoutine,
+      access: () => accessOf(name, body),
+    };
   }
+}
+
+function accessOf(name: string, body: Document): Access {
+  const { filter, query, updates, deletes, documents, pipeline, collection = body[name] } = body;
+  const selectors = [filter, query, documents, [updates, deletes].flat().map((one) => one?.q)];
+  const values = selectors.flat().flatMap((one) => Object.values(one ?? {}));
+  const stores = [pipeline].flat().some((stage) => stage?.$out ?? stage?.$merge);
+  return {
+    places: typeof collection === 'string' ? [collection] : [],
+    keys: values.map((value) => (typeof value === 'string' ? value : JSON.stringify(value))),
+    isWrite: stores || name === '' || !(READ.test(name) || ROUTINE.test(name)),
+  };
 }
 
 function replyOf(body: Document): DecodedMessage {

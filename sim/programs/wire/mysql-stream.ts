@@ -7,6 +7,7 @@ import {
   resultOf,
 } from '../stand-ins/real/mysql-protocol.ts';
 import type { Column, Result } from '../stand-ins/real/mysql-protocol.ts';
+import { sqlAccess } from './access.ts';
 import { cut, joined, LONGEST_BODY, type DecodedMessage } from './message.ts';
 
 /** The server greets first: packet 0, protocol 10, and its version. */
@@ -46,19 +47,17 @@ export class MysqlStream {
       this.flags ??= new Fields(packet).integer(4);
       if (!isCommand || UNANSWERED.includes(packet[0] ?? 1)) return [];
       if (this.pending.push(packet) === 1) this.unread.down = Buffer.of();
-      const text = this.statementOf(packet);
-      return { name: 'Query', words: '', text: () => text, part: 'ask', isRoutine: text === '' };
+      return this.requestOf(packet);
     });
   }
 
-  /** Empty for a command that runs no statement. */
-  private statementOf(packet: Buffer): string {
+  private requestOf(packet: Buffer): DecodedMessage {
     const hasAttributes = ((this.flags ?? 0) & QUERY_ATTRIBUTES) !== 0;
-    if (packet[0] === COM.QUERY) return sqlText(packet.toString('utf8', hasAttributes ? 3 : 1));
+    if (packet[0] === COM.QUERY) return mysqlQuery(packet.toString('utf8', hasAttributes ? 3 : 1));
     const fields = new Fields(packet, 1);
     const statement = packet[0] === COM.EXECUTE && this.prepared.get(fields.integer(4));
-    if (!statement) return '';
-    if (statement.count === 0) return statement.sql;
+    if (!statement) return mysqlQuery('');
+    if (statement.count === 0) return mysqlQuery(statement.sql);
     fields.take(5);
     if (hasAttributes) fields.number();
     const nulls = fields.take(Math.ceil(statement.count / 8));
@@ -69,7 +68,7 @@ export class MysqlStream {
         return type;
       });
     }
-    return `${statement.sql} ${jsonOf(binaryValues(fields, statement.types, nulls, 0))}`;
+    return mysqlQuery(statement.sql, binaryValues(fields, statement.types, nulls, 0));
   }
 
   private reply(): DecodedMessage[] {
@@ -91,6 +90,14 @@ export class MysqlStream {
     const isError = result !== null && 'error' in result;
     return [{ name: 'Reply', words: '', text: () => resultText(result), part: 'answer', isError }];
   }
+}
+
+/** `sql` is empty for a command that runs no statement. */
+export function mysqlQuery(sql: string, values: readonly unknown[] = []): DecodedMessage {
+  const text = () => joined(sqlText(sql), values.length === 0 ? '' : jsonOf(values));
+  const numbered = () => sql.split('?').reduce((all, part, i) => `${all}$${i}${part}`);
+  const access = () => sqlAccess(numbered(), values.map(String));
+  return { name: 'Query', words: '', text, part: 'ask', isRoutine: sql === '', access };
 }
 
 const sqlText = (sql: string) => cut(sql.replaceAll(/\s+/g, ' ').trim(), LONGEST_BODY);

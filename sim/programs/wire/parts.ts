@@ -1,5 +1,8 @@
-/** The name and description of the event that delivers a chunk of a connection. */
+/** What one chunk of a connection says alone: the name of its event, and whether it writes. */
 import { PROBE, type Item, type Segment } from '../machine/part.ts';
+import { Http2Stream, PREFACE } from './http2-stream.ts';
+import { MongodbStream, opensMongodb } from './mongodb-stream.ts';
+import { mysqlQuery } from './mysql-stream.ts';
 import { redisName } from './redis.ts';
 import type { DecodedMessage } from './message.ts';
 import { decodeMessages, unknownMessage } from './read.ts';
@@ -43,4 +46,22 @@ function decodeAll(item: Item, up: boolean): readonly DecodedMessage[] {
   if (item === null) return [{ ...routine, name: 'End', words: '' }];
   if (item === true) return [{ ...routine, name: 'Accept', words: '' }];
   return [{ ...routine, name: 'Connect', words: `:${item.port}` }];
+}
+
+/** Whether a client's chunk may change data or take a lock. Bytes that cannot be decoded may. */
+export function isWrite({ items = [] }: { type: string; items?: readonly Item[] }): boolean {
+  const data = items.filter((item) => typeof item === 'string').join('');
+  const writes = requestsIn(data).map(({ access, isRoutine }) => {
+    const known = access?.();
+    return known === undefined ? isRoutine !== true : known.isWrite || known.lock !== undefined;
+  });
+  return writes.length === 0 ? data !== '' : writes.includes(true);
+}
+
+function requestsIn(data: string): readonly DecodedMessage[] {
+  if (opensMongodb(data)) return new MongodbStream().read(data, true);
+  // Packet 0 with MySQL's command for a query.
+  if (data.startsWith('\0\0\x03', 2) && data[0] !== '\0') return [mysqlQuery(data.slice(5))];
+  const frames = () => new Http2Stream().read(PREFACE + data.replace(PREFACE, ''), true);
+  return decodeMessages(data, true, data.length) ?? frames();
 }

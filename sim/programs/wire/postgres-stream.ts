@@ -6,6 +6,7 @@ import {
 } from '../stand-ins/postgres/server/statements.ts';
 import { errorField, MessageReader, textAt } from '../stand-ins/postgres/messages.ts';
 import { IN_STORY, resultText } from '../stand-ins/postgres/server/texts.ts';
+import { sqlAccess } from './access.ts';
 import { readPostgres } from './postgres.ts';
 import { cut, joined, LONGEST_BODY, type DecodedMessage } from './message.ts';
 
@@ -43,8 +44,8 @@ export class PostgresStream {
     this.statements.fromClient(bytes);
     return this.begun.splice(0).map((one) => {
       this.results.set(one.statement, []);
-      const text = () => one.summary;
-      return { name: 'Query', words: '', text, part: 'ask', statement: one };
+      const [text, access] = [() => one.summary, () => sqlAccess(one.text, one.parameters)];
+      return { name: 'Query', words: '', text, part: 'ask', statement: one, access };
     });
   }
 

@@ -1,5 +1,6 @@
 /** Decodes version 3 of the Postgres protocol: the text of queries and the results of replies. */
-import { bytesText, cut, joined, LONGEST_BODY, numberAt, shortText, textOf } from './message.ts';
+import { sqlAccess } from './access.ts';
+import { bytesText, cut, joined, numberAt, shortText, textOf } from './message.ts';
 import type { Reader, DecodedMessage } from './message.ts';
 
 const LONGEST_QUERY = 120;
@@ -44,11 +45,9 @@ function greeting(data: string): DecodedMessage[] | null {
 
 function request(all: readonly Message[] | null): DecodedMessage[] | null {
   if (all === null) return null;
-  const queries = all.flatMap(({ tag, body }) => {
-    if (tag === 'Q') return [queryText(body)];
-    if (tag === 'P') return [queryText(body.slice(body.indexOf('\0') + 1))];
-    return [];
-  });
+  const queries = all.flatMap(({ tag, body }) =>
+    tag === 'Q' ? body : tag === 'P' ? body.slice(body.indexOf('\0') + 1) : [],
+  );
   const values = all.flatMap(({ tag, body }) => (tag === 'B' ? [boundValues(body)] : []));
   const hasWork = queries.length > 0 || values.length > 0;
   if (!hasWork) {
@@ -61,9 +60,9 @@ function request(all: readonly Message[] | null): DecodedMessage[] | null {
     const part = isPassword ? 'ask' : 'notice';
     return [{ name, words: '', text: () => name, part, isRoutine: true }];
   }
-  const words = [queries.join('; ') || 'the same query', ...values.filter((text) => text !== '')];
-  const line = words.join(' ');
-  return [{ name: 'Query', words: line, text: () => line, part: 'ask' }];
+  const words = joined(queries.map(queryText).join('; ') || 'the same query', ...values);
+  const access = () => sqlAccess(queries.join('\n'));
+  return [{ name: 'Query', words, text: () => words, part: 'ask', access }];
 }
 
 function queryText(body: string): string {
@@ -76,20 +75,8 @@ function boundValues(body: string): string {
   const portal = body.indexOf('\0');
   let place = body.indexOf('\0', portal + 1) + 1;
   place += 2 + 2 * numberAt(body, place, 2);
-  const values = valuesAt(body, place);
-  return values.length === 0 ? '' : `[${values.join(', ')}]`;
-}
-
-/** `(7, Ada) (8, Bob)` */
-function rowsText(all: readonly Message[]): string {
-  const rows = all.filter(({ tag }) => tag === 'D').slice(0, LONGEST_BODY);
-  return cut(rows.map(({ body }) => `(${valuesAt(body, 0).join(', ')})`).join(' '), LONGEST_BODY);
-}
-
-/** A count, then each value after its length: parameters and rows are encoded alike. */
-function valuesAt(body: string, start: number): string[] {
-  const count = numberAt(body, start, 2);
-  let place = start + 2;
+  const count = numberAt(body, place, 2);
+  place += 2;
   const values: string[] = [];
   for (let i = 0; i < count && place + 4 <= body.length; i++) {
     const length = numberAt(body, place, 4);
@@ -97,7 +84,7 @@ function valuesAt(body: string, start: number): string[] {
     values.push(isNull ? 'null' : shortText(body.slice(place + 4, place + 4 + length), 24));
     place += 4 + (isNull ? 0 : length);
   }
-  return values;
+  return values.length === 0 ? '' : `[${values.join(', ')}]`;
 }
 
 function answer(all: readonly Message[] | null): DecodedMessage[] | null {
@@ -112,13 +99,11 @@ function answer(all: readonly Message[] | null): DecodedMessage[] | null {
   }
   const [notified] = all.filter(({ tag }) => tag === 'A');
   if (notified !== undefined && results.length === 0) {
-    const [channel = '', payload = ''] = notified.body.slice(4).split('\0');
-    const words = shortText(channel, 40);
-    const text = () => joined('notification', words, shortText(payload, LONGEST_BODY));
-    return [{ name: 'Notification', words, text, part: 'notice' }];
+    const words = shortText(notified.body.slice(4).split('\0', 1)[0] ?? '', 40);
+    return [{ name: 'Notification', words, text: () => words, part: 'notice' }];
   }
   const words = results.join(', ');
-  const text = () => joined(words, rowsText(all));
+  const text = () => words;
   if (words !== '') return [{ name: 'Result', words, text, part: 'answer', isError }];
   const isReady = all.some(({ tag }) => 'ZR'.includes(tag));
   const part = isReady ? 'answer' : 'notice';

@@ -1,5 +1,5 @@
 /** Detects the protocol of some bytes and decodes them. */
-import { readHttp } from './http.ts';
+import { readHttp } from './http-stream.ts';
 import { readHttp2 } from './http2.ts';
 import { readMqtt } from './mqtt.ts';
 import { readPostgres } from './postgres.ts';

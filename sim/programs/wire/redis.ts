@@ -1,4 +1,5 @@
 /** Decodes RESP 2 and 3: commands as they are typed, and the values of replies. */
+import { redisAccess } from './access.ts';
 import { bytesText, cut, joined, LONGEST_BODY, shortText, textOf } from './message.ts';
 import type { Reader, DecodedMessage } from './message.ts';
 
@@ -62,7 +63,8 @@ function decodeOne(command: string, given: readonly string[]): DecodedMessage {
       shortText(command, LONGEST_WORD),
       hasPassword ? '' : argumentsText(name, given, LONGEST_BODY),
     );
-  return { name, words: argumentsText(name, given, LONGEST_WORD), text, part: 'ask', isRoutine };
+  const words = argumentsText(name, given, LONGEST_WORD);
+  return { name, words, text, part: 'ask', isRoutine, access: () => redisAccess(name, given) };
 }
 
 function argumentsText(name: string, given: readonly string[], longest: number): string {
@@ -99,6 +101,7 @@ function replies(data: string, most: number): DecodedMessage[] | null {
       text: () => plain(valueAt(data, start, 0, LONGEST_BODY)?.text ?? text),
       part,
       isError: text.startsWith('-'),
+      isDone: { '+OK': true, ':1': true, nil: false, ':0': false }[text],
     });
     place = next;
   }

@@ -47,7 +47,8 @@ export class SmtpStream {
       `mail to ${cut(this.recipients.join(', '), 80)}`,
       subject && `"${subject}"`,
     );
-    return { name: 'Mail', words: '', text: () => text, part: 'ask' };
+    const access = () => ({ places: ['mail'], keys: [], isWrite: true });
+    return { name: 'Mail', words: '', text: () => text, part: 'ask', access };
   }
 
   private reply(line: string): DecodedMessage[] {

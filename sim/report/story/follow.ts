@@ -5,7 +5,6 @@
 import { markMissed } from './marks.ts';
 import type { Rate } from './provenance.ts';
 import type { Line } from './timeline.ts';
-import { overlapOf } from './touches.ts';
 import { groupBy, wordsIn } from './words.ts';
 
 /** A request with all that was sent for it; or a transaction or command that has no request. */
@@ -191,4 +190,13 @@ function conflictsOf(work: Work, other: Work) {
       return { seen, write, weight, overlap: overlapOf(seen.touch, write.touch) };
     }),
   );
+}
+
+/** 1 if both name the same row or key, less if that is only possible, 0 if they are unrelated. */
+function overlapOf(a: Line['touch'], b: Line['touch']): number {
+  if (!a || !b || !a.places.some((place) => b.places.includes(place))) return 0;
+  const fewest = Math.min(a.keys.length, b.keys.length);
+  if (fewest === 0) return a.keys.length === b.keys.length ? 1 : 0.5;
+  // An INSERT names a row by its id, and a later statement may select it by a column's default.
+  return Math.max(a.keys.filter((key) => b.keys.includes(key)).length / fewest, 0.1);
 }

@@ -1,7 +1,6 @@
 /** Finds the request behind each statement, command or call that a service sends. */
 import type { Connection } from './connection.ts';
 import type { Exchange } from './exchange.ts';
-import { touchOf } from './touches.ts';
 import { groupBy } from './words.ts';
 
 interface Services {
@@ -23,7 +22,8 @@ export function linkRequests(connections: Iterable<Connection>, services: Servic
   // Peers that only call each other, as the servers of a Raft do, are no service.
   if (calls.every(({ to }) => isUserCode(to))) return;
   for (const { to, line, decoded } of asked) {
-    if (!isUserCode(to) && decoded.isRoutine !== true) line.touch = touchOf(decoded);
+    const access = isUserCode(to) || decoded.isRoutine === true ? undefined : decoded.access?.();
+    if (access !== undefined && access.places.length > 0) line.touch = access;
   }
   const arrivals = groupBy([...served.values()].flat(), ({ events }) => events.arrived);
   const answers = groupBy(calls, ({ events }) => [events.answered]);

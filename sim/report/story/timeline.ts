@@ -1,6 +1,6 @@
 /** All candidate lines for the story of a run of programs, in time order. */
 import { ms } from '../../faults/index.ts';
-import type { Touch } from './touches.ts';
+import type { Access } from '../../programs/wire/index.ts';
 
 /** A message or reply that takes this long is reported as late. */
 export const LATE_US = 100_000;
@@ -26,7 +26,7 @@ export interface Line {
   /** Others refer to it, so it is never joined with an equal message to another node. */
   isSingle?: boolean;
   /** For a message to a database or another stand-in. */
-  touch?: Touch | undefined;
+  touch?: Access;
   /** Distinguishes lines that differ only in a significant number, such as an HTTP status. */
   tag?: string;
   /** Something failed, was lost or came late. */

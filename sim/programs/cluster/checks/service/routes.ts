@@ -1,4 +1,5 @@
 /** What `recovery` knows about a request that has worked, and which outcomes are its failures. */
+import { httpAccess } from '../../../wire/index.ts';
 import type { Seen } from './monitor.ts';
 
 /** After a single success, the same request may be a duplicate. */
@@ -42,7 +43,8 @@ export function isOutage(route: Route, request: Seen, now: number): boolean {
 export const kindOf = (node: number, { text }: Seen): string =>
   `${node} ${text.replace(/\?.*/, '').replaceAll(/[^/]*\d[^/]*/g, '')}`;
 
-export const writes = ({ text }: Seen): boolean => !/^(?:GET|HEAD|OPTIONS) /.test(text);
+export const writes = ({ text }: Seen): boolean =>
+  httpAccess(...(text.split(' ', 2) as [method: string, target: string])).isWrite;
 
 /** Whether none of the servers that the route needs has answered. */
 export const isCutOff = ({ needs }: Route, { repliers }: Seen): boolean =>

@@ -2,17 +2,13 @@
 import type { Input, Item, Moment, Outputs, Process, Request } from '../../../machine/index.ts';
 import { isDocument, STREAM_MS } from '../../../node/index.ts';
 import { placeOf } from '../../phases/processes.ts';
-import { NO_MESSAGE, readMessages, type Message } from './http-messages.ts';
+import { headerOf, NEW_HTTP, parseHttp, type Head, type HttpState } from '../../../wire/index.ts';
 
-interface Asked extends Pick<Request, 'id' | 'text'> {
-  /** The program is not to blame while it waits for the rest. */
-  readonly isComplete: boolean;
-}
+type Asked = Pick<Request, 'id' | 'text'>;
 
 interface Connection {
-  readonly request: Message;
-  readonly response: Message;
-  /** The requests without a whole response, the oldest first. */
+  readonly http: HttpState;
+  /** The whole requests without a whole response, the oldest first. */
   readonly asked: readonly Asked[];
   /** When the head of the unfinished response was sent. */
   readonly beganAt: number;
@@ -24,7 +20,7 @@ interface Traffic {
   readonly count: number;
 }
 
-const NEW: Connection = { request: NO_MESSAGE, response: NO_MESSAGE, asked: [], beganAt: 0 };
+const NEW: Connection = { http: NEW_HTTP, asked: [], beganAt: 0 };
 /** By the outputs of a step, which are the same object in all runs that reach this step. */
 const traffic = new WeakMap<Outputs, Traffic>();
 /** Likewise: the server whose data was the input of the step. */
@@ -87,18 +83,17 @@ class Review {
     const known = isNew ? NEW : this.connections.get(part.key);
     if (known === undefined) return;
     const asked = [...known.asked];
-    const request = readMessages(known.request, textOf(part), {
-      onHead(head) {
-        const [, text] = /^([A-Z]+ \S+) HTTP\/1\.\d\r\n/.exec(head) ?? [];
-        if (text === undefined || /\r\nupgrade:/i.test(head)) return 'other';
-        asked.push({ id: 0, text, isComplete: false });
-        return 'request';
-      },
-      onEnd: () => asked.push({ ...(asked.pop() as Asked), id: ++this.count, isComplete: true }),
-    });
+    const [pieces, http] = parseHttp(known.http, textOf(part), true);
+    for (const piece of pieces) {
+      const isUpgrade = piece.kind === 'head' && headerOf(piece.head, 'upgrade') !== undefined;
+      if (isUpgrade || piece.kind === 'other') return void this.connections.delete(part.key);
+      // The program is not to blame while it waits for the rest.
+      if (piece.kind === 'end')
+        asked.push({ id: ++this.count, text: `${piece.head.name} ${piece.head.target}` });
+    }
     // A client that has left waits for nothing.
-    if (request === null || closes(part)) this.connections.delete(part.key);
-    else this.connections.set(part.key, { ...known, request, asked });
+    if (closes(part)) this.connections.delete(part.key);
+    else this.connections.set(part.key, { ...known, http, asked });
   }
 
   send(part: Part): void {
@@ -106,33 +101,28 @@ class Review {
     if (known === undefined) return;
     const asked = [...known.asked];
     let { beganAt } = known;
-    const answer = (head: string) => {
-      const { id, text, isComplete } = asked[0] ?? {};
+    const answer = ({ name }: Head) => {
+      const request = asked.shift();
       // A program may reject a request before its body has arrived.
-      if (isComplete !== true) return void this.connections.delete(part.key);
-      this.requests.push({ id, text, outcome: Number(head.slice(9, 12)) } as Request);
-      asked.shift();
+      if (request === undefined) this.connections.delete(part.key);
+      else this.requests.push({ ...request, outcome: Number(name) });
     };
-    const response = readMessages(known.response, textOf(part), {
-      onHead: (head) => {
-        if (!/^HTTP\/1\.\d \d{3}/.test(head)) return 'other';
-        beganAt = this.now;
-        const isEmpty = /^\S+ (?:1\d\d|[23]04)/.test(head) || asked[0]?.text.startsWith('HEAD ');
-        if (!isEmpty && !isDocument(head)) answer(head);
-        return isEmpty ? 'empty' : 'response';
-      },
-      onEnd(head, isEmpty) {
-        if (head[9] !== '1' && (isEmpty || isDocument(head))) answer(head);
-      },
-    });
+    const [pieces, http] = parseHttp(known.http, textOf(part), false);
+    for (const piece of pieces) {
+      if (piece.kind === 'other') this.connections.delete(part.key);
+      if (piece.kind === 'head') beganAt = this.now;
+      if ('head' in piece && isDocument(piece.head.text) === (piece.kind === 'end'))
+        answer(piece.head);
+    }
     if (!this.connections.has(part.key)) return;
-    const isUnfinished = response !== null && response.head !== null && isDocument(response.head);
+    const { head, left } = http.down;
+    const isUnfinished = head !== null && isDocument(head.text);
     const isStream = isUnfinished && textOf(part) !== '' && this.now - beganAt >= STREAM_MS;
-    const endsByClose = isUnfinished && response.left === Infinity && part.items.includes(null);
-    if (isStream || endsByClose) answer(response.head);
-    if (response === null || isStream) this.connections.delete(part.key);
+    const endsByClose = isUnfinished && left === Infinity && part.items.includes(null);
+    if (isStream || endsByClose) answer(head);
+    if (isStream) this.connections.delete(part.key);
     else if (closes(part)) this.drop(part.key, asked);
-    else this.connections.set(part.key, { ...known, response, asked, beganAt });
+    else this.connections.set(part.key, { http, asked, beganAt });
   }
 
   finish(hasEnded: boolean): Request[] {
@@ -149,7 +139,6 @@ class Review {
   }
 
   private list(asked: readonly Asked[], outcome: 'open' | 'dropped'): void {
-    for (const { id, text, isComplete } of asked)
-      if (isComplete) this.requests.push({ id, text, outcome });
+    for (const { id, text } of asked) this.requests.push({ id, text, outcome });
   }
 }
