@@ -4,6 +4,7 @@ import type { Log } from '../../protocols/common/index.ts';
 import { nodeIdOf } from '../nodes.ts';
 import { isSameData } from './server.ts';
 import type { Change, Checker, Entry, Implementation, Property } from './server.ts';
+import { aboutEntry } from './facts.ts';
 
 /** A leader's log as it was last seen. Immutable: forks share it. */
 interface LastSeen {
@@ -72,7 +73,7 @@ function removed(
   const { currentTerm } = state;
   return {
     message: `${name}, leader of term ${currentTerm}, ${verb} index ${index} of its own log`,
-    facts: [
+    facts: aboutEntry(index, [
       {
         text: `${name} led with ${has(raft, old)} at index ${index}`,
         node: name,
@@ -83,7 +84,7 @@ function removed(
         node: name,
         event: world.eventIndex,
       },
-    ],
+    ]),
     witness: verb,
   };
 }

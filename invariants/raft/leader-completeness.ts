@@ -3,6 +3,7 @@ import { finish, mix, type Finding, type WorldView } from '../../sim/engine/inde
 import type { Log } from '../../protocols/common/index.ts';
 import { nodeIdOf } from '../nodes.ts';
 import type { Change, Checker, Entry, Implementation, Property } from './server.ts';
+import { aboutEntry } from './facts.ts';
 
 /**
  * The longest prefix known to be committed in or before a term. By Log Matching, its last index and
@@ -154,7 +155,7 @@ function compare(
   const committed = `index ${index}, committed in term ${inTerm}`;
   return {
     message: `${name}, leader of term ${leader.term}, lacks ${committed}`,
-    facts: [
+    facts: aboutEntry(index, [
       {
         text: `${who} had index ${index} (${entry}) committed in term ${inTerm}`,
         node: who,
@@ -165,7 +166,7 @@ function compare(
         node: name,
         event: leader.event,
       },
-    ],
+    ]),
     witness: index > log.lastIndex ? 'missing' : 'different',
   };
 }

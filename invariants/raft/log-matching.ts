@@ -4,6 +4,7 @@ import { nodeIdOf } from '../nodes.ts';
 import { Positions } from '../positions.ts';
 import { isSameData, lowestBase, NONE } from './server.ts';
 import type { Change, Checker, Entry, Implementation, Property, Server } from './server.ts';
+import { aboutEntry } from './facts.ts';
 
 /**
  * The only entry allowed at an index and term. `previousTerm` identifies the entry before it, so by
@@ -118,11 +119,14 @@ function differ(
   const what = witness === 'content' ? 'with different contents' : 'after different entries';
   return {
     message: `${who} have an entry with index ${index} and term ${term} ${what}`,
-    facts: facts.map(([, event, fact], i) => ({
-      text: `${names[i]} has index ${index} term ${term}: ${fact}`,
-      node: names[i] as string,
-      event,
-    })),
+    facts: aboutEntry(
+      index,
+      facts.map(([, event, fact], i) => ({
+        text: `${names[i]} has index ${index} term ${term}: ${fact}`,
+        node: names[i] as string,
+        event,
+      })),
+    ),
     witness,
   };
 }
@@ -138,10 +142,10 @@ function compareWithSnapshot(world: WorldView, node: number, state: Server): Fin
   const event = world.eventIndex;
   return {
     message: `the log of ${name} does not continue its snapshot at index ${lastIncludedIndex}`,
-    facts: [
+    facts: aboutEntry(lastIncludedIndex, [
       { text: `the snapshot of ${name} ends with term ${lastIncludedTerm}`, node: name, event },
       { text: `the log of ${name} has term ${term} there`, node: name, event },
-    ],
+    ]),
     witness: 'snapshot',
   };
 }

@@ -4,6 +4,7 @@ import { nodeIdOf } from '../nodes.ts';
 import { Positions } from '../positions.ts';
 import { isSameData, lowestBase } from './server.ts';
 import type { Change, Checker, Entry, Implementation, Property } from './server.ts';
+import { aboutEntry } from './facts.ts';
 
 /** The entry first applied at an index. For a snapshot only the term is known. */
 interface Applied {
@@ -104,14 +105,17 @@ function differ(
   const who = names[0] === names[1] ? `${names[0]}, at two times,` : `${names[0]} and ${names[1]}`;
   return {
     message: `${who} applied different entries at index ${index}`,
-    facts: [first, second].map(({ term, entry, node, event }) => ({
-      text:
-        entry === null
-          ? `${nodeIdOf(world, node)} continues a snapshot ` +
-            `that ends at index ${index} (term ${term})`
-          : `${nodeIdOf(world, node)} applied index ${index} (${raft.describe(entry)})`,
-      node: nodeIdOf(world, node),
-      event,
-    })),
+    facts: aboutEntry(
+      index,
+      [first, second].map(({ term, entry, node, event }) => ({
+        text:
+          entry === null
+            ? `${nodeIdOf(world, node)} continues a snapshot ` +
+              `that ends at index ${index} (term ${term})`
+            : `${nodeIdOf(world, node)} applied index ${index} (${raft.describe(entry)})`,
+        node: nodeIdOf(world, node),
+        event,
+      })),
+    ),
   };
 }

@@ -10,7 +10,7 @@ import {
   writeWhole,
   type Style,
 } from '../support/io/index.ts';
-import { RunError } from '../support/io/index.ts';
+import { maskedValue, RunError } from '../support/io/index.ts';
 import { packageVersion } from '../support/package/index.ts';
 import { movedText } from '../load/registry/index.ts';
 import {
@@ -25,7 +25,7 @@ import { mayViolate, type Subject } from '../load/run/index.ts';
 import { nodeKindOf, type Catalogue } from '../scenario/index.ts';
 import { runsOfErrors, type Found } from '../search/index.ts';
 import type { StoryData } from '../report/story/index.ts';
-import { joinParts, runScenario } from '../trace/index.ts';
+import { joinParts, runScenario, withStory } from '../trace/index.ts';
 import { withoutDrawnFaults } from './fault-model.ts';
 import type { Shortest } from './find.ts';
 import type { Minimized } from './shrink/minimize.ts';
@@ -35,7 +35,7 @@ import type { Target } from './target.ts';
 import { tunedOptionsIn } from './tuning.ts';
 
 interface Artifacts extends Pick<Recording, 'text' | 'hasSchedule' | 'bytes'> {
-  /** The story for the HTML report, or null for none. If absent, a replay computes it. */
+  /** The story for trace and report, or null for none. If absent, a replay computes it. */
   readonly storyData?: StoryData | null;
   readonly catalogue?: Catalogue;
 }
@@ -74,20 +74,16 @@ export function writeArtifacts(
 ): ArtifactPaths | null {
   const { trace, scenario: beside } = artifactPaths(place);
   const scenario = hasSchedule ? beside : null;
+  const story = storyData === undefined ? replayStory(bytes, catalogue) : storyData;
   try {
     if (scenario !== null) writeWhole(scenario, movedText(text, '.', dirname(scenario)));
-    writeWhole(trace, bytes);
+    writeWhole(trace, withStory(bytes, maskedValue(story)));
   } catch (error) {
     if (!(error instanceof UsageError)) throw error;
     style.io.note(`${error.message}\n`);
     return null;
   }
-  const page = writeHtmlReport(
-    trace,
-    storyData === undefined ? replayStory(bytes, catalogue) : storyData,
-    style,
-  );
-  return { scenario, trace, page };
+  return { scenario, trace, page: writeHtmlReport(trace, story, style) };
 }
 
 /** Where the files of a search go. */

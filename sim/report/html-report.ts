@@ -7,8 +7,6 @@ import { readTrace } from '../trace/index.ts';
 import { rareLines, rareNeeds, type RareNeed } from './rare.ts';
 import { storyLines } from './story-text.ts';
 
-export const pagePathOf = (trace: string): string => `${trace.replace(/\.msgpack$/, '')}.html`;
-
 /**
  * Call this after `trace` is written. Returns the report's path, or null if it could not be
  * written.
@@ -21,7 +19,7 @@ export function writeHtmlReport(
 ): string | null {
   // The viewer may not be built if the development dependencies are missing.
   if (!isBuilt()) return null;
-  const path = pagePathOf(trace);
+  const path = `${trace.replace(/\.msgpack$/, '')}.html`;
   try {
     const bytes = readFileSync(trace);
     const traces = [embedded(trace, bytes)];

@@ -91,9 +91,10 @@ function stateless(event: TraceEvent): TraceEvent {
   return { ...event, changes: undefined, previous: undefined };
 }
 
-/** The hashes of the states can be compared only if both traces have them. */
+/** The hashes of the states can be compared only if both have them. A story is only wording. */
 function footerOf({ footer }: Trace, other: Trace): Trace['footer'] {
-  return other.footer?.stateHashes ? footer : footer && { ...footer, stateHashes: undefined };
+  const stateHashes = other.footer?.stateHashes && footer?.stateHashes;
+  return footer && { ...footer, stateHashes, story: undefined };
 }
 
 function compare(a: TraceEvent, b: TraceEvent): TraceDiff['what'] {

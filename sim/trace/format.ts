@@ -166,6 +166,27 @@ const verdictSchema = z.strictObject({
   outcome: z.enum(['holds', 'violated', 'unknown']),
 });
 
+const storyLineSchema = z.object({
+  /** Microseconds of virtual time. */
+  at: z.number(),
+  /** The index of the event that it describes; -1 is the start. */
+  event: z.number().exactOptional(),
+  text: z.string(),
+  details: z.array(z.string()).readonly(),
+  /** For an SQL statement: the line of user code that issued it, such as `worker.ts:12`. */
+  place: z.string().exactOptional(),
+  /** For an SQL statement: the event, connection and number under which the server logged it. */
+  statement: z.string().exactOptional(),
+});
+
+const storySchema = z.strictObject({
+  moments: z.array(storyLineSchema).readonly(),
+  /** The final state. */
+  ending: storyLineSchema,
+  /** Names that are not capitalized at the start of a line. */
+  nodeIds: z.array(z.string()).readonly(),
+});
+
 export const footerSchema = z.strictObject({
   reason: z.enum(['violation', 'time', 'events', 'quiet', 'interrupted']),
   violation: violationSchema.nullable(),
@@ -185,8 +206,11 @@ export const footerSchema = z.strictObject({
   stateHashes: z.array(hash32).optional(),
   /** The rest of a run whose trace reached the size limit. The other fields end at that limit. */
   omitted: z.strictObject({ events: count, violated: z.string().nullable() }).optional(),
+  story: storySchema.optional(),
 });
 
+export type StoryLine = Readonly<z.infer<typeof storyLineSchema>>;
+export type StoryData = Readonly<z.infer<typeof storySchema>>;
 export type TraceHeader = z.infer<typeof headerSchema>;
 export type TraceStart = z.infer<typeof startSchema>;
 export type TracedNode = z.infer<typeof nodeSchema>;

@@ -9,7 +9,7 @@ export type { Explanation, Moment } from './explain.ts';
 export { traceDecoder, traceEncoder } from './file/codec.ts';
 export { checksum, frame, frameHead, frameNames, FrameType, magic } from './file/container.ts';
 export { foreignFile } from './file/foreign.ts';
-export { reopen } from './file/reopen.ts';
+export { reopen, withStory } from './file/reopen.ts';
 export { PAGED_FROM_BYTES, type ByteSource } from './file/read.ts';
 export { readFrame, readPaged, readTrace, type ReadResult } from './file/read.ts';
 export type { Sink } from './file/frames.ts';
@@ -44,6 +44,7 @@ export type {
   TraceStart,
   Verdict,
 } from './format.ts';
+export type { StoryData, StoryLine } from './format.ts';
 export { stateHash } from './node-states.ts';
 export { omittedText } from './omitted.ts';
 export { own } from './own.ts';

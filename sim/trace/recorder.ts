@@ -8,7 +8,7 @@ import type { World, WorldView } from '../engine/index.ts';
 import { timerText } from './digest.ts';
 import { watchDraws } from './draws.ts';
 import { formatVersion, textHash } from './format.ts';
-import type { TraceEvent, TraceFooter, TraceHeader, Verdict } from './format.ts';
+import type { StoryData, TraceEvent, TraceFooter, TraceHeader, Verdict } from './format.ts';
 import { countOlderTwins } from './find.ts';
 import { indexLinks } from './links.ts';
 import { isMessage, Messages } from './messages.ts';
@@ -192,13 +192,17 @@ export class Recorder implements Observer {
   }
 
   /** Ends the file and returns the rolling hash. `verdicts` may include further invariants. */
-  finish(reason: EndReason, verdicts: readonly Verdict[] = verdictsOf(this.world)): string {
+  finish(
+    reason: EndReason,
+    verdicts: readonly Verdict[] = verdictsOf(this.world),
+    story?: StoryData,
+  ): string {
     const { writer, full } = this;
     assert(writer !== null, 'a recording ends after it began');
     const footer = this.footer(reason, verdicts);
     const events = footer.counters.events - (full ?? footer).counters.events;
     const omitted = { events, violated: footer.violation?.invariant ?? null };
-    writer.value(FrameType.footer, events === 0 ? footer : { ...full, omitted });
+    writer.value(FrameType.footer, events === 0 ? { ...footer, story } : { ...full, omitted });
     return footer.hash;
   }
 

@@ -7,7 +7,7 @@ import type { Prepared } from '../scenario/index.ts';
 import { Digest } from './digest.ts';
 import { ReplayStrategy } from './draws.ts';
 import { followSteps, stepOf, type Followed } from './follow.ts';
-import type { Trace, Verdict } from './format.ts';
+import type { StoryData, Trace, Verdict } from './format.ts';
 import { Recorder, verdictsOf, type About, type Extent } from './recorder.ts';
 import { endLike, replayTrace, type ReplayReport } from './replay.ts';
 import type { Sink } from './file/frames.ts';
@@ -15,6 +15,8 @@ import type { Sink } from './file/frames.ts';
 /** An observer that also wants to see the world before its first event. */
 export interface RunObserver extends Observer {
   begin?(world: World): void;
+  /** The story to save in the trace of a violation. */
+  storyToSave?(): StoryData;
 }
 
 export interface RunOptions {
@@ -81,7 +83,9 @@ export function* runInSlices(
   }
   const verdicts = settle(world, reason);
   const { events } = world.counters;
-  const hash = recorder?.finish(reason, verdicts) ?? (digest as Digest).value;
+  const teller = world.violation && observers.find((one) => 'storyToSave' in one);
+  const hash =
+    recorder?.finish(reason, verdicts, teller?.storyToSave?.()) ?? (digest as Digest).value;
   const { violation, now: virtualUs } = world;
   return { world, reason, violation, verdicts, events, virtualUs, hash, script };
 }

@@ -1,5 +1,5 @@
 /** Checks the story of a Raft run against an independent observer of the same run. */
-import type { StoryData } from '../../sim/report/story/story-data.ts';
+import type { StoryData } from '../../sim/report/story/index.ts';
 import type { Commit, Links, Witness } from './witness.ts';
 
 /** Returns each false sentence, together with the truth. */

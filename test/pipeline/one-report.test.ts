@@ -92,15 +92,9 @@ describe.skipIf(!isBuilt())('the terminal, the page, explain and JSON show the s
     );
     expect(report.split('\n')[0]).toBe('status is 200, but should be 201');
     const trace = await expectEverywhere(report);
-    // The page of another run is not believed.
-    const other = join(folder, 'other.msgpack');
-    await cli(['scenarios/lessons/quorum-of-half.yaml', '--out', other]);
-    writeFileSync(
-      trace.replace(/msgpack$/, 'html'),
-      readFileSync(other.replace(/msgpack$/, 'html')),
-    );
-    expect(JSON.parse((await cli(['explain', trace, '--json'])).out).story).toBeNull();
-    for (const ending of ['msgpack', 'yaml', 'html']) rmSync(trace.replace(/msgpack$/, ending));
+    for (const ending of ['yaml', 'html']) rmSync(trace.replace(/msgpack$/, ending));
+    expect(storyIn((await cli(['explain', trace])).out)).toEqual(storyIn(report));
+    rmSync(trace);
   });
 });
 

@@ -109,8 +109,10 @@ function conversation(...turns: (Uint8Array | string)[]): string[] {
 test('a story shows HTTP bodies and own headers, but no credentials', () => {
   const policies = 'Cross-Origin-Opener-Policy: same-origin\r\nX-Frame-Options: DENY';
   const headers = `Host: a\r\n${policies}\r\nAuthorization: Bearer x\r\nIdempotency-Key: 7`;
-  const chunked = 'HTTP/1.1 201 Created\r\nETag: W/"4"\r\n\r\n2\r\npa\r\n2\r\nid\r\n0\r\n\r\n';
-  expect(conversation(`POST /pay HTTP/1.1\r\n${headers}\r\n\r\n{"n":1}`, chunked)).toEqual([
+  const head = 'HTTP/1.1 201 Created\r\nETag: W/"4"\r\nTransfer-Encoding: chunked';
+  const chunked = `${head}\r\n\r\n2\r\npa\r\n2\r\nid\r\n0\r\n\r\n`;
+  const posted = `POST /pay HTTP/1.1\r\n${headers}\r\nContent-Length: 7\r\n\r\n{"n":1}`;
+  expect(conversation(posted, chunked)).toEqual([
     'POST /pay [Idempotency-Key: 7] {"n":1}',
     '201 paid',
   ]);
@@ -130,7 +132,9 @@ test('a story shows WebSocket text, also when it comes with the upgrade', () => 
 
 test('a story shows the rows of Postgres and the payloads of MQTT', () => {
   const result = 'D\0\0\0\x12\0\x02\0\0\0\x017\0\0\0\x03AdaC\0\0\0\x0dSELECT 1\0';
-  expect(conversation(serialize.query('select 1'), result)).toEqual(['select 1', '1 row (7, Ada)']);
+  const [startup, ready] = [serialize.startup({ user: 'a' }), 'Z\0\0\0\x05I'];
+  const lines = conversation(startup, ready, serialize.query('select 1'), result + ready);
+  expect(lines.slice(2)).toEqual(['select 1', '1 row (7, Ada)']);
   for (const protocolVersion of [4, 5] as const) {
     const connect = generate({ cmd: 'connect', clientId: 'a', clean: false, protocolVersion });
     const flags = { qos: 1, messageId: 7, dup: true, retain: false } as const;

@@ -107,7 +107,8 @@ function responsesIn(pieces: readonly string[]): string[] {
 
 test('a 500 after a chunked 200 is not lost, wherever the bytes are cut', () => {
   const error = 'HTTP/1.1 500 Error\r\nContent-Length: 2\r\n\r\n';
-  const data = `HTTP/1.1 100 Go\r\n\r\n${CHUNKED}\r\n2\r\npa\r\n2\r\nid\r\n0\r\n\r\n${error}${error}no`;
+  const paid = `${CHUNKED}\r\n2\r\npa\r\n2\r\nid\r\n0\r\n\r\n`;
+  const data = `HTTP/1.1 100 Go\r\n\r\n${paid}${error}${error}no`;
   for (let at = 0; at < data.length; at++)
     expect(responsesIn([data.slice(0, at), data.slice(at)])).toEqual(['200 paid', '500', '500 no']);
 });

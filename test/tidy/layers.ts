@@ -131,7 +131,7 @@ export const layers: readonly Layer[] = [
   {
     folder: 'sim/report/story',
     may: sim(
-      'registry cluster stand-ins wire maelstrom trace scenario faults history values engine',
+      'registry cluster stand-ins wire maelstrom trace scenario faults history values engine io',
     ),
   },
   { folder: 'sim/search', may: sim('trace faults engine') },
@@ -149,7 +149,6 @@ export const layers: readonly Layer[] = [
   {
     folder: 'sim/report',
     may: sim('viewer story shrink registry trace scenario faults engine io'),
-    packages: ['zod'],
   },
   {
     folder: 'sim/pipeline',

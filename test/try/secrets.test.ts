@@ -14,7 +14,7 @@ import { clientOf } from '../../sim/frontends/try/client-text.ts';
 import type { HttpRequest } from '../../sim/frontends/try/openapi.ts';
 import { reachedBy } from '../../sim/frontends/try/reached.ts';
 import { parseRequest } from '../../sim/frontends/try/requests.ts';
-import { maskedValue } from '../../sim/report/viewer/masked.ts';
+import { maskedValue } from '../../sim/support/io/secrets.ts';
 import { project, useProjects } from '../compose/project.ts';
 import { planOf, sentBy } from './sent.ts';
 import { slow } from '../helpers/slow.ts';

@@ -1,6 +1,6 @@
 /** Prints why an invariant is violated in a trace. */
 import { formatLines, printable, rareNeeds, rareText } from '../../report/index.ts';
-import { savedStory, storyJson } from '../../report/index.ts';
+import { replayStory, storyJson, storyLines } from '../../report/index.ts';
 import { explain, explainText } from '../../trace/index.ts';
 import { ExitCode, type Session } from '../terminal/index.ts';
 import type { ExplainFlags } from './flags.ts';
@@ -10,7 +10,10 @@ export function explainCommand(path: string, flags: ExplainFlags, session: Sessi
   const { trace, bytes, isWhole } = readTraceFile(path, session);
   const needs = rareNeeds(trace);
   const found = explain(trace);
-  const lines = found && savedStory(path, bytes);
+  const storyData = found && (trace.footer?.story ?? replayStory(bytes));
+  const lines = storyData && storyLines(storyData);
+  if (found !== null && lines === null)
+    session.io.note('this trace has no story; see its HTML report, or open it with view --story\n');
   if (flags.json === true) {
     session.io.print(`${JSON.stringify(found && { ...found, needs, story: storyJson(lines) })}\n`);
   } else {

@@ -14,8 +14,11 @@ export interface Access {
 const TABLE = /\b(?:from|into|join|(?<!\b(?:for|do|key) )update) (?:["`]?\w+["`]?\.)?["`]?(\w+)/gi;
 const VALUE = /\$(\d+)|'([^']*)'|(?<![\w$.])(\d+)\b/g;
 const ROW_LOCK = /\bfor (?:no key )?update\b/gi;
-const SQL_WRITE =
-  /\b(?:insert|update|delete|merge|replace into|truncate|create|alter|drop|commit|call|\w*notify)\b/i;
+const SQL_WRITE = new RegExp(
+  '\\b(?:insert|update|delete|merge|replace into|truncate|' +
+    'create|alter|drop|commit|call|(?:pg_)?notify)\\b',
+  'i',
+);
 
 export function sqlAccess(text: string, parameters: readonly (string | null)[] = []): Access {
   const sql = text.replaceAll(/\s+/g, ' ');

@@ -1,7 +1,7 @@
 /** Story lines for the conflicting client operations, each at its invocation time. */
 import type { Violation, WorldView } from '../../engine/index.ts';
 import { historyOf, type ClientHistory } from '../../history/index.ts';
-import type { StoryLine } from './story-data.ts';
+import type { StoryLine } from '../../trace/index.ts';
 import { ms } from '../../faults/index.ts';
 
 /** One line for each fact of the violation that is a client operation, in time order. */

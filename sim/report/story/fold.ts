@@ -1,6 +1,6 @@
 /** Folds lines that repeat: polling, heartbeats, and one request sent to several servers. */
 import { list, ms } from '../../faults/index.ts';
-import type { StoryLine } from './story-data.ts';
+import type { StoryLine } from '../../trace/index.ts';
 import type { Line, Timeline } from './timeline.ts';
 
 /** Requests to several servers within this time were sent together. */

@@ -28,12 +28,13 @@ import { Sources } from './sources.ts';
 import { shownText, unchangedText, type View } from './state-changes.ts';
 import { Issuers } from './sql/issuers.ts';
 import { SqlLines } from './sql/lines.ts';
-import type { StoryData } from './story-data.ts';
+import type { StoryData } from '../../trace/index.ts';
 import { tallyLines, type Tally } from './tally.ts';
 import { Timeline, type Line } from './timeline.ts';
 import { Traffic } from './traffic.ts';
 import { count } from './format.ts';
 import { namedBy } from './words.ts';
+import { Teller } from './teller.ts';
 
 type Connections = ReadonlyMap<string, Connection>;
 
@@ -49,7 +50,7 @@ interface Seen {
 
 const DOWN: Seen = { process: null, shown: {}, ended: null };
 
-export class ProgramStory implements RunObserver {
+export class ProgramStory extends Teller implements RunObserver {
   private world!: World;
   private timeline!: Timeline;
   private traffic!: Traffic;
@@ -77,6 +78,7 @@ export class ProgramStory implements RunObserver {
   private readonly hasSlowNodes: boolean;
 
   constructor({ slow_nodes }: { readonly slow_nodes?: boolean | undefined } = {}) {
+    super();
     this.hasSlowNodes = slow_nodes === true;
   }
 
@@ -144,7 +146,7 @@ export class ProgramStory implements RunObserver {
   }
 
   /** The story so far. */
-  finish(): StoryData {
+  protected tell(): StoryData {
     const { world, timeline } = this;
     const { violation, nodeIds, now } = world;
     timeline.now = now;

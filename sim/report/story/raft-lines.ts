@@ -66,8 +66,8 @@ export class RaftLines {
   }
 
   /** The events that changed a server, each with a score for this violation. */
-  roots({ message, facts }: Violation): [event: number, score: number][] {
-    const index = Number(/\bindex (\d+)/.exec(message)?.[1]);
+  roots({ facts }: Violation): [event: number, score: number][] {
+    const index = Number(facts.find((fact) => 'index' in fact)?.index);
     const named = new Set(facts.map(({ node }) => node));
     const last = new Map(this.changes.map((one) => [`${one.node} ${one.verb}`, one]));
     return this.changes.map((change) => {

@@ -26,9 +26,10 @@ import {
   some,
   type DeferredText,
 } from './format.ts';
-import type { StoryLine, StoryData } from './story-data.ts';
+import type { StoryLine, StoryData } from '../../trace/index.ts';
+import { Teller } from './teller.ts';
 
-export class Story implements RunObserver {
+export class Story extends Teller implements RunObserver {
   private readonly moments: Draft[] = [];
   private world!: World; // `begin` sets it before the first event.
   private seen: Seen[] = [];
@@ -83,7 +84,7 @@ export class Story implements RunObserver {
   }
 
   /** The story so far. */
-  finish(): StoryData {
+  protected tell(): StoryData {
     const { world } = this;
     this.addLine(world.now, this.elections.failed());
     const { violation, nodeIds } = world;

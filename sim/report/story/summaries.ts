@@ -1,7 +1,7 @@
 /** The protocol's own node summaries: every change in a short run, and the final state. */
 import type { World } from '../../engine/index.ts';
 import { count, LARGE } from './format.ts';
-import type { StoryLine } from './story-data.ts';
+import type { StoryLine } from '../../trace/index.ts';
 import { groupBy } from './words.ts';
 
 /** A story with more lines than this shows only the final summaries. */

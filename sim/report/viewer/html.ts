@@ -2,9 +2,10 @@
 import { existsSync, readFileSync } from 'node:fs';
 import { basename } from 'node:path';
 import { fileURLToPath } from 'node:url';
+import { maskedValue } from '../../support/io/index.ts';
 import { packageRoot } from '../../support/package/index.ts';
 import type { PageSource, PageTrace } from './model/source.ts';
-import { maskedTrace, maskedValue } from './masked.ts';
+import { maskedTrace } from './masked.ts';
 import { packTrace } from './pack-trace.ts';
 import { lastEvents } from './last-events.ts';
 import { openStore } from './model/store.ts';

@@ -19,7 +19,13 @@ export type { Output } from './output-file.ts';
 export { chooseSeed, parseSeed } from './seed.ts';
 export { plainStyle, quoted, type Paint, type Style } from './style.ts';
 export { number, table } from './table.ts';
-export { maskSecrets, mayHaveSecrets, passwordsIn, rememberSecrets } from './secrets.ts';
+export {
+  maskSecrets,
+  maskedValue,
+  mayHaveSecrets,
+  passwordsIn,
+  rememberSecrets,
+} from './secrets.ts';
 export { formsOf, knownSecrets, patternOf, rememberSecretFile } from './secrets.ts';
 export { secretMask, secretsAmong } from './secrets.ts';
 export { MOST_BYTES } from './files.ts';

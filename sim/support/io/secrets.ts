@@ -127,3 +127,13 @@ export const maskSecrets = (text: string, secrets?: Iterable<string>): string =>
 /** A quick test: false if no text in these bytes needs masking. */
 export const mayHaveSecrets = (bytes: Uint8Array): boolean =>
   known.size > 0 || Buffer.from(bytes.buffer, bytes.byteOffset, bytes.length).includes('://');
+
+/** Masks every string in a value. Returns the same object if nothing changes. */
+export function maskedValue<T>(value: T, mask = secretMask()): T {
+  if (typeof value === 'string') return mask(value) as T;
+  if (typeof value !== 'object' || value === null || ArrayBuffer.isView(value)) return value;
+  const entries = Object.entries(value) as [string, unknown][];
+  const masked = entries.map(([key, one]) => [key, maskedValue(one, mask)] as const);
+  if (masked.every(([, one], index) => Object.is(one, entries[index]?.[1]))) return value;
+  return (Array.isArray(value) ? masked.map(([, one]) => one) : Object.fromEntries(masked)) as T;
+}

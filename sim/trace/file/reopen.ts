@@ -2,11 +2,13 @@
  * Opens a trace that this process has just recorded. Validating it would outlast the run itself.
  */
 import { snapshotEvery, type Trace, type TraceFooter } from '../format.ts';
-import type { TraceHeader, TraceStart } from '../format.ts';
-import { FrameType, magic } from './container.ts';
+import type { StoryData, TraceHeader, TraceStart } from '../format.ts';
+import { traceEncoder } from './codec.ts';
+import { frame, FrameType, magic } from './container.ts';
 import { listIn } from './paged.ts';
 import { PAGED_FROM_BYTES, readFrame, readPaged, type ByteSource } from './read.ts';
 import { unpack } from './unpack.ts';
+import { joinParts } from './write.ts';
 
 /** Like `readPaged`, but from `fromBytes` on it verifies only the checksums. */
 export function reopen(bytes: ByteSource, fromBytes = PAGED_FROM_BYTES): Trace | null {
@@ -26,12 +28,20 @@ export function reopen(bytes: ByteSource, fromBytes = PAGED_FROM_BYTES): Trace |
   };
 }
 
+/** The same trace with a story in its footer. */
+export function withStory(bytes: Uint8Array, story: StoryData | null): Uint8Array {
+  const last = framesOf(bytes).at(-1);
+  if (story === null || last?.type !== FrameType.footer) return bytes;
+  const footer = traceEncoder().encode({ ...(unpack(last.reread()) as TraceFooter), story });
+  return joinParts([bytes.subarray(0, last.start), frame(FrameType.footer, footer)]);
+}
+
 /** The frames before the first truncated or damaged one. */
 function framesOf(bytes: ByteSource) {
   const frames = [];
-  let frame = readFrame(bytes, magic.length);
-  for (; typeof frame !== 'string'; frame = readFrame(bytes, frame.end)) {
-    frames.push({ type: frame.type, reread: frame.reread });
+  let one = readFrame(bytes, magic.length);
+  for (; typeof one !== 'string'; one = readFrame(bytes, one.end)) {
+    frames.push({ type: one.type, start: one.start, reread: one.reread });
   }
   return frames;
 }
