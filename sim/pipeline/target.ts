@@ -52,7 +52,10 @@ export function searchOf(subject: Subject, options: SearchOptions): Search {
   const { world } = subject.prepare(seed);
   const { scenario } = subject;
   const { runsPrograms = false, showsRoles, drawFaults, stateOf, isWrite } = nodeKindOf(subject);
-  const drawing = { ...subject, scenario: { ...scenario, drawsFaults: true as const } };
+  const drawing = {
+    catalogue: subject.catalogue,
+    scenario: { ...scenario, drawsFaults: true as const },
+  };
   const faults = searchedModelOf(scenario);
   const about = {
     ...(faults && { faults }),
