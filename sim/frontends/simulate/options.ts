@@ -127,12 +127,14 @@ export interface SimulateOptions<Name extends string = string> {
    */
   readonly independentOfTime?: readonly string[];
   /**
-   * The real time for searching and shrinking, not counting loading. Default: SCHISM_TIME, or up to
-   * 4s, because Vitest stops a test after 5s.
+   * A limit of real time for searching and shrinking, not counting loading. The result then depends
+   * on the machine's speed. Default: SCHISM_TIME, or only the timeout of the test.
    */
   readonly time?: string;
-  /** The maximum number of runs; default: as many as fit into `time`. */
+  /** Default: a fixed amount of work, and at least 36 runs; with `time`, as many as fit. */
   readonly runs?: number;
+  /** The test is inconclusive if `time` or its timeout ends the search. Default: it only warns. */
+  readonly requireAllRuns?: boolean;
   /** How long each run lasts, in virtual time; default: runs of 2 s to several minutes. */
   readonly duration?: string;
   /**
@@ -171,6 +173,7 @@ export interface CheckedOptions {
   /** Null: the default. */
   readonly timeMs: number | null;
   readonly runs: number;
+  readonly requireAllRuns: boolean;
   readonly durationUs: number;
   readonly hasDefaultDuration: boolean;
   readonly seed: number | undefined;
@@ -222,6 +225,7 @@ const schema = z.strictObject({
   independentOfTime: z.array(z.string()).default([]),
   time: duration.optional(),
   runs: z.int().min(1).default(Number.MAX_SAFE_INTEGER),
+  requireAllRuns: z.boolean().default(false),
   duration: duration.optional(),
   seed: z.int().min(0).max(Number.MAX_SAFE_INTEGER).optional(),
   strategy: z.enum(strategiesWithinModel).default('portfolio'),

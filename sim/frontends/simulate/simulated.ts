@@ -19,6 +19,7 @@ import {
 import { alwaysInvariants } from '../../programs/cluster/index.ts';
 import { catalogue, movedDraft, withCluster } from '../../load/registry/index.ts';
 import {
+  described,
   messagesOf,
   obstacleWarning,
   openRepeatable,
@@ -142,7 +143,11 @@ export async function testPrograms(
   const warning = obstacleWarning(subject);
   if (warning !== null) console.warn(warning);
   const [loaded, cpu] = [performance.now(), process.cpuUsage()];
-  const until = loaded + (options.timeMs ?? defaultTimeMs(loaded - called)) - FOR_FILES_MS;
+  const needsAll = options.requireAllRuns && runs < Number.MAX_SAFE_INTEGER;
+  const until =
+    loaded +
+    (options.timeMs ?? (needsAll ? Infinity : defaultTimeMs(loaded - called))) -
+    FOR_FILES_MS;
   const isOutOfTime = () => performance.now() > until;
   const { hasDefaultDuration } = options;
   const target = {
@@ -178,6 +183,8 @@ export async function testPrograms(
   // The test did not ask for the default faults, so an unused one does not make it inconclusive.
   const { allowed_faults: _, ...unasked } = subject.scenario;
   const asked = options.hasOwnFaults ? subject : withFields(subject, { scenario: unasked });
+  const done = `there was time for only ${totals.runs} of ${runs} runs`;
+  const cut = needsAll && totals.runs < runs ? [described('search-cut', done)] : [];
   const verdict = searchVerdict(
     { ...target, subject: asked },
     {
@@ -185,7 +192,7 @@ export async function testPrograms(
       saved: failure?.saved ?? null,
       others: failures.slice(1),
       runs,
-      reasons: failure === null ? misspeltNotes(subject.scenario, totals.tally) : [],
+      reasons: failure === null ? [...misspeltNotes(subject.scenario, totals.tally), ...cut] : [],
       isInterrupted: signal?.aborted === true,
     },
   );

@@ -149,6 +149,8 @@ export const DESCRIBED = {
     'Add the service, leave it out with `without`, or replace it with a stand-in.'],
   'not-deterministic': ['A Linux executable did different things in two runs with the same inputs.',
     'Take random numbers from the kernel, not from the processor.'],
+  'search-cut': ['A time limit ended a search early. Without `requireAllRuns` it is a warning.',
+    'Raise the limit as the message says, or lower `runs`.'],
   'rules-in-test': ['A saved scenario has rules that use variables of the test that saved it.',
     'Run that test.'],
   'invariants-untested': ['A single run ended before invariants that it must decide were tested.',
