@@ -6,6 +6,7 @@ import { verdictOf, writeArtifacts, type Verdict, type Violated } from '../../pi
 import type { ArtifactPaths } from '../../report/index.ts';
 import { described, type Reason } from '../../load/run/index.ts';
 import { count } from '../../report/story/index.ts';
+import { withStory } from '../../trace/index.ts';
 import { goneFindings, noveltyOf, type Finding, type Novelty } from './findings.ts';
 import { lockHolder } from './lock.ts';
 import type { Job, Manifest } from './records.ts';
@@ -143,7 +144,10 @@ export class Review {
       .map((ending) => `${this.stemOf(finding)}.${ending}`)
       .map((path) => (existsSync(path) ? path : undefined));
     const kept = finding.shrunk?.kept;
-    if (trace === undefined || readFileSync(trace, 'base64') !== kept?.trace) return null;
+    if (trace === undefined || !kept) return null;
+    // Only the file has the story.
+    const journal = withStory(Buffer.from(kept.trace, 'base64'), null);
+    if (Buffer.compare(withStory(readFileSync(trace), null), journal) !== 0) return null;
     return { trace, scenario: kept.hasSchedule ? scenario : null, page };
   }
 

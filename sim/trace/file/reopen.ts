@@ -28,11 +28,12 @@ export function reopen(bytes: ByteSource, fromBytes = PAGED_FROM_BYTES): Trace |
   };
 }
 
-/** The same trace with a story in its footer. */
+/** The same trace with this story in its footer, or with none. */
 export function withStory(bytes: Uint8Array, story: StoryData | null): Uint8Array {
   const last = framesOf(bytes).at(-1);
-  if (story === null || last?.type !== FrameType.footer) return bytes;
-  const footer = traceEncoder().encode({ ...(unpack(last.reread()) as TraceFooter), story });
+  if (last?.type !== FrameType.footer) return bytes;
+  const { story: _, ...rest } = unpack(last.reread()) as TraceFooter;
+  const footer = traceEncoder().encode(story === null ? rest : { ...rest, story });
   return joinParts([bytes.subarray(0, last.start), frame(FrameType.footer, footer)]);
 }
 
