@@ -12,7 +12,7 @@ import { junitText } from '../../sim/report/index.ts';
 import { editScenario, loadScenario, programsIn } from '../../sim/scenario/index.ts';
 import { valueText } from '../../sim/trace/index.ts';
 import { exactJson } from '../../sim/engine/index.ts';
-import { Dictionary, valuesOf } from '../../sim/report/viewer/model/packed/dictionary.ts';
+
 import { cli, temporaryFolder, tinyScenario } from './harness.ts';
 
 const folder = temporaryFolder();
@@ -40,9 +40,6 @@ test('Infinity and NaN are not shown as null', () => {
   const text = valueText({ a: [Infinity, null, 'null'], b: NaN, c: undefined });
   expect(text).toBe('{"a":[Infinity,null,"null"],"b":NaN}');
   expect(exactJson({ a: [-Infinity, null], b: NaN })).toBe('{"a":["-Infinity",null],"b":"NaN"}');
-  const column = new Dictionary();
-  for (const cost of [null, NaN, Infinity]) column.add({ cost });
-  expect(valuesOf(column)).toEqual([{ cost: null }, { cost: NaN }, { cost: Infinity }]);
 });
 
 test('JUnit has no bare end of a CDATA section', () => {

@@ -1,17 +1,7 @@
 /** The outcomes of the HTTP requests that a program received, updated after each of its ticks. */
 import type { ServerResponse } from 'node:http';
+import { NO_REQUESTS, type Request } from '../machine/index.ts';
 import type { Running } from './inside/running.ts';
-
-export interface Request {
-  /** Unique within one process. */
-  readonly id: number;
-  /** `GET /orders?page=2` */
-  readonly text: string;
-  /** `dropped`: the program closed the connection or ended. A number is the status that it sent. */
-  readonly outcome: number | 'open' | 'dropped';
-}
-
-export const NO_REQUESTS: readonly Request[] = Object.freeze([]);
 
 /** The requests that were open before the tick or arrived in it. Forgets those that have ended. */
 export function reviewRequests({ own, end, steady }: Running): readonly Request[] {

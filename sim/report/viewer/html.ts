@@ -6,7 +6,6 @@ import { maskedValue } from '../../support/io/index.ts';
 import { packageRoot } from '../../support/package/index.ts';
 import type { PageSource, PageTrace } from './model/source.ts';
 import { maskedTrace } from './masked.ts';
-import { packTrace } from './pack-trace.ts';
 import { lastEvents } from './last-events.ts';
 import { openStore } from './model/store.ts';
 import { withStates } from './with-states.ts';
@@ -29,13 +28,13 @@ export function pageOf(source: PageSource): string {
   return page.replace(EMPTY, (_all, open: string, close: string) => `${open}${json}${close}`);
 }
 
-/** Prepares a trace for embedding: takes its usable part, packs it, and applies gzip and base64. */
+/** Prepares a trace for embedding: takes its usable part, and applies gzip and base64. */
 export function embedded(path: string, bytes: Uint8Array, opened = openStore(bytes)): PageTrace {
   const { problem } = opened;
   const store = opened.store && (withStates(opened.store) ?? opened.store);
-  const held = store === null ? bytes : packTrace(maskedTrace(lastEvents(store.bytes)));
+  const held = store === null ? bytes : maskedTrace(lastEvents(store.bytes));
   // Loaded lazily, because most commands do not need it.
   const { gzipSync } = process.getBuiltinModule('node:zlib');
-  const data = gzipSync(held, { level: 9 }).toString('base64');
+  const data = gzipSync(held).toString('base64');
   return { name: basename(path), data, isChecked: store !== null, ...(problem && { problem }) };
 }

@@ -1,5 +1,5 @@
 /** Where a node first applied a client's operation: its linearisation point, if the run has one. */
-import { Flag } from './packed/columns.ts';
+import { Flag } from './columns.ts';
 import type { Operation } from './run-summary.ts';
 import type { Store } from './store.ts';
 

@@ -1,7 +1,7 @@
 /** The arrows of the space-time diagram that a window of rows shows. */
 import { EventKind } from '../../../engine/index.ts';
 import { jsonTypeOf } from '../../../trace/index.ts';
-import { Flag } from './packed/columns.ts';
+import { Flag } from './columns.ts';
 import type { Effects } from './causes.ts';
 import type { Store } from './store.ts';
 

@@ -1,7 +1,7 @@
 /** The one filter box: `node:n3 type:AppendEntries term>2 kind:drop "text" /re/`. */
 import { exactText, kindNames } from '../../../engine/index.ts';
 import { consequences, nameOf, shownLabel } from '../../../trace/index.ts';
-import { Flag } from './packed/columns.ts';
+import { Flag } from './columns.ts';
 import type { Store } from './store.ts';
 
 /** Whether an event is shown. */

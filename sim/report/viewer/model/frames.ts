@@ -1,9 +1,6 @@
 /** Finds the frames of a trace file without decoding them. */
 import { checksum, frameHead, frameNames, FrameType, magic } from '../../../trace/index.ts';
 
-/** A frame type that only embedded traces have: a block of events as `pack.ts` writes it. */
-export const packedEvents = 16;
-
 /** One frame: its payload lies in [start, end) of the file. */
 export interface Frame {
   readonly type: number;
@@ -27,7 +24,7 @@ export function walkFrames(bytes: Uint8Array): Walk {
     const type = bytes[at] as number;
     const start = at + frameHead;
     const end = start + view.getUint32(at + 1, true);
-    const isKnown = type === packedEvents || (frameNames[type] ?? '') !== '';
+    const isKnown = (frameNames[type] ?? '') !== '';
     if (end > bytes.length || !isKnown) return { frames, isWhole: false };
     frames.push({ type, start, end });
     at = end;

@@ -18,10 +18,9 @@ import {
   type TraceHeader,
   type TraceStart,
 } from '../../../trace/index.ts';
-import { emptyColumns, fillColumns, Stems, type Columns } from './packed/columns.ts';
-import { hasValidChecksum, packedEvents, walkFrames, type Frame } from './frames.ts';
+import { emptyColumns, fillColumns, Stems, type Columns } from './columns.ts';
+import { hasValidChecksum, walkFrames, type Frame } from './frames.ts';
 import { RunSummary } from './run-summary.ts';
-import { unpackBlock, type PackedBlock } from './packed/pack.ts';
 import { panelFor } from './panel.ts';
 
 /** How many decoded blocks are cached. */
@@ -84,7 +83,7 @@ export class Store {
     for (const frame of frames) {
       const block = { first: this.first + blocks.length * BLOCK, frame };
       if (isSnapshot(frame)) snapshots.push(block);
-      else if (isEvents(frame)) blocks.push(block);
+      else if (frame.type === FrameType.events) blocks.push(block);
     }
     this.blocks = blocks;
     this.snapshots = snapshots;
@@ -164,9 +163,7 @@ export class Store {
   }
 
   private eventsOf(frame: Frame): TraceEvent[] {
-    const value = this.decode(frame);
-    if (frame.type !== packedEvents) return value as TraceEvent[];
-    return unpackBlock(value as PackedBlock);
+    return this.decode(frame) as TraceEvent[];
   }
 
   private *between(from: number, to: number): Generator<TraceEvent> {
@@ -213,7 +210,7 @@ export function openStore(bytes: Uint8Array, isChecked = false): OpenedStore {
   const { frames, isWhole } = walkFrames(bytes);
   const broken = isChecked ? -1 : frames.findIndex((frame) => !hasValidChecksum(bytes, frame));
   const valid = broken < 0 ? frames : frames.slice(0, broken);
-  if (hasOrder(valid, isChecked)) {
+  if (hasOrder(valid)) {
     if (isChecked || (isWhole && broken < 0))
       return { store: new Store(bytes, valid), problem: null };
     const { type, end } = valid.at(-1) as Frame;
@@ -229,17 +226,11 @@ export function openStore(bytes: Uint8Array, isChecked = false): OpenedStore {
   return { store: new Store(usable, walkFrames(usable).frames), problem };
 }
 
-function isEvents({ type }: Frame): boolean {
-  return type === FrameType.events || type === packedEvents;
-}
-
 /** Checks the frame order that `Store` relies on. Valid checksums do not guarantee it. */
-function hasOrder(frames: readonly Frame[], isChecked: boolean): boolean {
+function hasOrder(frames: readonly Frame[]): boolean {
   const { header, start, snapshot, events } = FrameType;
   const types = frames.map(({ type }) => type);
   if (types[0] !== header || types[1] !== start || types[2] !== snapshot) return false;
-  // Only `packTrace` writes packed blocks, and it puts each snapshot before its block.
-  if (types.includes(packedEvents)) return isChecked;
   return types
     .slice(3, -1)
     .every((type, i) => type === events || (type === snapshot && types[i + 2] === events));

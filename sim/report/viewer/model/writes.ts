@@ -1,6 +1,6 @@
 /** Finds the previous or next event that wrote a field of a node's state. */
 import { EventKind } from '../../../engine/index.ts';
-import { Flag } from './packed/columns.ts';
+import { Flag } from './columns.ts';
 import type { Store } from './store.ts';
 
 type Path = readonly (string | number)[];

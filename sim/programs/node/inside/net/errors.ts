@@ -56,7 +56,7 @@ export function unknownHostText(hostname: string): string {
   return `the cluster has no host named ${hostname}: ${advice}`;
 }
 
-export function notFound(hostname: string): NetworkError {
+function notFound(hostname: string): NetworkError {
   running().world.lacksHost?.(hostname);
   advise(unknownHostText(hostname));
   return lookupError('ENOTFOUND', hostname);

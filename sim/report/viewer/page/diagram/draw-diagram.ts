@@ -1,7 +1,7 @@
 /** The space-time diagram of the visible rows: lanes, arrows, and a shape for every event. */
 import { EventKind } from '../../../../engine/index.ts';
 import { arrowsIn, type Arrow } from '../../model/arrows.ts';
-import { Flag } from '../../model/packed/columns.ts';
+import { Flag } from '../../model/columns.ts';
 import type { Colours } from './colours.ts';
 import { drawLanes, spanAt, stroke, type Geometry, type Window } from './draw-lanes.ts';
 import type { TracePane } from '../pane.ts';

@@ -1,11 +1,10 @@
-/** A packed trace has the same events and states in a fraction of the bytes. */
+/** An embedded trace has the same events and states in a fraction of the bytes. */
 import { readdirSync } from 'node:fs';
-import { gunzipSync } from 'node:zlib';
+import { gunzipSync, gzipSync } from 'node:zlib';
 import { expect, test } from 'vitest';
 import { readTrace, stateAt, writeTrace, type Trace } from '../../sim/trace/index.ts';
 import { States } from '../../sim/report/viewer/model/states.ts';
 import { openStore, type Store } from '../../sim/report/viewer/model/store.ts';
-import { packTrace } from '../../sim/report/viewer/pack-trace.ts';
 import { lastEvents } from '../../sim/report/viewer/last-events.ts';
 import { storedTrace, recorded } from './examples.ts';
 import { embedded } from '../../sim/report/viewer/index.ts';
@@ -31,11 +30,12 @@ invariants: [raft/election-safety]
 
 const trace = readTrace(long).trace as Trace;
 
+const packTrace = (bytes: Uint8Array) => Buffer.from(embedded('a', bytes).data ?? '', 'base64');
 const longPacked = packTrace(long);
 
 /** As a page opens it. */
 function opened(bytes: Uint8Array): Store {
-  const { store, problem } = openStore(bytes, true);
+  const { store, problem } = openStore(gunzipSync(bytes), true);
   if (store === null) throw new Error(problem ?? 'no store');
   return store;
 }
@@ -68,8 +68,8 @@ test.each(traces)('so does the recorded violation %s', (name) => {
   expect(Buffer.compare(unpacked(store), storedTrace(name))).toBe(0);
 });
 
-slow('a page of a long run takes under a fifth of its events and all snapshots (seed 5)', () => {
-  expect(longPacked.length).toBeLessThan(unpacked(opened(long)).length / 5);
+slow('a page of a long run takes under a fifth of its trace (seed 5)', () => {
+  expect(longPacked.length).toBeLessThan(long.length / 5);
 });
 
 slow('states are correct both before and after the scan', () => {
@@ -84,22 +84,11 @@ slow('states are correct both before and after the scan', () => {
 });
 
 test('the end of a longer run is packed with the states before it', () => {
-  const store = opened(packTrace(lastEvents(long, 3000)));
+  const store = opened(gzipSync(lastEvents(long, 3000)));
   expect(store.first).toBe(21_000);
   expect(store.event(21_007)).toEqual(trace.events[21_007]);
   store.scan();
   expect(new States(store).at(22_600)).toEqual(stateAt(trace, 22_600));
-});
-
-test('a trace with its fields in another order stays as it is', () => {
-  const events = trace.events.map(({ index, at, ...rest }) => ({ at, index, ...rest }));
-  const other = writeTrace({ ...trace, events });
-  expect(packTrace(other)).toBe(other);
-});
-
-test('a trace file with packed blocks is rejected with a message', () => {
-  const { problem } = openStore(longPacked);
-  expect(problem).toContain('no frame of type 16');
 });
 
 const middle = long.length >> 1;
@@ -114,5 +103,5 @@ slow.each([
   const store = openStore(held, isChecked).store as Store;
   expect([problem, store.count]).toEqual([read.problem, read.trace?.events.length]);
   expect(store.event(store.count - 1)).toEqual(trace.events[store.count - 1]);
-  expect(held.length).toBeLessThan(middle / 3);
+  expect(data.length).toBeLessThan(middle / 3);
 });

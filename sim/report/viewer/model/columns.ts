@@ -1,8 +1,8 @@
 /**
  * The fields that the page needs for all events, as typed arrays. The rest is decoded on demand.
  */
-import type { TraceEvent } from '../../../../trace/index.ts';
-import { kindNames } from '../../../../engine/index.ts';
+import type { TraceEvent } from '../../../trace/index.ts';
+import { kindNames } from '../../../engine/index.ts';
 
 export const Flag = {
   lost: 1,
