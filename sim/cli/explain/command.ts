@@ -7,10 +7,11 @@ import type { ExplainFlags } from './flags.ts';
 import { readTraceFile } from '../input/index.ts';
 
 export function explainCommand(path: string, flags: ExplainFlags, session: Session): ExitCode {
-  const { trace, bytes, isWhole } = readTraceFile(path, session);
+  const file = readTraceFile(path, session);
+  const { trace, isWhole } = file;
   const needs = rareNeeds(trace);
   const found = explain(trace);
-  const storyData = found && (trace.footer?.story ?? replayStory(bytes));
+  const storyData = found && (trace.footer?.story ?? replayStory(file.bytes));
   const lines = storyData && storyLines(storyData);
   if (found !== null && lines === null)
     session.io.note('this trace has no story; see its HTML report, or open it with view --story\n');
