@@ -1,5 +1,4 @@
-// `npm run tools`: installs the packages of scripts/tools/, unless they already match its lock
-// file.
+// `npm run tools`: installs the packages of scripts/tools/, unless they match its lock file.
 
 import { execSync } from 'node:child_process';
 import { statSync } from 'node:fs';

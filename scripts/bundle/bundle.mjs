@@ -55,8 +55,7 @@ export async function writeBundle(folder, sources, isCheckout) {
 
 /**
  * The bundle exports a function that takes what `sim/support/package/load.ts` supplies. zod would
- * compile
- * a validator for each schema, which is slower overall; the user's zod keeps its own settings.
+ * compile a validator for each schema, which is slower overall; the user's zod keeps its settings.
  */
 const banner = `module.exports = function (schismBundle, require, __later, __metaOf) {'use strict';
 const module = {}, exports = {}, __first = (one) => one, __zodConfig = { jitless: true };`;

@@ -1,7 +1,6 @@
 /**
  * The types of what a scenario can name: protocols, invariants and mutants. `sim/load/registry`
- * supplies
- * the values, and a user's own module exports a `ProtocolEntry`.
+ * supplies the values, and a user's own module exports a `ProtocolEntry`.
  */
 import type { z } from 'zod';
 import type { OwnLies, RequestFault } from '../faults/index.ts';

@@ -37,7 +37,7 @@ test('finds a lease that outlives its leader', () => {
   expect(found?.violation.invariant).toBe('history/linearizable');
 });
 
-// One run in 2,000 finds it. Without the soak, the mutant's trace in traces/raft shows the bug.
+// One run in 2,000 finds it.
 slow('finds a promise that a restart forgets, while the leader counts on it', () => {
   const { found } = explore(leases('lease-not-reset-on-restart'), { runs: 20 * BLOCK });
   expect(found?.violation.invariant).toBe('history/linearizable');
