@@ -1,6 +1,6 @@
 /** The program of the latest release runs those of the earlier ones too. */
 import { expect, test } from 'vitest';
-import { program } from './d006f2f7/program.ts';
+import { program } from './31566799/program.ts';
 
 test('the programs of all releases give the results that they gave', async () => {
   expect(await program()).toEqual({
@@ -16,5 +16,6 @@ test('the programs of all releases give the results that they gave', async () =>
     outside: [false, 5, 'valid'],
     simulated: [2, 1],
     covered: [2, ['kill']],
+    onLinux: 2,
   });
 });
