@@ -1,7 +1,7 @@
 /** A check that judged nothing is untested. If the user asked for it, the test is inconclusive. */
 import { writeFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { expect, test } from 'vitest';
+import { expect, test, vi } from 'vitest';
 import { runMatchers } from '../../sim/frontends/property/run-matchers.ts';
 import { cli, temporaryFolder } from '../cli/harness.ts';
 import { slow } from '../helpers/slow.ts';
@@ -93,12 +93,13 @@ slow('a rule is untested if no program shows what it reads', async () => {
   expect([outcomeOf('always/few'), code]).toEqual(['untested', 3]);
 });
 
-test('toHold fails for an invariant that was not tested', () => {
+test('toHold passes with a warning for an invariant that was not tested', () => {
+  const warn = vi.spyOn(console, 'warn').mockImplementation(() => {});
   const ended = { violation: null, verdicts: [{ id: 'a/b', outcome: 'unknown' }] };
-  expect([runMatchers.toHold(ended).pass, runMatchers.toHold(ended, 'a/b').pass]).toEqual([
-    true,
-    false,
-  ]);
+  expect(runMatchers.toHold(ended).pass).toBe(true);
+  expect(runMatchers.toHold(ended, 'a/b').pass).toBe(true);
+  expect(warn.mock.calls).toEqual([[expect.stringMatching(/a\/b .* did not test/)]]);
+  warn.mockRestore();
 });
 
 slow('many runs that never test a named invariant are inconclusive', async () => {

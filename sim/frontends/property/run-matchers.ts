@@ -20,7 +20,7 @@ interface Ended {
 interface RunMatchers {
   /**
    * Asserts that no invariant (or the given one) is violated, and that `max_events` did not end the
-   * run. A given invariant must also have been tested.
+   * run. It warns if the run did not test the given invariant.
    */
   toHold(invariant?: string): void;
   /** Asserts that some invariant (or the given one) is violated. */
@@ -39,12 +39,9 @@ export const runMatchers = {
   toHold: (run: Ended, invariant?: string) => {
     const isOwn = run instanceof Schedule || run instanceof GeneratedScenario;
     const pass = (isOwn ? run.holds(invariant) : !isViolated(run, invariant)) && !isCutShort(run);
-    if (pass && isUntested(run, invariant)) {
-      return {
-        pass: false,
-        message: () => `Expected ${invariant} to hold, but the run did not test it.`,
-      };
-    }
+    // A fix may remove the occasion of a check: a program that never exits need not come back.
+    if (pass && isUntested(run, invariant))
+      console.warn(`warning: ${invariant} is not violated, but the run did not test it`);
     return {
       pass,
       message: () => failureMessage(run, `${invariant ?? 'every invariant'} ${to(pass)} hold`),

@@ -25,6 +25,12 @@ export interface Ended {
   readonly minimized?: Minimized;
 }
 
+interface Caught extends Failure {
+  readonly inTime: boolean;
+  /** @deprecated The same as `faultFreeFrom`. */
+  readonly peaceFrom?: number;
+}
+
 /**
  * One run of a subject. The outcome is computed once: by the search that generated the run or, for
  * a shrink candidate, by replaying its steps on first access.
@@ -84,11 +90,13 @@ export class Schedule {
   }
 
   /** The run as input for the shrinker, or null if no invariant is violated. */
-  caught(): (Failure & { readonly inTime: boolean }) | null {
+  caught(): Caught | null {
     const { violation, subject, seed } = this;
     if (violation === null) return null;
     const { labels: _, ...recorded } = this.record();
-    return { subject, seed, violation, inTime: false, ...recorded };
+    const { faultFreeFrom: peaceFrom } = recorded;
+    const released = { inTime: false, ...(peaceFrom !== undefined && { peaceFrom }) };
+    return { subject, seed, violation, ...released, ...recorded };
   }
 
   /** A scenario that reproduces this run, and its trace. Null if no invariant is violated. */

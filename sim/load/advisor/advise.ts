@@ -14,6 +14,8 @@ export interface Advice {
   readonly situation: Situation;
   /** The situation, restricted to the nodes that take part in the protocol. */
   readonly participants: Participants;
+  /** @deprecated The same as `participants`. */
+  readonly acting: Participants;
   readonly protocol: ProtocolName;
   readonly configuration: Configuration;
   readonly failures: readonly FailureScenario[];
@@ -52,6 +54,7 @@ function adviceFor(situation: Situation, reasons: readonly Reason[] = []): Advic
   return {
     situation,
     participants,
+    acting: participants,
     protocol,
     configuration,
     failures: failureScenarios(protocol, participants, configuration),

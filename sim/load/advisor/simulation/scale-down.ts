@@ -32,7 +32,7 @@ export function scaleDown(asked: Advice): ScaledAdvice {
   const { protocol, participants } = asked;
   const smaller = participantsOf(protocol, smallerOf(asked));
   const configuration = configurationOf(asked, smaller);
-  const advice = { ...asked, participants: smaller, configuration };
+  const advice = { ...asked, participants: smaller, acting: smaller, configuration };
   const isExact = JSON.stringify(configuration) === JSON.stringify(asked.configuration);
   const remarks = remarksOn(asked, advice);
   if (smaller.nodes === participants.nodes) return { advice, isExact, remarks };

@@ -1,22 +1,30 @@
 /** Tells a field that a program shows only when something is wrong from a misspelt name. */
 import { readFileSync } from 'node:fs';
 import type { WorldView } from '../../../engine/index.ts';
+import type { Executable } from '../../machine/index.ts';
+import { placeOf } from '../phases/processes.ts';
 import type { ProgramState } from '../protocol.ts';
 
-/** Whether the code of a program can show the field. `name` is `program.field`. */
+/** Whether any version of a program may show the field. `name` is `program.field`. */
 export function isInCode({ nodes }: WorldView, name: string): boolean {
   return nodes.some(({ state }) => {
     const { program, life } = (state ?? {}) as Partial<ProgramState>;
-    const sources = life?.shared?.sources;
-    if (sources === undefined || !name.startsWith(`${program}.`)) return false;
+    if (life === undefined || !name.startsWith(`${program}.`)) return false;
     const field = name.slice(`${program}.`.length);
-    const paths = sources.observingFiles;
-    const key = `${paths.length} ${field}`;
-    const answers = known.get(sources) ?? new Map<string, boolean>();
-    const answer = answers.get(key) ?? paths.some((path) => setsField(textOf(path), field));
-    known.set(sources, answers.set(key, answer));
-    return answer;
+    return placeOf(life).spec.versions.some((version) => mayShow(version, field));
   });
+}
+
+function mayShow({ shared, isStandIn, before = [] }: Executable, field: string): boolean {
+  // The code of a Linux program is unknown, so nothing says that the name is misspelt.
+  if (!shared) return isStandIn !== true;
+  const { sources } = shared;
+  const paths = sources.observingFiles;
+  const key = `${paths.length} ${field}`;
+  const answers = known.get(sources) ?? new Map<string, boolean>();
+  const answer = answers.get(key) ?? paths.some((path) => setsField(textOf(path), field));
+  known.set(sources, answers.set(key, answer));
+  return answer || before.some((step) => mayShow(step, field));
 }
 
 /** By the number of files and the field: a program may load more files as it runs. */
