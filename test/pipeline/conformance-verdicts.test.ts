@@ -125,7 +125,7 @@ const exempt = {
   'only a campaign has it': 'no-runs batch-abandoned campaign-incomplete',
   'only `try` has it':
     'dependency-unused not-supported only-health-check behind-login ' +
-    'login-failed routes-unknown',
+    'no-write-succeeded login-failed routes-unknown',
   'only an exhaustive search has it': 'no-event-possible',
   'only `mutants` has it': 'mutant-not-caught',
   'no small scenario is known that has it in every run':

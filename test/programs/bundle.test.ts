@@ -271,6 +271,19 @@ test('a syntax error and a missing package are reported with file and line', asy
   );
 });
 
+test('a file that a computed name could load may lack its package', async () => {
+  write({
+    'stores/memory.js': `module.exports = 'memory';`,
+    'stores/cloud.js': `require('absent');\nrequire('./gone.js');`,
+    'package.json': '{}',
+    'main.js': `for (const name of ['memory', 'cloud'])
+      try { console.log(require('./stores/' + name)); } catch ({ code }) { console.log(code); }`,
+    'direct.js': `require('./stores/cloud.js');`,
+  });
+  expect(await simulated('main.js')).toEqual(inNode('main.js'));
+  await expect(simulated('direct.js')).rejects.toThrow('Could not resolve "absent"');
+});
+
 const SHEBANG = '#!/usr/bin/env node\n';
 test.each([
   ['bin/www', 'commonjs', `require('./other'); console.log(require.main === module);`],

@@ -38,12 +38,19 @@ slow('a rule may read a value that appears only on error, but not a misspelt one
     `import { alarm } from './alarm.mjs'; // Sets { lots: 1 }.
     const loss = process.argv.length > 9; if (loss) alarm();`,
   );
-  expect(await warnings(run, never('lost'))).toContain('rules read app.lost, which the code can');
+  expect(await warnings(run, never('lost'))).toContain('rules read app.lost, which no run showed');
   for (const field of ['lots', 'loss', 'los']) {
     await expect(warnings(run, never(field))).rejects.toThrow(
       `inconclusive: rules read app.${field},`,
     );
   }
+});
+
+slow('a rule may read a value that only the next version shows', async () => {
+  const run = program('old.mjs', '');
+  const programs = { app: { run, next: [program('new.mjs', 'observe({ lost: 0 });')] } };
+  expect(await warnings(run, { programs, ...never('lost') })).toContain('rules read app.lost');
+  await expect(warnings(run, { programs, ...never('lots') })).rejects.toThrow('inconclusive');
 });
 
 test.each([

@@ -17,7 +17,12 @@ test.each<[string | undefined, Attempt[]]>([
   [undefined, [got('POST /a', 422), got('POST /a', 201)]],
   ['behind-login', [got('POST /signup', 201), got('POST /a', 401)]],
   [undefined, [got('POST /signup', 201), got('POST /login', 401)]],
-  [undefined, [got('GET /b', 200, 'url'), got('POST /a', 403)]],
+  [undefined, [got('GET /b', 200, 'url'), got('GET /a', 403)]],
+  ['no-write-succeeded', [got('GET /b', 200, 'url'), got('POST /a', 403)]],
+  ['no-write-succeeded', [got('POST /join', 201, 'login'), got('GET /a', 200), got('PUT /a', 422)]],
+  ['no-write-succeeded', [got('POST /login', 200, 'url'), got('POST /a', 422)]],
+  [undefined, [got('POST /login', 200, 'login'), got('GET /a', 200)]],
+  [undefined, [got('POST /authors', 201), got('POST /books', 422)]],
 ])('%s: %j', (code, attempts) => expect(shallowReason([health, ...attempts])?.code).toBe(code));
 
 test.each([

@@ -13,7 +13,6 @@ import { alonePackages, EVERY_PACKAGE, setAlonePackages } from '../../programs/c
 import type { Process, Reads, Served, Sighting } from '../../programs/cluster/index.ts';
 import { ClientSource, openPrograms } from '../simulate/index.ts';
 import { runInSlices } from '../../trace/index.ts';
-import { probed } from './real-node.ts';
 import { formFields, jsonIn, type Sample } from './steps.ts';
 import { postgresWrites, sqlWrites, Traffic, type Write } from './writes.ts';
 
@@ -54,8 +53,8 @@ const CLIENT = `({ http, note }) => {
   async function send({ origin, method, path, body, isForm, headers, isGuest }) {
     const content = isForm ? new URLSearchParams(body) : body;
     if (!isGuest) return http(origin).send(method, path, content, headers);
-    const { status } = await fetch(origin + path, { method, redirect: 'manual' });
-    return { status };
+    const answer = await fetch(origin + path, { method, redirect: 'manual' });
+    return { status: answer.status, path: answer.headers.get('location') ?? path };
   }
   process.stdin.on('data', (line) => {
     const request = JSON.parse(line);
@@ -267,6 +266,16 @@ export class Probe {
     const last = world.counters.events + MOST_EVENTS;
     runWhile(world, world.now + forUs, () => world.counters.events < last && holds());
   }
+}
+
+/** A program on the real `node` shows its routes only when it is asked to. */
+function probed(options: { readonly programs?: object }): object {
+  const all = Object.entries(options.programs ?? {}).map(([name, one]) => {
+    const config = one as { runtime?: string; env?: object };
+    const env = { ...config.env, [PROBED.variable]: '1' };
+    return [name, config.runtime === 'node' ? { ...config, env } : config] as const;
+  });
+  return all.length === 0 ? options : { ...options, programs: Object.fromEntries(all) };
 }
 
 const failedIn = (world: World) =>

@@ -1,6 +1,7 @@
 /** What the requests reach in a run without faults, and whether a pass would mean anything. */
 import { maskSecrets } from '../../support/io/index.ts';
 import { reason, type Reason } from '../../load/run/index.ts';
+import { isSuccess } from './probe.ts';
 
 export interface Attempt {
   /** `GET /orders/{id}` */
@@ -19,17 +20,17 @@ export interface Reached {
   readonly tables: readonly string[];
 }
 
-const succeeds = ({ status }: Attempt) => status > 0 && status < 400;
-
 export function reachedBy(attempts: readonly Attempt[], tables: Iterable<string> = []): Reached {
   const operations = [...new Set(attempts.map(({ operation }) => operation))].map((name) => ({
     operation: maskSecrets(name),
     own: attempts.filter(({ operation }) => operation === name),
   }));
   return {
-    succeeded: operations.filter(({ own }) => own.some(succeeds)).map(({ operation }) => operation),
+    succeeded: operations
+      .filter(({ own }) => own.some(isSuccess))
+      .map(({ operation }) => operation),
     failed: operations
-      .filter(({ own }) => !own.some(succeeds))
+      .filter(({ own }) => !own.some(isSuccess))
       .map(({ operation, own }) => ({
         operation,
         statuses: [...new Set(own.map(({ status }) => status))],
@@ -44,8 +45,8 @@ export const failedTexts = (failed: Reached['failed']): string[] =>
       `${operation} (${statuses.map((one) => one || 'no answer').join(', ')})`,
   );
 
-/** These refuse a generated password, and protect nothing. */
-const LOGS_IN = /(?:log-?in|sign-?in|sessions?|token|refresh|auth\w*)\/?$/i;
+/** These refuse a generated password. They protect nothing, and are no writes. */
+const LOGS_IN = /(?:log-?in|sign-?in|sessions?|token|refresh|auth|authenticat\w+|authorize)\/?$/i;
 
 interface Login {
   /** An operation has succeeded that refuses a guest. */
@@ -56,26 +57,27 @@ interface Login {
   readonly isStated?: boolean;
 }
 
-/** Null if a request got past the health check and the login, or if no other route is known. */
+/** Null if requests got past the health check and the login, and one write works, if any exists. */
 export function shallowReason(attempts: readonly Attempt[], login: Login = {}): Reason | null {
   const { isPastLogin = false, problem = null, isStated = false } = login;
-  const loginFailed = () => reason('login-failed', { attempt: problem ?? '' });
-  if (problem !== null && isStated) return loginFailed();
   const deep = attempts.filter(({ source }) => source !== 'health');
-  // The user has chosen these, and they may carry a key.
-  if (deep.some((one) => one.source === 'url' && succeeds(one))) return null;
   const others = deep.filter(({ source }) => source !== 'login');
-  const { succeeded, failed } = reachedBy(others.length > 0 ? others : deep);
-  const locked = failed.filter(
-    ({ operation, statuses }) =>
-      statuses.some((one) => one === 401 || one === 403) && !LOGS_IN.test(operation),
-  );
-  if (problem !== null && (locked.length > 0 ? !isPastLogin : succeeded.length === 0)) {
-    return loginFailed();
-  }
-  if (locked.length > 0 && !isPastLogin) {
-    return reason('behind-login', { operations: failedTexts(locked) });
-  }
-  if (succeeded.length > 0 || failed.length === 0) return null;
-  return reason('only-health-check', { operations: failedTexts(failed) });
+  const own = others.filter(({ operation }) => !LOGS_IN.test(operation));
+  // The user has chosen these, and they may carry a key.
+  const isPast = isPastLogin || deep.some((one) => one.source === 'url' && isSuccess(one));
+  const locked = isPast ? [] : own.filter(({ status }) => status === 401 || status === 403);
+  const shallow =
+    ifAllFail('behind-login', locked) ??
+    ifAllFail('only-health-check', others.length > 0 ? others : deep);
+  if (problem !== null && (isStated || shallow))
+    return reason('login-failed', { attempt: problem });
+  const writes = own.filter(({ operation }) => /^(?:POST|PUT|PATCH|DELETE) /.test(operation));
+  return shallow ?? ifAllFail('no-write-succeeded', writes);
+}
+
+type Code = 'behind-login' | 'only-health-check' | 'no-write-succeeded';
+
+function ifAllFail(code: Code, attempts: readonly Attempt[]): Reason | null {
+  if (attempts.length === 0 || attempts.some(isSuccess)) return null;
+  return reason(code, { operations: failedTexts(reachedBy(attempts).failed) });
 }

@@ -7,7 +7,6 @@ import { readManifest } from '../../support/test-runner/index.ts';
 import { NO_TABLE, planLoad, type Load } from './load.ts';
 import { StartError } from './probe.ts';
 import { readProject, type Project, type Wanted } from './project.ts';
-import { withRealNode } from './real-node.ts';
 import type { Wishes } from './wishes.ts';
 
 type Options = Readonly<Record<string, unknown>>;
@@ -48,30 +47,47 @@ const MIGRATIONS = [
 
 /**
  * `rest`: further options of `simulate`, for a test at the path `test`. A service that lacks its
- * tables is started again after its migrations.
+ * tables is started again after its migrations, and one that cannot start on the real `node`.
  */
 export async function startProject(...given: Parameters<typeof start>): Promise<Started> {
   const [wishes, rest, test, say] = given;
-  const first = await start(...given).catch((error: unknown) => {
-    if (error instanceof StartError && NO_TABLE.test(error.message)) return error;
-    throw error;
-  });
-  const lacksTables = first instanceof StartError || first.load.lacksTables;
-  const folder = lacksTables ? (readProject(wishes).apps[0]?.folder ?? '.') : null;
-  const scripts = folder === null ? [] : Object.keys(readManifest(folder).scripts ?? {});
+  const first = await start(...given).catch(refusalIn);
+  const { apps } = readProject(wishes);
+  const lacksTables =
+    first instanceof Error ? NO_TABLE.test(first.message) : first.load.lacksTables;
+  const scripts = Object.keys((lacksTables && readManifest(apps[0]?.folder ?? '.').scripts) || {});
   const [script] = MIGRATIONS.flatMap((pattern) => scripts.filter((one) => pattern.test(one)));
   if (script !== undefined && rest['setup'] === undefined) {
     const setup = `npm run ${script}`;
     say(`  a table does not exist, so ${setup} runs first`);
-    try {
-      return await start(wishes, { setup, ...rest }, test, say);
-    } catch (error) {
-      if (!(error instanceof NotSimulatedError || error instanceof SimulationError)) throw error;
-      say(`  ${setup} does not help: ${error.message}`);
-    }
+    const migrated = await start(wishes, { setup, ...rest }, test, say).catch(refusalIn);
+    if (!(migrated instanceof Error)) return migrated;
+    say(`  ${setup} does not help: ${migrated.message}`);
   }
-  if (first instanceof StartError) throw first;
-  return first;
+  if (!(first instanceof Error)) return first;
+  const moved = apps.map(({ name }) => name).filter((name) => mayBeUnstarted(first, name));
+  const { onRealNode = [] } = wishes;
+  if (lacksTables || moved.every((name) => onRealNode.includes(name))) throw first;
+  const real = { ...wishes, onRealNode: [...onRealNode, ...moved] };
+  const second = await startProject(real, rest, test, say).catch(refusalIn);
+  if (second instanceof Error) throw first;
+  for (const name of moved) say(switchText(name));
+  return second;
+}
+
+export const switchText = (name: string): string =>
+  `  ${name} needs an add-on, a thread or a process, or another part of Node.js that is not ` +
+  "simulated: it runs with runtime: 'node', which is slower";
+
+function refusalIn(error: unknown): Error {
+  if (error instanceof NotSimulatedError || error instanceof SimulationError) return error;
+  throw error;
+}
+
+/** Only a `StartError` says which program has failed. */
+function mayBeUnstarted(error: Error, name: string): boolean {
+  if (error instanceof StartError) return error.program === name;
+  return !(error instanceof NotSimulatedError) || error.reason === 'not-started';
 }
 
 async function start(
@@ -92,10 +108,7 @@ async function start(
     return fresh.length > 0;
   };
   for (let starts = 1; ; starts++) {
-    const programs = {
-      ...withRealNode(withAnswers(project, test, answered), project, given),
-      ...rest,
-    };
+    const programs = { ...optionsOf(project, test, answered, given), ...rest };
     const isLast = starts === MOST_STARTS;
     try {
       const load = await planLoad(project, wishes, programs, resolve(test));
@@ -120,13 +133,14 @@ function isDispensable(name: string, { apps }: Project, { service }: Wishes): bo
   return app.ports.length === 0 && apps.some(({ ports }) => ports.length > 0);
 }
 
-function withAnswers(project: Project, test: string, hosts: readonly string[]): Options {
+function optionsOf(project: Project, test: string, hosts: string[], { onRealNode = [] }: Wanted) {
   const options = project.options(test);
-  if (hosts.length === 0) return options;
   const programs = { ...(options['programs'] as Record<string, object> | undefined) };
-  for (const { name, after } of project.apps) {
+  for (const { name, after } of hosts.length > 0 ? project.apps : [])
     programs[name] = { ...programs[name], after: [...after, ...hosts] };
-  }
   for (const host of hosts) programs[host] = DEFAULT_ANSWER;
-  return { ...options, programs };
+  // The setup has the runtime of the first service.
+  for (const name of onRealNode.map((one) => (one === 'setup' && project.apps[0]?.name) || one))
+    programs[name] = { ...programs[name], runtime: 'node' };
+  return Object.keys(programs).length === 0 ? options : { ...options, programs };
 }

@@ -20,9 +20,8 @@ import { causeOf } from './cause.ts';
 import { clientOf } from './client-text.ts';
 import type { Wanted } from './project.ts';
 import type { Reached } from './reached.ts';
-import { switchOf } from './real-node.ts';
 import { dataChecksOf, stagesOf, type Stage } from './stages.ts';
-import { startProject } from './start.ts';
+import { startProject, switchText } from './start.ts';
 import { testText, type WrittenTest } from './test-text.ts';
 import type { Wishes } from './wishes.ts';
 
@@ -80,36 +79,33 @@ export async function tryService(options: TryOptions, progress: Progress): Promi
     progress.onSummary(maskSecrets(text));
   };
   for (const onRealNode: string[] = []; ;) {
-    const report = await attempt({ ...options, onRealNode }, progress, summary, say);
-    const next = report.test === null ? switchOf(report.verdict, onRealNode) : null;
-    if (next === null) return report;
-    say(`  ${next.why}`);
-    onRealNode.push(next.program);
+    const draft: Draft = {
+      summary,
+      seed: options.seed,
+      readyMs: null,
+      reached: null,
+      runs: 0,
+      requests: {},
+      dataChecks: [],
+      untested: SERVICE_CHECKS.map((name) => `service/${name}`),
+      findings: [],
+      reasons: [],
+      test: null,
+    };
+    await work({ ...options, onRealNode }, progress, draft, say).catch((error) =>
+      draft.reasons.push(...reasonsIn(error)),
+    );
+    const { reasons, ...report } = draft;
+    const needy = reasons.flatMap(({ data }) => data['needsRealNode'] ?? []).map(String);
+    const next = needy.find((one) => !onRealNode.includes(one));
+    const canSwitch = process.platform === 'linux' && process.arch === 'x64' && !report.test;
+    if (!next || !canSwitch) return { ...report, verdict: combined(draft, options.signal) };
+    say(switchText(next));
+    onRealNode.push(next);
   }
 }
 
 type Say = (text: string) => void;
-
-async function attempt(options: TryOptions, progress: Progress, summary: string[], say: Say) {
-  const draft: Draft = {
-    summary,
-    seed: options.seed,
-    readyMs: null,
-    reached: null,
-    runs: 0,
-    requests: {},
-    dataChecks: [],
-    untested: SERVICE_CHECKS.map((name) => `service/${name}`),
-    findings: [],
-    reasons: [],
-    test: null,
-  };
-  await work(options, progress, draft, say).catch((error) =>
-    draft.reasons.push(...reasonsIn(error)),
-  );
-  const { reasons: _, ...report } = draft;
-  return { ...report, verdict: combined(draft, options.signal) };
-}
 
 function combined({ findings, reasons }: Draft, signal: AbortSignal): Verdict {
   return verdictOf({

@@ -97,8 +97,7 @@ export class Visitor {
   /** Whether a request without any credentials is turned away. */
   isProtected({ method, path }: Step): boolean {
     const request = { method, path: filled(path, { ...this.lasting, ...this.scope }) };
-    const { status } = this.probe.send(this.origin, request, { isGuest: true });
-    return isDenied({ status }) || (status >= 302 && status <= 303);
+    return isDenied(this.exchange(request, { isGuest: true }));
   }
 
   /**
@@ -186,11 +185,14 @@ export class Visitor {
       { method, path, body, isForm, headers },
       { ...this.lasting, ...this.scope },
     );
-    const answer = this.probe.send(this.origin, request, { isWatched });
-    // A site sends a guest to its login page.
-    const target = answer.path.replace(/\?.*/, '');
-    const isSentAway = LOGIN_PATH.test(target) && !/log-?_?in|sign|regist|join|user/i.test(path);
-    return isSentAway ? { ...answer, status: 401 } : answer;
+    return this.exchange(request, { isWatched });
+  }
+
+  /** A site refuses a guest by showing its login page. */
+  private exchange(request: Sample, how: Parameters<Probe['send']>[2]): Answer {
+    const answer = this.probe.send(this.origin, request, how);
+    if (/log-?_?in|sign|regist|join|user/i.test(request.path)) return answer;
+    return LOGIN_PATH.test(answer.path.replace(/\?.*/, '')) ? { ...answer, status: 401 } : answer;
   }
 }
 

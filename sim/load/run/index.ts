@@ -6,6 +6,7 @@ export { addTally, countsOf, tallyRun, type Tally } from './tally.ts';
 export { mayViolate, undecidedIn, wantsViolation } from './outcome.ts';
 export { lateServersOf, openAsWritten, openScenario, withReady } from './open.ts';
 export { obstacleWarning } from './obstacles.ts';
+export { confirmCrash } from './real-node.ts';
 export { openRepeatable } from './repeatable.ts';
 export { perSubject, readSubject, subject, subjectOf } from './subject.ts';
 export { changed, draftOf, tryChanged, withDraft, withFields } from './subject.ts';

@@ -26,6 +26,7 @@ const following = {
   alias: { schism: observePath, 'schism/observe': observePath },
 } as const;
 
+const UNRESOLVED = /^Could not resolve "([^*]+)"$/;
 const NOT_STRICT = /with the "esm" output format due to strict mode/;
 
 /** Imports that match `external` are not followed. */
@@ -71,8 +72,19 @@ export function graphOf(
       NOT_STRICT.test(text) && packageOf(resolve(root, location?.file ?? ''), folders) === null;
     if (format === 'esm' && errors.some(isOwn)) return graphOf(file, folders, external, 'cjs');
     const more = errors.flatMap((one) => leftToNode(one, folders) ?? []);
-    if (more.every((name) => external.includes(name))) throw refusalOf(errors, root);
-    return graphOf(file, folders, [...new Set([...external, ...more])], format);
+    if (more.some((name) => !external.includes(name)))
+      return graphOf(file, folders, [...new Set([...external, ...more])], format);
+    const missing = errors.flatMap(({ text }) => UNRESOLVED.exec(text)?.[1] ?? []);
+    if (missing.every((name) => external.includes(name))) throw refusalOf(errors, root);
+    // For `require('./stores/' + name)`, esbuild reads the whole folder, and Node only one file.
+    const graph = graphOf(file, folders, [...external, ...missing], format);
+    const loaded = new Set([file]);
+    for (const one of loaded) graph.files.get(one)?.imports.forEach((path) => loaded.add(path));
+    const fatal = errors.filter(({ location }) =>
+      loaded.has(resolve(root, location?.file ?? file)),
+    );
+    if (fatal.length > 0) throw refusalOf(fatal, root);
+    return graph;
   }
 }
 
@@ -87,7 +99,7 @@ const pathIn = (root: string, input: string) => resolve(root, input.replace(/ wi
 function leftToNode({ text, location }: Message, folders: Folders): string | null {
   if (location === null) return null;
   const path = resolve(folders[0], location.file);
-  const name = /^Could not resolve "([^*]+)"$/.exec(text)?.[1];
+  const name = UNRESOLVED.exec(text)?.[1];
   if (packageOf(path, folders) !== null) return name ?? path;
   if (name === undefined || name.startsWith('.')) return null;
   const before = location.lineText.slice(0, location.column);
