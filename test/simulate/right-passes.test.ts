@@ -1,5 +1,6 @@
 /** A correct test passes, with a warning where it could not test everything. */
 import { writeFileSync } from 'node:fs';
+import { relative } from 'node:path';
 import { afterEach, expect, test, vi } from 'vitest';
 import { simulate } from '../../sim/index.ts';
 import { setsField } from '../../sim/programs/cluster/checks/fields-in-code.ts';
@@ -48,7 +49,8 @@ slow('a rule may read a value that appears only on error, but not a misspelt one
 
 slow('a rule may read a value that only the next version shows', async () => {
   const run = program('old.mjs', '');
-  const programs = { app: { run, next: [program('new.mjs', 'observe({ lost: 0 });')] } };
+  const next = relative(import.meta.dirname, program('new.mjs', 'observe({ lost: 0 });'));
+  const programs = { app: { run, next: [next] } };
   expect(await warnings(run, { programs, ...never('lost') })).toContain('rules read app.lost');
   await expect(warnings(run, { programs, ...never('lots') })).rejects.toThrow('inconclusive');
 });

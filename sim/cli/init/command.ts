@@ -5,7 +5,7 @@ import { join, resolve } from 'node:path';
 import { fileURLToPath } from 'node:url';
 import { packageRoot } from '../../support/package/index.ts';
 import { detectRunner, isInstalled, runnerNamed } from '../../support/test-runner/index.ts';
-import { importPath, testCommand, testPath } from '../../support/test-runner/index.ts';
+import { importPath, testCommand, testPath, TIMEOUT } from '../../support/test-runner/index.ts';
 import { quoted, UsageError, writeWhole, type Session } from '../terminal/index.ts';
 import { nightlyWorkflow } from './campaign-workflow.ts';
 import type { InitFlags } from './flags.ts';
@@ -130,7 +130,9 @@ function ownProtocol(schema: string): Readonly<Record<string, string>> {
     readFileSync(new URL(`test/examples/${name}`, packageRoot()), 'utf8');
   return {
     'lock.ts': example('lock.ts'),
-    'lock.test.ts': example('lock.test.ts').replace('./test/examples/', './'),
+    'lock.test.ts': example('lock.test.ts')
+      .replace('./test/examples/', './')
+      .replaceAll(/^\}\);/gm, `}, ${TIMEOUT});`),
     'tsconfig.json': compilerText,
     [ownScenario]: ownScenarioText(schema),
   };

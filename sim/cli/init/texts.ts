@@ -35,8 +35,7 @@ export const testText = (runner: TestRunner, scenario: string): string =>
     tests: [
       {
         title: "'no schedule violates an invariant'",
-        body: [`search('${scenario}', { runs: 500 })`],
-        timeoutMs: 120_000,
+        body: [`search('${scenario}', { runs: 500, requireAllRuns: true })`],
       },
     ],
   });

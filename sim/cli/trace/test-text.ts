@@ -3,6 +3,7 @@ import { dirname, relative } from 'node:path';
 import { isCore } from '../../compiled/index.ts';
 import { draftOf } from '../../load/run/index.ts';
 import { moduleNamedIn, PROGRAMS, setting, stateMachineIn } from '../../scenario/index.ts';
+import { TIMEOUT } from '../../support/test-runner/index.ts';
 import { runScenario, type Trace } from '../../trace/index.ts';
 import { UsageError } from '../terminal/index.ts';
 import { openTrace } from '../../pipeline/index.ts';
@@ -42,7 +43,7 @@ export async function traceVitest(trace: Trace, out: string | null): Promise<str
     `test(${quoted(title)}, ${arrow} {`,
     `  const run = ${make}(${given.join(', ')});`,
     `  expect(run).toHold(${quoted(violation.invariant)});`,
-    '});',
+    `}, ${TIMEOUT});`,
     '',
   ].join('\n');
 }

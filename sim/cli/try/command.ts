@@ -56,7 +56,7 @@ function budgetOf(flags: TryFlags, seedOfEnv: string | undefined) {
   const budget = {
     machine: read(() => machineNamed(flags.machine)),
     runs: read(() => wholeNumber('--runs', flags.runs, MOST_RUNS, 2)),
-    timeMs: read(() => milliseconds('--time', flags.time)),
+    timeMs: read(() => (flags.time === undefined ? null : milliseconds('--time', flags.time))),
     seed: read(() => integerSeed(chooseSeed(flags.seed, undefined, seedOfEnv)) >>> 0),
   };
   if (problems.length > 0) throw new InputError([], problems);

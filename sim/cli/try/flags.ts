@@ -16,7 +16,7 @@ export interface TryFlags extends GlobalOptions {
   readonly skip?: readonly string[];
   readonly machine?: string;
   readonly runs: string;
-  readonly time: string;
+  readonly time?: string;
   readonly seed?: string;
   readonly json?: boolean;
 }

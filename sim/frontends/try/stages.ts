@@ -11,40 +11,31 @@ export interface Stage {
   /** The name of its test. */
   readonly title: string;
   readonly faults: { readonly [Kind in FaultName]?: readonly string[] };
-  /** Its part of the runs and of the time. */
-  readonly weight: number;
+  readonly runs: number;
   /** Replaces the flows of the other stages. */
   readonly flow?: Flow;
 }
 
-export function stagesOf({ apps, standIns }: Project, load: Load): Stage[] {
+export function stagesOf({ apps, standIns }: Project, load: Load, runs: number): Stage[] {
   const { service, fatal } = load;
   // Only programs that depend on no other one are restarted.
   const leaves = apps.filter(({ name, after }) => name !== service && after.length === 0);
   const others = [...standIns, ...leaves.map(({ name }) => name)];
   const request = fatal?.actions.at(-1)?.step.operation;
-  const races = { title: `${service} refuses duplicates that come at once`, faults: {}, weight: 1 };
-  return [
-    ...(fatal === null
-      ? []
-      : [
-          {
-            title: `${service} survives an unexpected ${request}`,
-            faults: {},
-            weight: 1,
-            flow: fatal,
-          },
-        ]),
-    ...(dataChecksOf(load).includes('service/no-duplicate') ? [races] : []),
-    others.length === 0
-      ? { title: `${service} survives broken connections`, faults: { break: [service] }, weight: 3 }
-      : {
-          title: `${service} survives failures of ${new Intl.ListFormat('en-GB').format(others)}`,
-          faults: { kill: others, crash: others, break: others, stall: others, partition: others },
-          weight: 3,
-        },
-    { title: `${service} shuts down gracefully`, faults: { stop: [service] }, weight: 3 },
-  ];
+  const all: (Omit<Stage, 'runs'> & { readonly weight: number })[] = [];
+  const add = (weight: number, claim: string, faults: Stage['faults'] = {}, flow?: Flow) =>
+    all.push({ title: `${service} ${claim}`, weight, faults, ...(flow && { flow }) });
+  if (fatal !== null) add(1, `survives an unexpected ${request}`, {}, fatal);
+  if (dataChecksOf(load).includes('service/no-duplicate'))
+    add(1, 'refuses duplicates that come at once');
+  const outages = { kill: others, crash: others, break: others, stall: others, partition: others };
+  if (others.length === 0) add(3, 'survives broken connections', { break: [service] });
+  else add(3, `survives failures of ${new Intl.ListFormat('en-GB').format(others)}`, outages);
+  add(1, 'survives a restart', { kill: [service] });
+  add(2, 'shuts down gracefully', { stop: [service] });
+  const weightOf = (n: number) => all.slice(0, n).reduce((sum, { weight }) => sum + weight, 0);
+  const runsOf = (n: number) => Math.round((runs * weightOf(n)) / weightOf(all.length));
+  return all.map((stage, i) => ({ ...stage, runs: Math.max(1, runsOf(i + 1) - runsOf(i)) }));
 }
 
 /** The ids of the checks that the client's calls turn on. */

@@ -17,7 +17,6 @@ export function testText(
   shared: object,
   client: string,
   tests: readonly WrittenTest[],
-  timeoutMs: number,
 ): string {
   const type = 'compose' in shared ? 'ComposeOptions' : 'SimulateOptions';
   const isTyped = runner.suffix.endsWith('.ts');
@@ -32,7 +31,6 @@ export function testText(
         title: quote(title),
         ...(comment !== undefined && { comment: comment.replaceAll(/[\s\p{C}]+/gu, ' ') }),
         body: `simulate({\n${indented(given)}\n})`.split('\n'),
-        timeoutMs,
       };
     }),
   });

@@ -31,7 +31,7 @@ export interface TryOptions extends Wishes, Wanted {
   readonly skip?: readonly string[] | undefined;
   /** The budget of all stages together. */
   readonly runs: number;
-  readonly timeMs: number;
+  readonly timeMs: number | null;
   readonly signal: AbortSignal;
 }
 
@@ -123,7 +123,7 @@ async function work(
 ): Promise<void> {
   const runner = detectRunner('.') ?? runnerNamed('node', '.');
   const anyTest = testPath(runner, 'sim');
-  const { setup, machine, signal } = options;
+  const { setup, machine, signal, timeMs } = options;
   // A slow exit loses nothing by itself; graceful-shutdown checks the requests.
   const skip = ['programs/stops-in-time', ...(options.skip ?? [])];
   const rest = {
@@ -140,12 +140,6 @@ async function work(
   say(load.summary);
 
   const file = freePath(runner, load.service);
-  const stages = stagesOf(project, load);
-  const weights = stages.reduce((sum, { weight }) => sum + weight, 0);
-  const budgetOf = (weight: number) => ({
-    runs: Math.ceil((options.runs * weight) / weights),
-    time: `${Math.ceil((options.timeMs * weight) / weights / 1000)}s`,
-  });
   const { service, ready, warmUpS } = load;
   const own = (programs['programs'] ?? {}) as Readonly<Record<string, object>>;
   const waits = {
@@ -157,7 +151,6 @@ async function work(
     ...(Object.keys(waits).length > 0 && { programs: { ...own, ...waits } }),
     // The type of the written test's options knows `linux` only in this form.
     ...(machine && { machine: machine === 'linux' ? { linux: true } : machine }),
-    ...budgetOf(3),
   };
   const { source, shown } = clientOf(load, clientRoot(file));
   if (source !== shown)
@@ -168,8 +161,8 @@ async function work(
   const { stopSignal } = project.apps.find(({ name }) => name === service) ?? {};
   const tests: WrittenTest[] = [];
   let isUnbroken = false;
-  for (const stage of stages) {
-    const { title, faults, weight, flow } = stage;
+  for (const stage of stagesOf(project, load, options.runs)) {
+    const { title, faults, runs, flow } = stage;
     const apart = flow && clientOf({ ...load, flows: [flow] }, clientRoot(file));
     // A race that needs no fault would end every later search at once.
     const raced = report.findings
@@ -178,12 +171,15 @@ async function work(
     const changed = {
       faults,
       // Only the failures of dependencies gain from long outages.
-      ...(faults.kill === undefined && { duration: '10s' }),
-      ...(weight !== 3 && budgetOf(weight)),
+      ...(faults.crash === undefined && { duration: '10s' }),
+      runs,
       ...(raced.length > 0 && { skip: [...skip, ...raced] }),
     };
     const client = new ClientSource(apart?.source ?? source);
-    const given = { ...shared, skip, client, ...changed, seed: options.seed, signal };
+    const limit = timeMs !== null && {
+      time: `${Math.ceil((timeMs * runs) / options.runs / 1000)}s`,
+    };
+    const given = { ...shared, skip, client, ...changed, ...limit, seed: options.seed, signal };
     const tested = signal.aborted ? null : await search(stage, given, file, progress, report);
     const found = tested?.failure ? findingIn(tested.failure, report, answered, stopSignal) : null;
     if (tested?.failure === null && 'break' in faults) isUnbroken = !tested.covered.faults['break'];
@@ -209,14 +205,12 @@ async function work(
   }
   const { outcome } = combined(report, signal);
   if (outcome !== 'passed' && outcome !== 'failed') return;
-  // Loading a large service may take a minute or two, and `time` does not include it.
-  const timeoutMs = 1000 * (Number.parseInt(shared.time) + 150);
-  writeNew(file, testText(runner, shared, shown, tests, timeoutMs));
+  writeNew(file, testText(runner, { ...shared, requireAllRuns: true }, shown, tests));
   report.test = { file, command: testCommand(runner, file) };
 }
 
 async function search(
-  { title, flow, weight }: Stage,
+  { title, flow, faults }: Stage,
   given: { readonly skip: readonly string[] },
   file: string,
   progress: Progress,
@@ -239,7 +233,8 @@ async function search(
   }).catch((error: unknown) => void report.reasons.push(...reasonsIn(error)));
   const reasons = tested?.verdict.outcome === 'inconclusive' ? tested.verdict.reasons : [];
   // A search without faults has little time, and the later ones repeat its requests.
-  report.reasons.push(...reasons.filter(({ code }) => weight > 1 || code !== 'one-run'));
+  const hasFaults = Object.keys(faults).length > 0;
+  report.reasons.push(...reasons.filter(({ code }) => hasFaults || code !== 'one-run'));
   return tested;
 }
 

@@ -18,8 +18,10 @@ interface Test {
   readonly title: string;
   /** The lines of an expression whose value is a promise. */
   readonly body: readonly string[];
-  readonly timeoutMs: number;
 }
+
+/** A written test counts runs, so its timeout only has to end a hang, even on a busy machine. */
+export const TIMEOUT = '3_600_000';
 
 /** Relative to the project. `stem`: the name without `.test.ts`, with a folder if it needs one. */
 export function testPath({ folder, suffix }: TestRunner, stem: string): string {
@@ -51,11 +53,10 @@ export function testFileText(runner: TestRunner, file: TestFile): string {
   return `${parts.filter(Boolean).join('\n\n')}\n`;
 }
 
-function testText({ name }: TestRunner, { comment, title, body, timeoutMs }: Test): string {
-  const timeout = timeoutMs.toLocaleString('en').replaceAll(',', '_');
+function testText({ name }: TestRunner, { comment, title, body }: Test): string {
   // Only node:test takes the timeout before the function.
   const [before, after] =
-    name === 'node' ? [` { timeout: ${timeout} },`, ''] : ['', `, ${timeout}`];
+    name === 'node' ? [` { timeout: ${TIMEOUT} },`, ''] : ['', `, ${TIMEOUT}`];
   return [
     ...(comment === undefined ? [] : [`// ${comment}`]),
     `test(${title},${before} async () => {`,

@@ -36,7 +36,7 @@ test('try prints what the guide shows, and writes a test that fails at once', as
 test('the first two fixes leave only the race', async () => {
   fix(0);
   fix(1);
-  expect(await project.run('npx --no vitest run api.sim', 1)).toContain('1 failed | 2 passed');
+  expect(await project.run('npx --no vitest run api.sim', 1)).toContain('1 failed | 3 passed');
 });
 
 test('the rule finds the race, and passes after the last two fixes', async () => {

@@ -41,7 +41,7 @@ test('Next.js: try finds that the only connection to Postgres is never replaced'
   const report = await runBroken('notes', 'npx --no schism try / --runs 10 --time 10m');
   expect(report).toMatch(/✗ web does not recover: .*GET \/ still gets 500.*, when /);
   // A build of Next.js is the slowest step here.
-  if (isSoak) expect(await runFixed('notes', 'web.sim.test.mjs')).toMatch(/pass 2\b/);
+  if (isSoak) expect(await runFixed('notes', 'web.sim.test.mjs')).toMatch(/pass 3\b/);
 });
 
 // The second invoice of billing is in no answer of the service, so only a rule finds it.

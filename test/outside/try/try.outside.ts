@@ -2,7 +2,7 @@
 import { existsSync, mkdtempSync, readdirSync, readFileSync } from 'node:fs';
 import { symlinkSync, unlinkSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { afterAll, expect, test } from 'vitest';
+import { afterAll, expect, test, vi } from 'vitest';
 import type { jsonOf } from '../../../sim/cli/try/command.ts';
 import { cli, temporaryFolder } from '../../cli/harness.ts';
 
@@ -19,8 +19,7 @@ function enter(files: Readonly<Record<string, string>>): void {
   for (const [name, text] of Object.entries(all)) writeFileSync(name, text);
 }
 
-const tried = (...args: string[]) =>
-  cli(['try', '--seed', '1', '--runs', '12', '--time', '10m', ...args]);
+const tried = (...args: string[]) => cli(['try', '--seed', '1', '--runs', '12', ...args]);
 
 type Report = ReturnType<typeof jsonOf>;
 
@@ -72,7 +71,9 @@ test('a right service passes, and gets a starter test beside the one that exists
   expect(err).toContain('checking that app shuts down gracefully');
   expect(code).toBe(0);
   expect(readFileSync('app.sim.test.mjs', 'utf8')).toBe('mine');
-  expect(readFileSync('app-2.sim.test.mjs', 'utf8')).toContain("from 'node:test'");
+  const written = readFileSync('app-2.sim.test.mjs', 'utf8');
+  expect(written).toMatch(/'node:test'[^]*requireAllRuns: true[^]*kill: \['app'\][^]*runs: 2/);
+  expect(written).not.toContain('time:');
 });
 
 test.each([
@@ -172,6 +173,43 @@ test('reached: operations behind a login are inconclusive, although others succe
   const { doubts, code } = await reportOf('--runs', '2');
   expect([doubts[0], code]).toEqual([expect.stringContaining('login: POST /count/{id} (401)'), 3]);
 });
+
+test.each([
+  ['/terms', 3],
+  ['/login', 0],
+])('reached: a page that sends guests to %s gives exit code %i', async (location, expected) => {
+  const app = `require('node:http').createServer(({ url, headers }, out) => {
+    const status = { '/admin': 403, '/page': headers.key ? 200 : 302 }[url] ?? 404;
+    out.writeHead(status, { location: '${location}' }).end();
+  }).listen(3000);`;
+  const paths = { '/admin': { get: {} }, '/page': { get: {} } };
+  enter({ 'app.js': app, 'openapi.json': JSON.stringify({ ...document, paths }) });
+  expect((await tried('--runs', '3', '--header', 'key: 1')).code).toBe(expected);
+});
+
+test('a service that a kill leaves unable to start is found', async () => {
+  const app = `const fs = require('node:fs');
+    fs.writeFileSync('pid', '', { flag: 'wx' });
+    const server = ${answering(200)}
+    process.on('SIGTERM', () => server.close(() => { fs.rmSync('pid'); process.exit(); }));`;
+  enter({ 'app.js': app });
+  const { findings } = await reportOf();
+  expect(findings[0]?.message).toMatch(/app exits when app restarts: .*EEXIST/);
+});
+
+test('a clock that is a thousand times faster changes nothing', async () => {
+  const result = async () => {
+    enter(counter({ onError: '() => process.exit(4)' }));
+    const { runs, requests, findings } = await reportOf('--runs', '6');
+    return [runs, requests, findings.map(({ message, seed }) => [message, seed])];
+  };
+  const usual = await result();
+  const [now, began] = [performance.now.bind(performance), performance.now()];
+  const clock = vi
+    .spyOn(performance, 'now')
+    .mockImplementation(() => began + 1000 * (now() - began));
+  expect(await result().finally(() => clock.mockRestore())).toEqual(usual);
+}, 2e9);
 
 test('reached: the tables that requests write are named', async () => {
   const app = `const pool = new (require('pg').Pool)({

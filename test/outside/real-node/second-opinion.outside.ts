@@ -1,0 +1,67 @@
+/** What fails only in the simulated Node.js is not the program's bug. */
+import { writeFileSync } from 'node:fs';
+import { join } from 'node:path';
+import { describe, expect, test, vi } from 'vitest';
+import { GeneratedScenario } from '../../../sim/frontends/property/index.ts';
+import { simulate } from '../../../sim/index.ts';
+import { confirmCrash } from '../../../sim/load/run/index.ts';
+import { cli, temporaryFolder } from '../../cli/harness.ts';
+import { isSkipped, missingC } from '../languages/nodes.ts';
+
+const folder = temporaryFolder();
+let files = 0;
+
+function file(text: string): string {
+  const path = join(folder, `${++files}.cjs`);
+  writeFileSync(path, text);
+  return path;
+}
+
+/** The simulated Node.js ignores the assignment. */
+const DIFFERS = 'global.Promise = class extends Promise { static own() {} }; Promise.own();';
+
+async function confirm(scenario: object): Promise<void> {
+  const { subject } = await GeneratedScenario.open(JSON.stringify(scenario), '1');
+  const runs = [...'12345678'].map((seed) => new GeneratedScenario(subject, seed));
+  const violation = runs.find((run) => !run.holds())?.violation;
+  if (!violation) throw new Error('no run crashes');
+  return confirmCrash(subject, violation);
+}
+
+describe.skipIf(isSkipped('the real node', missingC))('the real node', () => {
+  test('excuses a crash that it does not have, also under a supervisor', async () => {
+    const run = file(`setTimeout(() => { ${DIFFERS} }, 100); setInterval(() => {}, 1000);`);
+    for (const scenario of [{ program: run }, { programs: { a: { run, restart: '1s' } } }])
+      await expect(confirm(scenario)).rejects.toThrow(/Promise.own.*runtime: 'node'/s);
+  });
+
+  test.each(['null.a;', 'if (Math.random() < 0.5) null.a;'])('does not excuse %s', async (bug) => {
+    const program = file(`setTimeout(() => { ${bug} }, 100);`);
+    await expect(confirm({ program })).resolves.toBeUndefined();
+  });
+
+  test('runs a service that try cannot start otherwise', async () => {
+    const app = file(`${DIFFERS} require('http').createServer((_, out) => out.end()).listen(80);`);
+    const before = process.cwd();
+    process.chdir(folder);
+    const flags = '--seed 1 --runs 3 --skip service/graceful-shutdown'.split(' ');
+    const { out, code } = await cli(['try', '/a', '--run', app, ...flags]).finally(() =>
+      process.chdir(before),
+    );
+    expect([out, code]).toEqual([expect.stringContaining("runs with runtime: 'node'"), 0]);
+  });
+
+  test('may show a value only on error, as any executable may', async () => {
+    const warn = vi.spyOn(console, 'warn').mockImplementation(() => {});
+    await simulate({
+      programs: { app: { run: file('setInterval(() => {}, 1000);'), runtime: 'node' } },
+      always: { fine: ({ app }) => app.every(({ lost }) => !lost) },
+      faults: [],
+      runs: 1,
+      seed: 1,
+      duration: '1s',
+    });
+    expect(warn.mock.calls.join()).toContain('rules read app.lost');
+    warn.mockRestore();
+  });
+});
