@@ -176,11 +176,14 @@ async function work(
       ...(raced.length > 0 && { skip: [...skip, ...raced] }),
     };
     const client = new ClientSource(apart?.source ?? source);
-    const limit = timeMs !== null && {
-      time: `${Math.ceil((timeMs * runs) / options.runs / 1000)}s`,
-    };
+    const seconds = Math.ceil(((timeMs ?? 0) * runs) / options.runs / 1000);
+    const limit = timeMs === null ? { requireAllRuns: true } : { time: `${seconds}s` };
     const given = { ...shared, skip, client, ...changed, ...limit, seed: options.seed, signal };
     const tested = signal.aborted ? null : await search(stage, given, file, progress, report);
+    if (timeMs !== null && tested?.failure === null && tested.runs < runs && !signal.aborted) {
+      const more = `--time ${Math.ceil((2 * seconds * options.runs) / tested.runs)}s`;
+      say(`  ${title}: there was time for only ${tested.runs} of ${runs} runs; use ${more}`);
+    }
     const found = tested?.failure ? findingIn(tested.failure, report, answered, stopSignal) : null;
     if (tested?.failure === null && 'break' in faults) isUnbroken = !tested.covered.faults['break'];
     const comment = found === null ? undefined : `schism try found: ${found.message}`;

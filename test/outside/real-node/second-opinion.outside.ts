@@ -32,7 +32,7 @@ describe.skipIf(isSkipped('the real node', missingC))('the real node', () => {
   test('excuses a crash that it does not have, also under a supervisor', async () => {
     const run = file(`setTimeout(() => { ${DIFFERS} }, 100); setInterval(() => {}, 1000);`);
     for (const scenario of [{ program: run }, { programs: { a: { run, restart: '1s' } } }])
-      await expect(confirm(scenario)).rejects.toThrow(/Promise.own.*runtime: 'node'/s);
+      await expect(confirm(scenario)).rejects.toThrow(/only in the simulated.*runtime: 'node'/);
   });
 
   test.each(['null.a;', 'if (Math.random() < 0.5) null.a;'])('does not excuse %s', async (bug) => {

@@ -211,6 +211,12 @@ test('a clock that is a thousand times faster changes nothing', async () => {
   expect(await result().finally(() => clock.mockRestore())).toEqual(usual);
 }, 2e9);
 
+test('a stage that --time ends says how many runs it did', async () => {
+  enter({ 'app.js': answering(200) });
+  const { out } = await tried('--runs', '600000', '--time', '1s');
+  expect(out).toMatch(/restart: there was time for only \d+ of 100000 runs; use --time \d+s/);
+});
+
 test('reached: the tables that requests write are named', async () => {
   const app = `const pool = new (require('pg').Pool)({
       connectionString: process.env.DATABASE_URL });
