@@ -5,11 +5,10 @@ import { join } from 'node:path';
 import { afterAll, expect, test, vi } from 'vitest';
 import type { jsonOf } from '../../../sim/cli/try/command.ts';
 import { cli, temporaryFolder } from '../../cli/harness.ts';
+import { answering, counter, document, PASSWORD, right } from './small-services.ts';
 
 const [root, scratch] = [process.cwd(), temporaryFolder()];
 afterAll(() => process.chdir(root));
-
-const PASSWORD = 'hunter2-hunter2';
 
 function enter(files: Readonly<Record<string, string>>): void {
   process.chdir(mkdtempSync(join(scratch, 'project-')));
@@ -26,39 +25,6 @@ type Report = ReturnType<typeof jsonOf>;
 async function reportOf(...args: string[]): Promise<Report & { code: number }> {
   const { out, code } = await tried('--json', ...args);
   return { ...(JSON.parse(out) as Report), code };
-}
-
-const right = {
-  options: 'commandTimeout: 2000',
-  onError: '() => {}',
-  first: '',
-  onSigterm: 'server.close(() => process.exit())',
-};
-
-const document = {
-  openapi: '3.0.0',
-  paths: { '/count': { get: {} }, '/count/{id}': { post: {} } },
-};
-
-/** It listens on its loopback only, as Fastify does by default, and serves its document. */
-function counter(change: Partial<typeof right> = {}) {
-  const { options, first, onError, onSigterm } = { ...right, ...change };
-  const app = `const Redis = require('ioredis');
-const redis = new Redis(process.env.REDIS_URL, { ${options} });
-redis.on('error', ${onError});
-const server = require('node:http').createServer(async ({ url, method }, response) => {
-  if (url === '/docs-json') return response.end('${JSON.stringify(document)}');
-  if (!url.startsWith('/count')) return response.writeHead(404).end();
-  try {${first}
-    response.end(String(await (method === 'GET' ? redis.get('n') : redis.incr('n'))));
-  } catch {
-    response.writeHead(500).end();
-  }
-});
-server.listen(4100, 'localhost');
-process.on('SIGTERM', () => ${onSigterm});`;
-  const env = `\uFEFFREDIS_URL="redis://localhost:6380"\r\nAPI_TOKEN=${PASSWORD}\r\n`;
-  return { 'app.js': app, '.env': env };
 }
 
 test('a right service passes, and gets a starter test beside the one that exists', async () => {
@@ -136,9 +102,6 @@ test('a key of .env is sent as it is, and the test reads it from there', async (
   expect([requests['401'], code]).toEqual([undefined, 0]);
   expect(readFileSync('app.sim.test.mjs', 'utf8')).toContain("envFile('.env', 'API_TOKEN')");
 });
-
-const answering = (status: number) =>
-  `require('node:http').createServer((_, out) => out.writeHead(${status}).end()).listen(3000);`;
 
 test.each([
   ['no request succeeded (GET /: status 404)', answering(404), []],
