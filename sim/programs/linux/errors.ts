@@ -27,5 +27,11 @@ export function notModelled(what: string): never {
   throw new NotModelled(what);
 }
 
+/** Makes the run inconclusive if `flags` has a bit that is not in `known`. */
+export function expectModelled(call: string, flags: number, known: number): void {
+  const unknown = (flags & ~known) >>> 0;
+  if (unknown !== 0) notModelled(`the flags 0x${unknown.toString(16)} of ${call}`);
+}
+
 /** The node has passed a limit. The message completes a sentence that begins with its name. */
 export class LimitReached extends Error {}

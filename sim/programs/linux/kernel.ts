@@ -2,7 +2,7 @@
  * The state of one node's kernel, and what all calls share. The state holds no closure and no
  * `#private` field, and a call that waits is simply made again, so `snapshot.ts` can copy it.
  */
-import type { Disk, Moment, Outputs, ProcessOptions } from '../machine/index.ts';
+import type { Content, Disk, Moment, Outputs, ProcessOptions } from '../machine/index.ts';
 import { MICROSECOND, words } from './abi.ts';
 import { REG, type Stepper } from './stepper.ts';
 
@@ -81,6 +81,8 @@ export interface Process {
   /** A fork would share this memory, so no snapshot can be taken. */
   hasSharedMemory: boolean;
   mappings: readonly Mapping[];
+  /** Its private mappings of the node's own files, each with the content that it was made of. */
+  copies: readonly (Mapping & { readonly content: Content })[];
   /** Its shared memory. Processes that have one in common hold the same object. */
   shared: readonly { from: number; to: number }[];
   /** After `vfork`: the thread whose memory it uses until it calls `execve` or ends. */
@@ -129,7 +131,7 @@ export interface Thread {
   name: string;
 }
 
-/** A shared mapping of a file, between two addresses. */
+/** A mapping of a file, between two addresses. */
 export interface Mapping {
   readonly inode: number;
   readonly path: string;
@@ -188,6 +190,8 @@ export interface OpenFile {
   users: number;
   /** Counts the events that an edge-triggered epoll reports. */
   readonly edges: number;
+  /** It has `POLLIN` and `POLLOUT` without `POLLRDNORM` and `POLLWRNORM`. */
+  readonly hasNoData?: true;
   /** At most `length` bytes, none at the end, or an error such as `E.AGAIN`. Never waits. */
   read(thread: Thread, length: number): Uint8Array | number;
   /** Returns how many bytes it took, or an error. Never waits, and may keep `bytes`. */
@@ -207,11 +211,15 @@ export interface Status {
   readonly links?: number;
   readonly size?: number;
   /** `st_dev`, if it is not that of the disk. */
-  readonly fileSystem?: number;
+  readonly fileSystem?: number | undefined;
+  /** The bytes of its blocks. */
+  readonly occupied?: number;
   /** Of a device: its major and minor number. */
   readonly device?: number;
   /** In milliseconds since 1970. */
   readonly modified?: number;
+  readonly accessed?: number;
+  readonly changed?: number;
 }
 
 /** The call has not finished: the thread waits, or has ended. */

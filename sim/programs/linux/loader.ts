@@ -8,6 +8,7 @@ import { notModelled } from './errors.ts';
 import { randomBytes, setRegisters, type Process, type Thread } from './kernel.ts';
 import { REG } from './stepper.ts';
 import { vdsoImage } from './vdso.ts';
+import { encodeText } from './text.ts';
 
 /** An executable on the host. */
 export interface Image {
@@ -92,7 +93,7 @@ function buildStack({ process, kernel }: Thread, call: Invocation, ofImage: numb
     process.memory.write(top, bytes);
     return top;
   };
-  const pushText = (text: string) => push(Buffer.from(`${text}\0`));
+  const pushText = (text: string) => push(encodeText(`${text}\0`));
   const pushAll = (texts: readonly string[]) => texts.toReversed().map(pushText).reverse();
   const [name, env, args] = [pushText(call.name), pushAll(call.env), pushAll(call.args)];
   const auxiliary = [

@@ -4,6 +4,7 @@ import { E, HIGH, PAGE, PROT } from './abi.ts';
 import { FILE_MAPPINGS, HEAP } from './address-space.ts';
 import { callNumber } from './call-names.ts';
 import { fail, LimitReached } from './errors.ts';
+import { decodeText, encodeText } from './text.ts';
 
 const [WRITE, READ, CALL, FORK, RESULT, RUN] = [0, 1, 2, 3, 4, 5];
 /** What a thread reports besides a call (its number) or a fault (its signal, negated). */
@@ -124,17 +125,17 @@ export class Stepper {
     return report.readUInt32LE(at) + report.readInt32LE(at + 4) * HIGH;
   }
 
-  /** The bytes before the next zero, as UTF-8. */
+  /** The bytes before the next zero. */
   readString(address: number): string {
     if (ahead.owner === this && address === ahead.first) {
       const bytes = report.subarray(HEADER_SIZE, HEADER_SIZE + reported(FIRST_LENGTH));
-      if (bytes.includes(0)) return bytes.toString('utf8', 0, bytes.indexOf(0));
+      if (bytes.includes(0)) return decodeText(bytes.subarray(0, bytes.indexOf(0)));
     }
     const parts: Buffer[] = [];
     for (let at = address; ; at += PAGE - (at % PAGE)) {
       const page = this.read(at, PAGE - (at % PAGE));
       if (page.includes(0))
-        return Buffer.concat([...parts, page.subarray(0, page.indexOf(0))]).toString();
+        return decodeText(Buffer.concat([...parts, page.subarray(0, page.indexOf(0))]));
       parts.push(page);
     }
   }
@@ -153,7 +154,7 @@ export class Stepper {
 
   /** Calls `use` with a function that maps a part of a host file. */
   withHostFile<Result>(path: string, use: (map: MapFile) => Result): Result {
-    this.write(this.layout.scratch, Buffer.from(`${path}\0`));
+    this.write(this.layout.scratch, encodeText(`${path}\0`));
     const descriptor = this.call(OPEN, this.layout.scratch, 0);
     if (descriptor < 0) fail(descriptor);
     try {

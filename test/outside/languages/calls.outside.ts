@@ -1,6 +1,6 @@
 /** One C program makes every modelled system call. Linux and the model must print the same. */
 import { execFileSync } from 'node:child_process';
-import { readdirSync } from 'node:fs';
+import { chmodSync, readdirSync } from 'node:fs';
 import { join } from 'node:path';
 import { beforeAll, describe, expect, test } from 'vitest';
 import { callName, callNumber } from '../../../sim/programs/linux/call-names.ts';
@@ -13,7 +13,7 @@ import { isSkipped, missingC } from './nodes.ts';
 // prettier-ignore
 const parts = [
   'files', 'folders', 'pipes', 'polling', 'sockets', 'signals', 'timers', 'threads', 'processes',
-  'memory', 'machine', 'disk', 'tcp', 'udp', 'local',
+  'memory', 'machine', 'disk', 'tcp', 'udp', 'local', 'corners',
 ];
 const ABSENT_CALLS = support.flatMap(({ level, names }) => (level === 'absent' ? names : []));
 const program = join(temporaryFolder(), 'calls');
@@ -25,6 +25,7 @@ describe.skipIf(isSkipped('system calls', missingC))('system calls', () => {
     const cwd = join(import.meta.dirname, 'calls');
     const sources = readdirSync(cwd).filter((name) => name.endsWith('.c'));
     execFileSync('gcc', ['-w', '-pthread', ...sources, '-o', program], { cwd });
+    chmodSync(program, 0o710);
   });
 
   test.each(parts)('%s: the model answers as Linux does, in any order of threads', async (part) => {
@@ -64,6 +65,20 @@ describe.skipIf(isSkipped('system calls', missingC))('system calls', () => {
     ['futex', [0, 6], 'operation 6 of the system call futex'],
     ['setitimer', [2], 'a timer of processor time'],
     ['clone', [0x2_0000], 'the flags 0x20000 of clone'],
+    ['clone', [0x1_0900], 'a thread with its own descriptors or directory'],
+    ['clone', [10], 'a child that ends without SIGCHLD'],
+    ['clone', [0x4011], 'the flags 0x4000 of clone'],
+    ['open', [0, 0x1000_0002], 'the flags 0x10000000 of open'],
+    ['pipe2', [0, 0x4000], 'the flags 0x4000 of pipe2'],
+    ['fcntl', [1, 4, 0x2000], 'the flags 0x2000 of F_SETFL'],
+    ['ioctl', [1, 0x5452], 'request 0x5452 of the system call ioctl'],
+    ['fallocate', [1, 8], 'the flags 0x8 of fallocate'],
+    ['mmap', [0, 1, 0, 0x28], 'the flags 0x8 of mmap'],
+    ['mremap', [0, 1, 1, 5], 'the flags 0x4 of mremap'],
+    ['futex', [0, 0x201], 'the flags 0x200 of futex'],
+    ['clock_nanosleep', [2], 'a timer of processor time'],
+    ['sched_setscheduler', [0, 6], 'the scheduling policy 6'],
+    ['kill', [1, 15], 'a signal to the process that has started it'],
   ])('%s with %j gets no answer, and is named', async (name, values, refused) => {
     const { lines, end } = await make(name, ...values);
     expect([lines, end]).toEqual([[], expect.objectContaining({ refused })]);

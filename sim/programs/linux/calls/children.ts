@@ -1,5 +1,5 @@
 /** Waiting for children, and groups and sessions of processes. */
-import { E, ints, SIG, USER } from '../abi.ts';
+import { allOf, E, ints, SIG, USER } from '../abi.ts';
 import { callName } from '../call-names.ts';
 import { fail } from '../errors.ts';
 import { expectFlags } from '../files/open-file.ts';
@@ -9,6 +9,8 @@ import { IGNORE, infoOf, raiseInProcess, SA } from './signals.ts';
 
 /** No process ever stops, so the options that ask for stopped or continued ones find none. */
 const W = { NOHANG: 1, STOPPED: 2, EXITED: 4, CONTINUED: 8, NOWAIT: 0x100_0000, THREADS: 7 << 29 };
+/** `__WCLONE` without `__WALL` asks for children that send no SIGCHLD, and there are none. */
+const wantsClones = (options: number) => options >>> 30 === 2;
 const [P_ALL, P_PID, P_PGID, CLD_EXITED, CLD_KILLED, USAGE_SIZE] = [0, 1, 2, 1, 2, 144];
 
 function endSignal({ pid, status }: Process): PendingSignal {
@@ -50,7 +52,7 @@ function waitFor(
       one.parent === process &&
       (pid > 0 ? one.pid === pid : pid === -1 || one.group === (-pid || process.group)),
   );
-  if (children.length === 0) return E.CHILD;
+  if (children.length === 0 || wantsClones(options)) return E.CHILD;
   const ended = children.find((one) => one.status !== null && (options & W.EXITED) !== 0);
   if (ended === undefined)
     return (options & W.NOHANG) === 0 ? wait(thread, 'change') : report(null);
@@ -75,6 +77,7 @@ export const childCalls = {
     });
   },
   waitid(thread, kind, id, info, options, usage): Result {
+    expectFlags(options, allOf(W));
     if ((options & (W.EXITED | W.STOPPED | W.CONTINUED)) === 0) return E.INVAL;
     // Before Linux 5.4 there was no P_PIDFD.
     const pid = { [P_ALL]: -1, [P_PID]: id | 0, [P_PGID]: -(id | 0) }[kind | 0] ?? fail(E.INVAL);

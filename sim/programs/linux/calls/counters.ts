@@ -7,6 +7,7 @@ const EFD_SEMAPHORE = 1;
 const LARGEST = 0xffff_ffff_ffff_fffen;
 
 class EventFile extends BaseFile {
+  readonly hasNoData = true;
   private count: bigint;
   private readonly isSemaphore: boolean;
 

@@ -1,10 +1,10 @@
 /** The calls that work on any kind of descriptor. */
 import { E, ints, MICROSECOND, MILLISECOND, O, POLL, SIG, wordAt } from '../abi.ts';
 import { LOWEST } from '../address-space.ts';
-import { fail, notModelled } from '../errors.ts';
+import { expectModelled, fail, notModelled } from '../errors.ts';
 import { DiskFile } from '../files/disk-file.ts';
 import { addDescriptor, closeDescriptor, descriptorLimit } from '../files/open-file.ts';
-import { expectFlags, fileOf } from '../files/open-file.ts';
+import { expectFlags, fileOf, fileOrPathOf } from '../files/open-file.ts';
 import { PIPE_CAPACITY, PipeReader, PipeWriter } from '../files/pipe.ts';
 import { give, wait, type Calls, type OpenFile, type Result, type Thread } from '../kernel.ts';
 import { F_GETLK, F_OFD_GETLK, lockRange } from './locks.ts';
@@ -16,11 +16,16 @@ import { raiseInThread, sentBy } from './signals.ts';
 const F = {
   DUPFD: 0, GETFD: 1, SETFD: 2, GETFL: 3, SETFL: 4, DUPFD_CLOEXEC: 1030, GETPIPE_SZ: 1032,
 };
-const IOCTL = { FIONREAD: 0x541b, FIONBIO: 0x5421, FIONCLEX: 0x5450, FIOCLEX: 0x5451 };
+// prettier-ignore
+const IOCTL = {
+  SIOCOUTQ: 0x5411, FIONREAD: 0x541b, FIONBIO: 0x5421, FIONCLEX: 0x5450, FIOCLEX: 0x5451,
+};
+/** `FIOASYNC` and `FIOQSIZE` have the numbers of requests for terminals, but are for any file. */
+const NOT_FOR_TERMINALS = [0x5452, 0x5460];
 const CLOSE_RANGE_CLOEXEC = 4;
 /** The second byte of the requests for terminals. */
 const TERMINAL = 0x54;
-const [CHANGEABLE_FLAGS, MOST_PARTS] = [O.NONBLOCK | O.APPEND | O.DIRECT, 1024];
+const [CHANGEABLE_FLAGS, MOST_PARTS] = [O.NONBLOCK | O.APPEND | O.DIRECT | O.NOATIME, 1024];
 
 /** Addresses with their lengths. */
 export type Parts = readonly (readonly [address: number, length: number])[];
@@ -55,7 +60,7 @@ export function scatter({ process }: Thread, parts: Parts, bytes: Uint8Array): n
 export function fileFor(thread: Thread, descriptor: number, purpose: 'read' | 'write'): OpenFile {
   const file = fileOf(thread, descriptor);
   const isRefused = (file.flags & O.ACCMODE) === (purpose === 'read' ? O.WRONLY : O.RDONLY);
-  return isRefused || (file.flags & O.PATH) !== 0 ? fail(E.BADF) : file;
+  return isRefused ? fail(E.BADF) : file;
 }
 
 const [QUICK_POLLS, POLL_TIME, LONGEST_POLL] = [32, 50 * MICROSECOND, 10 * MILLISECOND];
@@ -71,7 +76,7 @@ export function pollDelay(thread: Thread): number {
 
 export const blocks = ({ flags }: OpenFile): boolean => (flags & O.NONBLOCK) === 0;
 
-const patienceOf = (file: OpenFile, option: Parameters<Socket['patience']>[0]) =>
+export const patienceOf = (file: OpenFile, option: Parameters<Socket['patience']>[0]) =>
   file instanceof Socket ? file.patience(option) : Infinity;
 
 export function read(thread: Thread, descriptor: number, parts: Parts, mayWait = true): Result {
@@ -107,7 +112,7 @@ export function write(
 }
 
 function duplicateTo(thread: Thread, descriptor: number, to: number, flags: number): number {
-  const file = fileOf(thread, descriptor);
+  const file = fileOrPathOf(thread, descriptor);
   if (to < 0 || to >= descriptorLimit(thread.process)) return E.BADF;
   if ((descriptor | 0) === to) return to;
   closeDescriptor(thread.kernel, thread.process, to);
@@ -115,6 +120,8 @@ function duplicateTo(thread: Thread, descriptor: number, to: number, flags: numb
 }
 
 function pipe(thread: Thread, to: number, flags: number): number {
+  // These ask for a pipe of packets, and for one of notifications.
+  expectModelled('pipe2', flags, ~(O.DIRECT | O.EXCL));
   expectFlags(flags, O.NONBLOCK | O.CLOEXEC);
   if (to < LOWEST) return E.FAULT;
   const reader = new PipeReader(flags & O.NONBLOCK);
@@ -126,7 +133,7 @@ function control(thread: Thread, descriptor: number, command: number, value: num
   const entry = thread.process.descriptors.get(descriptor | 0) ?? fail(E.BADF);
   const { file } = entry;
   if ([F_GETLK, F_OFD_GETLK].some((first) => (command - first) >>> 0 < 3))
-    return lockRange(thread, file, command | 0, value);
+    return lockRange(thread, fileOf(thread, descriptor), command | 0, value);
   switch (command | 0) {
     case F.DUPFD:
     case F.DUPFD_CLOEXEC:
@@ -140,6 +147,8 @@ function control(thread: Thread, descriptor: number, command: number, value: num
     case F.GETFL:
       return file.flags;
     case F.SETFL:
+      if ((file.flags & O.PATH) !== 0) return E.BADF;
+      if (!(file instanceof DiskFile)) expectModelled('F_SETFL', value, ~(O.ASYNC | O.DIRECT));
       file.flags = (file.flags & ~CHANGEABLE_FLAGS) | (value & CHANGEABLE_FLAGS);
       return 0;
     case F.GETPIPE_SZ:
@@ -166,7 +175,7 @@ export const descriptorCalls = {
   close: ({ kernel, process }, descriptor) => closeDescriptor(kernel, process, descriptor | 0),
   close_range({ kernel, process }, first, last, flags) {
     if (first >>> 0 > last >>> 0) return E.INVAL;
-    if ((flags & ~CLOSE_RANGE_CLOEXEC) !== 0) notModelled('close_range with CLOSE_RANGE_UNSHARE');
+    expectModelled('close_range', flags, CLOSE_RANGE_CLOEXEC);
     for (const [descriptor, entry] of process.descriptors) {
       if (descriptor < first >>> 0 || descriptor > last >>> 0) continue;
       if ((flags | 0) === 0) closeDescriptor(kernel, process, descriptor);
@@ -193,9 +202,12 @@ export const descriptorCalls = {
     if (request === IOCTL.FIOCLEX || request === IOCTL.FIONCLEX)
       return control(thread, descriptor, F.SETFD, Number(request === IOCTL.FIOCLEX));
     if (request === IOCTL.FIONREAD) return give(thread, address, ints(unread(thread, file)));
+    if (request === IOCTL.SIOCOUTQ && file instanceof Socket)
+      return file.backlog === null ? give(thread, address, ints(file.undelivered)) : E.INVAL;
     const answer = file instanceof Socket ? askInterface(thread, request | 0, address) : null;
     if (answer !== null) return answer;
-    if (((request >> 8) & 0xff) === TERMINAL) return E.NOTTY;
+    if (((request >> 8) & 0xff) === TERMINAL && !NOT_FOR_TERMINALS.includes(request))
+      return E.NOTTY;
     return notModelled(`request 0x${(request >>> 0).toString(16)} of the system call ioctl`);
   },
 } satisfies Calls;

@@ -1,18 +1,36 @@
 /** Opening files, and the calls that need a file with a position. */
-import { AT, E, O, words } from '../abi.ts';
-import { fail, notModelled } from '../errors.ts';
+import { disks } from '../../machine/index.ts';
+import { allOf, AT, E, O, POLL, S, SIG, words } from '../abi.ts';
+import { expectModelled, fail, notModelled } from '../errors.ts';
 import { DiskFile, syncDisk, syncFile } from '../files/disk-file.ts';
 import { Device, openMadeUp, TextFile } from '../files/made-up.ts';
 import { addDescriptor, expectFlags, fileOf } from '../files/open-file.ts';
-import { create, expectSpace, locate } from '../files/tree.ts';
-import { give, type Calls, type OpenFile, type Result, type Thread } from '../kernel.ts';
+import { create, createIn, expectSpace, find, locate } from '../files/tree.ts';
+import { give, wait, type Calls, type OpenFile, type Result, type Thread } from '../kernel.ts';
+import { OPTION, Socket } from '../net/socket.ts';
 import { fileFor, gather, lengthOf, read, readParts, scatter, write } from './descriptors.ts';
-import type { Parts } from './descriptors.ts';
+import { blocks, patienceOf, type Parts } from './descriptors.ts';
 import { pathAt } from './paths.ts';
+import { raiseInThread, sentBy } from './signals.ts';
 
 const [LAST_ADVICE, MOST_SENT, SEEK_DATA, SEEK_HOLE] = [5, 0x10_0000, 3, 4];
 const RWF = { DSYNC: 2, SYNC: 4, NOWAIT: 8 };
 const FALLOC = { KEEP_SIZE: 1, PUNCH_HOLE: 3, ZERO_RANGE: 16 };
+const [OPEN_FLAGS, PATH_FLAGS] = [allOf(O), O.PATH | O.DIRECTORY | O.NOFOLLOW | O.CLOEXEC];
+
+function openUnnamed(
+  { kernel, process }: Thread,
+  folder: string,
+  flags: number,
+  mode: number,
+): DiskFile {
+  if ((flags & O.DIRECTORY) === 0 || (flags & O.ACCMODE) === O.RDONLY) fail(E.INVAL);
+  const { inode, path } = find(kernel, `${folder}/`);
+  const number = createIn(kernel, inode.number, 'file', { mode: mode & 0o7777 & ~process.umask });
+  const file = new DiskFile(kernel, number, `${path}/#unnamed`, flags);
+  file.isLinkable = (flags & O.EXCL) === 0;
+  return file;
+}
 
 function openOnDisk(
   { kernel, process }: Thread,
@@ -21,7 +39,6 @@ function openOnDisk(
   mode: number,
 ): DiskFile {
   const has = (bits: number) => (flags & bits) === bits;
-  if (has(O.TMPFILE)) fail(E.OPNOTSUPP);
   const place = locate(kernel, path, has(O.NOFOLLOW) || has(O.CREAT | O.EXCL) ? AT.NOFOLLOW : 0);
   const { inode } = place;
   if (inode === null) {
@@ -32,6 +49,7 @@ function openOnDisk(
   }
   if (has(O.CREAT | O.EXCL)) fail(E.EXIST);
   if (has(O.DIRECTORY) && inode.kind !== 'directory') fail(E.NOTDIR);
+  if ((inode.mode & S.SOCK) === S.SOCK && !has(O.PATH)) fail(E.NXIO);
   if (inode.kind === 'link' && !has(O.PATH)) fail(E.LOOP);
   if (inode.kind === 'directory' && (flags & (O.ACCMODE | O.CREAT | O.TRUNC)) !== 0) fail(E.ISDIR);
   const file = new DiskFile(kernel, inode.number, place.path, flags);
@@ -39,9 +57,28 @@ function openOnDisk(
   return file;
 }
 
-function open(thread: Thread, folder: number, name: number, flags: number, mode: number): number {
+/** Applies the flags to what `openMadeUp` has found, which may be a file that is open already. */
+function reopen({ kernel }: Thread, found: OpenFile, flags: number): OpenFile {
+  const has = (bits: number) => (flags & bits) === bits;
+  if (has(O.CREAT | O.EXCL)) fail(E.EXIST);
+  const kind = found instanceof DiskFile && found.inode(kernel).kind;
+  if (has(O.DIRECTORY) && kind !== 'directory') fail(E.NOTDIR);
+  if (found instanceof TextFile && (flags & O.ACCMODE) !== O.RDONLY) fail(E.ACCES);
+  if (!(found instanceof DiskFile)) return found;
+  if (kind === 'directory' && (flags & (O.ACCMODE | O.TRUNC)) !== 0) fail(E.ISDIR);
+  if (has(O.TRUNC)) found.resize(kernel, 0);
+  return new DiskFile(kernel, found.number, found.path, flags);
+}
+
+function open(thread: Thread, folder: number, name: number, given: number, mode: number): number {
+  expectModelled('open', given, OPEN_FLAGS);
+  const flags = given & ((given & O.PATH) === 0 ? OPEN_FLAGS : PATH_FLAGS);
+  if ((flags & O.ACCMODE) === O.ACCMODE) notModelled('open with both O_WRONLY and O_RDWR');
+  if ((flags & O.CREAT) !== 0 && (flags & O.DIRECTORY) !== 0) return E.INVAL;
   const path = pathAt(thread, folder, name);
-  const file = openMadeUp(thread, path, flags | 0) ?? openOnDisk(thread, path, flags | 0, mode);
+  const found = openMadeUp(thread, path, flags);
+  const openReal = (flags & O.TMPFILE) === 0 ? openOnDisk : openUnnamed;
+  const file = found ? reopen(thread, found, flags) : openReal(thread, path, flags, mode);
   return addDescriptor(thread.process, file, flags);
 }
 
@@ -50,18 +87,17 @@ const onDisk = (file: OpenFile, otherwise: number): DiskFile =>
 
 function readAt(thread: Thread, descriptor: number, parts: Parts, position: number): number {
   const given = fileFor(thread, descriptor, 'read');
-  if (given instanceof TextFile)
-    return scatter(thread, parts, given.bytes.subarray(position, position + lengthOf(parts)));
-  const file = onDisk(given, E.SPIPE);
-  return position < 0
-    ? E.INVAL
-    : scatter(thread, parts, file.readAt(thread.kernel, position, lengthOf(parts)));
+  if (position < 0) return E.INVAL;
+  if (given instanceof Device) return scatter(thread, parts, given.read(thread, lengthOf(parts)));
+  const file = given instanceof TextFile ? given : onDisk(given, E.SPIPE);
+  return scatter(thread, parts, file.readAt(thread.kernel, position, lengthOf(parts)));
 }
 
 function writeAt(thread: Thread, descriptor: number, parts: Parts, position: number): number {
-  const file = onDisk(fileFor(thread, descriptor, 'write'), E.SPIPE);
+  const file = fileFor(thread, descriptor, 'write');
   if (position < 0) return E.INVAL;
-  file.writeAt(thread.kernel, position, gather(thread, parts));
+  if (file instanceof Device) return file.write(thread, gather(thread, parts));
+  onDisk(file, E.SPIPE).writeAt(thread.kernel, position, gather(thread, parts));
   return lengthOf(parts);
 }
 
@@ -75,7 +111,7 @@ function transfer(thread: Thread, descriptor: number, parts: Parts, isRead: bool
   const [, , , , position = 0, , given = 0] = thread.call;
   const flags = given | 0;
   const syncs = flags & (RWF.DSYNC | RWF.SYNC);
-  if ((flags & ~RWF.NOWAIT) !== syncs) notModelled(`the flags ${flags} of preadv2 or pwritev2`);
+  expectModelled('preadv2 or pwritev2', flags, allOf(RWF));
   const result =
     position === -1
       ? (isRead ? read : write)(thread, descriptor, parts, flags === syncs)
@@ -91,18 +127,26 @@ function sendFile(
   from: number,
   offset: number,
   length: number,
-): number {
-  const [source, target] = [
-    onDisk(fileFor(thread, from, 'read'), E.INVAL),
-    fileFor(thread, to, 'write'),
-  ];
-  // Callers expect this of some targets, and then read and write.
-  if (!(target instanceof DiskFile) || (target.flags & O.APPEND) !== 0) return E.INVAL;
-  const at = offset === 0 ? source.position : thread.process.memory.readWord(offset);
-  if (at < 0 || length < 0) return E.INVAL;
-  const sent = target.write(thread, source.readAt(thread.kernel, at, Math.min(length, MOST_SENT)));
-  if (offset === 0) source.position += sent;
-  return give(thread, offset, words(at + sent), sent);
+): Result {
+  const { kernel, process } = thread;
+  const [source, target] = [fileFor(thread, from, 'read'), fileFor(thread, to, 'write')];
+  if (!(source instanceof DiskFile || source instanceof TextFile)) return E.INVAL;
+  if (target instanceof DiskFile && (target.flags & O.APPEND) !== 0) return E.INVAL;
+  const waitMore = () =>
+    wait(thread, 'change', patienceOf(target, OPTION.SNDTIMEO), thread.progress || E.AGAIN);
+  if (thread.waitsFor !== null && (target.readiness() & ~POLL.IN) === 0) return waitMore();
+  for (;;) {
+    const at = offset === 0 ? source.position : process.memory.readWord(offset);
+    if (at < 0 || length < 0) return E.INVAL;
+    const bytes = source.readAt(kernel, at, Math.min(length - thread.progress, MOST_SENT));
+    const sent = bytes.length === 0 ? 0 : target.write(thread, bytes);
+    if (sent === E.PIPE) raiseInThread(thread, sentBy(process.pid, SIG.PIPE));
+    // A pipe takes what fits, and only a socket waits for the rest.
+    const mayWait = blocks(target) && (target instanceof Socket || thread.progress === 0);
+    if (sent <= 0) return sent === E.AGAIN && mayWait ? waitMore() : thread.progress || sent;
+    if (offset === 0) source.position += sent;
+    thread.progress += give(thread, offset, words(at + sent), sent);
+  }
 }
 
 export const fileCalls = {
@@ -146,15 +190,18 @@ export const fileCalls = {
     return 0;
   },
   fallocate(thread, descriptor, mode, offset, length) {
+    expectModelled('fallocate', mode, allOf(FALLOC));
     const file = onDisk(fileFor(thread, descriptor, 'write'), E.SPIPE);
     if (offset < 0 || length <= 0) return E.INVAL;
     const [{ kernel }, how] = [thread, mode & ~FALLOC.KEEP_SIZE];
     if (how !== 0 && how !== FALLOC.ZERO_RANGE && (mode | 0) !== FALLOC.PUNCH_HOLE)
       return E.OPNOTSUPP;
-    expectSpace(kernel);
+    expectSpace(kernel, file.number);
     if (how !== 0) file.punchHole(kernel, offset, offset + length);
-    if ((mode & FALLOC.KEEP_SIZE) === 0)
-      file.resize(kernel, Math.max(file.status(kernel).size ?? 0, offset + length));
+    if ((mode & FALLOC.KEEP_SIZE) === 0 && offset + length > file.content(kernel).size)
+      file.resize(kernel, offset + length);
+    if ((mode | 0) !== FALLOC.PUNCH_HOLE)
+      disks.reserve(kernel.disk, file.number, offset, offset + length);
     return 0;
   },
   /** It flushes neither the drive's cache nor the size of the file, so nothing becomes durable. */
@@ -168,7 +215,8 @@ export const fileCalls = {
     return 0;
   },
   syncfs(thread, descriptor) {
-    if (fileOf(thread, descriptor) instanceof DiskFile) syncDisk(thread.kernel);
+    const file = fileOf(thread, descriptor);
+    if (file instanceof DiskFile && !file.inode(thread.kernel).tmpfs) syncDisk(thread.kernel);
     return 0;
   },
   readahead(thread, descriptor) {
@@ -176,7 +224,7 @@ export const fileCalls = {
     return 0;
   },
   fadvise64(thread, descriptor, _offset, _length, advice) {
-    onDisk(fileOf(thread, descriptor), E.SPIPE);
+    if ((fileOf(thread, descriptor).status(thread.kernel).mode & S.FIFO) !== 0) return E.SPIPE;
     return advice >>> 0 > LAST_ADVICE ? E.INVAL : 0;
   },
   preadv2: (thread, descriptor, vector, count) =>

@@ -1,13 +1,13 @@
 /** Futexes. */
 import { E, ints } from '../abi.ts';
-import { fail, notModelled } from '../errors.ts';
+import { expectModelled, fail, notModelled } from '../errors.ts';
 import { isSameByte } from '../files/mappings.ts';
 import { finish, wait, type Calls, type Process, type Result, type Thread } from '../kernel.ts';
 import { readDuration, timeUntil } from './time.ts';
 
 const [WAIT, WAKE, REQUEUE, CMP_REQUEUE, WAKE_OP] = [0, 1, 3, 4, 5];
 const [WAIT_BITSET, WAKE_BITSET] = [9, 10];
-const [OPERATION, CLOCK_REALTIME, ALL_BITS] = [0x7f, 0x100, -1];
+const [OPERATION, PRIVATE, CLOCK_REALTIME, ALL_BITS] = [0x7f, 0x80, 0x100, -1];
 
 /** Shared memory is inherited, so it has the same address in both. */
 const share = (a: Process, b: Process, address: number) =>
@@ -77,6 +77,7 @@ export const futexCalls = {
     if (thread.waitsFor !== null) return E.TIMEDOUT;
     // Most operations leave these registers unset, so they must not be hashed.
     const [, , , , timeout = 0, other = 0, third = 0] = thread.call;
+    expectModelled('futex', operation, OPERATION | PRIVATE | CLOCK_REALTIME);
     const kind = operation & OPERATION;
     if (address % 4 !== 0 || (kind >= WAIT_BITSET && kind <= WAKE_BITSET && (third | 0) === 0))
       return E.INVAL;

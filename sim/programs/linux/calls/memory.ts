@@ -1,10 +1,12 @@
 /** Mappings. `mprotect` and `munmap` come here only among the shared mappings of files. */
 import { disks } from '../../machine/index.ts';
-import { E, HIGH, MAP, O, PAGE, PROT, roundUp } from '../abi.ts';
+import { allOf, E, HIGH, MAP, O, PAGE, PROT, roundUp } from '../abi.ts';
 import { FILE_MAPPINGS, HEAP, HEAP_SIZE, LOWEST, reserve, STEPPER_BASE } from '../address-space.ts';
 import { callNumber } from '../call-names.ts';
-import { fail, notModelled } from '../errors.ts';
+import { expectModelled, fail, notModelled } from '../errors.ts';
+import { copiesIn, forgetCopies, restoreCopies } from '../files/copies.ts';
 import { DiskFile, syncFile } from '../files/disk-file.ts';
+import { Device } from '../files/made-up.ts';
 import { collectStores, fill, mappingAt, mappingsIn, replaceMappings } from '../files/mappings.ts';
 import { expectFlags, fileOf } from '../files/open-file.ts';
 import { give, type Calls, type Mapping, type Process, type Thread } from '../kernel.ts';
@@ -14,6 +16,7 @@ const [MMAP, MREMAP, MUNMAP] = [callNumber('mmap'), callNumber('mremap'), callNu
 const [MADVISE, MPROTECT] = [callNumber('madvise'), callNumber('mprotect')];
 const [MREMAP_MAYMOVE, MREMAP_FIXED] = [1, 2];
 const MADV = { NORMAL: 0, DONTNEED: 4, FREE: 8, REMOVE: 9, WIPEONFORK: 18, LAST_HARMLESS: 21 };
+const [MAP_FLAGS, NO_ADVICE] = [allOf(MAP), [5, 6, 7]];
 const MS = { ASYNC: 1, INVALIDATE: 2, SYNC: 4 };
 /** More than any runtime reserves at once. */
 const LARGEST_MAPPING = 0x1000_0000_0000;
@@ -32,8 +35,11 @@ function place(
   map: MapFile,
   [hint, length, protection, flags, offset]: Request,
 ): number {
-  const mapAt = (address: number, more: number) =>
-    map(address, length, protection, flags | more, offset);
+  const mapAt = (address: number, more: number) => {
+    const result = map(address, length, protection, flags | more, offset);
+    if (result >= 0) forgetCopies(process, result, length);
+    return result;
+  };
   if ((flags & (MAP.FIXED | MAP.FIXED_NOREPLACE)) !== 0)
     return hint + length > STEPPER_BASE ? E.NOMEM : mapAt(hint, 0);
   if ((flags & MAP.LOW) !== 0) notModelled('mmap with MAP_32BIT');
@@ -87,6 +93,7 @@ function mapFile(thread: Thread, descriptor: number, request: Request): number {
   const { kernel, process } = thread;
   const [hint, length, protection, flags, offset] = request;
   const file = fileOf(thread, descriptor);
+  if (file instanceof Device && file.name === 'zero') return mapZeros(process, request);
   if (!(file instanceof DiskFile) || file.inode(kernel).kind !== 'file') return E.NODEV;
   const { shipped } = file.inode(kernel);
   const [isShared, access] = [(flags & MAP.SHARED) !== 0, file.flags & O.ACCMODE];
@@ -101,12 +108,14 @@ function mapFile(thread: Thread, descriptor: number, request: Request): number {
     kernel.hostFiles.add(shipped);
     return process.memory.withHostFile(shipped, (map) => place(process, map, request));
   }
-  file.content(kernel);
+  const content = file.content(kernel);
   const wanted = { inode: file.number, path: file.path, offset, protection, mayWrite };
   if (isShared) return mapShared(thread, { ...wanted, from: 0, to: 0 }, request);
   const from = mapZeros(process, [hint, length, PROT.READ | PROT.WRITE, flags, 0]);
   if (from < 0) return from;
-  fill(kernel, process, { ...wanted, from, to: from + length }, disks.NO_CONTENT);
+  const copy = { ...wanted, from, to: from + roundUp(length, PAGE), content };
+  fill(kernel, process, copy, disks.NO_CONTENT);
+  process.copies = [...process.copies, copy];
   process.memory.callLater(MPROTECT, from, length, protection);
   return from;
 }
@@ -120,7 +129,7 @@ function unmap({ kernel, process }: Thread, address: number, length: number): nu
 
 function remapShared(thread: Thread, old: Mapping, length: number, flags: number): number {
   const end = old.from + roundUp(length, PAGE);
-  if ((flags & ~MREMAP_MAYMOVE) !== 0) notModelled(`the flags ${flags} of mremap for a file`);
+  expectModelled('mremap for a file', flags, MREMAP_MAYMOVE);
   if (end < old.to) unmap(thread, end, old.to - end);
   if (end <= old.to) return old.from;
   if (flags === 0) return E.NOMEM;
@@ -141,7 +150,10 @@ const lock = (thread: Thread, address: number, length: number) =>
 
 export const memoryCalls = {
   mmap(thread, hint, length, protection, flags, descriptor, offset) {
+    expectModelled('mmap', flags, MAP_FLAGS);
     if (length === 0 || offset % PAGE !== 0) return E.INVAL;
+    // The machine has set no huge pages aside.
+    if ((flags & MAP.HUGETLB) !== 0) return (flags & MAP.ANONYMOUS) === 0 ? E.INVAL : E.NOMEM;
     if (length < 0 || length > LARGEST_MAPPING) return E.NOMEM;
     const request = [hint, length, protection | 0, flags | 0, offset] as const;
     if ((flags & MAP.FIXED) !== 0 && mappingsIn(thread.process, hint, hint + length).length > 0)
@@ -163,6 +175,11 @@ export const memoryCalls = {
   },
   mremap(thread, old, oldLength, length, flags) {
     const { process, call } = thread;
+    expectModelled('mremap', flags, MREMAP_MAYMOVE | MREMAP_FIXED);
+    const [copy] = copiesIn(process, old, oldLength);
+    if (copy !== undefined && (length > oldLength || (flags & MREMAP_FIXED) !== 0))
+      notModelled(`mremap that extends or moves a private mapping of ${copy.path}`);
+    if ((flags & MREMAP_FIXED) !== 0) forgetCopies(process, call[5] as number, length);
     const [shared] = mappingsIn(process, old, old + roundUp(oldLength, PAGE));
     if (shared !== undefined)
       return old % PAGE === 0 ? remapShared(thread, shared, length, flags | 0) : E.INVAL;
@@ -180,14 +197,19 @@ export const memoryCalls = {
     return end;
   },
   /** The host applies `MADV_FREE` when it likes, and advice about `fork` would spoil snapshots. */
-  madvise({ process }, address, length, advice) {
-    if (address % PAGE !== 0) return E.INVAL;
+  madvise(thread, address, length, given) {
+    const [{ process }, advice] = [thread, given >>> 0];
+    if (address % PAGE !== 0 || NO_ADVICE.includes(advice)) return E.INVAL;
+    // As in older kernels, which callers expect.
+    if (advice === MADV.WIPEONFORK || advice > MADV.LAST_HARMLESS) return E.INVAL;
+    if (advice === MADV.DONTNEED && restoreCopies(thread, address, length)) return 0;
+    if (advice === MADV.FREE && copiesIn(process, address, length).length > 0) return E.INVAL;
     if (mappingAt(process, address) !== undefined)
       return advice === MADV.REMOVE ? notModelled('madvise with MADV_REMOVE on a file') : 0;
     if (advice === MADV.REMOVE) return process.memory.call(MADVISE, address, length, advice);
     if (advice === MADV.DONTNEED || advice === MADV.FREE)
       process.memory.callLater(MADVISE, address, length, MADV.DONTNEED);
-    return advice === MADV.WIPEONFORK || advice > MADV.LAST_HARMLESS ? E.INVAL : 0;
+    return 0;
   },
   mincore(thread, address, length, to) {
     expectMapped(thread, address, length);

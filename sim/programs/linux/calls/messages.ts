@@ -1,7 +1,7 @@
 /** The calls that send and receive on a socket, with addresses, flags and descriptors. */
 import { E, ints, O, roundUp, wordAt, words } from '../abi.ts';
-import { fail, notModelled } from '../errors.ts';
-import { addDescriptor, fileOf } from '../files/open-file.ts';
+import { expectModelled, fail, notModelled } from '../errors.ts';
+import { addDescriptor, fileOrPathOf } from '../files/open-file.ts';
 import { give, wait, WAITS, type Calls, type OpenFile } from '../kernel.ts';
 import type { Result, Thread } from '../kernel.ts';
 import { AF, dropRights, NOTHING, OPTION, SOCK, type Message } from '../net/socket.ts';
@@ -23,11 +23,6 @@ const HEADER = {
 };
 const [CONTROL_SIZE, SOL_SOCKET, SCM_RIGHTS, MOST_RIGHTS, MOST_MESSAGES] = [16, 1, 1, 253, 1024];
 
-function expectKnown(flags: number, known: number): void {
-  if ((flags & ~known) !== 0)
-    notModelled(`the flags 0x${(flags >>> 0).toString(16)} of a message on a socket`);
-}
-
 /** What is left of the parts after this many bytes. */
 function after(parts: Parts, done: number): Parts {
   return parts.map(([address, length]) => {
@@ -46,7 +41,7 @@ function receive(
   report: (message: Message, isCut: boolean) => void,
 ): Result {
   const socket = socketOf(thread, descriptor);
-  expectKnown(flags, BOTH_WAYS | MSG.PEEK | MSG.TRUNC | MSG.WAITALL | MSG.ERRQUEUE);
+  expectModelled('recv', flags, BOTH_WAYS | MSG.PEEK | MSG.TRUNC | MSG.WAITALL | MSG.ERRQUEUE);
   if ((flags & MSG.ERRQUEUE) !== 0) return E.AGAIN;
   const [isStream, peeks] = [socket.type === SOCK.STREAM, (flags & MSG.PEEK) !== 0];
   const mayWait = blocks(socket) && (flags & MSG.DONTWAIT) === 0;
@@ -67,7 +62,9 @@ function receive(
   if (typeof message === 'number') return message === E.AGAIN ? waitMore() : message;
   const { bytes } = message;
   report(message, bytes.length > room);
-  thread.progress += scatter(thread, after(parts, thread.progress), bytes.subarray(0, room));
+  const discards = isStream && socket.family !== AF.UNIX && (flags & MSG.TRUNC) !== 0;
+  if (discards) thread.progress += bytes.length;
+  else thread.progress += scatter(thread, after(parts, thread.progress), bytes.subarray(0, room));
   if (wantsMore && message.rights === undefined) return waitMore();
   return !isStream && (flags & MSG.TRUNC) !== 0 ? bytes.length : thread.progress;
 }
@@ -81,7 +78,7 @@ function send(
 ): Result {
   const socket = socketOf(thread, descriptor);
   const isStream = socket.type === SOCK.STREAM;
-  expectKnown(flags, BOTH_WAYS | MSG.EOR | MSG.CONFIRM | (isStream ? MSG.MORE : 0));
+  expectModelled('send', flags, BOTH_WAYS | MSG.EOR | MSG.CONFIRM | (isStream ? MSG.MORE : 0));
   if (rights !== undefined && socket.family !== AF.UNIX) return E.INVAL;
   const [mayWait, maySignal] = [(flags & MSG.DONTWAIT) === 0, (flags & MSG.NOSIGNAL) === 0];
   return write(thread, descriptor, parts, mayWait, maySignal, (bytes) =>
@@ -105,7 +102,7 @@ function rightsIn(thread: Thread, header: Buffer): OpenFile[] | undefined {
     if (control.readInt32LE(at + 8) !== SOL_SOCKET || control.readInt32LE(at + 12) !== SCM_RIGHTS)
       notModelled('a control message other than SCM_RIGHTS');
     for (let i = at + CONTROL_SIZE; i + 4 <= end; i += 4)
-      files.push(fileOf(thread, control.readInt32LE(i)));
+      files.push(fileOrPathOf(thread, control.readInt32LE(i)));
   }
   if (files.length > MOST_RIGHTS) fail(E.INVAL);
   return files.length === 0 ? undefined : files;

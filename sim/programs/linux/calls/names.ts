@@ -1,12 +1,13 @@
 /** Directories and the names in them. */
-import { disks } from '../../machine/index.ts';
+import { disks, type Inode } from '../../machine/index.ts';
 import { AT, E, roundUp, words } from '../abi.ts';
-import { fail, notModelled } from '../errors.ts';
+import { expectModelled, fail } from '../errors.ts';
 import { DiskFile } from '../files/disk-file.ts';
-import { expectFlags, fileOf, openFiles } from '../files/open-file.ts';
-import { changeNames, childOf, create, find, locate, namesIn } from '../files/tree.ts';
+import { expectFlags, fileOf, fileOrPathOf, openFiles } from '../files/open-file.ts';
+import { changeNames, childOf, create, DESCRIPTORS, find, locate, namesIn } from '../files/tree.ts';
 import { give, type Calls, type Thread } from '../kernel.ts';
-import { linkTarget, pathAt, pathFrom } from './paths.ts';
+import { encodeText } from '../text.ts';
+import { fileBehind, labelOf, linkTarget, pathAt, pathFrom } from './paths.ts';
 
 const ENTRY_TYPES = { directory: 4, file: 8, link: 10 };
 /** Offsets in `struct linux_dirent64`. */
@@ -16,6 +17,8 @@ const RENAME_NOREPLACE = 1;
 
 const entryAt = (thread: Thread, folder: number, name: number) =>
   locate(thread.kernel, pathAt(thread, folder, name).replace(/(?<=[^/])\/+$/, ''), AT.NOFOLLOW);
+
+const tmpfsOf = ({ kernel }: Thread, number: number) => disks.inodeOf(kernel.disk, number).tmpfs;
 
 function makeDirectory(thread: Thread, folder: number, name: number, mode: number): number {
   create(thread.kernel, entryAt(thread, folder, name), 'directory', {
@@ -46,6 +49,7 @@ function rename(
   newName: number,
 ): number {
   const [from, to] = [entryAt(thread, folder, name), entryAt(thread, newFolder, newName)];
+  if (tmpfsOf(thread, from.directory) !== tmpfsOf(thread, to.directory)) return E.XDEV;
   const { kind, number } = from.inode ?? fail(E.NOENT);
   if (to.inode?.number === number) return 0;
   if (to.path.startsWith(`${from.path}/`)) return E.INVAL;
@@ -63,17 +67,41 @@ function rename(
   return 0;
 }
 
+/** What `linkat` gives another name. It may be an open file. */
+function sourceOfLink(
+  thread: Thread,
+  folder: number,
+  address: number,
+  flags: number,
+): Inode | DiskFile {
+  const [name, follows] = [thread.process.memory.readString(address), (flags & AT.FOLLOW) !== 0];
+  const file =
+    name === '' && (flags & AT.EMPTY_PATH) !== 0
+      ? fileOrPathOf(thread, folder)
+      : follows && fileBehind(thread, pathFrom(thread, folder, name));
+  if (file) return file instanceof DiskFile ? file : fail(E.XDEV);
+  return find(thread.kernel, pathAt(thread, folder, address), follows ? 0 : AT.NOFOLLOW).inode;
+}
+
 function link(
   thread: Thread,
   folder: number,
   name: number,
   newFolder: number,
   newName: number,
+  flags: number,
 ): number {
-  const [from, to] = [entryAt(thread, folder, name), entryAt(thread, newFolder, newName)];
-  const { kind, number } = from.inode ?? fail(E.NOENT);
+  expectFlags(flags, AT.FOLLOW | AT.EMPTY_PATH);
+  const source = sourceOfLink(thread, folder, name, flags);
+  const to = entryAt(thread, newFolder, newName);
+  const { kind, number, links, tmpfs } = disks.inodeOf(thread.kernel.disk, source.number);
   if (to.inode !== null) return E.EXIST;
+  if (tmpfs !== tmpfsOf(thread, to.directory)) return E.XDEV;
   if (kind === 'directory') return E.PERM;
+  if (links === 0 && source instanceof DiskFile) {
+    if (!source.isLinkable) return E.NOENT;
+    [source.path, source.isLinkable] = [to.path, false];
+  }
   changeNames(thread.kernel, `creation of ${to.path}`, [to, number]);
   return 0;
 }
@@ -87,9 +115,13 @@ function makeLink(thread: Thread, target: number, folder: number, name: number):
 function readLink(thread: Thread, folder: number, name: number, to: number, size: number): number {
   const { kernel, process } = thread;
   const path = pathFrom(thread, folder, process.memory.readString(name));
-  const target = linkTarget(thread, path) ?? find(kernel, path, AT.NOFOLLOW).inode.target;
+  const file = fileBehind(thread, path);
+  const target =
+    linkTarget(thread, path) ??
+    (file && labelOf(thread, file)) ??
+    find(kernel, path, AT.NOFOLLOW).inode.target;
   if ((size | 0) <= 0) return E.INVAL;
-  const bytes = Buffer.from(target).subarray(0, size | 0);
+  const bytes = encodeText(target).subarray(0, size | 0);
   return target === '' ? E.INVAL : give(thread, to, bytes, bytes.length);
 }
 
@@ -104,22 +136,30 @@ function list(thread: Thread, descriptor: number, to: number, size: number): num
   const { kernel } = thread;
   const file = fileOf(thread, descriptor);
   if (!(file instanceof DiskFile) || file.inode(kernel).kind !== 'directory') return E.NOTDIR;
-  if (file.position === 0 || file.listing === null)
-    file.listing = ['.', '..', ...namesIn(kernel.disk, file.number)];
+  const isMadeUp = file.path === DESCRIPTORS;
+  if (file.position === 0 || file.listing === null) {
+    const names = isMadeUp
+      ? [...thread.process.descriptors.keys()].toSorted((a, b) => a - b).map(String)
+      : namesIn(kernel.disk, file.number);
+    file.listing = ['.', '..', ...names];
+    file.noteAccess(kernel);
+  }
   let used = 0;
   for (const name of file.listing.slice(file.position)) {
-    const entry = Buffer.alloc(roundUp(ENTRY.name + Buffer.byteLength(name) + 1, 8));
+    const bytes = encodeText(name);
+    const entry = Buffer.alloc(roundUp(ENTRY.name + bytes.length + 1, 8));
     if (used + entry.length > size >>> 0) return used || E.INVAL;
     const isDots = name === '.' || name === '..';
-    const inode = isDots
-      ? disks.inodeOf(kernel.disk, file.number)
-      : childOf(kernel.disk, file.number, name);
+    const inode =
+      isDots || isMadeUp
+        ? disks.inodeOf(kernel.disk, file.number)
+        : childOf(kernel.disk, file.number, name);
     file.position++;
     if (inode === null) continue;
     entry.set(words(inode.number, file.position));
     entry.writeUInt16LE(entry.length, ENTRY.length);
-    entry[ENTRY.type] = ENTRY_TYPES[inode.kind];
-    entry.write(name, ENTRY.name);
+    entry[ENTRY.type] = ENTRY_TYPES[isMadeUp && !isDots ? 'link' : inode.kind];
+    entry.set(bytes, ENTRY.name);
     used += give(thread, to + used, entry, entry.length);
   }
   return used;
@@ -134,12 +174,12 @@ export const nameCalls = {
   renameat: rename,
   rename: (thread, from, to) => rename(thread, AT.FDCWD, from, AT.FDCWD, to),
   renameat2(thread, folder, name, newFolder, newName, flags) {
-    if (flags >>> 0 > RENAME_NOREPLACE) notModelled(`the flags ${flags | 0} of renameat2`);
+    expectModelled('renameat2', flags, RENAME_NOREPLACE);
     if ((flags | 0) !== 0 && entryAt(thread, newFolder, newName).inode !== null) return E.EXIST;
     return rename(thread, folder, name, newFolder, newName);
   },
   linkat: link,
-  link: (thread, from, to) => link(thread, AT.FDCWD, from, AT.FDCWD, to),
+  link: (thread, from, to) => link(thread, AT.FDCWD, from, AT.FDCWD, to, 0),
   symlinkat: makeLink,
   symlink: (thread, target, name) => makeLink(thread, target, AT.FDCWD, name),
   readlinkat: readLink,
@@ -148,7 +188,7 @@ export const nameCalls = {
   chdir: (thread, name) => changeDirectory(thread, pathAt(thread, AT.FDCWD, name)),
   fchdir: (thread, descriptor) => changeDirectory(thread, pathFrom(thread, descriptor, '.')),
   getcwd(thread, to, size) {
-    const bytes = Buffer.from(`${thread.process.cwd}\0`);
+    const bytes = encodeText(`${thread.process.cwd}\0`);
     return bytes.length > size ? E.RANGE : give(thread, to, bytes, bytes.length);
   },
   umask({ process }, mask) {

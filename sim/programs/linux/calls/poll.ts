@@ -3,14 +3,17 @@ import { E, MICROSECOND, MILLISECOND, O, POLL } from '../abi.ts';
 import { fail } from '../errors.ts';
 import { DiskFile } from '../files/disk-file.ts';
 import { ALWAYS, Epoll, EVENT_SIZE } from '../files/epoll.ts';
-import { TextFile } from '../files/made-up.ts';
+import { Device, TextFile } from '../files/made-up.ts';
 import { addDescriptor, expectFlags, fileOf, MOST_DESCRIPTORS } from '../files/open-file.ts';
+import { readyFor } from '../files/open-file.ts';
 import { give, wait, WAITS, type Calls, type Result, type Thread } from '../kernel.ts';
 import { pollDelay } from './descriptors.ts';
 import { maskDuringWait } from './signals.ts';
 import { readDuration, timeBytes } from './time.ts';
 
 const [ADD, DELETE, MODIFY] = [1, 2, 3];
+/** `EPOLLEXCLUSIVE` may wake all that wait, as here. Only these events may come with it. */
+const [EXCLUSIVE, WITH_EXCLUSIVE] = [1 << 28, 0xb000_0000 | POLL.IN | POLL.OUT | ALWAYS];
 /** The events that make a descriptor ready in each set of `select`. */
 const SELECTED = [POLL.IN | ALWAYS, POLL.OUT | POLL.ERR, 0];
 
@@ -57,7 +60,7 @@ function poll(thread: Thread, address: number, count: number, timeout: number, m
     const [descriptor, wanted] = [list.readInt32LE(at), list.readUInt16LE(at + 4)];
     const file = descriptors.get(descriptor)?.file;
     const absent = descriptor < 0 ? 0 : POLL.NVAL;
-    const events = file === undefined ? absent : file.readiness() & (wanted | ALWAYS);
+    const events = file && (file.flags & O.PATH) === 0 ? readyFor(file, wanted | ALWAYS) : absent;
     list.writeUInt16LE(events, at + 6);
     if (events !== 0) ready++;
   }
@@ -118,6 +121,7 @@ export const pollCalls = {
     const [epoll, file] = [epollOf(thread, descriptor), fileOf(thread, target)];
     const { watches } = epoll;
     if (file instanceof DiskFile || file instanceof TextFile) return E.PERM;
+    if (file instanceof Device && file.name !== 'random') return E.PERM;
     if (file === epoll) return E.INVAL;
     if (file instanceof Epoll && file.reaches(epoll)) return E.LOOP;
     if (![ADD, DELETE, MODIFY].includes(operation | 0)) return E.INVAL;
@@ -125,6 +129,8 @@ export const pollCalls = {
     if (isWatched === ((operation | 0) === ADD)) return isWatched ? E.EXIST : E.NOENT;
     const wanted =
       (operation | 0) === DELETE ? null : thread.process.memory.read(event, EVENT_SIZE);
+    const events = wanted?.readInt32LE() ?? 0;
+    if ((events & EXCLUSIVE) !== 0) expectFlags(events, isWatched ? 0 : WITH_EXCLUSIVE);
     epoll.remove(target | 0);
     if (wanted !== null) epoll.add(thread.kernel, target | 0, file, wanted);
     return 0;

@@ -1,8 +1,8 @@
 /** The start and the end of threads and processes. */
-import { E, ints, words } from '../abi.ts';
+import { allOf, E, ints, SIG, words } from '../abi.ts';
 import { STACK_SIZE } from '../address-space.ts';
 import { interpreterLine, readElf } from '../elf.ts';
-import { fail, notModelled } from '../errors.ts';
+import { expectModelled, fail, notModelled } from '../errors.ts';
 import { collectStores, unmapFiles } from '../files/mappings.ts';
 import { closeDescriptor, MOST_DESCRIPTORS, RLIMIT_NOFILE } from '../files/open-file.ts';
 import { bytesOf, find } from '../files/tree.ts';
@@ -21,9 +21,10 @@ import { deleteTimers } from './timers.ts';
 const CLONE = {
   VM: 0x100, PIDFD: 0x1000, VFORK: 0x4000, THREAD: 0x1_0000, SETTLS: 0x8_0000,
   PARENT_SETTID: 0x10_0000, CHILD_CLEARTID: 0x20_0000, CHILD_SETTID: 0x100_0000,
+  SYSVSEM: 0x4_0000, DETACHED: 0x40_0000, UNTRACED: 0x80_0000,
 };
-/** Processes cannot share their descriptors, directories or handlers, nor have namespaces. */
-const UNKNOWN_TO_PROCESSES = 0x7e02_8e00;
+/** Threads share their memory, directories, descriptors and handlers. Processes cannot. */
+const [SHARED_BY_THREADS, EXIT_SIGNAL] = [0xf00, 0xff];
 const ARCH = { SET_GS: 0x1001, SET_FS: 0x1002, GET_FS: 0x1003 };
 const [MOST_INTERPRETERS, RLIMIT_STACK, RLIMIT_CORE] = [4, 3, 4];
 
@@ -36,6 +37,7 @@ export function firstSettings(pid: number) {
   } as Process['limits'];
   return {
     mappings: [],
+    copies: [],
     shared: [],
     lender: null,
     group: pid,
@@ -162,6 +164,7 @@ export function execute(thread: Thread, call: Invocation, path = call.name, dept
     args: call.args,
     hasSharedMemory: false,
     shared: [],
+    copies: [],
   });
   Object.assign(thread, { id: process.pid, signalStack: NO_STACK, clearOnExit: 0 });
   load(thread, program, linker, call);
@@ -192,9 +195,13 @@ function clone(thread: Thread, flags: number, stack: number): Result {
   if (has(CLONE.PIDFD)) return E.INVAL;
   if (has(CLONE.VM) && !has(CLONE.THREAD | CLONE.VFORK))
     notModelled('processes that share their memory');
-  if (!has(CLONE.THREAD) && has(UNKNOWN_TO_PROCESSES))
-    notModelled(`the flags 0x${(flags >>> 0).toString(16)} of clone`);
+  const shared = has(CLONE.THREAD) ? SHARED_BY_THREADS : 0;
+  expectModelled('clone', flags, allOf(CLONE) | EXIT_SIGNAL | shared);
+  if ((flags & shared) !== shared) notModelled('a thread with its own descriptors or directory');
+  if (!has(CLONE.THREAD) && (flags & EXIT_SIGNAL) !== SIG.CHLD)
+    notModelled('a child that ends without SIGCHLD');
   const borrows = has(CLONE.VM) && !has(CLONE.THREAD);
+  if (!borrows) expectModelled('clone', flags, ~CLONE.VFORK);
   const registers = thread.process.memory.read(thread.registers, THREAD_SIZE);
   const id = ++kernel.lastId;
   const process = has(CLONE.THREAD) ? thread.process : forkProcess(thread, id, borrows);
@@ -226,8 +233,8 @@ function exitGroup({ kernel, process }: Thread, code: number): Result {
 
 export const processCalls = {
   clone,
-  fork: (thread) => clone(thread, 0, 0),
-  vfork: (thread) => clone(thread, CLONE.VM | CLONE.VFORK, 0),
+  fork: (thread) => clone(thread, SIG.CHLD, 0),
+  vfork: (thread) => clone(thread, CLONE.VM | CLONE.VFORK | SIG.CHLD, 0),
   execve: (thread, name, args, env) =>
     execute(thread, {
       name: thread.process.memory.readString(name),

@@ -1,6 +1,6 @@
 /** The calls that send, block, catch and wait for signals. `signals.ts` delivers them. */
 import { E, O, POLL, SIG, wordAt, words } from '../abi.ts';
-import { fail } from '../errors.ts';
+import { fail, notModelled } from '../errors.ts';
 import { addDescriptor, expectFlags, fileOf } from '../files/open-file.ts';
 import { give, NO_RESULT, threadsOf, wait } from '../kernel.ts';
 import type { Calls, OpenFile, PendingSignal, Status, Thread } from '../kernel.ts';
@@ -21,6 +21,7 @@ const isIn =
 
 /** It is ready by the signals of the process that has made it, whichever process waits for it. */
 class SignalFile implements OpenFile {
+  readonly hasNoData = true;
   flags: number;
   users = 0;
   mask = 0n;
@@ -96,11 +97,13 @@ function signalThread(
 function signalProcesses({ kernel, process }: Thread, pid: number, pending: PendingSignal): number {
   const targets = kernel.processes.filter((one) =>
     pid > 0
-      ? one.pid === pid
+      ? one.pid === pid || threadsOf(kernel, one).some(({ id }) => id === pid)
       : pid === -1
         ? one !== process
         : one.group === (-pid || process.group),
   );
+  if (targets.length === 0 && pid === 1)
+    return pending.signal === 0 ? 0 : notModelled('a signal to the process that has started it');
   if (targets.length === 0) return E.SRCH;
   if (!isSignal(pending.signal)) return E.INVAL;
   if (pending.signal !== 0) for (const target of targets) raiseInProcess(kernel, target, pending);

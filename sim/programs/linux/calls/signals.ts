@@ -24,7 +24,7 @@ const IGNORED_BY_DEFAULT = new Set<number>([SIG.CHLD, SIG.CONT, SIG.URG, SIG.WIN
 const STOPPING = new Set<number>([SIG.STOP, SIG.TSTP, SIG.TTIN, SIG.TTOU]);
 const RESTARTABLE = new Set(
   `read readv write writev recvfrom recvmsg recvmmsg sendto sendmsg sendmmsg accept accept4 connect
-  wait4 waitid futex flock`
+  wait4 waitid futex flock fcntl sendfile preadv2 pwritev2`
     .split(/\s+/)
     .map(callNumber),
 );

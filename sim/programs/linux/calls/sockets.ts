@@ -35,6 +35,8 @@ function newSocket(thread: Thread, family: number, flags: number, protocol: numb
   const [type, { pid }] = [flags & SOCK.TYPE, thread.process];
   if (family === AF.NETLINK && protocol === NETLINK_ROUTE) return new Netlink(flags, pid);
   if (family === AF.UNIX) {
+    if (protocol !== 0 && protocol !== AF.UNIX) fail(E.PROTONOSUPPORT);
+    if (type === SOCK.RAW) notModelled('a raw Unix socket');
     const isKnown = type === SOCK.STREAM || type === SOCK.DGRAM || type === SOCK.SEQPACKET;
     return isKnown ? new UnixSocket(flags, pid) : fail(E.SOCKTNOSUPPORT);
   }

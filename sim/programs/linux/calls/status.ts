@@ -2,60 +2,58 @@
 import { disks, type Inode } from '../../machine/index.ts';
 import { AT, E, HIGH, S, USER, wordAt, words } from '../abi.ts';
 import { fail } from '../errors.ts';
-import { DiskFile } from '../files/disk-file.ts';
 import { openMadeUp } from '../files/made-up.ts';
-import { expectFlags, fileOf } from '../files/open-file.ts';
+import { expectFlags, fileOf, fileOrPathOf } from '../files/open-file.ts';
 import { find, statusOf, wallMs } from '../files/tree.ts';
 import { give, type Calls, type Status, type Thread } from '../kernel.ts';
-import { linkTarget, pathFrom } from './paths.ts';
+import { fileBehind, linkTarget, pathFrom } from './paths.ts';
 
-const [STAT_SIZE, BLOCK, SECTOR, X_OK, EXT4] = [144, 4096, 512, 1, 0xef53];
+const [STAT_SIZE, BLOCK, SECTOR, X_OK, EXT4, TMPFS] = [144, 4096, 512, 1, 0xef53, 0x102_1994];
 const [UTIME_NOW, UTIME_OMIT] = [0x3fff_ffff, 0x3fff_fffe];
 
-/** MariaDB never syncs a log that is on the same file system as /dev/shm. */
-const located = (path: string, status: Status): Status =>
-  `${path}/`.startsWith('/dev/shm/') ? { ...status, fileSystem: 2 } : status;
+const LOOKUP = AT.NOFOLLOW | AT.EMPTY_PATH;
 
-function statusOfPath({ kernel }: Thread, given: string, flags = 0): Status {
-  const { path, inode } = find(kernel, given, flags);
-  return located(path, statusOf(inode));
-}
+const statusOfPath = ({ kernel }: Thread, path: string, flags = 0): Status =>
+  statusOf(kernel.disk, find(kernel, path, flags).inode);
 
 function statusAt(thread: Thread, folder: number, name: number, flags = 0): Status {
   const { kernel, process } = thread;
+  expectFlags(flags, LOOKUP);
   if ((flags & AT.EMPTY_PATH) !== 0 && (name === 0 || process.memory.readString(name) === '')) {
     if ((folder | 0) === AT.FDCWD) return statusOfPath(thread, process.cwd);
-    return statusOfOpen(thread, folder);
+    return statusOfOpen(thread, folder, fileOrPathOf);
   }
   const given = pathFrom(thread, folder, process.memory.readString(name));
   const target = linkTarget(thread, given);
-  if (target !== null && (flags & AT.NOFOLLOW) !== 0) return { mode: S.LNK | 0o777 };
+  if ((flags & AT.NOFOLLOW) !== 0 && (target ?? fileBehind(thread, given)))
+    return { mode: S.LNK | 0o777 };
   const path = target ?? given;
   return openMadeUp(thread, path, 0)?.status(kernel) ?? statusOfPath(thread, path, flags);
 }
 
-function statusOfOpen(thread: Thread, descriptor: number): Status {
-  const file = fileOf(thread, descriptor);
-  return located(file instanceof DiskFile ? file.path : '', file.status(thread.kernel));
-}
+const statusOfOpen = (thread: Thread, descriptor: number, lookUp = fileOf): Status =>
+  lookUp(thread, descriptor).status(thread.kernel);
 
 function giveStatus(thread: Thread, to: number, status: Status): number {
-  const { mode, inode = 0, links = 1, size = 0, modified = 0, device = 0 } = status;
-  const time = [Math.floor(modified / 1000), (modified % 1000) * 1e6];
+  const { mode, inode = 0, links = 1, size = 0, occupied = 0, device = 0 } = status;
+  const times = [status.accessed, status.modified, status.changed].flatMap((ms = 0) => {
+    const seconds = Math.floor(ms / 1000);
+    return [seconds, (ms - 1000 * seconds) * 1e6];
+  });
   const first = [status.fileSystem ?? 1, inode, links, mode + USER * HIGH, USER, device];
-  const fields = words(...first, size, BLOCK, Math.ceil(size / SECTOR), ...time, ...time, ...time);
+  const fields = words(...first, size, BLOCK, occupied / SECTOR, ...times);
   return give(thread, to || fail(E.FAULT), Buffer.concat([fields], STAT_SIZE));
 }
 
 function access(thread: Thread, folder: number, name: number, mode: number, flags: number): number {
   expectFlags(mode, 7);
-  const isExecutable = (statusAt(thread, folder, name, flags).mode & 0o111) !== 0;
+  const isExecutable = (statusAt(thread, folder, name, flags & ~AT.EACCESS).mode & 0o111) !== 0;
   return (mode & X_OK) !== 0 && !isExecutable ? E.ACCES : 0;
 }
 
 /** Devices and the files of /proc are not the user's. */
 function change({ kernel }: Thread, { inode }: Status, fields: Partial<Inode>): number {
-  disks.updateInode(kernel.disk, inode ?? fail(E.PERM), fields);
+  disks.updateInode(kernel.disk, inode ?? fail(E.PERM), { ...fields, changed: wallMs(kernel) });
   disks.record(kernel.disk, `attributes of ${inode}: ${JSON.stringify(fields)}`);
   return 0;
 }
@@ -76,30 +74,21 @@ const attributeOfOpen = (thread: Thread, descriptor: number) =>
   noAttributes(statusOfOpen(thread, descriptor));
 
 /** 64 GB, of which half is free. */
-const DISK = [
-  EXT4,
-  BLOCK,
-  1 << 24,
-  1 << 23,
-  1 << 23,
-  1 << 20,
-  1 << 19,
-  0,
-  255,
-  BLOCK,
-  0,
-  0,
-  0,
-  0,
-  0,
-];
-const describeDisk = (thread: Thread, _status: Status, to: number) =>
-  give(thread, to, words(...DISK));
+function describeDisk(thread: Thread, { fileSystem }: Status, to: number): number {
+  const free = 1 << 23;
+  const fields = [fileSystem ? TMPFS : EXT4, BLOCK, 1 << 24, free, free, 1 << 20, 1 << 19];
+  return give(thread, to, words(...fields, 0, 255, BLOCK, 0, 0, 0, 0, 0));
+}
 
 export const statusCalls = {
-  fstat: (thread, descriptor, to) => giveStatus(thread, to, statusOfOpen(thread, descriptor)),
+  fstat: (thread, descriptor, to) =>
+    giveStatus(thread, to, statusOfOpen(thread, descriptor, fileOrPathOf)),
   newfstatat: (thread, folder, name, to, flags) =>
-    giveStatus(thread, to, statusAt(thread, folder, name, flags)),
+    giveStatus(
+      thread,
+      to,
+      statusAt(thread, folder, name, flags & ~(AT.NO_AUTOMOUNT | AT.SYNC_TYPE)),
+    ),
   stat: (thread, name, to) => giveStatus(thread, to, statusAt(thread, AT.FDCWD, name)),
   lstat: (thread, name, to) =>
     giveStatus(thread, to, statusAt(thread, AT.FDCWD, name, AT.NOFOLLOW)),
@@ -107,7 +96,8 @@ export const statusCalls = {
   faccessat: (thread, folder, name, mode) => access(thread, folder, name, mode, 0),
   faccessat2: access,
   statfs: (thread, name, to) => describeDisk(thread, statusAt(thread, AT.FDCWD, name), to),
-  fstatfs: (thread, descriptor, to) => describeDisk(thread, statusOfOpen(thread, descriptor), to),
+  fstatfs: (thread, descriptor, to) =>
+    describeDisk(thread, statusOfOpen(thread, descriptor, fileOrPathOf), to),
   chmod: (thread, name, mode) => changeMode(thread, statusAt(thread, AT.FDCWD, name), mode),
   fchmod: (thread, descriptor, mode) => changeMode(thread, statusOfOpen(thread, descriptor), mode),
   fchmodat: (thread, folder, name, mode) =>
@@ -119,15 +109,21 @@ export const statusCalls = {
     changeOwner(statusOfOpen(thread, descriptor), user, group),
   fchownat: (thread, folder, name, user, group, flags) =>
     changeOwner(statusAt(thread, folder, name, flags), user, group),
-  /** A file has only the time of its last modification, in milliseconds. */
+  /** The times of a file are whole milliseconds. */
   utimensat(thread, folder, name, times, flags) {
     const status =
       name === 0 ? statusOfOpen(thread, folder) : statusAt(thread, folder, name, flags);
-    const time = times === 0 ? words(0, UTIME_NOW) : thread.process.memory.read(times + 16, 16);
-    const part = wordAt(time, 8);
-    if (part === UTIME_OMIT) return 0;
-    const given = wordAt(time) * 1000 + Math.floor(part / 1e6);
-    return change(thread, status, { modified: part === UTIME_NOW ? wallMs(thread.kernel) : given });
+    const fields: { accessed?: number; modified?: number } = {};
+    for (const [i, field] of (['accessed', 'modified'] as const).entries()) {
+      const time =
+        times === 0 ? words(0, UTIME_NOW) : thread.process.memory.read(times + 16 * i, 16);
+      const part = wordAt(time, 8);
+      if (part === UTIME_NOW) fields[field] = wallMs(thread.kernel);
+      else if (part >= 0 && part < 1e9)
+        fields[field] = wordAt(time) * 1000 + Math.floor(part / 1e6);
+      else if (part !== UTIME_OMIT) return E.INVAL;
+    }
+    return Object.keys(fields).length === 0 ? 0 : change(thread, status, fields);
   },
   getxattr: attributeOf(0),
   lgetxattr: attributeOf(AT.NOFOLLOW),

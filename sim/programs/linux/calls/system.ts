@@ -18,6 +18,7 @@ const PR = {
 const [UTS_FIELD, NAME_SIZE, MOST_RANDOM_BYTES, ROBUST_LIST_SIZE] = [65, 16, 32 * 1024 * 1024, 24];
 const [LAST_RESOURCE, UNLIMITED, ALL_PROCESSORS] = [15, -1, (1 << PROCESSORS) - 1];
 const [SCHED_FIFO, SCHED_RR, PRIO_PROCESS, PRIO_USER] = [1, 2, 0, 2];
+const [POLICIES, RESET_ON_FORK] = [[0, SCHED_FIFO, SCHED_RR, 3, 5], 1 << 30];
 /** Registering for the expedited private barrier, with and without a sync of the cores, and it. */
 const BARRIERS = 0b111_1000;
 const LAST_CAPABILITY = 40;
@@ -47,7 +48,10 @@ function scheduled(thread: Thread, kind: number, id: number) {
     : notModelled('the priority of a group or a user');
 }
 
-const isRealTime = (policy: number) => (policy | 0) === SCHED_FIFO || (policy | 0) === SCHED_RR;
+const isRealTime = (policy: number) =>
+  POLICIES.includes(policy | 0)
+    ? [SCHED_FIFO, SCHED_RR].includes(policy | 0)
+    : notModelled(`the scheduling policy ${policy | 0}`);
 const giveIds = (thread: Thread, a: number, b: number, c: number) =>
   give(thread, a, ints(USER)) + give(thread, b, ints(USER)) + give(thread, c, ints(USER));
 const always = (result: number, names: readonly string[]): Calls =>
@@ -67,8 +71,11 @@ export const systemCalls = {
   getresgid: giveIds,
   set_robust_list: (_thread, _list, size) => (size === ROBUST_LIST_SIZE ? 0 : E.INVAL),
   /** One thread runs at a time, so there is nothing to order. */
-  membarrier: (_thread, command) =>
-    (command | 0) === 0 ? BARRIERS : (command & ~BARRIERS) === 0 ? 0 : E.INVAL,
+  membarrier: ({ call }, command) => {
+    expectFlags(command, BARRIERS);
+    expectFlags(call[2] as number, 0);
+    return (command | 0) === 0 ? BARRIERS : 0;
+  },
   getrandom(thread, to, length, flags) {
     expectFlags(flags, 7);
     const count = Math.min(length, MOST_RANDOM_BYTES);
@@ -82,7 +89,7 @@ export const systemCalls = {
   sched_get_priority_min: (_thread, policy) => (isRealTime(policy) ? 1 : 0),
   sched_get_priority_max: (_thread, policy) => (isRealTime(policy) ? 99 : 0),
   /** Priorities do not change the order of threads: Linux promises none. */
-  sched_setscheduler: (_thread, _pid, policy) => (isRealTime(policy & 0xff) ? E.PERM : 0),
+  sched_setscheduler: (_thread, _pid, policy) => (isRealTime(policy & ~RESET_ON_FORK) ? E.PERM : 0),
   getpriority: (thread, kind, id) => 20 - scheduled(thread, kind, id).niceness,
   setpriority(thread, kind, id, niceness) {
     if ((niceness | 0) < 0) return E.ACCES;

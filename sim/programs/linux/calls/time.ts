@@ -1,6 +1,6 @@
 /** Clocks and sleeps. The clocks of processor time show the monotonic time. */
 import { E, MICROSECOND, MILLISECOND, SECOND, words } from '../abi.ts';
-import { fail } from '../errors.ts';
+import { expectModelled, fail, notModelled } from '../errors.ts';
 import { sleepOf } from '../go-monitor.ts';
 import { give, wait, type Calls, type Kernel, type Result, type Thread } from '../kernel.ts';
 import { EPOCH } from '../stepper.ts';
@@ -12,6 +12,9 @@ const LAST_CLOCK = 11;
 /** Fails for a clock that does not exist. Negative ones are those of a process or a thread. */
 export const isWallClock = (clock: number): boolean =>
   (clock | 0) > LAST_CLOCK ? fail(E.INVAL) : WALL_CLOCKS.has(clock | 0);
+
+export const isProcessorClock = (clock: number): boolean =>
+  (clock | 0) < 0 || [2, 3].includes(clock | 0);
 
 const [TICK, QUICK_READINGS] = [10 * MILLISECOND, 32];
 
@@ -48,6 +51,8 @@ export const timeCalls = {
     sleep(thread, () => (time === 0 ? fail(E.FAULT) : sleepOf(thread, readDuration(thread, time)))),
   clock_nanosleep: (thread, clock, flags, time) =>
     sleep(thread, () => {
+      expectModelled('clock_nanosleep', flags, TIMER_ABSTIME);
+      if (isProcessorClock(clock)) notModelled('a timer of processor time');
       const isWall = isWallClock(clock);
       if (time === 0) fail(E.FAULT);
       return (flags & TIMER_ABSTIME) === 0

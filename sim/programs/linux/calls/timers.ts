@@ -1,13 +1,14 @@
 /** Timers: those of `timerfd_create` are read, and the others send a signal. */
 import { E, ints, MICROSECOND, O, POLL, SECOND, SIG, words } from '../abi.ts';
-import { fail, notModelled } from '../errors.ts';
+import { expectModelled, fail, notModelled } from '../errors.ts';
 import { addDescriptor, BaseFile, expectFlags, fileOf } from '../files/open-file.ts';
 import { give, threadsOf } from '../kernel.ts';
 import type { Calls, Kernel, PendingSignal, Process, Thread, Timer } from '../kernel.ts';
 import { raiseInProcess, raiseInThread } from './signals.ts';
-import { isWallClock, readDuration, timeBytes, TIMER_ABSTIME, timeUntil } from './time.ts';
+import { isProcessorClock, isWallClock } from './time.ts';
+import { readDuration, timeBytes, TIMER_ABSTIME, timeUntil } from './time.ts';
 
-const SIGEV = { NONE: 1, THREAD_ID: 4 };
+const SIGEV = { SIGNAL: 0, NONE: 1, THREAD: 2, THREAD_ID: 4 };
 const [SI_TIMER, SI_KERNEL, ITIMER_REAL, ITIMER_PROF, CLOCK_MONOTONIC] = [-2, 0x80, 0, 2, 1];
 /** The id of the timer of `alarm` and `setitimer`. */
 const ALARM = -1;
@@ -19,7 +20,7 @@ abstract class Countdown implements Timer {
 
   constructor(kernel: Kernel, clock: number) {
     // Computing takes no virtual time.
-    if ((clock | 0) < 0 || [2, 3].includes(clock | 0)) notModelled('a timer of processor time');
+    if (isProcessorClock(clock)) notModelled('a timer of processor time');
     this.isWall = isWallClock(clock);
     kernel.timers = [...kernel.timers, this];
   }
@@ -44,6 +45,7 @@ abstract class Countdown implements Timer {
   }
   /** Takes the setting at `from`, and writes the former one to `old`. */
   set(thread: Thread, flags: number, from: number, old: number, unit = 1): number {
+    expectModelled('a timer', flags, TIMER_ABSTIME);
     const period = readDuration(thread, from || fail(E.FAULT), unit);
     const value = readDuration(thread, from + 16, unit);
     const delay = (flags & TIMER_ABSTIME) === 0 ? value : timeUntil(thread, from + 16, this.isWall);
@@ -67,6 +69,7 @@ class CountingTimer extends Countdown {
 }
 
 class TimerFile extends BaseFile {
+  readonly hasNoData = true;
   readonly timer: CountingTimer;
 
   constructor(timer: CountingTimer, flags: number) {
@@ -182,7 +185,8 @@ export const timerCalls = {
     const { kernel, process } = thread;
     const id = Math.max(-1, ...timersOf(kernel, process).map(({ notice }) => notice.id)) + 1;
     const event = address === 0 ? ints(id, 0, SIG.ALRM, 0, 0) : process.memory.read(address, 20);
-    const [signal = 0, how, target] = [8, 12, 16].map((offset) => event.readInt32LE(offset));
+    const [signal = 0, how = 0, target] = [8, 12, 16].map((offset) => event.readInt32LE(offset));
+    if (!Object.values(SIGEV).includes(how)) return E.INVAL;
     if (how !== SIGEV.NONE && (signal < 1 || signal > SIG.LAST)) return E.INVAL;
     const notice = {
       id,

@@ -6,14 +6,16 @@ import type { Kernel, Process, Status, Thread } from '../kernel.ts';
 import { checkLimit } from '../limits.ts';
 import { changeFile, collectStores } from './mappings.ts';
 import { BaseFile, releaseLocks } from './open-file.ts';
-import { bytesOf, dropIfUnused, expectSpace, statusOf, steadyMs } from './tree.ts';
+import { bytesOf, dropIfUnused, expectSpace, statusOf, steadyMs, wallMs } from './tree.ts';
 
 /** `O_DIRECT` transfers whole sectors. It bypasses the page cache, but not that of the drive. */
 const SECTOR = 512;
+const DAY_MS = 86_400_000;
 
 /** The thread continues at once. The engine holds back the node's output until the sync ends. */
 export function syncFile(kernel: Kernel, number: number, isDataOnly: boolean): void {
   collectStores(kernel);
+  if (disks.inodeOf(kernel.disk, number).tmpfs) return;
   const isStrict = kernel.options.harsh?.strict_sync !== undefined;
   if (isStrict && kernel.diskError === 'EIO') {
     const { data } = disks.inodeOf(kernel.disk, number);
@@ -40,6 +42,8 @@ export class DiskFile extends BaseFile {
   readonly number: number;
   path: string;
   position = 0;
+  /** It was made by `O_TMPFILE` without `O_EXCL`, so `linkat` may give it its first name. */
+  isLinkable = false;
   /** Of a directory: its names when the listing began. */
   listing: readonly string[] | null = null;
 
@@ -62,10 +66,20 @@ export class DiskFile extends BaseFile {
     collectStores(kernel);
     const inode = this.inode(kernel);
     if (inode.kind === 'directory') fail(E.ISDIR);
-    if (position < (this.status(kernel).size ?? 0)) this.expectAligned(position, length);
+    const bytes = bytesOf(kernel, inode);
+    if (position < bytes.size) this.expectAligned(position, length);
     // Disk faults do not affect the host's files.
-    if (kernel.diskError === 'EIO' && inode.shipped === null) fail(E.IO);
-    return bytesOf(kernel, inode).read(position, length);
+    if (kernel.diskError === 'EIO' && inode.shipped === null) expectSpace(kernel, this.number);
+    this.noteAccess(kernel);
+    return bytes.read(position, length);
+  }
+
+  /** `relatime`, the default of mount(8). */
+  noteAccess(kernel: Kernel): void {
+    const [{ accessed, modified, changed }, now] = [this.inode(kernel), wallMs(kernel)];
+    const isStale = accessed <= Math.max(modified, changed, now - DAY_MS) && accessed !== now;
+    if (isStale && (this.flags & O.NOATIME) === 0)
+      disks.updateInode(kernel.disk, this.number, { accessed: now });
   }
 
   override write({ kernel }: Thread, bytes: Buffer): number {
@@ -75,7 +89,7 @@ export class DiskFile extends BaseFile {
   /** Returns the position after the bytes. */
   writeAt(kernel: Kernel, position: number, bytes: Buffer): number {
     if (bytes.length === 0) return position;
-    expectSpace(kernel);
+    expectSpace(kernel, this.number);
     const content = this.content(kernel);
     const at = (this.flags & O.APPEND) === 0 ? position : content.size;
     checkLimit('fileSize', at + bytes.length);
@@ -92,13 +106,17 @@ export class DiskFile extends BaseFile {
     checkLimit('fileSize', size);
     const content = this.content(kernel);
     disks.record(kernel.disk, `truncate ${size}`);
-    if (size !== content.size)
-      changeFile(kernel, this.number, disks.withSize(content, size), [size, Infinity]);
+    if (size <= content.size) disks.unreserve(kernel.disk, this.number, size);
+    const now = wallMs(kernel);
+    if (size === content.size)
+      disks.updateInode(kernel.disk, this.number, { modified: now, changed: now });
+    else changeFile(kernel, this.number, disks.withSize(content, size), [size, Infinity]);
   }
 
   punchHole(kernel: Kernel, from: number, to: number): void {
     const content = disks.withHole(this.content(kernel), from, to);
     disks.record(kernel.disk, `hole ${this.path} ${from} ${to}`);
+    disks.unreserve(kernel.disk, this.number, from, to);
     changeFile(kernel, this.number, content, [from, to]);
   }
 
@@ -115,7 +133,7 @@ export class DiskFile extends BaseFile {
   }
 
   override status(kernel: Kernel): Status {
-    return statusOf(this.inode(kernel));
+    return statusOf(kernel.disk, this.inode(kernel));
   }
   /** POSIX: a process loses its locks on a file when it closes any descriptor of that file. */
   release(kernel: Kernel, { pid }: Process): void {

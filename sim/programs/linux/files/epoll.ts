@@ -1,7 +1,7 @@
 /** An epoll instance. A call looks only at the files that have changed or are still ready. */
 import { POLL } from '../abi.ts';
 import type { Kernel, OpenFile, Process } from '../kernel.ts';
-import { BaseFile, type Sleeper } from './open-file.ts';
+import { BaseFile, readyFor, type Sleeper } from './open-file.ts';
 
 export const EVENT_SIZE = 12;
 export const ALWAYS = POLL.ERR | POLL.HUP;
@@ -25,7 +25,7 @@ const edgesOf = (file: OpenFile): number =>
 
 function eventsOf({ file, events, reported }: Watch): number {
   if (file.users === 0 || ((events & EDGE) !== 0 && reported === edgesOf(file))) return 0;
-  return file.readiness() & (events | ALWAYS);
+  return readyFor(file, events | ALWAYS);
 }
 
 export class Epoll extends BaseFile {

@@ -3,6 +3,7 @@ import { closeSync, lstatSync, openSync, readdirSync, readlinkSync, readSync } f
 import { E } from '../abi.ts';
 import type { Bytes } from '../elf.ts';
 import { fail } from '../errors.ts';
+import { decodeText, encodeText } from '../text.ts';
 
 export interface HostEntry {
   readonly kind: 'file' | 'directory' | 'link';
@@ -44,13 +45,14 @@ function lookUp(path: string): HostEntry | null {
     return { kind: 'file', mode: 0o644, size: derived.length, modified: 0, target: '', derived };
   }
   try {
-    const stats = lstatSync(path, { throwIfNoEntry: false });
+    const stats = lstatSync(encodeText(path), { throwIfNoEntry: false });
     if (stats === undefined) return null;
-    if (stats.isDirectory())
-      return { kind: 'directory', mode: 0o755, size: 0, modified: 0, target: '' };
-    if (stats.isSymbolicLink())
-      return { kind: 'link', mode: 0o777, size: 0, modified: 0, target: readlinkSync(path) };
-    const mode = (stats.mode & 0o111) === 0 ? 0o644 : 0o755;
+    const mode = stats.mode & 0o7777;
+    if (stats.isDirectory()) return { kind: 'directory', mode, size: 0, modified: 0, target: '' };
+    if (stats.isSymbolicLink()) {
+      const target = decodeText(readlinkSync(encodeText(path), 'buffer'));
+      return { kind: 'link', mode, size: 0, modified: 0, target };
+    }
     const modified = Math.floor(stats.mtimeMs / 1000) * 1000;
     return stats.isFile() ? { kind: 'file', mode, size: stats.size, modified, target: '' } : null;
   } catch {
@@ -60,7 +62,7 @@ function lookUp(path: string): HostEntry | null {
 
 export function hostNames(path: string): string[] {
   try {
-    return readdirSync(`${path}/`);
+    return readdirSync(encodeText(`${path}/`), 'buffer').map(decodeText);
   } catch {
     return [];
   }
@@ -77,7 +79,7 @@ export function hostBytes(path: string): Bytes {
       if (bytes.length === 0) return bytes;
       let descriptor: number;
       try {
-        descriptor = openSync(path, 'r');
+        descriptor = openSync(encodeText(path), 'r');
       } catch {
         return fail(E.ACCES);
       }

@@ -1,10 +1,13 @@
 /** The devices, and the few files of /proc, /sys and /etc that runtimes read. */
+import { basename } from 'node:path';
 import { tcp } from '../../machine/index.ts';
-import { E, S, USER } from '../abi.ts';
+import { E, S, SECOND, USER } from '../abi.ts';
 import { STACK_SIZE, STACK_TOP } from '../address-space.ts';
-import { PROCESSORS, randomBytes, type OpenFile, type Status, type Thread } from '../kernel.ts';
+import { PROCESSORS, randomBytes, threadsOf } from '../kernel.ts';
+import type { Kernel, OpenFile, Status, Thread } from '../kernel.ts';
 import { NAME_SERVER } from '../net/dns.ts';
 import { networkOf } from '../net/network.ts';
+import { encodeText } from '../text.ts';
 import { BaseFile } from './open-file.ts';
 import { HOME } from './tree.ts';
 
@@ -20,7 +23,7 @@ const DEVICES: Record<string, number> = {
 };
 
 export class Device extends BaseFile {
-  private readonly name: string;
+  readonly name: string;
 
   constructor(name: string, flags: number) {
     super(flags);
@@ -39,18 +42,22 @@ export class Device extends BaseFile {
 }
 
 export class TextFile extends BaseFile {
-  readonly bytes: Buffer;
+  private readonly bytes: Buffer;
   position = 0;
   /** The files of /proc have none. */
   private readonly size: number;
 
   constructor(text: string, flags: number, hasSize = false) {
     super(flags);
-    this.bytes = Buffer.from(text);
+    this.bytes = encodeText(text);
     this.size = hasSize ? this.bytes.length : 0;
   }
-  override read(_thread: Thread, length: number): Uint8Array {
-    const bytes = this.bytes.subarray(this.position, this.position + length);
+  readAt(_kernel: Kernel, position: number, length: number): Buffer {
+    return this.bytes.subarray(position, position + length);
+  }
+
+  override read({ kernel }: Thread, length: number): Uint8Array {
+    const bytes = this.readAt(kernel, this.position, length);
     this.position += bytes.length;
     return bytes;
   }
@@ -63,6 +70,23 @@ const hex = (value: number) => value.toString(16);
 const cores = () => `0-${PROCESSORS - 1}\n`;
 const describeCore = (_: unknown, i: number) =>
   `processor\t: ${i}\nphysical id\t: 0\ncore id\t: ${i}\n\n`;
+
+/** As in `stat`, it uses no memory: the real amount would differ between runs. */
+function describeProcess({ kernel, process }: Thread): string {
+  const [{ pid, parent, umask }, threads] = [process, threadsOf(kernel, process)];
+  const [ids, none] = [`${USER}\t`.repeat(4).trim(), '0 kB'.padStart(11)];
+  // prettier-ignore
+  const fields = {
+    Name: (threads[0]?.name || basename(process.executable)).slice(0, 15),
+    Umask: umask.toString(8).padStart(4, '0'), State: 'R (running)', Tgid: pid, Pid: pid,
+    PPid: parent?.pid ?? 1, TracerPid: 0, Uid: ids, Gid: ids, VmPeak: none, VmSize: none,
+    VmHWM: none, VmRSS: none, Threads: threads.length, Cpus_allowed_list: cores().trim(),
+    voluntary_ctxt_switches: 0, nonvoluntary_ctxt_switches: 0,
+  };
+  return Object.entries(fields)
+    .map(([name, value]) => `${name}:\t${value}\n`)
+    .join('');
+}
 
 const texts = new Map<string, (thread: Thread) => string>(
   Object.entries({
@@ -84,6 +108,8 @@ const texts = new Map<string, (thread: Thread) => string>(
     '/proc/meminfo': () =>
       `MemTotal: ${MEMORY_KB} kB\nMemFree: ${MEMORY_KB / 2} kB\n` +
       `MemAvailable: ${MEMORY_KB / 2} kB\n`,
+    '/proc/uptime': ({ kernel }: Thread) => `${(kernel.now / SECOND).toFixed(2)} 0.00\n`,
+    '/proc/self/status': describeProcess,
     '/proc/self/cmdline': ({ process }: Thread) => process.args.map((one) => `${one}\0`).join(''),
     // The C library finds the main thread's stack here, and Java its start in field 28 of `stat`.
     '/proc/self/maps': () =>

@@ -21,7 +21,7 @@ export const mappingAt = ({ mappings }: Process, address: number): Mapping | und
   mappings.find(({ from, to }) => from <= address && address < to);
 
 /** The part of a mapping between two addresses; none if that is empty. */
-function partOf(mapping: Mapping, from: number, to: number): Mapping[] {
+export function partOf<Part extends Mapping>(mapping: Part, from: number, to: number): Part[] {
   const part = { from: Math.max(from, mapping.from), to: Math.min(to, mapping.to) };
   const offset = positionOf(mapping, part.from);
   return part.from < part.to ? [{ ...mapping, ...part, offset }] : [];

@@ -19,7 +19,7 @@ export class BaseFile implements OpenFile {
   readonly sleepers = new Set<Sleeper>();
 
   constructor(flags: number = O.RDWR) {
-    this.flags = flags & ~(O.CLOEXEC | O.CREAT | O.EXCL | O.TRUNC);
+    this.flags = flags & ~(O.CLOEXEC | O.CREAT | O.EXCL | O.TRUNC | O.NOCTTY);
   }
   read(_thread: Thread, _length: number): Uint8Array | number {
     return E.INVAL;
@@ -49,7 +49,14 @@ export class BaseFile implements OpenFile {
   }
 }
 
-/** Fails with `EINVAL` if `flags` has a bit that is not in `known`. */
+/** Those of the `wanted` events that the file has. */
+export function readyFor(file: OpenFile, wanted: number): number {
+  const events = file.readiness();
+  const normal = (events & POLL.IN && POLL.RDNORM) | (events & POLL.OUT && POLL.WRNORM);
+  return (file.hasNoData ? events : events | normal) & wanted;
+}
+
+/** Fails with `EINVAL` for any other bit, so `known` must have all flags that Linux 6.1 has. */
 export function expectFlags(flags: number, known: number): void {
   if ((flags & ~known) !== 0) fail(E.INVAL);
 }
@@ -64,8 +71,14 @@ export function releaseLocks(kernel: Kernel, isReleased: (lock: FileLock) => boo
 export const openFiles = ({ processes }: Kernel): OpenFile[] =>
   processes.flatMap(({ descriptors }) => [...descriptors.values()].map(({ file }) => file));
 
-export const fileOf = ({ process }: Thread, descriptor: number): OpenFile =>
+/** For the few calls that accept a descriptor with `O_PATH`. */
+export const fileOrPathOf = ({ process }: Thread, descriptor: number): OpenFile =>
   process.descriptors.get(descriptor | 0)?.file ?? fail(E.BADF);
+
+export function fileOf(thread: Thread, descriptor: number): OpenFile {
+  const file = fileOrPathOf(thread, descriptor);
+  return (file.flags & O.PATH) === 0 ? file : fail(E.BADF);
+}
 
 /** Returns the lowest free descriptor from `lowest` on. Of `flags`, only `O_CLOEXEC` counts. */
 export function addDescriptor(process: Process, file: OpenFile, flags = 0, lowest = 0): number {

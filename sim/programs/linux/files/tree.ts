@@ -3,12 +3,13 @@
  * an inode when it is first looked up, and a private copy when it is first written.
  */
 import { disks, type Content, type Disk, type Inode } from '../../machine/index.ts';
-import { AT, E, MILLISECOND, S } from '../abi.ts';
+import { AT, E, MILLISECOND, PAGE, roundUp, S } from '../abi.ts';
 import type { Bytes } from '../elf.ts';
 import { fail } from '../errors.ts';
 import type { Kernel, Status } from '../kernel.ts';
 import { checkLimit } from '../limits.ts';
 import { EPOCH } from '../stepper.ts';
+import { encodeText } from '../text.ts';
 import { hostBytes, hostEntry, hostNames } from './host.ts';
 
 const { addInode, entryOf, inodeOf, setEntry, updateInode, ROOT } = disks;
@@ -26,6 +27,7 @@ const HIDDEN = new RegExp(
 const UNLISTED = new Set(['/tmp', '/var/tmp']);
 /** A folder in /home would hide that of a real user: Docker's image of Node.js has /home/node. */
 export const HOME = '/run/home';
+export const DESCRIPTORS = '/proc/self/fd';
 
 /** A resolved path: its parent directory, its name there, and its inode if it exists. */
 export interface Place {
@@ -46,14 +48,23 @@ export function withHostFiles(given: Disk, needed: readonly string[]): Disk {
     const number = entryOf(inodeOf(disk, ROOT), name)?.inode;
     if (number) updateInode(disk, number, { shipped: `/${name}` });
   }
-  return disks.withLayout(
-    disk,
-    [HOME, '/dev/shm', '/proc/self', '/sys'].map((path) => ({ path })),
-  );
+  const folders = [HOME, '/dev/shm', DESCRIPTORS, '/sys'].map((path) => ({ path }));
+  const made = disks.withLayout(disk, folders);
+  for (const [path, mode] of Object.entries({
+    '/tmp': 0o1777,
+    '/dev/shm': 0o1777,
+    '/run': 0o755,
+  })) {
+    // A container may have mounted a volume there.
+    const { inode } = locate({ disk: made }, path, AT.NOFOLLOW);
+    if (inode?.kind === 'directory')
+      updateInode(made, inode.number, { mode, tmpfs: path === '/tmp' ? undefined : inode.number });
+  }
+  return made;
 }
 
 /** Resolves an absolute path. `flags` may have `AT_SYMLINK_NOFOLLOW`. */
-export function locate({ disk }: Kernel, path: string, flags = 0): Place {
+export function locate({ disk }: Pick<Kernel, 'disk'>, path: string, flags = 0): Place {
   const trail: Place[] = [{ directory: ROOT, name: '', inode: inodeOf(disk, ROOT), path: '/' }];
   const left = partsOf(path);
   const follows = (flags & AT.NOFOLLOW) === 0 || path.endsWith('/');
@@ -63,7 +74,8 @@ export function locate({ disk }: Kernel, path: string, flags = 0): Place {
     if (parent?.kind !== 'directory') fail(parent === null ? E.NOENT : E.NOTDIR);
     if (name === '..' && trail.length > 1) trail.pop();
     if (name === '.' || name === '..') continue;
-    if (name.length > LONGEST_NAME) fail(E.NAMETOOLONG);
+    if (name.length > LONGEST_NAME / 3 && encodeText(name).length > LONGEST_NAME)
+      fail(E.NAMETOOLONG);
     const inode = childOf(disk, parent.number, name);
     if (inode?.kind === 'link' && (follows || left.length > 0)) {
       if (++links > MOST_LINKS) fail(E.LOOP);
@@ -124,21 +136,35 @@ export function bytesOf({ hostFiles }: Kernel, { shipped, data }: Inode): Bytes 
   return { size: content.size, read };
 }
 
-export function statusOf({
-  number,
-  kind,
-  mode,
-  links,
-  modified,
-  shipped,
-  data,
-  target,
-}: Inode): Status {
+export function statusOf(disk: Disk, inode: Inode): Status {
+  const { kind, shipped, data, modified, accessed, changed } = inode;
   const type = { file: S.REG, directory: S.DIR, link: S.LNK }[kind];
   const fileSize = () =>
     shipped === null ? data.cached.content.size : (hostEntry(shipped)?.size ?? 0);
-  const size = kind === 'file' ? fileSize() : kind === 'link' ? Buffer.byteLength(target) : 4096;
-  return { mode: type | mode, inode: number, links, size, modified };
+  const size =
+    kind === 'file' ? fileSize() : kind === 'link' ? encodeText(inode.target).length : PAGE;
+  const isDense = kind === 'directory' || (kind === 'file' && shipped !== null);
+  return {
+    mode: type | inode.mode,
+    inode: inode.number,
+    links: kind === 'directory' ? linksOfFolder(disk, inode) : inode.links,
+    size,
+    occupied: isDense ? roundUp(size, PAGE) : disks.bytesOccupied(inode),
+    // MariaDB never syncs a log that is on the same file system as /dev/shm.
+    fileSystem: inode.tmpfs,
+    modified,
+    accessed,
+    changed,
+  };
+}
+
+/** As in overlayfs, a folder that is merged with the host's has one link, which means "unknown". */
+function linksOfFolder(disk: Disk, folder: Inode): number {
+  if (folder.links === 0) return 0;
+  if (folder.shipped !== null && !HIDDEN.test(folder.shipped) && hostEntry(folder.shipped || '/'))
+    return 1;
+  const isFolder = (number: number) => number !== 0 && inodeOf(disk, number).kind === 'directory';
+  return 2 + disks.entriesIn(folder).filter(({ inode }) => isFolder(inode)).length;
 }
 
 /** The wall clock and the monotonic clock, in the milliseconds of the disk. */
@@ -146,9 +172,23 @@ export const wallMs = ({ now, wallOffset }: Kernel): number =>
   EPOCH * 1000 + Math.floor((now + wallOffset) / MILLISECOND);
 export const steadyMs = ({ now, bootTime }: Kernel): number => (now - bootTime) / MILLISECOND;
 
-/** Fails while the disk is full or failing. */
-export function expectSpace({ diskError }: Kernel): void {
-  if (diskError !== null) fail(diskError === 'EIO' ? E.IO : E.NOSPC);
+/** Fails while the disk that has this inode is full or failing. */
+export function expectSpace({ disk, diskError }: Kernel, number = ROOT): void {
+  if (diskError !== null && !inodeOf(disk, number).tmpfs)
+    fail(diskError === 'EIO' ? E.IO : E.NOSPC);
+}
+
+/** A new inode without a name, in the file system of a directory. */
+export function createIn(
+  kernel: Kernel,
+  directory: number,
+  kind: Inode['kind'],
+  fields: Partial<Inode>,
+): number {
+  expectSpace(kernel, directory);
+  checkLimit('files', kernel.disk.inodeCount + 1);
+  const { tmpfs } = inodeOf(kernel.disk, directory);
+  return addInode(kernel.disk, kind, wallMs(kernel), { ...fields, tmpfs }).number;
 }
 
 export function create(
@@ -158,9 +198,7 @@ export function create(
   fields: Partial<Inode>,
 ): number {
   if (place.inode !== null) fail(E.EXIST);
-  expectSpace(kernel);
-  checkLimit('files', kernel.disk.inodeCount + 1);
-  const { number } = addInode(kernel.disk, kind, wallMs(kernel), fields);
+  const number = createIn(kernel, place.directory, kind, fields);
   changeNames(kernel, `creation of ${place.path}`, [place, number]);
   return number;
 }
@@ -175,6 +213,8 @@ export function changeNames(
   const edits = changes.map(([{ directory, name }, inode]) => ({ directory, name, inode }));
   const freed = disks.changeNames(disk, text, edits, steadyMs(kernel));
   const time = wallMs(kernel);
+  for (const number of changes.flatMap(([{ inode }, named]) => [inode?.number, named]))
+    if (number) updateInode(disk, number, { changed: time });
   for (const { directory } of edits)
     updateInode(disk, directory, { modified: time, changed: time });
   if (freed !== null) dropIfUnused(kernel, freed.number);

@@ -13,6 +13,8 @@ const FAILURE = new Error('the connection has failed');
 
 /** What a link tells its socket. */
 export interface LinkEnd {
+  readonly isReadShut?: boolean;
+  readonly isWriteShut?: boolean;
   /** Bytes as latin1 text, or null at the end of the stream. */
   onBytes(bytes: string | null): void;
   /** It has been accepted, or has room again. */
@@ -64,6 +66,15 @@ export class Link extends tcp.Connection {
     this.network.outdate('streams');
     this.heardMs = this.network.steady;
   }
+  /** Data for a socket that is shut in both directions resets the connection. */
+  override handle(segment: Segment): void {
+    const isShut = this.end.isReadShut && this.end.isWriteShut;
+    if (!isShut || !segment.items.some((item) => typeof item === 'string'))
+      return super.handle(segment);
+    this.reset();
+    this.fail(false);
+  }
+
   giveUp(): void {
     this.reset();
     this.fail(true);

@@ -92,6 +92,11 @@ export abstract class Socket extends BaseFile {
   get unread(): number {
     return this.type === SOCK.DGRAM ? (this.queue[0]?.bytes.length ?? 0) : this.size;
   }
+  /** What `SIOCOUTQ` reports. */
+  get undelivered(): number {
+    return 0;
+  }
+
   push(kernel: Kernel, message: Message): void {
     this.queue.push(message);
     this.size += message.bytes.length;

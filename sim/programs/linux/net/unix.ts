@@ -6,6 +6,7 @@ import { create, find, locate } from '../files/tree.ts';
 import type { Kernel, Thread } from '../kernel.ts';
 import { networkOf } from './network.ts';
 import { AF, BUFFER_SIZE, SOCK, Socket, type Message } from './socket.ts';
+import { decodeText, encodeText } from '../text.ts';
 
 const UNNAMED = Buffer.of(AF.UNIX, 0);
 const LONGEST_ADDRESS = 110;
@@ -16,7 +17,7 @@ function nameIn(address: Buffer): string {
   if (length <= UNNAMED.length || length > LONGEST_ADDRESS || address.readUInt16LE() !== AF.UNIX)
     fail(E.INVAL);
   if (address[2] === 0) return address.toString('latin1', 2);
-  return address.toString('utf8', 2).split('\0')[0] as string;
+  return decodeText(address.subarray(2, address.includes(0, 2) ? address.indexOf(0, 2) : length));
 }
 
 const isAbstract = (name: string) => name.startsWith('\0');
@@ -47,6 +48,10 @@ export class UnixSocket extends Socket {
   protected override get hasRoom(): boolean {
     return (this.peer?.size ?? 0) <= BUFFER_SIZE / 4;
   }
+  override get undelivered(): number {
+    return this.peer?.size ?? 0;
+  }
+
   pairWith(other: UnixSocket): void {
     [this.peer, other.peer] = [other, this];
   }
@@ -65,7 +70,7 @@ export class UnixSocket extends Socket {
     if (this.key !== null) return E.INVAL;
     const mode = S.SOCK | (0o777 & ~process.umask);
     this.key = place === null ? name : `inode ${create(kernel, place, 'file', { mode })}`;
-    const text = place === null ? Buffer.from(name, 'latin1') : Buffer.from(`${name}\0`);
+    const text = place === null ? Buffer.from(name, 'latin1') : encodeText(`${name}\0`);
     this.name = Buffer.concat([UNNAMED, text]);
     bound.set(this.key, [this]);
     return 0;

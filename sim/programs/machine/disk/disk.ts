@@ -31,6 +31,10 @@ export interface Inode {
   readonly target: string;
   /** The content of a file. */
   readonly data: FileData;
+  /** Of a file: the blocks that `fallocate` has set aside, as ranges that do not overlap. */
+  readonly reserved?: readonly (readonly [first: number, end: number])[];
+  /** Set in a file system that is only in memory, such as /dev/shm: the inode of its root. */
+  readonly tmpfs?: number | undefined;
   /** Of a file: the last rename by which it replaced another, and its content at that time. */
   readonly replacing: { readonly change: number; readonly version: Version } | null;
   /** Of a directory: its entries by a hash of their names, and its changes that are not durable. */

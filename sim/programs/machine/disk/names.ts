@@ -17,11 +17,15 @@ export function changeNames(
   edits: readonly Edit[],
   now: number,
 ): Inode | null {
-  const number = disk.lastChange + 1;
+  // A tmpfs has no journal, so its changes are never pending.
+  const isInMemory = edits.some(({ directory }) => inodeOf(disk, directory).tmpfs);
+  const number = isInMemory ? 0 : disk.lastChange + 1;
   const after = edits.flatMap((edit) => prerequisites(disk, edit));
   const undo = edits.map((edit) => applyEdit(disk, edit, number));
   const replaced = undo.filter(({ inode }) => inode !== 0).map(({ inode }) => inodeOf(disk, inode));
   const freed = replaced.find(({ links }) => links === 0) ?? null;
+  record(disk, text);
+  if (isInMemory) return freed;
   disk.changes = put(disk.changes, number, { text, at: now, edits: undo, after, freed });
   disk.lastChange = number;
   const moved = undo[0]?.inode === 0 ? undefined : get(disk.inodes, edits[0]?.inode ?? 0);
@@ -29,7 +33,6 @@ export function changeNames(
     updateInode(disk, moved.number, { replacing: { change: number, version: moved.data.cached } });
   }
   disk.freedBytes += sizeOf(freed);
-  record(disk, text);
   writeBackNames(disk, now);
   return freed;
 }

@@ -2,7 +2,8 @@
 import type { RareBehaviour } from '../../../scenario/index.ts';
 import { shortText } from '../short-text.ts';
 import { BLOCK, bytesOf, changedBlocks, SECTOR, type Content } from './content.ts';
-import { inodeOf, pathsOf, record, ROOT, updateInode, type Disk, type Inode } from './disk.ts';
+import { entriesIn, inodeOf, pathsOf, record, ROOT, setEntry, updateInode } from './disk.ts';
+import type { Disk, Inode } from './disk.ts';
 import { flushedContent, journaledChanges } from './ext4.ts';
 import { cleanData, writtenBack, type FileData } from './file-data.ts';
 import { commitNames, pendingChanges, restoreFreed, undoNames, writeBackNames } from './names.ts';
@@ -50,6 +51,7 @@ export function afterPowerCut(before: Disk, cut: PowerCut): Aftermath {
   if (cut.isExt4) commitNames(disk, [...journaled.keys()]);
   const rare = cut.isExt4 ? [] : [...journaled.values()];
   const lostNames = undoNames(disk).map(({ text }) => text);
+  const emptied = emptyMemory(disk);
   const paths = pathsOf(disk);
   const losses: string[] = [];
   for (const [path, inode] of paths) {
@@ -72,7 +74,17 @@ export function afterPowerCut(before: Disk, cut: PowerCut): Aftermath {
   // A story shows only the first few.
   if (lostNames.length > 0) losses.unshift(lostNamesText(lostNames));
   record(disk, `power cut ${lostNames.join()}`);
-  return { disk: rebuilt(disk, paths), losses, rare };
+  return { disk: rebuilt(disk, paths), losses: [...losses, ...emptied], rare };
+}
+
+/** Empties each tmpfs. What the container has placed in one is mounted there, and stays. */
+function emptyMemory(disk: Disk): string[] {
+  return pathsOf(disk).flatMap(([path, root]) => {
+    if (root.tmpfs !== root.number) return [];
+    const lost = entriesIn(root).filter(({ inode }) => get(disk.inodes, inode)?.tmpfs);
+    for (const { name } of lost) setEntry(disk, root.number, name, null);
+    return lost.length === 0 ? [] : `has lost its files in ${path}, which is only in memory`;
+  });
 }
 
 interface FileOutcome {

@@ -78,3 +78,21 @@ export function changedKeys<Value>(a: Table<Value>, b: Table<Value>): number[] {
   walk(raised(a), raised(b), top, 0);
   return found;
 }
+
+/** The versions of a table share most branches, so each branch is counted once. */
+const counts = new WeakMap<object, number>();
+
+/** How many keys from `first` to before `end` have a value. */
+export function countKeys({ root, shift }: Table<unknown>, first = 0, end = Infinity): number {
+  const span = (MASK + 1) * (1 << shift);
+  if (root === undefined || end <= 0 || first >= span) return 0;
+  const isWhole = first <= 0 && end >= span;
+  if (isWhole && counts.has(root)) return counts.get(root) as number;
+  const count = root.reduce<number>((sum, child, at) => {
+    if (shift === 0) return sum + Number(child !== undefined && at >= first && at < end);
+    const below = { root: child as Branch<unknown> | undefined, shift: shift - BITS };
+    return sum + countKeys(below, first - (at << shift), end - (at << shift));
+  }, 0);
+  if (isWhole) counts.set(root, count);
+  return count;
+}

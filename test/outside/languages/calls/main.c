@@ -46,7 +46,8 @@ int main(int count, char **arguments) {
   struct { char *name; void (*run)(void); } parts[] = {
       {"files", files},     {"folders", folders}, {"pipes", pipes},     {"polling", polling},     {"sockets", sockets},
       {"signals", signals}, {"timers", timers},   {"threads", threads}, {"processes", processes}, {"memory", memory},
-      {"machine", machine}, {"disk", disk},       {"tcp", tcp},         {"udp", udp},             {"local", local}};
+      {"machine", machine}, {"disk", disk},       {"tcp", tcp},         {"udp", udp},             {"local", local},
+      {"corners", corners}};
   setvbuf(stdout, 0, _IOLBF, 0);
   if (!strcmp(arguments[1], "executed")) {
     for (int i = 2; i < count; i++) TEXT(arguments[i]);
@@ -58,7 +59,7 @@ int main(int count, char **arguments) {
   if (!strcmp(arguments[1], "one")) { // one NUMBER ARGUMENT…
     long values[7] = {0};
     for (int i = 2; i < count; i++) values[i - 2] = atol(arguments[i]);
-    return report("one", "", 1, RAW(values[0], values[1], values[2], values[3])), 0;
+    return report("one", "", 1, RAW(values[0], values[1], values[2], values[3], values[4], values[5])), 0;
   }
   char folder[] = "/tmp/calls-XXXXXX";
   self = realpath("/proc/self/exe", 0);
