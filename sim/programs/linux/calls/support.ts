@@ -6,10 +6,10 @@ const MODELLED = `
   fchdir fchown fchownat fork ftruncate getcwd getegid geteuid getgid getgroups getpeername
   getpgid getpgrp getpid getppid getrandom getresgid getresuid getrlimit getsid getsockname gettid
   gettimeofday getuid lchown link linkat lseek membarrier mkdir mkdirat mprotect munmap nanosleep
-  pause pipe pipe2 poll ppoll pread64 preadv pselect6 pwrite64 pwritev read readlink readlinkat
+  pause pipe poll ppoll pread64 preadv pselect6 pwrite64 pwritev read readlink readlinkat
   readv rename renameat rmdir rt_sigaction rt_sigpending rt_sigprocmask rt_sigreturn rt_sigsuspend
   rt_sigtimedwait sched_get_priority_max sched_get_priority_min sched_yield select sendfile
-  set_tid_address setpgid setsid shutdown sigaltstack signalfd signalfd4 socketpair symlink
+  set_tid_address setpgid setsid shutdown signalfd signalfd4 socketpair symlink
   symlinkat time timer_delete timer_getoverrun timer_gettime timerfd_gettime truncate umask uname
   unlink unlinkat vfork wait4 waitid write writev`;
 const ABSENT = `
@@ -21,11 +21,12 @@ const CAVEATS = {
   modelled: { [MODELLED]: '' },
   partial: {
     mmap: '`MAP_32BIT`; a shared file at a fixed address; a store to a page that is mapped twice',
-    'mremap madvise': '`MREMAP_FIXED`, `MREMAP_DONTUNMAP` and `MADV_REMOVE` on a shared file',
+    'mremap madvise': '`MREMAP_DONTUNMAP`; uncommon changes to the mapping of a file',
+    pipe2: 'a pipe of packets',
     clone: 'namespaces; processes that share memory, descriptors or signal handlers',
     execve: 'an executable that the node has written',
     futex: 'futexes with priorities',
-    'kill tkill tgkill rt_sigqueueinfo': 'a signal that stops a process',
+    'kill tkill tgkill rt_sigqueueinfo': 'a signal that stops a process, or is for process 1',
     'getitimer setitimer timer_create timerfd_create': 'timers of processor time',
     'fcntl ioctl prctl arch_prctl': 'uncommon commands',
     flock: 'a lock on a pipe, socket or device',
@@ -38,9 +39,9 @@ const CAVEATS = {
     'recvfrom recvmsg': 'urgent data',
   },
   simplified: {
-    'open openat creat': 'a node may read and write any file, whatever its mode; no `O_TMPFILE`',
+    'open openat creat': 'a node may read and write any file, whatever its mode',
     'access faccessat faccessat2 chmod fchmod fchmodat': 'a mode forbids no read or write',
-    'stat fstat lstat newfstatat utimensat': 'a file has one time, in milliseconds',
+    'stat fstat lstat newfstatat utimensat': 'times are whole milliseconds',
     'getxattr lgetxattr fgetxattr listxattr llistxattr flistxattr': 'always `EOPNOTSUPP`',
     'fsync fdatasync msync sync syncfs': 'the call returns at once, and later output waits',
     fallocate: 'it reserves no space',
@@ -53,6 +54,7 @@ const CAVEATS = {
     set_robust_list: 'a robust mutex does not notice that its owner has ended',
     clock_gettime: 'processor time is the monotonic time',
     'clock_nanosleep timer_settime timerfd_settime': 'a jump of the clock changes no wait',
+    sigaltstack: '`SS_AUTODISARM` is `EINVAL`, as in older kernels',
     listen: 'the queue has no limit',
     'getsockopt setsockopt': 'some options have no effect; an unknown one is inconclusive',
     recvmmsg: 'it waits only for its first message',
