@@ -129,6 +129,8 @@ export interface WorldConfig {
   readonly startSeed?: (seed: string) => string;
   /** Microseconds that the run continues after its duration, without load or new faults. */
   readonly quietUs?: number;
+  /** How long programs get to make progress after the last fault, if the user has set it. */
+  readonly recoveryUs?: number;
   /**
    * Set under a fault model: by node, whether it may be paused. Only such a node may be late in
    * untimed order; see choices/in-time.ts. Default: any event may be late.

@@ -1,5 +1,5 @@
 /** The report of a failure that was found or shrunk. Commands and tests share it. */
-import { OPERATIONS_END, type Violation } from '../engine/index.ts';
+import type { Violation } from '../engine/index.ts';
 import { list } from '../faults/index.ts';
 import { number, quoted, table, type Style } from '../support/io/index.ts';
 import type { Shrunk } from '../search/shrink/index.ts';
@@ -98,6 +98,9 @@ export function toldJson({ told }: Reported, paths: ArtifactPaths | null) {
   };
 }
 
+const OF_PROGRESS =
+  /^(?:eventually\/|finally\/|programs\/operations-end|service\/(?:recovery|no-hang))/;
+
 /** How it was found and shrunk. */
 export function shrinkText(reported: Reported): string {
   const { found, kept, lengths, tunedOptions, violation } = reported;
@@ -114,10 +117,8 @@ export function shrinkText(reported: Reported): string {
     tunedOptions.length > 0 && `Needs ${list(tunedOptions)}, which the scenario does not set`,
     ...new Set(reported.machine.map((need) => `${needs} ${need}`)),
     reported.endsFaultFree && 'After these steps, time passes without faults',
-    violation.invariant.startsWith('eventually/') &&
-      'If the programs wait for long timeouts, raise `duration`',
-    violation.invariant === OPERATIONS_END &&
-      `If the call may take this long, raise \`duration\` or \`skip\` ${OPERATIONS_END}`,
+    OF_PROGRESS.test(violation.invariant) &&
+      'If the programs need more time, set `recoveryTime` (in a scenario: `recovery_time`)',
     kept === null && 'No trace saved: no scenario reproduces this run',
   ];
   return lines.map((line) => (line ? `  ${line}\n` : '')).join('');

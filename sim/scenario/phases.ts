@@ -46,7 +46,9 @@ export function phaseProblems(
     has(key) ? [{ path: [key], at: 'key', message }] : [];
   if (!has('programs')) {
     const keys = ['setup', 'client', 'clients', 'load', 'calls', 'quiet', 'checks'];
-    return keys.flatMap((key) => wrong(key, `\`${key}\` applies to programs only: remove it`));
+    return [...keys, 'recovery_time'].flatMap((key) =>
+      wrong(key, `\`${key}\` applies to programs only: remove it`),
+    );
   }
   const hitsClients = 'random_faults would hit the clients: list kinds instead, faults: [crash]';
   return [

@@ -1,7 +1,7 @@
 /** A hang is a violation. Reaching a limit of Schism is inconclusive. */
 import { writeFileSync } from 'node:fs';
 import { expect, test } from 'vitest';
-import { always } from '../../sim/programs/cluster/checks/rules.ts';
+import { always, type Programs } from '../../sim/programs/cluster/checks/rules.ts';
 import type { WorldView } from '../../sim/engine/index.ts';
 import { checkSimulated } from '../../sim/programs/cluster/not-simulated.ts';
 import { simulate } from '../../sim/index.ts';
@@ -49,6 +49,36 @@ slow('a search extends a short run until an open operation has had enough time',
   const slow = `${calling('read', 60_000)}
     await operation({ type: 'write', key: 'x', value: 1 }, async () => {});`;
   expect((await searched('slow', slow)).covered.operations).toEqual({ ok: 4 });
+});
+
+const leased = (ms: number) => `import { observe } from '${observe}';
+  setInterval(() => observe({ leads: performance.now() > ${ms} }), 4000);`;
+const eventually = { leads: ({ one }: Programs) => one?.[0]?.['leads'] === true };
+
+slow('an eventually rule waits for a lease, unless the test states a duration', async () => {
+  await searched('lease', leased(15_000), { eventually });
+  const stated = searched('lease', leased(15_000), { eventually, duration: '10s' });
+  await expect(stated).rejects.toThrow('never became true in 10000 ms');
+});
+
+const writing = `await operation({ type: 'write', key: 'x', value: 1 }, async () => {});`;
+const noting = {
+  client: ({ note }: { note: (name: string) => void }) =>
+    process.uptime() > 5 &&
+    new Promise<string>((done) => setTimeout(done, 120_000, 'done')).then(note),
+  finally: ({ noted }: { noted: (name: string) => unknown[] }) => noted('done').length > 0,
+};
+
+slow.each([
+  ['eventually', leased(120_000), { eventually }],
+  ['eventually before a quiet time', leased(220_000), { eventually, quiet: '1s' }],
+  ['an operation', calling('read', 120_000) + writing, {}],
+  ['finally', leased(0), noting],
+])('%s gets the recovery time that the test sets', async (name, text, more) => {
+  const search = (time: object) => searched(name, text, { ...more, ...time });
+  await expect(search({})).rejects.toThrow('set `recoveryTime`');
+  await expect(search({ recoveryTime: '30s' })).rejects.toThrow('set `recoveryTime`');
+  await search({ recoveryTime: '5m' });
 });
 
 slow('a search extends a run until a grace period is over', async () => {

@@ -2,6 +2,7 @@
 import { writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect, test } from 'vitest';
+import { inconclusiveReasons } from '../../sim/load/run/inconclusive.ts';
 import { find } from '../../sim/pipeline/index.ts';
 import { openPrograms } from '../../sim/frontends/simulate/simulated.ts';
 import { temporaryFolder } from '../cli/harness.ts';
@@ -71,6 +72,8 @@ async function verdictOf(given: Case) {
   const { found, tally } = await judgeTimeline(subject, [
     { atUs, fault: { kind: 'break', nodes: ['db'] } },
   ]);
+  const [reason] = found ? [] : inconclusiveReasons(subject.scenario, tally ?? {});
+  if (reason?.code === 'stops-without-faults') return reason.message;
   expect(tally?.['fault break']).toBe(1);
   return found?.violation.message ?? 'passes';
 }
@@ -96,6 +99,11 @@ slow.each<[string, Case, RegExp]>([
   [
     'waits for its pool, and answers 500',
     { usual: asks, lost: refuses.replace('503', '500') },
+    /gets 500/,
+  ],
+  [
+    'reaches its database, and answers 500',
+    { usual: asks, lost: asking(refuses.replace('503', '500')) },
     /gets 500/,
   ],
   ['still rejects invalid input', { lost: validating(refuses) }, /gets 503/],
@@ -134,9 +142,39 @@ test('a destroyed replica need not listen', async () => {
 
 const isFull = `if (count < 3) response.end(); else ${refuses}`;
 
+slow.each([{}, ends])('a service that stops without faults does not pass (%#)', async (more) => {
+  expect(await verdictOf({ lost: isFull, usual: isFull, more })).toMatch(
+    /even without any fault: POST .* still gets 503.*recoveryTime/,
+  );
+});
+
+slow.each([{}, ends])('a rate limit of 15 minutes is waited for (%#)', async (more) => {
+  const limited = (then: string) => `if (count < 11 || performance.now() > 900_000) { ${then} }
+    else setTimeout(() => response.writeHead(429).end(), 20_000);`;
+  const lost = limited(`setTimeout(() => response.writeHead(503).end(), count < 11 ? 0 : 20_000)`);
+  const given = { lost, usual: limited('response.end();'), reconnectsMs: 1e7, more };
+  expect(await verdictOf(given)).toMatch(/not recover.* still gets 503/);
+  expect(await verdictOf({ ...given, reconnectsMs: 30_000 })).toBe('passes');
+});
+
+slow.each([
+  [120_000, '90s', /not recover: 90 s after/],
+  [120_000, '3m', /passes/],
+  [30_000, '20s', /not recover: 20 s after/],
+])(
+  'a reconnect after %i ms with a recovery time of %s',
+  async (reconnectsMs, recoveryTime, text) => {
+    expect(await verdictOf({ lost: refuses, reconnectsMs, more: { recoveryTime } })).toMatch(text);
+  },
+);
+
+slow('a slow answer is no hang within the recovery time', async () => {
+  const given = { lost: 'setTimeout(() => response.end(), 120_000);' };
+  expect(await verdictOf(given)).toContain('has not answered');
+  expect(await verdictOf({ ...given, more: { recoveryTime: '3m' } })).toBe('passes');
+});
+
 slow.each<[string, string, Partial<Case>]>([
-  ['is full', isFull, {}],
-  ['is full in a test with finally', isFull, { more: ends }],
   ['holds a long poll', 'if (count < 3) response.end();', { timeoutMs: 3000 }],
   ['is often slow', 'if (count % 14 === 1) response.end();', { timeoutMs: 6000 }],
 ])('a service that %s, with or without faults, is not blamed', async (_, usual, rest) => {

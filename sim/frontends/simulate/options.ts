@@ -107,6 +107,8 @@ export interface SimulateOptions<Name extends string = string> {
   readonly finally?: (tools: FinalTools<NoInfer<Name>>) => unknown;
   /** The virtual time between the last calls of the clients and `finally`; default `'5s'`. */
   readonly quiet?: string;
+  /** The virtual time that programs get to make progress after the last fault; default `'90s'`. */
+  readonly recoveryTime?: string;
   /** Rules that must hold at every moment (safety), by title. */
   readonly always?: Readonly<Record<string, RuleOf<NoInfer<Name>>>>;
   /** Rules that must become true after the last fault (liveness), by title. */
@@ -162,6 +164,7 @@ export interface CheckedOptions {
   readonly setup?: string | undefined;
   readonly finally?: Finally | undefined;
   readonly quiet?: number | undefined;
+  readonly recoveryTime?: number | undefined;
   readonly always: Readonly<Record<string, TimedRule>>;
   readonly eventually: Readonly<Record<string, TimedRule>>;
   readonly sometimes: Readonly<Record<string, TimedRule>>;
@@ -211,6 +214,7 @@ const schema = z.strictObject({
     .optional(),
   setup: setupCommand.optional(),
   quiet: duration.optional(),
+  recoveryTime: duration.optional(),
   always: rules,
   eventually: rules,
   sometimes: rules,

@@ -15,18 +15,20 @@ interface PhaseKeys {
   readonly client?: string;
   readonly clients?: number;
   readonly quiet?: string;
+  readonly recovery_time?: string;
 }
 
 const QUIET_US = 5_000_000;
 
 /** Paths are relative to `folder`. */
 export async function phasesOf(options: CheckedOptions, folder: string): Promise<PhaseKeys> {
-  const { setup, client, clients, quiet = options.finally && QUIET_US } = options;
+  const { setup, client, clients, recoveryTime, quiet = options.finally && QUIET_US } = options;
   return {
     ...(setup !== undefined && { setup }),
     ...(client !== undefined && { client: await clientPath(client, folder) }),
     ...(clients !== undefined && { clients }),
     ...(quiet !== undefined && { quiet: formatDuration(quiet) }),
+    ...(recoveryTime !== undefined && { recovery_time: formatDuration(recoveryTime) }),
   };
 }
 

@@ -84,6 +84,7 @@ export function prepare(scenario: Scenario, options: PrepareOptions): Prepared {
       lastsUs: scenario.duration,
       maxEvents: scenario.max_events,
       ...(scenario.quiet !== undefined && { quietUs: scenario.quiet }),
+      ...(scenario.recovery_time !== undefined && { recoveryUs: scenario.recovery_time }),
       ...pausableIn(scenario, entry),
       ...(programs && { peersOf: (host) => peersOf(host, programs, namesLosses(stated)) }),
       performFault,

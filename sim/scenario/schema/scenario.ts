@@ -106,6 +106,9 @@ export const scenarioSchema = z
     quiet: duration
       .optional()
       .describe('After `duration` the clients stop, and the run continues for this long.'),
+    recovery_time: duration
+      .optional()
+      .describe('How long programs get to make progress after the last fault. Default: 90s.'),
     max_events: z
       .int()
       .min(1)

@@ -1,5 +1,5 @@
-/** Plays a timed run, and the further ones that the checks of services need for a verdict. */
-import { ModuleError, NotSimulatedError, type World } from '../../engine/index.ts';
+/** Plays a timed run, and the further ones that the checks of progress need for a verdict. */
+import { ModuleError, NotSimulatedError, OPERATIONS_END, type World } from '../../engine/index.ts';
 import type { Draw } from '../../faults/index.ts';
 import type { Played, RunTimeline, Watch } from '../search-strategy.ts';
 import type { Setting } from './setting.ts';
@@ -18,10 +18,13 @@ export interface Player {
 }
 
 /** A run that has been played, and how to repeat it. */
-export type Attempt = Generator<void, Played & { readonly play: Play }, void>;
+type Repeatable = Played & { readonly play: Play };
+export type Attempt = Generator<void, Repeatable, void>;
 
 /** Enough time after the last fault for most rules, but too little for a check's verdict. */
 const EXCUSED_US = 10_000_000;
+/** How often a run is extended. Behind a rate limit, `recovery` doubles its wait each time. */
+export const ROUNDS = 5;
 
 export function* playChecked(
   player: Player,
@@ -30,8 +33,7 @@ export function* playChecked(
   watch?: Watch,
 ): Attempt {
   const first = yield* once(play, watch);
-  const longer = untilChecked(player, first);
-  const second = longer && (yield* unlessLimited(once(longer)));
+  const second = yield* unlessLimited(untilChecked(player, once, first));
   // The test's own rules are written for its own duration.
   const last = second && isOfService(second.violation?.invariant ?? '') ? second : first;
   const { world, violation, timeline } = last;
@@ -45,7 +47,9 @@ export function* playChecked(
   const calm = yield* unlessLimited(exactly({ faults: [] }));
   const twin = calm && accuserIn(calm.world);
   if (!twin || !accuser.isExcusedBy(twin, world)) return last;
-  if (last === second) return first;
+  const hasStopped = twin.tallied?.(calm.world).some((key) => key.startsWith('stopped '));
+  if (hasStopped && calm.violation === null) return calm;
+  if (last !== first) return first;
   const cut = yield* exactly({ durationUs: durationUntil(world, world.lastFaultAt + EXCUSED_US) });
   // A rule may need more time than that.
   return cut.violation === null ? cut : calm;
@@ -66,17 +70,54 @@ export function* unlessLimited<Result>(
   }
 }
 
+export const isEventually = (id: string): boolean => id.startsWith('eventually/');
+/** The checks of progress that the test's own rules and operations bring. */
+export const isOfTest = (id: string): boolean => isEventually(id) || id === OPERATIONS_END;
 export const isOfService = (id: string): boolean => id.startsWith('service/');
 
-/** The same faults, with clients that go on while a check is in doubt. Null if none is. */
-function untilChecked(player: Player, { world, violation, timeline }: Played): Play | null {
+function wantedIn(world: World, isAsked: (id: string) => boolean): number {
+  const asked = world.watchers.filter(({ id }) => isAsked(id));
+  return Math.max(0, ...asked.map(({ monitor }) => monitor.overtimeUntil?.(world) ?? 0));
+}
+
+/** The same faults, with clients that go on while a check is in doubt. */
+function* untilChecked(
+  player: Player,
+  once: (play: Play) => Attempt,
+  run: Repeatable,
+  round = 1,
+): Attempt {
+  const { world, violation, timeline } = run;
+  const untilUs = wantedIn(world, isOfService);
   // Clients that never stop have already gone on, in the run's overtime.
-  if (world.config.quietUs === undefined) return null;
-  const wantedIn = (one: World) => {
-    const checks = one.watchers.filter(({ id }) => isOfService(id));
-    return Math.max(0, ...checks.map(({ monitor }) => monitor.overtimeUntil?.(one) ?? 0));
-  };
-  if (violation !== null || timeline === undefined || wantedIn(world) <= world.now) return null;
-  const durationUs = durationUntil(world, wantedIn(world));
-  return player.fixed({ ...timeline, durationUs }, (one) => one.now >= world.now && !wantedIn(one));
+  if (world.config.quietUs === undefined || violation || !timeline || untilUs <= world.now)
+    return run;
+  const isSettled = (one: World) => one.now >= world.now && !wantedIn(one, isOfService);
+  const durationUs = durationUntil(world, untilUs);
+  const next = yield* once(player.fixed({ ...timeline, durationUs }, isSettled));
+  if (next.world.now < untilUs || round === ROUNDS) return next;
+  return yield* untilChecked(player, once, next, round + 1);
+}
+
+/** Repeats a run that has ended before a rule or an operation has had its recovery time. */
+export function* withRecoveryTime(
+  player: Player,
+  attempt: (play: Play) => Attempt,
+  run: Repeatable,
+): Attempt {
+  let last = run;
+  // Most leases end early, and then the shorter run is enough.
+  for (const share of [1 / 4, 1]) {
+    const { world, violation, timeline } = last;
+    const isStated = world.config.recoveryUs !== undefined && world.config.quietUs !== undefined;
+    const isAsked = (id: string) =>
+      isOfTest(id) && (violation ? id === violation.invariant : isStated);
+    const leftUs = wantedIn(world, isAsked) - world.now;
+    if (leftUs <= 0 || timeline === undefined) break;
+    const durationUs = durationUntil(world, world.now + share * leftUs);
+    const next = yield* unlessLimited(attempt(player.fixed({ ...timeline, durationUs })));
+    if (next === null || (next.violation === null && next.world.now < durationUs)) break;
+    last = next;
+  }
+  return last;
 }

@@ -10,7 +10,7 @@ export interface Setting {
   /** Something must come true after the faults, so every run needs its full duration. */
   readonly needsEnd: boolean;
   /** These may need further runs for a verdict (./checked.ts). */
-  readonly hasServiceChecks: boolean;
+  readonly checksProgress: boolean;
   readonly variesShape: boolean;
   readonly isWrite: Scope['isWrite'];
   /** The run has this many short faults. */

@@ -7,7 +7,8 @@ import { entriesAt, hitsOneNode, pick, programOf, replicasOf } from '../../fault
 import type { FaultName, TimedFault } from '../../faults/index.ts';
 import type { Played, Watch } from '../search-strategy.ts';
 import { SHORT_US, shapeOf, type Shape } from '../shapes.ts';
-import { playChecked, unlessLimited, type Attempt, type Play, type Player } from './checked.ts';
+import { isEventually, playChecked, unlessLimited, withRecoveryTime } from './checked.ts';
+import type { Attempt, Play, Player } from './checked.ts';
 import type { Setting } from './setting.ts';
 import { Traffic } from './traffic.ts';
 
@@ -58,16 +59,21 @@ export function* playShaped(player: Player, usual: Setting, watch?: Watch): Atte
     events += played.events;
     return { play, ...played };
   };
-  if (!isShort && !sequel && !usual.hasServiceChecks) return yield* once(player.own(usual), watch);
-  const attempt = (play: Play, watching?: Watch) => playChecked(player, once, play, watching);
+  if (!isShort && !sequel && !usual.checksProgress) return yield* once(player.own(usual), watch);
+  const checked = (play: Play, watching?: Watch) => playChecked(player, once, play, watching);
+  const attempt = function* (play: Play, watching?: Watch, mayExtend = false): Attempt {
+    const run = yield* checked(play, watching);
+    // A `duration` that the test states is its deadline.
+    return run.violation && !mayExtend ? run : yield* withRecoveryTime(player, checked, run);
+  };
 
   const traffic = new Traffic();
   let last = yield* isShort
-    ? attempt(player.own({ ...usual, durationUs: SHORT_US }))
-    : attempt(player.own(usual), sequel && ((world) => traffic.watch(world, usual)));
+    ? checked(player.own({ ...usual, durationUs: SHORT_US }))
+    : attempt(player.own(usual), sequel && ((world) => traffic.watch(world, usual)), variesShape);
   if (isShort && (last.violation !== null || awaitsRule(last.world))) {
     const { faults = [] } = last.timeline ?? {};
-    last = yield* attempt(player.fixed({ faults, durationUs: usual.durationUs }));
+    last = yield* attempt(player.fixed({ faults, durationUs: usual.durationUs }), undefined, true);
   } else if (sequel !== undefined && last.violation === null) {
     const play = (sequel === 'outage' ? outage : repeats)(player, usual, { ...last, traffic });
     if (play !== null) last = (yield* unlessLimited(confirmed(player, play, attempt))) ?? last;
@@ -77,7 +83,6 @@ export function* playShaped(player: Player, usual: Setting, watch?: Watch): Atte
 
 /** Whether a run has ended too soon after its faults to judge a rule that does not hold. */
 const awaitsRule = ({ unjudged }: World) => unjudged.some(isEventually);
-const isEventually = (id: string) => id.startsWith('eventually/');
 
 /**
  * The long run, with time to recover if it needs that. Null if it fails even without faults, or
@@ -100,7 +105,8 @@ function* confirmed<Result extends Played>(
     const endless = yield* attempt(player.fixed({ faults, durationUs }));
     if (hasExited(endless) && endless.world.faultsPending > 0) return null;
   }
-  if (long.violation.at - long.world.readyAt >= timeline.durationUs) {
+  const { readyAt, config } = long.world;
+  if (config.recoveryUs === undefined && long.violation.at - readyAt >= timeline.durationUs) {
     // A backoff without a cap waits about as long again as the outage has lasted.
     const durationUs = 2 * timeline.durationUs + 60 * SECOND;
     const patient = yield* attempt(player.fixed({ ...timeline, durationUs }));

@@ -27,7 +27,7 @@ import {
 import { isLeaderless } from '../bounds.ts';
 import { Rng } from '../rng.ts';
 import type { Setting } from './setting.ts';
-import { isOfService, type Play, type Player } from './checked.ts';
+import { isOfService, isOfTest, ROUNDS, type Play, type Player } from './checked.ts';
 import { playShaped } from './shaped.ts';
 
 export interface TimedRun {
@@ -163,17 +163,18 @@ export function* overtime(
   world: World,
   durationUs: number,
   maxEvents: number,
+  waiting = world.watchers,
+  round = 1,
 ): Generator<void, number> {
   yield* finalCheck(world);
   // With a longer duration the clients would stop later, which would change the run.
   if (world.config.quietUs !== undefined) return durationUs;
-  const waiting = world.watchers.filter(({ monitor }) => monitor.overtimeUntil !== undefined);
   const wanted = () => waiting.map(({ monitor }) => monitor.overtimeUntil?.(world) ?? 0);
   const [first, endedUs] = [wanted(), world.now];
   const untilUs = world.violation === null ? Math.max(0, ...first) : 0;
   if (untilUs <= world.now) return durationUs;
-  const isWaiting = () =>
-    world.violation === null && wanted().some((us, i) => us > endedUs && us === first[i]);
+  const isOpen = (us: number, i: number) => us > endedUs && us <= (first[i] ?? 0);
+  const isWaiting = () => world.violation === null && wanted().some(isOpen);
   const hasNext = () =>
     isWaiting() && world.nextTime() <= untilUs && world.counters.events < maxEvents;
   while (hasNext()) {
@@ -185,9 +186,14 @@ export function* overtime(
     yield;
   }
   const longerUs = Math.max(durationUs, 1000 * Math.ceil((untilUs - world.readyAt) / 1000));
-  if (isWaiting()) yield* runUntil(world, longerUs, maxEvents);
-  else checkAtStop(world);
-  return longerUs;
+  if (!isWaiting()) {
+    checkAtStop(world);
+    return longerUs;
+  }
+  const still = wanted().flatMap((us, i) => (isOpen(us, i) ? (waiting[i] ?? []) : []));
+  yield* runUntil(world, longerUs, maxEvents);
+  if (world.now < untilUs || round === ROUNDS) return longerUs;
+  return yield* overtime(world, longerUs, maxEvents, still, round + 1);
 }
 
 const settings = new WeakMap<SearchContext, Setting>();
@@ -206,7 +212,7 @@ function settingOf(context: SearchContext): Setting {
     model: scope.faults ?? asynchronousModel(world),
     nodes: nodeIds,
     ...lengths,
-    hasServiceChecks: world.watchers.some(({ id }) => isOfService(id)),
+    checksProgress: world.watchers.some(({ id }) => isOfService(id) || isOfTest(id)),
     variesShape: scope.variesShape === true,
     isWrite: scope.isWrite,
     // `programs/comes-back` needs only a second, and every program has it.

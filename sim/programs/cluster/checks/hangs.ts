@@ -3,6 +3,7 @@ import type { Finding, Invariant, Monitor, NodeView, World } from '../../../engi
 import { LEAST_HANG_US, OPERATIONS_END, type Plain, type TallyKey } from '../../../engine/index.ts';
 import { stopSignalOf } from '../phases/processes.ts';
 import type { ProgramState } from '../protocol.ts';
+import { RECOVERY_US, SLOW_US } from './progress.ts';
 
 const ms = (us: number) => `${Math.round(us / 1000)} ms`;
 const stateOf = (node: NodeView | undefined) => (node?.state ?? null) as ProgramState | null;
@@ -22,11 +23,6 @@ export function isLastStopped({ struck, nodeIds }: World, node: number): boolean
   const { kind, nodes } = (struck?.done ?? {}) as { kind?: string; nodes?: readonly string[] };
   return kind === 'stop' && nodes?.includes(nodeIds[node] as string) === true;
 }
-
-/** A search extends a run if an operation has been open for this long at its end. */
-const SLOW_US = 1_000_000;
-/** Then the operation gets this long, which is more than the usual timeouts of 30 and 60 s. */
-const OVERTIME_US = 90_000_000;
 
 interface Call {
   readonly id: number;
@@ -95,8 +91,9 @@ class OpenOperations implements Monitor {
 
   overtimeUntil(world: World): number {
     const since = this.stalledSince(world);
-    const patienceUs = Math.max(OVERTIME_US * world.network.lossFactor, since);
-    return world.now - since >= SLOW_US && patienceUs < Infinity ? since + patienceUs : 0;
+    const patienceUs =
+      world.config.recoveryUs ?? Math.max(RECOVERY_US * world.network.lossFactor, since);
+    return world.now - since >= SLOW_US && patienceUs < Infinity ? since + patienceUs + 1 : 0;
   }
 
   tallied(world: World): TallyKey[] {
@@ -106,8 +103,9 @@ class OpenOperations implements Monitor {
   atEnd(world: World): Finding | null {
     const { now, lastFaultAt } = world;
     const waiting = this.waiting(world);
-    // The bound grows with the run, so that a longer duration allows for longer timeouts.
-    const boundUs = Math.max(LEAST_HANG_US * world.network.lossFactor, now / 3);
+    // The default grows with the run, so that a longer duration allows for longer timeouts.
+    const boundUs =
+      world.config.recoveryUs ?? Math.max(LEAST_HANG_US * world.network.lossFactor, now / 3);
     const hadTime = isCalm(world) && now - lastFaultAt >= boundUs;
     this.judged = this.hasEnded && (hadTime || waiting.length === 0);
     const hung = hadTime ? waiting.find(({ at }) => now - at > boundUs) : undefined;

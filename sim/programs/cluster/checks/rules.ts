@@ -10,6 +10,7 @@ import type {
 } from '../../../engine/index.ts';
 import type { Programs, RuleTime, Shown, TimedRule } from './observed-states.ts';
 import { isRunning, ObservedStates, stateOf } from './observed-states.ts';
+import { recoveryUs, SLOW_US } from './progress.ts';
 import { fieldsRead, nonVacuous, programsMissed } from './values-read.ts';
 
 export type { Programs, RuleTime, Shown, TimedRule };
@@ -153,6 +154,7 @@ class Eventually extends RuleMonitor implements Monitor {
   judged = false;
   /** The last time at which the rule held. */
   private heldUntil = -1;
+  private hasEnded = false;
   private result: boolean | string = false;
 
   afterEvent(world: WorldView): null {
@@ -163,13 +165,24 @@ class Eventually extends RuleMonitor implements Monitor {
       world.nodes.some((node) => stateOf(node)?.program === program),
     );
     this.result = evaluate(rule, world, this.names, this.states.time(world));
+    this.judged ||= this.hasEnded && this.result === true;
     return null;
   }
-  atEnd(world: WorldView): Finding | null {
+  private holds({ now, lastFaultAt }: World): boolean {
+    return this.result === true || this.heldUntil > (lastFaultAt + now) / 2;
+  }
+  overtimeUntil(world: World): number {
+    const { now, lastFaultAt, faultsPending, config } = world;
+    const isDue = config.recoveryUs !== undefined || now >= lastFaultAt + SLOW_US;
+    return isDue && faultsPending === 0 && !this.holds(world) ? lastFaultAt + recoveryUs(world) : 0;
+  }
+  atEnd(world: World): Finding | null {
     if (this.states.isClockStale(world)) this.afterEvent(world);
-    const { now, lastFaultAt, faultsPending } = world;
-    const holds = this.result === true || this.heldUntil > (lastFaultAt + now) / 2;
-    this.judged = holds || (faultsPending === 0 && now >= lastFaultAt + PATIENCE_US);
+    const { now, lastFaultAt, faultsPending, config } = world;
+    const holds = this.holds(world);
+    const hadTime = now >= lastFaultAt + (config.recoveryUs ?? SLOW_US);
+    this.judged = holds || (faultsPending === 0 && hadTime);
+    this.hasEnded = true;
     if (holds || !this.judged) return null;
     const ms = (us: number) => `${Math.round(us / 1000)} ms`;
     const calm = lastFaultAt > 0 ? `the ${ms(now - lastFaultAt)} after the last fault` : ms(now);
@@ -181,16 +194,10 @@ class Eventually extends RuleMonitor implements Monitor {
     return this.finding(`"${this.title}" ${what}${why}`, world);
   }
   fork(): Eventually {
-    const copy = new Eventually(this.title, this.rule, this.names, this.states.fork());
-    copy.judged = this.judged;
-    copy.heldUntil = this.heldUntil;
-    copy.result = this.result;
-    return copy;
+    const copy = new Eventually(this.title, this.rule, this.names);
+    return Object.assign(copy, this, { states: this.states.fork() });
   }
 }
-
-/** The minimum time that programs get to recover after the last fault. */
-const PATIENCE_US = 1_000_000;
 
 const slug = (title: string) =>
   title

@@ -7,11 +7,10 @@ import { FINAL_CHECK, ModuleError, NotSimulatedError, run } from '../../../engin
 import type { Finding, Invariant, Monitor, World } from '../../../engine/index.ts';
 import type { ProgramsConfig } from '../../../scenario/index.ts';
 import { isCalm } from '../checks/hangs.ts';
+import { RECOVERY_US, recoveryUs } from '../checks/progress.ts';
 import { programStates, type ProgramState } from '../protocol.ts';
 import { callFinally, type Called, type Finally } from './call-finally.ts';
 
-/** Extra time before a failure counts, so that retries and leases of 30 and 60 s can expire. */
-const SECOND_CHANCE_US = 90_000_000;
 const [MOST_EVENTS, MOST_OUTCOMES] = [200_000, 10_000];
 
 type Outcome = Called | { readonly error: unknown } | 'not quiet';
@@ -63,8 +62,8 @@ export class FinalCheck {
     const first = this.isQuiet(world) ? await callFinally(check, world, programs) : null;
     if (first?.finding === null) return first;
     world.watchers = [];
-    const untilUs = (world.config.lastsUs ?? 0) + SECOND_CHANCE_US;
-    run(world, { untilUs, maxEvents: MOST_EVENTS });
+    const untilUs = (world.config.lastsUs ?? 0) + recoveryUs(world);
+    run(world, { untilUs, maxEvents: MOST_EVENTS * Math.ceil(recoveryUs(world) / RECOVERY_US) });
     // A client that still waits now will not get its answer.
     return this.areStandInsUp(world) ? callFinally(check, world, programs) : 'not quiet';
   }

@@ -3,7 +3,8 @@ import type { Finding, Invariant, NodeView, World } from '../../../../engine/ind
 import { SERVICE_CHECKS, type ServiceCheck } from '../../../../scenario/index.ts';
 import { stopSignalOf } from '../../phases/processes.ts';
 import { isCalm, isHeldUp, isLastStopped } from '../hangs.ts';
-import { PATIENCE_US, seconds, ServiceMonitor, stateOf } from './monitor.ts';
+import { recoveryUs, SLOW_US } from '../progress.ts';
+import { seconds, ServiceMonitor, stateOf } from './monitor.ts';
 import type { Lack, Seen } from './monitor.ts';
 import { Recovery } from './recovery.ts';
 
@@ -50,9 +51,6 @@ class NoExit extends ServiceMonitor {
   }
 }
 
-/** A search extends a run if a request has been open for this long at its end. */
-const SLOW_US = 1_000_000;
-
 class NoHang extends ServiceMonitor {
   judged = false;
 
@@ -76,13 +74,13 @@ class NoHang extends ServiceMonitor {
 
   overtimeUntil(world: World): number {
     const { since = Infinity } = this.oldest(world) ?? {};
-    return isCalm(world) && world.now - since >= SLOW_US ? since + PATIENCE_US + SLOW_US : 0;
+    return isCalm(world) && world.now - since >= SLOW_US ? since + recoveryUs(world) + SLOW_US : 0;
   }
 
   atEnd(world: World): Finding | null {
     const oldest = this.oldest(world);
     const waitedUs = world.now - (oldest?.since ?? world.now);
-    const isHung = isCalm(world) && waitedUs >= PATIENCE_US;
+    const isHung = isCalm(world) && waitedUs >= recoveryUs(world);
     this.judged = isHung || (this.hasAnswers && waitedUs < SLOW_US);
     if (oldest === undefined || !isHung) return null;
     const { node, text, at, event } = oldest;

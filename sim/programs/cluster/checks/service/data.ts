@@ -3,7 +3,8 @@ import { readFileSync } from 'node:fs';
 import type { Finding, Invariant, Monitor, NodeView, World } from '../../../../engine/index.ts';
 import { DATA_NOTE, type DataNote } from '../../../node/index.ts';
 import { isCalm } from '../hangs.ts';
-import { PATIENCE_US, seconds, stateOf } from './monitor.ts';
+import { lateUs, recoveryUs } from '../progress.ts';
+import { seconds, stateOf } from './monitor.ts';
 
 abstract class DataMonitor implements Monitor {
   /** By node: how many of its reports were read. Replaced, never changed: forks share it. */
@@ -52,10 +53,6 @@ class NoDuplicate extends DataMonitor {
   }
 }
 
-/** As for `recovery`: replicas, caches and retries have caught up by then. */
-const LATE_US = 65_000_000;
-const LEAST_MISSING_US = 30_000_000;
-
 interface Reader {
   /** When its latest sweep began, and when its latest finished one did. */
   readonly beganAt: number;
@@ -91,10 +88,11 @@ class NoLostWrite extends DataMonitor {
     const { found, isComplete } = note;
     const reader = { beganAt, sweptAt: beganAt, found, isComplete, missing };
     this.readers = new Map(this.readers).set(client, reader);
-    const [path] = [...missing].find(([, since]) => beganAt - since >= LEAST_MISSING_US) ?? [];
-    if (path === undefined || !isCalm(world) || beganAt - calmSince(world) < LATE_US) return null;
+    const [path] = [...missing].find(([, since]) => beganAt - since >= recoveryUs(world) / 3) ?? [];
+    if (path === undefined || !isCalm(world) || beganAt - calmSince(world) < lateUs(world))
+      return null;
     const when = world.lastFault === null ? 'the start' : 'the last fault';
-    const late = `${seconds(LATE_US)} after ${when}`;
+    const late = `${seconds(lateUs(world))} after ${when}`;
     return {
       message: `a confirmed write is lost: ${late}, GET ${path} finds nothing, unlike older ones`,
       facts: [{ text: `${client} expects ${path}`, node: client, event: world.eventIndex }],
@@ -107,7 +105,7 @@ class NoLostWrite extends DataMonitor {
 
   overtimeUntil(world: World): number {
     const isOpen = [...this.readers.values()].some((one) => this.isOpen(one, world));
-    return isOpen && isCalm(world) ? calmSince(world) + PATIENCE_US : 0;
+    return isOpen && isCalm(world) ? calmSince(world) + recoveryUs(world) : 0;
   }
 
   atEnd(world: World): null {

@@ -4,9 +4,6 @@ import type { Finding, Monitor, NodeView, TallyKey, World } from '../../../../en
 import type { ProgramState } from '../../protocol.ts';
 import { replierOf } from './wire.ts';
 
-/** How long a service gets after the last fault: more than the usual timeouts of 30 and 60 s. */
-export const PATIENCE_US = 90_000_000;
-
 export const seconds = (us: number): string => `${Math.round(us / 1_000_000)} s`;
 
 export const stateOf = (node: NodeView | undefined) => (node?.state ?? null) as ProgramState | null;
