@@ -166,7 +166,7 @@ const verdictSchema = z.strictObject({
   outcome: z.enum(['holds', 'violated', 'unknown']),
 });
 
-const storyLineSchema = z.object({
+export const storyLineSchema = z.object({
   /** Microseconds of virtual time. */
   at: z.number(),
   /** The index of the event that it describes; -1 is the start. */

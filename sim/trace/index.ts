@@ -65,3 +65,4 @@ export {
 } from './text/render.ts';
 export { shivizEvents, traceShiviz } from './text/shiviz.ts';
 export { milliseconds, pathText, dropReasonText, fieldText, valueText } from './text/format.ts';
+export { storyLineSchema } from './format.ts';

@@ -16,7 +16,10 @@ test('explain needs only the trace, shows no secret, and reports a missing story
   rememberSecrets([secret]);
   writeFileSync(program, `setTimeout(() => { throw new Error('bad key ${secret}'); }, 5);`);
   writeFileSync(scenario, '{ name: app, programs: { app: { run: ./app.mjs } }, seed: 1 }');
-  await cli(['run', scenario, '--no-html', '--out', path]);
+  await cli(['run', scenario, '--out', path]);
+  const page = join(folder, 'run.html');
+  const report = readFileSync(page);
+  rmSync(page);
   rmSync(program);
   const explained = () => cli(['explain', path, '--json']);
   expect(JSON.parse((await explained()).out).story.join()).toContain('bad key');
@@ -29,4 +32,10 @@ test('explain needs only the trace, shows no secret, and reports a missing story
   const { out, err } = await explained();
   expect(JSON.parse(out).story).toBeNull();
   expect(err).toContain('this trace has no story');
+  writeFileSync(page, report);
+  expect(JSON.parse((await explained()).out).story.join()).toContain('bad key');
+  const other = join(folder, 'other.msgpack');
+  await cli(['scenarios/lessons/quorum-of-half.yaml', '--out', other]);
+  writeFileSync(page, readFileSync(join(folder, 'other.html')));
+  expect(JSON.parse((await explained()).out).story).toBeNull();
 });

@@ -4,6 +4,7 @@ import { replayStory, storyJson, storyLines } from '../../report/index.ts';
 import { explain, explainText } from '../../trace/index.ts';
 import { ExitCode, type Session } from '../terminal/index.ts';
 import type { ExplainFlags } from './flags.ts';
+import { olderStory } from './older-story.ts';
 import { readTraceFile } from '../input/index.ts';
 
 export function explainCommand(path: string, flags: ExplainFlags, session: Session): ExitCode {
@@ -12,9 +13,9 @@ export function explainCommand(path: string, flags: ExplainFlags, session: Sessi
   const needs = rareNeeds(trace);
   const found = explain(trace);
   const storyData = found && (trace.footer?.story ?? replayStory(file.bytes));
-  const lines = storyData && storyLines(storyData);
+  const lines = storyData ? storyLines(storyData) : found && olderStory(path, trace);
   if (found !== null && lines === null)
-    session.io.note('this trace has no story; see its HTML report, or open it with view --story\n');
+    session.io.note('this trace has no story; open it with view --story\n');
   if (flags.json === true) {
     session.io.print(`${JSON.stringify(found && { ...found, needs, story: storyJson(lines) })}\n`);
   } else {
