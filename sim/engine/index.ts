@@ -108,3 +108,4 @@ export { World } from './world.ts';
 export { dueAt, dueBefore, firstInTime } from './choices/in-time.ts';
 export type { LogView, RaftObservation } from './logs.ts';
 export { exactJson, exactText } from './plain.ts';
+export { programWorkOf, workOf } from './work.ts';

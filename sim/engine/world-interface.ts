@@ -162,6 +162,8 @@ export interface Counters {
   sent: number;
   dropped: number;
   byKind: Int32Array;
+  /** See `work.ts`. */
+  programWork?: number;
 }
 
 /**

@@ -38,10 +38,10 @@ type Listed = Distinct & { readonly saved: Saved; readonly runSeed?: number };
 /** Empty for a single failure. */
 export function distinctText(all: readonly Listed[]): string {
   if (all.length < 2) return '';
-  const lines = all.flatMap(({ shortest, afterMs, saved: { paths }, runSeed }, i) => {
+  const lines = all.flatMap(({ shortest, run, saved: { paths }, runSeed }, i) => {
     const { invariant, message } = (shortest.shrunk ?? shortest.failure).violation;
     const details = [
-      `found after ${(afterMs / 1000).toFixed(1)} s`,
+      `found in run ${run + 1}`,
       `${lengthOf(shortest)} events`,
       shortest.shrunk?.isMinimal === false && 'partly shrunk',
       needsText(shortest),

@@ -15,8 +15,6 @@ export interface Distinct {
   readonly shortest: Shortest;
   /** The number of its run. With consecutive seeds, its seed is the target's plus this. */
   readonly run: number;
-  /** The real time from the start of the search until it was found. */
-  readonly afterMs: number;
 }
 
 const MOST_FAILURES = 5;
@@ -45,21 +43,14 @@ export async function findDistinct(
   target: Target,
   { goesOn = true, ...options }: FindOptions & { readonly goesOn?: boolean },
 ): Promise<{ readonly totals: SearchTotals; readonly failures: readonly Distinct[] }> {
-  const began = performance.now();
-  let afterMs = 0;
-  const { totals, shortest } = await find(target, {
-    ...options,
-    onSearched(searched) {
-      afterMs = performance.now() - began;
-      options.onSearched?.(searched);
-    },
-  });
+  const { totals, shortest } = await find(target, options);
   if (shortest === null) return { totals, failures: [] };
-  const failures = [{ shortest, run: totals.found?.run ?? 0, afterMs }];
+  const failures = [{ shortest, run: totals.found?.run ?? 0 }];
   // The invariants of a protocol imply each other, and an expected failure is all that is asked.
   const isDone = nodeKindOf(target.subject).failsBy !== 'faults' || expectsViolation(target);
   if (!goesOn || isDone) return { totals, failures };
-  const { replays = 0, events = 0 } = shortest.shrunk ?? {};
+  const { replays = 0, events: work = 0 } = shortest.shrunk ?? {};
+  const workPerEvent = totals.work / Math.max(1, totals.events);
   const hasRules = target.subject
     .prepare(target.seed)
     .world.invariants.some(({ id }) => isOwnRule(id));
@@ -88,18 +79,16 @@ export async function findDistinct(
     if (runs <= 0 || isOver()) break;
     const next = await searchAfter(target, last.run, { ...options, runs, isWanted, isOutOfTime });
     if (next === null) break;
-    afterMs = performance.now() - began;
     const { violation } = next.found;
     const mayBeFirst =
       (lacksOwn() && isOwnRule(violation.invariant)) ||
       failures.some((known) => isFarSooner(violation, known));
     const least = Math.max(LEAST_SHRINK_EVENTS, LEAST_RUNS * next.found.steps.length);
-    const budget = mayBeFirst ? {} : { budget: Math.max(least, events / 2) };
+    const budget = mayBeFirst ? {} : { budget: Math.max(least * workPerEvent, work / 2) };
     const shrink = { ...options.shrink, ...budget };
     last = {
       shortest: await minimizeFound(target, next.found, { ...options, shrink }),
       run: next.found.run,
-      afterMs,
     };
     if (!insert(failures, last)) repeated.add(kindOf(violationOf(last)));
     done += next.runs;

@@ -1,6 +1,6 @@
 /** Searches for a failure, shrinks it, and optionally tries further failures. */
 import { BLOCK, type Found } from '../search/index.ts';
-import { failureOf } from './failure.ts';
+import { failureOf, type Failure } from './failure.ts';
 import { outageOf, type Outage } from './outage.ts';
 import type { SearchTotals } from './totals.ts';
 import { lengthOf, minimize, type Minimized, type MinimizeOptions } from './shrink/minimize.ts';
@@ -14,6 +14,8 @@ export interface FindOptions extends SearchOptions {
   readonly shrink?: Pick<MinimizeOptions, 'budget' | 'isOutOfTime' | 'until' | 'onShrink'>;
   /** Called between the search and the shrink. */
   readonly onSearched?: (totals: SearchTotals) => void;
+  /** Called with the first failure before it is shrunk; see `saveFound`. */
+  readonly onFound?: (failure: Failure, run: number) => void | Promise<void>;
 }
 
 export interface Shortest extends Minimized {
@@ -32,6 +34,7 @@ export async function find(
   options.onSearched?.(totals);
   const { found } = totals;
   if (found === null) return { totals, shortest: null };
+  await options.onFound?.(failureOf(target.subject, found), found.run);
   const first = await minimizeFound(target, found, options);
   const next = Math.floor(found.run / BLOCK) + 1;
   return { totals, shortest: await improve(first, target, next, options) };
@@ -54,7 +57,7 @@ export async function improve(
   const runs = (firstBlock + Math.max(32, 4 * firstBlock) * (attempts - 1)) * BLOCK;
   let best = first;
   for (let next = firstBlock; lengths.length < attempts;) {
-    if (signal?.aborted === true) break;
+    if (signal?.aborted === true || options.isOutOfTime?.() === true) break;
     const { found } = await search(target, { ...options, firstBlock: next, runs });
     if (found === null) break;
     next = Math.floor(found.run / BLOCK) + 1;
@@ -78,9 +81,15 @@ export async function minimizeFound(
   found: Found,
   { jobs, signal, shrink }: Omit<FindOptions, 'runs'>,
 ): Promise<Shortest> {
-  const minimized = await minimize(failureOf(subject, found), { jobs, signal, ...shrink });
+  const failure = failureOf(subject, found);
   const { until = Infinity, isOutOfTime } = shrink ?? {};
   const isOver = () => signal?.aborted === true || performance.now() > until || !!isOutOfTime?.();
-  const outage = await outageOf(minimized.failure, isOver);
-  return { ...minimized, ...(outage && { outage }), found, lengths: [lengthOf(minimized)] };
+  try {
+    const minimized = await minimize(failure, { jobs, signal, ...shrink });
+    const outage = await outageOf(minimized.failure, isOver);
+    return { ...minimized, ...(outage && { outage }), found, lengths: [lengthOf(minimized)] };
+  } catch (error) {
+    const lengths = [failure.steps.length];
+    return { failure, shrunk: null, shrinkError: String(error), found, lengths };
+  }
 }

@@ -26,14 +26,16 @@ export {
   type Place,
   type Saved,
 } from './save.ts';
-export { DEFAULT_RUNS, search } from './search.ts';
+export { budgetOf, cutOf, moreTimeText, type SearchBudget, type TimeLimit } from './budget.ts';
+export { saveFound } from './save-found.ts';
+export { search } from './search.ts';
 export { checkStrategy, EXHAUSTIVE, portfolioNamed, strategiesWithinModel } from './strategies.ts';
 export { expectsViolation, searchFor, searchOf, unsearchable, type Target } from './target.ts';
 export { coveredIn, summaryOf } from './summary.ts';
 export { tuned } from './tuning.ts';
 export { runVerdict, searchVerdict, stopVerdict, verdictOf, violatedIn } from './verdict.ts';
 export { violatedBy, type Verdict, type Violated } from './verdict.ts';
-export { outcomeText, verdictText, warningsText } from './verdict-text.ts';
+export { outcomeText, verdictText, warningsText, whyInconclusive } from './verdict-text.ts';
 export { variantWorld } from './variants.ts';
 export { findDistinct, saveDistinct, type Distinct } from './distinct.ts';
 export { kindOf, shapeOf } from './grouping.ts';

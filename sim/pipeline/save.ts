@@ -117,6 +117,7 @@ export function describe(shortest: Minimized & Partial<Shortest>, expecting: Sub
     failsBy,
     found,
     shrunk,
+    shrinkError: shortest.shrinkError,
     faults: timeline && {
       before: countFaults((found?.timeline ?? timeline).faults),
       after: countFaults(timeline.faults),

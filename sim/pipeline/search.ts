@@ -1,4 +1,5 @@
 /** Runs the blocks of a search, on several threads if asked, until a run fails. */
+import type { World } from '../engine/index.ts';
 import { RunError, UsageError } from '../support/io/index.ts';
 import { BLOCK, runBatch } from '../search/index.ts';
 import type { Exploration, IsWanted, Probe, Search } from '../search/index.ts';
@@ -11,6 +12,8 @@ import { searchFor, settlerOf, type Target } from './target.ts';
 export interface SearchOptions {
   /** The search ends before the run with this number. May be Infinity. */
   readonly runs: number;
+  /** It also ends with the block in which it reaches this work; see `Search.batchWork`. */
+  readonly work?: number;
   /** The first block to run; default 0. */
   readonly firstBlock?: number;
   /** Default: this thread only. Other threads load the scenario from its text. */
@@ -20,6 +23,8 @@ export interface SearchOptions {
   readonly isOutOfTime?: () => boolean;
   /** Called after each block. */
   readonly onProgress?: (totals: SearchTotals) => void;
+  /** Called within and after the runs in this thread, with the number of the run. */
+  readonly onWorld?: (world: World, run: number) => void;
   /** Called when a worker dies. `part` names its runs, which this thread repeats. */
   readonly onDeath?: (why: string, part: string | null) => void;
   /** Called for each run in this thread. Returns whether its violation ends the search. */
@@ -32,17 +37,16 @@ interface Input extends Omit<Target, 'subject'> {
   readonly subject: SubjectSource;
   readonly firstBlock: number;
   readonly runs: number;
+  readonly work: number;
 }
-
-/** The number of runs of a search without an explicit budget. */
-export const DEFAULT_RUNS = 20_000;
 
 const oneThread: Jobs = { threads: 1, isLazy: true };
 
 /** The result's `found` is the lowest-numbered failing run, for any number of threads. */
 export async function search(target: Target, options: SearchOptions): Promise<SearchTotals> {
   const { runs, firstBlock = 0, jobs = oneThread, signal, isOutOfTime, probes = [] } = options;
-  const input = { ...target, subject: sourceOf(target.subject), firstBlock, runs };
+  const { work = Infinity } = options;
+  const input = { ...target, subject: sourceOf(target.subject), firstBlock, runs, work };
   const own = withSharedStarts(target, searchFor(target));
   const isOver = (hasRun = true) =>
     signal?.aborted === true || (hasRun && isOutOfTime?.() === true);
@@ -66,7 +70,7 @@ export async function search(target: Target, options: SearchOptions): Promise<Se
   for await (const block of blocks) {
     totals.take(block);
     options.onProgress?.(totals);
-    if (totals.found !== null) break;
+    if (totals.found !== null || totals.work >= work) break;
   }
   return totals;
 }
@@ -89,7 +93,7 @@ function rangeOf({ firstBlock, runs }: Input, index: number): readonly [number, 
 /** Node delivers signals only between ticks of the event loop. */
 const TURN_MS = 100;
 
-interface Hooks extends Pick<SearchOptions, 'isWanted'> {
+interface Hooks extends Pick<SearchOptions, 'isWanted' | 'onWorld'> {
   readonly isOver?: (hasRun: boolean) => boolean;
   readonly settle?: () => Promise<void> | null;
 }
@@ -97,14 +101,27 @@ interface Hooks extends Pick<SearchOptions, 'isWanted'> {
 function blockRunner(
   search: Search,
   input: Input,
-  { isOver = () => false, isWanted = () => true, settle }: Hooks = {},
+  { isOver = () => false, isWanted = () => true, settle, onWorld }: Hooks = {},
 ): Perform<Exploration> {
   return async (index, tick) => {
     const [from, to] = rangeOf(input, index);
     let next = from;
     // After an interruption, this thread receives the blocks that workers did not finish.
     const end = index > 0 && isOver(true) ? from : to;
-    const playing = runBatch(search, from, end, (run, violation, timeline) => {
+    let latest: [world: World, run: number] | undefined;
+    const watched: Search = {
+      ...search,
+      batchWork: input.work,
+      makeWorld(...given) {
+        latest = [search.makeWorld(...given), next];
+        return latest[0];
+      },
+      count(world, tally) {
+        latest = [world, next - 1];
+        search.count?.(world, tally);
+      },
+    };
+    const playing = runBatch(watched, from, end, (run, violation, timeline) => {
       next = run + 1;
       return isWanted(run, violation, timeline);
     });
@@ -113,6 +130,7 @@ function blockRunner(
         const { done, value } = playing.next(!isOver(next > 0));
         if (done === true) return value;
         tick();
+        if (latest !== undefined) onWorld?.(...latest);
         const checks = settle?.();
         if (checks) await checks;
         if (performance.now() - since < TURN_MS) continue;

@@ -5,6 +5,7 @@ import type { Account, Exploration, Found } from '../search/index.ts';
 export class SearchTotals {
   runs = 0;
   events = 0;
+  work = 0;
   found: Found | null = null;
   readonly arms = new Map<string, Account>();
   readonly states = new Set<number>();
@@ -19,6 +20,7 @@ export class SearchTotals {
     const { runs, events, arms, states, probes, found } = exploration;
     this.runs += runs;
     this.events += events;
+    this.work += exploration.work ?? events;
     this.found ??= found;
     for (const [name, account] of arms) {
       const known = this.arms.get(name) ?? { runs: 0, events: 0, hits: 0 };

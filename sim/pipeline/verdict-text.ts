@@ -12,16 +12,21 @@ export function outcomeText(outcome: string, { paint }: Style): string {
 
 /** `passed` is the whole line for a pass without a violation. */
 export function verdictText(verdict: Verdict, passed: string, style: Style): string {
-  const { outcome, failures, reasons } = verdict;
+  const { outcome, failures } = verdict;
   if (outcome === 'passed' && failures.length === 0) return passed + warningsText(verdict);
   const violated = failures.map(
     ({ invariant, expected }) =>
       `${invariant} is violated${expected ? ', as the scenario expects' : ''}`,
   );
-  const why = outcome === 'inconclusive' ? messagesOf(reasons) : violated;
+  const why = outcome === 'inconclusive' ? whyInconclusive(verdict) : violated;
   const none = `no violation ${outcome === 'interrupted' ? 'so far' : 'within these bounds'}`;
   const text = why.join('\n  ') || none;
   return `${outcomeText(outcome, style)}: ${text}`;
+}
+
+/** A search that was cut says so here too, because that may be the cause of its reasons. */
+export function whyInconclusive({ reasons, warnings = [] }: Verdict): string[] {
+  return messagesOf([...reasons, ...warnings.filter(({ code }) => code === 'search-cut')]);
 }
 
 /** A line for each warning, to append to the line of a pass. */

@@ -19,6 +19,7 @@ import {
 import type { Expectation, Prepared, Scenario } from '../scenario/index.ts';
 import { count, some } from '../report/story/index.ts';
 import type { ScenarioRun } from '../trace/index.ts';
+import type { TimeLimit } from './budget.ts';
 import type { Saved } from './save.ts';
 import { expectsViolation, type Target } from './target.ts';
 import type { SearchTotals } from './totals.ts';
@@ -100,20 +101,28 @@ interface Searched extends Pick<Evidence, 'reasons' | 'isInterrupted'> {
   readonly saved: Saved | null;
   /** Further distinct failures. */
   readonly others?: readonly { readonly saved: Saved }[];
-  /** The budget of runs. */
-  readonly runs: number;
+  /** Set if a time limit has ended the search early; see `cutOf`. */
+  readonly cut?: Reason | null;
+  readonly limit?: TimeLimit | null;
+  readonly requireAllRuns?: boolean | undefined;
 }
 
 export function searchVerdict(target: Target, searched: Searched): Verdict {
-  const { totals, saved, others = [], runs, reasons = [], isInterrupted = false } = searched;
-  const isShort = saved === null && totals.runs === 1 && runs > 1 && !isInterrupted;
-  return verdictOf({
+  const { totals, saved, others = [], reasons = [], isInterrupted = false } = searched;
+  const { cut, limit, requireAllRuns = false } = searched;
+  const cuts = cut && !isInterrupted ? [cut] : [];
+  // A test that names no time must not turn red because its machine is busy.
+  const isStated = limit?.kind === 'flag' || limit?.kind === 'option';
+  const short = isStated && cuts.length > 0 && totals.runs === 1 ? [reason('one-run', {})] : [];
+  const verdict = verdictOf({
     runs: { scenario: target.subject.scenario, tally: totals.tally },
     expectsViolation: expectsViolation(target),
     failures: saved === null ? [] : [saved, ...others.map((one) => one.saved)].map(violatedIn),
-    reasons: [...reasons, ...(isShort ? [reason('one-run', {})] : [])],
+    reasons: [...reasons, ...(requireAllRuns ? cuts : short)],
     isInterrupted,
   });
+  if (requireAllRuns || cuts.length === 0) return verdict;
+  return { ...verdict, warnings: [...(verdict.warnings ?? []), ...cuts] };
 }
 
 /** The verdict of a single run, which must cover everything that its scenario asks for. */

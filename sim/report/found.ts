@@ -20,6 +20,8 @@ export interface Reported {
   readonly found: { readonly run: number; readonly arm: string } | null;
   /** Null when the run could not be repeated for shrinking. */
   readonly shrunk: Shrunk | null;
+  /** The message of an error that has ended the shrink. */
+  readonly shrinkError?: string | undefined;
   /** For a timed run: the number of faults before and after shrinking. */
   readonly faults: { readonly before: number; readonly after: number } | undefined;
   /** The scenario has a timeline or random faults, which `faults` does not count. */
@@ -172,6 +174,8 @@ function toldLine({ shrunk: { steps, isMinimal } }: Told): string {
 
 function shrunkLine(reported: Reported): string {
   const { shrunk, faults, hasOwnFaults, requests, endsFaultFree, hasLongerWithLess } = reported;
+  if (reported.shrinkError !== undefined)
+    return `Not shrunk: the shrinker failed with ${printable(reported.shrinkError)}`;
   if (shrunk === null) return 'Not shrunk: the run could not be reproduced from its events';
   const { before, steps, replays, isMinimal } = shrunk;
   const events = requests

@@ -12,11 +12,12 @@ export interface NodeKind {
   readonly showsRoles: boolean;
   /** What a failure is shrunk and told by when its scenario has no fault model. */
   readonly failsBy: 'events' | 'faults';
-  /** The number of events that take 10 to 20 seconds, and a few tenths of a second. */
   readonly budgets: {
+    /** The work of shrinking a timeline; see `workOf`. */
     readonly shrink: number;
+    /** The events in a batch of a campaign: a few tenths of a second. */
     readonly batch: number;
-    /** Those that take about 5 seconds in any order, if that makes events much slower. */
+    /** The work of the second shrink, in any order. */
     readonly anyOrder?: number;
   };
   /** The machines of one run, which the nodes get in place of options. */

@@ -3,7 +3,7 @@
  * run depends only on the search, its number and the earlier runs of its block. The lowest failing
  * run is therefore the same for any number of workers.
  */
-import { assert, type Violation, type World } from '../engine/index.ts';
+import { assert, workOf, type Violation, type World } from '../engine/index.ts';
 import type { Step } from '../trace/index.ts';
 import { abstractState } from './abstract.ts';
 import { Allotment } from './allotment.ts';
@@ -12,6 +12,7 @@ import type { SearchStrategy, MakeWorld, Played, Runs, RunTimeline } from './sea
 import { BLOCK, type Portfolio } from './portfolio.ts';
 import { defaultProbes, type Probe } from './probes.ts';
 import type { Scope } from './scope.ts';
+import { SHAPE_CYCLE } from './shapes.ts';
 import { StepNotes, TapeStrategy } from './record.ts';
 
 export interface Search {
@@ -29,6 +30,8 @@ export interface Search {
    * `seed` or its number, except in the blocks of `Portfolio.blocks` and with `Portfolio.later`.
    */
   readonly runSeedOf?: (number: number) => number;
+  /** A batch ends after this much work, but not before it has had a run of each shape. */
+  readonly batchWork?: number;
 }
 
 /** The statistics of one strategy. */
@@ -61,6 +64,8 @@ export interface Found {
 export interface Exploration {
   readonly runs: number;
   readonly events: number;
+  /** The cost of the runs, in events of a protocol. */
+  readonly work?: number;
   readonly arms: ReadonlyMap<string, Account>;
   /** Distinct abstract states in which runs ended. */
   readonly states: ReadonlySet<number>;
@@ -153,6 +158,7 @@ export function merge(one: Exploration, other: Exploration): Exploration {
   return {
     runs: one.runs + other.runs,
     events: one.events + other.events,
+    work: (one.work ?? 0) + (other.work ?? 0),
     arms,
     states: new Set([...one.states, ...other.states]),
     firstRuns,
@@ -212,10 +218,12 @@ class Batches {
     let running = new Map<SearchStrategy, Runs>();
     const allot = () => new Allotment(this.search.portfolio, this.seed);
     let allotment = allot();
-    let events = 0;
+    const { batchWork = Infinity } = this.search;
+    let [events, work] = [0, 0];
     let number = from;
     let found: Found | null = null;
     for (; number < to && found === null; number++) {
+      if (work >= batchWork && number - from >= SHAPE_CYCLE) break;
       if (number > from && !(yield)) break;
       if (number % BLOCK === 0) [running, allotment] = [new Map(), allot()];
       const arm = allotment.strategyOf(number, this.runSeedOf(number));
@@ -225,6 +233,7 @@ class Batches {
       account.runs++;
       account.events += outcome.events;
       events += outcome.events;
+      work += workIn(outcome);
       const isLast = isWanted(number, outcome.violation, outcome.timeline);
       if (outcome.violation !== null) {
         account.hits++;
@@ -240,7 +249,7 @@ class Batches {
       }
     }
     const states = new Set(firstRuns.keys());
-    return { runs: number - from, events, arms, states, firstRuns, probes, tally, found };
+    return { runs: number - from, events, work, arms, states, firstRuns, probes, tally, found };
   }
 
   private runSeedOf(number: number): number {
@@ -277,6 +286,11 @@ class Batches {
     const faultFree = faultFreeFrom === undefined ? {} : faultFreeAfter(faultFreeFrom);
     return { ...found, atEnd: notes.isOver, ...faultFree, ...(timeline && { timeline }) };
   }
+}
+
+/** A run may have played several worlds, or part of one. All its events cost as in the last. */
+function workIn({ events, world }: Played): number {
+  return Math.ceil((Math.max(1, events) * workOf(world)) / Math.max(1, world.counters.events));
 }
 
 /** Null when the caller ends a long run early. */

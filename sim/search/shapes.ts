@@ -38,6 +38,9 @@ const SHAPES: readonly Shape[] = [
   { ...flapping, ...bursts }, recovery, cut, recovery, { ...held, ...oneKey }, outage,
 ];
 
+/** This many consecutive seeds have every shape. */
+export const SHAPE_CYCLE = SHAPES.length;
+
 /** Where a search without a seed begins. */
 const FIRST = 12;
 

@@ -77,13 +77,13 @@ test('ballots are spelled as in the messages of Multi-Paxos, at every size', () 
 test('a slow run shows its real rate', () => {
   const shown: string[] = [];
   let now = 0;
-  const progress = new Progress({ ...silent, clock: () => now }, 100);
+  const progress = new Progress({ ...silent, clock: () => now }, 100_000);
   onActivity((text) => void shown.push(text));
   now = 4000;
-  progress.show({ now: 50, counters: { events: 1024 } } as World);
+  progress.show({ now: 50_000, counters: { events: 1024 } } as World);
   progress.clear();
   onActivity(null);
-  expect(shown[0]).toBe('50 %   1,024 events   256/s');
+  expect(shown[0]).toBe('50 %   50 virtual ms, 1,024 events   256/s');
   expect([perSecond(1, 4000), perSecond(0, 0)]).toEqual(['0.25', '0']);
 });
 

@@ -17,6 +17,7 @@ import {
 import { finish, hashPlain, mixNumber, mixString } from '../../sim/engine/hash.ts';
 import { formatProblems, loadScenario, prepare } from '../../sim/scenario/index.ts';
 import type { Catalogue, Prepared, ProtocolEntry } from '../../sim/scenario/index.ts';
+import { amount, isSoak } from '../helpers/amount.ts';
 
 /** A node outside the cluster. Its messages may be stale, or meant for another node. */
 const STRANGER = 'n99';
@@ -99,6 +100,24 @@ export function protocolConformance(
       }
     });
 
+    // A monitor that compares such an object by identity sees a change in a fork, and only there.
+    test('has no monitor that keeps an object which a fork copies', () => {
+      const kept = new Set<string>();
+      for (const text of [hostile(entry), ...(isSoak ? scenarios : [])]) {
+        const { world: config, prefix, limits } = open(text, '1');
+        if (config.nodes > 9) continue;
+        const world = new World(config, timed);
+        runPrefix(world, prefix);
+        for (let maxEvents = 1; maxEvents < amount(30, 70); maxEvents++) {
+          const held = objectsIn(world.watchers, new Set([world]));
+          for (const { state } of world.nodes)
+            for (const path of copiedAmong(held, state, 'state')) kept.add(path);
+          if (run(world, { ...limits, maxEvents }).reason !== 'events') break;
+        }
+      }
+      expect([...kept]).toEqual([]);
+    });
+
     test('sends every message type that it defines', () => {
       const seen = new Set<string>();
       const note = ({ world: config, prefix, continues, limits }: Prepared) => {
@@ -130,6 +149,27 @@ function receipt({ world: config, limits }: Prepared): string {
   });
   run(world, limits);
   return `${finish(hash)} ${fingerprintText(world)}`;
+}
+
+/** Forks share frozen objects. */
+const isCopied = (value: unknown): value is object =>
+  typeof value === 'object' && value !== null && !Object.isFrozen(value);
+
+function objectsIn(value: unknown, seen: Set<unknown>): Set<unknown> {
+  if (!isCopied(value) || seen.has(value) || ArrayBuffer.isView(value)) return seen;
+  seen.add(value);
+  const items = value instanceof Map || value instanceof Set ? [...value] : Object.values(value);
+  // The forks of a log or a table share its entries.
+  if (!('toPlain' in value)) for (const item of items) objectsIn(item, seen);
+  return seen;
+}
+
+/** The paths of the objects in a state that a fork copies and that are among `held`. */
+function copiedAmong(held: ReadonlySet<unknown>, value: unknown, path: string): string[] {
+  if (!isCopied(value)) return [];
+  if (held.has(value)) return [path];
+  if (isForkable(value)) return [];
+  return Object.entries(value).flatMap(([key, item]) => copiedAmong(held, item, `${path}.${key}`));
 }
 
 /** The paths of what is neither plain nor, where that is allowed, a value that can fork. */

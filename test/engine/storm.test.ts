@@ -71,6 +71,13 @@ const answer =
   (_state, from, _message, effects) =>
     effects.send(from, { type });
 const greet = (effects: Actions) => toAll(effects, { type: 'Hello' });
+/** As in a Linux process. */
+const costly =
+  (receive: Receive): Receive =>
+  (state, from, message, effects) => {
+    effects.addWork?.(100);
+    receive(state, from, message, effects);
+  };
 const flood: Receive = (_state, _from, message, effects) => toAll(effects, message);
 
 const storms: Record<string, [System, RegExp, number]> = {
@@ -83,6 +90,11 @@ const storms: Record<string, [System, RegExp, number]> = {
     { tick: (_, effects) => greet(effects), receive: answer('Nack') },
     /ever more exchanges.*\n {2}100 % Nack/,
     200_000,
+  ],
+  'costly exchanges that pile up': [
+    { everyMs: 100, tick: (_, effects) => greet(effects), receive: costly(answer('Nack')) },
+    /ever more exchanges.*\n {2}100 % Nack/,
+    30_000,
   ],
   'a fixed number of exchanges that would exceed max_events': [
     { nodes: 25, tick: once(greet), receive: answer('Nack') },
@@ -153,6 +165,8 @@ const busy: Record<string, System> = {
     receive: (_state, from, { n = 0 }, effects) =>
       n < 60_000 && effects.send(from, { type: 'Chunk', n: n + 1 }),
   },
+  'costly tokens that circulate': { tick: once(greet), receive: costly(answer('Token')) },
+  'costly gossip': { nodes: 25, seconds: 2, tick: once((e) => publish(e, 10)), receive: costly(gossip) },
   'tokens that circulate': { tick: once(greet), receive: answer('Token') },
   'heartbeats every millisecond': {
     everyMs: 1,

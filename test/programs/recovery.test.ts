@@ -215,7 +215,7 @@ slow('a failure that begins long after its fault is shrunk too', async () => {
   const lost = `globalThis.since ??= Date.now();
     setTimeout(() => response.writeHead(Date.now() - since > 70_000 ? 503 : 200).end(), 2900);`;
   const target = await targetOf({ lost, more: { duration: '150s' } });
-  const { shortest } = await find(target, { runs: 4, shrink: { budget: 4000 } });
+  const { shortest } = await find(target, { runs: 4, shrink: { budget: 50_000 } });
   const [found, shrunk] = [shortest?.found, shortest?.failure].map((one) => one?.timeline?.faults);
   expect(shrunk).toHaveLength(1);
   expect(shrunk?.[0]?.atUs).toBeLessThan(found?.[0]?.atUs ?? 0);

@@ -59,10 +59,7 @@ slow("the README's Raft property fails with the lines that the README shows", as
   const [, example = '', shown = 'none'] = blocks ?? [];
   const folder = resolve('out/readme-raft');
   mkdirSync(folder, { recursive: true });
-  const own = example
-    .replace('{ reporter,', '{ reportingTo,')
-    .replace('reporter }', `reporter: reportingTo(${JSON.stringify(folder)}) }`);
-  writeFileSync(join(folder, 'raft.ts'), own);
+  writeFileSync(join(folder, 'raft.ts'), example);
   await expect(import(join(folder, 'raft.ts'))).rejects.toThrow(shown);
   rmSync(folder, { recursive: true });
 });

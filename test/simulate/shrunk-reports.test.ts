@@ -3,7 +3,6 @@ import assert from 'node:assert/strict';
 import { mkdirSync, readdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { afterAll, expect, test } from 'vitest';
-import { moreTimeText } from '../../sim/frontends/simulate/failure.ts';
 import { simulated } from '../../sim/frontends/simulate/simulated.ts';
 import type { SimulateOptions } from '../../sim/frontends/simulate/options.ts';
 import { temporaryFolder } from '../cli/harness.ts';
@@ -84,9 +83,4 @@ test('`describe` is saved for `shrink`, and a report has no control characters',
   expect(scenario).toMatch(/^describe: .*\.rules\.mjs$/m);
   const rules = readFileSync(/Needs +(\S+\.rules\.mjs)/.exec(text)?.[1] ?? '', 'utf8');
   expect(rules).toContain('export const describe = ');
-});
-
-test('the advised time is more than the test had', () => {
-  expect(moreTimeText(null)).toMatch(/time: '30s'.*40_000/);
-  expect(moreTimeText(60_000)).toMatch(/time: '180s'.*190_000/);
 });

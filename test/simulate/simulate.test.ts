@@ -3,7 +3,7 @@ import { mkdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { join, resolve } from 'node:path';
 import { pathToFileURL } from 'node:url';
 import { simulate } from 'schism';
-import { afterAll, expect, test } from 'vitest';
+import { afterAll, expect, test, vi } from 'vitest';
 import { programsExample } from '../../sim/cli/init/programs.ts';
 import { runnerNamed } from '../../sim/support/test-runner/index.ts';
 import { cli } from '../cli/harness.ts';
@@ -35,18 +35,6 @@ afterAll(() => {
   }
 });
 
-/** With this much time, no result depends on the speed of the machine. */
-async function patiently(seed: string, run: () => Promise<unknown>): Promise<string> {
-  process.env['SCHISM_SEED'] = seed;
-  process.env['SCHISM_TIME'] = '100s';
-  try {
-    return await messageOf(run());
-  } finally {
-    delete process.env['SCHISM_SEED'];
-    delete process.env['SCHISM_TIME'];
-  }
-}
-
 slow('the README shows an example and what it prints, and its run replays', async () => {
   const readme = readFileSync('README.md', 'utf8');
   const example = readFileSync('scenarios/programs/lock/one-worker.ts', 'utf8');
@@ -56,8 +44,7 @@ slow('the README shows an example and what it prints, and its run replays', asyn
       example.indexOf(';\n', example.indexOf('  simulate({')),
     ),
   );
-  const timed = await patiently('67', oneWorker);
-  const message = timed.replaceAll(/(?<=found after )[\d.]+/g, '…');
+  const message = await messageOf(oneWorker());
   const { replay, scenario } = leftBy(message);
   if (process.env['UPDATE_GOLDEN'] === '1') {
     writeFileSync(
@@ -86,7 +73,9 @@ test('the test that init --programs writes finds the double charge, and it repla
     writeFileSync(join(folder, name), own);
   }
   await import(pathToFileURL(join(folder, 'shop/shop.test.ts')).href);
-  const message = await patiently('1', held[0] as () => Promise<unknown>);
+  vi.stubEnv('SCHISM_SEED', '1');
+  const message = await messageOf((held[0] as () => Promise<unknown>)());
+  vi.unstubAllEnvs();
   const { replay } = leftBy(message);
   expect(message).toMatch(/each order is charged once[^]*charges = 2/);
   expect((await cli(replay.split(' '))).code).toBe(0);

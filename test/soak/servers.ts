@@ -43,7 +43,7 @@ function campaign(name: string): Soak {
       const { runs, events, found, tally } = totals;
       const problems = found
         ? [`run ${found.run + 1}: ${found.violation.message}`]
-        : messagesOf(searchVerdict(target, { totals, saved: null, runs }).reasons);
+        : messagesOf(searchVerdict(target, { totals, saved: null }).reasons);
       const { partition = 0, pause = 0, crash = 0 } = countsOf(tally, 'fault');
       const megabytes = Math.round(process.memoryUsage.rss() / 0x10_0000);
       return {

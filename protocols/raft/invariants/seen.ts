@@ -2,7 +2,7 @@
 import { NONE, type Before } from '../../../invariants/index.ts';
 import type { NodeView } from '../../../sim/engine/index.ts';
 import type { ConfigurationAt } from '../membership/configuration.ts';
-import type { RaftState, Transfer } from '../state.ts';
+import type { RaftState } from '../state.ts';
 
 /** A server's last observed state. It also serves as a cursor into the server's log. */
 export interface Seen extends Before {
@@ -10,7 +10,9 @@ export interface Seen extends Before {
   /** The contents of its disk. */
   durable: object | null;
   configurations: readonly ConfigurationAt[] | null;
-  transfer: Transfer | null;
+  /** The pending transfer, by value: a fork copies the object. */
+  transferTo: string | undefined;
+  isTargetTold: boolean | undefined;
   /** The events that set term, commitIndex and lastApplied. */
   termSince: number;
   commitIndexSince: number;
@@ -28,13 +30,17 @@ export const unseen = (): Seen => ({
   baseIndex: NONE,
   durable: null,
   configurations: null,
-  transfer: null,
+  transferTo: undefined,
+  isTargetTold: undefined,
   truncations: NONE,
   lastIndex: NONE,
   termSince: NONE,
   commitIndexSince: NONE,
   lastAppliedSince: NONE,
 });
+
+export const hasOtherTransfer = ({ transfer }: RaftState, seen: Readonly<Seen>): boolean =>
+  transfer?.to !== seen.transferTo || transfer?.isTold !== seen.isTargetTold;
 
 /** Records a server's current state in `seen`. */
 export function note(
@@ -54,7 +60,8 @@ export function note(
   seen.commitIndex = commitIndex;
   seen.lastApplied = lastApplied;
   seen.configurations = state.configurations;
-  seen.transfer = state.transfer;
+  seen.transferTo = state.transfer?.to;
+  seen.isTargetTold = state.transfer?.isTold;
   seen.logVersion = log.version;
   seen.baseIndex = log.baseIndex;
   seen.durable = durable;

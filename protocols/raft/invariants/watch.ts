@@ -21,7 +21,7 @@ import {
 import type { Progress, RaftState } from '../state.ts';
 import { perNode } from './cluster.ts';
 import { batchStart, forkKnown, batchEnd, emptyKnown, type Known } from './known-progress.ts';
-import { note, unseen, type Seen } from './seen.ts';
+import { hasOtherTransfer, note, unseen, type Seen } from './seen.ts';
 
 /** A server whose state has changed. Valid only during the call it is passed to. */
 export interface Change {
@@ -153,7 +153,7 @@ class Watch implements Monitor {
       state.currentTerm !== seen.term ||
       state.lastApplied !== seen.lastApplied ||
       state.configurations !== seen.configurations ||
-      state.transfer !== seen.transfer ||
+      hasOtherTransfer(state, seen) ||
       view.durable !== seen.durable ||
       view.incarnation !== seen.incarnation
     ) {
@@ -190,7 +190,7 @@ class Watch implements Monitor {
     if (currentTerm !== before.term) finding ??= ask(hooks.onTerm, checkers, change);
     if (configurations !== before.configurations)
       finding ??= ask(hooks.onConfiguration, checkers, change);
-    if (state.transfer !== before.transfer) {
+    if (hasOtherTransfer(state, before)) {
       finding ??= ask(hooks.onTransfer, checkers, change);
     }
     if (change.world.nodes[change.node]?.durable !== before.durable) {

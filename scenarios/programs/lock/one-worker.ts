@@ -10,4 +10,5 @@ export const oneWorker = () =>
     },
     faults: ['crash', 'partition', 'pause', 'clock'],
     always: { 'one holder': ({ worker }) => worker.filter(({ holding }) => holding).length <= 1 },
+    seed: 67,
   });

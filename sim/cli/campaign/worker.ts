@@ -40,7 +40,7 @@ async function answer(manifest: Manifest, job: Job): Promise<WorkerReply> {
     const subject = subjects.get(job.file) ?? (await open(manifest, target));
     subjects.set(job.file, subject);
     send({ type: 'alive' });
-    return await perform(job, target, subject, () => {
+    return await perform(job, subject, () => {
       if (performance.now() - heardAt >= ALIVE_MS) send({ type: 'alive' });
     });
   } catch (thrown) {

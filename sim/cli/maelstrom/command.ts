@@ -2,7 +2,14 @@
 import { basename } from 'node:path';
 import type { World } from '../../engine/index.ts';
 import { statisticsOf } from '../../programs/maelstrom/index.ts';
-import { checkPlace, find, integerSeed, outcomeText, save } from '../../pipeline/index.ts';
+import {
+  checkPlace,
+  find,
+  integerSeed,
+  outcomeText,
+  save,
+  saveFound,
+} from '../../pipeline/index.ts';
 import { searchVerdict, summaryOf, throwWithTrace, verdictText } from '../../pipeline/index.ts';
 import { catalogue } from '../../load/registry/index.ts';
 import { causeText, keptText, shrinkProgressText, shrinkText } from '../../report/index.ts';
@@ -11,7 +18,7 @@ import type { MaelstromConfig } from '../../scenario/index.ts';
 import { count } from '../../report/story/index.ts';
 import { InputError, MOST_RUNS, wholeNumber } from '../input/index.ts';
 import { attempts, chooseSeed, ExitCode, Interruption, LiveLine } from '../terminal/index.ts';
-import { VERDICT_CODES, type Session } from '../terminal/index.ts';
+import { runProgressText, VERDICT_CODES, type Session } from '../terminal/index.ts';
 import type { MaelstromFlags } from './flags.ts';
 import { printLogs, statisticsText } from './report.ts';
 import { scenarioOf } from './scenario.ts';
@@ -56,7 +63,12 @@ export async function maelstromCommand(
     runs,
     signal: interruption.signal,
     probes: [{ id: 'ended', title: 'a run ends', holds: (world) => Boolean((worlds[0] = world)) }],
-    onProgress: (seen) => line.show(() => `${seen.runs} of ${count(runs, 'run')} done`),
+    onWorld: (world, run) => line.show(() => runProgressText(world, run)),
+    onFound(failure, run) {
+      io.note(`${saveFound(failure, run, place)}\n`);
+      line.clear();
+      line.show(() => 'shrinking');
+    },
     shrink: { onShrink: (progress) => line.show(() => shrinkProgressText(progress)) },
   })
     .finally(() => {
@@ -69,7 +81,7 @@ export async function maelstromCommand(
   const statistics = last === undefined ? null : statisticsOf(last, config);
   const saved = shortest && save(shortest, subject, place, session);
   const isInterrupted = interruption.isOn;
-  const verdict = searchVerdict(target, { totals, saved, runs, isInterrupted });
+  const verdict = searchVerdict(target, { totals, saved, isInterrupted });
   if (flags.json) {
     const valid = { passed: true, failed: false, inconclusive: 'unknown', interrupted: 'unknown' }[
       verdict.outcome

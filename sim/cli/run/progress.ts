@@ -1,6 +1,6 @@
 /** The progress line of a single run. */
 import type { World } from '../../engine/index.ts';
-import { LiveLine, perSecond, type Io } from '../terminal/index.ts';
+import { LiveLine, perSecond, runProgressText, type Io } from '../terminal/index.ts';
 
 export class Progress {
   private readonly io: Io;
@@ -19,7 +19,7 @@ export class Progress {
     this.line.show(() => {
       const percent = Math.min(100, Math.floor((100 * now) / this.untilUs));
       const speed = perSecond(counters.events, this.io.clock() - this.since);
-      return `${percent} %   ${counters.events.toLocaleString('en')} events   ${speed}/s`;
+      return `${percent} %   ${runProgressText({ now, counters })}   ${speed}/s`;
     });
   }
 

@@ -6,9 +6,9 @@ import {
   saveDistinct,
   searchVerdict,
 } from '../../pipeline/index.ts';
-import { summaryOf, throwWithTrace } from '../../pipeline/index.ts';
+import { cutOf, saveFound, summaryOf, throwWithTrace } from '../../pipeline/index.ts';
 import { ExitCode, Interruption, LiveLine, noteDeath } from '../terminal/index.ts';
-import { VERDICT_CODES, type Session } from '../terminal/index.ts';
+import { runProgressText, VERDICT_CODES, type Session } from '../terminal/index.ts';
 import { shrinkProgressText } from '../../report/index.ts';
 import type { SearchFlags } from './flags.ts';
 import { planSearch } from './plan.ts';
@@ -22,6 +22,7 @@ export async function searchCommand(
   session: Session,
 ): Promise<ExitCode> {
   const { io } = session;
+  const began = io.clock();
   const plan = await planSearch(file, flags, session);
   const place = placeOf(file, plan.seed, flags.out);
   checkPlace(place, file);
@@ -29,16 +30,26 @@ export async function searchCommand(
   const since = io.clock();
   const line = new LiveLine(io);
   const interruption = new Interruption(io, 'saving the findings so far');
-  const isOutOfTime = () => io.clock() - since >= plan.timeMs;
+  const limit = { kind: 'flag', ms: plan.timeMs, searchMs: began + plan.timeMs - since } as const;
+  const isOutOfTime = () => io.clock() - since >= limit.searchMs;
+  const shown = { runs: plan.runs, timeMs: limit.searchMs };
+  let blocksText = '';
   const { totals, failures } = await findDistinct(plan, {
     runs: plan.runs,
+    work: plan.work,
     jobs: plan.jobs,
     attempts: plan.shrinkAttempts,
     signal: interruption.signal,
     isOutOfTime,
-    onProgress: (seen) => line.show(() => progressText(plan, seen, io.clock() - since)),
+    onProgress: (seen) => void (blocksText = `${progressText(shown, seen, io.clock() - since)}  `),
+    onWorld: (world, run) => line.show(() => blocksText + runProgressText(world, run)),
+    onFound(failure, run) {
+      io.note(`${saveFound(failure, run, place)}\n`);
+      line.clear();
+      line.show(() => 'shrinking');
+    },
     onDeath: noteDeath<string>(io, String),
-    shrink: { onShrink: (progress) => line.show(() => shrinkProgressText(progress)) },
+    shrink: { isOutOfTime, onShrink: (progress) => line.show(() => shrinkProgressText(progress)) },
   })
     .finally(() => {
       line.clear();
@@ -52,7 +63,8 @@ export async function searchCommand(
     totals,
     saved,
     others: all.slice(1),
-    runs: plan.runs,
+    cut: cutOf(totals, plan, limit, io.clock() - since),
+    limit,
     isInterrupted,
   });
   const result = { plan, totals, saved, verdict, all };

@@ -1,12 +1,12 @@
 /** Validates the flags and scenario of a search, and derives its budget. */
 import {
+  budgetOf,
   checkStrategy,
-  DEFAULT_RUNS,
   EXHAUSTIVE,
   portfolioNamed,
   unsearchable,
 } from '../../pipeline/index.ts';
-import type { Target } from '../../pipeline/index.ts';
+import type { SearchBudget, Target } from '../../pipeline/index.ts';
 import type { Problem } from '../../scenario/index.ts';
 import type { Jobs } from '../../support/threads/index.ts';
 import { attempts, chooseSeed, UsageError, type Session } from '../terminal/index.ts';
@@ -14,11 +14,9 @@ import { jobsOf, milliseconds, InputError, MOST_RUNS, openSubject } from '../inp
 import { wholeNumber, withFaultsFlag, withMachineFlag } from '../input/index.ts';
 import type { SearchFlags } from './flags.ts';
 
-export interface SearchPlan extends Target {
+export interface SearchPlan extends Target, SearchBudget {
   readonly file: string;
   readonly strategy: string;
-  /** Infinity means until a violation or the time limit. */
-  readonly runs: number;
   /** The wall-clock limit in milliseconds, or Infinity. */
   readonly timeMs: number;
   readonly jobs: Jobs;
@@ -36,7 +34,7 @@ export async function planSearch(
   const problems: string[] = [];
   const places: Problem[] = [];
   const attempt = attempts(problems);
-  const budget = attempt(() => budgetOf(flags));
+  const budget = attempt(() => limitsOf(flags));
   const jobs = attempt(() => jobsOf(flags.jobs));
   const shrinkAttempts = attempt(() =>
     wholeNumber('--shrink-attempts', flags.shrinkAttempts, MOST_SHRINK_ATTEMPTS),
@@ -66,13 +64,12 @@ export async function planSearch(
   return { file, subject, seed, strategy: flags.strategy, ...budget, jobs, shrinkAttempts };
 }
 
-function budgetOf(flags: SearchFlags): Pick<SearchPlan, 'runs' | 'timeMs'> {
+function limitsOf(flags: SearchFlags): Pick<SearchPlan, 'runs' | 'work' | 'timeMs'> {
   const { runs, time, untilFail } = flags;
   if (runs !== undefined && untilFail === true) {
     throw new UsageError('--until-fail: cannot be combined with --runs; remove one of them');
   }
   const timeMs = time === undefined ? Infinity : milliseconds('--time', time);
-  if (runs !== undefined) return { runs: wholeNumber('--runs', runs, MOST_RUNS), timeMs };
-  const isOpen = untilFail === true || time !== undefined;
-  return { runs: isOpen ? Infinity : DEFAULT_RUNS, timeMs };
+  const stated = runs === undefined ? undefined : wholeNumber('--runs', runs, MOST_RUNS);
+  return { ...budgetOf(stated, untilFail === true || time !== undefined), timeMs };
 }

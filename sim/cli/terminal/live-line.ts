@@ -11,6 +11,17 @@ export function perSecond(done: number, passedMs: number): string {
   return rate < 10 ? `${Number(rate.toPrecision(2))}` : number(Math.round(rate));
 }
 
+interface Running {
+  readonly now: number;
+  readonly counters: { readonly events: number };
+}
+
+/** The virtual time tells a slow run from one that never ends. */
+export function runProgressText({ now, counters }: Running, run?: number): string {
+  const text = `${number(Math.floor(now / 1000))} virtual ms, ${number(counters.events)} events`;
+  return run === undefined ? text : `run ${number(run + 1)}: ${text}`;
+}
+
 export class LiveLine {
   private readonly io: Io;
   private readonly activity = new Activity();

@@ -28,6 +28,8 @@ export interface NetworkEffects {
   readonly nextPartInMs?: number;
   /** Null if no fault has affected names or addresses. */
   dns?(): DnsView | null;
+  /** Adds to the cost of this event, in events of a protocol. Budgets count it. */
+  addWork?(work: number): void;
 }
 
 /** How a kernel retransmits a part that does not get through. Times are in microseconds. */

@@ -11,8 +11,11 @@ import { EventKind, type PendingEvent } from '../event.ts';
 import type { AnyMessage } from '../protocol.ts';
 import { EndlessError } from '../steps.ts';
 import type { World } from '../world-interface.ts';
+import { workOf } from '../work.ts';
 import { areErrors, areRepeats, repeatedIn } from './repeats.ts';
 
+/** An event counts as one up to the work of a step of Node.js, and at most as `MOST_WEIGHT`. */
+const [PLAIN_WORK, MOST_WEIGHT] = [10, 16];
 /** A run is watched once it has had this many events, or has this many pending. */
 const WATCH_FROM_EVENTS = 16_384;
 const WATCH_FROM_PENDING = 2048;
@@ -42,9 +45,16 @@ interface Sample {
 const leastPending = ({ protocol }: World) =>
   protocol.kernel === undefined ? WATCH_FROM_PENDING : WATCH_CONNECTED_FROM;
 
+/** How many events each one of this run counts as. A costly storm has to end after fewer. */
+function weightOf(world: World): number {
+  const { events, programWork } = world.counters;
+  if (programWork === undefined) return 1;
+  return Math.max(1, Math.min(Math.floor(workOf(world) / PLAIN_WORK / (events + 1)), MOST_WEIGHT));
+}
+
 export function isWorthWatching(world: World): boolean {
   const { eventIndex, schedule } = world;
-  if (eventIndex >= WATCH_FROM_EVENTS) return true;
+  if (eventIndex * weightOf(world) >= WATCH_FROM_EVENTS) return true;
   return schedule.size >= WATCH_CONNECTED_FROM && schedule.size >= leastPending(world);
 }
 
@@ -93,7 +103,8 @@ export class StormWatch {
 
   private close(world: World): void {
     const { eventIndex, schedule } = world;
-    this.opensAt = eventIndex + Math.max(this.gap, 8 * this.hops.length);
+    this.opensAt =
+      eventIndex + Math.max(Math.floor(this.gap / weightOf(world)), 8 * this.hops.length);
     this.opensAtPending = Math.max(leastPending(world), 2 * schedule.size);
     this.gap = Math.min(2 * this.gap, LONGEST_GAP);
     this.first = -1;
@@ -161,7 +172,7 @@ function messagesIn({ schedule }: World): PendingEvent[] {
 /** A correct flood also fills the queue, but it sends no message twice over the same link. */
 function multiplies(world: World, samples: readonly Sample[]): boolean {
   const [first, { chains, meanHops }] = [samples[0] as Sample, samples.at(-1) as Sample];
-  if (chains < 50_000 || chains < 4 * first.chains || meanHops < 3) return false;
+  if (chains * weightOf(world) < 50_000 || chains < 4 * first.chains || meanHops < 3) return false;
   const links = world.nodes.length * world.nodes.length;
   if (meanHops >= 7 && chains >= Math.max(250_000, 50 * links)) return true;
   return areRepeats(world, messagesIn(world), true);
@@ -197,7 +208,8 @@ function endlessIn(
   const [early, before] = [samples.at(-3) ?? first, samples.at(-2) as Sample];
   const messages = recent.filter(({ kind }) => kind === EventKind.message);
   if (last.events >= 8192 && areErrors(messages)) return 'nodes answer errors with errors';
-  if (last.events < 131_072) return null;
+  const weight = weightOf(world);
+  if (last.events * weight < 131_072) return null;
   if (last.now === before.now) return 'events cause each other, and no time passes';
   const { lastsUs = 0, maxEvents = Infinity } = world.config;
   const rate = (last.events - before.events) / (last.now - before.now);
@@ -205,7 +217,7 @@ function endlessIn(
   const grows =
     last.chains >= 2 * first.chains && last.chains > before.chains && before.chains > early.chains;
   const repeats = areRepeats(world, messages, false);
-  const isTooLong = last.events >= 262_144 && expected > maxEvents;
+  const isTooLong = last.events * weight >= 262_144 && expected > maxEvents;
   if (grows && (isTooLong || (repeats && expected > Math.max(1_000_000, maxEvents / 10)))) {
     return 'ever more exchanges of messages never end';
   }

@@ -24,6 +24,7 @@ import type {
 import { signAs } from './signatures.ts';
 import type { World } from '../world-interface.ts';
 import { EndlessError } from '../steps.ts';
+import { programWorkOf } from '../work.ts';
 
 export class NodeActions implements Effects<AnyMessage, string> {
   private readonly world: World;
@@ -47,6 +48,10 @@ export class NodeActions implements Effects<AnyMessage, string> {
 
   get nodes(): readonly NodeId[] {
     return this.world.nodeIds;
+  }
+
+  addWork(work: number): void {
+    this.world.counters.programWork = programWorkOf(this.world) + work;
   }
 
   /** Binds the effects to a node. */

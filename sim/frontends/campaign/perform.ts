@@ -6,19 +6,14 @@ import { describe, find, kindOf, lengthOf, search, shapeOf } from '../../pipelin
 import { nodeKindOf } from '../../scenario/index.ts';
 import { causeText } from '../../report/index.ts';
 import { mayViolate, type Subject } from '../../load/run/index.ts';
-import type { Failure, Job, JobResult, BatchResult, Target } from './records.ts';
+import type { Failure, Job, JobResult, BatchResult } from './records.ts';
 import { sampled } from './state-sample.ts';
 
-/** The event budget of a shrink, as a multiple of a batch's events. */
-const SHRINK_BATCHES = 60;
+/** A campaign shrinks many failures, so each gets less work than that of a search. */
+const SHRINK_WORK = 3_600_000;
 
 /** `onRun` is called after each run, and before each shrink attempt. */
-export async function perform(
-  job: Job,
-  target: Target,
-  subject: Subject,
-  onRun: () => void,
-): Promise<JobResult> {
+export async function perform(job: Job, subject: Subject, onRun: () => void): Promise<JobResult> {
   if (job.shrink === undefined) return runBatch(job, subject, onRun);
   const { run } = job.shrink;
   const beat = () => {
@@ -31,7 +26,7 @@ export async function perform(
     {
       runs: run + 1,
       isWanted: (number) => beat() || number === run,
-      shrink: { budget: SHRINK_BATCHES * target.batchEvents, isOutOfTime: beat },
+      shrink: { budget: SHRINK_WORK, isOutOfTime: beat },
     },
   );
   if (shortest === null) {

@@ -15,12 +15,18 @@ import { describeSchedule, Schedule } from './schedule.ts';
  * throws an Error with what went wrong, the run, and the options that reproduce it.
  */
 export function reporter<T>(details: fc.RunDetails<T>): void {
-  report(details, 'out');
+  report(details, 'out', false);
 }
 
-/** Like `reporter`, with another folder: `{ seed: 1, reporter: reportingTo('traces') }`. */
-export function reportingTo(folder: string): <T>(details: fc.RunDetails<T>) => void {
-  return (details) => report(details, folder);
+/**
+ * Like `reporter`, with another folder: `{ seed: 1, reporter: reportingTo('traces') }`. With
+ * `requireAllRuns`, a property that a time limit of fast-check interrupts is inconclusive.
+ */
+export function reportingTo(
+  folder: string,
+  { requireAllRuns = false }: { readonly requireAllRuns?: boolean } = {},
+): <T>(details: fc.RunDetails<T>) => void {
+  return (details) => report(details, folder, requireAllRuns);
 }
 
 type Run = Schedule | GeneratedScenario;
@@ -31,7 +37,13 @@ interface Told {
   readonly files: string;
 }
 
-function report<T>(details: fc.RunDetails<T>, folder: string): void {
+function report<T>(details: fc.RunDetails<T>, folder: string, requireAllRuns: boolean): void {
+  if (details.interrupted && !details.failed) {
+    const done = `${details.numRuns} of ${details.runConfiguration.numRuns ?? DEFAULT_RUNS} runs`;
+    const cut = `there was time for only ${done}; raise or remove interruptAfterTimeLimit`;
+    if (requireAllRuns) throw new Error(`inconclusive: ${cut}`);
+    console.warn(`warning: ${cut}`);
+  }
   if (!details.failed) return;
   const { errorInstance: cause, seed } = details;
   const values: unknown[] = Array.isArray(details.counterexample) ? details.counterexample : [];
@@ -57,6 +69,8 @@ function report<T>(details: fc.RunDetails<T>, folder: string): void {
   throw new Error(maskSecrets(message.join('').trimEnd()), addsNothing ? {} : { cause });
 }
 
+/** That of fast-check. */
+const DEFAULT_RUNS = 100;
 const RETURNED_FALSE = 'Property failed by returning false';
 
 /** Following the rest of a schedule's path would run Schism's shrinker again. */

@@ -101,9 +101,19 @@ export class ScheduleArbitrary extends fc.Arbitrary<Schedule> {
   }
 }
 
+/** An error from here would make fast-check lose its counterexample. */
+function shortestOf(value: Schedule): Schedule | null {
+  try {
+    const failure = value.caught();
+    return failure && scheduleOf(minimizeNow(failure));
+  } catch (error) {
+    console.warn(`warning: the shrinker failed with ${String(error)}`);
+    return null;
+  }
+}
+
 function* candidates(value: Schedule): Generator<fc.Value<Schedule>> {
-  const failure = value.caught();
-  const shortest = failure && scheduleOf(minimizeNow(failure));
+  const shortest = shortestOf(value);
   if (shortest !== null) yield new fc.Value(shortest, 'shrunk' satisfies Context);
   // Removing events from a run delays them, which a fault model or a protocol may not allow.
   if (limitsLateness(value.subject)) return;

@@ -3,26 +3,19 @@ import { readFileSync } from 'node:fs';
 import { basename, dirname, join, relative } from 'node:path';
 import { plainStyle, table, UsageError, writeWhole } from '../../support/io/index.ts';
 import { conditionsText, save, stemOf, type Place, type Shortest } from '../../pipeline/index.ts';
-import type { Saved } from '../../pipeline/index.ts';
+import { moreTimeText, saveFound } from '../../pipeline/index.ts';
+import type { Failure, Saved, TimeLimit } from '../../pipeline/index.ts';
 import { rulesModule } from '../../programs/cluster/index.ts';
 import { causeText, keptText, shrinkText } from '../../report/index.ts';
 import { changed, type Subject } from '../../load/run/index.ts';
 import { filesNamedIn, type Edit } from '../../scenario/index.ts';
 import type { CheckedOptions } from './options.ts';
 
-/** A time that is clearly more than the test had. */
-const moreSeconds = (timeMs: number | null) => 30 * Math.max(1, Math.ceil((timeMs ?? 0) / 10_000));
-
-export function moreTimeText(timeMs: number | null): string {
-  const seconds = moreSeconds(timeMs);
-  const timeout = `test(name, fn, ${seconds + 10}_000)`;
-  return `For more, set time: '${seconds}s', and raise the timeout of the test: ${timeout}`;
-}
-
 interface Test {
   readonly options: CheckedOptions;
   readonly caller: string | null;
   readonly runSeed: number;
+  readonly place: Place;
 }
 
 export interface Reported {
@@ -30,25 +23,34 @@ export interface Reported {
   readonly saved: Saved;
   /** With this seed, the first run of the test fails. */
   readonly runSeed: number;
-  /** The test's `time`; null for the default. */
-  readonly timeMs: number | null;
+  /** The time limit, if it was reached. */
+  readonly reached: TimeLimit | null;
   /** Why files could not be written. */
   readonly notes: readonly string[];
 }
 
-export async function saveFailure(shortest: Shortest, test: Test): Promise<Reported> {
-  const { caller, runSeed } = test;
+/** Saves a failure before it is shrunk, and returns the line that announces it. */
+export async function saveUnshrunk(failure: Failure, run: number, test: Test): Promise<string> {
+  const subject = await namingTest(failure.subject, test);
+  return saveFound({ ...failure, subject }, run, test.place);
+}
+
+export async function saveFailure(
+  shortest: Shortest,
+  test: Test,
+  reached: TimeLimit | null,
+): Promise<Reported> {
+  const { place, runSeed } = test;
   const notes: string[] = [];
   const style = plainStyle(notes);
-  const place = { name: fileNameOf(caller, runSeed), out: undefined };
-  const subject = await namingTest(shortest.failure.subject, test, place);
+  const subject = await namingTest(shortest.failure.subject, test);
   const failure = { ...shortest.failure, subject };
   const { anyOrder } = shortest;
   const told = anyOrder && {
     ...anyOrder,
     failure: {
       ...anyOrder.failure,
-      subject: await namingTest(anyOrder.failure.subject, test, place),
+      subject: await namingTest(anyOrder.failure.subject, test),
     },
   };
   const saved = save(
@@ -57,20 +59,19 @@ export async function saveFailure(shortest: Shortest, test: Test): Promise<Repor
     place,
     style,
   );
-  return { shortest: { ...shortest, failure }, saved, runSeed, timeMs: test.options.timeMs, notes };
+  return { shortest: { ...shortest, failure }, saved, runSeed, reached, notes };
 }
 
-export function failureText({ shortest, saved, runSeed, timeMs, notes }: Reported): string {
+export function failureText({ shortest, saved, runSeed, reached, notes }: Reported): string {
+  const isCut = reached && [saved, saved.told].some((one) => one?.shrunk?.isMinimal === false);
   const style = plainStyle();
   const message = [
     causeText(saved, style),
     shrinkText(saved),
     conditionsText(shortest),
-    saved.shrunk?.isMinimal === false
-      ? `  The shrink did not finish. ${moreTimeText(timeMs)}\n`
-      : '',
+    isCut ? `  The shrink ran out of time; ${moreTimeText(reached, 3)}\n` : '',
     `\n${reproduceText(String(runSeed))}\n`,
-    continueText(saved, runSeed, timeMs),
+    isCut ? continueText(saved, runSeed) : '',
     saved.paths === null ? notes.join('') : keptText(saved.paths, style),
     saved.paths === null ? '' : neededText(shortest.failure.subject, saved.paths.trace),
   ];
@@ -78,15 +79,9 @@ export function failureText({ shortest, saved, runSeed, timeMs, notes }: Reporte
 }
 
 /** Only the test can shrink a failure of `finally`. With the seed it begins at the failing run. */
-function continueText({ shrunk, told, paths }: Saved, seed: number, timeMs: number | null): string {
-  const isFinished = shrunk?.isMinimal !== false && told?.shrunk.isMinimal !== false;
-  if (isFinished || paths?.unfinished !== undefined) return '';
-  const time = `${moreSeconds(timeMs)}s`;
-  const how =
-    timeMs === null
-      ? `SCHISM_SEED=${seed} SCHISM_TIME=${time} in the environment of the test`
-      : `seed: ${seed}, time: '${time}' in the options of the test`;
-  return table([['Continue ', how]]);
+function continueText({ paths }: Saved, seed: number): string {
+  if (paths?.unfinished !== undefined) return '';
+  return table([['Continue ', `seed: ${seed} in the options of the test, with more time`]]);
 }
 
 /** The copies of the test's rules and client, which must travel with the trace. */
@@ -106,7 +101,8 @@ export function reproduceText(seed: string): string {
  * Adds the name of the test and a copy of its rules to the scenario, so that `run`, `replay` and
  * `shrink` check the same rules. The scenario lists the rules that cannot be copied.
  */
-async function namingTest(subject: Subject, test: Test, place: Place): Promise<Subject> {
+async function namingTest(subject: Subject, test: Test): Promise<Subject> {
+  const { place } = test;
   const { always, eventually, describe } = test.options;
   const file = test.caller === null ? 'a test' : relative('.', test.caller).replaceAll('\\', '/');
   const path = `./${stemOf(place).replaceAll('\\', '/')}.rules.mjs`;

@@ -175,7 +175,7 @@ export interface CheckedOptions {
   readonly independentOfTime: readonly string[];
   /** Null: the default. */
   readonly timeMs: number | null;
-  readonly runs: number;
+  readonly runs?: number | undefined;
   readonly requireAllRuns: boolean;
   readonly durationUs: number;
   readonly hasDefaultDuration: boolean;
@@ -228,7 +228,7 @@ const schema = z.strictObject({
   skip: z.array(z.string()).default([]),
   independentOfTime: z.array(z.string()).default([]),
   time: duration.optional(),
-  runs: z.int().min(1).default(Number.MAX_SAFE_INTEGER),
+  runs: z.int().min(1).optional(),
   requireAllRuns: z.boolean().default(false),
   duration: duration.optional(),
   seed: z.int().min(0).max(Number.MAX_SAFE_INTEGER).optional(),

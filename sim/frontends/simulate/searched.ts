@@ -8,18 +8,21 @@ import {
   UsageError,
 } from '../../support/io/index.ts';
 import {
+  budgetOf,
   checkPlace,
-  DEFAULT_RUNS,
   conditionsText,
+  cutOf,
   distinctText,
   findDistinct,
   placeOf,
   saveDistinct,
+  saveFound,
   searchVerdict,
   stopVerdict,
   summaryOf,
   throwWithTrace,
   unsearchable,
+  whyInconclusive,
   withFaultModel,
   withMachine,
   type Verdict,
@@ -33,10 +36,13 @@ import { MOST_JOBS } from '../../support/threads/index.ts';
 import { duration } from '../../support/values/index.ts';
 import { SimulationError } from './error.ts';
 import type { Faults } from './options.ts';
+import { runnerTimeout } from './runner-timeout.ts';
+import { timeLimitOf } from './time-limit.ts';
 
 const schema = z.strictObject({
   runs: z.coerce.number().pipe(z.int().min(1)).optional(),
   time: duration.optional(),
+  requireAllRuns: z.boolean().default(false),
   seed: z.union([z.number(), z.string().min(1).max(100)]).optional(),
   jobs: z.coerce.number().pipe(z.int().min(1).max(MOST_JOBS)).optional(),
   out: z.string().optional(),
@@ -53,11 +59,12 @@ export function searched(file: string, options: SearchOptions): Promise<Searched
 }
 
 function inconclusiveError(file: string, verdict: Verdict): SimulationError {
-  const reasons = messagesOf(verdict.reasons).join('\n');
+  const reasons = whyInconclusive(verdict).join('\n');
   return new SimulationError(`inconclusive: ${file}: ${reasons}`, { verdict });
 }
 
 async function searchFile(file: string, options: SearchOptions): Promise<Searched> {
+  const timeout = runnerTimeout(options);
   const mistakes = shapeProblems(schema, options).map(({ path: [name], at, message }) =>
     at === 'key'
       ? `search has no option "${name}"${hint(String(name), Object.keys(schema.shape))}`
@@ -85,21 +92,29 @@ async function searchFile(file: string, options: SearchOptions): Promise<Searche
   const place = placeOf(file, seed, out);
   checkPlace(place, file);
   const target = { file, subject, seed };
-  const until = time === undefined ? Infinity : performance.now() + time / 1000;
+  const { requireAllRuns } = given;
+  // Most such searches need more than the assumed timeout, so their tests have a longer one.
+  const known = timeout?.isAssumed === true ? null : timeout;
+  const limit = timeLimitOf(time === undefined ? null : time / 1000, known, requireAllRuns);
+  const since = performance.now();
+  const isOutOfTime = () => performance.now() - since >= (limit?.searchMs ?? Infinity);
   const notes: string[] = [];
   const style = plainStyle(notes);
-  const budget = runs ?? (time === undefined ? DEFAULT_RUNS : Infinity);
+  const budget = budgetOf(runs, time !== undefined && !requireAllRuns);
   const { totals, failures } = await findDistinct(target, {
-    runs: budget,
+    ...budget,
     jobs: { threads: jobs ?? 1, isLazy: false },
-    isOutOfTime: () => performance.now() >= until,
+    isOutOfTime,
+    shrink: { isOutOfTime },
+    onFound: (failure, run) => console.warn(saveFound(failure, run, place)),
     ...(signal && { signal }),
   }).catch((error: unknown) => throwWithTrace(error, target, place, style));
   const all = saveDistinct(failures, target, place, style);
   const [first, ...others] = all;
   const saved = first?.saved ?? null;
   if (saved === null) signal?.throwIfAborted();
-  const verdict = searchVerdict(target, { totals, saved, others, runs: budget });
+  const cut = cutOf(totals, budget, limit, performance.now() - since);
+  const verdict = searchVerdict(target, { totals, saved, others, cut, limit, requireAllRuns });
   if (verdict.outcome === 'inconclusive') throw inconclusiveError(file, verdict);
   if (saved !== null && verdict.outcome === 'failed') {
     const files = saved.paths === null ? notes.join('') : keptText(saved.paths, style);
@@ -119,12 +134,14 @@ async function open(file: string): Promise<Subject> {
   throw new UsageError(formatProblems(opened.problems).trimEnd());
 }
 
-/** The budget of a search; each field is the flag of `schism search` with the same name. */
+/** The budget of a search; most fields are flags of `schism search` too. */
 export interface SearchOptions {
-  /** The maximum number of runs. Default 20,000; with `time`, no limit. */
+  /** The number of runs. Default: 20,000, or fewer if they are costly; with `time`, no limit. */
   readonly runs?: number;
   /** A limit in real time, such as `30s`. The result then depends on the machine's speed. */
   readonly time?: string;
+  /** The test is inconclusive if `time` or its timeout ends the search. Default: it only warns. */
+  readonly requireAllRuns?: boolean;
   /** Overrides the seed of the scenario. */
   readonly seed?: number | string;
   /** Worker threads; the result is the same for any number. Default 1. */

@@ -28,7 +28,7 @@ export function simulate<const Name extends string>(
 ): Promise<Simulated>;
 /**
  * Runs the programs many times, with different faults at different times, until a rule is violated
- * or the time is up. On a violation it rejects with the story of the shrunk run, its seed, and the
+ * or all are done. On a violation it rejects with the story of the shrunk run, its seed, and the
  * paths of its trace and HTML report in the folder `out`.
  */
 export function simulate(options: ComposeOptions): Promise<Simulated>;

@@ -5,7 +5,9 @@ import { recordedHistory } from '../../../invariants/history/index.ts';
 import { ModuleError } from '../../engine/index.ts';
 import { plainStyle, RunError } from '../../support/io/index.ts';
 import {
+  budgetOf,
   coveredIn,
+  cutOf,
   distinctText,
   findDistinct,
   integerSeed,
@@ -13,13 +15,13 @@ import {
   searchVerdict,
   stopVerdict,
   throwWithTrace,
+  whyInconclusive,
   type Distinct,
   type Verdict,
 } from '../../pipeline/index.ts';
 import { alwaysInvariants } from '../../programs/cluster/index.ts';
 import { catalogue, movedDraft, withCluster } from '../../load/registry/index.ts';
 import {
-  described,
   messagesOf,
   obstacleWarning,
   openRepeatable,
@@ -29,14 +31,15 @@ import {
 import type { Covered, Subject } from '../../load/run/index.ts';
 import { Draft, hasPhases, withClients } from '../../scenario/index.ts';
 import { firstSeedNear } from '../../search/index.ts';
-import { count } from '../../report/story/index.ts';
 import { formatDuration } from '../../support/values/index.ts';
 import { withServices } from './compose.ts';
 import { SimulationError } from './error.ts';
-import { failureText, fileNameOf, moreTimeText, reproduceText, saveFailure } from './failure.ts';
+import { failureText, fileNameOf, reproduceText, saveFailure, saveUnshrunk } from './failure.ts';
 import type { Reported } from './failure.ts';
 import { invalidOptionsError, readOptions, type CheckedOptions } from './options.ts';
 import { misspeltNotes, phasesOf, withLateServers } from './phases.ts';
+import { runnerTimeout } from './runner-timeout.ts';
+import { timeLimitOf } from './time-limit.ts';
 
 /** The result of a test that found no violation. */
 export interface Simulated {
@@ -46,10 +49,8 @@ export interface Simulated {
   readonly covered: Covered;
 }
 
-/** The time that is reserved for writing the files of a failure. */
-const FOR_FILES_MS = 300;
-/** A test that passes with fewer runs gets a warning. */
-const FEW_RUNS = 20;
+/** A few seconds for small programs. */
+const DEFAULT_BUDGET = { runs: Infinity, work: 600_000 };
 
 /** For a caller that reports a test in its own way, as `schism try` does. */
 interface Watcher {
@@ -63,10 +64,6 @@ interface Tested extends Simulated {
   /** The first of `failures`. */
   readonly failure: Reported | null;
   readonly failures: readonly (Distinct & Reported)[];
-  /** The budget of runs. */
-  readonly wantedRuns: number;
-  /** The option `time`; null for the default. */
-  readonly timeMs: number | null;
   /** Processor time of the search, without loading and shrinking. */
   readonly cpuMs: number;
 }
@@ -83,7 +80,7 @@ export async function openPrograms(given: unknown, caller: string): Promise<Subj
 /** Formats the verdict for a test runner: throws unless the test passed. */
 export async function simulated(given: unknown, caller: string | null): Promise<Simulated> {
   const tested = await testPrograms(given, caller, console, true).catch(throwStopped);
-  const { verdict, failure, runs, seed, covered, cpuMs, timeMs } = tested;
+  const { verdict, failure, runs, seed, covered, cpuMs } = tested;
   if (failure !== null) {
     const [events, faults] = [lengthOf(failure.shortest), failure.saved.faults?.after ?? 0];
     const listed = distinctText(tested.failures);
@@ -92,16 +89,10 @@ export async function simulated(given: unknown, caller: string | null): Promise<
   }
   (given as Pick<CheckedOptions, 'signal'>).signal?.throwIfAborted();
   if (verdict.outcome !== 'passed') {
-    const more = verdict.reasons.some(({ code }) => code === 'one-run')
-      ? [moreTimeText(timeMs)]
-      : [];
-    const reasons = [...messagesOf(verdict.reasons), ...more].join('\n');
+    const reasons = whyInconclusive(verdict).join('\n');
     throw new SimulationError(`inconclusive: ${reasons}`, { verdict });
   }
   for (const message of messagesOf(verdict.warnings ?? [])) console.warn(`warning: ${message}`);
-  if (runs < Math.min(FEW_RUNS, tested.wantedRuns)) {
-    console.warn(`simulate had time for only ${count(runs, 'run')}. ${moreTimeText(timeMs)}`);
-  }
   return { runs, seed, covered };
 }
 
@@ -119,21 +110,22 @@ function throwStopped(error: unknown): never {
 }
 
 /**
- * Throws for invalid options, and for what `stopVerdict` turns into a verdict. With `goesOn`, the
- * first failure does not end the search.
+ * Throws for invalid options, and for what `stopVerdict` turns into a verdict. With `isTest`, the
+ * runner's timeout applies, and the first failure does not end the search.
  */
 export async function testPrograms(
   given: unknown,
   caller: string | null,
   watcher: Watcher,
-  goesOn = false,
+  isTest = false,
 ): Promise<Tested> {
-  const called = performance.now();
+  const timeout = isTest ? runnerTimeout(given) : null;
   const folder = folderOf(caller);
   const { SCHISM_SEED, SCHISM_TIME } = process.env;
   const filled = await withServices(given, folder, watcher);
   const options = readOptions(SCHISM_TIME ? withTime(filled, SCHISM_TIME) : filled, folder);
-  const { runs, strategy, signal } = options;
+  const { timeMs, requireAllRuns, strategy, signal } = options;
+  const budget = budgetOf(options.runs, timeMs !== null && !requireAllRuns, DEFAULT_BUDGET);
   const seed = options.seed ?? seedOf(SCHISM_SEED);
   const asWritten = await scenarioOf(options, folder, caller);
   const withReady = withLateServers(options, asWritten);
@@ -143,11 +135,8 @@ export async function testPrograms(
   const warning = obstacleWarning(subject);
   if (warning !== null) console.warn(warning);
   const [loaded, cpu] = [performance.now(), process.cpuUsage()];
-  const needsAll = options.requireAllRuns && runs < Number.MAX_SAFE_INTEGER;
-  const until =
-    loaded +
-    (options.timeMs ?? (needsAll ? Infinity : defaultTimeMs(loaded - called))) -
-    FOR_FILES_MS;
+  const limit = timeLimitOf(timeMs, timeout, requireAllRuns);
+  const until = loaded + (limit?.searchMs ?? Infinity);
   const isOutOfTime = () => performance.now() > until;
   const { hasDefaultDuration } = options;
   const target = {
@@ -156,14 +145,20 @@ export async function testPrograms(
     strategy,
     hasConsecutiveSeeds: true,
   };
+  const names: Record<number, string> = {};
+  const testOf = (run: number) => {
+    const name = (names[run] ??= fileNameOf(caller, seed + run));
+    return { options, caller, runSeed: seed + run, place: { name, out: undefined } };
+  };
   let cpuMs = 0;
   const { totals, failures: distinct } = await findDistinct(target, {
-    runs,
-    goesOn,
+    ...budget,
+    goesOn: isTest,
     isOutOfTime,
     ...(signal && { signal }),
     shrink: { until },
     isWanted: (run) => (watcher.onRun?.(run), true),
+    onFound: async (found, run) => watcher.warn(await saveUnshrunk(found, run, testOf(run))),
     onSearched(searched) {
       watcher.onSearched?.(coveredIn(target, searched), searched.found !== null);
       const { user, system } = process.cpuUsage(cpu);
@@ -174,49 +169,30 @@ export async function testPrograms(
     const place = { name: fileNameOf(caller, runSeed), out: undefined };
     return throwWithTrace(error, target, place, plainStyle());
   });
+  const cut = cutOf(totals, budget, limit, performance.now() - loaded);
+  const reached = isOutOfTime() ? limit : null;
   const failures: (Distinct & Reported)[] = [];
-  for (const one of distinct) {
-    const test = { options, caller, runSeed: seed + one.run };
-    failures.push({ ...one, ...(await saveFailure(one.shortest, test)) });
-  }
+  for (const one of distinct)
+    failures.push({ ...one, ...(await saveFailure(one.shortest, testOf(one.run), reached)) });
   const [failure = null] = failures;
   // The test did not ask for the default faults, so an unused one does not make it inconclusive.
   const { allowed_faults: _, ...unasked } = subject.scenario;
   const asked = options.hasOwnFaults ? subject : withFields(subject, { scenario: unasked });
-  const done = `there was time for only ${totals.runs} of ${runs} runs`;
-  const cut = needsAll && totals.runs < runs ? [described('search-cut', done)] : [];
   const verdict = searchVerdict(
     { ...target, subject: asked },
     {
       totals,
       saved: failure?.saved ?? null,
       others: failures.slice(1),
-      runs,
-      reasons: failure === null ? [...misspeltNotes(subject.scenario, totals.tally), ...cut] : [],
+      cut,
+      limit,
+      requireAllRuns,
+      reasons: failure === null ? misspeltNotes(subject.scenario, totals.tally) : [],
       isInterrupted: signal?.aborted === true,
     },
   );
   const covered = coveredIn(target, totals);
-  const { timeMs } = options;
-  return {
-    verdict,
-    failure,
-    failures,
-    runs: totals.runs,
-    wantedRuns: runs,
-    seed,
-    covered,
-    cpuMs,
-    timeMs,
-  };
-}
-
-/**
- * Vitest ends a test after 5 s. The default leaves room for the loading, unless that was slow
- * enough to show that the test has a longer timeout.
- */
-function defaultTimeMs(loadingMs: number): number {
-  return loadingMs < 3500 ? Math.min(4000, 4500 - loadingMs) : 4000;
+  return { verdict, failure, failures, runs: totals.runs, seed, covered, cpuMs };
 }
 
 /** SCHISM_TIME applies only if the test sets no `time`. It lets a nightly job search longer. */

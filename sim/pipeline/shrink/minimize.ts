@@ -17,6 +17,8 @@ export interface Minimized {
   readonly failure: Failure;
   /** Null if the run could not be reproduced for shrinking. */
   readonly shrunk: Shrunk | null;
+  /** The message of an error that has ended the shrink. The failure is then as it was found. */
+  readonly shrinkError?: string;
   /** It also fails with fewer faults or a milder machine, but in more events than were found. */
   readonly hasLongerWithLess?: boolean;
   /** A shorter run with the same violation, in which nodes may be slow. It is only told. */
@@ -31,7 +33,7 @@ interface ByEvents {
 export interface MinimizeOptions extends Omit<InThreads, 'jobs'> {
   /** Default: this thread only. Other threads load the scenario from its text. */
   readonly jobs?: Jobs | undefined;
-  /** The total number of events that candidates may perform in this thread. */
+  /** The work that the candidates of each stage may do; see `workOf`. */
   readonly budget?: number;
   /** Checked before each candidate in this thread. True ends the shrink with the best so far. */
   readonly isOutOfTime?: (() => boolean) | undefined;
@@ -80,11 +82,7 @@ export function lengthOf({ shrunk, failure }: Minimized): number {
 /** Yields `undefined` to let the event loop run, or a failure to have it shrunk by events. */
 type Work<Result> = Generator<EventShrink | void, Result, Shrunk | null | void>;
 
-/** The part of the time that the first shrink gets if a second one follows. */
-const FIRST_SHARE = 0.3;
-const SECOND_EVENTS = 1_000_000;
-/** Its budget ends the second shrink, unless events are twenty times slower than usual. */
-const SECOND_MS = 120_000;
+const SECOND_WORK = 1_000_000;
 
 /** `before`: the number of events that were found. */
 function* minimizing(found: Failure, before: number, options: MinimizeOptions): Work<Minimized> {
@@ -92,25 +90,18 @@ function* minimizing(found: Failure, before: number, options: MinimizeOptions): 
   const whole = { before, onlyRemoves: false };
   if (!keepsTime(given) || !isIndependentOfTime(given))
     return yield* shrinkOnce(given, whole, options);
-  const { until = Infinity, budget = Infinity } = options;
+  const { budget = Infinity } = options;
   const brief = { ...whole, onlyRemoves: true };
-  const share = (1 - FIRST_SHARE) * performance.now() + FIRST_SHARE * until;
-  const first = yield* shrinkOnce(given, brief, { ...options, until: share });
-  const wasShareSpent = first.shrunk?.isMinimal === false && performance.now() > share;
+  const first = yield* shrinkOnce(given, brief, options);
   const limits = {
     ...options,
-    budget: Math.min(budget, nodeKindOf(given.subject).budgets.anyOrder ?? SECOND_EVENTS),
-    until: Math.min(until, performance.now() + SECOND_MS),
+    budget: Math.min(budget, nodeKindOf(given.subject).budgets.anyOrder ?? SECOND_WORK),
   };
   const isLong = eventsIn(first) > SHORT_ENOUGH && !isOver(options);
   const second = isLong ? yield* shrinkEvents(inAnyOrder(first), limits, true) : null;
   const isShorter = (one: Minimized) => second !== null && eventsIn(second) < eventsIn(one);
-  const isDone = isShorter(first) ? !wasShareSpent : first.failure.timeline === undefined;
-  const effort = isShorter(first) ? brief : whole;
-  const last =
-    isDone || isOver(options)
-      ? first
-      : after(first, yield* shrinkOnce(first.failure, effort, options));
+  const isDone = isShorter(first) || first.failure.timeline === undefined || isOver(options);
+  const last = isDone ? first : after(first, yield* shrinkOnce(first.failure, whole, options));
   return second !== null && isShorter(last) ? { ...last, anyOrder: second } : last;
 }
 

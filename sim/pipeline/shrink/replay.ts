@@ -1,6 +1,6 @@
 /** Runs the candidates of a timed shrink. Its shrinkers share this loop and its budget. */
 import { FINAL_CHECK, ModuleError, NotSimulatedError, timed, World } from '../../engine/index.ts';
-import type { Observer, Violation } from '../../engine/index.ts';
+import { workOf, type Observer, type Violation } from '../../engine/index.ts';
 import { isSameKind, rangesToRemove } from '../../search/shrink/index.ts';
 import { followSteps, runInSlices } from '../../trace/index.ts';
 import type { Failure } from '../failure.ts';
@@ -34,13 +34,14 @@ function hasRecovered(world: World, invariant: string): boolean {
 export class Replayer {
   replays = 0;
   events = 0;
+  work = 0;
   /** True once a candidate was skipped or interrupted. Then minimality has not been shown. */
   wasCutShort = false;
   /** A failing candidate with more events than this is rejected. */
   longest = Infinity;
   /** The failure never looked recovered, so a candidate that does is not played to its end. */
   private showsEarly = false;
-  /** The total number of events that candidates may perform. */
+  /** The work that all candidates together may do. */
   private readonly budget: number;
   private readonly isOutOfTime: () => boolean;
 
@@ -51,7 +52,7 @@ export class Replayer {
 
   /** Ask only with work left to do. A shrinker with a `share` leaves the rest to later ones. */
   mustStop(share = 1): boolean {
-    const isSpent = this.events >= share * this.budget || this.isOutOfTime();
+    const isSpent = this.work >= share * this.budget || this.isOutOfTime();
     this.wasCutShort ||= isSpent;
     return isSpent;
   }
@@ -81,6 +82,7 @@ export class Replayer {
     try {
       const world = yield* perform(candidate, interrupted, how);
       this.events += world.counters.events;
+      this.work += workOf(world);
       return isStopped && world.violation === null ? null : world;
     } catch (error) {
       // A rule may throw on a candidate even though it did not in the original run.

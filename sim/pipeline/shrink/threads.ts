@@ -59,10 +59,11 @@ export async function shrinkInThreads(
   const verdicts = sharedVerdicts();
   const request = { ...shrinkRequestOf(failure), ...effort, verdicts };
   const until = performance.now() + HERE_MS;
-  const here = () => shrinkUntil(request, () => performance.now() > until);
+  const here = () => shrinkUntil(request, () => performance.now() > until || isOutOfTime());
   const first = length > LONGEST_HERE ? undefined : here();
   if (first === null || first?.isMinimal === true) return first;
-  if (first !== undefined && first.events >= (effort.budget ?? Infinity)) return first;
+  if (first !== undefined && (first.events >= (effort.budget ?? Infinity) || isOutOfTime()))
+    return first;
   const status = new Int32Array(new SharedArrayBuffer(12));
   status[Status.length] = length;
   const giveUp = new AbortController();

@@ -59,11 +59,11 @@ export function* shrinkTimed(found: Failure, replayer: Replayer, effort: Effort)
     const capped = yield* timeline(yield* shrinkRequests(milder, replayer));
     if (capped !== null) best = yield* settle(capped);
   }
-  const { replays, events, wasCutShort } = replayer;
+  const { replays, work, wasCutShort } = replayer;
   const [least, kept] = [adversityOf(unlimited.failure), adversityOf(best.failure)];
   return {
     failure: best.failure,
-    shrunk: { ...best.shrunk, before, replays, events, isMinimal: !wasCutShort },
+    shrunk: { ...best.shrunk, before, replays, events: work, isMinimal: !wasCutShort },
     ...((least.faults < kept.faults || least.occasions < kept.occasions) && {
       hasLongerWithLess: true,
     }),

@@ -126,7 +126,7 @@ export function* shrinkTimeline(
       isMinimal: !replayer.wasCutShort,
       before: failure.steps.length,
       replays: replayer.replays,
-      events: replayer.events,
+      events: replayer.work,
       passes: [],
     },
   };

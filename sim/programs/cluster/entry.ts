@@ -228,9 +228,6 @@ export async function programsEntry(cluster: Cluster, load?: LoadModule): Promis
         ? { lateServers: lateServersAmong(specs, cache) }
         : {};
   const { fingerprint, ...kind } = programsKind([...engines], cache, start.lateServers);
-  // An event of a real server takes about a millisecond, and a short run has a thousand.
-  if (specs.some(({ role }) => role?.server))
-    kind.budgets = { ...kind.budgets, shrink: 250_000, anyOrder: 1000 };
   const isCheckedFirst = fingerprint && !allOwnHave(specs, 'checksItself');
   return {
     name: PROGRAMS,

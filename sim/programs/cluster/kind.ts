@@ -31,8 +31,8 @@ export function programsKind(
     runsPrograms: true,
     showsRoles: false,
     failsBy: 'faults',
-    // In any order, most candidates start their programs again.
-    budgets: { shrink: 800_000, batch: 4000, anyOrder: 20_000 },
+    // Most steps of a candidate come from a cache, so a shrink may do more work.
+    budgets: { shrink: 15_000_000, batch: 4000, anyOrder: 4_000_000 },
     machine: drawMachine,
     calls: ({ nodes }) =>
       nodes.flatMap((node) =>

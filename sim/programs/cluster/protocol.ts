@@ -17,6 +17,7 @@ import { readReports, type Reporter } from './reports/index.ts';
 import { localSegments, receiveLocal } from './servers/local.ts';
 import { failedStart, readLog } from './servers/running.ts';
 import { beforeSync, plainObservation, serverObservation, type BeforeSync } from './checks/raft.ts';
+import { workOfStep } from './work.ts';
 
 /** The configuration of the program on one node. */
 export interface NodeSpec<Program = Executable> {
@@ -250,6 +251,7 @@ function take(state: ProgramState, input: Input, effects: Actions): void {
   const { life } = state;
   if (effects.isStarting !== true) life.endStartup?.();
   const outputs = takeInput(life, input, moment);
+  effects.addWork?.(workOfStep(life, input, outputs));
   const { acts, wakeAt, end, harsh, logs } = outputs;
   const { said: lines, shown, notes } = readReports(state, outputs, effects.self);
   const server = life.isUserCode ? undefined : serverOf(life);

@@ -3,6 +3,7 @@
  * candidate starts from the snapshot before its first difference.
  */
 import { NotSimulatedError, EventKind, ModuleError, takeSteps } from '../../engine/index.ts';
+import { programWorkOf, workOf } from '../../engine/index.ts';
 import type { FaultAction, Violation, World } from '../../engine/index.ts';
 import { findMove, handshakeFor, isExactly, moveOf, type Move } from './move.ts';
 import { performNoted, type ShownBy } from './note.ts';
@@ -19,7 +20,7 @@ export interface SessionOptions {
   readonly mustSettle?: boolean | undefined;
   readonly allows?: ((fault: FaultAction) => boolean) | undefined;
   readonly shownBy?: ShownBy | undefined;
-  /** Events that all candidates together may perform. */
+  /** The work that all candidates together may do. */
   readonly budget: number;
   /** The most events that were pending at once in the original run. */
   readonly mostPending: number;
@@ -82,8 +83,8 @@ export class Session {
   violation: Violation;
   /** Candidates tried. */
   replays = 0;
-  /** Events performed, excluding those that snapshots saved. */
-  events = 0;
+  /** The work done, excluding what snapshots saved. */
+  work = 0;
   private readonly options: SessionOptions;
   private readonly verdicts: Verdicts;
   private root: World | null = null;
@@ -98,7 +99,7 @@ export class Session {
 
   /** True if the budget is spent or the shrink was interrupted. */
   get isOver(): boolean {
-    return this.events >= this.options.budget || this.options.interrupted();
+    return this.work >= this.options.budget || this.options.interrupted();
   }
 
   /**
@@ -112,7 +113,7 @@ export class Session {
   private beginWith(moves: readonly Move[], variant: Variant): boolean {
     const root = this.isOver ? null : this.options.makeWorld(variant);
     if (root === null) return false;
-    const world = root.fork();
+    const world = this.fork(root);
     const performed = this.perform(world, moves, true);
     const isLonger = this.root !== null && performed.length > this.moves.length;
     if (isLonger || this.check(world) === null) return false;
@@ -140,17 +141,17 @@ export class Session {
 
   /** `probe(index)`, shared with other threads. A candidate's slot is its index plus `offset`. */
   private share(probe: Probe, index: number, to: number, offset: number): Better | null {
-    const { verdicts, replays, events } = this;
+    const { verdicts, replays, work } = this;
     for (;;) {
       const cost = verdicts.failure(offset + index);
       this.replays = replays + (cost?.replays ?? 0);
-      this.events = events + (cost?.events ?? 0);
+      this.work = work + (cost?.work ?? 0);
       if (cost !== null) return null;
       const slot = verdicts.take(offset + index, offset + to);
       const isDue = slot === offset + index;
       try {
         const better = probe(slot - offset);
-        const spent = { replays: this.replays - replays, events: this.events - events };
+        const spent = { replays: this.replays - replays, work: this.work - work };
         verdicts.publish(slot, better === null ? spent : null);
         if (isDue) return better;
       } catch (error) {
@@ -191,22 +192,27 @@ export class Session {
   resume(position: number): { readonly world: World; readonly at: number } {
     let best: Snapshot = { at: 0, world: this.root as World }; // After `begin`.
     for (const snapshot of this.snapshots) if (snapshot.at <= position) best = snapshot;
-    return { world: best.world.fork(), at: best.at };
+    return { world: this.fork(best.world), at: best.at };
+  }
+
+  /** A program cannot be copied, so its fork repeats the work that it has done. */
+  fork(world: World): World {
+    this.work += programWorkOf(world);
+    return world.fork();
   }
 
   /** The violation of a finished run, if it is of the wanted kind. */
   check(world: World): Violation | null {
     if (world.violation !== null && this.options.mustSettle === true) return null;
-    const { counters } = world;
-    const before = counters.events;
+    const before = workOf(world);
     const violation = world.violation ?? this.options.settle(world);
-    this.events += counters.events - before;
+    this.work += workOf(world) - before;
     return violation !== null && isSameKind(violation, this.options.violation) ? violation : null;
   }
 
   /** Performs the moves that are possible, and returns them. `byLabel`: see `findMove`. */
   perform(world: World, moves: readonly Move[], byLabel = false): readonly Move[] {
-    const before = world.counters.events;
+    const before = workOf(world);
     const performed: Move[] = [];
     let [next, detours] = [0, 0];
     takeSteps(world.protocol, () => {
@@ -225,7 +231,7 @@ export class Session {
       return world.schedule.size <= this.options.mostPending + BACKLOG;
     });
     this.replays++;
-    this.events += world.counters.events - before;
+    this.work += workOf(world) - before;
     return performed;
   }
 
@@ -233,6 +239,7 @@ export class Session {
   private adopt(moves: readonly Move[], shared: number): void {
     this.snapshots = this.snapshots.filter(({ at }) => at <= shared);
     const { world, at } = this.resume(shared);
+    const before = programWorkOf(world);
     const stride = Math.max(STRIDE, Math.ceil(moves.length / SNAPSHOTS));
     const noted = moves.slice(0, at);
     takeSteps(world.protocol, () => {
@@ -243,7 +250,7 @@ export class Session {
       if (noted.length % SWEEP === 0) world.schedule.sweep();
       return true;
     });
-    this.events += moves.length - at;
+    this.work += moves.length - at + programWorkOf(world) - before;
     this.moves = noted;
     this.violation = this.check(world) ?? this.violation;
     this.options.accepted(this);

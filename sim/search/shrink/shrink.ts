@@ -28,7 +28,7 @@ export interface ShrinkRequest {
   readonly allows?: (fault: FaultAction) => boolean;
   /** With this, the events that change nothing are first removed together. */
   readonly shownBy?: ShownBy | undefined;
-  /** Events that all candidates together may perform. Default 50 million. */
+  /** The work of all candidates together, in events of a protocol. Default 50 million. */
   readonly budget?: number;
   /** Leaves out the passes that try pairs and slices of the run. Default: false. */
   readonly isBrief?: boolean;
@@ -65,7 +65,7 @@ export interface Shrunk {
   readonly isMinimal: boolean;
   /** The number of events before shrinking. */
   readonly before: number;
-  /** The cost: candidates tried, and events performed in them. */
+  /** The cost: candidates tried, and their work in events of a protocol. */
   readonly replays: number;
   readonly events: number;
   /** The events that each pass removed, in order. Passes that removed none are omitted. */
@@ -128,7 +128,7 @@ export function shrink(request: ShrinkRequest): Shrunk | null {
     isMinimal: needs !== null,
     before: steps.length,
     replays: session.replays,
-    events: session.events,
+    events: session.work,
     passes: [...removed].map(([name, count]) => ({ name, removed: count })),
   };
 }

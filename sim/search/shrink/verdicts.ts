@@ -7,13 +7,13 @@
 /** The cost of a candidate. Threads that skip it count it too, so all spend the same budget. */
 export interface Cost {
   readonly replays: number;
-  readonly events: number;
+  readonly work: number;
 }
 
 /** `repeat`: the candidate was accepted or threw, so each thread must run it itself. */
 const State = { free: 0, taken: 1, failed: 2, repeat: 3 } as const;
 
-/** State, replays, events. */
+/** State, replays, work. */
 const WIDTH = 3;
 
 /** Later candidates are tried by every thread. Untouched memory costs nothing. */
@@ -51,11 +51,11 @@ export class Verdicts {
   /** Null unless the candidate is known to fail. */
   failure(slot: number): Cost | null {
     const field = (offset: number) => Atomics.load(this.table, slot * WIDTH + offset);
-    return field(0) === State.failed ? { replays: field(1), events: field(2) } : null;
+    return field(0) === State.failed ? { replays: field(1), work: field(2) } : null;
   }
 
   publish(slot: number, failure: Cost | null): void {
-    if (failure !== null) this.table.set([failure.replays, failure.events], slot * WIDTH + 1);
+    if (failure !== null) this.table.set([failure.replays, failure.work], slot * WIDTH + 1);
     Atomics.store(this.table, slot * WIDTH, failure === null ? State.repeat : State.failed);
   }
 }

@@ -67,15 +67,13 @@ async function begin(project: Project, manager: Manager, flags = ''): Promise<st
 async function findsTwoHolders(project: Project, runner: 'vitest' | 'node:test'): Promise<void> {
   const [, example = ''] = blocks('README.md', 'ts');
   project.write('worker.ts', checkout.read('scenarios/programs/lock/worker.ts'));
-  const file = runner === 'vitest' ? 'one.test.ts' : 'one.test.mjs';
+  const file = runner === 'vitest' ? 'one-worker.test.ts' : 'one-worker.test.mjs';
   project.write(file, example.replace("'vitest'", `'${runner}'`));
-  const command = runner === 'vitest' ? 'npx --no vitest run --testTimeout 600000' : 'node --test';
-  const [seed] = /(?<=SCHISM_SEED=)\d+/.exec(checkout.read('README.md')) ?? [];
-  const said = await project.run(`${command} ${file}`, 1, {
-    SCHISM_SEED: seed,
-    // That seed fails in its first run, which needs no time. One way in also shrinks it.
-    SCHISM_TIME: runner === 'vitest' ? '300s' : '1ms',
-  });
+  // It fails in its first run, which needs no time. Only Vitest runs it as printed, and shrinks it.
+  const said = await (runner === 'vitest'
+    ? project.run(`npx --no vitest run ${file}`, 1)
+    : project.run(`node --test ${file}`, 1, { SCHISM_TIME: '1ms' }));
+  if (runner === 'vitest') expect(said).toMatch(/Shrunk \d+ → 1 fault.*each fault is needed/);
   const [replay = ''] = /npx --no schism replay \S+/.exec(said) ?? [];
   expect(replay, said).not.toBe('');
   expect(await project.run(replay)).toMatch(/the same run[^]*one.holder/);

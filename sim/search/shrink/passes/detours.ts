@@ -32,12 +32,12 @@ function replacePart(session: Session, start: number, end: number): Better | nul
   const { world, at } = session.resume(start);
   session.perform(world, moves.slice(at, start));
   const left = moves.slice(end);
-  const possible = session.perform(world.fork(), left).length;
+  const possible = session.perform(session.fork(world), left).length;
   if (possible + BROUGHT < left.length) return null;
   for (let next = end; next < moves.length && world.violation === null; next++) {
     const rest = moves.slice(next);
     for (const timer of timersOf(world)) {
-      const fork = world.fork();
+      const fork = session.fork(world);
       session.perform(fork, [timer, ...rest]);
       if (session.check(fork) === null) continue;
       const others = [...moves.slice(0, start), ...moves.slice(end, next), timer, ...rest];

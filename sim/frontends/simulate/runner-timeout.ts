@@ -1,0 +1,79 @@
+/** Reads the timeout of the running test from its runner. No runner has an API for that. */
+
+export interface RunnerTimeout {
+  readonly ms: number;
+  /** The value of `performance.now()` from which it counts. */
+  readonly since: number;
+  /** The runner has a timeout but does not reveal it, so this is the usual default. */
+  readonly isAssumed: boolean;
+}
+
+interface VitestTask {
+  readonly timeout?: number;
+  readonly concurrent?: boolean;
+  readonly result?: {
+    readonly startTime?: number;
+    readonly retryCount?: number;
+    readonly repeatCount?: number;
+    readonly hooks?: object;
+  };
+}
+
+interface JestState {
+  readonly testTimeout?: number;
+  readonly currentlyRunningTest?: {
+    readonly timeout?: number;
+    readonly concurrent?: boolean;
+    readonly invocations?: number;
+  } | null;
+}
+
+type Globals = Readonly<Record<string | symbol, unknown>>;
+
+const USUAL_MS = 5000;
+
+/** Null without a timeout, which is the default of `node --test`. */
+export function runnerTimeout(options: unknown): RunnerTimeout | null {
+  const globals = globalsOf(options);
+  const vitest = globals['__vitest_worker__'] as { readonly current?: VitestTask } | undefined;
+  const symbols = Object.getOwnPropertySymbols(globals);
+  const jest = symbols.find(({ description }) => description === 'JEST_STATE_SYMBOL');
+  const read = jest ? ofJest(globals[jest] as JestState) : ofVitest(vitest?.current);
+  if (read !== null) return read.ms > 0 && read.ms < Infinity ? read : null;
+  // Mocha and Jasmine define `it`.
+  const hasRunner = (vitest ?? jest ?? globals['it']) !== undefined;
+  return hasRunner ? { ms: USUAL_MS, since: performance.now(), isAssumed: true } : null;
+}
+
+/** Jest gives a test its own globals. An object that the test has made leads to them. */
+function globalsOf(options: unknown): Globals {
+  const maker: unknown = Object(options).constructor?.constructor;
+  if (typeof maker !== 'function' || maker === Function) return globalThis;
+  return (maker as (body: string) => () => Globals)('return globalThis')();
+}
+
+/** Among concurrent tests, the current one may be any. */
+function ofVitest(task: VitestTask | undefined): RunnerTimeout | null {
+  if (task?.timeout === undefined || task.concurrent === true) return null;
+  const { startTime, retryCount = 0, repeatCount = 0, hooks } = task.result ?? {};
+  const attempt = retryCount + repeatCount;
+  // The timeout leaves out hooks and earlier attempts, and `startTime` does not.
+  const isExact = startTime !== undefined && attempt === 0 && hooks === undefined;
+  const since = isExact ? startTime - performance.timeOrigin : firstCallIn(task, attempt);
+  return { ms: task.timeout, since, isAssumed: false };
+}
+
+function ofJest({ currentlyRunningTest: test, testTimeout }: JestState): RunnerTimeout | null {
+  if (!test || test.concurrent === true || testTimeout === undefined) return null;
+  const since = firstCallIn(test, test.invocations ?? 0);
+  return { ms: test.timeout || testTimeout, since, isAssumed: false };
+}
+
+const firstCalls = new WeakMap<object, number[]>();
+
+/** Several searches in one attempt of a test share its timeout. */
+function firstCallIn(test: object, attempt: number): number {
+  const times = firstCalls.get(test) ?? [];
+  firstCalls.set(test, times);
+  return (times[attempt] ??= performance.now());
+}
