@@ -1,5 +1,5 @@
 /** Updates and reads. Any replica answers immediately and informs the others later. */
-import type { Plain, Request } from '../../sim/engine/index.ts';
+import { deepFreeze, type Plain, type Request } from '../../sim/engine/index.ts';
 import { clientOf } from '../common/index.ts';
 import { timestampOf } from './hybrid-clock.ts';
 import type { ConflictEffects } from './messages.ts';
@@ -42,7 +42,7 @@ function read(
   const type = rules.types[state.options.type];
   const item = itemOf(rules, state, key);
   const context = type.contextOf?.(item.state);
-  if (context !== undefined) state.seen[`${request.client}/${key}`] = context;
+  if (context !== undefined) state.seen[`${request.client}/${key}`] = deepFreeze(context);
   // A crash must not undo state that a client has seen.
   if (state.options.sessions === 'causal') effects.persist({ barrier: rules.answerWaitsForDisk });
   effects.respond(request, { type: 'ok', value: type.value(item.state) });

@@ -73,7 +73,7 @@ function addCheckpointVote(
   );
   if (known !== undefined && known.sequence >= sequence) return;
   const votes = [...state.checkpointVotes.filter((old) => old !== known), vote];
-  state.checkpointVotes = votes;
+  state.checkpointVotes = Object.freeze(votes);
   const proof = votes.filter((one) => one.sequence === sequence && one.digest === digest);
   if (proof.length < rules.checkpointQuorum(state.nodes.length, faultsOf(state))) return;
   onCertifiedCheckpoint(state, deepFreeze({ sequence, digest, proof }), effects);
@@ -111,10 +111,12 @@ export function stabilise(
   if (state.isActive) state.failures = Math.max(0, state.failures - 1);
   // Keep the requests since the previous checkpoint for slightly lagging replicas.
   state.log.compact(state.stable.sequence);
-  state.stable = certified;
+  state.stable = Object.freeze(certified);
   const kept = state.checkpoints.filter((one) => one.sequence >= sequence);
   state.checkpoints = Object.freeze(kept);
-  state.checkpointVotes = state.checkpointVotes.filter((vote) => vote.sequence > sequence);
+  state.checkpointVotes = Object.freeze(
+    state.checkpointVotes.filter((vote) => vote.sequence > sequence),
+  );
   state.slots.discardUpTo(sequence);
   if (state.target !== null && state.target.sequence <= sequence) {
     state.target = null;

@@ -43,6 +43,9 @@ export function executeTentatively(rules: PbftRules, state: PbftState, effects: 
   if (batch === null || prePrepare === null) return;
   const before = machine.fork();
   const applied = execute(rules, state, batch, view, effects);
+  // Forks share what is frozen, so monitors may compare it by identity.
+  Object.freeze(batch);
+  Object.freeze(applied);
   state.tentative = { view, sequence, digest: prePrepare.digest, batch, applied, before };
 }
 

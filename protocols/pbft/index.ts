@@ -101,7 +101,7 @@ function initialState(
   effects: PbftEffects,
 ): PbftState {
   const stable = durable?.stable ?? genesis;
-  const checkpoints = durable?.checkpoints ?? [];
+  const checkpoints = durable?.checkpoints ?? Object.freeze([]);
   const own = checkpoints[checkpoints.length - 1];
   const empty = Machine.empty({ deduplicate: rules.executesOnce(options) });
   const lastExecuted = own?.sequence ?? 0;
@@ -124,11 +124,11 @@ function initialState(
     preparedBefore: slots.list.findLast(({ certificate }) => certificate !== null)?.sequence ?? 0,
     waiting: [],
     ...assignedIn(slots, view, lastExecuted),
-    viewChanges: [],
+    viewChanges: Object.freeze([]),
     failures: 0,
     isTimerRunning: false,
     isStatusArmed: false,
-    checkpointVotes: [],
+    checkpointVotes: Object.freeze([]),
     target: stable.sequence > lastExecuted ? stable : null,
     fetches: 0,
     early: [],

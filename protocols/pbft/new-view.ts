@@ -58,7 +58,10 @@ function planOf(rules: PbftRules, view: number, viewChanges: readonly ViewChange
     if (chosen === undefined && !rules.fillsGaps) continue;
     assignments.push({ view, sequence, digest: chosen?.prePrepare.digest ?? nullDigest });
   }
-  return { base: { sequence: low, digest: proof[0]?.digest ?? '', proof }, assignments };
+  return {
+    base: Object.freeze({ sequence: low, digest: proof[0]?.digest ?? '', proof }),
+    assignments,
+  };
 }
 
 /** The new primary has 2f + 1 VIEW-CHANGE messages. */
@@ -179,7 +182,7 @@ function enterView(
   state.view = view;
   state.isActive = true;
   state.newView = message;
-  state.viewChanges = state.viewChanges.filter((other) => other.view > view);
+  state.viewChanges = Object.freeze(state.viewChanges.filter((other) => other.view > view));
   state.assigned = {};
   state.lastAssigned = assignments[assignments.length - 1]?.sequence ?? base.sequence;
   startFrom(rules, state, base, effects);

@@ -51,7 +51,7 @@ export function onPrePrepare(
 ): void {
   const { view, sequence, digest, replica, signature } = message;
   if (!state.isActive && view === state.view) {
-    state.early = [...state.early.slice(1 - state.options.windowSize), message];
+    state.early = Object.freeze([...state.early.slice(1 - state.options.windowSize), message]);
   }
   if (!rules.isInView(state, view) || !rules.isListening(state)) return;
   if (!rules.isInWindow(state, sequence)) return;

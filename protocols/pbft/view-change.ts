@@ -70,7 +70,10 @@ export function onViewChange(
 function addViewChange(state: PbftState, message: ViewChange): void {
   const known = state.viewChanges.find(({ replica }) => replica === message.replica);
   if (known !== undefined && known.view >= message.view) return;
-  state.viewChanges = [...state.viewChanges.filter((other) => other !== known), message];
+  state.viewChanges = Object.freeze([
+    ...state.viewChanges.filter((other) => other !== known),
+    message,
+  ]);
 }
 
 /**

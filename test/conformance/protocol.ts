@@ -43,10 +43,10 @@ export function protocolConformance(
   catalogue: Catalogue,
   scenarios: readonly string[],
 ): void {
-  const open = (text: string, seed: string): Prepared => {
+  const open = (text: string, seed: string, careful = true): Prepared => {
     const loaded = loadScenario(text, { file: `${entry.name}.yaml`, catalogue });
     if (!loaded.ok) throw new Error(formatProblems(loaded.problems));
-    return prepare(loaded.scenario, { seed, catalogue, careful: true });
+    return prepare(loaded.scenario, { seed, catalogue, careful });
   };
   const unjudged = (seed: string): Prepared => {
     const prepared = open(hostile(entry), seed);
@@ -104,7 +104,7 @@ export function protocolConformance(
     test('has no monitor that keeps an object which a fork copies', () => {
       const kept = new Set<string>();
       for (const text of [hostile(entry), ...(isSoak ? scenarios : [])]) {
-        const { world: config, prefix, limits } = open(text, '1');
+        const { world: config, prefix, limits } = open(text, '1', false);
         if (config.nodes > 9) continue;
         const world = new World(config, timed);
         runPrefix(world, prefix);

@@ -166,7 +166,12 @@ const busy: Record<string, System> = {
       n < 60_000 && effects.send(from, { type: 'Chunk', n: n + 1 }),
   },
   'costly tokens that circulate': { tick: once(greet), receive: costly(answer('Token')) },
-  'costly gossip': { nodes: 25, seconds: 2, tick: once((e) => publish(e, 10)), receive: costly(gossip) },
+  'costly gossip': {
+    nodes: 25,
+    seconds: 2,
+    tick: once((e) => publish(e, 10)),
+    receive: costly(gossip),
+  },
   'tokens that circulate': { tick: once(greet), receive: answer('Token') },
   'heartbeats every millisecond': {
     everyMs: 1,

@@ -1,5 +1,5 @@
 /** The real clock changes no result, unless it is a limit. Then the result says so. */
-import { existsSync, readFileSync, writeFileSync } from 'node:fs';
+import { existsSync, mkdtempSync, readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { runInNewContext } from 'node:vm';
 import * as fc from 'fast-check';
@@ -66,17 +66,27 @@ const flags = ['--seed', '1', '--out', out];
 const punctual = ({ app }: Record<'app', readonly Record<string, unknown>[]>) =>
   app.every(({ gap = 0 }) => Number(gap) < 500);
 
+async function tried(): Promise<string> {
+  process.chdir(mkdtempSync(join(folder, 'try-')));
+  writeFileSync('package.json', '{ "name": "app" }');
+  const server = "require('http').createServer((_, reply) => reply.end('ok')).listen(80);";
+  writeFileSync('server.js', server);
+  return withoutFiles(await command(...'try /a --seed 1 --runs 6 --time 1h'.split(' ')));
+}
+
+/** The second failure of a seed gets other file names. */
+const withoutFiles = (text: string) => text.replaceAll(/out\/[\w.-]+/g, '');
+
 const entryPoints: [string, RegExp, () => Promise<string>][] = [
   ['simulate', /"runs":\d{3},/, () => said(simulate(programs))],
   [
     'simulate with a failure',
     /each fault is needed/,
-    // The second failure of a seed gets other file names.
-    async () =>
-      (await said(simulate({ ...programs, always: { punctual } }))).replaceAll(/out\/\S+/g, ''),
+    async () => withoutFiles(await said(simulate({ ...programs, always: { punctual } }))),
   ],
   ['search()', /each event is needed/, () => said(search(wrong, { seed: 1, out }))],
   ['search', /^exit 1 .*"minimal":true/, () => command('search', wrong, ...flags)],
+  ['try', /^exit [01] .*"runs":[1-9]/, tried],
   ['run --runs', /^exit 0/, () => command('run', right, '--runs', '3', '--seed', '1')],
   [
     'shrink',
@@ -153,7 +163,7 @@ test('the timeout comes from the runner', { timeout: 77_000 }, () => {
   expect(timeLimitOf(null, unknown, true)).toBeNull();
 });
 
-test('work ends a search, but not before a run of each shape', async () => {
+slow('work ends a search, but not before a run of each shape', async () => {
   const target = { subject: subject(raft), seed: '1' };
   const least = await searchTarget(target, { runs: 500, work: 1 });
   expect(least.runs).toBe(36);

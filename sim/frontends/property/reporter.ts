@@ -6,6 +6,7 @@ import { stemOf, writeArtifacts, writeSaved } from '../../pipeline/index.ts';
 import type { Place, Recording } from '../../pipeline/index.ts';
 import { causeText, formatStory, keptText, rareNeeds, rareText } from '../../report/index.ts';
 import { replayStory, shrinkText } from '../../report/index.ts';
+import { withStory } from '../../trace/index.ts';
 import { GeneratedScenario } from './generated.ts';
 import { describeSchedule, Schedule } from './schedule.ts';
 
@@ -114,6 +115,9 @@ function freePlace({ subject }: Run, seed: number, folder: string, { bytes }: Re
   for (let n = 1; ; n++) {
     const place = { name: n === 1 ? wanted : `${wanted}-${n}`, out: `${folder}/` };
     const trace = `${stemOf(place)}.msgpack`;
-    if (!existsSync(trace) || readFileSync(trace).equals(bytes)) return place;
+    if (!existsSync(trace)) return place;
+    // Only the file has the story.
+    if (Buffer.compare(withStory(readFileSync(trace), null), withStory(bytes, null)) === 0)
+      return place;
   }
 }
