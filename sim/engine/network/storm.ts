@@ -49,7 +49,7 @@ const leastPending = ({ protocol }: World) =>
 function weightOf(world: World): number {
   const { events, programWork } = world.counters;
   if (programWork === undefined) return 1;
-  return Math.max(1, Math.min(Math.floor(workOf(world) / PLAIN_WORK / (events + 1)), MOST_WEIGHT));
+  return Math.max(1, Math.min(Math.round(workOf(world) / PLAIN_WORK / (events + 1)), MOST_WEIGHT));
 }
 
 export function isWorthWatching(world: World): boolean {
