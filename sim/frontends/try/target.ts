@@ -24,7 +24,7 @@ export interface Target extends Place {
 }
 
 /** A service may open its main port after another one, or answer 503 while it warms up. */
-const WARM_UP_S = 30;
+export const WARM_UP_S = 30;
 
 export const printedText = ({ errorLine }: Probe): string =>
   errorLine === null ? '' : `\n  It printed: ${errorLine}`;

@@ -22,6 +22,7 @@ import type { Wanted } from './project.ts';
 import type { Reached } from './reached.ts';
 import { dataChecksOf, stagesOf, type Stage } from './stages.ts';
 import { startProject, switchText } from './start.ts';
+import { WARM_UP_S } from './target.ts';
 import { testText, type WrittenTest } from './test-text.ts';
 import type { Wishes } from './wishes.ts';
 
@@ -159,6 +160,8 @@ async function work(
         'the test has *** for it, and the client beside a trace its value',
     );
   const { stopSignal } = project.apps.find(({ name }) => name === service) ?? {};
+  // A run has to outlast the warm-up that follows a restart.
+  const restartS = ready === null ? 0 : WARM_UP_S;
   const tests: WrittenTest[] = [];
   let isUnbroken = false;
   for (const stage of stagesOf(project, load, options.runs)) {
@@ -171,7 +174,7 @@ async function work(
     const changed = {
       faults,
       // Only the failures of dependencies gain from long outages.
-      ...(faults.crash === undefined && { duration: '10s' }),
+      ...(faults.crash === undefined && { duration: `${10 + restartS}s` }),
       runs,
       ...(raced.length > 0 && { skip: [...skip, ...raced] }),
     };
