@@ -152,7 +152,7 @@ slow.each([{}, ends])('a rate limit of 15 minutes is waited for (%#)', async (mo
   const limited = (then: string) => `if (count < 11 || performance.now() > 900_000) { ${then} }
     else setTimeout(() => response.writeHead(429).end(), 20_000);`;
   const lost = limited(`setTimeout(() => response.writeHead(503).end(), count < 11 ? 0 : 20_000)`);
-  const given = { lost, usual: limited('response.end();'), reconnectsMs: 1e7, more };
+  const given = { lost, usual: limited('response.end();'), reconnectsMs: 2e6, more };
   expect(await verdictOf(given)).toMatch(/not recover.* still gets 503/);
   expect(await verdictOf({ ...given, reconnectsMs: 30_000 })).toBe('passes');
 });

@@ -8,5 +8,5 @@ export const SLOW_US = 1_000_000;
 
 export const recoveryUs = ({ config }: World): number => config.recoveryUs ?? RECOVERY_US;
 
-/** Clients ask only now and then, so a failure this late in the recovery time stands for its end. */
+/** Clients ask at intervals, so a failure this late in the recovery time stands for its end. */
 export const lateUs = (world: World): number => (recoveryUs(world) * 65) / 90;

@@ -5,7 +5,7 @@ import { lateUs, recoveryUs, SLOW_US } from '../progress.ts';
 import { seconds, ServiceMonitor, stateOf, type Lack, type Seen } from './monitor.ts';
 import { isConnected, isFailure, kindOf, mayBeIntended, type Route } from './routes.ts';
 
-/** A rare request may fail once or twice by chance. */
+/** A rare request may fail once or twice at random. */
 const LEAST_FAILURES = 3;
 /** The longest usual window of a rate limit. */
 const LIMIT_US = 900_000_000;

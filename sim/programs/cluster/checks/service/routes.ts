@@ -6,7 +6,7 @@ export interface Route {
   readonly node: number;
   readonly isKind: boolean;
   readonly status: number;
-  /** When the last request arrived that succeeded, or that all its servers took part in refusing. */
+  /** When the last request arrived that succeeded, or was refused after its servers replied. */
   readonly workedAt: number;
   /** Those that are `open` were given up by their clients. */
   readonly failures: readonly Seen[];
