@@ -35,7 +35,7 @@ export const testText = (runner: TestRunner, scenario: string): string =>
     tests: [
       {
         title: "'no schedule violates an invariant'",
-        body: [`search('${scenario}', { runs: 500 })`],
+        body: [`search('${scenario}', { runs: 500, requireAllRuns: true })`],
       },
     ],
   });
