@@ -87,6 +87,11 @@ const programs: [string, string, Record<string, unknown>?][] = [
     serve('response.end()'),
     { client, checks: ['recovery'] },
   ],
+  [
+    'inconclusive stops-without-faults',
+    serve('setTimeout(() => response.writeHead(process.uptime() < 15 ? 200 : 503).end(), 9000)'),
+    { client, checks: ['recovery'], duration: '100s' },
+  ],
 ];
 
 export const raft = { protocol: 'raft', cluster_config: { nodes: 3 }, duration: '1s' };
