@@ -1,4 +1,5 @@
 /** Reads the timeout of the running test from its runner. No runner has an API for that. */
+import { nodeTestTimeout } from './node-test.ts';
 
 export interface RunnerTimeout {
   readonly ms: number;
@@ -38,7 +39,7 @@ export function runnerTimeout(options: unknown): RunnerTimeout | null {
   const vitest = globals['__vitest_worker__'] as { readonly current?: VitestTask } | undefined;
   const symbols = Object.getOwnPropertySymbols(globals);
   const jest = symbols.find(({ description }) => description === 'JEST_STATE_SYMBOL');
-  const read = jest ? ofJest(globals[jest] as JestState) : ofVitest(vitest?.current);
+  const read = jest ? ofJest(globals[jest] as JestState) : (ofVitest(vitest?.current) ?? ofNode());
   if (read !== null) return read.ms > 0 && read.ms < Infinity ? read : null;
   // Mocha and Jasmine define `it`.
   const hasRunner = (vitest ?? jest ?? globals['it']) !== undefined;
@@ -67,6 +68,11 @@ function ofJest({ currentlyRunningTest: test, testTimeout }: JestState): RunnerT
   if (!test || test.concurrent === true || testTimeout === undefined) return null;
   const since = firstCallIn(test, test.invocations ?? 0);
   return { ms: test.timeout || testTimeout, since, isAssumed: false };
+}
+
+function ofNode(): RunnerTimeout | null {
+  const timeout = nodeTestTimeout();
+  return timeout ? { ...timeout, isAssumed: false } : null;
 }
 
 const firstCalls = new WeakMap<object, number[]>();

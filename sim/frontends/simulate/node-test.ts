@@ -1,0 +1,51 @@
+/** Finds the timeouts that apply to the running test of `node:test`, which has no API for them. */
+import { createHook } from 'node:async_hooks';
+import { parseArgs } from 'node:util';
+
+interface NodeTest {
+  readonly timeout?: number | null;
+  /** A value of `process.hrtime.bigint()`. */
+  readonly startTime?: bigint | null;
+  readonly parent?: NodeTest | null;
+  readonly parentTest?: NodeTest | null;
+}
+
+/** The timeout that ends first, of the test, its suites and its file. */
+export function nodeTestTimeout(): { readonly ms: number; readonly since: number } | undefined {
+  if (!isRunning()) return undefined;
+  const all = [{ ms: fileTimeoutMs(), since: 0 }];
+  const now = process.hrtime.bigint();
+  for (let test = currentTest(); test; test = test.parent) {
+    const passedMs = Number(now - (test.startTime ?? now)) / 1e6;
+    all.push({ ms: test.timeout ?? 0, since: performance.now() - passedMs });
+  }
+  return all.filter(({ ms }) => ms > 0).toSorted((a, b) => a.since + a.ms - b.since - b.ms)[0];
+}
+
+/** Otherwise a hook would start the runner, which then prints a report. */
+function isRunning(): boolean {
+  const { moduleLoadList = [] } = process as { moduleLoadList?: string[] };
+  const isLoaded = moduleLoadList.includes('NativeModule internal/test_runner/harness');
+  return isLoaded && process.listeners('beforeExit').some(({ name }) => name === 'exitHandler');
+}
+
+/** A new hook is an async resource that points to its test, even among concurrent tests. */
+function currentTest(): NodeTest | null | undefined {
+  const created: NodeTest[] = [];
+  const watch = createHook({ init: (_id, _type, _cause, resource) => void created.push(resource) });
+  watch.enable();
+  try {
+    process.getBuiltinModule('node:test').afterEach(() => {});
+  } finally {
+    watch.disable();
+  }
+  return created.find(({ parentTest }) => parentTest)?.parentTest;
+}
+
+/** From Node 24 on, `--test-timeout` applies to each test instead. */
+function fileTimeoutMs(): number {
+  if (Number.parseInt(process.versions.node) >= 24) return 0;
+  const options = { 'test-timeout': { type: 'string' } } as const;
+  const { values } = parseArgs({ args: process.execArgv, options, strict: false });
+  return Number(values['test-timeout'] ?? 0);
+}
