@@ -6,6 +6,7 @@ import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
 import {
   campaignsIn,
+  perform,
   summaryOf,
   type Job,
   type JobResult,
@@ -13,6 +14,8 @@ import {
 import { StateSample } from '../../sim/frontends/campaign/state-sample.ts';
 import { journalOf } from '../../sim/frontends/campaign/store.ts';
 import { finish } from '../../sim/engine/index.ts';
+import { subject } from '../../sim/frontends/property/index.ts';
+import { search } from '../../sim/pipeline/index.ts';
 import { temporaryFolder } from '../cli/harness.ts';
 import { outcomeOf, fakeCampaign, runFake } from './fake-campaign.ts';
 import { slow } from '../helpers/slow.ts';
@@ -121,6 +124,19 @@ test('after the time limit, a violation without a shrunk run still gets one', as
   const { ending, done, summary } = await runFake(other, { timeMs: 0 });
   expect([ending, done.length]).toEqual(['time', 1]);
   expect(summary.findings.all).toMatchObject([{ shrunk: { type: 'shrunk' } }]);
+  expect(done[0]).toHaveProperty('until');
+  expect(summary.findings.all[0]?.job).not.toHaveProperty('until');
+});
+
+slow('the time limit ends a shrink, and the failure keeps its trace (seed 1)', async () => {
+  const mutants = ['vote-not-persisted'];
+  const buggy = subject({ protocol: 'raft', cluster_config: { nodes: 3 }, mutants });
+  const { found } = await search({ subject: buggy, seed: '1' }, { runs: 1000 });
+  const shrink = { run: found?.run ?? 0, kind: '' };
+  const job = { file: '', arm: 'portfolio', seed: '1', runs: 1000, level: 0, shrink };
+  const late = await perform({ ...job, until: 0 }, buggy, () => {});
+  expect(late).toMatchObject({ isMinimal: false, kept: { trace: expect.any(String) } });
+  expect(await perform(job, buggy, () => {})).toMatchObject({ isMinimal: true });
 });
 
 test('a campaign that another process runs is refused, until its lock is stale', async () => {

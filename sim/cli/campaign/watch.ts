@@ -89,7 +89,7 @@ export class Watch {
 
   private progressText(): string {
     const { summary, load, isInOvertime } = this.watched.coordinator;
-    if (isInOvertime) return `time limit reached; shrinking ${many(load.openJobs, 'last run')}`;
+    if (isInOvertime) return `time limit reached; saving ${many(load.openJobs, 'last run')}`;
     const { states } = summary.now;
     const newest = this.newest === undefined ? '' : `, last ${this.newest}`;
     return [

@@ -27,7 +27,7 @@ interface Open {
 
 const TICK_MS = 250;
 const SYNC_MS = 2000;
-/** After the time limit, violations that have no trace yet are shrunk for at most this long. */
+/** After the time limit, violations that have no trace yet get at most this long to record one. */
 const OVERTIME_MS = 60_000;
 
 export class Coordinator {
@@ -115,7 +115,13 @@ export class Coordinator {
       onError: this.reject,
     });
     this.tick();
-    for (const { job, isUrgent } of this.open.values()) this.backend.submit(job, isUrgent);
+    for (const { job, isUrgent } of this.open.values()) this.submit(job, isUrgent);
+  }
+
+  /** At the time limit, an urgent job ends itself and returns a trace. Others are withdrawn. */
+  private submit(job: Job, isUrgent: boolean): void {
+    const until = Date.now() + this.untilMs - this.atMs;
+    this.backend?.submit(isUrgent && until < Infinity ? { ...job, until } : job, isUrgent);
   }
 
   /** Wraps every state change, so that nothing is written after the end or after an error. */
@@ -131,7 +137,7 @@ export class Coordinator {
     }
   }
 
-  private take(job: Job, outcome: JobResult): void {
+  private take({ until: _, ...job }: Job, outcome: JobResult): void {
     if (!this.open.delete(idOf(job))) return;
     this.write({ type: 'result', atMs: this.atMs, job, outcome });
     this.apply(this.planner.take(job, outcome));
@@ -153,7 +159,7 @@ export class Coordinator {
       if (outcome !== undefined) actions.push(...this.planner.take(job, outcome));
       else {
         this.open.set(id, { job, isUrgent, since: performance.now() });
-        this.backend?.submit(job, isUrgent);
+        this.submit(job, isUrgent);
       }
     }
   }

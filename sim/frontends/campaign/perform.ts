@@ -16,17 +16,17 @@ const SHRINK_WORK = 3_600_000;
 export async function perform(job: Job, subject: Subject, onRun: () => void): Promise<JobResult> {
   if (job.shrink === undefined) return runBatch(job, subject, onRun);
   const { run } = job.shrink;
-  const beat = () => {
+  const isOutOfTime = () => {
     onRun();
-    return false;
+    return Date.now() >= (job.until ?? Infinity);
   };
   // Repeat the batch from its first run, because a strategy may learn from earlier runs.
   const { shortest } = await find(
     { subject, seed: job.seed, strategy: job.arm },
     {
       runs: run + 1,
-      isWanted: (number) => beat() || number === run,
-      shrink: { budget: SHRINK_WORK, isOutOfTime: beat },
+      isWanted: (number) => (onRun(), number === run),
+      shrink: { budget: SHRINK_WORK, isOutOfTime },
     },
   );
   if (shortest === null) {

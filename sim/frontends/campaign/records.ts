@@ -71,6 +71,8 @@ export const jobSchema = z.object({
   level: whole,
   /** If present, the job shrinks this run of the batch. Otherwise it runs the batch. */
   shrink: z.object({ run: whole, kind: text }).optional(),
+  /** The `Date.now()` at which a shrink ends with its best run so far. It is never stored. */
+  until: z.number().optional(),
 });
 
 /** The runs of a batch that fail in the same way. */
