@@ -98,8 +98,11 @@ export class NodeCache {
       if (!(machine instanceof CheckedMachine) && canCopy(machine) && this.checksRun(start))
         machine = this.doubled(machine, copyOf(machine));
     }
+    const callsBefore = machine.kernel.calls;
     this.run(machine, cause);
     const { callsHash: calls, disk, world: outputs, hostFiles } = machine.kernel;
+    const isShared = cause.options === start.history.options && start.options.start !== undefined;
+    if (!isShared) outputs.systemCalls = machine.kernel.calls - callsBefore;
     const step = start.history.add(before, {
       // A spread is slow here.
       input: cause.input,

@@ -97,6 +97,8 @@ export class Outputs implements World {
   unknownHosts: readonly string[] | undefined;
   readonly harsh: HarshReport[] = [];
   readonly logs: LogEvent[] = [];
+  /** Those of a Linux process, except in a start that runs share. Only budgets read this. */
+  systemCalls = 0;
   /** When its next timer is due; null if that has not changed. */
   wakeAt: number | null = null;
   end: End | null = null;
