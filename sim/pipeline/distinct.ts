@@ -1,6 +1,7 @@
 /** Goes on after the first failure, which may hide the one that matters more. */
 import { FINAL_CHECK, type Violation } from '../engine/index.ts';
 import { RunError, type Style } from '../support/io/index.ts';
+import { confirmCrash } from '../load/run/index.ts';
 import { nodeKindOf } from '../scenario/index.ts';
 import { BLOCK, type IsWanted } from '../search/index.ts';
 import { find, minimizeFound, type FindOptions, type Shortest } from './find.ts';
@@ -43,7 +44,13 @@ export async function findDistinct(
   target: Target,
   { goesOn = true, ...options }: FindOptions & { readonly goesOn?: boolean },
 ): Promise<{ readonly totals: SearchTotals; readonly failures: readonly Distinct[] }> {
-  const { totals, shortest } = await find(target, options);
+  const { totals, shortest } = await find(target, {
+    ...options,
+    async onFound(failure, run) {
+      await confirmCrash(target.subject, failure.violation);
+      await options.onFound?.(failure, run);
+    },
+  });
   if (shortest === null) return { totals, failures: [] };
   const failures = [{ shortest, run: totals.found?.run ?? 0 }];
   // The invariants of a protocol imply each other, and an expected failure is all that is asked.

@@ -40,6 +40,11 @@ describe.skipIf(isSkipped('the real node', missingC))('the real node', () => {
     await expect(confirm({ program })).resolves.toBeUndefined();
   });
 
+  test('is asked by a search', async () => {
+    const programs = { app: { run: file(`setInterval(() => { ${DIFFERS} }, 100);`) } };
+    await expect(simulate({ programs, runs: 2, seed: 1 })).rejects.toThrow(/^inconclusive.*'node'/);
+  });
+
   test('runs a service that try cannot start otherwise', async () => {
     const app = file(`${DIFFERS} require('http').createServer((_, out) => out.end()).listen(80);`);
     const before = process.cwd();
