@@ -14,7 +14,7 @@ import {
 import { StateSample } from '../../sim/frontends/campaign/state-sample.ts';
 import { journalOf } from '../../sim/frontends/campaign/store.ts';
 import { finish } from '../../sim/engine/index.ts';
-import { subject } from '../../sim/frontends/property/index.ts';
+import { subject } from '../../sim/load/run/index.ts';
 import { search } from '../../sim/pipeline/index.ts';
 import { temporaryFolder } from '../cli/harness.ts';
 import { outcomeOf, fakeCampaign, runFake } from './fake-campaign.ts';
