@@ -2,12 +2,11 @@
 
 /**
  * `us`: virtual time. `cut`: runs that used up `max_events`. `searched`: runs of a search. `lied`:
- * runs in which a Byzantine node misbehaved. `unchecked`: runs that did not check the stated
- * consistency requirement.
+ * runs in which a Byzantine node misbehaved.
  */
 export type TallyName =
   | ('runs' | 'us' | 'cut' | 'searched' | 'lied' | 'stalled' | 'stopping' | 'conclusive')
-  | ('call returned' | 'unchecked')
+  | 'call returned'
   | `machine ${'watched' | 'applied' | 'changed' | 'compared'}`;
 
 /**
@@ -17,6 +16,6 @@ export type TallyName =
 export type TallyGroup =
   | ('fault' | 'missed' | 'entry' | 'operation' | 'open' | 'engine' | 'inconclusive')
   | ('status' | 'unanswered' | 'silent' | 'late' | 'read' | 'shown' | 'unnoted' | 'lacks')
-  | ('coded' | 'unfit' | 'malformed' | 'unreached' | 'early' | 'stopped');
+  | ('coded' | 'unfit' | 'malformed' | 'unreached' | 'early');
 
 export type TallyKey = TallyName | `${TallyGroup} ${string}`;

@@ -54,7 +54,9 @@ function modelCheckVerdict(result: ExhaustResult, isInterrupted: boolean): Verdi
   const { clients = 0, final_reads: final } = scenario.workload ?? {};
   // Final reads need a timed run.
   const isUnchecked = clients === 0 || final !== undefined;
-  const unchecked = isUnchecked ? requirementReasons(scenario, { runs: 1, unchecked: 1 }) : [];
+  const unchecked = isUnchecked
+    ? requirementReasons(scenario, { runs: 1, 'lacks requirement': 1 })
+    : [];
   const reasons =
     exploration.reason === 'complete'
       ? [...idle, ...unchecked]

@@ -17,7 +17,7 @@ export function inconclusiveReasons(scenario: Scenario, tally: Readonly<Tally>):
   const missing = missingRules(scenario);
   if (missing !== null) return [missing];
   if (tally.cut === tally.runs) return [reason('max-events', { events: scenario.max_events })];
-  const [failure] = Object.keys(countsOf(tally, 'stopped'));
+  const [failure] = Object.keys(countsOf(tally, 'lacks progress'));
   if (failure !== undefined) return [reason('stops-without-faults', { failure })];
   const checks = [
     operations,

@@ -15,7 +15,10 @@ function add(tally: Tally, name: TallyKey, n = 1): void {
 }
 
 /** Returns the counts named `word NAME`, keyed by NAME, the largest first. */
-export function countsOf(tally: Readonly<Tally>, word: TallyGroup): Record<string, number> {
+export function countsOf(
+  tally: Readonly<Tally>,
+  word: TallyGroup | 'lacks progress',
+): Record<string, number> {
   const found = Object.entries(tally).filter(([name, n]) => n > 0 && name.startsWith(`${word} `));
   const sorted = found.toSorted(([a, m], [b, n]) => n - m || (a < b ? -1 : 1));
   return Object.fromEntries(sorted.map(([name, n]) => [name.slice(word.length + 1), n]));
@@ -54,7 +57,7 @@ export function tallyRun(of: WithNodes, world: World, tally: Tally = {}): Tally 
   const required = scenario.programs === undefined ? requiredId(scenario, entryIn(of)) : null;
   if (required !== null) {
     const watcher = world.watchers.find(({ id }) => id === required);
-    if (watcher === undefined || watcher.monitor.judged === false) add(tally, 'unchecked');
+    if (watcher === undefined || watcher.monitor.judged === false) add(tally, 'lacks requirement');
   }
   for (const { id, monitor } of world.watchers) {
     if (monitor.unjudged !== undefined)

@@ -46,7 +46,7 @@ export function namedReasons(scenario: Scenario, tally: Readonly<Tally>): Reason
 export function requirementReasons(scenario: Scenario, tally: Readonly<Tally>): Reason[] {
   const { consistency_requirement: level, workload, skip = [] } = scenario;
   if (level === undefined || skip.some((id) => id.endsWith(`/${level}`))) return [];
-  if (tally.unchecked !== tally.runs) return [];
+  if (tally['lacks requirement'] !== tally.runs) return [];
   if (!workload?.clients) return [reason('requirement-no-clients', { level })];
   return [
     reason(level === 'eventual' ? 'requirement-no-reads' : 'requirement-undecided', { level }),

@@ -47,7 +47,7 @@ export function* playChecked(
   const calm = yield* unlessLimited(exactly({ faults: [] }));
   const twin = calm && accuserIn(calm.world);
   if (!twin || !accuser.isExcusedBy(twin, world)) return last;
-  const hasStopped = twin.tallied?.(calm.world).some((key) => key.startsWith('stopped '));
+  const hasStopped = twin.tallied?.(calm.world).some((key) => key.startsWith('lacks progress '));
   if (hasStopped && calm.violation === null) return calm;
   if (last !== first) return first;
   const cut = yield* exactly({ durationUs: durationUntil(world, world.lastFaultAt + EXCUSED_US) });

@@ -158,7 +158,7 @@ export class Recovery extends ServiceMonitor {
   override tallied(world: World): TallyKey[] {
     const dead = world.lastFault === null ? this.dead(world) : [];
     const route = dead.find(({ kind, isKind }) => isKind && !this.unreliable.has(kind));
-    return route ? [`stopped ${failureText(route)}`] : super.tallied(world);
+    return route ? [`lacks progress ${failureText(route)}`] : super.tallied(world);
   }
 
   /** Overtime stops as soon as the service has recovered. */
