@@ -153,7 +153,7 @@ test('an incarnation that does not touch the disk preserves earlier writes', asy
 });
 
 test.each([
-  ['full', 'ENOSPC ENOSPC ok'],
+  ['full', 'ENOSPC ok ok'],
   ['failing', 'EIO EIO EIO'],
 ])(
   'a %s disk answers write, sync and read with %s, until the fault ends',
@@ -173,6 +173,17 @@ test.each([
     expect(said).toEqual([`one: ${codes}`, 'one: ok ok ok']);
   },
 );
+
+test('a full disk refuses only new blocks', async () => {
+  const one = `
+    import fs from 'node:fs';
+    const file = fs.openSync('/data/a', 'w');
+    fs.writeSync(file, 'old');
+    const write = (at) => fs.write(file, 'x', at, (error) => console.log(at, error?.code ?? 'ok'));
+    setTimeout(() => [0, 4095, 4096].forEach(write), 1000);`;
+  const { said } = await runPrograms({ one }, { faults: [disk('full')], machine: 'mild' });
+  expect(said).toEqual(['one: 0 ok', 'one: 4095 ok', 'one: 4096 ENOSPC']);
+});
 
 test('writes to a descriptor, opendir and promisified calls behave as in Node', async () => {
   const one = `

@@ -53,12 +53,20 @@ export function pause(world: World, index: number): boolean {
   return true;
 }
 
+/** A protocol whose nodes may notice a pause. Those that do get the timer `resumed` after it. */
+interface WithPauses {
+  noticesPause?(state: object | null): boolean;
+}
+
 /** Events that became due during the pause happen now, in their original order. */
 export function resume(world: World, index: number): boolean {
   const node = world.own(index);
   if (node.status !== 'paused') return false;
   node.status = 'up';
   comeDue(world, node);
+  const { protocol, schedule, now, eventIndex } = world;
+  if ((protocol as WithPauses).noticesPause?.(node.state) === true)
+    schedule.arm(EventKind.timer, node.timers, index, 'resumed', '', now, eventIndex);
   return true;
 }
 

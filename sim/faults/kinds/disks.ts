@@ -28,8 +28,8 @@ export const diskKinds = {
               'lying-fsync: fsync succeeds, but a crash loses the data; torn-write: the next ' +
                 'crash leaves the last unsynced write half done; lose-unsynced: crash now, with ' +
                 'unsynced writes lost; corrupt-entry: the stored log loses or corrupts an entry; ' +
-                'slow: every sync takes longer; full: no sync completes, programs get ENOSPC; ' +
-                'failing: the same with EIO.',
+                'slow: every sync takes longer; full: no sync completes, or programs get ENOSPC ' +
+                'for new blocks; failing: no sync completes, and programs get EIO.',
             ),
           by: duration.optional().describe('For slow: the time added to every sync.'),
         })

@@ -57,6 +57,7 @@ export async function linuxExecutable(
     mayBeRaft: true,
     obstacles: [],
     checksItself: true,
+    callsKernel: true,
     ownStepLimit: 5,
     sharesStarts: true,
     mountsItself: true,

@@ -27,10 +27,15 @@ const MOST_STEPS = 50_000;
 
 /** The options without anything that differs between runs that start alike. */
 export function optionsAtStart(run: ProcessOptions): ProcessOptions {
-  const { runSeed: _, harsh: { strict_sync } = {}, start, ...settings } = run;
+  const { runSeed: _, harsh: plan = {}, start, ...settings } = run;
+  const { strict_sync, folder_order, boot_clocks } = plan;
   const { seed = run.seed, isLong = false } = start ?? {};
-  // Of the machine's behaviours, only this one shows in what a start leaves on the disk.
-  const harsh = strict_sync !== undefined || run.isStandIn ? { strict_sync: true as const } : {};
+  // Of the machine's behaviours, a start has only those that every run has by default.
+  const harsh = {
+    ...((strict_sync !== undefined || run.isStandIn) && { strict_sync: true as const }),
+    ...(!run.isStandIn && folder_order && { folder_order }),
+    ...(!run.isStandIn && boot_clocks && { boot_clocks }),
+  };
   return { ...settings, seed, harsh, start: { seed, isLong } };
 }
 

@@ -12,6 +12,8 @@ export interface Kernel {
   now: number;
   /** What `now` shows when the steady clock of the engine shows 0. */
   readonly bootTime: number;
+  /** The seconds by which the program's monotonic clock is ahead of `now`. */
+  clockShift: number;
   /** `now + wallOffset` is the wall clock, in nanoseconds since `EPOCH`. */
   wallOffset: number;
   /** No wait and no timer ends before this time. */
@@ -39,6 +41,10 @@ export interface Kernel {
   fatalStack: readonly string[];
   readonly disk: Disk;
   diskError: Moment['diskError'];
+  /** The program has not seen yet that its disk is full, so one write may get the last blocks. */
+  isFilling: boolean;
+  /** By the paths of the folders that it has listed. */
+  readonly isUnsorted: Map<string, boolean>;
   /** How often each inode is open. */
   readonly openInodes: Map<number, number>;
   bytesWritten: number;
@@ -118,6 +124,8 @@ export interface Thread {
   polled?: Buffer;
   /** How many of its calls in a row were yields. */
   polls: number;
+  /** On Linux its call would have returned at once; see `pollDelay`. */
+  isOnlyPolling?: boolean;
   /** Set while it spins or yields: it is not chosen before this time. */
   restsUntil?: number;
   /** Only for Go's monitor: how many of its next sleeps end on time. */
@@ -244,9 +252,7 @@ export const PROCESSORS = 2;
 /** Linux lets a timed wait end this much later (`timer_slack_ns`). */
 const TIMER_SLACK = 50 * MICROSECOND;
 
-export interface Random {
-  state: number;
-}
+export type Random = { state: number };
 
 /** SplitMix32. */
 export function draw(random: Random, bound: number): number {
@@ -290,6 +296,7 @@ export function finish(thread: Thread, result: number | typeof NO_RESULT): void 
   thread.waitsFor = null;
   thread.deadline = Infinity;
   thread.progress = 0;
+  thread.isOnlyPolling &&= false;
   thread.wantedLock &&= undefined;
   if (result !== NO_RESULT) thread.process.memory.setResult(thread.slot, result);
 }

@@ -4,7 +4,8 @@ import { withLayout, type Placed, type End, type Input, type Moment } from '../m
 import type { Outputs, ProcessOptions } from '../machine/index.ts';
 import { MILLISECOND, SECOND, SIG, SIGNALS } from './abi.ts';
 import { addThread, endProcess, execute, firstSettings } from './calls/processes.ts';
-import { raiseInProcess, sentBy } from './calls/signals.ts';
+import { interruptAfterPause, raiseInProcess, sentBy } from './calls/signals.ts';
+import { drawUptime } from './choices.ts';
 import { shareCore } from './core.ts';
 import { deadlockOf, endOf, isDeadlocked, missingPartIn, stackOf } from './ending.ts';
 import { CallError, LimitReached, NotModelled, notModelled } from './errors.ts';
@@ -81,6 +82,7 @@ export class Machine {
       options,
       now: 0,
       bootTime: UPTIME,
+      clockShift: 0,
       wallOffset: 0,
       deadline: Infinity,
       hasChanged: false,
@@ -98,6 +100,8 @@ export class Machine {
       fatalStack: [],
       disk: withLayout(withHostFiles(options.disk, [program.path, program.cwd]), layout),
       diskError: null,
+      isFilling: false,
+      isUnsorted: new Map(),
       openInodes: new Map(),
       bytesWritten: 0,
       locks: [],
@@ -172,6 +176,7 @@ export class Machine {
     const time = kernel.bootTime + Math.round(steady * MILLISECOND) + draw(kernel.schedule, 1000);
     kernel.now = Math.max(kernel.now, time);
     kernel.wallOffset = Math.round((wall - steady) * MILLISECOND) - kernel.bootTime;
+    kernel.isFilling ||= diskError === null;
     kernel.diskError = diskError;
     networkOf(kernel).dns = dns;
     if (kind === 'start') networkOf(kernel).startedMs = steady;
@@ -186,6 +191,7 @@ export class Machine {
       networkOf(kernel).receiveDatagram(input.from, input.datagram);
     else if (input.kind === 'health') new HealthCheck(networkOf(kernel), input.url).poll();
     else if (input.kind === 'stdin') this.stdin.push(kernel, Buffer.from(input.text));
+    else if (input.kind === 'signal' && input.name === 'SIGCONT') interruptAfterPause(kernel);
     else if (input.kind === 'signal')
       raiseInProcess(kernel, main, sentBy(1, SIGNALS.indexOf(input.name)));
     else if (input.kind === 'hang up') this.end({ code: 128 + SIG.KILL });
@@ -219,6 +225,7 @@ export class Machine {
       hasSharedMemory: false,
       ...firstSettings(kernel.lastId),
     };
+    drawUptime(kernel);
     kernel.processes.push(process);
     shareCore(program.empty, kernel.processes);
     for (const file of [this.stdin, new Output('stdout'), this.stderr])

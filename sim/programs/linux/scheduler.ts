@@ -106,9 +106,7 @@ function advance(thread: Thread): void {
     SLOWEST_CALL,
   );
   const before = call[0];
-  kernel.now =
-    process.memory.run(thread.slot, kernel.now, kernel.wallOffset, call, quietEpoll(process)) +
-    slowness;
+  kernel.now = process.memory.run(thread.slot, kernel, call, quietEpoll(process)) + slowness;
   const [what = 0, code = 0, address = 0, instruction = 0] = call;
   if (what !== before) thread.polls = 0;
   hashCall(thread);

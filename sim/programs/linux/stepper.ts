@@ -57,6 +57,8 @@ const ahead = { owner: null as Stepper | null, first: 0, second: 0 };
 /** For each call, the indexes of the arguments whose memory comes with its report. */
 export type AheadArguments = readonly (readonly number[] | undefined)[];
 
+type Clocks = Readonly<Record<'now' | 'wallOffset' | 'clockShift', number>>;
+
 /** Commands are queued, and sent when an answer is needed. */
 export class Stepper {
   readonly pid: number;
@@ -175,8 +177,13 @@ export class Stepper {
    * Runs a thread until it stops. `into` receives the reason and six values. Returns the time,
    * which each reading of a clock has advanced.
    */
-  run(slot: number, now: number, wallOffset: number, into: number[], quietEpoll = -1): number {
-    this.command(RUN, slot, now, wallOffset, quietEpoll);
+  run(
+    slot: number,
+    { now, wallOffset, clockShift }: Clocks,
+    into: number[],
+    quietEpoll = -1,
+  ): number {
+    this.command(RUN, slot, now, wallOffset, quietEpoll, clockShift);
     const what = this.receive();
     into[0] = what;
     for (let i = 1; i < NOW; i++) into[i] = reported(i);

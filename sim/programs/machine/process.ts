@@ -31,6 +31,8 @@ export interface ProcessOptions {
   readonly args: readonly string[];
   /** What its disk holds when it starts. */
   readonly disk: Disk;
+  /** The same for all processes of a run, and of the runs that share its start. */
+  readonly machineSeed?: number;
   /** The seed of the whole run; absent in the trial start. */
   readonly runSeed?: string;
   /**
@@ -58,6 +60,8 @@ export interface Executable extends Pick<ProcessOptions, 'isStandIn'> {
   readonly obstacles: readonly string[];
   /** Its processes check that they are deterministic, so no run before the first need do it. */
   readonly checksItself?: true;
+  /** It makes its own system calls, and so meets the behaviours of the kernel. */
+  readonly callsKernel?: true;
   /** It ends its own endless steps, which may take this many times as long as usual. */
   readonly ownStepLimit?: number;
   /** Runs can continue from a snapshot of its start; see `ProcessOptions.start`. */

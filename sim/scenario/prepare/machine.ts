@@ -1,6 +1,6 @@
 /** Decides which harsh behaviours the machines have in one run. */
 import { mixString, valueOf } from '../../engine/index.ts';
-import { behaviourNames, machineBehaviours } from '../schema/machine.ts';
+import { behaviourNames, kernelBehaviours, machineBehaviours } from '../schema/machine.ts';
 import type { MachineBehaviour, MachinePlan } from '../schema/machine.ts';
 import type { Scenario } from '../schema/scenario.ts';
 
@@ -11,11 +11,11 @@ import type { Scenario } from '../schema/scenario.ts';
 const ONLY_WITH_MODEL: readonly MachineBehaviour[] = ['late_chunks', 'proxied_ports'];
 
 /** Each behaviour has its own random key, so adding one does not change the others. */
-export function drawMachine(scenario: Scenario, seed: string): MachinePlan {
+export function drawMachine(scenario: Scenario, seed: string, hasExecutables = false): MachinePlan {
   const { machine = 'harsh', allowed_faults: model } = scenario;
   const { linux, ...settings } = typeof machine === 'string' ? {} : machine;
   const decide = (name: MachineBehaviour) => {
-    if (machine === 'mild') return false;
+    if (machine === 'mild' || (!hasExecutables && kernelBehaviours.includes(name))) return false;
     const stated = (settings as Partial<MachinePlan>)[name];
     if (linux === true && name === 'proxied_ports') return stated ?? false;
     if (model === undefined && ONLY_WITH_MODEL.includes(name)) return stated ?? false;

@@ -38,11 +38,36 @@ export const machineBehaviours = {
     share: 0.75,
     description: 'A crash may keep any part of what was not synced.',
   },
+  // A start that runs share has these two, so with a smaller share it would be repeated more often.
+  folder_order: {
+    share: 1,
+    description: 'An executable gets the names of a folder in the order of a hash.',
+  },
+  boot_clocks: {
+    share: 1,
+    description: 'The monotonic clock of an executable counts from the boot of its own machine.',
+  },
+  short_writes: {
+    share: 0.5,
+    description: "A socket or a disk that fills up takes only a part of an executable's write.",
+  },
+  interrupted_waits: {
+    share: 0.5,
+    description: 'After a pause, epoll_wait and some other calls of an executable fail with EINTR.',
+  },
 } as const;
 
 export type MachineBehaviour = keyof typeof machineBehaviours;
 
 export const behaviourNames = Object.keys(machineBehaviours) as MachineBehaviour[];
+
+/** Only a user's Linux executables meet these. */
+export const kernelBehaviours: readonly MachineBehaviour[] = [
+  'folder_order',
+  'boot_clocks',
+  'short_writes',
+  'interrupted_waits',
+];
 
 const setting = z.union(
   [

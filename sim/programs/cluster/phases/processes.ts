@@ -36,6 +36,13 @@ export const placeOf = (life: Process): Place => places.get(life.id) as Place;
 export const serverOf = (life: Process): RunningServer | undefined =>
   places.get(life.id)?.spec.role?.server;
 
+/** Whether it is one of the user's Linux executables. */
+export const meetsKernel = ({ versions }: NodeSpec): boolean =>
+  versions.every(({ callsKernel, isStandIn }) => callsKernel && !isStandIn);
+
+export const noticesPause = ({ life }: { readonly life: Process }): boolean =>
+  life.harsh.interrupted_waits !== undefined && meetsKernel(placeOf(life).spec);
+
 /** More than the first process ids of a cluster span, so that a restart takes an unused one. */
 const PIDS_PER_RESTART = 20_000;
 
@@ -70,7 +77,8 @@ export function begin(
   const startSeed = hasInit && program !== last ? 0 : startSeedOf(runSeed, isLong);
   const isFirst = incarnation === 0 && (!isLong || effects.isStarting === true);
   const start = program.sharesStarts && isFirst && { start: { seed: startSeed, isLong } };
-  const life = program.start({ ...options, ...ids, ...run, ...start }, place.cache);
+  const shared = program.callsKernel && { machineSeed: startSeed };
+  const life = program.start({ ...options, ...shared, ...ids, ...run, ...start }, place.cache);
   places.set(life.id, { ...place, step, before });
   return life;
 }

@@ -71,6 +71,7 @@ const [QUICK_POLLS, POLL_TIME, LONGEST_POLL] = [32, 50 * MICROSECOND, 10 * MILLI
  */
 export function pollDelay(thread: Thread): number {
   if (thread.waitsFor !== null || ++thread.polls <= QUICK_POLLS) return 0;
+  thread.isOnlyPolling = true;
   return Math.min(POLL_TIME * (thread.polls - QUICK_POLLS), LONGEST_POLL);
 }
 
@@ -108,7 +109,8 @@ export function write(
   if (taken === E.PIPE && maySignal) raiseInThread(thread, sentBy(thread.process.pid, SIG.PIPE));
   if (taken > 0) thread.progress += taken;
   const hasMore = taken === E.AGAIN || (taken > 0 && thread.progress < bytes.length);
-  return hasMore && mayWait && blocks(file) ? waitMore() : thread.progress || taken;
+  const waits = hasMore && mayWait && blocks(file) && !(file instanceof DiskFile);
+  return waits ? waitMore() : thread.progress || taken;
 }
 
 function duplicateTo(thread: Thread, descriptor: number, to: number, flags: number): number {

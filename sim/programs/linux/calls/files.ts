@@ -5,7 +5,7 @@ import { expectModelled, fail, notModelled } from '../errors.ts';
 import { DiskFile, syncDisk, syncFile } from '../files/disk-file.ts';
 import { Device, openMadeUp, TextFile } from '../files/made-up.ts';
 import { addDescriptor, expectFlags, fileOf } from '../files/open-file.ts';
-import { create, createIn, expectSpace, find, locate } from '../files/tree.ts';
+import { create, createIn, expectDisk, find, locate } from '../files/tree.ts';
 import { give, wait, type Calls, type OpenFile, type Result, type Thread } from '../kernel.ts';
 import { OPTION, Socket } from '../net/socket.ts';
 import { fileFor, gather, lengthOf, read, readParts, scatter, write } from './descriptors.ts';
@@ -97,8 +97,7 @@ function writeAt(thread: Thread, descriptor: number, parts: Parts, position: num
   const file = fileFor(thread, descriptor, 'write');
   if (position < 0) return E.INVAL;
   if (file instanceof Device) return file.write(thread, gather(thread, parts));
-  onDisk(file, E.SPIPE).writeAt(thread.kernel, position, gather(thread, parts));
-  return lengthOf(parts);
+  return onDisk(file, E.SPIPE).writeAt(thread.kernel, position, gather(thread, parts));
 }
 
 function sync(thread: Thread, descriptor: number, isDataOnly: boolean): number {
@@ -146,6 +145,8 @@ function sendFile(
     if (sent <= 0) return sent === E.AGAIN && mayWait ? waitMore() : thread.progress || sent;
     if (offset === 0) source.position += sent;
     thread.progress += give(thread, offset, words(at + sent), sent);
+    // The next write might fail, and hide what has been sent.
+    if (target instanceof DiskFile && kernel.diskError !== null) return thread.progress;
   }
 }
 
@@ -196,12 +197,12 @@ export const fileCalls = {
     const [{ kernel }, how] = [thread, mode & ~FALLOC.KEEP_SIZE];
     if (how !== 0 && how !== FALLOC.ZERO_RANGE && (mode | 0) !== FALLOC.PUNCH_HOLE)
       return E.OPNOTSUPP;
-    expectSpace(kernel, file.number);
+    const reserves = (mode | 0) !== FALLOC.PUNCH_HOLE;
+    expectDisk(kernel, file.number, reserves && file.roomAt(kernel, offset, length) < length);
     if (how !== 0) file.punchHole(kernel, offset, offset + length);
     if ((mode & FALLOC.KEEP_SIZE) === 0 && offset + length > file.content(kernel).size)
       file.resize(kernel, offset + length);
-    if ((mode | 0) !== FALLOC.PUNCH_HOLE)
-      disks.reserve(kernel.disk, file.number, offset, offset + length);
+    if (reserves) disks.reserve(kernel.disk, file.number, offset, offset + length);
     return 0;
   },
   /** It flushes neither the drive's cache nor the size of the file, so nothing becomes durable. */
@@ -211,7 +212,7 @@ export const fileCalls = {
     return offset < 0 || length < 0 ? E.INVAL : 0;
   },
   sync({ kernel }) {
-    if (kernel.diskError === null) syncDisk(kernel);
+    if (kernel.diskError !== 'EIO') syncDisk(kernel);
     return 0;
   },
   syncfs(thread, descriptor) {

@@ -1,6 +1,7 @@
 /** Directories and the names in them. */
 import { disks, type Inode } from '../../machine/index.ts';
 import { AT, E, roundUp, words } from '../abi.ts';
+import { inFolderOrder } from '../choices.ts';
 import { expectModelled, fail } from '../errors.ts';
 import { DiskFile } from '../files/disk-file.ts';
 import { expectFlags, fileOf, fileOrPathOf, openFiles } from '../files/open-file.ts';
@@ -140,7 +141,7 @@ function list(thread: Thread, descriptor: number, to: number, size: number): num
   if (file.position === 0 || file.listing === null) {
     const names = isMadeUp
       ? [...thread.process.descriptors.keys()].toSorted((a, b) => a - b).map(String)
-      : namesIn(kernel.disk, file.number);
+      : inFolderOrder(kernel, file.path, namesIn(kernel.disk, file.number));
     file.listing = ['.', '..', ...names];
     file.noteAccess(kernel);
   }

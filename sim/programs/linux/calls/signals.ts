@@ -1,11 +1,13 @@
 /** Signals. The driver builds a handler's frame on the thread's stack, as Linux does. */
 import { E, ints, MICROSECOND, setWord, SIG, SIGNALS, USER, wordAt, words } from '../abi.ts';
-import { callNumber } from '../call-names.ts';
+import { callName, callNumber } from '../call-names.ts';
+import { occasionOf } from '../choices.ts';
 import { CallError, notModelled } from '../errors.ts';
 import { classifyFault } from '../files/mappings.ts';
 import { finish, give, setRegisters, threadsOf } from '../kernel.ts';
 import type { Kernel, PendingSignal, Process, SignalAction, Thread } from '../kernel.ts';
 import { INITIAL_FLAGS } from '../loader.ts';
+import { Socket } from '../net/socket.ts';
 import { REG, THREAD_SIZE } from '../stepper.ts';
 import { timeBytes } from './time.ts';
 
@@ -114,6 +116,26 @@ function interrupt(thread: Thread, signal: number): void {
       timeBytes(Math.max(deadline - kernel.now, 0), number === SELECT ? MICROSECOND : 1),
     );
   finish(thread, E.INTR);
+}
+
+/** The calls that signal(7) lists as interrupted by a stop, even without a handler. */
+function endsAtStop({ call: [number = 0, descriptor = 0], process, deadline }: Thread): boolean {
+  const [name, file] = [callName(number), process.descriptors.get(descriptor | 0)?.file];
+  if (name.startsWith('epoll_') || number === SIGTIMEDWAIT) return true;
+  return (
+    /^(?:accept|connect|recv|send|read|write)/.test(name) &&
+    file instanceof Socket &&
+    deadline < Infinity
+  );
+}
+
+export function interruptAfterPause(kernel: Kernel): void {
+  for (const thread of kernel.threads) {
+    if (thread.waitsFor !== 'change' || thread.isOnlyPolling || !endsAtStop(thread)) continue;
+    const occasion = occasionOf(kernel, 'interrupted_waits');
+    occasion?.report(`the pause interrupted ${callName(thread.call[0] as number)}`);
+    if (occasion !== null) finish(thread, thread.progress || E.INTR);
+  }
 }
 
 export function takePending(

@@ -73,9 +73,10 @@ const attributeOf = (flags: number) => (thread: Thread, name: number) =>
 const attributeOfOpen = (thread: Thread, descriptor: number) =>
   noAttributes(statusOfOpen(thread, descriptor));
 
-/** 64 GB, of which half is free. */
+/** 64 GB, of which half is free unless the disk is full. */
 function describeDisk(thread: Thread, { fileSystem }: Status, to: number): number {
-  const free = 1 << 23;
+  const free = thread.kernel.diskError === 'ENOSPC' && !fileSystem ? 0 : 1 << 23;
+  if (free === 0) thread.kernel.isFilling = false;
   const fields = [fileSystem ? TMPFS : EXT4, BLOCK, 1 << 24, free, free, 1 << 20, 1 << 19];
   return give(thread, to, words(...fields, 0, 255, BLOCK, 0, 0, 0, 0, 0));
 }

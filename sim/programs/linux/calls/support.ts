@@ -11,7 +11,7 @@ const MODELLED = `
   rt_sigtimedwait sched_get_priority_max sched_get_priority_min sched_yield select sendfile
   set_tid_address setpgid setsid shutdown signalfd signalfd4 socketpair symlink
   symlinkat time timer_delete timer_getoverrun timer_gettime timerfd_gettime truncate umask uname
-  unlink unlinkat vfork wait4 waitid write writev`;
+  unlink unlinkat vfork wait4 waitid write writev getdents64`;
 const ABSENT = `
   clone3 copy_file_range get_mempolicy io_uring_setup memfd_create openat2 pidfd_open pkey_alloc
   rseq set_mempolicy statx`;
@@ -29,6 +29,7 @@ const CAVEATS = {
     'kill tkill tgkill rt_sigqueueinfo': 'a signal that stops a process, or is for process 1',
     'getitimer setitimer timer_create timerfd_create': 'timers of processor time',
     'fcntl ioctl prctl arch_prctl': 'uncommon commands',
+    fallocate: 'inserting and collapsing a range',
     flock: 'a lock on a pipe, socket or device',
     close_range: '`CLOSE_RANGE_UNSHARE`',
     renameat2: 'flags other than `RENAME_NOREPLACE`',
@@ -44,8 +45,6 @@ const CAVEATS = {
     'stat fstat lstat newfstatat utimensat': 'times are whole milliseconds',
     'getxattr lgetxattr fgetxattr listxattr llistxattr flistxattr': 'always `EOPNOTSUPP`',
     'fsync fdatasync msync sync syncfs': 'the call returns at once, and later output waits',
-    fallocate: 'it reserves no space',
-    getdents64: 'the order of a folder is the same in all runs',
     'statfs fstatfs sysinfo getrusage times mincore getcpu': 'the figures are made up',
     'readahead fadvise64 sync_file_range mlock munlock': 'no effect',
     'setpriority sched_setscheduler sched_setaffinity': 'no effect on the order of threads',

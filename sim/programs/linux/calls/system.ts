@@ -1,6 +1,7 @@
 /** What a program can ask about its machine, and the settings of a process. */
 import { basename } from 'node:path';
 import { E, ints, SECOND, USER, wordAt, words } from '../abi.ts';
+import { uptimeOf } from '../choices.ts';
 import { fail, notModelled } from '../errors.ts';
 import { MEMORY_KB } from '../files/made-up.ts';
 import { expectFlags } from '../files/open-file.ts';
@@ -103,7 +104,7 @@ export const systemCalls = {
   getrusage: (thread, who, to) =>
     Math.abs(who | 0) > 1 ? E.INVAL : give(thread, to, Buffer.alloc(144)),
   sysinfo(thread, to) {
-    const [uptime, memory] = [Math.floor(thread.kernel.now / SECOND), MEMORY_KB * 1024];
+    const [uptime, memory] = [Math.floor(uptimeOf(thread.kernel) / SECOND), MEMORY_KB * 1024];
     return give(thread, to, words(uptime, 0, 0, 0, memory, memory / 2, 0, 0, 0, 0, 1, 0, 0, 1));
   },
   uname(thread, to) {

@@ -1,5 +1,6 @@
 /** Clocks and sleeps. The clocks of processor time show the monotonic time. */
 import { E, MICROSECOND, MILLISECOND, SECOND, words } from '../abi.ts';
+import { uptimeOf } from '../choices.ts';
 import { expectModelled, fail, notModelled } from '../errors.ts';
 import { sleepOf } from '../go-monitor.ts';
 import { give, wait, type Calls, type Kernel, type Result, type Thread } from '../kernel.ts';
@@ -31,8 +32,10 @@ export function readDuration({ process }: Thread, address: number, unit = 1, sin
 
 /** The nanoseconds until the absolute time at `address`. */
 export function timeUntil(thread: Thread, address: number, isWall: boolean): number {
-  const { now, wallOffset } = thread.kernel;
-  return readDuration(thread, address, 1, isWall ? EPOCH : 0) - now - (isWall ? wallOffset : 0);
+  const { now, wallOffset, clockShift } = thread.kernel;
+  return (
+    readDuration(thread, address, 1, isWall ? EPOCH : clockShift) - now - (isWall ? wallOffset : 0)
+  );
 }
 
 export function timeBytes(time: number, unit = 1, since = 0): Buffer {
@@ -61,8 +64,11 @@ export const timeCalls = {
     }),
   /** The scheduler lets the thread rest. */
   sched_yield: () => 0,
-  clock_gettime: (thread, clock, to) =>
-    give(thread, to, isWallClock(clock) ? wallBytes(thread.kernel) : timeBytes(thread.kernel.now)),
+  clock_gettime(thread, clock, to) {
+    const { kernel } = thread;
+    if (isWallClock(clock)) return give(thread, to, wallBytes(kernel));
+    return give(thread, to, timeBytes(isProcessorClock(clock) ? kernel.now : uptimeOf(kernel)));
+  },
   clock_getres: (thread, clock, to) =>
     (clock | 0) > LAST_CLOCK ? E.INVAL : give(thread, to, timeBytes(1)),
   gettimeofday: (thread, to) => give(thread, to, wallBytes(thread.kernel, MICROSECOND)),

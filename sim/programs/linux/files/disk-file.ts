@@ -1,12 +1,13 @@
 /** An open file or directory of the node's file system. */
 import { disks, syncAll, type Content, type Inode } from '../../machine/index.ts';
 import { E, O } from '../abi.ts';
+import { partThatFits } from '../choices.ts';
 import { fail } from '../errors.ts';
 import type { Kernel, Process, Status, Thread } from '../kernel.ts';
 import { checkLimit } from '../limits.ts';
 import { changeFile, collectStores } from './mappings.ts';
 import { BaseFile, releaseLocks } from './open-file.ts';
-import { bytesOf, dropIfUnused, expectSpace, statusOf, steadyMs, wallMs } from './tree.ts';
+import { bytesOf, dropIfUnused, expectDisk, statusOf, steadyMs, wallMs } from './tree.ts';
 
 /** `O_DIRECT` transfers whole sectors. It bypasses the page cache, but not that of the drive. */
 const SECTOR = 512;
@@ -23,14 +24,14 @@ export function syncFile(kernel: Kernel, number: number, isDataOnly: boolean): v
     disks.updateInode(kernel.disk, number, { data: failed });
     disks.record(kernel.disk, 'failed sync');
   }
-  expectSpace(kernel);
+  expectDisk(kernel);
   kernel.network.flush();
   new disks.Syncs(kernel).begin(number, { isStrict, isDataOnly }, null);
 }
 
 export function syncDisk(kernel: Kernel): void {
   collectStores(kernel);
-  expectSpace(kernel);
+  expectDisk(kernel);
   const before = { ...kernel.disk };
   syncAll(kernel.disk);
   disks.record(kernel.disk, 'sync');
@@ -69,7 +70,7 @@ export class DiskFile extends BaseFile {
     const bytes = bytesOf(kernel, inode);
     if (position < bytes.size) this.expectAligned(position, length);
     // Disk faults do not affect the host's files.
-    if (kernel.diskError === 'EIO' && inode.shipped === null) expectSpace(kernel, this.number);
+    if (inode.shipped === null) expectDisk(kernel, this.number);
     this.noteAccess(kernel);
     return bytes.read(position, length);
   }
@@ -83,23 +84,38 @@ export class DiskFile extends BaseFile {
   }
 
   override write({ kernel }: Thread, bytes: Buffer): number {
-    this.position = this.writeAt(kernel, this.position, bytes);
-    return bytes.length;
+    const taken = this.writeAt(kernel, this.position, bytes);
+    const isAppend = taken > 0 && (this.flags & O.APPEND) !== 0;
+    this.position = isAppend ? this.content(kernel).size : this.position + taken;
+    return taken;
   }
-  /** Returns the position after the bytes. */
-  writeAt(kernel: Kernel, position: number, bytes: Buffer): number {
-    if (bytes.length === 0) return position;
-    expectSpace(kernel, this.number);
+
+  /** How many of these bytes the disk has room for. */
+  roomAt(kernel: Kernel, at: number, length: number): number {
+    if (kernel.diskError !== 'ENOSPC' || this.inode(kernel).tmpfs) return length;
+    return disks.roomAt(this.inode(kernel), this.content(kernel), at, length);
+  }
+
+  /** Returns how many bytes it has taken. */
+  writeAt(kernel: Kernel, position: number, given: Buffer): number {
+    const { length } = given;
+    if (length === 0) return 0;
+    expectDisk(kernel, this.number);
     const content = this.content(kernel);
     const at = (this.flags & O.APPEND) === 0 ? position : content.size;
-    checkLimit('fileSize', at + bytes.length);
-    this.expectAligned(at, bytes.length);
+    checkLimit('fileSize', at + length);
+    this.expectAligned(at, length);
+    const room = this.roomAt(kernel, at, length);
+    const bytes =
+      room === length
+        ? given
+        : given.subarray(0, partThatFits(kernel, this.path, [at, length], room) || fail(E.NOSPC));
     checkLimit('written', (kernel.bytesWritten += bytes.length));
     disks.record(kernel.disk, `write ${this.path} ${at}`, bytes);
     changeFile(kernel, this.number, disks.withBytes(content, at, bytes), [at, at + bytes.length]);
     if ((this.flags & O.DSYNC) !== 0)
       syncFile(kernel, this.number, (this.flags & O.SYNC) !== O.SYNC);
-    return at + bytes.length;
+    return bytes.length;
   }
 
   resize(kernel: Kernel, size: number): void {

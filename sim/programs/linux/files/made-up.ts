@@ -3,6 +3,7 @@ import { basename } from 'node:path';
 import { tcp } from '../../machine/index.ts';
 import { E, S, SECOND, USER } from '../abi.ts';
 import { STACK_SIZE, STACK_TOP } from '../address-space.ts';
+import { uptimeOf } from '../choices.ts';
 import { PROCESSORS, randomBytes, threadsOf } from '../kernel.ts';
 import type { Kernel, OpenFile, Status, Thread } from '../kernel.ts';
 import { NAME_SERVER } from '../net/dns.ts';
@@ -108,7 +109,7 @@ const texts = new Map<string, (thread: Thread) => string>(
     '/proc/meminfo': () =>
       `MemTotal: ${MEMORY_KB} kB\nMemFree: ${MEMORY_KB / 2} kB\n` +
       `MemAvailable: ${MEMORY_KB / 2} kB\n`,
-    '/proc/uptime': ({ kernel }: Thread) => `${(kernel.now / SECOND).toFixed(2)} 0.00\n`,
+    '/proc/uptime': ({ kernel }: Thread) => `${(uptimeOf(kernel) / SECOND).toFixed(2)} 0.00\n`,
     '/proc/self/status': describeProcess,
     '/proc/self/cmdline': ({ process }: Thread) => process.args.map((one) => `${one}\0`).join(''),
     // The C library finds the main thread's stack here, and Java its start in field 28 of `stat`.

@@ -172,10 +172,13 @@ export const wallMs = ({ now, wallOffset }: Kernel): number =>
   EPOCH * 1000 + Math.floor((now + wallOffset) / MILLISECOND);
 export const steadyMs = ({ now, bootTime }: Kernel): number => (now - bootTime) / MILLISECOND;
 
-/** Fails while the disk that has this inode is full or failing. */
-export function expectSpace({ disk, diskError }: Kernel, number = ROOT): void {
-  if (diskError !== null && !inodeOf(disk, number).tmpfs)
-    fail(diskError === 'EIO' ? E.IO : E.NOSPC);
+/** Fails while the disk that has this inode is failing, or is full and a new block is needed. */
+export function expectDisk(kernel: Kernel, number = ROOT, needsBlock = false): void {
+  if (kernel.diskError === null || inodeOf(kernel.disk, number).tmpfs) return;
+  if (kernel.diskError === 'EIO') fail(E.IO);
+  if (!needsBlock) return;
+  kernel.isFilling = false;
+  fail(E.NOSPC);
 }
 
 /** A new inode without a name, in the file system of a directory. */
@@ -185,7 +188,7 @@ export function createIn(
   kind: Inode['kind'],
   fields: Partial<Inode>,
 ): number {
-  expectSpace(kernel, directory);
+  expectDisk(kernel, directory, kind === 'directory');
   checkLimit('files', kernel.disk.inodeCount + 1);
   const { tmpfs } = inodeOf(kernel.disk, directory);
   return addInode(kernel.disk, kind, wallMs(kernel), { ...fields, tmpfs }).number;

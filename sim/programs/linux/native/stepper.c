@@ -46,7 +46,7 @@ static struct {
 } settings;
 
 static struct { long what, values[6], now, lengths[2]; char bytes[MOST_READ]; } report;
-static long now, wall_offset, clock_reads_left, thread_pointer, ticks, has_write_failed, quiet_epoll;
+static long now, wall_offset, clock_shift, clock_reads_left, thread_pointer, ticks, has_write_failed, quiet_epoll;
 static char scratch[8192], signal_stack[65536];
 
 #define HIDDEN __attribute__((visibility("hidden")))
@@ -151,7 +151,7 @@ static void obey(void) {
       break;
     case RUN:
       current = threads + given[0], now = given[1], wall_offset = given[2], quiet_epoll = given[3];
-      clock_reads_left = CLOCK_READS_PER_TURN, has_write_failed = 0;
+      clock_shift = given[4], clock_reads_left = CLOCK_READS_PER_TURN, has_write_failed = 0;
       return;
     }
   }
@@ -167,7 +167,9 @@ static long read_clock(int is_wall) {
 }
 
 static int vdso_clock_gettime(int clock, struct timespec *to) {
-  long time = read_clock(clock == CLOCK_REALTIME || clock == CLOCK_REALTIME_COARSE || clock == CLOCK_TAI);
+  int is_wall = clock == CLOCK_REALTIME || clock == CLOCK_REALTIME_COARSE || clock == CLOCK_TAI;
+  int is_processor = clock < 0 || clock == CLOCK_PROCESS_CPUTIME_ID || clock == CLOCK_THREAD_CPUTIME_ID;
+  long time = read_clock(is_wall) + (is_wall || is_processor ? 0 : clock_shift * SECOND);
   to->tv_sec = time / SECOND, to->tv_nsec = time % SECOND;
   return 0;
 }

@@ -2,12 +2,17 @@
 import type { NodeId, OpenStream } from '../../../engine/index.ts';
 import { PROBE, tcp, type Segment, type Syn } from '../../machine/index.ts';
 import { E } from '../abi.ts';
+import { occasionOf } from '../choices.ts';
 import { Alarm, type Network } from './network.ts';
 
 /** What follows "at once" leaves a thread the time to read what came before. */
 const IMMEDIATE_MS = 0.1;
 /** Less than the clock can show. An alarm that is set for such a rest would ring for ever. */
 const ROUNDING_MS = 0.000_000_5;
+/** A new connection takes between this and twice as much at once: 32 segments of Ethernet. */
+const FIRST_BURST = 32 * 1448;
+/** How long the socket is full after that. */
+const DRAIN_MS = 0.5;
 const ERRORS = { ETIMEDOUT: E.TIMEDOUT, ECONNRESET: E.CONNRESET, EPIPE: E.PIPE };
 const FAILURE = new Error('the connection has failed');
 
@@ -35,6 +40,8 @@ export class Link extends tcp.Connection {
   private readonly end: LinkEnd;
   isOpening = false;
   private wasFull = false;
+  /** The bytes since its last segment, and how many always fit. Linux lets that buffer grow. */
+  private readonly burst = { size: 0, most: FIRST_BURST, isDraining: false };
   private timeouts: Timeouts = { idleMs: 0, probeMs: 0, dataMs: 0 };
   private heardMs = 0;
   private alarm: Alarm | null = null;
@@ -49,6 +56,10 @@ export class Link extends tcp.Connection {
     const { id, steady, harsh } = network;
     return this.peer === id ? { id, steady, harsh, startOptions: { isStandIn: true } } : network;
   }
+  override get room(): number {
+    return this.burst.isDraining ? 0 : super.room;
+  }
+
   /** As in Linux, a full socket is writable again only when a good part of its buffer is free. */
   get hasRoom(): boolean {
     return !this.isOpening && this.room >= tcp.WINDOW / 4;
@@ -79,14 +90,34 @@ export class Link extends tcp.Connection {
     this.reset();
     this.fail(true);
   }
-  /** Returns how many bytes it has taken. */
-  write(bytes: Buffer): number {
-    const length = Math.min(bytes.length, this.room);
+  /** Returns how many bytes it has taken. `buffer`: its `SO_SNDBUF`, if that is set. */
+  write(bytes: Buffer, buffer = 0): number {
+    const length = this.partThatFits(Math.min(bytes.length, this.room), buffer);
     this.inbox.isStreaming = false;
     this.send(bytes.toString('latin1', 0, length));
     this.wasFull ||= !this.hasRoom;
     return length;
   }
+  private partThatFits(length: number, buffer: number): number {
+    const { burst, network, peer } = this;
+    const free = Math.max(Math.max(burst.most, buffer) - burst.size, 1);
+    burst.size += length;
+    if (length <= free || peer === network.id) return length;
+    const occasion = occasionOf(network.kernel, 'short_writes');
+    burst.most = Math.min(2 * burst.most, tcp.WINDOW);
+    if (occasion === null) return length;
+    const taken = free + occasion.draw(Math.min(length - free, FIRST_BURST));
+    occasion.report(`a socket took only ${taken} of ${length} bytes for ${peer} at once`);
+    burst.isDraining = true;
+    void new Alarm(network, DRAIN_MS, this, 'drain');
+    return taken;
+  }
+
+  drain(): void {
+    this.burst.isDraining = false;
+    if (!this.isClosed) this.offerRoom();
+  }
+
   close(resets: boolean): void {
     this.alarm?.close();
     this.release(resets || this.isOpening);
@@ -116,6 +147,7 @@ export class Link extends tcp.Connection {
     return new Alarm(this.network, ms || IMMEDIATE_MS, this.inbox, task);
   }
   protected transmit(segment: Segment): void {
+    this.burst.size = 0;
     const { dataMs, probeMs } = this.timeouts;
     const givesUpMs = segment.got === PROBE ? probeMs : dataMs;
     this.network.transmit(this.peer, givesUpMs === 0 ? segment : { ...segment, givesUpMs });
@@ -139,6 +171,10 @@ export class Link extends tcp.Connection {
   }
   protected onSegment(): void {
     this.heardMs = this.network.steady;
+    this.offerRoom();
+  }
+
+  private offerRoom(): void {
     if (!this.wasFull || !this.hasRoom) return;
     this.wasFull = false;
     this.end.onWritable();

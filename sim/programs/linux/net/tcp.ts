@@ -146,7 +146,9 @@ export class TcpSocket extends InetSocket implements LinkEnd {
   send(_thread: Thread, { bytes }: Message): number {
     const { link } = this;
     if (link === null || this.isWriteShut) return this.takeError() || E.PIPE;
-    return link.isOpening || (link.room === 0 && bytes.length > 0) ? E.AGAIN : link.write(bytes);
+    return link.isOpening || (link.room === 0 && bytes.length > 0)
+      ? E.AGAIN
+      : link.write(bytes, this.option(OPTION.SNDBUF));
   }
   override readiness(): number {
     return super.readiness() | (this.link === null && this.backlog === null ? POLL.HUP : 0);

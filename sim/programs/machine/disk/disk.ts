@@ -84,6 +84,8 @@ export interface Disk {
   journaled: number;
   /** The size of the files that only pending changes keep in memory. */
   freedBytes: number;
+  /** When its machine last lost power, on the steady clock. */
+  lostPowerAt?: number;
   /** A hash of all operations so far. Reading changes inode numbers, so they are no part of it. */
   digest: number;
 }

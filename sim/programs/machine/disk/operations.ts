@@ -6,5 +6,5 @@ export { setEntry, updateInode } from './disk.ts';
 export { cleanData, withContent, withFailedSync, writtenBack } from './file-data.ts';
 export { withLayout } from './layout.ts';
 export { changeNames } from './names.ts';
-export { bytesOccupied, reserve, unreserve } from './space.ts';
+export { bytesOccupied, reserve, roomAt, unreserve } from './space.ts';
 export { Syncs } from './sync.ts';

@@ -36,7 +36,7 @@ export interface Aftermath {
 }
 
 export function afterPowerCut(before: Disk, cut: PowerCut): Aftermath {
-  const disk = { ...before };
+  const disk = { ...before, lostPowerAt: cut.now };
   writeBackNames(disk, cut.now);
   restoreFreed(disk);
   const files = new Map<number, FileOutcome>();

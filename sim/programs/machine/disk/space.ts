@@ -1,12 +1,27 @@
 /** The blocks that a file occupies: those that were written, and those that it has reserved. */
-import { BLOCK } from './content.ts';
+import { BLOCK, type Content } from './content.ts';
 import { inodeOf, record, updateInode, type Disk, type Inode } from './disk.ts';
-import { countKeys } from './table.ts';
+import { countKeys, get } from './table.ts';
 
 export function bytesOccupied({ data, reserved = [] }: Inode): number {
   const { blocks } = data.cached.content;
   const unwritten = reserved.map(([first, end]) => end - first - countKeys(blocks, first, end));
   return BLOCK * unwritten.reduce((sum, count) => sum + count, countKeys(blocks));
+}
+
+/** How many bytes of a write need no new block. A full disk takes only those. */
+export function roomAt(
+  { reserved = [] }: Inode,
+  { blocks }: Content,
+  at: number,
+  length: number,
+): number {
+  const has = (index: number) =>
+    get(blocks, index) !== undefined ||
+    reserved.some(([first, end]) => first <= index && index < end);
+  let end = at;
+  while (end < at + length && has(Math.floor(end / BLOCK))) end += BLOCK - (end % BLOCK);
+  return Math.min(end - at, length);
 }
 
 /** Reserves each block that has a byte between two positions. */

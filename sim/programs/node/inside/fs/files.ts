@@ -8,6 +8,7 @@ import {
   withFailedSync,
   writtenBack,
 } from '../../../machine/disk/file-data.ts';
+import { roomAt } from '../../../machine/disk/space.ts';
 import { running } from '../../runtime.ts';
 import { SYNC_FLAGS, type Transfer } from './arguments.ts';
 import { deviceInode, devices, type Device } from './devices.ts';
@@ -58,7 +59,7 @@ export function open(path: string, flags: number, mode: number): number {
   if (inode === null) {
     if (!has(O_CREAT)) throw fail('ENOENT');
     if (path.endsWith('/')) throw fail('EISDIR');
-    expectSpace('open', path);
+    expectSpace('open', false, path);
   } else if (has(O_CREAT | O_EXCL)) throw fail('EEXIST');
   else if (has(O_DIRECTORY) && inode.kind !== 'directory') throw fail('ENOTDIR');
   else if (inode.kind === 'link') throw fail('ELOOP');
@@ -120,10 +121,10 @@ export function write(descriptor: number, { bytes, position }: Transfer): number
   const file = fileOf(descriptor, 'write');
   if (!mayWrite(file.flags)) throw fileError('EBADF', 'write');
   if (bytes.length === 0) return 0;
-  expectSpace('write');
   const inode = inodeBehind(descriptor, 'write');
   const content = contentOf(inode);
   const at = (file.flags & O_APPEND) === 0 ? (position ?? file.position) : content.size;
+  expectSpace('write', roomAt(inode, content, at, bytes.length) < bytes.length);
   it.checkLimit('fileSize', at + bytes.length);
   record(it.disk, `write ${file.path} ${at}`, bytes);
   replaceContent(inode, withBytes(content, at, bytes));
@@ -172,6 +173,6 @@ export function sync(descriptor: number, syscall: string, done: (() => void) | n
     updateInode(it.disk, number, { data: withFailedSync(writtenBack(data, it.steady)) });
     record(it.disk, 'failed sync');
   }
-  expectSpace(syscall);
+  expectSpace(syscall, false);
   it.syncs.begin(number, { isStrict, isDataOnly: syscall === 'fdatasync' }, done);
 }

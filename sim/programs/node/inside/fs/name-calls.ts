@@ -14,7 +14,7 @@ import { remove, rename, withUmask, type Place } from './tree.ts';
 function vacant(path: string, syscall: string): Place {
   const place = locate(path.replace(/(?<=[^/])\/+$/, ''), syscall, false);
   if (place.inode !== null) throw fileError('EEXIST', syscall, path);
-  expectSpace(syscall, path);
+  expectSpace(syscall, !syscall.endsWith('link'), path);
   return place;
 }
 

@@ -110,10 +110,11 @@ export function contentOf({ kind, shipped, data }: Inode): Content {
   return kind === 'file' && shipped !== null ? packagedContent(shipped) : data.cached.content;
 }
 
-/** Throws while the disk is full or failing. */
-export function expectSpace(syscall: string, path?: string): void {
+/** Throws while the disk is failing, or is full and the call needs a new block. */
+export function expectSpace(syscall: string, needsBlock: boolean, path?: string): void {
   const { diskError } = running();
-  if (diskError !== null) throw fileError(diskError, syscall, path);
+  if (diskError === 'EIO' || (diskError !== null && needsBlock))
+    throw fileError(diskError, syscall, path);
 }
 
 export function create(place: Place, kind: Kind, fields: Partial<Inode>): number {
