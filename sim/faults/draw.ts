@@ -65,7 +65,7 @@ export function withOneLoss(
   entries: readonly TimedFault[],
   earlier: readonly TimedFault[] = [],
 ): TimedFault[] {
-  const isLoss = ({ fault }: TimedFault) => ['destroy', 'wipe'].includes(fault.kind);
+  const isLoss = ({ fault }: TimedFault) => ['destroy', 'wipe', 'corrupt'].includes(fault.kind);
   const first = earlier.find(isLoss) ?? entries.find(isLoss);
   return entries.filter((one) => one === first || !isLoss(one));
 }

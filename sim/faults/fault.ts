@@ -128,6 +128,9 @@ export type ConnectionFault =
 /** Like `wipe`, but no restart brings the node back. A `heal` replaces it by an empty one. */
 export type DestroyFault = { readonly kind: 'destroy'; readonly nodes: readonly NodeRef[] };
 
+/** Kills the process, and damages one of its files. */
+export type CorruptFault = { readonly kind: 'corrupt'; readonly nodes: readonly NodeRef[] };
+
 /** Holds the next connection on which a message is sent among these nodes, or to or by one. */
 export type StallFault = { readonly kind: 'stall'; readonly nodes: readonly NodeRef[] };
 
@@ -155,9 +158,9 @@ export type DiskFault = {
     | 'corrupt-entry'
     /** Every sync that begins takes byUs longer. */
     | 'slow'
-    /** No sync begins, so everything that waits for a write keeps waiting. */
+    /** No sync of a protocol begins, so its messages keep waiting. Programs get no new block. */
     | 'full'
-    /** Like `full`, but programs get EIO, also on reads. */
+    /** No sync begins, and programs get EIO, also on reads. */
     | 'failing';
   readonly byUs?: number;
   /** For `lose-unsynced`: see NodeFault. */
@@ -277,6 +280,7 @@ export type ReleasedFault =
 export type Fault =
   | ReleasedFault
   | DestroyFault
+  | CorruptFault
   | StallFault
   | { readonly kind: 'end'; readonly what: 'stall'; readonly fault: StallFault };
 

@@ -34,6 +34,7 @@ const examples: { readonly [name: string]: Fault } = {
   upgrade: { kind: 'upgrade', nodes },
   restart: { kind: 'restart', nodes },
   wipe: { kind: 'wipe', nodes },
+  corrupt: { kind: 'corrupt', nodes },
   destroy: { kind: 'destroy', nodes },
   stall: { kind: 'stall', nodes },
   pause: { kind: 'pause', nodes },

@@ -1,7 +1,7 @@
 /** Disk faults: faked fsync, torn or lost writes, corruption, and slow, full or failing disks. */
-import { crash, startSync, type World } from '../../engine/index.ts';
+import { crash, kill, startSync, type World } from '../../engine/index.ts';
 import { spare } from './nodes.ts';
-import type { DiskFault } from '../fault.ts';
+import type { CorruptFault, DiskFault } from '../fault.ts';
 import { drawFault, namesOf, resolveNodes } from '../nodes.ts';
 import type { Performed } from '../performed.ts';
 
@@ -21,6 +21,30 @@ export function performDisk(world: World, fault: DiskFault): Performed {
   for (const node of actors) begin(world, node, problem, fault.byUs ?? 0);
   const done = { ...fault, nodes: namesOf(world, actors) };
   return { done, undo: actors.length === 0 ? null : { kind: 'end', what: 'disk', fault: done } };
+}
+
+/** A protocol whose nodes have files. It returns their durable fields with the damage. */
+interface WithFiles {
+  corrupt?(node: string, fields: object, choose: (bound: number) => number): object;
+}
+
+export function performCorrupt(world: World, fault: CorruptFault): Performed {
+  const actors = resolveNodes(world, fault.nodes, ({ status }) => status !== 'down');
+  const [protocol, choose] = [
+    world.protocol as WithFiles,
+    (bound: number) => drawFault(world, bound),
+  ];
+  for (const node of actors) {
+    kill(world, node);
+    const { id, disk } = world.own(node);
+    if (protocol.corrupt === undefined) disk.damage(choose);
+    else if (disk.content !== null) disk.settle(protocol.corrupt(id, disk.content, choose));
+  }
+  const nodes = namesOf(world, actors);
+  return {
+    done: { ...fault, nodes },
+    undo: nodes.length === 0 ? null : { kind: 'restart', nodes },
+  };
 }
 
 /** Ends one problem of some disks, or with null all problems. Returns the affected nodes. */

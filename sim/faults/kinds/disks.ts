@@ -1,9 +1,10 @@
-/** Disk faults: one kind, with several problems. */
+/** Disk faults: one kind with several problems, and the corruption of a file. */
 import { z } from 'zod';
 import { duration, formatDuration, nodeRefs } from '../../support/values/index.ts';
-import { endDiskProblems, performDisk } from '../effects/disks.ts';
+import { endDiskProblems, performCorrupt, performDisk } from '../effects/disks.ts';
 import { list, ms } from '../format.ts';
-import { anyNode, during, form, lasting, type Aim, type Rows, type TimedFault } from './row.ts';
+import { anyNode, during, form, lasting, nodesForm, ofNodes } from './row.ts';
+import type { Aim, Rows, TimedFault } from './row.ts';
 
 export const diskKinds = {
   disk: {
@@ -61,6 +62,18 @@ export const diskKinds = {
         lasting({ kind: 'disk', ...anyNode, problem: 'lose-unsynced', limit }, 10_000, 5_000_000),
       ],
     },
+  },
+  corrupt: {
+    title: 'processes are killed, and one of their files gets a flipped bit or is cut short',
+    ends: 'they restart with the damaged file',
+    family: 'nodes',
+    form: nodesForm('corrupt', 'Kills these processes, and damages one file of each.'),
+    write: ({ nodes }) => ({ corrupt: nodes }),
+    perform: performCorrupt,
+    text: ofNodes('is killed, and its disk is damaged', 'are killed, and their disks are damaged'),
+    endedBy: 'restart',
+    need: 'a faulty disk',
+    aimed: { corrupt: (aim) => during(aim, { kind: 'corrupt', nodes: [aim.node] }) },
   },
 } satisfies Partial<Rows>;
 

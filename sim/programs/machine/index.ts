@@ -1,5 +1,6 @@
 /** The machine under both runtimes: processes, TCP, names and the disk. */
 export { bytesOf, type Content } from './disk/content.ts';
+export { corrupted, repaired } from './disk/corrupt.ts';
 export type { Disk, Inode } from './disk/disk.ts';
 export { withLayout, type Placed } from './disk/layout.ts';
 export { diskAtStart, withoutDiskBehaviours, losePower } from './disk/machine.ts';

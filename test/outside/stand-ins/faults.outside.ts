@@ -15,7 +15,9 @@ const { RUNS = '40', SEED = '1' } = process.env;
 /** Processes are ended only among the services: the client's memory is what checks them. */
 function underFaults(options: SimulateOptions, without: readonly FaultName[] = ['upgrade']) {
   const services = Object.keys(options.programs).filter((name) => name !== 'app');
-  const kinds = faultNames.filter((kind) => ![...without, 'wipe', 'destroy'].includes(kind));
+  const kinds = faultNames.filter(
+    (kind) => ![...without, 'wipe', 'destroy', 'corrupt'].includes(kind),
+  );
   const faults = Object.fromEntries(kinds.map((kind) => [kind, services]));
   return { faults, duration: '40s', time: '30m', runs: +RUNS, seed: +SEED, ...options };
 }

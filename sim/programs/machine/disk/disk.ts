@@ -2,6 +2,7 @@
  * The disk of one machine together with its page cache. Everything below the top-level object is
  * immutable and shared, so a snapshot (`{ ...disk }`) costs the same for a disk of any size.
  */
+import type { Content } from './content.ts';
 import { cleanData, type FileData, type Version } from './file-data.ts';
 import { EMPTY, entriesOf, get, put, type Table } from './table.ts';
 
@@ -33,6 +34,9 @@ export interface Inode {
   readonly data: FileData;
   /** Of a file: the blocks that `fallocate` has set aside, as ranges that do not overlap. */
   readonly reserved?: readonly (readonly [first: number, end: number])[];
+  /** Of a file: what the fault `corrupt` has done to it, from byte `at` on. */
+  readonly damage?:
+    { readonly at: number; readonly before: Content; readonly after: Content } | undefined;
   /** Set in a file system that is only in memory, such as /dev/shm: the inode of its root. */
   readonly tmpfs?: number | undefined;
   /** Of a file: the last rename by which it replaced another, and its content at that time. */
