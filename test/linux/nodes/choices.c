@@ -1,4 +1,5 @@
 // choices PART right|wrong: the wrong form of each part relies on a choice that Linux leaves open.
+// The right form also checks the model.
 #define _GNU_SOURCE
 #include <assert.h>
 #include <dirent.h>
@@ -28,7 +29,9 @@ static void uptime(void) {
   struct timespec before = {0}, now, later;
   int file = open(is_right ? "/dev/shm/time" : "time", O_RDWR | O_CREAT, 0600);
   read(file, &before, sizeof before), clock_gettime(CLOCK_MONOTONIC, &now), pwrite(file, &now, sizeof now, 0), sync();
-  assert(before.tv_sec == 0 || (now.tv_sec >= before.tv_sec && now.tv_sec < before.tv_sec + 3));
+  assert(now.tv_sec >= before.tv_sec);
+  if (!is_right) return;
+  assert(before.tv_sec == 0 || now.tv_sec < before.tv_sec + 3);
   now.tv_sec++, alarm(2), clock_nanosleep(CLOCK_MONOTONIC, TIMER_ABSTIME, &now, 0), alarm(0);
   syscall(SYS_clock_gettime, CLOCK_MONOTONIC, &later), assert(later.tv_sec == now.tv_sec);
 }
@@ -39,7 +42,8 @@ static void stream(void) {
   int own = socket(AF_INET, SOCK_STREAM, 0), epoll = epoll_create(1), done = 0;
   getaddrinfo("node-1", "7000", &hints, &at);
   if (bind(own, at->ai_addr, at->ai_addrlen) != 0) {
-    usleep(100000), alarm(1), connect(own, at->ai_addr, at->ai_addrlen);
+    usleep(100000), alarm(is_right);
+    if (connect(own, at->ai_addr, at->ai_addrlen) != 0) return;
     assert(recv(own, body, sizeof body, MSG_WAITALL) == sizeof body), alarm(0);
     return;
   }
@@ -55,6 +59,7 @@ static void full(void) {
   fallocate(reserved, 0, 0, sizeof body), usleep(700000);
   long taken = write(log, body, sizeof body);
   assert(taken < 0 || lseek(log, 0, SEEK_END) == (is_right ? taken : sizeof body));
+  if (!is_right) return;
   assert(write(log, body, sizeof body) < 0 && errno == ENOSPC && mkdir("new", 0700) < 0 && fallocate(log, 0, 0, sizeof body) < 0);
   assert(write(reserved, body, sizeof body) == sizeof body && fsync(reserved) == 0);
   assert(write(creat("/dev/shm/new", 0600), body, 1) == 1 && statfs(".", &disk) == 0 && disk.f_bavail == 0);

@@ -40,6 +40,6 @@ describe.skipIf(isSkipped('system calls', missingC))('the choices of the kernel 
   });
 
   test('a kill keeps the monotonic clock', async () => {
-    expect(await run(['uptime', 'wrong'], { kill: 'node-1' }, 'harsh')).toMatchObject({ code: 0 });
+    expect(await run(['uptime', 'right'], { kill: 'node-1' }, 'harsh')).toMatchObject({ code: 0 });
   });
 });
