@@ -261,13 +261,20 @@ export class NodeActions implements Effects<AnyMessage, string> {
 /** Begins the next sync when one is needed and possible. */
 export function startSync(world: World, node: NodeRuntime): void {
   const { disk } = node;
-  if (disk.syncing > 0 || disk.writes.length === 0 || disk.refusal !== null) return;
+  if (disk.syncing > 0 || disk.writes.length === 0 || isStalled(world, disk)) return;
   disk.syncing = disk.writes.length;
   const at = world.now + Math.max(1, syncTime(world, disk));
   world.schedule.add(EventKind.disk, at, node.index, -1, null, '', '', world.eventIndex);
 }
 
+/** A page cache has refused what did not fit, so a full disk can sync the rest. */
+function isStalled({ protocol }: World, { refusal }: Disk): boolean {
+  return refusal === 'full'
+    ? (protocol as WithPageCache).onPowerLoss === undefined
+    : refusal !== null;
+}
+
 function syncTime(world: World, disk: Disk): number {
-  if (disk.refusal !== null) return Infinity;
+  if (isStalled(world, disk)) return Infinity;
   return world.config.disk.syncUs + disk.faults.slowUs;
 }

@@ -16,7 +16,7 @@ export interface FaultPlansOptions {
   readonly withinMs?: number;
   /** The maximum number of faults. Default 4. */
   readonly most?: number;
-  /** The kinds of a fault model, except `destroy`, `wipe` and `stall`. Default `planKinds`. */
+  /** Any kinds but `destroy`, `wipe`, `stall` and `corrupt`. Default `planKinds`. */
   readonly kinds?: readonly ReleasedFaultName[];
 }
 

@@ -21,7 +21,7 @@ type WithMachine<Options extends Pick<SimulateOptions, 'machine'> & { readonly f
     readonly faults?: readonly FaultName[] | NonNullable<Options['faults']>;
   };
 
-/** As the other forms, with `machine: 'linux'`, or `destroy`, `wipe` or `stall` in a list. */
+/** As the other forms, with `machine: 'linux'`, or any kind of fault in a list. */
 export function simulate(options: WithMachine<ComposeOptions>): Promise<Simulated>;
 export function simulate<const Name extends string>(
   options: WithMachine<SimulateOptions<Name>>,

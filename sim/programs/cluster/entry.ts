@@ -26,6 +26,7 @@ import { roleOf } from './phases/state.ts';
 import type { ServiceCheck } from '../../scenario/index.ts';
 import { serviceChecks } from './checks/service/checks.ts';
 import { dataChecks } from './checks/service/data.ts';
+import { meetsKernel } from './phases/processes.ts';
 import { allOwnHave, programsProtocol, type NodeSpec } from './protocol.ts';
 import { serverSpecs, type LoadModule } from './servers/prepare.ts';
 import { raftInvariants } from './checks/raft.ts';
@@ -227,7 +228,12 @@ export async function programsEntry(cluster: Cluster, load?: LoadModule): Promis
       : cluster.arrange === undefined
         ? { lateServers: lateServersAmong(specs, cache) }
         : {};
-  const { fingerprint, ...kind } = programsKind([...engines], cache, start.lateServers);
+  const { fingerprint, ...kind } = programsKind(
+    [...engines],
+    cache,
+    start.lateServers,
+    specs.some(meetsKernel),
+  );
   const isCheckedFirst = fingerprint && !allOwnHave(specs, 'checksItself');
   return {
     name: PROGRAMS,

@@ -23,6 +23,7 @@ export function programsKind(
   engines: readonly string[],
   cache: ResultCache,
   lateServers: ProtocolEntry['lateServers'],
+  hasExecutables: boolean,
 ): NodeKind {
   /** Servers that listen only after the run. Runs wait for them, except under a timeline. */
   const missed = ({ config, violation, now }: World, scenario: Scenario) =>
@@ -33,7 +34,7 @@ export function programsKind(
     failsBy: 'faults',
     // Most steps of a candidate come from a cache, so a shrink may do more work.
     budgets: { shrink: 15_000_000, batch: 4000, anyOrder: 4_000_000 },
-    machine: drawMachine,
+    machine: (scenario, seed) => drawMachine(scenario, seed, hasExecutables),
     calls: ({ nodes }) =>
       nodes.flatMap((node) =>
         (programOn(node)?.life.lastTick.calls ?? []).map((call) => ({ ...call, host: node.id })),

@@ -4,13 +4,15 @@ import type { Plain, PowerLoss, WorldView } from '../../engine/index.ts';
 import type { MachinePlan } from '../../scenario/index.ts';
 import { losePower, momentOf, needsReset, Operations, planFor } from '../machine/index.ts';
 import { StoredDisk, type Datagram, type End, type Executable } from '../machine/index.ts';
-import type { Hosts, Input, Note, Placed, Process, Segment } from '../machine/index.ts';
+import type { Disk, Hosts, Input, Note, Placed, Process, Segment } from '../machine/index.ts';
 import { isolated, takeStepsInTime, TickCache } from '../node/index.ts';
 import { describePart, nameOfPart, shortText } from '../wire/index.ts';
 import { takeInput } from './checks/service/wire.ts';
+import { corruptAmong, diskAfterRefusal } from './corruption.ts';
 import { kernel, timeoutOf } from './network/kernel.ts';
 import { checkSimulated } from './not-simulated.ts';
-import { begin, firstDisk, placeOf, serverOf, stepAfter } from './phases/processes.ts';
+import { begin, firstDisk, noticesPause, placeOf, serverOf } from './phases/processes.ts';
+import { stepAfter } from './phases/processes.ts';
 import { advancePhase, firstPhase, healthUrlOf } from './phases/state.ts';
 import type { PhaseState, Role } from './phases/state.ts';
 import { readReports, type Reporter } from './reports/index.ts';
@@ -143,8 +145,10 @@ export function programsProtocol(specs: readonly NodeSpec[]): AnyProtocol {
       retransmit: (state: ProgramState, effects: Actions, direction: string) =>
         take(state, { kind: 'part', from: effects.self, part: timeoutOf(direction) }, effects),
       wake: (state: ProgramState, effects: Actions) => take(state, { kind: 'wake' }, effects),
-      restart: (state: ProgramState, effects: Actions) => replace(state, undefined, effects),
+      restart: (state: ProgramState, effects: Actions) => replace(state, effects),
       probe,
+      resumed: (state: ProgramState, effects: Actions) =>
+        take(state, { kind: 'signal', name: 'SIGCONT' }, effects),
       begin(state: ProgramState, effects: Actions): void {
         state.phase = 'starting';
         launch(state, byId.get(effects.self) as NodeSpec, effects);
@@ -154,6 +158,8 @@ export function programsProtocol(specs: readonly NodeSpec[]): AnyProtocol {
       quiet: (state: ProgramState, effects: Actions) =>
         take(state, { kind: 'signal', name: 'SIGTERM' }, effects),
     },
+    noticesPause,
+    corrupt: corruptAmong(byId),
     onRequest() {},
     onPersisted(state: ProgramState, token: number, effects: Actions): void {
       if (state.blocked[0]?.token === token) {
@@ -205,9 +211,14 @@ export function programsProtocol(specs: readonly NodeSpec[]): AnyProtocol {
 }
 
 /** Starts a process of the node's command in place of the one that has ended. */
-function replace(state: ProgramState, step: number | undefined, effects: Actions): void {
+function replace(state: ProgramState, effects: Actions, step?: number, disk?: Disk): void {
   const { spec, cache } = placeOf(state.life);
-  state.life = begin({ spec, cache, step }, state.life.written(), state.life.harsh, effects);
+  state.life = begin(
+    { spec, cache, step },
+    disk ?? state.life.written(),
+    state.life.harsh,
+    effects,
+  );
   Object.assign(state, { ended: null, blocked: [], losses: [], shown: NOTHING });
   delete state.reporter;
   launch(state, spec as NodeSpec, effects);
@@ -285,18 +296,19 @@ function take(state: ProgramState, input: Input, effects: Actions): void {
   checkSimulated(state, end, effects.self);
   if (end !== null) {
     const next = stepAfter(state.life, end);
-    if (next !== null && input.kind !== 'hang up' && state.isStopping !== true) {
+    const mayGoOn = input.kind !== 'hang up' && state.isStopping !== true;
+    const repaired = mayGoOn && next === null ? diskAfterRefusal(life, end, effects) : undefined;
+    if (mayGoOn && (next !== null || repaired !== undefined)) {
       if (end.error !== undefined) effects.log({ event: 'printed', context: { text: end.error } });
-      return replace(state, next, effects);
+      return replace(state, effects, next ?? undefined, repaired);
     }
     if (server !== undefined && state.phase === 'starting') throw failedStart(state, server, end);
     state.ended = end;
     // A program that has finished its work successfully is not restarted.
     const isOver = input.kind !== 'hang up' && (end.isDone !== true || end.code !== 0);
     if (state.isStopping === true) effects.exit?.();
-    else if (isOver && state.restartMs !== null) {
+    else if (isOver && state.restartMs !== null)
       effects.setTimer('restart', state.restartMs, state.restartMs);
-    }
   }
   if (wakeAt === null) return;
   if (wakeAt === Infinity || end !== null) effects.cancelTimer('wake');

@@ -1,6 +1,6 @@
 /** What Linux leaves open. Each choice is a behaviour of the machine, which a shrink can remove. */
 import { finish, mix, mixString } from '../../engine/index.ts';
-import type { MachineBehaviour } from '../../scenario/index.ts';
+import type { Harsh } from '../machine/index.ts';
 import { PAGE, SECOND } from './abi.ts';
 import type { Kernel } from './kernel.ts';
 import { networkOf } from './net/network.ts';
@@ -9,7 +9,7 @@ import { networkOf } from './net/network.ts';
 const [LONGEST_UPTIME, SHORTEST_BOOT, LONGEST_BOOT] = [10 * 86_400, 5, 60];
 
 /** A real server is not under test, and keeps the kind choices. */
-export const occasionOf = (kernel: Kernel, behaviour: MachineBehaviour) =>
+export const occasionOf = (kernel: Kernel, behaviour: Parameters<Harsh['occasion']>[0]) =>
   kernel.options.isStandIn ? null : networkOf(kernel).harsh.occasion(behaviour);
 
 /** A number that all processes of this machine get for this text. */
@@ -35,7 +35,7 @@ export function drawUptime(kernel: Kernel): void {
   );
 }
 
-/** As in ext4, the order is that of a hash with a seed of the file system, so it does not change. */
+/** As in ext4, the order is that of a hash with a seed of the file system, so it is stable. */
 export function inFolderOrder(kernel: Kernel, path: string, sorted: string[]): string[] {
   const { isUnsorted } = kernel;
   const names = sorted

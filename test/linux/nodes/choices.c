@@ -20,6 +20,7 @@ static char body[300000];
 
 static void folder(void) {
   struct dirent **names;
+  usleep(1000); // A trace has no logs of the first step.
   for (char name[] = "a"; *name < 'k'; ++*name) creat(name, 0600);
   for (int i = scandir(".", &names, 0, is_right ? alphasort : 0); --i > 0;) assert(strcmp(names[i - 1]->d_name, names[i]->d_name) < 0);
 }
