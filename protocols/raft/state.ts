@@ -83,7 +83,7 @@ interface Acknowledgement {
 }
 
 /** A leadership transfer in progress (dissertation §3.10). */
-export interface Transfer {
+interface Transfer {
   readonly to: NodeId;
   /** The request that started the transfer. */
   readonly request: RequestId;

@@ -106,6 +106,11 @@ slow.each<[string, Case, RegExp]>([
     { usual: asks, lost: asking(refuses.replace('503', '500')) },
     /gets 500/,
   ],
+  [
+    'answers 404 without asking its database',
+    { usual: asks, lost: refuses.replace('503', '404'), method: 'GET', path: `'orders'` },
+    /gets 404/,
+  ],
   ['still rejects invalid input', { lost: validating(refuses) }, /gets 503/],
   [
     'no longer asks its database for a GET',

@@ -33,6 +33,9 @@ export function isFailure(route: Route, request: Seen, isRestarted: boolean): bo
     return isCutOff || (writes(request) && !isRestarted && !isConnected(route, request));
   // Many services answer 500 for one record that is missing or exists already.
   if (outcome === 500) return route.isKind || isCutOff;
+  // Another body or id may be invalid, and a restart forgets what was in memory.
+  if (outcome === 400 || outcome === 404)
+    return isCutOff && !route.isKind && !writes(request) && !isRestarted;
   return outcome === 'dropped' || outcome > 500;
 }
 
