@@ -2,7 +2,7 @@
 import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { gunzipSync } from 'node:zlib';
-import { expect, test } from 'vitest';
+import { expect } from 'vitest';
 import { simulate } from '../../sim/index.ts';
 import { redis } from '../../sim/programs/stand-ins/index.ts';
 import { openStore } from '../../sim/report/viewer/index.ts';
@@ -70,7 +70,7 @@ slow('aliases, the shared name of replicas, and ports on localhost', async () =>
   expect(runs).toBe(1);
 });
 
-test('a container has its working directory, volumes, configs and secrets', async () => {
+slow('a container has its working directory, volumes, configs and secrets', async () => {
   const folder = project({
     'compose.yaml': `services:
   api:
@@ -97,7 +97,7 @@ CMD node api.cjs`,
   expect(text).toContain('Error: prod,seed,seed,***');
 });
 
-test('an installed application may probe for a native add-on in its entry file', async () => {
+slow('an installed application may probe for a native add-on in its entry file', async () => {
   const cwd = project({
     'node_modules/fast/index.js': "module.exports = require('./fast.node');",
     'node_modules/fast/fast.node': '',
@@ -112,7 +112,7 @@ test('an installed application may probe for a native add-on in its entry file',
   expect(await run('required')).toMatch(/^inconclusive: .*fast is a native add-on/);
 });
 
-test('a program loads the CommonJS and JSON files that it has written', async () => {
+slow('a program loads the CommonJS and JSON files that it has written', async () => {
   const cwd = project({
     'default.js': "module.exports = require('node:path').basename(__filename) + require('./n');",
     'api.js': `const fs = require('fs');
@@ -166,7 +166,7 @@ slow('a failure replays, and its report, page and scenario have no secrets', asy
   expect(await cli(['replay', trace])).toMatchObject({ code: 0 });
 });
 
-test('a scenario file names a Compose file, and changes one of its services', async () => {
+slow('a scenario file names a Compose file, and changes one of its services', async () => {
   const { code, out } = await cli([
     'run',
     join(shop(), 'scenario.yaml'),
@@ -176,7 +176,7 @@ test('a scenario file names a Compose file, and changes one of its services', as
   expect([code, out]).toEqual([1, expect.stringMatching(/api-[12] .*-NOAUTH/)]);
 });
 
-test('a service that needs an unsupported server is inconclusive', async () => {
+slow('a service that needs an unsupported server is inconclusive', async () => {
   const folder = project({
     'compose.yaml': 'services: { a: { image: redis, depends_on: [db] }, db: { image: rabbitmq } }',
   });

@@ -1,6 +1,7 @@
 /** The golden conversation runner: how it reports malformed files and buggy protocols. */
 import { readdirSync, readFileSync } from 'node:fs';
-import { describe, expect, test } from 'vitest';
+import { describe, expect } from 'vitest';
+import { slow } from '../helpers/slow.ts';
 import { electionSafety } from '../helpers/figure3.ts';
 import { raftMutants } from '../../protocols/raft/mutants/index.ts';
 import { paperRules, type RaftRules } from '../../protocols/raft/rules.ts';
@@ -26,13 +27,13 @@ const say = (...commands: string[]) =>
   ['# A test.', '', 'cluster nodes=3', ...commands, '----', ''].join('\n');
 
 describe('a file that is wrong', () => {
-  test('an unknown command is reported with its line and the commands that there are', () => {
+  slow('an unknown command is reported with its line and the commands that there are', () => {
     expect(() => answer(say('timeout n1', 'delivre n2'), 'a.txt')).toThrow(
       /^a\.txt:5: delivre n2: unknown command; there are cluster, deliver, drop, /,
     );
   });
 
-  test('a message that is not pending is reported with its line and with what is pending', () => {
+  slow('a message that is not pending is reported with its line and with what is pending', () => {
     expect(() => answer(say('timeout n1', 'deliver n2<-n1 AppendEntries'), 'a.txt')).toThrow(
       [
         'a.txt:5: deliver n2<-n1 AppendEntries: "n2<-n1 AppendEntries" is not pending; these are:',
@@ -42,7 +43,7 @@ describe('a file that is wrong', () => {
     );
   });
 
-  test.each([
+  slow.each([
     ['deliver n2', 'no message is pending for "n2"'],
     ['deliver n9', 'there is no n9 here'],
     ['fire n1 heartbeat', 'n1 has no armed heartbeat timer'],
@@ -54,34 +55,34 @@ describe('a file that is wrong', () => {
     expect(() => answer(say(command), 'a.txt')).toThrow(`a.txt:4: ${command}: ${message}`);
   });
 
-  test('an unknown option of the cluster is reported with those that there are', () => {
+  slow('an unknown option of the cluster is reported with those that there are', () => {
     expect(() => answer('cluster nods=3\n----\n', 'a.txt')).toThrow(
       'a.txt:1: cluster nods=3: unknown option "nods=3"; there are nodes=3, sync_ms=0, prevote',
     );
   });
 
-  test('a disk cannot be filled once the cluster runs', () => {
+  slow('a disk cannot be filled once the cluster runs', () => {
     expect(() => answer(say('timeout n1', 'log n1 terms=1'), 'a.txt')).toThrow('too late');
   });
 
-  test('commands without a line of dashes are reported where they begin', () => {
+  slow('commands without a line of dashes are reported where they begin', () => {
     const text = say('timeout n1').replace('----\n', '\nstate\n----\n');
     expect(() => answer(text, 'a.txt')).toThrow('a.txt:3: these commands lack a line ---- below');
   });
 
-  test('a file without an opening sentence is refused', () => {
+  slow('a file without an opening sentence is refused', () => {
     expect(() => titleOf('cluster nodes=3\n----\n', 'a.txt')).toThrow(ConversationError);
   });
 });
 
 describe('answers', () => {
-  test('what the file expected is replaced by what happens now', () => {
+  slow('what the file expected is replaced by what happens now', () => {
     const answered = answer(say('timers'), 'a.txt');
     expect(answer(answered.replace('n1 election', 'n1 heartbeat'), 'a.txt')).toBe(answered);
     expect(answered).toContain('\nn1 election\nn2 election\nn3 election\n');
   });
 
-  test('a violated invariant is reported with its facts, and ends the conversation', () => {
+  slow('a violated invariant is reported with its facts, and ends the conversation', () => {
     const rules = { ...paperRules, voteIsFree: () => true };
     const commands = ['timeout n1', 'timeout n3', 'deliver n2', 'deliver n1<-n2', 'deliver n3<-n2'];
     const settings = { rules, invariants: [electionSafety] };
@@ -93,7 +94,7 @@ describe('answers', () => {
     );
   });
 
-  test('a handler that throws is reported, even with quietly', () => {
+  slow('a handler that throws is reported, even with quietly', () => {
     const isUpToDate = () => {
       throw new Error('out of order');
     };
@@ -105,12 +106,12 @@ describe('answers', () => {
 });
 
 describe('the conversations together', () => {
-  test('no two have the same title', () => {
+  slow('no two have the same title', () => {
     const titles = files.map(({ name, text }) => titleOf(text, name));
     expect(new Set(titles).size).toBe(titles.length);
   });
 
-  test.each(raftMutants.filter(({ id, rules }) => rules !== undefined && id !== undetectable))(
+  slow.each(raftMutants.filter(({ id, rules }) => rules !== undefined && id !== undetectable))(
     'the mutant $id changes at least one',
     ({ rules }) => {
       const wrong: RaftRules = { ...paperRules, ...rules };

@@ -1,12 +1,13 @@
 /** The checkers against brute force; `npm run soak -- checkers` does the same for much longer. */
-import { expect, test } from 'vitest';
+import { expect } from 'vitest';
+import { slow } from '../helpers/slow.ts';
 import { falseClaims } from './claims.ts';
 import { differentials } from './differential.ts';
 
 for (const [name, run] of Object.entries(differentials)) {
   // Seeds 0 … cases-1.
   const cases = name.startsWith('a file') ? 100 : 250;
-  test(`${name} agrees with brute force on ${cases} histories, both verdicts among them`, () => {
+  slow(`${name} agrees with brute force on ${cases} histories, both verdicts among them`, () => {
     let valid = 0;
     for (let seed = 0; seed < cases; seed += 1) if (run(seed)) valid += 1;
     expect(valid).toBeGreaterThan(cases / 20);
@@ -14,7 +15,7 @@ for (const [name, run] of Object.entries(differentials)) {
   });
 }
 
-test('a sentence that the history contradicts is noticed', () => {
+slow('a sentence that the history contradicts is noticed', () => {
   const at = (client: string, invokedAt: number) =>
     ({
       client,

@@ -1,5 +1,5 @@
 /** Paths as strings. */
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { decodeText, encodeText } from '../../sim/programs/linux/text.ts';
 

@@ -1,7 +1,7 @@
 /** The same scenario and seed give the same hash under another Node, and from the bundle. */
 import { execFileSync } from 'node:child_process';
 import { join } from 'node:path';
-import { describe, expect, test } from 'vitest';
+import { describe, expect } from 'vitest';
 import { secondNode } from '../../scripts/second-node.mjs';
 import { cli, main } from '../cli/harness.ts';
 import { slow } from '../helpers/slow.ts';
@@ -31,7 +31,7 @@ const here = hashesIn((await cli(['run', ...scenarios, ...asked])).out);
 
 describe('the hash of a run', () => {
   if (other === null) console.log('NOTICE: no second Node (npm run second-node): test skipped');
-  test.skipIf(other === null)('is the same under another version of Node', () => {
+  slow.skipIf(other === null)('is the same under another version of Node', () => {
     expect(hashes(other as string, main, root)).toEqual(here);
   });
 

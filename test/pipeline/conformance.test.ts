@@ -3,7 +3,7 @@ import { readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import * as fc from 'fast-check';
 import { search, simulate } from 'schism';
-import { describe, expect, test } from 'vitest';
+import { describe, expect } from 'vitest';
 import { reportingTo, schedules, type Schedule } from '../../sim/frontends/property/index.ts';
 import { catalogue, mutants, mutantScenario } from '../../sim/load/registry/index.ts';
 import { openScenario, type Subject } from '../../sim/load/run/index.ts';
@@ -128,7 +128,7 @@ describe('a bug in Raft', () => {
   const scenario = mutant && mutantScenario(mutant, catalogue.protocols.get('raft') as never);
   const path = file('raft.yaml', writeYaml({ ...scenario, expect: 'holds' }));
 
-  test('is shrunk to the same length by all, and reported alike', async () => {
+  slow('is shrunk to the same length by all, and reported alike', async () => {
     const reports = await reportsOn(path, 2000);
     const args = ['mutants', '--only', 'quorum-half', '--seeds', '1', '-j1', '--json'];
     const { shrunkEvents } = JSON.parse((await cli(args)).out).mutants[0];
@@ -141,7 +141,7 @@ describe('a bug in Raft', () => {
     expect(reports['property']).toContain(cause);
   });
 
-  test.each([1, 2, 3])('is found again from the fastCheck field of seed %i', async (seed) => {
+  slow.each([1, 2, 3])('is found again from the fastCheck field of seed %i', async (seed) => {
     const args = ['search', path, '--seed', String(seed), '-j1', '--json', '--out', out];
     const { fastCheck, found } = JSON.parse((await cli(args)).out);
     const property = fc.property(schedules(await open(path)), holds);

@@ -1,11 +1,12 @@
 /** A violation that is noticed at the end of a run does not keep the run long. */
 import { writeFileSync } from 'node:fs';
-import { expect, test } from 'vitest';
+import { expect } from 'vitest';
+import { slow } from '../helpers/slow.ts';
 import { cli, temporaryFolder } from '../cli/harness.ts';
 
 const folder = temporaryFolder();
 
-test('a shrunk run ends soon after the read that breaks its history (seed 1)', async () => {
+slow('a shrunk run ends soon after the read that breaks its history (seed 1)', async () => {
   writeFileSync(
     `${folder}/forgetful.mjs`,
     `import { operation } from 'schism/observe';

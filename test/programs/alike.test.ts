@@ -6,7 +6,8 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { fileURLToPath } from 'node:url';
 import { promisify } from 'node:util';
-import { beforeAll, describe, expect, test } from 'vitest';
+import { beforeAll, describe, expect } from 'vitest';
+import { slow } from '../helpers/slow.ts';
 import { cases } from './alike/all.ts';
 import { runFile } from './run-programs.ts';
 
@@ -53,7 +54,7 @@ describe('as in Node', () => {
   beforeAll(async () => {
     [real, ours] = await Promise.all([inNode(), simulated()]);
   });
-  test.each(Object.keys(cases))('%s', (name) => {
+  slow.each(Object.keys(cases))('%s', (name) => {
     expect(real.get(name)?.length).toBeGreaterThan(0);
     expect(ours.get(name)).toEqual(real.get(name));
   });

@@ -3,7 +3,7 @@ import { execFileSync } from 'node:child_process';
 import { mkdirSync, mkdtempSync, rmSync, symlinkSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { dirname, join } from 'node:path';
-import { afterEach, beforeEach, expect, test } from 'vitest';
+import { afterEach, beforeEach, expect } from 'vitest';
 import { runFile } from './run-programs.ts';
 import { slow } from '../helpers/slow.ts';
 
@@ -67,7 +67,7 @@ slow.each(names)('an ES module imports the default and the names of a %s package
   expect(await simulated('main.mjs')).toEqual(inNode('main.mjs'));
 });
 
-test.each(['plain', 'transpiled', 'dual'])('CommonJS requires a %s package', async (name) => {
+slow.each(['plain', 'transpiled', 'dual'])('CommonJS requires a %s package', async (name) => {
   write({
     ...packages,
     'main.cjs': `
@@ -78,7 +78,7 @@ test.each(['plain', 'transpiled', 'dual'])('CommonJS requires a %s package', asy
   expect(await simulated('main.cjs')).toEqual(inNode('main.cjs'));
 });
 
-test('files get their own __dirname, whatever variables they declare', async () => {
+slow('files get their own __dirname, whatever variables they declare', async () => {
   write({
     'node_modules/shadow/package.json': manifest('./index.mjs', 'module'),
     'node_modules/shadow/index.mjs': `
@@ -109,7 +109,7 @@ test('files get their own __dirname, whatever variables they declare', async () 
   expect(await simulated('main.mjs')).toEqual(real);
 });
 
-test('a package may define globals and lack optional dependencies', async () => {
+slow('a package may define globals and lack optional dependencies', async () => {
   write({
     'node_modules/polyfill/package.json': manifest('./index.js'),
     'node_modules/polyfill/index.js': `
@@ -124,7 +124,7 @@ test('a package may define globals and lack optional dependencies', async () => 
   expect(await simulated('main.mjs')).toEqual(inNode('main.mjs'));
 });
 
-test('decorator metadata needs TypeScript, and the error names it if it is missing', async () => {
+slow('decorator metadata needs TypeScript, and the error names it if it is missing', async () => {
   write({
     'tsconfig.json': `{
       "compilerOptions": {
@@ -141,7 +141,7 @@ test('decorator metadata needs TypeScript, and the error names it if it is missi
   await expect(simulated('main.ts')).rejects.toThrow(/npm install --save-dev typescript@5/);
 });
 
-test('the paths of a tsconfig are resolved', async () => {
+slow('the paths of a tsconfig are resolved', async () => {
   write({
     'tsconfig.json': JSON.stringify({ compilerOptions: { paths: { '@lib/*': ['./lib/*'] } } }),
     'lib/greeting.ts': `export const greeting: string = 'hello';`,
@@ -150,7 +150,7 @@ test('the paths of a tsconfig are resolved', async () => {
   expect(await simulated('main.ts')).toEqual(['hello']);
 });
 
-test('a compiled file that is named at run time loads the same modules as in Node', async () => {
+slow('a compiled file that is named at run time loads the same modules as in Node', async () => {
   write({
     ...packages,
     'state.js': 'exports.names = [];',
@@ -180,7 +180,7 @@ slow('a file that is resolved at run time is the same module as in static import
   expect(await simulated('src/main.js')).toEqual(inNode('src/main.js'));
 });
 
-test.each(['', 'await 0;'])('modules keep order, names and live bindings: "%s"', async (top) => {
+slow.each(['', 'await 0;'])('modules keep order, names and live bindings: "%s"', async (top) => {
   write({
     'node_modules/first/index.js': `console.log('first');`,
     'count.mjs': `export let count = 0; export const add = () => count++;`,
@@ -198,7 +198,7 @@ test.each(['', 'await 0;'])('modules keep order, names and live bindings: "%s"',
   expect(await simulated('main.mjs')).toEqual(inNode('main.mjs'));
 });
 
-test('a decorated class keeps its name, and an import() in a string loads', async () => {
+slow('a decorated class keeps its name, and an import() in a string loads', async () => {
   write({
     'user.mjs': `let User = class User {}; User = ((same) => same)(User); export { User };`,
     'plain.cjs': `exports.one = 1;`,
@@ -213,7 +213,7 @@ test('a decorated class keeps its name, and an import() in a string loads', asyn
   expect(await simulated('main.cjs')).toEqual(inNode('main.cjs'));
 });
 
-test('packages of a workspace and of pnpm find their dependencies and their files', async () => {
+slow('packages of a workspace and of pnpm find their dependencies and their files', async () => {
   const store = 'node_modules/.pnpm/outer@1/node_modules';
   const reading = `module.exports = require('fs').readFileSync(__dirname + '/word', 'utf8');`;
   write({
@@ -232,7 +232,7 @@ test('packages of a workspace and of pnpm find their dependencies and their file
   expect(await simulated('api/main.js')).toEqual(['stored linked']);
 });
 
-test('an unresolved import leaks no real path into the run', async () => {
+slow('an unresolved import leaks no real path into the run', async () => {
   write({
     'main.mjs': `
       import { createRequire } from 'node:module';
@@ -244,7 +244,7 @@ test('an unresolved import leaks no real path into the run', async () => {
   );
 });
 
-test('stacks of two programs show their own lines, even with the same file name', async () => {
+slow('stacks of two programs show their own lines, even with the same file name', async () => {
   for (const [name, space] of Object.entries({ a: '', b: '\n\n' })) {
     write({
       [`${name}/node_modules/p/index.js`]: `${space}export const here = () => new Error().stack;`,
@@ -260,7 +260,7 @@ test('stacks of two programs show their own lines, even with the same file name'
   ]);
 });
 
-test('a syntax error and a missing package are reported with file and line', async () => {
+slow('a syntax error and a missing package are reported with file and line', async () => {
   write({
     'src/wrong.ts': `\nconst a = ;`,
     'src/missing.ts': `import 'no-such-package';`,
@@ -271,7 +271,7 @@ test('a syntax error and a missing package are reported with file and line', asy
   );
 });
 
-test('a file that a computed name could load may lack its package', async () => {
+slow('a file that a computed name could load may lack its package', async () => {
   write({
     'stores/memory.js': `module.exports = 'memory';`,
     'stores/cloud.js': `require('absent');\nrequire('./gone.js');`,
@@ -285,7 +285,7 @@ test('a file that a computed name could load may lack its package', async () => 
 });
 
 const SHEBANG = '#!/usr/bin/env node\n';
-test.each([
+slow.each([
   ['bin/www', 'commonjs', `require('./other'); console.log(require.main === module);`],
   ['bin/www.cjs', 'module', `console.log(typeof require);`],
   ['bin/www.mjs', 'module', `import './other'; console.log(typeof import.meta.url);`],
@@ -300,7 +300,7 @@ test.each([
   expect(await simulated(file)).toEqual(inNode(file));
 });
 
-test.each(['', 'await 0;'])('JSON is imported with attributes: %s', async (waiting) => {
+slow.each(['', 'await 0;'])('JSON is imported with attributes: %s', async (waiting) => {
   write({
     'a.json': '{ "default": 1, "port": 80 }',
     'b.json': '[1, 2]',

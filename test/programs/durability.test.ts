@@ -1,5 +1,5 @@
 /** What a program finds on its disk after a fault, and how the disk behaves during one. */
-import { expect, test } from 'vitest';
+import { expect } from 'vitest';
 import { runPrograms } from './run-programs.ts';
 import { slow } from '../helpers/slow.ts';
 
@@ -47,7 +47,7 @@ async function after(work: string, setting: Setting = {}): Promise<Set<string | 
   return found;
 }
 
-test.each([
+slow.each([
   "fs.writeFileSync(a, 'kept', { flush: true })",
   "await fs.promises.writeFile(a, 'kept', { flush: true })",
   'fs.writeSync(fs.openSync(a, fs.constants.O_WRONLY | fs.constants.O_SYNC), "kept")',
@@ -74,7 +74,7 @@ slow.each([
   expect(await after(work, { seeds })).toEqual(new Set(left));
 });
 
-test.each([
+slow.each([
   [append, ['old', 'oldN']],
   [inPlace, ['', 'N']],
   [overwrite, ['old']],
@@ -85,7 +85,7 @@ test.each([
   expect(await after(work, { faults, machine: 'mild' })).toEqual(new Set(left));
 });
 
-test('on a mild machine a power cut keeps no unsynced data, and any sync saves names', async () => {
+slow('on a mild machine a power cut keeps no unsynced data, and any sync saves names', async () => {
   const work = `${renamed}; sync('/tmp'); ${append}`;
   expect(await after(work, { machine: 'mild' })).toEqual(new Set(['NE']));
 });
@@ -98,7 +98,7 @@ slow('a kill keeps the cache, and syncs it only on a mild machine', async () => 
   expect(await after(overwrite, { faults, machine: 'mild' })).toEqual(new Set(['NEd']));
 });
 
-test('files and names are written back after 30 s', async () => {
+slow('files and names are written back after 30 s', async () => {
   const at = (time: string) => ({ faults: [{ ...crash, at: time }], duration: '32s' });
   expect(await after(unsynced, at('29s'))).toContain('\0\0');
   expect(await after(unsynced, at('31s'))).toEqual(new Set(['NE']));
@@ -112,24 +112,24 @@ slow('a sync that succeeds after one that failed does not write the pages', asyn
   expect(await after(rewritten, { faults })).toEqual(new Set(['oldNE']));
 });
 
-test('a lying disk loses what its syncs covered', async () => {
+slow('a lying disk loses what its syncs covered', async () => {
   const work = `later(600, () => { ${overwrite}; sync(a) })`;
   expect(await after(work, { faults: [disk('lying-fsync'), crash] })).toEqual(new Set(['old']));
 });
 
-test('a process that is killed while the disk is full keeps what it wrote before', async () => {
+slow('a process that is killed while the disk is full keeps what it wrote before', async () => {
   const faults = [disk('full'), { at: '1s', kill: 'one', for: '1s' }];
   expect(await after(inPlace, { faults })).toEqual(new Set(['NE']));
 });
 
-test('what follows a sync that the power cut interrupts has not happened', async () => {
+slow('what follows a sync that the power cut interrupts has not happened', async () => {
   const slow = { at: '500ms', disk: { nodes: 'one', problem: 'slow', by: '1s' } };
   const work = `if (d === all[0]) later(900, () => { ${renamed} })`;
   const faults = [slow, disk('torn-write'), crash];
   expect(await after(work, { faults })).toEqual(new Set(['old']));
 });
 
-test('files of the project stay changed and deleted after a restart', async () => {
+slow('files of the project stay changed and deleted after a restart', async () => {
   const one = `
     import fs from 'node:fs';
     console.log(fs.readdirSync('.').join(), fs.readFileSync('two.ts', 'utf8'));
@@ -141,7 +141,7 @@ test('files of the project stay changed and deleted after a restart', async () =
   expect(said).toEqual(['one: one.ts,three.ts,two.ts //', 'one: one.ts,two.ts //+']);
 });
 
-test('an incarnation that does not touch the disk preserves earlier writes', async () => {
+slow('an incarnation that does not touch the disk preserves earlier writes', async () => {
   const one = `
     import fs from 'node:fs';
     const second = new Date().getSeconds();
@@ -152,7 +152,7 @@ test('an incarnation that does not touch the disk preserves earlier writes', asy
   expect((await runPrograms({ one }, { programs })).said).toEqual(['one: kept']);
 });
 
-test.each([
+slow.each([
   ['full', 'ENOSPC ok ok'],
   ['failing', 'EIO EIO EIO'],
 ])(
@@ -174,7 +174,7 @@ test.each([
   },
 );
 
-test('a full disk refuses only new blocks', async () => {
+slow('a full disk refuses only new blocks', async () => {
   const one = `
     import fs from 'node:fs';
     const file = fs.openSync('/data/a', 'w');
@@ -185,7 +185,7 @@ test('a full disk refuses only new blocks', async () => {
   expect(said).toEqual(['one: 0 ok', 'one: 4095 ok', 'one: 4096 ENOSPC']);
 });
 
-test('writes to a descriptor, opendir and promisified calls behave as in Node', async () => {
+slow('writes to a descriptor, opendir and promisified calls behave as in Node', async () => {
   const one = `
     import fs from 'node:fs';
     import { promisify } from 'node:util';

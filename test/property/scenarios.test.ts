@@ -1,7 +1,8 @@
 /** Whatever the schema allows, in any combination of keys, never ends as a fault of Schism. */
 import { readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { expect, test } from 'vitest';
+import { expect } from 'vitest';
+import { slow } from '../helpers/slow.ts';
 import { cli, temporaryFolder } from '../cli/harness.ts';
 import { amount } from '../helpers/amount.ts';
 import { Drawer } from '../helpers/draw-from-schema.ts';
@@ -56,7 +57,7 @@ function refusedKey(out: string, keys: readonly string[]): string | undefined {
   return keys[(problems?.[0]?.line ?? 0) - 1];
 }
 
-test('no scenario of the schema ends with exit code 70', { timeout: 6000 * SEEDS }, async () => {
+slow('no scenario of the schema ends with exit code 70', { timeout: 6000 * SEEDS }, async () => {
   const internal: string[] = [];
   let played = 0;
   // About half of the draws run, so draw until enough have.

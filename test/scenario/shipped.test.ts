@@ -1,6 +1,6 @@
 /** Each shipped scenario has its expected outcome, and is deterministic. */
 import { fileURLToPath } from 'node:url';
-import { describe, expect, test } from 'vitest';
+import { describe, expect } from 'vitest';
 import { catalogueFor, scenarioFiles } from '../../sim/load/registry/index.ts';
 import { catalogue } from '../../sim/load/registry/catalogue.ts';
 import { eventIdentity, run, runPrefix, timed, World } from '../../sim/engine/index.ts';
@@ -78,7 +78,7 @@ describe.each(files.map(({ id }) => id))('%s', (id) => {
 
 const trace = `${temporaryFolder()}/held.msgpack`;
 
-test.each(files.filter(({ text }) => text.includes('- hold ')).map(({ id }) => id))(
+slow.each(files.filter(({ text }) => text.includes('- hold ')).map(({ id }) => id))(
   'the trace of %s, which holds a message back, replays',
   async (id) => {
     await cli([`${root}scenarios/${id}.yaml`, '--out', trace, '--no-html']);
@@ -94,12 +94,12 @@ function terms(id: string): number[] {
   return states(play(id).world).map(({ currentTerm }) => currentTerm);
 }
 
-test('with PreVote, an isolated server does not raise the term of the cluster', () => {
+slow('with PreVote, an isolated server does not raise the term of the cluster', () => {
   expect(Math.max(...terms('raft/disruptive-rejoin-prevote'))).toBe(1);
   expect(Math.min(...terms('raft/disruptive-rejoin'))).toBeGreaterThan(5);
 });
 
-test.each([
+slow.each([
   ['raft/partial-quorum-loss', 'raft/partial-quorum-loss-cured'],
   ['raft/partial-constrained-election', 'paxos/partial-constrained-election'],
   ['raft/partial-chain', 'raft/partial-chain-cured'],
@@ -111,18 +111,18 @@ test.each([
   expect(answered(cured)).toBeGreaterThan(2 * answered(stalled));
 });
 
-test('the split vote takes more terms than one', () => {
+slow('the split vote takes more terms than one', () => {
   expect(Math.min(...terms('raft/split-vote'))).toBeGreaterThan(1);
 });
 
-test('after log repair all seven servers of Figure 7 have the log of n1', () => {
+slow('after log repair all seven servers of Figure 7 have the log of n1', () => {
   const logs = states(play('raft/log-repair').world).map(({ log }) =>
     Array.from({ length: log.lastIndex }, (_, i) => log.termAt(i + 1)),
   );
   for (const log of logs) expect(log).toEqual([1, 1, 1, 4, 4, 5, 5, 6, 6, 6, 8]);
 });
 
-test('a lagging server gets a snapshot when the entries have been compacted', () => {
+slow('a lagging server gets a snapshot when the entries have been compacted', () => {
   const { world } = play('raft/snapshot-catch-up');
   const [n5] = states(world).slice(4);
   expect(n5?.snapshot?.lastIncludedIndex).toBeGreaterThan(100);

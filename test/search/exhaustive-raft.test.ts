@@ -1,7 +1,7 @@
 /**
  * Exhaustive search of Raft finds mutants by shortest paths, and passes clean Raft and controls.
  */
-import { describe, expect, test } from 'vitest';
+import { describe, expect } from 'vitest';
 import { raftMutants } from '../../protocols/raft/mutants/index.ts';
 import { runPrefix, valueOf, type World } from '../../sim/engine/index.ts';
 import { parseStep, type ScriptStep } from '../../sim/scenario/schema/script-grammar.ts';
@@ -28,17 +28,17 @@ describe.each(shortest)('%s', (id, bounds, invariant, length) => {
   const model = boundedRaft({ ...bounds, mutants: [id] });
   const { violation } = exhaustive(model);
 
-  test(`is found in ${length} actions, by ${invariant}`, () => {
+  slow(`is found in ${length} actions, by ${invariant}`, () => {
     expect(violation?.path).toHaveLength(length);
     expect(model.violationIn(violation?.state as WorldState)?.invariant).toBe(invariant);
   });
 
-  test('is found with no more steps than its script', () => {
+  slow('is found with no more steps than its script', () => {
     const script = raftMutants.find((mutant) => mutant.id === id)?.script;
     expect(violation?.steps.length).toBeLessThanOrEqual(script?.steps.length ?? 0);
   });
 
-  test('has a path that is a script: a plain world violates at its last step, not before', () => {
+  slow('has a path that is a script: a plain world violates at its last step, not before', () => {
     const steps = violation?.steps ?? [];
     const world = raftWorld({ diskSyncUs: 0, mutants: [id] });
     expect(performAll(world, steps.slice(0, -1))).toBeNull();
@@ -47,7 +47,7 @@ describe.each(shortest)('%s', (id, bounds, invariant, length) => {
     expect(world.violation?.invariant).toBe(invariant);
   });
 
-  test('is not found within the same bounds and depth in clean Raft', () => {
+  slow('is not found within the same bounds and depth in clean Raft', () => {
     const clean = exhaustive(boundedRaft(bounds), { maxDepth: length });
     expect(clean.violation).toBeNull();
   });
@@ -72,7 +72,7 @@ const silent: readonly (readonly [what: string, RaftBounds])[] = [
   ],
 ];
 
-test.each(silent)('%s: no violation, explored completely', (_what, bounds) => {
+slow.each(silent)('%s: no violation, explored completely', (_what, bounds) => {
   const model = boundedRaft({ ...bounds, forgetInert: true });
   const { reason, violation } = exhaustive(model);
   expect({ reason, violation }).toEqual({ reason: 'complete', violation: null });
@@ -104,7 +104,7 @@ describe('reductions', () => {
     expect(plain / joined).toBeLessThanOrEqual(6);
   });
 
-  test('a renamed schedule leads to a state that counts as the same', () => {
+  slow('a renamed schedule leads to a state that counts as the same', () => {
     const model = boundedRaft({ requests: 1, crashes: 1, heartbeats: 1 });
     for (let seed = 0; seed < 30; seed++) {
       const [state, steps] = randomWalk(model, seed, 25);
@@ -116,7 +116,7 @@ describe('reductions', () => {
     }
   });
 
-  test('a message that is wrongly called inert is noticed', () => {
+  slow('a message that is wrongly called inert is noticed', () => {
     // The mutant counts votes of older terms, so the reply of an older term is not inert for it.
     const model = boundedRaft({ mutants: ['stale-vote-reply'], elections: 2, forgetInert: true });
     exhaustive(model);

@@ -137,7 +137,8 @@ export class Coordinator {
     }
   }
 
-  private take({ until: _, ...job }: Job, outcome: JobResult): void {
+  private take(given: Job, outcome: JobResult): void {
+    const { until: _, ...job } = given;
     if (!this.open.delete(idOf(job))) return;
     this.write({ type: 'result', atMs: this.atMs, job, outcome });
     this.apply(this.planner.take(job, outcome));

@@ -22,7 +22,7 @@ const DIFFERS = 'global.Promise = class extends Promise { static own() {} }; Pro
 
 async function confirm(scenario: object): Promise<void> {
   const { subject } = await GeneratedScenario.open(JSON.stringify(scenario), '1');
-  const runs = [...'12345678'].map((seed) => new GeneratedScenario(subject, seed));
+  const runs = '12345678'.split('').map((seed) => new GeneratedScenario(subject, seed));
   const violation = runs.find((run) => !run.holds())?.violation;
   if (!violation) throw new Error('no run crashes');
   return confirmCrash(subject, violation);

@@ -1,5 +1,5 @@
 /** The simulated kernel's TCP behaviour: timers, handshakes and buffers under faults. */
-import { describe, expect, test } from 'vitest';
+import { describe, expect } from 'vitest';
 import { runPrograms } from '../run-programs.ts';
 import { slow } from '../../helpers/slow.ts';
 
@@ -25,7 +25,7 @@ async function said(server: string, client: string, faults: object[], more: obje
 describe('retransmission', () => {
   const client = `const socket = dial(); at(21_000, () => socket.write('old'));`;
 
-  test('backs off, so that a new connection overtakes the old one', async () => {
+  slow('backs off, so that a new connection overtakes the old one', async () => {
     const fresh = `at(25_100, () => dial().write('new'));`;
     // Sent again 0.2, 0.6, 1.4, 3.0 and 6.2 s after the write.
     expect(await said(listener, client + fresh, [{ at: '20s', ...cut, for: '5s' }])).toEqual([
@@ -34,14 +34,14 @@ describe('retransmission', () => {
     ]);
   });
 
-  test('is immediate on a mild machine', async () => {
+  slow('is immediate on a mild machine', async () => {
     const faults = [{ at: '20s', ...cut, for: '5s' }];
     expect(await said(listener, client, faults, { machine: 'mild' })).toEqual([
       'server: old at 25',
     ]);
   });
 
-  test.each([
+  slow.each([
     ['a partition', { ...cut, for: '950s' }],
     ['a power cut', { crash: 'server', for: '950s' }],
     ['a blackhole', { blackhole: 'client' }],
@@ -56,7 +56,7 @@ describe('keep-alive', () => {
   const client = `const socket = dial().setKeepAlive(true, 2000).resume();`;
   const short = { duration: '60s' };
 
-  test.each([
+  slow.each([
     ['a paused peer', { pause: 'server', for: '40s' }],
     ['its own pause', { pause: 'client', for: '40s' }],
     ['a delayed message', { delay: '20s', for: '1100ms' }],
@@ -65,7 +65,7 @@ describe('keep-alive', () => {
     expect(await said(listener, client, [{ at: '1s', ...fault }], short)).toEqual([]);
   });
 
-  test.each([
+  slow.each([
     ['a blackhole', { blackhole: 'server' }],
     ['a power cut', { crash: 'server' }],
     ['a one-way partition of the replies', { 'one-way': { from: 'server', to: 'client' } }],
@@ -75,7 +75,7 @@ describe('keep-alive', () => {
     ]);
   });
 
-  test('does not probe while data is unacknowledged', async () => {
+  slow('does not probe while data is unacknowledged', async () => {
     const writer = `${client} at(1500, () => socket.write('x'));`;
     expect(await said(listener, writer, [{ at: '1s', blackhole: 'server' }])).toEqual([
       'client: ETIMEDOUT at 926.1',
@@ -86,7 +86,7 @@ describe('keep-alive', () => {
 describe('a paused process', () => {
   const pause = [{ at: '100ms', pause: 'server', for: '2s' }];
 
-  test('has its handshakes completed, and reads the backlog as one chunk', async () => {
+  slow('has its handshakes completed, and reads the backlog as one chunk', async () => {
     const client = `at(500, () => {
       const socket = dial().on('connect', () => say('connected'));
       for (const ms of [100, 200, 300]) at(ms, () => socket.write(String(ms)));
@@ -97,7 +97,7 @@ describe('a paused process', () => {
     ]);
   });
 
-  test('has connections to other ports refused', async () => {
+  slow('has connections to other ports refused', async () => {
     const client = `at(500, () => net.connect(81, 'server').on('error', (e) => say(e.code)));`;
     expect(await said(listener, client, pause)).toEqual(['client: ECONNREFUSED at 0.5']);
   });
@@ -118,7 +118,7 @@ slow('the kernel buffers 4 MB for a stalled reader, and a kill loses the rest', 
   ]);
 });
 
-test('only a reset can truncate a message', async () => {
+slow('only a reset can truncate a message', async () => {
   const server = serve(`let text = '';
     socket.on('data', (data) => (text += data));
     socket.on('close', (wasReset) => console.log(wasReset, text === 'a message'));`);
@@ -135,7 +135,7 @@ test('only a reset can truncate a message', async () => {
   );
 });
 
-test.each([true, false])(
+slow.each([true, false])(
   'writes 20 ms apart are joined only with late_chunks: %s',
   async (isLate) => {
     const client = `const socket = dial(); setInterval(() => socket.write('x'), 20);`;
@@ -145,13 +145,13 @@ test.each([true, false])(
   },
 );
 
-test('a blackhole leaves new connections alone', async () => {
+slow('a blackhole leaves new connections alone', async () => {
   const client = `const old = dial(); at(2000, () => { old.write('old'); dial().write('new'); });`;
   const faults = [{ at: '1s', blackhole: ['client', 'server'] }];
   expect(await said(listener, client, faults, { duration: '9s' })).toEqual(['server: new at 2']);
 });
 
-test.each([
+slow.each([
   [true, ['client: connected at 2', 'client: end at 2']],
   [false, ['client: ECONNREFUSED at 2']],
 ])('with proxied_ports: %s a killed server answers %j', async (isProxied, lines) => {
@@ -168,7 +168,7 @@ describe('names', () => {
   const answers = async (fault: object) =>
     (await said(listener, ask, [{ at: '1s', ...fault }])).map((line) => line.split(' ')[1]);
 
-  test.each([
+  slow.each([
     [{ dns: 'client', for: '1s' }, ['10.0.0.1', 'EAI_AGAIN', '10.0.0.1']],
     [{ dns: 'server', for: '1s' }, ['10.0.0.1', '10.0.0.1', '10.0.0.1']],
     [{ dns: { nodes: 'server', to: 'client' }, for: '1s' }, ['10.0.0.1', '10.0.0.2', '10.0.0.1']],
@@ -177,7 +177,7 @@ describe('names', () => {
     expect(await answers(fault)).toEqual(expected);
   });
 
-  test('the old address of a host does not respond', async () => {
+  slow('the old address of a host does not respond', async () => {
     const client = `at(2000, () => { dial('10.0.0.1'); dial().write('by name'); });`;
     expect(await said(listener, client, [{ at: '1s', 'new-address': 'server' }])).toEqual([
       // Its clock counts from its restart.
@@ -187,7 +187,7 @@ describe('names', () => {
   });
 });
 
-test.each([
+slow.each([
   ["'127.0.0.1'", 'client: ECONNREFUSED'],
   ["'localhost'", 'client: ECONNREFUSED'],
   ["'0.0.0.0'", 'server: 10.0.0.2'],
@@ -200,13 +200,13 @@ test.each([
   expect((await said(server, 'dial();', []))[0]).toBe(`${line} at 0`);
 });
 
-test('the file of a Unix socket outlives a kill', async () => {
+slow('the file of a Unix socket outlives a kill', async () => {
   const server = `net.createServer().on('error', (error) => say(error.code)).listen('/tmp/s');`;
   const faults = [{ at: '1s', kill: 'server', for: '1s' }];
   expect(await said(server, '', faults)).toEqual(['server: EADDRINUSE at 0']);
 });
 
-test('a socket whose peer has ended does not keep the process alive', async () => {
+slow('a socket whose peer has ended does not keep the process alive', async () => {
   const client = `dial(); process.on('exit', () => say('exit'));`;
   expect(await said(serve(`socket.end('unread')`), client, [])).toEqual(['client: exit at 0']);
 });
