@@ -18,13 +18,17 @@ export const corruptAmong =
     return { disk: isSimulated ? disk : corrupted(disk, choose) };
   };
 
+/** The exit codes of a success, SIGBUS and SIGSEGV. */
+const NO_REFUSAL = [0, 135, 139];
+
 /** To refuse a damaged file is right. Returns the disk after an operator has repaired it. */
 export function diskAfterRefusal(
   life: Process,
   { code }: End,
   effects: Effects<AnyMessage, never>,
 ): Disk | undefined {
-  const repair = code === 0 || effects.incarnation === 0 ? null : repaired(life.written());
+  const repair =
+    NO_REFUSAL.includes(code) || effects.incarnation === 0 ? null : repaired(life.written());
   if (repair === null) return undefined;
   const text = `(it exits with code ${code}, and starts again with ${repair.path} repaired)`;
   effects.log({ event: 'printed', context: { text } });

@@ -14,10 +14,12 @@ const ONLY_WITH_MODEL: readonly MachineBehaviour[] = ['late_chunks', 'proxied_po
 export function drawMachine(scenario: Scenario, seed: string, hasExecutables = false): MachinePlan {
   const { machine = 'harsh', allowed_faults: model } = scenario;
   const { linux, ...settings } = typeof machine === 'string' ? {} : machine;
+  // A failure that was saved before the kernel had choices states all the other behaviours.
+  const isWhole = behaviourNames.every((one) => one in settings || kernelBehaviours.includes(one));
   const decide = (name: MachineBehaviour) => {
     if (machine === 'mild' || (!hasExecutables && kernelBehaviours.includes(name))) return false;
     const stated = (settings as Partial<MachinePlan>)[name];
-    if (linux === true && name === 'proxied_ports') return stated ?? false;
+    if (isWhole || (linux === true && name === 'proxied_ports')) return stated ?? false;
     if (model === undefined && ONLY_WITH_MODEL.includes(name)) return stated ?? false;
     const key = mixString(mixString(0x6d_6163, seed), name);
     return stated ?? valueOf(key, 1000) < machineBehaviours[name].share * 1000;

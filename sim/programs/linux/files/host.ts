@@ -47,7 +47,8 @@ function lookUp(path: string): HostEntry | null {
   try {
     const stats = lstatSync(encodeText(path), { throwIfNoEntry: false });
     if (stats === undefined) return null;
-    const mode = stats.mode & 0o7777;
+    // The usual umasks differ in who else may write, which must not change a run.
+    const mode = stats.mode & (stats.isSymbolicLink() || stats.mode & 0o1000 ? 0o1777 : 0o755);
     if (stats.isDirectory()) return { kind: 'directory', mode, size: 0, modified: 0, target: '' };
     if (stats.isSymbolicLink()) {
       const target = decodeText(readlinkSync(encodeText(path), 'buffer'));

@@ -42,6 +42,8 @@ function withoutDamage({ damage, data }: Inode): Content | null {
   if (damage === undefined) return null;
   const [{ at, before, after }, { content }] = [damage, data.cached];
   if (content.blocks === after.blocks) return before;
+  const isStillCut = after.size < before.size && content.size === at;
+  if (isStillCut) return withBytes(content, at, bytesOf(before, at, before.size));
   const isStillFlipped =
     at < Math.min(after.size, content.size) && byteAt(content, at) === byteAt(after, at);
   return isStillFlipped ? withBytes(content, at, bytesOf(before, at, at + 1)) : null;

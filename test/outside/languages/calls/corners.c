@@ -104,7 +104,7 @@ static void details(void) {
   fallocate(fd, 0, 20 * PAGE, 9 * PAGE), SHOW(STAT(fd).st_blocks), ftruncate(fd, 25 * PAGE + 1), SHOW(STAT(fd).st_blocks);
   fallocate(fd, FALLOC_FL_PUNCH_HOLE | FALLOC_FL_KEEP_SIZE, 21 * PAGE + 1, 2 * PAGE), SHOW(STAT(fd).st_blocks);
   mkdir("top", 0777), mkdir("top/a", 0777), file_with("top/b", ""), SHOW(STAT(open("top", 0)).st_nlink);
-  SHOW(STAT(open(self, 0)).st_mode), *strrchr(strcpy(text, self), '/') = 0, SHOW(STAT(open(text, 0)).st_mode);
+  SHOW(STAT(open(self, 0)).st_mode & 0755), *strrchr(strcpy(text, self), '/') = 0, SHOW(STAT(open(text, 0)).st_mode & 0755);
 
   struct dirent **entries;
   int count = scandir("/proc/self/fd", &entries, 0, 0);
