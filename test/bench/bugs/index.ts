@@ -2,7 +2,7 @@
  * How soon `simulate` finds realistic bugs, beside runs of one shape and a real stress test.
  *
  * Environment: BUGS=outbox,brpop selects pairs, and BUGS=reported those from public reports;
- * BUGS_SEEDS (10); BUGS_SECONDS of processor time per search (4, as `simulate` has by default);
+ * BUGS_SEEDS (10); BUGS_SECONDS of processor time per search (4);
  * BUGS_FIXED_RUNS per fixed program (1000); BUGS_STRESS_SECONDS (60; 0 skips the stress test);
  * BUGS_PORT, the first of its 50 ports (21100); BUGS_AIM_RUNS (240).
  */
