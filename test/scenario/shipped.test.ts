@@ -60,8 +60,7 @@ function play(
 }
 
 describe.each(files.map(({ id }) => id))('%s', (id) => {
-  const inTier = id.startsWith('programs/') ? slow : test;
-  inTier('has its expected outcome, and the same run twice', async () => {
+  slow('has its expected outcome, and the same run twice', async () => {
     const text = files.find((file) => file.id === id)?.text ?? '';
     const known = await catalogueFor(text, `${root}scenarios/${id}.yaml`, catalogue);
     const { expectation } = prepared(id, known);
