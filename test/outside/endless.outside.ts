@@ -1,33 +1,32 @@
 /** An infinite loop makes a run inconclusive, and is reported with file and line. */
-import { AsyncLocalStorage } from 'node:async_hooks';
-import { afterAll, beforeAll, expect, test } from 'vitest';
-import { limits } from '../../sim/programs/node/endless.ts';
-import { runPrograms } from '../programs/run-programs.ts';
+import { execFileSync } from 'node:child_process';
+import { beforeAll, expect, test } from 'vitest';
 
-const before = { ...limits };
-beforeAll(() => Object.assign(limits, { slice: 100, patience: 1500, profile: 500 }));
-afterAll(() => Object.assign(limits, before));
-
-const calm = `setInterval(() => console.log('calm'), 1000);`;
-
-test.for([
+const loops = [
   ['a loop', 4, 'setTimeout(spin, 20);\nfunction spin() {\n  let n = 0;\n  for (;;) n++;\n}'],
   ['promises', 3, 'const later = async () => {\n  for (;;)\n    await null;\n};\nvoid later();'],
   ['ticks', 2, 'const again = () => {\n  process.nextTick(again);\n};\nagain();'],
-] as const)('an infinite loop (%s) is reported by line; the next run works', async (one) => {
-  const [, line, text] = one;
-  const endless = runPrograms({ calm, endless: text });
-  await expect(endless).rejects.toThrow(
-    `endless.ts:${line}: endless does not return to its event loop at`,
-  );
-  await expect(endless).rejects.toMatchObject({ name: 'EndlessError' });
-  expect((await runPrograms({ calm })).said).toHaveLength(5);
+] as const;
+
+let ended: Record<string, object>;
+beforeAll(() => {
+  const args = ['--import', './scripts/sources/register.mjs', 'test/outside/endless-runs.ts'];
+  const texts = loops.map((loop) => loop[2]);
+  const printed = execFileSync(process.execPath, [...args, ...texts], { timeout: 300_000 });
+  ended = JSON.parse(String(printed)) as typeof ended;
 });
 
-test('interrupting a loop inside an async context does not abort the process', async () => {
-  const storage = new AsyncLocalStorage<number>();
-  const endless = storage.run(1, () => runPrograms({ endless: 'await null;\nfor (;;);' }));
-  await expect(endless).rejects.toMatchObject({ name: 'EndlessError' });
-  await new Promise((resume) => setImmediate(resume));
-  storage.disable();
+test.for(loops)('an infinite loop (%s) is reported by line; the next run works', (one) => {
+  const [, line, text] = one;
+  expect(ended[text]).toEqual({
+    name: 'EndlessError',
+    message: expect.stringContaining(
+      `endless.ts:${line}: endless does not return to its event loop at`,
+    ),
+    linesOfNextRun: 5,
+  });
+});
+
+test('interrupting a loop inside an async context does not abort the process', () => {
+  expect(ended['in a context']).toMatchObject({ name: 'EndlessError' });
 });

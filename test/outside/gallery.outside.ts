@@ -5,7 +5,8 @@
 import { expect, test } from 'vitest';
 import { always } from '../../scenarios/programs/lock/rules.ts';
 import { cli, temporaryFolder } from '../cli/harness.ts';
-import { amount } from '../helpers/amount.ts';
+import { amount, isSoak } from '../helpers/amount.ts';
+import { briefSearch } from './brief-search.ts';
 import { firstFailure } from './first-failure.ts';
 
 const out = temporaryFolder();
@@ -19,12 +20,18 @@ const faults = [
 const seeds = amount([1], [1, 2, 3]);
 const searches = faults.flatMap(([name, rule]) => seeds.map((seed) => ({ name, rule, seed })));
 
+async function wholeSearch(file: string, seed: number, folder: string): Promise<string> {
+  const searched = await cli(['search', file, '--seed', String(seed), '-o', `${folder}/`]);
+  expect(searched.code).toBe(1);
+  return searched.out;
+}
+
 test.each(searches)('a search of $name finds its fault from seed $seed', async (search) => {
   const { name, rule, seed } = search;
-  const args = ['search', `scenarios/programs/${name}.yaml`, '--seed', String(seed), '-o'];
-  const searched = await cli([...args, `${out}/`]);
-  expect(searched.out).toContain(`${rule} violated at event`);
-  expect(searched.code).toBe(1);
+  // The other two cover the command line and a whole shrink.
+  const searchOf = !isSoak && ['mqtt', 'lock-on-disk'].includes(name) ? briefSearch : wholeSearch;
+  const report = await searchOf(`scenarios/programs/${name}.yaml`, seed, out);
+  expect(report).toContain(`${rule} violated at event`);
   const found = `${out}/${name}-${seed}`;
   const run = await cli([`${found}.yaml`, '--no-trace']);
   expect(run.out).toContain(`✓ passed: ${rule} is violated, as the scenario expects`);

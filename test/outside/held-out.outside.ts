@@ -6,23 +6,32 @@ import { trialsOf } from '../bench/held-out/trials.ts';
 const world = { cluster_config: { nodes: 1 }, workload: { clients: 2, operations: 'register' } };
 const NEXT = 'state.given++;';
 
-async function trial(find: string, replace: string, { runs = 50, mutants = [] as string[] }) {
+async function trial(
+  find: string,
+  replace: string,
+  { runs = 50, controlRuns = 0, mutants = [] as string[] },
+) {
   const set = {
     protocol: 'unique-ids',
     worlds: { one: { ...world, mutants } },
     mutants: [{ id: 'tried', world: 'one', file: 'unique-ids/index.ts', find, replace }],
   };
-  const budget = { seed: '1', mutant: { runs }, control: { runs: mutants.length > 0 ? runs : 50 } };
+  const budget = {
+    seed: '1',
+    mutant: { runs },
+    ...(controlRuns > 0 && { control: { runs: controlRuns } }),
+  };
   const trials = [];
   for await (const one of trialsOf(set, budget)) trials.push(one);
   return trials;
 }
 
+// The control is the same search for every patch, so only the first has one.
 test.each([
-  ['unique-ids/uniqueness', 'effects.persist();', "state.latest = 'same';"],
-  ['protocol/handlers-do-not-throw', `state.lastMs = ms; ${NEXT}`, "throw new Error('no');"],
-])('a patch that breaks %s is found by it', async (invariant, find, replace) => {
-  const trials = await trial(find, replace, { runs: 20_000 });
+  ['unique-ids/uniqueness', 'effects.persist();', "state.latest = 'same';", 50],
+  ['protocol/handlers-do-not-throw', `state.lastMs = ms; ${NEXT}`, "throw new Error('no');", 0],
+])('a patch that breaks %s is found by it', async (invariant, find, replace, controlRuns) => {
+  const trials = await trial(find, replace, { runs: 20_000, controlRuns });
   expect(trials).toMatchObject([{ outcome: 'found', invariant }]);
 });
 
@@ -36,7 +45,7 @@ test.each([
 });
 
 test('nothing is found in a world that fails without the patch', async () => {
-  const trials = await trial(NEXT, NEXT, { runs: 20_000, mutants: ['id-time-forgotten'] });
+  const trials = await trial(NEXT, NEXT, { controlRuns: 20_000, mutants: ['id-time-forgotten'] });
   expect(trials).toMatchObject([{ outcome: 'control fails' }]);
 });
 

@@ -6,6 +6,7 @@ import { pathToFileURL } from 'node:url';
 import { describe, expect, test } from 'vitest';
 import { cli, temporaryFolder } from '../../cli/harness.ts';
 import { chromiumPath, launch, missing, openPage } from '../../viewer/browser.ts';
+import { briefSearch } from '../brief-search.ts';
 import { hasServer } from './server.ts';
 
 const folder = temporaryFolder();
@@ -86,8 +87,8 @@ describe.skipIf(!hasServer)('a story of SQL', () => {
 
   test('the search of the shipped scenario tells its lost update in a dozen lines', async () => {
     const file = 'scenarios/programs/lost-update.yaml';
-    const { code, out } = await cli(['search', file, '-j', '1', '-o', `${folder}/`]);
-    expect(code).toBe(1);
+    const out = await briefSearch(file, 1, folder);
+    expect(out).toContain('Violation of always/no-ticket-is-sold-twice');
     const [before = ''] = out.slice(out.indexOf(' ms ')).split('Violation of');
     expect(before.match(/ ms {2}/g)?.length, out).toBeLessThanOrEqual(14);
     expect(before.match(/SELECT sold FROM tickets: 1 row \(0\) +\S*worker\.ts:14/g)).toHaveLength(

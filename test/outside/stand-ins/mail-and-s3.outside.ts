@@ -44,7 +44,8 @@ async function command(scenario: object, ...args: string[]) {
   return { code, text: out + err };
 }
 
-async function onMinio() {
+/** Returns its address. */
+async function startMinio(): Promise<string> {
   const address = `127.0.0.1:${await freePort()}`;
   const user = { MINIO_ROOT_USER: 'tester', MINIO_ROOT_PASSWORD: 'test-secret' };
   const env = { ...user, HOME: folder, MINIO_UPDATE: 'off', MINIO_BROWSER: 'off' };
@@ -54,19 +55,21 @@ async function onMinio() {
   const ENDPOINT = `http://${address}`;
   const health = async () => (await fetch(`${ENDPOINT}/minio/health/cluster`)).status;
   await vi.waitFor(async () => expect(await health()).toBe(200), 60_000);
-  const { stdout } = await run(process.execPath, ['s3-calls.js'], {
-    cwd: folder,
-    env: { ENDPOINT },
-  });
-  return results(stdout);
+  return ENDPOINT;
 }
 
 test.skipIf(minio === '')('S3 answers as MinIO does, except where AWS differs', async () => {
-  const real = await onMinio();
+  const env = { ENDPOINT: await startMinio() };
   const options = { buckets: [], access_key: 'tester', secret_key: 'test-secret' };
   const app = { run: './s3-calls.js', env: { ENDPOINT: 'http://s3:9000' } };
+  // Side by side, because the real client waits for a link to expire.
+  const [{ stdout }, ours] = await Promise.all([
+    run(process.execPath, ['s3-calls.js'], { cwd: folder, env }),
+    simulated({ s3: { run: 's3', options }, app }),
+  ]);
+  const real = results(stdout);
   expect(real['end']).toBe(true);
-  expect(await simulated({ s3: { run: 's3', options }, app })).toEqual({
+  expect(ours).toEqual({
     ...real,
     'swap missing': '404 NoSuchKey',
     'wrong checksum': '400 BadDigest',
