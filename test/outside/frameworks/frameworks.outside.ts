@@ -7,6 +7,7 @@ import { fileURLToPath } from 'node:url';
 import { promisify } from 'node:util';
 import { afterAll, beforeAll, expect, test } from 'vitest';
 import { runFile, type Told } from '../../programs/run-programs.ts';
+import { copyLock } from '../locked.ts';
 import { play } from '../play.ts';
 import { offline } from '../services/services.ts';
 import { scenarioOf, services } from './services.ts';
@@ -24,6 +25,7 @@ function build(service: string, command: string, ...args: string[]): Promise<unk
 
 beforeAll(async () => {
   cpSync(beside('project'), folder, { recursive: true });
+  copyLock(beside('project'), folder);
   const flags = ['--ignore-scripts', '--no-audit', '--no-fund', '--prefer-offline'];
   await run('npm', ['ci', '--legacy-peer-deps', ...flags], { cwd: folder });
   const builds = [build('nest', 'tsc'), build('prisma', 'prisma', 'generate')];

@@ -38,7 +38,13 @@ test('NestJS with TypeORM and BullMQ: a retried job writes a second invoice', as
 });
 
 test('Next.js: try finds that the only connection to Postgres is never replaced', async () => {
-  const report = await runBroken('notes', 'npx --no schism try / --runs 10 --time 10m');
+  copyService(project.folder, 'notes');
+  // Probes that keep succeeding must not hide the page. They also cost far less than it does.
+  for (const probe of ['live', 'ready'])
+    project.write(`app/${probe}/route.js`, "export const GET = () => new Response('ok');");
+  await build(project.folder);
+  const command = 'npx --no schism try / /live /ready --runs 10 --time 10m';
+  const report = await project.run(command, 1, env);
   expect(report).toMatch(/✗ web does not recover: .*GET \/ still gets 500.*, when /);
   // A build of Next.js is the slowest step here.
   if (isSoak) expect(await runFixed('notes', 'web.sim.test.mjs')).toMatch(/pass 3\b/);

@@ -3,6 +3,7 @@ import { exec } from 'node:child_process';
 import { cpSync, mkdirSync, readdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { dirname, join } from 'node:path';
 import { promisify } from 'node:util';
+import { copyLock } from '../locked.ts';
 
 export type Service = 'shop' | 'billing' | 'notes';
 
@@ -112,8 +113,7 @@ export async function install(
     Object.assign(dependencies, (JSON.parse(text) as { dependencies: object }).dependencies);
   }
   writeFileSync(join(folder, 'package.json'), JSON.stringify({ dependencies }));
-  const lock = 'package-lock.json';
-  cpSync(join(import.meta.dirname, '../frameworks/project', lock), join(folder, lock));
+  copyLock(join(import.meta.dirname, '../frameworks/project'), folder);
   const flags = '--legacy-peer-deps --ignore-scripts --no-audit --no-fund --prefer-offline';
   await run(`npm install ${flags} "${tarball}"`, folder);
 }

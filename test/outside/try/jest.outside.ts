@@ -1,7 +1,10 @@
 /** The packed package under Jest 29 and 30: CommonJS, ES modules, and ts-jest as NestJS has it. */
+import { cpSync } from 'node:fs';
+import { join } from 'node:path';
 import { beforeAll, describe, expect, test } from 'vitest';
 import { Project, tarball } from '../install/project.ts';
 import { isSoak } from '../../helpers/amount.ts';
+import { copyLock } from '../locked.ts';
 
 const app = `const { observe } = require('schism/observe');
 let count = 0;
@@ -61,15 +64,16 @@ const requiring = Object.entries(names).map(
 const env = { SCHISM_SEED: '1', SCHISM_TIME: '50s' };
 
 describe.each([
-  ['29.7.0', '29.5.14', 'commonjs'],
-  ['30.5.2', '30.0.0', 'nodenext'],
-])('Jest %s', (version, typesVersion, module) => {
+  ['29.7.0', 'commonjs'],
+  ['30.5.2', 'nodenext'],
+])('Jest %s', (version, module) => {
   const project = new Project();
   const configure = (manifest: object) => project.write('package.json', JSON.stringify(manifest));
   beforeAll(async () => {
-    const types = `@types/jest@${typesVersion} @types/node@20.19.43`;
-    const typed = `ts-jest@29.4.15 typescript@5.9.3 ${types}`;
-    await project.run(`npm install --save-dev "${tarball}" jest@${version} ${typed}`);
+    const locked = join(import.meta.dirname, `jest-${version.split('.')[0]}`);
+    cpSync(locked, project.folder, { recursive: true });
+    copyLock(locked, project.folder);
+    await project.run(`npm install --save-dev "${tarball}"`);
     project.write('src/app.cjs', app);
     project.write('src/raft.yaml', 'protocol: raft\ncluster_config: { nodes: 3 }\nduration: 1s\n');
   });

@@ -9,13 +9,15 @@ import { dataChecksOf } from '../../../sim/frontends/try/stages.ts';
 import { startProject } from '../../../sim/frontends/try/start.ts';
 import { cli, temporaryFolder } from '../../cli/harness.ts';
 import { amount, isSoak } from '../../helpers/amount.ts';
+import { copyLock } from '../locked.ts';
 
 const [root, folder] = [process.cwd(), temporaryFolder()];
 afterAll(() => process.chdir(root));
 beforeAll(() => {
   cpSync(join(import.meta.dirname, 'project'), folder, { recursive: true });
+  copyLock(folder, folder);
   const flags = '--legacy-peer-deps --ignore-scripts --no-audit --no-fund --prefer-offline';
-  execSync(`npm install ${flags}`, { cwd: folder });
+  execSync(`npm ci ${flags}`, { cwd: folder });
   process.chdir(folder);
 });
 
