@@ -4,7 +4,7 @@ import { pathToFileURL } from 'node:url';
 import { beforeAll, expect, test } from 'vitest';
 import { pagesOf } from '../../scripts/site/pages.ts';
 import { chromiumPath, launch, missing, openPage } from '../viewer/browser.ts';
-import { checkout, copySources, Project } from './install/project.ts';
+import { checkout, copySources, initGit, Project } from './install/project.ts';
 
 if (chromiumPath === null) console.log(missing);
 
@@ -33,7 +33,7 @@ const scenario = 'name: beats\nprotocol: heartbeat\ncluster_config: { nodes: 3 }
 
 beforeAll(async () => {
   await copySources(copy.folder);
-  await copy.run('git init --quiet');
+  await initGit(copy);
 });
 
 test('the set-up runs the first scenario, and one test runs alone', async () => {

@@ -24,7 +24,11 @@ const shell: Env = {
     .filter((path) => !path.endsWith('.bin'))
     .join(delimiter),
   NO_COLOR: '1',
+  // Less garbage collection in tsc and esbuild.
+  GOGC: '300',
+  GOMEMLIMIT: '3GiB',
   npm_config_audit: 'false',
+  npm_config_fund: 'false',
   npm_config_prefer_offline: 'true',
   npm_config_update_notifier: 'false',
 };
@@ -90,12 +94,22 @@ export async function copySources(folder: string): Promise<void> {
   }
 }
 
+/** An empty repository that borrows the checkout's objects, so that adding files writes few. */
+export async function initGit(project: Project): Promise<void> {
+  await project.run('git init --quiet');
+  const objects = await checkout.run('git rev-parse --path-format=absolute --git-path objects');
+  project.write('.git/objects/info/alternates', objects);
+}
+
 /** URL and commit of a repository with a copy of the sources. */
 export async function repository(): Promise<string> {
   const copy = new Project(join(scratch, 'schism.git'));
-  await copySources(copy.folder);
+  await initGit(copy);
   const author = '-c user.name=test -c user.email=test@example.com -c commit.gpgsign=false';
-  await copy.run(`git init -q && git add -A && git ${author} commit -qm sources`);
+  await copy.run(`git add -A && git ${author} commit -qm sources`, 0, {
+    GIT_DIR: join(copy.folder, '.git'),
+    GIT_WORK_TREE: root,
+  });
   const commit = await copy.run('git rev-parse HEAD');
   return `git+${pathToFileURL(copy.folder).href}#${commit.trim()}`;
 }
