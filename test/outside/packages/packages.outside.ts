@@ -10,6 +10,7 @@ import { secondNode } from '../../../scripts/second-node.mjs';
 import type { Told } from '../../programs/run-programs.ts';
 import { amount } from '../../helpers/amount.ts';
 import { play } from '../play.ts';
+import { copyLock } from '../locked.ts';
 import { clusters, scenarioOf } from './clusters.ts';
 
 type Answer = Readonly<Record<'n' | 'square' | 'born' | 'at', number>>;
@@ -21,6 +22,7 @@ const PATIENCE_MS = 600_000;
 
 beforeAll(async () => {
   cpSync(beside('project'), folder, { recursive: true });
+  copyLock(folder, folder);
   const flags = ['--ignore-scripts', '--no-audit', '--no-fund', '--prefer-offline'];
   await run('npm', ['ci', ...flags], { cwd: folder });
 }, PATIENCE_MS);

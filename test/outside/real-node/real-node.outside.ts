@@ -9,6 +9,7 @@ import { isSoak } from '../../helpers/amount.ts';
 import { runFile } from '../../programs/run-programs.ts';
 import { failureOf } from '../../simulate/phases/project.ts';
 import { isSkipped, missingC } from '../languages/nodes.ts';
+import { copyLock } from '../locked.ts';
 
 const cwd = temporaryFolder();
 const FROM_SOURCE = {
@@ -38,6 +39,7 @@ function runAlone(run: string, more = {}) {
 describe.skipIf(isSkipped('the real node', missingC))('the real node', () => {
   beforeAll(() => {
     cpSync(join(import.meta.dirname, 'project'), cwd, { recursive: true });
+    copyLock(cwd, cwd);
     npm('ci', '--ignore-scripts');
   });
 

@@ -6,6 +6,7 @@ import { promisify } from 'node:util';
 import { beforeAll, describe, expect, test } from 'vitest';
 import { cli, temporaryFolder } from '../../cli/harness.ts';
 import { amount } from '../../helpers/amount.ts';
+import { copyLock } from '../locked.ts';
 import { hasServer } from './server.ts';
 
 const run = promisify(execFile);
@@ -53,6 +54,7 @@ test('the lock of the libraries names no registry', () => {
 describe.skipIf(!hasServer)('database libraries', () => {
   beforeAll(async () => {
     cpSync(join(import.meta.dirname, 'project'), folder, { recursive: true });
+    copyLock(folder, folder);
     const flags = ['--ignore-scripts', '--no-audit', '--no-fund', '--prefer-offline'];
     await run('npm', ['ci', ...flags], { cwd: folder });
     await run('npm', ['run', 'generate'], { cwd: folder });

@@ -12,6 +12,7 @@ import { runFile } from '../../programs/run-programs.ts';
 import { freePort } from '../free-port.ts';
 import { amount } from '../../helpers/amount.ts';
 import { firstFailure } from '../first-failure.ts';
+import { copyLock } from '../locked.ts';
 
 const run = promisify(execFile);
 const folder = temporaryFolder();
@@ -21,6 +22,7 @@ if (minio === '') console.log('NOTICE: SCHISM_MINIO names no minio, so S3 is not
 
 beforeAll(async () => {
   cpSync(join(import.meta.dirname, 'project'), folder, { recursive: true });
+  copyLock(folder, folder);
   const flags = ['--ignore-scripts', '--no-audit', '--no-fund', '--prefer-offline'];
   await run('npm', ['ci', ...flags], { cwd: folder });
 }, 600_000);
