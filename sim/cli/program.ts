@@ -64,11 +64,22 @@ function beginProgress(command: Command, io: Io): void {
   io.progress?.begin(`${group}${name}: working`, how);
 }
 
+/** The commands by use, in the order of the help. */
+const GROUPS = {
+  'Run a scenario:': [registerRun, registerValidate, registerList],
+  'Search for bugs:': [registerSearch, registerCampaign, registerMutants],
+  'Replay and fix a failure:': [registerReplay, registerExplain, registerShrink, registerTrace],
+  'Teach, or start a project:': [registerView, registerInit],
+  'Test your own programs:': [registerTry, registerMaelstrom, registerCheck],
+  'Get advice:': [registerAdvise, registerDoctor],
+  'Editors, shells and help:': [registerSchema, registerCompletion],
+};
+
 export function createProgram(io: Io): Command {
   const program = new Command('schism')
     .description(
       'Schism finds the crash, partition or race that breaks a distributed system. It runs ' +
-        'protocols and Node.js services on a simulated network, disk and clock, so every failure ' +
+        'protocols and programs on a simulated network, disk and clock, so every failure ' +
         'reproduces from its seed.',
     )
     .usage('[command] [options] [files...]')
@@ -85,25 +96,12 @@ export function createProgram(io: Io): Command {
     .option('--debug', 'show the stack trace of an internal error')
     .hook('preAction', (_program, command) => beginProgress(command, io))
     .addHelpText('after', help);
-  registerTry(program, io);
-  registerRun(program, io);
-  registerSearch(program, io);
-  registerCampaign(program, io);
-  registerReplay(program, io);
-  registerShrink(program, io);
-  registerExplain(program, io);
-  registerView(program, io);
-  registerTrace(program, io);
-  registerValidate(program, io);
-  registerCheck(program, io);
-  registerMaelstrom(program, io);
-  registerMutants(program, io);
-  registerAdvise(program, io);
-  registerDoctor(program, io);
-  registerList(program, io);
-  registerSchema(program, io);
-  registerInit(program, io);
-  registerCompletion(program, io);
+  for (const [heading, registrations] of Object.entries(GROUPS)) {
+    program.commandsGroup(heading);
+    for (const register of registrations) register(program, io);
+  }
+  // Only an explicit help command joins the last group.
+  program.helpCommand(true);
   for (const command of program.commands) acceptFormerFlags(command);
   return program;
 }

@@ -145,11 +145,13 @@ test('requested help goes to standard output, and exits with 0', async () => {
   }
 });
 
-test('every command has a sentence in the help', async () => {
+test('the help groups the commands by use, and has a sentence for each', async () => {
   const { out } = await cli(['--help']);
-  const lines = out.slice(out.indexOf('Commands:'), out.indexOf('Examples:')).split('\n').slice(1);
+  expect(out).toMatch(/^Run a.*\n {2}run [^]*^Search.*\n {2}search [^]*^Replay[^]*^Teach/m);
+  expect(out).not.toContain('Commands:');
+  const lines = out.slice(out.indexOf('Run a scenario:'), out.indexOf('Examples:')).split('\n');
   const commands = lines.filter((line) => /^ {2}\w/.test(line));
-  expect(commands.length).toBeGreaterThan(9);
+  expect(commands).toHaveLength(20);
   for (const line of commands) expect(line).toMatch(/^ {2}\w+.* {2}\w/);
 });
 
