@@ -1,8 +1,8 @@
-/** Generates the table of system calls in docs/linux.md. */
+/** Generates the table of system calls in docs/system-calls.md. */
 import { readFileSync } from 'node:fs';
 import { support } from '../sim/programs/linux/calls/support.ts';
 
-export const pagePath = new URL('../docs/linux.md', import.meta.url);
+export const pagePath = new URL('../docs/system-calls.md', import.meta.url);
 
 const HEAD = '| calls | support | caveat |\n| --- | --- | --- |\n';
 

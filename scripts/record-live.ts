@@ -1,4 +1,4 @@
-/** Records the README's animation, docs/live.png, from the live page: `npm run animation`. */
+/** Records the manual's animation, docs/live.png, from the live page: `npm run animation`. */
 import { mkdtempSync, rmSync, writeFileSync } from 'node:fs';
 import { createRequire } from 'node:module';
 import { tmpdir } from 'node:os';

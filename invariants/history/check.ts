@@ -43,7 +43,7 @@ export interface CheckRequest extends CheckOptions {
 export class ConsistencyError extends Error {}
 
 /**
- * Checks a history against a model. Costs and sources are in docs/checkers.md. Throws a
+ * Checks a history against a model. Costs and sources are in README.md. Throws a
  * ConsistencyError when the consistency is unknown or makes no sense for the model.
  */
 export function check<State, Input, Output>(

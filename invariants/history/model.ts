@@ -23,7 +23,7 @@ export interface Model<State = unknown, Input = unknown, Output = unknown> {
   splitReads?(
     operations: readonly Foreseen<Input, Output>[],
   ): ((output: unknown) => readonly { readonly input: Input; readonly output: Output }[]) | null;
-  /** Whether it never changes a state in which it can return `output` (R2 in docs/checkers.md). */
+  /** Whether it never changes a state in which it can return `output` (R2 in design.md). */
   isPure?(input: Input, output: Output | undefined): boolean;
   /** Two states are equal exactly when their keys are. Default: their JSON. */
   keyOf?(state: State): string;

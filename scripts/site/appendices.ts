@@ -6,11 +6,11 @@ import { tracesIn } from '../../sim/cli/list/traces.ts';
 /** Markdown, by the path of the page; its links are followed like the page's own. */
 export const appendices: Readonly<Record<string, (root: string) => string>> = {
   'docs/architecture.md': simFolders,
-  'docs/protocols.md': protocolFolders,
+  'docs/scenarios.md': protocolFolders,
   'traces/README.md': regressionTraces,
 };
 
-/** The package has no READMEs of these folders, so only the site links to them. */
+/** The package has only some of these READMEs, so only the site links to all of them. */
 function simFolders(root: string): string {
   const links = readdirSync(join(root, 'sim'), { recursive: true, encoding: 'utf8' })
     .filter((name) => existsSync(join(root, 'sim', name, 'README.md')))
@@ -22,7 +22,7 @@ function protocolFolders(root: string): string {
   const links = readdirSync(join(root, 'protocols'), { withFileTypes: true })
     .filter((one) => one.isDirectory() && one.name !== 'common')
     .map(({ name }) => `- [${name}](../protocols/${name})\n`);
-  return `\n## All folders\n\n${links.join('')}`;
+  return `\n## All protocols\n\n${links.join('')}`;
 }
 
 function regressionTraces(root: string): string {

@@ -88,7 +88,7 @@ export type Signature = {
  */
 export type Authenticator = { readonly [receiver: NodeId]: Signature };
 
-/** A structured log event; see docs/metrics.md. */
+/** A structured log event; see docs/commands.md. */
 export interface LogEvent {
   readonly level?: 'INFO' | 'WARN';
   readonly event:

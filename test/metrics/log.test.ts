@@ -6,7 +6,7 @@ import { LogWriter, timestampOf, type LogLine } from '../../sim/trace/metrics/in
 import { subject } from '../../sim/load/run/subject.ts';
 import { runScenario } from '../../sim/trace/run-scenario.ts';
 
-/** The fields that docs/metrics.md lists. */
+/** The fields that docs/commands.md lists. */
 const schema = z.strictObject({
   level: z.enum(['INFO', 'WARN']),
   timestamp: z.iso.datetime(),

@@ -85,7 +85,7 @@ test.skipIf(chromiumPath === null)('the viewer shows it with its own panel', asy
 test('the docs have a page for it', () => {
   const pages = pagesOf(copy.folder);
   expect([...pages.keys()]).toContain('protocols/heartbeat/index.md');
-  expect(pages.get('docs/protocols.md')).toContain('heartbeat');
+  expect(pages.get('docs/scenarios.md')).toContain('heartbeat');
 });
 
 test('a new row is a fault that timelines and schedules can write, and stories tell', async () => {

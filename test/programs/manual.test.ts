@@ -8,7 +8,8 @@ import { slow } from '../helpers/slow.ts';
 
 const folder = temporaryFolder();
 const blocks = readFileSync('docs/programs.md', 'utf8').matchAll(/```(?:yaml|ts)\n([^]*?)```/g);
-const [scenario = '', rules = '', client = ''] = [...blocks].map(([, text]) => text);
+// The second block, a login, is only a part of a test.
+const [scenario = '', , rules = '', client = ''] = [...blocks].map(([, text]) => text);
 
 slow('the scenario breaks the rule of the page (seed 7)', async () => {
   writeFileSync(`${folder}/rules.ts`, rules);

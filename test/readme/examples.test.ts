@@ -53,10 +53,9 @@ slow('a failed property prints what the guide shows', () => {
 });
 
 slow("the README's Raft property fails with the lines that the README shows", async () => {
-  const blocks = /```ts\n([^]*?)```[^]*?```text\n([^]*?)```/.exec(
-    readFileSync('README.md', 'utf8'),
-  );
-  const [, example = '', shown = 'none'] = blocks ?? [];
+  const readme = readFileSync('README.md', 'utf8');
+  const [, example = ''] = /```ts\n([^]*?)```/.exec(readme) ?? [];
+  const [, shown = 'none'] = /```text\n([^]*?)```/.exec(readme) ?? [];
   const folder = resolve('out/readme-raft');
   mkdirSync(folder, { recursive: true });
   writeFileSync(join(folder, 'raft.ts'), example);

@@ -9,8 +9,8 @@ test('a protocol that no page names is in the site, with its README or a list of
   const root = mkdtempSync(join(tmpdir(), 'schism-site-'));
   onTestFinished(() => rmSync(root, { recursive: true }));
   for (const [path, text] of Object.entries({
-    'README.md': '[Protocols](docs/protocols.md)\n',
-    'docs/protocols.md': '# Protocols\n',
+    'README.md': '[Protocols](docs/scenarios.md)\n',
+    'docs/scenarios.md': '# Protocols\n',
     'protocols/ping/README.md': '# Ping\n',
     'protocols/pong/entry.ts': '',
   })) {
@@ -18,7 +18,7 @@ test('a protocol that no page names is in the site, with its README or a list of
     writeFileSync(join(root, path), text);
   }
   const pages = pagesOf(root);
-  expect(pages.get('docs/protocols.md')).toContain('[ping](/protocols/ping/index.md)');
+  expect(pages.get('docs/scenarios.md')).toContain('[ping](/protocols/ping/index.md)');
   expect(pages.get('protocols/ping/index.md')).toBe('# Ping\n');
   expect(pages.get('protocols/pong/index.md')).toContain('[entry.ts]');
 });

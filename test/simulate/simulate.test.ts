@@ -35,10 +35,10 @@ afterAll(() => {
   }
 });
 
-slow('the README shows an example and what it prints, and its run replays', async () => {
-  const readme = readFileSync('README.md', 'utf8');
+slow('the gallery shows an example and what it prints, and its run replays', async () => {
+  const gallery = readFileSync('docs/gallery.md', 'utf8');
   const example = readFileSync('scenarios/programs/lock/one-worker.ts', 'utf8');
-  expect(readme).toContain(
+  expect(gallery).toContain(
     example.slice(
       example.indexOf('  simulate({'),
       example.indexOf(';\n', example.indexOf('  simulate({')),
@@ -48,10 +48,10 @@ slow('the README shows an example and what it prints, and its run replays', asyn
   const { replay, scenario } = leftBy(message);
   if (process.env['UPDATE_GOLDEN'] === '1') {
     writeFileSync(
-      'README.md',
-      readme.replace(printed, () => `${message}\n`),
+      'docs/gallery.md',
+      gallery.replace(printed, () => `${message}\n`),
     );
-  } else expect(`${message}\n`).toBe(printed.exec(readme)?.[0]);
+  } else expect(`${message}\n`).toBe(printed.exec(gallery)?.[0]);
   const replayed = await cli(replay.split(' '));
   expect(replayed.out).toContain('the same run');
   expect(replayed.out).toContain('always/one-holder violated at event');

@@ -46,10 +46,10 @@ test('a link to a file that only a checkout has is noticed', () => {
   expect(deadLinks('docs/a.md', text)).toEqual(['sim/engine/run.ts', 'lint']);
 });
 
-test('docs/decisions.md names every dependency', () => {
+test('sim/support/package/README.md names every dependency', () => {
   const { dependencies, devDependencies, peerDependencies } = manifest;
   const names = Object.keys({ ...dependencies, ...devDependencies, ...peerDependencies });
-  const page = read('docs/decisions.md');
+  const page = read('sim/support/package/README.md');
   const unnamed = names.filter(
     (name) => !name.startsWith('@types/') && !page.includes(`**${name}**`),
   );

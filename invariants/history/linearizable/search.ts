@@ -18,7 +18,7 @@ export type Progress = 'valid' | 'invalid' | 'searching';
 /**
  * A resumable depth-first search for an order of the operations that the model accepts. A
  * configuration is (completed operations taken, crashed ones taken, state). Sources: Wing and Gong
- * 1993; Lowe 2017; the reductions R1–R5 are argued in docs/checkers.md.
+ * 1993; Lowe 2017; the reductions R1–R5 are argued in design.md.
  */
 export class Search {
   configurations = 0;

@@ -1,4 +1,4 @@
-/** The same lock as a test with random faults. This is the example in the README. */
+/** The same lock as a test with random faults. This is the example in docs/gallery.md. */
 import { simulate } from 'schism';
 import { redis } from 'schism/stand-ins';
 

@@ -66,7 +66,7 @@ function starterFor(folder: string, flags: InitFlags, install: string): Starter 
   if (language === undefined) {
     const known = Object.keys(languages).join(' and ');
     throw new UsageError(
-      `--language: the course is in ${known}; docs/course-contract.md says how to add another`,
+      `--language: the course is in ${known}; docs/teaching.md says how to add another`,
     );
   }
   const edited = `raft/${language.edited}`;

@@ -30,7 +30,7 @@ export function registerSearch(program: Command, io: Io): void {
     .option(...machineOption)
     .option(
       '--strategy <name>',
-      'one search strategy instead of the mix of all; docs/strategies.md lists them',
+      'one search strategy instead of the mix of all; sim/search/README.md lists them',
       'portfolio',
     )
     .option(

@@ -88,7 +88,7 @@ function otherFormat(name: string, head: string): string {
     return `is an executable for macOS: ${BUILD_FOR_LINUX}`;
   if (head.startsWith('MZ')) return `is an executable for Windows: ${BUILD_FOR_LINUX}`;
   if (head.startsWith('\0asm'))
-    return 'is a WebAssembly module, which runs as a protocol: see docs/test-your-core.md';
+    return 'is a WebAssembly module, which runs as a protocol: see docs/wasm.md';
   if (head.startsWith('!<arch>'))
     return 'is a library: name an executable. In Go, that needs "package main"';
   return (

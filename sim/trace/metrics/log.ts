@@ -1,4 +1,4 @@
-/** Writes the log of a run as JSON lines; see docs/metrics.md. */
+/** Writes the log of a run as JSON lines; see docs/commands.md. */
 import { exactJson } from '../../engine/index.ts';
 import type { EventRecord, LogEvent, Observer, Plain, World } from '../../engine/index.ts';
 import { epochOf } from './epoch.ts';

@@ -1,4 +1,4 @@
-/** Each way of docs/install.md, in an empty folder, up to the examples of the README. */
+/** Each way of docs/install.md, in an empty folder, up to the examples of the manual. */
 import { delimiter, dirname } from 'node:path';
 import { beforeAll, expect, test } from 'vitest';
 import { fetchSecondNode, versions } from '../../../scripts/second-node.mjs';
@@ -21,7 +21,7 @@ const managers = {
 };
 type Manager = keyof typeof managers;
 
-/** The programs of the README's example need these. */
+/** The programs of the gallery's example need these. */
 const clients = pinned('ioredis', 'redlock');
 
 async function installed(manager: Manager, source: 'tarball' | 'git', major: number) {
@@ -63,9 +63,9 @@ async function begin(project: Project, manager: Manager, flags = ''): Promise<st
   );
 }
 
-/** The README's test of programs, with the Redis stand-in: it fails, and its run replays. */
+/** The gallery's test of programs, with the Redis stand-in: it fails, and its run replays. */
 async function findsTwoHolders(project: Project, runner: 'vitest' | 'node:test'): Promise<void> {
-  const [, example = ''] = blocks('README.md', 'ts');
+  const [example = ''] = blocks('docs/gallery.md', 'ts');
   project.write('worker.ts', checkout.read('scenarios/programs/lock/worker.ts'));
   const file = runner === 'vitest' ? 'one-worker.test.ts' : 'one-worker.test.mjs';
   project.write(file, example.replace("'vitest'", `'${runner}'`));
@@ -99,7 +99,7 @@ test.each([...ways, ...(isSoak ? otherWays : [])])(
 
     const [first = ''] =
       /(?<=^ {2})schism \S+/m.exec(await project.run('npx --no schism help')) ?? [];
-    const [receipt = 'none'] = /seed 42 .* hash \w+/.exec(checkout.read('README.md')) ?? [];
+    const [receipt = 'none'] = /seed 42 .* hash \w+/.exec(checkout.read('docs/scenarios.md')) ?? [];
     expect(await project.run(`npx --no ${first}`)).toContain(receipt);
 
     const commands = await begin(project, manager, runner === 'vitest' ? '--protocol' : '');
