@@ -44,6 +44,11 @@ const benches: Readonly<Record<string, Bench>> = {
     onRequest: true,
     run: async () => (await import('./bugs/index.ts')).bugsBench(),
   },
+  races: {
+    what: 'how many races inside a server the default search finds, beside Linux',
+    onRequest: true,
+    run: async () => (await import('./races/index.ts')).racesBench(values),
+  },
   reports: {
     what: 'how many failure reports show the guilty event, and how short their runs are',
     onRequest: true,
@@ -152,6 +157,11 @@ const { values, positionals } = parseArgs({
     out: { type: 'string' },
     time: { type: 'string' },
     reuse: { type: 'boolean' },
+    // For `races`, which also takes `only` and `time`.
+    columns: { type: 'string' },
+    runs: { type: 'string' },
+    seed: { type: 'string' },
+    against: { type: 'string' },
   },
   allowPositionals: true,
 });

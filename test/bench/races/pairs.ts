@@ -1,0 +1,41 @@
+/** The pairs. Each is one file in `programs`, which has both versions, and one row here. */
+import type { Symptom } from './workload.ts';
+
+type Kind = 'lock gap' | 'lock order' | 'lost wake-up' | 'early reply' | 'two files';
+type Row = readonly [file: string, kind: Kind, symptom: Symptom, verbs: string];
+
+export interface Pair {
+  readonly set: string;
+  readonly file: string;
+  readonly kind: Kind;
+  /** The intended failure. No other counts as found. */
+  readonly symptom: Symptom;
+  /** One for each connection. */
+  readonly verbs: readonly string[];
+  readonly needsKills: boolean;
+}
+
+/** Each set is reported apart. */
+const sets: Readonly<Record<string, readonly Row[]>> = {
+  first: [
+    ['sessions.go', 'lock gap', 'duplicate', 'open open open'],
+    ['seats.rs', 'lock gap', 'duplicate', 'book book book'],
+    ['coupons.py', 'lock gap', 'duplicate', 'redeem redeem redeem'],
+    ['broker.go', 'lock order', 'hang', 'publish rejoin publish'],
+    ['cache.rs', 'lock order', 'hang', 'put evict put'],
+    ['bank.c', 'lock order', 'hang', 'pay refund pay'],
+    ['batcher.go', 'lost wake-up', 'hang', 'submit submit submit'],
+    ['pool.c', 'lost wake-up', 'hang', 'submit submit submit'],
+    ['journal.rs', 'early reply', 'duplicate', 'append append'],
+    ['orders.py', 'early reply', 'duplicate', 'order order'],
+    ['blobs.c', 'two files', 'damaged', 'put put'],
+    ['sequence.py', 'two files', 'duplicate', 'take take'],
+  ],
+};
+
+export const pairs: readonly Pair[] = Object.entries(sets).flatMap(([set, rows]) =>
+  rows.map(([file, kind, symptom, verbs]) => {
+    const needsKills = kind === 'early reply' || kind === 'two files';
+    return { set, file, kind, symptom, verbs: verbs.split(' '), needsKills };
+  }),
+);

@@ -1,0 +1,16 @@
+/** The harness of `npm run bench -- races`, on one pair. */
+import { expect, test } from 'vitest';
+import { racesBench } from '../bench/races/index.ts';
+import { native } from '../bench/races/native.ts';
+import { pairs, type Pair } from '../bench/races/pairs.ts';
+
+test('real kills damage only the wrong store', async () => {
+  const pair = pairs.find(({ file }) => file === 'blobs.c') as Pair;
+  expect(await native(pair, 'wrong', 30)).toMatchObject({ failure: 'damaged' });
+  expect(await native(pair, 'right', 0.3)).toMatchObject({ failure: null });
+}, 120_000);
+
+test('the right store passes a search', async () => {
+  const { goals } = await racesBench({ only: 'blobs', columns: 'right', runs: 12, seed: '1' });
+  expect(goals).toMatchObject([{ measured: 0, goal: { atMost: 0 } }]);
+}, 120_000);
