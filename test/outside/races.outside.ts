@@ -1,8 +1,9 @@
-/** The harness of `npm run bench -- races`, on one pair. */
+/** The harness of `npm run bench -- races`. */
 import { expect, test } from 'vitest';
 import { racesBench } from '../bench/races/index.ts';
 import { native } from '../bench/races/native.ts';
 import { pairs, type Pair } from '../bench/races/pairs.ts';
+import { simulated } from '../bench/races/simulated.ts';
 
 test('real kills damage only the wrong store', async () => {
   const pair = pairs.find(({ file }) => file === 'blobs.c') as Pair;
@@ -13,4 +14,9 @@ test('real kills damage only the wrong store', async () => {
 test('the right store passes a search', async () => {
   const { goals } = await racesBench({ only: 'blobs', columns: 'right', runs: 12, seed: '1' });
   expect(goals).toMatchObject([{ measured: 0, goal: { atMost: 0 } }]);
+}, 120_000);
+
+test('a search names the symptom: a kill loses the seats, which are only in memory', () => {
+  const pair = { ...(pairs.find(({ file }) => file === 'seats.rs') as Pair), needsKills: true };
+  expect(simulated(pair, 'right', { seed: '1', runs: 100 }).failure).toBe('duplicate');
 }, 120_000);
