@@ -94,13 +94,13 @@ export function* runInSlices(
 export function replayPrepared(
   trace: Trace,
   prepared: Prepared,
-  observers: readonly Observer[] = [],
+  observers: readonly RunObserver[] = [],
 ): ReplayReport {
-  return replayTrace(
-    trace,
-    (strategy, observer) =>
-      new World(recorded(prepared), strategy, everyone([observer, ...observers])),
-  );
+  return replayTrace(trace, (strategy, observer) => {
+    const world = new World(recorded(prepared), strategy, everyone([observer, ...observers]));
+    for (const one of observers) one.begin?.(world);
+    return world;
+  });
 }
 
 export interface FollowedRun {

@@ -1,9 +1,9 @@
 /** `schism replay`: replays a trace, strictly or leniently. */
-import type { Observer, Violation } from '../../engine/index.ts';
+import type { Violation } from '../../engine/index.ts';
 import { rareNeeds, rareText } from '../../report/index.ts';
 import { missingRules } from '../../load/run/index.ts';
 import { moduleNamedIn, type Prepared } from '../../scenario/index.ts';
-import { followPrepared, momentOf, replayPrepared, whenText } from '../../trace/index.ts';
+import { followPrepared, momentOf, whenText } from '../../trace/index.ts';
 import type { Divergence, Moment, Trace } from '../../trace/index.ts';
 import { ExitCode, UsageError, type Session } from '../terminal/index.ts';
 import { inspect } from './inspect.ts';
@@ -12,7 +12,8 @@ import { count } from '../../report/story/index.ts';
 import { openTrace } from '../../pipeline/index.ts';
 import { authorizeCode, readTraceFile } from '../input/index.ts';
 import { packageVersion } from '../../support/package/index.ts';
-import { printable } from '../../support/values/index.ts';
+import { otherHost, type OtherHost } from './host.ts';
+import { checkFlags, watched, type Watched } from './watched.ts';
 
 /** Returns the exit code. */
 export async function replayCommand(
@@ -27,37 +28,33 @@ export async function replayCommand(
     session.io.note(`the trace was recorded by schism ${header.engine}; this is ${version}\n`);
   }
   await authorizeCode(trace, flags, session);
-  if (flags.lenient !== true && (await isOtherHost(path, trace, flags, session)))
-    return ExitCode.diverged;
+  checkFlags(trace, flags);
+  const other = flags.lenient === true ? null : await otherHost(trace);
+  if (other?.isOtherProgram === true) return notReplayed(path, trace, other, flags, session);
   const inspection = flags.inspect === true ? await inspect(trace, flags, session) : null;
-  if (flags.at !== undefined && inspection === null) {
-    throw new UsageError('--at: sets the event at which the debugger stops; add --inspect');
-  }
-  const prepared = (await openTrace(trace)).prepare(header.seed);
-  if (flags.json !== true) session.io.print(`${path} · seed ${header.seed}\n`);
-  if (flags.lenient === true) return lenient(path, trace, prepared, flags, session);
+  let prepared: Prepared | undefined;
   try {
-    return strict(path, trace, isWhole, prepared, flags, session, inspection?.observers);
+    prepared = (await openTrace(trace)).prepare(header.seed);
+    if (flags.json !== true) session.io.print(`${path} · seed ${header.seed}\n`);
+    if (flags.lenient === true) return lenient(path, trace, prepared, flags, session);
+    const replayed = await watched(path, trace, prepared, flags, session, inspection?.observers);
+    return strict(path, trace, isWhole, prepared, flags, session, { ...replayed, other });
+  } catch (error) {
+    // A program that lacks one of its files may not even start.
+    if (other?.lacksFile !== true || (prepared && error instanceof UsageError)) throw error;
+    return notReplayed(path, trace, other, flags, session);
   } finally {
     inspection?.end();
   }
 }
 
-/** Reports the executables, host files and processor that differ from those in the trace. */
-async function isOtherHost(
+function notReplayed(
   path: string,
-  { header, footer }: Trace,
+  { header }: Trace,
+  { host, lines }: OtherHost,
   flags: ReplayFlags,
   { io, paint }: Session,
-): Promise<boolean> {
-  if (footer?.host === undefined) return false;
-  const { hostDifferences } = await import('../../programs/cluster/index.ts');
-  const host = hostDifferences(footer.host);
-  if (host.length === 0) return false;
-  const lines = host.map(({ name, recorded, actual }) => {
-    if (name === 'processor') return printable(`the processor was ${recorded}, and is ${actual}`);
-    return `${printable(name)} ${actual === null ? 'is missing' : 'has changed'}`;
-  });
+): ExitCode {
   if (flags.json === true) {
     const divergence = { index: -1, message: lines.join('; ') };
     const result = {
@@ -72,7 +69,7 @@ async function isOtherHost(
     io.print(`${paint.bad(`${paint.no} diverged`)} since the trace was recorded:\n`);
     io.print(`  ${lines.join('\n  ')}\nAdd --lenient to follow its events anyway.\n`);
   }
-  return true;
+  return ExitCode.diverged;
 }
 
 function strict(
@@ -82,9 +79,8 @@ function strict(
   prepared: Prepared,
   flags: ReplayFlags,
   { io, paint }: Session,
-  observers: readonly Observer[] = [],
+  { report, seen, other }: Watched & { readonly other: OtherHost | null },
 ): ExitCode {
-  const report = replayPrepared(trace, prepared, observers);
   const { divergence, events, hash, violation, notAsked } = report;
   const isAll = isWhole && trace.footer?.omitted === undefined;
   const outcome = divergence !== null ? 'diverged' : isAll ? 'same' : 'incomplete';
@@ -93,10 +89,12 @@ function strict(
   if (flags.json === true) {
     const result = { trace: path, outcome, seed, events, hash, violation, divergence, needs };
     const open = notAsked === null ? {} : { notEvaluated: notAsked };
-    io.print(`${JSON.stringify({ ...result, ...open })}\n`);
+    const host = divergence === null ? undefined : other?.host;
+    io.print(`${JSON.stringify({ ...result, ...open, host, ...seen?.json })}\n`);
   } else if (divergence !== null) {
     io.print(`${paint.bad(`${paint.no} diverged`)} ${divergedText(divergence)}\n`);
     io.print(`seed ${seed} · the first ${count(events, 'event')} are the same\n`);
+    if (other !== null) io.print(`since the trace was recorded:\n  ${other.lines.join('\n  ')}\n`);
     // A WebAssembly module cannot reach the real clock or real randomness.
     if (moduleNamedIn(trace.header.scenario.text)?.endsWith('.wasm') === false)
       io.print(nondeterminismHint);
@@ -117,6 +115,7 @@ function strict(
     io.print(rareText(needs));
     io.print(`seed ${seed} · ${count(events, 'event')} · hash ${hash}\n`);
   }
+  if (flags.json !== true && seen?.text) io.print(seen.text);
   if (divergence !== null) return ExitCode.diverged;
   if (!isWhole) return ExitCode.usage;
   return isAll && notAsked === null ? ExitCode.ok : ExitCode.inconclusive;

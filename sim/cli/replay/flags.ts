@@ -6,6 +6,10 @@ export interface ReplayFlags extends TrustOptions {
   readonly json?: boolean;
   /** Pause in the user's code and wait for a debugger. */
   readonly inspect?: boolean;
-  /** The index of the event at which to pause. */
+  readonly prints?: boolean;
+  readonly stacks?: boolean;
+  /** The node of which to write a core file; true for that of the violation or the event. */
+  readonly core?: string | true;
+  /** The index of the event at which to pause or look. */
   readonly at?: string;
 }

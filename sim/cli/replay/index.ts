@@ -16,8 +16,14 @@ export function registerReplay(program: Command, io: Io): void {
       '--lenient',
       'follow the recorded order of events where possible, without comparing them',
     )
-    .option('--inspect', "wait for a debugger, and pause in your program's code")
-    .option('--at <event>', 'with --inspect: the event to pause at (default: the violating event)')
+    .option('--prints', 'show every event, and all that programs print')
+    .option('--stacks', 'show the stack of each thread of the Linux nodes')
+    .option('--core [node]', 'write a core file of a Linux node, for gdb or Delve')
+    .option('--inspect', 'wait for a debugger, and pause in your JavaScript')
+    .option(
+      '--at <event>',
+      'the event for --stacks, --core or --inspect (default: the violating event)',
+    )
     .option(...allowOutsideOption)
     .option('--json', 'print only the result, as JSON')
     .addHelpText('after', help)

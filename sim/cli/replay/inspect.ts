@@ -1,7 +1,7 @@
 /** `schism replay --inspect`: waits for a debugger, and pauses at the chosen event. */
 import type { Observer } from '../../engine/index.ts';
 import { PROGRAMS } from '../../scenario/index.ts';
-import { explain, labelOf, type Trace } from '../../trace/index.ts';
+import { explain, labelOf, stateAt, type Trace } from '../../trace/index.ts';
 import { UsageError, type Session } from '../terminal/index.ts';
 import { wholeNumber } from '../input/index.ts';
 import type { ReplayFlags } from './flags.ts';
@@ -43,7 +43,10 @@ function placeIn(trace: Trace, { at: asked, lenient }: ReplayFlags) {
   if (lenient === true) {
     throw new UsageError('--inspect: needs an exact replay; remove --lenient');
   }
-  if (events.length === 0) throw new UsageError('--inspect: this trace has no events');
+  if (events.length === 0) {
+    const remedy = trace.footer?.host === undefined ? '' : '; use --core for a Linux node';
+    throw new UsageError(`--inspect: this trace has no events${remedy}`);
+  }
   const last = events.length - 1;
   const at =
     asked === undefined
@@ -54,6 +57,17 @@ function placeIn(trace: Trace, { at: asked, lenient }: ReplayFlags) {
   if (event === undefined || node === undefined) {
     const what = event === undefined ? 'missing' : labelOf(event);
     throw new UsageError(`--at ${at}: no program handles this event ("${what}"); choose another`);
+  }
+  // Only the state of a Linux node has a hash of system calls.
+  const isLinux = [trace.snapshots[0]?.nodes, stateAt(trace, at)].some((nodes) => {
+    const state = nodes?.[event.actor ?? -1]?.state as { life?: { calls?: string } } | undefined;
+    return state?.life?.calls !== undefined;
+  });
+  if (isLinux) {
+    throw new UsageError(
+      `--inspect: ${node} runs on Linux, where no JavaScript debugger can pause it; ` +
+        `use --core ${node} for gdb or Delve, --stacks or --prints`,
+    );
   }
   return { at, node, label: labelOf(event) };
 }

@@ -1,6 +1,7 @@
 /** Runs one scenario once, recording its story and trace. The run can be interrupted. */
 import { readFileSync } from 'node:fs';
 import { EndlessError, type World } from '../../engine/index.ts';
+import { maskSecrets } from '../../support/io/index.ts';
 import { LogWriter, Metrics } from '../../trace/metrics/index.ts';
 import { confirmedNeeds, runVerdict, type Verdict } from '../../pipeline/index.ts';
 import type { Subject } from '../../load/run/index.ts';
@@ -140,7 +141,7 @@ function needsStates({ scenario, text }: Subject): boolean {
 function reportsOf({ log, metrics }: Plan): { observers: RunObserver[]; end: () => void } {
   const lines = log === null ? null : new TextOutput(log);
   const watch = metrics === null ? null : new Metrics();
-  const writer = lines === null ? null : new LogWriter((line) => lines.write(line));
+  const writer = lines === null ? null : new LogWriter((line) => lines.write(maskSecrets(line)));
   return {
     observers: [writer, watch].filter((one) => one !== null),
     end() {

@@ -20,6 +20,7 @@ import { FinalCheck } from './phases/final-check.ts';
 import { hostsFor, hostsOf } from './network/hosts.ts';
 import { programsKind } from './kind.ts';
 import { ownExecutable } from './runtimes.ts';
+import { rememberSecretsOf } from './secrets.ts';
 import { asClient, clientFilesOf } from './phases/clients.ts';
 import { lateServersAmong, phasesOf } from './phases/index.ts';
 import { roleOf } from './phases/state.ts';
@@ -106,6 +107,7 @@ function runnable(
 async function resolved(cluster: Cluster, setup: SetupProgram | undefined): Promise<Resolved> {
   const { compose, folder } = cluster;
   const programs = { ...cluster.programs, ...(setup && { [setup.name]: setup.config }) };
+  await rememberSecretsOf(programs, folder);
   const isPlain = Object.values(programs).every(
     (one) => !isCommand(one.run) && !one.cwd && schemaPathOf(one) === null,
   );

@@ -6,7 +6,7 @@ export { setAlonePackages, takeSharedPackages, findCallers, findHoldings } from 
 export { findWaits, findRoutes, PROBED, watchReads, unknownHostText } from '../node/index.ts';
 export type { Holdings, Origin, Sighting, Route, Served, Reads } from '../node/index.ts';
 export type { ClientTools, Incarnation } from '../node/index.ts';
-export { hostDifferences } from '../linux/index.ts';
+export { coreOf, hostDifferences, isOnLinux, stacksOf } from '../linux/index.ts';
 export { fieldsReadBy } from './checks/rules.ts';
 export { describeOf, type Describe } from './describe.ts';
 export { differenceIn } from './difference.ts';

@@ -1,12 +1,12 @@
 /** Chooses what runs a user's program: the simulated Node.js, the real one, or only Linux. */
 import { existsSync, realpathSync } from 'node:fs';
-import { basename, dirname, join } from 'node:path';
+import { basename, dirname, join, relative } from 'node:path';
 import type { Step } from '../compose/index.ts';
 import { derivedFiles, isForLinux, linuxExecutable, realCommand } from '../linux/index.ts';
-import { USUAL_PATH, type Missing } from '../linux/index.ts';
+import { isWithin, USUAL_PATH, withOwnCode, withoutProject, type Missing } from '../linux/index.ts';
 import { BundleError, type End, type Executable, type Placed } from '../machine/index.ts';
 import { compileCommand, compileProgram, EXIT, foldersOf, nodeOptionsFor } from '../node/index.ts';
-import { derivedText, sourceOf, type Exit } from '../node/index.ts';
+import { derivationOf, derivedText, sourceOf, type Exit } from '../node/index.ts';
 import { isFilePath, type ProgramConfig } from '../../scenario/index.ts';
 
 type Mounts = readonly { readonly path: string; readonly source?: string | undefined }[];
@@ -53,7 +53,7 @@ async function installed({ file, args, env, ...step }: Step, mounts: Mounts): Pr
   return { ...(await linuxExecutable(real, basename(file), env, place)), given: { env, args } };
 }
 
-/** On Linux a project stays at its own path. `/app` and the paths of its container link there. */
+/** `/app` and the paths of its container link to the project. */
 function hostLayout(mounts: Mounts, root: string, executable: string): Placed[] {
   const hides = (path: string) =>
     [root, executable].some((one) => `${one}/`.startsWith(`${path}/`));
@@ -68,8 +68,9 @@ async function onRealNode(step: Step, program: string, mounts: Mounts): Promise<
   if (!existsSync(step.file)) throw new BundleError(`Could not resolve "${step.file}"`);
   const cwd = realpathSync(step.cwd);
   const [root] = foldersOf(join(cwd, 'index.js'));
-  Object.assign(derivedFiles, { sourceOf, textOf: derivedText });
+  Object.assign(derivedFiles, { sourceOf, textOf: derivedForNode });
   const given = nodeOptionsFor({ ...step, cwd });
+  given.env.NODE_OPTIONS = withOwnCode(given.env.NODE_OPTIONS);
   const folders = [join(root, 'node_modules/.bin'), dirname(process.execPath), ...USUAL_PATH];
   const executable = await linuxExecutable(
     process.execPath,
@@ -85,6 +86,16 @@ async function onRealNode(step: Step, program: string, mounts: Mounts): Promise<
   return { ...executable, given };
 }
 
+/** A resolved import must not tell the node where the project or Schism lies. */
+function derivedForNode(path: string): string | null {
+  const [text, file] = [derivedText(path), sourceOf(path)];
+  if (text === null || !derivationOf(path).startsWith('import=')) return text;
+  if (sourceOf(text) !== text) return withOwnCode(text);
+  const [root, ...above] = foldersOf(file);
+  const near = [root, ...above.map((folder) => join(folder, 'node_modules'))];
+  return near.some((folder) => isWithin(text, folder)) ? relative(dirname(file), text) : text;
+}
+
 const EXIT_REPORT = `schism: {"${EXIT}":`;
 const NOT_INSTALLED = /^(?:(?:ERR_)?MODULE_NOT_FOUND|ERR_DLOPEN_FAILED)$/;
 /** Packages that search for their add-on throw errors of their own. */
@@ -97,7 +108,7 @@ function endOf(code: number, printed: readonly string[], root: string): End | Mi
   const json = line.slice(line.indexOf(EXIT_REPORT) + EXIT_REPORT.length, -1);
   const { error, errorCode = '', isDone } = parsed(json);
   if (error === undefined) return { code, ...(isDone && { isDone }) };
-  const lines = error
+  const lines = withoutProject(error)
     .replaceAll(/file:\/\/(?=\/)/g, '')
     .replaceAll(`${root}/`, '')
     .split('\n')

@@ -2,6 +2,7 @@
 import type { End } from '../machine/index.ts';
 import { SIG, SIGNALS } from './abi.ts';
 import { callNumber } from './call-names.ts';
+import { withoutProject } from './files/places.ts';
 import type { Kernel, Thread } from './kernel.ts';
 import { functionsOnStack } from './symbols.ts';
 
@@ -46,7 +47,7 @@ export function endOf(status: number, printed: readonly string[], stack: readonl
     signal === 0
       ? `exited with code ${code}`
       : `was killed by ${SIGNALS[signal] ?? `signal ${signal}`}`;
-  const trace = stackTraceIn(printed);
+  const trace = stackTraceIn(printed.map(withoutProject));
   const lines = trace ?? [...printed.slice(-LAST_LINES), ...stack];
   const cause = trace?.[0] ?? (signal === 0 ? printed.findLast((line) => line.trim()) : undefined);
   const summary = cause === undefined ? how : `${how}: ${cause.slice(0, 300)}`;

@@ -1,10 +1,11 @@
 /** Prepares a Linux executable or a `#!` script to run as a node. */
 import { realpathSync, statSync } from 'node:fs';
-import { dirname } from 'node:path';
+import { basename, dirname, join } from 'node:path';
 import { NativeError } from '../../support/io/index.ts';
 import { BundleError, Outputs, StoredDisk, type Executable } from '../machine/index.ts';
 import { readElf } from './elf.ts';
 import { forgetHostFiles, hostBytes } from './files/host.ts';
+import { PRELOAD, projectOf } from './files/places.ts';
 import { Incarnation } from './incarnation.ts';
 import { emptyStepper, preloadLibrary } from './launch.ts';
 import { Machine, type Program } from './machine.ts';
@@ -21,7 +22,12 @@ export async function openProgram(path: string, name = path): Promise<Program> {
   if (problem !== null) throw new BundleError(problem);
   try {
     const cwd = realpathSync(dirname(path));
-    return { path, cwd, env: variablesFor(path), empty: await emptyStepper() };
+    return {
+      path: join(cwd, basename(path)),
+      cwd,
+      env: variablesFor(path),
+      empty: await emptyStepper(),
+    };
   } catch (error) {
     throw error instanceof NativeError ? new BundleError(error.message) : error;
   }
@@ -36,7 +42,8 @@ export async function linuxExecutable(
   env: Variables,
   own: Partial<Omit<Program, 'path' | 'empty'>> = {},
 ): Promise<Executable> {
-  const program = { ...(await openProgram(path, name)), ...own };
+  const opened = await openProgram(path, name);
+  const program = { ...opened, project: projectOf(own.cwd ?? opened.cwd), ...own };
   const libraries = librariesOf(program, env);
   const missing = missingAmong(libraries);
   if (missing.length > 0) {
@@ -49,7 +56,9 @@ export async function linuxExecutable(
   const [nodes, { mtimeMs }] = [new Map<string, NodeCache>(), statSync(path)];
   const isCpp = libraries.some((line) => line.includes('libstdc++'));
   const asServer = () =>
-    isCpp ? { ...program, env: { ...program.env, LD_PRELOAD: preloadLibrary() } } : program;
+    isCpp
+      ? { ...program, preload: preloadLibrary(), env: { ...program.env, LD_PRELOAD: PRELOAD } }
+      : program;
   return {
     folders: [program.cwd],
     // An executable does not show whether it prints reports. Without any, these checks are idle.

@@ -4,6 +4,7 @@ import { realpathSync } from 'node:fs';
 import { cpus } from 'node:os';
 import { relative } from 'node:path';
 import { derivedFiles, forgetHostFiles, hostBytes, hostEntry } from './files/host.ts';
+import { withOwnCode } from './files/places.ts';
 
 /** The model of the processor, and the SHA-256 of each file by its path. */
 type Facts = Readonly<Record<string, string>>;
@@ -40,6 +41,9 @@ function nameOf(path: string): string {
   return path.startsWith(`${here}/`) ? `./${relative(here, path)}` : path;
 }
 
+/** A trace has the version of Schism, wherever that is installed. */
+const isSchism = (path: string) => withOwnCode(path) !== path || /\/preload-\w+\.so$/.test(path);
+
 /** The same list gives the same object. */
 export function hostFactsOf(files: readonly string[]): Facts {
   const known = facts.get(files) ?? {
@@ -47,6 +51,7 @@ export function hostFactsOf(files: readonly string[]): Facts {
     ...Object.fromEntries(
       files
         .map(derivedFiles.sourceOf)
+        .filter((path) => !isSchism(path))
         .map((path) => [nameOf(path), digestOf(path) ?? 'unreadable']),
     ),
   };

@@ -38,6 +38,11 @@ export class Incarnation extends RecordedProcess<Origin, Taken> implements Proce
     return new Incarnation(this.origin, this.last, this.isStarting);
   }
 
+  /** Gives `look` a spare machine before the last step, and the function that takes that step. */
+  repeatLastStep(look: Parameters<NodeCache['repeat']>[2]): void {
+    this.origin.cache.repeat(this.origin, this.last, look);
+  }
+
   get diskAtStart(): Disk {
     return this.origin.history.options.disk;
   }

@@ -5,3 +5,5 @@ export { hostDifferences } from './host-facts.ts';
 export type { Missing } from './machine.ts';
 export { installedCommand, isForLinux } from './recognize.ts';
 export { realCommand, USUAL_PATH } from './variables.ts';
+export { isWithin, projectOf, withOwnCode, withoutProject } from './files/places.ts';
+export { coreOf, isOnLinux, stacksOf } from './inside.ts';

@@ -1,6 +1,6 @@
 /** One running node: turns the inputs of the engine into steps of its kernel. */
 import { mix, mixNumber, mixString, type StopCode } from '../../engine/index.ts';
-import { withLayout, type Placed, type End, type Input, type Moment } from '../machine/index.ts';
+import type { End, Input, Moment } from '../machine/index.ts';
 import type { Outputs, ProcessOptions } from '../machine/index.ts';
 import { MILLISECOND, SECOND, SIG, SIGNALS } from './abi.ts';
 import { addThread, endProcess, execute, firstSettings } from './calls/processes.ts';
@@ -13,7 +13,7 @@ import { collectStores } from './files/mappings.ts';
 import { addDescriptor } from './files/open-file.ts';
 import { Output } from './files/output.ts';
 import { PipeReader } from './files/pipe.ts';
-import { HOME, withHostFiles } from './files/tree.ts';
+import { firstCall, firstDisk, type Located } from './first.ts';
 import { draw, type Kernel, type Process } from './kernel.ts';
 import { HealthCheck } from './net/health.ts';
 import { Network, networkOf } from './net/network.ts';
@@ -21,15 +21,8 @@ import { runThreads } from './scheduler.ts';
 import type { Stepper } from './stepper.ts';
 
 /** What all nodes of one program have in common. */
-export interface Program {
-  /** Absolute. */
-  readonly path: string;
-  readonly cwd: string;
-  /** PATH, and whatever else its interpreter needs to be found. */
-  readonly env: Readonly<Record<string, string>>;
+export interface Program extends Located {
   readonly empty: Stepper;
-  /** What its container adds to the disk. */
-  readonly layout?: readonly Placed[];
   /** For a runtime that reports how it ends. `printed`: the last lines of its standard error. */
   readonly explainExit?: (code: number, printed: readonly string[]) => End | Missing | null;
 }
@@ -52,15 +45,6 @@ const UPTIME = 100 * SECOND;
 /** Each node has its own range of process ids, as if all ran on one machine. */
 const [IDS_PER_NODE, IDS_PER_START] = [4096, 61];
 
-/** These make Rust and Python print a stack trace when they crash. */
-const ENVIRONMENT = {
-  HOME,
-  LANG: 'C.UTF-8',
-  TZ: 'UTC',
-  RUST_BACKTRACE: '1',
-  PYTHONFAULTHANDLER: '1',
-};
-
 export class Machine {
   readonly kernel: Kernel;
   readonly program: Program;
@@ -76,7 +60,6 @@ export class Machine {
     const [, , high = 0, low = 1] = hosts.address(id)?.split('.').map(Number) ?? [];
     const firstId =
       (256 * high + low) * IDS_PER_NODE + ((incarnation * IDS_PER_START) % IDS_PER_NODE);
-    const { layout = [] } = program;
     this.program = program;
     this.kernel = {
       options,
@@ -98,7 +81,7 @@ export class Machine {
       callLog: null,
       busySteps: 0,
       fatalStack: [],
-      disk: withLayout(withHostFiles(options.disk, [program.path, program.cwd]), layout),
+      disk: firstDisk(program, options.disk),
       diskError: null,
       isFilling: false,
       isUnsorted: new Map(),
@@ -206,7 +189,8 @@ export class Machine {
 
   private start(): void {
     const { kernel, program } = this;
-    const { id, args, env, isPiped } = kernel.options;
+    const { args, isPiped } = kernel.options;
+    const call = firstCall(program, kernel);
     const process: Process = {
       pid: ++kernel.lastId,
       parent: null,
@@ -215,7 +199,7 @@ export class Machine {
       descriptors: new Map(),
       actions: [],
       pending: [],
-      cwd: program.cwd,
+      cwd: call.cwd,
       umask: 0o022,
       executable: program.path,
       args,
@@ -231,12 +215,6 @@ export class Machine {
     for (const file of [this.stdin, new Output('stdout'), this.stderr])
       addDescriptor(process, file);
     this.stdin.writer.isClosed = isPiped !== true;
-    const variables = { ...ENVIRONMENT, ...program.env, HOSTNAME: id, ...env };
-    const call = {
-      name: program.path,
-      args: [program.path, ...args],
-      env: Object.entries(variables).map(([name, value]) => `${name}=${value}`),
-    };
     try {
       execute(addThread(kernel, process, process.pid), call);
     } catch (error) {

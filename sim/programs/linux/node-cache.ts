@@ -125,6 +125,21 @@ export class NodeCache {
     return step;
   }
 
+  repeat(
+    start: Start,
+    { before, data }: Step<Taken>,
+    look: (kernel: Machine['kernel'], step: () => void) => void,
+  ): void {
+    if (before === null) return;
+    const machine = this.boot(start);
+    try {
+      for (const step of wayTo(before).missed) this.run(machine, step.data);
+      look(machine.kernel, () => this.run(machine, data));
+    } finally {
+      machine.dispose();
+    }
+  }
+
   private run(machine: Machine, { input, moment, options }: Cause): void {
     machine.continuedWith(options).step(input, moment, this.newOutputs());
   }

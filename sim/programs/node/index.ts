@@ -16,7 +16,7 @@ export type { Shared, StartOptions } from './inside/running.ts';
 export { inspectPrograms } from './inspect.ts';
 export { isolated } from './patches/isolation.ts';
 export { derivedText, nodeOptionsFor } from './real/compile.ts';
-export { EXIT, OBSERVED, sourceOf, WORKER_ERROR, type Exit } from './real/names.ts';
+export { EXIT, OBSERVED, derivationOf, sourceOf, WORKER_ERROR, type Exit } from './real/names.ts';
 export { withOffer } from './real/offer.ts';
 export { isDocument, STREAM_MS } from './requests.ts';
 export { watchReads, type Reads } from './served/reads.ts';

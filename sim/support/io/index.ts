@@ -25,6 +25,7 @@ export {
   mayHaveSecrets,
   passwordsIn,
   rememberSecrets,
+  rememberSecretsInTest,
 } from './secrets.ts';
 export { formsOf, knownSecrets, patternOf, rememberSecretFile } from './secrets.ts';
 export { secretMask, secretsAmong } from './secrets.ts';

@@ -12,6 +12,8 @@ const FILE = /(?<=^|\s)([\w./-]+\.(?:msgpack|html|yaml))(?=\s|$)/;
 
 /** The secrets of every project that this process has read. */
 const known = new Set<string>();
+/** Those that a test itself has in its text, which `try` need not read from a file. */
+const inTests = new Set<string>();
 const files = new Set<string>();
 /** A text may be cut anywhere, so this much of the beginning of a secret is masked too. */
 const BEGINNING = 12;
@@ -48,6 +50,10 @@ export function rememberSecrets(secrets: Iterable<string>): void {
   for (const one of secrets) known.add(one);
 }
 
+export function rememberSecretsInTest(secrets: Iterable<string>): void {
+  for (const one of secrets) inTests.add(one);
+}
+
 export function rememberSecretFile(path: string): void {
   files.add(path);
 }
@@ -74,7 +80,9 @@ export function formsOf(secret: string) {
 }
 
 /** Returns a function that masks these secrets; by default those of all projects that were read. */
-export function secretMask(secrets: Iterable<string> = known): (text: string) => string {
+export function secretMask(
+  secrets: Iterable<string> = [...known, ...inTests],
+): (text: string) => string {
   const all = [...secrets].flatMap((one) => Object.values(formsOf(one)).filter(Boolean));
   const forms = [...new Set(all)].toSorted((a, b) => b.length - a.length);
   const anySecret = new RegExp(forms.map(patternOf).join('|'), 'g');
@@ -126,7 +134,8 @@ export const maskSecrets = (text: string, secrets?: Iterable<string>): string =>
 
 /** A quick test: false if no text in these bytes needs masking. */
 export const mayHaveSecrets = (bytes: Uint8Array): boolean =>
-  known.size > 0 || Buffer.from(bytes.buffer, bytes.byteOffset, bytes.length).includes('://');
+  known.size + inTests.size > 0 ||
+  Buffer.from(bytes.buffer, bytes.byteOffset, bytes.length).includes('://');
 
 /** Masks every string in a value. Returns the same object if nothing changes. */
 export function maskedValue<T>(value: T, mask = secretMask()): T {

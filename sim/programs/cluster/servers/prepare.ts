@@ -1,7 +1,13 @@
 /** Finds the executable of a real server, and works out how each of its machines starts. */
 import { resolve } from 'node:path';
 import { z } from 'zod';
-import { installedCommand, linuxExecutable, outputOf } from '../../linux/index.ts';
+import {
+  installedCommand,
+  isWithin,
+  projectOf,
+  linuxExecutable,
+  outputOf,
+} from '../../linux/index.ts';
 import { BundleError, type Executable, type Hosts } from '../../machine/index.ts';
 import {
   hostNames,
@@ -77,7 +83,10 @@ export async function serverSpecs(
   const parse = () => definition.options?.parse(config.options) ?? config.options;
   const options = attempt(`options of ${run}`, parse);
   const executable = executableOf(program, definition, config.options['bin'], folder);
-  const main = await linuxExecutable(executable, executable, config.env);
+  // An installed server stays at its own path.
+  const project = projectOf(folder);
+  const place = { project: project && isWithin(executable, project) ? project : undefined };
+  const main = await linuxExecutable(executable, executable, config.env, place);
   const version = definition.tested ? await outputOf(executable, ['--version'], config.env) : '';
   const title = titleOf(executable, version, definition.tested);
   const ids = hostNames({ [program]: config });
@@ -93,7 +102,7 @@ export async function serverSpecs(
     const env = { ...launch.env, ...config.env };
     const before = [];
     for (const [path = '', ...args] of launch.init ?? []) {
-      const step = asService(await linuxExecutable(path, path, env), path, { env, args });
+      const step = asService(await linuxExecutable(path, path, env, place), path, { env, args });
       before.push({ ...step, onFailure: undefined });
     }
     const args = [...(launch.args ?? []), ...config.args];

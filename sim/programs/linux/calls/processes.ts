@@ -100,8 +100,12 @@ function separate(kernel: Kernel, process: Process): void {
   }
 }
 
+/** For a core file: is called while a process that ends still has its memory. */
+export const watched = new WeakMap<Kernel, (process: Process, status: number) => void>();
+
 /** `status`: the exit code times 256, or the fatal signal. */
 export function endProcess(kernel: Kernel, process: Process, status: number): void {
+  watched.get(kernel)?.(process, status);
   unmapFiles(kernel, process);
   if (process.lender === null) {
     separate(kernel, process);

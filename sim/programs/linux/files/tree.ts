@@ -11,6 +11,7 @@ import { checkLimit } from '../limits.ts';
 import { EPOCH } from '../stepper.ts';
 import { encodeText } from '../text.ts';
 import { hostBytes, hostEntry, hostNames } from './host.ts';
+import { entryOn } from './places.ts';
 
 const { addInode, entryOf, inodeOf, setEntry, updateInode, ROOT } = disks;
 const [MOST_LINKS, LONGEST_NAME] = [40, 255];
@@ -107,7 +108,7 @@ export function childOf(disk: Disk, directory: number, name: string): Inode | nu
   const entry = entryOf(parent, name);
   if (entry !== undefined) return entry.inode === 0 ? null : inodeOf(disk, entry.inode);
   const shipped = `${parent.shipped}/${name}`;
-  const found = parent.shipped === null || HIDDEN.test(shipped) ? null : hostEntry(shipped);
+  const found = parent.shipped === null || HIDDEN.test(shipped) ? null : entryOn(disk, shipped);
   if (found === null) return null;
   const { kind, mode, target, modified } = found;
   const inode = addInode(disk, kind, modified, { shipped, mode, target, links: 1 });

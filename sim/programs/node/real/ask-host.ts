@@ -1,5 +1,6 @@
 /** Runs inside a real `node`: gets compiled TypeScript and resolved imports from the host. */
 import { readFileSync } from 'node:fs';
+import { resolve } from 'node:path';
 import { derivedPath, OWN_MODULE, TYPESCRIPT } from './names.ts';
 
 /** Null for a file that the node has written itself. */
@@ -15,7 +16,8 @@ export function compiled(file: string, format: 'cjs' | 'esm'): string | null {
 export function imported(name: string, from: string): string | null {
   if (!OWN_MODULE.test(name) && !TYPESCRIPT.test(from)) return null;
   try {
-    return readFileSync(derivedPath(from, `import=${encodeURIComponent(name)}`), 'utf8');
+    const path = readFileSync(derivedPath(from, `import=${encodeURIComponent(name)}`), 'utf8');
+    return resolve(from, '..', path);
   } catch {
     return null;
   }

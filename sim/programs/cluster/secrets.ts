@@ -1,0 +1,27 @@
+/** Finds the secrets of programs, however they are named, so that reports mask them. */
+import { dirname, join, resolve } from 'node:path';
+import { isFilePath, type ProgramsConfig } from '../../scenario/index.ts';
+import { isFile, rememberSecrets, secretsAmong } from '../../support/io/index.ts';
+import { rememberSecretsInTest } from '../../support/io/index.ts';
+import { projectOf } from '../linux/index.ts';
+
+/** Most of `env` is settings that a story must show, so a secret needs such a name and a length. */
+const SECRET_NAME = /(?:pass(?:word|wd|phrase)?|_pwd|secret|token|key|key_base|credentials?)$/i;
+const SHORTEST = 8;
+
+export async function rememberSecretsOf(programs: ProgramsConfig, folder: string): Promise<void> {
+  const [hosts, configs] = [Object.keys(programs), Object.values(programs)];
+  const given = configs.flatMap(({ env }) => Object.entries(env));
+  const named = given.filter(([name, { length }]) => SECRET_NAME.test(name) && length >= SHORTEST);
+  rememberSecretsInTest(secretsAmong(named, hosts));
+  const files = configs
+    .flatMap(({ run, next }) => (isFilePath(run) ? [run, ...next] : next))
+    .map((file) => dirname(resolve(folder, file)))
+    .flatMap((home) => [home, projectOf(home) ?? home])
+    .map((home) => join(home, '.env'))
+    .filter(isFile);
+  if (files.length === 0) return;
+  const { readDotenv } = await import('../compose/index.ts');
+  for (const file of new Set(files))
+    rememberSecrets(secretsAmong(Object.entries(readDotenv(file)), hosts));
+}
