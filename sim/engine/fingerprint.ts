@@ -40,6 +40,7 @@ function lane(world: World, which: 0 | 1): number {
     }
     h = hashPlain(h, node.disk.believed, which);
     h = hashPlain(h, node.disk.faults);
+    for (const { point } of node.disk.failpoints) h = hashPlain(h, point);
     for (const offset of node.clock.hashable(world.now)) h = mixNumber(h, offset);
     h = mixTimers(h, node.timers, timed ? world.now : null);
     if (node.twin !== null) h = hashPlain(mix(h, 5), node.twin.state, which);

@@ -3,6 +3,7 @@
  * all use these types, and `performFault` performs them.
  */
 import type { LatencyShape, Plain } from '../engine/index.ts';
+import type { FailpointFault } from './failpoint.ts';
 
 /**
  * A node id or a placeholder, resolved when the fault happens. Unknown nodes are ignored.
@@ -282,6 +283,8 @@ export type Fault =
   | DestroyFault
   | CorruptFault
   | StallFault
+  | FailpointFault
+  | { readonly kind: 'end'; readonly what: 'failpoint'; readonly fault: FailpointFault }
   | { readonly kind: 'end'; readonly what: 'stall'; readonly fault: StallFault };
 
 export type FaultKind = Fault['kind'];

@@ -1,5 +1,6 @@
 /** The fault model: which kinds of faults a search may inject, and which nodes each may hit. */
 import type { FaultAction } from '../engine/index.ts';
+import { kindOfEffect } from './failpoint.ts';
 import type { Fault, FaultKind, ReleasedFault } from './fault.ts';
 import type { Aim, Lasting, Row, TimedFault } from './kinds/row.ts';
 import { faultKinds, rowOf } from './kinds/table.ts';
@@ -91,6 +92,8 @@ export function permits(model: FaultModel, fault: Fault): boolean {
       return hits('one-way', fault.from) || hits('one-way', fault.to);
     case 'break':
       return fault.nodes.some((node) => hits('break', [node]));
+    case 'failpoint':
+      return hits(kindOfEffect[fault.effect], fault.nodes);
     case 'crash':
     case 'kill':
     case 'upgrade':

@@ -3,6 +3,8 @@ import { EventKind, mix } from '../engine/index.ts';
 import type { Director, FaultAction, PendingEvent, World } from '../engine/index.ts';
 import { combine } from './combine.ts';
 import { awaitCondition, holds, type Wait } from './condition.ts';
+import { performFailpoint } from './effects/failpoints.ts';
+import type { FailpointFault } from './failpoint.ts';
 import type { Fault, TimelineEntry } from './fault.ts';
 import { faultsBlockProgress, isToleratedLie } from './blocks-progress.ts';
 import type { TimedFault } from './kinds/row.ts';
@@ -112,6 +114,9 @@ export class Timeline implements Director {
   private scheduleEntry(world: World, i: number, at: number): void {
     const { fault, forUs } = this.entries[i] as TimelineEntry;
     const action = forUs === undefined ? fault : lasting(fault, forUs);
+    // Programs start before the first event.
+    if (fault.kind === 'failpoint' && at === 0 && !fault.nodes.includes('{any}'))
+      performFailpoint(world, action as FailpointFault);
     this.stages[i] = { type: 'scheduled', event: world.scheduleFault(at, action) };
   }
 }

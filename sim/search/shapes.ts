@@ -46,9 +46,13 @@ const FIRST = 12;
 
 export const SHORT_US = 2_000_000;
 
+const numberOf = (worldSeed: string) => Number(/\d{1,15}$/.exec(worldSeed)?.[0] ?? 1);
+
+/** Two seeds in five, unless they have another shape. Five is no factor of the cycle of shapes. */
+export const getsFailpoints = (worldSeed: string): boolean => numberOf(worldSeed) % 5 >= 3;
+
 export function shapeOf(worldSeed: string): Shape {
-  const number = Number(/\d{1,15}$/.exec(worldSeed)?.[0] ?? 1);
-  return SHAPES[number % SHAPES.length] as Shape;
+  return SHAPES[numberOf(worldSeed) % SHAPES.length] as Shape;
 }
 
 /** A test that names its duration may need faults as long as that, so it keeps more usual runs. */

@@ -4,6 +4,7 @@
  */
 import { clone, isForkable } from '../clone.ts';
 import type { Payload } from '../event.ts';
+import type { ArmedFailpoint, FileCallLog } from './failpoints.ts';
 import type { AnyMessage, DiskRefusal, Effects } from '../protocol.ts';
 
 export interface DiskConfig {
@@ -72,6 +73,8 @@ const healthy: DiskFaults = {
   corruptEntry: false,
 };
 
+const NO_FAILPOINTS: readonly ArmedFailpoint[] = [];
+
 export class Disk {
   /** What survives a crash; null on a disk that was never written. */
   durable: object | null = null;
@@ -82,6 +85,10 @@ export class Disk {
   syncing = 0;
   nextToken = 1;
   faults: DiskFaults = { ...healthy };
+  failpoints = NO_FAILPOINTS;
+  /** When the last call that a failpoint has stalled goes on. */
+  stalledUntil = 0;
+  fileCalls: FileCallLog | null = null;
 
   /** Whether a message sent now has to wait for a write. */
   get blocked(): boolean {
@@ -198,6 +205,9 @@ export class Disk {
     }
     copy.syncing = this.syncing;
     copy.nextToken = this.nextToken;
+    copy.failpoints = this.failpoints;
+    copy.stalledUntil = this.stalledUntil;
+    copy.fileCalls = this.fileCalls;
     copy.faults = { ...this.faults };
     return copy;
   }

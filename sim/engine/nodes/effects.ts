@@ -7,6 +7,7 @@ import { copierOf, type Copier } from './copier.ts';
 import type { Disk, WithPageCache } from './disk.ts';
 import { EventKind, LONGEST_US, type Answer } from '../event.ts';
 import type { DnsView } from '../network/kernel.ts';
+import type { Failpoint, FileCallLog } from './failpoints.ts';
 import { kill } from './lifecycle.ts';
 import { disarm, type NodeRuntime } from './node.ts';
 import type {
@@ -131,6 +132,27 @@ export class NodeActions implements Effects<AnyMessage, string> {
 
   diskRefusal(): DiskRefusal | null {
     return this.node.disk.refusal;
+  }
+
+  failpoints(): readonly Failpoint[] | undefined {
+    const { failpoints } = this.node.disk;
+    if (failpoints.length === 0) return undefined;
+    const waiting = failpoints.filter((one) => one.point.left > 0 && one.untilUs >= this.world.now);
+    return waiting.length === 0 ? undefined : waiting.map(({ point }) => point);
+  }
+
+  madeFileCalls(calls: FileCallLog['calls'], counted: readonly Failpoint[] = []): void {
+    const [{ world }, { disk }] = [this, this.node];
+    if (!world.isStarting) disk.fileCalls = { at: world.now, calls, before: disk.fileCalls };
+    disk.failpoints = disk.failpoints.map((armed) => {
+      const point = counted.find(({ id }) => id === armed.point.id);
+      if (point?.hit !== undefined) {
+        // The process has run ahead of its syncs. One may be in flight, and the next covers the rest.
+        const waitUs = disk.blocked ? 2 * (world.config.disk.syncUs + disk.faults.slowUs) + 1 : 0;
+        world.scheduleFault(world.now + waitUs, { ...armed.strike, hit: point.hit });
+      }
+      return point === undefined ? armed : { ...armed, point };
+    });
   }
 
   dns(): DnsView | null {

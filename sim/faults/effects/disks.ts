@@ -95,6 +95,8 @@ function end(world: World, index: number, problem: DiskFault['problem'] | null):
   const wanted = (one: DiskFault['problem'], isThere: boolean) =>
     isThere && (problem === null || problem === one);
   let ended = false;
+  if (problem === null)
+    node.disk.failpoints = node.disk.failpoints.filter(({ point }) => point.left === 0);
   if (wanted('lying-fsync', faults.lyingFsync)) {
     faults.lyingFsync = false;
     node.disk.flush();

@@ -13,6 +13,7 @@ import {
   performUpgrade,
   performWipe,
 } from '../effects/nodes.ts';
+import { placeText } from '../failpoint.ts';
 import {
   anyNode,
   asVerb,
@@ -36,7 +37,7 @@ export const nodeKinds = {
     form: nodesForm('crash', 'These nodes lose power, and with it their unsynced writes.'),
     write: asVerb,
     perform: performCrash,
-    text: ofNodes('crashes', 'crash'),
+    text: (fault) => ofNodes('crashes', 'crash')(fault) + placeText(fault),
     endedBy: 'restart',
     need: 'a crash',
     random: {
@@ -54,7 +55,7 @@ export const nodeKinds = {
     ),
     write: asVerb,
     perform: performKill,
-    text: ofNodes('is killed', 'are killed'),
+    text: (fault) => ofNodes('is killed', 'are killed')(fault) + placeText(fault),
     endedBy: 'restart',
     need: 'a crash',
     random: {

@@ -4,6 +4,7 @@ import type { Fault, FaultKind } from '../fault.ts';
 import { clockKinds } from './clocks.ts';
 import { connectionKinds } from './connections.ts';
 import { diskKinds } from './disks.ts';
+import { failpointKinds } from './failpoints.ts';
 import { byzantineKinds } from './byzantine.ts';
 import { linkKinds } from './links.ts';
 import { nodeKinds } from './nodes.ts';
@@ -40,6 +41,7 @@ export const faultKinds = {
   ...connectionKinds,
   ...clockKinds,
   ...diskKinds,
+  ...failpointKinds,
   ...stepKinds,
   ...byzantineKinds,
   end,

@@ -1,6 +1,6 @@
 /** Counts what happened in a run. Tallies of many runs add up, across threads and machines. */
 import type { FaultAction, TallyGroup, TallyKey, TallyName, World } from '../../engine/index.ts';
-import { familyOf, isMiss } from '../../faults/index.ts';
+import { familyOf, isArming, isMiss, isUnreached } from '../../faults/index.ts';
 import { recorderOf } from '../../history/index.ts';
 import { entryIn, faultOf, nodeKindOf, requiredId, type WithNodes } from '../../scenario/index.ts';
 
@@ -35,10 +35,11 @@ export function tallyRun(of: WithNodes, world: World, tally: Tally = {}): Tally 
   const struck: FaultAction[] = [];
   for (let link = world.struck; link !== null; link = link.before) {
     const { action, done } = link;
-    if (!isMiss(done) || familyOf(action.kind) === null) struck.push(action);
+    const hasHit = !isMiss(done) && !isUnreached(world, done);
+    if (hasHit || familyOf(action.kind) === null) struck.push(action);
     else if (scenario.faults.length > 0) add(tally, `missed ${action.kind}`);
   }
-  for (const { kind } of struck) add(tally, `fault ${kind}`);
+  for (const one of struck) if (!isArming(one)) add(tally, `fault ${one.kind}`);
   const hasByzantineNodes = world.correctNodes.length < world.nodes.length;
   if (hasByzantineNodes && struck.some(({ kind }) => LIES.has(kind))) add(tally, 'lied');
   scenario.faults.forEach((entry, i) => {

@@ -235,6 +235,7 @@ export async function programsEntry(cluster: Cluster, load?: LoadModule): Promis
     cache,
     start.lateServers,
     specs.some(meetsKernel),
+    specs.some(({ role }) => role?.server !== undefined),
   );
   const isCheckedFirst = fingerprint && !allOwnHave(specs, 'checksItself');
   return {

@@ -24,6 +24,7 @@ export function programsKind(
   cache: ResultCache,
   lateServers: ProtocolEntry['lateServers'],
   hasExecutables: boolean,
+  hasServers: boolean,
 ): NodeKind {
   /** Servers that listen only after the run. Runs wait for them, except under a timeline. */
   const missed = ({ config, violation, now }: World, scenario: Scenario) =>
@@ -34,7 +35,7 @@ export function programsKind(
     failsBy: 'faults',
     // Most steps of a candidate come from a cache, so a shrink may do more work.
     budgets: { shrink: 15_000_000, batch: 4000, anyOrder: 4_000_000 },
-    machine: (scenario, seed) => drawMachine(scenario, seed, hasExecutables),
+    machine: (scenario, seed) => drawMachine(scenario, seed, hasExecutables, hasServers),
     calls: ({ nodes }) =>
       nodes.flatMap((node) =>
         (programOn(node)?.life.lastTick.calls ?? []).map((call) => ({ ...call, host: node.id })),

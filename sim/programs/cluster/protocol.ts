@@ -1,6 +1,6 @@
 /** Runs programs as a protocol of the engine. Each node runs one, and its id is its host name. */
 import type { AnyMessage, AnyProtocol, Effects, NodeId } from '../../engine/index.ts';
-import type { Plain, PowerLoss, WorldView } from '../../engine/index.ts';
+import type { FileEffects, Plain, PowerLoss, WorldView } from '../../engine/index.ts';
 import type { MachinePlan } from '../../scenario/index.ts';
 import { losePower, momentOf, needsReset, Operations, planFor } from '../machine/index.ts';
 import { StoredDisk, type Datagram, type End, type Executable } from '../machine/index.ts';
@@ -92,7 +92,8 @@ type Message = AnyMessage & {
   readonly got?: number;
   readonly datagram?: Datagram;
 };
-type Actions = Effects<Message, 'wake' | 'restart' | 'retransmit' | 'begin' | 'quiet' | 'probe'>;
+type Actions = Effects<Message, 'wake' | 'restart' | 'retransmit' | 'begin' | 'quiet' | 'probe'> &
+  FileEffects;
 
 const LONGEST_MS = 7_200_000;
 const NOTHING = Object.freeze({});
@@ -241,11 +242,14 @@ export function writeToInput(state: ProgramState, text: string, effects: Actions
   take(state, { kind: 'stdin', text }, effects);
 }
 
+const isRunning = ({ ended, phase, life }: ProgramState): boolean =>
+  ended === null && phase !== 'waiting' && !life.lastTick.hasHungUp;
+
 function onMessage(state: ProgramState, from: NodeId, message: Message, effects: Actions): void {
   const { stream, items = [], got = 0, datagram } = message;
   if (datagram !== undefined) {
     take(state, { kind: 'datagram', from, datagram }, effects);
-  } else if (stream !== undefined && state.ended === null && state.phase !== 'waiting') {
+  } else if (stream !== undefined && isRunning(state)) {
     const { key, up, reset = false } = stream;
     const nextInMs = effects.nextPartInMs ?? Infinity;
     take(state, { kind: 'part', from, part: { key, up, reset, items, got, nextInMs } }, effects);
@@ -257,13 +261,13 @@ function onMessage(state: ProgramState, from: NodeId, message: Message, effects:
 
 /** Gives a program an input, and applies its outputs as effects of the engine. */
 function take(state: ProgramState, input: Input, effects: Actions): void {
-  if (state.ended !== null || state.phase === 'waiting') return;
+  if (!isRunning(state)) return;
   const moment = momentOf(effects, state.setupMs);
   const { life } = state;
   if (effects.isStarting !== true) life.endStartup?.();
   const outputs = takeInput(life, input, moment);
   effects.addWork?.(workOfStep(life, input, outputs));
-  const { acts, wakeAt, end, harsh, logs } = outputs;
+  const { acts, wakeAt, end, harsh, logs, fileCalls } = outputs;
   const { said: lines, shown, notes } = readReports(state, outputs, effects.self);
   const server = life.isUserCode ? undefined : serverOf(life);
   const said = server === undefined ? lines : readLog(state, server, lines);
@@ -282,6 +286,7 @@ function take(state: ProgramState, input: Input, effects: Actions): void {
       if (disk !== null) state.blocked.push({ token, disk, ends: [], ...beforeSync(state.shown) });
     }
   }
+  if (fileCalls) effects.madeFileCalls?.(fileCalls.made, fileCalls.failpoints);
   for (const one of harsh)
     effects.log({ event: 'machine', context: { host: effects.self, ...one } });
   state.said = said;

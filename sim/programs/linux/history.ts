@@ -28,11 +28,12 @@ const MOST_STEPS = 50_000;
 /** The options without anything that differs between runs that start alike. */
 export function optionsAtStart(run: ProcessOptions): ProcessOptions {
   const { runSeed: _, harsh: plan = {}, start, ...settings } = run;
-  const { strict_sync, folder_order, boot_clocks } = plan;
+  const { strict_sync, blocking_syncs, folder_order, boot_clocks } = plan;
   const { seed = run.seed, isLong = false } = start ?? {};
   // Of the machine's behaviours, a start has only those that every run has by default.
   const harsh = {
     ...((strict_sync !== undefined || run.isStandIn) && { strict_sync: true as const }),
+    ...((!run.isStandIn || start === undefined) && blocking_syncs && { blocking_syncs }),
     ...(!run.isStandIn && folder_order && { folder_order }),
     ...(!run.isStandIn && boot_clocks && { boot_clocks }),
   };

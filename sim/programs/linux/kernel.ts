@@ -2,7 +2,7 @@
  * The state of one node's kernel, and what all calls share. The state holds no closure and no
  * `#private` field, and a call that waits is simply made again, so `snapshot.ts` can copy it.
  */
-import type { Content, Disk, Moment, Outputs, ProcessOptions } from '../machine/index.ts';
+import type { Content, Covered, Disk, Moment, Outputs, ProcessOptions } from '../machine/index.ts';
 import { MICROSECOND, words } from './abi.ts';
 import { REG, type Stepper } from './stepper.ts';
 
@@ -41,6 +41,9 @@ export interface Kernel {
   fatalStack: readonly string[];
   readonly disk: Disk;
   diskError: Moment['diskError'];
+  failpoints?: Moment['failpoints'];
+  /** Those in flight, oldest first. Null for one whose thread has gone on. */
+  readonly syncs: ({ covered: Covered; caller?: { thread: Thread; result: number } } | null)[];
   /** The program has not seen yet that its disk is full, so one write may get the last blocks. */
   isFilling: boolean;
   /** By the paths of the folders that it has listed. */
@@ -113,7 +116,7 @@ export interface Thread {
   /** The number and the six arguments of its last call. */
   readonly call: number[];
   /** `change`: its call is made again whenever something changes. Otherwise only at `deadline`. */
-  waitsFor: 'change' | 'futex' | 'time' | 'vfork' | 'nothing, it has ended' | null;
+  waitsFor: 'change' | 'futex' | 'time' | 'vfork' | 'disk' | 'nothing, it has ended' | null;
   deadline: number;
   /** What a call that waits has done so far. It is 0 when a call begins. */
   progress: number;

@@ -9,6 +9,7 @@ import { drawUptime } from './choices.ts';
 import { shareCore } from './core.ts';
 import { deadlockOf, endOf, isDeadlocked, missingPartIn, stackOf } from './ending.ts';
 import { CallError, LimitReached, NotModelled, notModelled } from './errors.ts';
+import { endSync } from './files/disk-file.ts';
 import { collectStores } from './files/mappings.ts';
 import { addDescriptor } from './files/open-file.ts';
 import { Output } from './files/output.ts';
@@ -83,6 +84,7 @@ export class Machine {
       fatalStack: [],
       disk: firstDisk(program, options.disk),
       diskError: null,
+      syncs: [],
       isFilling: false,
       isUnsorted: new Map(),
       openInodes: new Map(),
@@ -139,7 +141,7 @@ export class Machine {
     }
   }
 
-  private prepare({ kind }: Input, { steady, wall, diskError, dns }: Moment): void {
+  private prepare({ kind }: Input, { steady, wall, diskError, dns, failpoints }: Moment): void {
     const { kernel } = this;
     const { options } = kernel;
     // The draws of a step depend on its time, and not on the steps before it. So when the shrinker
@@ -161,6 +163,7 @@ export class Machine {
     kernel.wallOffset = Math.round((wall - steady) * MILLISECOND) - kernel.bootTime;
     kernel.isFilling ||= diskError === null;
     kernel.diskError = diskError;
+    kernel.failpoints = failpoints;
     networkOf(kernel).dns = dns;
     if (kind === 'start') networkOf(kernel).startedMs = steady;
   }
@@ -183,8 +186,8 @@ export class Machine {
       if (this.wakeAt - kernel.now < MILLISECOND / 100)
         kernel.now = Math.max(kernel.now, this.wakeAt);
       this.wakeAt = NaN;
-    } else if (input.kind !== 'synced')
-      notModelled(`the input "${input.kind}" of a Linux executable`);
+    } else if (input.kind === 'synced') endSync(kernel);
+    else notModelled(`the input "${input.kind}" of a Linux executable`);
   }
 
   private start(): void {

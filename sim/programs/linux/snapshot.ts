@@ -11,6 +11,7 @@ export function copyOf(machine: Machine): Machine {
   const copies = new Map<unknown, unknown>(shared.map((one) => [one, one]));
   // Everything below the top of a disk is immutable.
   copies.set(disk, { ...disk });
+  for (const sync of machine.kernel.syncs) copies.set(sync?.covered, sync?.covered);
   for (const { memory } of processes) copies.set(memory, memory);
   for (const memory of new Set(processes.flatMap((one) => (one.status === null ? one.memory : []))))
     copies.set(memory, memory.fork());

@@ -2,11 +2,12 @@
 export { bytesOf, type Content } from './disk/content.ts';
 export { corrupted, repaired } from './disk/corrupt.ts';
 export type { Disk, Inode } from './disk/disk.ts';
+export { FileCalls } from './disk/file-calls.ts';
 export { withLayout, type Placed } from './disk/layout.ts';
 export { diskAtStart, withoutDiskBehaviours, losePower } from './disk/machine.ts';
 export * as disks from './disk/operations.ts';
 export { filesOf, StoredDisk } from './disk/stored.ts';
-export { syncAll } from './disk/sync.ts';
+export { syncAll, type Covered } from './disk/sync.ts';
 export { Harsh, planFor, type HostPlan } from './harsh.ts';
 export * as tcp from './net/index.ts';
 export type { Forwarded, Hosts } from './net/names.ts';

@@ -70,9 +70,10 @@ export function emptyTick(nameOf: NameOf): Tick {
 }
 
 export function hasCause(tick: Tick, input: Input, moment: Moment): boolean {
-  const { wall, steady, diskError, dns } = tick.moment;
+  const { wall, steady, diskError, dns, failpoints } = tick.moment;
   const isSameTime = steady === moment.steady && wall === moment.wall && isSame(dns, moment.dns);
-  return isSameTime && diskError === moment.diskError && isSame(tick.input, input);
+  const isSameDisk = diskError === moment.diskError && isSame(failpoints, moment.failpoints);
+  return isSameTime && isSameDisk && isSame(tick.input, input);
 }
 
 /** Deep equality of plain data. */

@@ -1,5 +1,7 @@
 /** A tick: one input of a process, the moment at which it arrives, and the outputs it causes. */
 import type { AnyMessage, DnsView, Effects, LogEvent, NodeId, Plain } from '../../engine/index.ts';
+import type { Failpoint, FileEffects } from '../../engine/index.ts';
+import type { FileCalls } from './disk/file-calls.ts';
 import type { Disk } from './disk/disk.ts';
 import { StoredDisk } from './disk/stored.ts';
 import type { PlannedCall } from './harsh.ts';
@@ -28,12 +30,13 @@ export interface Moment {
   readonly steady: number;
   readonly diskError: 'ENOSPC' | 'EIO' | null;
   readonly dns: DnsView | null;
+  readonly failpoints?: readonly Failpoint[] | undefined;
 }
 
 const diskErrors = { full: 'ENOSPC', failing: 'EIO' } as const;
 
 /** `setupMs` is the duration of the setup. The wall clock of a run continues from there. */
-export function momentOf(effects: Effects<AnyMessage, string>, setupMs = 0): Moment {
+export function momentOf(effects: Effects<AnyMessage, string> & FileEffects, setupMs = 0): Moment {
   const wall = effects.now();
   const refusal = effects.diskRefusal?.() ?? null;
   const diskError = refusal === null ? null : diskErrors[refusal];
@@ -42,6 +45,7 @@ export function momentOf(effects: Effects<AnyMessage, string>, setupMs = 0): Mom
     steady: effects.monotonic?.() ?? wall,
     diskError,
     dns: effects.dns?.() ?? null,
+    failpoints: effects.failpoints?.(),
   };
 }
 
@@ -105,6 +109,9 @@ export class Outputs implements World {
   shown: Readonly<Record<string, Plain>> | null = null;
   /** The digest of its disk after the tick. */
   diskDigest: number | null = null;
+  fileCalls: FileCalls | undefined;
+  /** A failpoint has closed its connections, ahead of the event of the kill. */
+  hasHungUp = false;
   /** If the tick never ends, the message that locates the loop. */
   endless: string | null = null;
   /** The first unsupported call that the program made, in this tick or before. */

@@ -9,6 +9,7 @@ import { hasCause, Outputs, RecordedProcess, wayTo } from '../machine/index.ts';
 import type { Disk, Divergence, Input, Moment, Process, Tick } from '../machine/index.ts';
 import type { TickCache } from './history.ts';
 import { placeOfLoop } from './endless.ts';
+import { watchFileCalls } from './file-calls.ts';
 import type { Instance } from './inside/instance.ts';
 import { excessText } from './inside/limits.ts';
 import { listens } from '../machine/net/ports.ts';
@@ -196,6 +197,8 @@ function runTick({ realm, cache }: Origin, it: Instance, input: Input, moment: M
   it.world = outputs;
   it.diskError = moment.diskError;
   it.dns = moment.dns;
+  // A simulated service is not under test.
+  const endFileCalls = it.startOptions.isStandIn ? null : watchFileCalls(it, moment, outputs);
   beginTick();
   if (input.kind === 'wake') it.woke();
   else realm.run(it, EPOCH + moment.wall, moment.steady, () => deliver(realm, it, input));
@@ -211,6 +214,7 @@ function runTick({ realm, cache }: Origin, it: Instance, input: Input, moment: M
   outputs.requests = reviewRequests(it);
   outputs.openFetches = it.own.openFetches;
   outputs.calls = it.own.calls;
+  endFileCalls?.();
   it.world = silentWorld;
   outputs.refused = it.own.refusedInUse;
   const excess = it.excess === null ? cache.heap.afterTick(it.id) : excessText(it.id, it.excess);

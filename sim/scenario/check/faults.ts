@@ -162,6 +162,10 @@ function checkLength(
   path: Path,
 ): Located[] {
   const [kind] = kinds;
+  if (entry.failpoint?.effect === 'stall' && entry.for === undefined)
+    return [{ path, at: 'value', message: 'a stall needs `for`: how long the call takes' }];
+  if (entry.failpoint?.effect === 'fail' && entry.for !== undefined)
+    return [{ path: [...path, 'for'], at: 'key', message: 'only one call fails: remove "for"' }];
   if (entry.for === undefined || kind === undefined || faultKinds[kind].ends !== null) {
     return [];
   }

@@ -11,13 +11,19 @@ import type { Scenario } from '../schema/scenario.ts';
 const ONLY_WITH_MODEL: readonly MachineBehaviour[] = ['late_chunks', 'proxied_ports'];
 
 /** Each behaviour has its own random key, so adding one does not change the others. */
-export function drawMachine(scenario: Scenario, seed: string, hasExecutables = false): MachinePlan {
+export function drawMachine(
+  scenario: Scenario,
+  seed: string,
+  hasExecutables = false,
+  hasServers = false,
+): MachinePlan {
   const { machine = 'harsh', allowed_faults: model } = scenario;
   const { linux, ...settings } = typeof machine === 'string' ? {} : machine;
   // A failure that was saved before the kernel had choices states all the other behaviours.
   const isWhole = behaviourNames.every((one) => one in settings || kernelBehaviours.includes(one));
   const decide = (name: MachineBehaviour) => {
-    if (machine === 'mild' || (!hasExecutables && kernelBehaviours.includes(name))) return false;
+    const hasKernel = hasExecutables || (hasServers && name === 'blocking_syncs');
+    if (machine === 'mild' || (!hasKernel && kernelBehaviours.includes(name))) return false;
     const stated = (settings as Partial<MachinePlan>)[name];
     if (isWhole || (linux === true && name === 'proxied_ports')) return stated ?? false;
     if (model === undefined && ONLY_WITH_MODEL.includes(name)) return stated ?? false;

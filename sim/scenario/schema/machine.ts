@@ -38,6 +38,10 @@ export const machineBehaviours = {
     share: 0.75,
     description: 'A crash may keep any part of what was not synced.',
   },
+  blocking_syncs: {
+    share: 1,
+    description: 'A sync of an executable blocks its own thread, while the others go on.',
+  },
   // A start that runs share has these two, so with a smaller share it would be repeated more often.
   folder_order: {
     share: 1,
@@ -61,8 +65,9 @@ export type MachineBehaviour = keyof typeof machineBehaviours;
 
 export const behaviourNames = Object.keys(machineBehaviours) as MachineBehaviour[];
 
-/** Only a user's Linux executables meet these. */
+/** Only a user's Linux executables meet these. Real servers meet the first too. */
 export const kernelBehaviours: readonly MachineBehaviour[] = [
+  'blocking_syncs',
   'folder_order',
   'boot_clocks',
   'short_writes',

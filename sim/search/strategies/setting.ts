@@ -11,6 +11,8 @@ export interface Setting {
   readonly needsEnd: boolean;
   /** These may need further runs for a verdict (./checked.ts). */
   readonly checksProgress: boolean;
+  /** Its nodes are programs, whose file calls a fault can hit. */
+  readonly hasFiles: boolean;
   readonly variesShape: boolean;
   readonly isWrite: Scope['isWrite'];
   /** The run has this many short faults. */

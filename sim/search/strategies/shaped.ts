@@ -6,9 +6,10 @@ import type { World } from '../../engine/index.ts';
 import { entriesAt, hitsOneNode, pick, programOf, replicasOf } from '../../faults/index.ts';
 import type { FaultName, TimedFault } from '../../faults/index.ts';
 import type { Played, Watch } from '../search-strategy.ts';
-import { SHORT_US, shapeOf, type Shape } from '../shapes.ts';
+import { getsFailpoints, SHORT_US, shapeOf, type Shape } from '../shapes.ts';
 import { isEventually, playChecked, unlessLimited, withRecoveryTime } from './checked.ts';
 import type { Attempt, Play, Player } from './checked.ts';
+import { withFailpoints } from './failpoints.ts';
 import type { Setting } from './setting.ts';
 import { Traffic } from './traffic.ts';
 
@@ -59,9 +60,12 @@ export function* playShaped(player: Player, usual: Setting, watch?: Watch): Atte
     events += played.events;
     return { play, ...played };
   };
-  if (!isShort && !sequel && !usual.checksProgress) return yield* once(player.own(usual), watch);
+  const isPlain = !isShort && !sequel && !usual.checksProgress;
+  const aimsAtFiles = usual.hasFiles && !isShort && getsFailpoints(player.worldSeed);
+  if (isPlain && !aimsAtFiles) return yield* once(player.own(usual), watch);
   const checked = (play: Play, watching?: Watch) => playChecked(player, once, play, watching);
   const attempt = function* (play: Play, watching?: Watch, mayExtend = false): Attempt {
+    if (isPlain) return yield* once(play, watching);
     const run = yield* checked(play, watching);
     // A `duration` that the test states is its deadline.
     return run.violation && !mayExtend ? run : yield* withRecoveryTime(player, checked, run);
@@ -77,6 +81,9 @@ export function* playShaped(player: Player, usual: Setting, watch?: Watch): Atte
   } else if (sequel !== undefined && last.violation === null) {
     const play = (sequel === 'outage' ? outage : repeats)(player, usual, { ...last, traffic });
     if (play !== null) last = (yield* unlessLimited(confirmed(player, play, attempt))) ?? last;
+  } else if (aimsAtFiles && last.violation === null) {
+    const timeline = withFailpoints(last, usual, player.draw);
+    if (timeline !== null) last = yield* attempt(player.fixed(timeline), undefined, variesShape);
   }
   return watch === undefined ? { ...last, events } : yield* once(last.play, watch);
 }

@@ -213,6 +213,7 @@ function settingOf(context: SearchContext): Setting {
     nodes: nodeIds,
     ...lengths,
     checksProgress: world.watchers.some(({ id }) => isOfService(id) || isOfTest(id)),
+    hasFiles: 'onPowerLoss' in protocol,
     variesShape: scope.variesShape === true,
     isWrite: scope.isWrite,
     // `programs/comes-back` needs only a second, and every program has it.

@@ -8,9 +8,13 @@ import { RECOVERY_US, SLOW_US } from './progress.ts';
 const ms = (us: number) => `${Math.round(us / 1000)} ms`;
 const stateOf = (node: NodeView | undefined) => (node?.state ?? null) as ProgramState | null;
 
-/** A paused node or a faulty link is a good reason for any program to wait. */
-export const isHeldUp = ({ nodes, network }: World): boolean =>
-  network.inForce.length > 0 || nodes.some(({ status }) => status === 'paused');
+/** A paused node, a stalled disk or a faulty link is a good reason for any program to wait. */
+export const isHeldUp = ({ nodes, network, now }: World): boolean =>
+  network.inForce.length > 0 ||
+  nodes.some(({ status, disk }) => status === 'paused' || isStalled(disk, now));
+
+const isStalled = ({ stalledUntil, writes, faults }: World['nodes'][number]['disk'], now: number) =>
+  now < stalledUntil || (writes.length > 0 && (faults.failing === true || faults.slowUs > 0));
 
 /** No fault is active or still to come. A destroyed machine counts only if it is missed. */
 export const isCalm = (world: World): boolean =>

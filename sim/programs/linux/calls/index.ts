@@ -5,6 +5,7 @@ import type { Calls, Handler } from '../kernel.ts';
 import { childCalls } from './children.ts';
 import { counterCalls } from './counters.ts';
 import { descriptorCalls } from './descriptors.ts';
+import { withDiskWaits } from './disk-waits.ts';
 import { fileCalls } from './files.ts';
 import { futexCalls } from './futex.ts';
 import { lockCalls } from './locks.ts';
@@ -33,4 +34,5 @@ export const implemented = Object.assign({},
 export const handlers: (Handler | undefined)[] = Array.from({ length: 512 }, () => undefined);
 for (const { level, names } of support)
   for (const name of names)
-    handlers[callNumber(name)] = level === 'absent' ? () => E.NOSYS : implemented[name];
+    handlers[callNumber(name)] =
+      level === 'absent' ? () => E.NOSYS : withDiskWaits(name, implemented[name]);

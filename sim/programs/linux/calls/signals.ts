@@ -73,7 +73,7 @@ function raise(waiting: PendingSignal[], takers: readonly Thread[], pending: Pen
   if (signal >= FIRST_REAL_TIME || !queue.some((one) => one.signal === signal)) queue.push(pending);
   first.kernel.hasChanged = true;
   first.process.signalsRaised++;
-  if (taker !== undefined && taker.waitsFor !== null && taker.waitsFor !== 'vfork')
+  if (taker?.waitsFor && taker.waitsFor !== 'vfork' && taker.waitsFor !== 'disk')
     interrupt(taker, signal);
 }
 

@@ -44,7 +44,7 @@ const CAVEATS = {
     'access faccessat faccessat2 chmod fchmod fchmodat': 'a mode forbids no read or write',
     'stat fstat lstat newfstatat utimensat': 'times are whole milliseconds',
     'getxattr lgetxattr fgetxattr listxattr llistxattr flistxattr': 'always `EOPNOTSUPP`',
-    'fsync fdatasync msync sync syncfs': 'the call returns at once, and later output waits',
+    'fsync fdatasync msync sync syncfs': 'syncs end in the order in which they began',
     'statfs fstatfs sysinfo getrusage times mincore getcpu': 'the figures are made up',
     'readahead fadvise64 sync_file_range mlock munlock': 'no effect',
     'setpriority sched_setscheduler sched_setaffinity': 'no effect on the order of threads',

@@ -1,9 +1,9 @@
 /** An open file or directory of the node's file system. */
-import { disks, syncAll, type Content, type Inode } from '../../machine/index.ts';
+import { disks, type Content, type Covered, type Inode } from '../../machine/index.ts';
 import { E, O } from '../abi.ts';
 import { partThatFits } from '../choices.ts';
 import { fail } from '../errors.ts';
-import type { Kernel, Process, Status, Thread } from '../kernel.ts';
+import { finish, type Kernel, type Process, type Status, type Thread } from '../kernel.ts';
 import { checkLimit } from '../limits.ts';
 import { changeFile, collectStores } from './mappings.ts';
 import { BaseFile, releaseLocks } from './open-file.ts';
@@ -13,7 +13,31 @@ import { bytesOf, dropIfUnused, expectDisk, statusOf, steadyMs, wallMs } from '.
 const SECTOR = 512;
 const DAY_MS = 86_400_000;
 
-/** The thread continues at once. The engine holds back the node's output until the sync ends. */
+/**
+ * With `blocking_syncs` the thread waits for `endSync`; see `calls/disk-waits.ts`. Otherwise it
+ * continues at once, and the engine holds back the node's output until the sync ends.
+ */
+function beginSync(kernel: Kernel, covered: Covered): void {
+  const { disk, world, syncs, options } = kernel;
+  const copy = { ...disk };
+  kernel.network.flush();
+  if (options.harsh?.blocking_syncs === undefined) {
+    syncs.push(null);
+    disks.makeDurable(disk, covered);
+    world.persist({ ...disk }, copy);
+  } else {
+    syncs.push({ covered });
+    for (const sync of syncs) if (sync !== null) disks.makeDurable(copy, sync.covered);
+    world.persist(copy, null);
+  }
+}
+
+export function endSync({ syncs, disk }: Kernel): void {
+  const { covered, caller } = syncs.shift() ?? {};
+  if (covered !== undefined) disks.makeDurable(disk, covered);
+  if (caller?.thread.waitsFor === 'disk') finish(caller.thread, caller.result);
+}
+
 export function syncFile(kernel: Kernel, number: number, isDataOnly: boolean): void {
   collectStores(kernel);
   if (disks.inodeOf(kernel.disk, number).tmpfs) return;
@@ -25,18 +49,13 @@ export function syncFile(kernel: Kernel, number: number, isDataOnly: boolean): v
     disks.record(kernel.disk, 'failed sync');
   }
   expectDisk(kernel);
-  kernel.network.flush();
-  new disks.Syncs(kernel).begin(number, { isStrict, isDataOnly }, null);
+  beginSync(kernel, disks.coveredBy(kernel.disk, number, { isStrict, isDataOnly }));
 }
 
 export function syncDisk(kernel: Kernel): void {
   collectStores(kernel);
   expectDisk(kernel);
-  const before = { ...kernel.disk };
-  syncAll(kernel.disk);
-  disks.record(kernel.disk, 'sync');
-  kernel.network.flush();
-  kernel.world.persist({ ...kernel.disk }, before);
+  beginSync(kernel, disks.coveredByAll(kernel.disk));
 }
 
 export class DiskFile extends BaseFile {

@@ -7,4 +7,4 @@ export { cleanData, withContent, withFailedSync, writtenBack } from './file-data
 export { withLayout } from './layout.ts';
 export { changeNames } from './names.ts';
 export { bytesOccupied, reserve, roomAt, unreserve } from './space.ts';
-export { Syncs } from './sync.ts';
+export { coveredBy, coveredByAll, makeDurable } from './sync.ts';

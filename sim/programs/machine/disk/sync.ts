@@ -1,7 +1,7 @@
 /** What a sync makes durable. */
 import { inodeOf, record, updateInode, type Disk } from './disk.ts';
 import { commitsJournal } from './ext4.ts';
-import { synced } from './file-data.ts';
+import { synced, type Version } from './file-data.ts';
 import { commitNames, pendingChanges, unsyncedIn } from './names.ts';
 import { entriesOf, get } from './table.ts';
 
@@ -16,14 +16,19 @@ interface SyncKind {
   readonly isDataOnly: boolean;
 }
 
-type Effect = (disk: Disk) => void;
+/** A sync covers only what had been written when it began. */
+export interface Covered {
+  readonly changes: readonly number[];
+  readonly files: readonly (readonly [inode: number, version: Version])[];
+  readonly journaled: number;
+}
 
 /** The syncs of one process that are in flight. They complete in the order in which they began. */
 export class Syncs {
   private readonly process: Process;
   private readonly callbacks: ((() => void) | null)[] = [];
   /** The effects of the latest syncs, which have not been applied to the disk yet. */
-  private readonly effects: Effect[] = [];
+  private readonly effects: Covered[] = [];
 
   constructor(process: Process) {
     this.process = process;
@@ -38,39 +43,50 @@ export class Syncs {
    */
   begin(inode: number, kind: SyncKind, done: (() => void) | null): void {
     const { disk, world } = this.process;
-    const effect = effectOf(disk, inode, kind);
+    const effect = coveredBy(disk, inode, kind);
     this.callbacks.push(done);
-    if (done === null) for (const earlier of this.effects.splice(0)) earlier(disk);
+    if (done === null) for (const earlier of this.effects.splice(0)) makeDurable(disk, earlier);
     const copy = { ...disk };
     if (done === null) {
-      effect(disk);
+      makeDurable(disk, effect);
       world.persist({ ...disk }, copy);
     } else {
       this.effects.push(effect);
-      effect(copy);
+      makeDurable(copy, effect);
       world.persist(copy, null);
     }
   }
 
   complete(): void {
-    if (this.effects.length === this.callbacks.length) this.effects.shift()?.(this.process.disk);
+    const effect = this.effects.length === this.callbacks.length && this.effects.shift();
+    if (effect) makeDurable(this.process.disk, effect);
     this.callbacks.shift()?.();
   }
 }
 
-/** A sync covers only what had been written when it began. */
-function effectOf(disk: Disk, number: number, { isStrict, isDataOnly }: SyncKind): Effect {
+export function coveredBy(disk: Disk, number: number, { isStrict, isDataOnly }: SyncKind): Covered {
   const inode = inodeOf(disk, number);
-  const changes = isStrict ? unsyncedIn(inode) : pendingChanges(disk);
-  const version = inode.data.cached;
-  const journaled = commitsJournal(disk, inode, isDataOnly) ? disk.lastChange : 0;
-  return (later) => {
-    later.journaled = Math.max(later.journaled, journaled);
-    commitNames(later, changes);
-    const data = get(later.inodes, number)?.data;
-    if (data !== undefined) updateInode(later, number, { data: synced(data, version) });
-    record(later, 'sync');
+  return {
+    changes: isStrict ? unsyncedIn(inode) : pendingChanges(disk),
+    files: [[number, inode.data.cached]],
+    journaled: commitsJournal(disk, inode, isDataOnly) ? disk.lastChange : 0,
   };
+}
+
+export function coveredByAll(disk: Disk): Covered {
+  const dirty = entriesOf(disk.inodes).filter(([, { data }]) => data.dirty.length > 0);
+  const files = dirty.map(([number, { data }]) => [number, data.cached] as const);
+  return { changes: pendingChanges(disk), files, journaled: 0 };
+}
+
+export function makeDurable(disk: Disk, { changes, files, journaled }: Covered): void {
+  disk.journaled = Math.max(disk.journaled, journaled);
+  commitNames(disk, changes);
+  for (const [number, version] of files) {
+    const data = get(disk.inodes, number)?.data;
+    if (data !== undefined) updateInode(disk, number, { data: synced(data, version) });
+  }
+  record(disk, 'sync');
 }
 
 export function syncAll(disk: Disk): void {

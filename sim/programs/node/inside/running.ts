@@ -9,6 +9,7 @@ import type { Handlers } from '../bridge.ts';
 import type { EventEmitter } from 'node:events';
 import type { ServerResponse } from 'node:http';
 import type { Harsh, PlannedCall } from '../../machine/harsh.ts';
+import type { FileCalls } from '../../machine/disk/file-calls.ts';
 import type { Limit } from './limits.ts';
 import type { Machine } from '../../machine/clocks.ts';
 import type { End, Segment, World } from '../../machine/part.ts';
@@ -22,6 +23,7 @@ export interface Running extends Machine {
   readonly world: World;
   readonly end: End | null;
   readonly diskError: 'ENOSPC' | 'EIO' | null;
+  readonly onFileCall?: FileCalls['add'] | undefined;
   readonly dns: DnsView | null;
   readonly harsh: Harsh;
   readonly timers: Timers;

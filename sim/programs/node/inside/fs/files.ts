@@ -13,6 +13,7 @@ import { running } from '../../runtime.ts';
 import { SYNC_FLAGS, type Transfer } from './arguments.ts';
 import { deviceInode, devices, type Device } from './devices.ts';
 import { fileError } from './errors.ts';
+import { failsAt, reach } from './failpoints.ts';
 import { contentOf, countOpen, create, expectSpace, locate, now } from './tree.ts';
 import { ownMap, withUmask } from './tree.ts';
 import { reportChange } from './watchers.ts';
@@ -60,12 +61,13 @@ export function open(path: string, flags: number, mode: number): number {
     if (!has(O_CREAT)) throw fail('ENOENT');
     if (path.endsWith('/')) throw fail('EISDIR');
     expectSpace('open', false, path);
+    reach('create', place.path, 'open');
   } else if (has(O_CREAT | O_EXCL)) throw fail('EEXIST');
   else if (has(O_DIRECTORY) && inode.kind !== 'directory') throw fail('ENOTDIR');
   else if (inode.kind === 'link') throw fail('ELOOP');
   else if (inode.kind === 'directory' && (mayWrite(flags) || has(O_CREAT) || has(O_TRUNC))) {
     throw fail('EISDIR');
-  } else if (has(O_TRUNC)) resize(inode, 0, place.path);
+  } else if (has(O_TRUNC)) resize(inode, 0, place.path, 'open');
   const number = inode?.number ?? create(place, 'file', { mode: withUmask(mode) });
   countOpen(number, 1);
   return register({ inode: number, path: place.path, flags, position: 0 });
@@ -95,6 +97,7 @@ export function read(descriptor: number, { bytes, position }: Transfer): number 
   if (inode.kind === 'directory') throw fileError('EISDIR', 'read');
   // Disk faults do not affect the files that ship with the program.
   if (running().diskError === 'EIO' && inode.shipped === null) throw fileError('EIO', 'read');
+  if (inode.shipped === null) reach('read', file.path);
   const content = contentOf(inode);
   const from = position ?? file.position;
   const count = Math.max(Math.min(bytes.length, content.size - from), 0);
@@ -126,6 +129,7 @@ export function write(descriptor: number, { bytes, position }: Transfer): number
   const at = (file.flags & O_APPEND) === 0 ? (position ?? file.position) : content.size;
   expectSpace('write', roomAt(inode, content, at, bytes.length) < bytes.length);
   it.checkLimit('fileSize', at + bytes.length);
+  reach('write', file.path);
   record(it.disk, `write ${file.path} ${at}`, bytes);
   replaceContent(inode, withBytes(content, at, bytes));
   reportChange('change', file.path);
@@ -141,11 +145,12 @@ export function syncsEachWrite(descriptor: number): boolean {
 export function truncate(descriptor: number, size: number): void {
   const { flags, device } = fileOf(descriptor, 'ftruncate');
   if (!mayWrite(flags) || device !== undefined) throw fileError('EINVAL', 'ftruncate');
-  resize(inodeBehind(descriptor, 'ftruncate'), size, pathBehind(descriptor));
+  resize(inodeBehind(descriptor, 'ftruncate'), size, pathBehind(descriptor), 'ftruncate');
 }
 
-function resize(inode: Inode, size: number, path: string): void {
+function resize(inode: Inode, size: number, path: string, syscall: string): void {
   const it = running();
+  reach('truncate', path, syscall);
   it.checkLimit('fileSize', size);
   const content = contentOf(inode);
   record(it.disk, `truncate ${size}`);
@@ -169,10 +174,11 @@ export function sync(descriptor: number, syscall: string, done: (() => void) | n
   const it = running();
   const { number, data } = inodeBehind(descriptor, syscall);
   const isStrict = it.harsh.isOn('strict_sync');
-  if (isStrict && it.diskError === 'EIO') {
+  const fails = failsAt('sync', pathBehind(descriptor)) || it.diskError === 'EIO';
+  if (isStrict && fails) {
     updateInode(it.disk, number, { data: withFailedSync(writtenBack(data, it.steady)) });
     record(it.disk, 'failed sync');
   }
-  expectSpace(syscall, false);
+  if (fails) throw fileError('EIO', syscall);
   it.syncs.begin(number, { isStrict, isDataOnly: syscall === 'fdatasync' }, done);
 }

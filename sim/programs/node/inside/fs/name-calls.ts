@@ -7,6 +7,7 @@ import { boolean, encoded, integer, modeOf, optionsOf, pathOf, type Options } fr
 import { fileError, nodeError, systemError, warnOnce, withBothPaths } from './errors.ts';
 import { Dirent, direntTypes } from './stats.ts';
 import type { Steps } from './steps.ts';
+import { reach } from './failpoints.ts';
 import { childOf, create, expectSpace, find, locate, lookUp, namesIn } from './tree.ts';
 import { remove, rename, withUmask, type Place } from './tree.ts';
 
@@ -15,6 +16,7 @@ function vacant(path: string, syscall: string): Place {
   const place = locate(path.replace(/(?<=[^/])\/+$/, ''), syscall, false);
   if (place.inode !== null) throw fileError('EEXIST', syscall, path);
   expectSpace(syscall, !syscall.endsWith('link'), path);
+  reach('create', place.path, syscall);
   return place;
 }
 
@@ -49,6 +51,7 @@ export function makeLink(target: string, path: string): void {
 export function unlink(path: string): void {
   const place = find(path, 'unlink', false);
   if (place.inode.kind === 'directory') throw fileError('EISDIR', 'unlink', path);
+  reach('remove', place.path, 'unlink');
   remove(place);
 }
 
@@ -58,6 +61,7 @@ function removeDirectory(path: string): void {
   if (/(?:^|\/)\.\/*$/.test(path)) throw fileError('EINVAL', 'rmdir', path);
   if (place.path === '/') throw fileError('EBUSY', 'rmdir', path);
   if (namesIn(place.inode).length > 0) throw fileError('ENOTEMPTY', 'rmdir', path);
+  reach('remove', place.path, 'rmdir');
   remove(place);
 }
 
@@ -103,6 +107,7 @@ function move(source: string, target: string): void {
     if (inode.kind !== 'directory') throw fail('EISDIR');
     if (namesIn(to.inode).length > 0) throw fail('ENOTEMPTY');
   } else if (to.inode !== null && inode.kind === 'directory') throw fail('ENOTDIR');
+  reach('rename', from.path);
   rename(`rename of ${from.path} to ${to.path}`, [to, inode.number], [from, 0]);
 }
 

@@ -3,10 +3,11 @@
  * before each system call. The synchronous, callback and promise forms run it in different ways.
  */
 import { running } from '../../runtime.ts';
-import { drawDelay } from '../modules/thread-pool.ts';
+import { drawDelay, waitForWork } from '../modules/thread-pool.ts';
 import { setImmediate } from '../timers.ts';
 import { expectFunction } from '../wrong-argument.ts';
 import { checkSignal } from './errors.ts';
+import { onPool } from './failpoints.ts';
 import { pathBehind, sync } from './files.ts';
 
 type Step =
@@ -53,7 +54,8 @@ function attempt(work: () => Progress): Progress {
 /** Throws if the arguments are invalid. Otherwise `done` is always called asynchronously. */
 export function runLater(name: string, subject: unknown, steps: Steps<unknown>, done: Done): void {
   const it = running();
-  const resume = (value?: unknown) => attempt(() => steps.next(value));
+  const work = { stallMs: 0 };
+  const resume = (value?: unknown) => attempt(() => onPool(work, () => steps.next(value)));
   const reject = (error: unknown) => attempt(() => steps.throw(error));
   const first = steps.next();
   const path = typeof subject === 'number' ? pathBehind(subject) : String(subject);
@@ -64,6 +66,12 @@ export function runLater(name: string, subject: unknown, steps: Steps<unknown>, 
   const proceed = (from: Progress, hasWaited: boolean): void => {
     let progress = from;
     for (let isFresh = hasWaited; ; isFresh = false) {
+      if (work.stallMs > 0) {
+        const stalled = progress;
+        waitForWork(work.stallMs, () => proceed(stalled, true));
+        work.stallMs = 0;
+        return;
+      }
       if ('error' in progress || progress.done === true) {
         const result = 'error' in progress ? [progress.error] : [null, progress.value];
         if (isFresh) done(...(result as [unknown]));
@@ -101,11 +109,14 @@ export function runLater(name: string, subject: unknown, steps: Steps<unknown>, 
           (error: unknown) => proceed(reject(error), false),
         );
       } else {
-        sync(
-          step.sync,
-          step.syscall,
-          it.bound(() => proceed(resume(), true)),
-        );
+        const goOn = it.bound(() => proceed(resume(), true));
+        // What follows the sync has to wait for its stall.
+        const synced = () => {
+          if (work.stallMs === 0) goOn();
+          else waitForWork(work.stallMs, goOn);
+          work.stallMs = 0;
+        };
+        onPool(work, () => sync(step.sync, step.syscall, synced));
       }
       return null;
     } catch (error) {

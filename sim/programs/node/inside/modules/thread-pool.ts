@@ -23,15 +23,17 @@ export function drawDelay(what: string, factor: number = cost.systemCall): Delay
   occasion.report(`${what} took ${ms} ms`);
   return {
     isEarly: occasion.draw(2) === 0,
-    wait(done) {
-      const work = { holds: true };
-      it.holding.add(work);
-      it.timers.soon(() => {
-        it.holding.delete(work);
-        done();
-      }, ms);
-    },
+    wait: (done) => waitForWork(ms, done),
   };
+}
+
+export function waitForWork(ms: number, done: () => void): void {
+  const [it, work] = [running(), { holds: true }];
+  it.holding.add(work);
+  it.timers.soon(() => {
+    it.holding.delete(work);
+    done();
+  }, ms);
 }
 
 /** Delays only the completion. For work whose result does not depend on when it is done. */

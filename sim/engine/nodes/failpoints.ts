@@ -1,0 +1,45 @@
+/** Faults that wait for a file call. A node's process counts its calls, and the engine strikes. */
+import type { FaultAction } from '../event.ts';
+
+/** What a process needs to know of a failpoint. */
+export interface Failpoint {
+  readonly id: string;
+  readonly before: string;
+  /** A path, in which `*` stands for any text. */
+  readonly file: string;
+  readonly effect: 'kill' | 'crash' | 'stall' | 'fail';
+  readonly stallMs: number;
+  /** How many such calls are still to come, including the one that it hits. */
+  readonly left: number;
+  /** The path of the call that it has hit. */
+  readonly hit?: string;
+}
+
+export interface ArmedFailpoint {
+  readonly point: Failpoint;
+  readonly untilUs: number;
+  /** The fault event of its hit. */
+  readonly strike: FaultAction;
+}
+
+/** Equal calls in one step of a process. */
+export interface FileCall {
+  readonly call: string;
+  readonly file: string;
+  readonly canStall: boolean;
+  count: number;
+}
+
+/** The file calls of a node, latest first. Only searches read them. */
+export interface FileCallLog {
+  readonly at: number;
+  readonly calls: ReadonlyMap<string, FileCall>;
+  readonly before: FileCallLog | null;
+}
+
+/** The effects of a protocol whose nodes have files. */
+export interface FileEffects {
+  failpoints?(): readonly Failpoint[] | undefined;
+  /** `counted`: the failpoints after these calls. */
+  madeFileCalls?(calls: FileCallLog['calls'], counted?: readonly Failpoint[]): void;
+}

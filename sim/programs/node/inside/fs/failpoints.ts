@@ -1,0 +1,34 @@
+/** The places in `fs` at which a failpoint can strike. */
+import type { FileCallName } from '../../../../faults/index.ts';
+import { running } from '../../runtime.ts';
+import { fileError } from './errors.ts';
+
+/** An asynchronous call. Only these can stall, because JavaScript cannot be suspended. */
+export interface PoolWork {
+  stallMs: number;
+}
+
+let current: PoolWork | null = null;
+
+export function onPool<Result>(work: PoolWork, act: () => Result): Result {
+  const before = current;
+  current = work;
+  try {
+    return act();
+  } finally {
+    current = before;
+  }
+}
+
+/** Call it just before the call takes effect. Returns whether it has to fail. */
+export function failsAt(call: FileCallName, path: string): boolean {
+  const it = running();
+  if (it.end !== null) return false;
+  const hit = it.onFileCall?.(call, path, current !== null);
+  if (hit?.effect === 'stall' && current !== null) current.stallMs += hit.stallMs;
+  return hit?.effect === 'fail';
+}
+
+export function reach(call: FileCallName, path: string, syscall: string = call): void {
+  if (failsAt(call, path)) throw fileError('EIO', syscall, path);
+}
