@@ -12,7 +12,7 @@ import { corruptAmong, diskAfterRefusal } from './corruption.ts';
 import { kernel, timeoutOf } from './network/kernel.ts';
 import { checkSimulated } from './not-simulated.ts';
 import { begin, firstDisk, noticesPause, placeOf, serverOf } from './phases/processes.ts';
-import { stepAfter } from './phases/processes.ts';
+import { stepAfter, wakeIn } from './phases/processes.ts';
 import { advancePhase, firstPhase, healthUrlOf } from './phases/state.ts';
 import type { PhaseState, Role } from './phases/state.ts';
 import { readReports, type Reporter } from './reports/index.ts';
@@ -95,7 +95,6 @@ type Message = AnyMessage & {
 type Actions = Effects<Message, 'wake' | 'restart' | 'retransmit' | 'begin' | 'quiet' | 'probe'> &
   FileEffects;
 
-const LONGEST_MS = 7_200_000;
 const NOTHING = Object.freeze({});
 
 export function allOwnHave(specs: readonly NodeSpec[], ability: keyof Executable): boolean {
@@ -243,10 +242,11 @@ export function writeToInput(state: ProgramState, text: string, effects: Actions
 }
 
 const isRunning = ({ ended, phase, life }: ProgramState): boolean =>
-  ended === null && phase !== 'waiting' && !life.lastTick.hasHungUp;
+  ended === null && phase !== 'waiting' && life.lastTick.haltedBy === null;
 
 function onMessage(state: ProgramState, from: NodeId, message: Message, effects: Actions): void {
   const { stream, items = [], got = 0, datagram } = message;
+  if (state.life.lastTick.haltedBy === 'crash') return;
   if (datagram !== undefined) {
     take(state, { kind: 'datagram', from, datagram }, effects);
   } else if (stream !== undefined && isRunning(state)) {
@@ -315,11 +315,5 @@ function take(state: ProgramState, input: Input, effects: Actions): void {
     else if (isOver && state.restartMs !== null)
       effects.setTimer('restart', state.restartMs, state.restartMs);
   }
-  if (wakeAt === null) return;
-  if (wakeAt === Infinity || end !== null) effects.cancelTimer('wake');
-  else {
-    const ms = Math.ceil((wakeAt - moment.steady) * 1000) / 1000;
-    const soon = Math.min(Math.max(ms, 0), LONGEST_MS);
-    effects.setTimer('wake', soon, soon);
-  }
+  if (wakeAt !== null) wakeIn(end === null ? wakeAt - moment.steady : Infinity, effects);
 }

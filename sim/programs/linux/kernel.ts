@@ -2,11 +2,12 @@
  * The state of one node's kernel, and what all calls share. The state holds no closure and no
  * `#private` field, and a call that waits is simply made again, so `snapshot.ts` can copy it.
  */
-import type { Content, Covered, Disk, Moment, Outputs, ProcessOptions } from '../machine/index.ts';
+import type { Content, Outputs, ProcessOptions } from '../machine/index.ts';
 import { MICROSECOND, words } from './abi.ts';
+import type { DiskState } from './files/disk-state.ts';
 import { REG, type Stepper } from './stepper.ts';
 
-export interface Kernel {
+export interface Kernel extends DiskState<Thread> {
   options: ProcessOptions;
   /** The monotonic clock in nanoseconds. It may be a little ahead of the engine's. */
   now: number;
@@ -39,18 +40,6 @@ export interface Kernel {
   busySteps: number;
   /** The functions of the thread that a signal has most recently killed. */
   fatalStack: readonly string[];
-  readonly disk: Disk;
-  diskError: Moment['diskError'];
-  failpoints?: Moment['failpoints'];
-  /** Those in flight, oldest first. Null for one whose thread has gone on. */
-  readonly syncs: ({ covered: Covered; caller?: { thread: Thread; result: number } } | null)[];
-  /** The program has not seen yet that its disk is full, so one write may get the last blocks. */
-  isFilling: boolean;
-  /** By the paths of the folders that it has listed. */
-  readonly isUnsorted: Map<string, boolean>;
-  /** How often each inode is open. */
-  readonly openInodes: Map<number, number>;
-  bytesWritten: number;
   locks: readonly FileLock[];
   network: KernelNetwork;
   /** What the current step has done. */

@@ -110,8 +110,8 @@ export class Outputs implements World {
   /** The digest of its disk after the tick. */
   diskDigest: number | null = null;
   fileCalls: FileCalls | undefined;
-  /** A failpoint has closed its connections, ahead of the event of the kill. */
-  hasHungUp = false;
+  /** A failpoint has stopped it in the middle of the tick. The fault's event follows. */
+  haltedBy: 'kill' | 'crash' | null = null;
   /** If the tick never ends, the message that locates the loop. */
   endless: string | null = null;
   /** The first unsupported call that the program made, in this tick or before. */

@@ -14,8 +14,8 @@ export function watchFileCalls(it: Instance, moment: Moment, outputs: Outputs): 
     if (hit?.effect !== 'kill' && hit?.effect !== 'crash') return hit;
     atEnd = { ...it.disk };
     it.flush();
-    outputs.hasHungUp = hit.effect === 'kill';
-    if (outputs.hasHungUp) for (const { link } of it.sockets.values()) link.hangUp();
+    outputs.haltedBy = hit.effect;
+    if (hit.effect === 'kill') for (const { link } of it.sockets.values()) link.hangUp();
     it.dispose();
     it.world = silentWorld;
     return hit;

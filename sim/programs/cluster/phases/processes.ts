@@ -98,3 +98,11 @@ export function firstDisk({ role, layout }: NodeSpec): StoredDisk {
 /** The signal that the fault `stop` sends to this process. */
 export const stopSignalOf = (life: Process | undefined): string =>
   (life && places.get(life.id)?.spec.stopSignal) ?? 'SIGTERM';
+
+const LONGEST_MS = 7_200_000;
+
+export function wakeIn(ms: number, effects: Effects<AnyMessage, 'wake'>): void {
+  const soon = Math.min(Math.max(Math.ceil(ms * 1000) / 1000, 0), LONGEST_MS);
+  if (ms === Infinity) effects.cancelTimer('wake');
+  else effects.setTimer('wake', soon, soon);
+}

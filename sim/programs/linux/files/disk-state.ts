@@ -1,0 +1,17 @@
+/** The part of a kernel's state that concerns its disk. */
+import type { Covered, Disk, Moment } from '../../machine/index.ts';
+
+export interface DiskState<Thread> {
+  readonly disk: Disk;
+  diskError: Moment['diskError'];
+  failpoints?: Moment['failpoints'];
+  /** Those in flight, oldest first. Null for one whose thread has gone on. */
+  readonly syncs: ({ covered: Covered; caller?: { thread: Thread; result: number } } | null)[];
+  /** The program has not seen yet that its disk is full, so one write may get the last blocks. */
+  isFilling: boolean;
+  /** By the paths of the folders that it has listed. */
+  readonly isUnsorted: Map<string, boolean>;
+  /** How often each inode is open. */
+  readonly openInodes: Map<number, number>;
+  bytesWritten: number;
+}
