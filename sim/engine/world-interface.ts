@@ -93,6 +93,8 @@ interface NodeEndings {
 
 /** Watches a world and schedules faults: timelines with conditions, random fault plans. */
 export interface Director {
+  /** Before the first node starts. `begin` may come only when all are ready. */
+  beforeStart?(world: World): void;
   begin(world: World): void;
   /** `actor` is the one that the event happened to; -1 for a fault. */
   afterEvent(world: World, actor: number): void;

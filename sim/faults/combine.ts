@@ -7,6 +7,9 @@ import { mix, type Director, type World } from '../engine/index.ts';
  */
 export function combine(...directors: readonly Director[]): Director {
   return {
+    beforeStart(world: World) {
+      for (const director of directors) director.beforeStart?.(world);
+    },
     begin(world: World) {
       for (const director of directors) director.begin(world);
     },

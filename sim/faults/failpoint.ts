@@ -1,12 +1,5 @@
 /** A fault that waits for a file call of a program. */
-import type { Failpoint } from '../engine/index.ts';
-
-// prettier-ignore
-export const fileCallNames = [
-  'create', 'write', 'truncate', 'sync', 'rename', 'remove', 'read',
-] as const;
-
-export type FileCallName = (typeof fileCallNames)[number];
+import type { Failpoint, FileCallName } from '../engine/index.ts';
 
 export type FailpointFault = {
   readonly kind: 'failpoint';

@@ -22,7 +22,7 @@ export {
 } from './draw.ts';
 export { isLying } from './effects/byzantine.ts';
 export { isArming, isUnreached } from './effects/failpoints.ts';
-export { kindOfEffect, type FileCallName } from './failpoint.ts';
+export { kindOfEffect } from './failpoint.ts';
 export { activePartitions } from './effects/partitions.ts';
 export { decidersOf } from './electorate.ts';
 export { behaviourNames } from './fault.ts';

@@ -4,7 +4,6 @@ import type { Director, FaultAction, PendingEvent, World } from '../engine/index
 import { combine } from './combine.ts';
 import { awaitCondition, holds, type Wait } from './condition.ts';
 import { performFailpoint } from './effects/failpoints.ts';
-import type { FailpointFault } from './failpoint.ts';
 import type { Fault, TimelineEntry } from './fault.ts';
 import { faultsBlockProgress, isToleratedLie } from './blocks-progress.ts';
 import type { TimedFault } from './kinds/row.ts';
@@ -43,6 +42,15 @@ export class Timeline implements Director {
     let still = 0;
     for (const { type } of this.stages) if (type === 'blocked' || type === 'waiting') still++;
     return still + this.scheduledFaults + (this.isBlocked ? 1 : 0);
+  }
+
+  /** A failpoint at time 0 also covers the first start. */
+  beforeStart(world: World): void {
+    for (const { trigger, fault, forUs } of this.entries) {
+      if (fault.kind !== 'failpoint' || trigger.type !== 'at' || trigger.us > 0) continue;
+      const nodes = fault.nodes.filter((node) => world.nodeIds.includes(node));
+      performFailpoint(world, { ...fault, nodes, ...(forUs && { forUs }) });
+    }
   }
 
   begin(world: World): void {
@@ -114,9 +122,6 @@ export class Timeline implements Director {
   private scheduleEntry(world: World, i: number, at: number): void {
     const { fault, forUs } = this.entries[i] as TimelineEntry;
     const action = forUs === undefined ? fault : lasting(fault, forUs);
-    // Programs start before the first event.
-    if (fault.kind === 'failpoint' && at === 0 && !fault.nodes.includes('{any}'))
-      performFailpoint(world, action as FailpointFault);
     this.stages[i] = { type: 'scheduled', event: world.scheduleFault(at, action) };
   }
 }

@@ -143,11 +143,11 @@ export class NodeActions implements Effects<AnyMessage, string> {
 
   madeFileCalls(calls: FileCallLog['calls'], counted: readonly Failpoint[] = []): void {
     const [{ world }, { disk }] = [this, this.node];
-    if (!world.isStarting) disk.fileCalls = { at: world.now, calls, before: disk.fileCalls };
+    disk.fileCalls = { at: world.now, calls, before: disk.fileCalls };
     disk.failpoints = disk.failpoints.map((armed) => {
       const point = counted.find(({ id }) => id === armed.point.id);
       if (point?.hit !== undefined) {
-        // The process has run ahead of its syncs. One may be in flight, and the next covers the rest.
+        // The process has run ahead of its syncs. One is in flight, and the next covers the rest.
         const waitUs = disk.blocked ? 2 * (world.config.disk.syncUs + disk.faults.slowUs) + 1 : 0;
         world.scheduleFault(world.now + waitUs, { ...armed.strike, hit: point.hit });
       }

@@ -1,10 +1,17 @@
 /** Faults that wait for a file call. A node's process counts its calls, and the engine strikes. */
 import type { FaultAction } from '../event.ts';
 
+// prettier-ignore
+export const fileCallNames = [
+  'create', 'write', 'truncate', 'sync', 'rename', 'remove', 'read',
+] as const;
+
+export type FileCallName = (typeof fileCallNames)[number];
+
 /** What a process needs to know of a failpoint. */
 export interface Failpoint {
   readonly id: string;
-  readonly before: string;
+  readonly before: FileCallName;
   /** A path, in which `*` stands for any text. */
   readonly file: string;
   readonly effect: 'kill' | 'crash' | 'stall' | 'fail';
@@ -24,7 +31,7 @@ export interface ArmedFailpoint {
 
 /** Equal calls in one step of a process. */
 export interface FileCall {
-  readonly call: string;
+  readonly call: FileCallName;
   readonly file: string;
   readonly canStall: boolean;
   count: number;

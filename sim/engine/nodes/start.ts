@@ -13,6 +13,7 @@ export function startNode(world: World, index: number, actions: NodeActions): vo
   const node = world.own(index);
   assert(node.status === 'down', 'only a node that is down can start');
   if (node.incarnation < 0) {
+    if (index === 0) world.director?.beforeStart?.(world);
     node.disk.durable = world.config.initialDurable?.[index] ?? null;
   }
   node.status = 'up';

@@ -17,19 +17,19 @@ export function performFailpoint(world: World, fault: FailpointFault): Performed
       disk.stalledUntil = Math.max(disk.stalledUntil, now + (forUs ?? 0));
     return { done: fault, undo: { kind: 'end', what: 'failpoint', fault } };
   }
-  const id = nameOf(fault) + now;
+  const id = nameOf(fault) + (now - readyAt);
   const point = { id, before, file, effect, left, stallMs: (forUs ?? 0) / 1000 };
   // The quiet time before `finally` has no new faults.
   const lastUs = config.quietUs === undefined ? Infinity : readyAt + (config.lastsUs ?? Infinity);
-  const untilUs = Math.min(now + withinUs, lastUs);
+  const untilUs = world.isStarting ? Infinity : Math.min(now + withinUs, lastUs);
   const endsProcess = effect === 'kill' || effect === 'crash';
   const action = endsProcess ? { kind: effect, before, ...(forUs && { forUs }) } : fault;
   for (const index of actors) {
     const { disk, id: node } = world.own(index);
     // One for the first start has been armed before its own event.
-    if (disk.failpoints.some((one) => one.point.id === id)) continue;
-    const strike = { ...action, nodes: [node] };
-    disk.failpoints = [...disk.failpoints, { point, untilUs, strike }];
+    const early = disk.failpoints.find((one) => one.point.id === id);
+    const armed = { point, strike: { ...action, nodes: [node] }, ...early, untilUs };
+    disk.failpoints = [...disk.failpoints.filter((one) => one !== early), armed];
   }
   return { done: { ...fault, nodes: namesOf(world, actors) }, undo: null };
 }

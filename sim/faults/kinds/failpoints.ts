@@ -1,8 +1,8 @@
 /** Faults at single file calls of programs. */
 import { z } from 'zod';
+import { fileCallNames } from '../../engine/index.ts';
 import { duration, formatDuration, nodeRefs } from '../../support/values/index.ts';
 import { performFailpoint } from '../effects/failpoints.ts';
-import { fileCallNames } from '../failpoint.ts';
 import { list, ms } from '../format.ts';
 import { form, type Rows } from './row.ts';
 

@@ -12,7 +12,7 @@ import { corruptAmong, diskAfterRefusal } from './corruption.ts';
 import { kernel, timeoutOf } from './network/kernel.ts';
 import { checkSimulated } from './not-simulated.ts';
 import { begin, firstDisk, noticesPause, placeOf, serverOf } from './phases/processes.ts';
-import { stepAfter, wakeIn } from './phases/processes.ts';
+import { isStartUnderTest, stepAfter, wakeIn } from './phases/processes.ts';
 import { advancePhase, firstPhase, healthUrlOf } from './phases/state.ts';
 import type { PhaseState, Role } from './phases/state.ts';
 import { readReports, type Reporter } from './reports/index.ts';
@@ -130,7 +130,7 @@ export function programsProtocol(specs: readonly NodeSpec[]): AnyProtocol {
         operations: new Operations(),
         blocked: [],
         ended: null,
-        ...firstPhase(spec.role, effects.incarnation === 0),
+        ...firstPhase(spec.role, effects),
       };
       if (state.phase !== 'waiting') launch(state, spec, effects);
       return state;
@@ -262,7 +262,8 @@ function onMessage(state: ProgramState, from: NodeId, message: Message, effects:
 /** Gives a program an input, and applies its outputs as effects of the engine. */
 function take(state: ProgramState, input: Input, effects: Actions): void {
   if (!isRunning(state)) return;
-  const moment = momentOf(effects, state.setupMs);
+  const isExposed = effects.isStarting !== true || isStartUnderTest(state);
+  const moment = momentOf(effects, state.setupMs, isExposed);
   const { life } = state;
   if (effects.isStarting !== true) life.endStartup?.();
   const outputs = takeInput(life, input, moment);
@@ -286,7 +287,7 @@ function take(state: ProgramState, input: Input, effects: Actions): void {
       if (disk !== null) state.blocked.push({ token, disk, ends: [], ...beforeSync(state.shown) });
     }
   }
-  if (fileCalls) effects.madeFileCalls?.(fileCalls.made, fileCalls.failpoints);
+  if (fileCalls && isExposed) effects.madeFileCalls?.(fileCalls.made, fileCalls.failpoints);
   for (const one of harsh)
     effects.log({ event: 'machine', context: { host: effects.self, ...one } });
   state.said = said;

@@ -36,7 +36,11 @@ export interface Moment {
 const diskErrors = { full: 'ENOSPC', failing: 'EIO' } as const;
 
 /** `setupMs` is the duration of the setup. The wall clock of a run continues from there. */
-export function momentOf(effects: Effects<AnyMessage, string> & FileEffects, setupMs = 0): Moment {
+export function momentOf(
+  effects: Effects<AnyMessage, string> & FileEffects,
+  setupMs = 0,
+  hasFailpoints = false,
+): Moment {
   const wall = effects.now();
   const refusal = effects.diskRefusal?.() ?? null;
   const diskError = refusal === null ? null : diskErrors[refusal];
@@ -45,7 +49,7 @@ export function momentOf(effects: Effects<AnyMessage, string> & FileEffects, set
     steady: effects.monotonic?.() ?? wall,
     diskError,
     dns: effects.dns?.() ?? null,
-    failpoints: effects.failpoints?.(),
+    failpoints: hasFailpoints ? effects.failpoints?.() : undefined,
   };
 }
 

@@ -65,7 +65,7 @@ function placesIn(world: World, model: FaultModel, isEarly: (atUs: number) => bo
       model[kindOfEffect[effect]]?.includes(node),
     );
     for (let step = disk.fileCalls; step !== null; step = step.before) {
-      const atUs = step.at - world.readyAt;
+      const atUs = Math.max(0, step.at - world.readyAt);
       for (const made of isEarly(atUs) ? step.calls.values() : []) {
         const effects = allowed.filter((effect) => suits(effect, made));
         if (effects.length === 0) continue;

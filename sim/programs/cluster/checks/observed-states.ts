@@ -23,7 +23,9 @@ export type TimedRule = (programs: Programs, time: RuleTime) => boolean | string
 export const stateOf = ({ state }: NodeView): ProgramState | null => state as ProgramState | null;
 /** A program that has exited with code 0 keeps its last observed state. */
 export const isRunning = (state: ProgramState | null): state is ProgramState =>
-  state !== null && (state.ended === null || state.ended.code === 0);
+  state !== null &&
+  !state.life.lastTick.haltedBy &&
+  (state.ended === null || state.ended.code === 0);
 
 /** Tracks each node's observed state and the event that set it, for the facts of a violation. */
 export class ObservedStates {

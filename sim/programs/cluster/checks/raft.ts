@@ -42,6 +42,7 @@ export function beforeSync(shown: Shown): { readonly before?: BeforeSync } {
 interface Process {
   readonly shown: Shown;
   readonly blocked: readonly { readonly before?: BeforeSync }[];
+  readonly life: { readonly lastTick: { readonly haltedBy: string | null } };
   readonly ended: object | null;
 }
 
@@ -50,7 +51,7 @@ const known = new WeakMap<Shown, ServerObservation | string>();
 /** Returns null unless it is a running server. A string describes an invalid observation. */
 function read(state: Process, isServer: (shown: Shown) => boolean) {
   const shown = state.blocked[0]?.before?.shown ?? state.shown;
-  if (state.ended !== null || !isServer(shown)) return null;
+  if (state.ended !== null || state.life.lastTick.haltedBy || !isServer(shown)) return null;
   const seen = known.get(shown) ?? readRaftState(shown);
   known.set(shown, seen);
   return seen;

@@ -43,6 +43,10 @@ export const meetsKernel = ({ versions }: NodeSpec): boolean =>
 export const noticesPause = ({ life }: { readonly life: Process }): boolean =>
   life.harsh.interrupted_waits !== undefined && meetsKernel(placeOf(life).spec);
 
+/** Whether a failpoint may hit it in the start-up. Servers and jobs only prepare the run. */
+export const isStartUnderTest = ({ life, phase }: { life: Process; phase?: string }): boolean =>
+  life.isUserCode && phase === 'starting' && placeOf(life).spec.role?.ready !== 'exit';
+
 /** More than the first process ids of a cluster span, so that a restart takes an unused one. */
 const PIDS_PER_RESTART = 20_000;
 

@@ -9,6 +9,9 @@ import type { Role } from './state.ts';
 
 export const STARTUP_LIMITS = { untilUs: 180_000_000, events: 200_000 };
 
+/** A program that still exits this long after a failpoint is left to the checks of the run. */
+const CRASH_LOOP_US = 10_000_000;
+
 const stateAt = ({ nodes }: World, i: number) => nodes[i]?.state as ProgramState | undefined;
 
 const finished = new WeakMap<World, readonly string[]>();
@@ -61,7 +64,8 @@ export class Startup {
     if (runWhileStarting(world, limits)) return;
     const failed = this.unready(world).filter((i) => hasFailed(stateAt(world, i)));
     const causes = (failed.length > 0 ? failed : this.unready(world)).flatMap((i) => {
-      const state = stateAt(world, i) as ProgramState;
+      const state = stateAt(world, i);
+      if (!state) return [`${this.specs[i]?.id} is down after a failpoint; give that a "for"`];
       return state.phase === 'waiting'
         ? []
         : [whyNotReady(this.specs[i] as NodeSpec, state, world)];
@@ -89,7 +93,10 @@ export class Startup {
   }
 
   private isReady(world: World, index: number): boolean {
-    const state = stateAt(world, index) as ProgramState;
+    const state = stateAt(world, index);
+    if (!state) return false;
+    const isLate = world.lastFault !== null && world.now > world.lastFaultAt + CRASH_LOOP_US;
+    if (isLate && state.ended !== null) return true;
     const { ready } = this.roleAt(index);
     if (ready === 'client' || state.phase === 'ready') return true;
     if (state.phase === 'waiting') return false;

@@ -43,11 +43,12 @@ export function roleOf({ run, ready, after = [] }: ProgramConfig): Role {
 /** A machine that restarts after a fault waits for no other, as under Docker. */
 export function firstPhase(
   role: Role | undefined,
-  isFirstStart: boolean,
+  { incarnation, isStarting }: { incarnation?: number; isStarting?: boolean },
 ): PhaseState & { readonly ended?: End } {
   if (role === undefined) return {};
-  const waits = role.ready === 'client' || role.after.length > 0;
+  const waits = incarnation === 0 && (role.ready === 'client' || role.after.length > 0);
   const { setupMs, isDone = false } = role.prepared ?? {};
+  const isFirstStart = incarnation === 0 || isStarting === true;
   const phase = isFirstStart && !isDone ? (waits ? 'waiting' : 'starting') : 'ready';
   return {
     phase,

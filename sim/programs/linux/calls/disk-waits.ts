@@ -1,5 +1,5 @@
-/** What surrounds a call on the disk: a failpoint before it, and the wait for its syncs after it. */
-import type { FileCallName } from '../../../faults/index.ts';
+/** Wraps a call on the disk: a failpoint before it, and the wait for its syncs after it. */
+import type { FileCallName } from '../../../engine/index.ts';
 import { disks, FileCalls } from '../../machine/index.ts';
 import { AT, E, MILLISECOND, O } from '../abi.ts';
 import { CallError } from '../errors.ts';

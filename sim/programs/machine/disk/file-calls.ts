@@ -1,6 +1,5 @@
 /** The file calls of one tick, and the failpoints that they reach. */
-import type { Failpoint, FileCall } from '../../../engine/index.ts';
-import type { FileCallName } from '../../../faults/index.ts';
+import type { Failpoint, FileCall, FileCallName } from '../../../engine/index.ts';
 
 export class FileCalls {
   readonly made = new Map<string, FileCall>();

@@ -1,5 +1,5 @@
 /** The places in `fs` at which a failpoint can strike. */
-import type { FileCallName } from '../../../../faults/index.ts';
+import type { FileCallName } from '../../../../engine/index.ts';
 import { running } from '../../runtime.ts';
 import { fileError } from './errors.ts';
 
