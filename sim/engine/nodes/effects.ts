@@ -149,7 +149,10 @@ export class NodeActions implements Effects<AnyMessage, string> {
       if (point?.hit !== undefined) {
         // The process has run ahead of its syncs. One is in flight, and the next covers the rest.
         const waitUs = disk.blocked ? 2 * (world.config.disk.syncUs + disk.faults.slowUs) + 1 : 0;
-        world.scheduleFault(world.now + waitUs, { ...armed.strike, hit: point.hit });
+        const strike = { ...armed.strike, hit: point.hit };
+        world.scheduleFault(world.now + waitUs, strike);
+        // The process has seen the error already, so the run may end before that event.
+        if (point.effect === 'fail') this.log({ event: 'machine', context: { failed: strike } });
       }
       return point === undefined ? armed : { ...armed, point };
     });

@@ -70,6 +70,7 @@ export class ProgramStory extends Teller implements RunObserver {
   private readonly tally: Tally = { errorExits: [], restarts: [] };
   /** What the current event has done so far. Programs start before `begin` is called. */
   private fault: FaultAction | null = null;
+  private readonly failedCalls: FaultAction[] = [];
   private printed: { node: number; text: string }[] = [];
   private statements: { node: number; log: LogEvent }[] = [];
   private sends: SendRecord[] = [];
@@ -108,6 +109,7 @@ export class ProgramStory extends Teller implements RunObserver {
   onLog(node: number, log: LogEvent): void {
     const { event, context } = log;
     if (/^sql(?:_wait|_result)?$/.test(event)) this.statements.push({ node, log });
+    if (context?.['failed']) this.failedCalls.push(context['failed'] as FaultAction);
     const text = context?.['text'];
     if (event !== 'printed' || typeof text !== 'string') return;
     this.printed.push({ node, text });
@@ -133,7 +135,7 @@ export class ProgramStory extends Teller implements RunObserver {
       this.sql.see(node, log, (client) => this.traffic.find(node, client));
     }
     if (kind === EventKind.timer && name === 'restart') this.restart('process', [actor]);
-    if (this.fault !== null) this.recordFault(this.fault);
+    if (this.fault !== null && this.fault['effect'] !== 'fail') this.recordFault(this.fault);
     if (kind === EventKind.timer && name === 'begin' && this.isStarting) {
       this.timeline.add('process', [actor], `${this.timeline.name(actor)} starts`);
     }
@@ -214,6 +216,7 @@ export class ProgramStory extends Teller implements RunObserver {
 
   /** Records what the event has done. `actor`: the node that it happened to; -1 for a fault. */
   private record(actor: number): void {
+    for (const fault of this.failedCalls.splice(0)) this.recordFault(fault);
     const before = this.seen;
     const nodes = [...before.keys()].filter((node) => actor < 0 || node === actor);
     this.seen = this.world.nodes.map(programOn).map((state): Seen => {

@@ -27,22 +27,24 @@ describe.skipIf(isSkipped('system calls', missingC))('faults at file calls (seed
   const ready = { port: 80 };
   test.each([
     ['start', 'kill', {}, /node is killed before it writes \/data\/id/],
-    ['start', 'kill', { ready, restart: '100ms' }, /node is killed before it writes \/data\/id/],
+    ['start', 'kill', { ready, restart: '1s' }, /node is killed before it writes \/data\/id/],
     ['start', 'crash', { ready }, /node crashes before it \w+ \/data\/id/],
     ['lease', 'disk', {}, /node waits .* for its disk when it writes \/data\/log/],
     ['unchecked', 'disk', {}, /node gets EIO when it writes \/data\/log/],
   ])('%s under %s, with %j', async (part, kind, program, story) => {
-    const [trace, shrunk] = [at('found.msgpack'), at('shrunk.msgpack')];
+    const trace = at('found.msgpack');
     const search = (version: string, allowed: string, runs: number) => {
       const file = scenario({ args: [part, version], ...program }, { allowed_faults: [allowed] });
       return cli(['search', file, '-j', '1', '--seed', '1', '--runs', `${runs}`, '-o', trace]);
     };
     expect(await search('right', kind, 40)).toMatchObject({ code: 0 });
     expect(await search('wrong', kind === 'disk' ? 'kill' : 'stop', 15)).toMatchObject({ code: 0 });
-    expect(await search('wrong', kind, 200)).toMatchObject({ code: 1 });
+    expect(await search('wrong', kind, 200)).toMatchObject({
+      code: 1,
+      out: expect.stringMatching(story),
+    });
     expect((await cli(['replay', trace])).out).toContain('the same run');
-    expect((await cli(['shrink', trace, '-j', '1', '-o', shrunk])).out).toMatch(story);
-    const saved = at('shrunk.yaml');
+    const saved = at('found.yaml');
     expect(await run(saved)).toBe(1);
     writeFileSync(saved, readFileSync(saved, 'utf8').replace('wrong', 'right'));
     expect(await run(saved)).toBe(0);
