@@ -5,7 +5,6 @@
 import { stripVTControlCharacters } from 'node:util';
 import type { AnyMessage, EventRecord, FaultAction, LogEvent } from '../../engine/index.ts';
 import { EventKind, type SendRecord, type Violation, type World } from '../../engine/index.ts';
-import { OPERATIONS_END } from '../../engine/index.ts';
 import { faultText, list, ms, verb } from '../../faults/index.ts';
 import { describeOf, programOn, programStates } from '../../programs/cluster/index.ts';
 import type { ProgramState } from '../../programs/cluster/index.ts';
@@ -13,7 +12,7 @@ import type { RunObserver } from '../../trace/index.ts';
 import { Describer } from './describer.ts';
 import type { Connection } from './connection.ts';
 import { Files } from './files.ts';
-import { finalState, isRoutineEnd, stalls, startsAtOnce } from './final-state.ts';
+import { finalState, isHang, isRoutineEnd, stalls, startsAtOnce } from './final-state.ts';
 import { fold, joinBroadcasts } from './fold.ts';
 import { Held } from './held/index.ts';
 import { JsonMessages } from './messages.ts';
@@ -315,8 +314,3 @@ export class ProgramStory extends Teller implements RunObserver {
 }
 
 const isRunning = ({ process, ended }: Seen = DOWN): boolean => process !== null && ended === null;
-
-/** These invariants are checked at the end of the run, but the cause may be much earlier. */
-const isHang = ({ invariant }: Violation): boolean =>
-  invariant.startsWith('eventually/') ||
-  ['programs/comes-back', OPERATIONS_END, 'service/no-hang'].includes(invariant);
