@@ -1,6 +1,5 @@
 /** Which programs run, have exited or are stalled when a run ends. */
-import { OPERATIONS_END, type Violation } from '../../engine/index.ts';
-import type { World } from '../../engine/index.ts';
+import { OPERATIONS_END, type Violation, type World } from '../../engine/index.ts';
 import { list, ms, verb } from '../../faults/index.ts';
 import { programOn, type ProgramState } from '../../programs/cluster/index.ts';
 
