@@ -16,6 +16,6 @@ export type TallyName =
 export type TallyGroup =
   | ('fault' | 'missed' | 'entry' | 'operation' | 'open' | 'engine' | 'inconclusive')
   | ('status' | 'unanswered' | 'silent' | 'late' | 'read' | 'shown' | 'unnoted' | 'lacks')
-  | ('coded' | 'unfit' | 'malformed' | 'unreached' | 'early');
+  | ('coded' | 'unfit' | 'malformed' | 'unreached' | 'early' | 'stripped' | 'self-modifying');
 
 export type TallyKey = TallyName | `${TallyGroup} ${string}`;

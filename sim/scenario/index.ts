@@ -90,3 +90,4 @@ export { SERVICE_CHECKS, serviceChecks, type ServiceCheck } from './schema/progr
 export { schemaPathOf, setupProgram, type SetupProgram } from './phases.ts';
 export { isMapping, type Mapping } from './check/unwrap.ts';
 export { impliedEdits, SLOWEST_MS } from './implied.ts';
+export { EVERY_VISIT } from './schema/machine.ts';

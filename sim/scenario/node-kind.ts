@@ -22,6 +22,8 @@ export interface NodeKind {
   };
   /** The machines of one run, which the nodes get in place of options. */
   readonly machine?: (scenario: Scenario, seed: string) => MachinePlan;
+  /** Where a site of `interruptions` is, such as `node.go:41`, if a run has just reported it. */
+  readonly sourceLineOf?: (host: string, site: number) => string | null;
   /** Draws the faults of one run. A search then leaves their timing to this function. */
   readonly drawFaults?: (model: FaultModel, draw: Draw) => TimedFault[];
   readonly requests?: PlannedRequests;

@@ -6,6 +6,7 @@ import { expect, test } from 'vitest';
 import { words } from '../../sim/programs/linux/abi.ts';
 import { HEAP } from '../../sim/programs/linux/address-space.ts';
 import { interpreterLine, readElf } from '../../sim/programs/linux/elf.ts';
+import { sitesIn } from '../../sim/programs/linux/interruptions/sites.ts';
 import { fileProblem, platformProblem } from '../../sim/programs/linux/problems.ts';
 import { isForLinux } from '../../sim/programs/linux/recognize.ts';
 import { functionsIn } from '../../sim/programs/linux/symbols.ts';
@@ -43,6 +44,11 @@ test('the headers and the symbols of an executable are read', () => {
   expect(functionsIn(file).map(({ name }) => name())).toEqual(['main']);
 });
 
+test('an executable without symbols, or with writable code, gets no traps', () => {
+  expect(sitesIn(bytesOf(executable([[60, 0]])))).toBe('stripped');
+  expect(sitesIn(bytesOf(executable([[68, 7]])))).toBe('self-modifying');
+});
+
 test('any damage gives a problem, or segments that lie in the file and below the heap', () => {
   const change = fc.tuple(fc.nat(383), fc.oneof(fc.nat(255), fc.constantFrom(0, 0x7f, 0xff)));
   const outcomes = new Set<string>();
@@ -54,6 +60,7 @@ test('any damage gives a problem, or segments that lie in the file and below the
       const elf = readElf(file);
       for (const { name } of functionsIn(file)) name();
       interpreterLine(file);
+      sitesIn(file);
       outcomes.add('problem' in elf ? elf.problem : 'read');
       return (
         'problem' in elf ||

@@ -111,6 +111,7 @@ const exempt = {
   'it is a warning: test/simulate/right-passes.test.ts': 'value-only-in-code raft-other-shape',
   'it needs a compiler: test/outside/linux.outside.ts': 'not-deterministic',
   'it is a warning: test/maelstrom/fidelity.test.ts': 'malformed-reply',
+  'it is a warning: test/outside/languages/threads.outside.ts': 'no-traps',
   'it is a warning: test/simulate/outages.test.ts': 'exited-before-faults',
   'it is in test/spec/files.test.ts':
     'requirement-no-clients requirement-no-reads requirement-undecided requirement-skipped ' +

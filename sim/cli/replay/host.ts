@@ -16,11 +16,14 @@ export async function otherHost({ footer }: Trace): Promise<OtherHost | null> {
   const host = hostDifferences(footer.host);
   if (host.length === 0) return null;
   const lines = host.map(({ name, recorded, actual }) => {
+    if (name === 'kernel')
+      return "Schism's model of Linux has changed, and with it the timing of threads";
     if (name === 'processor') return printable(`the processor was ${recorded}, and is ${actual}`);
     return `${printable(name)} ${actual === null ? 'is missing' : 'has changed'}`;
   });
   const isOtherProgram = host.some(
-    ({ name, actual }) => actual !== null && !/^(?:processor$|\/(?:usr|lib|etc|bin)\/)/.test(name),
+    ({ name, actual }) =>
+      actual !== null && !/^(?:processor$|kernel$|\/(?:usr|lib|etc|bin)\/)/.test(name),
   );
   return { host, lines, isOtherProgram, lacksFile: host.some(({ actual }) => actual === null) };
 }

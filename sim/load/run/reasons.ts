@@ -105,6 +105,8 @@ export const MESSAGES = {
     '{reply}'],
   'exited-before-faults': ['{programs} had exited before the faults began, so none hit that work;',
     "keep such a program running with a timer, or give it ready: 'exit' if it only prepares"],
+  'no-traps': ['threads of {file} changed only at system calls, because it is {why};',
+    'to find races at locks and channels, test a build with symbols whose code is read-only'],
   'note-never-made': ["finally reads noted('{name}'), but no client notes it;",
     'check the spelling'],
   'raft-no-server': ['no run tested {invariants}:',

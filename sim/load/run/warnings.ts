@@ -20,6 +20,9 @@ export function warningsOf(scenario: Scenario, tally: Readonly<Tally>): Reason[]
     ...(names.length === 0 ? [] : [reason('value-only-in-code', { names })]),
     ...(problem === undefined ? [] : [reason('raft-other-shape', { problem })]),
     ...(reply === undefined ? [] : [reason('malformed-reply', { reply })]),
+    ...(['stripped', 'self-modifying'] as const).flatMap((why) =>
+      Object.keys(countsOf(tally, why)).map((file) => reason('no-traps', { file, why })),
+    ),
     ...raftReasons(scenario, tally, 'unreached'),
   ];
 }

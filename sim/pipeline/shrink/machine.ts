@@ -10,6 +10,7 @@ import type { Failure } from '../failure.ts';
 import { realign } from './realign.ts';
 import type { Replayer, Work } from './replay.ts';
 import type { Moment } from './simpler-timelines.ts';
+import { shrinkSites } from './sites.ts';
 
 /** One occurrence of a harsh behaviour. */
 interface Occasion {
@@ -77,6 +78,11 @@ export function* shrinkMachine(
     ...best.plan,
     ...Object.fromEntries(names.map((name) => [name, false])),
   });
+  const only = (name: MachineBehaviour) => (some: readonly Occasion[]) =>
+    accepts(runWith({ ...best.plan, [name]: some.length > 0 && byHost(some) }));
+  function* isObserved(): Work<boolean> {
+    return best.hasRare !== undefined || (yield* accepts(runWith(best.plan)));
+  }
   const remaining = () => behaviourNames.filter((name) => best.plan[name] !== false);
   /** Its result is a part of the verdict, so the first try does not depend on the budget. */
   function* preferLinux(): Work<void> {
@@ -96,12 +102,15 @@ export function* shrinkMachine(
     yield* accepts(runWith(onLinux(found)));
   const active = remaining();
   if (active.length > 1) for (const name of active) yield* accepts(runWith(without([name])));
-  if (byOccasion && (best.hasRare !== undefined || (yield* accepts(runWith(best.plan))))) {
+  if (best.plan.interruptions === true && (yield* isObserved())) {
+    const sites = best.occasions.filter(({ behaviour }) => behaviour === 'interruptions');
+    yield* shrinkSites(distinct(sites.toReversed()), only('interruptions'), replayer);
+  }
+  if (byOccasion && (yield* isObserved())) {
     for (const name of remaining()) yield* acceptsWithMovedFaults(without([name]));
     for (const name of remaining()) {
       const all = distinct(best.occasions).filter(({ behaviour }) => behaviour === name);
-      const acceptsOnly = (some: readonly Occasion[]) =>
-        accepts(runWith({ ...best.plan, [name]: some.length > 0 && byHost(some) }));
+      const acceptsOnly = only(name);
       if (all.length > 0 && (yield* acceptsOnly(all))) yield* replayer.fewest(all, acceptsOnly);
     }
     yield* preferLinux();
@@ -135,8 +144,12 @@ export function machineNeeds(
     // A shrink that has tested a behaviour writes it into the scenario.
     const isTested = typeof scenario.machine === 'object' && scenario.machine[name] !== undefined;
     if (plan[name] === false || !isTested) return [];
-    const own = all.filter(({ behaviour }) => behaviour === name);
-    const texts = own.slice(0, NAMED).map(({ host, text }) => `${host}: ${text}`);
+    const hasSites = name === 'interruptions';
+    const own = (hasSites ? distinct(all) : all).filter(({ behaviour }) => behaviour === name);
+    const texts = own.slice(0, NAMED).map(({ host, text, nth }) => {
+      const line = hasSites && nodeKindOf(subject).sourceLineOf?.(host, nth);
+      return `${host}: ${text}${line ? ` (${line})` : ''}`;
+    });
     if (own.length > NAMED) texts.push(`and ${own.length - NAMED} more`);
     if (own.length === 0 && isFinished) texts.push(machineBehaviours[name].description);
     else if (own.length === 0) unseen.push(name);

@@ -7,6 +7,7 @@ import {
   type TallyKey,
   type World,
 } from '../../engine/index.ts';
+import { sourceLineOf } from '../linux/index.ts';
 import type { ResultCache } from '../node/index.ts';
 import {
   drawMachine,
@@ -36,6 +37,7 @@ export function programsKind(
     // Most steps of a candidate come from a cache, so a shrink may do more work.
     budgets: { shrink: 15_000_000, batch: 4000, anyOrder: 4_000_000 },
     machine: (scenario, seed) => drawMachine(scenario, seed, hasExecutables, hasServers),
+    sourceLineOf,
     calls: ({ nodes }) =>
       nodes.flatMap((node) =>
         (programOn(node)?.life.lastTick.calls ?? []).map((call) => ({ ...call, host: node.id })),
@@ -51,6 +53,9 @@ export function programsKind(
       ...engines.map((engine) => [`engine ${engine}`, 1] as const),
       ...(scenario.client === undefined ? [] : programStates(world).flatMap(clientCounts)),
       ...unansweredCounts(world),
+      ...programStates(world)
+        .flatMap(({ life }) => life.untrapped?.() ?? [])
+        .map(({ file, why }): Count => [`${why} ${file}`, 1]),
       ...finishedEarly(world).map((name): Count => [`early ${name}`, 1]),
       ...[...missed(world, scenario)].map(([name, port]): Count => [`late ${name} ${port}`, 1]),
       ...operationCounts(world, scenario),

@@ -1,7 +1,7 @@
 /** The steps that a process has taken in all runs so far, as a tree. The runs share its start. */
 import { isDeepStrictEqual } from 'node:util';
 import { emptyTick, hasCause, Step } from '../machine/index.ts';
-import type { Disk, NameOf, ProcessOptions, Tick } from '../machine/index.ts';
+import type { Disk, NameOf, ProcessOptions, Tick, Untrapped } from '../machine/index.ts';
 import type { Stop } from './machine.ts';
 import type { Network } from './net/network.ts';
 
@@ -19,6 +19,7 @@ export interface Taken extends Cause, Tick {
   readonly disk: Disk;
   /** The host files that have been read up to its end. */
   readonly hostFiles: readonly string[];
+  readonly untrapped?: Untrapped | undefined;
   readonly servers: Network['servers'];
   readonly streams: Network['streams'];
 }

@@ -11,6 +11,8 @@ type Facts = Readonly<Record<string, string>>;
 
 /** Libraries and compilers choose their code by the processor. No path has this form. */
 const PROCESSOR = 'processor';
+/** Raise the version when a change to the model moves runs. Traces without one have the first. */
+const [KERNEL, KERNEL_VERSION] = ['kernel', '2'];
 const CHUNK = 1 << 20;
 const digests = new WeakMap<object, string>();
 const facts = new WeakMap<object, Facts>();
@@ -48,6 +50,7 @@ const isSchism = (path: string) => withOwnCode(path) !== path || /\/preload-\w+\
 export function hostFactsOf(files: readonly string[]): Facts {
   const known = facts.get(files) ?? {
     [PROCESSOR]: processorModel(),
+    [KERNEL]: KERNEL_VERSION,
     ...Object.fromEntries(
       files
         .map(derivedFiles.sourceOf)
@@ -60,7 +63,7 @@ export function hostFactsOf(files: readonly string[]): Facts {
 }
 
 export interface HostDifference {
-  /** `processor`, or the path of a file. */
+  /** `processor`, `kernel`, or the path of a file. */
   readonly name: string;
   readonly recorded: string;
   /** Null for a file that is missing. */
@@ -69,11 +72,15 @@ export interface HostDifference {
 
 export function hostDifferences(recorded: Facts): HostDifference[] {
   forgetHostFiles();
-  return Object.entries(recorded)
+  const own = new Map([
+    [PROCESSOR, processorModel()],
+    [KERNEL, KERNEL_VERSION],
+  ]);
+  return Object.entries({ [KERNEL]: '1', ...recorded })
     .map(([name, value]) => ({
       name,
       recorded: value,
-      actual: name === PROCESSOR ? processorModel() : digestOf(name),
+      actual: own.get(name) ?? digestOf(name),
     }))
     .filter(({ recorded: value, actual }) => value !== (actual ?? 'unreadable'));
 }

@@ -2,7 +2,7 @@
 import { EndlessError, hex32, mix, NotSimulatedError } from '../../engine/index.ts';
 import type { OpenStream, Plain } from '../../engine/index.ts';
 import { RecordedProcess } from '../machine/index.ts';
-import type { Disk, Input, Moment, Outputs, Process } from '../machine/index.ts';
+import type { Disk, Input, Moment, Outputs, Process, Untrapped } from '../machine/index.ts';
 import { hostFactsOf } from './host-facts.ts';
 import type { Taken } from './history.ts';
 import type { NodeCache, Start } from './node-cache.ts';
@@ -54,6 +54,9 @@ export class Incarnation extends RecordedProcess<Origin, Taken> implements Proce
   }
   streams(): OpenStream[] {
     return [...this.last.data.streams];
+  }
+  untrapped(): Untrapped | undefined {
+    return this.last.data.untrapped;
   }
   hostFacts(): Readonly<Record<string, string>> {
     return hostFactsOf(this.last.data.hostFiles);

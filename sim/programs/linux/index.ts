@@ -7,3 +7,4 @@ export { installedCommand, isForLinux } from './recognize.ts';
 export { realCommand, USUAL_PATH } from './variables.ts';
 export { isWithin, projectOf, withOwnCode, withoutProject } from './files/places.ts';
 export { coreOf, isOnLinux, stacksOf } from './inside.ts';
+export { sourceLineOf } from './interruptions/source-lines.ts';

@@ -5,6 +5,7 @@
 import type { Content, Outputs, ProcessOptions } from '../machine/index.ts';
 import { MICROSECOND, words } from './abi.ts';
 import type { DiskState } from './files/disk-state.ts';
+import type { Pauses } from './interruptions/state.ts';
 import { REG, type Stepper } from './stepper.ts';
 
 export interface Kernel extends DiskState<Thread> {
@@ -38,6 +39,7 @@ export interface Kernel extends DiskState<Thread> {
   callLog: number[] | null;
   /** How many steps in a row have ended while threads still ran. */
   busySteps: number;
+  readonly pauses: Pauses;
   /** The functions of the thread that a signal has most recently killed. */
   fatalStack: readonly string[];
   locks: readonly FileLock[];
@@ -76,6 +78,10 @@ export interface Process {
   nextMapping: number;
   /** What has been added to the addresses in its executable. */
   imageBase: number;
+  /** The path of its executable on the host. */
+  image?: string;
+  /** Undefined until that is decided. */
+  hasTraps?: boolean | undefined;
   /** A fork would share this memory, so no snapshot can be taken. */
   hasSharedMemory: boolean;
   mappings: readonly Mapping[];
@@ -118,8 +124,10 @@ export interface Thread {
   polls: number;
   /** On Linux its call would have returned at once; see `pollDelay`. */
   isOnlyPolling?: boolean;
-  /** Set while it spins or yields: it is not chosen before this time. */
+  /** Set while it spins, yields or is interrupted: it is not chosen before this time. */
   restsUntil?: number;
+  /** On which side of its last call it has been interrupted. */
+  paused?: 'before' | 'after' | undefined;
   /** Only for Go's monitor: how many of its next sleeps end on time. */
   shortNaps?: number;
   blocked: bigint;

@@ -48,6 +48,12 @@ export function load(thread: Thread, program: Image, linker: Image | null, call:
   memory.write(VDSO, vdsoImage(memory.layout.clocks));
   const base = mapImage(process, program);
   process.imageBase = base;
+  process.image = program.path;
+  process.hasTraps = undefined;
+  const code = program.elf.segments.filter(({ protection }) => (protection & PROT.EXEC) !== 0);
+  const [from, { address = 0, size = 0 } = {}] = [code[0]?.address ?? 0, code.at(-1)];
+  const isTested = thread.kernel.options.isStandIn !== true;
+  memory.setCode(base + from - (from % PAGE), base + address + size, isTested);
   const linkerBase = linker === null ? 0 : mapImage(process, linker);
   const { entry, headers, headerCount } = program.elf;
   const rsp = buildStack(thread, call, [

@@ -5,6 +5,7 @@ import type { Outputs, ProcessOptions } from '../machine/index.ts';
 import { MILLISECOND, SECOND, SIG, SIGNALS } from './abi.ts';
 import { addThread, endProcess, execute, firstSettings } from './calls/processes.ts';
 import { interruptAfterPause, raiseInProcess, sentBy } from './calls/signals.ts';
+import { Pauses } from './interruptions/state.ts';
 import { drawUptime } from './choices.ts';
 import { shareCore } from './core.ts';
 import { deadlockOf, endOf, isDeadlocked, missingPartIn, stackOf } from './ending.ts';
@@ -81,6 +82,7 @@ export class Machine {
       calls: 0,
       callLog: null,
       busySteps: 0,
+      pauses: new Pauses(),
       fatalStack: [],
       disk: firstDisk(program, options.disk),
       diskError: null,

@@ -113,6 +113,7 @@ export class NodeCache {
       calls,
       disk: disk.digest === earlier.disk.digest ? earlier.disk : { ...disk },
       hostFiles: earlier.hostFiles.length === hostFiles.size ? earlier.hostFiles : [...hostFiles],
+      untrapped: machine.kernel.pauses.untrapped,
       servers: networkOf(machine.kernel).servers,
       streams: networkOf(machine.kernel).streams,
     });

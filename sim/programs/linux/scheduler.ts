@@ -1,14 +1,17 @@
-/** Runs the threads of one node. Computing takes no virtual time, and threads change at calls. */
+/** Runs the threads of one node. Computing takes no virtual time. */
 import { MICROSECOND, MILLISECOND, SIG } from './abi.ts';
 import { callName, callNumber } from './call-names.ts';
 import { handlers } from './calls/index.ts';
 import { endProcess } from './calls/processes.ts';
-import { deliverSignal, raiseFault } from './calls/signals.ts';
+import { deliverSignal, raiseFault, repeatCall } from './calls/signals.ts';
 import { stackOf } from './ending.ts';
 import { CallError, notModelled } from './errors.ts';
 import { quietEpoll } from './files/epoll.ts';
 import { collectStores } from './files/mappings.ts';
 import { isMonitor, wakeMonitors } from './go-monitor.ts';
+import { chargeSpin, isPrint, mayBeInterrupted, pausesAtCall } from './interruptions/pauses.ts';
+import { pausesAtTrap, prepareTraps, restUntil } from './interruptions/pauses.ts';
+import { withoutTraps } from './interruptions/traps.ts';
 import { draw, finish, WAITS, type Kernel, type Result, type Thread } from './kernel.ts';
 import { limitReached } from './limits.ts';
 import { STOP } from './stepper.ts';
@@ -21,6 +24,10 @@ const CALL_TIME = MICROSECOND;
 const [PATIENT_STEPS, SLOWEST_CALL] = [5, 100 * MICROSECOND];
 /** A thread that only spins or yields rests, each time twice as long. */
 const [FIRST_REST, LONGEST_REST] = [10 * MICROSECOND, 10 * MILLISECOND];
+/** Work may read the clock a million times in a row. After that, each rest is a little longer. */
+const [TURNS_OF_WORK, REST_PER_TURN] = [500, 2 * MICROSECOND];
+/** So many prints in a row take no time. A loop of nothing else must still let others run. */
+const FREE_PRINTS = 256;
 const [READ, SCHED_YIELD] = [callNumber('read'), callNumber('sched_yield')];
 /** Larger arguments are not hashed. Addresses change with the length of the program's path. */
 const LARGEST_HASHED = 0x10_0000;
@@ -96,6 +103,14 @@ function retryWaits(kernel: Kernel): void {
 function advance(thread: Thread): void {
   const { kernel, process, call } = thread;
   if (kernel.processes.length > 1) collectStores(kernel, process);
+  const isInterruptible = mayBeInterrupted(thread);
+  const { paused } = thread;
+  thread.paused = undefined;
+  if (isInterruptible) prepareTraps(thread);
+  if (isInterruptible && paused === undefined && pausesAtCall(thread, 'after')) {
+    thread.paused = 'after';
+    return;
+  }
   const fatal = deliverSignal(thread);
   if (fatal !== null) {
     kernel.fatalStack = ASKS_TO_END.includes(fatal) ? [] : stackOf(thread);
@@ -106,7 +121,10 @@ function advance(thread: Thread): void {
     SLOWEST_CALL,
   );
   const before = call[0];
-  kernel.now = process.memory.run(thread.slot, kernel, call, quietEpoll(process)) + slowness;
+  kernel.now = process.memory.run(thread.slot, kernel, call, quietEpoll(process));
+  const isPaused = passFreeStops(thread, isInterruptible, paused === 'before');
+  kernel.now += slowness;
+  if (isPaused) return;
   const [what = 0, code = 0, address = 0, instruction = 0] = call;
   if (what !== before) thread.polls = 0;
   hashCall(thread);
@@ -122,15 +140,42 @@ function advance(thread: Thread): void {
   } else if (what > STOP.GAVE_WAY) raiseFault(thread, -what, code, address);
 }
 
+/**
+ * Continues past the stops that take no time and no draw, so that a print or a trap without a pause
+ * does not move the run. Returns whether the thread has been interrupted.
+ */
+function passFreeStops(thread: Thread, isInterruptible: boolean, isRepeat: boolean): boolean {
+  const { kernel, process, call } = thread;
+  if (kernel.options.isStandIn === true) return false;
+  for (let prints = 0; ; kernel.now = process.memory.continue(call)) {
+    const mayPause = isInterruptible && (!isRepeat || prints > 0);
+    if (call[0] === STOP.CHANGES_CODE) withoutTraps(kernel, process, 'self-modifying');
+    else if (call[0] === STOP.TRAPPED) {
+      if (pausesAtTrap(thread)) return true;
+    } else if (mayPause && pausesAtCall(thread, 'before')) {
+      thread.paused = 'before';
+      repeatCall(thread);
+      return true;
+    } else if (isPrint(thread) && prints++ < FREE_PRINTS) makeCall(thread);
+    else return false;
+  }
+}
+
 /** Others may run, and time may pass without more work for the host. */
 function rest(thread: Thread): void {
-  const { kernel } = thread;
+  const { kernel, call } = thread;
+  const { now, pauses, options } = kernel;
   // To find out that a thread spins takes the host long, so that starts with the longest rest.
-  const rounds = thread.call[0] === STOP.SPINNING ? Infinity : thread.polls++ / 2;
-  if (rounds === Infinity) wakeMonitors(kernel);
-  thread.restsUntil = kernel.now + Math.min(FIRST_REST << Math.min(rounds, 16), LONGEST_REST);
-  kernel.deadline = Math.min(kernel.deadline, thread.restsUntil);
-  kernel.running = null;
+  let length = LONGEST_REST;
+  if (call[0] === STOP.SPINNING) wakeMonitors(kernel);
+  else if (call[0] === STOP.GAVE_WAY && options.isStandIn !== true)
+    length = Math.max(thread.polls++ - TURNS_OF_WORK, 0) * REST_PER_TURN;
+  else length = FIRST_REST << Math.min(thread.polls++ / 2, 16);
+  // It may be waiting for a thread that is interrupted, and must not prolong that pause.
+  const isInPause = pauses.lastEnd > now;
+  if (isInPause && call[0] === STOP.SPINNING) chargeSpin(kernel);
+  const most = isInPause ? pauses.lastEnd - now + FIRST_REST : LONGEST_REST;
+  restUntil(thread, now + Math.min(length, most));
 }
 
 function hashCall({ kernel, id, call }: Thread): void {

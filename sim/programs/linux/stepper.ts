@@ -7,8 +7,16 @@ import { fail, LimitReached } from './errors.ts';
 import { decodeText, encodeText } from './text.ts';
 
 const [WRITE, READ, CALL, FORK, RESULT, RUN] = [0, 1, 2, 3, 4, 5];
+const [CONTINUE, NEW_CODE, SET_TRAPS] = [6, 7, 8];
 /** What a thread reports besides a call (its number) or a fault (its signal, negated). */
-export const STOP = { GAVE_WAY: -100, STUCK: -101, SPINNING: -102, OUT_OF_MEMORY: -103 } as const;
+export const STOP = {
+  GAVE_WAY: -100,
+  STUCK: -101,
+  SPINNING: -102,
+  OUT_OF_MEMORY: -103,
+  TRAPPED: -104,
+  CHANGES_CODE: -105,
+} as const;
 /** The wall clocks of programs start on 1 January 2026. In seconds. */
 export const EPOCH = 1_767_225_600;
 
@@ -24,6 +32,7 @@ export const REG = {
 export interface Layout {
   readonly threads: number;
   readonly scratch: number;
+  readonly traps: number;
   /** `clock_gettime`, `gettimeofday` and `time`. */
   readonly clocks: readonly number[];
 }
@@ -184,6 +193,26 @@ export class Stepper {
     quietEpoll = -1,
   ): number {
     this.command(RUN, slot, now, wallOffset, quietEpoll, clockShift);
+    return this.nextStop(into);
+  }
+
+  /** Like `run`, but the same thread goes on as if it had not stopped. */
+  continue(into: number[]): number {
+    this.command(CONTINUE);
+    return this.nextStop(into);
+  }
+
+  /** Says where the code of a new executable lies. */
+  setCode(from: number, to: number, isTested: boolean): void {
+    this.command(NEW_CODE, from, isTested ? to : 0, Number(isTested));
+  }
+
+  setTraps(table: Buffer, count: number): void {
+    this.write(this.layout.traps, table);
+    this.command(SET_TRAPS, count);
+  }
+
+  private nextStop(into: number[]): number {
     const what = this.receive();
     into[0] = what;
     for (let i = 1; i < NOW; i++) into[i] = reported(i);

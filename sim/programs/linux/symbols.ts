@@ -15,38 +15,70 @@ interface FunctionSymbol {
 const [SECTION_SIZE, SYMBOL_SIZE, SYMBOL_TABLE, FUNCTION] = [64, 24, 2, 2];
 const [STACK_PAGES, MOST_FRAMES] = [4, 12];
 
-/** None if the executable is stripped or its tables are damaged. */
-export function functionsIn(file: Bytes): FunctionSymbol[] {
+const [RELOCATIONS, RELOCATION_SIZE, GLOBAL_DATA, JUMP_SLOT, RELATIVE] = [4, 24, 6, 7, 8];
+
+const records = (bytes: Buffer, size: number) =>
+  Array.from({ length: Math.floor(bytes.length / size) }, (_, i) => bytes.subarray(i * size));
+
+interface Section {
+  readonly type: number;
+  readonly link: number;
+  readonly read: () => Buffer;
+}
+
+export function sectionsIn(file: Bytes): Section[] {
   const part = (offset: number, size: number) =>
     offset >= 0 && size >= 0 && offset + size <= file.size
       ? file.read(offset, size)
       : Buffer.alloc(0);
-  const records = (bytes: Buffer, size: number) =>
-    Array.from({ length: Math.floor(bytes.length / size) }, (_, i) => bytes.subarray(i * size));
   const head = part(0, 64);
   if (head.length === 0) return [];
-  const sections = records(
-    part(wordAt(head, 40), SECTION_SIZE * head.readUInt16LE(60)),
-    SECTION_SIZE,
-  );
-  const table = sections.find((section) => section.readUInt32LE(4) === SYMBOL_TABLE);
-  const strings = table && sections[table.readUInt32LE(40)];
-  if (table === undefined || strings === undefined) return [];
-  const [symbols, names] = [table, strings].map((one) =>
-    part(wordAt(one, 24), wordAt(one, 32)),
-  ) as [Buffer, Buffer];
-  return records(symbols, SYMBOL_SIZE)
-    .filter((symbol) => (symbol.readUInt8(4) & 0xf) === FUNCTION)
-    .map((symbol) => ({
-      start: wordAt(symbol, 8),
-      size: wordAt(symbol, 16),
-      name: () =>
-        names.toString('latin1', symbol.readUInt32LE(), names.indexOf(0, symbol.readUInt32LE())),
-    }));
+  const table = part(wordAt(head, 40), SECTION_SIZE * head.readUInt16LE(60));
+  return records(table, SECTION_SIZE).map((section) => ({
+    type: section.readUInt32LE(4),
+    link: section.readUInt32LE(40),
+    read: () => part(wordAt(section, 24), wordAt(section, 32)),
+  }));
+}
+
+function symbolsIn(sections: readonly Section[], index: number) {
+  const table = sections[index];
+  const names = table && sections[table.link]?.read();
+  if (table === undefined || names === undefined) return [];
+  return records(table.read(), SYMBOL_SIZE).map((symbol) => ({
+    type: symbol.readUInt8(4) & 0xf,
+    start: wordAt(symbol, 8),
+    size: wordAt(symbol, 16),
+    name: () =>
+      names.toString('latin1', symbol.readUInt32LE(), names.indexOf(0, symbol.readUInt32LE())),
+  }));
+}
+
+/** None if the executable is stripped or its tables are damaged. */
+export function functionsIn(file: Bytes): FunctionSymbol[] {
+  const sections = sectionsIn(file);
+  const index = sections.findIndex(({ type }) => type === SYMBOL_TABLE);
+  return symbolsIn(sections, index).filter(({ type }) => type === FUNCTION);
+}
+
+/** The pointers that the dynamic linker sets, by address: each to a symbol or to an address. */
+export function pointersIn(file: Bytes): Map<number, string | number> {
+  const sections = sectionsIn(file);
+  const pointers = new Map<number, string | number>();
+  for (const { link, read } of sections.filter(({ type }) => type === RELOCATIONS)) {
+    const symbols = symbolsIn(sections, link);
+    for (const entry of records(read(), RELOCATION_SIZE)) {
+      const [address, type] = [wordAt(entry, 0), entry.readUInt32LE(8)];
+      if (type === RELATIVE) pointers.set(address, wordAt(entry, 16));
+      else if (type === GLOBAL_DATA || type === JUMP_SLOT)
+        pointers.set(address, symbols[entry.readUInt32LE(12)]?.name() ?? '');
+    }
+  }
+  return pointers;
 }
 
 /** Keeps only the identifiers of a name from Rust or C++, each of which follows its length. */
-function demangled(name: string): string {
+export function demangled(name: string): string {
   if (!/^_[ZR]/.test(name)) return name;
   const parts: string[] = [];
   const length = /C?s[\da-zA-Z]*?_(?=\d)|B[\da-zA-Z]*?_|(\d+)/g;

@@ -20,3 +20,4 @@ export { emptyTick, hasCause, RecordedProcess } from './recorded.ts';
 export { Step, wayTo } from './steps.ts';
 export { momentOf, NO_REQUESTS, Outputs } from './tick.ts';
 export type { Act, Input, Moment, NameOf, Request, Tick } from './tick.ts';
+export type { Untrapped } from './process.ts';

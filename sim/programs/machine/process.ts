@@ -42,6 +42,12 @@ export interface ProcessOptions {
   readonly start?: { readonly seed: number; readonly isLong: boolean };
 }
 
+/** An executable whose threads can be interrupted only at system calls. */
+export interface Untrapped {
+  readonly file: string;
+  readonly why: 'stripped' | 'self-modifying';
+}
+
 /** A program that can be started on any node. */
 export interface Executable extends Pick<ProcessOptions, 'isStandIn'> {
   /** The host folders that contain its code, starting with the program's own. */
@@ -109,6 +115,7 @@ export interface Process extends Forkable {
   streams(): OpenStream[];
   /** What it has read from the host, if a trace should record that. */
   hostFacts?(): Readonly<Record<string, string>>;
+  untrapped?(): Untrapped | undefined;
   readonly costs?: ReturnType<NonNullable<AnyProtocol['costs']>>;
   /** Replays all inputs on a new instance. Returns the first tick whose outputs differ, or null. */
   findDivergence(): Divergence | null;

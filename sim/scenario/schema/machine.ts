@@ -59,6 +59,12 @@ export const machineBehaviours = {
     share: 0.5,
     description: 'After a pause, epoll_wait and some other calls of an executable fail with EINTR.',
   },
+  interruptions: {
+    share: 1,
+    description:
+      'A thread of an executable may pause for up to 2 ms at a lock, a channel, an access to ' +
+      'memory or a system call.',
+  },
 } as const;
 
 export type MachineBehaviour = keyof typeof machineBehaviours;
@@ -72,7 +78,11 @@ export const kernelBehaviours: readonly MachineBehaviour[] = [
   'boot_clocks',
   'short_writes',
   'interrupted_waits',
+  'interruptions',
 ];
+
+/** An occurrence of `interruptions` is a site. With this added, it pauses at every visit. */
+export const EVERY_VISIT = 2_000_000_000;
 
 const setting = z.union(
   [

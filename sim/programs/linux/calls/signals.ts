@@ -92,6 +92,13 @@ export function raiseFault(thread: Thread, signal: number, code: number, address
   thread.pending.unshift({ ...kind, details: words(address), isFault: true });
 }
 
+/** The thread makes its last call again when it continues. */
+export function repeatCall(thread: Thread): void {
+  const rip = thread.process.memory.readWord(thread.registers + REG.rip) - SYSCALL_LENGTH;
+  setRegisters(thread, { rip });
+  finish(thread, thread.call[0] as number);
+}
+
 /** Ends a wait with `EINTR`, or makes the thread repeat its call after the handler. */
 function interrupt(thread: Thread, signal: number): void {
   const { kernel, process, call, deadline, progress } = thread;
@@ -101,12 +108,7 @@ function interrupt(thread: Thread, signal: number): void {
 
   if (progress > 0) return finish(thread, progress);
   const restarts = ((process.actions[signal]?.flags ?? 0) & SA.RESTART) !== 0;
-  if (restarts && RESTARTABLE.has(number) && deadline === Infinity) {
-    setRegisters(thread, {
-      rip: process.memory.readWord(thread.registers + REG.rip) - SYSCALL_LENGTH,
-    });
-    return finish(thread, number);
-  }
+  if (restarts && RESTARTABLE.has(number) && deadline === Infinity) return repeatCall(thread);
   const isAbsolute = number === CLOCK_NANOSLEEP && call[2] !== 0;
   const left = isAbsolute || deadline === Infinity ? 0 : call[TIME_LEFT.get(number) ?? -1];
   if (left)

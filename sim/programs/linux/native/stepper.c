@@ -2,7 +2,7 @@
 //
 // A seccomp filter turns the program's system calls into SIGSYS. The handler saves the registers, reports to the
 // driver, obeys its commands, and returns into whichever thread the driver names. So all threads of the program share
-// one real thread, and fork copies them all. The stepper knows the meaning of one call only: see `is_idle_poll`.
+// one real thread, and fork copies them all. The stepper knows the meaning of two calls only: see `on_signal`.
 //
 // There is no C library, because the thread pointer and the address space belong to the program.
 #define _GNU_SOURCE
@@ -14,6 +14,7 @@
 #include <poll.h>
 #include <signal.h>
 #include <stddef.h>
+#include <sys/mman.h>
 #include <sys/resource.h>
 #include <sys/syscall.h>
 #include <sys/time.h>
@@ -22,12 +23,14 @@
 
 // These must agree with ../stepper.ts.
 enum { COMMANDS = 3, COMMANDS_FAR_END, REPORTS_FAR_END, REPORTS };
-enum { WRITE, READ, CALL, FORK, RESULT, RUN };
-enum { GAVE_WAY = -100, STUCK = -101, SPINNING = -102, OUT_OF_MEMORY = -103 };
+enum { WRITE, READ, CALL, FORK, RESULT, RUN, CONTINUE, NEW_CODE, SET_TRAPS };
+enum { GAVE_WAY = -100, STUCK = -101, SPINNING = -102, OUT_OF_MEMORY = -103, TRAPPED = -104, CHANGES_CODE = -105 };
 enum { MOST_THREADS = 1024, CALL_NUMBERS = 512, MOST_READ = 32768, EPOCH = 1767225600 };
 
 enum { SECOND = 1000000000, CALL_NS = 1000, CLOCK_READ_NS = 100, CLOCK_READS_PER_TURN = 200 };
-enum { LOWEST_ADDRESS = 65536, EFAULT = 14 };
+// For a program under test. Its first readings after a call count 1 ns each, and are a part of the next call's time.
+enum { TESTED_READS_PER_TURN = 2000, FREE_READS = 200 };
+enum { LOWEST_ADDRESS = 65536, FILE_MAPPINGS_HIGH = 0x1800, EFAULT = 14 };
 enum { TICK_US = 4000, TRAP_FLAG = 0x100, RESUME_FLAG = 0x10000, ARITHMETIC_FLAGS = 0xcd5, SA_RESTORER = 0x04000000 };
 // Where the kernel notes the size of the XSAVE area in a signal frame.
 enum { XSAVE_SIZE_AT = 468 };
@@ -47,6 +50,7 @@ static struct {
 
 static struct { long what, values[6], now, lengths[2]; char bytes[MOST_READ]; } report;
 static long now, wall_offset, clock_shift, clock_reads_left, thread_pointer, ticks, has_write_failed, quiet_epoll;
+static long is_tested, free_reads;
 static char scratch[8192], signal_stack[65536];
 
 #define HIDDEN __attribute__((visibility("hidden")))
@@ -64,6 +68,8 @@ __asm__("return_from_signal: mov $15, %eax; jmp 1f\n"
         ".globl _start\n"
         "_start: and $-16, %rsp; call start");
 #define REAL(name, a, b, c) real_call(SYS_##name, (long)(a), (long)(b), (long)(c), 0, 0, 0)
+
+#include "traps.h"
 
 static void leave(void) { REAL(exit_group, 0, 0, 0); }
 
@@ -149,9 +155,19 @@ static void obey(void) {
       threads[given[0]].registers[REG_RAX] = has_write_failed ? -EFAULT : given[1];
       has_write_failed = 0;
       break;
+    case NEW_CODE:
+      code_from = given[0], code_to = given[1], is_tested = given[2], trap_count = 0;
+      break;
+    case SET_TRAPS:
+      adopt_traps(given[0]);
+      break;
+    case CONTINUE:
+      return;
     case RUN:
       current = threads + given[0], now = given[1], wall_offset = given[2], quiet_epoll = given[3];
-      clock_shift = given[4], clock_reads_left = CLOCK_READS_PER_TURN, has_write_failed = 0;
+      clock_shift = given[4], free_reads = has_write_failed = 0;
+      clock_reads_left = is_tested ? TESTED_READS_PER_TURN : CLOCK_READS_PER_TURN;
+      choose_traps();
       return;
     }
   }
@@ -162,8 +178,9 @@ static long read_clock(int is_wall) {
   long number = SYS_sched_yield;
   // A loop that only watches the clock has to let other threads run.
   if (--clock_reads_left < 0) __asm__ volatile("syscall" : "+a"(number) : : "rcx", "r11", "memory");
-  now += CLOCK_READ_NS;
-  return is_wall ? now + wall_offset + (long)EPOCH * SECOND : now;
+  if (is_tested && free_reads < FREE_READS) free_reads++;
+  else now += CLOCK_READ_NS;
+  return now + free_reads + (is_wall ? wall_offset + (long)EPOCH * SECOND : 0);
 }
 
 static int vdso_clock_gettime(int clock, struct timespec *to) {
@@ -241,6 +258,9 @@ static long on_tick(greg_t *r) {
 // What to report for a signal other than SIGSYS; 0 if the thread just continues.
 static long classify(int signal, const siginfo_t *info, greg_t *r, const long *fpu) {
   if (signal == SIGPROF) return on_tick(r);
+  if (passing) end_passing(r), ticks = watch.steps_left = 0;
+  struct trap *trap = signal == SIGTRAP && info->si_code != TRAP_TRACE ? trap_at(r[REG_RIP] - 1) : 0;
+  if (trap) return ticks = watch.steps_left = 0, hit_trap(trap, r) ? TRAPPED : 0;
   if (signal == SIGTRAP && info->si_code == TRAP_TRACE) {
     if (watch.steps_left > 0 && is_spinning(r, fpu)) return SPINNING;
     if (watch.steps_left == 0) r[REG_EFL] &= ~TRAP_FLAG;
@@ -265,6 +285,13 @@ static void on_signal(int signal, siginfo_t *info, ucontext_t *context) {
   }
   long what = signal == SIGSYS ? (unsigned)info->si_syscall : classify(signal, info, r, (long *)fpu);
   if (signal != SIGSYS && what == 0) return;
+  if (what == SYS_sched_yield && is_tested && clock_reads_left < 0) what = GAVE_WAY;
+  if (what == SYS_mprotect && (r[REG_RDI] >> 32 & ~0x7ff) != FILE_MAPPINGS_HIGH) {
+    int is_code = gives_up_traps(r[REG_RDI], r[REG_RSI]);
+    r[REG_RAX] = REAL(mprotect, r[REG_RDI], r[REG_RSI], r[REG_RDX]), r[REG_R11] &= ~TRAP_FLAG;
+    if (!is_code) return;
+    what = CHANGES_CODE;
+  }
 
   // Clear whatever depends on the host or on the watch.
   r[REG_EFL] &= ~(TRAP_FLAG | RESUME_FLAG);
@@ -279,7 +306,8 @@ static void on_signal(int signal, siginfo_t *info, ucontext_t *context) {
   copy(current->registers, r, sizeof current->registers);
   copy(current->fpu, fpu, fpu_size);
 
-  if (signal == SIGSYS) report_call(what, r);
+  if (what >= 0) report_call(what, r);
+  else if (what == TRAPPED) send_report(what);
   else {
     report.values[0] = info->si_code, report.values[1] = (long)info->si_addr, report.values[2] = r[REG_RIP];
     send_report(what);
@@ -288,6 +316,7 @@ static void on_signal(int signal, siginfo_t *info, ucontext_t *context) {
 
   copy(r, current->registers, sizeof current->registers);
   copy(fpu, current->fpu, fpu_size);
+  end_pause(r);
   if (current->thread_pointer != thread_pointer) REAL(arch_prctl, ARCH_SET_FS, thread_pointer = current->thread_pointer, 0);
   ticks = watch.steps_left = 0;
 }
@@ -309,13 +338,13 @@ static void catch_signals(void) {
 #define UNLESS(value, action) BPF_JUMP(BPF_JMP | BPF_JEQ, value, 1, 0), RETURN(action)
 #define ALLOW(name) BPF_JUMP(BPF_JMP | BPF_JEQ, SYS_##name, 0, 1), RETURN(ALLOW)
 
-// The program's own mprotect and munmap are real, except among the mappings of files (../address-space.ts). All other
+// The program's own munmap is real, except among the mappings of files (../address-space.ts). All other
 // real calls come from `real_call`, and none of them can make a socket, start a program or open a file for writing.
 static long install_filter(void) {
   struct sock_filter filter[] = {
       LOAD(arch, 0), UNLESS(AUDIT_ARCH_X86_64, KILL_PROCESS),
-      LOAD(args, 4), BPF_STMT(BPF_ALU | BPF_AND, ~0x7ffu), BPF_JUMP(BPF_JMP | BPF_JEQ, 0x1800, 5, 0),
-      LOAD(nr, 0), ALLOW(mprotect), ALLOW(munmap),
+      LOAD(args, 4), BPF_STMT(BPF_ALU | BPF_AND, ~0x7ffu), BPF_JUMP(BPF_JMP | BPF_JEQ, FILE_MAPPINGS_HIGH, 3, 0),
+      LOAD(nr, 0), ALLOW(munmap),
       LOAD(instruction_pointer, 0), UNLESS((unsigned)(long)after_real_call, TRAP),
       LOAD(instruction_pointer, 4), UNLESS((long)after_real_call >> 32, TRAP),
       LOAD(nr, 0), ALLOW(read), ALLOW(write), ALLOW(rt_sigreturn), ALLOW(arch_prctl), ALLOW(mmap), ALLOW(mremap),
@@ -340,7 +369,7 @@ __attribute__((used)) static void start(void) {
   REAL(setrlimit, RLIMIT_CORE, (&(struct rlimit){0, 0}), 0);
   catch_signals();
   long error = REAL(prctl, PR_SET_TSC, PR_TSC_SIGSEGV, 0) ?: install_filter();
-  long greeting[] = {error, (long)threads, (long)&settings, (long)scratch,
+  long greeting[] = {error, (long)threads, (long)&settings, (long)scratch, (long)traps,
                      (long)vdso_clock_gettime, (long)vdso_gettimeofday, (long)vdso_time};
   REAL(write, 1, greeting, sizeof greeting);
   if (error || REAL(read, 0, scratch, 1) != 1) leave();

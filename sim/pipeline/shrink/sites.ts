@@ -1,0 +1,27 @@
+/** Reduces the sites at which threads are interrupted. */
+import { EVERY_VISIT } from '../../scenario/index.ts';
+import type { Replayer, Work } from './replay.ts';
+
+/** How many sites are tried alone at a time, and the share of the budget that this may take. */
+const [TRIED_ALONE, SHARE] = [12, 0.5];
+
+/**
+ * A site that pauses at every visit fails with far fewer requests than one that pauses by chance,
+ * so this comes before they are removed. `sites` begins with the latest.
+ */
+export function* shrinkSites<Site extends { readonly nth: number }>(
+  sites: Site[],
+  acceptsOnly: (some: readonly Site[]) => Work<boolean>,
+  replayer: Replayer,
+): Work<void> {
+  const always = (some: Site[]) => some.map((site) => ({ ...site, nth: site.nth + EVERY_VISIT }));
+  function* acceptsOne(some: Site[]): Work<boolean> {
+    for (const site of some.slice(0, TRIED_ALONE))
+      if (!replayer.mustStop(SHARE) && (yield* acceptsOnly(always([site])))) return true;
+    return false;
+  }
+  if (sites.length === 0 || (yield* acceptsOne(sites))) return;
+  const kept = yield* replayer.fewest(sites, acceptsOnly, SHARE);
+  if (yield* acceptsOne(kept.filter((site) => sites.indexOf(site) >= TRIED_ALONE))) return;
+  if (kept.length > 1) yield* acceptsOnly(always(kept));
+}

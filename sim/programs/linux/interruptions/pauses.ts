@@ -1,0 +1,145 @@
+/**
+ * The behaviour `interruptions`: a thread loses its processor for a moment, at a trap or at a
+ * system call. Other threads run meanwhile, and inputs arrive. An occurrence is a site.
+ */
+import { finish as finishHash, mix } from '../../../engine/index.ts';
+import { EVERY_VISIT } from '../../../scenario/index.ts';
+import { MICROSECOND, MILLISECOND } from '../abi.ts';
+import { callName, callNumber } from '../call-names.ts';
+import { CallError } from '../errors.ts';
+import { Output } from '../files/output.ts';
+import { threadsOf, type Kernel, type Thread } from '../kernel.ts';
+import { siteId } from './sites.ts';
+import { rememberSite } from './source-lines.ts';
+import { isAllowed, isAlways, setTraps, siteAt } from './traps.ts';
+
+const [SHORTEST, LONGEST] = [100 * MICROSECOND, 2 * MILLISECOND];
+/** In any span of time, a node's pauses add up to at most `BURST` and a tenth of the span. */
+const [BURST, TIME_PER_PAUSED] = [8 * MILLISECOND, 10];
+/** A pause costs the host about as much as ten calls, so a node earns its pauses with calls. */
+const [CALLS_PER_PAUSE, MOST_OWED] = [50, 16];
+/** As for traps: a site is active in some periods, and a draw depends on the time. */
+const [PERIOD, MOMENT, ACTIVE_ODDS, PAUSE_ODDS] = [1 << 26, 1 << 22, 3, 3];
+
+const numbers = (names: string) => new Set(names.split(' ').map(callNumber));
+const WAITS_FOR_INPUT = numbers('epoll_wait epoll_pwait poll ppoll select pselect6');
+const HAS_EFFECT = numbers(
+  'write writev pwrite64 sendto sendmsg openat close rename renameat unlink unlinkat ftruncate',
+);
+const HAS_RESULT = numbers('read readv pread64 recvfrom recvmsg accept4 newfstatat statx clone');
+const [PRINTS, READ, WRITE] = [numbers('write writev'), callNumber('read'), callNumber('write')];
+const FUTEX = callNumber('futex');
+/** The handlers of JavaScript share one thread. */
+const JAVASCRIPT = /\/(?:node|nodejs|deno|bun)$/;
+
+export const mayBeInterrupted = ({ kernel: { options }, process }: Thread): boolean =>
+  options.harsh?.interruptions !== undefined &&
+  options.isStandIn !== true &&
+  !JAVASCRIPT.test(process.image ?? '');
+
+export const isPrint = ({ call: [number = 0, descriptor = 0], process }: Thread): boolean =>
+  PRINTS.has(number) &&
+  (descriptor | 0) === 2 &&
+  process.descriptors.get(2)?.file instanceof Output;
+
+/** Traps are of no use before a process has a second thread. */
+export function prepareTraps({ kernel, process }: Thread): void {
+  if (process.hasTraps === undefined && threadsOf(kernel, process).length > 1)
+    setTraps(kernel, process);
+}
+
+/** The stepper has drawn a pause. Returns whether the thread takes it. */
+export function pausesAtTrap(thread: Thread): boolean {
+  const { kernel, process, call } = thread;
+  const site = siteAt(process, call[1] as number);
+  if (!pause(thread, site.id, call[2] as number, `${site.operation}, in ${site.inFunction}`))
+    return false;
+  rememberSite(kernel.options.id, process.image as string, site);
+  return true;
+}
+
+/** Returns whether the thread pauses on this side of its last call. */
+export function pausesAtCall(thread: Thread, side: 'before' | 'after'): boolean {
+  const { options, now, pauses } = thread.kernel;
+  const name = siteOfCall(thread, side);
+  if (name === null) return false;
+  const id = siteId(`${side} ${name}`);
+  const seed = mix(options.seed, id);
+  const isActive = (finishHash(mix(seed, Math.floor(now / PERIOD))) >>> 0) % ACTIVE_ODDS === 0;
+  const always = isAlways(thread.kernel, id);
+  if (!always && !(isActive && isAllowed(thread.kernel, id))) return false;
+  const moment = Math.floor(now / MOMENT);
+  if (moment !== pauses.moment) pauses.visits.clear();
+  const visit = (pauses.visits.get(id) ?? 0) + 1;
+  pauses.moment = moment;
+  pauses.visits.set(id, visit);
+  const drawn = finishHash(mix(mix(seed, moment), visit)) >>> 0;
+  return (always || drawn % PAUSE_ODDS === 0) && pause(thread, id, drawn, `${side} ${name}`);
+}
+
+function siteOfCall(thread: Thread, side: 'before' | 'after'): string | null {
+  const { kernel, process, call } = thread;
+  const [number, isAlone] = [call[0] as number, kernel.threads.length === 1];
+  // Traps cover what lies around prints and locks.
+  const needsMore = !isAlone && process.hasTraps !== true;
+  if (isPrint(thread)) return needsMore && side === 'before' ? nameOfPrint(thread) : null;
+  const isInput = WAITS_FOR_INPUT.has(number) || (number === READ && call[1] === 0);
+  const isSite =
+    (!isAlone && HAS_EFFECT.has(number)) ||
+    (side === 'after' &&
+      (isInput || (!isAlone && HAS_RESULT.has(number)) || (needsMore && number === FUTEX)));
+  return isSite ? `the system call ${callName(number)}` : null;
+}
+
+/** By its first word, so that a print which is added later is not among the sites of a failure. */
+function nameOfPrint({ process: { memory }, call }: Thread): string | null {
+  const [number, , at = 0, length = 0] = call;
+  try {
+    const [from, size] =
+      number === WRITE ? [at, length] : [memory.readWord(at), memory.readWord(at + 8)];
+    const word = /[a-z]{2,}/i.exec(memory.read(from, Math.min(size, 80)).toString('latin1'));
+    return word && `it prints "${word[0]}"`;
+  } catch (error) {
+    if (error instanceof CallError) return null;
+    throw error;
+  }
+}
+
+/** A pause that is refused changes nothing, so a run with only the reported sites is the same. */
+function pause(thread: Thread, id: number, drawn: number, where: string): boolean {
+  const { kernel } = thread;
+  const { pauses, now, calls } = kernel;
+  const length = SHORTEST + (drawn % (LONGEST - SHORTEST));
+  const always = isAlways(kernel, id);
+  const taken = always ? 0 : (pauses.taken.get(id) ?? 0);
+  const owed = Math.max(
+    (pauses.paidAt - now) / TIME_PER_PAUSED / (BURST - LONGEST),
+    always ? 0 : (pauses.paidAtCall - calls) / CALLS_PER_PAUSE / MOST_OWED,
+  );
+  // Sites that have had many pauses leave some for those that are rarely reached.
+  if (owed > 1 / (1 + taken / 8)) return false;
+  pauses.paidAt = Math.max(pauses.paidAt, now) + length * TIME_PER_PAUSED;
+  pauses.paidAtCall = Math.max(pauses.paidAtCall, calls) + CALLS_PER_PAUSE;
+  pauses.taken.set(id, taken + 1);
+  pauses.lastEnd = Math.max(pauses.lastEnd, now + length);
+  restUntil(thread, now + length);
+  const text = `a thread is interrupted ${where}`;
+  kernel.world.reportHarsh({
+    behaviour: 'interruptions',
+    nth: always ? id + EVERY_VISIT : id,
+    text,
+  });
+  return true;
+}
+
+export function restUntil(thread: Thread, time: number): void {
+  const { kernel } = thread;
+  thread.restsUntil = time;
+  kernel.deadline = Math.min(kernel.deadline, time);
+  kernel.running = null;
+}
+
+/** To find out that a thread spins for a paused one takes the host as long as many calls. */
+export function chargeSpin({ pauses }: Kernel): void {
+  pauses.paidAtCall += 2 * MOST_OWED * CALLS_PER_PAUSE;
+}
