@@ -24,7 +24,7 @@ void *lock_backwards(void *unused) {
 void *set_flag(void *unused) { return usleep(1000), flag = 1, unused; }
 void *idle(void *unused) { return pause(), unused; }
 void *print_thrice(void *name) {
-  for (int i = 0; i < 3; i++) write(2, name, 1);
+  for (int i = 0; i < 3; i++) write(2, name, 1), getppid(); // Threads do not change at a print.
   return NULL;
 }
 void follow_null(volatile int *pointer) { *pointer = 1; }
