@@ -6,7 +6,7 @@ import type { Replayer, Work } from './replay.ts';
 const [TRIED_ALONE, SHARE] = [12, 0.5];
 
 /**
- * A site that pauses at every visit fails with far fewer requests than one that pauses by chance,
+ * A site that pauses at every visit fails with far fewer requests than one that pauses at random,
  * so this comes before they are removed. `sites` begins with the latest.
  */
 export function* shrinkSites<Site extends { readonly nth: number }>(

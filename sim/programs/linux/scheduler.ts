@@ -26,7 +26,7 @@ const [PATIENT_STEPS, SLOWEST_CALL] = [5, 100 * MICROSECOND];
 const [FIRST_REST, LONGEST_REST] = [10 * MICROSECOND, 10 * MILLISECOND];
 /** Work may read the clock a million times in a row. After that, each rest is a little longer. */
 const [TURNS_OF_WORK, REST_PER_TURN] = [500, 2 * MICROSECOND];
-/** So many prints in a row take no time. A loop of nothing else must still let others run. */
+/** This many prints in a row take no time. A loop of nothing else must still let others run. */
 const FREE_PRINTS = 256;
 const [READ, SCHED_YIELD] = [callNumber('read'), callNumber('sched_yield')];
 /** Larger arguments are not hashed. Addresses change with the length of the program's path. */
