@@ -86,7 +86,7 @@ export const layers: readonly Layer[] = [
     folder: 'sim/programs/stand-ins/postgres/host',
     may: sim('stand-ins machine node scenario io'),
   },
-  { folder: 'sim/programs/linux', may: sim('machine engine io') },
+  { folder: 'sim/programs/linux', may: sim('machine engine io'), packages: ['iced-x86'] },
   {
     folder: 'sim/programs/cluster',
     may: [

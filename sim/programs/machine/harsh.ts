@@ -1,5 +1,6 @@
 /** Decides when a machine shows a harsh but legal behaviour, such as splitting a write. */
 import type {
+  EVERY_VISIT as IN_SCENARIOS,
   MachineBehaviour,
   MachinePlan,
   RareBehaviour,
@@ -16,6 +17,9 @@ export type HostPlan = Readonly<Partial<Record<keyof MachinePlan, true | readonl
   readonly calls?: readonly PlannedCall[];
   readonly load?: LoadPlan;
 };
+
+/** This layer may take only types from scenarios, so the type keeps the two equal. */
+export const EVERY_VISIT: typeof IN_SCENARIOS = 2_000_000_000;
 
 /** How a test's clients call. They all have the same `salt`. */
 export interface LoadPlan {

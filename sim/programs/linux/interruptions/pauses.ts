@@ -3,7 +3,7 @@
  * system call. Other threads run meanwhile, and inputs arrive. An occurrence is a site.
  */
 import { finish as finishHash, mix } from '../../../engine/index.ts';
-import { EVERY_VISIT } from '../../../scenario/index.ts';
+import { EVERY_VISIT } from '../../machine/index.ts';
 import { MICROSECOND, MILLISECOND } from '../abi.ts';
 import { callName, callNumber } from '../call-names.ts';
 import { CallError } from '../errors.ts';

@@ -45,7 +45,8 @@ const ACQUIRES = anyOf(
   /^runtime\.(?:chansend|chanrecv|closechan|select(?:go|nb)|mapassign|mapdelete)/,
   /^_*(?:pthread_(?:mutex|rwlock|spin)|mtx)_(?:try|timed|clock)?(?:rd|wr)?lock$/,
   /^_*(?:pthread_cond|cnd|sem)_(?:\w*wait|signal|broadcast|post)$/,
-  /(?:[mM]utex|RwLock|Condvar|condition_variable|Sender|Receiver|Atomic).*::(?:try_)?(?:lock|read|write|wait|wait_\w+|notify_\w+|send|recv|load|store)$/,
+  /(?:[mM]utex|RwLock|Condvar|condition_variable).*::(?:try_)?(?:lock|read|write|wait|notify_\w+)$/,
+  /(?:Condvar|Sender|Receiver|Atomic).*::(?:try_)?(?:wait_\w+|send|recv|load|store)$/,
   /^std::(?:lock_guard|unique_lock|scoped_lock)/,
 );
 const RELEASES = anyOf(

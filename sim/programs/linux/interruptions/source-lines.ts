@@ -1,7 +1,7 @@
 /** Finds the source line of a site for a report. No run depends on it. */
 import { spawnSync } from 'node:child_process';
 import { basename } from 'node:path';
-import { EVERY_VISIT } from '../../../scenario/index.ts';
+import { EVERY_VISIT } from '../../machine/index.ts';
 import { hostBytes } from '../files/host.ts';
 import { goLinesAt } from './go-lines.ts';
 import type { Site } from './sites.ts';

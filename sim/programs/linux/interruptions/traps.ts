@@ -2,7 +2,7 @@
 import { statSync } from 'node:fs';
 import { basename } from 'node:path';
 import { finish, mix } from '../../../engine/index.ts';
-import { EVERY_VISIT } from '../../../scenario/index.ts';
+import { EVERY_VISIT } from '../../machine/index.ts';
 import { setWord } from '../abi.ts';
 import { hostBytes } from '../files/host.ts';
 import type { Kernel, Process } from '../kernel.ts';
