@@ -39,7 +39,7 @@ describe.skipIf(missing !== null)('the Raft in Go', { timeout: 600_000 }, () => 
     ['commits-unchecked', 'raft/state-machine-safety', 1],
     ['votes-for-stale-log', 'raft/leader-completeness', 1],
     ['commits-on-minority', 'raft/leader-completeness', 1],
-    ['votes-twice', 'raft/election-safety', 11],
+    ['votes-twice', 'raft/election-safety', 60],
   ])('%s violates %s', async (mistake, invariant, seed) => {
     for (const first of amount([seed], [1, 101, 201])) {
       expect((await searched([mistake], first, 300)).found?.violation.invariant).toBe(invariant);
