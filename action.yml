@@ -12,6 +12,9 @@ inputs:
   name:
     description: The name of the artifact and the comment; use a different one for each matrix job
     default: schism
+  regressions:
+    description: A folder of past failures to try first; new ones are uploaded with the traces
+    default: ''
   token:
     description: The token for posting the comment; leave it empty to post none
     default: ${{ github.token }}
@@ -28,6 +31,7 @@ runs:
       env:
         INPUT_SCENARIOS: ${{ inputs.scenarios }}
         INPUT_NAME: ${{ inputs.name }}
+        INPUT_REGRESSIONS: ${{ inputs.regressions }}
         INPUT_TOKEN: ${{ inputs.token }}
     - if: failure() && steps.run.outputs.traces != ''
       uses: actions/upload-artifact@v4

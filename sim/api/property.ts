@@ -1,5 +1,6 @@
 /** The public names of `schism/property`. */
 export {
+  assertFixed,
   clientOperations,
   faultPlans,
   GeneratedScenario,

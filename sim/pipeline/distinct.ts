@@ -4,19 +4,16 @@ import { RunError, type Style } from '../support/io/index.ts';
 import { confirmCrash } from '../load/run/index.ts';
 import { nodeKindOf } from '../scenario/index.ts';
 import { BLOCK, type IsWanted } from '../search/index.ts';
-import { find, minimizeFound, type FindOptions, type Shortest } from './find.ts';
+import { find, minimizeFound, type FindOptions } from './find.ts';
 import { kindOf, needsOf, shapeOf } from './grouping.ts';
 import { save, stemOf, type Place, type Saved } from './save.ts';
 import { search } from './search.ts';
 import { lengthOf } from './shrink/minimize.ts';
 import { expectsViolation, type Target } from './target.ts';
-import type { SearchTotals } from './totals.ts';
+import { regressionsFirst, type Distinct, type Findings } from './recheck/first.ts';
+import type { RegressionOptions } from './recheck/first.ts';
 
-export interface Distinct {
-  readonly shortest: Shortest;
-  /** The number of its run. With consecutive seeds, its seed is the target's plus this. */
-  readonly run: number;
-}
+export type { Distinct };
 
 const MOST_FAILURES = 5;
 /** One run of each shape. */
@@ -40,10 +37,16 @@ const groupOf = (one: Distinct) => `${kindOf(violationOf(one))} ${shapeOf(one.sh
  * are in proportion to the work so far, so a quick failure is still reported quickly. `totals` are
  * those up to the first failure.
  */
-export async function findDistinct(
+export function findDistinct(target: Target, options: DistinctOptions): Promise<Findings> {
+  return regressionsFirst(target, options, () => findNew(target, options));
+}
+
+type DistinctOptions = RegressionOptions & { readonly goesOn?: boolean };
+
+async function findNew(
   target: Target,
-  { goesOn = true, ...options }: FindOptions & { readonly goesOn?: boolean },
-): Promise<{ readonly totals: SearchTotals; readonly failures: readonly Distinct[] }> {
+  { goesOn = true, ...options }: DistinctOptions,
+): Promise<Findings> {
   const { totals, shortest } = await find(target, {
     ...options,
     async onFound(failure, run) {

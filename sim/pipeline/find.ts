@@ -76,12 +76,19 @@ function isBetter(one: Shortest, other: Shortest): boolean {
   return isRare === isOtherRare ? lengthOf(one) < lengthOf(other) : isRare === false;
 }
 
-export async function minimizeFound(
+export function minimizeFound(
   { subject }: Target,
+  found: Found,
+  options: Omit<FindOptions, 'runs'>,
+): Promise<Shortest> {
+  return minimizeFailure(failureOf(subject, found), found, options);
+}
+
+export async function minimizeFailure(
+  failure: Failure,
   found: Found,
   { jobs, signal, shrink }: Omit<FindOptions, 'runs'>,
 ): Promise<Shortest> {
-  const failure = failureOf(subject, found);
   const { until = Infinity, isOutOfTime } = shrink ?? {};
   const isOver = () => signal?.aborted === true || performance.now() > until || !!isOutOfTime?.();
   try {

@@ -30,13 +30,16 @@ export async function failureIn(trace: Trace): Promise<Failure | null> {
   return { seed, steps, violation, atEnd, ...withTimelineApart(subject, seed) };
 }
 
-function violationOf({ events, footer }: Trace): Violation | null {
+export function violationOf({ events, footer }: Trace): Violation | null {
   // The trace schema types a witness only as plain data.
   return (footer?.violation ?? events.at(-1)?.violation ?? null) as Violation | null;
 }
 
 /** Separates the timeline from the scenario, if its runs are shrunk by their faults. */
-function withTimelineApart(written: Subject, seed: string): Pick<Failure, 'subject' | 'timeline'> {
+export function withTimelineApart(
+  written: Subject,
+  seed: string,
+): Pick<Failure, 'subject' | 'timeline'> {
   const { faults: entries, allowed_faults: model, schedule, duration } = written.scenario;
   const subject = withoutDrawnFaults(written);
   const byEvents = model === undefined && nodeKindOf(subject).failsBy === 'events';

@@ -11,7 +11,13 @@ export { limitsLateness } from './shrink/punctual.ts';
 export { confirmedNeeds } from './shrink/rare.ts';
 export { lengthOf, minimize, minimizeNow, type Minimized } from './shrink/minimize.ts';
 export { begin, Notes, type RecordedRun } from './notes.ts';
-export { recordFailure, recordWholeRun, replayRecorded, type Recording } from './record.ts';
+export {
+  recordFailure,
+  recordWholeRun,
+  replayRecorded,
+  withTimeline,
+  type Recording,
+} from './record.ts';
 export { reopen, sourceOf, type SubjectSource } from './reopen.ts';
 export { drawRunSeed, integerSeed } from './run-seeds.ts';
 export {
@@ -40,3 +46,6 @@ export { variantWorld } from './variants.ts';
 export { findDistinct, saveDistinct, type Distinct } from './distinct.ts';
 export { kindOf, shapeOf } from './grouping.ts';
 export { conditionsText, distinctText } from './distinct-text.ts';
+export { Regressions } from './recheck/folder.ts';
+export { knownIn, type Known, type PastFailure } from './recheck/known.ts';
+export { answerText, recheck, type Answer } from './recheck/recheck.ts';

@@ -54,6 +54,11 @@ const benches: Readonly<Record<string, Bench>> = {
     onRequest: true,
     run: async () => (await import('./reports/index.ts')).reportsBench(values),
   },
+  regressions: {
+    what: 'whether kept failures stay red after harmless changes, and are green after the fix',
+    onRequest: true,
+    run: async () => (await import('./regressions/index.ts')).regressionsBench(values.only),
+  },
   jobs: {
     what: 'how the work grows with the number of workers',
     run: async () => (await import('./scaling.ts')).scalingBench(),

@@ -45,6 +45,6 @@ test('a trace is refreshed when messages of its protocol have changed, not other
 
   enter('harmless', "{ type: 'Release', loan: 0 }");
   const lost = await refresh();
-  expect(lost.out).toContain('replaying its events no longer violates lock/mutual-exclusion');
+  expect(lost.out).toContain('lock/mutual-exclusion: not found in 400 runs near it');
   expect(lost.code).toBe(4);
 });

@@ -21,7 +21,7 @@ slow('a search finds the lost write, and what it writes replays, shrinks and exp
   expect((await cli(['replay', trace])).out).toContain('✓ the same run');
   expect((await cli(['shrink', trace, ...out])).out).toContain('each event is needed');
   const exported = await cli(['trace', 'export', '--format', 'vitest', trace]);
-  expect(exported.out).toMatch(/new GeneratedScenario\(scenario, '[^']*'\);/);
+  expect(exported.out).toContain('await assertFixed(scenario, failure);');
 });
 
 slow('a property fails for the buggy module, and holds for the fixed one', () => {

@@ -41,7 +41,7 @@ slow('the test that is exported from a trace of programs opens them, and fails',
   const trace = `${folder}/pause.msgpack`;
   await cli(['scenarios/programs/found/lock-pause.yaml', '-o', trace]);
   const { out } = await cli(['trace', 'export', '--format', 'vitest', trace]);
-  expect(out).toContain("await GeneratedScenario.open(scenario, '7')");
+  expect(out).toContain('await assertFixed(scenario, failure);');
   const run = await GeneratedScenario.open(out.split('`')[1] ?? '', '7');
   expect(run.violation?.message).toBe('worker-1 and worker-2 hold the lock');
 });

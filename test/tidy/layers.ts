@@ -156,7 +156,7 @@ export const layers: readonly Layer[] = [
       ...sim('report story shrink search model-checker run registry trace scenario faults'),
       ...sim('history values engine threads io package'),
     ],
-    packages: ['fast-check'],
+    packages: ['fast-check', 'zod'],
   },
   {
     folder: 'sim/frontends/property',

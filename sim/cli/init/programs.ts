@@ -66,6 +66,7 @@ export function programsExample(runner: TestRunner): Readonly<Record<string, str
           "  faults: ['kill', 'partition', 'pause'],",
           '  runs: 100,',
           '  requireAllRuns: true,',
+          "  regressions: './regressions/shop',",
           '  always: {',
           "    'each order is charged once': ({ payments }) =>",
           '      payments.every(({ charges, orders }) => charges === orders),',

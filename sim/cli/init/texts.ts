@@ -1,4 +1,5 @@
 /** What `init` writes: a scenario, its test and a workflow, each explained in its comments. */
+import { basename } from 'node:path';
 import { testFileText, type TestRunner } from '../../support/test-runner/index.ts';
 
 /** Points editors to the schema; the path is relative to the scenario. */
@@ -35,7 +36,13 @@ export const testText = (runner: TestRunner, scenario: string): string =>
     tests: [
       {
         title: "'no schedule violates an invariant'",
-        body: [`search('${scenario}', { runs: 500, requireAllRuns: true })`],
+        body: [
+          `search('${scenario}', {`,
+          '  runs: 500,',
+          '  requireAllRuns: true,',
+          `  regressions: './regressions/${basename(scenario, '.yaml')}',`,
+          '})',
+        ],
       },
     ],
   });

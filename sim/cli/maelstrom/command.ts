@@ -4,7 +4,7 @@ import type { World } from '../../engine/index.ts';
 import { statisticsOf } from '../../programs/maelstrom/index.ts';
 import {
   checkPlace,
-  find,
+  findDistinct,
   integerSeed,
   outcomeText,
   save,
@@ -59,8 +59,10 @@ export async function maelstromCommand(
   const interruption = new Interruption(io, 'saving the findings so far');
   line.show(() => 'simulating the nodes');
   const worlds: World[] = [];
-  const { totals, shortest } = await find(target, {
+  const { totals, failures } = await findDistinct(target, {
     runs,
+    goesOn: false,
+    regressions: { folder: flags.regressions, tell: (text) => io.note(`${text}\n`) },
     signal: interruption.signal,
     probes: [{ id: 'ended', title: 'a run ends', holds: (world) => Boolean((worlds[0] = world)) }],
     onWorld: (world, run) => line.show(() => runProgressText(world, run)),
@@ -79,7 +81,7 @@ export async function maelstromCommand(
   const [last] = worlds;
   if (last !== undefined) printLogs(subject.prepare(last.config.seed), flags, io);
   const statistics = last === undefined ? null : statisticsOf(last, config);
-  const saved = shortest && save(shortest, subject, place, session);
+  const saved = failures[0] ? save(failures[0].shortest, subject, place, session) : null;
   const isInterrupted = interruption.isOn;
   const verdict = searchVerdict(target, { totals, saved, isInterrupted });
   if (flags.json) {

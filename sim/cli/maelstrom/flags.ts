@@ -24,6 +24,7 @@ export interface MaelstromFlags extends GlobalOptions {
   readonly logNetSend?: true;
   readonly logNetRecv?: true;
   readonly seed?: string;
+  readonly regressions?: string;
   readonly out?: string;
   readonly json?: true;
 }

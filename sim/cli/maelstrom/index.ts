@@ -68,6 +68,7 @@ export function registerMaelstrom(program: Command, io: Io): void {
     .option('--log-net-recv', 'print messages when they arrive')
     .option('-s, --seed <seed>', 'the seed of the first run')
     .option('-o, --out <path>', 'where to save the files of a failure (default: out/)')
+    .option('--regressions <folder>', 'keep each failure in this folder, and try those first')
     .option('--json', 'print only the result, as JSON')
     .action(async (args: string[], _flags: object, command: Command) => {
       const flags = command.optsWithGlobals<MaelstromFlags>();

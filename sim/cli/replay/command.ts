@@ -3,10 +3,11 @@ import type { Violation } from '../../engine/index.ts';
 import { rareNeeds, rareText } from '../../report/index.ts';
 import { missingRules } from '../../load/run/index.ts';
 import { moduleNamedIn, type Prepared } from '../../scenario/index.ts';
-import { followPrepared, momentOf, whenText } from '../../trace/index.ts';
+import { momentOf, whenText } from '../../trace/index.ts';
 import type { Divergence, Moment, Trace } from '../../trace/index.ts';
 import { ExitCode, UsageError, type Session } from '../terminal/index.ts';
 import { inspect } from './inspect.ts';
+import { lenient } from './lenient.ts';
 import type { ReplayFlags } from './flags.ts';
 import { count } from '../../report/story/index.ts';
 import { openTrace } from '../../pipeline/index.ts';
@@ -34,9 +35,10 @@ export async function replayCommand(
   const inspection = flags.inspect === true ? await inspect(trace, flags, session) : null;
   let prepared: Prepared | undefined;
   try {
-    prepared = (await openTrace(trace)).prepare(header.seed);
+    const subject = await openTrace(trace);
+    prepared = subject.prepare(header.seed);
     if (flags.json !== true) session.io.print(`${path} · seed ${header.seed}\n`);
-    if (flags.lenient === true) return lenient(path, trace, prepared, flags, session);
+    if (flags.lenient === true) return await lenient(path, trace, subject, flags, session);
     const replayed = await watched(path, trace, prepared, flags, session, inspection?.observers);
     return strict(path, trace, isWhole, prepared, flags, session, { ...replayed, other });
   } catch (error) {
@@ -67,7 +69,7 @@ function notReplayed(
     io.print(`${JSON.stringify({ ...result, divergence, host })}\n`);
   } else {
     io.print(`${paint.bad(`${paint.no} diverged`)} since the trace was recorded:\n`);
-    io.print(`  ${lines.join('\n  ')}\nAdd --lenient to follow its events anyway.\n`);
+    io.print(`  ${lines.join('\n  ')}\nAdd --lenient to ask whether its failure is still there.\n`);
   }
   return ExitCode.diverged;
 }
@@ -126,42 +128,6 @@ const nondeterminismHint = `
 Either the protocol has changed, or a handler is not deterministic: it reads Date, Math.random
 or a variable outside its state. Use effects.now() and effects.choose() instead.
 `;
-
-function lenient(
-  path: string,
-  trace: Trace,
-  prepared: Prepared,
-  flags: ReplayFlags,
-  { io, paint }: Session,
-): ExitCode {
-  const { world, followed, hash, atEnd } = followPrepared(trace, prepared);
-  const { violation } = world;
-  const moment = (violation?.event ?? 0) < 0 ? 'start' : atEnd ? 'end' : 'event';
-  const performed = followed.performed.length;
-  const inexact = followed.inexact.length;
-  const skipped = followed.skipped.length;
-  const { seed } = trace.header;
-  const missing = violation === null ? (missingRules(prepared.scenario)?.message ?? null) : null;
-  const needs = violation === null ? [] : rareNeeds(trace);
-  if (missing !== null) io.note(`inconclusive: ${missing}\n`);
-  if (flags.json === true) {
-    const counts = { performed, inexact, skipped };
-    const result = { trace: path, outcome: 'followed', seed, events: performed, hash, violation };
-    io.print(`${JSON.stringify({ ...result, followed: counts, needs })}\n`);
-  } else {
-    const events = trace.events.length;
-    io.print(`followed ${performed} of ${count(events, 'event')}: ${skipped} skipped, `);
-    io.print(`${inexact} with different content\n`);
-    if (violation !== null)
-      io.print(`${paint.bad(paint.no)} ${violationText(violation, moment)}\n`);
-    else if (missing === null) io.print(`${paint.good(paint.yes)} no invariant is violated\n`);
-    io.print(rareText(needs));
-    io.print(`seed ${seed} · ${count(performed, 'event')} · hash ${hash}\n`);
-  }
-  if (missing !== null || (violation === null && trace.footer?.omitted))
-    return ExitCode.inconclusive;
-  return violation === null ? ExitCode.ok : ExitCode.violated;
-}
 
 function divergedText({ index, message }: Divergence): string {
   return index < 0 ? `at the start: ${message}` : `at event ${index}: ${message}`;

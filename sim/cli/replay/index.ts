@@ -14,7 +14,7 @@ export function registerReplay(program: Command, io: Io): void {
     .argument('<trace>', 'a trace file (.msgpack)')
     .option(
       '--lenient',
-      'follow the recorded order of events where possible, without comparing them',
+      'after a change of the code: search near the recorded run for its failure',
     )
     .option('--prints', 'show every event, and all that programs print')
     .option('--stacks', 'show the stack of each thread of the Linux nodes')
@@ -39,7 +39,7 @@ const help = helpAfterOptions({
     ['Record a trace', 'schism run scenarios/split-brain.yaml'],
     ['Replay it', 'schism replay out/split-brain-42.msgpack'],
     [
-      'Follow its order of events after the code has changed',
+      'Check it again after the code has changed',
       'schism replay out/split-brain-42.msgpack --lenient',
     ],
   ],

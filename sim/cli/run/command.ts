@@ -28,6 +28,7 @@ import {
   withMachineFlag,
   type Usable,
 } from '../input/index.ts';
+import { askFirst } from './regressions.ts';
 import { jsonOf } from './report-json.ts';
 import { needsIn, printHead, printResult, reasonOf } from './report.ts';
 import type { RunFlags } from './flags.ts';
@@ -43,7 +44,7 @@ export async function runCommand(
   if (flags.runs !== undefined) return many(files, flags.runs, flags, session);
   const opened = await openAll(files, flags, session);
   const { plans, junit } = planAll(opened, flags, session);
-  let isInterrupted = false;
+  let [isInterrupted, hasRegressed] = [false, false];
   const stopListening = io.onInterrupt(() => {
     isInterrupted = true;
     io.note('interrupted: stopping the run and saving its trace; press Ctrl-C again to exit now\n');
@@ -51,14 +52,18 @@ export async function runCommand(
   const outcomes: RunReport[] = [];
   const cases: TestCase[] = [];
   try {
-    for (const [i, plan] of plans.entries()) {
+    for (const [i, planned] of plans.entries()) {
       if (i > 0 && isInterrupted) break;
       if (i > 0 && flags.json !== true && flags.quiet !== true) io.print('\n');
+      const asked = await askFirst(planned, flags.regressions, io, () => isInterrupted);
+      const { plan } = asked;
+      hasRegressed ||= asked.isFailing;
       printHead(plan, flags, session);
       const warning = obstacleWarning(plan.open);
       if (warning !== null) io.note(`${warning}\n`);
       if (flags.verbose > 0) for (const remark of plan.open.remarks ?? []) io.note(`${remark}\n`);
       const outcome = await runOne(plan, flags, session, () => isInterrupted);
+      asked.keep(outcome);
       cases.push(caseOf(outcome));
       printResult(outcome, flags, session);
       if (flags.html && outcome.run.violation !== null) keepPage(outcome, session);
@@ -82,7 +87,8 @@ export async function runCommand(
     const values = outcomes.map(jsonOf);
     io.print(`${JSON.stringify(files.length === 1 ? values[0] : values)}\n`);
   } else if (outcomes.length > 1) io.print(summary(outcomes));
-  return worst(outcomes);
+  const code = worst(outcomes);
+  return hasRegressed && code === ExitCode.ok ? ExitCode.violated : code;
 }
 
 function textOf(error: unknown): string {
@@ -106,6 +112,7 @@ async function many(
     '--log': log,
     '--metrics': metrics,
     '--junit': junit,
+    '--regressions': flags.regressions,
   })
     .filter(([, value]) => value !== undefined)
     .map(([flag]) => flag);

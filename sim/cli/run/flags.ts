@@ -3,6 +3,7 @@ import type { GlobalOptions } from '../terminal/index.ts';
 
 export interface RunFlags extends GlobalOptions {
   readonly seed?: string;
+  readonly regressions?: string;
   readonly out?: string;
   /** The path of the run's log, in JSON lines. */
   readonly log?: string;

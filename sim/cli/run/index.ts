@@ -31,6 +31,7 @@ export function registerRun(program: Command, io: Io): void {
     .option('--junit <file>', 'write the results as JUnit XML, for CI')
     .option(...machineOption)
     .option(...jobsOption)
+    .option('--regressions <folder>', 'keep each failure in this folder, and try those first')
     .option('--json', 'print only the result, as JSON')
     .option('-q, --quiet', 'print one line for each scenario')
     .option('-v, --verbose', 'print every event; -vv also prints state changes', increase, 0)

@@ -39,6 +39,7 @@ export async function searchCommand(
     work: plan.work,
     jobs: plan.jobs,
     attempts: plan.shrinkAttempts,
+    regressions: { folder: flags.regressions, tell: (text) => io.note(`${text}\n`) },
     signal: interruption.signal,
     isOutOfTime,
     onProgress: (seen) => void (blocksText = `${progressText(shown, seen, io.clock() - since)}  `),

@@ -63,6 +63,7 @@ function inapplicableFlags(flags: SearchFlags): string[] {
     '--jobs': jobs !== '1',
     '--shrink-attempts': shrinkAttempts !== '1',
     '--coverage': coverage === true,
+    '--regressions': flags.regressions !== undefined,
     '--faults': flags.faults !== undefined,
     '--machine': flags.machine !== undefined,
   };

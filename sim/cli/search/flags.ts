@@ -13,6 +13,7 @@ export interface SearchFlags extends GlobalOptions {
   readonly seed?: string;
   readonly shrinkAttempts: string;
   readonly coverage?: boolean;
+  readonly regressions?: string;
   readonly out?: string;
   readonly json?: boolean;
 }

@@ -51,6 +51,7 @@ export function registerSearch(program: Command, io: Io): void {
       '-o, --out <path>',
       'the folder or file for the failing scenario and trace (default: out/)',
     )
+    .option('--regressions <folder>', 'keep each failure in this folder, and try those first')
     .option('--json', 'print only the result, as JSON')
     .addHelpText('after', help)
     .action(async (file: string, _flags: object, command: Command) => {

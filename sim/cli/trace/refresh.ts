@@ -1,5 +1,12 @@
 /** `schism trace refresh`: updates stored traces after a protocol has changed. */
-import { failureIn, recordFailure, minimize, openTrace } from '../../pipeline/index.ts';
+import {
+  answerText,
+  knownIn,
+  recheck,
+  recordFailure,
+  minimize,
+  openTrace,
+} from '../../pipeline/index.ts';
 import type { Subject } from '../../load/run/index.ts';
 import { packageVersion } from '../../support/package/index.ts';
 import { joinParts, replayPrepared, runScenario, type Trace } from '../../trace/index.ts';
@@ -63,14 +70,13 @@ async function refreshed(trace: Trace, signal: AbortSignal): Promise<Refreshed> 
   const subject = await openTrace(trace);
   const { divergence } = replayPrepared(trace, subject.prepare(seed));
   if (divergence === null) return { outcome: 'same', text: 'the same run', bytes: null };
-  const failure = await failureIn(trace);
-  if (failure === null) return ranAgain(trace, subject);
-  const minimized = await minimize(failure, { jobs: defaultJobs(), signal });
-  const { invariant } = failure.violation;
-  if (minimized.shrunk === null) {
-    const text = `replaying its events no longer violates ${invariant}: ${divergence.message}`;
-    return { outcome: 'lost', text, bytes: null };
-  }
+  const known = knownIn(trace, subject);
+  if (known === null) return ranAgain(trace, subject);
+  const answer = await recheck(known, () => signal.aborted);
+  if (answer.outcome !== 'still-fails' || answer.failure === null)
+    return { outcome: 'lost', text: answerText(known, answer), bytes: null };
+  const minimized = await minimize(answer.failure, { jobs: defaultJobs(), signal });
+  const { invariant } = known;
   const kept = recordFailure(minimized);
   if (kept === null)
     return {

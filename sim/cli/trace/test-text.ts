@@ -2,47 +2,43 @@
 import { dirname, relative } from 'node:path';
 import { isCore } from '../../compiled/index.ts';
 import { draftOf } from '../../load/run/index.ts';
-import { moduleNamedIn, PROGRAMS, setting, stateMachineIn } from '../../scenario/index.ts';
+import { moduleNamedIn, setting, stateMachineIn } from '../../scenario/index.ts';
 import { TIMEOUT } from '../../support/test-runner/index.ts';
-import { runScenario, type Trace } from '../../trace/index.ts';
+import type { Trace } from '../../trace/index.ts';
 import { UsageError } from '../terminal/index.ts';
-import { openTrace } from '../../pipeline/index.ts';
+import { knownIn, openTrace, recheck } from '../../pipeline/index.ts';
 
 /**
- * The test embeds the scenario. Throws if the scenario alone, without the trace's events, does not
- * reproduce the violation. `out` is the path of the test, or null for standard output.
+ * The test embeds the scenario. Throws if the trace has no violation that a test could check. `out`
+ * is the path of the test, or null for standard output.
  */
 export async function traceVitest(trace: Trace, out: string | null): Promise<string> {
-  const { seed } = trace.header;
-  const subject = await openTrace(trace);
-  const { violation } = runScenario(subject.prepare(seed));
-  if (violation === null) {
+  const known = knownIn(trace, await openTrace(trace));
+  const answer = known && (await recheck(known));
+  if (!known || !answer?.failure) {
     const why =
       "the trace's scenario alone violates no invariant, so it cannot be exported as a test";
     throw new UsageError(`${why}; use schism replay to reproduce the recorded events`);
   }
+  const { subject, ...past } = known;
+  const { violation } = answer.failure;
   const { text } = draftOf(subject).with(setting({ expect: 'holds' }));
   const named = moduleNamedIn(text) ?? stateMachineIn(text);
   const module = named !== null && isCore(named) ? null : named;
-  const given = ['scenario', quoted(seed), ...(module === null ? [] : ['protocol'])];
+  const given = ['scenario', 'failure', ...(module === null ? [] : ['protocol'])];
   const title = `${violation.invariant} holds: ${subject.scenario.name}`;
-  const [arrow, make] =
-    subject.scenario.protocol === PROGRAMS
-      ? ['async () =>', 'await GeneratedScenario.open']
-      : ['() =>', 'new GeneratedScenario'];
   return [
     `/** Regression test for: ${violation.message.replaceAll('*/', '* /')}. */`,
-    "import { expect, test } from 'vitest';",
-    "import { GeneratedScenario, runMatchers } from 'schism/property';",
+    "import { test } from 'vitest';",
+    "import { assertFixed } from 'schism/property';",
     ...(module === null ? [] : [`import * as protocol from ${quoted(seenFrom(out, module))};`]),
-    '',
-    'expect.extend(runMatchers);',
     '',
     `const scenario = \`\n${text.trim().replaceAll(/[\\`]|\$\{/g, String.raw`\$&`)}\n\`;`,
     '',
-    `test(${quoted(title)}, ${arrow} {`,
-    `  const run = ${make}(${given.join(', ')});`,
-    `  expect(run).toHold(${quoted(violation.invariant)});`,
+    `const failure = ${JSON.stringify(past, null, 2)};`,
+    '',
+    `test(${quoted(title)}, async () => {`,
+    `  await assertFixed(${given.join(', ')});`,
     `}, ${TIMEOUT});`,
     '',
   ].join('\n');

@@ -17,6 +17,11 @@ export function overdueBefore(world: World, event: PendingEvent): PendingEvent |
   const oldest = world.keepsOrder ? sentBefore(world.schedule, event)[0] : undefined;
   if (oldest !== undefined) return overdueBefore(world, oldest) ?? oldest;
   if (world.config.pausable !== undefined) return firstInTime(world, event);
+  return expiredLease(world, event);
+}
+
+/** The earliest lease timer of the event's node that is due before the event. */
+function expiredLease(world: World, event: PendingEvent): PendingEvent | null {
   const { leaseTimers } = world.protocol;
   const node = world.nodes[event.actor];
   if (leaseTimers === undefined || node === undefined) return null;
@@ -26,4 +31,16 @@ export function overdueBefore(world: World, event: PendingEvent): PendingEvent |
     if (first === null || timer.deadline < first.deadline) first = timer;
   }
   return first === null ? null : world.schedule.timerEvent(first);
+}
+
+/** Fires the lease timers that must precede an event that a schedule has chosen. Returns them. */
+export function expireLeases(world: World, event: PendingEvent): PendingEvent[] {
+  const fired: PendingEvent[] = [];
+  while (world.violation === null) {
+    const lease = expiredLease(world, event);
+    if (lease === null || lease === event) break;
+    fired.push(lease);
+    world.perform(lease);
+  }
+  return fired;
 }

@@ -1,7 +1,7 @@
 /** The step of action.yml: runs scenarios, and reports to the job and the pull request. */
 import { spawnSync } from 'node:child_process';
-import { appendFileSync, readdirSync, rmSync } from 'node:fs';
-import { join } from 'node:path';
+import { appendFileSync, cpSync, readdirSync, rmSync } from 'node:fs';
+import { join, relative } from 'node:path';
 import { ExitCode, isFolder } from '../../cli/terminal/index.ts';
 import { comment } from './comment.ts';
 import { reportOf, type Failure } from './report.ts';
@@ -37,7 +37,12 @@ function filesAt(path: string): string[] {
 /** Runs a scenario in its own process, so that an invalid file does not stop the others. */
 function failureOf(file: string, out: string): Failure | null {
   const main = join(import.meta.dirname, '../../cli/main.js');
-  const args = [main, 'run', '--no-color', '--out', out, '--', file];
+  const folder = env['INPUT_REGRESSIONS'];
+  const own = relative('.', file)
+    .replace(/\.ya?ml$/i, '')
+    .replaceAll('..', '_');
+  const kept = folder ? ['--regressions', join(folder, own)] : [];
+  const args = [main, 'run', '--no-color', '--out', out, ...kept, '--', file];
   const { status, stdout, stderr } = spawnSync(process.execPath, args, {
     encoding: 'utf8',
     maxBuffer: Infinity,
@@ -47,6 +52,9 @@ function failureOf(file: string, out: string): Failure | null {
   process.stdout.write(stdout);
   process.stderr.write(stderr);
   const text = stdout + stderr.replaceAll(/^::.*\n/gm, '');
+  // New files reach the author with the traces.
+  if (status !== ExitCode.ok && folder && isFolder(join(folder, own)))
+    cpSync(join(folder, own), join(traces, 'regressions', own), { recursive: true });
   if (status !== ExitCode.ok) return { code: status ?? ExitCode.internal, text };
   rmSync(out, { recursive: true, force: true });
   return null;

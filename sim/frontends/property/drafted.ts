@@ -5,6 +5,8 @@
 import * as fc from 'fast-check';
 
 export interface Drafting<Draft, T> {
+  /** A value that comes before any that is drawn. */
+  first?(): fc.Value<T> | undefined;
   draw(mrng: fc.Random): Draft;
   make(draft: Draft): T;
   /** Simpler drafts, the biggest simplification first. */
@@ -20,7 +22,7 @@ export class Drafted<Draft, T> extends fc.Arbitrary<T> {
   }
 
   generate(mrng: fc.Random): fc.Value<T> {
-    return this.toValue(this.drafting.draw(mrng));
+    return this.drafting.first?.() ?? this.toValue(this.drafting.draw(mrng));
   }
 
   /** Only values that were generated here have a draft. */

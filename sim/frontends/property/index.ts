@@ -4,6 +4,7 @@
  */
 export { faultPlans, planKinds } from './fault-plans.ts';
 export type { FaultPlan, FaultPlansOptions, PlanKind } from './fault-plans.ts';
+export { assertFixed } from './fixed.ts';
 export { GeneratedScenario } from './generated.ts';
 export type { Recording } from '../../pipeline/index.ts';
 export { historyMatchers } from './matchers.ts';

@@ -8,6 +8,7 @@ import { causeText, formatStory, keptText, rareNeeds, rareText } from '../../rep
 import { replayStory, shrinkText } from '../../report/index.ts';
 import { withStory } from '../../trace/index.ts';
 import { GeneratedScenario } from './generated.ts';
+import { keepRegression } from './regressions.ts';
 import { describeSchedule, Schedule } from './schedule.ts';
 
 /**
@@ -51,6 +52,7 @@ function report<T>(details: fc.RunDetails<T>, folder: string, requireAllRuns: bo
   const run = values.find((one) => one instanceof Schedule || one instanceof GeneratedScenario);
   const usual = () => fc.defaultReportMessage(details) ?? 'Property failed';
   if (run === undefined) throw new Error(usual(), cause === null ? {} : { cause });
+  keepRegression(run);
   const place = (kept: Recording) => freePlace(run, seed, folder, kept);
   const told = run instanceof Schedule ? scheduleText(run, place) : scenarioText(run, place);
   const said = cause instanceof Error ? cause.message : fc.stringify(cause);

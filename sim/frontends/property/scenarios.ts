@@ -7,7 +7,9 @@ import { drawFaults, planOf, sooner, type FaultPlansOptions } from './fault-plan
 import { GeneratedScenario } from './generated.ts';
 import { drawOperations, shorter, workloadOf } from './operations.ts';
 import type { ClientOperationsOptions, OperationsDraft } from './operations.ts';
-import type { ProtocolModule, SubjectInput } from '../../load/run/index.ts';
+import { PastValues } from './regressions.ts';
+import { withTimeline, type Failure } from '../../pipeline/index.ts';
+import { subject, type ProtocolModule, type SubjectInput } from '../../load/run/index.ts';
 
 export interface ScenariosOptions {
   /** The fields shared by all generated scenarios: protocol, options, mutants and expectations. */
@@ -22,6 +24,8 @@ export interface ScenariosOptions {
   readonly faults?: Omit<FaultPlansOptions, 'nodes'>;
   /** Each scenario runs at least this long after its last fault. Default 10,000. */
   readonly faultFreeMs?: number;
+  /** A folder whose failures are the first values. `reporter` adds new ones to it. */
+  readonly regressions?: string;
   /** The earlier name of `faultFreeMs`. */
   readonly peaceMs?: number;
 }
@@ -40,7 +44,12 @@ interface Draft {
  */
 export function scenarios(options: ScenariosOptions): fc.Arbitrary<GeneratedScenario> {
   const { nodes: [least, most] = [3, 5], clients = {}, faults = {} } = options;
+  const { base, module, regressions } = options;
+  const smallest = () => subject({ ...base, cluster_config: { nodes: least } }, module);
+  const past =
+    regressions === undefined ? null : new PastValues(regressions, smallest(), scenarioOf);
   return new Drafted<Draft, GeneratedScenario>({
+    first: () => past?.next(),
     draw: (mrng) => ({
       nodes: mrng.nextInt(least, most),
       faults: drawFaults(mrng, faults),
@@ -48,10 +57,18 @@ export function scenarios(options: ScenariosOptions): fc.Arbitrary<GeneratedScen
       latencyMs: mrng.nextInt(1, 50),
       seed: mrng.nextInt(0, 0x7fff_ffff),
     }),
-    make: (draft) =>
-      new GeneratedScenario(inputOf(draft, options), String(draft.seed), options.module),
+    make(draft) {
+      const run = new GeneratedScenario(inputOf(draft, options), String(draft.seed), module);
+      return past?.own(run) ?? run;
+    },
     simpler: (draft) => simpler(draft, least),
   });
+}
+
+function scenarioOf({ subject: of, seed, timeline }: Failure): GeneratedScenario | null {
+  const written = timeline === undefined ? of : withTimeline(of, seed, timeline);
+  const run = written && new GeneratedScenario(written, seed);
+  return run?.holds() === false ? run : null;
 }
 
 function* simpler(draft: Draft, least: number): Generator<Draft> {

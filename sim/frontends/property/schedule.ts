@@ -1,6 +1,6 @@
 /** A run as a fast-check value: its sequence of named events, and its outcome. */
 import * as fc from 'fast-check';
-import type { Violation, World } from '../../engine/index.ts';
+import { expireLeases, type Violation, type World } from '../../engine/index.ts';
 import { historyOf, type ClientHistory } from '../../history/index.ts';
 import {
   describe,
@@ -12,7 +12,7 @@ import {
 import type { Failure, Recording, Minimized, RecordedRun, Saved } from '../../pipeline/index.ts';
 import type { Subject } from '../../load/run/index.ts';
 import { variantOf, type Variant } from '../../search/shrink/index.ts';
-import { followSteps, type Step } from '../../trace/index.ts';
+import { findOldest, followSteps, wantedOf, type Step } from '../../trace/index.ts';
 import { holdsIn } from './holds.ts';
 
 /** The outcome of a run. Its events are recorded only on demand. */
@@ -166,7 +166,15 @@ function follow(subject: Subject, seed: string, variant: Variant, steps: readonl
   const world = variantWorld(subject, variant, seed, null);
   if (world === null) throw new Error('the variant of a schedule has to exist');
   notes.watch(world);
-  followSteps(world, steps);
+  for (const step of steps) {
+    // Removing a step must not prolong a lease.
+    const wanted = step.fault === undefined ? wantedOf(world, step.identity) : null;
+    const event =
+      wanted &&
+      (findOldest(world, wanted, step.nth) ?? findOldest(world, { ...wanted, content: null }));
+    if (event !== null) expireLeases(world, event);
+    followSteps(world, [step]);
+  }
   const atEnd = world.violation === null && world.finish() !== null;
   const { violation } = world;
   const recorded = { steps: notes.steps, labels: notes.labels, atEnd };

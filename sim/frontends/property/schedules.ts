@@ -10,6 +10,7 @@ import type { Subject } from '../../load/run/index.ts';
 import type { StatedFaults } from '../../scenario/index.ts';
 import { randomStrategyOf, SearchContext, SHARED_SEED } from '../../search/index.ts';
 import type { Portfolio, Scope } from '../../search/index.ts';
+import { keepRegression, PastValues } from './regressions.ts';
 import { Schedule, scheduleOf } from './schedule.ts';
 
 export interface SchedulesOptions {
@@ -27,6 +28,8 @@ export interface SchedulesOptions {
    * 100 values makes 6,400 runs. Default 1.
    */
   readonly batch?: number;
+  /** A folder whose failures are the first values. New ones are added to it. */
+  readonly regressions?: string;
 }
 
 /** Random schedules of a subject. */
@@ -42,22 +45,30 @@ export class ScheduleArbitrary extends fc.Arbitrary<Schedule> {
   private readonly portfolio: Portfolio;
   private readonly context: SearchContext;
   private readonly batch: number;
+  private readonly past: PastValues<Schedule> | null;
 
   constructor(subject: Subject, options: SchedulesOptions) {
     super();
-    const { faults, batch = 1, ...rest } = options;
+    const { faults, batch = 1, regressions, ...rest } = options;
     this.subject = faults === undefined ? subject : withFaultModel(subject, faults, 'faults');
     const { makeWorld, scope, portfolio } = searchOf(this.subject, { ...rest, seed: SHARED_SEED });
     this.portfolio = portfolio;
     this.context = new SearchContext(makeWorld, scope, SHARED_SEED);
     this.batch = batch;
+    this.past =
+      regressions === undefined
+        ? null
+        : new PastValues(regressions, this.subject, (one) => scheduleOf(minimizeNow(one)));
   }
 
   generate(mrng: fc.Random): fc.Value<Schedule> {
+    const past = this.past?.next();
+    if (past !== undefined) return new fc.Value(past.value, 'shrunk' satisfies Context);
     let schedule = this.runSchedule(drawRunSeed(mrng));
     for (let i = 1; i < this.batch && schedule.holds(); i++) {
       schedule = this.runSchedule(drawRunSeed(mrng));
     }
+    this.past?.own(schedule);
     return new fc.Value(schedule, undefined);
   }
 
@@ -76,7 +87,12 @@ export class ScheduleArbitrary extends fc.Arbitrary<Schedule> {
    */
   shrink(value: Schedule, context?: unknown): fc.Stream<fc.Value<Schedule>> {
     if ((context as Context) === 'shrunk') return fc.Stream.nil();
-    return fc.stream(candidates(value));
+    return fc.stream(candidates(value)).map((candidate) => {
+      this.past?.own(candidate.value);
+      // Only a counterexample is shrunk, so it is kept even without `reporter`.
+      if (candidate.context === 'shrunk') keepRegression(candidate.value);
+      return candidate;
+    });
   }
 
   private runSchedule(runSeed: number): Schedule {

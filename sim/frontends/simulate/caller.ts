@@ -1,5 +1,6 @@
 /** Finds the calling test file, against which relative paths are resolved. */
 import { existsSync } from 'node:fs';
+import { relative, resolve } from 'node:path';
 import { fileURLToPath } from 'node:url';
 
 /** The file that called `entry`; null for a call from the REPL or from evaluated code. */
@@ -29,4 +30,9 @@ function pathOf(name: string | null | undefined): string | null {
   if (typeof name !== 'string' || name.startsWith('node:')) return null;
   const path = name.startsWith('file:') ? fileURLToPath(name) : name.replace(/[?#].*$/, '');
   return existsSync(path) ? path : existsSync(name) ? name : null;
+}
+
+/** A path that a test in `folder` may have given, as seen from the working directory. */
+export function pathFrom(folder: string, path: string | undefined): string | undefined {
+  return path && (relative('.', resolve(folder, path)) || '.');
 }

@@ -145,6 +145,8 @@ export interface SimulateOptions<Name extends string = string> {
   readonly seed?: number;
   /** One strategy in place of the portfolio, such as `'timelines'`. */
   readonly strategy?: string;
+  /** A folder of this test, relative to its file. Failures are kept there, and tried first. */
+  readonly regressions?: string;
   /** Ends the search or the shrink early. What was found by then is reported. */
   readonly signal?: AbortSignal;
 }
@@ -181,6 +183,7 @@ export interface CheckedOptions {
   readonly hasDefaultDuration: boolean;
   readonly seed: number | undefined;
   readonly strategy: string;
+  readonly regressions?: string | undefined;
   readonly signal: AbortSignal | undefined;
 }
 
@@ -233,6 +236,7 @@ const schema = z.strictObject({
   duration: duration.optional(),
   seed: z.int().min(0).max(Number.MAX_SAFE_INTEGER).optional(),
   strategy: z.enum(strategiesWithinModel).default('portfolio'),
+  regressions: z.string().min(1).optional(),
   signal: z.instanceof(AbortSignal).optional(),
 });
 

@@ -10,8 +10,9 @@ import type { Searched, SearchOptions } from './searched.ts';
  * command and the path of its HTML report.
  */
 export async function search(scenario: string, options: SearchOptions = {}): Promise<Searched> {
-  const file = relative('.', resolve(dirname(callerOf(search) ?? '.'), scenario));
+  const folder = dirname(callerOf(search) ?? '.');
+  const file = relative('.', resolve(folder, scenario));
   // Loaded lazily, so that other uses of the package do not pay for it.
   const { searched } = inMainRealm('./searched.js', await import('./searched.ts'));
-  return searched(file, options);
+  return searched(file, options, folder);
 }

@@ -34,6 +34,7 @@ import { formatProblems, hint, shapeProblems, statedFaults } from '../../scenari
 import { machineNames, nodeKindOf, type MachineName } from '../../scenario/index.ts';
 import { MOST_JOBS } from '../../support/threads/index.ts';
 import { duration } from '../../support/values/index.ts';
+import { pathFrom } from './caller.ts';
 import { SimulationError } from './error.ts';
 import type { Faults } from './options.ts';
 import { runnerTimeout } from './runner-timeout.ts';
@@ -48,12 +49,13 @@ const schema = z.strictObject({
   out: z.string().optional(),
   faults: statedFaults.optional(),
   machine: z.enum(machineNames).optional(),
+  regressions: z.string().min(1).optional(),
   signal: z.instanceof(AbortSignal).optional(),
 });
 
 /** Throws a `SimulationError` or a `UsageError` where the test has to fail. */
-export function searched(file: string, options: SearchOptions): Promise<Searched> {
-  return searchFile(file, options).catch((error: unknown) => {
+export function searched(file: string, options: SearchOptions, folder = '.'): Promise<Searched> {
+  return searchFile(file, options, folder).catch((error: unknown) => {
     throw inconclusiveError(file, stopVerdict(error));
   });
 }
@@ -63,7 +65,7 @@ function inconclusiveError(file: string, verdict: Verdict): SimulationError {
   return new SimulationError(`inconclusive: ${file}: ${reasons}`, { verdict });
 }
 
-async function searchFile(file: string, options: SearchOptions): Promise<Searched> {
+async function searchFile(file: string, options: SearchOptions, folder: string): Promise<Searched> {
   const timeout = runnerTimeout(options);
   const mistakes = shapeProblems(schema, options).map(({ path: [name], at, message }) =>
     at === 'key'
@@ -103,6 +105,10 @@ async function searchFile(file: string, options: SearchOptions): Promise<Searche
   const budget = budgetOf(runs, time !== undefined && !requireAllRuns);
   const { totals, failures } = await findDistinct(target, {
     ...budget,
+    regressions: {
+      folder: pathFrom(folder, given.regressions),
+      tell: (line) => console.warn(line),
+    },
     jobs: { threads: jobs ?? 1, isLazy: false },
     isOutOfTime,
     shrink: { isOutOfTime },
@@ -152,6 +158,8 @@ export interface SearchOptions {
   readonly faults?: Faults;
   /** For programs: in place of the scenario's `machine`. */
   readonly machine?: MachineName;
+  /** A folder of this test, relative to its file. Failures are kept there, and tried first. */
+  readonly regressions?: string;
   /** Ends the search or the shrink early. What was found by then is reported. */
   readonly signal?: AbortSignal;
 }

@@ -32,6 +32,7 @@ import type { Covered, Subject } from '../../load/run/index.ts';
 import { Draft, hasPhases, withClients } from '../../scenario/index.ts';
 import { firstSeedNear } from '../../search/index.ts';
 import { formatDuration } from '../../support/values/index.ts';
+import { pathFrom } from './caller.ts';
 import { withServices } from './compose.ts';
 import { SimulationError } from './error.ts';
 import { failureText, fileNameOf, reproduceText, saveFailure, saveUnshrunk } from './failure.ts';
@@ -154,6 +155,10 @@ export async function testPrograms(
   const { totals, failures: distinct } = await findDistinct(target, {
     ...budget,
     goesOn: isTest,
+    regressions: {
+      folder: pathFrom(folder, options.regressions),
+      tell: (line) => watcher.warn(line),
+    },
     isOutOfTime,
     ...(signal && { signal }),
     shrink: { until },

@@ -26,7 +26,17 @@ export function testText(
     imports: { schism: ['simulate', ...(isTyped ? [`type ${type}`] : [])] },
     declarations: `const service${isTyped ? `: ${type}` : ''} = {\n${indented(all)}\n};`,
     tests: tests.map(({ title, comment, options, client: own }) => {
-      const given = ['...service', ...fields(options, WIDTH - 4), ...(own ? [own] : [])];
+      const name = title
+        .toLowerCase()
+        .match(/[a-z\d]+/g)
+        ?.join('-')
+        .slice(0, 80);
+      const regressions = `./regressions/${name ?? 'service'}`;
+      const given = [
+        '...service',
+        ...fields({ ...options, regressions }, WIDTH - 4),
+        ...(own ? [own] : []),
+      ];
       return {
         title: quote(title),
         ...(comment !== undefined && { comment: comment.replaceAll(/[\s\p{C}]+/gu, ' ') }),

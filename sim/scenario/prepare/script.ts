@@ -4,6 +4,7 @@ import {
   eventIdentity,
   eventLabel,
   eventStem,
+  expireLeases,
   findPending,
   mayHappen,
   type PendingEvent,
@@ -48,7 +49,8 @@ function performStep(world: World, step: ScriptStep, untilUs: number): string | 
     case 'drop':
     case 'duplicate': {
       const event = findPending(world, step.event) ?? findRevised(world, step.event);
-      if (event === null) return notPending(world, step.event);
+      if (event === null)
+        return expired.get(world)?.delete(step.event) ? null : notPending(world, step.event);
       return actOn(world, step.type, event);
     }
   }
@@ -74,7 +76,7 @@ function actOn(
 ): null {
   switch (action) {
     case 'perform':
-      world.perform(event);
+      performAfterLeases(world, event);
       return null;
     case 'hold':
       world.schedule.hold(event);
@@ -88,12 +90,25 @@ function actOn(
   }
 }
 
+/** The lease timers that fired without a step. A later step that names one is already done. */
+const expired = new WeakMap<World, Set<string>>();
+
+/** A lease ends on time, as in a search, even if the schedule leaves its timer out. */
+function performAfterLeases(world: World, event: PendingEvent): void {
+  const fired = expireLeases(world, event).map((lease) => eventStem(world, lease));
+  if (fired.length > 0) {
+    expired.set(world, new Set([...(expired.get(world) ?? []), ...fired]));
+    if (world.violation !== null || !world.schedule.has(event) || !mayHappen(world, event)) return;
+  }
+  world.perform(event);
+}
+
 function performNow(world: World, fault: Fault): null {
   world.perform(world.scheduleFault(world.now, fault));
   if (fault.kind !== 'request' || world.violation !== null) return null;
   // A scheduled request reaches the node immediately. A node that is down never sees it.
   const request = findPending(world, `${fault.node}<-script ${fault.command.type}`);
-  if (request !== null) world.perform(request);
+  if (request !== null) performAfterLeases(world, request);
   return null;
 }
 

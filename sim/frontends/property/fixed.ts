@@ -1,0 +1,32 @@
+/** What a test from `schism trace export` calls. */
+import { subject as subjectFrom, type ProtocolModule } from '../../load/run/index.ts';
+import { answerText, recheck, save, type PastFailure } from '../../pipeline/index.ts';
+import { causeText, keptText } from '../../report/index.ts';
+import { maskSecrets, plainStyle } from '../../support/io/index.ts';
+import { GeneratedScenario } from './generated.ts';
+
+/**
+ * Rejects if a run of this scenario, or one near it, violates an invariant, and saves that run in
+ * the folder `out`. It also rejects if the invariant of the past failure could not be tested.
+ */
+export async function assertFixed(
+  scenario: string,
+  past: PastFailure,
+  module?: ProtocolModule,
+): Promise<void> {
+  const subject = module
+    ? subjectFrom(scenario, module)
+    : (await GeneratedScenario.open(scenario, past.seed)).subject;
+  const known = { ...past, subject };
+  const answer = await recheck(known);
+  const { outcome, failure } = answer;
+  if (outcome === 'not-found') return;
+  const notes: string[] = [];
+  const style = plainStyle(notes);
+  const place = { name: `${past.invariant}-${past.seed}`, out: undefined };
+  const saved =
+    failure && save({ failure, shrunk: null, found: null, lengths: [] }, subject, place, style);
+  const files = saved?.paths ? keptText(saved.paths, style) : notes.join('');
+  const story = saved === null ? '' : `\n\n${causeText(saved, style)}\n${files}`;
+  throw new Error(maskSecrets(answerText(known, answer) + story).trimEnd());
+}

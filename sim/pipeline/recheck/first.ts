@@ -1,0 +1,55 @@
+/** A search that asks the past failures first, and keeps its new ones. */
+import { minimizeFailure, type FindOptions, type Shortest } from '../find.ts';
+import { kindOf, shapeOf } from '../grouping.ts';
+import { recordFailure } from '../record.ts';
+import { expectsViolation, type Target } from '../target.ts';
+import { SearchTotals } from '../totals.ts';
+import { Regressions } from './folder.ts';
+
+export interface Distinct {
+  readonly shortest: Shortest;
+  /** The number of its run. With consecutive seeds, its seed is the target's plus this. */
+  readonly run: number;
+}
+
+export interface Findings {
+  readonly totals: SearchTotals;
+  readonly failures: readonly Distinct[];
+}
+
+export interface RegressionOptions extends FindOptions {
+  /** `tell` gets a line for each file. */
+  readonly regressions?: {
+    readonly folder: string | undefined;
+    readonly tell: (line: string) => void;
+  };
+}
+
+/** `searchAnew` is called only if no past failure is found again. */
+export async function regressionsFirst(
+  target: Target,
+  options: RegressionOptions,
+  searchAnew: () => Promise<Findings>,
+): Promise<Findings> {
+  const { regressions: asked, signal, isOutOfTime } = options;
+  if (asked?.folder === undefined || expectsViolation(target)) return searchAnew();
+  const regressions = new Regressions(asked.folder, target.subject, asked.tell);
+  const failing = await regressions.ask(() => signal?.aborted === true || !!isOutOfTime?.());
+  const [totals, groups] = [new SearchTotals(), new Map<string, Distinct>()];
+  for (const failure of failing) {
+    const { seed: worldSeed, violation, steps, atEnd } = failure;
+    const found = { run: totals.runs++, arm: 'regressions', worldSeed, violation, steps, atEnd };
+    totals.found ??= found;
+    totals.events += steps.length;
+    const shortest = await minimizeFailure(failure, found, options);
+    const group = `${kindOf(violation)} ${shapeOf(shortest.shrunk)}`;
+    if (!groups.has(group)) groups.set(group, { shortest, run: found.run });
+  }
+  const all = groups.size > 0 ? { totals, failures: [...groups.values()] } : await searchAnew();
+  for (const { shortest } of all.failures) {
+    const kept = recordFailure(shortest);
+    if (kept !== null) regressions.keep(kept.trace, shortest.failure.subject);
+    else asked.tell(`warning: no scenario repeats this failure, so it is not in ${asked.folder}`);
+  }
+  return all;
+}

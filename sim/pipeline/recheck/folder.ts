@@ -1,0 +1,145 @@
+/** A test's folder of regression files. Files are only ever added to it. */
+import { createHash } from 'node:crypto';
+import { existsSync, readdirSync } from 'node:fs';
+import { join } from 'node:path';
+import { permits } from '../../faults/index.ts';
+import { catalogue } from '../../load/registry/index.ts';
+import {
+  draftOf,
+  openAsWritten,
+  readSubject,
+  subjectOf,
+  type Subject,
+} from '../../load/run/index.ts';
+import { faultOf, searchedModelOf } from '../../scenario/index.ts';
+import { decodeText, isFile, isFolder, maskSecrets, readBytes } from '../../support/io/index.ts';
+import { UsageError, writeWhole } from '../../support/io/index.ts';
+import { printable } from '../../support/values/index.ts';
+import type { Trace } from '../../trace/index.ts';
+import type { Failure } from '../failure.ts';
+import { withoutDrawnFaults } from '../fault-model.ts';
+import { violationOf } from '../from-trace.ts';
+import { kindOf } from '../grouping.ts';
+import { editsOf, parseRegression, regressionText } from './file.ts';
+import { knownIn, type Known } from './known.ts';
+import { answerText, recheck, recheckNow, type Answer } from './recheck.ts';
+
+/** Not `.yaml`, which commands and editors take for a scenario. */
+const ENDING = '.regression';
+
+export class Regressions {
+  private readonly folder: string;
+  private readonly test: Subject;
+  private readonly tell: (line: string) => void;
+  /** The kinds of violations that a file already leads to. */
+  private readonly failing = new Set<string>();
+
+  constructor(folder: string, test: Subject, tell: (line: string) => void) {
+    if (folder === '' || (existsSync(folder) && !isFolder(folder)))
+      throw new UsageError(`regressions: "${folder}" is not a folder; name one, or a new path`);
+    this.folder = folder;
+    this.test = withoutDrawnFaults(test);
+    this.tell = (line) => tell(printable(maskSecrets(line)));
+  }
+
+  /** Asks every file, and returns the failures that they lead to. */
+  async ask(isOver?: () => boolean): Promise<Failure[]> {
+    return (await this.answers(isOver)).flatMap(({ failure }) => failure ?? []);
+  }
+
+  async answers(isOver?: () => boolean): Promise<Answer[]> {
+    const answers: Answer[] = [];
+    for (const [path, read] of this.read()) {
+      const subject = await this.withNodes(read.subject);
+      const known = subject && { ...read, subject };
+      if (known === null) this.skip(path, 'its nodes cannot be loaded');
+      else answers.push(this.take(path, known, await recheck(known, isOver)));
+    }
+    return answers;
+  }
+
+  askNow(): Failure[] {
+    return [...this.read()].flatMap(
+      ([path, known]) => this.take(path, known, recheckNow(known)).failure ?? [],
+    );
+  }
+
+  /** Adds the failure of a trace. `of` has the catalogue that its scenario needs. */
+  keep(trace: Trace, of: Subject): void {
+    const violation = violationOf(trace);
+    if (violation === null || this.failing.has(kindOf(violation))) return;
+    const written = subjectOf(trace.header.scenario.text, of.file, of.catalogue);
+    const text = regressionText(knownIn(trace, written) as Known, violation.message, this.test);
+    // Processes that write one name at once write the same text.
+    const hash = createHash('sha256').update(text).digest('hex').slice(0, 8);
+    const name = maskSecrets(violation.invariant).replaceAll(/\W+/g, '-').slice(0, 60);
+    const path = join(this.folder, `${name}-${hash}${ENDING}`);
+    if (existsSync(path)) return;
+    try {
+      writeWhole(path, text);
+      this.tell(`${path}: added; commit it, and later runs try this failure first`);
+    } catch (error) {
+      if (!(error instanceof UsageError)) throw error;
+      if (!existsSync(path)) this.tell(`warning: ${error.message}`);
+    }
+  }
+
+  private take(path: string, known: Known, answer: Answer): Answer {
+    const { outcome, failure } = answer;
+    const isOpen = failure === null && outcome !== 'not-found';
+    this.tell(`${isOpen ? 'warning: ' : ''}${path}: ${answerText(known, answer)}`);
+    if (failure && outcome === 'still-fails') this.failing.add(kindOf(failure.violation));
+    return answer;
+  }
+
+  private *read(): Generator<readonly [path: string, known: Known]> {
+    for (const name of this.names().filter((one) => one.endsWith(ENDING))) {
+      const path = join(this.folder, name);
+      try {
+        yield [path, this.open(path)];
+      } catch (error) {
+        if (!(error instanceof UsageError)) throw error;
+        this.skip(path, error.message);
+      }
+    }
+  }
+
+  private names(): string[] {
+    try {
+      return existsSync(this.folder) ? readdirSync(this.folder).toSorted() : [];
+    } catch {
+      throw new UsageError(`regressions: cannot read ${this.folder}; check its permissions`);
+    }
+  }
+
+  private skip(path: string, why: string): void {
+    this.tell(`warning: ${path} was not tried: ${why}; restore, correct or delete it`);
+  }
+
+  private open(path: string): Known {
+    const { test } = this;
+    if (!isFile(path)) throw new UsageError('it is not a file');
+    const bytes = readBytes(path, { readInput: () => new Uint8Array() }, ENDING);
+    const file = parseRegression(decodeText(bytes));
+    const read = readSubject(draftOf(test).with(editsOf(file, test)), test.file, test.catalogue);
+    const outdated = (why = '') => new UsageError(`it does not fit this test: ${why}`);
+    if (!read.ok) throw outdated(read.problems[0]?.message);
+    const model = searchedModelOf(test.scenario);
+    const own = faultsIn(test).map(({ kind }) => kind);
+    const foreign = faultsIn(read.open).find(
+      (fault) => model !== null && !own.includes(fault.kind) && !permits(model, fault),
+    );
+    if (foreign) throw outdated(`its ${foreign.kind} is not among the allowed faults`);
+    return { ...file, subject: read.open };
+  }
+
+  /** The nodes of a Maelstrom test are loaded for one size of the cluster. */
+  private async withNodes(subject: Subject): Promise<Subject | null> {
+    const [before, now] = [this.test, subject].map((one) => one.scenario.maelstrom?.node_count);
+    if (before === now) return subject;
+    const opened = await openAsWritten(subject.text, subject.file, catalogue);
+    return opened.ok ? opened.open : null;
+  }
+}
+
+const faultsIn = ({ scenario }: Subject) => scenario.faults.map(faultOf);

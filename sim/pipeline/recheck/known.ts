@@ -1,0 +1,56 @@
+/** A past failure, in a form that outlives changes of the code. */
+import type { Violation } from '../../engine/index.ts';
+import { rowOf, writeFault, type Fault, type WrittenStep } from '../../faults/index.ts';
+import { tryChanged, type Subject } from '../../load/run/index.ts';
+import { removing, setting } from '../../scenario/index.ts';
+import { stepOf, type Trace, type TraceEvent } from '../../trace/index.ts';
+import { violationOf, withTimelineApart } from '../from-trace.ts';
+import { kindOf } from '../grouping.ts';
+import { withTimeline } from '../record.ts';
+import { withNamedByzantineNodes } from '../variants.ts';
+import { anchorsIn, type Anchor } from './anchors.ts';
+
+/** What identifies a failure, apart from its scenario. */
+export interface PastFailure extends Pick<Violation, 'invariant'> {
+  readonly seed: string;
+  /** Tells the failures of one invariant apart. Default: any violation of it is the same. */
+  readonly kind?: string | undefined;
+  readonly anchors?: readonly Anchor[] | undefined;
+}
+
+export interface Known extends PastFailure {
+  /** Its `schedule` or its `faults` led to the violation. */
+  readonly subject: Subject;
+}
+
+/** `written` is the scenario of the trace. Null if the trace has no violation. */
+export function knownIn(trace: Trace, written: Subject): Known | null {
+  const violation = violationOf(trace);
+  if (violation === null) return null;
+  const { seed, order } = trace.header;
+  const past = { invariant: violation.invariant, kind: kindOf(violation), seed };
+  const { schedule, after_schedule: after } = written.scenario;
+  if (order === 'untimed' && (schedule.length === 0 || after === 'continue')) {
+    const scheduled = tryChanged(written, [
+      ...withNamedByzantineNodes(written.scenario),
+      ...removing('faults', 'random_faults', 'lesson'),
+      ...setting({ schedule: trace.events.flatMap(stepsFor), after_schedule: 'stop' }),
+    ]);
+    return { ...past, subject: scheduled ?? written };
+  }
+  const { subject, timeline } = withTimelineApart(written, seed);
+  if (timeline === undefined) return { ...past, subject: written };
+  const anchors = anchorsIn(trace, timeline.faults);
+  return { ...past, anchors, subject: withTimeline(subject, seed, timeline) ?? written };
+}
+
+/** The code may have changed, so the event is named without running anything. */
+function stepsFor(event: TraceEvent): WrittenStep[] {
+  const { identity, fault } = stepOf(event);
+  if (fault !== undefined)
+    return rowOf(fault.kind) && fault.kind !== 'end' ? [writeFault(fault as Fault)] : [];
+  // The step that makes a request also delivers it.
+  if (identity.includes('<-script ')) return [];
+  if (event.kind === 'invoke') return [identity];
+  return [`${/timer/i.test(event.kind) ? 'fire' : 'deliver'} ${identity}`];
+}

@@ -1,0 +1,184 @@
+/**
+ * Runs near a schedule. Where a step is not possible, other events happen until it is. No event
+ * overtakes one that a search would perform first, so correct code is not accused.
+ */
+import { byAge, EventKind, eventIdentity, eventStem, findPending } from '../../engine/index.ts';
+import { isEventual, mayHappen, overdueBefore } from '../../engine/index.ts';
+import type { PendingEvent, PrefixStep, World } from '../../engine/index.ts';
+import { scriptSteps, type Prepared } from '../../scenario/index.ts';
+import { Rng, UnderSearch } from '../../search/index.ts';
+import type { Failure } from '../failure.ts';
+import { limitsLateness } from '../shrink/punctual.ts';
+import type { Work } from '../shrink/replay.ts';
+import { punctual } from '../variants.ts';
+import { hostsOf } from './anchors.ts';
+import type { Known } from './known.ts';
+import type { Player } from './player.ts';
+
+type Step = Prepared['steps'][number];
+
+/** The most events that are added for one step, and after the last one. */
+const [DETOUR, TAIL] = [12, 40];
+/** The most events that may be due before a step. */
+const MOST_OVERDUE = 1000;
+/** How often a run departs from the likeliest choice, in parts per million. */
+const NOISE = [20_000, 0, 100_000, 300_000];
+
+/** Attempt 0 is the scenario with its seed, unless that could leave its fault model. */
+export function* nearSchedule(known: Known, attempt: number, player: Player): Work<Failure | null> {
+  const { subject, invariant } = known;
+  const seed = attempt % 5 === 4 ? String(attempt) : known.seed;
+  if (attempt === 0 && subject.prepare(seed).world.pausable === undefined) {
+    const failure = yield* player.play({ subject, seed });
+    return failure?.violation.invariant === invariant ? failure : null;
+  }
+  const isPunctual = limitsLateness(subject) && subject.scenario.slow_nodes !== true;
+  return yield* player.play({ subject, seed }, (prepared) => ({
+    ...prepared,
+    world: isPunctual ? punctual(prepared.world) : prepared.world,
+    prefix: guided(prepared, attempt),
+  }));
+}
+
+function guided({ steps, entry, continues, scenario }: Prepared, attempt: number): PrefixStep[] {
+  const follow: PrefixStep = (world) => {
+    entry.awaitReady?.(world);
+    const guide = new Guide(world, steps, attempt);
+    // While events are held back, a lack of progress is not the fault of the nodes.
+    const director = new UnderSearch(world.director);
+    if (world.config.invariants.some(isEventual)) world.director = director;
+    const lastChosen = steps.findLastIndex(({ type }) => type === 'perform');
+    for (const [i, step] of steps.entries()) {
+      director.isOver = continues && i > lastChosen;
+      const rest = world.violation === null ? guide.take(step) : null;
+      if (rest !== null && world.violation === null)
+        scriptSteps([rest], scenario.duration)[0]?.(world);
+    }
+    world.schedule.releaseHeld(world.now);
+    director.isOver = continues;
+    if (!continues && attempt > 1) guide.goOn();
+    return null;
+  };
+  return [follow];
+}
+
+const stemIn = (name: string) => name.replace(/#.*/, '').split(/\s+/, 2).join(' ');
+/** The key of a timer may count something. */
+const withoutKey = (stem: string) => stem.replace(/\/\d+$/, '');
+const typeIn = (stem: string) => withoutKey(stem).split(' ')[1];
+const isSpontaneous = ({ kind }: PendingEvent) =>
+  kind === EventKind.timer || kind === EventKind.clientTimer || kind === EventKind.invoke;
+
+function nameIn(step: Step): string | null {
+  if ('event' in step) return step.event;
+  const name = step.type === 'fault' && 'message' in step.fault ? step.fault.message : null;
+  return typeof name === 'string' ? name : null;
+}
+
+class Guide {
+  private readonly world: World;
+  private readonly rng: Rng;
+  private readonly noisePpm: number;
+  /** The stems of the steps to come. */
+  private readonly ahead: string[];
+  /** The types of events in the schedule. Any other may be new in the code. */
+  private readonly types: ReadonlySet<string | undefined>;
+  private readonly prefersNewest: boolean;
+
+  constructor(world: World, steps: readonly Step[], attempt: number) {
+    this.world = world;
+    this.rng = new Rng(attempt);
+    this.noisePpm = NOISE[attempt % NOISE.length] ?? 0;
+    this.prefersNewest = attempt % 3 === 2;
+    this.ahead = steps.flatMap((step) => nameIn(step) ?? []).map(stemIn);
+    this.types = new Set(this.ahead.map(typeIn));
+  }
+
+  /** Performs a step that names an event. Returns any other, with its message as it is now. */
+  take(step: Step): Step | null {
+    const name = nameIn(step);
+    if (this.departs()) this.perform(this.any(this.spare()));
+    if (name === null) return step;
+    const event = this.reach(name);
+    this.ahead.shift();
+    if (event === undefined) return null;
+    const message = eventIdentity(this.world, event);
+    if (step.type === 'fault') return { ...step, fault: { ...step.fault, message } } as Step;
+    if (step.type !== 'perform') return { ...step, event: message } as Step;
+    this.perform(event);
+    return null;
+  }
+
+  /** The violation may now take a few more events to show. */
+  goOn(): void {
+    for (let i = 0; i < TAIL && this.world.violation === null; i++) {
+      const all = this.pending();
+      const sent = all.filter((event) => !isSpontaneous(event));
+      const next = this.rng.below(2) === 0 ? sent.at(-1) : this.any(sent);
+      this.perform(next === undefined || this.departs() ? this.any(all) : next);
+    }
+  }
+
+  private reach(name: string): PendingEvent | undefined {
+    const { world } = this;
+    const stem = stemIn(name);
+    const source = world.actorIndex.get(hostsOf(stem).at(-1) ?? '');
+    for (let added = 0; world.violation === null; added++) {
+      const alike = this.pending().filter(
+        (event) => withoutKey(eventStem(world, event)) === withoutKey(stem),
+      );
+      if (alike.length > 0 && this.departs()) return this.any(alike);
+      const exact = this.prefersNewest && name === stem ? null : findPending(world, name);
+      if (alike.length > 0 || added === DETOUR) return exact ?? alike.at(-1);
+      const help = this.helpFor(source);
+      if (help === undefined) break;
+      this.perform(help);
+    }
+    return undefined;
+  }
+
+  /** An event that may make this node do what the schedule waits for. */
+  private helpFor(source: number | undefined): PendingEvent | undefined {
+    const spare = this.spare();
+    const own = spare.filter(({ actor, from }) => actor === source || from === source);
+    const isNew = (event: PendingEvent) => !this.types.has(typeIn(eventStem(this.world, event)));
+    const fresh = own.filter((event) => isNew(event) && !isSpontaneous(event));
+    if (fresh.length > 0 && !this.departs()) return this.any(fresh);
+    const choices = [[], own, own.filter(isSpontaneous), spare.filter(isNew)];
+    return this.any(this.any(choices) ?? []);
+  }
+
+  private perform(event: PendingEvent | undefined): void {
+    const { world } = this;
+    for (let i = 0; event !== undefined && i < MOST_OVERDUE && world.violation === null; i++) {
+      if (i > 0 && !this.pending().includes(event)) return;
+      let first = event;
+      for (let due = overdueBefore(world, first); due; due = overdueBefore(world, due)) first = due;
+      world.perform(first);
+      if (first === event) return;
+    }
+  }
+
+  /** The pending events, without the messages that later steps may need. */
+  private spare(): PendingEvent[] {
+    return this.pending().filter(
+      (event) => event.from < 0 || !this.ahead.includes(eventStem(this.world, event)),
+    );
+  }
+
+  private pending(): PendingEvent[] {
+    const all: PendingEvent[] = [];
+    this.world.schedule.each((event) => {
+      if (event.kind !== EventKind.fault && mayHappen(this.world, event)) all.push(event);
+    });
+    return all.sort(byAge);
+  }
+
+  private departs(): boolean {
+    return this.rng.happens(this.noisePpm);
+  }
+
+  private any<T>(all: readonly T[]): T | undefined {
+    return all.length === 0 ? undefined : all[this.rng.below(all.length)];
+  }
+}

@@ -1,0 +1,54 @@
+/** Performs the runs of a recheck, and counts their work. */
+import { workOf, type Observer, type World } from '../../engine/index.ts';
+import type { Prepared } from '../../scenario/index.ts';
+import { StepNotes } from '../../search/index.ts';
+import { runInSlices } from '../../trace/index.ts';
+import type { Failure } from '../failure.ts';
+import { prepareWith } from '../notes.ts';
+import type { Work } from '../shrink/replay.ts';
+
+export type Candidate = Pick<Failure, 'subject' | 'seed' | 'timeline'>;
+
+const SLICE = 32;
+
+export class Player {
+  work = 0;
+  /** Whether any run has given the invariant something to check. */
+  hasTested = false;
+  private readonly invariant: string;
+  private readonly isOver: () => boolean;
+
+  constructor(invariant: string, isOver: () => boolean) {
+    this.invariant = invariant;
+    this.isOver = isOver;
+  }
+
+  /** Null if nothing is violated. */
+  *play(candidate: Candidate, adapt = (one: Prepared) => one): Work<Failure | null> {
+    const { subject, seed, timeline } = candidate;
+    const notes = new StepNotes();
+    const observers = [Object.assign(notes, { begin: (world: World) => notes.follow(world) })];
+    const prepared = adapt(prepareWith(subject, seed, timeline));
+    const world = yield* this.run(prepared, { observers, interrupted: this.isOver });
+    const { violation } = world;
+    this.hasTested ||= !world.unjudged.includes(this.invariant);
+    return violation && { ...candidate, violation, steps: notes.steps, atEnd: notes.isOver };
+  }
+
+  /** Shows the beginning of a run to an observer. */
+  *look(candidate: Candidate, hasSeen: () => boolean, observer: Observer): Work<void> {
+    const { subject, seed, timeline } = candidate;
+    const interrupted = () => hasSeen() || this.isOver();
+    yield* this.run(prepareWith(subject, seed, timeline), { observers: [observer], interrupted });
+  }
+
+  private *run(prepared: Prepared, options: Parameters<typeof runInSlices>[1]): Work<World> {
+    for (const slices = runInSlices(prepared, options, SLICE); ;) {
+      const { done, value } = slices.next();
+      yield;
+      if (done !== true) continue;
+      this.work += workOf(value.world);
+      return value.world;
+    }
+  }
+}

@@ -1,0 +1,85 @@
+/** Asks whether a past failure is still there. Every entry point asks through this file. */
+import { missingRules } from '../../load/run/index.ts';
+import { count } from '../../report/story/index.ts';
+import type { Failure } from '../failure.ts';
+import { kindOf } from '../grouping.ts';
+import type { Work } from '../shrink/replay.ts';
+import { settlerOf } from '../target.ts';
+import type { Known } from './known.ts';
+import { nearSchedule } from './near-schedule.ts';
+import { nearTimeline } from './near-timeline.ts';
+import { Player } from './player.ts';
+
+export interface Answer {
+  /** The last three leave the question open. */
+  readonly outcome: 'still-fails' | 'different' | 'not-found' | 'no-rule' | 'untested' | 'cut';
+  readonly failure: Failure | null;
+  readonly runs: number;
+  readonly work: number;
+}
+
+/** Between these numbers of runs, the work decides. */
+const [LEAST_RUNS, MOST_RUNS] = [40, 400];
+const WORK = 200_000;
+/** Node delivers signals only between ticks of the event loop. */
+const TURN_MS = 100;
+
+export async function recheck(known: Known, isOver = () => false): Promise<Answer> {
+  const settle = settlerOf(known.subject);
+  for (let work = asking(known, isOver), since = performance.now(); ;) {
+    const { done, value } = work.next();
+    if (done === true) return value;
+    const checks = settle();
+    if (checks !== null) await checks;
+    if (performance.now() - since < TURN_MS) continue;
+    await new Promise((resume) => setImmediate(resume));
+    since = performance.now();
+  }
+}
+
+/** Like `recheck`, but synchronous, as fast-check requires. */
+export function recheckNow(known: Known): Answer {
+  for (const work = asking(known, () => false); ;) {
+    const { done, value } = work.next();
+    if (done === true) return value;
+  }
+}
+
+function* asking(known: Known, isOver: () => boolean): Work<Answer> {
+  const { subject, seed, invariant, kind } = known;
+  const near = subject.scenario.schedule.length > 0 ? nearSchedule : nearTimeline;
+  const player = new Player(invariant, isOver);
+  let runs = 0;
+  let other: Failure | null = null;
+  const answer = (outcome: Answer['outcome'], failure: Failure | null = null): Answer => {
+    return { outcome, failure, runs, work: player.work };
+  };
+  const isListed = subject.prepare(seed).world.invariants.some(({ id }) => id === invariant);
+  if (!isListed && !invariant.startsWith('protocol/')) return answer('no-rule');
+  while (!isOver() && runs < (player.work < WORK ? MOST_RUNS : LEAST_RUNS)) {
+    const failure = yield* near(known, runs++, player);
+    if (failure === null) continue;
+    const { violation } = failure;
+    if (violation.invariant === invariant && (kind === undefined || kind === kindOf(violation)))
+      return answer('still-fails', failure);
+    other ??= failure;
+  }
+  if (other !== null) return answer('different', other);
+  return answer(isOver() ? 'cut' : player.hasTested ? 'not-found' : 'untested');
+}
+
+export function answerText({ invariant, subject }: Known, answer: Answer): string {
+  const runs = count(answer.runs, 'run');
+  const now = answer.failure?.violation.invariant;
+  const noRule = missingRules(subject.scenario)?.message ?? `${invariant} is not checked here`;
+  return {
+    'still-fails': `still fails: ${invariant} is violated`,
+    different:
+      `fails differently: ${now} is violated; ` +
+      `the saved violation of ${invariant} was not found in ${runs} near it`,
+    'not-found': `${invariant}: not found in ${runs} near it`,
+    'no-rule': `inconclusive: ${noRule}`,
+    untested: `inconclusive: none of ${runs} near it tested ${invariant}; search again`,
+    cut: `inconclusive: stopped after ${runs} near it; allow more time`,
+  }[answer.outcome];
+}

@@ -1,0 +1,104 @@
+/** Whether a regression file stays red after a harmless change, and is green after the fix. */
+import { mkdtempSync, rmSync } from 'node:fs';
+import { tmpdir } from 'node:os';
+import { join } from 'node:path';
+import { workOf } from '../../../sim/engine/index.ts';
+import type { Subject } from '../../../sim/load/run/index.ts';
+import { find, recordFailure, Regressions, search } from '../../../sim/pipeline/index.ts';
+import type { Row } from '../table.ts';
+import { goBugs, mutantBugs, pairBugs, type Bugs, type Versions } from './bugs.ts';
+
+const sets: Record<string, (folder: string) => Bugs> = {
+  mutants: mutantBugs,
+  pairs: pairBugs,
+  go: goBugs,
+};
+
+/** `only`: a set, or `pairs/4` for every fourth of its bugs, or `pairs/4/1` from the second on. */
+export async function regressionsBench(only?: string): Promise<{ goals: Row[] }> {
+  const [wanted, every = '1', first = '0'] = only?.split('/') ?? [];
+  const folder = mkdtempSync(join(tmpdir(), 'schism-regressions-'));
+  const goals: Row[] = [];
+  try {
+    for (const [set, bugsIn] of Object.entries(sets)) {
+      if (wanted !== undefined && wanted !== set) continue;
+      const bugs = bugsIn(folder).filter((_, i) => i % Number(every) === Number(first));
+      goals.push(...(await measure(set, bugs, folder)));
+    }
+  } finally {
+    rmSync(folder, { recursive: true, force: true });
+  }
+  return { goals };
+}
+
+async function measure(set: string, bugs: Bugs, folder: string): Promise<Row[]> {
+  const sum = { kept: 0, changes: 0, red: 0, anew: 0, green: 0 };
+  for (const [name, open] of bugs) {
+    const versions = await open();
+    const failure = versions.stored ?? (await failureOf(versions.buggy));
+    if (failure === undefined) {
+      console.error(`${name}: no failure to keep`);
+      continue;
+    }
+    const of = (test: Subject) => new Regressions(join(folder, 'kept', name), test, warn);
+    of(versions.buggy).keep(failure.trace, failure.subject);
+    const results: string[] = [];
+    for (const [change, subject] of Object.entries(versions.changes)) {
+      if (subject === null) continue;
+      const [answer] = await of(subject).answers();
+      sum.changes++;
+      sum.red += Number(Boolean(answer?.failure));
+      sum.anew += Number(await isFoundAnew(subject, answer?.work ?? 0, sum.changes));
+      results.push(`${change} ${answer?.outcome} (${answer?.runs})`);
+    }
+    const [fixed] = await of(versions.fixed).answers();
+    sum.kept++;
+    sum.green += Number(fixed?.outcome === 'not-found');
+    console.error(`${name}: ${results.join(', ')}; fixed ${fixed?.outcome} (${fixed?.runs})`);
+  }
+  return [
+    {
+      what: `${set}: still red after ${sum.changes} harmless changes`,
+      measured: sum.red,
+      goal: { atLeast: Math.max(Math.ceil(0.95 * sum.changes), sum.anew + 1) },
+      baseline: `a new search with the same work: ${sum.anew}`,
+      limit: 'the lines above name the misses',
+    },
+    {
+      what: `${set}: green after the fix`,
+      measured: sum.green,
+      goal: { atLeast: sum.kept },
+      baseline: `${sum.kept} of ${bugs.length} bugs had a failure to keep`,
+      limit: 'the lines above name the misses',
+    },
+  ];
+}
+
+function warn(line: string): void {
+  if (/^warning|differently/.test(line)) console.error(line);
+}
+
+async function failureOf(subject: Subject): Promise<Versions['stored']> {
+  const target = { subject, seed: '1', hasConsecutiveSeeds: true };
+  const { shortest } = await find(target, {
+    runs: 300,
+    work: 600_000,
+    shrink: { budget: 200_000 },
+  });
+  const kept = shortest && recordFailure(shortest);
+  return shortest && kept ? { trace: kept.trace, subject: shortest.failure.subject } : undefined;
+}
+
+/** The run that exceeds the work is completed, and any violation counts. */
+async function isFoundAnew(subject: Subject, work: number, trial: number): Promise<boolean> {
+  let spent = 0;
+  const { found } = await search(
+    { subject, seed: String(1000 * trial), hasConsecutiveSeeds: true },
+    {
+      runs: Number.MAX_SAFE_INTEGER,
+      probes: [{ id: 'work', title: 'work', holds: (world) => (spent += workOf(world)) > 0 }],
+      isOutOfTime: () => spent >= work,
+    },
+  );
+  return found !== null;
+}
