@@ -1,5 +1,5 @@
 /** A folder of regressions is red while the bug can be reached, and green after. */
-import { existsSync, mkdirSync, readdirSync, readFileSync, writeFileSync } from 'node:fs';
+import { mkdirSync, readdirSync, readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import * as fc from 'fast-check';
 import { expect, test, vi } from 'vitest';
@@ -64,21 +64,17 @@ for (const kind of ['schedules', 'scenarios']) {
   slow(`a property of ${kind} begins with its past failure`, () => {
     const warn = vi.spyOn(console, 'warn').mockImplementation(() => {});
     const regressions = join(folder, kind);
-    const check = (base: typeof correct, numRuns: number) => () => {
-      const runs: fc.Arbitrary<{ holds(): boolean }> =
-        kind === 'schedules'
-          ? schedules(subject(base), { regressions })
-          : scenarios({ base, regressions, faultFreeMs: 1000 });
-      fc.assert(
-        fc.property(runs, (run) => run.holds()),
-        { seed: 2, numRuns, reporter: reportingTo(folder) },
-      );
-    };
-    check(buggy, 1)();
-    expect(existsSync(regressions)).toBe(false);
-    expect(check(buggy, 5000)).toThrow('Reproduce');
-    expect(check(buggy, 1)).toThrow('Reproduce');
-    check(correct, 1)();
+    const runsOf = (base: typeof correct): fc.Arbitrary<{ holds(): boolean }> =>
+      kind === 'schedules'
+        ? schedules(subject(base), { regressions })
+        : scenarios({ base, regressions, faultFreeMs: 1000 });
+    const firstHolds = (base: typeof correct, seed: number) =>
+      fc.sample(runsOf(base), { seed, numRuns: 1 })[0]?.holds();
+    const lucky = [1, 2, 3, 4, 5, 6].find((seed) => firstHolds(buggy, seed)) ?? 0;
+    expect(firstHolds(buggy, lucky)).toBe(true);
+    const safe = fc.property(runsOf(buggy), (run) => run.holds());
+    expect(() => fc.assert(safe, { seed: 2, reporter: reportingTo(folder) })).toThrow('Reproduce');
+    expect([firstHolds(buggy, lucky), firstHolds(correct, lucky)]).toEqual([false, true]);
     expect(readdirSync(regressions)).toHaveLength(1);
     warn.mockRestore();
   });

@@ -64,6 +64,7 @@ test('the test that init --programs writes finds the double charge, and it repla
   const held: (() => Promise<unknown>)[] = [];
   Object.assign(globalThis, { held });
   const folder = resolve('out/guide');
+  rmSync(folder, { recursive: true, force: true });
   mkdirSync(join(folder, 'shop'), { recursive: true });
   for (const [name, text] of Object.entries(programsExample(runnerNamed('vitest', folder)))) {
     const own = text.replace(

@@ -58,7 +58,8 @@ export async function lenient(
 /** A trace that still replays exactly is its own answer. Any other failure gets new files. */
 async function ask(path: string, trace: Trace, known: Known, session: Session) {
   const exact = replayPrepared(trace, known.subject.prepare(known.seed));
-  const isSame = exact.divergence === null && exact.violation !== null;
+  // A trace of an executable names the build that it was recorded with.
+  const isSame = exact.divergence === null && exact.violation !== null && !trace.footer?.host;
   const answer: Answer = isSame
     ? { outcome: 'still-fails', failure: await failureIn(trace), runs: 1, work: exact.events }
     : await recheck(known);
