@@ -12,10 +12,7 @@ export function registerReplay(program: Command, io: Io): void {
         'Reports the first event that differs, if any.',
     )
     .argument('<trace>', 'a trace file (.msgpack)')
-    .option(
-      '--lenient',
-      'after a change of the code: search near the recorded run for its failure',
-    )
+    .option('--lenient', 'after a change of the code: search near the recorded run for its failure')
     .option('--prints', 'show every event, and all that programs print')
     .option('--stacks', 'show the stack of each thread of the Linux nodes')
     .option('--core [node]', 'write a core file of a Linux node, for gdb or Delve')
