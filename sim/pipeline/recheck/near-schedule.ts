@@ -159,7 +159,8 @@ class Guide {
 
   private perform(event: PendingEvent | undefined): void {
     const { world } = this;
-    for (let i = 0; event !== undefined && i < MOST_OVERDUE && world.violation === null; i++) {
+    if (event === undefined) return;
+    for (let i = 0; i < MOST_OVERDUE && world.violation === null; i++) {
       if (i > 0 && !this.pending().includes(event)) return;
       let first = event;
       for (let due = overdueBefore(world, first); due; due = overdueBefore(world, due)) first = due;
