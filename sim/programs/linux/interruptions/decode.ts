@@ -72,8 +72,8 @@ function decodeAll(code: Uint8Array, start: number): Instruction[] {
       const pointer = base === Register.RIP ? Number(one.ipRelMemoryAddress) : null;
       if (one.isInvalid || (pointer !== null && pointer > start && pointer < start + code.length))
         return [];
-      const mnemonic = Mnemonic[one.mnemonic] as string;
-      const flow = FLOWS[FlowControl[one.flowControl] as string] ?? 'end';
+      const mnemonic = Mnemonic[one.mnemonic];
+      const flow = FLOWS[FlowControl[one.flowControl]] ?? 'end';
       hasFrame ||= one.op0Register === Register.RBP && one.op1Register === Register.RSP;
       const isLocal = base === Register.RSP || (hasFrame && base === Register.RBP);
       const mayShare = flow === 'next' && base !== Register.None && (!isLocal || one.hasLockPrefix);
