@@ -31,6 +31,20 @@ const sets: Readonly<Record<string, readonly Row[]>> = {
     ['blobs.c', 'two files', 'damaged', 'put put'],
     ['sequence.py', 'two files', 'duplicate', 'take take'],
   ],
+  second: [
+    ['leases.go', 'lock gap', 'duplicate', 'acquire acquire acquire'],
+    ['tickets.rs', 'lock gap', 'duplicate', 'take take take'],
+    ['routes.go', 'lock order', 'hang', 'resolve reload resolve'],
+    ['catalog.c', 'lock order', 'hang', 'query migrate query'],
+    ['logger.py', 'lock order', 'hang', 'status resize status'],
+    ['promise.rs', 'lost wake-up', 'hang', 'render render render'],
+    ['reactor.c', 'lost wake-up', 'hang', 'post post post'],
+    ['mailer.py', 'lost wake-up', 'hang', 'send send send'],
+    ['commits.go', 'early reply', 'duplicate', 'commit commit commit'],
+    ['ranges.c', 'early reply', 'duplicate', 'take take take'],
+    ['tables.rs', 'two files', 'damaged', 'set set'],
+    ['keypair.py', 'two files', 'damaged', 'renew renew'],
+  ],
 };
 
 export const pairs: readonly Pair[] = Object.entries(sets).flatMap(([set, rows]) =>
