@@ -33,20 +33,11 @@ export function* nearSchedule(known: Known, attempt: number, player: Player): Wo
     return failure?.violation.invariant === invariant ? failure : null;
   }
   const isPunctual = limitsLateness(subject) && subject.scenario.slow_nodes !== true;
-  return yield* player.play({ subject, seed }, (saved) => {
-    const prepared = withTimeToRecover(saved, invariant);
-    const world = isPunctual ? punctual(prepared.world) : prepared.world;
-    return { ...prepared, world, prefix: guided(prepared, attempt) };
-  });
-}
-
-/** Progress is due only in the order of time, so that order replaces the steps after the faults. */
-function withTimeToRecover(prepared: Prepared, invariant: string): Prepared {
-  const { world, steps, continues } = prepared;
-  if (continues || !world.invariants.some((one) => one.id === invariant && isEventual(one)))
-    return prepared;
-  const last = steps.findLastIndex((one) => one.type === 'fault' && one.fault.kind !== 'request');
-  return { ...prepared, steps: steps.slice(0, last + 1), continues: true };
+  return yield* player.play({ subject, seed }, (prepared) => ({
+    ...prepared,
+    world: isPunctual ? punctual(prepared.world) : prepared.world,
+    prefix: guided(prepared, attempt),
+  }));
 }
 
 function guided({ steps, entry, continues, scenario }: Prepared, attempt: number): PrefixStep[] {
