@@ -24,10 +24,12 @@ describe.skipIf(isSkipped('threads', missingC ?? missingGo()))('interruptions (s
   beforeAll(() => {
     cpSync(join(import.meta.dirname, '../../linux/nodes'), folder, { recursive: true });
     shell('gcc -w -g -pthread threads.c -o c && strip c -o stripped && go build -o go threads.go');
+    shell('cp c node');
   }, 120_000);
 
   test.each([
     ['c', 'gap', /pthread_mutex_\w+, in next \(threads\.c:19\)/],
+    ['node', 'gap', /pthread_mutex_\w+, in next/],
     ['c', 'update', /in the middle of an update of memory, in next \(threads\.c:16\)/],
     ['go', 'gap', /in main\.next \(threads\.go:(?:19|20)\)/],
     ['threads.py', 'gap', /before it prints "giving"/],
@@ -64,6 +66,17 @@ describe.skipIf(isSkipped('threads', missingC ?? missingGo()))('interruptions (s
     const sites = sitesIn(hostBytes(join(folder, file))) as Site[];
     expect(sites.length).toBeGreaterThan(5);
     expect(sites.filter(({ address }) => !starts.has(address))).toEqual([]);
+  });
+
+  test.each([
+    ['go', 'main.next', 'go.etcd.io/raft.step', true],
+    ['go', 'main.next', 'go/token.step', false],
+    ['c', 'next', '_ZN12_GLOBAL__N_14stepEv', true],
+  ])('%s with %s named %s has sites there: %s', (file, from, to, expected) => {
+    const copy = to.replaceAll('/', '-');
+    shell(`objcopy --redefine-sym ${from}=${to} ${file} ${copy}`);
+    const sites = sitesIn(hostBytes(join(folder, copy))) as Site[];
+    expect(sites.some(({ inFunction }) => inFunction.endsWith('step'))).toBe(expected);
   });
 
   const installed = ['/usr/bin/redis-server', '/usr/sbin/mariadbd', process.execPath];

@@ -7,6 +7,7 @@ import { EVERY_VISIT } from '../../machine/index.ts';
 import { MICROSECOND, MILLISECOND } from '../abi.ts';
 import { callName, callNumber } from '../call-names.ts';
 import { CallError } from '../errors.ts';
+import { hostBytes, hostEntry } from '../files/host.ts';
 import { Output } from '../files/output.ts';
 import { threadsOf, type Kernel, type Thread } from '../kernel.ts';
 import { siteId } from './sites.ts';
@@ -31,11 +32,24 @@ const [PRINTS, READ, WRITE] = [numbers('write writev'), callNumber('read'), call
 const FUTEX = callNumber('futex');
 /** The handlers of JavaScript share one thread. */
 const JAVASCRIPT = /\/(?:node|nodejs|deno|bun)$/;
+const runtimes = new WeakMap<object, boolean>();
+
+/** A user's executable may be named `node` too. A runtime has Node-API, or links to it. */
+function runsJavaScript(path: string): boolean {
+  const entry = JAVASCRIPT.test(path) ? hostEntry(path) : null;
+  if (entry === null) return false;
+  if (!runtimes.has(entry)) {
+    const file = hostBytes(path);
+    const bytes = file.read(0, file.size);
+    runtimes.set(entry, bytes.includes('napi_create_') || bytes.includes('libnode.so'));
+  }
+  return runtimes.get(entry) === true;
+}
 
 export const mayBeInterrupted = ({ kernel: { options }, process }: Thread): boolean =>
   options.harsh?.interruptions !== undefined &&
   options.isStandIn !== true &&
-  !JAVASCRIPT.test(process.image ?? '');
+  !runsJavaScript(process.image ?? '');
 
 export const isPrint = ({ call: [number = 0, descriptor = 0], process }: Thread): boolean =>
   PRINTS.has(number) &&

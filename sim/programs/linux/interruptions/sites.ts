@@ -30,12 +30,16 @@ const GO_PACKAGES =
   'archive bufio bytes cmp compress context crypto database debug embed encoding errors expvar ' +
   'flag fmt go hash html image internal io iter log math mime net os path reflect regexp runtime ' +
   'maps slices sort strconv strings sync syscall text time type unicode unique vendor weak';
+/** A module such as `go.etcd.io/raft` only begins like a standard package. */
+const GO_DOMAIN = /[a-z]+(?:\.[a-z\d-]+)+\//.source;
 const GO_LIBRARY = new RegExp(
-  `^(?!runtime\\.mapassign)(?:${GO_PACKAGES.replaceAll(' ', '|')})[./:]|^[^.]*$|protobuf|\\.abi0$`,
+  `^(?!runtime\\.mapassign|${GO_DOMAIN})` +
+    `(?:${GO_PACKAGES.replaceAll(' ', '|')})[./:]|^[^.]*$|protobuf|\\.abi0$`,
 );
 /** The rest of Rust's and C++'s libraries stays, because the user's code is inlined into it. */
 const LIBRARY = anyOf(
-  /^<?(?:_|gimli|addr2line|miniz_oxide|rustc_demangle|object::|serde|hashbrown|memchr)/,
+  /^<?(?:_(?!GLOBAL__N)|gimli|addr2line|miniz_oxide|rustc_demangle|object::)/,
+  /^<?(?:serde|hashbrown|memchr)/,
   /^<?(?:core|alloc)::(?:fmt|str|num|slice|raw_vec|string|unicode)/,
   /backtrace_rs|io::stdio|^(?:malloc|calloc|realloc|free)$/,
 );
