@@ -56,6 +56,7 @@ slow(
     const fixed = await command('search -j1 --runs 64', correct, kept);
     expect(fixed).toMatchObject({ code: 0, err: expect.stringContaining('not found in 400 runs') });
     expect(readdirSync(kept)).toHaveLength(6);
+    expect((await command('run scenarios/split-brain.yaml', correct, kept)).code).toBe(2);
     expect((await command('search', buggy, join(kept, 'cut.regression'))).code).toBe(2);
   },
 );
@@ -97,9 +98,10 @@ slow('another violation is reported as different, and a missing rule is no pass'
   const text = readFileSync('scenarios/unique-ids/clock-set-back.yaml', 'utf8');
   const known = { subject: subject(text), seed: '1', invariant: 'protocol/other' };
   expect((await recheck(known)).outcome).toBe('different');
-  await expect(assertFixed(text, { seed: '1', invariant: 'always/gone' })).rejects.toThrow(
-    'inconclusive',
-  );
+  const gone = { seed: '1', invariant: 'always/gone' };
+  await expect(recheck({ ...known, ...gone })).resolves.toMatchObject({ outcome: 'different' });
+  const sound = JSON.stringify({ ...correct, duration: '100ms' });
+  await expect(assertFixed(sound, gone)).rejects.toThrow('inconclusive');
 });
 
 const plain = subject(correct);

@@ -42,6 +42,8 @@ export async function runCommand(
 ): Promise<ExitCode> {
   const { io } = session;
   if (flags.runs !== undefined) return many(files, flags.runs, flags, session);
+  if (flags.regressions !== undefined && files.length > 1)
+    throw new UsageError('--regressions: a folder belongs to one scenario; run each with its own');
   const opened = await openAll(files, flags, session);
   const { plans, junit } = planAll(opened, flags, session);
   let [isInterrupted, hasRegressed] = [false, false];

@@ -70,7 +70,10 @@ export function failureText({ shortest, saved, runSeed, reached, notes }: Report
     shrinkText(saved),
     conditionsText(shortest),
     isCut ? `  The shrink ran out of time; ${moreTimeText(reached, 3)}\n` : '',
-    `\n${reproduceText(String(runSeed))}\n`,
+    // No seed of the test leads to the run of a regression file.
+    shortest.found?.arm === 'regressions'
+      ? `\n${table([['Reproduce', 'run the test again, with its regression files']])}`
+      : `\n${reproduceText(String(runSeed))}\n`,
     isCut ? continueText(saved, runSeed) : '',
     saved.paths === null ? notes.join('') : keptText(saved.paths, style),
     saved.paths === null ? '' : neededText(shortest.failure.subject, saved.paths.trace),

@@ -55,7 +55,7 @@ function* asking(known: Known, isOver: () => boolean): Work<Answer> {
     return { outcome, failure, runs, work: player.work };
   };
   const isListed = subject.prepare(seed).world.invariants.some(({ id }) => id === invariant);
-  if (!isListed && !invariant.startsWith('protocol/')) return answer('no-rule');
+  const hasRule = isListed || invariant.startsWith('protocol/');
   while (!isOver() && runs < (player.work < WORK ? MOST_RUNS : LEAST_RUNS)) {
     const failure = yield* near(known, runs++, player);
     if (failure === null) continue;
@@ -63,8 +63,11 @@ function* asking(known: Known, isOver: () => boolean): Work<Answer> {
     if (violation.invariant === invariant && (kind === undefined || kind === kindOf(violation)))
       return answer('still-fails', failure);
     other ??= failure;
+    // The rule may have a new name.
+    if (!hasRule) break;
   }
   if (other !== null) return answer('different', other);
+  if (!hasRule) return answer('no-rule');
   return answer(isOver() ? 'cut' : player.hasTested ? 'not-found' : 'untested');
 }
 
