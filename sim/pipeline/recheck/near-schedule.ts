@@ -153,7 +153,7 @@ class Guide {
     if (event === undefined) return;
     for (let i = 0; i < MOST_OVERDUE && world.violation === null; i++) {
       if (i > 0 && !this.pending().includes(event)) return;
-      let first = event;
+      let first: PendingEvent = event;
       for (let due = overdueBefore(world, first); due; due = overdueBefore(world, due)) first = due;
       world.perform(first);
       if (first === event) return;
