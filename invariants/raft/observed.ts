@@ -93,6 +93,9 @@ class Observed implements Monitor {
   private seen: readonly Property['needs'][];
   /** The first observation that did not fit. It turns the invariants off for this run. */
   private misfit: string | null = null;
+  /** By node, its last term, also while it is down. */
+  private terms: number[] = [];
+  private hasLostTerm = false;
 
   constructor(
     source: RaftSource,
@@ -120,7 +123,9 @@ class Observed implements Monitor {
     if (this.clusters.size === 0)
       return guess ? [] : open.map(({ id }) => `lacks ${id} server` as const);
     const group = guess?.hasOtherChecks === true ? 'unreached' : 'lacks';
-    return open.map(({ id, needs }) => `${group} ${id} ${needs}` as const);
+    const keys: TallyKey[] = open.map(({ id, needs }) => `${group} ${id} ${needs}` as const);
+    if (this.properties.length === raftProperties.length) keys.push('coded raft');
+    return this.hasLostTerm ? [...keys, 'lacks raft term'] : keys;
   }
 
   afterEvent(world: WorldView, node: number): Finding | null {
@@ -140,6 +145,8 @@ class Observed implements Monitor {
     if (observation === before.observation) return null;
     const state = copyOf(observation, before, incarnation, nodeIdOf(world, node));
     this.copies[node] = state;
+    this.hasLostTerm ||= before === UNSEEN && state.currentTerm < (this.terms[node] ?? 0);
+    this.terms[node] = state.currentTerm;
     if (state.leads !== NONE) this.note('leader');
     if (state.lastIndex > 0) this.note('entry');
     if (state.commitIndex > 0) this.note('commit');
@@ -160,6 +167,8 @@ class Observed implements Monitor {
       this.seen,
     );
     copy.misfit = this.misfit;
+    copy.terms = this.terms.slice();
+    copy.hasLostTerm = this.hasLostTerm;
     return copy;
   }
 

@@ -12,6 +12,7 @@ export type TallyName =
 /**
  * Counted by a second word: `fault KIND`, `missed KIND` (it hit no node), `entry INDEX` (of the
  * timeline), `operation OUTCOME`, `open ID` (runs that left an invariant untested), and so on.
+ * `coded raft`: runs in which Raft's five invariants were on. `lacks raft term`: a term was lost.
  */
 export type TallyGroup =
   | ('fault' | 'missed' | 'entry' | 'operation' | 'open' | 'engine' | 'inconclusive')

@@ -5,7 +5,7 @@ import { join } from 'node:path';
 import { expect, test } from 'vitest';
 import { checkServer, withReport } from '../../sim/programs/cluster/reports/raft-state.ts';
 import { scan } from '../../sim/programs/cluster/reports/scan.ts';
-import { temporaryFolder } from '../cli/harness.ts';
+import { main, temporaryFolder } from '../cli/harness.ts';
 
 const folder = temporaryFolder();
 const page = readFileSync(join(import.meta.dirname, '../../docs/your-raft.md'), 'utf8');
@@ -88,3 +88,41 @@ for (const { tool, file, command, text } of programs) {
     expect(state).toEqual({ role: 'leader', term: 2, commitIndex: 2, log });
   });
 }
+
+const [, server = '', , scenario = ''] =
+  page.split('### A whole example')[1]?.split(/```\w*\n/) ?? [];
+const forgetful = server.replace(/.*os\.rename.*\n/, '');
+
+function example(source: string, command: string, more = '') {
+  writeFileSync(join(folder, 'server.py'), source, { mode: 0o755 });
+  writeFileSync(join(folder, 'raft.yaml'), scenario + more);
+  const args = [...main, ...command.split(' '), 'raft.yaml', '--seed', '1'];
+  const { status, stdout, stderr } = spawnSync(process.execPath, args, {
+    cwd: folder,
+    encoding: 'utf8',
+  });
+  return `exit ${status}\n${stdout}${stderr}`;
+}
+const kill = (nodes: string) => `faults: [{ at: 1s, kill: [${nodes}], for: 50ms }]\n`;
+
+test('the whole example passes, and says that the invariants were on', () => {
+  const said = example(server, 'run', kill('raft-1, raft-2, raft-3'));
+  expect(said).toMatch(/^exit 0.*five invariants were on/s);
+  expect(said).not.toContain('lower term');
+});
+
+test('a lost term is a warning', () => {
+  expect(example(forgetful, 'run', kill('raft-1'))).toMatch(/^exit 0.*lower term/s);
+});
+
+test('a search finds the lost term, and the story has decoded and described messages', () => {
+  const describes =
+    `sock.sendto(b"\\1\\3", (peer, 7001)); ` +
+    `print('schism: {"describe":"Ping n=3","hex":"0103"}', flush=True); sock.sendto(`;
+  const said = example(
+    forgetful.replace('sock.sendto(', describes),
+    'search --strategy leader-changes --runs 12 --jobs 1 --shrink-attempts 1',
+  );
+  expect(said).toMatch(/^exit 1.*RequestVote from=/s);
+  expect(said).toMatch(/→ .*Ping n=3/);
+});

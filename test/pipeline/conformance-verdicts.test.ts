@@ -110,6 +110,7 @@ const exempt = {
   'it takes seconds to grow: test/outside/storms.outside.ts': 'storm',
   'it is a warning: test/simulate/right-passes.test.ts': 'value-only-in-code raft-other-shape',
   'it needs a compiler: test/outside/linux.outside.ts': 'not-deterministic',
+  'it is a warning: test/outside/report-lines.outside.ts': 'raft-term-lost',
   'it is a warning: test/maelstrom/fidelity.test.ts': 'malformed-reply',
   'it is a warning: test/outside/languages/threads.outside.ts': 'no-traps',
   'it is a warning: test/simulate/outages.test.ts': 'exited-before-faults',

@@ -138,3 +138,23 @@ test('a malformed report at the start is an error too, unless the program crashe
   await expect(runPrograms({ a })).rejects.toThrow('a: reading its report failed');
   expect((await runPrograms({ a: `${a} throw new Error('boom');` })).violation).toContain('boom');
 });
+
+test.each([
+  'schism:  ',
+  'schism:\t',
+  'schism ',
+  'SCHISM: ',
+  '[schism] ',
+  'schism=',
+  'schism : ',
+  '{"schism":',
+  'schism: state=',
+  '\x1b[1mschism:\x1b[0m ',
+  'schism:\n',
+])('a report may begin with %j', (start) => {
+  expect(scanned([`${start}{"term":3}\n`])).toEqual([{ term: 3 }]);
+});
+
+test('other uses of the word are no reports', () => {
+  expect(scanned(['/srv/schism {"term":3}\n', '{"schism":{"version":1}}\n'])).toEqual([]);
+});

@@ -73,6 +73,7 @@ export const layers: readonly Layer[] = [
     may: ['sim/programs/node/observe.ts', 'sim/programs/node/bridge.ts'],
     packages: [
       '@electric-sql/pglite',
+      '@msgpack/msgpack',
       '@rgrove/parse-xml',
       'aedes',
       'bson',

@@ -96,7 +96,12 @@ export async function maelstromCommand(
     if (saved !== null) io.print(`${causeText(saved, session)}${shrinkText(saved)}\n`);
     const more = runs === 1 ? '; use --test-count 100 to try more seeds' : '';
     const done = count(totals.runs, 'run');
-    const passed = `${outcomeText('passed', session)}: no violation in ${done}`;
+    const isOn = 'coded raft' in totals.tally;
+    const raft =
+      isOn || flags.workload === 'lin-kv'
+        ? ` (Raft's five invariants were ${isOn ? 'on' : 'off'})`
+        : '';
+    const passed = `${outcomeText('passed', session)}: no violation in ${done}${raft}`;
     io.print(`${verdictText(verdict, passed + more, session)}\n`);
     // An error that ends only one thread or task shows as a timeout.
     if (verdict.outcome === 'inconclusive' && flags.logStderr === undefined)

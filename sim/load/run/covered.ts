@@ -15,6 +15,8 @@ export interface Covered {
   readonly requests?: Readonly<Record<string, number>>;
   /** The ids of the invariants that no run exercised; absent without any. */
   readonly untested?: readonly string[];
+  /** In how many runs Raft's five invariants read what servers reported; absent if in none. */
+  readonly raftRuns?: number;
   /** Whether the last tenth of the runs still reached new states; null: not measured. */
   readonly newStates: boolean | null;
   /** The engines and versions that `postgres()` used. Absent without that stand-in. */
@@ -32,6 +34,7 @@ export function coveredBy(tally: Readonly<Tally>, newStates: boolean | null = nu
     operations: countsOf(tally, 'operation'),
     ...(Object.keys(requests).length > 0 && { requests }),
     ...(untested.length > 0 && { untested }),
+    ...(tally['coded raft'] !== undefined && { raftRuns: tally['coded raft'] }),
     newStates,
     ...(engines.length > 0 && { engines }),
   };
@@ -71,6 +74,12 @@ export function coveredRows(covered: Covered): (readonly [string, string])[] {
     ['Faults', listed(faults) || 'none'],
     ['Requests', listed(operations)],
     ['Clients', covered.requests === undefined ? '' : requestsText(covered.requests)],
+    [
+      'Raft',
+      covered.raftRuns === undefined
+        ? ''
+        : `the five invariants were on in ${covered.raftRuns.toLocaleString('en')} of ${played}`,
+    ],
     ['Untested', covered.untested?.join(', ') ?? ''],
     ['Engine', covered.engines?.join(', ') ?? ''],
   ] as const;

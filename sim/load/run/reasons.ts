@@ -101,6 +101,8 @@ export const MESSAGES = {
     'unless that happens only on error, check the spelling, and that the program gets that far'],
   'raft-other-shape': ["Raft's invariants are off, because an observation does not fit them:",
     '{problem}'],
+  'raft-term-lost': ['a server came back with a lower term than it had reported;',
+    'store the term and the vote before reporting or sending them, and load them at the start'],
   'malformed-reply': ['some replies were malformed, so their requests count as indefinite:',
     '{reply}'],
   'exited-before-faults': ['{programs} had exited before the faults began, so none hit that work;',

@@ -19,6 +19,7 @@ export function warningsOf(scenario: Scenario, tally: Readonly<Tally>): Reason[]
     ...(isFaultless(tally) ? [] : unusedFaultKinds(scenario, tally)),
     ...(names.length === 0 ? [] : [reason('value-only-in-code', { names })]),
     ...(problem === undefined ? [] : [reason('raft-other-shape', { problem })]),
+    ...('lacks raft term' in tally ? [reason('raft-term-lost', {})] : []),
     ...(reply === undefined ? [] : [reason('malformed-reply', { reply })]),
     ...(['stripped', 'self-modifying'] as const).flatMap((why) =>
       Object.keys(countsOf(tally, why)).map((file) => reason('no-traps', { file, why })),

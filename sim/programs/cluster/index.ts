@@ -30,3 +30,4 @@ export { findExit } from './checks/service/exit.ts';
 export type { Finally, FinalTools } from './phases/call-finally.ts';
 export { Listeners } from './discover.ts';
 export { runWhile, sendInput } from './phases/startup.ts';
+export { descriptionsIn } from './reports/description.ts';

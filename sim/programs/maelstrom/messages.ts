@@ -1,6 +1,6 @@
 /** The lines that nodes read and write, and what Maelstrom demands of them. */
 import { z, type ZodType } from 'zod';
-import { parseJson } from '../../support/values/index.ts';
+import { parseExactly, parseJson, withSent } from '../../support/values/index.ts';
 import { shortened } from './format.ts';
 import type { Body } from './workloads/workload.ts';
 
@@ -35,7 +35,8 @@ export function envelopeOf(line: string): Envelope | string {
   const [other] = Object.keys(others);
   if (other !== undefined) return `has the field ${JSON.stringify(other)} outside its "body"`;
   if (!messageId.safeParse(id).success) return 'has an "id" that is not an integer';
-  return { src, dest, body: body as Body };
+  if (!/\d{16}/.test(line)) return { src, dest, body: body as Body };
+  return { src, dest, body: withSent(body as Body, (parseExactly(line) as Envelope).body) };
 }
 
 /** Maelstrom numbers the messages that it delivers, and some nodes require that field. */

@@ -2,6 +2,7 @@
  * The content of a message as text. It stays long here, because only a story knows what is alike.
  */
 import { jsonFrames, jsonMessageText, readJsonMessage } from '../../support/values/index.ts';
+import { encodedText } from './encoded.ts';
 import { bytesText, cut, LONGEST_BODY, textOf } from './message.ts';
 
 /** Describes binary data, or returns null to leave it to `payloadText`. */
@@ -19,13 +20,13 @@ export function payloadText(bytes: string, binaryText?: BinaryText): string {
   const frames = jsonFrames(bytes);
   if (frames?.rest === '')
     return cut(frames.messages.map(jsonMessageText).join(' | '), LONGEST_BODY);
-  return text === null ? hexText(bytes) : cut(text, LONGEST_BODY);
+  return text === null ? (encodedText(bytes) ?? hexText(bytes)) : cut(text, LONGEST_BODY);
 }
 
 /** The body of an HTTP message, or a value in a store. */
 export function documentText(bytes: string, binaryText?: BinaryText): string {
   const text = textOf(bytes);
-  if (text === null) return binaryText?.(bytes) ?? hexText(bytes);
+  if (text === null) return binaryText?.(bytes) ?? encodedText(bytes) ?? hexText(bytes);
   const message = readJsonMessage(text);
   const isKept = message === null || (message.type === '' && text.length <= SHORT_JSON);
   return cut(isKept ? text : jsonMessageText(message), LONGEST_BODY);

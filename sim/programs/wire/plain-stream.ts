@@ -1,5 +1,6 @@
 /** A connection in a program's own protocol. Requests and replies cannot be matched there. */
 import { jsonFrames, jsonMessageText } from '../../support/values/index.ts';
+import { encodedText } from './encoded.ts';
 import { cut, LONGEST_BODY, notice, REST, textOf, type DecodedMessage } from './message.ts';
 import { payloadText, type BinaryText } from './payload.ts';
 
@@ -33,7 +34,7 @@ export class PlainStream {
 
   private fresh(data: string, up: boolean, binaryText?: BinaryText): DecodedMessage[] {
     const isText = textOf(data) !== null;
-    const described = isText ? null : binaryText?.(data);
+    const described = isText ? null : (binaryText?.(data) ?? encodedText(data));
     if (typeof described === 'string') return notice(described);
     const frames = jsonFrames(data);
     if (frames !== null)

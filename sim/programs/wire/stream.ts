@@ -1,4 +1,6 @@
 /** Decodes one connection for a story. Earlier data determines how later data is read. */
+import { encodedText } from './encoded.ts';
+import { GobStream, opensGob } from './gob-stream.ts';
 import { HttpStream } from './http-stream.ts';
 import { headOf } from './http.ts';
 import { Http2Stream, opensHttp2 } from './http2-stream.ts';
@@ -51,6 +53,8 @@ function streamOf(data: string, up: boolean): Stream {
   if (up && opensHttp2(data)) return new Http2Stream();
   if (up && opensMongodb(data)) return new MongodbStream();
   if (up && opensPostgres(data)) return new PostgresStream();
+  if (opensGob(data)) return new GobStream();
+  if (encodedText(data) !== null) return new PlainStream();
   if (headOf(data, up) !== null) return new HttpStream();
   if (isFromRedisServer(data)) return { read: (more, isUp) => readBetweenServers(more, isUp, ALL) };
   const [first] = decodeMessages(data, up, 1) ?? [];

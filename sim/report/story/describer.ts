@@ -1,15 +1,35 @@
 /** Calls the user's function that describes binary messages, and survives its mistakes. */
-import type { Describe } from '../../programs/cluster/index.ts';
-import type { BinaryText } from '../../programs/wire/index.ts';
+import { descriptionsIn, type Describe } from '../../programs/cluster/index.ts';
+import { framings, type BinaryText } from '../../programs/wire/index.ts';
 
 const LONGEST = 2000;
+
+/** The texts that programs have printed for their own messages. */
+export class Descriptions {
+  private readonly texts = new Map<string, string>();
+
+  /** Returns whether the line describes a message. */
+  read(line: string): boolean {
+    const found = descriptionsIn(line);
+    for (const [bytes, text] of found) this.texts.set(bytes, oneLine(text, LONGEST));
+    return found.length > 0;
+  }
+
+  textOf(bytes: string): string | null {
+    if (this.texts.size === 0) return null;
+    const frames = framings(bytes).find((all) => all.every((one) => this.texts.has(one)));
+    return frames?.map((one) => this.texts.get(one)).join(' | ') || null;
+  }
+}
 
 export class Describer {
   /** A line about its first failure. */
   readonly problems: string[] = [];
   private readonly describe: Describe | undefined;
+  private readonly printed: Descriptions;
 
-  constructor(describe: Describe | undefined) {
+  constructor(describe: Describe | undefined, printed = new Descriptions()) {
+    this.printed = printed;
     this.describe = describe;
   }
 
@@ -35,7 +55,7 @@ export class Describer {
     };
     return (bytes) => {
       if (describe !== undefined && !known.has(bytes)) known.set(bytes, call(bytes));
-      return known.get(bytes) ?? null;
+      return known.get(bytes) ?? this.printed.textOf(bytes);
     };
   }
 }

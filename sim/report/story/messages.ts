@@ -1,7 +1,7 @@
 /** The messages of Maelstrom nodes and their clients as lines of a story. */
 import type { Answer, Request, SendRecord, Violation } from '../../engine/index.ts';
 import type { Command, World } from '../../engine/index.ts';
-import { jsonMessage, jsonMessageText, parseExactly } from '../../support/values/index.ts';
+import { asSent, jsonMessage, jsonMessageText, parseExactly } from '../../support/values/index.ts';
 import type { Line, Timeline } from './timeline.ts';
 import { groupBy } from './words.ts';
 
@@ -33,7 +33,7 @@ export class JsonMessages {
     const { command, response, sequence, line: json } = payload as Partial<Sent>;
     const body = command ?? (response?.type === 'ok' ? (response.value as Command) : undefined);
     if (body === undefined && json === undefined) return false;
-    const { msg_id: own, in_reply_to: asked, ...fields } = body ?? bodyIn(json ?? '');
+    const { msg_id: own, in_reply_to: asked, ...fields } = asSent(body ?? bodyIn(json ?? ''));
     const said = jsonMessageText(jsonMessage(fields));
     const line = timeline.add('message', [from, to], '');
     // The lines of clients are selected by identity, so they must not be joined.

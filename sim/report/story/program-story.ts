@@ -9,7 +9,7 @@ import { faultText, list, ms, verb } from '../../faults/index.ts';
 import { describeOf, programOn, programStates } from '../../programs/cluster/index.ts';
 import type { ProgramState } from '../../programs/cluster/index.ts';
 import type { RunObserver } from '../../trace/index.ts';
-import { Describer } from './describer.ts';
+import { Describer, Descriptions } from './describer.ts';
 import type { Connection } from './connection.ts';
 import { Files } from './files.ts';
 import { finalState, isHang, isRoutineEnd, stalls, startsAtOnce } from './final-state.ts';
@@ -57,6 +57,7 @@ export class ProgramStory extends Teller implements RunObserver {
   private messages!: JsonMessages;
   private sql!: SqlLines;
   private sources!: Sources;
+  private readonly descriptions = new Descriptions();
   private describer!: Describer;
   private readonly issuers = new Issuers();
   private readonly held = new Held();
@@ -90,7 +91,7 @@ export class ProgramStory extends Teller implements RunObserver {
       this.hasSlowNodes,
     );
     this.messages = new JsonMessages(this.timeline, world);
-    this.describer = new Describer(describeOf(world));
+    this.describer = new Describer(describeOf(world), this.descriptions);
     this.traffic = new Traffic(this.timeline, this.describer, world);
     this.raft = new RaftLines(this.timeline);
     this.sql = new SqlLines(this.timeline);
@@ -111,7 +112,7 @@ export class ProgramStory extends Teller implements RunObserver {
     if (context?.['failed']) this.failedCalls.push(context['failed'] as FaultAction);
     const text = context?.['text'];
     if (event !== 'printed' || typeof text !== 'string') return;
-    this.printed.push({ node, text });
+    if (!this.descriptions.read(text)) this.printed.push({ node, text });
   }
   onSend(send: SendRecord): void {
     this.sends.push(send);

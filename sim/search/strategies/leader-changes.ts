@@ -1,7 +1,8 @@
 /**
  * Timed runs in which one leader after another is deposed early in its term. In most runs each is
  * isolated until the next one is, so logs diverge as in Figure 8 of the Raft paper. In the others
- * each is restarted, and so is a voter just before a second candidate asks for its vote.
+ * each is restarted, and so is a voter just before a second candidate asks for its vote. Once a
+ * server has come back with a lower term, all are restarted together, so that terms are used twice.
  */
 import { EventKind, takeSteps, type World } from '../../engine/index.ts';
 import { FAULTY_SHARE, pick, scheduleTimed } from '../../faults/index.ts';
@@ -47,6 +48,9 @@ class Plan {
   private epoch = -1;
   private isolated = -1;
   private left: number;
+  /** By node, its term before its last restart. */
+  private readonly terms = new Map<number, number>();
+  private losesTerms = false;
 
   constructor({ model: { partition, crash } }: Setting, draw: Draw, untilUs: number) {
     this.restarts = partition === undefined || (crash !== undefined && draw(4) === 0);
@@ -68,6 +72,11 @@ class Plan {
     const event = world.next();
     const atUs = world.nextTime() - world.readyAt;
     if (event === null || atUs >= this.untilUs || world.violation !== null) return false;
+    for (const [node, term] of this.terms) {
+      const seen = observationOf(world, node);
+      // A program has no log until its first report.
+      if (seen?.log && seen.epoch < term) this.losesTerms = true;
+    }
     const isAim = event.kind === EventKind.message && this.isAim(world, event.actor, event.from);
     // A fault never shares its time with an event, so the timeline repeats the order exactly.
     if (!isAim || world.readyAt + atUs <= world.now + 2) world.perform(event);
@@ -81,6 +90,7 @@ class Plan {
     const [seen, sender] = [observationOf(world, node), observationOf(world, from)];
     if (seen === null || sender?.epoch !== seen.epoch || node === this.isolated) return false;
     if (!this.targets.includes(world.nodeIds[node] ?? '')) return false;
+    if (this.losesTerms) return seen.leads && this.left-- <= 0;
     if (seen.role === 'follower') return this.restarts && sender.role === 'candidate';
     const isRising = seen.leads || (seen.role === 'candidate' && !this.restarts);
     if (!isRising || seen.epoch <= this.epoch || sender.role !== 'follower') return false;
@@ -88,7 +98,13 @@ class Plan {
   }
 
   private restart(world: World, node: number, atUs: number): void {
-    const fault: Fault = { kind: 'crash', nodes: [world.nodeIds[node] as string] };
+    this.terms.set(node, observationOf(world, node)?.epoch ?? 0);
+    const nodes = world.nodeIds.filter(
+      (id, i) =>
+        i === node ||
+        (this.losesTerms && this.targets.includes(id) && observationOf(world, i)?.log),
+    );
+    const fault: Fault = { kind: 'crash', nodes };
     this.faults.push({ atUs, forUs: 1, fault });
     scheduleTimed(world, { atUs, fault });
     scheduleTimed(world, { atUs: atUs + 1, fault: { ...fault, kind: 'restart' } });

@@ -1,7 +1,16 @@
 /** Values as scenarios and programs write them: durations, probabilities, names, JSON messages. */
 export { durationAdvice, formatDuration, parseDuration } from './duration.ts';
 export { jsonFrames } from './json-frames.ts';
-export { jsonMessage, jsonMessageText, parseExactly, readJsonMessage } from './json-message.ts';
+export {
+  asSent,
+  exactJson,
+  withSent,
+  jsonMessage,
+  jsonMessageText,
+  parseExactly,
+  readJsonMessage,
+  valueText as messageValueText,
+} from './json-message.ts';
 export {
   commandValue,
   duration,

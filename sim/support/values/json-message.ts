@@ -83,7 +83,7 @@ function fieldsText(entries: readonly [string, unknown][], depth: number): strin
 }
 
 /** A list of objects begins with its length: `1 [{term=3}]`. */
-function valueText(value: unknown, depth: number): string {
+export function valueText(value: unknown, depth: number): string {
   if (typeof value === 'string') {
     if (value.startsWith(EXACT) && /^-?\d+$/.test(value.slice(1))) return value.slice(1);
     const isWord = /^[\w@/][\w@.:/+-]*$/.test(value) && Number.isNaN(Number(value));
@@ -108,3 +108,20 @@ const isTypeName = (value: unknown): value is string =>
 
 const isObject = (value: unknown): value is Fields =>
   typeof value === 'object' && value !== null && !Array.isArray(value);
+
+/** Checkers and stored traces have a large integer as a string. They do not see a symbol. */
+const SENT = Symbol('as sent');
+
+/** `exact` is the same message from `parseExactly`. */
+export const withSent = <T extends object>(message: T, exact: unknown): T => ({
+  ...message,
+  [SENT]: exact,
+});
+
+/** The message for `jsonMessage` or `exactJson`. */
+export const asSent = <T extends object>(message: T): T =>
+  (message as { [SENT]?: T })[SENT] ?? message;
+
+/** The inverse of `parseExactly`. */
+export const exactJson = (value: unknown): string =>
+  JSON.stringify(value ?? null).replaceAll(/(?<!\\)"\uE000(-?\d+)"/g, '$1');

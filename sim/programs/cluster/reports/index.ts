@@ -1,7 +1,8 @@
-/** `observe` and `operation` for programs in any language, as lines on standard error. */
+/** `observe` and `operation` for programs in any language, as printed lines. */
 import { ModuleError } from '../../../engine/index.ts';
 import type { Note, Operations, Outputs } from '../../machine/index.ts';
 import { EXIT, OBSERVED, WORKER_ERROR } from '../../node/index.ts';
+import { descriptionOf, descriptionsIn, isDescription } from './description.ts';
 import { checkServer, withReport } from './raft-state.ts';
 import { BadReport, hasReport, scan, type Fields } from './scan.ts';
 
@@ -26,7 +27,8 @@ type Tick = Pick<Outputs, 'said' | 'notes' | 'shown'>;
 
 /** The outputs of a tick, with its reports as observations and notes. Throws a `ModuleError`. */
 export function readReports(state: Reporting, outputs: Outputs, node: string): Tick {
-  if (outputs.stderr === '' && state.reporter === undefined) return outputs;
+  if (outputs.stderr === '' && state.reporter === undefined && !outputs.said.some(hasReport))
+    return outputs;
   try {
     return read(state, outputs);
   } catch (error) {
@@ -39,7 +41,9 @@ export function readReports(state: Reporting, outputs: Outputs, node: string): T
 
 function read(state: Reporting, outputs: Outputs): Tick {
   const { reporter = { rest: '', open: {}, begun: state.operations.version } } = state;
-  const { reports, rest } = scan(reporter.rest + outputs.stderr);
+  const { reports: onStderr, rest } = scan(reporter.rest + outputs.stderr);
+  const onStdout = outputs.said.filter((line) => hasReport(line) && !outputs.stderr.includes(line));
+  const reports = [...onStderr, ...onStdout.flatMap((line) => scan(`${line}\n`).reports)];
   if (reports.length === 0 && rest === '' && state.reporter === undefined) return outputs;
   const next = { rest, open: { ...reporter.open }, begun: reporter.begun };
   const notes = [...outputs.notes];
@@ -48,6 +52,7 @@ function read(state: Reporting, outputs: Outputs): Tick {
   let workerError: string | undefined;
   for (const { fields, text } of reports) {
     if ('operation' in fields) notes.push(noteOf(fields, next, text));
+    else if (isDescription(fields)) descriptionOf(fields, text);
     else if (OBSERVED in fields)
       shown = { ...(shown ?? state.shown), ...(fields[OBSERVED] as Fields) };
     else if (WORKER_ERROR in fields) workerError = fields[WORKER_ERROR] as string;
@@ -56,7 +61,8 @@ function read(state: Reporting, outputs: Outputs): Tick {
   }
   if (shown !== null && last !== null) checkServer(shown, last);
   state.reporter = Object.freeze({ ...next, ...(workerError !== undefined && { workerError }) });
-  const said = outputs.said.filter((line) => !hasReport(line));
+  // A story takes the descriptions from the log.
+  const said = outputs.said.filter((line) => !hasReport(line) || descriptionsIn(line).length > 0);
   return { said, notes, shown: shown && Object.freeze(shown) };
 }
 

@@ -1,4 +1,4 @@
-/** Finds the reports in what a program writes to standard error: `schism: {…}`. */
+/** Finds the reports in what a program prints: `schism: {…}`. */
 import type { Plain } from '../../../engine/index.ts';
 import { parseJson } from '../../../support/values/index.ts';
 
@@ -19,8 +19,19 @@ export interface Scanned {
 
 /** The other openings are how Go and Python print a map or the bytes of JSON. */
 const OPENINGS = ['{', 'map[', '[123 ', "b'{"];
-const STARTS = ['schism: ', 'schism:'].flatMap((word) => OPENINGS.map((one) => word + one));
-const START = /schism: ?(?=\{|map\[|\[123 |b'\{)/g;
+const STARTS = ['schism:  ', 'schism:\t', 'schism: ', 'schism:'].flatMap((word) =>
+  OPENINGS.map((one) => word + one),
+);
+const EXACT = String.raw`schism:[ \t]{0,8}(?=\{|map\[|\[123 |b'\{)`;
+/** Punctuation, white space and colours. */
+const GAP = String.raw`(?:\x1b\[[\d;]{0,12}m|[^\w{/]){0,40}`;
+const NAMES = '[Rr]ole|[Tt]erm|[Cc]ommit_?[Ii]ndex|logFrom|log|lastApplied|snapshot|operation';
+const FIELD = String.raw`\b(?:${NAMES})\\?["']?[:=]`;
+/** `[SCHISM] {`, `schism: state={`. The word has other uses, so a known field must follow. */
+const NEAR =
+  String.raw`(?<![/.=_-])(?:[Ss]chism|SCHISM)${GAP}` +
+  String.raw`(?:\w{0,12}(?:[Ss]tate|[Rr]eport)${GAP})?(?=\{.{0,200}?${FIELD})`;
+const START = new RegExp(`${EXACT}|${NEAR}`, 'g');
 const LONGEST_START = Math.max(...STARTS.map(({ length }) => length));
 
 const MOST_CHARACTERS = 16_000_000;

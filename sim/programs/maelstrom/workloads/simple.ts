@@ -1,5 +1,6 @@
 /** echo and unique-ids. */
 import { check, models, type Model } from '../../../../invariants/history/index.ts';
+import { asSent, exactJson } from '../../../support/values/index.ts';
 import { replyOf } from '../messages.ts';
 import { anything, shape, translated, verdictOf } from './checked.ts';
 import type { Body, Workload } from './workload.ts';
@@ -33,7 +34,13 @@ export const uniqueIds: Workload = {
     );
     const verdict = verdictOf(check(ids, models['unique-ids']?.() as Model));
     if (verdict === null || typeof verdict === 'string') return verdict;
-    const id = JSON.stringify(ids[verdict.positions.at(-1) ?? 0]?.output);
-    return { ...verdict, message: `the id ${id} was generated twice` };
+    const id = exactJson(
+      asSent((history[verdict.positions.at(-1) ?? 0]?.output ?? {}) as Body)['id'],
+    );
+    const hint =
+      Math.abs(Number(id)) > Number.MAX_SAFE_INTEGER
+        ? '; it exceeds 2^53, so a double in the node may have rounded it'
+        : '';
+    return { ...verdict, message: `the id ${id} was generated twice${hint}` };
   },
 };

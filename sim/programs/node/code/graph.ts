@@ -60,7 +60,7 @@ export function graphOf(
       files.set(path, { isModern: system === 'esm' && !path.endsWith('.json'), imports });
     }
     const text = outputFiles[0]?.text ?? '';
-    const printsReports = /\bschism: ?[{$%"'`]/.test(text);
+    const printsReports = /\bschism[:\]](?: |\\t)*[{$%"'`]/i.test(text);
     const isClient = printsReports || /function operation\d*\(\.\.\.given/.test(text);
     const mayBeRaft =
       (printsReports || text.includes('schism.program')) && /\bcommitIndex\b/.test(text);
