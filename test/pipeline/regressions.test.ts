@@ -76,6 +76,8 @@ for (const kind of ['schedules', 'scenarios']) {
     const safe = fc.property(runsOf(buggy), (run) => run.holds());
     expect(() => fc.assert(safe, { seed: 2, reporter: reportingTo(folder) })).toThrow('Reproduce');
     expect([firstHolds(buggy, lucky), firstHolds(correct, lucky)]).toEqual([false, true]);
+    const retry = () => fc.check(safe, { seed: lucky, numRuns: 1 }).failed;
+    expect([retry(), retry()]).toEqual([true, true]);
     expect(readdirSync(regressions)).toHaveLength(1);
     warn.mockRestore();
   });

@@ -7,6 +7,8 @@ import * as fc from 'fast-check';
 export interface Drafting<Draft, T> {
   /** A value that comes before any that is drawn. */
   first?(): fc.Value<T> | undefined;
+  /** The property has failed for a value. */
+  failed?(): void;
   draw(mrng: fc.Random): Draft;
   make(draft: Draft): T;
   /** Simpler drafts, the biggest simplification first. */
@@ -31,7 +33,8 @@ export class Drafted<Draft, T> extends fc.Arbitrary<T> {
   }
 
   shrink(_value: T, context?: unknown): fc.Stream<fc.Value<T>> {
-    if (context === undefined) return fc.Stream.nil();
+    this.drafting.failed?.();
+    if (context === undefined || context === null) return fc.Stream.nil();
     const drafts = this.drafting.simpler(context as Draft);
     return fc.stream(drafts).map((draft) => this.toValue(draft));
   }

@@ -33,7 +33,13 @@ export class PastValues<T extends Run> {
     if (failure === undefined) return undefined;
     const run = this.make(failure);
     if (run === null) throw new Error(`a regression fails: ${failure.violation.message}`);
-    return new fc.Value(this.own(run), undefined);
+    // fast-check calls `shrink` only for a value with a context.
+    return new fc.Value(this.own(run), null);
+  }
+
+  /** After a failure, a retry with the same arbitrary must fail too. */
+  rewind(): void {
+    this.waiting = null;
   }
 
   /** Marks a value for `keepRegression`. */

@@ -50,6 +50,7 @@ export function scenarios(options: ScenariosOptions): fc.Arbitrary<GeneratedScen
     regressions === undefined ? null : new PastValues(regressions, smallest(), scenarioOf);
   return new Drafted<Draft, GeneratedScenario>({
     first: () => past?.next(),
+    failed: () => past?.rewind(),
     draw: (mrng) => ({
       nodes: mrng.nextInt(least, most),
       faults: drawFaults(mrng, faults),

@@ -86,6 +86,7 @@ export class ScheduleArbitrary extends fc.Arbitrary<Schedule> {
    * end, largest first. Candidates are executed lazily.
    */
   shrink(value: Schedule, context?: unknown): fc.Stream<fc.Value<Schedule>> {
+    this.past?.rewind();
     if ((context as Context) === 'shrunk') return fc.Stream.nil();
     return fc.stream(candidates(value)).map((candidate) => {
       this.past?.own(candidate.value);
