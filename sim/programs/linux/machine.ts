@@ -47,6 +47,12 @@ const UPTIME = 100 * SECOND;
 /** Each node has its own range of process ids, as if all ran on one machine. */
 const [IDS_PER_NODE, IDS_PER_START] = [4096, 61];
 
+/** The step has ended before its work did. */
+const isHeld = ({ threads, pauses, now, busySteps }: Kernel, { kind }: Input): boolean =>
+  pauses.lastEnd > now ||
+  (kind !== 'start' && busySteps > 0) ||
+  threads.some(({ waitsFor }) => waitsFor === 'disk');
+
 export class Machine {
   readonly kernel: Kernel;
   readonly program: Program;
@@ -56,6 +62,7 @@ export class Machine {
   private wakeAt = Infinity;
   private lastStepMs = NaN;
   private isOver = false;
+  private isStartHeld = true;
 
   constructor(program: Program, options: ProcessOptions, world: Outputs) {
     const { id, hosts, incarnation = 0 } = options;
@@ -119,6 +126,8 @@ export class Machine {
         } else throw error;
       }
     }
+    this.isStartHeld &&= !this.isOver && isHeld(kernel, input);
+    outputs.isStartHeld = this.isStartHeld;
     outputs.diskDigest = kernel.disk.digest;
     networkOf(kernel).endStep();
   }

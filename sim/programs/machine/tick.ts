@@ -116,6 +116,8 @@ export class Outputs implements World {
   fileCalls: FileCalls | undefined;
   /** A failpoint has stopped it in the middle of the tick. The fault's event follows. */
   haltedBy: 'kill' | 'crash' | null = null;
+  /** Since it started, it has waited only for the disk or for its processor. */
+  isStartHeld = false;
   /** If the tick never ends, the message that locates the loop. */
   endless: string | null = null;
   /** The first unsupported call that the program made, in this tick or before. */

@@ -21,11 +21,21 @@ export interface RuleTime {
 export type TimedRule = (programs: Programs, time: RuleTime) => boolean | string;
 
 export const stateOf = ({ state }: NodeView): ProgramState | null => state as ProgramState | null;
+/** It has not had the time for its first report. */
+const isAboutToReport = ({ life, shown }: ProgramState): boolean =>
+  life.lastTick.isStartHeld && life.isUserCode && Object.keys(shown).length === 0;
 /** A program that has exited with code 0 keeps its last observed state. */
 export const isRunning = (state: ProgramState | null): state is ProgramState =>
   state !== null &&
   !state.life.lastTick.haltedBy &&
+  !isAboutToReport(state) &&
   (state.ended === null || state.ended.code === 0);
+
+/** Rules wait for such a node: they need not expect one to be absent that no fault has stopped. */
+function isInFirstStart(node: NodeView): boolean {
+  const state = stateOf(node);
+  return node.incarnation === 0 && state !== null && isAboutToReport(state);
+}
 
 /** Tracks each node's observed state and the event that set it, for the facts of a violation. */
 export class ObservedStates {
@@ -61,6 +71,7 @@ export class ObservedStates {
   }
   /** Updates the observed states. Returns whether the rule must be evaluated again. */
   update(world: WorldView): boolean {
+    if (world.nodes.some(isInFirstStart)) return false;
     const shown = world.nodes.map((node) => {
       const state = stateOf(node);
       return isRunning(state) ? state.shown : undefined;
