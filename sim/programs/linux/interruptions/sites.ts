@@ -46,6 +46,8 @@ const LIBRARY = anyOf(
 /** A thread is interrupted before the calls of the first kind, and after those of the second. */
 const ACQUIRES = anyOf(
   /^sync(?:\/atomic)?\.\(\*(?!Pool).*\)\.(?!R?Unlock)[A-Z]\w*$/,
+  // The methods of `sync.Map` are inlined, and call these.
+  /^internal\/sync\.\(\*HashTrieMap.*\)\.[A-Z]\w*$/,
   /^runtime\.(?:chansend|chanrecv|closechan|select(?:go|nb)|mapassign|mapdelete)/,
   /^_*(?:pthread_(?:mutex|rwlock|spin)|mtx)_(?:try|timed|clock)?(?:rd|wr)?lock$/,
   /^_*(?:pthread_cond|cnd|sem)_(?:\w*wait|signal|broadcast|post)$/,
