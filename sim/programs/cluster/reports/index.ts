@@ -4,7 +4,7 @@ import type { Note, Operations, Outputs } from '../../machine/index.ts';
 import { EXIT, OBSERVED, WORKER_ERROR } from '../../node/index.ts';
 import { descriptionOf, descriptionsIn, isDescription } from './description.ts';
 import { checkServer, withReport } from './raft-state.ts';
-import { BadReport, hasReport, scan, type Fields } from './scan.ts';
+import { BadReport, hasReport, isPlainlyReport, scan, type Fields } from './scan.ts';
 
 /** What a process has reported so far. Absent until it prints a report. Replaced, never changed. */
 export interface Reporter {
@@ -27,7 +27,7 @@ type Tick = Pick<Outputs, 'said' | 'notes' | 'shown'>;
 
 /** The outputs of a tick, with its reports as observations and notes. Throws a `ModuleError`. */
 export function readReports(state: Reporting, outputs: Outputs, node: string): Tick {
-  if (outputs.stderr === '' && state.reporter === undefined && !outputs.said.some(hasReport))
+  if (outputs.stderr === '' && state.reporter === undefined && !outputs.said.some(isPlainlyReport))
     return outputs;
   try {
     return read(state, outputs);
@@ -42,7 +42,9 @@ export function readReports(state: Reporting, outputs: Outputs, node: string): T
 function read(state: Reporting, outputs: Outputs): Tick {
   const { reporter = { rest: '', open: {}, begun: state.operations.version } } = state;
   const { reports: onStderr, rest } = scan(reporter.rest + outputs.stderr);
-  const onStdout = outputs.said.filter((line) => hasReport(line) && !outputs.stderr.includes(line));
+  const onStdout = outputs.said.filter(
+    (line) => isPlainlyReport(line) && !outputs.stderr.includes(line),
+  );
   const reports = [...onStderr, ...onStdout.flatMap((line) => scan(`${line}\n`).reports)];
   if (reports.length === 0 && rest === '' && state.reporter === undefined) return outputs;
   const next = { rest, open: { ...reporter.open }, begun: reporter.begun };

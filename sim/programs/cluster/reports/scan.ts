@@ -25,7 +25,7 @@ const STARTS = ['schism:  ', 'schism:\t', 'schism: ', 'schism:'].flatMap((word) 
 const EXACT = String.raw`schism:[ \t]{0,8}(?=\{|map\[|\[123 |b'\{)`;
 /** Punctuation, white space and colours. */
 const GAP = String.raw`(?:\x1b\[[\d;]{0,12}m|[^\w{/]){0,40}`;
-const NAMES = '[Rr]ole|[Tt]erm|[Cc]ommit_?[Ii]ndex|logFrom|log|lastApplied|snapshot|operation';
+const NAMES = '[Tt]erm|[Cc]ommit_?[Ii]ndex|logFrom|lastApplied|snapshot|operation';
 const FIELD = String.raw`\b(?:${NAMES})\\?["']?[:=]`;
 /** `[SCHISM] {`, `schism: state={`. The word has other uses, so a known field must follow. */
 const NEAR =
@@ -38,6 +38,11 @@ const MOST_CHARACTERS = 16_000_000;
 const MOST_DEPTH = 100;
 
 export const hasReport = (line: string): boolean => line.search(START) >= 0;
+
+const PLAINLY_MEANT = new RegExp(String.raw`${FIELD}|schism:\s*\{\\?"`);
+/** Standard output is also for the user's own prints, such as `schism: { on: true }`. */
+export const isPlainlyReport = (line: string): boolean =>
+  hasReport(line) && PLAINLY_MEANT.test(line);
 
 /**
  * A logger may put anything before and after a report, and threads may share a line, so a report

@@ -79,11 +79,21 @@ function projectOn(disk: Disk, folder = ROOT, path = ''): Moved | null {
   return next?.inode ? projectOn(disk, next.inode, `${path}/${ABOVE}`) : null;
 }
 
+/** Of the project, or a folder above it. Those that may hold the system's files stay in place. */
+function fixedPathOf(path: string, { host, seen }: Moved): string | undefined {
+  if (path === host) return seen;
+  if (!isWithin(host, path) || isCommon(path) || /^(?:\/usr|\/var)?\/[^/]*$/.test(path))
+    return undefined;
+  return foldersAbove(seen).slice(0, -1)[foldersAbove(host).indexOf(path)];
+}
+
 /** A host file as this node finds it. The project's real path is a link to its fixed one. */
 export function entryOn(disk: Disk, path: string): HostEntry | null {
   const [entry, project] = [hostEntry(path), projectOn(disk)];
-  if (entry === null || project === null || !isWithin(path, project.host)) return entry;
-  if (path === project.host) return { ...entry, kind: 'link', mode: 0o777, target: project.seen };
+  if (entry === null || project === null) return entry;
+  const target = fixedPathOf(path, project);
+  if (target !== undefined) return { ...entry, kind: 'link', mode: 0o777, target };
+  if (!isWithin(path, project.host)) return entry;
   if (entry.kind === 'link') return { ...entry, target: moved(entry.target, project) };
   // Python would compile all installed packages again if their times changed.
   if (path.includes('/site-packages/')) return entry;
