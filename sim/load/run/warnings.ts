@@ -22,7 +22,9 @@ export function warningsOf(scenario: Scenario, tally: Readonly<Tally>): Reason[]
     ...('lacks raft term' in tally ? [reason('raft-term-lost', {})] : []),
     ...(reply === undefined ? [] : [reason('malformed-reply', { reply })]),
     ...(['stripped', 'self-modifying'] as const).flatMap((why) =>
-      Object.keys(countsOf(tally, why)).map((file) => reason('no-traps', { file, why })),
+      Object.keys(countsOf(tally, `lacks traps ${why}`)).map((file) =>
+        reason('no-traps', { file, why }),
+      ),
     ),
     ...raftReasons(scenario, tally, 'unreached'),
   ];

@@ -5,7 +5,7 @@ import { rareIn } from '../../report/index.ts';
 import { changed, draftOf, withFields, type Subject } from '../../load/run/index.ts';
 import { behaviourNames, machineBehaviours, nodeKindOf, setting } from '../../scenario/index.ts';
 import type { MachineBehaviour, MachineName, MachinePlan } from '../../scenario/index.ts';
-import type { Trace } from '../../trace/index.ts';
+import { shownLabel, type Trace, type TraceEvent } from '../../trace/index.ts';
 import type { Failure } from '../failure.ts';
 import { realign } from './realign.ts';
 import type { Replayer, Work } from './replay.ts';
@@ -18,6 +18,7 @@ interface Occasion {
   readonly host: string;
   readonly nth: number;
   readonly text: string;
+  readonly forUs?: number;
 }
 
 interface Run {
@@ -148,7 +149,10 @@ export function machineNeeds(
     const own = (hasSites ? distinct(all) : all).filter(({ behaviour }) => behaviour === name);
     const texts = own.slice(0, NAMED).map(({ host, text, nth }) => {
       const line = hasSites && nodeKindOf(subject).sourceLineOf?.(host, nth);
-      return `${host}: ${text}${line ? ` (${line})` : ''}`;
+      const input = hasSites ? lastInputDuring(events, host, nth) : undefined;
+      const label = input && shownLabel(input).replace(/^\S+ /, '');
+      const meanwhile = label ? `, and ${host} receives ${label}` : '';
+      return `${host}: ${text}${line ? ` (${line})` : ''}${meanwhile}`;
     });
     if (own.length > NAMED) texts.push(`and ${own.length - NAMED} more`);
     if (own.length === 0 && isFinished) texts.push(machineBehaviours[name].description);
@@ -158,6 +162,23 @@ export function machineNeeds(
   return unseen.length === 0
     ? lines
     : [...lines, `harsh behaviours of the machine: ${unseen.join(', ')}`];
+}
+
+/** The last message that a host received while one of its threads was interrupted at a site. */
+function lastInputDuring(
+  events: Trace['events'],
+  host: string,
+  site: number,
+): TraceEvent | undefined {
+  let [actor, until] = [-1, 0];
+  let last: TraceEvent | undefined;
+  for (const event of events) {
+    if (event.kind === 'message' && event.actor === actor && event.at < until) last = event;
+    for (const one of (event.logs ?? []).flatMap((log) => occasionsIn(log.event)))
+      if (one.host === host && one.nth === site && one.forUs !== undefined)
+        [actor, until] = [event.actor, event.at + one.forUs];
+  }
+  return last;
 }
 
 export function withMachine(subject: Subject, plan: MachinePlan | MachineName): Subject {

@@ -55,7 +55,7 @@ export function programsKind(
       ...unansweredCounts(world),
       ...programStates(world)
         .flatMap(({ life }) => life.untrapped?.() ?? [])
-        .map(({ file, why }): Count => [`${why} ${file}`, 1]),
+        .map(({ file, why }): Count => [`lacks traps ${why} ${file}`, 1]),
       ...finishedEarly(world).map((name): Count => [`early ${name}`, 1]),
       ...[...missed(world, scenario)].map(([name, port]): Count => [`late ${name} ${port}`, 1]),
       ...operationCounts(world, scenario),

@@ -91,6 +91,8 @@ export type HarshReport = {
   readonly nth: number;
   /** A description of what happened. */
   readonly text: string;
+  /** The length of an interruption. */
+  readonly forUs?: number;
   /** Set if Linux would not have done it in this form. */
   readonly rare?: RareBehaviour;
 };

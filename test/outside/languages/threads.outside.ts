@@ -28,7 +28,7 @@ describe.skipIf(isSkipped('threads', missingC ?? missingGo()))('interruptions (s
   }, 120_000);
 
   test.each([
-    ['c', 'gap', /pthread_mutex_\w+, in next \(threads\.c:19\)/],
+    ['c', 'gap', /pthread_mutex_\w+, in next \(threads\.c:19\), and n\d receives .*generate/],
     ['node', 'gap', /pthread_mutex_\w+, in next/],
     ['c', 'update', /in the middle of an update of memory, in next \(threads\.c:16\)/],
     ['go', 'gap', /in main\.next \(threads\.go:(?:19|20)\)/],

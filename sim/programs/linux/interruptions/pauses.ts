@@ -142,6 +142,7 @@ function pause(thread: Thread, id: number, drawn: number, where: string): boolea
     behaviour: 'interruptions',
     nth: always ? id + EVERY_VISIT : id,
     text,
+    forUs: Math.floor(length / MICROSECOND),
   });
   return true;
 }
