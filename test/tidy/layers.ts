@@ -73,7 +73,6 @@ export const layers: readonly Layer[] = [
     may: ['sim/programs/node/observe.ts', 'sim/programs/node/bridge.ts'],
     packages: [
       '@electric-sql/pglite',
-      '@msgpack/msgpack',
       '@rgrove/parse-xml',
       'aedes',
       'bson',
@@ -82,7 +81,11 @@ export const layers: readonly Layer[] = [
       'zod',
     ],
   },
-  { folder: 'sim/programs/wire', may: sim('stand-ins machine node values') },
+  {
+    folder: 'sim/programs/wire',
+    may: sim('stand-ins machine node values'),
+    packages: ['@msgpack/msgpack'],
+  },
   {
     folder: 'sim/programs/stand-ins/postgres/host',
     may: sim('stand-ins machine node scenario io'),
