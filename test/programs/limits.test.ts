@@ -1,10 +1,9 @@
 /** Past a limit a run is inconclusive, names the program and the limit, and keeps its trace. */
 import { readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { getHeapStatistics } from 'node:v8';
 import { expect, onTestFinished, test } from 'vitest';
 import { EventQueue } from '../../sim/engine/index.ts';
-import { heap } from '../../sim/programs/node/heap.ts';
+import { heap, usedAfterCollecting } from '../../sim/programs/node/heap.ts';
 import { cli, temporaryFolder, type Result } from '../cli/harness.ts';
 import { slow } from '../helpers/slow.ts';
 
@@ -45,8 +44,8 @@ slow.for([
 slow('a program that leaks is named before the heap is full', async () => {
   const { most } = heap;
   onTestFinished(() => void (heap.most = most));
-  const { used_heap_size: objects, external_memory: buffers } = getHeapStatistics();
-  heap.most = objects + buffers + 100e6;
+  // The garbage of earlier tests must not raise the limit.
+  heap.most = usedAfterCollecting() + 100e6;
   const { code, err } = await run(
     'const kept = []; setInterval(() => kept.push(new Array(1e6).fill(0.5)), 10);',
   );

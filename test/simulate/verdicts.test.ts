@@ -222,17 +222,16 @@ test('a refusal that the program catches is neither a pass nor a violation', asy
 });
 
 slow('faults are aimed at the moment at which a sometimes rule becomes true', async () => {
-  // Of 300 equal timer events, only a kill after one leaves the marker on the disk.
+  // Of 300 equal timer events and writes, only a kill after one leaves 150 on the disk.
   const run = file(
     'window.mjs',
     `import fs from 'node:fs';
     import { observe } from 'schism/observe';
-    const isBroken = fs.existsSync('/tmp/marker');
+    const isBroken = fs.existsSync('/tmp/step') && fs.readFileSync('/tmp/step', 'utf8') === '150';
     observe({ isBroken, isMoving: false });
     let n = 0;
     const timer = setInterval(() => {
-      if (++n === 150) fs.writeFileSync('/tmp/marker', '');
-      if (n === 151) fs.rmSync('/tmp/marker');
+      fs.writeFileSync('/tmp/step', String(++n));
       if (n === 150 || n === 151) observe({ isBroken, isMoving: n === 150 });
       if (n === 300) clearInterval(timer);
     }, 1);`,
