@@ -173,7 +173,8 @@ function lastInputDuring(
   let [actor, until] = [-1, 0];
   let last: TraceEvent | undefined;
   for (const event of events) {
-    if (event.kind === 'message' && event.actor === actor && event.at < until) last = event;
+    const isInput = event.kind === 'message' || event.kind === 'request';
+    if (isInput && event.actor === actor && event.at < until) last = event;
     for (const one of (event.logs ?? []).flatMap((log) => occasionsIn(log.event)))
       if (one.host === host && one.nth === site && one.forUs !== undefined)
         [actor, until] = [event.actor, event.at + one.forUs];

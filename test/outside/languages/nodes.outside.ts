@@ -66,7 +66,8 @@ test.skipIf(isSkipped('Go', missingC ?? go.missing))(
   'time passes in a select that spins',
   async () => {
     const { end, limit, ms } = await runAlone(built(go), { args: ['spins'] });
-    expect([end, limit, ms >= 50]).toEqual([{ code: 0 }, null, true]);
+    // `ms` is the start of the last step, which lasts up to 2 ms. The first may last 100.
+    expect([end, limit, ms >= 498]).toEqual([{ code: 0 }, null, true]);
   },
 );
 

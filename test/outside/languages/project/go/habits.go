@@ -64,7 +64,7 @@ func habits() {
 
 // spin waits for a timer without ever blocking.
 func spin() {
-	timer := time.NewTimer(50 * time.Millisecond)
+	timer := time.NewTimer(500 * time.Millisecond)
 	for {
 		select {
 		case <-timer.C:
