@@ -7,13 +7,19 @@ import { causeText } from '../../sim/report/index.ts';
 import { plainStyle } from '../../sim/support/io/index.ts';
 
 /** A whole shrink spends a minute on its last few events. */
-const shrink = { budget: 300_000 };
+const BUDGET = 300_000;
 
-/** Saves the first failure of the default search in `folder`, and returns its story. */
-export async function briefSearch(file: string, seed: number, folder: string): Promise<string> {
+/** Saves the first failure of a search in `folder`, and returns its story. */
+export async function briefSearch(
+  file: string,
+  seed: number,
+  folder: string,
+  { budget = BUDGET, ...how }: { budget?: number; strategy?: string } = {},
+): Promise<string> {
   const opened = await openScenario(readFileSync(file, 'utf8'), file, catalogue);
   if (!opened.ok) throw new Error(JSON.stringify(opened.problems));
-  const target = { subject: opened.open, seed: String(seed) };
+  const target = { subject: opened.open, seed: String(seed), ...how };
+  const shrink = { budget };
   const { shortest, totals } = await find(target, { ...budgetOf(undefined, false), shrink });
   if (shortest === null) throw new Error(`no violation in ${totals.runs} runs`);
   if (shortest.shrunk === null) throw new Error(`not shrunk: ${shortest.shrinkError}`);

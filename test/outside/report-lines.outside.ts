@@ -6,6 +6,7 @@ import { expect, test } from 'vitest';
 import { checkServer, withReport } from '../../sim/programs/cluster/reports/raft-state.ts';
 import { scan } from '../../sim/programs/cluster/reports/scan.ts';
 import { main, temporaryFolder } from '../cli/harness.ts';
+import { briefSearch } from './brief-search.ts';
 
 const folder = temporaryFolder();
 const page = readFileSync(join(import.meta.dirname, '../../docs/your-raft.md'), 'utf8');
@@ -93,9 +94,13 @@ const [, server = '', , scenario = ''] =
   page.split('### A whole example')[1]?.split(/```\w*\n/) ?? [];
 const forgetful = server.replace(/.*os\.rename.*\n/, '');
 
-function example(source: string, command: string, more = '') {
+function write(source: string, more = '') {
   writeFileSync(join(folder, 'server.py'), source, { mode: 0o755 });
   writeFileSync(join(folder, 'raft.yaml'), scenario + more);
+}
+
+function example(source: string, command: string, more: string) {
+  write(source, more);
   const args = [...main, ...command.split(' '), 'raft.yaml', '--seed', '1'];
   const { status, stdout, stderr } = spawnSync(process.execPath, args, {
     cwd: folder,
@@ -115,14 +120,13 @@ test('a lost term is a warning', () => {
   expect(example(forgetful, 'run', kill('raft-1'))).toMatch(/^exit 0.*lower term/s);
 });
 
-test('a search finds the lost term, and the story has decoded and described messages', () => {
+test('a search finds the lost term, and the story has decoded and described messages', async () => {
   const describes =
     `sock.sendto(b"\\1\\3", (peer, 7001)); ` +
     `print('schism: {"describe":"Ping n=3","hex":"0103"}', flush=True); sock.sendto(`;
-  const said = example(
-    forgetful.replace('sock.sendto(', describes),
-    'search --strategy leader-changes --runs 12 --jobs 1 --shrink-attempts 1',
-  );
-  expect(said).toMatch(/^exit 1.*RequestVote from=/s);
+  write(forgetful.replace('sock.sendto(', describes));
+  const how = { strategy: 'leader-changes', budget: 1 };
+  const said = await briefSearch(join(folder, 'raft.yaml'), 1, folder, how);
+  expect(said).toMatch(/RequestVote from=.*Violation of raft\//s);
   expect(said).toMatch(/→ .*Ping n=3/);
 });
