@@ -62,7 +62,8 @@ export class Machine {
   private wakeAt = Infinity;
   private lastStepMs = NaN;
   private isOver = false;
-  private isStartHeld = true;
+  /** Rules must not wait for ever for a node that always syncs, and never reports. */
+  private heldStepsLeft = 200;
 
   constructor(program: Program, options: ProcessOptions, world: Outputs) {
     const { id, hosts, incarnation = 0 } = options;
@@ -126,8 +127,9 @@ export class Machine {
         } else throw error;
       }
     }
-    this.isStartHeld &&= !this.isOver && isHeld(kernel, input);
-    outputs.isStartHeld = this.isStartHeld;
+    if (this.isOver || !isHeld(kernel, input)) this.heldStepsLeft = 0;
+    else if (input.kind === 'wake' || input.kind === 'synced') this.heldStepsLeft--;
+    outputs.isStartHeld = this.heldStepsLeft > 0;
     outputs.diskDigest = kernel.disk.digest;
     networkOf(kernel).endStep();
   }

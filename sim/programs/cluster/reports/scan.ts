@@ -39,7 +39,7 @@ const MOST_DEPTH = 100;
 
 export const hasReport = (line: string): boolean => line.search(START) >= 0;
 
-const PLAINLY_MEANT = new RegExp(String.raw`${FIELD}|schism:\s*\{\\?"`);
+const PLAINLY_MEANT = new RegExp(String.raw`${FIELD}|schism:\s*\{\\?["']`);
 /** Standard output is also for the user's own prints, such as `schism: { on: true }`. */
 export const isPlainlyReport = (line: string): boolean =>
   hasReport(line) && PLAINLY_MEANT.test(line);
