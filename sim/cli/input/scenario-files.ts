@@ -11,6 +11,7 @@ import {
   type Session,
 } from '../terminal/index.ts';
 import { InputError } from './input-error.ts';
+import { withOverrides, type Overrides } from './overrides.ts';
 
 /** An opened scenario, its validation problems, or the reason why the file is unreadable. */
 export type Attempt =
@@ -74,8 +75,9 @@ export async function openSubject(
   session: Session,
   problems: string[],
   places: Problem[],
+  overrides: Overrides = {},
 ): Promise<Subject | null> {
-  const text = attempts(problems)(() => scenarioText(file, session));
+  const text = attempts(problems)(() => withOverrides(scenarioText(file, session), overrides));
   if (text === null) return null;
   const opened = await openChosen(text, file);
   if (opened.ok) return opened.open;

@@ -38,7 +38,7 @@ export async function planModelCheck(
   const attempt = attempts(problems);
   const { time } = flags;
   const timeMs = time === undefined ? Infinity : attempt(() => milliseconds('--time', time));
-  const subject = await openSubject(file, session, problems, places);
+  const subject = await openSubject(file, session, problems, places, flags);
   const own = subject?.scenario.seed;
   const seed = attempt(() => chooseSeed(flags.seed, own, session.io.env['SCHISM_SEED']));
   if (subject !== null) {

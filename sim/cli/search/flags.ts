@@ -9,6 +9,8 @@ export interface SearchFlags extends GlobalOptions {
   readonly strategy: string;
   readonly faults?: string;
   readonly machine?: string;
+  readonly bin?: readonly string[];
+  readonly skip?: readonly string[];
   readonly bounds?: string;
   readonly seed?: string;
   readonly shrinkAttempts: string;

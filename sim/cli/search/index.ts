@@ -1,6 +1,7 @@
 /** The options and help of `schism search`. */
 import type { Command } from 'commander';
 import {
+  collect,
   helpAfterOptions,
   faultsOption,
   jobsOption,
@@ -28,6 +29,8 @@ export function registerSearch(program: Command, io: Io): void {
     .option(...jobsOption)
     .option(...faultsOption)
     .option(...machineOption)
+    .option('--skip <invariant>', 'do not check this invariant; may be repeated', collect)
+    .option('--bin <path>', "the real server's executable; with several, program=path", collect)
     .option(
       '--strategy <name>',
       'one search strategy instead of the mix of all; sim/search/README.md lists them',

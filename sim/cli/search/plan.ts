@@ -40,7 +40,7 @@ export async function planSearch(
     wholeNumber('--shrink-attempts', flags.shrinkAttempts, MOST_SHRINK_ATTEMPTS),
   );
   const portfolio = attempt(() => portfolioNamed(flags.strategy, [EXHAUSTIVE]));
-  const written = await openSubject(file, session, problems, places);
+  const written = await openSubject(file, session, problems, places, flags);
   const onMachine = written && attempt(() => withMachineFlag(written, flags.machine));
   const subject = written && attempt(() => withFaultsFlag(onMachine ?? written, flags.faults));
   if (subject !== null) attempt(() => checkStrategy(subject, flags.strategy));

@@ -16,6 +16,12 @@ export const machineOption = [
   'for programs: harsh (default), linux (only what Linux does with ext4 and Ethernet) or mild',
 ] as const;
 
+/** For a flag that may be repeated. */
+export const collect = (one: string, all: readonly string[] | undefined): string[] => [
+  ...(all ?? []),
+  one,
+];
+
 /** Reports that a worker thread died. `partOf` names its work item, such as `seed 7`. */
 export function noteDeath<Part>(io: Io, partOf: (part: Part) => string) {
   return (why: string, part: Part | null): void => {

@@ -1,9 +1,7 @@
 /** The options and help of `schism try`. */
 import type { Command } from 'commander';
-import { helpAfterOptions, machineOption, sessionOf, type Io } from '../terminal/index.ts';
+import { collect, helpAfterOptions, machineOption, sessionOf, type Io } from '../terminal/index.ts';
 import type { TryFlags } from './flags.ts';
-
-const collect = (one: string, all: readonly string[] | undefined) => [...(all ?? []), one];
 
 export function registerTry(program: Command, io: Io): void {
   program

@@ -47,6 +47,8 @@ export interface ProgramOptions {
   readonly count?: number;
   /** Its environment variables. It inherits none from the real machine. */
   readonly env?: Readonly<Record<string, string | number | boolean>>;
+  /** More variables, each with values of which the run's seed chooses one. */
+  readonly vary?: Readonly<Record<string, readonly (string | number | boolean)[]>>;
   readonly args?: readonly (string | number | boolean)[];
   /** The delay after which a supervisor restarts it when it exits, such as `'1s'`. */
   readonly restart?: string;

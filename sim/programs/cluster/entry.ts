@@ -24,6 +24,7 @@ import { rememberSecretsOf } from './secrets.ts';
 import { asClient, clientFilesOf } from './phases/clients.ts';
 import { lateServersAmong, phasesOf } from './phases/index.ts';
 import { roleOf } from './phases/state.ts';
+import { choicesOf } from './phases/vary.ts';
 import type { ServiceCheck } from '../../scenario/index.ts';
 import { serviceChecks } from './checks/service/checks.ts';
 import { dataChecks } from './checks/service/data.ts';
@@ -158,7 +159,7 @@ export async function programsEntry(cluster: Cluster, load?: LoadModule): Promis
     if (isServer(config)) {
       const made = await serverSpecs(program, config, { folder, programs, hosts, load });
       engines.add(made[0]?.role?.server?.title ?? program);
-      specs.push(...made);
+      specs.push(...made.map((spec) => ({ ...spec, ...choicesOf(config) })));
       continue;
     }
     const { file, args, engine } = runnable(config, { ...cluster, programs }, ids[0] ?? program);
@@ -189,6 +190,7 @@ export async function programsEntry(cluster: Cluster, load?: LoadModule): Promis
         versions,
         restartMs,
         env: config.env,
+        ...choicesOf(config),
         args,
         hosts,
         ...(layout.length > 0 && { layout }),

@@ -21,7 +21,7 @@ export type {
   TimedRule,
   TimedRules,
 } from './checks/rules.ts';
-export { serverOf } from './phases/processes.ts';
+export { serverOf, settingsOf } from './phases/processes.ts';
 export { programOn, programStates, writeToInput, type ProgramState } from './protocol.ts';
 export type { Statement } from '../stand-ins/host.ts';
 export type { Item } from '../wire/index.ts';

@@ -12,6 +12,7 @@ import type { RunObserver } from '../../trace/index.ts';
 import { Describer, Descriptions } from './describer.ts';
 import type { Connection } from './connection.ts';
 import { Files } from './files.ts';
+import { settingsTexts } from './settings.ts';
 import { finalState, isHang, isRoutineEnd, stalls, startsAtOnce } from './final-state.ts';
 import { fold, joinBroadcasts } from './fold.ts';
 import { Held } from './held/index.ts';
@@ -62,6 +63,7 @@ export class ProgramStory extends Teller implements RunObserver {
   private readonly issuers = new Issuers();
   private readonly held = new Held();
   private programs: string[] = [];
+  private settings: string[] = [];
   private seen: Seen[] = [];
   private files: Files[] = [];
   private readonly lastStates = new Map<number, { line: Line; before: View; now: View }>();
@@ -97,6 +99,7 @@ export class ProgramStory extends Teller implements RunObserver {
     this.sql = new SqlLines(this.timeline);
     this.sources = new Sources(this.timeline, this.raft, this.messages);
     this.programs = programStates({ nodes }).map(({ program }) => program);
+    this.settings = settingsTexts(world);
     this.seen = nodes.map(() => DOWN);
     this.files = nodes.map(() => new Files());
     const first = nodeIds.filter((_, i) => startsAtOnce(programOn(nodes[i])));
@@ -157,7 +160,7 @@ export class ProgramStory extends Teller implements RunObserver {
     if (violation?.invariant.startsWith('always/') === true) this.completeStates();
     if (violation !== null) this.linkRequests(connections);
     const lines = joinBroadcasts(timeline);
-    const details = [...this.describer.problems, ...this.engines.values()];
+    const details = [...this.describer.problems, ...this.engines.values(), ...this.settings];
     if (!this.hasSlowNodes) details.push(...stalls(world));
     const { kept, ending } =
       violation === null

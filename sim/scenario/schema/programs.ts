@@ -49,6 +49,10 @@ export const programConfig = z
       .record(z.string(), word)
       .default({})
       .describe('Its environment variables. None are inherited from your machine.'),
+    vary: z
+      .record(z.string(), z.array(word).min(1))
+      .optional()
+      .describe("More variables, each with values of which the run's seed chooses one."),
     args: z.array(word).default([]).describe('Its arguments.'),
     options: z
       .record(z.string(), z.unknown())

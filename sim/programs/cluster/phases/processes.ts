@@ -6,12 +6,14 @@ import type { TickCache, StartOptions } from '../../node/index.ts';
 import { asInitialised, isInitialised, type RunningServer } from '../servers/running.ts';
 import { startSeedOf, TRIAL_SEED } from './shared-start.ts';
 import { readyPortOf, type Role } from './state.ts';
+import { drawn, type Choices } from './vary.ts';
 
 /** The fields of a spec that determine what starts. */
 interface NodeSpec extends Pick<StartOptions, 'id' | 'env' | 'args' | 'hosts' | 'pid'> {
   readonly versions: readonly Executable[];
   readonly role?: Role;
   readonly layout?: readonly Placed[];
+  readonly vary?: Choices;
   readonly pipe?: unknown;
   readonly stopSignal?: string | undefined;
   /** Its HTTP requests are read from its connections, because its runtime does not report them. */
@@ -36,6 +38,10 @@ export const placeOf = (life: Process): Place => places.get(life.id) as Place;
 export const serverOf = (life: Process): RunningServer | undefined =>
   places.get(life.id)?.spec.role?.server;
 
+/** The values that this run has for the `vary` of its program. */
+export const settingsOf = (life: Process, runSeed: string): Record<string, string> =>
+  drawn(places.get(life.id)?.spec.vary ?? {}, runSeed);
+
 /** Whether it is one of the user's Linux executables. */
 export const meetsKernel = ({ versions }: NodeSpec): boolean =>
   versions.every(({ callsKernel, isStandIn }) => callsKernel && !isStandIn);
@@ -56,7 +62,7 @@ export function begin(
   plan: HostPlan,
   effects: Effects<AnyMessage, never>,
 ): Process {
-  const { id, versions, env, hosts, pipe, role, pid } = place.spec;
+  const { id, versions, env, hosts, pipe, role, pid, vary } = place.spec;
   const args = role?.prepared?.args ?? place.spec.args;
   const last = versions[Math.min(effects.version ?? 0, versions.length - 1)] as Executable;
   const { before = [] } = last;
@@ -70,11 +76,11 @@ export function begin(
   const usual = isStandIn === true ? withoutDiskBehaviours(plan) : plan;
   const harsh = role?.server === undefined ? usual : { ...plan, linux: true as const };
   const machine = { id, hosts, seed, harsh, disk: diskAtStart(own, harsh) };
-  const { incarnation = 0 } = effects;
+  const { incarnation = 0, runSeed = TRIAL_SEED } = effects;
   const settings = { env, args, ...given, ...readyPortOf(role), ...(isStandIn && { isStandIn }) };
+  if (vary !== undefined) settings.env = { ...settings.env, ...drawn(vary, runSeed) };
   const options = { ...machine, ...settings, incarnation, isPiped: pipe !== undefined };
   const ids = pid === undefined ? {} : { pid: pid + PIDS_PER_RESTART * (incarnation % 200) };
-  const { runSeed = TRIAL_SEED } = effects;
   const run = program.checksItself && runSeed !== TRIAL_SEED && { runSeed };
   const isLong = role !== undefined;
   // The initialisation of a server is the same in all runs.
