@@ -61,6 +61,7 @@ export { forkClients } from './nodes/clients.ts';
 export type { ClientsConfig, HistorySink, Workload } from './nodes/clients.ts';
 export { Clock } from './nodes/clock.ts';
 export { fileCallNames, type FileCallName } from './nodes/failpoints.ts';
+export type { ExitEffects, ExitLog } from './world-interface.ts';
 export type { Failpoint, FileCall, FileEffects } from './nodes/failpoints.ts';
 export { defaultDisk, Disk } from './nodes/disk.ts';
 export type { DiskConfig, DiskFaults, Outgoing, PowerLoss, Write } from './nodes/disk.ts';

@@ -45,6 +45,7 @@ export interface World extends WorldView {
   observer: Observer | null;
   counters: Counters;
   struck: Struck | null;
+  exits: ExitLog | null;
   draws: Draws;
   watchers: readonly Watcher[];
   violation: Violation | null;
@@ -184,4 +185,18 @@ export interface Adversary {
   /** A 32-bit hash of the state that can affect later events. */
   hash(): number;
   fork(): Adversary;
+}
+
+/** The exits that processes have made by themselves, latest first. No trace has them. */
+export interface ExitLog<Exit = unknown> {
+  readonly node: number;
+  readonly event: number;
+  readonly exit: Exit;
+  /** The faults before it. */
+  readonly struck: Struck | null;
+  readonly before: ExitLog<Exit> | null;
+}
+
+export interface ExitEffects {
+  noteExit?(exit: unknown): void;
 }

@@ -54,6 +54,7 @@ class Cluster implements World {
   adversary: Adversary | null = null;
   lastFaultAt = 0;
   struck: World['struck'] = null;
+  exits: World['exits'] = null;
   lastFault: FaultAction | null = null;
   nextLookAt = LOOK_US;
   heldParts: readonly HeldPart[] = [];
@@ -115,8 +116,7 @@ class Cluster implements World {
       this.director = parent.director?.fork() ?? null;
       this.adversary = parent.adversary?.fork() ?? null;
       this.lastFaultAt = parent.lastFaultAt;
-      this.lastFault = parent.lastFault;
-      this.struck = parent.struck;
+      ({ lastFault: this.lastFault, struck: this.struck, exits: this.exits } = parent);
       this.nextLookAt = parent.nextLookAt;
       this.heldParts = parent.heldParts;
       this.counters = { ...parent.counters, byKind: parent.counters.byKind.slice() };

@@ -1,7 +1,14 @@
 /** Text about a campaign, shared by the terminal and the HTML report. */
 import { rareLines } from '../../report/index.ts';
 import { outcomeText } from '../../pipeline/index.ts';
-import { addTally, coveredBy, coveredRows, type Reason, type Tally } from '../../load/run/index.ts';
+import {
+  addTally,
+  coveredBy,
+  coveredRows,
+  exitRows,
+  type Reason,
+  type Tally,
+} from '../../load/run/index.ts';
 import type {
   Finding,
   Manifest,
@@ -56,7 +63,7 @@ export function reviewText(
   const all: Tally = {};
   for (const { happened } of summary.scenarios.values()) addTally(all, happened);
   // Journals written by earlier versions have no counts.
-  if (outcome !== 'failed' && 'runs' in all) rows.push(...coveredRows(coveredBy(all)));
+  if ('runs' in all) rows.push(...(outcome === 'failed' ? exitRows : coveredRows)(coveredBy(all)));
   if (since.length > 0) rows.push(['Since', since.join(', ')]);
   return [
     ...blocks,

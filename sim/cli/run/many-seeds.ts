@@ -3,6 +3,7 @@ import {
   addTally,
   coveredBy,
   coveredRows,
+  exitRows,
   described,
   messagesOf,
   undecidedIn,
@@ -257,6 +258,7 @@ function textOf(counted: Counted, flags: RunFlags, session: Session): string {
   lines.push(...verdict.reasons.map(({ message }) => `  ${inconclusive}: ${message}\n`));
   const covered = flags.quiet === true ? '' : table(coveredRows(counted.covered));
   if (lines.length === 0 && done > 0) lines.push(nothing, covered);
+  else if (counted.covered.serverExits) lines.push(table(exitRows(counted.covered)));
   if (unfinished.length > 0) {
     const seeds = some(unfinished.map((seed) => `seed ${seed}`));
     lines.push(`  ${paint.warn(paint.open)} interrupted and not counted: ${seeds}\n`);

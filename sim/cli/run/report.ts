@@ -1,6 +1,6 @@
 /** The result of a run as text: the story, the verdicts and follow-up commands. */
 import { quoted, table, thrownText, type Session } from '../terminal/index.ts';
-import { coveredBy, coveredRows, protocolText, tallyRun } from '../../load/run/index.ts';
+import { coveredBy, coveredRows, exitRows, protocolText, tallyRun } from '../../load/run/index.ts';
 import { eventLines } from './event-lines.ts';
 import { failureText, formatStory, rareText, type RareNeed } from '../../report/index.ts';
 import type { RunFlags } from './flags.ts';
@@ -61,9 +61,9 @@ export function printResult(outcome: RunReport, flags: RunFlags, session: Sessio
   }
   io.print(thrown);
   io.print(`\n${verdictLine(outcome, session)}\n\n`);
-  if (outcome.outcome === 'passed' && run.violation === null) {
-    io.print(table(coveredRows(coveredBy(tallyRun(plan.open, run.world))), 8));
-  }
+  const isClean = outcome.outcome === 'passed' && run.violation === null;
+  const rows = (isClean ? coveredRows : exitRows)(coveredBy(tallyRun(plan.open, run.world)));
+  if (rows.length > 0) io.print(table(rows, 8));
   io.print(commands(outcome, flags, session));
   io.print(`\n${runIdLine(outcome)}\n`);
 }

@@ -4,7 +4,7 @@ import { begin, boundsText, coveredIn, verdictText, searchFor } from '../../pipe
 import { conditionsText, distinctText } from '../../pipeline/index.ts';
 import type { Distinct, SearchTotals, Saved, Verdict } from '../../pipeline/index.ts';
 import { causeText, keptText, shrinkText, unreachedProbes } from '../../report/index.ts';
-import { coveredRows, protocolText } from '../../load/run/index.ts';
+import { coveredRows, exitRows, protocolText } from '../../load/run/index.ts';
 import { nodeKindOf } from '../../scenario/index.ts';
 import { number, table, type Session } from '../terminal/index.ts';
 import { list } from '../../faults/index.ts';
@@ -79,7 +79,7 @@ function explored({ totals, plan, saved }: SearchResult): string {
           ? `, ${number(totals.states.size)} distinct abstract end states`
           : ''),
     ],
-    ...(saved === null ? coveredRows(coveredIn(plan, totals)) : []),
+    ...(saved === null ? coveredRows : exitRows)(coveredIn(plan, totals)),
     ['Bounds', boundsText(plan.subject, searchFor(plan))],
     [
       'Not tried',

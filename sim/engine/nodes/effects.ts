@@ -130,6 +130,11 @@ export class NodeActions implements Effects<AnyMessage, string> {
     this.exits = true;
   }
 
+  noteExit(exit: unknown): void {
+    const { eventIndex: event, struck, exits: before } = this.world;
+    this.world.exits = { node: this.node.index, event, exit, struck, before };
+  }
+
   diskRefusal(): DiskRefusal | null {
     return this.node.disk.refusal;
   }

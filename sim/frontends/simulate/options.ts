@@ -37,6 +37,8 @@ export interface ProgramOptions {
   readonly server?: true;
   /** The options for that module. */
   readonly options?: Readonly<Record<string, unknown>>;
+  /** A real server's crashes are violations, unless their cause or stack has a `known` text. */
+  readonly under_test?: boolean | { readonly known: readonly string[] };
   /** Its working directory, relative to the test. */
   readonly cwd?: string;
   /**

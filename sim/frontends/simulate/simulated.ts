@@ -27,6 +27,7 @@ import {
   openRepeatable,
   readSubject,
   withFields,
+  exitRows,
 } from '../../load/run/index.ts';
 import type { Covered, Subject } from '../../load/run/index.ts';
 import { Draft, hasPhases, withClients } from '../../scenario/index.ts';
@@ -82,6 +83,7 @@ export async function openPrograms(given: unknown, caller: string): Promise<Subj
 export async function simulated(given: unknown, caller: string | null): Promise<Simulated> {
   const tested = await testPrograms(given, caller, console, true).catch(throwStopped);
   const { verdict, failure, runs, seed, covered, cpuMs } = tested;
+  for (const [, text] of exitRows(covered)) console.warn(`server exits: ${text}`);
   if (failure !== null) {
     const [events, faults] = [lengthOf(failure.shortest), failure.saved.faults?.after ?? 0];
     const listed = distinctText(tested.failures);

@@ -190,7 +190,8 @@ function filesIn(draft: Draft, cluster: ProgramsSection | null) {
   const rules = Object.entries({ always, eventually, sometimes, describe, client, setup }).flatMap(
     ([name, value]) => (value === undefined ? [] : [{ path: [name], value }]),
   );
-  const isRelative = (value: string | string[]) => /^\.{1,2}\//.test(String(value));
+  const isRelative = (value: string | string[]) =>
+    [value].flat().some((one) => /^\.{1,2}\//.test(one));
   const bin = cluster.maelstrom && [{ path: ['maelstrom', 'bin'], value: cluster.maelstrom.bin }];
   const files = [...(bin ?? named), ...rules].filter(({ value }) => isRelative(value));
   return [...files, ...(isShort ? [] : projectPathsIn(cluster))];

@@ -21,11 +21,14 @@ export interface Covered {
   readonly newStates: boolean | null;
   /** The engines and versions that `postgres()` used. Absent without that stand-in. */
   readonly engines?: readonly string[];
+  /** How often real servers exited by themselves, by program and cause; absent if none did. */
+  readonly serverExits?: Readonly<Record<string, number>>;
 }
 
 export function coveredBy(tally: Readonly<Tally>, newStates: boolean | null = null): Covered {
   const engines = Object.keys(countsOf(tally, 'engine'));
   const requests = countsOf(tally, 'status');
+  const serverExits = countsOf(tally, 'exit');
   const untested = untestedIn(tally);
   return {
     runs: tally['runs'] ?? 0,
@@ -37,6 +40,7 @@ export function coveredBy(tally: Readonly<Tally>, newStates: boolean | null = nu
     ...(tally['coded raft'] !== undefined && { raftRuns: tally['coded raft'] }),
     newStates,
     ...(engines.length > 0 && { engines }),
+    ...(Object.keys(serverExits).length > 0 && { serverExits }),
   };
 }
 
@@ -83,5 +87,13 @@ export function coveredRows(covered: Covered): (readonly [string, string])[] {
     ['Untested', covered.untested?.join(', ') ?? ''],
     ['Engine', covered.engines?.join(', ') ?? ''],
   ] as const;
-  return rows.filter(([, text]) => text !== '');
+  return [...rows.filter(([, text]) => text !== ''), ...exitRows(covered)];
+}
+
+/** A row for each cause. A result has these rows even if it has failed. */
+export function exitRows({ serverExits = {} }: Covered): (readonly [string, string])[] {
+  return Object.entries(serverExits).map(([cause, n], i) => [
+    i === 0 ? 'Exits' : '',
+    `${n.toLocaleString('en')} × ${cause.replaceAll(/\p{Cc}/gu, ' ')}`,
+  ]);
 }

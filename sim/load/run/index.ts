@@ -1,5 +1,5 @@
 /** One scenario, from its text to a verdict. */
-export { coveredBy, coveredRows, type Covered } from './covered.ts';
+export { coveredBy, coveredRows, exitRows, type Covered } from './covered.ts';
 export { inconclusiveReasons, missingRules } from './inconclusive.ts';
 export { described, messagesOf, reason, type Reason } from './reasons.ts';
 export { addTally, countsOf, tallyRun, type Tally } from './tally.ts';

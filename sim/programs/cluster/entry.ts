@@ -14,7 +14,8 @@ import { operationsEnd, stopsInTime } from './checks/hangs.ts';
 import { always, eventually, sometimes, type TimedRules } from './checks/rules.ts';
 import { withDescribe, type Describe } from './describe.ts';
 import { collectObstacles, nothingRefused } from './not-simulated.ts';
-import { comesBack, noUncaughtError, noMisuse } from './checks/built-in.ts';
+import { comesBack, serversComeBack } from './checks/comes-back.ts';
+import { noUncaughtError, noMisuse } from './checks/built-in.ts';
 import type { Finally } from './phases/call-finally.ts';
 import { FinalCheck } from './phases/final-check.ts';
 import { hostsFor, hostsOf } from './network/hosts.ts';
@@ -30,6 +31,7 @@ import { serviceChecks } from './checks/service/checks.ts';
 import { dataChecks } from './checks/service/data.ts';
 import { meetsKernel } from './phases/processes.ts';
 import { allOwnHave, programsProtocol, type NodeSpec } from './protocol.ts';
+import { noCrash } from './servers/exits.ts';
 import { serverSpecs, type LoadModule } from './servers/prepare.ts';
 import { raftInvariants } from './checks/raft.ts';
 import { choosePostgres, missingPeer } from '../stand-ins/host.ts';
@@ -162,6 +164,8 @@ export async function programsEntry(cluster: Cluster, load?: LoadModule): Promis
       specs.push(...made.map((spec) => ({ ...spec, ...choicesOf(config) })));
       continue;
     }
+    if (config.under_test)
+      throw new BundleError(`${program}: under_test applies only to a real server; remove it`);
     const { file, args, engine } = runnable(config, { ...cluster, programs }, ids[0] ?? program);
     const command = steps.get(program);
     if (engine !== undefined) engines.add(engine);
@@ -260,7 +264,9 @@ export async function programsEntry(cluster: Cluster, load?: LoadModule): Promis
       ...dataChecks(clientFilesOf(cluster, specs)),
       noUncaughtError,
       noMisuse,
-      comesBack,
+      ...(specs.some(({ role }) => role?.server?.isUnderTest)
+        ? [noCrash, serversComeBack]
+        : [comesBack]),
       stopsInTime,
       ...(hasOperations ? [cluster.histories, operationsEnd] : []),
       ...(last ? [last.invariant] : []),

@@ -18,6 +18,7 @@ import {
 import { isWrite } from '../wire/index.ts';
 import { finishedEarly } from './phases/startup.ts';
 import { programOn, programStates, type ProgramState } from './protocol.ts';
+import { exitCounts } from './servers/exits.ts';
 
 /** `engines`: what runs behind the Postgres stand-ins, such as `Postgres 15.18`. */
 export function programsKind(
@@ -53,6 +54,7 @@ export function programsKind(
       ...engines.map((engine) => [`engine ${engine}`, 1] as const),
       ...(scenario.client === undefined ? [] : programStates(world).flatMap(clientCounts)),
       ...unansweredCounts(world),
+      ...exitCounts(world),
       ...programStates(world)
         .flatMap(({ life }) => life.untrapped?.() ?? [])
         .map(({ file, why }): Count => [`lacks traps ${why} ${file}`, 1]),

@@ -1,6 +1,6 @@
 /** Runs programs as a protocol of the engine. Each node runs one, and its id is its host name. */
 import type { AnyMessage, AnyProtocol, Effects, NodeId } from '../../engine/index.ts';
-import type { FileEffects, Plain, PowerLoss, WorldView } from '../../engine/index.ts';
+import type { ExitEffects, FileEffects, Plain, PowerLoss, WorldView } from '../../engine/index.ts';
 import type { MachinePlan } from '../../scenario/index.ts';
 import { losePower, momentOf, needsReset, Operations, planFor } from '../machine/index.ts';
 import { StoredDisk, type Datagram, type End, type Executable } from '../machine/index.ts';
@@ -16,6 +16,7 @@ import { isStartUnderTest, stepAfter, wakeIn } from './phases/processes.ts';
 import { advancePhase, firstPhase, healthUrlOf } from './phases/state.ts';
 import type { PhaseState, Role } from './phases/state.ts';
 import { readReports, type Reporter } from './reports/index.ts';
+import { noteExit } from './servers/exits.ts';
 import { localSegments, receiveLocal } from './servers/local.ts';
 import { failedStart, readLog } from './servers/running.ts';
 import { beforeSync, plainObservation, serverObservation, type BeforeSync } from './checks/raft.ts';
@@ -36,9 +37,7 @@ export interface NodeSpec<Program = Executable> {
   readonly stopSignal?: string | undefined;
   /** What its container adds to a new disk. */
   readonly layout?: readonly Placed[];
-  /**
-   * Absent in a scenario without phases: the program then starts at once, and nothing waits for it.
-   */
+  /** Absent in a scenario without phases: it then starts at once, and nothing waits for it. */
   readonly role?: Role;
   /** The id of its first process. Default: 1, as in a container. */
   readonly pid?: number;
@@ -92,8 +91,8 @@ type Message = AnyMessage & {
   readonly got?: number;
   readonly datagram?: Datagram;
 };
-type Actions = Effects<Message, 'wake' | 'restart' | 'retransmit' | 'begin' | 'quiet' | 'probe'> &
-  FileEffects;
+type Timer = 'wake' | 'restart' | 'retransmit' | 'begin' | 'quiet' | 'probe';
+type Actions = Effects<Message, Timer> & FileEffects & ExitEffects;
 
 const NOTHING = Object.freeze({});
 
@@ -303,6 +302,7 @@ function take(state: ProgramState, input: Input, effects: Actions): void {
   if (end !== null) {
     const next = stepAfter(state.life, end);
     const mayGoOn = input.kind !== 'hang up' && state.isStopping !== true;
+    if (server && next === null && input.kind !== 'hang up') noteExit(state, server, end, effects);
     const repaired = mayGoOn && next === null ? diskAfterRefusal(life, end, effects) : undefined;
     if (mayGoOn && (next !== null || repaired !== undefined)) {
       if (end.error !== undefined) effects.log({ event: 'printed', context: { text: end.error } });

@@ -1,7 +1,7 @@
 /** One start of an executable. A fork that needs its machine after it has moved on replays. */
 import { EndlessError, hex32, mix, NotSimulatedError } from '../../engine/index.ts';
 import type { OpenStream, Plain } from '../../engine/index.ts';
-import { RecordedProcess } from '../machine/index.ts';
+import { RecordedProcess, wayTo } from '../machine/index.ts';
 import type { Disk, Input, Moment, Outputs, Process, Untrapped } from '../machine/index.ts';
 import { hostFactsOf } from './host-facts.ts';
 import type { Taken } from './history.ts';
@@ -54,6 +54,9 @@ export class Incarnation extends RecordedProcess<Origin, Taken> implements Proce
   }
   streams(): OpenStream[] {
     return [...this.last.data.streams];
+  }
+  ticks(): Taken[] {
+    return wayTo(this.last).missed.map(({ data }) => data);
   }
   untrapped(): Untrapped | undefined {
     return this.last.data.untrapped;

@@ -115,6 +115,8 @@ export interface Process extends Forkable {
   streams(): OpenStream[];
   /** What it has read from the host, if a trace should record that. */
   hostFacts?(): Readonly<Record<string, string>>;
+  /** Its ticks so far, the oldest first. */
+  ticks?(): Tick[];
   untrapped?(): Untrapped | undefined;
   readonly costs?: ReturnType<NonNullable<AnyProtocol['costs']>>;
   /** Replays all inputs on a new instance. Returns the first tick whose outputs differ, or null. */

@@ -114,6 +114,8 @@ export class Outputs implements World {
   /** The digest of its disk after the tick. */
   diskDigest: number | null = null;
   fileCalls: FileCalls | undefined;
+  /** A fault of the disk has failed a call of a Linux process. */
+  hasDiskError = false;
   /** A failpoint has stopped it in the middle of the tick. The fault's event follows. */
   haltedBy: 'kill' | 'crash' | null = null;
   /** Since it started, it has waited only for the disk or for its processor. */

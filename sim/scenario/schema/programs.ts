@@ -39,6 +39,20 @@ export const programConfig = z
       .literal(true)
       .optional()
       .describe('`run` names a module that says how to run an installed server.'),
+    under_test: z
+      .union(
+        [
+          z.boolean(),
+          z.strictObject({
+            known: z
+              .array(z.string().min(1))
+              .describe('An exit whose cause or stack contains one of these texts is only listed.'),
+          }),
+        ],
+        { error: "expected true, or { known: ['a text of a known panic'] }" },
+      )
+      .optional()
+      .describe('For a real server: it is a violation if it crashes, or never starts again.'),
     cwd: z.string().min(1).optional().describe('The folder in which it runs.'),
     hosts: z
       .array(z.string().regex(HOST, { error: 'expected a host name, or localhost:5433:5432' }))
@@ -59,7 +73,7 @@ export const programConfig = z
       .default({})
       .describe('Options of a stand-in; a program of your own has `env` and `args`.'),
     next: z
-      .array(z.string().regex(/^\.{1,2}\//, { error: 'expected a file: ./worker-2.ts' }))
+      .array(z.string().regex(/^\.{0,2}\//, { error: 'expected a file: ./worker-2.ts' }))
       .default([])
       .describe('Later versions of the program: each `upgrade` starts the next one.'),
     ready: readiness.optional(),

@@ -17,6 +17,8 @@ export interface Local {
   readonly reply: string;
   readonly received: number;
   readonly hasAsked: boolean;
+  /** The server has accepted the connection, and closed it without a byte. */
+  readonly isMute?: true;
   /** The polls since the last request or the last bytes of a reply. */
   readonly idle: number;
 }
@@ -75,7 +77,8 @@ export function receiveLocal(state: LocalState, act: Act): boolean {
     received: local.received + bytes.length,
     idle: 0,
   };
-  state.local = items.includes(null) ? closed(next) : next;
+  const isMute = items.includes(null) && next.received === 0 && !local.hasAsked;
+  state.local = items.includes(null) ? closed({ ...next, ...(isMute && { isMute }) }) : next;
   return true;
 }
 
@@ -114,8 +117,9 @@ function poll(state: LocalState, probes: readonly Probe[]): boolean {
   return false;
 }
 
-/** A server may also greet and close at once. */
-const isRefused = ({ status, reply }: Local) => status === 'closed' && reply === '';
+/** A server may also close at once, with or without a greeting. */
+const isRefused = ({ status, reply, isMute }: Local) =>
+  status === 'closed' && reply === '' && !isMute;
 
 function passes({ expect, port }: Probe, reply: string): boolean {
   if (expect === undefined) return true;
@@ -130,6 +134,9 @@ function passes({ expect, port }: Probe, reply: string): boolean {
 /** Why the current probe has not passed. */
 export function probeText({ local, probed = 0 }: LocalState, probes: readonly Probe[]): string {
   const port = probes[probed]?.port;
-  if (local?.hasAsked !== true) return `it does not accept connections on port ${port}`;
+  if (local?.isMute)
+    return `it accepts connections on port ${port}, but closes them without a reply`;
+  if (!local || local.status === 'connecting' || (!local.hasAsked && isRefused(local)))
+    return `it does not accept connections on port ${port}`;
   return `the reply to its probe on port ${port} is ${JSON.stringify(local.reply.slice(-200))}`;
 }

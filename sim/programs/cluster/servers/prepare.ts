@@ -17,7 +17,9 @@ import {
 } from '../../../scenario/index.ts';
 import { servers } from '../../stand-ins/host.ts';
 import type { Launch, Server, ServerNode } from '../../stand-ins/index.ts';
+import type { Role } from '../phases/state.ts';
 import type { NodeSpec } from '../protocol.ts';
+import type { RunningServer } from './running.ts';
 
 /** Returns the exports of a user's module, or why it cannot be loaded. */
 export type LoadModule = (
@@ -46,6 +48,7 @@ const serverShape = z.strictObject({
   start: method,
   view: method.optional(),
   hidesPeers: z.boolean().optional(),
+  expectedExit: z.object({ test: method }).optional(),
   logLine: method.optional(),
 });
 
@@ -74,15 +77,43 @@ const launchShape = z.strictObject({
 export async function serverSpecs(
   program: string,
   config: ProgramConfig,
-  { folder, programs, hosts, load }: Place,
+  place: Place,
 ): Promise<NodeSpec[]> {
-  const { run } = config;
+  const [{ run }, { folder, load }] = [config, place];
   const definition = config.server ? await loaded(run, folder, load) : servers[run];
   if (definition === undefined) throw new BundleError(`there is no server "${run}"`);
-  if (config.next.length > 0) throw new BundleError(`${program}: a server cannot have \`next\``);
+  const builds: NodeSpec[][] = [];
+  for (const bin of config.next) {
+    if (!installedCommand(bin, folder))
+      throw new BundleError(`${program}: next names ${bin}, which is not an executable`);
+  }
+  for (const bin of [config.options['bin'], ...config.next])
+    builds.push(await specsOfBuild({ program, config, definition, bin }, place));
+  return (builds[0] as NodeSpec[]).map((first, i) => {
+    const all = builds.map((specs) => specs[i] as NodeSpec);
+    const role = first.role as Role & { readonly server: RunningServer };
+    const title = all.map((one) => one.role?.server?.title).join(' and then ');
+    const versions = all.flatMap((one) => one.versions);
+    return { ...first, versions, role: { ...role, server: { ...role.server, title } } };
+  });
+}
+
+interface Build {
+  readonly program: string;
+  readonly config: ProgramConfig;
+  readonly definition: Server<unknown>;
+  readonly bin: unknown;
+}
+
+async function specsOfBuild(
+  { program, config, definition, bin }: Build,
+  { folder, programs, hosts }: Place,
+): Promise<NodeSpec[]> {
+  const { run, under_test: underTest = false } = config;
+  const known = typeof underTest === 'object' ? underTest.known : [];
   const parse = () => definition.options?.parse(config.options) ?? config.options;
   const options = attempt(`options of ${run}`, parse);
-  const executable = executableOf(program, definition, config.options['bin'], folder);
+  const executable = executableOf(program, definition, bin, folder);
   // An installed server stays at its own path.
   const project = projectOf(folder);
   const place = { project: project && isWithin(executable, project) ? project : undefined };
@@ -109,7 +140,14 @@ export async function serverSpecs(
     const awaited = Object.entries(programs)
       .filter(([name, one]) => hostNames({ [name]: one }).some((id) => launch.after?.includes(id)))
       .flatMap(([name]) => (name === program ? [] : name));
-    const server = { title, definition, node, probes: launch.ready };
+    const server = {
+      title,
+      definition,
+      node,
+      probes: launch.ready,
+      isUnderTest: underTest !== false,
+      known,
+    };
     specs.push({
       id: host,
       program,

@@ -9,6 +9,9 @@ export interface RunningServer {
   readonly definition: Server<unknown>;
   readonly node: ServerNode<unknown>;
   readonly probes: readonly Probe[];
+  readonly isUnderTest: boolean;
+  /** Texts by which the exits of its known bugs are recognised. */
+  readonly known: readonly string[];
 }
 
 export interface ServerLog {

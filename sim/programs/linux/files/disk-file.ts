@@ -112,7 +112,9 @@ export class DiskFile extends BaseFile {
   /** How many of these bytes the disk has room for. */
   roomAt(kernel: Kernel, at: number, length: number): number {
     if (kernel.diskError !== 'ENOSPC' || this.inode(kernel).tmpfs) return length;
-    return disks.roomAt(this.inode(kernel), this.content(kernel), at, length);
+    const room = disks.roomAt(this.inode(kernel), this.content(kernel), at, length);
+    kernel.world.hasDiskError ||= room < length;
+    return room;
   }
 
   /** Returns how many bytes it has taken. */

@@ -176,8 +176,9 @@ export const steadyMs = ({ now, bootTime }: Kernel): number => (now - bootTime) 
 /** Fails while the disk that has this inode is failing, or is full and a new block is needed. */
 export function expectDisk(kernel: Kernel, number = ROOT, needsBlock = false): void {
   if (kernel.diskError === null || inodeOf(kernel.disk, number).tmpfs) return;
+  if (kernel.diskError === 'ENOSPC' && !needsBlock) return;
+  kernel.world.hasDiskError = true;
   if (kernel.diskError === 'EIO') fail(E.IO);
-  if (!needsBlock) return;
   kernel.isFilling = false;
   fail(E.NOSPC);
 }

@@ -67,6 +67,8 @@ export interface Server<Options = Readonly<Record<string, unknown>>> {
   view?(tools: ViewTools, node: ServerNode<Options>): object;
   /** Reports leave out the traffic among machines that have this, such as heartbeats. */
   readonly hidesPeers?: boolean;
+  /** Matches the last lines of an exit that an operator has caused, as of a removed member. */
+  readonly expectedExit?: RegExp;
   /** Selects the lines of its log that reports show. Default: all. */
   logLine?(line: string): string | null;
 }

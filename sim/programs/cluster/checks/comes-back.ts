@@ -1,0 +1,160 @@
+/** Checks that what a supervisor restarts stays up once the faults are over. */
+import { NotSimulatedError } from '../../../engine/index.ts';
+import type { Finding, Invariant, Monitor, NodeView, WorldView } from '../../../engine/index.ts';
+import type { World } from '../../../engine/index.ts';
+import type { End } from '../../machine/index.ts';
+import { serverOf } from '../phases/processes.ts';
+import { programOn } from '../protocol.ts';
+import { evidenceOf, excuseOf, exitsIn } from '../servers/exits.ts';
+import { logText } from '../servers/running.ts';
+
+/** The minimum time that a program gets to recover after the last fault. */
+const PATIENCE_US = 1_000_000;
+
+/** A node's failed incarnations since the last fault. */
+interface Failures {
+  readonly count: number;
+  readonly last: End;
+  readonly lastAt: number;
+  /** The longest time between two of these failures. */
+  readonly longestUs: number;
+}
+
+/** The fault may cause the first failure, and the second may be a coincidence. */
+const LOOP = 3;
+
+/** How long a server under test may take to listen again, unless `recovery_time` says. */
+const RECOVERY_US = 90_000_000;
+
+/** The wait leaves room for an exit this long after the last fault. */
+const LATE_EXIT_US = 10_000_000;
+
+const lastExitOf = (world: World, index: number) =>
+  exitsIn(world).find(({ node }) => node === index);
+
+/** A disk error excuses one exit, but not a server that stays down when the disk works again. */
+function mayStayDown(world: World, index: number): boolean {
+  const last = lastExitOf(world, index);
+  return last !== undefined && ![null, 'disk error'].includes(excuseOf(last));
+}
+
+/** The servers under test that have been restarted, and do not listen. */
+function absentIn(world: World): NodeView[] {
+  return world.nodes.filter((node) => {
+    const state = programOn(node);
+    const server = state && serverOf(state.life);
+    if (!server?.isUnderTest || node.status !== 'up' || server.probes.length === 0) return false;
+    if (state?.ended === null && state.life.servers().size > 0) return false;
+    const last = lastExitOf(world, node.index);
+    if (last === undefined ? node.incarnation === 0 : last.exit.kind === 'success') return false;
+    return !mayStayDown(world, node.index);
+  });
+}
+
+/** A node is in a crash loop until it stays up for twice the longest time between its failures. */
+class CrashLoops implements Monitor {
+  judged = false;
+  protected failures: ReadonlyMap<number, Failures> = new Map();
+
+  afterEvent({ nodes, now, lastFaultAt }: WorldView, node: number): null {
+    const last = programOn(nodes[node])?.ended ?? null;
+    if (last === null || last.code === 0) return null;
+    const before = this.failures.get(node);
+    const restartUs = 1000 * (programOn(nodes[node])?.restartMs ?? Infinity);
+    // Events that arrive before the supervisor restarts the program see the same failure again.
+    if (before !== undefined && now - before.lastAt < Math.max(restartUs, 1)) return null;
+    const isSameLoop = before !== undefined && before.lastAt >= lastFaultAt;
+    const count = isSameLoop ? before.count + 1 : 1;
+    const longestUs = isSameLoop ? Math.max(before.longestUs, now - before.lastAt) : 0;
+    this.failures = new Map(this.failures).set(node, { count, last, lastAt: now, longestUs });
+    return null;
+  }
+
+  atEnd(world: World): Finding | null {
+    const { nodes, now, lastFaultAt, faultsPending } = world;
+    if (faultsPending > 0 || now < lastFaultAt + PATIENCE_US) return null;
+    const isRestarted = (one: NodeView) =>
+      typeof programOn(one)?.restartMs === 'number' &&
+      (one.incarnation > 0 || this.failures.has(one.index));
+    this.judged =
+      nodes.some(isRestarted) && nodes.every((one) => (programOn(one)?.ended?.code ?? 0) === 0);
+    for (const [node, { count, last, lastAt, longestUs }] of this.failures) {
+      const isBack = now - lastAt > 2 * longestUs || programOn(nodes[node])?.ended?.code === 0;
+      if (count < LOOP || lastAt < lastFaultAt || isBack) continue;
+      const { id } = nodes[node] as NodeView;
+      const when = lastFaultAt > 0 ? ' since the last fault' : '';
+      const state = programOn(nodes[node]);
+      const server = state && serverOf(state.life);
+      const exit = lastExitOf(world, node);
+      if (exit && (server?.isUnderTest ? mayStayDown(world, node) : excuseOf(exit) === 'expected'))
+        continue;
+      // The cause may be the server or our model of Linux, but it is not the user's code.
+      if (server && !server.isUnderTest) {
+        const what = `${id}, ${server.title}, has failed ${count} times${when}`;
+        throw new NotSimulatedError(what + logText(state, last));
+      }
+      this.judged = true;
+      return {
+        message: `${id} is in a crash loop: it has failed ${count} times${when}`,
+        facts: [{ text: last.error ?? `exit code ${last.code}`, node: id }],
+        ...(exit && evidenceOf(exit)),
+      };
+    }
+    return null;
+  }
+
+  fork(): CrashLoops {
+    return Object.assign(new CrashLoops(), this);
+  }
+}
+
+/** With servers under test, a search goes on until each is back, in a loop, or hung. */
+class Restarts extends CrashLoops {
+  /** A server may listen first, and fail again when it has read its files. */
+  private isOnTrial(world: World, node: NodeView): boolean {
+    const [state, failed] = [programOn(node), this.failures.get(node.index)];
+    if (!failed || !state || !serverOf(state.life)?.isUnderTest) return false;
+    const untilUs = failed.lastAt + 1000 * (state.restartMs ?? 0) + PATIENCE_US;
+    return world.now < untilUs && !mayStayDown(world, node.index);
+  }
+
+  overtimeUntil(world: World): number {
+    const { nodes, lastFaultAt, faultsPending, config } = world;
+    const open = [...absentIn(world), ...nodes.filter((one) => this.isOnTrial(world, one))];
+    if (faultsPending > 0 || open.length === 0) return 0;
+    const isDecided = open.some(({ index }) => {
+      const { count = 0, lastAt = 0 } = this.failures.get(index) ?? {};
+      return count >= LOOP && lastAt >= lastFaultAt;
+    });
+    // A time in the past, because a shrink takes 0 for a recovery.
+    return isDecided ? 1 : lastFaultAt + (config.recoveryUs ?? RECOVERY_US) + LATE_EXIT_US;
+  }
+
+  override atEnd(world: World): Finding | null {
+    const { now, lastFaultAt, faultsPending, config } = world;
+    const [loop, absent] = [super.atEnd(world), absentIn(world)];
+    if (loop !== null || faultsPending > 0) return loop;
+    const hung = absent.find((one) => {
+      const since = Math.max(lastFaultAt, this.failures.get(one.index)?.lastAt ?? 0);
+      return programOn(one)?.ended === null && now >= since + (config.recoveryUs ?? RECOVERY_US);
+    });
+    if (absent.length > 0) this.judged = hung !== undefined;
+    if (hung === undefined) return null;
+    const text = `it does not listen${logText(programOn(hung) ?? {}, null)}`;
+    return { message: `${hung.id} hangs in its restart`, facts: [{ text, node: hung.id }] };
+  }
+
+  override fork(): Restarts {
+    return Object.assign(new Restarts(), this);
+  }
+}
+
+/** Checked at the end of a run: a program must not be in a crash loop. */
+export const comesBack: Invariant = {
+  id: 'programs/comes-back',
+  title: 'a program that a supervisor restarts stays up once faults are over',
+  source: 'the rules of supervisors',
+  create: () => new CrashLoops(),
+};
+
+export const serversComeBack: Invariant = { ...comesBack, create: () => new Restarts() };

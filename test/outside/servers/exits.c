@@ -1,0 +1,36 @@
+// A server that misbehaves as its argument says, at its third connection or at its second start.
+#include <assert.h>
+#include <fcntl.h>
+#include <netinet/in.h>
+#include <signal.h>
+#include <stdio.h>
+#include <stdlib.h>
+#include <string.h>
+#include <unistd.h>
+
+#define IS(mode) (strstr(argv[1], mode) != NULL)
+
+void follow_null(int signal) { *(volatile int *)0 = signal; }
+
+int main(int argc, char **argv) {
+  int is_restart = access("/data/log", F_OK) == 0;
+  int log = open("/data/log", O_CREAT | O_WRONLY | O_APPEND, 0644);
+  printf("this is %s\n", strrchr(argv[0], '/') + 1), fflush(stdout);
+  if (is_restart && IS("refuses")) return puts("cannot read the log"), 1;
+  if (is_restart && IS("removed")) return puts("this member was removed"), 1;
+  if (is_restart && IS("hangs")) pause();
+  if (IS("shutdown")) signal(SIGTERM, follow_null);
+  int server = socket(AF_INET, SOCK_STREAM, 0), yes = 1;
+  struct sockaddr_in address = {AF_INET, htons(7000)};
+  setsockopt(server, SOL_SOCKET, SO_REUSEADDR, &yes, sizeof yes);
+  bind(server, (void *)&address, sizeof address), listen(server, 8);
+  for (int served = 1;; served++) {
+    int peer = accept(server, 0, 0);
+    if (!IS("mute")) send(peer, "ok", 2, MSG_NOSIGNAL);
+    close(peer);
+    if (write(log, "x", 1) < 0) IS("careless") ? follow_null(0) : abort();
+    if (IS("asserts") && !is_restart) assert(served < 3);
+    if (IS("null") && served == 3) follow_null(0);
+    if (IS("needs-log") && served == 9) assert(is_restart);
+  }
+}

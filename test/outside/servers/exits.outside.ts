@@ -1,0 +1,88 @@
+/** A server's own exits: always listed, and with `under_test` held against it. */
+import { execFileSync } from 'node:child_process';
+import { copyFileSync, writeFileSync } from 'node:fs';
+import { join, resolve } from 'node:path';
+import { beforeAll, describe, expect, test } from 'vitest';
+import { simulate } from '../../../sim/index.ts';
+import { cli, temporaryFolder } from '../../cli/harness.ts';
+import { isSkipped, missingC } from '../languages/nodes.ts';
+
+const folder = resolve(temporaryFolder());
+const at = (name: string): string => join(folder, name);
+
+const programsOf = (mode: string, more: object) => ({
+  s: { run: at('server.mjs'), server: true as const, args: [mode], under_test: true, ...more },
+  app: { run: at('app.mjs') },
+});
+
+let cases = 0;
+
+async function outcomeOf(command: string[], mode: string, faults: unknown[], more = {}) {
+  const scenario = { programs: programsOf(mode, more), faults, duration: '5s', machine: 'mild' };
+  const file = at(`case-${++cases}.yaml`);
+  writeFileSync(file, JSON.stringify(scenario));
+  const { code, out, err } = await cli([...command, file, '--seed', '1', '-o', at('/')]);
+  return [code, out + err];
+}
+
+describe.skipIf(isSkipped('the exits of servers', missingC))('the exits of a server', () => {
+  beforeAll(() => {
+    execFileSync('cc', ['-o', at('store'), join(import.meta.dirname, 'exits.c')]);
+    copyFileSync(at('store'), at('newer'));
+    writeFileSync(
+      at('server.mjs'),
+      `export const server = { executables: ['${at('store')}'], install: 'cc', expectedExit: /was removed/,
+        start: ({ options }) => ({ ready: [{ port: 7000, ...(options.greets && { expect: /ok/ }) }] }) };`,
+    );
+    writeFileSync(
+      at('app.mjs'),
+      `import { connect } from 'node:net';
+      setInterval(() => connect(7000, 's').on('error', () => {}).resume(), 400);`,
+    );
+  });
+
+  const once = (kind: string) => [{ at: '500ms', [kind]: 's', for: '100ms' }];
+  const failing = [{ at: '500ms', disk: { nodes: 's', problem: 'failing' }, for: '500ms' }];
+  const known = { under_test: { known: ['served < 3'] } };
+
+  test.each<[string, unknown[], object, number, RegExp]>([
+    ['right', [...once('kill'), { at: '2s', stop: 's', for: '1s' }], {}, 0, /^(?![^]*Exits)/],
+    ['asserts', [], { under_test: false }, 0, /Exits +1 × s was killed by SIGABRT: .*served </],
+    ['asserts', [], {}, 1, /no-crash[^]*served < 3[^]*main/],
+    ['asserts', [], known, 0, /Exits .*\(known\)/],
+    ['asserts null', [], known, 1, /SIGSEGV in follow_null/],
+    ['shutdown', once('stop'), {}, 1, /SIGSEGV in follow_null/],
+    ['right', failing, {}, 0, /SIGABRT.*\(disk error\)/],
+    ['careless', failing, {}, 1, /SIGSEGV/],
+    ['needs-log', once('wipe'), {}, 0, /\(damaged disk\)/],
+    ['refuses', once('kill'), {}, 1, /crash loop[^]*cannot read the log/],
+    ['refuses', once('kill'), { under_test: false }, 3, /cannot read the log/],
+    ['removed', once('kill'), {}, 0, /was removed \(expected\)/],
+    [
+      'right',
+      [
+        { at: '1s', upgrade: 's' },
+        { at: '1s', kill: 's', for: '1s' },
+      ],
+      { next: ['./newer'] },
+      0,
+      /this is newer[^]*store and then newer/,
+    ],
+    ['right', [], { next: ['./none'] }, 2, /next names \.\/none/],
+    ['mute', [], {}, 0, /Covered/],
+    ['mute', [], { options: { greets: true } }, 3, /port 7000, but closes them without a reply/],
+  ])('%s, with %j and %j', async (mode, faults, more, code, text) => {
+    const outcome = await outcomeOf(['run'], mode, faults, more);
+    expect(outcome).toEqual([code, expect.stringMatching(text)]);
+  });
+
+  test('a search waits for a server that hangs in its restart', async () => {
+    const outcome = await outcomeOf(['search', '--runs=10', '--jobs=1'], 'hangs', ['kill']);
+    expect(outcome).toEqual([1, expect.stringContaining('s hangs in its restart')]);
+  });
+
+  test('simulate reports the stack', async () => {
+    const tested = simulate({ programs: programsOf('null', {}), runs: 2, seed: 1 });
+    await expect(tested).rejects.toThrow(/on its stack:\s+follow_null/);
+  });
+});
