@@ -1,5 +1,5 @@
 /** Shrinks a violating run to one in which every event is needed. */
-import { EventKind } from '../../engine/index.ts';
+import { EventKind, programWorkOf } from '../../engine/index.ts';
 import type { FaultAction, PendingEvent, Violation, World } from '../../engine/index.ts';
 import { followSteps, type Step } from '../../trace/index.ts';
 import { moveOf, stepOfMove, type Move } from './move.ts';
@@ -110,8 +110,9 @@ export function shrink(request: ShrinkRequest): Shrunk | null {
     return gone > 0;
   };
   const { passes, last: costly } = request.isBrief === true ? brief : thorough;
-  // With `settle`, every candidate costs a whole run, so detours are not tried.
-  const last = costly.filter(({ name }) => name !== 'detours' || request.settle === undefined);
+  // Detours need many candidates. With `settle` or with programs, each costs a whole run.
+  const isCheap = request.settle === undefined && !given.hasPrograms;
+  const last = costly.filter(({ name }) => name !== 'detours' || isCheap);
   do {
     const isShorter = passes.map(perform).includes(true) || last.some(perform);
     if (!isShorter) needs = whyNeeded(session);
@@ -172,5 +173,5 @@ function follow({ makeWorld, variant, steps }: ShrinkRequest) {
   const world = makeWorld(variant, { beforeEvent, onFault, afterEvent() {} });
   if (world === null) return null;
   followSteps(world, steps);
-  return { moves, mostPending };
+  return { moves, mostPending, hasPrograms: programWorkOf(world) > 0 };
 }
