@@ -30,6 +30,8 @@ export function withClients<Programs>(
 ): Programs {
   const isMapping = typeof programs === 'object' && programs !== null && !Array.isArray(programs);
   if (client === undefined || !isMapping) return programs;
+  // A scenario may list that program itself, to give it variables.
+  if (clients === undefined && Object.values(programs).some(isClient)) return programs;
   const count = clientCount.catch(2).parse(clients);
   return {
     ...programs,
@@ -75,7 +77,7 @@ function orderProblems(programs: Ordered): Located[] {
   );
 }
 
-const isClient = (program: object | undefined) => Reflect.get(program ?? {}, 'run') === CLIENT;
+const isClient = (program: unknown) => Reflect.get(Object(program) as object, 'run') === CLIENT;
 
 /** Returns a program and everything that it waits for, directly or indirectly. */
 export function awaitedBy(programs: Ordered, name: string): Set<string> {

@@ -49,6 +49,11 @@ const benches: Readonly<Record<string, Bench>> = {
     onRequest: true,
     run: async () => (await import('./races/index.ts')).racesBench(values),
   },
+  'real-bugs': {
+    what: 'how soon the shipped workloads find public bugs of etcd and NATS',
+    onRequest: true,
+    run: async () => (await import('./real-bugs/index.ts')).realBugsBench(values),
+  },
   reports: {
     what: 'how many failure reports show the guilty event, and how short their runs are',
     onRequest: true,
@@ -162,7 +167,7 @@ const { values, positionals } = parseArgs({
     out: { type: 'string' },
     time: { type: 'string' },
     reuse: { type: 'boolean' },
-    // For `races`, which also takes `only` and `time`.
+    // For `races`, which also takes `only` and `time`. `real-bugs` takes those two and `seed`.
     columns: { type: 'string' },
     runs: { type: 'string' },
     seed: { type: 'string' },

@@ -8,6 +8,8 @@ interface Route {
   readonly to: string;
   /** The port of the server, or the one to which a datagram is addressed. */
   readonly port: number;
+  /** The method of a gRPC message: `/etcdserverpb.KV/Put`. */
+  readonly path?: string;
 }
 
 /**

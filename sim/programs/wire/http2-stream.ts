@@ -62,9 +62,10 @@ export class Http2Stream {
   private body(type: number, id: number, bytes: string, binaryText?: BinaryText): string {
     if (type === RST_STREAM) return numberAt(bytes, 0, 4) === 0 ? '' : 'is cancelled';
     if (type !== DATA || bytes === '') return '';
-    if (this.calls.get(id)?.isGrpc !== true) return documentText(bytes, binaryText);
+    const { isGrpc, path } = this.calls.get(id) ?? {};
+    if (isGrpc !== true) return documentText(bytes, binaryText);
     const message = bytes.slice(5);
-    return binaryText?.(message) ?? protobufText(message, 0) ?? documentText(message);
+    return binaryText?.(message, path) ?? protobufText(message, 0) ?? documentText(message);
   }
 }
 

@@ -6,7 +6,7 @@ import { encodedText } from './encoded.ts';
 import { bytesText, cut, LONGEST_BODY, textOf } from './message.ts';
 
 /** Describes binary data, or returns null to leave it to `payloadText`. */
-export type BinaryText = (bytes: string) => string | null;
+export type BinaryText = (bytes: string, grpcPath?: string) => string | null;
 
 const MOST_BYTES = 64;
 /** A body without a type is easier to recognize as the JSON that it is, while it is short. */

@@ -37,10 +37,11 @@ export class Describer {
   between(from: string, to: string, port: number): BinaryText {
     const { describe } = this;
     const known = new Map<string, string | null>();
-    const call = (bytes: string): string | null => {
+    const call = (bytes: string, path: string | undefined): string | null => {
+      const route = { from, to, port, ...(path !== undefined && { path }) };
       let what: string;
       try {
-        const text: unknown = describe?.(Buffer.from(bytes, 'latin1'), { from, to, port });
+        const text: unknown = describe?.(Buffer.from(bytes, 'latin1'), route);
         if (typeof text === 'string' && text.trim() !== '') return oneLine(text, LONGEST);
         const isPromise = typeof (Object(text) as Partial<Promise<unknown>>).then === 'function';
         // Its rejection would otherwise end the process.
@@ -53,9 +54,10 @@ export class Describer {
       this.problems[0] ??= `describe ${what} ${where}; such messages are shown as bytes`;
       return null;
     };
-    return (bytes) => {
-      if (describe !== undefined && !known.has(bytes)) known.set(bytes, call(bytes));
-      return known.get(bytes) ?? this.printed.textOf(bytes);
+    return (bytes, path) => {
+      const key = `${path} ${bytes}`;
+      if (describe !== undefined && !known.has(key)) known.set(key, call(bytes, path));
+      return known.get(key) ?? this.printed.textOf(bytes);
     };
   }
 }

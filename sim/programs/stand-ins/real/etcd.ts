@@ -22,7 +22,7 @@ const textOf = (encoded = '') => Buffer.from(encoded, 'base64').toString();
 export const etcdServer: Server<z.output<typeof etcdOptions>> = {
   executables: ['etcd'],
   install: 'apt-get install etcd-server',
-  tested: ['3.4'],
+  tested: ['3.4', '3.5'],
   options: etcdOptions,
   start: ({ host, hosts, options }) => ({
     args: [
@@ -60,6 +60,7 @@ export const etcdServer: Server<z.output<typeof etcdOptions>> = {
     };
   },
   hidesPeers: true,
+  expectedExit: /has been permanently removed from the cluster/,
   logLine(line) {
     const [, level, text = ''] = /^\{"level":"(\w+)".*?"msg":"(.*?)"[,}]/.exec(line) ?? [];
     if (level === 'fatal' || level === 'panic') return text;

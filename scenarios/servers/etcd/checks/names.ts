@@ -1,0 +1,32 @@
+/** The names of the rules. ../README.md says what each demands. */
+
+/** After a breach of one of these the true history is unknown, so the run is judged no further. */
+export const OF_HISTORY = [
+  'refused-write',
+  'revisions-grow',
+  'one-history',
+  'correct-replies',
+  'no-invented-change',
+] as const;
+
+export const SAFETY = [
+  ...OF_HISTORY,
+  'compaction',
+  'watch-ordered',
+  'watch-unique',
+  'watch-reliable',
+  'watch-atomic',
+  'watch-resumable',
+  'watch-bookmarkable',
+  'watch-prev-kv',
+  'lease-lasts',
+  'lease-is-found',
+  'lease-revoked',
+  'equal-hashes',
+  'snapshot-checksum',
+  'membership',
+] as const;
+
+export const LIVENESS = ['members-serve', 'watches-catch-up', 'leases-expire'] as const;
+
+export type Rule = (typeof SAFETY)[number];

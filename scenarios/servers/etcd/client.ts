@@ -1,0 +1,23 @@
+/** The workload. Schism calls it twice a second, and a shrink removes the calls that are not needed. */
+import { audit, history } from './cluster.ts';
+import { Draw, uses } from './draw.ts';
+import { OPERATIONS } from './operations.ts';
+
+const [ROUND_MS, AUDIT_MS] = [500, 1000];
+
+const mix = Object.entries(OPERATIONS)
+  .filter(([name, { share }]) => uses(name, share))
+  .flatMap(([, { weight, run }]) => Array.from({ length: weight }, () => run));
+const perRound = new Draw().of([3, 6, 12]);
+
+audit();
+setInterval(audit, AUDIT_MS);
+
+/** It waits for no reply, so a member that hangs does not take the load from the others. */
+export default function round(): void {
+  const spreadMs = new Draw().of([0, 30, ROUND_MS, ROUND_MS]);
+  for (let i = 0; i < perRound && !history.isBroken; i++) {
+    const draw = new Draw();
+    setTimeout(() => draw.of(mix)(draw), draw.below(spreadMs));
+  }
+}

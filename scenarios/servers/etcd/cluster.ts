@@ -1,0 +1,94 @@
+/** The client's requests and watches. All that it sends and receives passes the judge. */
+import { observe } from 'schism/observe';
+import { ALL, type Reply, type Request } from './api.ts';
+import { Judge } from './checks/judge.ts';
+import type { Watch } from './checks/watch.ts';
+import { Connection, type Stream } from './connection.ts';
+
+/** `etcd-1`, or `etcd-1=127.0.0.1:2379` outside a simulation. */
+const connections = new Map(
+  (process.env['MEMBERS'] ?? 'etcd').split(',').map((one) => {
+    const [name = '', address = `${name}:2379`] = one.split('=');
+    return [name, new Connection(address)];
+  }),
+);
+
+export const members = [...connections.keys()];
+/** Those whose removal was requested. They owe no progress. */
+export const leaving = new Set<string>();
+export const watchStreams = new Set<Stream>();
+
+const judge = new Judge();
+export const { history } = judge;
+const DEADLINE_MS = 4000;
+let [hasEvents, shown] = [false, ''];
+
+function judged<Result>(step: () => Result): Result {
+  history.now = performance.now();
+  const result = step();
+  const view = { breaches: history.breaches, hasEvents };
+  if (shown !== (shown = JSON.stringify(view))) observe(view);
+  return result;
+}
+
+/** Null after an error. */
+export function ask(
+  member: string,
+  method: string,
+  request: Request = {},
+  deadlineMs = DEADLINE_MS,
+): Promise<Reply | null> {
+  const call = judged(() => judge.asked(member, method, request));
+  return new Promise((resolve) => {
+    let blob = '';
+    const answer = (reply: Reply) => {
+      judged(() => judge.answered(call, reply));
+      resolve(reply);
+    };
+    const onReply = (reply: Reply) =>
+      method === 'Snapshot' ? void (blob += reply.blob ?? '') : answer(reply);
+    const onEnd = (error: string | null) => {
+      if (error !== null) judged(() => judge.failed(call, error));
+      else if (method === 'Snapshot') answer({ blob });
+      resolve(null);
+    };
+    connections.get(member)?.open(method, { onReply, onEnd }, deadlineMs).send(request, true);
+  });
+}
+
+/** The watches of a stream begin together, so every later request for progress covers them all. */
+export function watch(
+  member: string,
+  requests: readonly Request[],
+): { stream: Stream; watches: Watch[] } {
+  const watches = requests.map((request) => judge.watch(member, request));
+  const stream = (connections.get(member) as Connection).open('Watch', {
+    onReply(reply) {
+      const { watch_id: id = 0, events } = reply;
+      hasEvents ||= events !== undefined;
+      for (const one of id < 0 ? watches : watches.slice(id, id + 1)) judged(() => one.see(reply));
+    },
+    onEnd() {
+      watchStreams.delete(stream);
+      for (const one of watches) one.isOver = true;
+    },
+  });
+  for (const request of requests) stream.send({ create_request: request });
+  watchStreams.add(stream);
+  return { stream, watches };
+}
+
+const followers = new Map<string, ReturnType<typeof watch>>();
+
+/** Reads all keys at each member, and keeps a watch of them there, as a cache would. */
+export function audit(): void {
+  observe({ pending: judged(() => judge.pending(members.filter((one) => !leaving.has(one)))) });
+  for (const member of history.isBroken ? [] : members) {
+    const { stream, watches: [last] = [] } = followers.get(member) ?? {};
+    if (last?.isOver !== false) {
+      stream?.cancel();
+      followers.set(member, watch(member, [{ ...ALL, start_revision: last?.next }]));
+    }
+    void ask(member, 'Range', ALL);
+  }
+}

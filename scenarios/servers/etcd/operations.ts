@@ -1,0 +1,122 @@
+/** What applications and operators do with etcd. */
+import type { Request } from './api.ts';
+import { LONGEST_TTL } from './checks/leases.ts';
+import { ask, history, leaving, members, watch, watchStreams } from './cluster.ts';
+import { leases, type Draw } from './draw.ts';
+
+interface Operation {
+  /** How often it comes in a run that has it, and the share of such runs. */
+  readonly weight: number;
+  readonly share?: number;
+  readonly run: (draw: Draw) => unknown;
+}
+
+/** The address of a member that is added and never started. There is at most one at a time. */
+const ABSENT = ['http://127.0.0.1:2390'];
+const MOST_HOLDERS = 3;
+let [lastLease, holders] = [7000, 0];
+
+const sleep = (ms: number) => new Promise((resolve) => setTimeout(resolve, ms));
+
+const send =
+  (method: string, make: (draw: Draw) => Request = () => ({})) =>
+  (draw: Draw) =>
+    ask(draw.member(), method, make(draw), draw.deadline());
+
+function watchAWhile(draw: Draw): void {
+  const requests = Array.from({ length: draw.of([1, 1, 2, 3]) }, () => draw.watch());
+  const [{ stream }, ms] = [watch(draw.member(), requests), draw.of([300, 1000, 4000])];
+  if (requests.length > 1)
+    setTimeout(() => stream.send({ cancel_request: { watch_id: 1 } }), draw.below(ms));
+  setTimeout(() => stream.cancel(), ms);
+}
+
+/** Holds a key as a session does, with three renewals in each TTL, and then lets it expire. */
+async function holdLease(draw: Draw): Promise<unknown> {
+  if (holders === MOST_HOLDERS)
+    return ask(draw.member(), 'LeaseTimeToLive', { ID: draw.lease(), keys: true });
+  holders++;
+  const ID = ++lastLease;
+  const { TTL } =
+    (await ask(draw.member(), 'LeaseGrant', { TTL: 1 + draw.below(LONGEST_TTL), ID })) ?? {};
+  if (TTL !== undefined) {
+    leases.push(ID);
+    void ask(draw.member(), 'Put', { key: `L${ID}`, value: draw.put().value, lease: ID });
+    for (let left = draw.of([0, 3, 30]); left > 0 && !history.isBroken; left--) {
+      void ask(draw.member(), 'LeaseKeepAlive', { ID }).then(
+        (reply) => reply && !reply.TTL && (left = 0),
+      );
+      await sleep((1000 * TTL) / 3);
+    }
+  }
+  return holders--;
+}
+
+function hashAll(draw: Draw): void {
+  const revision = draw.revision();
+  for (const member of members) void ask(member, 'HashKV', { revision });
+}
+
+const listed = async (draw: Draw) => (await ask(draw.member(), 'MemberList'))?.members ?? [];
+
+async function moveLeader(draw: Draw): Promise<void> {
+  const [all, status] = await Promise.all([listed(draw), ask(draw.member(), 'Status')]);
+  const leader = all.find(({ ID }) => ID === status?.leader)?.name;
+  if (leader) await ask(leader, 'MoveLeader', { targetID: draw.of(all).ID });
+}
+
+/** The members that run always remain a majority. */
+async function changeMembers(draw: Draw): Promise<unknown> {
+  const { ID } = (await listed(draw)).find(({ name }) => !name) ?? {};
+  const isLearner = members.length < 3 || draw.below(2) === 0;
+  if (ID === undefined) return ask(draw.member(), 'MemberAdd', { peerURLs: ABSENT, isLearner });
+  if (draw.below(4) === 0) return ask(draw.member(), 'MemberUpdate', { ID, peerURLs: ABSENT });
+  return ask(draw.member(), draw.oneIn(4, 'MemberPromote') ?? 'MemberRemove', { ID });
+}
+
+async function removeMember(draw: Draw): Promise<void> {
+  const [all, [member = draw.member()]] = [await listed(draw), leaving];
+  const ID = all.find(({ name }) => name === member)?.ID;
+  if (ID === undefined) return;
+  leaving.add(member);
+  await ask(draw.member(), 'MemberRemove', { ID });
+}
+
+export const OPERATIONS: Readonly<Record<string, Operation>> = {
+  put: { weight: 6, share: 1, run: send('Put', (draw) => draw.put()) },
+  delete: {
+    weight: 4,
+    share: 0.75,
+    run: send('DeleteRange', (draw) => ({ ...draw.keys(), prev_kv: draw.oneIn(3, true) })),
+  },
+  txn: { weight: 6, run: send('Txn', (draw) => draw.txn()) },
+  range: {
+    weight: 4,
+    run: send('Range', (draw) => ({
+      ...draw.range(draw.oneIn(2, draw.anyRevision())),
+      serializable: draw.oneIn(4, true),
+    })),
+  },
+  watch: { weight: 3, run: watchAWhile },
+  progress: {
+    weight: 2,
+    run: () => watchStreams.forEach((one) => one.send({ progress_request: {} })),
+  },
+  lease: { weight: 3, run: holdLease },
+  revoke: {
+    weight: 1,
+    run: (draw) => leases.length > 0 && ask(draw.member(), 'LeaseRevoke', { ID: draw.lease() }),
+  },
+  compact: {
+    weight: 3,
+    run: send('Compact', (draw) => ({ revision: draw.revision(), physical: draw.oneIn(2, true) })),
+  },
+  hash: { weight: 1, run: hashAll },
+  defragment: { weight: 1, run: send('Defragment') },
+  snapshot: { weight: 1, share: 0.2, run: send('Snapshot') },
+  'change-members': { weight: 1, share: 0.25, run: changeMembers },
+  ...(members.length >= 3 && {
+    'move-leader': { weight: 1, share: 0.25, run: moveLeader },
+    'remove-member': { weight: 1, share: 0.1, run: removeMember },
+  }),
+};

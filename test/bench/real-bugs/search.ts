@@ -1,0 +1,63 @@
+/** One search of a build that goes on after each finding, as its maintainers would with `--skip`. */
+import { readFileSync } from 'node:fs';
+import { withOverrides } from '../../../sim/cli/input/overrides.ts';
+import type { Violation } from '../../../sim/engine/index.ts';
+import { failureOf, kindOf, placeOf, saveFound, search } from '../../../sim/pipeline/index.ts';
+import { RunError } from '../../../sim/support/io/index.ts';
+import { processorSeconds } from '../../linux/meter.ts';
+import { opened } from '../../linux/servers.ts';
+
+export interface Finding {
+  readonly violation: Violation;
+  readonly seconds: number;
+}
+
+interface Plan {
+  readonly scenario: string;
+  readonly bin: string;
+  readonly seed: string;
+  readonly seconds: number;
+  /** The start of the paths of its traces. */
+  readonly out: string;
+  readonly isDone: (findings: readonly Finding[]) => boolean;
+}
+
+export async function searchOn({ scenario, bin, seed, seconds, out, isDone }: Plan) {
+  const text = readFileSync(`scenarios/servers/${scenario}.yaml`, 'utf8');
+  const [findings, inconclusive]: [Finding[], string[]] = [[], []];
+  const began = processorSeconds();
+  const spent = () => Math.round(processorSeconds() - began);
+  const isOutOfTime = () => spent() >= seconds;
+  let runs = 0;
+  const isWanted = (_run: number, violation: Violation | null) => {
+    runs++;
+    return (
+      violation !== null && findings.every((one) => kindOf(one.violation) !== kindOf(violation))
+    );
+  };
+  for (let firstBlock = 0; !isOutOfTime() && !isDone(findings); firstBlock++) {
+    // One check stands for all crashes, so it stays on.
+    const skip = findings
+      .map((one) => one.violation.invariant)
+      .filter((id) => id !== 'servers/no-crash');
+    const subject = await opened(scenario, withOverrides(text, { bin: [bin], skip }));
+    try {
+      const { found } = await search(
+        { subject, seed },
+        { runs: Infinity, firstBlock, isOutOfTime, isWanted },
+      );
+      if (found === null) break;
+      const { violation } = found;
+      findings.push({ violation, seconds: spent() });
+      const trace = `${out}-${findings.length}.msgpack`;
+      console.error(
+        `  ${spent()} s, run ${runs}, ${trace}\n    ${violation.invariant}: ${violation.message}`,
+      );
+      saveFound(failureOf(subject, found), found.run, placeOf(scenario, seed, trace));
+    } catch (error) {
+      if (!(error instanceof RunError)) throw error;
+      inconclusive.push(error.message);
+    }
+  }
+  return { findings, runs, seconds: spent(), inconclusive };
+}

@@ -1,0 +1,216 @@
+/** Each rule of the shipped etcd workload passes a right history, and alone catches a wrong one. */
+import { createHash } from 'node:crypto';
+import * as fc from 'fast-check';
+import { expect, test } from 'vitest';
+import { ALL, type Event, type Reply, type Request } from '../../scenarios/servers/etcd/api.ts';
+import { Judge } from '../../scenarios/servers/etcd/checks/judge.ts';
+import { LIVENESS, SAFETY, type Rule } from '../../scenarios/servers/etcd/checks/names.ts';
+import { decode, encode } from '../../scenarios/servers/etcd/codec.ts';
+import { always, describe } from '../../scenarios/servers/etcd/rules.ts';
+
+const at = (revision: number, rest: Reply = {}): Reply => ({ header: { revision }, ...rest });
+const made = (key: string, revision: number, value: string) => ({
+  key,
+  create_revision: revision,
+  mod_revision: revision,
+  version: 1,
+  value,
+});
+const deleted = (key: string, mod_revision: number): Event => ({
+  type: 'DELETE',
+  kv: { key, mod_revision },
+});
+const [A, B, C] = [made('a', 2, 'v1'), made('b', 3, 'v2'), made('c', 3, 'v3')];
+const LEASED = { ...A, mod_revision: 4, version: 2, value: 'v4', lease: 7 };
+const [a, b, c, leased] = [{ kv: A }, { kv: B }, { kv: C }, { kv: LEASED }];
+const PUT = { key: 'd', value: 'v5' };
+const COMPACTED = 'required revision has been compacted';
+
+/** Starts with revisions 2 to 4, and a lease of two seconds. */
+class Story extends Judge {
+  constructor() {
+    super();
+    this.call('LeaseGrant', { ID: 7, TTL: 2 }, { TTL: 2 });
+    this.call('Put', { key: 'a', value: 'v1' }, at(2));
+    const success = [B, C].map(({ key, value }) => ({ Put: { key, value } }));
+    this.call(
+      'Txn',
+      { success },
+      at(3, { succeeded: true, responses: [{ Put: {} }, { Put: {} }] }),
+    );
+    this.call('Put', { key: 'a', value: 'v4', lease: 7 }, at(4));
+  }
+  call(method: string, request: Request, reply: Reply | string): this {
+    const call = this.after(1).asked('etcd', method, request);
+    if (typeof reply === 'string') this.failed(call, reply);
+    else this.answered(call, reply);
+    return this;
+  }
+  after(ms: number): this {
+    this.history.now += ms;
+    return this;
+  }
+  /** A number is a progress notice. */
+  watched(request: Request, ...replies: (Event[] | number)[]): this {
+    const watch = this.watch('etcd', { ...ALL, ...request });
+    watch.see(at(4, { created: true }));
+    for (const one of replies) watch.see(typeof one === 'number' ? at(one) : { events: one });
+    return this;
+  }
+}
+
+type Case = (story: Story, isWrong: boolean) => Story;
+const FROM_2 = { start_revision: 2 };
+const listing = (...ids: string[]) => ({ members: ids.map((ID) => ({ ID })) });
+
+const cases: Record<Rule, Case[]> = {
+  'refused-write': [
+    (s, wrong) =>
+      s
+        .call('Put', PUT, wrong ? 'lease not found' : 'request timed out')
+        .watched({}, [{ kv: made('d', 5, 'v5') }]),
+    (s, wrong) =>
+      s
+        .call('Compact', { revision: 3 }, {})
+        .call(
+          'Txn',
+          { success: [{ Put: PUT }, { Range: { key: 'a', revision: wrong ? 2 : 3 } }] },
+          'no reply',
+        )
+        .watched({}, [{ kv: made('d', 5, 'v5') }]),
+  ],
+  'revisions-grow': [
+    (s, wrong) => s.call('Put', PUT, at(wrong ? 4 : 5)),
+    (s, wrong) =>
+      s.call('Range', { key: 'a', serializable: !wrong }, at(2, { kvs: [A], count: 1 })),
+    (s, wrong) => s.call('Range', { key: 'a', revision: wrong ? 4 : 5 }, 'is a future revision'),
+  ],
+  'one-history': [
+    (s, wrong) => s.call('Range', ALL, at(4, { kvs: [wrong ? A : LEASED, B, C], count: 3 })),
+    (s, wrong) => s.call('Put', PUT, at(5)).watched({}, [{ kv: made('d', wrong ? 6 : 5, 'v5') }]),
+  ],
+  'correct-replies': [
+    (s, wrong) =>
+      s.call('Range', { key: 'a', revision: 3 }, at(4, { kvs: [wrong ? LEASED : A], count: 1 })),
+    (s, wrong) =>
+      s.call(
+        'Txn',
+        { compare: [{ result: 'EQUAL', target: 'MOD', key: 'a', mod_revision: 2 }] },
+        at(4, { succeeded: wrong }),
+      ),
+  ],
+  'no-invented-change': [
+    (s, wrong) =>
+      s.call('DeleteRange', { key: wrong ? 'c' : 'b' }, 'no reply').watched({}, [deleted('b', 5)]),
+  ],
+  compaction: [
+    (s, wrong) =>
+      s
+        .call('Compact', { revision: 3 }, 'no reply')
+        .call('Range', { key: 'a', revision: wrong ? 3 : 2 }, COMPACTED),
+    (s, wrong) =>
+      s
+        .call('Compact', { revision: 3 }, wrong ? {} : 'no reply')
+        .call('Range', { key: 'd', revision: 2 }, at(4)),
+  ],
+  'watch-ordered': [(s, wrong) => s.watched(FROM_2, wrong ? [b, c, a] : [a, b, c])],
+  'watch-unique': [(s, wrong) => s.watched(FROM_2, [a], wrong ? [a] : [b, c])],
+  'watch-reliable': [
+    (s, wrong) => s.watched({ ...FROM_2, range_end: wrong ? 'c' : 'b' }, [a], [leased]),
+  ],
+  'watch-atomic': [(s, wrong) => s.watched(FROM_2, [a], ...(wrong ? [[b], [c]] : [[b, c]]))],
+  'watch-resumable': [(s, wrong) => s.watched({ start_revision: wrong ? 2 : 3 }, [b, c])],
+  'watch-bookmarkable': [(s, wrong) => s.watched(FROM_2, [a], wrong ? 3 : 2, [b, c])],
+  'watch-prev-kv': [
+    (s, wrong) =>
+      s.watched({ start_revision: 4, prev_kv: true }, [wrong ? leased : { ...leased, prev_kv: A }]),
+  ],
+  'lease-lasts': [
+    (s, wrong) =>
+      s
+        .after(1000)
+        .call('LeaseKeepAlive', { ID: 7 }, wrong ? { TTL: 2 } : 'no reply')
+        .after(1500)
+        .watched({}, [deleted('a', 5)]),
+    (s, wrong) =>
+      s.call('LeaseRevoke', { ID: wrong ? 8 : 7 }, 'no reply').watched({}, [deleted('a', 5)]),
+  ],
+  'lease-is-found': [
+    (s, wrong) => s.after(wrong ? 1900 : 2000).call('LeaseTimeToLive', { ID: 7 }, { TTL: -1 }),
+  ],
+  'lease-revoked': [
+    (s, wrong) =>
+      s
+        .call('LeaseRevoke', { ID: 7 }, wrong ? at(4) : 'no reply')
+        .call('Range', { key: 'a' }, at(4, { kvs: [LEASED], count: 1 })),
+  ],
+  'equal-hashes': [
+    (s, wrong) =>
+      s
+        .call('HashKV', { revision: 4 }, { hash: 1, compact_revision: 2 })
+        .call('HashKV', { revision: 4 }, { hash: 9, compact_revision: wrong ? 2 : 3 }),
+  ],
+  'snapshot-checksum': [
+    (s, wrong) =>
+      s.call(
+        'Snapshot',
+        {},
+        { blob: (wrong ? 'y' : 'x') + createHash('sha256').update('x').digest('binary') },
+      ),
+  ],
+  membership: [
+    (s, wrong) =>
+      s
+        .call('MemberAdd', {}, listing('1', '2'))
+        .call('MemberRemove', { ID: wrong ? '3' : '2' }, listing('1')),
+    (s, wrong) =>
+      s
+        .call('MemberRemove', { ID: '2' }, listing('1'))
+        .call(wrong ? 'MemberUpdate' : 'MemberList', {}, listing('1', '2')),
+  ],
+};
+
+const violated = ({ history: { breaches } }: Story) =>
+  Object.keys(always).filter((rule) => always[rule]?.({ client: [{ breaches }] }) !== true);
+
+test.each(SAFETY)('%s', (rule) => {
+  for (const play of cases[rule])
+    expect([false, true].map((isWrong) => violated(play(new Story(), isWrong)))).toEqual([
+      [],
+      [rule],
+    ]);
+});
+
+const waits: Record<(typeof LIVENESS)[number], Case> = {
+  'members-serve': (s, wrong) =>
+    s.after(2000).call('Range', { key: 'd', serializable: wrong }, at(4)),
+  'watches-catch-up': (s, wrong) => s.watched(FROM_2, wrong ? [a] : [a, b, c, leased]),
+  'leases-expire': (s, wrong) =>
+    s
+      .after(7000)
+      .call('Range', { key: 'd' }, { header: { revision: 4, raft_term: wrong ? 0 : 3 } }),
+};
+
+test.each(LIVENESS)('%s', (rule) => {
+  const owed = [false, true].map((isWrong) => {
+    const story = waits[rule](new Story(), isWrong);
+    story.pending(['etcd']);
+    return LIVENESS.filter((one) => story.pending(['etcd'])[one] !== null);
+  });
+  expect(owed).toEqual([[], [rule]]);
+});
+
+test('the breach of a watch hides no later one', () => {
+  const story = new Story().watched(FROM_2, 4, [a]).call('Put', PUT, at(4));
+  expect(violated(story)).toEqual(['revisions-grow', 'watch-bookmarkable']);
+});
+
+test('messages survive the codec, and any bytes are described (seed 1)', () => {
+  const bytes = fc.uint8Array({ maxLength: 200, size: 'max' }).map((one) => Buffer.from(one));
+  const property = fc.property(bytes, fc.maxSafeInteger(), (given, lease) => {
+    const txn = { success: [{ Put: { key: given.toString('latin1'), lease, prev_kv: true } }] };
+    expect(decode('Txn', encode('Txn', txn))).toEqual(txn);
+    expect(describe(given, { to: 'client', path: '/KV/Txn' })).toMatch(/^\{/);
+  });
+  fc.assert(property, { seed: 1, numRuns: 50 });
+});
