@@ -145,7 +145,7 @@ slow('the output says when the simulation is scaled down', async () => {
   expect(code).toBe(0);
 });
 
-test('a violated guarantee exits with 1 (mutant quorum-half)', async () => {
+slow('a violated guarantee exits with 1 (mutant quorum-half)', async () => {
   const args = ['advise', '-', '--simulate', '--runs', '1', '--mutants', 'quorum-half'];
   const { code, out } = await cli(args, { input: small });
   expect(out).toContain('injected bugs: quorum-half');

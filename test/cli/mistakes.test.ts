@@ -73,7 +73,7 @@ test.each([
   expect(readFileSync(path).equals(before)).toBe(true);
 });
 
-test('an export does not overwrite its trace', async () => {
+slow('an export does not overwrite its trace', async () => {
   const trace = join(folder, 'kept.msgpack');
   await cli([tiny, '-q', '--out', trace]);
   const before = readFileSync(trace);

@@ -12,6 +12,7 @@ import { junitText } from '../../sim/report/index.ts';
 import { editScenario, loadScenario, programsIn } from '../../sim/scenario/index.ts';
 import { valueText } from '../../sim/trace/index.ts';
 import { exactJson } from '../../sim/engine/index.ts';
+import { slow } from '../helpers/slow.ts';
 
 import { cli, temporaryFolder, tinyScenario } from './harness.ts';
 
@@ -81,25 +82,29 @@ test('an answer that was in flight does not end a failover', () => {
   expect(longestPause({ served, endMs: 400 } as unknown as Measured, 100, 400)).toBe(310);
 });
 
-test('the log has the first start; a trace runs code outside only when allowed', async () => {
-  written('app.mjs', "console.log('first words'); setInterval(() => {}, 100);");
-  const scenario = written('s.yaml', 'program: ./app.mjs\nduration: 1s\nseed: 1\n');
-  const [trace, log] = [join(folder, 't.msgpack'), join(folder, 'log.jsonl')];
-  await cli(['run', scenario, '--out', trace, '--log', log]);
-  expect(readFileSync(log, 'utf8')).toContain('first words');
-  expect((await cli(['replay', trace], { isWary: true })).code).toBe(0);
-  // Now the trace names a file that the user has never chosen to run.
-  renameSync(join(folder, 'app.mjs'), join(folder, 'other.mjs'));
-  symlinkSync('other.mjs', join(folder, 'app.mjs'));
-  for (const command of ['replay', 'shrink', 'trace refresh', 'trace export -f vitest']) {
-    const { code, err } = await cli([...command.split(' '), trace], { isWary: true });
-    expect(code).toBe(2);
-    expect(err).toMatch(/outside this project: .*app\.mjs\n.*--allow-outside/);
-  }
-  const { code, err } = await cli(['replay', trace, '--allow-outside'], { isWary: true });
-  expect(code).toBe(0);
-  expect(err).toMatch(/^loading .*app\.mjs/);
-}, 30_000);
+slow(
+  'the log has the first start; a trace runs code outside only when allowed',
+  async () => {
+    written('app.mjs', "console.log('first words'); setInterval(() => {}, 100);");
+    const scenario = written('s.yaml', 'program: ./app.mjs\nduration: 1s\nseed: 1\n');
+    const [trace, log] = [join(folder, 't.msgpack'), join(folder, 'log.jsonl')];
+    await cli(['run', scenario, '--out', trace, '--log', log]);
+    expect(readFileSync(log, 'utf8')).toContain('first words');
+    expect((await cli(['replay', trace], { isWary: true })).code).toBe(0);
+    // Now the trace names a file that the user has never chosen to run.
+    renameSync(join(folder, 'app.mjs'), join(folder, 'other.mjs'));
+    symlinkSync('other.mjs', join(folder, 'app.mjs'));
+    for (const command of ['replay', 'shrink', 'trace refresh', 'trace export -f vitest']) {
+      const { code, err } = await cli([...command.split(' '), trace], { isWary: true });
+      expect(code).toBe(2);
+      expect(err).toMatch(/outside this project: .*app\.mjs\n.*--allow-outside/);
+    }
+    const { code, err } = await cli(['replay', trace, '--allow-outside'], { isWary: true });
+    expect(code).toBe(0);
+    expect(err).toMatch(/^loading .*app\.mjs/);
+  },
+  30_000,
+);
 
 test('a worker refuses a campaign with files outside its project', async () => {
   const file = written('queued.yaml', 'protocol: ./mine.mjs');

@@ -109,7 +109,7 @@ test.each([
   expect(world.sender).toBe(30);
 });
 
-test('a run that fits the queue but not max_events is refused too', () => {
+slow('a run that fits the queue but not max_events is refused too', () => {
   const words = { nodes: 400, duration: '10s', workload: { clients: 2 } };
   expect(checkSize('pbft', words)).toThrow(/far beyond max_events.* about \d+ nodes/);
 });

@@ -65,7 +65,7 @@ test('a library that is not built yet is a mistake that names the command', asyn
   expect(await cli(['search', file])).toEqual({ code: 2, out: '', err });
 });
 
-test('an endless loop is a violation whose trace replays', async () => {
+slow('an endless loop is a violation whose trace replays', async () => {
   const schedule = ['request n1 spin'];
   const file = scenarioFile(folder, { ...probe, schedule, options: { max_steps: 10_000 } });
   const ended = await cli([file, ...out]);

@@ -5,6 +5,7 @@ import type { AnyProtocol, FaultAction } from '../../sim/engine/index.ts';
 import type { Fault } from '../../sim/faults/index.ts';
 import { defaultScope, RandomWalk, ScopedBounds } from '../../sim/search/index.ts';
 import { lockd, lockdState, lockdWorld } from '../helpers/lockd.ts';
+import { slow } from '../helpers/slow.ts';
 
 function worldOf(changes: Partial<AnyProtocol>): World {
   const { config, draws } = lockdWorld({ idle: true });
@@ -82,7 +83,7 @@ test('an upgrade starts the next version, if there is one', () => {
   expect(versions).toEqual([0, 1, 2, 2]);
 });
 
-test('a search injects kills, broken connections and upgrades only for processes', () => {
+slow('a search injects kills, broken connections and upgrades only for processes', () => {
   const kindsIn = (protocol: AnyProtocol): Set<string> => {
     const kinds = new Set<string>();
     for (let seed = 0; seed < 40; seed++) {

@@ -20,7 +20,7 @@ slow('a lost broadcast is shrunk to one request and one fault, and is saved', as
   expect([again.code, again.out]).toEqual([1, expect.stringContaining('maelstrom/broadcast')]);
 });
 
-test('messages per operation and stable latencies follow from the topology', async () => {
+slow('messages per operation and stable latencies follow from the topology', async () => {
   const flags = '-w broadcast --node-count 4 --topology line --latency 100 --rate 40 --json';
   const { valid, statistics } = JSON.parse((await maelstrom(nodeFile('sets'), flags)).out);
   expect(valid).toBe(true);

@@ -5,6 +5,7 @@ import { EventKind, run, type AnyMessage, type SendRecord } from '../../sim/engi
 import { Plan, type PlannedFault } from '../../sim/faults/index.ts';
 import { paxosWorld } from '../helpers/worlds/paxos.ts';
 import { survivable } from '../helpers/survivable-faults.ts';
+import { slow } from '../helpers/slow.ts';
 
 const NODES = 5;
 
@@ -81,7 +82,7 @@ test('late, duplicated messages of another run, from any sender, make no handler
   expect(world.violation).toBeNull();
 });
 
-test('with half of all messages delivered twice no rule is broken (seed again)', () => {
+slow('with half of all messages delivered twice no rule is broken (seed again)', () => {
   const world = paxosWorld({
     seed: 'again',
     nodes: NODES,

@@ -204,7 +204,7 @@ describe('a rule that is independent of time', () => {
     );
   });
 
-  test('out of time, claims nothing and names the command that continues', async () => {
+  slow('out of time, claims nothing and names the command that continues', async () => {
     const { saved } = await shrunk(await failing(declared), 'cut', { until: 0 });
     expect(shrinkText(saved)).toContain('stopped early');
     assert(saved.paths);

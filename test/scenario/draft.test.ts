@@ -4,6 +4,7 @@ import { expect, onTestFinished, test, vi } from 'vitest';
 import { changed, subject, tryChanged, withFields } from '../../sim/load/run/index.ts';
 import { sourceOf } from '../../sim/pipeline/index.ts';
 import { Draft, removing, setting } from '../../sim/scenario/index.ts';
+import { slow } from '../helpers/slow.ts';
 
 const text = '# Mine\nprotocol: raft # the usual\ncluster_config: { nodes: 3 }\nduration: 1s\n';
 
@@ -14,7 +15,7 @@ test('edits keep comments and layout, and leave the original as it is', () => {
   expect([draft.text, draft.at('cluster_config', 'nodes')]).toEqual([text, 3]);
 });
 
-test('the text reads back as the value, also with anchors and unusual characters', () => {
+slow('the text reads back as the value, also with anchors and unusual characters', () => {
   const path = fc.array(fc.constantFrom('a', 'b', 'c'), { minLength: 1, maxLength: 3 });
   const odd = fc.constantFrom(undefined, '“a”', '\u007f', '\ufffd', '1.10', 'a\n b');
   const value = fc.oneof(odd, fc.string({ unit: 'binary' }), fc.array(fc.integer()));

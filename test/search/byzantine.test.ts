@@ -124,7 +124,7 @@ slow.each(['portfolio', 'byzantine-rounds'])(
   },
 );
 
-test('the shrinker keeps only the necessary lies, and simplifies them', () => {
+slow('the shrinker keeps only the necessary lies, and simplifies them', () => {
   const target = subject(withByzantine);
   const { found } = explore(searchOf(target, { seed: '3', portfolio: only(byzantineRounds) }), {
     runs: 1024,

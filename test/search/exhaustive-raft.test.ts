@@ -1,7 +1,7 @@
 /**
  * Exhaustive search of Raft finds mutants by shortest paths, and passes clean Raft and controls.
  */
-import { describe, expect } from 'vitest';
+import { beforeAll, describe, expect } from 'vitest';
 import { raftMutants } from '../../protocols/raft/mutants/index.ts';
 import { runPrefix, valueOf, type World } from '../../sim/engine/index.ts';
 import { parseStep, type ScriptStep } from '../../sim/scenario/schema/script-grammar.ts';
@@ -26,7 +26,9 @@ const shortest: readonly (readonly [id: string, RaftBounds, invariant: string, l
 
 describe.each(shortest)('%s', (id, bounds, invariant, length) => {
   const model = boundedRaft({ ...bounds, mutants: [id] });
-  const { violation } = exhaustive(model);
+  const search = () => exhaustive(model).violation;
+  let violation: ReturnType<typeof search>;
+  beforeAll(() => void (violation = search()));
 
   slow(`is found in ${length} actions, by ${invariant}`, () => {
     expect(violation?.path).toHaveLength(length);

@@ -62,7 +62,7 @@ test('clocks drift only if safety depends on them, and only within the bound', (
   expect(driftsIn(raftSearch())).toEqual([0, 0, 0]);
 });
 
-test('a leader hears of later terms last', () => {
+slow('a leader hears of later terms last', () => {
   const { makeWorld, scope } = raftSearch({ nodes: 3 });
   const context = new SearchContext(makeWorld, scope, 'last');
   let [split, news] = [0, 0];

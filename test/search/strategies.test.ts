@@ -20,6 +20,7 @@ import {
   weighted,
 } from '../../sim/search/index.ts';
 import { raftSearch } from '../helpers/raft-search.ts';
+import { slow } from '../helpers/slow.ts';
 
 const { makeWorld, scope } = raftSearch();
 
@@ -88,7 +89,7 @@ describe('random-walk', () => {
 });
 
 describe('pct', () => {
-  test('changes a priority at most depth - 1 times', () => {
+  slow('changes a priority at most depth - 1 times', () => {
     let most = 0;
     for (let seed = 0; seed < 200; seed++) {
       const strategy = new Pct(seed, scope.horizon);

@@ -69,7 +69,7 @@ slow('a server that parses each chunk fails with one split, which replays', asyn
   expect(again.out).toContain('SyntaxError');
 });
 
-test('a server that reads lines passes', async () => {
+slow('a server that reads lines passes', async () => {
   expect(await failure(byLine, { machine: { split_writes: true } })).toBeNull();
 });
 

@@ -85,7 +85,7 @@ const options = () => ({
   duration: '2s',
 });
 
-test('a workload beside programs, and a rule in place of a module, are refused', async () => {
+slow('a workload beside programs, and a rule in place of a module, are refused', async () => {
   file('counter.mjs', counter);
   const text = `name: slips\nprogram: ./counter.mjs\n${clients}\nalways: { up: 'true' }\n`;
   const { code, err } = await run(file('slips.yaml', text));

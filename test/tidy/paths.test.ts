@@ -10,6 +10,7 @@ const files = ['.', ...folders].flatMap((folder) =>
     .filter((path) => !/node_modules|\.cache/.test(path))
     .map((path) => join(folder, path)),
 );
+const listing = files.map((file) => `/${file}\n`).join('');
 const pages = files.filter((path) => path.endsWith('.md'));
 /** Comments in users' projects name their own files, and the files of releases must not change. */
 const sources = files.filter(
@@ -64,9 +65,7 @@ function isBelow(folder: string, path: string): boolean {
 function brokenInComments(path: string, text: string): string[] {
   const { comments } = readSource({ path, text });
   const ends = comments.match(/(?<![\w./*<>-])\w[\w./-]*\.(?:tsx?|md)\b/g) ?? [];
-  const unknown = ends.filter(
-    (end) => !usersFiles.includes(end) && !files.some((file) => `/${file}`.endsWith(`/${end}`)),
-  );
+  const unknown = ends.filter((end) => !usersFiles.includes(end) && !listing.includes(`/${end}\n`));
   return [...new Set([...brokenPaths('README.md', comments), ...unknown])];
 }
 

@@ -29,6 +29,11 @@ export interface Source extends SourceFile {
   readonly comments: string;
 }
 
+/** Code that begins no comment or quotation, and has no brace. */
+const plain = /[^'"`/{}#]+/y;
+
+const spacesFor = (part: string) => part.replace(/[^\n]+/g, (line) => ' '.repeat(line.length));
+
 /** Tells code and comments apart. */
 export function read({ path, text }: SourceFile): Source {
   let code = '';
@@ -37,6 +42,14 @@ export function read({ path, text }: SourceFile): Source {
   const templates: number[] = [];
   let braces = 0;
   for (let at = 0; at < text.length;) {
+    plain.lastIndex = at;
+    const [run] = plain.exec(text) ?? [];
+    if (run !== undefined) {
+      code += run;
+      comments += spacesFor(run);
+      at += run.length;
+      continue;
+    }
     const char = text.charAt(at);
     const comment = commentEnd(text, at);
     let end = comment ?? at + 1;
@@ -54,7 +67,7 @@ export function read({ path, text }: SourceFile): Source {
     }
     const part = text.slice(at, end);
     code += part.length === 1 ? part : blank(part);
-    if (comment === null) comments += part.replace(/[^\n]/g, ' ');
+    if (comment === null) comments += spacesFor(part);
     at = end;
   }
   return { path, text, code, comments };
@@ -90,7 +103,7 @@ function valuesIn(names: string): string[] {
 
 /** Keeps the line ends, and the two quotes of a quotation. */
 function blank(part: string): string {
-  const spaces = part.replace(/[^\n]/g, ' ');
+  const spaces = spacesFor(part);
   return /^['"]/.test(part) ? part.charAt(0) + spaces.slice(2) + part.charAt(0) : spaces;
 }
 

@@ -39,5 +39,7 @@ export function checkWording({ path, text }: SourceFile, prose: string = text): 
 
 /** Comments and quoted text: all that `code` has blanked out. */
 export function proseOf(text: string, code: string): string {
-  return text.replaceAll(/[^\n']/g, (char, at: number) => (code[at] === char ? ' ' : char));
+  return code.replaceAll(/ +|[^\n' ]+/g, (run, at: number) =>
+    run.startsWith(' ') ? text.slice(at, at + run.length) : ' '.repeat(run.length),
+  );
 }

@@ -1,7 +1,7 @@
 /** An embedded trace has the same events and states in a fraction of the bytes. */
 import { readdirSync } from 'node:fs';
 import { gunzipSync, gzipSync } from 'node:zlib';
-import { expect, test } from 'vitest';
+import { beforeAll, describe, expect, test } from 'vitest';
 import { readTrace, stateAt, writeTrace, type Trace } from '../../sim/trace/index.ts';
 import { States } from '../../sim/report/viewer/model/states.ts';
 import { openStore, type Store } from '../../sim/report/viewer/model/store.ts';
@@ -10,8 +10,7 @@ import { storedTrace, recorded } from './examples.ts';
 import { embedded } from '../../sim/report/viewer/index.ts';
 import { slow } from '../helpers/slow.ts';
 
-const long = await recorded(
-  `name: a long run
+const LONG = `name: a long run
 protocol: raft
 cluster_config: { nodes: 3 }
 network_assumptions: { latency_ms: 10, loss: 0.05 }
@@ -24,14 +23,9 @@ workload:
 faults:
   - { at: 2s, crash: n1, for: 2s }
 invariants: [raft/election-safety]
-`,
-  '5',
-);
-
-const trace = readTrace(long).trace as Trace;
+`;
 
 const packTrace = (bytes: Uint8Array) => Buffer.from(embedded('a', bytes).data ?? '', 'base64');
-const longPacked = packTrace(long);
 
 /** As a page opens it. */
 function opened(bytes: Uint8Array): Store {
@@ -52,56 +46,67 @@ function unpacked(store: Store, wanted?: Trace['snapshots']): Uint8Array {
   return writeTrace({ header, start, snapshots, events: store.slice(0, count), footer });
 }
 
-slow('a packed trace gives back the original file, byte for byte (seed 5)', () => {
-  const store = opened(longPacked);
-  store.scan();
-  expect(Buffer.compare(unpacked(store, trace.snapshots), long)).toBe(0);
-});
-
 const traces = readdirSync(new URL('../../traces/raft', import.meta.url))
   .filter((name) => name.endsWith('.msgpack'))
   .map((name) => name.replace('.msgpack', ''));
 
-test.each(traces)('so does the recorded violation %s', (name) => {
+test.each(traces)('the packed trace %s gives back its file', (name) => {
   const store = opened(packTrace(storedTrace(name)));
   expect(store.slice(0, store.count)).toEqual(readTrace(storedTrace(name)).trace?.events);
   expect(Buffer.compare(unpacked(store), storedTrace(name))).toBe(0);
 });
 
-slow('a page of a long run takes under a fifth of its trace (seed 5)', () => {
-  expect(longPacked.length).toBeLessThan(long.length / 5);
-});
+describe('with a long run', () => {
+  let long: Uint8Array, longPacked: Uint8Array, trace: Trace, middle: number;
+  beforeAll(async () => {
+    long = await recorded(LONG, '5');
+    [longPacked, trace, middle] = [
+      packTrace(long),
+      readTrace(long).trace as Trace,
+      long.length >> 1,
+    ];
+  });
 
-slow('states are correct both before and after the scan', () => {
-  const store = opened(longPacked);
-  for (const index of [23_999, 20_400, 777, -1]) {
-    expect(new States(store).at(index)).toEqual(stateAt(trace, index));
-  }
-  store.scan();
-  for (const index of [23_999, 20_400, 777, 499, 500, -1]) {
-    expect(new States(store).at(index)).toEqual(stateAt(trace, index));
-  }
-});
+  slow('a packed trace gives back the original file, byte for byte (seed 5)', () => {
+    const store = opened(longPacked);
+    store.scan();
+    expect(Buffer.compare(unpacked(store, trace.snapshots), long)).toBe(0);
+  });
 
-test('the end of a longer run is packed with the states before it', () => {
-  const store = opened(gzipSync(lastEvents(long, 3000)));
-  expect(store.first).toBe(21_000);
-  expect(store.event(21_007)).toEqual(trace.events[21_007]);
-  store.scan();
-  expect(new States(store).at(22_600)).toEqual(stateAt(trace, 22_600));
-});
+  slow('a page of a long run takes under a fifth of its trace (seed 5)', () => {
+    expect(longPacked.length).toBeLessThan(long.length / 5);
+  });
 
-const middle = long.length >> 1;
+  slow('states are correct both before and after the scan', () => {
+    const store = opened(longPacked);
+    for (const index of [23_999, 20_400, 777, -1]) {
+      expect(new States(store).at(index)).toEqual(stateAt(trace, index));
+    }
+    store.scan();
+    for (const index of [23_999, 20_400, 777, 499, 500, -1]) {
+      expect(new States(store).at(index)).toEqual(stateAt(trace, index));
+    }
+  });
 
-slow.each([
-  ['cut off', long.subarray(0, middle)],
-  ['changed', long.with(middle, ~(long[middle] as number))],
-])('a long trace that is %s is packed as far as the reader of traces gets', (_how, bytes) => {
-  const read = readTrace(bytes);
-  const { data = '', isChecked, problem } = embedded('long.msgpack', bytes);
-  const held = gunzipSync(Buffer.from(data, 'base64'));
-  const store = openStore(held, isChecked).store as Store;
-  expect([problem, store.count]).toEqual([read.problem, read.trace?.events.length]);
-  expect(store.event(store.count - 1)).toEqual(trace.events[store.count - 1]);
-  expect(data.length).toBeLessThan(middle / 3);
+  slow('the end of a longer run is packed with the states before it', () => {
+    const store = opened(gzipSync(lastEvents(long, 3000)));
+    expect(store.first).toBe(21_000);
+    expect(store.event(21_007)).toEqual(trace.events[21_007]);
+    store.scan();
+    expect(new States(store).at(22_600)).toEqual(stateAt(trace, 22_600));
+  });
+
+  slow.each([
+    ['cut off', () => long.subarray(0, middle)],
+    ['changed', () => long.with(middle, ~(long[middle] as number))],
+  ])('a long trace that is %s is packed as far as the reader of traces gets', (_how, damage) => {
+    const bytes = damage();
+    const read = readTrace(bytes);
+    const { data = '', isChecked, problem } = embedded('long.msgpack', bytes);
+    const held = gunzipSync(Buffer.from(data, 'base64'));
+    const store = openStore(held, isChecked).store as Store;
+    expect([problem, store.count]).toEqual([read.problem, read.trace?.events.length]);
+    expect(store.event(store.count - 1)).toEqual(trace.events[store.count - 1]);
+    expect(data.length).toBeLessThan(middle / 3);
+  });
 });

@@ -77,7 +77,7 @@ test('a one-way partition cuts one direction until it ends', async () => {
   expect(store.event(1).fault?.kind).toBe('end');
 });
 
-test('a request forks the run, and the saved scenario repeats the fork', async () => {
+slow('a request forks the run, and the saved scenario repeats the fork', async () => {
   const { store } = await replay(
     scenarioText('lessons/split-brain').replace(/^name:/m, 'duration: 1s\nname:'),
   );

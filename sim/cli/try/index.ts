@@ -40,7 +40,7 @@ export function registerTry(program: Command, io: Io): void {
 const help = helpAfterOptions({
   examples: [
     ['Test the service in this folder', 'schism try'],
-    ['Send your own requests', `schism try /orders 'POST /orders {"id":1}'`],
+    ['Send your own requests, in 20 runs', `schism try /orders 'POST /orders {"id":1}' --runs 20`],
   ],
   notes: [
     'It checks that no process exits, that the service answers again after the last fault, that ' +

@@ -5,6 +5,7 @@ import { logMatching, stateMachineSafety } from '../../helpers/figure3.ts';
 import { run, type World } from '../../../sim/engine/index.ts';
 import { Cluster, noOp } from '../../helpers/raft-cluster.ts';
 import { raftWorld } from '../../helpers/worlds/raft.ts';
+import { slow } from '../../helpers/slow.ts';
 
 /** The number of objects reachable from a value. */
 function reachable(root: unknown): number {
@@ -60,7 +61,7 @@ describe.each([logMatching, stateMachineSafety].map((one) => [one.id, one] as co
       expect(reachable(cluster.monitor)).toBeLessThan(before - 150);
     });
 
-    test('does not wait for ever for a server that never compacts', () => {
+    slow('does not wait for ever for a server that never compacts', () => {
       const cluster = new Cluster(3, invariant);
       replicate(cluster, [0, 1, 2], 1, 10);
       const sizes: number[] = [];

@@ -14,9 +14,12 @@ afterAll(() => rmSync(scratch, { recursive: true, force: true }));
 
 type Env = Record<string, string | undefined>;
 
-/** A user's shell: nothing of the npm script, the test runner or the CI job that started us. */
+/**
+ * A user's shell: nothing of the npm script, the test runner or the CI job that started us. Only
+ * `VITEST` stays, so that Schism starts no threads for cores that other tests use.
+ */
 const ours =
-  /^(?:npm_(?:life|package|command|config_lo[cg])|VITEST|GITHUB_|NODE_(?:ENV|PATH)$|CI$)/;
+  /^(?:npm_(?:life|package|command|config_lo[cg])|VITEST_|GITHUB_|NODE_(?:ENV|PATH)$|CI$)/;
 const shell: Env = {
   ...Object.fromEntries(Object.entries(process.env).filter(([name]) => !ours.test(name))),
   PATH: process.env['PATH']

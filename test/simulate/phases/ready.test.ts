@@ -147,7 +147,7 @@ duration: 2s\nseed: 1\n${faults}`;
     }
   });
 
-  test('the times of a timeline do not move, so a run that misses it is inconclusive', async () => {
+  slow('the times of a timeline do not move, so a run that misses it is inconclusive', async () => {
     const path = file('timed.yaml', scenario('crashing', 'faults: [{ at: 1s, crash: caller }]'));
     const { code, out } = await cli(['run', path, '--no-trace', '--no-html']);
     expect([code, out]).toEqual([3, expect.stringContaining('give it ready: { port: 3000 }')]);

@@ -56,7 +56,7 @@ slow('a Redis without persistence loses the data of the setup in a crash', async
   expect(message).toContain('the token is gone');
 });
 
-test('a setup that calls a service gets it started, and keeps its disk', async () => {
+slow('a setup that calls a service gets it started, and keeps its disk', async () => {
   const counter = file(
     'counter.mjs',
     `import { appendFileSync, readFileSync } from 'node:fs';
@@ -80,7 +80,7 @@ test('a setup that fails is inconclusive, with its error', async () => {
   );
 });
 
-test('a saved scenario repeats a setup command from another folder', async () => {
+slow('a saved scenario repeats a setup command from another folder', async () => {
   file('package.json', '{ "scripts": { "seed": "node seed.mjs" } }');
   const path = file(
     'seeded.yaml',
