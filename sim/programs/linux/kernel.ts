@@ -79,9 +79,9 @@ export interface Process {
   /** What has been added to the addresses in its executable. */
   imageBase: number;
   /** The path of its executable on the host. */
-  image?: string;
+  image: string | undefined;
   /** Undefined until that is decided. */
-  hasTraps?: boolean | undefined;
+  hasTraps: boolean | undefined;
   /** A fork would share this memory, so no snapshot can be taken. */
   hasSharedMemory: boolean;
   mappings: readonly Mapping[];
@@ -97,8 +97,8 @@ export interface Process {
   /** The soft and the hard limit of each resource; -1 is none. */
   limits: Readonly<Record<number, readonly [number, number]>>;
   signalsRaised: number;
-  /** The descriptor of its last `epoll_wait`. */
-  lastEpoll?: number;
+  /** The descriptor of its last `epoll_wait`, or -1. */
+  lastEpoll: number;
 }
 
 export interface Thread {
@@ -117,19 +117,19 @@ export interface Thread {
   progress: number;
   readonly futex: { address: number; bits: number; since: number };
   /** What its call waits for, if that is a lock of `fcntl`. */
-  wantedLock?: FileLock | undefined;
+  wantedLock: FileLock | undefined;
   /** The list of its last `poll`. As in Linux, a call that waits reads it only once. */
-  polled?: Buffer;
+  polled: Buffer | undefined;
   /** How many of its calls in a row were yields. */
   polls: number;
   /** On Linux its call would have returned at once; see `pollDelay`. */
-  isOnlyPolling?: boolean;
+  isOnlyPolling: boolean;
   /** Set while it spins, yields or is interrupted: it is not chosen before this time. */
-  restsUntil?: number;
+  restsUntil: number;
   /** On which side of its last call it has been interrupted. */
-  paused?: 'before' | 'after' | undefined;
+  paused: 'before' | 'after' | undefined;
   /** Only for Go's monitor: how many of its next sleeps end on time. */
-  shortNaps?: number;
+  shortNaps: number | undefined;
   blocked: bigint;
   /** The mask to restore after a call that has replaced it for its wait. */
   blockedBefore: bigint | null;
@@ -296,8 +296,8 @@ export function finish(thread: Thread, result: number | typeof NO_RESULT): void 
   thread.waitsFor = null;
   thread.deadline = Infinity;
   thread.progress = 0;
-  thread.isOnlyPolling &&= false;
-  thread.wantedLock &&= undefined;
+  thread.isOnlyPolling = false;
+  thread.wantedLock = undefined;
   if (result !== NO_RESULT) thread.process.memory.setResult(thread.slot, result);
 }
 

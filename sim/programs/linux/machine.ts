@@ -94,6 +94,7 @@ export class Machine {
       fatalStack: [],
       disk: firstDisk(program, options.disk),
       diskError: null,
+      failpoints: undefined,
       syncs: [],
       isFilling: false,
       isUnsorted: new Map(),

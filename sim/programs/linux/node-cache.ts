@@ -121,8 +121,8 @@ export class NodeCache {
       this.checked.runSeed = start.options.runSeed ?? '';
       this.checked.steps = machine.stop === null ? this.checked.steps + 1 : 0;
     }
-    if (outputs.end === null && machine.stop === null)
-      dispose(use(this.parked, { machine, at: step }, MOST_PARKED));
+    if (outputs.end === null && machine.stop === null) this.parked.push({ machine, at: step });
+    if (this.parked.length > MOST_PARKED) this.parked.shift()?.machine.dispose();
     return step;
   }
 
@@ -147,6 +147,7 @@ export class NodeCache {
 
   /** Takes the nearest machine at this step or before it, and brings it up to date. */
   private machineAt(start: Start, last: Step<Taken>): Machine {
+    if (this.parked.at(-1)?.at === last) return (this.parked.pop() as Kept).machine;
     const kept = [...this.parked, ...this.snapshots.starts, ...this.snapshots.runs];
     const { from, missed } = wayTo(last, (step) => kept.some(({ at }) => at === step));
     const machine = this.unpark(from) ?? this.restore(from) ?? this.boot(start);

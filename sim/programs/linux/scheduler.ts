@@ -31,6 +31,8 @@ const FREE_PRINTS = 256;
 const [READ, SCHED_YIELD] = [callNumber('read'), callNumber('sched_yield')];
 /** Larger arguments are not hashed. Addresses change with the length of the program's path. */
 const LARGEST_HASHED = 0x10_0000;
+/** The registers of unused arguments may hold anything, such as the number of the real core. */
+const HASHED_WORDS = new Map(handlers.map((handler, number) => [number, handler?.length]));
 /** Waits that end this soon after the start of a step are a part of it, not separate events. */
 const HORIZON = 300 * MICROSECOND;
 /** After a call, the next thread is drawn anew once in this many times. */
@@ -40,7 +42,8 @@ const SWITCH_ODDS = 4;
  * Runs threads until all wait or `slice` nanoseconds have passed. Returns the next step's time.
  */
 export function runThreads(kernel: Kernel, slice: number): number {
-  const [horizon, end] = [kernel.now + HORIZON, kernel.now + slice];
+  const horizon = kernel.now + HORIZON;
+  const end = kernel.now + slice;
   // The thread that has run so far, while it is the only one.
   let alone: Thread | null | undefined;
   while (kernel.processes[0]?.status === null) {
@@ -73,7 +76,7 @@ function chooseThread(kernel: Kernel): Thread | null {
   let ready = 0;
   kernel.running = null;
   for (const thread of threads) {
-    if (thread.waitsFor !== null || (thread.restsUntil ?? 0) > kernel.now) continue;
+    if (thread.waitsFor !== null || thread.restsUntil > kernel.now) continue;
     if (draw(schedule, ++ready) === 0) kernel.running = thread;
   }
   return kernel.running;
@@ -81,7 +84,7 @@ function chooseThread(kernel: Kernel): Thread | null {
 
 function nextDeadline({ threads, timers, now }: Kernel): number {
   let next = Infinity;
-  for (const { deadline, restsUntil = 0 } of threads)
+  for (const { deadline, restsUntil } of threads)
     next = Math.min(next, restsUntil > now ? restsUntil : deadline);
   for (const { expiry } of timers) next = Math.min(next, expiry);
   return next;
@@ -125,12 +128,19 @@ function advance(thread: Thread): void {
   const isPaused = passFreeStops(thread, isInterruptible, paused === 'before');
   kernel.now += slowness;
   if (isPaused) return;
-  const [what = 0, code = 0, address = 0, instruction = 0] = call;
+  const what = call[0] as number;
   if (what !== before) thread.polls = 0;
   hashCall(thread);
   if (what === SCHED_YIELD || what === STOP.SPINNING || what === STOP.GAVE_WAY) rest(thread);
   if (what >= 0) makeCall(thread);
-  else if (what === STOP.OUT_OF_MEMORY) limitReached('memory');
+  else handleStop(thread);
+}
+
+/** The thread has stopped without a call. */
+function handleStop(thread: Thread): void {
+  const { process, call } = thread;
+  const [what = 0, code = 0, address = 0, instruction = 0] = call;
+  if (what === STOP.OUT_OF_MEMORY) limitReached('memory');
   else if (what === STOP.STUCK) {
     const place = `thread ${thread.id} of ${process.executable}, at 0x${instruction.toString(16)}`;
     limitReached(
@@ -179,8 +189,7 @@ function rest(thread: Thread): void {
 }
 
 function hashCall({ kernel, id, call }: Thread): void {
-  // The registers of unused arguments may hold anything, such as the number of the real core.
-  const count = handlers[call[0] as number]?.length ?? 1;
+  const count = HASHED_WORDS.get(call[0] as number) ?? 1;
   let hash = kernel.callsHash ^ id ^ Math.imul(kernel.now | 0, 0x9e37_79b1);
   for (let i = 0; i < count; i++) {
     const value = call[i] as number;

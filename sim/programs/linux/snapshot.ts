@@ -38,11 +38,11 @@ function copy(value: unknown, copies: Map<unknown, unknown>): unknown {
     for (const item of value) set.add(copy(item, copies));
     return set;
   }
-  const fields = value as Record<string, unknown>;
-  const empty: unknown = Array.isArray(value)
-    ? []
-    : Object.create(Object.getPrototypeOf(value) as object);
-  const result = begin(empty as Record<string, unknown>);
-  for (const name of Object.keys(fields)) result[name] = copy(fields[name], copies);
+  // Fields that are added one by one would make V8 keep a large object as a slow hash table.
+  const shallow: unknown = Array.isArray(value)
+    ? value.slice()
+    : { __proto__: Object.getPrototypeOf(value) as object, ...value };
+  const result = begin(shallow as Record<string, unknown>);
+  for (const name of Object.keys(result)) result[name] = copy(result[name], copies);
   return result;
 }

@@ -19,7 +19,9 @@ export class Step<Data> {
   }
   add(data: Data): Step<Data> {
     const step = new Step(data, this);
-    this.next.push(step);
+    // Most steps have one successor, and `push` would reserve room for 17.
+    if (this.next.length === 0) this.next = [step];
+    else this.next.push(step);
     return step;
   }
 }

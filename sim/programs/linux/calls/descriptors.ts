@@ -40,17 +40,18 @@ export function readParts({ process }: Thread, vector: number, count: number): P
 }
 
 export const lengthOf = (parts: Parts): number =>
-  parts.reduce((sum, [, length]) => sum + length, 0);
+  parts.reduce((sum, part) => sum + part[1], 0);
 
 export function gather({ process }: Thread, parts: Parts): Buffer {
-  const pieces = parts.map(([address, length]) => process.memory.read(address, length));
+  const pieces = parts.map((part) => process.memory.read(part[0], part[1]));
   return pieces.length === 1 ? (pieces[0] as Buffer) : Buffer.concat(pieces);
 }
 
 export function scatter({ process }: Thread, parts: Parts, bytes: Uint8Array): number {
   let done = 0;
-  for (const [address, length] of parts) {
-    process.memory.write(address, bytes.subarray(done, done + length));
+  for (const { 0: address, 1: length } of parts) {
+    const isAll = done === 0 && bytes.length <= length;
+    process.memory.write(address, isAll ? bytes : bytes.subarray(done, done + length));
     done += length;
   }
   return bytes.length;
@@ -83,7 +84,7 @@ export const patienceOf = (file: OpenFile, option: Parameters<Socket['patience']
 export function read(thread: Thread, descriptor: number, parts: Parts, mayWait = true): Result {
   const file = fileFor(thread, descriptor, 'read');
   // Other bad addresses are noticed only after the bytes have been taken.
-  if (parts.some(([address, length]) => address < LOWEST && length > 0)) return E.FAULT;
+  if (parts.some(({ 0: address, 1: length }) => address < LOWEST && length > 0)) return E.FAULT;
   const got = file.read(thread, lengthOf(parts));
   if (typeof got !== 'number') return scatter(thread, parts, got);
   if (got !== E.AGAIN) return got;

@@ -76,7 +76,7 @@ export const futexCalls = {
   futex(thread, address, operation, value) {
     if (thread.waitsFor !== null) return E.TIMEDOUT;
     // Most operations leave these registers unset, so they must not be hashed.
-    const [, , , , timeout = 0, other = 0, third = 0] = thread.call;
+    const { 4: timeout = 0, 5: other = 0, 6: third = 0 } = thread.call;
     expectModelled('futex', operation, OPERATION | PRIVATE | CLOCK_REALTIME);
     const kind = operation & OPERATION;
     if (address % 4 !== 0 || (kind >= WAIT_BITSET && kind <= WAKE_BITSET && (third | 0) === 0))

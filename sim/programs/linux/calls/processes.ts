@@ -45,6 +45,9 @@ export function firstSettings(pid: number) {
     niceness: 0,
     limits,
     signalsRaised: 0,
+    image: undefined,
+    hasTraps: undefined,
+    lastEpoll: -1,
   };
 }
 
@@ -65,7 +68,13 @@ export function addThread(kernel: Kernel, process: Process, id: number, blocked 
     deadline: Infinity,
     progress: 0,
     futex: { address: 0, bits: 0, since: 0 },
+    wantedLock: undefined,
+    polled: undefined,
     polls: 0,
+    isOnlyPolling: false,
+    restsUntil: 0,
+    paused: undefined,
+    shortNaps: undefined,
     blocked,
     blockedBefore: null,
     pending: [],

@@ -22,10 +22,8 @@ const [TICK, QUICK_READINGS] = [10 * MILLISECOND, 32];
 /** A `timespec` in nanoseconds, or a `timeval` if `unit` is a microsecond. Infinity for null. */
 export function readDuration({ process }: Thread, address: number, unit = 1, since = 0): number {
   if (address === 0) return Infinity;
-  const [seconds, part] = [
-    process.memory.readWord(address),
-    process.memory.readWord(address + 8) * unit,
-  ];
+  const seconds = process.memory.readWord(address);
+  const part = process.memory.readWord(address + 8) * unit;
   if (seconds < 0 || part < 0 || part >= SECOND) fail(E.INVAL);
   return (seconds - since) * SECOND + part;
 }

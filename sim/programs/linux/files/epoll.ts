@@ -55,10 +55,12 @@ export class Epoll extends BaseFile {
     const { awake } = this;
     if (awake.size === 0) return NONE;
     const bytes = Buffer.allocUnsafe(EVENT_SIZE * Math.min(most, awake.size));
-    let [at, left] = [0, awake.size];
+    let at = 0;
+    let left = awake.size;
     for (const watch of awake) {
       if (left-- === 0 || at === bytes.length) break;
-      const [{ file }, events] = [watch, eventsOf(watch)];
+      const { file } = watch;
+      const events = eventsOf(watch);
       awake.delete(watch);
       if (events !== 0) {
         bytes.set(watch.given, at);
@@ -88,7 +90,7 @@ export class Epoll extends BaseFile {
 }
 
 /** The descriptor of an epoll that has no event, or -1. The stepper answers a poll of it itself. */
-export function quietEpoll({ descriptors, lastEpoll = -1 }: Process): number {
+export function quietEpoll({ descriptors, lastEpoll }: Process): number {
   const file = descriptors.get(lastEpoll)?.file;
   return file instanceof Epoll && file.awake.size === 0 ? lastEpoll : -1;
 }

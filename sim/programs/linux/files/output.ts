@@ -23,12 +23,12 @@ export class Output extends BaseFile {
   }
   override write({ kernel }: Thread, bytes: Buffer): number {
     checkLimit('printed', (this.bytes += bytes.length));
-    const end = bytes.lastIndexOf(NEWLINE) + 1;
+    const end = bytes.at(-1) === NEWLINE ? bytes.length : bytes.lastIndexOf(NEWLINE) + 1;
     if (end > 0) {
       this.unfinished.push(end === bytes.length ? bytes : bytes.subarray(0, end));
       this.flush(kernel);
     }
-    if (end < bytes.length) this.unfinished.push(bytes.subarray(end));
+    if (end < bytes.length) this.unfinished.push(end === 0 ? bytes : bytes.subarray(end));
     return bytes.length;
   }
   override readiness(): number {
@@ -47,7 +47,8 @@ export class Output extends BaseFile {
       unfinished.length === 1 ? (unfinished[0] as Buffer) : Buffer.concat(unfinished)
     ).toString();
     this.unfinished = [];
-    const lines = (text.endsWith('\n') ? text.slice(0, -1) : text).split('\n');
+    const whole = text.endsWith('\n') ? text.slice(0, -1) : text;
+    const lines = whole.includes('\n') ? whole.split('\n') : [whole];
     checkLimit('lines', (this.lines += lines.length));
     if (this.stream === 'stdout' && options.isPiped === true) return world.pipe(text);
     for (const line of lines) {

@@ -28,7 +28,8 @@ export class PipeReader extends BaseFile {
   override read({ kernel }: Thread, length: number): Uint8Array | number {
     if (length === 0) return NOTHING;
     if (this.size === 0) return this.writer.isClosed ? NOTHING : E.AGAIN;
-    let [count, size] = [0, 0];
+    let count = 0;
+    let size = 0;
     while (size < length && count < this.chunks.length)
       size += (this.chunks[count++] as Buffer).length;
     const taken = this.chunks.splice(0, count);

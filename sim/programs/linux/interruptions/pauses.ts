@@ -46,14 +46,15 @@ function runsJavaScript(path: string): boolean {
   return runtimes.get(entry) === true;
 }
 
+/** A process that has traps has been asked about before, which saves a look at its file. */
 export const mayBeInterrupted = ({ kernel: { options }, process }: Thread): boolean =>
-  options.harsh?.interruptions !== undefined &&
   options.isStandIn !== true &&
-  !runsJavaScript(process.image ?? '');
+  options.harsh?.interruptions !== undefined &&
+  (process.hasTraps === true || !runsJavaScript(process.image ?? ''));
 
-export const isPrint = ({ call: [number = 0, descriptor = 0], process }: Thread): boolean =>
-  PRINTS.has(number) &&
-  (descriptor | 0) === 2 &&
+export const isPrint = ({ call, process }: Thread): boolean =>
+  ((call[1] as number) | 0) === 2 &&
+  PRINTS.has(call[0] as number) &&
   process.descriptors.get(2)?.file instanceof Output;
 
 /** Traps are of no use before a process has a second thread. */
@@ -75,9 +76,9 @@ export function pausesAtTrap(thread: Thread): boolean {
 /** Returns whether the thread pauses on this side of its last call. */
 export function pausesAtCall(thread: Thread, side: 'before' | 'after'): boolean {
   const { options, now, pauses } = thread.kernel;
-  const name = siteOfCall(thread, side);
-  if (name === null) return false;
-  const id = siteId(`${side} ${name}`);
+  const site = siteOfCall(thread, side);
+  if (site === null) return false;
+  const { id, where } = site;
   const seed = mix(options.seed, id);
   const isActive = (finishHash(mix(seed, Math.floor(now / PERIOD))) >>> 0) % ACTIVE_ODDS === 0;
   const always = isAlways(thread.kernel, id);
@@ -88,31 +89,42 @@ export function pausesAtCall(thread: Thread, side: 'before' | 'after'): boolean 
   pauses.moment = moment;
   pauses.visits.set(id, visit);
   const drawn = finishHash(mix(mix(seed, moment), visit)) >>> 0;
-  return (always || drawn % PAUSE_ODDS === 0) && pause(thread, id, drawn, `${side} ${name}`);
+  return (always || drawn % PAUSE_ODDS === 0) && pause(thread, id, drawn, where);
 }
 
-function siteOfCall(thread: Thread, side: 'before' | 'after'): string | null {
+interface CallSite {
+  readonly id: number;
+  readonly where: string;
+}
+
+const siteNamed = (where: string): CallSite => ({ id: siteId(where), where });
+/** By the number of the call. */
+const callSites = { before: [] as CallSite[], after: [] as CallSite[] };
+
+function siteOfCall(thread: Thread, side: 'before' | 'after'): CallSite | null {
   const { kernel, process, call } = thread;
-  const [number, isAlone] = [call[0] as number, kernel.threads.length === 1];
+  const number = call[0] as number;
+  const isAlone = kernel.threads.length === 1;
   // Traps cover what lies around prints and locks.
   const needsMore = !isAlone && process.hasTraps !== true;
-  if (isPrint(thread)) return needsMore && side === 'before' ? nameOfPrint(thread) : null;
+  if (isPrint(thread)) return needsMore && side === 'before' ? siteOfPrint(thread) : null;
   const isInput = WAITS_FOR_INPUT.has(number) || (number === READ && call[1] === 0);
   const isSite =
     (!isAlone && HAS_EFFECT.has(number)) ||
     (side === 'after' &&
       (isInput || (!isAlone && HAS_RESULT.has(number)) || (needsMore && number === FUTEX)));
-  return isSite ? `the system call ${callName(number)}` : null;
+  if (!isSite) return null;
+  return (callSites[side][number] ??= siteNamed(`${side} the system call ${callName(number)}`));
 }
 
 /** By its first word, so that a print which is added later is not among the sites of a failure. */
-function nameOfPrint({ process: { memory }, call }: Thread): string | null {
+function siteOfPrint({ process: { memory }, call }: Thread): CallSite | null {
   const [number, , at = 0, length = 0] = call;
   try {
     const [from, size] =
       number === WRITE ? [at, length] : [memory.readWord(at), memory.readWord(at + 8)];
     const word = /[a-z]{2,}/i.exec(memory.read(from, Math.min(size, 80)).toString('latin1'));
-    return word && `it prints "${word[0]}"`;
+    return word && siteNamed(`before it prints "${word[0]}"`);
   } catch (error) {
     if (error instanceof CallError) return null;
     throw error;

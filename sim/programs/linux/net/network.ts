@@ -61,7 +61,10 @@ export class Network implements KernelNetwork, tcp.Host, tcp.Site {
   readonly pendingHere: tcp.Connection[] = [];
   private readonly looped: Segment[] = [];
   /** What the engine sees. They are replaced, never changed, because each step keeps them. */
-  private views: { servers?: ReadonlyMap<string, true>; streams?: readonly OpenStream[] } = {};
+  private readonly views = {
+    servers: null as ReadonlyMap<string, true> | null,
+    streams: null as readonly OpenStream[] | null,
+  };
   private lastPort = PORTS.first - 1;
   private connections = 0;
 
@@ -93,7 +96,7 @@ export class Network implements KernelNetwork, tcp.Host, tcp.Site {
       .map((link) => link.toStream()));
   }
   outdate(view: 'servers' | 'streams'): void {
-    delete this.views[view];
+    this.views[view] = null;
   }
 
   newKey(): string {

@@ -120,7 +120,9 @@ export abstract class Socket extends BaseFile {
   /** Makes the next `length` bytes the first message. A read ends with bytes that pass files. */
   private front(length: number): Message {
     const { queue } = this;
-    let [count, size, last] = [1, (queue[0] as Message).bytes.length, queue[0] as Message];
+    let last = queue[0] as Message;
+    let size = last.bytes.length;
+    let count = 1;
     while (size < length && count < queue.length && last.rights === undefined)
       size += (last = queue[count++] as Message).bytes.length;
     if (count === 1 && size <= length) return last;
