@@ -8,6 +8,7 @@ import { stackOf } from './ending.ts';
 import { CallError, notModelled } from './errors.ts';
 import { quietEpoll } from './files/epoll.ts';
 import { collectStores } from './files/mappings.ts';
+import { foresee } from './foresight.ts';
 import { isMonitor, wakeMonitors } from './go-monitor.ts';
 import { chargeSpin, isPrint, mayBeInterrupted, pausesAtCall } from './interruptions/pauses.ts';
 import { pausesAtTrap, prepareTraps, restUntil } from './interruptions/pauses.ts';
@@ -65,7 +66,7 @@ export function runThreads(kernel: Kernel, slice: number): number {
     } else if (kernel.now >= end) {
       kernel.busySteps++;
       return kernel.now;
-    } else advance(thread);
+    } else advance(thread, end);
   }
   return Infinity;
 }
@@ -103,7 +104,7 @@ function retryWaits(kernel: Kernel): void {
 }
 
 /** Runs a thread as far as its next call. */
-function advance(thread: Thread): void {
+function advance(thread: Thread, end: number): void {
   const { kernel, process, call } = thread;
   if (kernel.processes.length > 1) collectStores(kernel, process);
   const isInterruptible = mayBeInterrupted(thread);
@@ -124,6 +125,7 @@ function advance(thread: Thread): void {
     SLOWEST_CALL,
   );
   const before = call[0];
+  if (!process.memory.isAhead) foresee(thread, isInterruptible, slowness, end);
   kernel.now = process.memory.run(thread.slot, kernel, call, quietEpoll(process));
   const isPaused = passFreeStops(thread, isInterruptible, paused === 'before');
   kernel.now += slowness;

@@ -1,13 +1,14 @@
 /** The driver's end of the channel to one stepper process (native/stepper.c). */
-import { closeSync, openSync, readSync, writeSync } from 'node:fs';
-import { E, HIGH, PAGE, PROT } from './abi.ts';
+import { closeSync, openSync, writeSync } from 'node:fs';
+import { E, HIGH, PAGE, PROT, wordAt } from './abi.ts';
 import { FILE_MAPPINGS, HEAP } from './address-space.ts';
 import { callNumber } from './call-names.ts';
 import { fail, LimitReached } from './errors.ts';
+import { lost, MOST_BYTES, report, WORD } from './reports.ts';
 import { decodeText, encodeText } from './text.ts';
 
 const [WRITE, READ, CALL, FORK, RESULT, RUN] = [0, 1, 2, 3, 4, 5];
-const [CONTINUE, NEW_CODE, SET_TRAPS] = [6, 7, 8];
+const [CONTINUE, NEW_CODE, SET_TRAPS, FORESEE] = [6, 7, 8, 9];
 /** What a thread reports besides a call (its number) or a fault (its signal, negated). */
 export const STOP = {
   GAVE_WAY: -100,
@@ -37,28 +38,11 @@ export interface Layout {
   readonly clocks: readonly number[];
 }
 
-const [COMMAND_SIZE, HEADER_SIZE, MOST_BYTES] = [72, 80, 32_768];
+const COMMAND_SIZE = 72;
 /** Where in the scratch area the results go that are not needed. */
 const UNUSED_RESULT = 8184;
-/** Words beyond ±2^52 keep their low half, which is all that an `int` argument has. */
-const MOST_HIGH = 0x10_0000;
-const [PIPE, OPEN, CLOSE, MMAP] = ['pipe', 'open', 'close', 'mmap'].map(callNumber) as [
-  number,
-  number,
-  number,
-  number,
-];
-const MPROTECT = callNumber('mprotect');
-
-/** One buffer serves all steppers, because the driver waits for each report. */
-const report = Buffer.allocUnsafeSlow(HEADER_SIZE + MOST_BYTES);
-const header = new Int32Array(report.buffer, 0, HEADER_SIZE / 4);
-const [NOW, FIRST_LENGTH, SECOND_LENGTH] = [7, 8, 9];
-
-function reported(index: number): number {
-  const high = Math.max(-MOST_HIGH, Math.min(header[2 * index + 1] as number, MOST_HIGH));
-  return ((header[2 * index] as number) >>> 0) + high * HIGH;
-}
+const [PIPE, OPEN, CLOSE] = [callNumber('pipe'), callNumber('open'), callNumber('close')];
+const [MMAP, MPROTECT] = [callNumber('mmap'), callNumber('mprotect')];
 
 /** The memory that came with the last report, until a write or another report outdates it. */
 const ahead = { owner: null as Stepper | null, first: 0, second: 0 };
@@ -74,6 +58,9 @@ export class Stepper {
   readonly layout: Layout;
   /** The processor to which it is bound; -1 if none. */
   core = -1;
+  /** It has answered the last reported call itself, and has gone on; see `foresight.ts`. */
+  isAhead = false;
+  private slot = 0;
   /** The pages of mapped files that may have changed; see `files/mappings.ts`. */
   readonly stored = new Set<number>();
   private readonly aheadArguments: AheadArguments;
@@ -122,24 +109,23 @@ export class Stepper {
     for (let done = 0; done < length; done += MOST_BYTES) {
       const part = Math.min(length - done, MOST_BYTES);
       const at = this.fetch(address + done, part);
-      report.copy(bytes, done, at, at + part);
+      report.bytes.copy(bytes, done, at, at + part);
     }
     return bytes;
   }
 
   readInt(address: number): number {
-    return report.readInt32LE(this.fetch(address, 4));
+    return report.bytes.readInt32LE(this.fetch(address, 4));
   }
 
   readWord(address: number): number {
-    const at = this.fetch(address, 8);
-    return report.readUInt32LE(at) + report.readInt32LE(at + 4) * HIGH;
+    return wordAt(report.bytes, this.fetch(address, 8));
   }
 
   /** The bytes before the next zero. */
   readString(address: number): string {
     if (ahead.owner === this && address === ahead.first) {
-      const bytes = report.subarray(HEADER_SIZE, HEADER_SIZE + reported(FIRST_LENGTH));
+      const bytes = report.bytes.subarray(report.memoryAt).subarray(0, report.word(WORD.firstLength));
       if (bytes.includes(0)) return decodeText(bytes.subarray(0, bytes.indexOf(0)));
     }
     const parts: Buffer[] = [];
@@ -179,7 +165,12 @@ export class Stepper {
 
   /** Sets what the call of the thread in this slot returns. */
   setResult(slot: number, result: number): void {
-    this.command(RESULT, slot, result);
+    if (!this.isAhead) this.command(RESULT, slot, result);
+    else if (slot !== this.slot || result !== report.word(WORD.answer)) throw unforeseen();
+  }
+
+  foresee(kinds: number, calls: number, until: number, callTime: number, socket: number): void {
+    this.command(FORESEE, kinds, calls, until, callTime, socket);
   }
 
   /**
@@ -192,13 +183,15 @@ export class Stepper {
     into: number[],
     quietEpoll = -1,
   ): number {
-    this.command(RUN, slot, now, wallOffset, quietEpoll, clockShift);
+    if (!this.isAhead) this.command(RUN, slot, now, wallOffset, quietEpoll, clockShift);
+    else if (slot !== this.slot || now !== report.word(WORD.answeredAt)) throw unforeseen();
+    this.slot = slot;
     return this.nextStop(into);
   }
 
   /** Like `run`, but the same thread goes on as if it had not stopped. */
   continue(into: number[]): number {
-    this.command(CONTINUE);
+    if (!this.isAhead) this.command(CONTINUE);
     return this.nextStop(into);
   }
 
@@ -213,16 +206,17 @@ export class Stepper {
   }
 
   private nextStop(into: number[]): number {
-    const what = this.receive();
-    into[0] = what;
-    for (let i = 1; i < NOW; i++) into[i] = reported(i);
+    if (!this.isAhead) this.receive();
+    else if (ahead.owner === this && this.length === 0) report.readNext(this.reports);
+    else throw unforeseen();
+    this.isAhead = report.word(WORD.answeredAt) !== 0;
+    for (let i = 0; i < WORD.now; i++) into[i] = report.word(i);
+    const what = into[0] as number;
     const indexes = what < 0 ? undefined : this.aheadArguments[what];
-    if (indexes !== undefined) {
-      ahead.owner = this;
-      ahead.first = into[indexes[0] as number] as number;
-      ahead.second = into[indexes[1] ?? 0] as number;
-    }
-    return reported(NOW);
+    ahead.owner = this;
+    ahead.first = indexes === undefined ? NaN : (into[indexes[0] as number] as number);
+    ahead.second = indexes === undefined ? NaN : (into[indexes[1] ?? 0] as number);
+    return report.word(WORD.now);
   }
 
   /** A copy of the process with all its threads. */
@@ -253,33 +247,28 @@ export class Stepper {
   receive(): number {
     ahead.owner = null;
     this.flush();
-    for (let got = 0, size = HEADER_SIZE; got < size;) {
-      const count = readSync(this.reports, report, got, report.length - got, null);
-      if (count === 0) throw lost();
-      got += count;
-      if (got >= HEADER_SIZE) size = HEADER_SIZE + reported(FIRST_LENGTH) + reported(SECOND_LENGTH);
-    }
-    return reported(0);
+    report.readFirst(this.reports);
+    return report.word(0);
   }
 
   /** Brings memory into `report`, and returns its offset there. */
   private fetch(address: number, length: number): number {
     if (ahead.owner === this) {
-      const firstLength = reported(FIRST_LENGTH);
+      const firstLength = report.word(WORD.firstLength);
       if (address >= ahead.first && address + length <= ahead.first + firstLength)
-        return HEADER_SIZE + address - ahead.first;
-      if (address >= ahead.second && address + length <= ahead.second + reported(SECOND_LENGTH))
-        return HEADER_SIZE + firstLength + address - ahead.second;
+        return report.memoryAt + address - ahead.first;
+      if (address >= ahead.second && address + length <= ahead.second + report.word(WORD.secondLength))
+        return report.memoryAt + firstLength + address - ahead.second;
     }
     this.command(READ, address, length);
     this.receive();
-    return reported(FIRST_LENGTH) < length ? fail(E.FAULT) : HEADER_SIZE;
+    return report.word(WORD.firstLength) < length ? fail(E.FAULT) : report.memoryAt;
   }
 
   private command(kind: number, ...values: readonly number[]): void {
     if (this.length + COMMAND_SIZE > this.queue.length) this.flush();
     const { cells } = this;
-    let at = this.length / 4;
+    let at = this.length >> 2;
     cells[at++] = kind;
     cells[at++] = 0;
     for (let i = 0; i < COMMAND_SIZE / 8 - 1; i++) {
@@ -309,7 +298,6 @@ export type MapFile = (
   offset: number,
 ) => number;
 
-const lost = () =>
-  new LimitReached('has lost its process: the host may have run out of memory and killed it');
+const unforeseen = () => new Error('the stepper has answered a call differently from the driver');
 const cannotFork = () =>
   new LimitReached('cannot start a process: the host is out of processes, descriptors or memory');

@@ -18,6 +18,8 @@ const messageId = z.custom((id) => Number.isInteger(id) || /^-?\d{16,}$/.test(St
   error: 'expected an integer, or no such field',
 });
 
+const ENVELOPE = new Set(['src', 'dest', 'body', 'id']);
+
 /** The message in a line, or what is wrong with the line. */
 export function envelopeOf(line: string): Envelope | string {
   if (line.trim() === '') return 'is empty (end each message with one line break)';
@@ -28,13 +30,13 @@ export function envelopeOf(line: string): Envelope | string {
     // It is refused below.
   }
   if (!isObject(message)) return 'is not a JSON object (logs belong on standard error)';
-  const { src, dest, body, id = 0, ...others } = message;
+  const { src, dest, body, id } = message;
   if (typeof src !== 'string' || typeof dest !== 'string' || !isObject(body)) {
     return 'lacks one of "src" (a string), "dest" (a string) and "body" (an object)';
   }
-  const [other] = Object.keys(others);
+  const other = Object.keys(message).find((name) => !ENVELOPE.has(name));
   if (other !== undefined) return `has the field ${JSON.stringify(other)} outside its "body"`;
-  if (!messageId.safeParse(id).success) return 'has an "id" that is not an integer';
+  if (id !== undefined && !messageId.safeParse(id).success) return 'has an "id" that is not an integer';
   if (!/\d{16}/.test(line)) return { src, dest, body: body as Body };
   return { src, dest, body: withSent(body as Body, (parseExactly(line) as Envelope).body) };
 }

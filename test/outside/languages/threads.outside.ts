@@ -8,6 +8,7 @@ import { readElf, type Elf } from '../../../sim/programs/linux/elf.ts';
 import { hostBytes } from '../../../sim/programs/linux/files/host.ts';
 import { instructionsOf } from '../../../sim/programs/linux/interruptions/decode.ts';
 import { sitesIn, type Site } from '../../../sim/programs/linux/interruptions/sites.ts';
+import { tracing } from '../../../sim/programs/linux/kernel.ts';
 import { cli, temporaryFolder } from '../../cli/harness.ts';
 import { maelstrom } from '../../maelstrom/harness.ts';
 import { isSkipped, missingC } from './nodes.ts';
@@ -38,7 +39,11 @@ describe.skipIf(isSkipped('threads', missingC ?? missingGo()))('interruptions (s
     expect([out, code]).toEqual([expect.stringMatching(site), 1]);
     expect(out.match(/interruptions: /g)).toHaveLength(1);
     const trace = /Trace +(\S+)/.exec(out)?.[1] as string;
-    expect((await cli(['replay', trace])).out).toContain('the same run');
+    // Under a tracer the stepper answers no call alone, and that must not change the run.
+    let traced = 0;
+    tracing.onCall = () => void traced++;
+    const replayed = await cli(['replay', trace]).finally(() => (tracing.onCall = null));
+    expect([replayed.out, traced > 0]).toEqual([expect.stringContaining('the same run'), true]);
     expect(await run(file, `--machine mild ${variant}`)).toMatchObject({ code: 0 });
   });
 

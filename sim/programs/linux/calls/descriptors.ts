@@ -64,7 +64,8 @@ export function fileFor(thread: Thread, descriptor: number, purpose: 'read' | 'w
   return isRefused ? fail(E.BADF) : file;
 }
 
-const [QUICK_POLLS, POLL_TIME, LONGEST_POLL] = [32, 50 * MICROSECOND, 10 * MILLISECOND];
+export const QUICK_POLLS = 32;
+const [POLL_TIME, LONGEST_POLL] = [50 * MICROSECOND, 10 * MILLISECOND];
 
 /**
  * How long a call may wait that should return at once, but has found nothing. A thread that does

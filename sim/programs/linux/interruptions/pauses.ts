@@ -80,9 +80,8 @@ export function pausesAtCall(thread: Thread, side: 'before' | 'after'): boolean 
   if (site === null) return false;
   const { id, where } = site;
   const seed = mix(options.seed, id);
-  const isActive = (finishHash(mix(seed, Math.floor(now / PERIOD))) >>> 0) % ACTIVE_ODDS === 0;
   const always = isAlways(thread.kernel, id);
-  if (!always && !(isActive && isAllowed(thread.kernel, id))) return false;
+  if (!always && !isActive(thread.kernel, id, now)) return false;
   const moment = Math.floor(now / MOMENT);
   if (moment !== pauses.moment) pauses.visits.clear();
   const visit = (pauses.visits.get(id) ?? 0) + 1;
@@ -92,6 +91,24 @@ export function pausesAtCall(thread: Thread, side: 'before' | 'after'): boolean 
   return (always || drawn % PAUSE_ODDS === 0) && pause(thread, id, drawn, where);
 }
 
+function isActive(kernel: Kernel, id: number, time: number): boolean {
+  const drawn = finishHash(mix(mix(kernel.options.seed, id), Math.floor(time / PERIOD))) >>> 0;
+  return drawn % ACTIVE_ODDS === 0 && isAllowed(kernel, id);
+}
+
+/** False if no such call pauses among the next `calls`, up to a time less than a period away. */
+export function mayPauseAround(kernel: Kernel, number: number, until: number, calls: number): boolean {
+  const mayPause = ({ id }: CallSite): boolean =>
+    isAlways(kernel, id) ||
+    ((isActive(kernel, id, kernel.now) || isActive(kernel, id, until)) &&
+      isEarned(kernel, id, until, kernel.calls + calls));
+  return mayPause(siteBeside(number, 'after')) || (HAS_EFFECT.has(number) && mayPause(siteBeside(number, 'before')));
+}
+
+/** Traps cover what lies around prints and locks. */
+export const pausesAtPrints = ({ kernel, process }: Thread): boolean =>
+  kernel.threads.length !== 1 && process.hasTraps !== true;
+
 interface CallSite {
   readonly id: number;
   readonly where: string;
@@ -100,21 +117,21 @@ interface CallSite {
 const siteNamed = (where: string): CallSite => ({ id: siteId(where), where });
 /** By the number of the call. */
 const callSites = { before: [] as CallSite[], after: [] as CallSite[] };
+const siteBeside = (number: number, side: 'before' | 'after'): CallSite =>
+  (callSites[side][number] ??= siteNamed(`${side} the system call ${callName(number)}`));
 
 function siteOfCall(thread: Thread, side: 'before' | 'after'): CallSite | null {
-  const { kernel, process, call } = thread;
+  const { kernel, call } = thread;
   const number = call[0] as number;
   const isAlone = kernel.threads.length === 1;
-  // Traps cover what lies around prints and locks.
-  const needsMore = !isAlone && process.hasTraps !== true;
+  const needsMore = pausesAtPrints(thread);
   if (isPrint(thread)) return needsMore && side === 'before' ? siteOfPrint(thread) : null;
   const isInput = WAITS_FOR_INPUT.has(number) || (number === READ && call[1] === 0);
   const isSite =
     (!isAlone && HAS_EFFECT.has(number)) ||
     (side === 'after' &&
       (isInput || (!isAlone && HAS_RESULT.has(number)) || (needsMore && number === FUTEX)));
-  if (!isSite) return null;
-  return (callSites[side][number] ??= siteNamed(`${side} the system call ${callName(number)}`));
+  return isSite ? siteBeside(number, side) : null;
 }
 
 /** By its first word, so that a print which is added later is not among the sites of a failure. */
@@ -131,6 +148,16 @@ function siteOfPrint({ process: { memory }, call }: Thread): CallSite | null {
   }
 }
 
+/** Whether the budget allows a pause at this time and count of calls. */
+function isEarned(kernel: Kernel, id: number, now: number, calls: number): boolean {
+  const { paidAt, paidAtCall, taken } = kernel.pauses;
+  const owedTime = (paidAt - now) / TIME_PER_PAUSED / (BURST - LONGEST);
+  if (isAlways(kernel, id)) return owedTime <= 1;
+  const owed = Math.max(owedTime, (paidAtCall - calls) / CALLS_PER_PAUSE / MOST_OWED);
+  // Sites that have had many pauses leave some for those that are rarely reached.
+  return owed <= 1 / (1 + (taken.get(id) ?? 0) / 8);
+}
+
 /** A pause that is refused changes nothing, so a run with only the reported sites is the same. */
 function pause(thread: Thread, id: number, drawn: number, where: string): boolean {
   const { kernel } = thread;
@@ -138,12 +165,7 @@ function pause(thread: Thread, id: number, drawn: number, where: string): boolea
   const length = SHORTEST + (drawn % (LONGEST - SHORTEST));
   const always = isAlways(kernel, id);
   const taken = always ? 0 : (pauses.taken.get(id) ?? 0);
-  const owed = Math.max(
-    (pauses.paidAt - now) / TIME_PER_PAUSED / (BURST - LONGEST),
-    always ? 0 : (pauses.paidAtCall - calls) / CALLS_PER_PAUSE / MOST_OWED,
-  );
-  // Sites that have had many pauses leave some for those that are rarely reached.
-  if (owed > 1 / (1 + taken / 8)) return false;
+  if (!isEarned(kernel, id, now, calls)) return false;
   pauses.paidAt = Math.max(pauses.paidAt, now) + length * TIME_PER_PAUSED;
   pauses.paidAtCall = Math.max(pauses.paidAtCall, calls) + CALLS_PER_PAUSE;
   pauses.taken.set(id, taken + 1);

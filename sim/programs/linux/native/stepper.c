@@ -2,7 +2,7 @@
 //
 // A seccomp filter turns the program's system calls into SIGSYS. The handler saves the registers, reports to the
 // driver, obeys its commands, and returns into whichever thread the driver names. So all threads of the program share
-// one real thread, and fork copies them all. The stepper knows the meaning of two calls only: see `on_signal`.
+// one real thread, and fork copies them all. The stepper knows the meaning of few calls: see `on_signal`.
 //
 // There is no C library, because the thread pointer and the address space belong to the program.
 #define _GNU_SOURCE
@@ -21,9 +21,9 @@
 #include <time.h>
 #include <ucontext.h>
 
-// These must agree with ../stepper.ts.
+// These must agree with ../stepper.ts and ../reports.ts.
 enum { COMMANDS = 3, COMMANDS_FAR_END, REPORTS_FAR_END, REPORTS };
-enum { WRITE, READ, CALL, FORK, RESULT, RUN, CONTINUE, NEW_CODE, SET_TRAPS };
+enum { WRITE, READ, CALL, FORK, RESULT, RUN, CONTINUE, NEW_CODE, SET_TRAPS, FORESEE };
 enum { GAVE_WAY = -100, STUCK = -101, SPINNING = -102, OUT_OF_MEMORY = -103, TRAPPED = -104, CHANGES_CODE = -105 };
 enum { MOST_THREADS = 1024, CALL_NUMBERS = 512, MOST_READ = 32768, EPOCH = 1767225600 };
 
@@ -48,9 +48,14 @@ static struct {
   struct { unsigned char address_argument, length_argument; unsigned short length; } ahead[CALL_NUMBERS][2];
 } settings;
 
-static struct { long what, values[6], now, lengths[2]; char bytes[MOST_READ]; } report;
+static _Alignas(long) char reports[2 * MOST_READ];
+// The one that is being written. `answered_at` is 0 if the thread waits for the driver.
+static struct __attribute__((may_alias)) {
+  long what, values[6], now, lengths[2], answered_at, answer;
+  char bytes[];
+} *report = (void *)reports;
 static long now, wall_offset, clock_shift, clock_reads_left, thread_pointer, ticks, has_write_failed, quiet_epoll;
-static long is_tested, free_reads;
+static long is_tested, free_reads, has_polled, has_spun;
 static char scratch[8192], signal_stack[65536];
 
 #define HIDDEN __attribute__((visibility("hidden")))
@@ -94,26 +99,37 @@ static long receive(void *to, long length) {
 // Adds as much of this memory to the report as is readable.
 static void attach(int index, long address, unsigned long length) {
   if (address < LOWEST_ADDRESS) return;
-  report.lengths[index] = length - copy(report.bytes + (index ? report.lengths[0] : 0), (void *)address, length);
+  report->lengths[index] = length - copy(report->bytes + (index ? report->lengths[0] : 0), (void *)address, length);
 }
+
+static void begin_report(char *at) {
+  report = (void *)at;
+  report->lengths[0] = report->lengths[1] = report->answered_at = 0;
+}
+
+// Returns the address after it.
+static char *end_report(long what) {
+  report->what = what, report->now = now;
+  return report->bytes + ((report->lengths[0] + report->lengths[1] + 7) & -8);
+}
+
+#include "foresight.h"
 
 static void send_report(long what) {
-  report.what = what, report.now = now;
-  long size = offsetof(typeof(report), bytes) + report.lengths[0] + report.lengths[1];
-  if (REAL(write, REPORTS, &report, size) != size) leave();
-  report.lengths[0] = report.lengths[1] = 0;
+  long size = end_report(what) - reports;
+  if (REAL(write, REPORTS, reports, size) != size) leave();
+  begin_report(reports);
 }
 
-static void report_call(long number, const greg_t *r) {
+static void describe_call(long number, const greg_t *r) {
   static const char order[] = {REG_RDI, REG_RSI, REG_RDX, REG_R10, REG_R8, REG_R9};
-  for (int i = 0; i < 6; i++) report.values[i] = r[(int)order[i]];
+  for (int i = 0; i < 6; i++) report->values[i] = r[(int)order[i]];
   for (int i = 0; i < 2 && number < CALL_NUMBERS; i++) {
     typeof(settings.ahead[0][0]) wanted = settings.ahead[number][i];
     if (!wanted.address_argument) break;
-    unsigned long length = wanted.length_argument ? report.values[wanted.length_argument - 1] : wanted.length;
-    attach(i, report.values[wanted.address_argument - 1], length < wanted.length ? length : wanted.length);
+    unsigned long length = wanted.length_argument ? report->values[wanted.length_argument - 1] : wanted.length;
+    attach(i, report->values[wanted.address_argument - 1], length < wanted.length ? length : wanted.length);
   }
-  send_report(number);
 }
 
 // `pipes`: two new pipes, which become the child's channel.
@@ -161,13 +177,15 @@ static void obey(void) {
     case SET_TRAPS:
       adopt_traps(given[0]);
       break;
+    case FORESEE:
+      foreseen = (struct foresight){given[0], given[1], given[2], given[3], given[4]};
+      break;
     case CONTINUE:
       return;
     case RUN:
       current = threads + given[0], now = given[1], wall_offset = given[2], quiet_epoll = given[3];
-      clock_shift = given[4], free_reads = has_write_failed = 0;
-      clock_reads_left = is_tested ? TESTED_READS_PER_TURN : CLOCK_READS_PER_TURN;
-      choose_traps();
+      clock_shift = given[4];
+      begin_turn();
       return;
     }
   }
@@ -217,7 +235,7 @@ static int emulate_rdtsc(greg_t *r) {
 // A thread that computes for long is single-stepped for a while. If its registers at each step of a loop repeat
 // from round to round, it only waits for another thread. A round may pass that address several times, as when it takes
 // two locks. Stopping it at the least of those states is the same whenever the watch began, so runs stay deterministic.
-enum { FIRST_WATCHED_STEPS = 1000, WATCHED_STEPS_PER_TICK = 40, EQUAL_ROUNDS = 8, MOST_VISITS = 12 };
+enum { FIRST_WATCHED_STEPS = 1000, WATCHED_STEPS_PER_TICK = 40, EQUAL_ROUNDS = 8, MOST_VISITS = 12, SERVER_PATIENCE = 8 };
 static struct { long steps_left, rounds, visits; unsigned long lowest, least, round, last_round; } watch;
 
 static int is_spinning(const greg_t *r, const long *fpu) {
@@ -248,7 +266,8 @@ static long on_tick(greg_t *r) {
   if (usage.ru_maxrss > settings.most_kilobytes) return OUT_OF_MEMORY;
   if (watch.steps_left > 0) return 0; // Single steps are slow, and are not the program's time.
   if (++ticks > settings.most_ticks) return STUCK;
-  if (ticks > 1 && (ticks & (ticks - 1)) == 0) {
+  // Real servers compute for long while they start, and rarely spin.
+  if (ticks > (is_tested || has_spun ? 1 : SERVER_PATIENCE) && (ticks & (ticks - 1)) == 0) {
     watch.steps_left = FIRST_WATCHED_STEPS + WATCHED_STEPS_PER_TICK * ticks, watch.lowest = -1; // A round may be long.
     r[REG_EFL] |= TRAP_FLAG;
   }
@@ -262,18 +281,12 @@ static long classify(int signal, const siginfo_t *info, greg_t *r, const long *f
   struct trap *trap = signal == SIGTRAP && info->si_code != TRAP_TRACE ? trap_at(r[REG_RIP] - 1) : 0;
   if (trap) return ticks = watch.steps_left = 0, hit_trap(trap, r) ? TRAPPED : 0;
   if (signal == SIGTRAP && info->si_code == TRAP_TRACE) {
-    if (watch.steps_left > 0 && is_spinning(r, fpu)) return SPINNING;
+    if (watch.steps_left > 0 && is_spinning(r, fpu)) return has_spun = 1, SPINNING;
     if (watch.steps_left == 0) r[REG_EFL] &= ~TRAP_FLAG;
     return 0;
   }
   if (signal == SIGSEGV && info->si_code == SI_KERNEL && emulate_rdtsc(r)) return --clock_reads_left < 0 ? GAVE_WAY : 0;
   return -signal;
-}
-
-// Event loops poll without waiting before they wait. The driver names an epoll that has no event, which saves a report.
-static int is_idle_poll(long what, const greg_t *r) {
-  return what == SYS_epoll_pwait && quiet_epoll >= 0 && (int)r[REG_RDI] == quiet_epoll && (int)r[REG_RDX] > 0 &&
-         (int)r[REG_R10] == 0 && r[REG_R8] == 0;
 }
 
 static void on_signal(int signal, siginfo_t *info, ucontext_t *context) {
@@ -297,28 +310,31 @@ static void on_signal(int signal, siginfo_t *info, ucontext_t *context) {
   r[REG_EFL] &= ~(TRAP_FLAG | RESUME_FLAG);
   r[REG_TRAPNO] = r[REG_ERR] = r[REG_CR2] = r[REG_OLDMASK] = 0;
   if (signal == SIGSYS) r[REG_R11] = r[REG_EFL];
-  if (signal == SIGSYS && is_idle_poll(what, r)) {
-    r[REG_RAX] = ticks = watch.steps_left = 0, quiet_epoll = -1, now += CALL_NS;
+  ticks = watch.steps_left = 0;
+  // The first such poll of a turn is never reported.
+  if (!has_polled && is_idle_poll(what, r)) {
+    r[REG_RAX] = 0, has_polled = 1, now += CALL_NS;
     return;
   }
+  if (what >= 0) describe_call(what, r);
+  else if (what != TRAPPED)
+    report->values[0] = info->si_code, report->values[1] = (long)info->si_addr, report->values[2] = r[REG_RIP];
+  if (answers_alone(what, r)) return;
+  // A trap without a pause changes nothing.
+  if (what != TRAPPED) foreseen.kinds = 0;
+
   unsigned fpu_size = *(unsigned *)(fpu + XSAVE_SIZE_AT);
   if (fpu_size > sizeof current->fpu) leave();
   copy(current->registers, r, sizeof current->registers);
   copy(current->fpu, fpu, fpu_size);
 
-  if (what >= 0) report_call(what, r);
-  else if (what == TRAPPED) send_report(what);
-  else {
-    report.values[0] = info->si_code, report.values[1] = (long)info->si_addr, report.values[2] = r[REG_RIP];
-    send_report(what);
-  }
+  send_report(what);
   obey();
 
   copy(r, current->registers, sizeof current->registers);
   copy(fpu, current->fpu, fpu_size);
   end_pause(r);
   if (current->thread_pointer != thread_pointer) REAL(arch_prctl, ARCH_SET_FS, thread_pointer = current->thread_pointer, 0);
-  ticks = watch.steps_left = 0;
 }
 
 static void catch_signals(void) {

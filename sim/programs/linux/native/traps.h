@@ -86,7 +86,7 @@ static int hit_trap(struct trap *trap, greg_t *r) {
   pause->trap = trap;
   pause->read_from = (long *)(trap->offset + (trap->base < 0 ? 0 : r[(int)bases[trap->base]]));
   if (copy(&pause->value, pause->read_from, trap->size) != 0) pause->read_from = 0;
-  report.values[0] = trap->site, report.values[1] = drawn;
+  report->values[0] = trap->site, report->values[1] = drawn;
   return 1;
 }
 
