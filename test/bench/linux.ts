@@ -10,6 +10,7 @@ import { find } from '../../sim/pipeline/index.ts';
 import { catalogue } from '../../sim/load/registry/index.ts';
 import { openScenario } from '../../sim/load/run/index.ts';
 import { processorSeconds, steppers } from '../linux/meter.ts';
+import { linuxAgainst } from './linux-against.ts';
 import { BUILT, costOf } from './process.ts';
 import { figure, type Row } from './table.ts';
 
@@ -112,9 +113,12 @@ function firstVerdict(bin: string): Row {
 /** `only`: the path of another broadcast node, of which only the rate is measured. */
 export async function linuxBench({
   only,
+  against,
 }: {
+  readonly against?: string | undefined;
   readonly only?: string | undefined;
 }): Promise<object> {
+  if (against !== undefined) return linuxAgainst(against);
   steppers();
   if (only !== undefined) {
     const { row, details } = await rateOf(only, resolve(only));

@@ -125,7 +125,9 @@ export class Stepper {
   /** The bytes before the next zero. */
   readString(address: number): string {
     if (ahead.owner === this && address === ahead.first) {
-      const bytes = report.bytes.subarray(report.memoryAt).subarray(0, report.word(WORD.firstLength));
+      const bytes = report.bytes
+        .subarray(report.memoryAt)
+        .subarray(0, report.word(WORD.firstLength));
       if (bytes.includes(0)) return decodeText(bytes.subarray(0, bytes.indexOf(0)));
     }
     const parts: Buffer[] = [];
@@ -257,7 +259,10 @@ export class Stepper {
       const firstLength = report.word(WORD.firstLength);
       if (address >= ahead.first && address + length <= ahead.first + firstLength)
         return report.memoryAt + address - ahead.first;
-      if (address >= ahead.second && address + length <= ahead.second + report.word(WORD.secondLength))
+      if (
+        address >= ahead.second &&
+        address + length <= ahead.second + report.word(WORD.secondLength)
+      )
         return report.memoryAt + firstLength + address - ahead.second;
     }
     this.command(READ, address, length);

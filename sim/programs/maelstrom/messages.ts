@@ -36,7 +36,8 @@ export function envelopeOf(line: string): Envelope | string {
   }
   const other = Object.keys(message).find((name) => !ENVELOPE.has(name));
   if (other !== undefined) return `has the field ${JSON.stringify(other)} outside its "body"`;
-  if (id !== undefined && !messageId.safeParse(id).success) return 'has an "id" that is not an integer';
+  if (id !== undefined && !messageId.safeParse(id).success)
+    return 'has an "id" that is not an integer';
   if (!/\d{16}/.test(line)) return { src, dest, body: body as Body };
   return { src, dest, body: withSent(body as Body, (parseExactly(line) as Envelope).body) };
 }

@@ -39,8 +39,7 @@ export function readParts({ process }: Thread, vector: number, count: number): P
   ]);
 }
 
-export const lengthOf = (parts: Parts): number =>
-  parts.reduce((sum, part) => sum + part[1], 0);
+export const lengthOf = (parts: Parts): number => parts.reduce((sum, part) => sum + part[1], 0);
 
 export function gather({ process }: Thread, parts: Parts): Buffer {
   const pieces = parts.map((part) => process.memory.read(part[0], part[1]));

@@ -97,12 +97,20 @@ function isActive(kernel: Kernel, id: number, time: number): boolean {
 }
 
 /** False if no such call pauses among the next `calls`, up to a time less than a period away. */
-export function mayPauseAround(kernel: Kernel, number: number, until: number, calls: number): boolean {
+export function mayPauseAround(
+  kernel: Kernel,
+  number: number,
+  until: number,
+  calls: number,
+): boolean {
   const mayPause = ({ id }: CallSite): boolean =>
     isAlways(kernel, id) ||
     ((isActive(kernel, id, kernel.now) || isActive(kernel, id, until)) &&
       isEarned(kernel, id, until, kernel.calls + calls));
-  return mayPause(siteBeside(number, 'after')) || (HAS_EFFECT.has(number) && mayPause(siteBeside(number, 'before')));
+  return (
+    mayPause(siteBeside(number, 'after')) ||
+    (HAS_EFFECT.has(number) && mayPause(siteBeside(number, 'before')))
+  );
 }
 
 /** Traps cover what lies around prints and locks. */
