@@ -3,7 +3,7 @@ import { execFileSync, spawnSync } from 'node:child_process';
 import { mkdirSync, mkdtempSync, readFileSync, renameSync, rmSync } from 'node:fs';
 import { utimesSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
-import { dirname, join } from 'node:path';
+import { basename, dirname, join } from 'node:path';
 import { afterAll, describe, expect, test } from 'vitest';
 import { readTrace, writeTrace, type Trace } from '../../../sim/trace/index.ts';
 
@@ -100,6 +100,17 @@ describe.skipIf(!canRun)('a trace of a Linux node', () => {
     expect(schism(second, 'replay t.msgpack')).toEqual(ends(0, /app \| .*_project[^]*same run/));
     rmSync(join(second, part));
     expect(schism(second, 'replay t.msgpack')).toEqual(ends(4, /processor was Z80/));
+  });
+
+  test('has one file under both paths, if its project lies directly in a common folder', () => {
+    const [near, far] = [`../${basename(root)}`, root];
+    project('.', {
+      's.yaml': scenario('run: ./app'),
+      app:
+        `#!/bin/sh\necho one >${near}-1; echo two >${far}-2\n` +
+        `echo $(cat ${far}-1 ${near}-2) ${near}-* >&2; exit 1`,
+    });
+    expect(schism(root, RUN)).toEqual(ends(1, /one two \S+-1 \S+-2/));
   });
 
   test('reaches files by host paths and above its project, and has its secrets masked', () => {

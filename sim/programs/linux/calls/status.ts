@@ -54,7 +54,8 @@ function access(thread: Thread, folder: number, name: number, mode: number, flag
 /** Devices and the files of /proc are not the user's. */
 function change({ kernel }: Thread, { inode }: Status, fields: Partial<Inode>): number {
   disks.updateInode(kernel.disk, inode ?? fail(E.PERM), { ...fields, changed: wallMs(kernel) });
-  disks.record(kernel.disk, `attributes of ${inode}: ${JSON.stringify(fields)}`);
+  // The number of an inode depends on where the project lies.
+  disks.record(kernel.disk, `attributes ${JSON.stringify(fields)}`);
   return 0;
 }
 

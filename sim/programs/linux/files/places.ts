@@ -87,6 +87,13 @@ function fixedPathOf(path: string, { host, seen }: Moved): string | undefined {
   return foldersAbove(seen).slice(0, -1)[foldersAbove(host).indexOf(path)];
 }
 
+/** For a `_` whose folder stays in place, the real path, under which its entries are kept. */
+export function realPathOf(disk: Disk, path: string, { shipped }: Inode): string | null {
+  const project = path.endsWith(`/${ABOVE}`) ? projectOn(disk) : null;
+  if (project === null || shipped === null || !isWithin(project.seen, path)) return null;
+  return fixedPathOf(shipped || '/', project) === undefined ? shipped : null;
+}
+
 /** A host file as this node finds it. The project's real path is a link to its fixed one. */
 export function entryOn(disk: Disk, path: string): HostEntry | null {
   const [entry, project] = [hostEntry(path), projectOn(disk)];

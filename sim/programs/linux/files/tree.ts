@@ -11,7 +11,7 @@ import { checkLimit } from '../limits.ts';
 import { EPOCH } from '../stepper.ts';
 import { encodeText } from '../text.ts';
 import { hostBytes, hostEntry, hostNames } from './host.ts';
-import { entryOn } from './places.ts';
+import { entryOn, realPathOf } from './places.ts';
 
 const { addInode, entryOf, inodeOf, setEntry, updateInode, ROOT } = disks;
 const [MOST_LINKS, LONGEST_NAME] = [40, 255];
@@ -77,14 +77,16 @@ export function locate({ disk }: Pick<Kernel, 'disk'>, path: string, flags = 0):
     if (name === '.' || name === '..') continue;
     if (name.length > LONGEST_NAME / 3 && encodeText(name).length > LONGEST_NAME)
       fail(E.NAMETOOLONG);
-    const inode = childOf(disk, parent.number, name);
+    const real = realFolder(disk, above, parent);
+    const directory = (real === parent || entryOf(parent, name) ? parent : real).number;
+    const inode = childOf(disk, directory, name);
     if (inode?.kind === 'link' && (follows || left.length > 0)) {
       if (++links > MOST_LINKS) fail(E.LOOP);
       if (inode.target.startsWith('/')) trail.length = 1;
       left.push(...partsOf(inode.target));
     } else {
       trail.push({
-        directory: parent.number,
+        directory,
         name,
         inode,
         path: `${above === '/' ? '' : above}/${name}`,
@@ -92,7 +94,22 @@ export function locate({ disk }: Pick<Kernel, 'disk'>, path: string, flags = 0):
     }
   }
   const place = trail.at(-1) as Place;
+  if (place.inode?.kind === 'directory')
+    return { ...place, inode: realFolder(disk, place.path, place.inode) };
   return path.endsWith('/') && place.inode?.kind === 'file' ? fail(E.NOTDIR) : place;
+}
+
+/** A folder such as /tmp above the project has two paths, as with a bind mount. */
+function realFolder(disk: Disk, path: string, folder: Inode): Inode {
+  const real = realPathOf(disk, path, folder);
+  if (real === null || HIDDEN.test(real)) return folder;
+  try {
+    const { inode } = locate({ disk }, real, AT.NOFOLLOW);
+    return inode?.kind === 'directory' && inode.shipped === real ? inode : folder;
+  } catch {
+    // A container has mounted something else on the way.
+    return folder;
+  }
 }
 
 export function find(kernel: Kernel, path: string, flags = 0): Place & { readonly inode: Inode } {
