@@ -15,6 +15,8 @@ export interface NodeKind {
   readonly budgets: {
     /** The work of shrinking a timeline; see `workOf`. */
     readonly shrink: number;
+    /** The work of shrinking by events, if it is less than usual. */
+    readonly byEvents?: number;
     /** The events in a batch of a campaign: a few tenths of a second. */
     readonly batch: number;
     /** The work of the second shrink, in any order. */

@@ -144,7 +144,7 @@ function* shrinkEvents(
   isBrief = false,
 ): Work<ByEvents | null> {
   const { timeline: _, ...found } = given;
-  const { budget } = options;
+  const { budget = nodeKindOf(given.subject).budgets.byEvents } = options;
   const limits = {
     effort: { ...(budget && { budget }), isBrief },
     isOutOfTime: () => isOver(options),

@@ -36,7 +36,13 @@ export function programsKind(
     showsRoles: false,
     failsBy: 'faults',
     // Most steps of a candidate come from a cache, so a shrink may do more work.
-    budgets: { shrink: 15_000_000, batch: 4000, anyOrder: 4_000_000 },
+    budgets: {
+      shrink: 15_000_000,
+      batch: 4000,
+      anyOrder: 4_000_000,
+      // Without one of its events, a Linux process is often started again.
+      ...(hasExecutables && { byEvents: 15_000_000 }),
+    },
     machine: (scenario, seed) => drawMachine(scenario, seed, hasExecutables, hasServers),
     sourceLineOf,
     calls: ({ nodes }) =>
