@@ -50,7 +50,11 @@ export function whenText({ event }: Pick<TracedViolation, 'event'>, moment: Mome
 }
 
 /** The explanation as text: the facts, then the chain, one line an event; at most `limit` lines. */
-export function explainText(trace: Trace, limit = 40): string {
+export function explainText(
+  trace: Trace,
+  limit = 40,
+  shown = (event: TraceEvent): TraceEvent => event,
+): string {
   const explanation = explain(trace);
   if (explanation === null) {
     const part = trace.footer === null ? 'the part of this trace that can be read' : 'this trace';
@@ -77,7 +81,7 @@ export function explainText(trace: Trace, limit = 40): string {
   const marks = factMarks(trace, violation);
   for (const index of chain.slice(left)) {
     const mark = marks.get(index);
-    const line = eventLine(header, events[index] as TraceEvent);
+    const line = eventLine(header, shown(events[index] as TraceEvent));
     lines.push(mark === undefined ? `  ${line}` : `  ${line}   ← ${mark}`);
   }
   return `${lines.join('\n')}\n`;

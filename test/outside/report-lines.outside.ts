@@ -5,7 +5,7 @@ import { join } from 'node:path';
 import { expect, test } from 'vitest';
 import { checkServer, withReport } from '../../sim/programs/cluster/reports/raft-state.ts';
 import { scan } from '../../sim/programs/cluster/reports/scan.ts';
-import { main, temporaryFolder } from '../cli/harness.ts';
+import { cli, main, temporaryFolder } from '../cli/harness.ts';
 import { briefSearch } from './brief-search.ts';
 
 const folder = temporaryFolder();
@@ -116,6 +116,10 @@ test('the whole example passes, and says that the invariants were on', () => {
   expect(said).not.toContain('lower term');
 });
 
+test('a short search of the whole example passes', () => {
+  expect(example(server, 'search -j1 --runs 4', '')).toMatch(/^exit 0.*five invariants were on/s);
+});
+
 test('a lost term is a warning', () => {
   expect(example(forgetful, 'run', kill('raft-1'))).toMatch(/^exit 0.*lower term/s);
 });
@@ -129,4 +133,14 @@ test('a search finds the lost term, and the story has decoded and described mess
   const said = await briefSearch(join(folder, 'raft.yaml'), 1, folder, how);
   expect(said).toMatch(/RequestVote from=.*Violation of raft\//s);
   expect(said).toMatch(/→ .*Ping n=3/);
+  const trace = join(folder, 'raft-1.msgpack');
+  for (const args of [
+    ['explain', '--limit', '999'],
+    ['replay', '--prints', '--allow-outside'],
+  ]) {
+    const { out } = await cli([...args, trace]);
+    expect(out).toMatch(/<-raft-\d RequestVote from=/);
+    if (args[0] === 'replay') expect(out).toMatch(/<-raft-\d Ping n=3/);
+    expect(out).not.toContain('describe');
+  }
 });

@@ -71,3 +71,17 @@ test('damaged messages give short, printable text', () => {
   });
   fc.assert(property, { seed: 1, numRuns: 300 });
 });
+
+test('pickle and MessagePack are joined wherever they are cut', () => {
+  for (const one of [pickle2, pickle5, packed]) {
+    const text = payloadText(one);
+    for (const sent of [one, `\0\0\0${String.fromCharCode(one.length)}${one}`]) {
+      for (let at = 1; at < sent.length - 5; at += at < 8 ? 1 : 9) {
+        const pieces = [sent.slice(0, at), sent.slice(at, at + 5), sent.slice(at + 5), sent];
+        const shown = texts(pieces).filter((line) => !/^$|^\(part of/.test(line));
+        expect(shown, `${sent.length} bytes, cut at ${at}`).toEqual([text, text]);
+      }
+    }
+  }
+  expect(texts(['\x01\x03', '\x01\x04'])).toEqual(['2 bytes <0103>', '2 bytes <0104>']);
+});

@@ -1,8 +1,12 @@
 /** Reports on standard error: `schism: {…}`. */
+import { writeFileSync } from 'node:fs';
+import { join } from 'node:path';
 import * as fc from 'fast-check';
-import { expect, test } from 'vitest';
+import { simulate } from 'schism';
+import { expect, test, vi } from 'vitest';
 import { withReport } from '../../sim/programs/cluster/reports/raft-state.ts';
 import { BadReport, scan, type Fields } from '../../sim/programs/cluster/reports/scan.ts';
+import { temporaryFolder } from '../cli/harness.ts';
 import { runPrograms } from './run-programs.ts';
 import { slow } from '../helpers/slow.ts';
 
@@ -102,6 +106,17 @@ slow("Raft's invariants read the reports", async () => {
     reporting({ ...leader, role: 'follower' }, entry(1, 'x'), entry(2, last));
   expect((await runPrograms({ a, b: follower('y') })).violation).toBe(null);
   expect((await runPrograms({ a, b: follower('z') })).violation).toMatch(/index 2 .* contents/);
+});
+
+const folder = temporaryFolder();
+
+slow('simulate says that they were on', async () => {
+  const run = join(folder, 'server.mjs');
+  writeFileSync(run, reporting(leader, entry(1, 'x'), { commitIndex: 1 }));
+  const info = vi.spyOn(console, 'info').mockImplementation(() => {});
+  await simulate({ programs: { a: { run } }, faults: [], duration: '1s', runs: 2, seed: 1 });
+  expect(info).toHaveBeenCalledWith("Raft's five invariants were on in 2 of 2 runs");
+  info.mockRestore();
 });
 
 test('the history checkers read the operations', async () => {

@@ -166,3 +166,9 @@ slow('a long final state takes its room from the other lines', async () => {
   // The final state itself is the fortieth.
   expect(lines).toHaveLength(39);
 });
+
+slow('a reported integer of 64 bits is shown as it was printed, and so is a string', async () => {
+  const report = 'schism: {"id":9007199254740993,"name":"9007199254740995"}';
+  const lines = await story({ a: `console.error('${report}'); setInterval(() => {}, 900);` }, SAFE);
+  expect(lines.join()).toContain('id = 9007199254740993, name = "9007199254740995"');
+});

@@ -1,6 +1,7 @@
 /** Prints why an invariant is violated in a trace. */
 import { formatLines, printable, rareNeeds, rareText } from '../../report/index.ts';
 import { replayStory, storyJson, storyLines } from '../../report/index.ts';
+import { readableIn } from '../../report/story/index.ts';
 import { explain, explainText } from '../../trace/index.ts';
 import { ExitCode, type Session } from '../terminal/index.ts';
 import type { ExplainFlags } from './flags.ts';
@@ -21,7 +22,8 @@ export function explainCommand(path: string, flags: ExplainFlags, session: Sessi
   } else {
     // The first line names the violation, and the first empty line ends its message.
     const story = lines === null ? '' : `${formatLines(lines, session)}\n`;
-    const text = printable(explainText(trace, flags.limit)).replace('\n\n', () => `\n\n${story}`);
+    const why = explainText(trace, flags.limit, readableIn(trace));
+    const text = printable(why).replace('\n\n', () => `\n\n${story}`);
     session.io.print(text.replace('\n', () => `\n${rareText(needs)}`));
   }
   return isWhole ? ExitCode.ok : ExitCode.usage;

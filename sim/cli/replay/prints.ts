@@ -1,5 +1,6 @@
 /** Shows what programs print in a replay, between its events. */
 import type { LogEvent, Observer } from '../../engine/index.ts';
+import { describesMessage, readableIn } from '../../report/story/index.ts';
 import { printable } from '../../support/values/index.ts';
 import { milliseconds, resolvedLabel, type Trace } from '../../trace/index.ts';
 
@@ -14,11 +15,13 @@ export class Prints implements Observer {
   /** Gets every event and print at once. Without it, only the last prints are kept. */
   private readonly write: ((text: string) => void) | null;
   private readonly last: { readonly index: number; readonly line: string }[] = [];
+  private readonly readable: ReturnType<typeof readableIn>;
   private index = -1;
   private count = 0;
 
   constructor(trace: Trace, write: Prints['write']) {
     this.trace = trace;
+    this.readable = readableIn(trace);
     this.write = write;
   }
   beforeEvent(): void {
@@ -28,7 +31,7 @@ export class Prints implements Observer {
   afterEvent(): void {}
   onLog(node: number, { event, context }: LogEvent): void {
     const text = context?.['text'];
-    if (event !== 'printed' || typeof text !== 'string') return;
+    if (event !== 'printed' || typeof text !== 'string' || describesMessage(text)) return;
     const { index, trace, last } = this;
     for (const part of text.split('\n')) {
       const line = row('', trace.events[index]?.at ?? 0, `  ${trace.header.nodes[node]} | ${part}`);
@@ -51,6 +54,8 @@ export class Prints implements Observer {
 
   private eventRow(index: number): string {
     const event = this.trace.events[index];
-    return event === undefined ? '' : row(String(index), event.at, resolvedLabel(event));
+    return event === undefined
+      ? ''
+      : row(String(index), event.at, resolvedLabel(this.readable(event)));
   }
 }

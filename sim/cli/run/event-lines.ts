@@ -1,4 +1,5 @@
 /** The event list of -v: one line per event. With -vv, each is followed by its state changes. */
+import { readableIn } from '../../report/story/index.ts';
 import { foldNames, withBallots } from '../../support/values/index.ts';
 import {
   eventLine,
@@ -10,8 +11,9 @@ import {
 
 /** Each yielded string ends with a line break. */
 export function* eventLines({ header, events }: Trace, withPatches: boolean): Generator<string> {
+  const readable = readableIn({ events });
   for (const event of events) {
-    yield `${eventLine(header, event)}${sendsText(header, event)}\n`;
+    yield `${eventLine(header, readable(event))}${sendsText(header, event)}\n`;
     if (withPatches) yield* patchLines(header, event);
   }
 }

@@ -96,6 +96,8 @@ export async function simulated(given: unknown, caller: string | null): Promise<
     throw new SimulationError(`inconclusive: ${reasons}`, { verdict });
   }
   for (const message of messagesOf(verdict.warnings ?? [])) console.warn(`warning: ${message}`);
+  if (covered.raftRuns !== undefined)
+    console.info(`Raft's five invariants were on in ${covered.raftRuns} of ${covered.runs} runs`);
   return { runs, seed, covered };
 }
 

@@ -5,4 +5,4 @@ export { cut, shortText, type DecodedMessage } from './message.ts';
 export { payloadText, type BinaryText } from './payload.ts';
 export { StreamDecoder } from './stream.ts';
 export { describePart, isWrite, nameOfPart, type Item } from './parts.ts';
-export { framings } from './encoded.ts';
+export { encodedText, framings } from './encoded.ts';

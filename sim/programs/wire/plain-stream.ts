@@ -3,6 +3,7 @@ import { jsonFrames, jsonMessageText } from '../../support/values/index.ts';
 import { encodedText } from './encoded.ts';
 import { cut, LONGEST_BODY, notice, REST, textOf, type DecodedMessage } from './message.ts';
 import { payloadText, type BinaryText } from './payload.ts';
+import { Pieces } from './pieces.ts';
 
 /** A JSON message that has begun. */
 interface Begun {
@@ -16,8 +17,18 @@ const LONGEST_BEGUN = 1_000_000;
 export class PlainStream {
   /** By direction. */
   private readonly begun = new Map<boolean, Begun>();
+  private readonly pieces = { up: new Pieces(), down: new Pieces() };
 
   read(data: string, up: boolean, binaryText?: BinaryText): readonly DecodedMessage[] {
+    const pieces = up ? this.pieces.up : this.pieces.down;
+    if (!this.begun.has(up) && textOf(data) === null && binaryText?.(data))
+      return this.fresh(data, up, binaryText);
+    if (!pieces.endWith(data)) return pieces.hold(data, this.next(data, up, binaryText));
+    this.begun.delete(up);
+    return [REST];
+  }
+
+  private next(data: string, up: boolean, binaryText?: BinaryText): readonly DecodedMessage[] {
     const begun = this.begun.get(up);
     this.begun.delete(up);
     const whole = begun && begun.bytes.length < LONGEST_BEGUN && jsonFrames(begun.bytes + data);

@@ -4,3 +4,4 @@ export { Story } from './story.ts';
 export type { StoryLine, StoryData } from '../../trace/index.ts';
 export { capital, count, some } from './format.ts';
 export { foldNames } from '../../support/values/index.ts';
+export { describesMessage, readableIn } from './readable.ts';

@@ -150,7 +150,6 @@ export class ProgramStory extends Teller implements RunObserver {
     this.fault = null;
   }
 
-  /** The story so far. */
   protected tell(): StoryData {
     const { world, timeline } = this;
     const { violation, nodeIds, now } = world;
@@ -265,6 +264,7 @@ export class ProgramStory extends Teller implements RunObserver {
     if (state === null) return;
     this.issuers.see(node, state, timeline.event);
     this.held.see(node, state);
+    this.integers.see(state.life.lastTick.said);
     const seen = this.world.protocol.observe(state);
     this.raft.see(node, seen, isStart);
     if (state.shown === before.shown) return;

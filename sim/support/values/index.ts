@@ -1,6 +1,6 @@
 /** Values as scenarios and programs write them: durations, probabilities, names, JSON messages. */
 export { durationAdvice, formatDuration, parseDuration } from './duration.ts';
-export { jsonFrames } from './json-frames.ts';
+export { carriedBy, jsonFrames } from './json-frames.ts';
 export {
   asSent,
   exactJson,
@@ -26,6 +26,6 @@ export {
   signedDuration,
 } from './schemas.ts';
 export { loneKey, printable, show } from './show.ts';
-export { parseJson } from './json.ts';
+export { longIntegersIn, parseJson } from './json.ts';
 export { epochText, withBallots } from './ballots.ts';
 export { foldNames } from './names.ts';

@@ -54,3 +54,17 @@ function fromUtf8(bytes: string): string {
     return '';
   }
 }
+
+interface Carrier {
+  readonly type?: unknown;
+  readonly datagram?: { readonly data?: unknown };
+  readonly items?: unknown;
+}
+
+/** The bytes of a packet in a program's own protocol, or ''. */
+export function carriedBy(payload: unknown): string {
+  const { type, datagram, items } = Object(payload) as Carrier;
+  if (type !== 'Datagram' && type !== 'Data') return '';
+  const parts: unknown[] = Array.isArray(items) ? items : [datagram?.data];
+  return parts.filter((one) => typeof one === 'string').join('');
+}

@@ -1,13 +1,7 @@
 /** Labels for scripted requests and for events that deliver JSON. Their stored names stay. */
 import { describeCommand, type Command, type FaultAction } from '../../engine/index.ts';
-import { foldNames, jsonFrames, jsonMessageText } from '../../support/values/index.ts';
+import { carriedBy, foldNames, jsonFrames, jsonMessageText } from '../../support/values/index.ts';
 import { labelOf, type TraceEvent } from '../format.ts';
-
-interface Carrier {
-  readonly type?: unknown;
-  readonly datagram?: { readonly data?: unknown };
-  readonly items?: unknown;
-}
 
 const LONGEST = 300;
 
@@ -34,9 +28,6 @@ export const jsonTypeOf = (event: TraceEvent): string | undefined =>
   messagesIn(event).find(({ type }) => type !== '')?.type;
 
 function messagesIn({ kind, payload }: TraceEvent) {
-  const { type, datagram, items } = Object(payload) as Carrier;
-  if (kind !== 'message' || (type !== 'Datagram' && type !== 'Data')) return [];
-  const parts: unknown[] = Array.isArray(items) ? items : [datagram?.data];
-  const frames = jsonFrames(parts.filter((one) => typeof one === 'string').join(''));
+  const frames = kind === 'message' ? jsonFrames(carriedBy(payload)) : null;
   return frames?.rest === '' ? frames.messages : [];
 }

@@ -63,8 +63,10 @@ function read(state: Reporting, outputs: Outputs): Tick {
   }
   if (shown !== null && last !== null) checkServer(shown, last);
   state.reporter = Object.freeze({ ...next, ...(workerError !== undefined && { workerError }) });
+  const isRead = (line: string) =>
+    hasReport(line) && (outputs.stderr.includes(line) || isPlainlyReport(line));
   // A story takes the descriptions from the log.
-  const said = outputs.said.filter((line) => !hasReport(line) || descriptionsIn(line).length > 0);
+  const said = outputs.said.filter((line) => !isRead(line) || descriptionsIn(line).length > 0);
   return { said, notes, shown: shown && Object.freeze(shown) };
 }
 

@@ -40,7 +40,10 @@ const MOST_DEPTH = 100;
 export const hasReport = (line: string): boolean => line.search(START) >= 0;
 
 const PLAINLY_MEANT = new RegExp(String.raw`${FIELD}|schism:\s*\{\\?["']`);
-/** Standard output is also for the user's own prints, such as `schism: { on: true }`. */
+/**
+ * Standard output is also for the user's own prints, such as `schism: { on: true }`, which must not
+ * fail a test. On standard error the word is reserved, so that no malformed report is overlooked.
+ */
 export const isPlainlyReport = (line: string): boolean =>
   hasReport(line) && PLAINLY_MEANT.test(line);
 
