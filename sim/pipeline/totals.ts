@@ -1,5 +1,5 @@
 /** The totals of a search so far, added up block by block. */
-import { addTally, type Tally } from '../load/run/index.ts';
+import { addTally, type Reason, type Tally } from '../load/run/index.ts';
 import type { Account, Exploration, Found } from '../search/index.ts';
 
 export class SearchTotals {
@@ -14,6 +14,8 @@ export class SearchTotals {
   readonly tally: Tally = {};
   /** The number of runs after which the most recent new state was reached. */
   lastNewAt = 0;
+  /** The regression files that were tried before the search, without an answer. */
+  undecided: readonly Reason[] = [];
 
   /** Adds a block. Blocks must be added in order. */
   take(exploration: Exploration): void {

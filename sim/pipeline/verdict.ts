@@ -118,7 +118,7 @@ export function searchVerdict(target: Target, searched: Searched): Verdict {
     runs: { scenario: target.subject.scenario, tally: totals.tally },
     expectsViolation: expectsViolation(target),
     failures: saved === null ? [] : [saved, ...others.map((one) => one.saved)].map(violatedIn),
-    reasons: [...reasons, ...(requireAllRuns ? cuts : short)],
+    reasons: [...totals.undecided, ...reasons, ...(requireAllRuns ? cuts : short)],
     isInterrupted,
   });
   if (requireAllRuns || cuts.length === 0) return verdict;

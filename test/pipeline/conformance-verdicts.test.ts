@@ -119,6 +119,7 @@ const exempt = {
     'requirement-no-operations problem-type-unused regions-unused tolerance-unused ' +
     'partitions-unused spread-unused',
   'it depends on the clock: test/pipeline/same-verdict.test.ts': 'search-cut',
+  'it needs a folder: test/pipeline/regressions.test.ts': 'regression-undecided',
   'it takes many runs': 'fault-kinds-unused named-untested',
   'a search extends the run until it can decide': 'check-no-answer check-no-answer-after-fault',
   'a search adds what the scenario lacks': 'no-byzantine-fault',

@@ -1,6 +1,10 @@
 /** A folder of regressions is red while the bug can be reached, and green after. */
+import { execFile } from 'node:child_process';
+import { once } from 'node:events';
 import { mkdirSync, readdirSync, readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
+import type { Readable } from 'node:stream';
+import { promisify } from 'node:util';
 import * as fc from 'fast-check';
 import { expect, test, vi } from 'vitest';
 import {
@@ -9,12 +13,16 @@ import {
   scenarios,
   schedules,
 } from '../../sim/frontends/property/index.ts';
-import { recheck } from '../../sim/pipeline/index.ts';
+import { findDistinct, recheck, Regressions, searchVerdict } from '../../sim/pipeline/index.ts';
 import { changed, subject } from '../../sim/load/run/index.ts';
 import { editsOf, parseRegression, regressionText } from '../../sim/pipeline/recheck/file.ts';
+import { knownIn, maskedKindOf, type Known } from '../../sim/pipeline/recheck/known.ts';
+import { droppedKind } from '../../sim/pipeline/recheck/stated.ts';
 import { setting } from '../../sim/scenario/index.ts';
-import { rememberSecrets, UsageError } from '../../sim/support/io/index.ts';
-import { runScenario } from '../../sim/trace/index.ts';
+import { maskSecrets, rememberSecrets, UsageError } from '../../sim/support/io/index.ts';
+import { payloadText } from '../../sim/programs/wire/index.ts';
+import type { Violation } from '../../sim/engine/index.ts';
+import { readTrace, runScenario, type Trace, type TraceEvent } from '../../sim/trace/index.ts';
 import { searchPair } from '../bench/bugs/measure.ts';
 import type { Pair } from '../bench/bugs/pair.ts';
 import { pairs } from '../bench/bugs/pairs.ts';
@@ -141,4 +149,142 @@ test('a lease ends on time in a schedule that leaves its timer out', () => {
   expect(violation).toBeNull();
   // The old leader no longer answers the read.
   expect(script?.reason).toContain('"c2<-n1 ok" is not pending');
+});
+
+const brief = { ...correct, duration: '500ms' };
+
+function folderWith(name: string, invariant: string): string {
+  const [kept, run] = [join(folder, name), subject({ ...correct, duration: '10ms' })];
+  mkdirSync(kept);
+  const text = regressionText({ subject: run, seed: '1', invariant }, '', plain);
+  writeFileSync(join(kept, 'a.regression'), text);
+  return kept;
+}
+
+slow('a file that tests nothing is inconclusive at every entry point', async () => {
+  const regressions = folderWith('gone', 'always/gone');
+  for (const words of ['search -j1 --runs 2 --json', 'run --json']) {
+    const { code, out } = await command(words, brief, regressions);
+    expect([code, JSON.parse(out).verdict.reasons[0].code]).toEqual([3, 'regression-undecided']);
+  }
+  const runs = schedules(subject(brief), { regressions });
+  expect(() => fc.sample(runs, { seed: 1, numRuns: 1 })).toThrow(/inconclusive.*a\.regression/);
+});
+
+test('a file that is cut short is inconclusive', async () => {
+  const regressions = { folder: folderWith('short', past.invariant), tell() {} };
+  const target = { subject: subject(brief), seed: '1' };
+  const { totals } = await findDistinct(target, { runs: 1, regressions, isOutOfTime: () => true });
+  expect(searchVerdict(target, { totals, saved: null })).toMatchObject({
+    outcome: 'inconclusive',
+    reasons: [{ code: 'regression-undecided', data: { outcome: 'cut' } }],
+  });
+});
+
+const violation = { invariant: past.invariant, message: 'logs differ' } as Violation;
+
+slow('run says failed if it cannot repeat the failure that a file leads to', async () => {
+  const timeline = { faults: [], durationUs: 1000 };
+  const failure = {
+    subject: subject(brief),
+    seed: '1',
+    violation,
+    steps: [],
+    atEnd: false,
+    timeline,
+  };
+  const ask = vi.spyOn(Regressions.prototype, 'ask').mockResolvedValue([failure]);
+  const { code, out } = await command('run', brief, join(folder, 'none'));
+  ask.mockRestore();
+  expect([code, out]).toEqual([1, expect.stringContaining(`failed: ${past.invariant} is`)]);
+});
+
+const crash = { at: '100ms', crash: 'n1', for: '200ms' };
+const other = { ...crash, crash: 'n2' };
+const loss = { at: '100ms', loss: 0.5 };
+
+test.each<[string, object, object, object, string?]>([
+  ['dropped', { faults: [crash] }, { faults: [crash, other] }, { faults: [other] }, 'crash'],
+  ['dropped, in a schedule', { schedule: ['crash n1'] }, { faults: [crash] }, {}, 'crash'],
+  [
+    'shorter',
+    { faults: [crash] },
+    { faults: [crash] },
+    { faults: [{ ...crash, for: '9ms' }] },
+    'crash',
+  ],
+  [
+    'no longer allowed',
+    { faults: [loss] },
+    { allowed_faults: ['loss'] },
+    { allowed_faults: [] },
+    'loss',
+  ],
+  ['moved', { faults: [crash] }, { faults: [crash, other] }, { faults: [{ ...crash, at: '1s' }] }],
+  ['now allowed', { faults: [crash] }, { faults: [crash] }, { allowed_faults: ['crash'] }],
+  ['from a free search', { schedule: ['crash n1'] }, { faults: [loss] }, {}],
+  ['part of a torn write', { faults: [crash] }, {}, { allowed_faults: ['torn-write'] }],
+])('the fault of a file is %s', (_, ran, before, now, dropped?) => {
+  const of = (more: object) => subject({ ...correct, ...more });
+  const file = parseRegression(regressionText({ ...past, subject: of(ran) }, '', of(before)));
+  expect(droppedKind(of(ran), file.stated, of(now))).toBe(dropped);
+});
+
+test('secrets are masked in kinds and in hex', () => {
+  rememberSecrets(['b4ttery-staple']);
+  expect(maskedKindOf({ ...violation, witness: 'b4ttery-staple 7' })).toContain('(*** #)');
+  const line = (text: string) => `{"describe":"Hi","hex":"${Buffer.from(text).toString('hex')}"}`;
+  for (const wrap of [String, (text: string) => JSON.stringify(text)]) {
+    expect(maskSecrets(wrap(line('\x01b4ttery-staple')))).toBe(
+      wrap('{"describe":"Hi","hex":"***"}'),
+    );
+    expect(maskSecrets(wrap(line('hello')))).toBe(wrap(line('hello')));
+  }
+  expect(maskSecrets(payloadText('\x01b4ttery-staple'))).toBe('15 bytes <***>');
+});
+
+slow('processes add the same file and their own ones at once', async () => {
+  const kept = join(folder, 'shared/new');
+  const adds = `
+    import { readFileSync } from 'node:fs';
+    import { openTrace, Regressions } from './sim/pipeline/index.ts';
+    import { readTrace } from './sim/trace/index.ts';
+    const { trace } = readTrace(readFileSync('traces/raft/vote-skip-log-check.msgpack'));
+    const [test, [, kept, own]] = [await openTrace(trace), process.argv];
+    console.log('ready');
+    await process.stdin.toArray();
+    for (let i = 0; i < 10; i++)
+      for (const seed of ['both' + i, own + i])
+        new Regressions(kept, test, console.log)
+          .keep({ ...trace, header: { ...trace.header, seed } }, test);`;
+  const args = ['--import', './scripts/sources/register.mjs', '--input-type=module', '-e', adds];
+  const both = ['a', 'b'].map((own) => promisify(execFile)(process.execPath, [...args, kept, own]));
+  await Promise.all(
+    both.map((one) => Promise.race([one, once(one.child.stdout as Readable, 'data')])),
+  );
+  for (const { child } of both) child.stdin?.end();
+  for (const { stdout } of await Promise.all(both)) expect(stdout).not.toContain('warning');
+  const files = readdirSync(kept).map((name) => readFileSync(join(kept, name), 'utf8'));
+  expect([files.length, new Set(files.map((text) => parseRegression(text).seed)).size]).toEqual([
+    30, 30,
+  ]);
+});
+
+slow('steps that no schedule can express are never green', async () => {
+  const trace = readTrace(readFileSync('traces/raft/vote-skip-log-check.msgpack')).trace as Trace;
+  const bare = subject({ ...correct, schedule: [], after_schedule: 'stop' });
+  const withResume = (nodes: string[]) => {
+    const fault = { kind: 'resume', nodes };
+    const event: TraceEvent = {
+      index: 0,
+      at: 0,
+      kind: 'fault',
+      actor: -1,
+      stem: 'fault resume',
+      payload: fault,
+    };
+    return knownIn({ ...trace, events: [event, ...trace.events] }, bare) as Known;
+  };
+  expect(withResume([]).subject.scenario.schedule.length).toBeGreaterThan(3);
+  expect((await recheck(withResume(['n9']))).outcome).toBe('untested');
 });

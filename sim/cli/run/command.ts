@@ -46,7 +46,7 @@ export async function runCommand(
     throw new UsageError('--regressions: a folder belongs to one scenario; run each with its own');
   const opened = await openAll(files, flags, session);
   const { plans, junit } = planAll(opened, flags, session);
-  let [isInterrupted, hasRegressed] = [false, false];
+  let isInterrupted = false;
   const stopListening = io.onInterrupt(() => {
     isInterrupted = true;
     io.note('interrupted: stopping the run and saving its trace; press Ctrl-C again to exit now\n');
@@ -59,13 +59,11 @@ export async function runCommand(
       if (i > 0 && flags.json !== true && flags.quiet !== true) io.print('\n');
       const asked = await askFirst(planned, flags.regressions, io, () => isInterrupted);
       const { plan } = asked;
-      hasRegressed ||= asked.isFailing;
       printHead(plan, flags, session);
       const warning = obstacleWarning(plan.open);
       if (warning !== null) io.note(`${warning}\n`);
       if (flags.verbose > 0) for (const remark of plan.open.remarks ?? []) io.note(`${remark}\n`);
-      const outcome = await runOne(plan, flags, session, () => isInterrupted);
-      asked.keep(outcome);
+      const outcome = asked.conclude(await runOne(plan, flags, session, () => isInterrupted));
       cases.push(caseOf(outcome));
       printResult(outcome, flags, session);
       if (flags.html && outcome.run.violation !== null) keepPage(outcome, session);
@@ -89,8 +87,7 @@ export async function runCommand(
     const values = outcomes.map(jsonOf);
     io.print(`${JSON.stringify(files.length === 1 ? values[0] : values)}\n`);
   } else if (outcomes.length > 1) io.print(summary(outcomes));
-  const code = worst(outcomes);
-  return hasRegressed && code === ExitCode.ok ? ExitCode.violated : code;
+  return worst(outcomes);
 }
 
 function textOf(error: unknown): string {

@@ -1,14 +1,20 @@
 /** `schism run --regressions`: a past failure that is still there takes the place of the run. */
 import { changed, subjectOf } from '../../load/run/index.ts';
-import { expectsViolation, recordFailure, Regressions } from '../../pipeline/index.ts';
+import {
+  expectsViolation,
+  recordFailure,
+  Regressions,
+  verdictOf,
+  violatedBy,
+} from '../../pipeline/index.ts';
 import { removing } from '../../scenario/index.ts';
 import type { Io } from '../terminal/index.ts';
 import type { Plan, RunReport } from './run-one.ts';
 
 interface Asked {
   readonly plan: Plan;
-  readonly isFailing: boolean;
-  keep(report: RunReport): void;
+  /** Keeps the run's failure, and adds the answers of the files to its verdict. */
+  conclude(report: RunReport): RunReport;
 }
 
 export async function askFirst(
@@ -18,18 +24,26 @@ export async function askFirst(
   isOver: () => boolean,
 ): Promise<Asked> {
   if (folder === undefined || expectsViolation({ subject: plan.open, seed: plan.seed }))
-    return { plan, isFailing: false, keep() {} };
+    return { plan, conclude: (report) => report };
   const regressions = new Regressions(folder, plan.open, (line) => io.note(`${line}\n`));
-  const keep = ({ trace, plan: { open } }: RunReport) => {
-    if (trace !== null) regressions.keep(trace, open);
-  };
   const [failure] = await regressions.ask(isOver);
-  if (failure === undefined) return { plan, isFailing: false, keep };
+  const conclude = (report: RunReport): RunReport => {
+    const { trace, verdict: own, prepared } = report;
+    if (trace !== null) regressions.keep(trace, report.plan.open);
+    if (report.outcome === 'failed' || report.outcome === 'interrupted') return report;
+    // A scenario cannot express every order of events, so the run may have missed the failure.
+    const failures = failure ? [violatedBy(failure.violation, prepared.expectation)] : own.failures;
+    const reasons = [...regressions.undecided, ...own.reasons];
+    const verdict = verdictOf({ ...own, failures, reasons });
+    const isUnusable = report.outcome === 'unusable' && failure === undefined;
+    return { ...report, verdict, outcome: isUnusable ? 'unusable' : verdict.outcome };
+  };
+  if (failure === undefined) return { plan, conclude };
   const { subject, seed } = failure;
   const kept = recordFailure({ failure, shrunk: null });
   const written = kept?.hasSchedule
     ? subjectOf(kept.text, subject.file, subject.catalogue)
     : subject;
   const open = changed(written, removing('expect'));
-  return { plan: { ...plan, open, seed }, isFailing: true, keep };
+  return { plan: { ...plan, open, seed }, conclude };
 }

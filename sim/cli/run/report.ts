@@ -24,8 +24,9 @@ export function printHead({ open, file, seed }: Plan, flags: RunFlags, session: 
 }
 
 /** One sentence on why the run failed, for CI annotations. */
-export function reasonOf({ run: { violation } }: Pick<RunReport, 'run'>): string {
-  if (violation === null) return 'the expected violation did not occur';
+export function reasonOf({ verdict }: Pick<RunReport, 'verdict'>): string {
+  const [violation] = verdict.failures;
+  if (violation === undefined) return 'the expected violation did not occur';
   return `${violation.invariant} is violated: ${violation.message}`;
 }
 

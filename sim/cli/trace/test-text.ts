@@ -3,6 +3,7 @@ import { dirname, relative } from 'node:path';
 import { isCore } from '../../compiled/index.ts';
 import { draftOf } from '../../load/run/index.ts';
 import { moduleNamedIn, setting, stateMachineIn } from '../../scenario/index.ts';
+import { maskSecrets } from '../../support/io/index.ts';
 import { TIMEOUT } from '../../support/test-runner/index.ts';
 import type { Trace } from '../../trace/index.ts';
 import { UsageError } from '../terminal/index.ts';
@@ -20,7 +21,7 @@ export async function traceVitest(trace: Trace, out: string | null): Promise<str
       "the trace's scenario alone violates no invariant, so it cannot be exported as a test";
     throw new UsageError(`${why}; use schism replay to reproduce the recorded events`);
   }
-  const { subject, ...past } = known;
+  const { subject, isLost: _, ...past } = known;
   const { violation } = answer.failure;
   const { text } = draftOf(subject).with(setting({ expect: 'holds' }));
   const named = moduleNamedIn(text) ?? stateMachineIn(text);
@@ -28,7 +29,7 @@ export async function traceVitest(trace: Trace, out: string | null): Promise<str
   const given = ['scenario', 'failure', ...(module === null ? [] : ['protocol'])];
   const title = `${violation.invariant} holds: ${subject.scenario.name}`;
   return [
-    `/** Regression test for: ${violation.message.replaceAll('*/', '* /')}. */`,
+    `/** Regression test for: ${maskSecrets(violation.message).replaceAll('*/', '* /')}. */`,
     "import { test } from 'vitest';",
     "import { assertFixed } from 'schism/property';",
     ...(module === null ? [] : [`import * as protocol from ${quoted(seenFrom(out, module))};`]),

@@ -1,6 +1,6 @@
 /** The option `regressions` of the arbitraries. */
 import * as fc from 'fast-check';
-import type { Subject } from '../../load/run/index.ts';
+import { messagesOf, type Subject } from '../../load/run/index.ts';
 import { Regressions, type Failure, type Recording } from '../../pipeline/index.ts';
 
 interface Run {
@@ -30,7 +30,11 @@ export class PastValues<T extends Run> {
 
   next(): fc.Value<T> | undefined {
     const failure = (this.waiting ??= this.folder.askNow()).shift();
-    if (failure === undefined) return undefined;
+    if (failure === undefined) {
+      const open = messagesOf(this.folder.undecided);
+      if (open.length > 0) throw new Error(`inconclusive: ${open.join('\n')}`);
+      return undefined;
+    }
     const run = this.make(failure);
     if (run === null) throw new Error(`a regression fails: ${failure.violation.message}`);
     // fast-check calls `shrink` only for a value with a context.

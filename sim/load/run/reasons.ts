@@ -159,6 +159,8 @@ export const DESCRIBED = {
     'Take random numbers from the kernel, not from the processor.'],
   'search-cut': ['A time limit ended a search early. Without `requireAllRuns` it is a warning.',
     'Raise the limit as the message says, or lower `runs`.'],
+  'regression-undecided': ['The runs near a regression file were cut short, or tested nothing.',
+    'Allow more time. If its rule is gone for good, delete the file.'],
   'rules-in-test': ['A saved scenario has rules that use variables of the test that saved it.',
     'Run that test.'],
   'invariants-untested': ['A single run ended before invariants that it must decide were tested.',

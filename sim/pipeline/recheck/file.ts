@@ -8,6 +8,7 @@ import { draftOf, type Subject } from '../../load/run/index.ts';
 import { isMapping, readSource, writeYaml, type Edit } from '../../scenario/index.ts';
 import { maskedValue, UsageError } from '../../support/io/index.ts';
 import type { Known } from './known.ts';
+import { statedFault, statedFor } from './stated.ts';
 
 const FORMAT = 1;
 
@@ -33,6 +34,8 @@ const schema = z.strictObject({
   changes: z.record(z.string().refine(isChangeable), z.unknown()),
   /** The values that the test had in their place. */
   replaced: z.record(z.string(), z.unknown()).default({}),
+  /** The faults of the test that those of the run come from. */
+  stated: z.array(statedFault).default([]),
   anchors: z
     .array(
       z.strictObject({
@@ -63,6 +66,7 @@ export function regressionText(known: Known, message: string, test: Subject): st
     .filter((key) => !OF_RUN.includes(key) && valueAt(test, key) !== undefined)
     .map((key) => [key, valueAt(test, key)] as const);
   const changes = Object.fromEntries(keys.map((key) => [key, valueAt(subject, key) ?? null]));
+  const stated = statedFor(subject, test);
   const data = {
     format: FORMAT,
     invariant,
@@ -70,6 +74,7 @@ export function regressionText(known: Known, message: string, test: Subject): st
     message: message.split('\n')[0],
     changes,
     ...(replaced.length > 0 && { replaced: Object.fromEntries(replaced) }),
+    ...(stated.length > 0 && { stated }),
     ...(anchors.length > 0 && { anchors }),
     // A required key comes last, so that a file that is cut short is invalid.
     seed,

@@ -46,10 +46,11 @@ export async function regressionsFirst(
     if (!groups.has(group)) groups.set(group, { shortest, run: found.run });
   }
   const all = groups.size > 0 ? { totals, failures: [...groups.values()] } : await searchAnew();
+  all.totals.undecided = regressions.undecided;
   for (const { shortest } of all.failures) {
     const kept = recordFailure(shortest);
     if (kept !== null) regressions.keep(kept.trace, shortest.failure.subject);
-    else asked.tell(`warning: no scenario repeats this failure, so it is not in ${asked.folder}`);
+    else regressions.warnOfUnkept();
   }
   return all;
 }

@@ -2,16 +2,16 @@
 import { createHash } from 'node:crypto';
 import { existsSync, readdirSync } from 'node:fs';
 import { join } from 'node:path';
-import { permits } from '../../faults/index.ts';
 import { catalogue } from '../../load/registry/index.ts';
 import {
+  described,
   draftOf,
   openAsWritten,
   readSubject,
   subjectOf,
+  type Reason,
   type Subject,
 } from '../../load/run/index.ts';
-import { faultOf, searchedModelOf } from '../../scenario/index.ts';
 import { decodeText, isFile, isFolder, maskSecrets, readBytes } from '../../support/io/index.ts';
 import { UsageError, writeWhole } from '../../support/io/index.ts';
 import { printable } from '../../support/values/index.ts';
@@ -22,12 +22,15 @@ import { violationOf } from '../from-trace.ts';
 import { kindOf } from '../grouping.ts';
 import { editsOf, parseRegression, regressionText } from './file.ts';
 import { knownIn, type Known } from './known.ts';
-import { answerText, recheck, recheckNow, type Answer } from './recheck.ts';
+import { answerText, recheck, recheckNow, whyOpen, type Answer } from './recheck.ts';
+import { droppedKind } from './stated.ts';
 
 /** Not `.yaml`, which commands and editors take for a scenario. */
 const ENDING = '.regression';
 
 export class Regressions {
+  /** A reason for each file that was tried without an answer. The test must not pass then. */
+  undecided: Reason[] = [];
   private readonly folder: string;
   private readonly test: Subject;
   private readonly tell: (line: string) => void;
@@ -69,7 +72,9 @@ export class Regressions {
     const violation = violationOf(trace);
     if (violation === null || this.failing.has(kindOf(violation))) return;
     const written = subjectOf(trace.header.scenario.text, of.file, of.catalogue);
-    const text = regressionText(knownIn(trace, written) as Known, violation.message, this.test);
+    const known = knownIn(trace, written) as Known;
+    if (known.isLost) return this.warnOfUnkept();
+    const text = regressionText(known, violation.message, this.test);
     // Processes that write one name at once write the same text.
     const hash = createHash('sha256').update(text).digest('hex').slice(0, 8);
     const name = maskSecrets(violation.invariant).replaceAll(/\W+/g, '-').slice(0, 60);
@@ -84,15 +89,24 @@ export class Regressions {
     }
   }
 
+  warnOfUnkept(): void {
+    this.tell(`warning: no scenario repeats this failure, so it is not in ${this.folder}`);
+  }
+
   private take(path: string, known: Known, answer: Answer): Answer {
     const { outcome, failure } = answer;
-    const isOpen = failure === null && outcome !== 'not-found';
-    this.tell(`${isOpen ? 'warning: ' : ''}${path}: ${answerText(known, answer)}`);
+    if (failure === null && outcome !== 'not-found') {
+      const message = printable(
+        maskSecrets(`${path}: ${whyOpen(known, answer)}, or delete the file`),
+      );
+      this.undecided.push(described('regression-undecided', message, { file: path, outcome }));
+    } else this.tell(`${path}: ${answerText(known, answer)}`);
     if (failure && outcome === 'still-fails') this.failing.add(kindOf(failure.violation));
     return answer;
   }
 
   private *read(): Generator<readonly [path: string, known: Known]> {
+    this.undecided = [];
     for (const name of this.names().filter((one) => one.endsWith(ENDING))) {
       const path = join(this.folder, name);
       try {
@@ -124,12 +138,8 @@ export class Regressions {
     const read = readSubject(draftOf(test).with(editsOf(file, test)), test.file, test.catalogue);
     const outdated = (why = '') => new UsageError(`it does not fit this test: ${why}`);
     if (!read.ok) throw outdated(read.problems[0]?.message);
-    const model = searchedModelOf(test.scenario);
-    const own = faultsIn(test).map(({ kind }) => kind);
-    const foreign = faultsIn(read.open).find(
-      (fault) => model !== null && !own.includes(fault.kind) && !permits(model, fault),
-    );
-    if (foreign) throw outdated(`its ${foreign.kind} is not among the allowed faults`);
+    const dropped = droppedKind(read.open, file.stated, test);
+    if (dropped) throw outdated(`its ${dropped} is no longer among the test's faults`);
     return { ...file, subject: read.open };
   }
 
@@ -141,5 +151,3 @@ export class Regressions {
     return opened.ok ? opened.open : null;
   }
 }
-
-const faultsIn = ({ scenario }: Subject) => scenario.faults.map(faultOf);

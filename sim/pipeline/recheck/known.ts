@@ -1,8 +1,10 @@
 /** A past failure, in a form that outlives changes of the code. */
-import type { Violation } from '../../engine/index.ts';
+import { isEventual, type Violation } from '../../engine/index.ts';
 import { rowOf, writeFault, type Fault, type WrittenStep } from '../../faults/index.ts';
 import { tryChanged, type Subject } from '../../load/run/index.ts';
 import { removing, setting } from '../../scenario/index.ts';
+import { maskedValue } from '../../support/io/index.ts';
+import { formatDuration } from '../../support/values/index.ts';
 import { stepOf, type Trace, type TraceEvent } from '../../trace/index.ts';
 import { violationOf, withTimelineApart } from '../from-trace.ts';
 import { kindOf } from '../grouping.ts';
@@ -21,32 +23,51 @@ export interface PastFailure extends Pick<Violation, 'invariant'> {
 export interface Known extends PastFailure {
   /** Its `schedule` or its `faults` led to the violation. */
   readonly subject: Subject;
+  /** No schedule can express its steps, so runs of `subject` say nothing about it. */
+  readonly isLost?: true;
 }
+
+/** A kind has no digits, so a secret must be masked before it loses them. */
+export const maskedKindOf = (violation: Violation): string => kindOf(maskedValue(violation));
 
 /** `written` is the scenario of the trace. Null if the trace has no violation. */
 export function knownIn(trace: Trace, written: Subject): Known | null {
   const violation = violationOf(trace);
   if (violation === null) return null;
   const { seed, order } = trace.header;
-  const past = { invariant: violation.invariant, kind: kindOf(violation), seed };
+  const past = { invariant: violation.invariant, kind: maskedKindOf(violation), seed };
   const { schedule, after_schedule: after } = written.scenario;
   if (order === 'untimed' && (schedule.length === 0 || after === 'continue')) {
     const scheduled = tryChanged(written, [
       ...withNamedByzantineNodes(written.scenario),
       ...removing('faults', 'random_faults', 'lesson'),
-      ...setting({ schedule: trace.events.flatMap(stepsFor), after_schedule: 'stop' }),
+      ...setting(scheduleIn(trace, violation, written)),
     ]);
-    return { ...past, subject: scheduled ?? written };
+    return scheduled
+      ? { ...past, subject: scheduled }
+      : { ...past, subject: written, isLost: true };
   }
   const { subject, timeline } = withTimelineApart(written, seed);
   if (timeline === undefined) return { ...past, subject: written };
-  const anchors = anchorsIn(trace, timeline.faults);
+  const anchors = maskedValue(anchorsIn(trace, timeline.faults));
   return { ...past, anchors, subject: withTimeline(subject, seed, timeline) ?? written };
+}
+
+/** Progress is judged only while time passes, so such a schedule ends with the last fault. */
+function scheduleIn({ header, events }: Trace, { invariant, at }: Violation, written: Subject) {
+  const { invariants } = written.prepare(header.seed).world;
+  if (!invariants.some((one) => one.id === invariant && isEventual(one)))
+    return { schedule: events.flatMap(stepsFor), after_schedule: 'stop' };
+  const faulty = events.slice(0, events.findLastIndex(({ fault }) => fault !== undefined) + 1);
+  const duration = formatDuration(2000 * Math.ceil(at / 1000));
+  return { schedule: faulty.flatMap(stepsFor), after_schedule: 'continue', duration };
 }
 
 /** The code may have changed, so the event is named without running anything. */
 function stepsFor(event: TraceEvent): WrittenStep[] {
   const { identity, fault } = stepOf(event);
+  // A fault that hit no node has no written form.
+  if (Array.isArray(fault?.['nodes']) && fault['nodes'].length === 0) return [];
   if (fault !== undefined)
     return rowOf(fault.kind) && fault.kind !== 'end' ? [writeFault(fault as Fault)] : [];
   // The step that makes a request also delivers it.

@@ -2,10 +2,9 @@
 import { missingRules } from '../../load/run/index.ts';
 import { count } from '../../report/story/index.ts';
 import type { Failure } from '../failure.ts';
-import { kindOf } from '../grouping.ts';
 import type { Work } from '../shrink/replay.ts';
 import { settlerOf } from '../target.ts';
-import type { Known } from './known.ts';
+import { maskedKindOf, type Known } from './known.ts';
 import { nearSchedule } from './near-schedule.ts';
 import { nearTimeline } from './near-timeline.ts';
 import { Player } from './player.ts';
@@ -60,7 +59,10 @@ function* asking(known: Known, isOver: () => boolean): Work<Answer> {
     const failure = yield* near(known, runs++, player);
     if (failure === null) continue;
     const { violation } = failure;
-    if (violation.invariant === invariant && (kind === undefined || kind === kindOf(violation)))
+    if (
+      violation.invariant === invariant &&
+      (kind === undefined || kind === maskedKindOf(violation))
+    )
       return answer('still-fails', failure);
     other ??= failure;
     // The rule may have a new name.
@@ -68,21 +70,24 @@ function* asking(known: Known, isOver: () => boolean): Work<Answer> {
   }
   if (other !== null) return answer('different', other);
   if (!hasRule) return answer('no-rule');
-  return answer(isOver() ? 'cut' : player.hasTested ? 'not-found' : 'untested');
+  return answer(isOver() ? 'cut' : player.hasTested && !known.isLost ? 'not-found' : 'untested');
 }
 
-export function answerText({ invariant, subject }: Known, answer: Answer): string {
+export function answerText(known: Known, answer: Answer): string {
+  const [{ invariant }, { outcome, failure }] = [known, answer];
+  const missed = `not found in ${count(answer.runs, 'run')} near it`;
+  if (outcome === 'still-fails') return `still fails: ${invariant} is violated`;
+  if (outcome === 'not-found') return `${invariant}: ${missed}`;
+  if (failure === null) return `inconclusive: ${whyOpen(known, answer)}`;
+  const now = failure.violation.invariant;
+  return `fails differently: ${now} is violated; the saved violation of ${invariant} was ${missed}`;
+}
+
+export function whyOpen({ invariant, subject, isLost }: Known, answer: Answer): string {
   const runs = count(answer.runs, 'run');
-  const now = answer.failure?.violation.invariant;
-  const noRule = missingRules(subject.scenario)?.message ?? `${invariant} is not checked here`;
-  return {
-    'still-fails': `still fails: ${invariant} is violated`,
-    different:
-      `fails differently: ${now} is violated; ` +
-      `the saved violation of ${invariant} was not found in ${runs} near it`,
-    'not-found': `${invariant}: not found in ${runs} near it`,
-    'no-rule': `inconclusive: ${noRule}`,
-    untested: `inconclusive: none of ${runs} near it tested ${invariant}; search again`,
-    cut: `inconclusive: stopped after ${runs} near it; allow more time`,
-  }[answer.outcome];
+  if (answer.outcome === 'cut') return `stopped after ${runs} near it; allow more time`;
+  if (isLost) return 'no schedule can express the saved run; search again';
+  if (answer.outcome === 'untested')
+    return `none of ${runs} near it tested ${invariant}; check that the code still gets that far`;
+  return missingRules(subject.scenario)?.message ?? `${invariant} is not checked here; restore it`;
 }

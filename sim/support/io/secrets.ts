@@ -9,6 +9,8 @@ const ORDINARY = `true false null none localhost development production test pos
 const IN_URL = /(?<=:\/\/[^\s/:@"'`]{0,200}:)([^\s/"'`]+)@/g;
 /** The files that a report names must stay usable. */
 const FILE = /(?<=^|\s)([\w./-]+\.(?:msgpack|html|yaml))(?=\s|$)/;
+/** The bytes of a message, in a program's `describe` line and in a story. */
+const HEX = /(hex\\*": ?\\*"|(?:bytes|[kM]B) <)([\da-f ]+)(…?)/gi;
 
 /** The secrets of every project that this process has read. */
 const known = new Set<string>();
@@ -115,8 +117,12 @@ export function secretMask(
       .map((piece, index, { length }) => (index < length - 1 ? beforeCut(piece) : piece))
       .map(maskBeginnings)
       .join('…');
+  const maskHex = (whole: string, start: string, digits: string, cut: string) => {
+    const bytes = Buffer.from(digits.replaceAll(' ', ''), 'hex').toString('latin1') + cut;
+    return maskKnown(bytes) === bytes ? whole : start + MASK;
+  };
   return (text) => {
-    const parts = forms.length === 0 ? [] : text.split(FILE);
+    const parts = forms.length === 0 ? [] : text.replaceAll(HEX, maskHex).split(FILE);
     const masked = parts.map((part, index) => (index % 2 === 0 ? maskKnown(part) : part)).join('');
     return text.includes('://') ? (masked || text).replaceAll(IN_URL, `${MASK}@`) : masked || text;
   };

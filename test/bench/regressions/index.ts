@@ -48,8 +48,11 @@ async function measure(set: string, bugs: Bugs, folder: string): Promise<Row[]> 
       const [answer] = await of(subject).answers();
       sum.changes++;
       sum.red += Number(Boolean(answer?.failure));
-      sum.anew += Number(await isFoundAnew(subject, answer?.work ?? 0, sum.changes));
-      results.push(`${change} ${answer?.outcome} (${answer?.runs})`);
+      const isFound = await isFoundAnew(subject, answer?.work ?? 0, sum.changes);
+      sum.anew += Number(isFound);
+      results.push(
+        `${change} ${answer?.outcome} (${answer?.runs}${isFound ? '; also found anew' : ''})`,
+      );
     }
     const [fixed] = await of(versions.fixed).answers();
     sum.kept++;

@@ -1,0 +1,85 @@
+/** A regression must not inject a fault that its test no longer asks the code to survive. */
+import { z } from 'zod';
+import { permits, type Fault } from '../../faults/index.ts';
+import type { Subject } from '../../load/run/index.ts';
+import { faultOf, searchedModelOf } from '../../scenario/index.ts';
+
+/** A fault that a test names: in its timeline, schedule, random faults or fault model. */
+export const statedFault = z.strictObject({
+  kind: z.string(),
+  node: z.string().optional(),
+  forUs: z.int().optional(),
+});
+type Stated = z.output<typeof statedFault>;
+
+const byNode = (fault: Fault): Stated[] =>
+  'nodes' in fault && fault.nodes?.length
+    ? fault.nodes.map((node) => ({ kind: fault.kind, node }))
+    : [{ kind: fault.kind }];
+
+/** These end a fault, or are none. */
+const HARMLESS = ['heal', 'restart', 'resume', 'request'];
+
+function injectedBy(subject: Subject): Stated[] {
+  const { faults, schedule, random_faults: random } = subject.scenario;
+  const steps = schedule.length === 0 ? [] : subject.prepare('1').steps;
+  return [
+    ...faults.flatMap((entry) =>
+      byNode(faultOf(entry)).map((one) => ({ ...one, ...(entry.for && { forUs: entry.for }) })),
+    ),
+    ...steps.flatMap((step) => (step.type === 'fault' ? byNode(step.fault) : [])),
+    ...(random?.kinds ?? []).map((kind) => ({ kind })),
+  ].filter(({ kind }) => !HARMLESS.includes(kind));
+}
+
+function statedBy(test: Subject): Stated[] {
+  const allowed = Object.entries(searchedModelOf(test.scenario) ?? {}).flatMap(([name, nodes]) =>
+    nodes.map((node) => ({ kind: name === 'clock' ? 'clock-step' : name, node })),
+  );
+  return [...injectedBy(test), ...allowed];
+}
+
+/** A test may name the node by its role, so any entry of the kind counts if none has the node. */
+function sourcesOf({ kind, node }: Stated, stated: readonly Stated[]): Stated[] {
+  const alike = stated.filter((one) => one.kind === kind);
+  const exact = alike.filter((one) => one.node === node);
+  return exact.length > 0 ? exact : alike;
+}
+
+/** What the test states about the faults of this run. A search without a model adds its own. */
+export function statedFor(run: Subject, test: Subject): Stated[] {
+  const stated = statedBy(test);
+  return [...new Set(injectedBy(run).flatMap((fault) => sourcesOf(fault, stated)))];
+}
+
+/** The kind of a fault of the run that the test has dropped or shortened since `before`. */
+export function droppedKind(
+  run: Subject,
+  before: readonly Stated[],
+  test: Subject,
+): string | undefined {
+  const now = statedBy(test);
+  const remains = ({ kind, node, forUs = Infinity }: Stated) =>
+    now.some(
+      (one) =>
+        one.kind === kind &&
+        (one.node ?? node) === (node ?? one.node) &&
+        (one.forUs ?? Infinity) >= forUs,
+    );
+  const dropped = injectedBy(run).find((fault) => {
+    const sources = sourcesOf(fault, before);
+    return sources.length > 0 && !sources.some(remains);
+  });
+  return (dropped ?? outsideModel(run, test))?.kind;
+}
+
+function outsideModel(run: Subject, test: Subject): Fault | undefined {
+  const model = searchedModelOf(test.scenario);
+  if (model === null) return undefined;
+  // A torn write ends in a crash.
+  const crash = [...(model.crash ?? []), ...(model['torn-write'] ?? [])];
+  const own = injectedBy(test).map(({ kind }) => kind);
+  return run.scenario.faults
+    .map(faultOf)
+    .find((fault) => !own.includes(fault.kind) && !permits({ ...model, crash }, fault));
+}
