@@ -1,0 +1,23 @@
+/** The README's way into a project, and the commands of its table. */
+import { expect, test } from 'vitest';
+import { blocks, checkout, Project, tarball } from './project.ts';
+
+const project = new Project();
+const rows = checkout.read('README.md').match(/(?<=^\| \[.*\) \| `)[^`]+/gm) ?? [];
+const schism = (row: number, code = 0) => project.run(`npx --no schism ${rows[row]}`, code);
+
+test('the installed package runs, searches, replays and teaches as the README says', async () => {
+  for (const line of blocks('README.md', 'sh')[1]?.trim().split('\n') ?? [])
+    await project.run(line.replace(/\/path\/to\/\S+/, tarball));
+  expect(await schism(0)).toContain('The network splits');
+  expect(await schism(1, 1)).toContain('raft/leader-completeness');
+  expect(await schism(2)).toContain('the same run');
+  expect(await schism(3)).toContain('stages');
+  // The examples of the help run these two, with a service and a Raft.
+  expect(rows.slice(4).map((row) => row.split(' ')[0])).toEqual(['try', 'maelstrom']);
+});
+
+test('the manual names the tarball of this version', async () => {
+  const named = await checkout.run("git grep -ohE 'schism-[0-9.]+tgz' README.md docs");
+  expect([...new Set(named.trim().split('\n'))]).toEqual([tarball.split('/').at(-1)]);
+});
