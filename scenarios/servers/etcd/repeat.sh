@@ -1,0 +1,46 @@
+#!/usr/bin/env bash
+# Repeats a bug on one real etcd, without Schism. It needs curl.
+# Usage: [PORT=23790] bash repeat.sh refused-write|equal-hashes|watch-resumable|watch-bookmarkable [ETCD]
+set -u
+etcd=${2:-etcd} url=http://127.0.0.1:${PORT:=23790} data=$(mktemp -d)
+trap 'stop; rm -r "$data"' EXIT
+
+post() { curl -sN -m 2 "$url/v3/$1" -d "$2" | sed -E 's/"(cluster|member)_id":"[0-9]+",//g' | grep .; }
+stop() { kill -9 "$pid" && wait "$pid"; } 2>/dev/null
+start() {
+  "$etcd" --data-dir "$data" --listen-client-urls "$url" --advertise-client-urls "$url" \
+    --listen-peer-urls "http://127.0.0.1:$((PORT + 1))" "$@" 2>/dev/null &
+  pid=$!
+  for _ in {1..50}; do post kv/range "{$a}" >/dev/null && return || sleep 0.2; done
+  echo "$etcd does not start" && exit 1
+}
+puts() { for _ in $(seq "$1"); do post kv/put "{$a}" >/dev/null; done; }
+a='"key":"YQ=="' b='"key":"Yg=="'
+
+case ${1:-} in
+refused-write)
+  start --backend-batch-interval 10s && puts 2 && post kv/compaction '{"revision":3,"physical":true}'
+  post kv/txn '{"success":[{"request_range":{'"$a"',"revision":2}},{"request_put":{'"$b"'}}]}'
+  echo 'The transaction has failed, so b should not exist after a kill:'
+  stop
+  start && post kv/range "{$b}"
+  ;;
+equal-hashes)
+  start --experimental-compaction-batch-limit 1 && puts 30 && post kv/deleterange "{$a}"
+  puts 1 && post kv/deleterange "{$a}" && post kv/compaction '{"revision":33}'
+  echo 'The hashes during and after the compaction should be equal:'
+  for _ in 1 2; do post maintenance/hashkv '{"revision":34}' && sleep 1; done
+  ;;
+watch-resumable)
+  start && puts 1 && post kv/deleterange "{$a}" && puts 1
+  post kv/compaction '{"revision":3,"physical":true}'
+  echo 'The first event should be the DELETE of revision 3:'
+  post watch '{"create_request":{'"$a"',"start_revision":3}}'
+  ;;
+watch-bookmarkable)
+  start && puts 1
+  echo 'No progress notice (watch_id -1) should come before the event:'
+  post watch '{"create_request":{'"$a"',"start_revision":2}} {"progress_request":{}}'
+  ;;
+*) trap - EXIT && rmdir "$data" && sed -n 3p "$0" && exit 2 ;;
+esac
