@@ -15,7 +15,7 @@ export interface Bug {
   /** Tells it from other bugs that break this rule, by the violation's message and facts. */
   readonly shows?: RegExp;
   readonly build: keyof typeof builds;
-  readonly fixed?: keyof typeof builds;
+  readonly fixed?: keyof typeof builds | undefined;
 }
 
 const etcd = {
@@ -29,7 +29,7 @@ export const bugs: readonly Bug[] = [
   { ...single, name: 'etcd 14370', rule: 'always/revisions-grow', build: 'etcd 3.4.16' },
   { ...etcd, name: 'etcd 15220', rule: 'always/watch-bookmarkable' },
   { ...etcd, name: 'etcd 15247', rule: 'always/lease-lasts' },
-  { ...etcd, name: 'etcd 18667', rule: 'always/refused-write' },
+  { ...etcd, name: 'etcd 18667', rule: 'always/refused-write', fixed: undefined },
   {
     ...single,
     name: 'etcd 18810',
