@@ -41,9 +41,7 @@ export interface ProgramOptions {
   readonly under_test?: boolean | { readonly known: readonly string[] };
   /** Its working directory, relative to the test. */
   readonly cwd?: string;
-  /**
-   * Aliases for its host. With `'localhost'`, other programs reach it on their loopback address.
-   */
+  /** Aliases for its host. With `'localhost'`, others reach it on their loopback address. */
   readonly hosts?: readonly string[];
   /** How many machines run it; default 1. Two workers are the hosts worker-1 and worker-2. */
   readonly count?: number;
