@@ -1,10 +1,12 @@
 // Mistakes that show only with a fault at one file call. Arguments: a part, and right or wrong.
 #include <fcntl.h>
+#include <linux/aio_abi.h>
 #include <netinet/in.h>
 #include <pthread.h>
 #include <stdlib.h>
 #include <string.h>
 #include <sys/mman.h>
+#include <sys/syscall.h>
 #include <time.h>
 #include <unistd.h>
 
@@ -54,9 +56,25 @@ static void save_in_thread(void) {
   exit(!is_saved);
 }
 
+// A submitted write is durable only if it asks for a sync, and its event has arrived.
+static void save_with_aio(void) {
+  char byte = 0;
+  file = open("/data/log", O_RDWR | O_CREAT, 0600);
+  if (access("/data/saved", F_OK) == 0) exit(read(file, &byte, 1) != 1 || byte != 'x');
+  aio_context_t context = 0;
+  struct io_event event;
+  struct iocb request = {.aio_lio_opcode = IOCB_CMD_PWRITE, .aio_fildes = file, .aio_buf = (long)"x",
+                         .aio_nbytes = 1, .aio_rw_flags = is_right ? RWF_DSYNC : 0}, *list = &request;
+  syscall(SYS_io_setup, 1, &context), syscall(SYS_io_submit, context, 1L, &list);
+  if (is_right && syscall(SYS_io_getevents, context, 0L, 1L, &event, 0L) != 0) exit(2);
+  syscall(SYS_io_getevents, context, 1L, 1L, &event, 0L);
+  fsync(creat("/data/saved", 0600)), fsync(open("/data", O_RDONLY)), pause();
+}
+
 int main(int count, char **args) {
   part = args[1], is_right = strcmp(args[2], "right") == 0;
   if (strstr(part, "sync")) save_in_thread();
+  if (IS("aio")) save_with_aio();
   if (IS("start")) identify();
   int server = socket(AF_INET, SOCK_STREAM, 0);
   bind(server, (void *)&(struct sockaddr_in){AF_INET, htons(80)}, sizeof(struct sockaddr_in));

@@ -13,7 +13,7 @@ import { isSkipped, missingC } from './nodes.ts';
 // prettier-ignore
 const parts = [
   'files', 'folders', 'pipes', 'polling', 'sockets', 'signals', 'timers', 'threads', 'processes',
-  'memory', 'machine', 'disk', 'tcp', 'udp', 'local', 'corners',
+  'memory', 'machine', 'disk', 'tcp', 'udp', 'local', 'corners', 'aio',
 ];
 const ABSENT_CALLS = support.flatMap(({ level, names }) => (level === 'absent' ? names : []));
 const program = join(temporaryFolder(), 'calls');

@@ -56,6 +56,15 @@ describe.skipIf(isSkipped('system calls', missingC))('faults at file calls (seed
     expect(await run(scenario({ args: [part, 'wrong'] }, { machine: 'mild' }))).toBe(0);
   });
 
+  test('a power cut keeps a submitted write only if it was synced', async () => {
+    const faults = [{ at: '100ms', crash: 'node', for: '1ms' }];
+    const runs = async (version: string) => {
+      const file = scenario({ args: ['aio', version] }, { faults });
+      return (await cli(['run', file, '--seed=1', '--runs=10', '-j', '1'])).code;
+    };
+    expect([await runs('wrong'), await runs('right')]).toEqual([1, 0]);
+  });
+
   test('a call that never comes is inconclusive, and a stall needs a length', async () => {
     const withFailpoint = (file: string, effect: string) => {
       const faults = [{ at: '1s', failpoint: { nodes: 'node', before: 'write', file, effect } }];

@@ -6,7 +6,7 @@ import type { Calls, Thread } from '../kernel.ts';
 const EFD_SEMAPHORE = 1;
 const LARGEST = 0xffff_ffff_ffff_fffen;
 
-class EventFile extends BaseFile {
+export class EventFile extends BaseFile {
   readonly hasNoData = true;
   private count: bigint;
   private readonly isSemaphore: boolean;
@@ -27,7 +27,7 @@ class EventFile extends BaseFile {
     kernel.hasChanged = true;
     return bytes;
   }
-  override write({ kernel }: Thread, bytes: Buffer): number {
+  override write({ kernel }: Pick<Thread, 'kernel'>, bytes: Buffer): number {
     if (bytes.length !== 8 || bytes.readBigUInt64LE() > LARGEST) return E.INVAL;
     if (this.count + bytes.readBigUInt64LE() > LARGEST) return E.AGAIN;
     this.count += bytes.readBigUInt64LE();

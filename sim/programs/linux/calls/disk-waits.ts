@@ -8,6 +8,7 @@ import { mappingAt } from '../files/mappings.ts';
 import { locate } from '../files/tree.ts';
 import { wakeMonitors } from '../go-monitor.ts';
 import { WAITS, type Handler, type Result, type Thread } from '../kernel.ts';
+import { requestAt } from './aio.ts';
 import { pathAt } from './paths.ts';
 
 /** Null if the call does not reach the disk. */
@@ -54,6 +55,12 @@ const PLACES: Readonly<Record<string, PlaceOf>> = {
     if (mapping === undefined || disks.inodeOf(kernel.disk, mapping.inode).tmpfs) return null;
     return ['sync', mapping.path];
   },
+  /** The first request stands for all. */
+  io_submit(thread, _context, count, list) {
+    const { process } = thread;
+    const first = count > 0 ? requestAt(process, process.memory.readWord(list)) : null;
+    return first?.kind ? ofDescriptor(first.kind)(thread, first.descriptor, 0, 0, 0, 0, 0) : null;
+  },
   ftruncate: ofDescriptor('truncate'),
   truncate: (thread, name) => ofName('truncate', thread, AT.FDCWD, name),
   openat: ofOpen,
@@ -94,14 +101,14 @@ export function withDiskWaits(name: string, handler: Handler | undefined): Handl
     // The node ends after this step. Until then the other threads go on, and may reply too early.
     if (hit && hit.effect !== 'fail') return waitForDisk(thread);
     if (hit) world.hasDiskError = true;
-    if (hit && hit.before !== 'sync') return E.IO;
-    // A sync that fails also drops its pages.
+    if (hit && hit.before !== 'sync' && name !== 'io_submit') return E.IO;
+    // A sync that fails also drops its pages. A submitted request fails in its event.
     if (hit) kernel.diskError = 'EIO';
     try {
       const count = syncs.length;
       const result = handler(thread, a, b, c, d, e, f);
       const last = syncs.length > count && syncs.at(-1);
-      if (!last || typeof result !== 'number') return result;
+      if (!last || last.completion || typeof result !== 'number') return result;
       last.caller = { thread, result };
       return waitForDisk(thread);
     } finally {

@@ -2,6 +2,7 @@
 import { E } from '../abi.ts';
 import { callNumber } from '../call-names.ts';
 import type { Calls, Handler } from '../kernel.ts';
+import { aioCalls } from './aio.ts';
 import { childCalls } from './children.ts';
 import { counterCalls } from './counters.ts';
 import { descriptorCalls } from './descriptors.ts';
@@ -27,7 +28,7 @@ import { timerCalls } from './timers.ts';
 export const implemented = Object.assign({},
   childCalls, counterCalls, descriptorCalls, fileCalls, futexCalls, lockCalls, memoryCalls,
   nameCalls, pollCalls, processCalls, signalCalls, socketCalls, statusCalls, systemCalls, timeCalls,
-  timerCalls, messageCalls, socketOptionCalls,
+  timerCalls, messageCalls, socketOptionCalls, aioCalls,
 ) as Calls;
 
 /** By the number of the call. */

@@ -34,6 +34,7 @@ const CAVEATS = {
     close_range: '`CLOSE_RANGE_UNSHARE`',
     renameat2: 'flags other than `RENAME_NOREPLACE`',
     'preadv2 pwritev2': 'flags other than `RWF_NOWAIT`, `RWF_DSYNC` and `RWF_SYNC`',
+    io_submit: 'polls, priorities, pipes and sockets; `RWF_NOWAIT` for a buffered write',
     getpriority: 'the priority of a group or a user',
     'socket bind connect': 'families other than IP, Unix and netlink; the events of netlink',
     'sendto sendmsg sendmmsg': 'broadcast, multicast, urgent data; control data but `SCM_RIGHTS`',
@@ -54,6 +55,8 @@ const CAVEATS = {
     clock_gettime: 'processor time is the monotonic time',
     'clock_nanosleep timer_settime timerfd_settime': 'a jump of the clock changes no wait',
     sigaltstack: '`SS_AUTODISARM` is `EINVAL`, as in older kernels',
+    'io_setup io_getevents io_destroy':
+      'a request completes at once, or when its sync ends; the queue has no limit, and no ring',
     listen: 'the queue has no limit',
     'getsockopt setsockopt': 'some options have no effect; an unknown one is inconclusive',
     recvmmsg: 'it waits only for its first message',

@@ -32,9 +32,10 @@ function beginSync(kernel: Kernel, covered: Covered): void {
   }
 }
 
-export function endSync({ syncs, disk }: Kernel): void {
-  const { covered, caller } = syncs.shift() ?? {};
-  if (covered !== undefined) disks.makeDurable(disk, covered);
+export function endSync(kernel: Kernel): void {
+  const { covered, caller, completion } = kernel.syncs.shift() ?? {};
+  if (covered !== undefined) disks.makeDurable(kernel.disk, covered);
+  completion?.post(kernel);
   if (caller?.thread.waitsFor === 'disk') finish(caller.thread, caller.result);
 }
 

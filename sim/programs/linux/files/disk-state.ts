@@ -1,12 +1,21 @@
 /** The part of a kernel's state that concerns its disk. */
 import type { Covered, Disk, Moment } from '../../machine/index.ts';
 
+interface Sync<Thread> {
+  covered: Covered;
+  caller?: { thread: Thread; result: number };
+  /** For a request of `io_submit`, which has no thread that waits. */
+  completion?: { post(kernel: DiskState<Thread>): void };
+}
+
 export interface DiskState<Thread> {
   readonly disk: Disk;
   diskError: Moment['diskError'];
   failpoints?: Moment['failpoints'];
   /** Those in flight, oldest first. Null for one whose thread has gone on. */
-  readonly syncs: ({ covered: Covered; caller?: { thread: Thread; result: number } } | null)[];
+  readonly syncs: (Sync<Thread> | null)[];
+  /** The contexts of `io_setup`, each with the events that have not been fetched. */
+  aio?: { id: number; pid: number; inFlight: number; events: Buffer[] }[];
   /** The program has not seen yet that its disk is full, so one write may get the last blocks. */
   isFilling: boolean;
   /** By the paths of the folders that it has listed. */

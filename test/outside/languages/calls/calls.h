@@ -45,5 +45,5 @@ void catch(int signal, int flags);   // counts in `handled`, and keeps the detai
 void interrupt_often(int is_on);     // SIGALRM every 5 ms, caught without SA_RESTART
 void ended(int pid);
 long now_ms(void);
-void files(void), folders(void), pipes(void), polling(void), sockets(void), signals(void), timers(void), corners(void);
+void files(void), folders(void), pipes(void), polling(void), sockets(void), signals(void), timers(void), corners(void), aio(void);
 void threads(void), processes(void), memory(void), machine(void), disk(void), tcp(void), udp(void), local(void);
