@@ -61,7 +61,8 @@ describe.skipIf(lacks('mariadbd'))('MariaDB', () => {
     await simulate({
       programs: { db: { run, count: 2 }, app: { run: './mysql-writer.ts', ready: { port: 80 } } },
       setup: 'node mysql-writer.ts setup',
-      async finally({ 'db-2': replica }) {
+      async finally({ 'db-1': primary, 'db-2': replica }) {
+        expect(await primary?.query('SELECT @@sync_binlog AS n')).toEqual([{ n: 1 }]);
         read.push(await replica?.query('SELECT * FROM t WHERE word = ? ORDER BY n', ["ä'?"]));
       },
       ...calm,

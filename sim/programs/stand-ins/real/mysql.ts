@@ -91,8 +91,13 @@ function replicaSql(node: ServerNode<Options>): string[] {
 
 function configOf(node: ServerNode<Options>): string[] {
   const { host, hosts, options } = node;
-  const gtid = isMaria(node) ? [] : ['gtid_mode = ON', 'enforce_gtid_consistency = ON'];
-  const replication = [`server_id = ${hosts.indexOf(host) + 1}`, 'log_bin = binlog', ...gtid];
+  // After a power cut, MariaDB fetches its relay log again by itself.
+  const gtid = isMaria(node)
+    ? []
+    : ['gtid_mode = ON', 'enforce_gtid_consistency = ON', 'relay_log_recovery = ON'];
+  // Recovery rolls back a commit that the binary log lacks, and MariaDB's default is not to sync.
+  const log = ['log_bin = binlog', 'sync_binlog = 1'];
+  const replication = [`server_id = ${hosts.indexOf(host) + 1}`, ...log, ...gtid];
   return [
     '[client]',
     'socket = /data/mysql.sock',
