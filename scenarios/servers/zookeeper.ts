@@ -1,14 +1,19 @@
 /** ZooKeeper from Debian. `count` servers form one ensemble. */
 import type { Server } from 'schism/stand-ins';
 
-const JARS = ['zookeeper', 'slf4j-simple'].map((name) => `/usr/share/java/${name}.jar`);
+const JARS = `zookeeper zookeeper-jute slf4j-api slf4j-simple metrics-core snappy-java commons-io
+  netty-handler netty-transport netty-common netty-buffer`
+  .split(/\s+/)
+  .map((name) => `/usr/share/java/${name}.jar`);
+/** The optimising compiler costs more than it gains in runs this short. */
+const FLAGS = ['-Xmx128m', '-XX:+UseSerialGC', '-XX:TieredStopAtLevel=1'];
 const MAIN = 'org.apache.zookeeper.server.quorum.QuorumPeerMain';
 
 export const server: Server = {
   executables: ['/usr/bin/java'],
   install: 'apt-get install zookeeper',
   start: ({ host, hosts }) => ({
-    args: ['-Xmx128m', '-XX:+UseSerialGC', '-cp', JARS.join(':'), MAIN, '/data/zoo.cfg'],
+    args: [...FLAGS, '-cp', JARS.join(':'), MAIN, '/data/zoo.cfg'],
     files: {
       '/data/myid': String(hosts.indexOf(host) + 1),
       '/data/zoo.cfg': [
@@ -19,4 +24,6 @@ export const server: Server = {
     },
     ready: [{ port: 2181, send: 'srvr', expect: /Mode: (?:leader|follower|standalone)/ }],
   }),
+  hidesPeers: true,
+  logLine: (line) => /(?:LEADING|FOLLOWING) - LEADER ELECTION TOOK.*/.exec(line)?.[0] ?? null,
 };
