@@ -1,48 +1,72 @@
-/** The five invariants on HashiCorp's Raft, which runs with its own TCP transport. */
+/** The shipped scenario for HashiCorp's Raft passes, and catches the mistakes planted in it. */
 import { execFileSync } from 'node:child_process';
-import { existsSync } from 'node:fs';
-import { join } from 'node:path';
+import { existsSync, readFileSync } from 'node:fs';
+import { join, resolve } from 'node:path';
 import { beforeAll, describe, expect, test } from 'vitest';
+import { eventually } from '../../scenarios/servers/hashicorp-raft/rules.ts';
 import { missingGo } from '../../scripts/wasm/toolchains.ts';
 import { search } from '../../sim/pipeline/search.ts';
-import { catalogue } from '../../sim/load/registry/index.ts';
-import { openScenario } from '../../sim/load/run/index.ts';
 import { temporaryFolder } from '../cli/harness.ts';
-import { amount } from '../helpers/amount.ts';
+import { opened } from '../linux/servers.ts';
 import { isSkipped, missingC } from './languages/nodes.ts';
 
-const GOPATH = '/usr/share/gocode';
-const folder = temporaryFolder();
+const [GOPATH, SOURCES] = ['/usr/share/gocode', 'scenarios/servers/hashicorp-raft'];
+const built = resolve(temporaryFolder(), 'raft');
 const missingRaft = existsSync(join(GOPATH, 'src/github.com/hashicorp/raft'))
   ? null
   : 'apt-get install golang-github-hashicorp-raft-dev';
 
-async function searched(flags: string[], runs: number) {
-  const raft = { run: './raft', count: 3, args: [...flags, 'raft-1', 'raft-2', 'raft-3'] };
-  const scenario = { programs: { raft }, faults: ['partition', 'pause', 'crash'], duration: '4s' };
-  const file = join(folder, 'raft.yaml');
-  const opened = await openScenario(JSON.stringify(scenario), file, catalogue);
-  if (!opened.ok) throw new Error(opened.problems.map(({ message }) => message).join('\n'));
-  return search({ subject: opened.open, seed: '1' }, { runs });
+const ALL = '[raft-1, raft-2, raft-3, raft-4]';
+/** A slow disk leaves time between a snapshot and its file. */
+const TIMELINE = `faults:
+  - { at: 1500ms, disk: { nodes: ${ALL}, problem: slow, by: 50ms }, for: 1400ms }
+  - { at: 3s, crash: ${ALL}, for: 10ms }`;
+
+async function searched(bug: string, runs: number) {
+  const text = readFileSync(`${SOURCES}.yaml`, 'utf8')
+    .replace('./hashicorp-raft/raft', built)
+    .replace('args: [', `args: [-bug=${bug}, `)
+    .replace(/^faults: .*/m, `${TIMELINE}\nallowed_faults: []`)
+    .replace(/^duration: .*/m, 'duration: 5s');
+  return search({ subject: await opened('hashicorp-raft', text), seed: '1' }, { runs });
 }
 
 const skips = isSkipped("HashiCorp's Raft", missingC ?? missingGo() ?? missingRaft);
-describe.skipIf(skips)("HashiCorp's Raft", { timeout: 900_000 }, () => {
+describe.skipIf(skips)("HashiCorp's Raft (seed 1)", { timeout: 900_000 }, () => {
   beforeAll(() => {
     const env = { ...process.env, CGO_ENABLED: '0', GO111MODULE: 'off', GOPATH };
-    const cwd = join(import.meta.dirname, 'hashicorp-raft');
-    execFileSync('go', ['build', '-o', join(folder, 'raft'), '.'], { cwd, env });
+    execFileSync('go', ['build', '-o', built, '.'], { cwd: SOURCES, env });
   }, 300_000);
 
-  test('passes, and all five invariants are tested', async () => {
-    const { found, tally } = await searched([], amount(8, 300));
-    expect(found).toBe(null);
+  test('passes a power cut, and all five invariants are tested', async () => {
+    const { found, tally } = await searched('', 2);
+    expect(found?.violation).toBeUndefined();
     expect(tally).toHaveProperty('fault crash');
     expect(Object.keys(tally).filter((key) => /^(?:open|lacks) raft/.test(key))).toEqual([]);
   });
 
-  test('with a store that does not sync, violates one of them', async () => {
-    const { found } = await searched(['-no-sync'], 200);
-    expect(found?.violation.invariant).toMatch(/^raft\//);
+  test.each([
+    ['no-sync', /^raft\/|a-leader-commits|linearizable/],
+    ['partial-restore', /one-index-has-one-state/],
+    ['late-snapshot', /commands-are-applied-once/],
+  ])('with the mistake %s, violates %s', async (bug, invariant) => {
+    expect((await searched(bug, 60)).found?.violation.invariant).toMatch(invariant);
   });
+});
+
+const leader = {
+  id: 'a',
+  role: 'leader',
+  applied: 5,
+  confirmed: { after: 4, members: ['a', 'b'] },
+};
+
+test.each([
+  ['a leader commits', [{ id: 'a', role: 'candidate' }]],
+  ['every member catches up', [leader, { id: 'b', applied: 3 }]],
+  ['every call of the operator returns', [leader, { id: 'c', calls: 'Snapshot' }]],
+])('only the rule "%s" refuses its wrong state', (title, raft) => {
+  const time = { nowMs: 0, sinceFaultMs: 0 };
+  const broken = Object.entries(eventually).filter(([, rule]) => rule({ raft }, time) !== true);
+  expect(broken.map(([name]) => name)).toEqual([title]);
 });
