@@ -6,6 +6,7 @@
 import { MICROSECOND, POLL } from './abi.ts';
 import { callNumber } from './call-names.ts';
 import { blocks, QUICK_POLLS } from './calls/descriptors.ts';
+import { Epoll } from './files/epoll.ts';
 import { Output } from './files/output.ts';
 import { mayPauseAround, pausesAtPrints } from './interruptions/pauses.ts';
 import { tracing, type Process, type Thread } from './kernel.ts';
@@ -20,6 +21,11 @@ const EPOLL_PWAIT = callNumber('epoll_pwait');
 
 const isOutput = ({ descriptors }: Process, descriptor: number): boolean =>
   descriptors.get(descriptor)?.file instanceof Output;
+
+function hasIdleEpoll({ descriptors, lastEpoll }: Process): boolean {
+  const file = descriptors.get(lastEpoll)?.file;
+  return file instanceof Epoll && file.isIdle;
+}
 
 /** Event loops read a socket until that fails. */
 function hasDrainedSocket({ process, call }: Thread): boolean {
@@ -57,8 +63,8 @@ export function foresee(
   if (isUndisturbed(thread)) {
     if (isOutput(process, 1) && isCalm(WRITE)) kinds |= KIND.STDOUT;
     if (!isTested && isOutput(process, 2)) kinds |= KIND.STDERR;
-    if (process.lastEpoll >= 0 && isCalm(EPOLL_PWAIT)) kinds |= KIND.IDLE_POLL;
+    if (hasIdleEpoll(process) && isCalm(EPOLL_PWAIT)) kinds |= KIND.IDLE_POLL;
     if (hasDrainedSocket(thread) && isCalm(READ)) kinds |= KIND.EMPTY_READ;
   }
-  process.memory.foresee(kinds, calls, until, callTime, call[1] as number);
+  process.memory.foresee(kinds, calls, until, callTime, call[1] as number, process.lastEpoll);
 }

@@ -171,8 +171,9 @@ export class Stepper {
     else if (slot !== this.slot || result !== report.word(WORD.answer)) throw unforeseen();
   }
 
-  foresee(kinds: number, calls: number, until: number, callTime: number, socket: number): void {
-    this.command(FORESEE, kinds, calls, until, callTime, socket);
+  /** `fields`: those of `struct foresight`. */
+  foresee(...fields: readonly number[]): void {
+    this.command(FORESEE, ...fields);
   }
 
   /**

@@ -28,6 +28,8 @@ function eventsOf({ file, events, reported }: Watch): number {
   return readyFor(file, events | ALWAYS);
 }
 
+const notifies = (file: OpenFile): file is BaseFile => file instanceof BaseFile && file.notifies;
+
 export class Epoll extends BaseFile {
   readonly watches = new Map<number, Watch>();
   /** The watches that may have an event, in the order in which they are reported. */
@@ -50,10 +52,16 @@ export class Epoll extends BaseFile {
     this.awake.delete(watch);
     if (watch.file instanceof BaseFile) watch.file.sleepers.delete(watch);
   }
+  /** A poll would find nothing and change nothing. A file that does not notify is always awake. */
+  get isIdle(): boolean {
+    for (const watch of this.awake)
+      if (watch.file.users === 0 || notifies(watch.file) || eventsOf(watch) !== 0) return false;
+    return true;
+  }
   /** At most `most` events, as `epoll_wait` writes them. */
   collect(most: number): Buffer {
     const { awake } = this;
-    if (awake.size === 0) return NONE;
+    if (this.isIdle) return NONE;
     const bytes = Buffer.allocUnsafe(EVENT_SIZE * Math.min(most, awake.size));
     let at = 0;
     let left = awake.size;
@@ -70,7 +78,7 @@ export class Epoll extends BaseFile {
       }
       if (file.users === 0 || (events !== 0 && (watch.events & ONESHOT) !== 0)) continue;
       const mayRest = events === 0 || (watch.events & EDGE) !== 0;
-      if (mayRest && file instanceof BaseFile && file.notifies) file.sleepers.add(watch);
+      if (mayRest && notifies(file)) file.sleepers.add(watch);
       // The others come first next time.
       else awake.add(watch);
     }
@@ -89,7 +97,7 @@ export class Epoll extends BaseFile {
   }
 }
 
-/** The descriptor of an epoll that has no event, or -1. The stepper answers a poll of it itself. */
+/** An epoll with no file awake, or -1. The stepper does not even report the first poll of it. */
 export function quietEpoll({ descriptors, lastEpoll }: Process): number {
   const file = descriptors.get(lastEpoll)?.file;
   return file instanceof Epoll && file.awake.size === 0 ? lastEpoll : -1;

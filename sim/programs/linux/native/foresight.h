@@ -3,7 +3,7 @@
 enum { FREE_PRINT = 1, STDOUT = 2, STDERR = 4, IDLE_POLL = 8, EMPTY_READ = 16 };
 enum { EAGAIN = 11, MOST_WAITING_BYTES = 16384 };
 
-static struct foresight { long kinds, calls, until, call_time, drained_socket; } foreseen;
+static struct foresight { long kinds, calls, until, call_time, drained_socket, idle_epoll; } foreseen;
 
 // The vDSO's clocks and the traps count from the start of a turn.
 static void begin_turn(void) {
@@ -13,8 +13,8 @@ static void begin_turn(void) {
 }
 
 // Event loops poll without waiting before they wait. The driver names an epoll that has no event.
-static int is_idle_poll(long what, const greg_t *r) {
-  return what == SYS_epoll_pwait && quiet_epoll >= 0 && (int)r[REG_RDI] == quiet_epoll && (int)r[REG_RDX] > 0 &&
+static int is_idle_poll(long what, const greg_t *r, long epoll) {
+  return what == SYS_epoll_pwait && epoll >= 0 && (int)r[REG_RDI] == epoll && (int)r[REG_RDX] > 0 &&
          (int)r[REG_R10] == 0 && r[REG_R8] == 0;
 }
 
@@ -24,7 +24,7 @@ static int kind_of(long what, const greg_t *r) {
     return descriptor == 1 ? STDOUT : descriptor != 2 ? 0 : is_tested ? FREE_PRINT : STDERR;
   if (what == SYS_read && descriptor == (int)foreseen.drained_socket && r[REG_RSI] >= LOWEST_ADDRESS && r[REG_RDX] > 0)
     return EMPTY_READ;
-  return is_idle_poll(what, r) ? IDLE_POLL : 0;
+  return is_idle_poll(what, r, foreseen.idle_epoll) ? IDLE_POLL : 0;
 }
 
 // Does what the driver's commands would do. Returns whether the call in the report was foreseen.

@@ -178,7 +178,7 @@ static void obey(void) {
       adopt_traps(given[0]);
       break;
     case FORESEE:
-      foreseen = (struct foresight){given[0], given[1], given[2], given[3], given[4]};
+      foreseen = (struct foresight){given[0], given[1], given[2], given[3], given[4], given[5]};
       break;
     case CONTINUE:
       return;
@@ -312,7 +312,7 @@ static void on_signal(int signal, siginfo_t *info, ucontext_t *context) {
   if (signal == SIGSYS) r[REG_R11] = r[REG_EFL];
   ticks = watch.steps_left = 0;
   // The first such poll of a turn is never reported.
-  if (!has_polled && is_idle_poll(what, r)) {
+  if (!has_polled && is_idle_poll(what, r, quiet_epoll)) {
     r[REG_RAX] = 0, has_polled = 1, now += CALL_NS;
     return;
   }

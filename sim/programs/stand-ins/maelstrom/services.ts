@@ -25,7 +25,9 @@ const unsupported = ({ type }: Body) => error(10, `unsupported request type ${St
 
 /** JSON with sorted keys, so that equal values have equal text. */
 function canonical(value: unknown): string {
-  return JSON.stringify(value ?? null, (_, part: unknown) =>
+  const text = JSON.stringify(value ?? null);
+  if (!text.includes('{')) return text;
+  return JSON.stringify(value, (_, part: unknown) =>
     typeof part === 'object' && part !== null && !Array.isArray(part)
       ? Object.fromEntries(Object.entries(part).sort(([a], [b]) => (a < b ? -1 : 1)))
       : part,
