@@ -34,6 +34,11 @@ const benches: Readonly<Record<string, Bench>> = {
     what: 'how soon the default search finds each mutant',
     run: async () => (await import('./mutants.ts')).mutantsBench(),
   },
+  strategies: {
+    what: 'what the default search loses without each of its strategies',
+    onRequest: true,
+    run: async () => (await import('./strategies/index.ts')).strategiesBench(values),
+  },
   'held-out': {
     what: 'how many known or fresh protocol bugs the default search finds',
     onRequest: true,
@@ -172,6 +177,8 @@ const { values, positionals } = parseArgs({
     runs: { type: 'string' },
     seed: { type: 'string' },
     against: { type: 'string' },
+    // For `strategies`, which also takes `only` and `seed`.
+    work: { type: 'string' },
   },
   allowPositionals: true,
 });
