@@ -3,7 +3,7 @@
  * that is missing something broadcasts its progress and resends its own messages.
  */
 import type { NodeId } from '../../sim/engine/index.ts';
-import type { PbftEffects, PbftMessage, Status } from './messages.ts';
+import type { PbftEffects, Status } from './messages.ts';
 import { fetchBatches } from './state-transfer.ts';
 import type { PbftRules } from './rules.ts';
 import { broadcast, primaryOf, slotAt, type PbftState } from './state.ts';
@@ -83,11 +83,10 @@ function repeatSlots(state: PbftState, to: NodeId, executed: number, effects: Pb
   for (let sequence = executed + 1; sequence <= last; sequence++) {
     const { prePrepare, batch, prepares, commits } = slotAt(state, sequence);
     if (prePrepare === null || prePrepare.view !== state.view) continue;
-    const said: PbftMessage[] = [];
     if (batch !== null && to !== primaryOf(state, state.view)) {
-      said.push({ type: 'PrePrepare', ...prePrepare, batch });
+      effects.send(to, { type: 'PrePrepare', ...prePrepare, batch });
     }
-    said.push(...[...prepares, ...commits].filter(({ replica }) => replica === state.self));
-    for (const message of said) effects.send(to, message);
+    for (const vote of prepares) if (vote.replica === state.self) effects.send(to, vote);
+    for (const vote of commits) if (vote.replica === state.self) effects.send(to, vote);
   }
 }

@@ -56,8 +56,6 @@ export function pick<T extends object>(value: T, fields: readonly string[]): Par
 export function deepFreeze<T>(value: T): T {
   if (typeof value !== 'object' || value === null || Object.isFrozen(value)) return value;
   if (isForkable(value)) return value;
-  for (const field of Object.keys(value)) {
-    deepFreeze((value as Record<string, unknown>)[field]);
-  }
+  for (const part of Object.values(value)) deepFreeze(part);
   return Object.freeze(value);
 }

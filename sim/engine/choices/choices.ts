@@ -263,7 +263,7 @@ export class Choices implements Enabled {
     ends[ChoiceClass.timeline] = total;
     if (bounds !== null && this.world.adversary !== null) {
       let count = 0;
-      this.sent.forEach((n, node) => (count += this.world.isByzantine(node) ? n : 0));
+      for (let i = 0; i < nodes; i++) if (this.world.isByzantine(i)) count += this.sent[i] ?? 0;
       total += bounds.count(ChoiceClass.lie, count);
     }
     ends[ChoiceClass.lie] = total;
