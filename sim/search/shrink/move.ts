@@ -111,12 +111,17 @@ export function isExactly(world: World, event: PendingEvent, move: Move): boolea
  * messages often stay pending however much of the run is removed.
  * 4. For requests and responses, any type, because a client's draws change with time.
  *
- * A fault that is not pending is created.
+ * With `cause`, only what that event has sent counts. A fault that is not pending is created.
  */
-export function findMove(world: World, move: Move, byLabel = false): PendingEvent | null {
+export function findMove(
+  world: World,
+  move: Move,
+  byLabel = false,
+  cause?: number,
+): PendingEvent | null {
   const isFault = move.kind === EventKind.fault;
   const { size } = world.schedule;
-  const event = isFault ? findFault(world, move) : findLike(world, move, byLabel);
+  const event = isFault ? findFault(world, move) : findLike(world, move, byLabel, cause);
   if (event === null || overdueBefore(world, event) === null) return event;
   // Under a fault model a fault may not move the clock past other events.
   if (world.schedule.size > size) world.schedule.remove(event);
@@ -139,14 +144,14 @@ export function handshakeFor(world: World, move: Move): PendingEvent | null {
   return at(between, 0);
 }
 
-function findLike(world: World, move: Move, byLabel = false): PendingEvent | null {
+function findLike(world: World, move: Move, byLabel = false, cause?: number): PendingEvent | null {
   const twins: PendingEvent[] = [];
   const others: PendingEvent[] = [];
   const replacements: PendingEvent[] = [];
   const { kind, actor, from, what, content } = move;
   world.schedule.each((event) => {
     if (event.actor !== actor || event.from !== from || event.kind !== kind) return;
-    if (!mayHappen(world, event)) return;
+    if ((cause !== undefined && event.cause !== cause) || !mayHappen(world, event)) return;
     if (whatOf(world, event) !== what) {
       if (kind === EventKind.request || kind === EventKind.response) replacements.push(event);
     } else if (content === null || keptContentHash(event.payload as object) === content) {

@@ -5,6 +5,7 @@
 import { NotSimulatedError, EventKind, ModuleError, takeSteps } from '../../engine/index.ts';
 import { programWorkOf, workOf } from '../../engine/index.ts';
 import type { FaultAction, Violation, World } from '../../engine/index.ts';
+import { byCause, type Find } from './causes.ts';
 import { findMove, handshakeFor, isExactly, moveOf, type Move } from './move.ts';
 import { performNoted, type ShownBy } from './note.ts';
 import type { MakeWorld, Variant } from './variant.ts';
@@ -114,7 +115,7 @@ export class Session {
     const root = this.isOver ? null : this.options.makeWorld(variant);
     if (root === null) return false;
     const world = this.fork(root);
-    const performed = this.perform(world, moves, true);
+    const performed = this.perform(world, moves, (_, move) => findMove(world, move, true));
     const isLonger = this.root !== null && performed.length > this.moves.length;
     if (isLonger || this.check(world) === null) return false;
     this.variant = variant;
@@ -171,10 +172,10 @@ export class Session {
   }
 
   /** Like `tryMoves`, without accepting the run. */
-  probe(moves: readonly Move[], shared: number, asLong = false): Better | null {
+  probe(moves: readonly Move[], shared: number, asLong = false, by?: 'cause'): Better | null {
     return ifUsable(() => {
       const { world, at } = this.resume(shared);
-      const performed = this.perform(world, moves.slice(at));
+      const performed = this.perform(world, moves.slice(at), by && byCause(this.moves, at, world));
       const length = at + performed.length - (asLong ? 1 : 0);
       if (length >= this.moves.length || this.check(world) === null) return null;
       return { moves: [...this.moves.slice(0, at), ...performed], shared };
@@ -182,10 +183,10 @@ export class Session {
   }
 
   /** Probes the run without these positions (ascending). */
-  probeWithout(positions: readonly number[]): Better | null {
+  probeWithout(positions: readonly number[], by?: 'cause'): Better | null {
     const gone = new Set(positions);
     const rest = this.moves.filter((_, i) => !gone.has(i));
-    return gone.size === 0 ? null : this.probe(rest, positions[0] as number);
+    return gone.size === 0 ? null : this.probe(rest, positions[0] as number, false, by);
   }
 
   /** A fork of the latest snapshot at or before `position`, and its position `at`. */
@@ -210,8 +211,8 @@ export class Session {
     return violation !== null && isSameKind(violation, this.options.violation) ? violation : null;
   }
 
-  /** Performs the moves that are possible, and returns them. `byLabel`: see `findMove`. */
-  perform(world: World, moves: readonly Move[], byLabel = false): readonly Move[] {
+  /** Performs the moves that are possible, and returns them. */
+  perform(world: World, moves: readonly Move[], find: Find = findMove): readonly Move[] {
     const before = workOf(world);
     const performed: Move[] = [];
     let [next, detours] = [0, 0];
@@ -220,12 +221,14 @@ export class Session {
       if (move === undefined || world.violation !== null) return false;
       const isFault = move.kind === EventKind.fault;
       if (isFault && this.options.allows?.(move.payload as FaultAction) === false) return true;
-      const found = findMove(world, move, byLabel);
+      const found = find(world, move);
       const event = found ?? (detours++ < HANDSHAKE ? handshakeFor(world, move) : null);
       if (found === null && event !== null) next--;
       else detours = 0;
       if (event === null) return true;
-      performed.push(found && isExactly(world, event, move) ? move : moveOf(world, event));
+      // A move that is kept must find the same one of several equal events again.
+      const isSame = found && isExactly(world, event, move) && (isFault || find === findMove);
+      performed.push(isSame ? move : moveOf(world, event));
       if (world.perform(event) !== null) return false;
       if (performed.length % SWEEP === 0) world.schedule.sweep();
       return world.schedule.size <= this.options.mostPending + BACKLOG;

@@ -10,6 +10,7 @@ import { removeIdle } from './idle.ts';
 import { smallerLies } from './lies.ts';
 import { eachNode } from './nodes.ts';
 import { eachClient, eachOperation } from './operations.ts';
+import { removeRounds, removeStretches } from './rounds.ts';
 import { eachTerm } from './terms.ts';
 import { removeUnits, type Splitter } from './units.ts';
 import { simplifyValues } from './values.ts';
@@ -33,6 +34,13 @@ const decisions = (attempts: number): Pass => ({
   run: (session) => rebuildFromDecisions(session, attempts),
 });
 
+/** A long run loses whole rounds before single events. A short one has none to spare. */
+const [SHORT, LONG] = [30, 100];
+const rounds = (longest: number): Pass => ({
+  name: 'rounds',
+  run: (session) => removeRounds(session, longest),
+});
+
 const larger: readonly Pass[] = [
   units('faults', eachFault),
   units('clients', eachClient),
@@ -53,14 +61,26 @@ const pairs: Pass = { name: 'pairs of events', run: removePairs };
 const carried = units('carried values', eachValue);
 
 export const thorough: Plan = {
-  passes: [world, decisions(400), ...larger, ...smaller, pairs],
-  last: [carried, { name: 'detours', run: replaceDetours }],
+  passes: [world, decisions(400), ...larger, rounds(LONG), ...smaller, pairs],
+  last: [
+    carried,
+    rounds(SHORT),
+    { name: 'rounds', run: (session) => removeStretches(session, SHORT) },
+    { name: 'detours', run: replaceDetours },
+  ],
 };
 
 /** For a small budget: only passes whose number of candidates is linear. */
 export const brief: Plan = {
-  passes: [world, { name: 'idle events', run: removeIdle }, decisions(12), ...larger, ...smaller],
-  last: [units('exchanges', eachExchange), carried, decisions(40)],
+  passes: [
+    world,
+    { name: 'idle events', run: removeIdle },
+    rounds(LONG),
+    decisions(12),
+    ...larger,
+    ...smaller,
+  ],
+  last: [units('exchanges', eachExchange), carried, rounds(SHORT), decisions(40)],
 };
 
 function units(name: string, split: Splitter): Pass {

@@ -11,7 +11,7 @@ export type Unit = readonly number[];
 export type Splitter = (moves: readonly Move[], nodes: number) => readonly Unit[];
 
 /** After each large reduction it tries a simpler world, in which more can be removed. */
-export function removeUnits(session: Session, split: Splitter): void {
+export function removeUnits(session: Session, split: Splitter, by?: 'cause'): void {
   let units = splitNow(session, split);
   let length = session.moves.length;
   function betweenRounds(): void {
@@ -25,7 +25,7 @@ export function removeUnits(session: Session, split: Splitter): void {
     // Threads share the remaining candidates of the round.
     const endOf = (index: number) => Math.max(0, range.end - index * range.size);
     const gone = session.tryEach(Math.ceil(range.end / range.size), (index) =>
-      session.probeWithout(union(units.slice(endOf(index + 1), endOf(index)))),
+      session.probeWithout(union(units.slice(endOf(index + 1), endOf(index))), by),
     );
     range.end = gone < 0 ? 0 : endOf(gone);
     if (gone >= 0) units = splitNow(session, split);
