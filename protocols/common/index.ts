@@ -16,3 +16,4 @@ export { defaultRetry, idempotencyKey, retryDelayMs, type RetryConfig } from './
 export type { LoggedCommand } from './sessions.ts';
 export { executingWith, Machine, type Execute, type MachineSnapshot } from './state-machine.ts';
 export { Table } from './table.ts';
+export type { Holdings } from './holdings.ts';

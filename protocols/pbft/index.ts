@@ -18,6 +18,8 @@ import { isPrimary, primaryOf, type Executed, type PbftState } from './state.ts'
 import { updateStatusTimer, updateViewChangeTimer } from './timers.ts';
 import { announceViewChange, onViewChange, onViewChangeTimer } from './view-change.ts';
 
+export { pbftHoldings } from './holdings.ts';
+
 export type Pbft = Protocol<PbftState, PbftMessage, PbftTimer, PbftOptions>;
 
 /** Builds the protocol from a set of rules, by default the paper's. */

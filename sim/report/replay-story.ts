@@ -1,5 +1,5 @@
 /** Builds the story of a recorded run by running its scenario again with a story observer. */
-import { timed, World } from '../engine/index.ts';
+import { timed, World, type Violation } from '../engine/index.ts';
 import { catalogue as shipped, catalogueFor } from '../load/registry/index.ts';
 import {
   loadScenario,
@@ -24,20 +24,19 @@ export function replayStory(bytes: Uint8Array, catalogue: Catalogue = shipped): 
   if (!loaded.ok) return null;
   const { protocol, slow_nodes: isSlow, schedule } = loaded.scenario;
   const prepared = prepare(loaded.scenario, { seed, catalogue });
-  if (
-    protocol === PROGRAMS &&
-    isSlow === true &&
-    schedule.length === 0 &&
-    store.header.order === 'untimed'
-  )
-    return followedStory(bytes, prepared);
   const story = protocol === PROGRAMS ? new ProgramStory(loaded.scenario) : new Story();
+  const told = () => (isSlow === true ? withSlowNodes(story.finish()) : story.finish());
+  const hasNoSchedule = schedule.length === 0 && store.header.order === 'untimed';
+  if (hasNoSchedule && (protocol !== PROGRAMS || isSlow === true)) {
+    const violation = follow(bytes, prepared, story);
+    const isSame = protocol === PROGRAMS || violation?.message === store.footer.violation?.message;
+    return violation !== null && isSame ? told() : null;
+  }
   // The trace may come from a long run that was interrupted.
   const maxEvents = Math.min(prepared.limits.maxEvents, store.count + 1);
   const bounded = { ...prepared, limits: { ...prepared.limits, maxEvents } };
   const { hash } = runScenario(bounded, { observers: [story] });
-  if (hash !== store.footer.hash) return null;
-  return isSlow === true ? withSlowNodes(story.finish()) : story.finish();
+  return hash === store.footer.hash ? told() : null;
 }
 
 /** It is part of the first line, so that the page, `explain` and JSON say it too. */
@@ -50,12 +49,15 @@ function withSlowNodes(story: StoryData): StoryData {
 }
 
 /** For a run in any order that no schedule can express. */
-function followedStory(bytes: Uint8Array, prepared: Prepared): StoryData | null {
-  const story = new ProgramStory(prepared.scenario);
+function follow(
+  bytes: Uint8Array,
+  prepared: Prepared,
+  story: Story | ProgramStory,
+): Violation | null {
   const world = new World(prepared.world, timed, story);
   story.begin(world);
   followSteps(world, readTrace(bytes).trace?.events.map(stepOf) ?? []);
-  return (world.violation ?? world.finish()) && withSlowNodes(story.finish());
+  return world.violation ?? world.finish();
 }
 
 /**

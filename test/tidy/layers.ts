@@ -134,9 +134,12 @@ export const layers: readonly Layer[] = [
   },
   {
     folder: 'sim/report/story',
-    may: sim(
-      'registry cluster stand-ins wire maelstrom trace scenario faults history values engine io',
-    ),
+    may: [
+      ...sim(
+        'registry cluster stand-ins wire maelstrom trace scenario faults history values engine io',
+      ),
+      'protocols',
+    ],
   },
   { folder: 'sim/search', may: sim('trace faults engine') },
   { folder: 'sim/search/model-checker', may: sim('engine') },

@@ -1,11 +1,40 @@
 /** Story lines for the conflicting client operations, each at its invocation time. */
+import { EventKind, exactText, type Answer, type PendingEvent } from '../../engine/index.ts';
 import type { Violation, WorldView } from '../../engine/index.ts';
 import { historyOf, type ClientHistory } from '../../history/index.ts';
 import type { StoryLine } from '../../trace/index.ts';
-import { ms } from '../../faults/index.ts';
+import { list, ms } from '../../faults/index.ts';
+
+/** Which servers gave the answer that ended an operation. A client may wait for several. */
+export class Answers {
+  /** By the event at which an operation ended. */
+  readonly servers = new Map<number, readonly string[]>();
+  /** By client: the responses since its latest invocation. */
+  private readonly received = new Map<number, (Answer & { readonly server: string })[]>();
+
+  before({ nodeIds }: WorldView, { kind, actor, from, payload }: PendingEvent): void {
+    const [client, server = ''] = [actor - nodeIds.length, nodeIds[from]];
+    if (kind === EventKind.invoke) this.received.set(client, []);
+    if (kind === EventKind.response)
+      this.received.get(client)?.push({ ...(payload as Answer), server });
+  }
+
+  ended({ eventIndex }: WorldView, client: number, sequence: number): void {
+    const all = (this.received.get(client) ?? []).flatMap(({ response, ...one }) =>
+      one.sequence === sequence && response.type === 'ok' ? { ...one, value: response.value } : [],
+    );
+    const believed = all.length > 1 ? exactText(all.at(-1)?.value) : null;
+    const same = all.filter(({ value }) => believed === null || exactText(value) === believed);
+    this.servers.set(eventIndex, [...new Set(same.map(({ server }) => server))]);
+  }
+}
 
 /** One line for each fact of the violation that is a client operation, in time order. */
-export function conflictOf(world: WorldView, { facts }: Violation): StoryLine[] {
+export function conflictOf(
+  world: WorldView,
+  { facts }: Violation,
+  { servers }: Answers,
+): StoryLine[] {
   const history = historyOf(world);
   return facts
     .flatMap(({ text, event }): StoryLine[] => {
@@ -15,13 +44,18 @@ export function conflictOf(world: WorldView, { facts }: Violation): StoryLine[] 
       );
       if (operation === undefined) return [];
       const { invokedAt: at, invokeEvent = event } = operation;
-      return [{ at, event: invokeEvent, text: `${text}, ${ending(operation)}`, details: [] }];
+      const end = ending(operation, servers.get(event));
+      return [{ at, event: invokeEvent, text: `${text}, ${end}`, details: [] }];
     })
     .toSorted((a, b) => a.at - b.at);
 }
 
-function ending({ outcome, error, completedAt }: ClientHistory[number]): string {
-  if (outcome === 'ok' && completedAt !== null) return `answered at ${ms(completedAt)}`;
+function ending(
+  { outcome, error, completedAt }: ClientHistory[number],
+  servers: readonly string[] = [],
+): string {
+  const by = servers.length === 0 ? '' : ` by ${list(servers)}`;
+  if (outcome === 'ok' && completedAt !== null) return `answered at ${ms(completedAt)}${by}`;
   return error === undefined
     ? 'not yet answered'
     : `the client gave up (${error}); it may have taken effect`;

@@ -8,13 +8,15 @@ import type { FaultAction, PendingEvent, Violation, World, WorldView } from '../
 import { describeCommand, type LogEvent } from '../../engine/index.ts';
 import type { RunObserver } from '../../trace/index.ts';
 import { kindsWith, list } from '../../faults/index.ts';
-import { conflictOf } from './conflict.ts';
+import { Answers, conflictOf } from './conflict.ts';
 import { Partitions, type Seen } from './partitions.ts';
 import { isPartitionChange } from './sides.ts';
 import { Elections } from './elections.ts';
 import { Entries, type Entry } from './entries.ts';
 import { ByzantineLines } from './byzantine.ts';
 import { Repeats } from './repeats.ts';
+import { withSteps } from './step-lines.ts';
+import { Steps } from './steps.ts';
 import { Summaries } from './summaries.ts';
 import { agreement, isPrefixOf, opening } from './agreement.ts';
 import {
@@ -36,6 +38,8 @@ export class Story extends Teller implements RunObserver {
   private entries = new Entries(0);
   private elections!: Elections;
   private partitions!: Partitions;
+  private steps!: Steps;
+  private readonly answers = new Answers();
   private readonly byzantine = new ByzantineLines();
   private readonly summaries = new Summaries();
   private readonly repeats = new Repeats((text) => this.addLine(this.world.now, text));
@@ -54,12 +58,14 @@ export class Story extends Teller implements RunObserver {
     this.entries = new Entries(nodeIds.length);
     this.elections = new Elections(world);
     this.partitions = new Partitions(world, this.entries);
+    this.steps = new Steps(world);
     this.addLine(0, opening(world));
     nodeIds.forEach((_, node) => this.observeNode(node, -1));
   }
 
   beforeEvent(event: PendingEvent): void {
     this.elections.before(event);
+    this.answers.before(this.world, event);
     this.byzantine.before(this.world);
   }
 
@@ -71,11 +77,13 @@ export class Story extends Teller implements RunObserver {
     this.fault = done;
   }
 
-  onOutcome(_client: number, _sequence: number, { type }: Completion): void {
+  onOutcome(client: number, sequence: number, { type }: Completion): void {
+    this.answers.ended(this.world, client, sequence);
     this.outcomes[type]++;
   }
 
   afterEvent(_world: WorldView, { event }: EventRecord): void {
+    this.steps.after(event);
     if (event.kind === EventKind.fault) this.afterFault();
     else if (event.actor < this.seen.length)
       this.observeNode(event.actor, event.from, payloadType(event.payload));
@@ -101,13 +109,14 @@ export class Story extends Teller implements RunObserver {
     const isNew = ({ at, text, details }: StoryLine, i: number) =>
       moments[i - 1]?.at !== at || moments[i - 1]?.text !== text || details.length > 0;
     const page = this.summaries.onePage(moments.filter(isNew));
-    return { moments: page.map(folded), ending: folded(ending), nodeIds };
+    const story = { moments: page.map(folded), ending: folded(ending), nodeIds };
+    return violation === null ? story : withSteps(story, this.steps.all, violation);
   }
 
   /** Adds the violation and, each at its own time, the conflicting operations. */
   private addViolation(violation: Violation): void {
     const { at, invariant, message } = violation;
-    const operations = conflictOf(this.world, violation);
+    const operations = conflictOf(this.world, violation, this.answers);
     this.moments.push(...operations);
     this.moments.sort((a, b) => a.at - b.at);
     const [first = '', ...more] = message.split(/(?<=\.) /);

@@ -109,9 +109,10 @@ function judged(pair: Pair, measured: Measured): Examined {
   const result = (outcome: Examined['outcome'], detail: string) =>
     ({ pair, outcome, detail, failure }) as const;
   if ('none' in blame) return result('does not apply', NO_BLAME[blame.none]);
-  const { guilty, lacks } = judge(report, wrong, blame.guilty, pair.reads);
+  const { guilty, lacks } = (pair.judge ?? judge)(report, wrong, blame.guilty, pair.reads);
   if (lacks === null) return result('does not apply', `${guilty} does nothing visible`);
-  const judgeAgain = (other: string) => judge(other, wrong, blame.guilty, pair.reads).lacks;
+  const judgeAgain = (other: string) =>
+    (pair.judge ?? judge)(other, wrong, blame.guilty, pair.reads).lacks;
   if (lacks.length === 0) return { ...result('passes', guilty), judgeAgain };
   return result('fails', `${guilty}; missing: ${lacks.join(', ')}`);
 }

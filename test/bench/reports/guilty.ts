@@ -4,6 +4,7 @@ import type { Observer, Payload, Violation } from '../../../sim/engine/index.ts'
 import type { Recording } from '../../../sim/pipeline/index.ts';
 import { settlerOf } from '../../../sim/pipeline/target.ts';
 import { programOn } from '../../../sim/programs/cluster/index.ts';
+import { catalogue } from '../../../sim/load/registry/index.ts';
 import type { Subject } from '../../../sim/load/run/index.ts';
 import { isSameKind } from '../../../sim/search/shrink/index.ts';
 import { findMove, moveOf, type Move } from '../../../sim/search/shrink/move.ts';
@@ -26,7 +27,7 @@ export interface Happened {
   readonly cause: number;
   /** The nodes at which it happened. A fault may have several, or none. */
   readonly nodes: readonly string[];
-  /** What their wall clocks read, in milliseconds: the switch has no other clock. */
+  /** What their wall clocks read, in milliseconds. A protocol switches at an event's index. */
   readonly clocks: readonly number[];
   readonly input: Sent | undefined;
   readonly sent: readonly Sent[];
@@ -76,13 +77,18 @@ class Recorder implements Observer {
       ({ payload, to }) => payload === event.payload && to === nodes[0],
     );
     if (input !== undefined) input.arrivedAt = at;
-    const programs = world.nodes.map(programOn);
+    const isProtocol = catalogue.protocols.has(world.protocol.name);
+    const programs = isProtocol ? [] : world.nodes.map(programOn);
     const states = JSON.stringify(
-      programs.map((one) => one && [one.shown, one.life.written().digest, one.ended?.code]),
+      isProtocol
+        ? world.nodes.map(({ state }) => state && contentHash(state))
+        : programs.map((one) => one && [one.shown, one.life.written().digest, one.ended?.code]),
     );
-    const clocks = world.nodes
-      .filter(({ id }) => nodes.includes(id))
-      .map((node) => Math.floor(node.clock.read(at) / 1000 + (programOn(node)?.setupMs ?? 0)));
+    const clocks = isProtocol
+      ? [world.eventIndex]
+      : world.nodes
+          .filter(({ id }) => nodes.includes(id))
+          .map((node) => Math.floor(node.clock.read(at) / 1000 + (programOn(node)?.setupMs ?? 0)));
     const messages = sent.map(({ to, payload }) => [to, payload && contentHash(payload)]);
     const timers = programs.map((one) => one?.life.lastTick.wakeAt);
     const did = JSON.stringify([move.identity, messages, states, timers]);
@@ -101,7 +107,8 @@ export async function play(
   const { header, events } = told.trace;
   const once = (): Run => {
     const [recorder, prepared] = [new Recorder(), subject.prepare(header.seed)];
-    if (told.hasSchedule && subject.scenario.schedule.length === 0) {
+    const isStandstill = catalogue.protocols.has(header.protocol) && prepared.continues;
+    if (told.hasSchedule && (subject.scenario.schedule.length === 0 || isStandstill)) {
       const { violation } = runScenario(prepared, { observers: [recorder] });
       return { events: recorder.events, violation };
     }

@@ -1,6 +1,6 @@
 /**
  * `npm run bench -- reports [--only NAME,SET,…] [--print] [--out FOLDER] [--time 10] [--reuse]`:
- * whether failure reports show the guilty event. The sets are `short`, `long` and `further`.
+ * whether failure reports show the guilty event. `Pair.set` lists the sets.
  */
 import { mkdirSync, writeFileSync } from 'node:fs';
 import { join, resolve } from 'node:path';
@@ -115,6 +115,8 @@ function goalsOf(all: readonly Examined[]): Row[] {
     ...score('short and long pairs', ['short', 'long'], 95),
     ...score('long pairs', ['long'], 95),
     ...score('further pairs', ['further'], 80),
+    ...score('Multi-Paxos', ['multi-paxos'], 90),
+    ...score('PBFT', ['pbft'], 90),
     none('told runs that the fixed program fails', all, ({ fixedPasses }) => !fixedPasses),
     none('shrunk runs longer than found', all, (f) => Math.max(f.saved, f.told) > f.found),
     none('Rafts told in more than 30 events', rafts, ({ told }) => told > 30),

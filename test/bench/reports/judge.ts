@@ -25,6 +25,11 @@ export function storyIn(report: string): { lines: Line[]; length: number } {
   return { lines, length };
 }
 
+export function tooLongIn(report: string): string[] {
+  const { length } = storyIn(report);
+  return length > MOST_LINES ? [`a story of ${length} lines is too long`] : [];
+}
+
 export interface Judged {
   /** The guilty event, in words. */
   readonly guilty: string;
@@ -34,8 +39,8 @@ export interface Judged {
 
 export function judge(report: string, run: Run, index: number, reads: readonly string[]): Judged {
   const event = run.events[index] as Happened;
-  const { lines, length } = storyIn(report);
-  const tooLong = length > MOST_LINES ? [`a story of ${length} lines is too long`] : [];
+  const { lines } = storyIn(report);
+  const tooLong = tooLongIn(report);
   const inputs = event.input ? wanted(event.input, run, reads, false) : [];
   // An input that says nothing, such as a timer, shows by what the event does.
   const outputs = event.sent.flatMap((sent) => wanted(sent, run, reads, true));
@@ -104,7 +109,7 @@ const isBetween = (ms: number, fromUs: number, untilUs: number) =>
   ms >= Math.round(fromUs / 1000) && ms <= Math.round(untilUs / 1000);
 
 const escaped = (text: string) => text.replaceAll(/[^\w ]/g, '\\$&');
-const hasWord = (text: string, word: string) =>
+export const hasWord = (text: string, word: string) =>
   new RegExp(`(?<![\\w-])${escaped(word)}(?![\\w…-])`).test(text);
 
 /** `term=3` or `"term":3`. A list may be given by its length, or whole. */

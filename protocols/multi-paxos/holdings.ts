@@ -1,0 +1,28 @@
+/** A Multi-Paxos node in the words of a story. */
+import { requestText, type Holdings } from '../common/index.ts';
+import { describeBallot, noBallot } from './ballot.ts';
+import type { Value } from './messages.ts';
+import type { MultiPaxosState } from './state.ts';
+
+export function multiPaxosHoldings(state: MultiPaxosState): Holdings {
+  const { promised, accepted, chosen, snapshot, configurations, leaseHolder } = state;
+  const held: Record<string, string> = {};
+  if (promised !== noBallot) held['its promise'] = `promises ${describeBallot(promised)}`;
+  for (const { slot, ballot, value } of accepted.range(1, Infinity)) {
+    held[`slot ${slot}`] =
+      `accepts ${valueText(value)} in slot ${slot} under ${describeBallot(ballot)}`;
+  }
+  for (const { slot, value } of chosen.range(1, Infinity)) {
+    held[`chosen slot ${slot}`] = `learns ${valueText(value)} in slot ${slot}`;
+  }
+  if (snapshot !== null) held['its snapshot'] = `has a snapshot up to slot ${snapshot.slot}`;
+  const latest = configurations.at(-1);
+  if (latest) held['its acceptors'] = `takes ${latest.acceptors.join(' ')} for the acceptors`;
+  if (leaseHolder) held['its grant of the lease'] = `grants the lease to ${leaseHolder}`;
+  if (state.leasedRound >= 0) held['the lease'] = 'holds the lease';
+  return held;
+}
+
+function valueText({ request, acceptors }: Value): string {
+  return `"${acceptors ? `acceptors ${acceptors.join(' ')}` : requestText(request)}"`;
+}
