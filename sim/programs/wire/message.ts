@@ -17,6 +17,8 @@ export interface DecodedMessage {
   readonly text: () => string;
   /** An `ask` expects an `answer`. A `notice` expects no reply. See also `REST`. */
   readonly part: 'ask' | 'answer' | 'notice' | 'rest';
+  /** What an answer replies to, where that need not be the oldest open request. */
+  readonly request?: DecodedMessage;
   /** Whether its sender has yet to write its end. */
   readonly isPartial?: () => boolean;
   /** It only maintains the connection: a handshake, ping or acknowledgement. */

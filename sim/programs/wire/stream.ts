@@ -6,6 +6,7 @@ import { headOf } from './http.ts';
 import { Http2Stream, opensHttp2 } from './http2-stream.ts';
 import { MongodbStream, opensMongodb } from './mongodb-stream.ts';
 import { MysqlStream, opensMysql } from './mysql-stream.ts';
+import { NatsStream, opensNats } from './nats-stream.ts';
 import type { BinaryText } from './payload.ts';
 import { PlainStream } from './plain-stream.ts';
 import { opensPostgres, PostgresStream } from './postgres-stream.ts';
@@ -49,6 +50,7 @@ export class StreamDecoder {
 
 function streamOf(data: string, up: boolean): Stream {
   if (!up && opensMysql(data)) return new MysqlStream();
+  if (!up && opensNats(data)) return new NatsStream();
   if (!up && opensSmtp(data)) return new SmtpStream();
   if (up && opensHttp2(data)) return new Http2Stream();
   if (up && opensMongodb(data)) return new MongodbStream();

@@ -96,7 +96,7 @@ export class Connection {
     for (const decoded of (items ?? []).flatMap((item) => this.decode(item, stream.up))) {
       sender.activeAt = this.timeline.now;
       const isRest = decoded.part === 'rest';
-      const begun = isRest ? sender.last : decoded.part === 'answer' && this.unanswered.shift();
+      const begun = isRest ? sender.last : decoded.part === 'answer' && this.takeAsked(decoded);
       if (begun) {
         const isReply = !isRest || (sender === this.server && begun.reply !== null);
         if (!isRest) begun.reply = decoded;
@@ -185,6 +185,11 @@ export class Connection {
     const [from, to] = [timeline.name(client.node), timeline.name(server.node)];
     const why = `${to} lost it at ${ms(this.endedAt)}, and no close or reset arrived`;
     return `${from} holds a half-open connection: ${why}`;
+  }
+
+  private takeAsked({ request }: DecodedMessage): Exchange | undefined {
+    const place = request ? this.unanswered.findIndex(({ decoded }) => decoded === request) : 0;
+    return place < 0 ? undefined : this.unanswered.splice(place, 1)[0];
   }
 
   private end(): void {

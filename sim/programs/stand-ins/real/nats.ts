@@ -11,6 +11,12 @@ export const natsOptions = z.strictObject({
     .regex(/^(?:always|\d+(?:ms|s|m|h))$/, "expected 'always' or a duration: 10s")
     .optional()
     .describe('When JetStream syncs its files. It needs NATS 2.10; the default is 2m.'),
+  jetstream: z
+    .record(z.string().regex(/^2\.\d+$/), z.string())
+    .optional()
+    .describe(
+      "More settings for its block `jetstream`, by the first version that has them: '2.10'.",
+    ),
   config: z.string().default('').describe('More lines for its configuration file.'),
 });
 export type NatsOptions = z.input<typeof natsOptions>;
@@ -29,19 +35,28 @@ interface Reply {
 const [ROUTE_PORT, MONITOR_PORT] = [6222, 8222];
 const MESSAGE = /^MSG .*\r\n(.*)\r\n/m;
 
+/** 10 for 2.10.27. An unknown version counts as the newest. */
+const minorOf = (version: string): number =>
+  Number(/(?:^|v)2\.(\d+)/.exec(version)?.[1] ?? Infinity);
+
 export const natsServer: Server<z.output<typeof natsOptions>> = {
   executables: ['nats-server'],
   install: 'apt-get install nats-server',
-  tested: ['2.9', '2.10'],
+  tested: ['2.9', '2.10', '2.15'],
   options: natsOptions,
-  start({ host, hosts, options }) {
+  start({ host, hosts, options, version }) {
+    if (options.sync_interval && minorOf(version) < 10)
+      throw new Error('sync_interval needs NATS 2.10: name a newer build in the option bin');
     const routes = hosts.filter((one) => one !== host).map((one) => `nats://${one}:${ROUTE_PORT}`);
     const sync = options.sync_interval ? `, sync_interval: "${options.sync_interval}"` : '';
+    const more = Object.entries(options.jetstream ?? {})
+      .map(([first, settings]) => (minorOf(first) <= minorOf(version) ? `, ${settings}` : ''))
+      .join('');
     const lines = [
       `server_name: "${host}"`,
       `port: ${options.port}`,
       `http_port: ${MONITOR_PORT}`,
-      `jetstream { store_dir: "/data"${sync} }`,
+      `jetstream { store_dir: "/data"${sync}${more} }`,
       routes.length === 0
         ? ''
         : `cluster { name: main, port: ${ROUTE_PORT}, routes: ${JSON.stringify(routes)} }`,
@@ -78,6 +93,8 @@ export const natsServer: Server<z.output<typeof natsOptions>> = {
   hidesPeers: true,
   logLine: (line) =>
     /\[FTL\] (.*)/.exec(line)?.[1] ??
-    /\] +((?:Restored|.*new \w+ leader).*)/.exec(line)?.[1] ??
+    /\] +((?:Restored|(?:Error|Missing) .*(?:stream|consumer|meta)|Stream metafile|.*new \w+ leader).*)/.exec(
+      line,
+    )?.[1] ??
     null,
 };

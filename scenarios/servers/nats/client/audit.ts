@@ -1,0 +1,95 @@
+/** After the load: uses a stream once more, empties its consumers, and reads every replica. */
+import { connect } from 'node:net';
+import { drained } from '../judge/deliveries.ts';
+import { isConfirmed, type Consumer } from '../judge/history.ts';
+import { compared, copied, reached, retained, sequencesIn, type State } from '../judge/reads.ts';
+import { ask, begin, CODE, links, now } from './api.ts';
+import { inspect, pull } from './consume.ts';
+import { TIMEOUT_MS } from './link.ts';
+import { peersIn } from './operate.ts';
+import { publish } from './publish.ts';
+import { fromLeader, fromReplica, get, info } from './read.ts';
+import type { Stream } from './stream.ts';
+
+interface Monitored {
+  readonly account_details?: { stream_detail?: { name: string; state: State }[] }[];
+}
+
+const MOST_PULLS = 10;
+/** A write in every audit would never let the replicas come to rest. */
+const written = new WeakSet<Stream>();
+
+export async function audit(stream: Stream): Promise<void> {
+  const { history, name, copy } = stream;
+  stream.doubts.clear();
+  const first = await info(stream);
+  if (history.deletion || first.error?.err_code === CODE.noStream) return;
+  stream.judge(reached(`a request for the state of ${name}`, first.state !== undefined));
+  if (!first.state) return;
+  if (written.has(stream) || (await publish(stream))) written.add(stream);
+  stream.judge(reached(`a message to ${name}`, written.has(stream)));
+  await Promise.all(history.consumers.filter(isConfirmed).map((one) => drain(stream, one)));
+
+  const reply = await info(stream);
+  stream.judge(reached(`a request for the state of ${name}`, reply.state !== undefined));
+  if (!reply.state) return;
+  stream.judge(retained(history, reply.state, reply.read));
+  const queries = [
+    ...sequencesIn(reply.state).map((seq) => ({ seq })),
+    ...stream.subjects.map((subject) => ({ last_by_subj: subject })),
+  ];
+  await Promise.all(
+    links.flatMap((link) => queries.map((query) => get(stream, fromReplica, query, link))),
+  );
+  const peers = peersIn(reply).filter((peer) => links.some(({ host }) => host === peer));
+  if (peers.length > 1) {
+    const states = peers.map(async (host) => [host, await stateOn(host, name)] as const);
+    stream.judge(compared(name, new Map(await Promise.all(states))));
+  }
+  if (copy && isConfirmed(copy)) await readCopy(stream, copy.id);
+}
+
+async function drain(stream: Stream, consumer: Consumer): Promise<void> {
+  const exists = await inspect(stream, consumer);
+  if (consumer.deletion || exists === false) return;
+  stream.judge(reached(`a request for the state of ${consumer.id}`, exists === true));
+  if (!exists) return;
+  const span = begin();
+  for (let i = 0; i < MOST_PULLS; i++)
+    if ((await pull(stream, consumer, 100, ['+ACK'])) === 0) break;
+  stream.judge(drained(stream.history, consumer, { ...span, ended: now() }));
+}
+
+async function readCopy(stream: Stream, name: string): Promise<void> {
+  const { state, read } = await ask(`STREAM.INFO.${name}`, { deleted_details: true });
+  const replies = await Promise.all(
+    (state ? sequencesIn(state) : []).map((seq) => fromLeader(name, { seq })),
+  );
+  stream.judge(
+    copied(
+      stream.history,
+      replies.flatMap(([found]) => found?.body ?? []),
+      read,
+    ),
+  );
+}
+
+/** Only the monitoring port tells a follower's own state. */
+async function stateOn(host: string, stream: string): Promise<State | undefined> {
+  let text = '';
+  const socket = connect({ host, port: 8222, timeout: TIMEOUT_MS });
+  socket.on('data', (bytes: Buffer) => (text += bytes.toString()));
+  socket.on('error', () => {}).on('timeout', () => socket.destroy());
+  socket.write('GET /jsz?streams=true HTTP/1.0\r\n\r\n');
+  await new Promise((resolve) => socket.on('close', resolve));
+  try {
+    const { account_details: accounts = [] } = JSON.parse(
+      text.slice(text.indexOf('{')),
+    ) as Monitored;
+    return accounts.flatMap((one) => one.stream_detail ?? []).find(({ name }) => name === stream)
+      ?.state;
+  } catch {
+    // A fault has cut the reply short.
+    return undefined;
+  }
+}

@@ -1,0 +1,24 @@
+/** The client's random choices. */
+
+const seed = Math.floor(Math.random() * 0x7fff_ffff);
+let state = seed;
+
+/** Each step has numbers of its own, so a run without one of its faults makes the same choices. */
+export function drawFor(step: number): void {
+  state = seed ^ Math.imul(step + 1, 0x2c1b_3c6d);
+}
+
+export function below(limit: number): number {
+  state = (state + 0x9e37_79b9) | 0;
+  const mixed = Math.imul(state ^ (state >>> 16), 0x85eb_ca6b);
+  return Math.floor(
+    ((Math.imul(mixed ^ (mixed >>> 13), 0xc2b2_ae35) >>> 0) / 0x1_0000_0000) * limit,
+  );
+}
+
+export const oneIn = (count: number): boolean => below(count) === 0;
+export const pick = <const Value>(values: readonly Value[]): Value =>
+  values[below(values.length)] as Value;
+
+/** The operations and kinds of streams that the scenario leaves out. */
+export const without: readonly string[] = process.env['WITHOUT']?.match(/[\w-]+/g) ?? [];

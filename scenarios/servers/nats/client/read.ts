@@ -1,0 +1,67 @@
+/** Reads messages and states of a stream, without a consumer. */
+import { observe } from 'schism/observe';
+import type { Moment } from '../judge/history.ts';
+import { described, got, listed, type Query } from '../judge/reads.ts';
+import type { Message } from '../judge/writes.ts';
+import { answered, anyLink, ask, begin, CODE, isClustered, send, type Reply } from './api.ts';
+import { below, pick } from './draw.ts';
+import type { Link } from './link.ts';
+import { lastSequence } from './publish.ts';
+import type { Stream } from './stream.ts';
+
+/** Null if there is no such message, and undefined if the server did not say. */
+type Getter = (
+  name: string,
+  query: Query,
+  link?: Link,
+) => Promise<[Message | null | undefined, Moment]>;
+
+export const fromLeader: Getter = async (name, query, link) => {
+  const { message, error, read } = await ask(`STREAM.MSG.GET.${name}`, query, link);
+  if (message === undefined) return [error?.err_code === CODE.noMessage ? null : undefined, read];
+  return [{ ...message, body: Buffer.from(message.data ?? '', 'base64').toString('latin1') }, read];
+};
+
+/** A server that has a replica answers from it. */
+export const fromReplica: Getter = async (name, query, link = anyLink()) => {
+  const span = begin();
+  const frame = await send(`DIRECT.GET.${name}`, query, span.id, link);
+  const read = answered(span, link);
+  if (frame?.status !== 0) return [frame?.status === 404 ? null : undefined, read];
+  const subject = /^Nats-Subject: (.*)/m.exec(frame.head)?.[1] ?? '';
+  const seq = Number(/^Nats-Sequence: (.*)/m.exec(frame.head)?.[1]);
+  return [{ subject, seq, body: frame.body }, read];
+};
+
+function drawQuery(stream: Stream): Query {
+  const [seq, subject] = [1 + below(lastSequence(stream) + 1), pick(stream.subjects)];
+  return pick<Query>([{ seq }, { last_by_subj: subject }, { seq, next_by_subj: subject }]);
+}
+
+export async function get(
+  stream: Stream,
+  getter: Getter,
+  query = drawQuery(stream),
+  link?: Link,
+): Promise<void> {
+  const [found, read] = await getter(stream.name, query, link);
+  if (found === undefined || stream.history.deletion) return;
+  const own = found && !stream.isOfNamesake(found.subject) ? found : null;
+  stream.judge(got(stream.history, query, own, read));
+  if (own) observe({ hasRead: true });
+}
+
+export async function info(stream: Stream): Promise<Reply & { read: Moment }> {
+  const { history, name } = stream;
+  const reply = await ask(`STREAM.INFO.${name}`, { deleted_details: true });
+  const { config, state, error, cluster, read } = reply;
+  if (config || error?.err_code === CODE.noStream)
+    stream.judge(described(history, config?.description ?? null, read));
+  if (state === undefined) return reply;
+  // In a group without a leader, a replica may answer while it replays its log.
+  const isLed = !isClustered || Boolean(cluster?.leader);
+  const isOwn = history.configs.some(({ id }) => id === config?.description);
+  if (!isLed || !isOwn || history.deletion) return { read };
+  stream.judge(listed(history, state, read));
+  return reply;
+}

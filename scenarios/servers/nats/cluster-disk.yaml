@@ -1,0 +1,31 @@
+# yaml-language-server: $schema=../../../schema/scenario.schema.json
+name: streams with three replicas survive one bad disk
+description: The disk of nats-1 stalls, fails, fills up or damages a file.
+programs:
+  nats:
+    run: nats
+    count: 3
+    under_test: true
+    options:
+      jetstream:
+        '2.9': 'key: $KEY, max_outstanding_catchup: $CATCHUP'
+        '2.10': 'sync_interval: $SYNC'
+    vary:
+      GOMAXPROCS: [1, 1, 2]
+      KEY: ['""', '""', '""', encrypted]
+      CATCHUP: [1024, 32MB]
+      SYNC: ['"1s"', '"2m"']
+  app:
+    run: ./client/main.ts
+    env:
+      {
+        NATS: 'nats-1,nats-2,nats-3',
+        LOAD_SECONDS: 16,
+        WITHOUT: 'fewer-replicas,scale,remove-peer',
+      }
+always: ./rules.ts
+eventually: ./rules.ts
+sometimes: ./rules.ts
+faults: { disk: [nats-1], corrupt: [nats-1], kill: [nats], pause: [nats] }
+duration: 24s
+recovery_time: 120s

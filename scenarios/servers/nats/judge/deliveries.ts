@@ -1,0 +1,92 @@
+/** Judges what consumers deliver, and what they remember. */
+import type { Findings } from './findings.ts';
+import { acksOf, label, matches } from './history.ts';
+import type { Consumer, History, Moment, Span, Stored } from './history.ts';
+import { seen, type Message } from './writes.ts';
+
+export interface Delivery extends Message {
+  /** The consumer's own sequence number, which counts its deliveries. */
+  readonly nth: number;
+}
+
+export function* pulled(
+  history: History,
+  consumer: Consumer,
+  one: Message,
+  pull: Moment,
+): Findings {
+  yield* seen(history, one, pull);
+  const says = `${consumer.id} delivers ${one.body.split(' ', 1)[0]} (sequence ${one.seq})`;
+  if (!matches(consumer.config.filter_subject, one.subject))
+    yield ['filters', `${says} on ${one.subject}, which its filter excludes`];
+  const ack = acksOf(consumer, one.seq).find(({ ended }) => ended <= pull.began);
+  if (ack === undefined || consumer.deletion !== undefined) return;
+  // One server keeps an acknowledgement by other means than a group does, so each has its rule.
+  const isAlone = history.configs.some(({ num_replicas }) => num_replicas === 1);
+  const rule =
+    isAlone && ack.connections !== pull.connections ? 'ack-survives-restart' : 'ack-is-final';
+  yield [rule, `${says} to ${pull.id}, after it confirmed the acknowledgement ${ack.id}`];
+}
+
+/** What a new consumer without acknowledgements has pushed, from the start of the stream. */
+export function* watched(
+  history: History,
+  filter: string | undefined,
+  all: readonly Delivery[],
+  watch: Moment,
+): Findings {
+  let last = 0;
+  for (const [i, one] of all.entries()) {
+    // The network between the servers may drop a delivery.
+    if (one.nth !== i + 1) return;
+    yield* seen(history, one, watch);
+    const says = `${watch.id} delivers sequence ${one.seq} ${i === 0 ? 'first' : `after ${last}`}`;
+    if (!matches(filter, one.subject)) yield ['filters', `${says}, which its filter excludes`];
+    if (one.seq <= last) yield ['delivery-order', says];
+    const skipped = history.owed(
+      watch,
+      ({ seq, subject }) => seq > last && seq < one.seq && matches(filter, subject),
+    );
+    if (skipped) yield ['delivery-order', `${says}, and skips ${label(skipped)}`];
+    last = one.seq;
+  }
+}
+
+/** `floor`: up to which sequence it counts all as acknowledged, or null if it does not exist. */
+export function* inspected(
+  history: History,
+  consumer: Consumer,
+  floor: number | null,
+  read: Moment,
+): Findings {
+  const { id, ended, deletion } = consumer;
+  if (deletion !== undefined) {
+    if (floor !== null && deletion.ended <= read.began && !history.hasOpenCommand)
+      yield ['deleted-stays-deleted', `${read.id} finds ${id}, which ${deletion.id} deleted`];
+  } else if (floor !== null) {
+    const open = history.owed(read, (one) => one.seq <= floor && awaits(consumer, one));
+    if (open)
+      yield [
+        'ack-floor',
+        `${read.id} shows ${id} done up to ${floor}, but nobody acknowledged ${label(open)}`,
+      ];
+  } else if (ended <= read.began) {
+    yield ['no-lost-consumer', `${read.id} does not find the consumer ${id} of ${history.name}`];
+  }
+}
+
+/** The client has acknowledged all that the consumer would deliver. */
+export function* drained(history: History, consumer: Consumer, read: Span): Findings {
+  const open = history.owed(read, (one) => awaits(consumer, one));
+  if (open)
+    yield [
+      'at-least-once',
+      `${consumer.id} does not deliver ${label(open)}, which nobody acknowledged`,
+    ];
+}
+
+/** With `max_deliver`, a consumer may give up on a message whose deliveries were all lost. */
+const awaits = (consumer: Consumer, { subject, seq }: Stored): boolean =>
+  consumer.config.max_deliver === undefined &&
+  matches(consumer.config.filter_subject, subject) &&
+  acksOf(consumer, seq).length === 0;

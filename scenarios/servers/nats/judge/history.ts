@@ -1,0 +1,161 @@
+/** What the client has asked of one stream, and which messages the stream may have dropped. */
+
+/** In milliseconds. A request without a definite reply never ends: it may take effect at any time. */
+export interface Span {
+  readonly id: string;
+  readonly began: number;
+  ended: number;
+}
+
+export interface Write extends Span {
+  readonly subject: string;
+  /** Begins with its id. */
+  readonly body: string;
+  /** The header `Nats-Msg-Id`. */
+  readonly key?: string;
+  readonly expects?: { readonly of: 'stream' | 'subject'; readonly seq: number };
+  readonly rollup?: 'sub' | 'all';
+  readonly ttlMs?: number;
+  /** All writes of its atomic batch. */
+  batch?: readonly Write[];
+  seq?: number;
+  isRefused?: boolean;
+}
+export type Stored = Write & { readonly seq: number };
+
+/** A purge, or the deletion of the message `only`. */
+export interface Removal extends Span {
+  readonly only?: number;
+  readonly below?: number;
+  readonly filter?: string;
+  readonly keep?: number;
+}
+
+export interface Ack extends Span {
+  readonly seq: number;
+  /** `Moment.connections` of the delivery. */
+  readonly connections: number;
+}
+
+/** A durable consumer. Its span is that of its creation. */
+export interface Consumer extends Span {
+  readonly config: {
+    readonly ack_policy: 'explicit' | 'all';
+    readonly filter_subject?: string;
+    readonly max_deliver?: number;
+  };
+  readonly acks: Ack[];
+  deletion?: Span | undefined;
+}
+
+export interface Config {
+  readonly name: string;
+  /** The id of the request that set this configuration. */
+  readonly description: string;
+  readonly retention: 'limits' | 'interest' | 'workqueue';
+  readonly num_replicas: number;
+  readonly storage?: 'file' | 'memory';
+  readonly discard?: 'old' | 'new';
+  readonly max_msgs?: number;
+  readonly max_msgs_per_subject?: number;
+  readonly max_bytes?: number;
+  readonly max_age?: number;
+}
+type Limit = keyof Config & `max_${string}`;
+
+/** When a read was sent and answered, and by way of which server. */
+export interface Moment extends Span {
+  readonly host: string;
+  /** Changes whenever a server may have restarted. */
+  readonly connections: number;
+}
+
+/** More than the subject, the headers and the record's frame of any message. */
+const OVERHEAD = 300;
+export const NS_PER_MS = 1_000_000;
+
+export const isConfirmed = ({ ended }: Span): boolean => ended < Infinity;
+export const matches = (filter: string | undefined, subject: string): boolean =>
+  filter === undefined || filter === subject;
+export const label = ({ id, seq }: Write): string => `${id} (sequence ${seq})`;
+
+export const acksOf = ({ acks, config }: Consumer, seq: number): Ack[] =>
+  acks.filter((ack) => (config.ack_policy === 'all' ? ack.seq >= seq : ack.seq === seq));
+
+export const covers = ({ only, below = Infinity, filter }: Removal, one: Stored): boolean =>
+  (only ?? one.seq) === one.seq && one.seq < below && matches(filter, one.subject);
+
+export class History {
+  readonly name: string;
+  readonly isClustered: boolean;
+  /** The creation and each update. */
+  readonly configs: [Span & Config, ...(Span & Config)[]];
+  readonly writes = new Map<string, Write>();
+  readonly stored = new Map<number, Stored>();
+  readonly removals: Removal[] = [];
+  readonly consumers: Consumer[] = [];
+  deletion: Span | undefined;
+  /** A request to create, change or delete something may still be on its way. */
+  hasOpenCommand = false;
+
+  constructor(creation: Span & Config, isClustered: boolean) {
+    this.name = creation.name;
+    this.configs = [creation];
+    this.isClustered = isClustered;
+  }
+
+  /** Every value that a limit may have had. */
+  limits(name: Limit): number[] {
+    return this.configs.map((config) => config[name] ?? Infinity);
+  }
+
+  /** The first message among `wanted` that was confirmed before a read, and must outlast it. */
+  owed(read: Span, wanted: (one: Stored) => boolean): Stored | undefined {
+    return [...this.stored.values()].find(
+      (one) => one.ended <= read.began && wanted(one) && !this.mayBeGone(one, read.ended),
+    );
+  }
+
+  /** Whether anything permits its removal. Writes from the sequence `horizon` on do not count. */
+  mayBeGone(one: Stored, now: number, horizon = Infinity): boolean {
+    const least = (name: Limit) => Math.min(...this.limits(name));
+    if (this.deletion !== undefined || this.mayBeConsumed(one)) return true;
+    if (now - one.began >= Math.min(least('max_age') / NS_PER_MS, one.ttlMs ?? Infinity))
+      return true;
+    const later = [...this.writes.values()].filter(({ seq, isRefused }) =>
+      seq === undefined ? !isRefused : seq > one.seq && seq < horizon,
+    );
+    const laterOn = (filter?: string) => later.filter(({ subject }) => matches(filter, subject));
+    const evicts = this.configs[0].discard !== 'new' || new Set(this.limits('max_msgs')).size > 1;
+    const bytes = [one, ...later].reduce((sum, { body }) => sum + body.length + OVERHEAD, 0);
+    return (
+      (evicts && later.length >= least('max_msgs')) ||
+      bytes >= least('max_bytes') ||
+      laterOn(one.subject).length >= least('max_msgs_per_subject') ||
+      later.some(
+        ({ rollup, subject }) => rollup === 'all' || (rollup && subject === one.subject),
+      ) ||
+      this.removals.some(
+        (removal) =>
+          one.began < removal.ended &&
+          covers(removal, one) &&
+          laterOn(removal.filter).length >= (removal.keep ?? 0),
+      )
+    );
+  }
+
+  readersOf({ subject }: Write): Consumer[] {
+    return this.consumers.filter(({ config }) => matches(config.filter_subject, subject));
+  }
+
+  private mayBeConsumed(one: Stored): boolean {
+    const { retention } = this.configs[0];
+    if (retention === 'limits') return false;
+    const isDone = (reader: Consumer) => acksOf(reader, one.seq).length > 0;
+    if (retention === 'workqueue') return this.readersOf(one).some(isDone);
+    return this.readersOf(one).every(
+      (reader) =>
+        isDone(reader) || reader.ended > one.began || reader.deletion || reader.config.max_deliver,
+    );
+  }
+}

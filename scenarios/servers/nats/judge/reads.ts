@@ -1,0 +1,161 @@
+/** Judges what a stream says that it holds. */
+import type { Findings } from './findings.ts';
+import { acksOf, covers, isConfirmed, label, matches, NS_PER_MS } from './history.ts';
+import type { Consumer, History, Moment, Span, Stored } from './history.ts';
+import { seen, type Message } from './writes.ts';
+
+export interface State {
+  readonly messages: number;
+  readonly bytes: number;
+  readonly first_seq: number;
+  readonly last_seq: number;
+  readonly deleted?: readonly number[];
+}
+
+export interface Query {
+  readonly seq?: number;
+  readonly last_by_subj?: string;
+  readonly next_by_subj?: string;
+}
+
+/** A damaged state may claim any range. No run publishes this many messages. */
+const MOST_MESSAGES = 10_000;
+
+export function sequencesIn({ messages, first_seq, last_seq, deleted = [] }: State): number[] {
+  const length = messages === 0 ? 0 : Math.min(last_seq - first_seq + 1, MOST_MESSAGES);
+  return Array.from({ length }, (_, i) => first_seq + i).filter((seq) => !deleted.includes(seq));
+}
+
+/** The state may be old, but its last sequence says which writes it has to reflect. */
+export function* listed(history: History, state: State, read: Moment): Findings {
+  const held = new Set(sequencesIn(state));
+  const says = `${read.id} shows ${history.name}`;
+  if (held.size !== state.messages) {
+    yield ['state-adds-up', `${says} with ${state.messages} messages, but ${held.size} sequences`];
+    return;
+  }
+  const lost = history.owed(read, ({ seq }) => seq <= state.last_seq && !held.has(seq));
+  if (lost) yield ['no-lost-message', `${says} without ${label(lost)}, which nothing has removed`];
+  const all = [...history.stored.values()];
+  const ahead = all.find(({ seq, ended }) => seq > state.last_seq && ended <= read.began);
+  if (ahead)
+    yield ['current-reads', `${says} up to sequence ${state.last_seq}, without ${label(ahead)}`];
+
+  const applied = all.filter(({ seq }) => seq <= state.last_seq).map(({ began }) => began);
+  const asOf = history.isClustered ? Math.max(...applied) : read.began;
+  const present = all.filter(({ seq }) => held.has(seq));
+  for (const one of present) {
+    const cause = removerOf(history, one, asOf);
+    if (cause) yield [ruleOf(cause), `${says} with ${label(one)}, which ${cause.id} removed`];
+  }
+  const peersOf = (one: Stored) => present.filter(({ subject }) => subject === one.subject).length;
+  for (const [limit, value] of [
+    ['max_msgs', state.messages],
+    ['max_bytes', state.bytes],
+    ['max_msgs_per_subject', Math.max(...present.map(peersOf))],
+  ] as const) {
+    const most = Math.max(...history.limits(limit));
+    if (value > most) yield ['limits', `${says} at ${value}, although its ${limit} is ${most}`];
+  }
+}
+
+const ruleOf = (remover: Span) => ('rollup' in remover ? 'rollup' : 'no-removed-message');
+
+/** A request that was confirmed by `asOf`, and must have removed the message. */
+function removerOf(history: History, one: Stored, asOf: number): Span | undefined {
+  const later = [...history.stored.values()].filter(({ seq }) => seq > one.seq);
+  const removal = history.removals.find((request) => {
+    const { began, ended, filter, keep = 0 } = request;
+    if (ended > asOf || one.ended > began || !covers(request, one)) return false;
+    const isKept = (other: Stored) =>
+      other.ended <= began && matches(filter, other.subject) && !history.mayBeGone(other, ended);
+    return keep === 0 || later.filter(isKept).length >= keep;
+  });
+  const rollsUp = ({ rollup, subject, ended }: Stored) =>
+    ended <= asOf && (rollup === 'all' || (rollup === 'sub' && subject === one.subject));
+  // Under other policies, a rollup that no consumer wants is not stored.
+  return removal ?? (history.configs[0].retention === 'limits' ? later.find(rollsUp) : undefined);
+}
+
+export function* got(
+  history: History,
+  query: Query,
+  found: Message | null,
+  read: Moment,
+): Findings {
+  const { seq: from = 0, last_by_subj: last, next_by_subj: next } = query;
+  const fits = ({ seq, subject }: Message) =>
+    (last ?? next) ? subject === (last ?? next) && seq >= from : seq === from;
+  const says = `${read.id} through ${read.host} returns ${found ? `sequence ${found.seq}` : 'nothing'}`;
+  if (found) {
+    yield* seen(history, found, read);
+    if (!fits(found)) yield ['filters', `${says} on ${found.subject}, which it did not ask for`];
+    const stored = history.stored.get(found.seq);
+    const cause = stored && removerOf(history, stored, read.began);
+    if (cause)
+      yield [
+        history.isClustered ? 'current-reads' : ruleOf(cause),
+        `${says}, but ${cause.id} removed ${stored.id}`,
+      ];
+  }
+  const isBetter = ({ seq }: Stored) => !found || (last ? seq > found.seq : seq < found.seq);
+  const missed = history.owed(read, (one) => fits(one) && isBetter(one));
+  if (missed) yield ['current-reads', `${says}, and misses ${label(missed)}`];
+}
+
+/** `description` is that of the stream's configuration, or null if there is no such stream. */
+export function* described(history: History, description: string | null, read: Moment): Findings {
+  const { name, configs, deletion } = history;
+  if (description === null) {
+    if (deletion !== undefined || configs[0].ended > read.began) return;
+    const owed = history.owed(read, () => true);
+    const past = `${configs[0].id} created${owed ? ` and which confirmed ${owed.id}` : ''}`;
+    yield ['no-lost-stream', `${read.id} does not find the stream ${name}, which ${past}`];
+  } else if (deletion === undefined) {
+    const shown = configs.find(({ id }) => id === description)?.ended ?? -Infinity;
+    const newer = configs.findLast(({ began, ended }) => began >= shown && ended <= read.began);
+    if (newer)
+      yield ['no-lost-update', `${read.id} shows ${name} as of ${description}, not ${newer.id}`];
+  } else if (deletion.ended <= read.began && !history.hasOpenCommand) {
+    yield ['deleted-stays-deleted', `${read.id} finds ${name}, which ${deletion.id} deleted`];
+  }
+}
+
+/** Expired and consumed messages go in the background, so these findings count only if they last. */
+export function* retained(history: History, state: State, read: Moment): Findings {
+  const { retention } = history.configs[0];
+  const ageMs = Math.max(...history.limits('max_age')) / NS_PER_MS;
+  for (const one of sequencesIn(state).flatMap((seq) => history.stored.get(seq) ?? [])) {
+    const says = `${history.name} still has ${label(one)}`;
+    if (read.began - one.ended > (one.ttlMs ?? ageMs))
+      yield ['retention', `${says}, which has expired`];
+    const readers = history.readersOf(one);
+    const isDone = (reader: Consumer) => acksOf(reader, one.seq).some(isConfirmed);
+    if (retention !== 'limits' && readers.length > 0 && readers.every(isDone))
+      yield ['retention', `${says}, which all its consumers have acknowledged`];
+  }
+}
+
+export function* reached(what: string, hasAnswered: boolean): Findings {
+  if (!hasAnswered) yield ['available', `${what} gets no answer, or only an error`];
+}
+
+/** The states that the stream's replicas have, by host. */
+export function* compared(name: string, states: ReadonlyMap<string, State | undefined>): Findings {
+  const textOf = (state?: State) =>
+    state ? `${state.messages} messages up to sequence ${state.last_seq}` : 'nothing';
+  if (new Set([...states.values()].map(textOf)).size <= 1) return;
+  const each = [...states].map(([host, state]) => `${host} has ${textOf(state)}`);
+  yield ['replicas-agree', `of ${name}, ${each.join(', ')}`];
+}
+
+/** `bodies`: all that a mirror of the stream holds, or a stream that has it as its source. */
+export function* copied(history: History, bodies: readonly string[], read: Span): Findings {
+  const says = `the copy of ${history.name}`;
+  const missing = history.owed(read, ({ body }) => !bodies.includes(body));
+  if (missing) yield ['copies', `${says} lacks ${label(missing)}`];
+  const all = [...history.stored.values()];
+  const known = bodies.flatMap((body) => all.find((one) => one.body === body) ?? []);
+  const late = known.find(({ seq }, i) => seq <= (known[i - 1]?.seq ?? 0));
+  if (late) yield ['copies', `${says} has ${label(late)} twice or out of order`];
+}

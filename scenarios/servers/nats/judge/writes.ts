@@ -1,0 +1,93 @@
+/** Judges where messages are stored. Writes are linearizable, so this holds for stale reads too. */
+import type { Findings } from './findings.ts';
+import { label, type History, type Moment, type Stored, type Write } from './history.ts';
+
+export interface Message {
+  readonly seq: number;
+  readonly subject: string;
+  readonly body: string;
+}
+
+/** The default. A shorter `max_age` shortens it, but then the first message may be gone too. */
+const DUPLICATE_WINDOW_MS = 120_000;
+
+export function* confirmed(history: History, write: Write, seq: number, now: number): Findings {
+  for (const one of write.batch ?? [write]) one.ended = Math.min(one.ended, now);
+  yield* placed(history, write, seq, now);
+}
+
+export function* refused(write: Write): Findings {
+  write.isRefused = true;
+  if (write.seq !== undefined)
+    yield ['only-published-messages', `${label(write)} is stored, although it was refused`];
+}
+
+/** The server says that it already has the message's key, at `seq`. */
+export function* duplicate(history: History, write: Write, seq: number, now: number): Findings {
+  yield* refused(write);
+  const [first, second] = [...history.writes.values()].filter(
+    (one) => one.key === write.key && !one.isRefused && (one.seq ?? seq) === seq,
+  );
+  if (first === undefined || seq === 0 || (history.stored.get(seq) ?? first).key !== write.key) {
+    const claim = `${write.id} is dropped as a duplicate of sequence ${seq}`;
+    yield ['deduplication', `${claim}, but no message with the id ${write.key} is there`];
+  } else if (second === undefined) yield* confirmed(history, first, seq, now);
+}
+
+/** A get or a consumer has returned a message. */
+export function* seen(history: History, { seq, subject, body }: Message, read: Moment): Findings {
+  const [id = ''] = body.split(' ', 1);
+  const write = history.writes.get(id);
+  if (write?.body !== body || write.subject !== subject) {
+    const what = `"${id.slice(0, 20)}" on ${subject} at sequence ${seq}`;
+    yield ['only-published-messages', `${read.id} returns ${what}, which nobody published so`];
+    return;
+  }
+  yield* placed(history, write, seq, read.ended);
+  if (write.isRefused) yield* refused(write);
+}
+
+/** A batch is stored whole and without gaps, so one of its messages places all. */
+function* placed(history: History, write: Write, seq: number, now: number): Findings {
+  const { batch = [write] } = write;
+  for (const [i, one] of batch.entries()) {
+    const own = seq + i - batch.indexOf(write);
+    const other = history.stored.get(own);
+    if (other === one) continue;
+    if (other !== undefined || one.seq !== undefined) {
+      const both = other
+        ? `both ${other.id} and ${one.id} at sequence ${own}`
+        : `${one.id} at both sequence ${one.seq} and ${own}`;
+      yield ['one-message-per-sequence', `${history.name} has ${both}`];
+      return;
+    }
+    const stored = Object.assign(one, { seq: own });
+    if (one.expects?.of === 'stream' && own !== one.expects.seq + 1)
+      yield ['expected-sequence', `${label(one)} was to follow sequence ${one.expects.seq}`];
+    for (const known of history.stored.values()) {
+      yield* known.seq < own
+        ? pair(history, known, stored, now)
+        : pair(history, stored, known, now);
+    }
+    history.stored.set(own, stored);
+  }
+}
+
+function* pair(history: History, low: Stored, high: Stored, now: number): Findings {
+  if (high.ended <= low.began)
+    yield ['publish-order', `${label(low)} was published after ${label(high)} was confirmed`];
+  const wasThere = () => !history.mayBeGone(low, now, high.seq);
+  const { key, expects } = high;
+  // A server that restarts knows only the ids of the messages that it still has.
+  if (key && key === low.key && now - low.began < DUPLICATE_WINDOW_MS && wasThere())
+    yield ['deduplication', `${label(low)} and ${label(high)} have the same id, ${key}`];
+  if (
+    expects?.of === 'subject' &&
+    low.subject === high.subject &&
+    low.seq > expects.seq &&
+    wasThere()
+  ) {
+    const wish = `${label(high)} was to follow sequence ${expects.seq} on ${high.subject}`;
+    yield ['expected-sequence', `${wish}, but ${label(low)} lies between`];
+  }
+}

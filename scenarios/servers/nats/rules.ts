@@ -1,0 +1,27 @@
+/** The client judges each reply, and shows what it finds under the name of the rule. */
+import type { Rules } from 'schism/programs';
+import { ALWAYS, EVENTUALLY } from './judge/findings.ts';
+
+type Rule = Rules[string];
+
+const unbroken =
+  (name: string): Rule =>
+  ({ app = [] }) =>
+    (app[0]?.[name] as string | undefined) ?? true;
+
+const settled =
+  (name: string): Rule =>
+  ({ app = [] }) => {
+    const audit = app[0]?.['audit'] as Record<string, string> | undefined;
+    return audit ? (audit[name] ?? true) : 'the client has not finished its audit';
+  };
+
+export const always: Rules = Object.fromEntries(ALWAYS.map((name) => [name, unbroken(name)]));
+export const eventually: Rules = Object.fromEntries(
+  EVENTUALLY.map((name) => [name, settled(name)]),
+);
+
+/** Without this, servers that confirm nothing would pass. */
+export const sometimes: Rules = {
+  'a message is read back': ({ app = [] }) => app.some(({ hasRead }) => hasRead === true),
+};
