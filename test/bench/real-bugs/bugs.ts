@@ -5,6 +5,7 @@ export const builds = {
   'etcd 3.4.16': { conda: 'etcd=3.4.16', file: 'bin/etcd' },
   'etcd of Debian 12': { debian: 'bookworm', package: 'etcd-server', file: 'usr/bin/etcd' },
   'etcd of Debian sid': { debian: 'sid', package: 'etcd-server', file: 'usr/bin/etcd' },
+  'NATS of Debian 12': { debian: 'bookworm', package: 'nats-server', file: 'usr/sbin/nats-server' },
 } satisfies Record<string, Build>;
 
 export interface Bug {
@@ -37,4 +38,6 @@ export const bugs: readonly Bug[] = [
     shows: /nil pointer.*backend/s,
     build: 'etcd 3.4.16',
   },
+  // Debian's newest build, 2.15.1, has it too.
+  { name: 'the lost stream', scenario: 'nats/single', rule: 'always/no-lost-stream', shows: /on a retry/, build: 'NATS of Debian 12' },
 ];

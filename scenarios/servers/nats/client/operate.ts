@@ -7,8 +7,10 @@ import { info } from './read.ts';
 import type { Stream } from './stream.ts';
 
 /** Creating a stream is idempotent, so the client repeats this until it is confirmed. */
-export const create = (stream: Stream): Promise<unknown> =>
-  stream.command(stream.history.configs[0], `STREAM.CREATE.${stream.name}`, stream.config);
+export function create(stream: Stream): Promise<unknown> {
+  stream.history.creations++;
+  return stream.command(stream.history.configs[0], `STREAM.CREATE.${stream.name}`, stream.config);
+}
 
 export async function update(stream: Stream, changes: Partial<Config>): Promise<void> {
   const span = begin();
@@ -133,7 +135,7 @@ export async function restore(stream: Stream): Promise<void> {
   );
   let reply: Reply | undefined;
   for (const chunk of chunks) {
-    const frame = subject === undefined ? undefined : await link.request(subject, chunk);
+    const frame = subject ? await link.request(subject, chunk) : undefined;
     if (frame?.status !== 0 || frame.body.startsWith('-ERR')) break;
     reply = replyIn(frame);
   }

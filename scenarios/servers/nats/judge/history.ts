@@ -94,6 +94,8 @@ export class History {
   readonly stored = new Map<number, Stored>();
   readonly removals: Removal[] = [];
   readonly consumers: Consumer[] = [];
+  /** How often the client has sent its creation. */
+  creations = 0;
   deletion: Span | undefined;
   /** A request to create, change or delete something may still be on its way. */
   hasOpenCommand = false;

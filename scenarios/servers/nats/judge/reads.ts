@@ -109,7 +109,8 @@ export function* described(history: History, description: string | null, read: M
   if (description === null) {
     if (deletion !== undefined || configs[0].ended > read.began) return;
     const owed = history.owed(read, () => true);
-    const past = `${configs[0].id} created${owed ? ` and which confirmed ${owed.id}` : ''}`;
+    const how = history.creations > 1 ? ' on a retry' : '';
+    const past = `${configs[0].id} created${how}${owed ? ` and which confirmed ${owed.id}` : ''}`;
     yield ['no-lost-stream', `${read.id} does not find the stream ${name}, which ${past}`];
   } else if (deletion === undefined) {
     const shown = configs.find(({ id }) => id === description)?.ended ?? -Infinity;

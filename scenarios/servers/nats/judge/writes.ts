@@ -44,7 +44,6 @@ export function* seen(history: History, { seq, subject, body }: Message, read: M
     return;
   }
   yield* placed(history, write, seq, read.ended);
-  if (write.isRefused) yield* refused(write);
 }
 
 /** A batch is stored whole and without gaps, so one of its messages places all. */
@@ -62,6 +61,7 @@ function* placed(history: History, write: Write, seq: number, now: number): Find
       return;
     }
     const stored = Object.assign(one, { seq: own });
+    if (one.isRefused) yield* refused(one);
     if (one.expects?.of === 'stream' && own !== one.expects.seq + 1)
       yield ['expected-sequence', `${label(one)} was to follow sequence ${one.expects.seq}`];
     for (const known of history.stored.values()) {
