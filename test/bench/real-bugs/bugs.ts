@@ -39,5 +39,11 @@ export const bugs: readonly Bug[] = [
     build: 'etcd 3.4.16',
   },
   // Debian's newest build, 2.15.1, has it too.
-  { name: 'the lost stream', scenario: 'nats/single', rule: 'always/no-lost-stream', shows: /on a retry/, build: 'NATS of Debian 12' },
+  {
+    name: 'the lost stream',
+    scenario: 'nats/single',
+    rule: 'always/no-lost-stream',
+    shows: /on a retry/,
+    build: 'NATS of Debian 12',
+  },
 ];

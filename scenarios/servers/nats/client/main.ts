@@ -69,10 +69,7 @@ await Promise.all(acts);
 
 let audited = -1;
 for (let pause = FIRST_PAUSE_MS; ; pause = Math.min(2 * pause, LONGEST_PAUSE_MS)) {
-  const judged = () =>
-    [...streams.values()].filter(
-      ({ isJudged, history }) => isJudged && isConfirmed(history.configs[0]),
-    );
+  const judged = () => [...streams.values()].filter(({ isJudged }) => isJudged);
   const due = judged().filter(({ doubts }) => doubts.size > 0 || audited !== Link.connections);
   audited = Link.connections;
   await Promise.all(due.map(audit));

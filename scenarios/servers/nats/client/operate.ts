@@ -84,7 +84,7 @@ export async function addCopy(stream: Stream): Promise<void> {
   if (stream.copy || retention !== 'limits' || name !== stream.prefix) return;
   stream.copy = begin('copy');
   const origin = oneIn(2) ? { mirror: { name } } : { sources: [{ name }] };
-  const config = { name: stream.copy.id, num_replicas, ...origin };
+  const config = { name: stream.copy.id, num_replicas, allow_rollup_hdrs: true, ...origin };
   await stream.command(stream.copy, `STREAM.CREATE.${config.name}`, config);
 }
 

@@ -153,7 +153,12 @@ export function* compared(name: string, states: ReadonlyMap<string, State | unde
 /** `bodies`: all that a mirror of the stream holds, or a stream that has it as its source. */
 export function* copied(history: History, bodies: readonly string[], read: Span): Findings {
   const says = `the copy of ${history.name}`;
-  const missing = history.owed(read, ({ body }) => !bodies.includes(body));
+  // The copy may still know an id that the stream has forgotten.
+  const hasTwin = (one: Stored) =>
+    [...history.writes.values()].some(
+      (other) => other !== one && one.key && other.key === one.key && !other.isRefused,
+    );
+  const missing = history.owed(read, (one) => !bodies.includes(one.body) && !hasTwin(one));
   if (missing) yield ['copies', `${says} lacks ${label(missing)}`];
   const all = [...history.stored.values()];
   const known = bodies.flatMap((body) => all.find((one) => one.body === body) ?? []);

@@ -1,0 +1,74 @@
+#!/usr/bin/env bash
+# Repeats a bug on one real NATS server of 2.10 or later, without Schism. Two of them need strace.
+# Usage: [PORT=24222] bash repeat.sh lost-stream|encrypted|old-value|ack|restore [NATS-SERVER]
+set -u
+export LC_ALL=C
+server=${2:-nats-server} data=$(mktemp -d) settings=
+trap 'stop; rm -r "$data"' EXIT
+
+stop() { kill -9 "$(<"$data/pid")"; wait; } 2>/dev/null
+start() {
+  echo "jetstream { store_dir: \"$data\", sync_interval: always $settings }" >"$data/conf"
+  { "$@" "$server" -a 127.0.0.1 -p "${PORT:-24222}" -c "$data/conf" -P "$data/pid"; true; } 2>/dev/null &
+  for _ in {1..50}; do
+    { exec 3<>"/dev/tcp/127.0.0.1/${PORT:-24222}"; } 2>/dev/null &&
+      printf 'CONNECT {"verbose":false,"headers":true}\r\nSUB r 1\r\n' >&3 && return
+    sleep 0.1
+  done
+  echo "$server does not start" && exit 1
+}
+restart() { stop; echo '-- killed and restarted'; start; }
+# The server is killed when it is about to write this file of the stream.
+start_doomed() {
+  local file="$data/jetstream/\$G/streams/s/$1"
+  start strace -f -o /dev/null -P "$file" -P "$file.tmp" -e inject=write:signal=KILL
+}
+# Leaves the words of the next message's first line in `words`, and its bytes in the file `in`.
+receive() {
+  while IFS=$' \r' read -t 2 -ra words <&3; do
+    [[ ${words[0]:-} == *MSG ]] && dd bs=1 count="${words[-1]}" status=none <&3 >"$data/in" && return
+  done
+  echo -n 'no reply' >"$data/in"
+}
+show() { receive; echo "$1: $(sed -E 's/"(type|\w*ts)":"[^"]*",//g; s/"config":.*"created"/"created"/' "$data/in" | cut -c1-110)"; }
+ask() { printf 'PUB %s r %d\r\n%s\r\n' "$1" ${#2} "$2" >&3; show "$1"; }
+api() { ask "\$JS.API.$1" "${2:-}"; }
+stream='"name":"s","subjects":["a","b"]'
+
+case ${1:-} in
+lost-stream)
+  start_doomed meta.sum; api STREAM.CREATE.s "{$stream}"
+  restart; api STREAM.CREATE.s "{$stream}"; ask a confirmed
+  restart; api STREAM.INFO.s
+  ;;
+encrypted)
+  settings=', key: secret'
+  start_doomed msgs/2.key; api STREAM.CREATE.s "{$stream,\"max_bytes\":100000}"
+  ask a "$(printf %20000s)"; ask a "$(printf %20000s)"
+  restart; api STREAM.INFO.s
+  echo "blocks left on the disk: $(find "$data" -name '*.blk' | wc -l)"
+  ;;
+old-value)
+  start; api STREAM.CREATE.s "{$stream,\"max_msgs_per_subject\":1}"
+  ask a old; ask a new; ask b other; api STREAM.PURGE.s '{"filter":"a"}'
+  restart; api STREAM.MSG.GET.s '{"last_by_subj":"a"}'
+  ;;
+ack)
+  start; api STREAM.CREATE.s "{$stream}"; ask a once
+  api CONSUMER.DURABLE.CREATE.s.c '{"stream_name":"s","config":{"durable_name":"c","ack_policy":"explicit","ack_wait":500000000}}'
+  api CONSUMER.MSG.NEXT.s.c; ask "${words[3]}" +ACK
+  restart; api CONSUMER.MSG.NEXT.s.c
+  ;;
+restore)
+  with_id() { printf 'HPUB a r 28 28\r\nNATS/1.0\r\nNats-Msg-Id: k\r\n\r\n\r\n' >&3; show 'a with the id k'; }
+  start; api STREAM.CREATE.s "{$stream}"; with_id
+  api STREAM.SNAPSHOT.s '{"deliver_subject":"r"}'; about=$(sed 's/"type":"[^"]*",//' "$data/in")
+  while receive; [[ ${words[0]:-} == MSG && -s $data/in ]]; do
+    cat "$data/in" >>"$data/snapshot"; printf 'PUB %s 0\r\n\r\n' "${words[3]}" >&3
+  done
+  api STREAM.DELETE.s; api STREAM.RESTORE.s "$about"; to=$(grep -o '$JS[^"]*' "$data/in")
+  { printf 'PUB %s r %d\r\n' "$to" "$(wc -c <"$data/snapshot")"; cat "$data/snapshot"; printf '\r\n'; } >&3
+  receive; ask "$to" ''; with_id
+  ;;
+*) sed -n 3p "$0"; exit 2 ;;
+esac
