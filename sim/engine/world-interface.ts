@@ -45,7 +45,7 @@ export interface World extends WorldView {
   observer: Observer | null;
   counters: Counters;
   struck: Struck | null;
-  exits: ExitLog | null;
+  exits?: ExitLog | null | undefined;
   draws: Draws;
   watchers: readonly Watcher[];
   violation: Violation | null;

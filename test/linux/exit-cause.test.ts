@@ -1,5 +1,5 @@
 /** The cause of a server's exit, from what runtimes and loggers print. */
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { causeOf } from '../../sim/programs/cluster/servers/cause.ts';
 

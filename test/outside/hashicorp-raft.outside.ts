@@ -66,7 +66,6 @@ test.each([
   ['every member catches up', [leader, { id: 'b', applied: 3 }]],
   ['every call of the operator returns', [leader, { id: 'c', calls: 'Snapshot' }]],
 ])('only the rule "%s" refuses its wrong state', (title, raft) => {
-  const time = { nowMs: 0, sinceFaultMs: 0 };
-  const broken = Object.entries(eventually).filter(([, rule]) => rule({ raft }, time) !== true);
+  const broken = Object.entries(eventually).filter(([, rule]) => rule({ raft }) !== true);
   expect(broken.map(([name]) => name)).toEqual([title]);
 });

@@ -11,7 +11,7 @@ export const always: Rules = {
   'one index has one state': ({ raft = [] }) => {
     for (const { id, applied, digest } of raft) {
       const other = raft.find((one) => one['applied'] === applied && one['digest'] !== digest);
-      if (other) return `${id} and ${other.id} differ after entry ${applied as number}`;
+      if (other) return `${String(id)} and ${other.id} differ after entry ${applied as number}`;
     }
     return true;
   },
@@ -22,11 +22,9 @@ export const eventually: Rules = {
   'every member catches up': ({ raft = [] }) => {
     // Without a leader, the rule above is the one that fails.
     const leader = raft.find(({ role }) => role === 'leader');
-    const { after, members } = (leader?.['confirmed'] ?? {}) as Partial<Confirmed>;
+    const { after = 0, members } = (leader?.['confirmed'] ?? {}) as Partial<Confirmed>;
     if (members === undefined) return leader === undefined;
-    const late = raft.find(
-      ({ id, applied = 0 }) => members.includes(id) && Number(applied) < Number(after),
-    );
+    const late = raft.find(({ id, applied = 0 }) => members.includes(id) && applied < after);
     return late === undefined || `${late.id} has not applied entry ${after}`;
   },
   'every call of the operator returns': ({ raft = [] }) => {
@@ -38,7 +36,7 @@ export const eventually: Rules = {
 export const sometimes: Rules = {
   'a snapshot is restored': ({ raft = [] }) => raft.some((one) => 'restored' in one),
   'the members change': ({ raft = [] }) =>
-    raft.some(({ did = '' }) => /^(?:Add|Demote|Remove)/.test(did as string)),
+    raft.some(({ did = '' }) => /^(?:Add|Demote|Remove)/.test(did)),
   'leadership is transferred': ({ raft = [] }) =>
-    raft.some(({ did = '' }) => (did as string).startsWith('Leadership')),
+    raft.some(({ did = '' }) => did.startsWith('Leadership')),
 };

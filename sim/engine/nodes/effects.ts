@@ -131,7 +131,7 @@ export class NodeActions implements Effects<AnyMessage, string> {
   }
 
   noteExit(exit: unknown): void {
-    const { eventIndex: event, struck, exits: before } = this.world;
+    const { eventIndex: event, struck, exits: before = null } = this.world;
     this.world.exits = { node: this.node.index, event, exit, struck, before };
   }
 

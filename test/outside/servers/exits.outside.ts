@@ -31,8 +31,9 @@ describe.skipIf(isSkipped('the exits of servers', missingC))('the exits of a ser
     copyFileSync(at('store'), at('newer'));
     writeFileSync(
       at('server.mjs'),
-      `export const server = { executables: ['${at('store')}'], install: 'cc', expectedExit: /was removed/,
-        start: ({ options }) => ({ ready: [{ port: 7000, ...(options.greets && { expect: /ok/ }) }] }) };`,
+      `export const server = { executables: ['${at('store')}'], install: 'cc',
+        expectedExit: /was removed/, start: ({ options }) =>
+          ({ ready: [{ port: 7000, ...(options.greets && { expect: /ok/ }) }] }) };`,
     );
     writeFileSync(
       at('app.mjs'),

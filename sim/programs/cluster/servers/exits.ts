@@ -35,7 +35,7 @@ export function noteExit(
 }
 
 /** The latest first. */
-export function exitsIn({ exits }: World): Logged[] {
+export function exitsIn({ exits = null }: World): Logged[] {
   const all: Logged[] = [];
   for (let one = exits as Logged | null; one !== null; one = one.before) all.push(one);
   return all;
