@@ -25,7 +25,8 @@ function rateOf(checkout: string, args: readonly string[], folder: string) {
   return { rate: ok / seconds, text };
 }
 
-export function linuxAgainst(other: string): { goals: Row[] } {
+/** `only`: the names of some workloads, with commas. */
+export function linuxAgainst(other: string, only?: string): { goals: Row[] } {
   const folder = mkdtempSync(join(tmpdir(), 'schism-bench-'));
   const compare = (name: string, args: readonly string[]): Row => {
     const [here, there] = [rateOf('.', args, folder), rateOf(resolve(other), args, folder)];
@@ -40,12 +41,14 @@ export function linuxAgainst(other: string): { goals: Row[] } {
   try {
     const node = join(folder, 'kafka');
     execFileSync('go', ['build', '-o', node, 'test/linux/nodes/kafka/main.go']);
-    return {
-      goals: [
-        compare('three etcd servers', ETCD.split(' ')),
-        compare('two kafka nodes in Go', [...KAFKA.split(' '), '--bin', node]),
-      ],
+    const workloads = {
+      kafka: [...KAFKA.split(' '), '--bin', node],
+      etcd: [...ETCD.split(' '), '--faults', 'none'],
+      // Two versions may choose different faults. A run that is repeated with more counts once.
+      'etcd-faults': ETCD.split(' '),
     };
+    const chosen = Object.entries(workloads).filter(([name]) => only?.split(',').includes(name) ?? true);
+    return { goals: chosen.map(([name, args]) => compare(name, args)) };
   } finally {
     rmSync(folder, { recursive: true });
   }

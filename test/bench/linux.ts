@@ -118,7 +118,7 @@ export async function linuxBench({
   readonly against?: string | undefined;
   readonly only?: string | undefined;
 }): Promise<object> {
-  if (against !== undefined) return linuxAgainst(against);
+  if (against !== undefined) return linuxAgainst(against, only);
   steppers();
   if (only !== undefined) {
     const { row, details } = await rateOf(only, resolve(only));
