@@ -47,7 +47,9 @@ export function linuxAgainst(other: string, only?: string): { goals: Row[] } {
       // Two versions may choose different faults. A run that is repeated with more counts once.
       'etcd-faults': ETCD.split(' '),
     };
-    const chosen = Object.entries(workloads).filter(([name]) => only?.split(',').includes(name) ?? true);
+    const chosen = Object.entries(workloads).filter(
+      ([name]) => only?.split(',').includes(name) ?? true,
+    );
     return { goals: chosen.map(([name, args]) => compare(name, args)) };
   } finally {
     rmSync(folder, { recursive: true });
