@@ -169,7 +169,7 @@ export function portfolioFor(portfolio: Portfolio, about: AboutWorld): Portfolio
   if (faults !== undefined) return withinModel(faults, about);
   if (assumesSynchrony) return { ...only(crashes), name: portfolio.name };
   const usual = [
-    ...portfolio.arms,
+    ...(runsPrograms ? portfolio.arms : forProtocols),
     ...(runsPrograms ? timedForPrograms : [{ arm: phases, weight: 400 }]),
     ...(about.runsRaft === true ? forRaftPrograms : []),
     ...(isLong && !runsPrograms ? [{ arm: timelines, weight: 1 }] : []),
@@ -199,6 +199,11 @@ function laterStrategies(
     ...(outlivesLiars ? [{ arm: phasesLiveness, weight: 100 }] : []),
   ];
 }
+
+/** These were never the first to find a protocol's bug, so `quorums` gets their runs. */
+const forProtocols = defaultPortfolio.arms
+  .filter(({ arm }) => ![swarmWalks, pct, pos].includes(arm))
+  .map(({ arm, weight }) => ({ arm, weight: arm === quorums ? 129 : weight }));
 
 const wholeRuns = { arm: timelines, weight: 230, takes: (seed: number) => seed % 4 === 0 };
 
