@@ -1,6 +1,6 @@
 /** Registers Multi-Paxos for scenarios: its options, invariants and mutants. */
 import { z } from 'zod';
-import { multiPaxosInvariants } from './invariants/index.ts';
+import { multiPaxosInvariants, promised } from './invariants/index.ts';
 import { multiPaxosMutants, mutatedMultiPaxos } from './mutants/index.ts';
 import { scaledOptions, type MultiPaxosOptions } from './options.ts';
 import { administrationProblem } from './reconfiguration.ts';
@@ -88,6 +88,7 @@ export const multiPaxosEntry: ProtocolEntry = {
   }),
   consistency: 'linearizable',
   invariants: multiPaxosInvariants,
+  safety: promised,
   mutants: multiPaxosMutants.map((mutant) => mutantEntry('multi-paxos', mutant)),
   optionProblems,
   searchRequests,

@@ -39,7 +39,7 @@ export { factsOf, prepare } from './prepare/prepare.ts';
 export type { Expectation, Prepared, PrepareOptions } from './prepare/prepare.ts';
 export { scriptSteps } from './prepare/script.ts';
 export { directorOf, drawnTimeline, faultModelOf, faultOf } from './prepare/timeline.ts';
-export { chosenIds, knownInvariants, requiredId } from './requirements.ts';
+export { chosenIds, earlyWarningsOf, knownInvariants, requiredId } from './requirements.ts';
 export { operationKinds, workloadConfig } from './schema/clients.ts';
 export {
   clusterConfig,

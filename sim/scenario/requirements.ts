@@ -1,5 +1,5 @@
 /** Selects the invariants to check: those that the scenario names, or the protocol's defaults. */
-import type { Invariant } from '../engine/index.ts';
+import { isEventual, type Invariant } from '../engine/index.ts';
 import { coreMakesProgress } from '../faults/index.ts';
 import type { Catalogue, ProtocolEntry } from './catalogue.ts';
 import type { Scenario } from './schema/scenario.ts';
@@ -42,6 +42,13 @@ export function chosenIds(
   const known = knownInvariants(entry, catalogue).map(({ id }) => id);
   const all = new Set([...own, ...[...history, ...counted].filter((id) => known.includes(id))]);
   return [...all].filter((id) => wanted.skip?.includes(id) !== true);
+}
+
+/** The ids of the invariants that a run can break without any harm. */
+export function earlyWarningsOf({ invariants, safety }: ProtocolEntry): readonly string[] {
+  const isInternal = (one: Invariant): boolean =>
+    safety?.some(({ id }) => id === one.id) === false && !isEventual(one);
+  return invariants.filter((one) => one.isEarlyWarning ?? isInternal(one)).map(({ id }) => id);
 }
 
 /** The invariant that checks `consistency_requirement`, or null if the scenario states none. */

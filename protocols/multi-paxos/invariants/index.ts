@@ -8,6 +8,9 @@ import { configurationOfSlot, logPrefix, monotonicDecided } from './log-prefix.t
 import { campaignsAgain, promiseOnDisk, recoveryComplete } from './phase-one.ts';
 import { validity } from './validity.ts';
 
+/** The protocol's guarantees. The other invariants are steps of their proof. */
+export const promised: readonly Invariant[] = [agreement, validity, logPrefix];
+
 /** The safety invariants, in checking order. */
 export const safety: readonly Invariant[] = [
   agreement,

@@ -15,7 +15,7 @@ import { believedIsPrepared, tentativeJustified } from './tentative.ts';
 import { newViewJustified, viewChangeComplete } from './views.ts';
 
 /** The protocol's guarantees about all correct replicas. */
-const promised: readonly Invariant[] = [agreement, validity, executedOnce, checkpointAgreement];
+export const promised: readonly Invariant[] = [agreement, validity, executedOnce, checkpointAgreement];
 
 /** Internal invariants. Many bugs show up here first. */
 const internal: readonly Invariant[] = [

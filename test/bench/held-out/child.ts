@@ -1,7 +1,8 @@
-/** One default search, bundled with a patched protocol. Arguments: scenario, seed, limit. */
+/** One default search, bundled with a patched protocol. Arguments: see `searchBundle`. */
 import { writeSync } from 'node:fs';
 import { searchOf } from '../../../sim/pipeline/index.ts';
-import { subject } from '../../../sim/load/run/index.ts';
+import { changed, subject } from '../../../sim/load/run/index.ts';
+import { earlyWarningsOf, setting } from '../../../sim/scenario/index.ts';
 import { BLOCK, exploreBatch } from '../../../sim/search/index.ts';
 
 /** The benchmark limits processor time, and tests count runs. */
@@ -14,9 +15,11 @@ export interface Searched {
   readonly cpuMs: number;
 }
 
-const [scenario = '', seed = '', given = ''] = process.argv.slice(2);
+const [scenario = '', seed = '', given = '', column] = process.argv.slice(2);
 const limit = { cpuMs: Infinity, runs: Infinity, ...(JSON.parse(given) as Limit) };
-const world = subject(scenario);
+const written = subject(scenario);
+const skip = column === 'harm' ? earlyWarningsOf(written.prepare(seed).entry) : [];
+const world = skip.length === 0 ? written : changed(written, setting({ skip }));
 const since = process.cpuUsage();
 const search = searchOf(world, { seed });
 

@@ -3,6 +3,15 @@ import { readSets } from './set.ts';
 import { trialsOf, type Trial } from './trials.ts';
 
 export async function heldOutBench(): Promise<object> {
+  const wanted = process.env['HELD_OUT_COLUMN'];
+  const columns: Record<string, object> = {};
+  for (const column of ['any', 'harm']) {
+    if ((wanted ?? column) === column) columns[column] = await scoreOf(column);
+  }
+  return columns;
+}
+
+async function scoreOf(column: string): Promise<object> {
   const {
     HELD_OUT_ONLY: only = '',
     HELD_OUT_SET: name,
@@ -10,7 +19,7 @@ export async function heldOutBench(): Promise<object> {
     HELD_OUT_MS: ms = '3000',
     HELD_OUT_CONTROL_MS: controlMs = ms,
   } = process.env;
-  const budget = { seed, mutant: { cpuMs: Number(ms) }, control: { cpuMs: Number(controlMs) } };
+  const budget = { seed, column, mutant: { cpuMs: Number(ms) }, control: { cpuMs: Number(controlMs) } };
   const protocols: Record<string, string> = {};
   const all: Trial[] = [];
   for (const set of readSets(name)) {

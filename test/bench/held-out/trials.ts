@@ -9,6 +9,8 @@ import { patched, ROOT, type MutantSet, type Source } from './set.ts';
 
 export interface Budget {
   readonly seed: string;
+  /** `harm` skips the early warnings. Default: `any`. */
+  readonly column?: string;
   readonly mutant: Limit;
   /** For the unpatched protocol in each world. Without it, that is not searched. */
   readonly control?: Limit;
@@ -30,7 +32,7 @@ export async function* trialsOf(set: MutantSet, budget: Budget): AsyncGenerator<
   const search = async (world: string, changed: Source | null, limit: Limit) => {
     source = changed;
     await bundler.rebuild();
-    return searchBundle(stringify({ name: world, protocol, ...worlds[world] }), budget.seed, limit);
+    return searchBundle(stringify({ name: world, protocol, ...worlds[world] }), budget, limit);
   };
   try {
     for (const world of new Set(mutants.map((mutant) => mutant.world))) {
@@ -72,8 +74,8 @@ function bundlerOf(changed: () => Source | null) {
   });
 }
 
-function searchBundle(scenario: string, seed: string, limit: Limit): Omit<Trial, 'id'> {
-  const args = [BUNDLE, scenario, seed, JSON.stringify(limit)];
+function searchBundle(scenario: string, { seed, column = 'any' }: Budget, limit: Limit): Omit<Trial, 'id'> {
+  const args = [BUNDLE, scenario, seed, JSON.stringify(limit), column];
   const { status, stdout } = spawnSync(process.execPath, args, {
     encoding: 'utf8',
     stdio: ['ignore', 'pipe', 'inherit'],
