@@ -1,6 +1,6 @@
 /** Registers Multi-Paxos for scenarios: its options, invariants and mutants. */
 import { z } from 'zod';
-import { multiPaxosInvariants, promised } from './invariants/index.ts';
+import { internal, multiPaxosInvariants } from './invariants/index.ts';
 import { multiPaxosMutants, mutatedMultiPaxos } from './mutants/index.ts';
 import { scaledOptions, type MultiPaxosOptions } from './options.ts';
 import { administrationProblem } from './reconfiguration.ts';
@@ -88,7 +88,7 @@ export const multiPaxosEntry: ProtocolEntry = {
   }),
   consistency: 'linearizable',
   invariants: multiPaxosInvariants,
-  safety: promised,
+  internal: internal.map(({ id }) => id),
   mutants: multiPaxosMutants.map((mutant) => mutantEntry('multi-paxos', mutant)),
   optionProblems,
   searchRequests,

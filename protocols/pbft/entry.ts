@@ -1,6 +1,6 @@
 /** Registers PBFT for scenarios: its options, invariants and mutants. */
 import { z } from 'zod';
-import { pbftInvariants, promised } from './invariants/index.ts';
+import { internal, pbftInvariants } from './invariants/index.ts';
 import { pbftClient } from './client.ts';
 import { mutatedPbft, mutatedRules, pbftMutants } from './mutants/index.ts';
 import { scaledOptions, type PbftOptions } from './options.ts';
@@ -86,7 +86,7 @@ export const pbftEntry: ProtocolEntry = {
   configure: limitedBy(({ type }) => type === 'Prepare' || type === 'Commit'),
   consistency: 'linearizable',
   invariants: pbftInvariants,
-  safety: promised,
+  internal: internal.map(({ id }) => id),
   lies: pbftLies,
   mutants: pbftMutants.map((mutant) => mutantEntry('pbft', mutant)),
 };

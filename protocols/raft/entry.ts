@@ -1,6 +1,6 @@
 /** Registers Raft for scenarios: its options, invariants and mutants. */
 import { z } from 'zod';
-import { figure3, raftInvariants } from './invariants/index.ts';
+import { internal, raftInvariants } from './invariants/index.ts';
 import { administrationProblem } from './membership/administration.ts';
 import { Log } from '../common/index.ts';
 import { mutantEntry } from '../common/entry.ts';
@@ -134,7 +134,7 @@ export const raftEntry: ProtocolEntry = {
   }),
   consistency: 'linearizable',
   invariants: raftInvariants,
-  safety: figure3,
+  internal: internal.map(({ id }) => id),
   mutants: raftMutants.map((mutant) => mutantEntry('raft', mutant)),
   initialDurable,
   optionProblems,

@@ -49,6 +49,7 @@ async function findNew(
 ): Promise<Findings> {
   const { totals, shortest } = await find(target, {
     ...options,
+    followsThrough: true,
     async onFound(failure, run) {
       await confirmCrash(target.subject, failure.violation);
       await options.onFound?.(failure, run);

@@ -1,6 +1,7 @@
 /** Searches for a failure, shrinks it, and optionally tries further failures. */
 import { BLOCK, type Found } from '../search/index.ts';
 import { failureOf, type Failure } from './failure.ts';
+import { followThrough } from './follow-through.ts';
 import { outageOf, type Outage } from './outage.ts';
 import type { SearchTotals } from './totals.ts';
 import { lengthOf, minimize, type Minimized, type MinimizeOptions } from './shrink/minimize.ts';
@@ -12,6 +13,8 @@ export interface FindOptions extends SearchOptions {
   readonly attempts?: number;
   /** Limits for shrinking. The search's `isOutOfTime` does not apply to it. */
   readonly shrink?: Pick<MinimizeOptions, 'budget' | 'isOutOfTime' | 'until' | 'onShrink'>;
+  /** After an early warning, look for its harm and report that instead. */
+  readonly followsThrough?: boolean;
   /** Called between the search and the shrink. */
   readonly onSearched?: (totals: SearchTotals) => void;
   /** Called with the first failure before it is shrunk; see `saveFound`. */
@@ -24,20 +27,25 @@ export interface Shortest extends Minimized {
   /** The lengths of all failures that were shrunk. */
   readonly lengths: readonly number[];
   readonly outage?: Outage;
+  /** The runs that looked for harm after an early warning. */
+  readonly furtherRuns?: number;
 }
 
 export async function find(
-  target: Target,
+  given: Target,
   options: FindOptions,
 ): Promise<{ readonly totals: SearchTotals; readonly shortest: Shortest | null }> {
-  const totals = await search(target, options);
+  const totals = await search(given, options);
   options.onSearched?.(totals);
-  const { found } = totals;
-  if (found === null) return { totals, shortest: null };
+  if (totals.found === null) return { totals, shortest: null };
+  const { target, found, runs } = options.followsThrough
+    ? await followThrough(given, totals.found, options)
+    : { target: given, found: totals.found, runs: 0 };
   await options.onFound?.(failureOf(target.subject, found), found.run);
   const first = await minimizeFound(target, found, options);
   const next = Math.floor(found.run / BLOCK) + 1;
-  return { totals, shortest: await improve(first, target, next, options) };
+  const best = await improve(first, target, next, options);
+  return { totals, shortest: runs === 0 ? best : { ...best, furtherRuns: runs } };
 }
 
 /**

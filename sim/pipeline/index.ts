@@ -1,4 +1,5 @@
 /** From a scenario to a shrunk, saved failure. Every entry point that searches calls this. */
+export { warningsIn } from './follow-through.ts';
 export { boundsText } from './bounds-text.ts';
 export { exhaust, type Exhausted, type ExhaustTarget } from './exhaust.ts';
 export { failureOf, shrinkRequestOf, type Failure } from './failure.ts';

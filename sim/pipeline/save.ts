@@ -28,6 +28,7 @@ import type { StoryData } from '../report/story/index.ts';
 import { joinParts, runScenario, withStory } from '../trace/index.ts';
 import { withoutDrawnFaults } from './fault-model.ts';
 import type { Shortest } from './find.ts';
+import { firstWrongStep, warningsIn } from './follow-through.ts';
 import type { Minimized } from './shrink/minimize.ts';
 import { recordFailure, recordRun, withTimeline, type Recording } from './record.ts';
 import { machineNeeds } from './shrink/machine.ts';
@@ -102,7 +103,7 @@ export interface Saved extends Reported {
 
 /** Records a failure and builds its story without writing any file. */
 export function describe(shortest: Minimized & Partial<Shortest>, expecting: Subject): Saved {
-  const { failure, shrunk, found = null, lengths = [] } = shortest;
+  const { failure, shrunk, found = null, lengths = [], furtherRuns = 0 } = shortest;
   const { subject, seed, timeline } = failure;
   const kept = recordFailure(shortest);
   const violation = (shrunk ?? failure).violation;
@@ -114,6 +115,9 @@ export function describe(shortest: Minimized & Partial<Shortest>, expecting: Sub
     violation,
     title: world.invariants.find(({ id }) => id === violation.invariant)?.title ?? null,
     isExpected: mayViolate(expectation, violation.invariant),
+    ...(warningsIn(expecting).includes(violation.invariant)
+      ? { warning: { furtherRuns } }
+      : kept && furtherRuns > 0 && { firstWrongStep: firstWrongStep(kept, expecting) }),
     failsBy,
     found,
     shrunk,

@@ -14,7 +14,7 @@ import {
 import { printable } from './story-text.ts';
 import type { Style } from '../support/io/index.ts';
 import { foldNames, type StoryData } from './story/index.ts';
-import { ms } from '../faults/index.ts';
+import { familyOf, ms } from '../faults/index.ts';
 
 /** The number of facts shown, and of events from the chain; `schism explain` shows all. */
 const SHOWN = 12;
@@ -83,8 +83,8 @@ export function failureText(
  */
 function byzantineNote({ header: { protocol }, events }: Trace): string[] {
   if (protocol !== 'raft' && protocol !== 'multi-paxos') return [];
-  if (!events.some(({ fault }) => fault?.kind === 'byzantine' || fault?.kind === 'lie')) return [];
-  return [`    Note: ${protocol} does not promise to tolerate Byzantine nodes; pbft does.`];
+  if (!events.some(({ fault }) => fault && familyOf(fault.kind) === 'liars')) return [];
+  return [`    Note: ${protocol} does not promise to tolerate Byzantine nodes: lies break it even if it has no bug. pbft tolerates them.`];
 }
 
 /** For a liveness violation: the sequence of events that kept repeating. */

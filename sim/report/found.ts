@@ -5,6 +5,7 @@ import { number, quoted, table, type Style } from '../support/io/index.ts';
 import type { Shrunk } from '../search/shrink/index.ts';
 import { foldNames, count, type StoryData } from './story/index.ts';
 import type { Trace } from '../trace/index.ts';
+import { earlyWarningText, firstWrongStepText } from './early-warning.ts';
 import { failureText } from './failure.ts';
 import { rareText, type RareNeed } from './rare.ts';
 import { formatStory, printable, storyJson, storyLines } from './story-text.ts';
@@ -15,6 +16,10 @@ export interface Reported {
   readonly title: string | null;
   /** The scenario expects this invariant to be violated. */
   readonly isExpected: boolean;
+  /** Set if the violation is only an early warning. `furtherRuns` have looked for its harm. */
+  readonly warning?: { readonly furtherRuns: number };
+  /** The early warning that the same run breaks before this violation. */
+  readonly firstWrongStep?: Violation | null;
   readonly failsBy: 'events' | 'faults';
   /** Null when the run came from a trace. */
   readonly found: { readonly run: number; readonly arm: string } | null;
@@ -69,7 +74,16 @@ export interface ArtifactPaths {
 }
 
 /** What was violated, in the first line, and why. */
-export function causeText(given: Reported, style: Style): string {
+export function causeText(reported: Reported, style: Style): string {
+  const { violation, warning, firstWrongStep, isExpected } = reported;
+  const notes = [
+    warning && !isExpected && earlyWarningText(violation.invariant, warning.furtherRuns),
+    firstWrongStep && firstWrongStepText(firstWrongStep),
+  ];
+  return violationText(reported, style) + notes.map((note) => (note ? `${note}\n` : '')).join('');
+}
+
+function violationText(given: Reported, style: Style): string {
   const reported = { ...given, ...given.told };
   const { violation, kept, storyData, failsBy, faults, isExpected } = reported;
   if (kept === null) return `${headline(reported)}\n`;

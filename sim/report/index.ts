@@ -1,4 +1,5 @@
 /** Reports of a run for commands and tests: story, failure, HTML and JUnit. */
+export { earlyWarningText } from './early-warning.ts';
 export { failureText } from './failure.ts';
 export {
   causeText,

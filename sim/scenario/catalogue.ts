@@ -131,8 +131,8 @@ export interface ProtocolEntry {
    * The ids of invariants that these options do not guarantee. They are checked only on request.
    */
   waives?(written: Readonly<Record<string, unknown>>): readonly string[];
-  /** The safety properties among `invariants`. If given, the others are early warnings or liveness. */
-  readonly safety?: readonly Invariant[];
+  /** The ids of `invariants` that are only steps in the proof of the protocol's guarantees. */
+  readonly internal?: readonly string[];
   /** Further invariants that a scenario can request, to show known weaknesses. */
   readonly unpromised?: readonly Invariant[];
   /** What default clients and those of mutant searches do, if a register does not suit it. */

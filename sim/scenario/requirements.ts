@@ -1,5 +1,5 @@
 /** Selects the invariants to check: those that the scenario names, or the protocol's defaults. */
-import { isEventual, type Invariant } from '../engine/index.ts';
+import type { Invariant } from '../engine/index.ts';
 import { coreMakesProgress } from '../faults/index.ts';
 import type { Catalogue, ProtocolEntry } from './catalogue.ts';
 import type { Scenario } from './schema/scenario.ts';
@@ -45,10 +45,10 @@ export function chosenIds(
 }
 
 /** The ids of the invariants that a run can break without any harm. */
-export function earlyWarningsOf({ invariants, safety }: ProtocolEntry): readonly string[] {
-  const isInternal = (one: Invariant): boolean =>
-    safety?.some(({ id }) => id === one.id) === false && !isEventual(one);
-  return invariants.filter((one) => one.isEarlyWarning ?? isInternal(one)).map(({ id }) => id);
+export function earlyWarningsOf({ invariants, internal = [] }: ProtocolEntry): readonly string[] {
+  return invariants
+    .filter(({ id, isEarlyWarning }) => isEarlyWarning ?? internal.includes(id))
+    .map(({ id }) => id);
 }
 
 /** The invariant that checks `consistency_requirement`, or null if the scenario states none. */

@@ -5,6 +5,7 @@
  */
 import type { FaultModel } from '../faults/index.ts';
 import { untimedStrategy, type SearchStrategy } from './search-strategy.ts';
+import { attack } from './attack/index.ts';
 import { isPaced } from './shapes.ts';
 import { aimed } from './strategies/aimed.ts';
 import { branch } from './strategies/branch.ts';
@@ -171,6 +172,7 @@ export function portfolioFor(portfolio: Portfolio, about: AboutWorld): Portfolio
   const usual = [
     ...(runsPrograms ? portfolio.arms : forProtocols),
     ...(runsPrograms ? timedForPrograms : [{ arm: phases, weight: 400 }]),
+    ...(mayLie && !runsPrograms ? [{ arm: attack, weight: 900 }] : []),
     ...(about.runsRaft === true ? forRaftPrograms : []),
     ...(isLong && !runsPrograms ? [{ arm: timelines, weight: 1 }] : []),
   ];
@@ -190,12 +192,14 @@ export function portfolioFor(portfolio: Portfolio, about: AboutWorld): Portfolio
 
 /** Each aims at one shape of bug, and is worth its runs once the shallow bugs are ruled out. */
 function laterStrategies(
-  { mayServeStale = false, leansOnClocks }: AboutWorld,
+  { mayServeStale = false, leansOnClocks, toleratesLies = false, mayLie }: AboutWorld,
   outlivesLiars: boolean,
 ): Portfolio['arms'] {
   return [
     { arm: restarts, weight: 300 },
     ...(mayServeStale ? [{ arm: takeover, weight: leansOnClocks ? 1500 : 80 }] : []),
+    // Its quorums share several nodes, which chance seldom makes fail together.
+    ...(toleratesLies && !mayLie ? [{ arm: attack, weight: 300 }] : []),
     ...(outlivesLiars ? [{ arm: phasesLiveness, weight: 100 }] : []),
   ];
 }
@@ -225,6 +229,7 @@ export const strategiesIgnoringModel: readonly SearchStrategy[] = [
   liveness,
   phasesLiveness,
   byzantineProgress,
+  attack,
 ];
 
 /**
@@ -306,6 +311,7 @@ export const arms: readonly SearchStrategy[] = [
   restarts,
   takeover,
   paced,
+  attack,
 ];
 
 /** A portfolio that uses one strategy for all runs. */

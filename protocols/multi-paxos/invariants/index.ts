@@ -9,7 +9,7 @@ import { campaignsAgain, promiseOnDisk, recoveryComplete } from './phase-one.ts'
 import { validity } from './validity.ts';
 
 /** The protocol's guarantees. The other invariants are steps of their proof. */
-export const promised: readonly Invariant[] = [agreement, validity, logPrefix];
+const promised: readonly Invariant[] = [agreement, validity, logPrefix];
 
 /** The safety invariants, in checking order. */
 export const safety: readonly Invariant[] = [
@@ -26,6 +26,8 @@ export const safety: readonly Invariant[] = [
   monotonicDecided,
   configurationOfSlot,
 ];
+
+export const internal: readonly Invariant[] = safety.filter((one) => !promised.includes(one));
 
 export const multiPaxosInvariants: readonly Invariant[] = [
   ...safety,

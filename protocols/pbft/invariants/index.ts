@@ -15,10 +15,10 @@ import { believedIsPrepared, tentativeJustified } from './tentative.ts';
 import { newViewJustified, viewChangeComplete } from './views.ts';
 
 /** The protocol's guarantees about all correct replicas. */
-export const promised: readonly Invariant[] = [agreement, validity, executedOnce, checkpointAgreement];
+const promised: readonly Invariant[] = [agreement, validity, executedOnce, checkpointAgreement];
 
 /** Internal invariants. Many bugs show up here first. */
-const internal: readonly Invariant[] = [
+export const internal: readonly Invariant[] = [
   executedPrefix,
   preparedUnique,
   committedIsPrepared,

@@ -1,8 +1,9 @@
 /** The result of a run as text: the story, the verdicts and follow-up commands. */
+import { warningsIn } from '../../pipeline/index.ts';
 import { quoted, table, thrownText, type Session } from '../terminal/index.ts';
 import { coveredBy, coveredRows, exitRows, protocolText, tallyRun } from '../../load/run/index.ts';
 import { eventLines } from './event-lines.ts';
-import { failureText, formatStory, rareText, type RareNeed } from '../../report/index.ts';
+import { earlyWarningText, failureText, formatStory, rareText, type RareNeed } from '../../report/index.ts';
 import type { RunFlags } from './flags.ts';
 import type { RunReport, Plan } from './run-one.ts';
 import { list, ms } from '../../faults/index.ts';
@@ -60,6 +61,8 @@ export function printResult(outcome: RunReport, flags: RunFlags, session: Sessio
   if (run.violation !== null && trace !== null) {
     io.print(`\n${failureText(trace, outcome.outcome === 'passed', session, storyData)}`);
   }
+  const violated = outcome.outcome === 'passed' ? '' : (run.violation?.invariant ?? '');
+  if (warningsIn(plan.open).includes(violated)) io.print(`\n${earlyWarningText(violated)}`);
   io.print(thrown);
   io.print(`\n${verdictLine(outcome, session)}\n\n`);
   const isClean = outcome.outcome === 'passed' && run.violation === null;

@@ -25,6 +25,7 @@ export function lieText(fault: Kind<'lie'>, done: FaultAction): string {
   const { told = '', truth = '', as } = done as { told?: string; truth?: string; as?: string };
   const { changed } = done as { changed?: string };
   const start = `${from} lies to ${to} (${fault.how})`;
+  if (type === '') return `${start}: it makes up ${as ?? 'a message'} ${told}`.trimEnd();
   if (changed !== undefined) {
     const message = `${as ?? type} ${told.replace(/#[0-9a-f]+$/, '')}`.trimEnd();
     const also = fault.also === true ? '; the true message is sent too' : '';

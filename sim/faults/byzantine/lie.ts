@@ -15,6 +15,9 @@ import { isAlterable, isEqual, typeOf, valueAt, withValue } from './structure.ts
  * Marks the sender as Byzantine. Does nothing if the message is not in flight or would not change.
  */
 export function performLie(world: World, fault: LieFault): Performed {
+  const link = fault.message.split('<-').map((name) => world.nodeIds.indexOf(name));
+  const [to = -1, sender = -1] = link;
+  if (to >= 0 && sender >= 0 && fault.instead !== undefined) return makeUp(world, sender, to, fault);
   const event = messageOf(world, fault.message);
   if (event === null) return skipped(fault, 'it is not on its way');
   const { from } = event;
@@ -46,11 +49,23 @@ export function performLie(world: World, fault: LieFault): Performed {
   return { done: { ...done, told, ...(type === was ? {} : { as: type }) }, undo: null };
 }
 
+/** A lie that names only a link, `n2<-n1`, is a further message and replaces none. */
+function makeUp(world: World, from: number, to: number, fault: LieFault): Performed {
+  const { schedule, now, eventIndex, protocol } = world;
+  const as = typeOf(fault.instead as Payload);
+  if (!Object.hasOwn(protocol.onMessage, as)) return skipped(fault, 'no message has this type');
+  const adversary = adversaryOf(world);
+  adversary.mark(from);
+  const said = saidInstead(world, adversary, { payload: fault.instead as Payload, from }, fault);
+  const event = schedule.add(EventKind.message, now, to, from, said, '', '', eventIndex);
+  return { done: { ...fault, as, told: wordsOf(world, event, said) }, undo: null };
+}
+
 /** The altered payload, or null if the field is missing or has the wrong type. */
 function saidInstead(
   world: World,
   adversary: ByzantineAdversary,
-  { payload, from }: PendingEvent,
+  { payload, from }: Pick<PendingEvent, 'payload' | 'from'>,
   { field = '', add, value, instead }: LieFault,
 ): Payload | null {
   const owned = adversary.secretsOf(from).map((node) => world.nodeIds[node] as string);

@@ -34,12 +34,12 @@ export class ByzantineLines {
   /** Records a fault. Returns true if it is a forgery of a kind that already has a line. */
   isKnown(done: FaultAction): boolean {
     if (done.kind !== 'lie' || 'skipped' in done) return false;
-    const { message, how } = done as { message?: string; how?: string };
+    const { message, how, as = '' } = done as { message?: string; how?: string; as?: string };
     const stem = (message ?? '').replace(/#.*$/, '');
     const sender = /<-(\w+)/.exec(stem)?.[1] ?? '';
     const ways = this.ways.get(sender) ?? new Map<string, number>();
     this.ways.set(sender, ways.set(how ?? '', (ways.get(how ?? '') ?? 0) + 1));
-    const sort = `${stem} ${how}`;
+    const sort = `${stem.includes(' ') ? stem : `${stem} ${as}`} ${how}`;
     if (this.sorts.has(sort)) return true;
     this.sorts.add(sort);
     return false;

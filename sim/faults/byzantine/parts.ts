@@ -1,0 +1,99 @@
+/** The parts of the messages that the adversary has seen, indexed by their shape. */
+import { isForkable, signAs, type Plain, type Signature, type World } from '../../engine/index.ts';
+import { adversaryOf } from './adversary.ts';
+import { isEqual, isSignature } from './structure.ts';
+
+export type Part = Readonly<Record<string, unknown>>;
+
+export function isPart(value: unknown): value is Part {
+  return typeof value === 'object' && value !== null && !Array.isArray(value) && !isForkable(value);
+}
+
+/** A client's request is one value, which a lie may replace but does not take apart. */
+export function isRequest(value: Part): boolean {
+  return 'client' in value && 'command' in value && !('type' in value);
+}
+
+/** The records in a value, outermost first, without requests and signatures. */
+export function partsIn(value: unknown, found: Part[] = []): Part[] {
+  if (Array.isArray(value)) for (const item of value) partsIn(item, found);
+  else if (isPart(value) && !isSignature(value) && !isRequest(value)) {
+    found.push(value);
+    for (const item of Object.values(value)) partsIn(item, found);
+  }
+  return found;
+}
+
+/** The signature of a signed record, or the value itself if it is a signature. */
+export function signatureOf(value: unknown): Signature | undefined {
+  if (isSignature(value)) return value;
+  if (!isPart(value) || isRequest(value)) return undefined;
+  for (const name in value) if (isSignature(value[name])) return value[name];
+  return undefined;
+}
+
+/** Whether a node has signed something in this value. */
+export function holdsSignature(value: unknown): boolean {
+  if (typeof value !== 'object') return false;
+  if (Array.isArray(value)) return value.some(holdsSignature);
+  if (!isPart(value) || isRequest(value)) return false;
+  for (const name in value) if (holdsSignature(value[name])) return true;
+  return isSignature(value);
+}
+
+/** How often `word` occurs in a value. */
+export function mentions(value: unknown, word: unknown): number {
+  if (isEqual(value, word)) return 1;
+  if (!Array.isArray(value) && !isPart(value)) return 0;
+  return Object.values(value).reduce((sum: number, item) => sum + mentions(item, word), 0);
+}
+
+function shapeOf(part: Part): string {
+  return `${typeof part['type'] === 'string' ? part['type'] : ''} ${Object.keys(part).join()}`;
+}
+
+export class SeenParts {
+  readonly world: World;
+  private readonly known = new Set<object>();
+  private readonly byShape = new Map<string, Part[]>();
+  /** Kept out of the world, so that a lie that is only considered cannot affect a replay. */
+  private readonly ownContents = new Map<number, Plain>();
+
+  constructor(world: World) {
+    this.world = world;
+  }
+
+  add(message: object): void {
+    if (this.known.has(message)) return;
+    for (const part of partsIn(message)) {
+      if (this.known.has(part)) continue;
+      this.known.add(part);
+      const shape = shapeOf(part);
+      if (this.byShape.get(shape)?.push(part) === undefined) this.byShape.set(shape, [part]);
+    }
+  }
+
+  /** The parts with the same type and fields, oldest first. */
+  like(part: Part): readonly Part[] {
+    return this.byShape.get(shapeOf(part)) ?? [];
+  }
+
+  /** The parts of any type that have at least these fields. */
+  having(names: readonly string[]): Part[] {
+    const groups = [...this.byShape.values()];
+    const fitting = groups.filter(([first = {}]) => names.every((name) => name in first));
+    return ([] as Part[]).concat(...fitting);
+  }
+
+  contentOf(signature: Signature): Plain | undefined {
+    return (
+      this.ownContents.get(signature.tag) ?? adversaryOf(this.world).memory.signedBy(signature)
+    );
+  }
+
+  sign(liar: string, content: Plain): Signature {
+    const signature = signAs(this.world, liar, content);
+    this.ownContents.set(signature.tag, content);
+    return signature;
+  }
+}

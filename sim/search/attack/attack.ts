@@ -1,0 +1,157 @@
+/**
+ * The plans of an attack. Each lets two quorums decide in turn, so that safety rests on what they
+ * share: a liar, or a node that has restarted or gets old messages.
+ */
+import { shuffled } from '../../faults/index.ts';
+import type { SearchContext } from '../search-strategy.ts';
+import { observationOf } from '../strategies/liveness.ts';
+import type { Driver } from './driver.ts';
+import { Liars } from './liars.ts';
+import { Stage } from './stage.ts';
+
+export class Attack {
+  /** The last quorum has accepted a lie and decided nothing. */
+  hasStalled = false;
+  private readonly driver: Driver;
+  private readonly context: SearchContext;
+  private readonly liars: Liars | null;
+  private readonly all: readonly number[];
+  private crashes: number;
+
+  constructor(driver: Driver, context: SearchContext) {
+    const { nodes, correctNodes } = driver.world;
+    const mayLie = correctNodes.length < nodes.length && context.scope.lies > 0;
+    this.driver = driver;
+    this.context = context;
+    this.liars = mayLie ? new Liars(driver) : null;
+    this.all = [...nodes.keys()];
+    this.crashes = driver.percent(mayLie ? 25 : 60) ? context.scope.crashes : 0;
+  }
+
+  play(): void {
+    const { driver, liars } = this;
+    // A world that continues another run has its history already.
+    if (driver.world.eventIndex < 0) this.warmUp();
+    else if (liars !== null) liars.hasDeceived = true;
+    if (driver.percent(liars === null ? 50 : 10)) this.rivalLeaders();
+    else this.loneDecisions();
+  }
+
+  /** Without faults: fills the log, which gives the liars material, and moves the leadership. */
+  private warmUp(): void {
+    const { driver, all } = this;
+    const { world } = driver;
+    const stage = this.stageOf(all);
+    if (stage.leader() < 0) stage.depose();
+    for (let left = driver.percent(20) ? 1 + driver.below(4) : 0; left > 0; left--) stage.serve();
+    const wantsLiar = this.liars !== null && driver.percent(35);
+    const changes = wantsLiar ? all.length : driver.oneOf([0, driver.below(all.length)]);
+    for (let i = 0; i < changes && !(wantsLiar && world.isByzantine(stage.leader())); i++) {
+      // The log stays short, and the new leader's first proposal falls into the next stage.
+      const stale = new Set([null, world.nodeIds[stage.leader()]]);
+      stage.isOver = () => all.every((node) => !stale.has(observationOf(world, node)?.leader));
+      stage.depose();
+    }
+  }
+
+  /** One correct node decides alone. The next quorum avoids it, and mostly gets a new leader. */
+  private loneDecisions(): void {
+    const { driver, liars, all } = this;
+    const hasTwins = driver.percent(25);
+    const stages = driver.oneOf([2, 2, 2, 3, 3, 4]);
+    for (let i = 0; i < stages && !driver.isOver; i++) {
+      if (hasTwins) liars?.switchTwins();
+      const leader = i === 0 ? this.stageOf(all).leader() : -1;
+      const side = driver.percent(10) ? all : this.quorum(leader);
+      const outside = all.filter((node) => !side.includes(node));
+      liars?.turnTo(driver.oneOf(i === 0 ? [[], outside, outside, all] : [side, side, side, all]));
+      const stage = this.stageOf(side);
+      if (i > 0) this.restartSome(side);
+      // A liar that leads needs a second value to equivocate.
+      if (driver.world.isByzantine(leader) && driver.percent(70)) stage.ask([leader]);
+      const isCut = i < stages - 2 && driver.percent(50);
+      const deposes = driver.percent(stage.leader() < 0 ? 90 : i === 0 ? 0 : 75);
+      this.decide(stage, deposes, isCut ? driver.below(2 * all.length * all.length) : Infinity);
+    }
+  }
+
+  /** A leader is elected but not heard. Its voters go back to the one before it, and then to it. */
+  private rivalLeaders(): void {
+    const { driver, liars, all } = this;
+    const elect = (without: number): number => {
+      const stage = this.stageOf(all.filter((node) => node !== without));
+      stage.mutesLeaders = true;
+      stage.depose();
+      return stage.leader();
+    };
+    const follow = (leader: number, rival: number): void => {
+      const side = this.quorum(leader, rival);
+      liars?.turnTo(side);
+      this.restartSome(side);
+      driver.fresh.push(...driver.held.filter(({ from }) => from === leader));
+      this.decide(this.stageOf(side), false, Infinity);
+    };
+    const older = driver.percent(50) ? elect(-1) : this.stageOf(all).leader();
+    const newer = elect(older);
+    follow(older, newer);
+    follow(newer, -1);
+  }
+
+  /** Serves clients until a correct node is ahead of all earlier decisions, or for `events`. */
+  private decide(stage: Stage, deposes: boolean, events: number): void {
+    const { driver, liars } = this;
+    const { world } = driver;
+    const correct = world.correctNodes.map(({ index }) => index);
+    const before = correct.map((node) => this.decidedBy(node));
+    const [most, lastEvent] = [Math.max(...before), world.eventIndex + events];
+    const hasDecided = (): boolean => correct.some((node) => this.decidedBy(node) > most);
+    stage.isOver = () => world.eventIndex > lastEvent || hasDecided();
+    if (driver.percent(10)) stage.release();
+    if (deposes) stage.depose();
+    stage.deliver();
+    for (let left = 2; left > 0 && !stage.isOver(); left--) {
+      if (driver.percent(15)) liars?.volunteer();
+      stage.serve();
+      // Heartbeats and retransmissions let nodes catch up.
+      if (!stage.isOver() && driver.percent(25)) stage.fire(driver.oneOf(stage.side));
+    }
+    if (hasDecided()) liars?.contest();
+    const isStill = correct.every((node, i) => this.decidedBy(node) === before[i]);
+    this.hasStalled = isStill && liars?.hasDeceived === true;
+    driver.holdAll();
+  }
+
+  /** The liars and `leader`, and mostly the correct nodes that have decided least. */
+  private quorum(leader: number, rival = -1): number[] {
+    const { driver, all, context } = this;
+    const isAimed = driver.percent(85);
+    const rank = (node: number): number => {
+      if (driver.world.isByzantine(node) || node === leader) return -1;
+      return isAimed ? this.decidedBy(node) : 0;
+    };
+    return shuffled(all.length, (bound) => driver.below(bound))
+      .filter((node) => node !== rival)
+      .toSorted((a, b) => rank(a) - rank(b))
+      .slice(0, context.quorum);
+  }
+
+  private restartSome(side: readonly number[]): void {
+    const { driver } = this;
+    for (const { id, index, status } of driver.world.correctNodes) {
+      const crashes = this.crashes > 0 && side.includes(index) && driver.percent(65);
+      if (crashes) driver.inject({ kind: 'crash', nodes: [id] });
+      if (crashes || status === 'down') driver.inject({ kind: 'restart', nodes: [id] });
+      this.crashes -= Number(crashes);
+    }
+    // A node that asks its peers at once would learn again what it has forgotten.
+    driver.holdAll();
+  }
+
+  private stageOf(side: readonly number[]): Stage {
+    return new Stage(this.driver, this.liars, this.context.scope, side);
+  }
+
+  private decidedBy(node: number): number {
+    return observationOf(this.driver.world, node)?.decided ?? 0;
+  }
+}

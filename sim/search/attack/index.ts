@@ -1,0 +1,41 @@
+/** The `attack` strategy: it tries to make two quorums decide differently. */
+import { isEventual, timed, type Strategy, type World } from '../../engine/index.ts';
+import type { SearchStrategy } from '../search-strategy.ts';
+import { withProgressCheck } from '../strategies/liveness.ts';
+import { Attack } from './attack.ts';
+import { Driver } from './driver.ts';
+
+/** The plan performs the events itself, so the world never asks for a choice. */
+const planned: Strategy = { ...timed, name: 'attack', order: 'untimed' };
+
+/** A plan mostly ends long before this many horizons. */
+const HORIZONS = 3;
+/** The share of runs, in percent, after which the correct nodes must make progress. */
+const PROGRESS_CHECKS = { usual: 5, stalled: 60 };
+
+export const attack: SearchStrategy = {
+  name: 'attack',
+  source: 'one node decides alone, and liars deceive the next quorum (Schism)',
+  begin: (context) => ({
+    run(number, watch) {
+      const world = context.copy(number, planned);
+      const before = world.counters.events;
+      watch?.(world);
+      const driver = new Driver(world, context.seedOf(number), HORIZONS * context.scope.horizon);
+      const plan = new Attack(driver, context);
+      driver.during(() => plan.play());
+      const events = world.counters.events - before;
+      if (owesProgress(world) && driver.percent(PROGRESS_CHECKS[plan.hasStalled ? 'stalled' : 'usual'])) {
+        return withProgressCheck(context, number, world, events, watch);
+      }
+      const violation = world.violation ?? world.finish();
+      return { events, violation, world, worldSeed: context.worldSeedOf(number) };
+    },
+  }),
+};
+
+/** The search itself counts as one pending fault. More are those of the scenario's timeline. */
+function owesProgress({ config, adversary, faultsPending }: World): boolean {
+  const owed = config.invariants.filter((one) => adversary === null || one.correctOnly === true);
+  return faultsPending === 1 && owed.some(isEventual);
+}

@@ -1,0 +1,220 @@
+/**
+ * The Byzantine nodes of an attack. They tell only lies that the receiver accepts, and then back
+ * whatever each correct node votes for, so that a deceived node gets its quorum.
+ */
+import { eventIdentity, type PendingEvent, type Plain } from '../../engine/index.ts';
+import { adversaryOf, agreeing, agrees, asOwn, forgeryAgainst } from '../../faults/index.ts';
+import { forgeryOf, hasEvidence, mentions, movedTo, partsIn, wordOf } from '../../faults/index.ts';
+import { SeenParts, signatureOf, signedAs, withSignature } from '../../faults/index.ts';
+import type { BehaviourName, Forger, Part } from '../../faults/index.ts';
+import { observationOf } from '../strategies/liveness.ts';
+import type { Driver } from './driver.ts';
+import { Probe } from './probe.ts';
+
+/** How many forgeries of a message are tried. */
+function triesFor(message: Part): number {
+  return hasEvidence(message) ? 12 : 4;
+}
+
+function sortOf(message: Part): 'evidence' | 'values' | 'plain' {
+  const isValue = (one: unknown): boolean => typeof one === 'object' && !signatureOf(one);
+  if (hasEvidence(message)) return 'evidence';
+  return Object.values(message).some(isValue) ? 'values' : 'plain';
+}
+
+interface Sent {
+  readonly from: number;
+  readonly message: Part;
+}
+
+export class Liars {
+  readonly nodes: readonly number[];
+  /** Until a node is deceived, the liars' true messages back it well enough. */
+  hasDeceived = false;
+  private readonly driver: Driver;
+  private readonly seen: SeenParts;
+  private readonly probe: Probe;
+  /** The latest message of each type. */
+  private readonly models = new Map<unknown, Part>();
+  /** The messages of correct nodes that the liars have not backed yet. */
+  private unbacked: Sent[] = [];
+  /** What the liars' own code has sent in this stage. */
+  private truths: Part[] = [];
+  /** What a correct node has decided alone, as the message that made it decide puts it. */
+  private contested: Part | undefined;
+  private isTelling = false;
+  private aim: 'hide' | 'replace' | 'none' = 'none';
+  /** In this run they also repeat themselves, under every name. */
+  private readonly impersonates: boolean;
+  private audience: readonly number[] = [];
+  /** The probabilities of a lie, in percent, by what a message holds. */
+  private shares = { evidence: 0, values: 0, plain: 0 };
+
+  constructor(driver: Driver) {
+    const { world } = driver;
+    this.driver = driver;
+    this.nodes = [...world.nodes.keys()].filter((node) => world.isByzantine(node));
+    this.seen = new SeenParts(world);
+    this.probe = new Probe(world);
+    this.impersonates = driver.percent(10);
+    const { memory } = adversaryOf(world);
+    for (const { from, payload } of memory.types.flatMap((type) => memory.ofType(type))) {
+      this.saw(from, payload as Part);
+    }
+    driver.onMessage = ({ from, payload }) => {
+      const isTruth = this.nodes.includes(from) && !this.isTelling;
+      if (isTruth && this.truths.at(-1) !== payload) this.truths.push(payload as Part);
+      this.saw(from, payload as Part);
+    };
+  }
+
+  /** From now on they lie to these nodes, and to no others. */
+  turnTo(audience: readonly number[]): void {
+    const { driver } = this;
+    this.audience = audience.filter((node) => !this.nodes.includes(node));
+    [this.unbacked, this.truths] = [[], []];
+    this.aim = driver.oneOf(['hide', 'hide', 'replace', 'replace', 'none'] as const);
+    this.shares = {
+      evidence: driver.oneOf([0, 100, 100, 100]),
+      values: driver.oneOf([0, 100, 100]),
+      plain: driver.oneOf([0, 0, 0, 30]),
+    };
+  }
+
+  /** Aims later lies at the value of the message that has just arrived. */
+  contest(): void {
+    const forger = this.forgerOf(this.nodes[0] as number);
+    const parts = partsIn(this.driver.lastMessage);
+    this.contested = parts.find((part) => wordOf(forger, part) !== undefined);
+  }
+
+  switchTwins(): void {
+    const { driver, nodes } = this;
+    driver.inject({ kind: 'twin', nodes: nodes.map((node) => this.nameOf(node)) });
+    this.hasDeceived = true;
+  }
+
+  /** May replace the copies of a liar's broadcast, and then delivers the forged ones. */
+  lieIn(copies: readonly PendingEvent[]): void {
+    const { driver, contested, aim } = this;
+    const heard = copies.filter(({ actor }) => this.audience.includes(actor));
+    if (heard.length === 0) return;
+    const { from, actor, payload } = driver.oneOf(heard);
+    const truth = payload as Part;
+    if (sortOf(truth) === 'plain') this.impersonate(from, actor, truth);
+    const isAimed = contested !== undefined && aim !== 'none';
+    if (!isAimed && !driver.percent(this.shares[sortOf(truth)])) return;
+    const forged = isAimed
+      ? this.against(contested, from, actor, truth)
+      : this.accepted(from, actor, truth);
+    if (forged === null) return;
+    const how = hasEvidence(truth) ? 'stale-certificate' : 'equivocate';
+    const also = driver.percent(15) && { also: true };
+    for (const event of heard) {
+      if (!driver.mayPerform(event)) continue;
+      this.tell({ how, message: eventIdentity(driver.world, event), ...also }, forged);
+      this.impersonate(from, event.actor, forged);
+    }
+  }
+
+  /** Sends a forgery of any message, whoever's turn or role it is to send one. */
+  volunteer(): void {
+    const { driver, audience, models } = this;
+    if (audience.length === 0 || models.size === 0) return;
+    const liar = driver.oneOf(this.nodes);
+    const model = asOwn(this.forgerOf(liar), driver.oneOf([...models.values()]));
+    const forged = this.accepted(liar, driver.oneOf(audience), model);
+    if (forged !== null) for (const to of audience) this.offer(liar, to, forged, 'invent');
+  }
+
+  /** Sends each node that has voted every kind of message that agrees with its vote. */
+  back(): void {
+    for (const { from, message: vote } of this.unbacked.splice(0)) {
+      for (const liar of this.hasDeceived ? this.nodes : []) {
+        const forger = this.forgerOf(liar);
+        if (hasEvidence(vote) || wordOf(forger, vote) === undefined) continue;
+        if (this.truths.some((truth) => agrees(forger, truth, vote))) continue;
+        for (const model of Array.from(this.models.values())) {
+          const message = agreeing(forger, model, vote);
+          if (message !== null) this.offer(liar, from, message, 'double-vote');
+        }
+      }
+    }
+  }
+
+  private saw(from: number, message: Part): void {
+    if (this.models.get(message['type']) === message) return;
+    this.seen.add(message);
+    this.models.set(message['type'], message);
+    if (!this.nodes.includes(from)) this.unbacked.push({ from, message });
+  }
+
+  /** Any forgery that has an effect on the receiver. */
+  private accepted(liar: number, to: number, truth: Part): Part | null {
+    for (let left = triesFor(truth); left > 0; left--) {
+      const forged = forgeryOf(this.forgerOf(liar), truth);
+      if (forged !== truth && this.probe.answersTo(liar, to, forged) !== null) return forged;
+    }
+    return null;
+  }
+
+  /**
+   * A forgery after which the receiver does not pass the contested value on. A message about
+   * another value is moved to the place of the contested one.
+   */
+  private against(contested: Part, liar: number, to: number, truth: Part): Part | null {
+    const forger = this.forgerOf(liar);
+    const word = wordOf(forger, contested);
+    const works = (forged: Part): boolean => {
+      const answers = forged === truth ? null : this.probe.answersTo(liar, to, forged);
+      return answers !== null && (mentions(answers, word) === 0 || mentions(forged, word) === 0);
+    };
+    if (sortOf(truth) === 'plain' && !this.leads(liar)) return null;
+    const times = mentions(truth, word);
+    if (times === 0) return movedTo(forger, truth, contested).find(works) ?? null;
+    for (let left = triesFor(truth); left > 0; left--) {
+      // What cannot be replaced may still be hidden.
+      const forged = forgeryAgainst(forger, truth, word, this.aim === 'hide' || left === 1);
+      if (mentions(forged, word) < times && works(forged)) return forged;
+    }
+    return null;
+  }
+
+  private leads(node: number): boolean {
+    return observationOf(this.driver.world, node)?.leads === true;
+  }
+
+  /** Sends a message that replaces none, unless the receiver would ignore it. */
+  private offer(liar: number, to: number, message: Part, how: BehaviourName): void {
+    if (this.driver.isOver) return;
+    if (this.probe.answersTo(liar, to, message) === null) return;
+    this.tell({ how, message: `${this.nameOf(to)}<-${this.nameOf(liar)}` }, message);
+    if (how !== 'forge') this.impersonate(liar, to, message);
+  }
+
+  private impersonate(liar: number, to: number, message: Part): void {
+    const { driver } = this;
+    for (const signer of this.impersonates ? driver.world.nodeIds : []) {
+      const alias = signedAs(this.forgerOf(liar), message, this.nameOf(liar), signer);
+      const hasOwnKey = signatureOf(alias) === undefined || driver.percent(50);
+      this.offer(liar, to, hasOwnKey ? alias : withSignature(alias, { signer, tag: 0 }), 'forge');
+    }
+  }
+
+  private tell(lie: { readonly how: BehaviourName; readonly message: string }, said: Part): void {
+    const { driver } = this;
+    const { length } = driver.fresh;
+    this.hasDeceived = this.isTelling = true;
+    driver.inject({ kind: 'lie', ...lie, instead: said as Plain });
+    this.isTelling = false;
+    driver.perform(driver.fresh.splice(length, 1)[0]);
+  }
+
+  private forgerOf(liar: number): Forger {
+    return { seen: this.seen, self: this.nameOf(liar), draw: (bound) => this.driver.below(bound) };
+  }
+
+  private nameOf(node: number): string {
+    return this.driver.world.nodeIds[node] as string;
+  }
+}

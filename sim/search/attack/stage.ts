@@ -1,0 +1,154 @@
+/** One stage of an attack, in which only the nodes of one side hear each other. */
+import { EventKind, keptContentHash } from '../../engine/index.ts';
+import type { Observation, PendingEvent } from '../../engine/index.ts';
+import type { Scope } from '../scope.ts';
+import { observationOf } from '../strategies/liveness.ts';
+import type { Driver } from './driver.ts';
+import type { Liars } from './liars.ts';
+
+const ORDERS = ['oldest', 'oldest', 'any', 'liars first', 'liars first'] as const;
+
+export class Stage {
+  readonly side: readonly number[];
+  isOver: () => boolean = () => false;
+  /** What a leader sends is held back. */
+  mutesLeaders = false;
+  private readonly driver: Driver;
+  private readonly liars: Liars | null;
+  private readonly requests: Scope['requests'];
+  private readonly order: (typeof ORDERS)[number];
+
+  constructor(driver: Driver, liars: Liars | null, { requests }: Scope, side: readonly number[]) {
+    this.driver = driver;
+    this.liars = liars;
+    this.requests = requests;
+    this.side = side;
+    this.order = driver.oneOf(ORDERS);
+  }
+
+  /** Times out one node after another, until the side has a leader in a later epoch. */
+  depose(): void {
+    const { driver, side } = this;
+    const old = this.leader();
+    const epoch = this.seen(old)?.epoch ?? -1;
+    const others = side.filter((node) => node !== old);
+    // Some protocols suspect a leader only while a request waits.
+    if (driver.percent(30)) for (const node of others) this.ask([node]);
+    else if (driver.percent(40) || others.some((node) => driver.timersOf(node).length === 0)) this.ask(others);
+    driver.holdAll();
+    for (const [i, node] of [...others, old, ...others].entries()) {
+      if (this.isOver() || (this.seen(this.leader())?.epoch ?? -1) > epoch) return;
+      const timers = driver.timersOf(node);
+      driver.perform(timers.findLast((one) => this.startsEpoch(one, timers)) ?? timers.at(-1));
+      // A liar can be heard first only if it need not wait for the others' timeouts.
+      if (i >= others.length || this.liars === null || this.order !== 'liars first') this.deliver();
+    }
+  }
+
+  private startsEpoch(timer: PendingEvent, among: readonly PendingEvent[]): boolean {
+    if (among.length === 1 || !this.driver.mayPerform(timer)) return false;
+    const world = this.driver.world.fork();
+    world.perform(timer);
+    return observationOf(world, timer.actor)?.epoch !== this.seen(timer.actor)?.epoch;
+  }
+
+  serve(): void {
+    const leader = this.leader();
+    for (let left = this.driver.oneOf([1, 1, 1, 2]); left > 0; left--) {
+      this.ask(leader < 0 ? this.side : [leader]);
+    }
+    this.deliver();
+  }
+
+  /** Lets a client call and retry until its request has reached these nodes. */
+  ask(nodes: readonly number[]): void {
+    const { driver } = this;
+    const { world, fresh } = driver;
+    // A new request is a rival for the one that waits.
+    const idle = world.clients.filter(({ open }) => open === null);
+    const clients = idle.length > 0 ? idle : world.clients;
+    const client = world.nodes.length + (clients[driver.below(clients.length)]?.index ?? 0);
+    const missing = new Set(nodes);
+    for (let tries = 0; tries < 2 * world.nodes.length && missing.size > 0; tries++) {
+      if (world.clients.length === 0) this.script([...missing]);
+      else {
+        const isCall = ({ kind, actor }: PendingEvent): boolean =>
+          kind === EventKind.invoke && actor === client;
+        driver.perform(driver.pending(isCall)[0] ?? driver.timersOf(client)[0]);
+      }
+      for (const request of fresh.filter(({ kind }) => kind === EventKind.request)) {
+        fresh.splice(fresh.indexOf(request), 1);
+        if (missing.delete(request.actor)) driver.perform(request);
+      }
+    }
+  }
+
+  private script(nodes: readonly number[]): void {
+    const { driver, requests } = this;
+    const { protocol, nodeIds, eventIndex } = driver.world;
+    const put = { type: 'put', key: 'x', value: eventIndex + 1 };
+    const commands = protocol.takesPuts === false ? requests : [put];
+    if (commands.length === 0) return;
+    const command = driver.oneOf(commands);
+    for (const node of nodes) driver.inject({ kind: 'request', node: nodeIds[node], command });
+  }
+
+  fire(node: number): void {
+    this.driver.perform(this.driver.timersOf(node)[0]);
+    this.deliver();
+  }
+
+  /** The held messages for one node arrive after all, from either side. */
+  release(): void {
+    const { driver } = this;
+    const node = driver.below(driver.world.nodes.length);
+    for (const event of driver.held) if (event.actor === node) driver.perform(event);
+  }
+
+  /** Delivers within the side until it is quiet or the stage is over. */
+  deliver(): void {
+    const { driver, liars, order } = this;
+    const { fresh, world } = driver;
+    const isLiars = ({ from }: PendingEvent): boolean => liars !== null && world.isByzantine(from);
+    const isForLiar = ({ actor }: PendingEvent): boolean => world.isByzantine(actor);
+    while (!driver.isOver && !this.isOver()) {
+      if (fresh.length === 0) liars?.back();
+      const place = order === 'any' ? driver.below(fresh.length) : 0;
+      const first = order === 'liars first' ? (fresh.find(isLiars) ?? fresh.find(isForLiar)) : null;
+      const next = first ?? fresh[place];
+      if (next === undefined) return;
+      const copies = isLiars(next) ? fresh.filter((one) => isCopy(one, next)) : [next];
+      for (const event of copies) fresh.splice(fresh.indexOf(event), 1);
+      if (isLiars(next)) {
+        // Only a node's first vote may count, so the false one must come before the true one.
+        liars?.back();
+        liars?.lieIn(copies);
+      }
+      for (const event of copies) {
+        if (this.passes(event) && !this.isOver()) driver.perform(event);
+        else driver.held.push(event);
+      }
+    }
+  }
+
+  private passes({ kind, from, actor }: PendingEvent): boolean {
+    if (this.mutesLeaders && this.seen(from)?.leads === true) return false;
+    return this.side.includes(actor) && (kind === EventKind.request || this.side.includes(from));
+  }
+
+  /** The side's leader in the latest epoch, or -1. */
+  leader(): number {
+    const epochOf = (node: number): number => this.seen(node)?.epoch ?? -1;
+    const leaders = this.side.filter((node) => this.seen(node)?.leads === true);
+    return leaders.reduce((best, node) => (epochOf(node) > epochOf(best) ? node : best), -1);
+  }
+
+  private seen(node: number): Observation | null {
+    return observationOf(this.driver.world, node);
+  }
+}
+
+function isCopy(one: PendingEvent, other: PendingEvent): boolean {
+  if (one.cause !== other.cause || one.from !== other.from) return false;
+  return keptContentHash(one.payload as object) === keptContentHash(other.payload as object);
+}
