@@ -4,6 +4,7 @@ import { searchOf } from '../../../sim/pipeline/index.ts';
 import { changed, subject } from '../../../sim/load/run/index.ts';
 import { earlyWarningsOf, setting } from '../../../sim/scenario/index.ts';
 import { BLOCK, exploreBatch } from '../../../sim/search/index.ts';
+import * as ledger from './ledger.ts';
 
 /** The benchmark limits processor time, and tests count runs. */
 export type Limit = { readonly cpuMs: number } | { readonly runs: number };
@@ -17,7 +18,7 @@ export interface Searched {
 
 const [scenario = '', seed = '', given = '', column] = process.argv.slice(2);
 const limit = { cpuMs: Infinity, runs: Infinity, ...(JSON.parse(given) as Limit) };
-const written = subject(scenario);
+const written = subject(scenario, scenario.includes('/ledger.ts') ? ledger : undefined);
 const skip = column === 'harm' ? earlyWarningsOf(written.prepare(seed).entry) : [];
 const world = skip.length === 0 ? written : changed(written, setting({ skip }));
 const since = process.cpuUsage();

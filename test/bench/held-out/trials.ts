@@ -56,7 +56,7 @@ function bundlerOf(changed: () => Source | null) {
   const patch: Plugin = {
     name: 'patch',
     setup(build) {
-      build.onLoad({ filter: /protocols/ }, ({ path }) => {
+      build.onLoad({ filter: /protocols|ledger/ }, ({ path }) => {
         const source = changed();
         return source?.path === path ? { contents: source.contents, loader: 'ts' } : null;
       });
