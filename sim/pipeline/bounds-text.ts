@@ -17,13 +17,15 @@ export function boundsText(subject: Subject, { scope, portfolio }: Search): stri
     return `${formatDuration(duration)} per timed run${others}; ${faults}`;
   }
   const byzantine = mayLie(network) ? `, ${lies} lies` : '';
-  const wider = ['phases', 'restarts'].find((name) =>
+  const wider = ['phases', 'restarts', 'attack'].find((name) =>
     portfolio.arms.some(({ arm }) => arm.name.startsWith(name)),
   );
+  const alsoAttacks = wider !== 'attack' && portfolio.arms.some(({ arm }) => arm.name === 'attack');
   return (
     `per run, at most ${horizon} events, ${crashes} crashes, ${drops} lost and ${duplicates} ` +
     `duplicated messages, ${partitions} partitions${byzantine}` +
     (nodeKindOf(subject).showsRoles ? `, ${operations} operations, epochs up to ${maxEpoch}` : '') +
-    (wider ? `; the strategy ${wider} goes further` : '')
+    (wider ? `; the strategy ${wider} goes further` : '') +
+    (alsoAttacks ? ', and so does attack' : '')
   );
 }

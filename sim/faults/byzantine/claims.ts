@@ -1,6 +1,7 @@
 /** What a liar may claim instead of the truth. All of it follows from the shapes of messages. */
 import type { AnyMessage } from '../../engine/index.ts';
 import { adversaryOf } from './adversary.ts';
+import { damaged } from './invent.ts';
 import { holdsSignature, isPart, mentions, partsIn, signatureOf, type Part } from './parts.ts';
 import { FLAWS, rewritten, signedAs, type Claim, type Forger } from './rewrite.ts';
 import { isEqual, isPosition, isSignature } from './structure.ts';
@@ -36,14 +37,17 @@ function replacing(from: Part, to: Part, names: readonly string[]): Edit {
   };
 }
 
-/** The content of another part in the same place. */
+/** The content of another part in the same place, or else a value that nobody has proposed. */
 const otherContent: MakeClaim = (forger, part) => {
   const names = statedIn(forger, part).filter((name) => !isPlace(part, name));
   const others = forger.seen
     .having(statedIn(forger, part))
     .filter((one) => names.some((name) => !isEqual(one[name], part[name])));
   const other = oneOf(forger, others);
-  if (other === undefined) return null;
+  if (other === undefined) {
+    const word = wordOf(forger, part);
+    return typeof word === 'string' ? { edit: replacing({ word }, { word: damaged(word) }, ['word']) } : null;
+  }
   // One field alone sets a value against its digest.
   const chosen = forger.draw(3) === 0 ? [oneOf(forger, names) as string] : names;
   return { edit: replacing(part, other, chosen) };
@@ -51,10 +55,7 @@ const otherContent: MakeClaim = (forger, part) => {
 
 /** The message as if a value had never been seen. */
 const denial: MakeClaim = (forger, part) => {
-  const word = wordOf(forger, part);
-  const claim =
-    otherContent(forger, part) ??
-    (typeof word === 'string' ? { edit: replacing({ word }, { word: '' }, ['word']) } : null);
+  const claim = otherContent(forger, part);
   return claim && { ...claim, hides: true };
 };
 
@@ -125,7 +126,8 @@ function claimed(
   if (defined !== undefined) return { ...defined };
   const claim = oneOf(forger, claims)?.(forger, oneOf(forger, parts) ?? message);
   if (!claim) return message;
-  const fields = Object.keys(message).filter((name) => isEvidence(message[name]));
+  const word = wordOf(forger, message);
+  const fields = Object.keys(message).filter((name) => hasEvidence(message) && (isEvidence(message[name]) || message[name] === word));
   const within = forger.draw(4) === 0 ? oneOf(forger, fields) : undefined;
   return rewritten(forger, message, { ...claim, within, flaw: flawOf(forger) });
 }

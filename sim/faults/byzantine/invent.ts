@@ -153,7 +153,7 @@ function nodesBut(context: LieContext, node: string): readonly string[] {
 }
 
 /** Changes the last character of a string, such as a digest. */
-function damaged(text: string): string {
+export function damaged(text: string): string {
   const last = text.at(-1) ?? '';
   const code = last.charCodeAt(0);
   const next = /[0-8a-eA-Y]/.test(last) ? String.fromCharCode(code + 1) : last === 'f' ? '0' : '1';

@@ -104,7 +104,7 @@ class Rewriter {
     if (now === was) return was;
     const mayBeNull = (): boolean => seen.like(record).some((one) => one[name] === null);
     if (this.claim.hides === true && mayBeNull()) return null;
-    if (!this.isSpoiled(was, now)) return now;
+    if (!this.isSpoiled(was, now)) return this.seenInstead(was, now) ?? now;
     const flaw = draw(2) === 0 ? 'own' : this.claim.flaw;
     return this.nearest(was, now as Part, [], 0) ?? this.flawed(flaw, was, now as Part, []) ?? was;
   }
@@ -149,6 +149,16 @@ class Rewriter {
       if (part !== undefined) sound.push(part);
     }
     return sound;
+  }
+
+  /** A whole certificate for the new claim, though perhaps of another view or position. */
+  private seenInstead(was: unknown, now: unknown): Part | undefined {
+    if (this.claim.flaw !== 'nearest' || !isPart(was) || !isPart(now)) return undefined;
+    const { seen, draw } = this.forger;
+    const names = Object.keys(was).filter((name) => was[name] !== now[name] && !holdsSignature(was[name]));
+    const fitting = seen.like(was).filter((one) => names.every((name) => isEqual(one[name], now[name])));
+    // One draw in several keeps the certificate that was put together.
+    return names.length > 0 && signerOf(was) === undefined ? fitting[draw(fitting.length + 1)] : undefined;
   }
 
   /** Whether the change needs the signature of another node. */

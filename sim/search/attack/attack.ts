@@ -32,9 +32,18 @@ export class Attack {
     const { driver, liars } = this;
     // A world that continues another run has its history already.
     if (driver.world.eventIndex < 0) this.warmUp();
-    else if (liars !== null) liars.hasDeceived = true;
+    else this.takeOver();
     if (driver.percent(liars === null ? 50 : 10)) this.rivalLeaders();
     else this.loneDecisions();
+  }
+
+  /** Messages that the other run has delayed mostly stay so, because they would repair the error. */
+  private takeOver(): void {
+    const { driver, liars } = this;
+    const since = driver.world.eventIndex - driver.oneOf([0, 8, 32, Infinity]);
+    driver.holdAll();
+    driver.fresh.push(...driver.held.filter(({ cause }) => cause >= since));
+    if (liars !== null) liars.hasDeceived = true;
   }
 
   /** Without faults: fills the log, which gives the liars material, and moves the leadership. */
@@ -69,7 +78,7 @@ export class Attack {
       if (i > 0) this.restartSome(side);
       // A liar that leads needs a second value to equivocate.
       if (driver.world.isByzantine(leader) && driver.percent(70)) stage.ask([leader]);
-      const isCut = i < stages - 2 && driver.percent(50);
+      const isCut = i < stages - 1 && stages > 2 && driver.percent(40);
       const deposes = driver.percent(stage.leader() < 0 ? 90 : i === 0 ? 0 : 75);
       this.decide(stage, deposes, isCut ? driver.below(2 * all.length * all.length) : Infinity);
     }
@@ -80,7 +89,7 @@ export class Attack {
     const { driver, liars, all } = this;
     const elect = (without: number): number => {
       const stage = this.stageOf(all.filter((node) => node !== without));
-      stage.mutesLeaders = true;
+      stage.mutes = () => true;
       stage.depose();
       return stage.leader();
     };
@@ -107,7 +116,8 @@ export class Attack {
     const hasDecided = (): boolean => correct.some((node) => this.decidedBy(node) > most);
     stage.isOver = () => world.eventIndex > lastEvent || hasDecided();
     if (driver.percent(10)) stage.release();
-    if (deposes) stage.depose();
+    if (deposes && liars !== null && driver.percent(40)) this.installLiar(stage);
+    else if (deposes) stage.depose();
     stage.deliver();
     for (let left = 2; left > 0 && !stage.isOver(); left--) {
       if (driver.percent(15)) liars?.volunteer();
@@ -119,6 +129,17 @@ export class Attack {
     const isStill = correct.every((node, i) => this.decidedBy(node) === before[i]);
     this.hasStalled = isStill && liars?.hasDeceived === true;
     driver.holdAll();
+  }
+
+  /** Replaces each correct leader before it is heard. */
+  private installLiar(stage: Stage): void {
+    const { world } = this.driver;
+    stage.mutes = (node) => !world.isByzantine(node);
+    for (let left = this.all.length; left > 0; left--) {
+      stage.depose();
+      if (world.isByzantine(stage.leader())) break;
+    }
+    stage.mutes = () => false;
   }
 
   /** The liars and `leader`, and mostly the correct nodes that have decided least. */

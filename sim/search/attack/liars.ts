@@ -24,6 +24,8 @@ function sortOf(message: Part): 'evidence' | 'values' | 'plain' {
 
 interface Sent {
   readonly from: number;
+  /** -1 for several. */
+  to: number;
   readonly message: Part;
 }
 
@@ -38,6 +40,8 @@ export class Liars {
   private readonly models = new Map<unknown, Part>();
   /** The messages of correct nodes that the liars have not backed yet. */
   private unbacked: Sent[] = [];
+  /** Each correct node's latest vote for each value, while it has no certificate. */
+  private readonly votes = new Map<string, Sent>();
   /** What the liars' own code has sent in this stage. */
   private truths: Part[] = [];
   /** What a correct node has decided alone, as the message that made it decide puts it. */
@@ -61,10 +65,10 @@ export class Liars {
     for (const { from, payload } of memory.types.flatMap((type) => memory.ofType(type))) {
       this.saw(from, payload as Part);
     }
-    driver.onMessage = ({ from, payload }) => {
+    driver.onMessage = ({ from, actor, payload }) => {
       const isTruth = this.nodes.includes(from) && !this.isTelling;
       if (isTruth && this.truths.at(-1) !== payload) this.truths.push(payload as Part);
-      this.saw(from, payload as Part);
+      this.saw(from, payload as Part, actor);
     };
   }
 
@@ -77,15 +81,16 @@ export class Liars {
     this.shares = {
       evidence: driver.oneOf([0, 100, 100, 100]),
       values: driver.oneOf([0, 100, 100]),
-      plain: driver.oneOf([0, 0, 0, 30]),
+      plain: driver.oneOf([0, 0, 0, 50]),
     };
   }
 
   /** Aims later lies at the value of the message that has just arrived. */
   contest(): void {
-    const forger = this.forgerOf(this.nodes[0] as number);
+    const forger = this.forgerOf();
     const parts = partsIn(this.driver.lastMessage);
     this.contested = parts.find((part) => wordOf(forger, part) !== undefined);
+    this.hasDeceived = true;
   }
 
   switchTwins(): void {
@@ -109,7 +114,7 @@ export class Liars {
       : this.accepted(from, actor, truth);
     if (forged === null) return;
     const how = hasEvidence(truth) ? 'stale-certificate' : 'equivocate';
-    const also = driver.percent(15) && { also: true };
+    const also = driver.percent(isAimed ? 10 : 35) && { also: true };
     for (const event of heard) {
       if (!driver.mayPerform(event)) continue;
       this.tell({ how, message: eventIdentity(driver.world, event), ...also }, forged);
@@ -127,26 +132,50 @@ export class Liars {
     if (forged !== null) for (const to of audience) this.offer(liar, to, forged, 'invent');
   }
 
-  /** Sends each node that has voted every kind of message that agrees with its vote. */
+  /** Answers each new vote with all kinds of messages that agree with it and need no evidence. */
   back(): void {
-    for (const { from, message: vote } of this.unbacked.splice(0)) {
-      for (const liar of this.hasDeceived ? this.nodes : []) {
-        const forger = this.forgerOf(liar);
-        if (hasEvidence(vote) || wordOf(forger, vote) === undefined) continue;
-        if (this.truths.some((truth) => agrees(forger, truth, vote))) continue;
-        for (const model of Array.from(this.models.values())) {
-          const message = agreeing(forger, model, vote);
-          if (message !== null) this.offer(liar, from, message, 'double-vote');
-        }
-      }
+    for (const sent of this.unbacked.splice(0)) {
+      const { from, to, message } = sent;
+      const word = hasEvidence(message) ? undefined : wordOf(this.forgerOf(), message);
+      if (word === undefined) continue;
+      this.votes.set(`${from} ${JSON.stringify(word)}`, sent);
+      // A vote that is not a broadcast is counted by its receiver.
+      this.agreeWith(message, to < 0 ? [from] : [from, to], false);
     }
   }
 
-  private saw(from: number, message: Part): void {
+  /** Gives a voter on this side a certificate for its vote, as a leader would. False if none. */
+  certify(side: readonly number[]): boolean {
+    const contested = this.contested && wordOf(this.forgerOf(), this.contested);
+    for (const [key, { from, message }] of this.votes) {
+      if (!side.includes(from) || mentions(message, contested) > 0) continue;
+      // One at a time, because the stage may end with it.
+      if (this.agreeWith(message, [from], true)) return this.votes.delete(key);
+    }
+    return false;
+  }
+
+  private agreeWith(vote: Part, receivers: readonly number[], withEvidence: boolean): boolean {
+    const { world } = this.driver;
+    const before = world.eventIndex;
+    for (const liar of this.hasDeceived ? this.nodes : []) {
+      const forger = this.forgerOf(liar);
+      if (this.truths.some((truth) => agrees(forger, truth, vote))) continue;
+      for (const model of Array.from(this.models.values())) {
+        const message = hasEvidence(model) === withEvidence ? agreeing(forger, model, vote) : null;
+        if (message !== null) for (const to of receivers) this.offer(liar, to, message, 'double-vote');
+      }
+    }
+    return world.eventIndex > before;
+  }
+
+  private saw(from: number, message: Part, to = -1): void {
+    const last = this.unbacked.at(-1);
+    if (last?.message === message) last.to = -1;
     if (this.models.get(message['type']) === message) return;
     this.seen.add(message);
     this.models.set(message['type'], message);
-    if (!this.nodes.includes(from)) this.unbacked.push({ from, message });
+    if (!this.nodes.includes(from)) this.unbacked.push({ from, to, message });
   }
 
   /** Any forgery that has an effect on the receiver. */
@@ -210,7 +239,7 @@ export class Liars {
     driver.perform(driver.fresh.splice(length, 1)[0]);
   }
 
-  private forgerOf(liar: number): Forger {
+  private forgerOf(liar = this.nodes[0] as number): Forger {
     return { seen: this.seen, self: this.nameOf(liar), draw: (bound) => this.driver.below(bound) };
   }
 

@@ -11,8 +11,9 @@ const ORDERS = ['oldest', 'oldest', 'any', 'liars first', 'liars first'] as cons
 export class Stage {
   readonly side: readonly number[];
   isOver: () => boolean = () => false;
-  /** What a leader sends is held back. */
-  mutesLeaders = false;
+  /** Whether a node's messages are held back once it is elected. */
+  mutes: (node: number) => boolean = () => false;
+  private deposed = -1;
   private readonly driver: Driver;
   private readonly liars: Liars | null;
   private readonly requests: Scope['requests'];
@@ -29,7 +30,7 @@ export class Stage {
   /** Times out one node after another, until the side has a leader in a later epoch. */
   depose(): void {
     const { driver, side } = this;
-    const old = this.leader();
+    const old = (this.deposed = this.leader());
     const epoch = this.seen(old)?.epoch ?? -1;
     const others = side.filter((node) => node !== old);
     // Some protocols suspect a leader only while a request waits.
@@ -113,6 +114,7 @@ export class Stage {
     const isForLiar = ({ actor }: PendingEvent): boolean => world.isByzantine(actor);
     while (!driver.isOver && !this.isOver()) {
       if (fresh.length === 0) liars?.back();
+      if (fresh.length === 0 && !this.isOver() && liars?.certify(this.side) === true) continue;
       const place = order === 'any' ? driver.below(fresh.length) : 0;
       const first = order === 'liars first' ? (fresh.find(isLiars) ?? fresh.find(isForLiar)) : null;
       const next = first ?? fresh[place];
@@ -132,7 +134,7 @@ export class Stage {
   }
 
   private passes({ kind, from, actor }: PendingEvent): boolean {
-    if (this.mutesLeaders && this.seen(from)?.leads === true) return false;
+    if (this.mutes(from) && from !== this.deposed && this.seen(from)?.leads === true) return false;
     return this.side.includes(actor) && (kind === EventKind.request || this.side.includes(from));
   }
 
