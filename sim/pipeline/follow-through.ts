@@ -40,7 +40,12 @@ export async function followThrough(
     runs++;
     return violation !== null && isHarm(violation);
   };
-  const limits = { ...FRESH, isWanted, ...(signal && { signal }), ...(isOutOfTime && { isOutOfTime }) };
+  const limits = {
+    ...FRESH,
+    isWanted,
+    ...(signal && { signal }),
+    ...(isOutOfTime && { isOutOfTime }),
+  };
   const harm = continued(target, first, isWanted) ?? (await search(target, limits)).found;
   if (harm === null) return { ...unchanged, runs };
   // The search is repeated by the run that has led here.

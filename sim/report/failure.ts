@@ -84,7 +84,9 @@ export function failureText(
 function byzantineNote({ header: { protocol }, events }: Trace): string[] {
   if (protocol !== 'raft' && protocol !== 'multi-paxos') return [];
   if (!events.some(({ fault }) => fault && familyOf(fault.kind) === 'liars')) return [];
-  return [`    Note: ${protocol} does not promise to tolerate Byzantine nodes: lies break it even if it has no bug. pbft tolerates them.`];
+  return [
+    `    Note: ${protocol} does not promise to tolerate Byzantine nodes: lies break it even if it has no bug. pbft tolerates them.`,
+  ];
 }
 
 /** For a liveness violation: the sequence of events that kept repeating. */

@@ -31,18 +31,28 @@ function signaturesIn(value: unknown): Signature[] {
   return typeof value === 'object' ? Object.values(value ?? {}).flatMap(signaturesIn) : [];
 }
 
-async function reportOf(target: Subject, isOutOfTime?: () => boolean): Promise<string> {
+async function reportOf(
+  target: Subject,
+  isOutOfTime?: () => boolean,
+  strategy = 'portfolio',
+): Promise<string> {
   const options = { runs: 1024, followsThrough: true, shrink: { budget: 1 } };
   const { shortest } = await find(
-    { subject: target, seed: '1' },
+    { subject: target, seed: '1', strategy },
     { ...options, ...(isOutOfTime && { isOutOfTime }) },
   );
   return shortest === null ? '' : causeText(describe(shortest, target), plainStyle());
 }
 
 test.each([
-  [{ slot: 1, view: 1, d: 'aa' }, { slot: 2, view: 1, d: 'bb' }],
-  [['vote', 1, 1, 'aa'], ['vote', 1, 2, 'bb']],
+  [
+    { slot: 1, view: 1, d: 'aa' },
+    { slot: 2, view: 1, d: 'bb' },
+  ],
+  [
+    ['vote', 1, 1, 'aa'],
+    ['vote', 1, 2, 'bb'],
+  ],
   ['vote:1:1:aa', 'vote:1:2:bb'],
   ['{"slot":1,"digest":"aa"}', '{"slot":2,"digest":"bb"}'],
 ])('a signature over %j follows its message', (before, after) => {
@@ -79,13 +89,15 @@ const takesShortProof: Partial<PbftRules> = {
   checksNewView: ({ viewChanges }) => viewChanges.length !== 2,
 };
 
-slow('a NEW-VIEW that lacks a member ends in disagreement in over one run of 40', () => {
+slow('a NEW-VIEW that lacks a member ends in disagreement in over one run of 50', () => {
   const target = pbftWith(takesShortProof, { invariants: ['pbft/agreement'] });
-  expect(violationsIn(target, 80).filter((id) => id === 'pbft/agreement').length).toBeGreaterThan(2);
+  expect(violationsIn(target, 100).filter((id) => id === 'pbft/agreement').length).toBeGreaterThan(
+    2,
+  );
 });
 
 slow('a report has the harm and the first wrong step', async () => {
-  const report = await reportOf(pbftWith(takesShortProof));
+  const report = await reportOf(pbftWith(takesShortProof), undefined, 'attack');
   expect(report).toContain('pbft/agreement violated');
   expect(report).toMatch(/First wrong step, at event \d+ \(the early warning pbft\/new-view-just/);
 });

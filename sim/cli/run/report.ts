@@ -3,7 +3,13 @@ import { warningsIn } from '../../pipeline/index.ts';
 import { quoted, table, thrownText, type Session } from '../terminal/index.ts';
 import { coveredBy, coveredRows, exitRows, protocolText, tallyRun } from '../../load/run/index.ts';
 import { eventLines } from './event-lines.ts';
-import { earlyWarningText, failureText, formatStory, rareText, type RareNeed } from '../../report/index.ts';
+import {
+  earlyWarningText,
+  failureText,
+  formatStory,
+  rareText,
+  type RareNeed,
+} from '../../report/index.ts';
 import type { RunFlags } from './flags.ts';
 import type { RunReport, Plan } from './run-one.ts';
 import { list, ms } from '../../faults/index.ts';

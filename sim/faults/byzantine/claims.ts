@@ -46,7 +46,9 @@ const otherContent: MakeClaim = (forger, part) => {
   const other = oneOf(forger, others);
   if (other === undefined) {
     const word = wordOf(forger, part);
-    return typeof word === 'string' ? { edit: replacing({ word }, { word: damaged(word) }, ['word']) } : null;
+    return typeof word === 'string'
+      ? { edit: replacing({ word }, { word: damaged(word) }, ['word']) }
+      : null;
   }
   // One field alone sets a value against its digest.
   const chosen = forger.draw(3) === 0 ? [oneOf(forger, names) as string] : names;
@@ -122,12 +124,17 @@ function claimed(
   parts: readonly Part[],
   claims: readonly MakeClaim[],
 ): Part {
-  const defined = claims.includes(denial) && forger.draw(4) === 0 ? oneOf(forger, definedLies(forger, message)) : undefined;
+  const defined =
+    claims.includes(denial) && forger.draw(4) === 0
+      ? oneOf(forger, definedLies(forger, message))
+      : undefined;
   if (defined !== undefined) return { ...defined };
   const claim = oneOf(forger, claims)?.(forger, oneOf(forger, parts) ?? message);
   if (!claim) return message;
   const word = wordOf(forger, message);
-  const fields = Object.keys(message).filter((name) => hasEvidence(message) && (isEvidence(message[name]) || message[name] === word));
+  const fields = Object.keys(message).filter(
+    (name) => hasEvidence(message) && (isEvidence(message[name]) || message[name] === word),
+  );
   const within = forger.draw(4) === 0 ? oneOf(forger, fields) : undefined;
   return rewritten(forger, message, { ...claim, within, flaw: flawOf(forger) });
 }

@@ -17,7 +17,8 @@ import { isAlterable, isEqual, typeOf, valueAt, withValue } from './structure.ts
 export function performLie(world: World, fault: LieFault): Performed {
   const link = fault.message.split('<-').map((name) => world.nodeIds.indexOf(name));
   const [to = -1, sender = -1] = link;
-  if (to >= 0 && sender >= 0 && fault.instead !== undefined) return makeUp(world, sender, to, fault);
+  if (to >= 0 && sender >= 0 && fault.instead !== undefined)
+    return makeUp(world, sender, to, fault);
   const event = messageOf(world, fault.message);
   if (event === null) return skipped(fault, 'it is not on its way');
   const { from } = event;

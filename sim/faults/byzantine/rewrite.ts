@@ -46,7 +46,10 @@ export function rewritten(forger: Forger, message: Part, claim: Claim): Part {
 export function signedAs({ seen, self }: Forger, part: Part, author: string, name = self): Part {
   const after: Record<string, unknown> = { ...part };
   for (const key of Object.keys(part)) if (part[key] === author) after[key] = name;
-  const changes: Change[] = [[part, after], [{ author }, { author: name }]];
+  const changes: Change[] = [
+    [part, after],
+    [{ author }, { author: name }],
+  ];
   const sign = (signature: Signature): Part => {
     const content = restated(seen.contentOf(signature) ?? null, changes);
     return { ...seen.sign(self, content as Plain) };
@@ -155,10 +158,16 @@ class Rewriter {
   private seenInstead(was: unknown, now: unknown): Part | undefined {
     if (this.claim.flaw !== 'nearest' || !isPart(was) || !isPart(now)) return undefined;
     const { seen, draw } = this.forger;
-    const names = Object.keys(was).filter((name) => was[name] !== now[name] && !holdsSignature(was[name]));
-    const fitting = seen.like(was).filter((one) => names.every((name) => isEqual(one[name], now[name])));
+    const names = Object.keys(was).filter(
+      (name) => was[name] !== now[name] && !holdsSignature(was[name]),
+    );
+    const fitting = seen
+      .like(was)
+      .filter((one) => names.every((name) => isEqual(one[name], now[name])));
     // One draw in several keeps the certificate that was put together.
-    return names.length > 0 && signerOf(was) === undefined ? fitting[draw(fitting.length + 1)] : undefined;
+    return names.length > 0 && signerOf(was) === undefined
+      ? fitting[draw(fitting.length + 1)]
+      : undefined;
   }
 
   /** Whether the change needs the signature of another node. */
@@ -201,14 +210,19 @@ class Rewriter {
     const [author, taken] = [signerOf(was), others.map(signerOf)];
     const old = itemsOf(seen.contentOf(signatureOf(was) as Signature));
     // Above all, the part must agree with what the claim has changed.
-    const costs = goal.map((one, i) => (one === author ? 0 : isEqual(one, old[i]) ? 1 : goal.length));
+    const costs = goal.map((one, i) =>
+      one === author ? 0 : isEqual(one, old[i]) ? 1 : goal.length,
+    );
     let [best, least]: [Part[], number] = [[], most];
     for (const part of seen.having(names)) {
       const signature = signatureOf(part);
       if (signature === undefined || taken.includes(signature.signer)) continue;
       const items = itemsOf(seen.contentOf(signature));
       if (items.length !== goal.length || isEqual(signature, signatureOf(was))) continue;
-      const distance = costs.reduce((sum, cost, i) => sum + (isEqual(goal[i], items[i]) ? 0 : cost), 0);
+      const distance = costs.reduce(
+        (sum, cost, i) => sum + (isEqual(goal[i], items[i]) ? 0 : cost),
+        0,
+      );
       if (distance < least) [best, least] = [[], distance];
       if (distance === least) best.push(part);
     }

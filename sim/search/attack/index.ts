@@ -25,7 +25,10 @@ export const attack: SearchStrategy = {
       const plan = new Attack(driver, context);
       driver.during(() => plan.play());
       const events = world.counters.events - before;
-      if (owesProgress(world) && driver.percent(PROGRESS_CHECKS[plan.hasStalled ? 'stalled' : 'usual'])) {
+      if (
+        owesProgress(world) &&
+        driver.percent(PROGRESS_CHECKS[plan.hasStalled ? 'stalled' : 'usual'])
+      ) {
         return withProgressCheck(context, number, world, events, watch);
       }
       const violation = world.violation ?? world.finish();

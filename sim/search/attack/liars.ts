@@ -163,7 +163,8 @@ export class Liars {
       if (this.truths.some((truth) => agrees(forger, truth, vote))) continue;
       for (const model of Array.from(this.models.values())) {
         const message = hasEvidence(model) === withEvidence ? agreeing(forger, model, vote) : null;
-        if (message !== null) for (const to of receivers) this.offer(liar, to, message, 'double-vote');
+        if (message !== null)
+          for (const to of receivers) this.offer(liar, to, message, 'double-vote');
       }
     }
     return world.eventIndex > before;

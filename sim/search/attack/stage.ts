@@ -35,7 +35,8 @@ export class Stage {
     const others = side.filter((node) => node !== old);
     // Some protocols suspect a leader only while a request waits.
     if (driver.percent(30)) for (const node of others) this.ask([node]);
-    else if (driver.percent(40) || others.some((node) => driver.timersOf(node).length === 0)) this.ask(others);
+    else if (driver.percent(40) || others.some((node) => driver.timersOf(node).length === 0))
+      this.ask(others);
     driver.holdAll();
     for (const [i, node] of [...others, old, ...others].entries()) {
       if (this.isOver() || (this.seen(this.leader())?.epoch ?? -1) > epoch) return;

@@ -19,7 +19,12 @@ async function scoreOf(column: string): Promise<object> {
     HELD_OUT_MS: ms = '3000',
     HELD_OUT_CONTROL_MS: controlMs = ms,
   } = process.env;
-  const budget = { seed, column, mutant: { cpuMs: Number(ms) }, control: { cpuMs: Number(controlMs) } };
+  const budget = {
+    seed,
+    column,
+    mutant: { cpuMs: Number(ms) },
+    control: { cpuMs: Number(controlMs) },
+  };
   const protocols: Record<string, string> = {};
   const all: Trial[] = [];
   for (const set of readSets(name)) {

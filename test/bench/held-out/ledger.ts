@@ -3,7 +3,13 @@
  * with other shapes of messages than PBFT's. The leader collects two rounds of votes for one height
  * at a time, and a lock protects a value across rounds. It promises only agreement.
  */
-import type { Effects, Invariant, Monitor, Protocol, Signature } from '../../../sim/engine/index.ts';
+import type {
+  Effects,
+  Invariant,
+  Monitor,
+  Protocol,
+  Signature,
+} from '../../../sim/engine/index.ts';
 
 type Ballot = { step: 'lock' | 'decide'; round: number; height: number; value: string };
 type Proof = Ballot & { votes: Signature[] };
@@ -102,7 +108,8 @@ export const protocol: Protocol<State, Message, 'patience', object> = {
       const known = state.tally[key] ?? [];
       if (known.some(({ signer }) => signer === from)) return;
       const votes = (state.tally[key] = [...known, seal]);
-      if (votes.length === quorum(state)) toAll({ type: 'Proven', proof: { ...ballot, votes } }, out);
+      if (votes.length === quorum(state))
+        toAll({ type: 'Proven', proof: { ...ballot, votes } }, out);
     },
     Proven(state, _from, { proof }, out) {
       const { step, round, height, value } = proof;
@@ -123,7 +130,8 @@ export const protocol: Protocol<State, Message, 'patience', object> = {
       if (isLater && isLock(state, lock, out)) state.best = lock;
       state.wishes[from] = Math.max(round, state.wishes[from] ?? 0);
       const asking = Object.values(state.wishes).filter((wish) => wish >= round).length;
-      if (asking > faults(state) && (state.wishes[state.self] ?? 0) < round) leave(state, round, out);
+      if (asking > faults(state) && (state.wishes[state.self] ?? 0) < round)
+        leave(state, round, out);
       if (asking < quorum(state)) return;
       state.round = round;
       out.persist();

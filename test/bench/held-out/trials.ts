@@ -74,7 +74,11 @@ function bundlerOf(changed: () => Source | null) {
   });
 }
 
-function searchBundle(scenario: string, { seed, column = 'any' }: Budget, limit: Limit): Omit<Trial, 'id'> {
+function searchBundle(
+  scenario: string,
+  { seed, column = 'any' }: Budget,
+  limit: Limit,
+): Omit<Trial, 'id'> {
   const args = [BUNDLE, scenario, seed, JSON.stringify(limit), column];
   const { status, stdout } = spawnSync(process.execPath, args, {
     encoding: 'utf8',
