@@ -8,7 +8,7 @@ export function earlyWarningText(invariant: string, runs = 0): string {
   const harm =
     runs === 0
       ? 'The run ends here, and no harm was looked for.'
-      : `No harm was found in ${count(runs, 'further run')}, which does not prove that there is none.`;
+      : `No harm was found in ${count(runs, 'further run')}, but there may be some.`;
   return [
     `  ${invariant} is an early warning: it checks a step of the protocol, not what clients see.`,
     `  ${harm}`,

@@ -85,7 +85,8 @@ function byzantineNote({ header: { protocol }, events }: Trace): string[] {
   if (protocol !== 'raft' && protocol !== 'multi-paxos') return [];
   if (!events.some(({ fault }) => fault && familyOf(fault.kind) === 'liars')) return [];
   return [
-    `    Note: ${protocol} does not promise to tolerate Byzantine nodes: lies break it even if it has no bug. pbft tolerates them.`,
+    `    Note: ${protocol} does not promise to tolerate Byzantine nodes; pbft does.`,
+    '    Lies break it even if it has no bug.',
   ];
 }
 

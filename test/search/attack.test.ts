@@ -1,4 +1,6 @@
-/** Attacks end in harm, use no key of a correct node, and are reported with their first wrong step. */
+/**
+ * Attacks end in harm, use no key of a correct node, and are reported with their first wrong step.
+ */
 import { expect, test } from 'vitest';
 import { paperRules, pbft, type PbftRules } from '../../protocols/pbft/api.ts';
 import { EventKind, type Signature, type World } from '../../sim/engine/index.ts';

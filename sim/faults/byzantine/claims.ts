@@ -1,4 +1,6 @@
-/** What a liar may claim instead of the truth. All of it follows from the shapes of messages. */
+/**
+ * What an attacker may claim instead of the truth. All of it follows from the shapes of messages.
+ */
 import type { AnyMessage } from '../../engine/index.ts';
 import { adversaryOf } from './adversary.ts';
 import { damaged } from './invent.ts';
@@ -37,7 +39,7 @@ function replacing(from: Part, to: Part, names: readonly string[]): Edit {
   };
 }
 
-/** The content of another part in the same place, or else a value that nobody has proposed. */
+/** The content of another part in the same place, or else a value that no node has proposed. */
 const otherContent: MakeClaim = (forger, part) => {
   const names = statedIn(forger, part).filter((name) => !isPlace(part, name));
   const others = forger.seen
@@ -183,7 +185,9 @@ export function agrees(forger: Forger, message: Part, vote: Part): boolean {
   return statedIn(forger, vote).every((name) => isEqual(message[name], vote[name]));
 }
 
-/** A message like `model` that agrees with a vote. Null if none has ever agreed with such a vote. */
+/**
+ * A message like `model` that agrees with a vote. Null if none has ever agreed with such a vote.
+ */
 export function agreeing(forger: Forger, model: Part, vote: Part): Part | null {
   const { seen } = forger;
   const [names, word] = [statedIn(forger, vote), wordOf(forger, vote)];
@@ -203,7 +207,10 @@ export function agreeing(forger: Forger, model: Part, vote: Part): Part | null {
   return rewritten(forger, asOwn(forger, best), claim);
 }
 
-/** A message of any node as the liar's own. Without a signature, its author is the node it names. */
+/**
+ * A message of any node as the attacker's own. Without a signature, its author is the node it
+ * names.
+ */
 export function asOwn(forger: Forger, message: Part): Part {
   const named = forger.seen.world.nodeIds.find((id) => Object.values(message).includes(id));
   return signedAs(forger, message, signatureOf(message)?.signer ?? named ?? forger.self);

@@ -28,8 +28,7 @@ export function partsIn(value: unknown, found: Part[] = []): Part[] {
 export function signatureOf(value: unknown): Signature | undefined {
   if (isSignature(value)) return value;
   if (!isPart(value) || isRequest(value)) return undefined;
-  for (const name in value) if (isSignature(value[name])) return value[name];
-  return undefined;
+  return Object.values(value).find(isSignature);
 }
 
 /** Whether a node has signed something in this value. */
@@ -37,8 +36,7 @@ export function holdsSignature(value: unknown): boolean {
   if (typeof value !== 'object') return false;
   if (Array.isArray(value)) return value.some(holdsSignature);
   if (!isPart(value) || isRequest(value)) return false;
-  for (const name in value) if (holdsSignature(value[name])) return true;
-  return isSignature(value);
+  return isSignature(value) || Object.values(value).some(holdsSignature);
 }
 
 /** How often `word` occurs in a value. */
@@ -91,8 +89,8 @@ export class SeenParts {
     );
   }
 
-  sign(liar: string, content: Plain): Signature {
-    const signature = signAs(this.world, liar, content);
+  sign(attacker: string, content: Plain): Signature {
+    const signature = signAs(this.world, attacker, content);
     this.ownContents.set(signature.tag, content);
     return signature;
   }

@@ -1,5 +1,5 @@
 /**
- * Changes what a message claims, throughout the message. The liar signs its own parts anew. The
+ * Changes what a message claims, throughout the message. The attacker signs its own parts anew. The
  * parts of others no longer fit: true evidence replaces them if there is any, and a flaw otherwise.
  */
 import type { Plain, Signature } from '../../engine/index.ts';
@@ -24,7 +24,7 @@ export type Flaw = (typeof FLAWS)[number];
 export interface Claim {
   /** The new value of a field, or undefined to keep it. `around` is innermost first. */
   readonly edit: (value: unknown, name: string, around: readonly Change[]) => unknown;
-  /** The liar leaves out the evidence that the edit touches, instead of changing it. */
+  /** The attacker leaves out the evidence that the edit touches, instead of changing it. */
   readonly hides?: boolean;
   /** The only field of the message that changes. Default: all. */
   readonly within?: string | undefined;
@@ -42,7 +42,7 @@ export function rewritten(forger: Forger, message: Part, claim: Claim): Part {
   return new Rewriter(forger, claim).record(message, []);
 }
 
-/** A part by `author` as the liar's own, or under another name. The evidence in it stays. */
+/** A part by `author` as the attacker's own, or under another name. The evidence in it stays. */
 export function signedAs({ seen, self }: Forger, part: Part, author: string, name = self): Part {
   const after: Record<string, unknown> = { ...part };
   for (const key of Object.keys(part)) if (part[key] === author) after[key] = name;
@@ -77,7 +77,7 @@ class Rewriter {
     this.claim = claim;
   }
 
-  /** Whoever signed the record, a changed one has the liar's signature. */
+  /** A changed record always has the attacker's signature. */
   record(before: Part, outer: readonly Change[]): Part {
     const after: Record<string, unknown> = { ...before };
     const around: readonly Change[] = [[before, after], ...outer];
@@ -145,7 +145,7 @@ class Rewriter {
       return genuine === undefined;
     });
     const { self, draw } = this.forger;
-    // The liar's own vote need not count, as when it has made the proposal.
+    // The attacker's own vote need not count, as when it has made the proposal.
     const votes = !sound.some((one) => signerOf(one) === self) && draw(2) === 0;
     for (const [i, [was, now]] of open.entries()) {
       const part = this.flawed(votes && i === 0 ? 'own' : flaw, was, now, sound);
@@ -233,7 +233,9 @@ class Rewriter {
   }
 }
 
-/** Whether the liar's own part has only lost evidence, so that it need not be left out itself. */
+/**
+ * Whether the attacker's own part has only lost evidence, so that it need not be left out itself.
+ */
 function hasHidden(was: unknown, now: unknown): boolean {
   if (!isPart(was) || !isPart(now) || isSignature(was) || signerOf(was) === undefined) return false;
   return Object.keys(was).every((name) => was[name] === now[name] || holdsSignature(was[name]));

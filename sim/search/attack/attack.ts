@@ -1,12 +1,12 @@
 /**
  * The plans of an attack. Each lets two quorums decide in turn, so that safety rests on what they
- * share: a liar, or a node that has restarted or gets old messages.
+ * share: an attacker, or a node that has restarted or gets old messages.
  */
 import { shuffled } from '../../faults/index.ts';
 import type { SearchContext } from '../search-strategy.ts';
 import { observationOf } from '../strategies/liveness.ts';
 import type { Driver } from './driver.ts';
-import { Liars } from './liars.ts';
+import { Attackers } from './attackers.ts';
 import { Stage } from './stage.ts';
 
 export class Attack {
@@ -14,7 +14,7 @@ export class Attack {
   hasStalled = false;
   private readonly driver: Driver;
   private readonly context: SearchContext;
-  private readonly liars: Liars | null;
+  private readonly attackers: Attackers | null;
   private readonly all: readonly number[];
   private crashes: number;
 
@@ -23,39 +23,44 @@ export class Attack {
     const mayLie = correctNodes.length < nodes.length && context.scope.lies > 0;
     this.driver = driver;
     this.context = context;
-    this.liars = mayLie ? new Liars(driver) : null;
+    this.attackers = mayLie ? new Attackers(driver) : null;
     this.all = [...nodes.keys()];
     this.crashes = driver.percent(mayLie ? 25 : 60) ? context.scope.crashes : 0;
   }
 
   play(): void {
-    const { driver, liars } = this;
+    const { driver, attackers } = this;
     // A world that continues another run has its history already.
     if (driver.world.eventIndex < 0) this.warmUp();
     else this.takeOver();
-    if (driver.percent(liars === null ? 50 : 10)) this.rivalLeaders();
+    if (driver.percent(attackers === null ? 50 : 10)) this.rivalLeaders();
     else this.loneDecisions();
   }
 
-  /** Messages that the other run has delayed mostly stay so, because they would repair the error. */
+  /**
+   * Messages that the other run has delayed mostly stay so, because they would repair the error.
+   */
   private takeOver(): void {
-    const { driver, liars } = this;
+    const { driver, attackers } = this;
     const since = driver.world.eventIndex - driver.oneOf([0, 8, 32, Infinity]);
     driver.holdAll();
     driver.fresh.push(...driver.held.filter(({ cause }) => cause >= since));
-    if (liars !== null) liars.hasDeceived = true;
+    if (attackers !== null) attackers.hasDeceived = true;
   }
 
-  /** Without faults: fills the log, which gives the liars material, and moves the leadership. */
+  /**
+   * Without faults: fills the log, which gives the attackers material, and moves the leadership.
+   */
   private warmUp(): void {
     const { driver, all } = this;
     const { world } = driver;
     const stage = this.stageOf(all);
     if (stage.leader() < 0) stage.depose();
     for (let left = driver.percent(20) ? 1 + driver.below(4) : 0; left > 0; left--) stage.serve();
-    const wantsLiar = this.liars !== null && driver.percent(35);
-    const changes = wantsLiar ? all.length : driver.oneOf([0, driver.below(all.length)]);
-    for (let i = 0; i < changes && !(wantsLiar && world.isByzantine(stage.leader())); i++) {
+    const wantsAttacker = this.attackers !== null && driver.percent(35);
+    const changes = wantsAttacker ? all.length : driver.oneOf([0, driver.below(all.length)]);
+    for (let i = 0; i < changes; i++) {
+      if (wantsAttacker && world.isByzantine(stage.leader())) return;
       // The log stays short, and the new leader's first proposal falls into the next stage.
       const stale = new Set([null, world.nodeIds[stage.leader()]]);
       stage.isOver = () => all.every((node) => !stale.has(observationOf(world, node)?.leader));
@@ -65,18 +70,20 @@ export class Attack {
 
   /** One correct node decides alone. The next quorum avoids it, and mostly gets a new leader. */
   private loneDecisions(): void {
-    const { driver, liars, all } = this;
+    const { driver, attackers, all } = this;
     const hasTwins = driver.percent(25);
     const stages = driver.oneOf([2, 2, 2, 3, 3, 4]);
     for (let i = 0; i < stages && !driver.isOver; i++) {
-      if (hasTwins) liars?.switchTwins();
+      if (hasTwins) attackers?.switchTwins();
       const leader = i === 0 ? this.stageOf(all).leader() : -1;
       const side = driver.percent(10) ? all : this.quorum(leader);
       const outside = all.filter((node) => !side.includes(node));
-      liars?.turnTo(driver.oneOf(i === 0 ? [[], outside, outside, all] : [side, side, side, all]));
+      attackers?.turnTo(
+        driver.oneOf(i === 0 ? [[], outside, outside, all] : [side, side, side, all]),
+      );
       const stage = this.stageOf(side);
       if (i > 0) this.restartSome(side);
-      // A liar that leads needs a second value to equivocate.
+      // An attacker that leads needs a second value to equivocate.
       if (driver.world.isByzantine(leader) && driver.percent(70)) stage.ask([leader]);
       const isCut = i < stages - 1 && stages > 2 && driver.percent(40);
       const deposes = driver.percent(stage.leader() < 0 ? 90 : i === 0 ? 0 : 75);
@@ -86,7 +93,7 @@ export class Attack {
 
   /** A leader is elected but not heard. Its voters go back to the one before it, and then to it. */
   private rivalLeaders(): void {
-    const { driver, liars, all } = this;
+    const { driver, attackers, all } = this;
     const elect = (without: number): number => {
       const stage = this.stageOf(all.filter((node) => node !== without));
       stage.mutes = () => true;
@@ -95,7 +102,7 @@ export class Attack {
     };
     const follow = (leader: number, rival: number): void => {
       const side = this.quorum(leader, rival);
-      liars?.turnTo(side);
+      attackers?.turnTo(side);
       this.restartSome(side);
       driver.fresh.push(...driver.held.filter(({ from }) => from === leader));
       this.decide(this.stageOf(side), false, Infinity);
@@ -108,7 +115,7 @@ export class Attack {
 
   /** Serves clients until a correct node is ahead of all earlier decisions, or for `events`. */
   private decide(stage: Stage, deposes: boolean, events: number): void {
-    const { driver, liars } = this;
+    const { driver, attackers } = this;
     const { world } = driver;
     const correct = world.correctNodes.map(({ index }) => index);
     const before = correct.map((node) => this.decidedBy(node));
@@ -116,23 +123,23 @@ export class Attack {
     const hasDecided = (): boolean => correct.some((node) => this.decidedBy(node) > most);
     stage.isOver = () => world.eventIndex > lastEvent || hasDecided();
     if (driver.percent(10)) stage.release();
-    if (deposes && liars !== null && driver.percent(40)) this.installLiar(stage);
+    if (deposes && attackers !== null && driver.percent(40)) this.installAttacker(stage);
     else if (deposes) stage.depose();
     stage.deliver();
     for (let left = 2; left > 0 && !stage.isOver(); left--) {
-      if (driver.percent(15)) liars?.volunteer();
+      if (driver.percent(15)) attackers?.volunteer();
       stage.serve();
       // Heartbeats and retransmissions let nodes catch up.
       if (!stage.isOver() && driver.percent(25)) stage.fire(driver.oneOf(stage.side));
     }
-    if (hasDecided()) liars?.contest();
+    if (hasDecided()) attackers?.contest();
     const isStill = correct.every((node, i) => this.decidedBy(node) === before[i]);
-    this.hasStalled = isStill && liars?.hasDeceived === true;
+    this.hasStalled = isStill && attackers?.hasDeceived === true;
     driver.holdAll();
   }
 
   /** Replaces each correct leader before it is heard. */
-  private installLiar(stage: Stage): void {
+  private installAttacker(stage: Stage): void {
     const { world } = this.driver;
     stage.mutes = (node) => !world.isByzantine(node);
     for (let left = this.all.length; left > 0; left--) {
@@ -142,7 +149,7 @@ export class Attack {
     stage.mutes = () => false;
   }
 
-  /** The liars and `leader`, and mostly the correct nodes that have decided least. */
+  /** The attackers and `leader`, and mostly the correct nodes that have decided least. */
   private quorum(leader: number, rival = -1): number[] {
     const { driver, all, context } = this;
     const isAimed = driver.percent(85);
@@ -169,7 +176,7 @@ export class Attack {
   }
 
   private stageOf(side: readonly number[]): Stage {
-    return new Stage(this.driver, this.liars, this.context.scope, side);
+    return new Stage(this.driver, this.attackers, this.context.scope, side);
   }
 
   private decidedBy(node: number): number {

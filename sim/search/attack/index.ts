@@ -15,7 +15,7 @@ const PROGRESS_CHECKS = { usual: 5, stalled: 60 };
 
 export const attack: SearchStrategy = {
   name: 'attack',
-  source: 'one node decides alone, and liars deceive the next quorum (Schism)',
+  source: 'one node decides alone, and attackers deceive the next quorum (Schism)',
   begin: (context) => ({
     run(number, watch) {
       const world = context.copy(number, planned);

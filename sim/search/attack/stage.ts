@@ -4,9 +4,9 @@ import type { Observation, PendingEvent } from '../../engine/index.ts';
 import type { Scope } from '../scope.ts';
 import { observationOf } from '../strategies/liveness.ts';
 import type { Driver } from './driver.ts';
-import type { Liars } from './liars.ts';
+import type { Attackers } from './attackers.ts';
 
-const ORDERS = ['oldest', 'oldest', 'any', 'liars first', 'liars first'] as const;
+const ORDERS = ['oldest', 'oldest', 'any', 'attackers first', 'attackers first'] as const;
 
 export class Stage {
   readonly side: readonly number[];
@@ -15,13 +15,18 @@ export class Stage {
   mutes: (node: number) => boolean = () => false;
   private deposed = -1;
   private readonly driver: Driver;
-  private readonly liars: Liars | null;
+  private readonly attackers: Attackers | null;
   private readonly requests: Scope['requests'];
   private readonly order: (typeof ORDERS)[number];
 
-  constructor(driver: Driver, liars: Liars | null, { requests }: Scope, side: readonly number[]) {
+  constructor(
+    driver: Driver,
+    attackers: Attackers | null,
+    { requests }: Scope,
+    side: readonly number[],
+  ) {
     this.driver = driver;
-    this.liars = liars;
+    this.attackers = attackers;
     this.requests = requests;
     this.side = side;
     this.order = driver.oneOf(ORDERS);
@@ -42,8 +47,9 @@ export class Stage {
       if (this.isOver() || (this.seen(this.leader())?.epoch ?? -1) > epoch) return;
       const timers = driver.timersOf(node);
       driver.perform(timers.findLast((one) => this.startsEpoch(one, timers)) ?? timers.at(-1));
-      // A liar can be heard first only if it need not wait for the others' timeouts.
-      if (i >= others.length || this.liars === null || this.order !== 'liars first') this.deliver();
+      // An attacker can be heard first only if it need not wait for the others' timeouts.
+      if (i >= others.length || this.attackers === null || this.order !== 'attackers first')
+        this.deliver();
     }
   }
 
@@ -109,23 +115,25 @@ export class Stage {
 
   /** Delivers within the side until it is quiet or the stage is over. */
   deliver(): void {
-    const { driver, liars, order } = this;
+    const { driver, attackers, order } = this;
     const { fresh, world } = driver;
-    const isLiars = ({ from }: PendingEvent): boolean => liars !== null && world.isByzantine(from);
-    const isForLiar = ({ actor }: PendingEvent): boolean => world.isByzantine(actor);
+    const isAttackers = ({ from }: PendingEvent): boolean =>
+      attackers !== null && world.isByzantine(from);
+    const isForAttacker = ({ actor }: PendingEvent): boolean => world.isByzantine(actor);
     while (!driver.isOver && !this.isOver()) {
-      if (fresh.length === 0) liars?.back();
-      if (fresh.length === 0 && !this.isOver() && liars?.certify(this.side) === true) continue;
+      if (fresh.length === 0) attackers?.back();
+      if (fresh.length === 0 && !this.isOver() && attackers?.certify(this.side) === true) continue;
       const place = order === 'any' ? driver.below(fresh.length) : 0;
-      const first = order === 'liars first' ? (fresh.find(isLiars) ?? fresh.find(isForLiar)) : null;
+      const first =
+        order === 'attackers first' ? (fresh.find(isAttackers) ?? fresh.find(isForAttacker)) : null;
       const next = first ?? fresh[place];
       if (next === undefined) return;
-      const copies = isLiars(next) ? fresh.filter((one) => isCopy(one, next)) : [next];
+      const copies = isAttackers(next) ? fresh.filter((one) => isCopy(one, next)) : [next];
       for (const event of copies) fresh.splice(fresh.indexOf(event), 1);
-      if (isLiars(next)) {
+      if (isAttackers(next)) {
         // Only a node's first vote may count, so the false one must come before the true one.
-        liars?.back();
-        liars?.lieIn(copies);
+        attackers?.back();
+        attackers?.lieIn(copies);
       }
       for (const event of copies) {
         if (this.passes(event) && !this.isOver()) driver.perform(event);

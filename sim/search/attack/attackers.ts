@@ -29,20 +29,20 @@ interface Sent {
   readonly message: Part;
 }
 
-export class Liars {
+export class Attackers {
   readonly nodes: readonly number[];
-  /** Until a node is deceived, the liars' true messages back it well enough. */
+  /** Until a node is deceived, the attackers' true messages back it well enough. */
   hasDeceived = false;
   private readonly driver: Driver;
   private readonly seen: SeenParts;
   private readonly probe: Probe;
   /** The latest message of each type. */
   private readonly models = new Map<unknown, Part>();
-  /** The messages of correct nodes that the liars have not backed yet. */
+  /** The messages of correct nodes that the attackers have not backed yet. */
   private unbacked: Sent[] = [];
   /** Each correct node's latest vote for each value, while it has no certificate. */
   private readonly votes = new Map<string, Sent>();
-  /** What the liars' own code has sent in this stage. */
+  /** What the attackers' own code has sent in this stage. */
   private truths: Part[] = [];
   /** What a correct node has decided alone, as the message that made it decide puts it. */
   private contested: Part | undefined;
@@ -99,7 +99,7 @@ export class Liars {
     this.hasDeceived = true;
   }
 
-  /** May replace the copies of a liar's broadcast, and then delivers the forged ones. */
+  /** May replace the copies of an attacker's broadcast, and then delivers the forged ones. */
   lieIn(copies: readonly PendingEvent[]): void {
     const { driver, contested, aim } = this;
     const heard = copies.filter(({ actor }) => this.audience.includes(actor));
@@ -122,14 +122,14 @@ export class Liars {
     }
   }
 
-  /** Sends a forgery of any message, whoever's turn or role it is to send one. */
+  /** Sends a forgery of any message, even one of another role. */
   volunteer(): void {
     const { driver, audience, models } = this;
     if (audience.length === 0 || models.size === 0) return;
-    const liar = driver.oneOf(this.nodes);
-    const model = asOwn(this.forgerOf(liar), driver.oneOf([...models.values()]));
-    const forged = this.accepted(liar, driver.oneOf(audience), model);
-    if (forged !== null) for (const to of audience) this.offer(liar, to, forged, 'invent');
+    const attacker = driver.oneOf(this.nodes);
+    const model = asOwn(this.forgerOf(attacker), driver.oneOf([...models.values()]));
+    const forged = this.accepted(attacker, driver.oneOf(audience), model);
+    if (forged !== null) for (const to of audience) this.offer(attacker, to, forged, 'invent');
   }
 
   /** Answers each new vote with all kinds of messages that agree with it and need no evidence. */
@@ -158,13 +158,13 @@ export class Liars {
   private agreeWith(vote: Part, receivers: readonly number[], withEvidence: boolean): boolean {
     const { world } = this.driver;
     const before = world.eventIndex;
-    for (const liar of this.hasDeceived ? this.nodes : []) {
-      const forger = this.forgerOf(liar);
+    for (const attacker of this.hasDeceived ? this.nodes : []) {
+      const forger = this.forgerOf(attacker);
       if (this.truths.some((truth) => agrees(forger, truth, vote))) continue;
       for (const model of Array.from(this.models.values())) {
         const message = hasEvidence(model) === withEvidence ? agreeing(forger, model, vote) : null;
         if (message !== null)
-          for (const to of receivers) this.offer(liar, to, message, 'double-vote');
+          for (const to of receivers) this.offer(attacker, to, message, 'double-vote');
       }
     }
     return world.eventIndex > before;
@@ -180,10 +180,10 @@ export class Liars {
   }
 
   /** Any forgery that has an effect on the receiver. */
-  private accepted(liar: number, to: number, truth: Part): Part | null {
+  private accepted(attacker: number, to: number, truth: Part): Part | null {
     for (let left = triesFor(truth); left > 0; left--) {
-      const forged = forgeryOf(this.forgerOf(liar), truth);
-      if (forged !== truth && this.probe.answersTo(liar, to, forged) !== null) return forged;
+      const forged = forgeryOf(this.forgerOf(attacker), truth);
+      if (forged !== truth && this.probe.answersTo(attacker, to, forged) !== null) return forged;
     }
     return null;
   }
@@ -192,14 +192,14 @@ export class Liars {
    * A forgery after which the receiver does not pass the contested value on. A message about
    * another value is moved to the place of the contested one.
    */
-  private against(contested: Part, liar: number, to: number, truth: Part): Part | null {
-    const forger = this.forgerOf(liar);
+  private against(contested: Part, attacker: number, to: number, truth: Part): Part | null {
+    const forger = this.forgerOf(attacker);
     const word = wordOf(forger, contested);
     const works = (forged: Part): boolean => {
-      const answers = forged === truth ? null : this.probe.answersTo(liar, to, forged);
+      const answers = forged === truth ? null : this.probe.answersTo(attacker, to, forged);
       return answers !== null && (mentions(answers, word) === 0 || mentions(forged, word) === 0);
     };
-    if (sortOf(truth) === 'plain' && !this.leads(liar)) return null;
+    if (sortOf(truth) === 'plain' && !this.leads(attacker)) return null;
     const times = mentions(truth, word);
     if (times === 0) return movedTo(forger, truth, contested).find(works) ?? null;
     for (let left = triesFor(truth); left > 0; left--) {
@@ -215,19 +215,24 @@ export class Liars {
   }
 
   /** Sends a message that replaces none, unless the receiver would ignore it. */
-  private offer(liar: number, to: number, message: Part, how: BehaviourName): void {
+  private offer(attacker: number, to: number, message: Part, how: BehaviourName): void {
     if (this.driver.isOver) return;
-    if (this.probe.answersTo(liar, to, message) === null) return;
-    this.tell({ how, message: `${this.nameOf(to)}<-${this.nameOf(liar)}` }, message);
-    if (how !== 'forge') this.impersonate(liar, to, message);
+    if (this.probe.answersTo(attacker, to, message) === null) return;
+    this.tell({ how, message: `${this.nameOf(to)}<-${this.nameOf(attacker)}` }, message);
+    if (how !== 'forge') this.impersonate(attacker, to, message);
   }
 
-  private impersonate(liar: number, to: number, message: Part): void {
+  private impersonate(attacker: number, to: number, message: Part): void {
     const { driver } = this;
     for (const signer of this.impersonates ? driver.world.nodeIds : []) {
-      const alias = signedAs(this.forgerOf(liar), message, this.nameOf(liar), signer);
+      const alias = signedAs(this.forgerOf(attacker), message, this.nameOf(attacker), signer);
       const hasOwnKey = signatureOf(alias) === undefined || driver.percent(50);
-      this.offer(liar, to, hasOwnKey ? alias : withSignature(alias, { signer, tag: 0 }), 'forge');
+      this.offer(
+        attacker,
+        to,
+        hasOwnKey ? alias : withSignature(alias, { signer, tag: 0 }),
+        'forge',
+      );
     }
   }
 
@@ -240,8 +245,12 @@ export class Liars {
     driver.perform(driver.fresh.splice(length, 1)[0]);
   }
 
-  private forgerOf(liar = this.nodes[0] as number): Forger {
-    return { seen: this.seen, self: this.nameOf(liar), draw: (bound) => this.driver.below(bound) };
+  private forgerOf(attacker = this.nodes[0] as number): Forger {
+    return {
+      seen: this.seen,
+      self: this.nameOf(attacker),
+      draw: (bound) => this.driver.below(bound),
+    };
   }
 
   private nameOf(node: number): string {
