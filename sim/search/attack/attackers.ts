@@ -2,7 +2,12 @@
  * The Byzantine nodes of an attack. They tell only lies that the receiver accepts, and then back
  * whatever each correct node votes for, so that a deceived node gets its quorum.
  */
-import { eventIdentity, type PendingEvent, type Plain } from '../../engine/index.ts';
+import {
+  eventIdentity,
+  type PendingEvent,
+  type Plain,
+  type Signature,
+} from '../../engine/index.ts';
 import { adversaryOf, agreeing, agrees, asOwn, forgeryAgainst } from '../../faults/index.ts';
 import { forgeryOf, hasEvidence, mentions, movedTo, partsIn, wordOf } from '../../faults/index.ts';
 import { SeenParts, signatureOf, signedAs, withSignature } from '../../faults/index.ts';
@@ -47,6 +52,8 @@ export class Attackers {
   /** What a correct node has decided alone, as the message that made it decide puts it. */
   private contested: Part | undefined;
   private isTelling = false;
+  /** Messages under false names are no material for further lies. */
+  private isImpersonating = false;
   private aim: 'hide' | 'replace' | 'none' = 'none';
   /** In this run they also repeat themselves, under every name. */
   private readonly impersonates: boolean;
@@ -68,7 +75,7 @@ export class Attackers {
     driver.onMessage = ({ from, actor, payload }) => {
       const isTruth = this.nodes.includes(from) && !this.isTelling;
       if (isTruth && this.truths.at(-1) !== payload) this.truths.push(payload as Part);
-      this.saw(from, payload as Part, actor);
+      if (!this.isImpersonating) this.saw(from, payload as Part, actor);
     };
   }
 
@@ -230,18 +237,26 @@ export class Attackers {
       this.offer(
         attacker,
         to,
-        hasOwnKey ? alias : withSignature(alias, { signer, tag: 0 }),
+        hasOwnKey ? alias : withSignature(alias, this.borrowed(signer, message)),
         'forge',
       );
     }
+  }
+
+  /** The signature under a message of any type that says the same, or else an invalid one. */
+  private borrowed(signer: string, message: Part): Signature {
+    const isAlike = (part: Part): boolean =>
+      signatureOf(part)?.signer === signer && agrees(this.forgerOf(), part, message);
+    return signatureOf(this.seen.having(Object.keys(message)).find(isAlike)) ?? { signer, tag: 0 };
   }
 
   private tell(lie: { readonly how: BehaviourName; readonly message: string }, said: Part): void {
     const { driver } = this;
     const { length } = driver.fresh;
     this.hasDeceived = this.isTelling = true;
+    this.isImpersonating = lie.how === 'forge';
     driver.inject({ kind: 'lie', ...lie, instead: said as Plain });
-    this.isTelling = false;
+    this.isTelling = this.isImpersonating = false;
     driver.perform(driver.fresh.splice(length, 1)[0]);
   }
 
