@@ -10,9 +10,10 @@ import { figure, type Row } from './table.ts';
 const ETCD = 'search scenarios/servers/etcd.yaml --runs 24 --jobs 1';
 /** The load of challenge 5b, in shorter runs. */
 const KAFKA =
-  'maelstrom test -w kafka --node-count 2 --concurrency 2n --rate 1000 --time-limit 2 --test-count 4';
+  'maelstrom test -w kafka --node-count 2 --concurrency 2n --rate 1000 ' +
+  '--time-limit 2 --test-count 4';
 
-/** Measures the whole command. `perf` counts the nodes' processes, for which nobody waits. */
+/** Measures the whole command. `perf` counts the nodes' processes, which `time` leaves out. */
 function rateOf(checkout: string, args: readonly string[], folder: string) {
   const counts = join(folder, 'counts');
   const perf = ['stat', '-x,', '-e', 'task-clock', '-o', counts];
