@@ -283,6 +283,7 @@ export type Fault =
   | DestroyFault
   | CorruptFault
   | StallFault
+  | { readonly kind: 'expire'; readonly node: NodeRef; readonly timer: string }
   | FailpointFault
   | { readonly kind: 'end'; readonly what: 'failpoint'; readonly fault: FailpointFault }
   | { readonly kind: 'end'; readonly what: 'stall'; readonly fault: StallFault };

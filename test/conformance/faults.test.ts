@@ -64,6 +64,7 @@ const examples: { readonly [name: string]: Fault } = {
   end: { kind: 'end', what: 'partition', fault: { kind: 'partition', sides: halves } },
   lose: { kind: 'lose', message: 'n2<-n1 Ping' },
   repeat: { kind: 'repeat', message: 'n2<-n1 Ping' },
+  expire: { kind: 'expire', node: 'n1', timer: 'ping' },
   byzantine: { kind: 'byzantine', nodes: ['{any}'], behaviours: ['corrupt', 'equivocate'] },
   'byzantine silent': { kind: 'byzantine', nodes, behaviours: ['silent'], ppm: 500_000 },
   lie: { kind: 'lie', how: 'corrupt', message: 'n2<-n1 Ping', field: 'number', add: 1 },

@@ -1,10 +1,10 @@
 /** Clock jumps and drift. Timers that are already armed keep their deadline. */
-import type { World } from '../../engine/index.ts';
-import type { NodeFault } from '../fault.ts';
+import { EventKind, type World } from '../../engine/index.ts';
+import type { Fault } from '../fault.ts';
 import { namesOf, resolveNodes } from '../nodes.ts';
 import type { Performed } from '../performed.ts';
 
-type Kind<K extends NodeFault['kind']> = Extract<NodeFault, { kind: K }>;
+type Kind<K extends Fault['kind']> = Extract<Fault, { kind: K }>;
 
 export function performClockStep(world: World, fault: Kind<'clock-step'>): Performed {
   const actors = resolveNodes(world, fault.nodes);
@@ -30,6 +30,18 @@ export function performClockDrift(world: World, fault: Kind<'clock-drift'>): Per
   const nodes = namesOf(world, actors);
   const steady = { kind: 'clock-drift', nodes, ppm: 0 } as const;
   return { done: { ...fault, nodes }, undo: nodes.length === 0 ? null : steady };
+}
+
+/** Firing a timer by name would move time to its deadline, past the timers of all other nodes. */
+export function performExpire(world: World, fault: Kind<'expire'>): Performed {
+  const [node] = resolveNodes(world, [fault.node]);
+  if (node === undefined) return { done: { ...fault, skipped: 'no such node' }, undo: null };
+  const { timers } = world.own(node);
+  const timer = [...timers.values()].find(({ name, armed }) => armed && name === fault.timer);
+  if (timer === undefined) return { done: { ...fault, skipped: 'no such timer runs' }, undo: null };
+  const { schedule, now, eventIndex } = world;
+  schedule.arm(EventKind.timer, timers, node, timer.name, timer.key, now, eventIndex);
+  return { done: { ...fault, node: world.nodeIds[node] }, undo: null };
 }
 
 /** Removes all offsets and drift. Returns the nodes whose clocks were wrong. */

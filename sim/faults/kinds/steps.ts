@@ -1,9 +1,10 @@
-/** Steps of schedules and searches: heal, send a request, drop or duplicate one message. */
+/** Steps of schedules and searches: heal, request, drop or duplicate a message, expire a timer. */
 import { z } from 'zod';
 import { describeCommand, type FaultAction } from '../../engine/index.ts';
 import { commandValue, nodeRef } from '../../support/values/index.ts';
 import { byzantineFaultsEnd } from '../byzantine/format.ts';
 import type { RequestFault } from '../fault.ts';
+import { performExpire } from '../effects/clocks.ts';
 import { performHeal } from '../effects/heal.ts';
 import { performLose, performRepeat } from '../effects/one-message.ts';
 import { performRequest } from '../effects/request.ts';
@@ -69,6 +70,17 @@ export const stepKinds = {
     perform: performRepeat,
     text: (fault) => `${messageText(fault.message)} is duplicated`,
     need: 'a duplicated message',
+  },
+  expire: {
+    title: 'one timer runs out early',
+    ends: null,
+    family: 'clocks',
+    form: null,
+    write: ({ node, timer }) => `expire ${node} ${timer}`,
+    perform: performExpire,
+    text: ({ node, timer }) => `the ${timer} timer of ${node} runs out`,
+    endedBy: null,
+    need: 'a wrong clock',
   },
 } satisfies Partial<Rows>;
 

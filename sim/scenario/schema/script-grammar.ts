@@ -1,5 +1,11 @@
 /** Parses the steps of a schedule. */
-import { faultKinds, verbKinds, type Condition, type ReleasedFault } from '../../faults/index.ts';
+import {
+  faultKinds,
+  verbKinds,
+  type Condition,
+  type Fault,
+  type ReleasedFault,
+} from '../../faults/index.ts';
 import { conditionHelp, parseCondition } from './condition.ts';
 import { durationAdvice, parseDuration } from '../../support/values/index.ts';
 import { actorProblem, linkEndProblem, nodeProblem, type Names } from './nodes.ts';
@@ -15,7 +21,16 @@ export type ScriptStep =
   | { readonly type: 'fault'; readonly fault: ReleasedFault };
 
 const EVENT_VERBS = ['deliver', 'fire', 'hold', 'drop', 'duplicate'] as const;
-const VERBS = [...EVENT_VERBS, ...verbKinds, 'partition', 'heal', 'request', 'run', 'skip'];
+const VERBS = [
+  ...EVENT_VERBS,
+  ...verbKinds,
+  'partition',
+  'heal',
+  'request',
+  'run',
+  'skip',
+  'expire',
+];
 const HEALS = ['all', 'partitions', 'messages', 'nodes', 'clocks', 'disks', 'byzantine'] as const;
 
 /** Fields of a command, in the order in which a script writes their values. */
@@ -40,6 +55,8 @@ export function parseStep(text: string, names: Names): ScriptStep | string {
       return parseHeal(rest);
     case 'request':
       return parseRequest(rest, names);
+    case 'expire':
+      return parseExpire(rest, names);
     case 'run':
       return parseRun(rest, names);
     case 'skip':
@@ -104,6 +121,14 @@ function parsePartition(words: readonly string[], names: Names): ScriptStep | st
   }
   const problem = firstProblem(sides.flat(), names, linkEndProblem);
   return problem ?? { type: 'fault', fault: { kind: 'partition', sides } };
+}
+
+function parseExpire([node, timer, ...more]: readonly string[], names: Names): ScriptStep | string {
+  if (node === undefined || timer === undefined || more.length > 0) {
+    return 'expected a node and a timer, as in "expire n1 election"';
+  }
+  const fault = { kind: 'expire', node, timer } as Fault as ReleasedFault;
+  return nodeProblem(node, names) ?? { type: 'fault', fault };
 }
 
 function parseHeal(words: readonly string[]): ScriptStep | string {
