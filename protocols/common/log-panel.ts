@@ -26,6 +26,7 @@ const LEADING = new Set<unknown>(['leader', 'primary', 'head', 'coordinator']);
 export const logPanel: Panel = {
   columns: 'index',
   legend: "Dashed: in this node's log. Solid: this node knows that it is committed.",
+  symbols: { t2: 'term 2', dashed: 'stored', '✓': 'known as committed' },
   leadFields: ['role', 'currentTerm', 'epoch'],
   lead(state) {
     const { role, currentTerm, epoch } = state as Traced;

@@ -23,6 +23,13 @@ export const multiPaxosPanel: Panel = {
   legend:
     'Dotted: proposed by this node. Dashed: accepted by this node, under the ballot shown. ' +
     'Solid: this node knows that it is chosen. ∅: a gap.',
+  symbols: {
+    '2.n1': 'ballot: round 2 of n1 (in a circle: the one promised)',
+    dashed: 'accepted',
+    'a1/2': 'accepted by 1, needs 2',
+    '✓': 'known as chosen',
+    'applied 1': 'up to slot 1',
+  },
   leadFields: ['role', 'ballot', 'promised'],
   lead(state) {
     const { role, ballot, promised } = state as Traced;
@@ -34,7 +41,8 @@ export const multiPaxosPanel: Panel = {
     const { accepted, chosen, proposals, decided, applied } = traced;
     const slots = new Set([accepted.slots, chosen.slots, proposals].flatMap(Object.keys));
     const cells = [...slots].map((slot) => cellOf(traced, slot));
-    return { cells, folded: chosen.base, marks: { decided, applied } };
+    const support = traced.role === 'candidate' && { word: 'promises', from: traced.promises };
+    return { cells, folded: chosen.base, marks: { decided, applied }, ...(support && { support }) };
   },
 };
 

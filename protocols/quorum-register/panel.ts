@@ -9,6 +9,7 @@ interface Traced {
 export const registerPanel: Panel = {
   columns: 'key',
   legend: 'The version that each replica holds. ≠ marks keys on which replicas differ.',
+  symbols: { '1 by n1': 'the value 1, written through n1', '#1': 'its version' },
   leadFields: [],
   lead: () => ({ role: '', epoch: -1, leads: false }),
   epochText: (epoch) => `#${epoch}`,

@@ -42,6 +42,7 @@ lesson:
         n2 answers. The answer only makes sense after the question.
       focus: [n2]
       pause: true
+      ask: true
     - when: event 5
       say: >
         n3 reads the answer without the question, although no author's posts are out of order.

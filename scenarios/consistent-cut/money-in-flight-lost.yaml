@@ -40,6 +40,7 @@ lesson:
         n1 records its 100 coins and sends markers, which tell the others to record their balances.
       focus: [n1]
       pause: true
+      ask: true
     - when: event 12
       say: >
         The recorded balances add up to 290 coins. The ten coins left n2 before it recorded, and

@@ -54,14 +54,16 @@ lesson:
       say: >
         n3 believes that a majority, n3 and n1, has the entry.
       focus: [n3]
+      ask: true
     - when: event 9
       say: >
-        The power failed before the write completed, so n1 restarts without the entry.
+        n1 crashes before the write completes, and restarts without the entry.
       focus: [n1]
       pause: true
     - when: event 14
       say: >
-        Neither n1 nor n2 has the entry, and they elect n1.
+        The heartbeats of n3 are late, so n1 times out. Neither n1 nor n2 has the entry, and they
+        elect n1. n3 hears nothing of this.
       focus: [n1, n2]
     - when: event 17
       say: >

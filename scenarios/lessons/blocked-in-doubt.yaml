@@ -38,7 +38,8 @@ lesson:
   beats:
     - when: event 4
       say: >
-        n1 runs the transaction on both shards. Each shard locks the keys that it touches.
+        n1 runs the transaction, named n1.1.1, on both shards. Each shard locks the keys that it
+        touches.
       focus: [n2, n3]
     - when: event 7
       say: >
@@ -49,6 +50,7 @@ lesson:
         n1 has received one vote when it crashes. The other is still in flight.
       focus: [n1]
       pause: true
+      ask: true
     - when: event 15
       say: >
         n2 and n3 keep asking. They cannot know whether n1 received both votes and announced a

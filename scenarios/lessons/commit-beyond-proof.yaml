@@ -39,16 +39,18 @@ lesson:
       focus: [n1]
     - when: leader elected in n3
       say: >
-        n3 leads term 2 and has a different entry at position 1.
+        n3 hears nothing from n1 and times out. It leads term 2 and has a different entry at
+        position 1.
       focus: [n3]
     - when: decided 1
       say: >
         n3 and n2 have the entry from term 2, so it is committed.
       focus: [n2, n3]
+      ask: true
     - when: event 9
       say: >
-        The heartbeat matches only at position 0, so it proves nothing about the log of n1. n1 may
-        commit only up to the last matching entry, not up to its own last entry.
+        A heartbeat of n3 arrives. n1 steps down, and commits its own entry. But the heartbeat
+        matches only at position 0: n1 may commit only up to the last matching entry.
       focus: [n1]
   try:
     - say: 'Let n1 commit only what the message proves. What does it apply?'

@@ -37,7 +37,7 @@ lesson:
   title: 'The equivocating primary'
   level: core
   time: 7m
-  needs: [lessons/short-log-wins]
+  needs: [lessons/pbft-normal-case]
   question: >
     The primary of four replicas is Byzantine. It has two requests, x=1 and x=2, both signed by a
     client. It tells n2 that number 1 is x=1, and tells n3 and n4 that it is x=2. What do the three
@@ -51,8 +51,10 @@ lesson:
   beats:
     - when: event 7
       say: >
-        n1 sends two PrePrepare messages for number 1: x=1 to n2, and x=2 to n3 and n4.
+        The primary n1 lies (⚑). It sends two PrePrepare messages for number 1: x=1 to n2, and x=2
+        to n3 and n4. Its own row shows only the second.
       focus: [n1]
+      ask: true
     - when: event 10
       say: >
         Both requests have valid signatures, so each replica accepts the one that it got. If they

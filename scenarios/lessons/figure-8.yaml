@@ -92,8 +92,10 @@ lesson:
       focus: [n5]
     - when: leader elected in n1
       say: >
-        (c) n1 restarts and leads term 4. It still has x=1, and sends it to n3.
+        (c) n1 restarts. Its try for term 3 gets no answer, but it wins term 4. It still has x=1,
+        and sends it to n3.
       focus: [n1]
+      ask: true
     - when: decided 2
       say: >
         Now x=1 is on n1, n2 and n3. n1 counts three replicas, commits it and applies it. Look at
@@ -102,8 +104,8 @@ lesson:
       pause: true
     - when: leader elected in n5
       say: >
-        (d) It can. n1 crashes, and n5 wins term 5, because its log ends in term 3, which is newer
-        than term 2.
+        (d) It can. n1 crashes. n5 restarts and wins term 5 at its second try, because its log ends
+        in term 3, which is newer than term 2.
       focus: [n5]
     - when: event 44
       say: >

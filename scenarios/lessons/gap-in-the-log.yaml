@@ -29,13 +29,14 @@ lesson:
   beats:
     - when: leader elected
       say: >
-        n1 leads and has one entry; then a client writes.
+        n1 leads, and sends its first entry. That message is delayed.
       focus: [n1]
+      ask: true
     - when: event 5
       say: >
-        The message says that the entry follows position 1, term 1. n2 has no position 1, but does
-        not check. The entry lands in the wrong position, and the logs diverge permanently. This one
-        check of position and term is what keeps all logs equal, by induction.
+        A client's x=1 arrives first. Its message says that it follows position 1, term 1. n2 has no
+        position 1, but does not check, and the logs diverge permanently. This one check is what
+        keeps all logs equal, by induction.
       focus: [n2]
   try:
     - say: 'Let n2 check the previous entry. What does it do?'

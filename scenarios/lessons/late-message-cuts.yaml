@@ -1,5 +1,5 @@
 # yaml-language-server: $schema=../../schema/scenario.schema.json
-name: a delayed message makes a follower delete an entry that it has acknowledged
+name: an outdated message makes a follower delete an entry that it has acknowledged
 protocol: raft
 cluster_config: { nodes: 3 }
 disk: { sync_ms: 0 }
@@ -22,16 +22,16 @@ schedule:
 after_schedule: stop
 expect: { raft/state-machine-safety: violates }
 lesson:
-  title: 'Truncated by a delayed message'
+  title: 'Truncated by an outdated message'
   level: core
   time: 5m
   needs: [lessons/leader-tidies-up]
   question: >
-    A follower receives an entry and acknowledges it. Then an earlier message from the leader
+    A follower receives an entry and acknowledges it. Then an outdated message from the leader
     arrives, with no entries after position 0. The follower truncates its log to match that message.
     Why is that wrong?
   choices:
-    - 'The message is only older: it does not contradict the entry'
+    - 'The message is only outdated: it does not contradict the entry'
     - 'The message is from an old term'
   answer: 1
   hint: 'A prefix of the log does not conflict with a longer log.'
@@ -44,9 +44,11 @@ lesson:
       say: >
         n2 has the first entry and acknowledges it.
       focus: [n2]
+      ask: true
     - when: event 5
       say: >
-        This older message does not contain the entry. n2 truncates its log, and the entry is gone.
+        n3 has no acknowledgement yet, so its heartbeat describes an older state: nothing after
+        position 0. n2 truncates its log to match, and the entry is gone.
       focus: [n2]
       pause: true
     - when: decided 1
@@ -55,7 +57,8 @@ lesson:
       focus: [n3]
     - when: event 9
       say: >
-        Neither n1 nor n2 has the entry, and they elect n2.
+        The heartbeats of n3 are late, so n2 times out. Neither n1 nor n2 has the entry, and they
+        elect n2. n3 hears nothing of this.
       focus: [n1, n2]
     - when: event 11
       say: >

@@ -37,9 +37,11 @@ lesson:
       focus: [n1, n2]
     - when: event 5
       say: >
-        n2 becomes a candidate for term 2, with the entry in its log.
+        The heartbeats of n1 are late, so n2 times out. It becomes a candidate for term 2, with the
+        entry in its log. n1 hears nothing of this.
       focus: [n2]
       pause: true
+      ask: true
     - when: event 7
       say: >
         n2 is elected and deletes the entry. A leader must never delete from its own log, because it

@@ -52,6 +52,7 @@ lesson:
       say: >
         n1 adds n4 as a learner. The change is an entry in the log of n1.
       focus: [n1, n4]
+      ask: true
     - when: event 12
       say: >
         n4 acknowledges the entry, and n1 commits it although no other voter has it.
@@ -59,7 +60,8 @@ lesson:
       pause: true
     - when: leader elected in n3
       say: >
-        n2 and n3 are a majority of the voters, and neither of them has the entry.
+        The heartbeats of n1 are late, so n3 times out and is elected. n2 and n3 are a majority of
+        the voters, and neither of them has the entry.
       focus: [n2, n3]
     - when: event 21
       say: >

@@ -27,12 +27,13 @@ lesson:
   beats:
     - when: event 0
       say: >
-        n1 votes for itself. One of two is half, so it becomes the leader.
+        n1 times out and votes for itself. One of two is half, so it becomes the leader, and commits
+        its first entry alone.
       focus: [n1]
     - when: event 1
       say: >
-        n2 has received nothing, votes for itself, and leads the same term. The two quorums have no
-        server in common, which is exactly what a majority prevents.
+        n2 has received nothing yet. It times out, votes for itself, and leads the same term. The
+        two quorums have no server in common, which is exactly what a majority prevents.
       focus: [n2]
   try:
     - say: 'Require a majority again. Which server leads?'

@@ -48,7 +48,9 @@ lesson:
       focus: [n2]
     - when: event 6
       say: >
-        Two copies of the request are in flight.
+        The client c2 appends the word "c2.1;" to the text k2. Two copies of the request are in
+        flight.
+      ask: true
     - when: event 10
       say: >
         It is applied, and the client has its answer.

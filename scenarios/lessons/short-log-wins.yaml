@@ -38,13 +38,15 @@ lesson:
       focus: [n1]
     - when: decided 1
       say: >
-        n3 has the entry, so n1 commits it and may answer a client.
+        n3 has the entry, so n1 commits it and may answer a client. The copy for n2 is delayed.
       focus: [n1, n3]
     - when: event 5
       say: >
-        n2 becomes a candidate for term 2 with an empty log.
+        The heartbeats of n1 are late, so n2 times out. It becomes a candidate for term 2 with an
+        empty log. n1 hears nothing of this.
       focus: [n2]
       pause: true
+      ask: true
     - when: event 7
       say: >
         n3 has voted for a server that lacks a committed entry. A leader never copies entries from

@@ -47,9 +47,11 @@ lesson:
       focus: [n3]
     - when: event 13
       say: >
-        n3 has installed the newer snapshot.
+        The first snapshot is delayed. Meanwhile n1 commits x=1 and sends a newer one, which n3
+        installs.
       focus: [n3]
       pause: true
+      ask: true
     - when: event 14
       say: >
         Now the older snapshot arrives, and n3 installs it too. Its commit index falls from 2 to 1.

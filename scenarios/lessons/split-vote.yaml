@@ -39,6 +39,7 @@ lesson:
       say: >
         There are two candidates in term 1, and each has voted for itself.
       focus: [n1, n2]
+      ask: true
     - when: event 5
       say: >
         Two votes each. Three of four would be a majority.

@@ -34,12 +34,14 @@ lesson:
   beats:
     - when: leader elected
       say: >
-        n1 leads term 1 with the vote of n2.
+        n1 and n3 both stand for term 1. n1 wins with the vote of n2, while the request of n3 is
+        delayed.
       focus: [n1, n2]
     - when: event 5
       say: >
-        After the restart, n2 is in term 0 again. Its vote for n1 is still there.
+        n2 crashes. After the restart, n2 is in term 0 again. Its vote for n1 is still there.
       focus: [n2]
+      ask: true
     - when: event 7
       say: >
         Term 1 looks new to n2, so it clears its vote and votes again. The term and the vote must be

@@ -45,6 +45,7 @@ lesson:
         n2 has restarted. The crash erased its memory, and its disk has no vote.
       focus: [n2]
       pause: true
+      ask: true
     - when: event 7
       say: >
         So it votes again in the same term, for the other candidate. The term now has two leaders,

@@ -35,13 +35,14 @@ lesson:
       focus: [n1, n2]
     - when: leader elected
       say: >
-        n1 has started term 2 itself and won it, with the vote of n3.
+        n1 hears from no leader. n1 has started term 2 itself and won it, with the vote of n3.
       focus: [n1, n3]
     - when: event 5
       say: >
-        n2 also becomes a candidate in term 2. It does not know that n1 leads.
+        No message of n1 has reached n2. It times out again, and also becomes a candidate in term 2.
       focus: [n2]
       pause: true
+      ask: true
     - when: event 6
       say: >
         The vote from term 1 arrives and is counted for term 2, which now has two leaders. Messages

@@ -39,6 +39,7 @@ lesson:
       say: >
         c1 reads through n1 and sees the value.
       focus: [n1]
+      ask: true
     - when: event 36
       say: >
         Much later, c1 reads again. This time n3 answers, which still does not have the write.

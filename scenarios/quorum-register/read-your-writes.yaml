@@ -38,6 +38,7 @@ lesson:
         n1 has stored the write and confirms it immediately. The other replicas will receive it
         later.
       focus: [n1]
+      ask: true
     - when: event 5
       say: >
         The next request from c1 goes to n2, which has not received the write yet.

@@ -60,14 +60,17 @@ lesson:
       say: >
         n4 has heard of the new configuration; n2 and n3 have not.
       focus: [n4]
+      ask: true
     - when: leader elected in n4
       say: >
-        n1, n4 and n5 are three of five: n4 leads term 2 in the new configuration.
+        The heartbeats of n1 are late, so n4 times out, and n1 steps down to vote for it. n1, n4 and
+        n5 are three of five: n4 leads term 2 in the new configuration.
       focus: [n1, n4, n5]
       pause: true
     - when: event 19
       say: >
-        n2 and n3 are two of three: n2 leads term 2 in the old one. Two leaders in one term.
+        n2 has heard nothing and times out too. n2 and n3 are two of three: n2 leads term 2 in the
+        old one. Two leaders in one term.
       focus: [n2, n3]
   try:
     - say: 'Let n1 announce the change first (joint consensus). Does n4 win?'

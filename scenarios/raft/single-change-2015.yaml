@@ -86,17 +86,19 @@ lesson:
       focus: [n1]
     - when: leader elected in n2
       say: >
-        n2 leads term 2 with n3 and n4. It has never heard of n5.
+        n2 hears nothing from n1 and times out. It leads term 2 with n3 and n4, and has never heard
+        of n5.
       focus: [n2]
     - when: decided 2
       say: >
         n2 removes n1. The change is on n2 and n3, a majority of n2, n3 and n4, so it is committed.
       focus: [n2, n3]
       pause: true
+      ask: true
     - when: event 25
       say: >
-        n1 returns with its configuration of n1 to n5, and wins term 3 with n4 and n5. None of the
-        three has the committed change.
+        n1 crashes, and returns with its configuration of n1 to n5. n2 no longer writes to it, so it
+        times out, and wins term 3 with n4 and n5. None of the three has the committed change.
       focus: [n1, n4, n5]
     - when: event 28
       say: >

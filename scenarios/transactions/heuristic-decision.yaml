@@ -48,8 +48,10 @@ lesson:
       focus: [n2, n3]
     - when: event 11
       say: >
-        n1 is down when the votes arrive: they are lost.
+        n1 crashes before the votes arrive: they are lost. n3 is paused, as by a long garbage
+        collection.
       focus: [n1]
+      ask: true
     - when: event 20
       say: >
         n2 has asked four times without a reply. Now it commits on its own.
@@ -57,7 +59,8 @@ lesson:
       pause: true
     - when: event 24
       say: >
-        n1 has restarted. It has no commit record, so it presumes abort.
+        n1 has restarted, and n3 wakes up and asks it. n1 has no commit record, so it presumes
+        abort.
       focus: [n1]
     - when: event 25
       say: >

@@ -49,6 +49,7 @@ lesson:
       say: >
         n2 receives it. The copy for n3 is lost, and the network is partitioned.
       focus: [n2, n3]
+      ask: true
     - when: event 17
       say: >
         n3 hears nothing. To n3 this looks like a crash of the two others.

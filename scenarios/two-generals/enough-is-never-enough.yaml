@@ -40,9 +40,11 @@ lesson:
         needs it.
       focus: [n2]
       pause: true
+      ask: true
     - when: event 12
       say: >
-        The messenger was captured. n2 cannot distinguish this from a night in which he arrived.
+        The messenger was captured, and the road stays cut until dawn. n2 cannot distinguish this
+        from a night in which he arrived.
       focus: [n1, n2]
   try:
     - say: 'Ask for four messages instead of three. Which general attacks?'

@@ -36,6 +36,7 @@ lesson:
       say: >
         The id contains the time, the node, and a counter within that millisecond.
       focus: [n1]
+      ask: true
     - when: event 4
       say: >
         Now the clock is set back. To n1 this is a new millisecond, so the counter restarts at 0.

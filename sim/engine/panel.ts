@@ -27,6 +27,8 @@ export interface PanelRow {
   readonly marks?: Readonly<Record<string, number>>;
   /** What this node believes about other nodes: `{ n2: { match: 3, next: 4 } }`. */
   readonly others?: Readonly<Record<string, Readonly<Record<string, number>>>>;
+  /** While it stands for election: who backs it, and the word for that, such as `votes`. */
+  readonly support?: { readonly word: string; readonly from: readonly string[] };
 }
 
 /** States are passed as a trace stores them: plain data, with forkable values as `toPlain()`. */
@@ -35,6 +37,8 @@ export interface Panel {
   readonly columns: string;
   /** One or two sentences: what the three stages mean here. */
   readonly legend: string;
+  /** Replaces `legend` on the stage: `{ t2: 'term 2' }`. */
+  readonly symbols?: Readonly<Record<string, string>>;
   /** The fields of the state that `lead` reads. Default: all. */
   readonly leadFields?: readonly string[];
   /** The node's role and epoch. An epoch of -1 is not shown. */

@@ -12,6 +12,7 @@ import { messagesAt } from '../../sim/report/viewer/model/trace-scene.ts';
 import { opened } from './examples.ts';
 import { promises } from './exercises.ts';
 import { outcomeOf } from './outcome.ts';
+import { unexplained } from './unexplained.ts';
 
 const all = await lessonsIn(join(import.meta.dirname, '../../scenarios'));
 
@@ -19,7 +20,8 @@ test('there are at least twenty lessons, and the command line lists them', async
   expect(all.length).toBeGreaterThanOrEqual(20);
   const { out, code } = await cli(['view', '--lessons']);
   expect(code).toBe(0);
-  for (const { id, lesson } of all) expect(out).toMatch(new RegExp(`${id} .*${lesson.title}`));
+  for (const { id, lesson } of all)
+    expect(out.split('\n').find((line) => line.startsWith(`${id} `))).toContain(lesson.title);
 });
 
 test.each(all.map((entry) => [entry.id, entry] as const))('%s', async (_id, entry) => {
@@ -31,7 +33,9 @@ test.each(all.map((entry) => [entry.id, entry] as const))('%s', async (_id, entr
   expect(lesson.beats.filter(({ pause }) => pause).length).toBeLessThanOrEqual(1);
   const played = await play(entry);
   expect(played.events).toBeLessThanOrEqual(80);
-  const moments = played.lesson.beats.map(({ event }) => event ?? -1);
+  const moments = played.lesson.beats
+    .filter(({ isQuestion }) => !isQuestion)
+    .map(({ event }) => event ?? -1);
   expect(moments).toHaveLength(lesson.beats.length);
   expect(moments, 'the beats occur in order').toEqual(
     moments.filter((event) => event >= 0).toSorted((a, b) => a - b),
@@ -40,8 +44,18 @@ test.each(all.map((entry) => [entry.id, entry] as const))('%s', async (_id, entr
   const left = messagesAt(store, new Effects(store), store.count - 1);
   const leftOver = left.filter(({ heldAt, identity }) => heldAt === undefined && identity !== null);
   expect(leftOver, 'no message is left over').toEqual([]);
+  expect(unexplained({ store, states: new States(store) }, played.lesson)).toEqual([]);
+  expect(played.lesson.beats.at(-1)?.isQuestion, 'a beat answers the question').toBeUndefined();
   const { violation } = store;
   if (violation?.event !== undefined) expect(moments.at(-1)).toBe(violation.event);
+});
+
+test('a schedule that starves the heartbeats shows effects that no beat explains', async () => {
+  const entry = all.find(({ id }) => id === 'lessons/split-brain') as (typeof all)[0];
+  const text = entry.text.replace('- expire n3 election', '- skip 2s');
+  const { bytes, lesson } = await play({ ...entry, text });
+  const store = opened(bytes);
+  expect(unexplained({ store, states: new States(store) }, lesson).join()).toMatch(/n2 election/);
 });
 
 test('a lesson comes after its prerequisites', () => {

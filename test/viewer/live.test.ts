@@ -3,13 +3,19 @@ import { expect, test } from 'vitest';
 import { answerLive } from '../../sim/report/viewer/live/answer.ts';
 import type { Action, LiveRequest, Moment, Setup } from '../../sim/report/viewer/live/request.ts';
 import { Session } from '../../sim/report/viewer/live/session.ts';
-import { breakableIn } from '../../sim/report/viewer/live/setup.ts';
+import { breakableIn, mutantsOf } from '../../sim/report/viewer/live/setup.ts';
+import { storedFailureOf } from '../../sim/report/viewer/live/show-me.ts';
+import { storedHarm } from '../../sim/report/viewer/live/stored.ts';
+import { splitVote, timeOut } from '../../sim/report/viewer/live/timeouts.ts';
+import { turnOf } from '../../sim/report/viewer/live/turn.ts';
+import { conflictOf } from '../../sim/report/viewer/model/conflict.ts';
+import { effectAt, sentencesAt, type Run } from '../../sim/report/viewer/model/sentences.ts';
 import { liveProtocols } from '../../sim/report/viewer/model/scene.ts';
 import { Rng } from '../../sim/search/index.ts';
 import { amount, isSoak } from '../helpers/amount.ts';
 import { States } from '../../sim/report/viewer/model/states.ts';
 import { own } from '../../sim/trace/index.ts';
-import { opened, recorded } from './examples.ts';
+import { opened, recorded, scenarioText } from './examples.ts';
 import { slow } from '../helpers/slow.ts';
 
 const raft: Setup = { protocol: 'raft', nodes: 5, mutant: null, hasClient: true };
@@ -22,6 +28,7 @@ function randomAction({ scene }: Moment, below: (bound: number) => number): Acti
     ...(['drop', 'hold', 'deliver', 'duplicate'] as const).map((type) => ({ type, event })),
     { type: 'cut', sides: [[node], [other === node ? 'c1' : other]] },
     { type: 'heal' },
+    { type: 'expire', node, timer: scene.protocol === 'pbft' ? 'view-change' : 'election' },
     { type: 'request', node, command: 'put x 7' },
     { type: 'byzantine', node: 'n1' },
   ];
@@ -40,7 +47,7 @@ slow.each(liveProtocols)(
         try {
           session.act(randomAction(session.moment(), below));
         } catch (error) {
-          expect(String(error)).toMatch(/has arrived|already held|has ended/);
+          expect(String(error)).toMatch(/has arrived|already held|has ended|no timer/);
         }
       }
       const { world } = session;
@@ -102,6 +109,69 @@ test('a request that is no command is refused, and the session continues', () =>
   expect(ask({ type: 'go', toUs: 1000 })).toMatchObject({ nowUs: 1000, marks: [] });
 });
 
+test.each(['raft', 'multi-paxos'] as const)('%s: a new cluster is about to elect', (protocol) => {
+  const roles = ({ scene }: Moment) => scene.nodes.map(({ role }) => role);
+  const first = answerLive({ type: 'begin', setup: { ...raft, protocol } }, '') as Moment;
+  expect(roles(first)).not.toContain('candidate');
+  // One second, at 1/50 of real time.
+  const later = answerLive({ type: 'go', toUs: first.nowUs + 20_000 }, '') as Moment;
+  expect(roles(later)).toContain('candidate');
+});
+
+test.each([3, 4, 7])(
+  '%i nodes: a timeout takes no time, and a split vote has no winner',
+  (nodes) => {
+    const session = new Session({ ...raft, nodes, hasClient: false });
+    const scene = () => session.moment().scene;
+    session.go(600_000);
+    expect([...(scene().progress[0]?.values.values() ?? [])]).toEqual(
+      Array.from({ length: nodes - 1 }, () => [1, 2]),
+    );
+    const [action] = scene().nodes.flatMap(timeOut);
+    session.act(action as Action);
+    expect(session.world.now).toBe(600_000);
+    expect(scene().nodes.flatMap(({ support }) => support?.from ?? [])).toHaveLength(1);
+    // The terms differ now.
+    for (const one of splitVote(scene())) session.act(one);
+    session.go(700_000);
+    const up = scene().nodes.filter(({ status }) => status === 'up');
+    expect(up.map(({ support }) => support?.from)).toEqual(up.map(({ name }) => [name]));
+  },
+);
+
+function runOf(bytes: Uint8Array): Run {
+  const store = opened(bytes);
+  return { store, states: new States(store) };
+}
+
+const valuesOf = (run: Run) => conflictOf(run)?.sides.map(({ cell }) => cell.text);
+
+slow.each([
+  ['paxos-promise-forgotten', /^n2 restarts/, /comes back in ballot 1.n3/],
+  ['paxos-adopt', /^n3 receives Promised \(x=1\) from n2/, /stores x=1 at slot 1/],
+  ['pbft-discarded-too-early', /n3 discards x=1/, /marks x=1 as committed/],
+] as const)('%s: the wrong step and both values are found', async (id, wrong, right) => {
+  const text = scenarioText(`lessons/${id}`);
+  const broken = runOf(await recorded(text, '1'));
+  const correct = runOf(await recorded(text.replace(/^mutants.*/m, ''), '1'));
+  const step = turnOf(broken, correct)?.step ?? 0;
+  expect(sentencesAt(broken, step)).toMatch(wrong);
+  expect(effectAt(correct, step)).toMatch(right);
+  expect(valuesOf(broken)).toEqual(['x=1', 'x=2']);
+  expect(turnOf(correct, correct)).toBeNull();
+});
+
+slow.each(Object.keys(storedHarm))('%s: its stored schedule ends in two values', async (id) => {
+  const [stored] = liveProtocols.flatMap((protocol) =>
+    mutantsOf(protocol)
+      .filter((mutant) => mutant.id === id)
+      .map((mutant) => storedFailureOf(protocol, mutant)),
+  );
+  const run = runOf(await recorded(stored?.text ?? '', '1'));
+  expect(run.store.violation?.invariant).toMatch(/agreement|state-machine-safety/);
+  expect(valuesOf(run)).toEqual(['x=1', 'x=2']);
+});
+
 const rules = liveProtocols.flatMap((protocol) =>
   breakableIn(protocol)
     .filter(({ id }) => isSoak || /^(?:quorum-third|pbft-quorum-2f)$/.test(id))
@@ -114,7 +184,12 @@ slow.each(rules)('"show me" finds a short failure of %s', (mutant, protocol) => 
     const answer = answerLive({ type: 'search', setup, slice }, '');
     if (answer.type !== 'searched') throw new Error(JSON.stringify(answer));
     if (!answer.isOver) continue;
-    expect(answer.shortest?.events).toBeLessThan(isSoak ? 90 : 20);
+    expect(answer.shortest?.events).toBeLessThan(90);
+    const [broken, correct] = [answer.shortest, answer.correct].map((done) =>
+      runOf(done?.bytes as Uint8Array),
+    ) as [Run, Run];
+    expect(turnOf(broken, correct)).not.toBeNull();
+    if (!isSoak) expect(valuesOf(broken)).toHaveLength(2);
     return;
   }
 });

@@ -10,8 +10,7 @@ export function outcomeOf(
   states = new States(store),
 ): string {
   const cluster = states.at(step);
-  const more = () => ({ isByzantine: false, timer: null });
-  const { nodes } = nodesOf(store.panel, store.header.nodes, cluster, more);
+  const { nodes } = nodesOf(store.panel, store.header.nodes, cluster);
   const rows = nodes.map(({ name, status, role, epochText, votedFor, cells, folded }) => {
     const entries = [...cells.values()].map(({ at, text, stage }) =>
       typeof at === 'string' ? `${at}: ${text}` : `${text}${stage === 'decided' ? '✓' : ''}`,

@@ -97,3 +97,12 @@ test('a request may not write a key whose history the clients check', async () =
   expect(outcome('put k1 999')).toHaveProperty('problem', expect.stringContaining('another key'));
   expect(outcome('put x 999')).toMatchObject({ type: 'done', violation: null });
 });
+
+test('a timeout forks the run without moving the time', async () => {
+  const { store } = await replay(raft);
+  const done = fork(store, -1, { type: 'expire', node: 'n3', timer: 'election' });
+  if (done.type === 'failed') throw new Error(done.problem);
+  expect(opened(done.bytes).event(1)).toMatchObject({ stem: 'n3 election', at: 0 });
+  expect(opened(await recorded(done.yaml ?? '', '1')).footer?.hash).toBe(done.hash);
+  expect(fork(store, -1, { type: 'expire', node: 'n3', timer: 'heartbeat' }).type).toBe('failed');
+});

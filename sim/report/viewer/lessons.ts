@@ -29,7 +29,15 @@ export interface Played {
 
 const levels = ['intro', 'core', 'deep'] as const;
 
-/** All lessons in a folder, from intro to deep, each after its prerequisites. */
+export const lectures = ['intro', 'raft', 'multi-paxos', 'pbft', 'others'] as const;
+export type Lecture = (typeof lectures)[number];
+
+export function lectureOf({ id, protocol }: LessonEntry): Lecture {
+  if (id.startsWith('lessons/intro-')) return 'intro';
+  return lectures.find((lecture) => lecture === protocol) ?? 'others';
+}
+
+/** All lessons in a folder, by lecture and from intro to deep, each after its prerequisites. */
 export async function lessonsIn(folder: string): Promise<LessonEntry[]> {
   const found: LessonEntry[] = [];
   for (const { id, text } of scenarioFiles(folder)) {
@@ -39,7 +47,10 @@ export async function lessonsIn(folder: string): Promise<LessonEntry[]> {
     const { lesson, name, protocol } = opened.open.scenario;
     if (lesson !== undefined) found.push({ id, text, name, protocol, lesson });
   }
-  return levels.flatMap((level) => inOrder(found.filter(({ lesson }) => lesson.level === level)));
+  return lectures.flatMap((lecture) => {
+    const own = found.filter((entry) => lectureOf(entry) === lecture);
+    return levels.flatMap((level) => inOrder(own.filter(({ lesson }) => lesson.level === level)));
+  });
 }
 
 /** Lessons with prerequisites come first, then those that start a new topic. */
@@ -71,22 +82,34 @@ export async function play(entry: LessonEntry): Promise<Played> {
     observers: [binding],
     record: { about, sink: (part) => void parts.push(part) },
   });
-  const beats = lesson.beats.map(({ say, focus = [], pause }, i) => ({
+  const beats: PlayedLesson['beats'] = lesson.beats.map(({ say, focus = [], pause }, i) => ({
     event: binding.events[i] ?? null,
     say: say.trim(),
     focus,
     pause,
   }));
+  const asked = lesson.beats.findIndex(({ ask }) => ask === true);
+  const { event = -1, focus = [] } = beats[asked] ?? {};
+  const question = lesson.question?.trim() ?? null;
   const played: PlayedLesson = {
     id,
     title: lesson.title,
     level: lesson.level,
     minutes: lesson.time === undefined ? null : Math.round(lesson.time / 60_000_000),
-    question: lesson.question?.trim() ?? null,
+    question,
     choices: lesson.choices ?? [],
     answer: lesson.answer ?? 0,
     hint: lesson.hint ?? null,
-    beats,
+    beats:
+      question === null
+        ? beats
+        : beats.toSpliced(asked + 1, 0, {
+            event,
+            focus,
+            say: question,
+            pause: true,
+            isQuestion: true,
+          }),
     try: lesson.try.map(({ say, replace = null, by = '', shows = null }) => {
       return { say, replace, by, shows };
     }),

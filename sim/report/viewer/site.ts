@@ -1,7 +1,7 @@
 /** The static site of all lessons. It works from any web server and from disk. */
 import { escapeHtml } from '../../engine/index.ts';
 import { embedded, pageOf } from './html.ts';
-import type { Played } from './lessons.ts';
+import { lectureOf, lectures, type Lecture, type Played } from './lessons.ts';
 import type { PageSource } from './model/source.ts';
 import { openStore } from './model/store.ts';
 import { thumbnail } from './thumbnail.ts';
@@ -36,17 +36,19 @@ function pathOf({ entry }: Played): string {
   return `${entry.id.replaceAll('/', '-')}.html`;
 }
 
-const LEVELS = {
-  intro: ['First steps', 'You only need to know that messages take time and machines fail.'],
-  core: ['How protocols break', 'Each lesson removes one rule and shows why it is needed.'],
-  deep: ['For implementers', 'Bugs that were found years after the paper.'],
-} as const;
+const LECTURES: Readonly<Record<Lecture, readonly [string, string]>> = {
+  intro: ['Introduction', 'Start here. It assumes nothing, and any lecture can follow it.'],
+  raft: ['Raft', 'A leader copies its log. Most lessons remove one rule to show why it is there.'],
+  'multi-paxos': ['Paxos', 'From one value to a log, with any server free to propose.'],
+  pbft: ['PBFT', 'Agreement although some servers lie.'],
+  others: ['Beyond consensus', 'Transactions, clocks, broadcast and weaker guarantees.'],
+};
 
 function indexPage(all: readonly Played[]): string {
-  const sections = (['intro', 'core', 'deep'] as const).map((level) => {
-    const [title, text] = LEVELS[level];
+  const sections = lectures.map((lecture) => {
+    const [title, text] = LECTURES[lecture];
     const cards = all.flatMap((played, i) =>
-      played.lesson.level === level ? [card(played, i + 1)] : [],
+      lectureOf(played.entry) === lecture ? [card(played, i + 1)] : [],
     );
     const list = `<ul>\n${cards.join('\n')}\n</ul>`;
     return cards.length === 0 ? '' : `<h2>${title}</h2>\n<p>${text}</p>\n${list}`;
@@ -86,13 +88,14 @@ page runs by itself: no account, no server.</p>
 function card(played: Played, number: number): string {
   const { entry, lesson } = played;
   const minutes = lesson.minutes === null ? '' : ` · ${lesson.minutes} min`;
+  const facts = ` · ${lesson.level}${minutes}`;
   const { store } = openStore(played.bytes);
   store?.scan();
   return `<li><a href="${pathOf(played)}" data-lesson="${escapeHtml(entry.id)}">
 ${store === null ? '' : thumbnail(store)}
 <h3><span>${number}</span> ${escapeHtml(lesson.title)}</h3>
 <p>${escapeHtml(lesson.question ?? entry.name)}</p>
-<p class="facts">${escapeHtml(entry.protocol)}${minutes}<b hidden> · ✓ done</b></p>
+<p class="facts">${escapeHtml(entry.protocol)}${facts}<b hidden> · ✓ done</b></p>
 </a></li>`;
 }
 

@@ -9,6 +9,7 @@ export const beat = z
     say: prose.describe('The text to show: two sentences at most.'),
     focus: z.array(nodeRef).optional().describe('The nodes to highlight.'),
     pause: z.boolean().default(false).describe('Whether playback stops at this beat.'),
+    ask: z.boolean().optional().describe('Whether the question follows this beat.'),
   })
   .describe('One beat: a step of the narration.');
 
@@ -27,7 +28,9 @@ export const lesson = z
     level: z.enum(['intro', 'core', 'deep']).describe('The difficulty.'),
     time: duration.optional().describe('How long a learner takes.'),
     needs: z.array(prose).default([]).describe('Lessons to take before this one.'),
-    question: prose.optional().describe('Asked before anything is shown.'),
+    question: prose
+      .optional()
+      .describe('Asked after the first beat with `ask`, or else at the start.'),
     choices: z.array(prose).min(2).optional().describe('Answers to choose from.'),
     answer: z
       .int()

@@ -47,6 +47,6 @@ test.skipIf(chromiumPath === null)('search, gallery and lessons ask no other hos
   await page.waitForSelector('main:has-text("liferaft")');
   await page.click('header a:has-text("Lessons")');
   await page.click('a.begin');
-  await page.waitForSelector('.teaching');
+  await page.waitForSelector('.stage .lesson');
   expect(complaints.filter((one) => !one.startsWith(`request: ${home}`))).toEqual([]);
 });

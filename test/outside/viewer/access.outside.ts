@@ -95,9 +95,10 @@ describe.skipIf(chromiumPath === null)('accessibility', () => {
   test('a lesson is accessible during its beats and at its end', async () => {
     const page = await browser.newPage({ viewport: { width: 1440, height: 900 } });
     await page.goto(lesson);
-    await page.click('.question label');
+    await page.waitForSelector('#lesson-next');
     const found: string[] = [];
     while ((await page.locator('#lesson-next').count()) > 0) {
+      if (await page.isDisabled('#lesson-next')) await page.click('.question label');
       await page.click('#lesson-next');
       found.push(...(await findings(page)));
     }

@@ -1,4 +1,4 @@
-/** A lesson in a real Chromium: it asks its question first, and never reveals later events. */
+/** A lesson in Chromium: it asks with the picture in view, and never reveals later events. */
 import { mkdtempSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
@@ -41,15 +41,14 @@ describe.skipIf(chromiumPath === null)('a lesson', () => {
     await settled(page);
   }
 
-  test('asks first, tells beat by beat, can be changed, and ends with exercises', async () => {
+  test('asks, tells beat by beat, can be changed, and ends with exercises', async () => {
     const { page, complaints } = await open('lessons-figure-8.html');
+    await press(page, 'ArrowRight', 4);
     expect(await said(page)).toContain('May it commit the write now?');
-    expect(await page.locator('.stage, [role=grid]').count()).toBe(0);
+    expect(await row(page, 'n1')).toMatch(/x=1t2(?! ✓)/);
     expect(await page.isDisabled('#lesson-next')).toBe(true);
     await page.click('text=Yes: a majority has it');
-    await page.click('#lesson-next');
-    await page.waitForSelector('#lesson-next:focus');
-    await press(page, 'Enter', 3);
+    await press(page, 'ArrowRight');
     expect(await row(page, 'n1')).toContain('x=1t2 ✓');
     expect(await row(page, 'n5')).toMatch(/on its disk.*no-op ct3/);
     await press(page, 'c');
@@ -81,11 +80,10 @@ describe.skipIf(chromiumPath === null)('a lesson', () => {
       for (const size of projectors) {
         const { page } = await open(path);
         await page.setViewportSize(size);
-        await page.click('.question label');
-        await page.click('#lesson-next');
         do {
           await settled(page);
           expect(await layoutProblems(page), path).toEqual([]);
+          if (await page.isDisabled('#lesson-next')) await page.click('.question label');
           await page.keyboard.press('ArrowRight');
         } while ((await page.locator('.try').count()) === 0);
         expect(await layoutProblems(page), path).toEqual([]);

@@ -154,18 +154,34 @@ describe.skipIf(chromiumPath === null)('the stage', () => {
     await open(live);
     await choose('break it', 'quorum-third');
     await click(button('show me'));
-    expect(await page.textContent('.caption')).toMatch(/found a failure in run \d+/);
+    expect(await page.textContent('#lesson-text')).toMatch(/The bug: .*The search found/);
+    await press('ArrowRight');
     await page.emulateMedia({ reducedMotion: 'no-preference' });
     await page.keyboard.press('Space');
     const place = await page.locator('.message').first().getAttribute('style');
     await page.waitForFunction(`document.querySelector('.message')?.style.cssText !== '${place}'`);
     await page.emulateMedia({ reducedMotion: 'reduce' });
-    await page.waitForSelector('.lamps .violated');
+    await press('g');
+    expect(await page.textContent('.turn')).toMatch(/is now leader.*missing rule matters/);
+    await then(page.locator('[aria-label=step]').press('End'));
+    expect(await page.textContent('.harm b')).toMatch(/^index \d: .* ≠ /);
     expect(await layoutProblems(page)).toEqual([]);
     await press('v 1 s 2 s');
     await goTo(page, 2000);
     expect(await count('.lamps .violated'), 'the same by hand').toBe(1);
     expect(errors).toEqual([]);
+  });
+
+  test('a node times out, and the vote splits', async () => {
+    await open(live);
+    await goTo(page, 700);
+    expect(await page.textContent('.logs')).toMatch(/match \d+next \d+/);
+    await press('3 e');
+    expect(await count('[data-node=n3] .given')).toBe(1);
+    await press('x');
+    await goTo(page, 800);
+    expect(await count('.node[aria-label*=candidate] .given')).toBe(4);
+    expect(await page.textContent('.legend')).toContain('votes received');
   });
 
   test('nothing is small, cut off or overlapping, with 3 to 7 nodes', async () => {

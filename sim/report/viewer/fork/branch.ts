@@ -125,6 +125,10 @@ export class Branch {
         this.delayed.push({ event, until: event.at + edit.byUs });
         return null;
       }
+      case 'expire': {
+        this.fault({ kind: 'expire', node: edit.node, timer: edit.timer }, world.now);
+        return this.make({ type: 'deliver', event: `${edit.node} ${edit.timer}` });
+      }
       case 'cut':
         this.fault({ kind: 'partition', sides: edit.sides }, world.now);
         return null;

@@ -6,6 +6,8 @@ export type Edit =
   /** Delivers the message `byUs` microseconds later than it is due. */
   | { readonly type: 'delay'; readonly event: string; readonly byUs: number }
   | { readonly type: 'crash' | 'restart' | 'pause' | 'resume'; readonly node: string }
+  /** Fires a running timer now, without moving the time. */
+  | { readonly type: 'expire'; readonly node: string; readonly timer: string }
   /** A partition: nodes on different sides cannot reach each other. */
   | { readonly type: 'cut'; readonly sides: readonly (readonly string[])[] }
   /** Ends all faults, or only the partitions. */
@@ -29,6 +31,8 @@ export function editText(edit: Edit): string {
       return `${edit.type} ${withoutHash(edit.event)}`;
     case 'delay':
       return `delay ${withoutHash(edit.event)} by ${edit.byUs / 1000} ms`;
+    case 'expire':
+      return `expire ${edit.node} ${edit.timer}`;
     case 'cut':
       return `partition ${edit.sides.map((side) => side.join(' ')).join(' | ')}`;
     case 'heal':

@@ -1,4 +1,5 @@
 /** The worker's side of the live page. It holds one session. */
+import { rewritten } from '../fork/engine.ts';
 import { answer } from '../fork/fork.ts';
 import type { LiveAnswer, LiveRequest } from './request.ts';
 import { Session } from './session.ts';
@@ -27,12 +28,17 @@ function perform(request: LiveRequest, version: string): LiveAnswer {
     const { done: isOver, value } = search.next();
     if (isOver !== true) return { type: 'searched', runs: value, isOver: false };
     const { text, seed, ...about } = value;
-    const done = text === null ? null : run(text, `${request.setup.mutant}.yaml`, seed);
-    const isRed = done?.type === 'done' && done.violation !== null;
-    return { type: 'searched', isOver, ...about, ...(isRed && { shortest: done }) };
+    const searched = { type: 'searched', isOver, ...about } as const;
+    if (text === null) return searched;
+    const file = `${request.setup.mutant}.yaml`;
+    const shortest = run(text, file, seed);
+    const correct = run(rewritten(text, { mutants: [] }), file, seed);
+    if (shortest.type === 'failed') return shortest;
+    return correct.type === 'failed' ? correct : { ...searched, shortest, correct };
   }
   if (request.type === 'begin') {
     session = new Session(request.setup);
+    session.skipFirstWait();
     return { ...session.moment(), breakable: breakableIn(request.setup.protocol) };
   }
   if (session === null) throw new Error('No cluster is running.');

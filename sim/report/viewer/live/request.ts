@@ -51,6 +51,8 @@ interface Searched {
   readonly runs: number;
   readonly isOver: boolean;
   readonly shortest?: ForkDone;
+  /** The same schedule with the rule switched on. */
+  readonly correct?: ForkDone;
   /** If false, the search has given up, and `shortest` is the mutant's stored schedule. */
   readonly isFound?: boolean;
 }

@@ -14,11 +14,13 @@ import { Watch } from './watch.ts';
 /** When there are more saved worlds than this, every second one is discarded. */
 const MOST_SAVED = 64;
 const MOST_MARKS = 100;
+/** Half a second, at the speed with which the page begins. */
+const LEAD_US = 10_000;
 
 interface Done {
   readonly atUs: number;
   readonly action: Action;
-  readonly perform: PrefixStep;
+  readonly steps: readonly PrefixStep[];
 }
 
 /** A world, and how many of the actions it has seen. */
@@ -63,17 +65,30 @@ export class Session {
     this.noteEnd();
   }
 
+  /** Goes to just before the first timeout, which in slow motion would be many seconds away. */
+  skipFirstWait(): void {
+    const waits = this.moment().scene.nodes.flatMap(({ timer }) =>
+      timer === null ? [] : [timer.left / timer.rate],
+    );
+    if (waits.length > 0) this.go(Math.round(Math.min(...waits)) - LEAD_US);
+  }
+
   /** Acts now, and discards the future. Throws if the action is not possible. */
   act(action: Action): void {
     const { world } = this;
     if (world.violation !== null) throw new Error('The run has ended: go back to change it.');
     if ('event' in action) this.checkMessage(action);
+    if (action.type === 'expire' && findPending(world, `${action.node} ${action.timer}`) === null) {
+      throw new Error(`${action.node} has no timer running.`);
+    }
     const before = byzantineIn(this.actions).join();
     const kept = this.actions.slice(0, this.done);
     const byzantine = byzantineIn([...kept, { action }]);
-    const [perform] = this.prepared(byzantine, [stepOf(action)]).prefix as [PrefixStep];
+    const written = stepsOf(action);
+    // A schedule ends with one more step, which would release a held message.
+    const steps = this.prepared(byzantine, written).prefix.slice(0, written.length);
     const atUs = world.now;
-    this.actions = [...kept, { atUs, action, perform }];
+    this.actions = [...kept, { atUs, action, steps }];
     this.saved = this.saved.filter(({ watch, done }) => {
       return watch.world.now <= atUs && done <= kept.length;
     });
@@ -111,7 +126,7 @@ export class Session {
     };
     for (const one of actions) {
       runTo(one.atUs);
-      schedule.push(stepOf(one.action));
+      schedule.push(...stepsOf(one.action));
       replay.perform(one);
     }
     const endUs = violation === null ? now : now + 1;
@@ -145,11 +160,13 @@ export class Session {
     }
   }
 
-  private perform({ action, perform }: Done): void {
+  private perform({ action, steps }: Done): void {
     const held = action.type === 'hold' ? findPending(this.world, action.event) : null;
     if (held !== null) this.watch.hold(held);
-    const problem = perform(this.world);
-    if (problem !== null) throw new Error(problem);
+    for (const step of steps) {
+      const problem = step(this.world);
+      if (problem !== null) throw new Error(problem);
+    }
     this.done++;
   }
 
@@ -185,16 +202,18 @@ function byzantineIn(actions: readonly Pick<Done, 'action'>[]): string[] {
   return [...new Set(names)];
 }
 
-function stepOf(action: Action): WrittenStep {
+function stepsOf(action: Action): WrittenStep[] {
   switch (action.type) {
     case 'drop':
     case 'duplicate':
     case 'deliver':
     case 'hold':
-      return `${action.type} ${action.event}`;
+      return [`${action.type} ${action.event}`];
+    case 'expire':
+      return [editText(action), `fire ${action.node} ${action.timer}`];
     case 'byzantine':
-      return { byzantine: action.node, behaviours: ['equivocate'] };
+      return [{ byzantine: action.node, behaviours: ['equivocate'] }];
     default:
-      return editText(action);
+      return [editText(action)];
   }
 }

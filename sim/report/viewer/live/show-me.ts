@@ -1,7 +1,14 @@
 /** "Show me": searches for a run in which a mutant turns a lamp red, and shrinks it. */
-import { timed, World } from '../../../engine/index.ts';
+import { runPrefix, timed, World } from '../../../engine/index.ts';
 import { catalogue, mutantScenario, scriptScenario } from '../../../load/registry/index.ts';
-import { loadScenario, mayLie, prepare, writeYaml } from '../../../scenario/index.ts';
+import {
+  loadScenario,
+  mayLie,
+  prepare,
+  writeYaml,
+  type MutantEntry,
+  type Scenario,
+} from '../../../scenario/index.ts';
 import {
   BLOCK,
   defaultPortfolio,
@@ -17,14 +24,22 @@ import {
   variantOf,
   worldsOf,
 } from '../../../search/shrink/index.ts';
-import { lampIds } from '../model/scene.ts';
+import { lampIds, type LiveProtocol } from '../model/scene.ts';
 import type { Setup } from './request.ts';
 import { mutantsOf } from './setup.ts';
+import { storedHarm } from './stored.ts';
 
 /** A class does not wait for longer than these take: some seconds each. */
-const MOST_RUNS = 4 * BLOCK;
+const MOST_RUNS: Readonly<Record<LiveProtocol, number>> = {
+  raft: 4 * BLOCK,
+  'multi-paxos': 4 * BLOCK,
+  pbft: BLOCK / 4,
+};
 const SHRINK_EVENTS = 200_000;
-const RUNS_A_SLICE = 128;
+const RUNS_A_SLICE = 32;
+
+/** The lamps that turn red when a wrong value takes effect. The others warn before that. */
+const HARM = /\/(?:state-machine-safety|agreement|log-prefix|executed-once)$|^pbft\/validity$/;
 
 export interface Failure {
   /** The runs that the search has made. */
@@ -40,11 +55,52 @@ export function* failureOf({ protocol, mutant: id }: Setup): Generator<number, F
   const mutant = mutantsOf(protocol).find((one) => one.id === id);
   const entry = catalogue.protocols.get(protocol);
   if (mutant === undefined || entry === undefined) throw new Error('No rule is switched off.');
-  const fields = { name: mutant.description, invariants: lampIds(protocol), expect: 'violates' };
-  const text = writeYaml({ ...mutantScenario(mutant, entry), ...fields });
+  const text = writeYaml({
+    ...mutantScenario(mutant, entry),
+    ...expecting(mutant, harmIn(protocol)),
+  });
+  const searched = yield* searchOf(text, MOST_RUNS[protocol]);
+  return searched.isFound ? searched : { ...searched, ...storedFailureOf(protocol, mutant) };
+}
+
+const harmIn = (protocol: LiveProtocol): string[] =>
+  lampIds(protocol).filter((id) => HARM.test(id));
+
+const expecting = ({ description }: MutantEntry, invariants: readonly string[]): object => ({
+  name: description,
+  invariants,
+  expect: 'violates',
+});
+
+/** It runs on to the harm if its schedule does, and otherwise ends at the first red lamp. */
+export function storedFailureOf(
+  protocol: LiveProtocol,
+  mutant: MutantEntry,
+): Pick<Failure, 'text' | 'seed'> {
+  const script = storedHarm[mutant.id] ?? mutant.script;
+  const seed = String(script?.seed ?? 1);
+  if (script === undefined) return { text: null, seed };
+  const texts = [harmIn(protocol), lampIds(protocol)].map((invariants) =>
+    writeYaml({ ...scriptScenario({ ...mutant, script }), ...expecting(mutant, invariants) }),
+  );
+  return { text: texts.find((text) => fails(text, seed)) ?? null, seed };
+}
+
+function scenarioOf(text: string): Scenario {
   const loaded = loadScenario(text, { file: 'show-me.yaml', catalogue });
   if (!loaded.ok) throw new Error(loaded.problems.map(({ message }) => message).join('; '));
-  const { scenario } = loaded;
+  return loaded.scenario;
+}
+
+function fails(text: string, seed: string): boolean {
+  const { world: config, prefix } = prepare(scenarioOf(text), { seed, catalogue });
+  const world = new World(config, timed);
+  runPrefix(world, prefix);
+  return world.violation !== null;
+}
+
+function* searchOf(text: string, most: number): Generator<number, Failure, void> {
+  const scenario = scenarioOf(text);
   const configOf = (seed: string) => prepare(scenario, { seed, catalogue }).world;
   const search: Search = {
     makeWorld: (seed, strategy) => new World(configOf(seed), strategy ?? timed),
@@ -59,14 +115,13 @@ export function* failureOf({ protocol, mutant: id }: Setup): Generator<number, F
     seed: '1',
   };
   let runs = 0;
-  const batch = runBatch(search, 0, MOST_RUNS, (run) => (runs = run + 1) > 0);
+  const batch = runBatch(search, 0, most, (run) => (runs = run + 1) > 0);
   let step = batch.next(true);
   for (; step.done !== true; step = batch.next(true)) if (runs % RUNS_A_SLICE === 0) yield runs;
   const { found } = step.value;
   const shortest = found && shrunk(found);
   if (found && shortest) return { runs, isFound: true, text: shortest, seed: found.worldSeed };
-  const stored = mutant.script && writeYaml({ ...scriptScenario(mutant), ...fields });
-  return { runs, isFound: false, text: stored ?? null, seed: String(mutant.script?.seed ?? 1) };
+  return { runs, isFound: false, text: null, seed: '1' };
 
   function shrunk({ steps, violation, worldSeed }: Found): string | null {
     const config = configOf(worldSeed);

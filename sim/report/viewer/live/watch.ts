@@ -140,7 +140,7 @@ export class Watch implements Observer {
     const timer = timers.find((one) => one.armed && isElectionTimer(one));
     if (timer === undefined) return null;
     const rate = 1 / Math.max(1, timer.deadline - (this.causes.get(timer.cause)?.at ?? 0));
-    return { left: (timer.deadline - now) * rate, rate };
+    return { name: timer.name, left: (timer.deadline - now) * rate, rate };
   }
 
   private forget(): void {

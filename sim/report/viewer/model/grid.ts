@@ -17,6 +17,8 @@ export interface GridRow extends Projection {
   readonly last: number;
   /** By column: the node's own marks, such as `commit`. */
   readonly marks: ReadonlyMap<number, readonly string[]>;
+  /** As the panel has read it. */
+  readonly own: PanelRow;
 }
 
 /** The indexes that one leader keeps for the other nodes, such as match and next. */
@@ -81,6 +83,7 @@ export function gridOf(
       folded: own.folded ?? 0,
       last: max(own.cells.map(({ at }) => (typeof at === 'number' ? at : 0))),
       marks: marksOf(own),
+      own,
     };
   });
   const progress = rows.flatMap((row, i) => progressOf(row, read[i]?.others));

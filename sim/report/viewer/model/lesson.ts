@@ -6,6 +6,8 @@ interface PlayedBeat {
   readonly say: string;
   readonly focus: readonly string[];
   readonly pause: boolean;
+  /** The question is a beat too, which keeps the picture of the one before it. */
+  readonly isQuestion?: true;
 }
 
 /** A change to the scenario that the learner can try. */
@@ -45,11 +47,12 @@ export function applyAttempt(text: string, { replace, by }: Attempt): string | n
   return alone.replace(replace, () => by);
 }
 
-/** The last beat at or before a step; 0 before the first. */
+/** The first beat of the latest event that has one, up to a step; 0 before the first. */
 export function beatAt({ beats }: PlayedLesson, step: number): number {
+  const latest = beats.findLast(({ event }) => event !== null && event <= step);
   return Math.max(
     0,
-    beats.findLastIndex(({ event }) => event !== null && event <= step),
+    beats.findIndex(({ event }) => event === latest?.event),
   );
 }
 

@@ -11,10 +11,11 @@ export function raftPanel(observed: (state: unknown) => unknown, leadFields?: st
     const seen = isFields(shown) && isRaftState(shown) ? readRaftState(shown) : null;
     return typeof seen === 'string' ? null : seen;
   };
-  const { columns, legend } = logPanel;
+  const { columns, legend, symbols = {} } = logPanel;
   return {
     columns,
     legend,
+    symbols,
     ...(leadFields && { leadFields }),
     epochText: (term) => logPanel.epochText(term),
     lead(state) {

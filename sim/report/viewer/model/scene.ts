@@ -3,18 +3,21 @@
  * Times are on the stage's clock: microseconds in a live session, steps in a trace.
  */
 import { requestText } from '../../../../protocols/common/index.ts';
-import type { Panel } from '../../../engine/index.ts';
+import type { Panel, PanelRow } from '../../../engine/index.ts';
 import type { TracedNode, Verdict } from '../../../trace/index.ts';
-import { gridOf, type GridCell } from './grid.ts';
+import { gridOf, type GridCell, type Progress } from './grid.ts';
 import { isFields, projectionOf, valueAt, type Projection } from './projection.ts';
 
 export interface SceneNode extends Projection {
   readonly name: string;
   readonly epochText: string;
   readonly votedFor: string | null;
+  readonly support: NonNullable<PanelRow['support']> | null;
+  /** How far it has carried out its log, and its protocol's word for that. */
+  readonly applied: { readonly word: string; readonly upTo: number } | null;
   readonly isByzantine: boolean;
   /** The share of its election timeout that is left at `Scene.at`, and its fall per clock unit. */
-  readonly timer: { readonly left: number; readonly rate: number } | null;
+  readonly timer: { readonly name: string; readonly left: number; readonly rate: number } | null;
   /** For a node that is down, what is on its disk. */
   readonly cells: ReadonlyMap<number | string, GridCell>;
   readonly folded: number;
@@ -44,6 +47,11 @@ export interface SceneCut {
   readonly flaps: boolean;
 }
 
+export interface Conflict {
+  readonly at: number;
+  readonly sides: readonly { readonly node: string; readonly cell: GridCell }[];
+}
+
 export interface Scene {
   readonly protocol: string;
   readonly at: number;
@@ -52,11 +60,15 @@ export interface Scene {
   /** What a column of the logs is, and the columns in order. */
   readonly columnName: string;
   readonly columns: readonly (number | string)[];
+  readonly progress: readonly Progress[];
+  readonly panel: Pick<Panel, 'legend' | 'symbols'>;
   readonly messages: readonly SceneMessage[];
   /** One for each direction. */
   readonly cuts: readonly SceneCut[];
   readonly lamps: readonly Verdict[];
   readonly violation: string | null;
+  /** The two values that the violation is about. */
+  readonly conflict?: Conflict | null;
 }
 
 /** More messages than this would hide the nodes. */
@@ -67,12 +79,17 @@ export function nodesOf(
   panel: Panel,
   names: readonly string[],
   cluster: readonly TracedNode[],
-  more: (node: number) => Pick<SceneNode, 'isByzantine' | 'timer'>,
-): Pick<Scene, 'nodes' | 'columns' | 'columnName'> {
+  more: (node: number) => Pick<SceneNode, 'isByzantine' | 'timer'> = () => ({
+    isByzantine: false,
+    timer: null,
+  }),
+): Pick<Scene, 'nodes' | 'columns' | 'columnName' | 'progress' | 'panel'> {
   const read = gridOf(panel, names, cluster, true);
   const grid = typeof read === 'string' ? null : read;
   const nodes = cluster.map((node, i): SceneNode => {
-    const { cells = new Map<number, GridCell>(), folded = 0 } = grid?.rows[i] ?? {};
+    const { cells = new Map<number, GridCell>(), folded = 0, own } = grid?.rows[i] ?? {};
+    const word = own?.marks?.['executed'] === undefined ? 'applied' : 'executed';
+    const upTo = own?.marks?.[word];
     const projection = projectionOf(panel, node);
     const vote = valueAt(node.state, ['votedFor']) ?? valueAt(node.state, ['shown', 'votedFor']);
     return {
@@ -81,11 +98,21 @@ export function nodesOf(
       name: names[i] as string,
       epochText: projection.epoch < 0 ? '' : panel.epochText(projection.epoch),
       votedFor: names.find((name) => name === vote) ?? null,
+      support: own?.support ?? null,
+      applied: upTo === undefined ? null : { word, upTo },
       cells: new Map([...cells].map(([at, cell]) => [at, withEpoch(cell)])),
       folded,
     };
   });
-  return { nodes, columns: grid?.columns ?? [], columnName: panel.columns };
+  const { columns = [], progress = [] } = grid ?? {};
+  const { legend, symbols } = panel;
+  return {
+    nodes,
+    columns,
+    progress,
+    columnName: panel.columns,
+    panel: { legend, ...(symbols && { symbols }) },
+  };
 
   function withEpoch(cell: GridCell): GridCell {
     const epoch = cell.epoch === undefined ? [] : [panel.epochText(cell.epoch)];
@@ -125,5 +152,7 @@ function requestsIn(value: unknown): string[] {
   if (!isFields(value)) return [];
   if (isFields(value['command'])) return [requestText(value)];
   if (value['request'] === null) return ['no-op'];
-  return ['entries', 'batch', 'value', 'request'].flatMap((key) => requestsIn(value[key]));
+  return ['entries', 'batch', 'value', 'request', 'accepted'].flatMap((key) =>
+    requestsIn(value[key]),
+  );
 }

@@ -18,12 +18,13 @@ import { Help } from './help.tsx';
 import { Inspector } from './inspector/inspector.tsx';
 import { onKey } from './keys.ts';
 import { LessonBar } from './lesson-bar.tsx';
-import { isAsking, isNarrating, readingMs } from './lesson-state.ts';
+import { isNarrating, readingMs } from './lesson-state.ts';
 import { Overview } from './diagram/overview.tsx';
 import type { TracePane } from './pane.ts';
 import { SpaceTime } from './diagram/space-time.tsx';
 import { SqlLanes } from './sql-lanes.tsx';
 import { LiveStage } from './stage/live-stage.tsx';
+import { narrationMs } from './stage/narration.tsx';
 import { isStageOpen } from './stage/playhead.ts';
 import { TraceStage } from './stage/trace-stage.tsx';
 import { Story } from './story.tsx';
@@ -50,21 +51,15 @@ export function App() {
       </main>
     );
   }
-  if (isStageOpen.value && !isAsking.value) return <TraceStage pane={current} />;
-  const phase = isAsking.value ? 'asking' : isNarrating.value ? 'telling' : '';
+  if (isStageOpen.value) return <TraceStage pane={current} />;
+  const phase = isNarrating.value ? 'telling' : '';
   return (
     <div class={`app ${lesson.value === null ? '' : 'teaching'} ${phase}`}>
       <Toolbar pane={current} />
-      {isAsking.value ? (
-        <main class="main">
-          <LessonBar />
-        </main>
-      ) : (
-        <main class="main">
-          <Runs pane={current} />
-          <Inspector />
-        </main>
-      )}
+      <main class="main">
+        <Runs pane={current} />
+        <Inspector />
+      </main>
       <LiveRegions pane={current} />
       <Help />
     </div>
@@ -81,7 +76,7 @@ function usePlaying(): void {
       return;
     }
     begun.current ??= step;
-    const reading = readingMs(step);
+    const reading = narrationMs(step) ?? readingMs(step);
     if (reading === null && step !== begun.current) {
       isPlaying.value = false;
       return;

@@ -113,7 +113,8 @@ function take(answer: WorkerAnswer, name: string, at: number, stays: boolean): v
   if (!isStageOpen.value) go(stays ? at + 1 : (divergence.value ?? second.step.value));
   else {
     // The stage shows the effect of all edits, or plays a changed scenario from the difference on.
-    go(stays ? at + edits.value.length : (divergence.value ?? 0) - 1);
+    const fired = edits.value.filter(({ type }) => type === 'expire').length;
+    go(stays ? at + edits.value.length + fired : (divergence.value ?? 0) - 1);
     jumpTo(second.step.value);
     if (!stays) go(second.store.count - 1);
   }

@@ -1,7 +1,6 @@
 /** The keyboard shortcuts, with the descriptions that the help dialog shows. */
 import { active, go, goRows, isHelpOpen, isPlaying, node, rowHeight } from './app-state.ts';
 import { showNotice, pane, panes, tab } from './app-state.ts';
-import { isAsking } from './lesson-state.ts';
 import { alongChain, otherEnd, sameActor, toViolation } from './actions.ts';
 import { filterText, unrelatedEvents } from './pane.ts';
 import { isStageOpen, openStage } from './stage/playhead.ts';
@@ -47,8 +46,7 @@ const table = new Map(keys.flatMap((entry) => entry.keys.map((key) => [key, entr
 export function onKey(event: KeyboardEvent): void {
   if (event.ctrlKey || event.metaKey || event.altKey) return;
   // The stage has keys of its own.
-  if (pane.value === null || (isStageOpen.value && !isAsking.value) || event.defaultPrevented)
-    return;
+  if (pane.value === null || isStageOpen.value || event.defaultPrevented) return;
   const target = event.target as HTMLElement | null;
   const isWriting =
     target?.matches('input:not([type=range],[type=radio]), textarea, select') === true;
@@ -65,15 +63,12 @@ export function onKey(event: KeyboardEvent): void {
   const ownsArrows = target?.matches('[role=tab], input[type=range], input[type=radio]') === true;
   if (isArrow && ownsArrows) return;
   const found = table.get(event.key);
-  // A lesson's question must be answered before the run is shown.
-  if (found === undefined || (isAsking.value && !isAlways(found))) return;
+  if (found === undefined) return;
   event.preventDefault();
   found.run();
 }
 
-const isAlways = ({ keys: [first] }: Key) => first === '?' || first === 'Escape';
-
-export function focusOn(id: string): void {
+function focusOn(id: string): void {
   const suffix = id === 'rows' ? `-${active.value}` : '';
   const element = document.getElementById(`${id}${suffix}`);
   element?.focus();

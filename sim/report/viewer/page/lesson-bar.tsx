@@ -1,10 +1,9 @@
-/** A lesson: a question, then its beats one by one, then changes to try. */
+/** A lesson: its beats one by one, among them a question, then changes to try. */
 import { signal } from '@preact/signals';
 import { applyAttempt, type Attempt, type PlayedLesson } from '../model/lesson.ts';
 import { active, lesson, panes, source } from './app-state.ts';
 import { forkProblem, isRunning, runScenarioText } from './fork-state.ts';
-import { focusOn } from './keys.ts';
-import { beat, guess, toBeat, tried } from './lesson-state.ts';
+import { beat, guess, isAsking, toBeat, tried } from './lesson-state.ts';
 
 const isHintShown = signal(false);
 
@@ -24,12 +23,12 @@ export function LessonBar() {
   return (
     <section class="lesson" aria-label="lesson">
       <div aria-live="polite" id="lesson-text">
-        {at < 0 && <Question playing={playing} />}
-        {at >= 0 && !isEnd && <BeatText playing={playing} at={at} />}
+        {isAsking.value && <Question playing={playing} />}
+        {!isAsking.value && !isEnd && <BeatText playing={playing} at={at} />}
         {isEnd && <End playing={playing} />}
       </div>
       <div class="buttons">
-        {at >= 0 && (
+        {at > 0 && (
           <button
             type="button"
             id="lesson-back"
@@ -45,13 +44,13 @@ export function LessonBar() {
             id="lesson-next"
             data-key="ArrowRight"
             class="primary"
-            disabled={at < 0 && mustAnswer(playing)}
-            onClick={() => onward(playing, at + 1)}
+            disabled={isAsking.value && mustAnswer(playing)}
+            onClick={() => toBeat(playing, at + 1)}
           >
-            {at < 0 ? 'show me →' : 'next →'}
+            {isAsking.value ? 'show me →' : 'next →'}
           </button>
         )}
-        {at >= 0 && !isEnd && <span class="quiet">{`${at + 1} of ${beats.length}`}</span>}
+        {!isEnd && <span class="quiet">{`${at + 1} of ${beats.length}`}</span>}
         {isEnd && source.value.next !== undefined && (
           <a class="next" href={source.value.next.href}>
             next lesson: {source.value.next.title} →
@@ -62,12 +61,6 @@ export function LessonBar() {
   );
 }
 
-/** Answering the question re-creates this bar above the run, so restore the keyboard focus. */
-function onward(playing: PlayedLesson, to: number): void {
-  toBeat(playing, to);
-  requestAnimationFrame(() => focusOn('lesson-next'));
-}
-
 /** If the question has choices, the learner must pick one before seeing the run. */
 function mustAnswer({ choices }: PlayedLesson): boolean {
   return choices.length > 0 && guess.value === null;
@@ -75,7 +68,6 @@ function mustAnswer({ choices }: PlayedLesson): boolean {
 
 function Question({ playing }: { playing: PlayedLesson }) {
   const { question, choices, hint } = playing;
-  if (question === null) return <p class="say">Step through what happens.</p>;
   return (
     <fieldset class="question">
       <legend class="say">{question}</legend>
@@ -127,8 +119,13 @@ function Answer({ playing }: { playing: PlayedLesson }) {
         <b class="good">✓ You were right: </b>
       ) : (
         <>
-          <b>Your guess: </b>
-          {choices[(guess.value ?? 0) - 1]}. <b class="good">The run shows: </b>
+          {guess.value !== null && (
+            <>
+              <b>Your guess: </b>
+              {choices[guess.value - 1]}.{' '}
+            </>
+          )}
+          <b class="good">The answer: </b>
         </>
       )}
       {right}.

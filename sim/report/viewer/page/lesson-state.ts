@@ -3,11 +3,8 @@ import { batch, computed, effect, signal } from '@preact/signals';
 import { beatAt, stepOf, type Attempt, type PlayedLesson } from '../model/lesson.ts';
 import { active, go, lesson, panes, show } from './app-state.ts';
 
-/**
- * The index of the current beat (one narrated step of the lesson). It is -1 during the opening
- * question, and equals the number of beats at the end.
- */
-export const beat = signal(-1);
+/** The index of the current beat (one narrated step). At the end, the number of beats. */
+export const beat = signal(0);
 /** The learner's choice, from 1. */
 export const guess = signal<number | null>(null);
 /** The change that the learner last ran. Its explanation is then shown. */
@@ -17,7 +14,9 @@ export const tried = signal<Attempt | null>(null);
 export const isNarrating = computed(
   () => lesson.value !== null && beat.value < lesson.value.beats.length,
 );
-export const isAsking = computed(() => lesson.value !== null && beat.value < 0);
+export const isAsking = computed(
+  () => active.value === 0 && lesson.value?.beats[beat.value]?.isQuestion === true,
+);
 
 /** A fork has left the lesson's run, so its beats do not apply. */
 const isTelling = () => isNarrating.value && active.value === 0;
@@ -28,26 +27,22 @@ export const focused = computed((): ReadonlySet<string> => {
   return new Set(current);
 });
 
-/** Starts a lesson. The run stays hidden until the question is answered. */
 export function begin(playing: PlayedLesson): void {
-  const [run] = panes.value;
-  if (run === undefined) return;
   batch(() => {
     lesson.value = playing;
-    run.horizon.value = run.store.first - 1;
-    run.go(run.store.first - 1);
+    toBeat(playing, 0);
   });
 }
 
-/** Goes to a beat, back to the question, or to the end, where the whole run is visible. */
+/** Goes to a beat, or to the end, where the whole run is visible. */
 export function toBeat(playing: PlayedLesson, to: number): void {
   const [run] = panes.value;
   if (run === undefined) return;
   const { beats } = playing;
-  const step = to < 0 ? run.store.first - 1 : stepOf(playing, to);
+  const step = stepOf(playing, to);
   batch(() => {
     show([run]);
-    beat.value = Math.max(-1, Math.min(beats.length, to));
+    beat.value = Math.max(0, Math.min(beats.length, to));
     run.horizon.value = to >= beats.length ? Infinity : Math.max(run.store.first - 1, step);
     go(step);
   });
@@ -69,7 +64,7 @@ effect(() => {
   const step = panes.value[0]?.step.value;
   const playing = lesson.value;
   const at = beat.peek();
-  if (playing === null || step === undefined || at < 0 || !isNarrating.peek()) return;
+  if (playing === null || step === undefined || !isNarrating.peek()) return;
   if (active.value !== 0) return;
   if (stepOf(playing, at) !== step) beat.value = beatAt(playing, step);
 });
@@ -78,5 +73,6 @@ effect(() => {
 export function readingMs(step: number): number | null {
   const current = isTelling() ? lesson.value?.beats[beat.value] : undefined;
   if (current === undefined || current.event !== step) return 0;
-  return current.pause ? null : 1000 + 50 * current.say.length;
+  const stops = lesson.value?.beats.some(({ event, pause }) => pause && event === step);
+  return stops ? null : 1000 + 50 * current.say.length;
 }

@@ -80,7 +80,7 @@ source.value = given;
 if (given.own !== undefined) run(given.own);
 watchSystem();
 await load(given);
-// A lesson always starts with its question, regardless of the URL.
+// A lesson always starts with its first beat, regardless of the URL.
 if (given.lesson === undefined) restoreFromUrl();
 else begin(given.lesson);
 if (given.lesson !== undefined) openStage();

@@ -3,7 +3,7 @@ import { signal } from '@preact/signals';
 import { filterHelp, parseFilter } from '../model/filter.ts';
 import { predicateHelp } from '../model/predicate.ts';
 import { go, goRows, isHelpOpen, isPlaying, speed, speeds } from './app-state.ts';
-import { isAsking, isNarrating } from './lesson-state.ts';
+import { isNarrating } from './lesson-state.ts';
 import { copyMermaid } from './mermaid.ts';
 import { copy, until } from './actions.ts';
 import { filterText, type TracePane } from './pane.ts';
@@ -19,7 +19,7 @@ export function Toolbar({ pane }: { pane: TracePane }) {
     <header class="toolbar">
       <Title pane={pane} />
       <div class="controls" role="toolbar" aria-label="steps">
-        {!isAsking.value && <Steps />}
+        <Steps />
         {!isNarrating.value && <Navigation pane={pane} isWrong={problems.length > 0} />}
         <Tools />
       </div>
@@ -133,11 +133,9 @@ function Until() {
 function Tools() {
   return (
     <span class="joined tools">
-      {!isAsking.value && (
-        <button type="button" id="stage" onClick={openStage}>
-          stage
-        </button>
-      )}
+      <button type="button" id="stage" onClick={openStage}>
+        stage
+      </button>
       {!isNarrating.value && (
         <button type="button" onClick={() => void copy(location.href, 'a link to this step')}>
           link

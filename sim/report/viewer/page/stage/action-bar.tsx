@@ -1,6 +1,7 @@
 /** The controls for the selected node or message. Each button names its key. */
 import { signal } from '@preact/signals';
 import type { ComponentChildren } from 'preact';
+import { splitVote, timeOut } from '../../live/timeouts.ts';
 import type { Scene, SceneMessage, SceneNode } from '../../model/scene.ts';
 import { chosenMessage, chosenNode, heal, isPickingLink, movedAcross } from './selection.ts';
 import { selectedIn, type Controls } from './selection.ts';
@@ -68,7 +69,9 @@ export function ActionBar({ scene, controls }: Props) {
 
 function ForNode({ scene, controls }: Props) {
   const index = Math.min(chosenNode.value, scene.nodes.length - 1);
-  const { name: node, status, isByzantine } = scene.nodes[index] as SceneNode;
+  const chosen = scene.nodes[index] as SceneNode;
+  const { name: node, status, isByzantine } = chosen;
+  const [timeout, split] = [timeOut(chosen), scene.protocol === 'raft' ? splitVote(scene) : null];
   const power = status === 'down' ? 'restart' : 'crash';
   const pause = status === 'paused' ? 'resume' : 'pause';
   const isAlone = scene.nodes.length < 2;
@@ -79,13 +82,21 @@ function ForNode({ scene, controls }: Props) {
   };
   return (
     <>
-      <b class="subject">{node}</b>
+      <b class="subject">◌ {node}</b>
       <Keyed keyName="c" run={() => controls.act({ type: power, node })}>
         {power}
       </Keyed>
       <Keyed keyName="p" run={() => controls.act({ type: pause, node })} isOff={status === 'down'}>
         {pause}
       </Keyed>
+      <Keyed keyName="e" run={() => controls.act(...timeout)} isOff={timeout.length === 0}>
+        time out
+      </Keyed>
+      {split !== null && (
+        <Keyed keyName="x" run={() => controls.act(...split)} isOff={split.length === 0}>
+          split vote
+        </Keyed>
+      )}
       {controls.isLive && (
         <Keyed
           keyName="b"

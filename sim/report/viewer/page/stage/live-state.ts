@@ -2,9 +2,10 @@
 import { batch, effect, signal } from '@preact/signals';
 import type { ForkDone } from '../../fork/request.ts';
 import type { Action, Breakable, LiveRequest, Moment, Setup } from '../../live/request.ts';
-import { isPlaying, openPane, pane, show, showNotice } from '../app-state.ts';
+import { isPlaying, openPane, pane, show } from '../app-state.ts';
 import { reducedMotion } from '../theme.ts';
 import { ask } from '../worker-client.ts';
+import { shownFailure } from './narration.tsx';
 import { isStageOpen, jumpTo } from './playhead.ts';
 import { chosenMessage, chosenNode } from './selection.ts';
 
@@ -117,27 +118,25 @@ export async function showMe(): Promise<void> {
     if (!isSearching.value || setup.value !== wanted) return;
     if (answer.type !== 'searched') break;
     const runs = answer.runs.toLocaleString('en');
-    const { isOver, isFound = false, shortest } = answer;
+    const { isOver, isFound = false, shortest, correct } = answer;
     const end = isFound ? `found a failure in run ${runs}` : `found no failure in ${runs} runs`;
     remark.value = isOver ? `The search ${end}.` : `Searching: ${runs} runs …`;
     const what = isFound ? 'This is its shortest form.' : 'This one is stored with the bug.';
-    if (shortest !== undefined) play(shortest, `${remark.value} ${what}`);
+    if (shortest && correct) play(shortest, correct, `${remark.value} ${what}`);
     if (answer.isOver) break;
   }
   isSearching.value = false;
 }
 
-/** The time to read where the failure comes from. */
-const READING_MS = 1500;
-
-function play({ bytes }: ForkDone, origin: string): void {
+function play({ bytes }: ForkDone, withRule: ForkDone, origin: string): void {
   const run = openPane('the shortest failure', bytes);
-  if (run === null) return;
+  const correct = openPane('with the rule', withRule.bytes);
+  if (run === null || correct === null) return;
+  const bug = breakable.value.find(({ id }) => id === setup.value.mutant)?.description ?? '';
+  shownFailure.value = { broken: run, correct, bug, origin };
   run.go(-1);
   show([run]);
   isStageOpen.value = true;
   jumpTo(-1);
-  showNotice(origin);
-  if (reducedMotion.matches) return;
-  setTimeout(() => (isPlaying.value = pane.value === run), READING_MS);
+  isPlaying.value = !reducedMotion.matches;
 }

@@ -14,7 +14,7 @@ export function abbreviated({ protocol, nodes }: Scene, type: string): string {
   const name = type.replace(REPLY, '');
   const words = name.match(/[A-Z]?[a-z]+|[A-Z]+(?![a-z])/g) ?? [];
   // Where every node writes to every other, there is room only for initials.
-  const isCrowded = protocol === 'pbft' && nodes.length > 4 && /^[A-Z]/.test(name);
+  const isCrowded = protocol === 'pbft' && nodes.length > 4 && /^(?:Prepare|Commit)$/.test(name);
   if (words.length > 1 || isCrowded)
     return words.map((word) => word.charAt(0).toUpperCase()).join('');
   return name.length > 9 ? `${name.slice(0, 8)}.` : name;
@@ -92,7 +92,7 @@ export function Messages({ scene, layout, clock, controls }: Props) {
               <path d="M-5 0H5M1 -4L5 0L1 4" />
             </svg>
             {`${mark}${forgery === null ? '' : '⚑ '}${abbreviated(scene, type)} `}
-            {shortened(carries, LONGEST_CONTENT)}
+            {shortened(carries.replace(`${type} `, ''), LONGEST_CONTENT)}
           </span>
         );
       })}

@@ -138,7 +138,7 @@ export const stateWord = ({ status, role }: SceneNode): string => (status === 'u
 
 function NodeButton({ scene, layout, controls, focus, node }: Placed & { node: number }) {
   const shown = scene.nodes[node] as SceneNode;
-  const { name, status, epoch, epochText, isByzantine } = shown;
+  const { name, status, epoch, epochText, isByzantine, support } = shown;
   const leads = shown.leads && status !== 'down';
   const isRoomy = layout.nodes < CROWDED;
   const word = stateWord(shown);
@@ -173,6 +173,13 @@ function NodeButton({ scene, layout, controls, focus, node }: Placed & { node: n
       </b>{' '}
       {(isRoomy || status !== 'up') && <span>{word.split(' ')[0]?.slice(0, 11)}</span>}{' '}
       {(isRoomy || status === 'up') && <span>{epochText}</span>}
+      {support !== null && (
+        <span class="support">
+          {scene.nodes.map((voter) => (
+            <i key={voter.name} class={support.from.includes(voter.name) ? 'given' : ''} />
+          ))}
+        </span>
+      )}
     </button>
   );
 }

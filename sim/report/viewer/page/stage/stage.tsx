@@ -1,11 +1,11 @@
 /** The stage: a cluster that fills the screen. It shows live sessions, lessons and traces alike. */
 import type { ComponentChildren } from 'preact';
-import { useMemo } from 'preact/hooks';
-import type { Scene } from '../../model/scene.ts';
+import type { Conflict, Scene } from '../../model/scene.ts';
 import { nextTheme, theme } from '../theme.ts';
 import { ActionBar } from './action-bar.tsx';
+import { Legend } from './legend.tsx';
 import { Logs } from './logs.tsx';
-import { abbreviated, messageText } from './messages.tsx';
+import { messageText } from './messages.tsx';
 import { Ring, type RingProps } from './ring.tsx';
 import { selectedIn } from './selection.ts';
 
@@ -35,18 +35,15 @@ export function Stage({ header, caption, narration, timeline, isSettled, ...ring
       <section class="side" aria-label="invariants and logs">
         <Lamps scene={scene} />
         <Logs scene={scene} focus={focus} />
-        {scene.violation === null ? (
-          <Legend scene={scene} />
-        ) : (
-          <p class="harm" role="alert" tabIndex={0}>
-            {scene.violation}
-          </p>
-        )}
+        {scene.violation !== null && <Harm scene={scene} />}
       </section>
+      <Legend scene={scene} />
       {narration}
-      <p class="caption" role="status" tabIndex={0}>
-        {message === undefined ? caption : messageText(scene, message)}
-      </p>
+      {(caption !== null || message !== undefined) && (
+        <p class="caption" role="status" tabIndex={0}>
+          {message === undefined ? caption : messageText(scene, message)}
+        </p>
+      )}
       {controls !== null && <ActionBar scene={scene} controls={controls} />}
       {timeline}
     </main>
@@ -58,12 +55,13 @@ function onKey(event: KeyboardEvent): void {
   const { key, target } = event;
   if (event.defaultPrevented) return;
   if (event.ctrlKey || event.metaKey || event.altKey || !(target instanceof HTMLElement)) return;
-  if (target.matches('input:not([type=range], [type=checkbox]), select')) {
+  if (target.matches('input:not([type=range], [type=radio], [type=checkbox]), select')) {
     if (key === 'Escape') target.blur();
     return;
   }
-  if (key === ' ' && target.matches('button, a, [type=checkbox]')) return;
-  if (key.startsWith('Arrow') && target.matches('input')) return;
+  if (key === ' ' && target.matches('button, a, [type=radio], [type=checkbox]')) return;
+  // Up and down choose an answer, so that left and right still lead through the lesson.
+  if (key.startsWith('Arrow') && target.matches('input:not([type=radio])')) return;
   const button = document.querySelector<HTMLElement>(`.stage [data-key="${CSS.escape(key)}"]`);
   if (button === null) return;
   event.preventDefault();
@@ -97,22 +95,23 @@ function Lamps({ scene }: { scene: Scene }) {
   );
 }
 
-const MOST_EXPLAINED = 4;
+function valuesOf({ sides }: Conflict): string {
+  const isOneNode = sides[0]?.node === sides[1]?.node;
+  const texts = sides.map(
+    ({ node, cell }) => `${cell.text} (${cell.counts?.[0]})${isOneNode ? '' : ` at ${node}`}`,
+  );
+  return texts.join(isOneNode ? ', then ' : ' ≠ ');
+}
 
-/** Explains the abbreviations that were last on the stage, in a fixed order so that it is calm. */
-function Legend({ scene }: { scene: Scene }) {
-  const seen = useMemo(() => new Map<string, string>(), [scene.protocol, scene.nodes.length]);
-  for (const { type } of scene.messages) {
-    const short = abbreviated(scene, type);
-    if ((short.length > 1 && type.startsWith(short)) || seen.has(short)) continue;
-    seen.set(short, type.replace(/Reply$/, ''));
-    if (seen.size > MOST_EXPLAINED) seen.delete(seen.keys().next().value as string);
-  }
-  const hasLog = typeof scene.columns[0] === 'number';
-  const parts = [
-    ...[...seen].map(([short, type]) => `${short} ${type}`),
-    ...(scene.nodes.some(({ timer }) => timer !== null) ? ['arc: timeout'] : []),
-    ...(hasLog ? ['✓ committed'] : []),
-  ];
-  return <p class="legend">{parts.map((part) => part.replaceAll(' ', '\u00a0')).join(' · ')}</p>;
+function Harm({ scene: { violation, conflict, columnName } }: { scene: Scene }) {
+  return (
+    <p class="harm" role="alert" tabIndex={0}>
+      {violation}
+      {conflict && (
+        <b>
+          {columnName} {conflict.at}: {valuesOf(conflict)}
+        </b>
+      )}
+    </p>
+  );
 }

@@ -2,6 +2,8 @@
 import { useEffect } from 'preact/hooks';
 import { milliseconds } from '../../../../trace/index.ts';
 import type { Edit } from '../../fork/edit.ts';
+import { conflictOf } from '../../model/conflict.ts';
+import { sentencesAt } from '../../model/sentences.ts';
 import { stateOnDisk } from '../../model/grid.ts';
 import { isElectionTimer, nodesOf, type Scene, type SceneNode } from '../../model/scene.ts';
 import { cutsAt, lampsAt, messagesAt } from '../../model/trace-scene.ts';
@@ -9,12 +11,13 @@ import { active, go, isPlaying, lesson, notice, show, source } from '../app-stat
 import { describeEvent } from '../describe-event.ts';
 import { canFork, forget, forkProblem, forkWith, isRunning } from '../fork-state.ts';
 import { LessonBar } from '../lesson-bar.tsx';
-import { beat, focused, isNarrating, toBeat } from '../lesson-state.ts';
+import { beat, focused, isAsking, isNarrating, toBeat } from '../lesson-state.ts';
 import type { TracePane } from '../pane.ts';
 import { disksOf, isByzantine, replayed, replayProblem } from '../replayed.ts';
 import { nameOfRun } from '../title.tsx';
 import { Keyed } from './action-bar.tsx';
 import { shortened } from './messages.tsx';
+import { narrated, Narration } from './narration.tsx';
 import { clock, isAtRest, isStageOpen, jumpTo, shownStep } from './playhead.ts';
 import type { Controls } from './selection.ts';
 import { Stage } from './stage.tsx';
@@ -34,7 +37,7 @@ function sceneOf(pane: TracePane, step: number): Scene {
     const timer = world?.nodes[node]?.timers.find(isElectionTimer);
     if (timer === undefined) return null;
     const whole = Math.max(1, timer.deadline - timer.setAt);
-    return { left: (timer.deadline - now) / whole, rate: (then - now) / whole };
+    return { name: timer.name, left: (timer.deadline - now) / whole, rate: (then - now) / whole };
   };
   const isViolated = violation !== null && step >= Math.min(violation.event, store.count - 1);
   return {
@@ -49,6 +52,7 @@ function sceneOf(pane: TracePane, step: number): Scene {
     cuts: world?.cuts ?? cutsAt(store, step),
     lamps: lampsAt(store, isViolated),
     violation: isViolated ? violation.message : null,
+    conflict: isViolated ? conflictOf(pane) : null,
   };
 }
 
@@ -76,12 +80,12 @@ export function TraceStage({ pane }: { pane: TracePane }) {
     <Stage
       scene={sceneOf(pane, step)}
       clock={clock}
-      controls={canFork(pane) ? controls : null}
+      controls={canFork(pane) && !isAsking.value ? controls : null}
       focus={focused.value}
       header={<Header pane={pane} />}
-      narration={<LessonBar />}
-      caption={<Caption pane={pane} step={step} />}
-      timeline={<Timeline pane={pane} />}
+      narration={narrated.value === null ? <LessonBar /> : <Narration step={step} />}
+      caption={isAsking.value ? null : <Caption pane={pane} step={step} />}
+      timeline={!isAsking.value && <Timeline pane={pane} />}
       isSettled={isAtRest.value && isReplayed && !isRunning.value}
     />
   );
@@ -120,6 +124,7 @@ function Caption({ pane, step }: { pane: TracePane; step: number }) {
   if (isRunning.value) return <>running …</>;
   if (notice.value !== '' && lesson.value === null) return <>{notice.value}</>;
   if (step < pane.store.first) return <>Before the first event.</>;
+  if (lesson.value !== null) return <>{shortened(sentencesAt(pane, step), 230)}</>;
   const { text } = describeEvent(pane, pane.store.event(step));
   return <>{shortened(text, 230)}</>;
 }
@@ -127,6 +132,7 @@ function Caption({ pane, step }: { pane: TracePane; step: number }) {
 function Timeline({ pane }: { pane: TracePane }) {
   const { store } = pane;
   const step = pane.step.value;
+  const turn = narrated.value?.turn;
   const seek = (to: number) => {
     go(to);
     jumpTo(pane.step.value);
@@ -145,15 +151,17 @@ function Timeline({ pane }: { pane: TracePane }) {
       <Keyed keyName={after as string} run={() => go(step + 1)}>
         step
       </Keyed>
-      <input
-        type="range"
-        class="timeline"
-        aria-label="step"
-        min={store.first - 1}
-        max={store.count - 1}
-        value={step}
-        onInput={({ currentTarget }) => seek(currentTarget.valueAsNumber)}
-      />
+      <span class="timeline">
+        {turn && <i style={{ left: `${(100 * (turn.step + 1)) / store.count}%` }} />}
+        <input
+          type="range"
+          aria-label="step"
+          min={store.first - 1}
+          max={store.count - 1}
+          value={step}
+          onInput={({ currentTarget }) => seek(currentTarget.valueAsNumber)}
+        />
+      </span>
       <span class="time">{milliseconds(pane.event?.at ?? 0).replace(/\.\d+/, '')}</span>
     </div>
   );

@@ -1,0 +1,79 @@
+# yaml-language-server: $schema=../../schema/scenario.schema.json
+name: a new leader leaves a hole in the log, and no later write is applied
+protocol: multi-paxos
+# The timers are long, so that only those fire that the schedule names.
+options: { election_timeout_ms: [1000, 2000], heartbeat_ms: 500 }
+cluster_config: { nodes: 3 }
+network_assumptions: { latency_ms: 10, shape: fixed }
+disk: { sync_ms: 0 }
+seed: 1
+mutants: [paxos-gap-not-filled]
+invariants: [multi-paxos/agreement]
+schedule:
+  - expire n1 election
+  - fire n1 election
+  - run 30ms
+  - request n1 put x 1
+  - drop n2<-n1 Accept
+  - drop n3<-n1 Accept
+  - request n1 put y 2
+  - run 30ms
+  - crash n1
+  - expire n2 election
+  - fire n2 election
+  - run 10ms
+  - run 20ms
+  - request n2 put z 3
+  - run 30ms
+after_schedule: stop
+expect: holds
+lesson:
+  title: 'Holes after a new leader'
+  level: core
+  time: 5m
+  needs: [lessons/paxos-duel]
+  question: >
+    What should the new leader n2 do about slot 1?
+  choices:
+    - 'Leave it empty'
+    - 'Wait for n1'
+    - 'Propose a value that does nothing'
+  answer: 3
+  hint: 'Can n3 tell a slot that stays empty from one whose value it has missed?'
+  beats:
+    - when: event 9
+      say: >
+        Multi-Paxos builds a log: it chooses one value for each position, called a slot. One phase 1
+        covers all slots, so the leader n1 needs only phase 2 for each write. It proposes x=1 for
+        slot 1.
+      focus: [n1]
+    - when: event 19
+      say: >
+        Both messages are lost. n1 does not wait, and y=2 is chosen in slot 2. Servers must apply
+        the slots in order, so y=2 waits behind the hole: "applied 0".
+      focus: [n2, n3]
+    - when: event 24
+      say: >
+        n1 crashes before it can send x=1 again, and its ✓, which was only in memory, is gone. n2
+        times out and runs phase 1. Neither n2 nor n3 has accepted anything in slot 1.
+      focus: [n2]
+      ask: true
+    - when: event 27
+      say: >
+        n2 leads. A majority has reported nothing for slot 1, so nothing can have been chosen there,
+        and n2 is free to fill it. This n2 has a bug: it leaves the hole.
+      focus: [n2]
+    - when: event 34
+      say: >
+        z=3 is chosen in slot 3, but still nothing is applied, and no client gets an answer. No lamp
+        is red, yet the service makes no progress. A new leader must fill each hole with a no-op, a
+        value that does nothing.
+      focus: [n2, n3]
+  try:
+    - say: 'Let n2 fill the hole. What is applied?'
+      replace: 'mutants: [paxos-gap-not-filled]'
+      by: 'mutants: []'
+      shows: >-
+        All three slots: a no-op, y=2 and z=3. x=1 was never confirmed, so its client must retry.
+  source:
+    - 'Lamport: Paxos Made Simple (2001), §3'

@@ -1,0 +1,86 @@
+# yaml-language-server: $schema=../../schema/scenario.schema.json
+name: a new primary is not told what was prepared, and uses a number again
+protocol: pbft
+# The timers are long, so that only those fire that the schedule names.
+options: { view_change_ms: 1000, status_ms: 1000 }
+cluster_config: { nodes: 4 }
+network_assumptions: { latency_ms: 10, shape: fixed }
+disk: { sync_ms: 0 }
+seed: 1
+mutants: [pbft-vc-omits-prepared]
+invariants: [pbft/agreement]
+schedule:
+  - isolate n2
+  - request n1 put x 1
+  - run 20ms
+  - drop n3<-n1 Commit
+  - drop n4<-n1 Commit
+  - run 10ms
+  - heal all
+  - isolate n1
+  - request n2 put x 2
+  - expire n3 view-change
+  - fire n3 view-change
+  - expire n4 view-change
+  - fire n4 view-change
+  - run 10ms
+  - run 10ms
+  - run 30ms
+after_schedule: stop
+expect: { pbft/agreement: violates }
+lesson:
+  title: 'A view change'
+  level: core
+  time: 6m
+  needs: [lessons/pbft-three-f-plus-one]
+  question: >
+    n2 has never heard of x=1. What must n3 and n4 tell it in their ViewChange?
+  choices:
+    - 'All that they have prepared, with proof'
+    - 'Only what they have executed'
+  answer: 1
+  hint: 'Can n3 and n4 tell whether n1 has executed x=1?'
+  beats:
+    - when: event 8
+      say: >
+        n2 is cut off. The other three are prepared for x=1 as number 1. Each keeps the three signed
+        messages that prove it: a certificate.
+      focus: [n1, n3, n4]
+    - when: event 16
+      say: >
+        The primary n1 gets three Commits and executes x=1. Its own Commits are lost, so n3 and n4
+        stay at C2/3. Then n1 is cut off, and n2 is back.
+      focus: [n1]
+    - when: event 22
+      say: >
+        A backup that waits too long for a request times out, and suspects the primary. n3 and n4
+        leave view 0, and send ViewChange. Primaries take turns, so view 1 belongs to n2, where a
+        client waits with x=2.
+      focus: [n3, n4]
+      ask: true
+    - when: event 26
+      say: >
+        One complaint could be a lie, but two cannot both be, so n2 joins. It starts view 1 with a
+        NewView, which quotes all three. A bug has left the certificates out of them, so n2 gives
+        number 1 to x=2.
+      focus: [n2]
+    - when: event 32
+      say: >
+        The backups check the NewView against the ViewChange messages in it. None of those mentions
+        x=1, so they accept x=2 in its place. They pass x=1 on to n2 as a plain Request, but its
+        number is gone.
+      focus: [n3, n4]
+    - when: event 41
+      say: >
+        x=2 is executed as number 1, where n1 has executed x=1. A ViewChange must carry the sender's
+        certificates, and the new primary must propose those requests again, under their old
+        numbers.
+      focus: [n1]
+  try:
+    - say: 'Send the certificates along. Which number does x=2 get?'
+      replace: 'mutants: [pbft-vc-omits-prepared]'
+      by: 'mutants: []'
+      shows: >-
+        Number 2. View 1 first repeats x=1 as number 1, and so agrees with n1.
+  source:
+    - 'Castro, Liskov: Practical Byzantine Fault Tolerance (1999), §4.4'
