@@ -38,7 +38,7 @@ export async function realBugsBench({
       const bySeed: Finding[][] = [];
       for (const seed of seeds.split(',')) {
         const out = `out/real-bugs/${title.replaceAll(/\W+/g, '-')}-${seed}`;
-        const { findings, ...rest } = await searchOn({ ...plan, seed, out });
+        const { findings, ...rest } = await searchOn({ ...plan, seed, out, sought: own });
         const rules = findings.map(({ violation }) => violation.invariant).join(' ');
         searches[`${title}, seed ${seed}`] = { ...rest, rules };
         bySeed.push(findings);

@@ -6,6 +6,7 @@ import { failureOf, kindOf, placeOf, saveFound, search } from '../../../sim/pipe
 import { RunError } from '../../../sim/support/io/index.ts';
 import { processorSeconds } from '../../linux/meter.ts';
 import { opened } from '../../linux/servers.ts';
+import type { Bug } from './bugs.ts';
 
 export interface Finding {
   readonly violation: Violation;
@@ -19,27 +20,30 @@ interface Plan {
   readonly seconds: number;
   /** The start of the paths of its traces. */
   readonly out: string;
+  /** A rule that one of them shares with other bugs is never skipped. */
+  readonly sought?: readonly Bug[];
   readonly isDone: (findings: readonly Finding[]) => boolean;
 }
 
-export async function searchOn({ scenario, bin, seed, seconds, out, isDone }: Plan) {
+export async function searchOn({ scenario, bin, seed, seconds, out, sought = [], isDone }: Plan) {
   const text = readFileSync(`scenarios/servers/${scenario}.yaml`, 'utf8');
   const [findings, inconclusive]: [Finding[], string[]] = [[], []];
   const began = processorSeconds();
   const spent = () => Math.round(processorSeconds() - began);
   const isOutOfTime = () => spent() >= seconds;
+  const shared = sought.filter(({ shows }) => shows !== undefined);
+  const keyOf = (one: Violation) =>
+    `${kindOf(one)} ${shared.findIndex(({ shows }) => shows?.test(one.message))}`;
   let runs = 0;
   const isWanted = (_run: number, violation: Violation | null) => {
     runs++;
-    return (
-      violation !== null && findings.every((one) => kindOf(one.violation) !== kindOf(violation))
-    );
+    return violation !== null && findings.every((one) => keyOf(one.violation) !== keyOf(violation));
   };
   for (let firstBlock = 0; !isOutOfTime() && !isDone(findings); firstBlock++) {
     // One check stands for all crashes, so it stays on.
     const skip = findings
       .map((one) => one.violation.invariant)
-      .filter((id) => id !== 'servers/no-crash');
+      .filter((id) => id !== 'servers/no-crash' && shared.every(({ rule }) => rule !== id));
     const subject = await opened(scenario, withOverrides(text, { bin: [bin], skip }));
     try {
       const { found } = await search(
