@@ -205,6 +205,14 @@ test('the breach of a watch hides no later one', () => {
   expect(violated(story)).toEqual(['revisions-grow', 'watch-bookmarkable']);
 });
 
+test("a deletion is explained by the reply that reveals the revision before it", () => {
+  const story = new Story().call('Put', PUT, 'no reply');
+  const call = story.asked('etcd', 'DeleteRange', { key: 'd', prev_kv: true });
+  story.watched({ start_revision: 6 }, [deleted('d', 6)]);
+  story.answered(call, at(6, { deleted: 1, prev_kvs: [made('d', 5, 'v5')] }));
+  expect(violated(story)).toEqual([]);
+});
+
 test('messages survive the codec, and any bytes are described (seed 1)', () => {
   const bytes = fc.uint8Array({ maxLength: 200, size: 'max' }).map((one) => Buffer.from(one));
   const property = fc.property(bytes, fc.maxSafeInteger(), (given, lease) => {

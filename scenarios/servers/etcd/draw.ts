@@ -59,9 +59,9 @@ export class Draw {
     return this.oneIn(6, history.latest.value + 1 + this.below(5)) ?? this.revision();
   }
 
-  keys(): Request {
+  keys(widest: Request = ALL): Request {
     const key = this.of(KEYS);
-    return this.of([{ key }, { key }, { key, range_end: ALL.range_end }, ALL]);
+    return this.of([{ key }, { key }, { key, range_end: ALL.range_end }, widest]);
   }
 
   range(revision?: number): Request {

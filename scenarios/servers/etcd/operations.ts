@@ -13,6 +13,8 @@ interface Operation {
 
 /** The address of a member that is added and never started. There is at most one at a time. */
 const ABSENT = ['http://127.0.0.1:2390'];
+/** All keys but those of sessions, which would otherwise rarely live to the end of their leases. */
+const SHARED = { key: 'a', range_end: 'z' };
 const MOST_HOLDERS = 3;
 let [lastLease, holders] = [7000, 0];
 
@@ -87,7 +89,7 @@ export const OPERATIONS: Readonly<Record<string, Operation>> = {
   delete: {
     weight: 4,
     share: 0.75,
-    run: send('DeleteRange', (draw) => ({ ...draw.keys(), prev_kv: draw.oneIn(3, true) })),
+    run: send('DeleteRange', (draw) => ({ ...draw.keys(SHARED), prev_kv: draw.oneIn(3, true) })),
   },
   txn: { weight: 6, run: send('Txn', (draw) => draw.txn()) },
   range: {

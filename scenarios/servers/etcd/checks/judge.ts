@@ -64,8 +64,8 @@ export class Judge {
         before.filter((kv) => !gone.includes(kv)),
         by,
       );
-      const explains = ({ request, floor, reply, made }: Call) =>
-        (reply ? made?.value === revision : floor.value < revision) &&
+      const explains = ({ request, floor, reply }: Call) =>
+        (reply ? Boolean(reply.deleted) && reply.header?.revision === revision : floor.value < revision) &&
         before.every((kv) => covers(request, kv) === gone.includes(kv));
       if (this.deletes.some(explains)) return;
       const [lease, what] = [gone[0]?.lease, () => `${by()} shows the deletion of ${text(gone)}`];

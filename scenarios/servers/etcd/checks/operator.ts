@@ -38,7 +38,8 @@ export class Operator {
     this.hashes.set(span, first);
     if (first.reply?.hash === hash) return;
     const both = `${callText(call)} is ${hash}, but was ${first.reply?.hash} at ${first.member}`;
-    this.history.breach('equal-hashes', `${both}, both with compact_revision=${compacted}`);
+    const { length } = this.history.stateAt(call.request.revision ?? 0);
+    this.history.breach('equal-hashes', `${both}, both with compact_revision=${compacted}; ${length} keys are known at that revision`);
   }
 
   private checkSnapshot({ member }: Call, { blob = '' }: Reply): void {

@@ -72,6 +72,8 @@ export class Watch {
       const revision = this.next;
       const own = events.filter(({ kv }) => kv.mod_revision === revision);
       this.history.when([revision - 1, revision], () => this.compare(revision, own));
+      // A compaction may have taken a part of it, which `compare` reports under its own name.
+      if (revision <= this.history.compaction.requested) continue;
       if (
         seesAll &&
         !this.hasBreach &&
