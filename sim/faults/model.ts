@@ -47,7 +47,7 @@ function aimRandom(row: Row, { node, variant, atUs, forUs }: Aim): TimedFault[] 
 }
 
 /** A random fault, before the number of nodes is known. */
-export interface FaultDraft {
+export interface FaultDraft extends Pick<Aim, 'holds'> {
   readonly kind: FaultName;
   /** Modulo the number of targets, it selects the node. The quotient selects the variant. */
   readonly who: number;
@@ -57,14 +57,14 @@ export interface FaultDraft {
 
 /** The timeline entries of a draft that hits one of `targets`, in a cluster of `nodes`. */
 export function entriesOf(
-  { kind, who, atUs, forUs }: FaultDraft,
+  { kind, who, atUs, forUs, holds }: FaultDraft,
   targets: readonly string[],
   nodes: readonly string[],
 ): readonly TimedFault[] {
   const node = targets[who % targets.length] as string;
   const variant = Math.floor(who / targets.length);
   const [peers, others] = [targets, nodes].map((all) => all.filter((one) => one !== node));
-  const aim = { node, peers: peers ?? [], others: others ?? [], variant, atUs, forUs };
+  const aim = { node, peers: peers ?? [], others: others ?? [], variant, atUs, forUs, holds };
   return (modelled.get(kind) as Modelled).hit(aim);
 }
 

@@ -55,6 +55,8 @@ export interface Aim {
   readonly peers: readonly string[];
   /** A random 16-bit number that selects among the variants of the fault. */
   readonly variant: number;
+  /** It should make the node wait, and cause no error. */
+  readonly holds?: boolean | undefined;
   readonly atUs: number;
   readonly forUs: number;
 }

@@ -85,7 +85,8 @@ class Pacer extends Aimer {
     const wanted = shapeOf(worldSeed).pace ?? pick(draw, Object.keys(paces) as PaceName[]);
     const pace = (this.pace = paceFor(wanted, all));
     const ending = all.filter((kind) => !ENDLESS.includes(kind));
-    const suited = [ending.filter(pace.suits), ending].find(({ length }) => length > 0) ?? all;
+    const suits = (kind: FaultName) => pace.suits(kind) || this.isHungDisk(kind);
+    const suited = [ending.filter(suits), ending].find(({ length }) => length > 0) ?? all;
     this.kinds = drawKinds(suited, draw);
     const others = all.filter((kind) => ![...suited, ...ENDLESS, 'delay'].includes(kind));
     this.beside = draw(4) === 0 ? [] : drawKinds(others, draw);
@@ -107,6 +108,10 @@ class Pacer extends Aimer {
         .map(programOf),
     );
     this.sparesCallers = victims.size > 1 && draw(3) === 0;
+  }
+
+  private isHungDisk(kind: FaultName): boolean {
+    return kind === 'disk' && this.pace === paces.held && this.setting.testsServer;
   }
 
   protected strikesIn(world: World, gap: Gap): boolean {
@@ -246,7 +251,8 @@ class Pacer extends Aimer {
     const who = targets.length * variantOf(kind, draw);
     const isAlone = !endsProcess(kind) || draw(6) > 0;
     const nodes = isAlone ? [node] : replicasOf(node, targets);
-    return this.inject(world, { kind, who, atUs, forUs: Math.min(forUs, leftUs) }, nodes);
+    const holds = this.isHungDisk(kind);
+    return this.inject(world, { kind, who, atUs, forUs: Math.min(forUs, leftUs), holds }, nodes);
   }
 }
 

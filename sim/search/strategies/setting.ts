@@ -13,6 +13,8 @@ export interface Setting {
   readonly checksProgress: boolean;
   /** Its nodes are programs, whose file calls a fault can hit. */
   readonly hasFiles: boolean;
+  /** A real server is under test. Its other threads go on while one waits for the disk. */
+  readonly testsServer: boolean;
   readonly variesShape: boolean;
   readonly isWrite: Scope['isWrite'];
   /** The run has this many short faults. */

@@ -214,6 +214,7 @@ function settingOf(context: SearchContext): Setting {
     ...lengths,
     checksProgress: world.watchers.some(({ id }) => isOfService(id) || isOfTest(id)),
     hasFiles: 'onPowerLoss' in protocol,
+    testsServer: config.invariants.some(({ id }) => id.startsWith('servers/')),
     variesShape: scope.variesShape === true,
     isWrite: scope.isWrite,
     // `programs/comes-back` needs only a second, and every program has it.
