@@ -2,11 +2,11 @@
 import { ALL, TARGETS, type Compare, type Op, type Request } from './api.ts';
 import { history, members } from './cluster.ts';
 
-const without = (process.env['WITHOUT'] ?? '').split(',');
+const [only, without] = ['ONLY', 'WITHOUT'].map((name) => process.env[name]?.split(','));
 
 /** Whether this run uses a feature. With fewer in a run, each of them goes deeper. */
 export const uses = (name: string, share = 0.5): boolean =>
-  Math.random() < share && !without.includes(name);
+  only?.includes(name) ?? (Math.random() < share && !without?.includes(name));
 
 const KEYS = 'abcdefgh'.slice(0, uses('many-keys') ? 8 : 3).split('');
 const HAS = {

@@ -1,6 +1,6 @@
 #!/usr/bin/env bash
-# Repeats a bug on one real etcd, without Schism. It needs curl.
-# Usage: [PORT=23790] bash repeat.sh refused-write|equal-hashes|watch-resumable|watch-bookmarkable [ETCD]
+# Repeats a bug on one real etcd, without Schism. It needs curl, and the ports PORT and PORT + 1.
+# Usage: bash repeat.sh refused-write|equal-hashes|watch-resumable|watch-bookmarkable|no-crash [ETCD]
 set -u
 etcd=${2:-etcd} url=http://127.0.0.1:${PORT:=23790} data=$(mktemp -d)
 trap 'stop; rm -r "$data"' EXIT
@@ -8,8 +8,8 @@ trap 'stop; rm -r "$data"' EXIT
 post() { curl -sN -m 2 "$url/v3/$1" -d "$2" | sed -E 's/"(cluster|member)_id":"[0-9]+",//g' | grep .; }
 stop() { kill -9 "$pid" && wait "$pid"; } 2>/dev/null
 start() {
-  "$etcd" --data-dir "$data" --listen-client-urls "$url" --advertise-client-urls "$url" \
-    --listen-peer-urls "http://127.0.0.1:$((PORT + 1))" "$@" 2>/dev/null &
+  "$etcd" --data-dir "$data/etcd" --listen-client-urls "$url" --advertise-client-urls "$url" \
+    --listen-peer-urls "http://127.0.0.1:$((PORT + 1))" "$@" 2> >(cat >"$data/log") &
   pid=$!
   for _ in {1..50}; do post kv/range "{$a}" >/dev/null && return || sleep 0.2; done
   echo "$etcd does not start" && exit 1
@@ -41,6 +41,14 @@ watch-bookmarkable)
   start && puts 1
   echo 'No progress notice (watch_id -1) should come before the event:'
   post watch '{"create_request":{'"$a"',"start_revision":2}} {"progress_request":{}}'
+  ;;
+no-crash)
+  start && puts 1 && sleep 1
+  # A limit on the size of files stands in for the full disk.
+  prlimit --pid "$pid" --fsize=8192: && post maintenance/defragment '{}'
+  prlimit --pid "$pid" --fsize=unlimited: && puts 1
+  echo 'The defragmentation has failed, and etcd should still answer:'
+  post kv/range "{$a}" || grep -a -A9 '^panic' "$data/log"
   ;;
 *) trap - EXIT && rmdir "$data" && sed -n 3p "$0" && exit 2 ;;
 esac

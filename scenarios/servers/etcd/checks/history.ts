@@ -7,7 +7,7 @@ import { text } from '../codec.ts';
 import { perform, type State } from './model.ts';
 import { OF_HISTORY, type Rule } from './names.ts';
 
-/** Who said something. Its text is made only for a breach. */
+/** The source of a fact. Its text is made only for a breach. */
 export type Witness = () => string;
 
 export interface Told<Value> {
@@ -45,7 +45,7 @@ export class History {
   private readonly states = new Map<number, Told<State>>([[1, { value: [], by: AT_START }]]);
   private readonly authors = new Map<number, Call>();
   private readonly waiting = new Map<number, (() => void)[]>();
-  /** By value: who has shown it, and why nobody should. */
+  /** By value: where it was seen, and why it must not exist. */
   private readonly shown = new Map<string, Witness>();
   private readonly refused = new Map<string, string>();
 
@@ -103,7 +103,7 @@ export class History {
       const writer = this.writers.get(kv.value ?? '');
       if (writer) this.seeWrite(writer, kv.mod_revision, by);
       else if (kv.value)
-        this.breach('no-invented-change', `nobody wrote ${text(kv)}, which ${by()} shows`);
+        this.breach('no-invented-change', `no request wrote ${text(kv)}, which ${by()} shows`);
     }
   }
 

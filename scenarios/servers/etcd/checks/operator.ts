@@ -63,7 +63,7 @@ export class Operator {
       if (isThere && (this.removed.get(id) ?? Infinity) < sentAt)
         history.breach('membership', `${callText(call)} lists ${id}, whose removal was confirmed`);
       if (!isThere && since < sentAt && !this.leaving.has(id))
-        history.breach('membership', `${callText(call)} does not list ${id}, which nobody removed`);
+        history.breach('membership', `${callText(call)} does not list ${id}, which no request removed`);
     }
   }
 }

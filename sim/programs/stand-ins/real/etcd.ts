@@ -64,6 +64,7 @@ export const etcdServer: Server<z.output<typeof etcdOptions>> = {
   logLine(line) {
     const [, level, text = ''] = /^\{"level":"(\w+)".*?"msg":"(.*?)"[,}]/.exec(line) ?? [];
     if (level === 'fatal' || level === 'panic') return text;
+    if (/^(?:failed to defragment|applied snapshot)$/.test(text)) return text;
     return (
       /became (?:leader|follower) at term \d+|stepped down to follower.*/.exec(text)?.[0] ?? null
     );
