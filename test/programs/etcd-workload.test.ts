@@ -205,7 +205,7 @@ test('the breach of a watch hides no later one', () => {
   expect(violated(story)).toEqual(['revisions-grow', 'watch-bookmarkable']);
 });
 
-test("a deletion is explained by the reply that reveals the revision before it", () => {
+test('a deletion is explained by the reply that reveals the revision before it', () => {
   const story = new Story().call('Put', PUT, 'no reply');
   const call = story.asked('etcd', 'DeleteRange', { key: 'd', prev_kv: true });
   story.watched({ start_revision: 6 }, [deleted('d', 6)]);

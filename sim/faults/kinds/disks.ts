@@ -49,7 +49,8 @@ export const diskKinds = {
     need: 'a faulty disk',
     aimed: {
       disk: (aim) => {
-        if (aim.holds) return during(aim, { kind: 'disk', nodes: [aim.node], problem: 'slow', byUs: aim.forUs });
+        if (aim.holds)
+          return during(aim, { kind: 'disk', nodes: [aim.node], problem: 'slow', byUs: aim.forUs });
         const problem = aim.variant & 1 ? 'full' : 'failing';
         return during(aim, { kind: 'disk', nodes: [aim.node], problem });
       },

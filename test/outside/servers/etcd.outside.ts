@@ -1,4 +1,4 @@
-/** The shipped etcd workload shows etcd's issue 18667, from a stored timeline. */
+/** The shipped etcd workload shows etcd's issue 18810, from a stored timeline. */
 import { readFileSync, writeFileSync } from 'node:fs';
 import { relative } from 'node:path';
 import { expect, test } from 'vitest';
@@ -14,29 +14,33 @@ if (!canRun) console.warn('the etcd workload is skipped: apt-get install gcc etc
 
 const [HOME, folder] = ['scenarios/servers/etcd', temporaryFolder()];
 
-/** The bug needs a kill before the next commit. With many kills, the exact timing does not matter. */
-function run(operations: string, kills: number) {
-  const faults = Array.from({ length: kills }, (_, i) => ({ at: `${2400 + 2500 * i}ms`, for: '10ms', kill: 'etcd' }));
-  const text = readFileSync(`${HOME}/single.yaml`, 'utf8').replaceAll(' ./', ` ${relative(folder, HOME)}/`);
-  const vary = { ETCD_BACKEND_BATCH_INTERVAL: ['10s'], ETCD_ELECTION_TIMEOUT: [500] };
+/** The disk fills up again and again, so the exact timing of the requests does not matter. */
+function run(operations: string, times: number) {
+  const disk = { nodes: 'etcd', problem: 'full' };
+  const faults = Array.from({ length: times }, (_, i) => ({
+    at: `${1 + 3 * i}s`,
+    for: '1s',
+    disk,
+  }));
+  const text = readFileSync(`${HOME}/single.yaml`, 'utf8').replaceAll(
+    ' ./',
+    ` ${relative(folder, HOME)}/`,
+  );
   const draft = Draft.of(text).with([
-    { path: ['programs', 'etcd', 'vary'], value: vary },
     { path: ['programs', 'client', 'env', 'ONLY'], value: operations },
-    ...setting({ faults, duration: `${2500 * (kills + 1)}ms`, skip: ['always/watch-resumable'] }),
+    ...setting({ faults, duration: `${3 * times + 4}s` }),
   ]);
   writeFileSync(`${folder}/etcd.yaml`, draft.text);
-  return cli([`${folder}/etcd.yaml`, '--seed', process.env['S'] ?? '1', '--no-trace']);
+  return cli([`${folder}/etcd.yaml`, '--seed', '1', '--no-trace']);
 }
 
-test.runIf(canRun)('a refused transaction takes effect after a kill (seed 1)', async () => {
-  const { code, out } = await run('txn,compact,old-reads-in-txn', 60);
-  console.log(out); // DEBUG
-  expect(out).toMatch(/Violation of always\/refused-write: .* shows (v\d+), although Txn .*value=\1\b/);
-  expect(out).toMatch(/client → etcd KV\/Txn \{.*success=/);
-  expect(out).toContain('etcd runs with ETCD_BACKEND_BATCH_INTERVAL=10s');
+test.runIf(canRun)('etcd panics after a defragmentation on a full disk (seed 1)', async () => {
+  const { code, out } = await run('put,defragment', 20);
+  expect(out).toMatch(/failed to defragment[^]*Violation of servers\/no-crash: .*nil pointer/);
+  expect(out).toMatch(/KV\/Put \{key=\w value=v\d+[^]*etcd runs with ETCD_SNAPSHOT_COUNT=/);
   expect(code).toBe(1);
 });
 
-test.runIf(canRun)('without a compaction, the same load passes (seed 1)', async () => {
-  expect(await run('txn,old-reads-in-txn', 1)).toMatchObject({ code: 0 });
+test.runIf(canRun)('without it, a full disk breaks no rule (seed 1)', async () => {
+  expect(await run('put,delete,txn,range,watch', 1)).toMatchObject({ code: 0 });
 });

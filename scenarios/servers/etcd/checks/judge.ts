@@ -65,7 +65,9 @@ export class Judge {
         by,
       );
       const explains = ({ request, floor, reply }: Call) =>
-        (reply ? Boolean(reply.deleted) && reply.header?.revision === revision : floor.value < revision) &&
+        (reply
+          ? Boolean(reply.deleted) && reply.header?.revision === revision
+          : floor.value < revision) &&
         before.every((kv) => covers(request, kv) === gone.includes(kv));
       if (this.deletes.some(explains)) return;
       const [lease, what] = [gone[0]?.lease, () => `${by()} shows the deletion of ${text(gone)}`];

@@ -29,7 +29,10 @@ export function keysFailed(history: History, call: Call, error: string): void {
   const [why, read] = [`failed with "${error}"`, revisionsOf(request)];
   for (const value of valuesOf(request)) history.refuse(value, why);
   if (error.includes('compacted') && read.every((one) => one >= history.compaction.requested))
-    history.breach('compaction', `${callText(call)} ${why}, but no request asked for that compaction`);
+    history.breach(
+      'compaction',
+      `${callText(call)} ${why}, but no request asked for that compaction`,
+    );
   if (error.includes('future') && !request.serializable && read.every((one) => one <= floor.value))
     history.breachFloor(call, `${callText(call)} ${why}`);
 }

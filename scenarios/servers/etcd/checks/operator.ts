@@ -39,7 +39,10 @@ export class Operator {
     if (first.reply?.hash === hash) return;
     const both = `${callText(call)} is ${hash}, but was ${first.reply?.hash} at ${first.member}`;
     const { length } = this.history.stateAt(call.request.revision ?? 0);
-    this.history.breach('equal-hashes', `${both}, both with compact_revision=${compacted}; ${length} keys are known at that revision`);
+    this.history.breach(
+      'equal-hashes',
+      `${both}, both with compact_revision=${compacted}; ${length} keys are known at that revision`,
+    );
   }
 
   private checkSnapshot({ member }: Call, { blob = '' }: Reply): void {
@@ -63,7 +66,10 @@ export class Operator {
       if (isThere && (this.removed.get(id) ?? Infinity) < sentAt)
         history.breach('membership', `${callText(call)} lists ${id}, whose removal was confirmed`);
       if (!isThere && since < sentAt && !this.leaving.has(id))
-        history.breach('membership', `${callText(call)} does not list ${id}, which no request removed`);
+        history.breach(
+          'membership',
+          `${callText(call)} does not list ${id}, which no request removed`,
+        );
     }
   }
 }

@@ -37,7 +37,10 @@ export class Watch {
     if (this.isOver) return;
     const revision = header?.revision ?? 0;
     if (compacted && compacted > this.history.compaction.requested)
-      this.breach('compaction', `ends with compact_revision=${compacted}, which no request asked for`);
+      this.breach(
+        'compaction',
+        `ends with compact_revision=${compacted}, which no request asked for`,
+      );
     if (canceled || compacted)
       [this.isOver, this.next] = [true, Math.max(this.next, compacted ?? 0)];
     else if (created) [this.isCreated, this.next] = [true, this.next || revision + 1];
