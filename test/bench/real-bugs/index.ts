@@ -45,8 +45,9 @@ export async function realBugsBench({
       }
       for (const bug of own) {
         const times = bySeed.map((findings) => findingOf(bug, findings)?.seconds);
+        const where = bug.fixed === name ? `${name} (fixed)` : name;
         goals.push({
-          what: `${bug.name} in ${name}${bug.fixed === name ? ' (fixed)' : ''}: seeds that find it in ${plan.seconds} s`,
+          what: `${bug.name} in ${where}: seeds that find it in ${plan.seconds} s`,
           measured: times.filter((one) => one !== undefined).length,
           goal: bug.fixed === name ? { atMost: 0 } : { atLeast: times.length },
           baseline: `processor seconds: ${times.map((one) => one ?? 'never').join(', ')}`,

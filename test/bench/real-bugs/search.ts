@@ -1,4 +1,4 @@
-/** One search of a build that goes on after each finding, as its maintainers would with `--skip`. */
+/** One search of a build that goes on after each finding, as a user would with `--skip`. */
 import { readFileSync } from 'node:fs';
 import { withOverrides } from '../../../sim/cli/input/overrides.ts';
 import type { Violation } from '../../../sim/engine/index.ts';
