@@ -2,13 +2,15 @@
 import { z } from 'zod';
 import { permits, type Fault } from '../../faults/index.ts';
 import type { Subject } from '../../load/run/index.ts';
-import { faultOf, searchedModelOf } from '../../scenario/index.ts';
+import { faultOf, searchedModelOf, USUAL_FAULTS } from '../../scenario/index.ts';
 
 /** A fault that a test names: in its timeline, schedule, random faults or fault model. */
 export const statedFault = z.strictObject({
   kind: z.string(),
   node: z.string().optional(),
   forUs: z.int().optional(),
+  /** A fault model allows it, and a search without any model injects it too. */
+  usual: z.boolean().optional(),
 });
 type Stated = z.output<typeof statedFault>;
 
@@ -34,7 +36,7 @@ function injectedBy(subject: Subject): Stated[] {
 
 function statedBy(test: Subject): Stated[] {
   const allowed = Object.entries(searchedModelOf(test.scenario) ?? {}).flatMap(([name, nodes]) =>
-    nodes.map((node) => ({ kind: name === 'clock' ? 'clock-step' : name, node })),
+    nodes.map((node) => ({ kind: name === 'clock' ? 'clock-step' : name, node, ...(USUAL_FAULTS.some((one) => one === name) && { usual: true }) })),
   );
   return [...injectedBy(test), ...allowed];
 }
@@ -58,9 +60,9 @@ export function droppedKind(
   before: readonly Stated[],
   test: Subject,
 ): string | undefined {
-  const now = statedBy(test);
-  const remains = ({ kind, node, forUs = Infinity }: Stated) =>
-    now.some(
+  const [now, isFree] = [statedBy(test), searchedModelOf(test.scenario) === null];
+  const remains = ({ kind, node, forUs = Infinity, usual = false }: Stated) =>
+ (usual && isFree) ||    now.some(
       (one) =>
         one.kind === kind &&
         (one.node ?? node) === (node ?? one.node) &&
@@ -68,7 +70,7 @@ export function droppedKind(
     );
   const dropped = injectedBy(run).find((fault) => {
     const sources = sourcesOf(fault, before);
-    return sources.length > 0 && !sources.some(remains);
+    return sources.length > 0 && ![fault, ...sources].some(remains);
   });
   return (dropped ?? outsideModel(run, test))?.kind;
 }
