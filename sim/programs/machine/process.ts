@@ -116,7 +116,7 @@ export interface Process extends Forkable {
   /** What it has read from the host, if a trace should record that. */
   hostFacts?(): Readonly<Record<string, string>>;
   /** Its ticks so far, the oldest first. */
-  ticks?(): Tick[];
+  ticks?(): (Tick & { readonly servers: ReadonlyMap<string, unknown> })[];
   untrapped?(): Untrapped | undefined;
   readonly costs?: ReturnType<NonNullable<AnyProtocol['costs']>>;
   /** Replays all inputs on a new instance. Returns the first tick whose outputs differ, or null. */

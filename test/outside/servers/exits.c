@@ -18,6 +18,7 @@ int main(int argc, char **argv) {
   printf("this is %s\n", strrchr(argv[0], '/') + 1), fflush(stdout);
   if (is_restart && IS("refuses")) return puts("cannot read the log"), 1;
   if (is_restart && IS("removed")) return puts("this member was removed"), 1;
+  if (is_restart && IS("quits")) return puts("already running"), 0;
   if (is_restart && IS("hangs")) pause();
   if (IS("shutdown")) signal(SIGTERM, follow_null);
   int server = socket(AF_INET, SOCK_STREAM, 0), yes = 1;
@@ -30,6 +31,7 @@ int main(int argc, char **argv) {
     close(peer);
     if (write(log, "x", 1) < 0) IS("careless") ? follow_null(0) : abort();
     if (IS("asserts") && !is_restart) assert(served < 3);
+    if (IS("leaves") && is_restart) return 0;
     if (IS("null") && served == 3) follow_null(0);
     if (IS("needs-log") && served == 9) assert(is_restart);
   }

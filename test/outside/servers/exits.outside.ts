@@ -58,6 +58,8 @@ describe.skipIf(isSkipped('the exits of servers', missingC))('the exits of a ser
     ['needs-log', once('wipe'), {}, 0, /\(damaged disk\)/],
     ['refuses', once('kill'), {}, 1, /crash loop[^]*cannot read the log/],
     ['refuses', once('kill'), { under_test: false }, 3, /cannot read the log/],
+    ['quits', once('kill'), {}, 1, /crash loop[^]*already running/],
+    ['leaves', once('kill'), {}, 0, /Exits .*exited with code 0/],
     ['removed', once('kill'), {}, 0, /was removed \(expected\)/],
     [
       'right',

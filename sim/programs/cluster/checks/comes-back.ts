@@ -1,7 +1,6 @@
 /** Checks that what a supervisor restarts stays up once the faults are over. */
 import { NotSimulatedError } from '../../../engine/index.ts';
-import type { Finding, Invariant, Monitor, NodeView, WorldView } from '../../../engine/index.ts';
-import type { World } from '../../../engine/index.ts';
+import type { Finding, Invariant, Monitor, NodeView, World } from '../../../engine/index.ts';
 import type { End } from '../../machine/index.ts';
 import { serverOf } from '../phases/processes.ts';
 import { programOn } from '../protocol.ts';
@@ -32,6 +31,14 @@ const LATE_EXIT_US = 10_000_000;
 const lastExitOf = (world: World, index: number) =>
   exitsIn(world).find(({ node }) => node === index);
 
+/** How the node's process has ended, if that was a failure. */
+function failureOf(world: World, index: number): End | null {
+  const ended = programOn(world.nodes[index])?.ended ?? null;
+  if (ended?.code !== 0) return ended;
+  const exit = lastExitOf(world, index)?.exit;
+  return exit?.server.isUnderTest && exit.kind === 'error' ? ended : null;
+}
+
 /** A disk error excuses one exit, but not a server that stays down when the disk works again. */
 function mayStayDown(world: World, index: number): boolean {
   const last = lastExitOf(world, index);
@@ -56,9 +63,10 @@ class CrashLoops implements Monitor {
   judged = false;
   protected failures: ReadonlyMap<number, Failures> = new Map();
 
-  afterEvent({ nodes, now, lastFaultAt }: WorldView, node: number): null {
-    const last = programOn(nodes[node])?.ended ?? null;
-    if (last === null || last.code === 0) return null;
+  afterEvent(world: World, node: number): null {
+    const { nodes, now, lastFaultAt } = world;
+    const last = failureOf(world, node);
+    if (last === null) return null;
     const before = this.failures.get(node);
     const restartUs = 1000 * (programOn(nodes[node])?.restartMs ?? Infinity);
     // Events that arrive before the supervisor restarts the program see the same failure again.
@@ -77,9 +85,10 @@ class CrashLoops implements Monitor {
       typeof programOn(one)?.restartMs === 'number' &&
       (one.incarnation > 0 || this.failures.has(one.index));
     this.judged =
-      nodes.some(isRestarted) && nodes.every((one) => (programOn(one)?.ended?.code ?? 0) === 0);
+      nodes.some(isRestarted) && nodes.every((one) => !failureOf(world, one.index));
     for (const [node, { count, last, lastAt, longestUs }] of this.failures) {
-      const isBack = now - lastAt > 2 * longestUs || programOn(nodes[node])?.ended?.code === 0;
+      const isDone = programOn(nodes[node])?.ended?.code === 0 && !failureOf(world, node);
+const isBack = now - lastAt > 2 * longestUs || isDone;
       if (count < LOOP || lastAt < lastFaultAt || isBack) continue;
       const { id } = nodes[node] as NodeView;
       const when = lastFaultAt > 0 ? ' since the last fault' : '';

@@ -7,12 +7,14 @@ export interface LastMoments {
   readonly lines: readonly string[];
   /** When the disk last refused a call of this process. */
   readonly diskError: 'never' | 'earlier' | 'just now';
+  /** It has not listened yet, so even exit code 0 is a failed start. */
+  readonly isEarly?: boolean;
 }
 
 export interface Cause {
   /**
    * `fault`: nothing in its code has asked for the end, as with SIGSEGV or a nil pointer. `abort`:
-   * a panic or an assertion. `error`: any other exit code but 0.
+   * a panic or an assertion. `error`: any other failure.
    */
   readonly kind: 'fault' | 'abort' | 'error' | 'success';
   /** The words after its name: `was killed by SIGABRT: …`. */
@@ -42,7 +44,7 @@ const isFatalSignal = (code: number): boolean =>
 
 const [LAST_LINES, MOST_LINES, LONGEST_TEXT] = [8, 60, 300];
 
-export function causeOf({ end, lines, diskError }: LastMoments): Cause {
+export function causeOf({ end, lines, diskError, isEarly }: LastMoments): Cause {
   const { code, summary = `exited with code ${code}` } = end;
   const [how = ''] = summary.split(': ');
   const recorded = end.error?.split('\n') ?? [];
@@ -57,7 +59,7 @@ export function causeOf({ end, lines, diskError }: LastMoments): Cause {
   const saying = (words = ''): string => (words ? `${how}: ${words.slice(0, LONGEST_TEXT)}` : how);
   if (at < 0 && !isSignal) {
     const [kind, text] =
-      code === 0 ? (['success', how] as const) : (['error', saying(messageIn(last))] as const);
+      code === 0 && !isEarly ? (['success', how] as const) : (['error', saying(messageIn(last))] as const);
     return { kind, text, details: last, isOnDiskError: blamesDisk(last) };
   }
   const printed = at < 0 ? [] : firstThreadOf(lines.slice(at, at + MOST_LINES));

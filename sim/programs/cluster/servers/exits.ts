@@ -31,7 +31,8 @@ export function noteExit(
   const diskError: LastMoments['diskError'] =
     agoMs <= JUST_NOW_MS ? 'just now' : agoMs < Infinity ? 'earlier' : 'never';
   const lines = said.filter((line) => line.trim() !== '');
-  effects.noteExit?.({ ...causeOf({ end, lines, diskError }), program, server });
+  const isEarly = server.probes.length > 0 && ticks.every(({ servers }) => servers.size === 0);
+  effects.noteExit?.({ ...causeOf({ end, lines, diskError, isEarly }), program, server });
 }
 
 /** The latest first. */
