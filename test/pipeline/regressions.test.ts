@@ -223,8 +223,18 @@ test.each<[string, object, object, object, string?]>([
   ['moved', { faults: [crash] }, { faults: [crash, other] }, { faults: [{ ...crash, at: '1s' }] }],
   ['now allowed', { faults: [crash] }, { faults: [crash] }, { allowed_faults: ['crash'] }],
   ['no longer limited by a model', { faults: [crash] }, { allowed_faults: ['crash'] }, {}],
-  ['shorter, but long enough', { faults: [crash] }, { faults: [{ ...crash, for: '1s' }] }, { faults: [crash] }],
-  ['no longer limited to a role', { faults: [crash] }, { faults: [{ ...crash, crash: '{leader}' }] }, { allowed_faults: ['crash'] }],
+  [
+    'shorter, but long enough',
+    { faults: [crash] },
+    { faults: [{ ...crash, for: '1s' }] },
+    { faults: [crash] },
+  ],
+  [
+    'no longer limited to a role',
+    { faults: [crash] },
+    { faults: [{ ...crash, crash: '{leader}' }] },
+    { allowed_faults: ['crash'] },
+  ],
   ['from a free search', { schedule: ['crash n1'] }, { faults: [loss] }, {}],
   ['part of a torn write', { faults: [crash] }, {}, { allowed_faults: ['torn-write'] }],
 ])('the fault of a file is %s', (_, ran, before, now, dropped?) => {

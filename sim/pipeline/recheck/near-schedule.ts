@@ -75,13 +75,23 @@ function nameIn(step: Step): string | null {
   return typeof name === 'string' ? name : null;
 }
 
+/** The events of one stem. */
+interface Stem {
+  readonly withoutKey: string;
+  /** No step has its type, so it may be new in the code. */
+  readonly isNew: boolean;
+  /** How many of the steps to come name it. */
+  ahead: number;
+}
+
 class Guide {
   private readonly world: World;
   private readonly rng: Rng;
   private readonly noisePpm: number;
-  /** The stems of the steps to come. */
-  private readonly ahead: string[];
-  /** The types of events in the schedule. Any other may be new in the code. */
+  private readonly stems = new Map<string, Stem>();
+  /** After a fix, hundreds of messages may stay pending, and every step looks at them. */
+  private readonly messages = new WeakMap<PendingEvent, Stem>();
+  /** The types of events in the schedule. */
   private readonly types: ReadonlySet<string | undefined>;
   private readonly prefersNewest: boolean;
 
@@ -90,8 +100,9 @@ class Guide {
     this.rng = new Rng(attempt);
     this.noisePpm = NOISE[attempt % NOISE.length] ?? 0;
     this.prefersNewest = attempt % 3 === 2;
-    this.ahead = steps.flatMap((step) => nameIn(step) ?? []).map(stemIn);
-    this.types = new Set(this.ahead.map(typeIn));
+    const named = steps.flatMap((step) => nameIn(step) ?? []).map(stemIn);
+    this.types = new Set(named.map(typeIn));
+    for (const text of named) this.stemNamed(text).ahead++;
   }
 
   /** Performs a step that names an event. Returns any other, with its message as it is now. */
@@ -100,7 +111,7 @@ class Guide {
     if (this.departs()) this.perform(this.any(this.spare()));
     if (name === null) return step;
     const event = this.reach(name);
-    this.ahead.shift();
+    this.stemNamed(stemIn(name)).ahead--;
     if (event === undefined) return null;
     const message = eventIdentity(this.world, event);
     if (step.type === 'fault') return { ...step, fault: { ...step.fault, message } } as Step;
@@ -122,11 +133,10 @@ class Guide {
   private reach(name: string): PendingEvent | undefined {
     const { world } = this;
     const stem = stemIn(name);
+    const wanted = withoutKey(stem);
     const source = world.actorIndex.get(hostsOf(stem).at(-1) ?? '');
     for (let added = 0; world.violation === null; added++) {
-      const alike = this.pending().filter(
-        (event) => withoutKey(eventStem(world, event)) === withoutKey(stem),
-      );
+      const alike = this.pending().filter((event) => this.stemOf(event).withoutKey === wanted);
       if (alike.length > 0 && this.departs()) return this.any(alike);
       const exact = this.prefersNewest && name === stem ? null : findPending(world, name);
       if (alike.length > 0 || added === DETOUR) return exact ?? alike.at(-1);
@@ -141,7 +151,7 @@ class Guide {
   private helpFor(source: number | undefined): PendingEvent | undefined {
     const spare = this.spare();
     const own = spare.filter(({ actor, from }) => actor === source || from === source);
-    const isNew = (event: PendingEvent) => !this.types.has(typeIn(eventStem(this.world, event)));
+    const isNew = (event: PendingEvent) => this.stemOf(event).isNew;
     const fresh = own.filter((event) => isNew(event) && !isSpontaneous(event));
     if (fresh.length > 0 && !this.departs()) return this.any(fresh);
     const choices = [[], own, own.filter(isSpontaneous), spare.filter(isNew)];
@@ -162,9 +172,25 @@ class Guide {
 
   /** The pending events, without the messages that later steps may need. */
   private spare(): PendingEvent[] {
-    return this.pending().filter(
-      (event) => event.from < 0 || !this.ahead.includes(eventStem(this.world, event)),
-    );
+    return this.pending().filter((event) => event.from < 0 || this.stemOf(event).ahead === 0);
+  }
+
+  private stemOf(event: PendingEvent): Stem {
+    const known = this.messages.get(event);
+    if (known !== undefined) return known;
+    const stem = this.stemNamed(eventStem(this.world, event));
+    if (event.from >= 0) this.messages.set(event, stem);
+    return stem;
+  }
+
+  private stemNamed(text: string): Stem {
+    const stem = this.stems.get(text) ?? {
+      withoutKey: withoutKey(text),
+      isNew: !this.types.has(typeIn(text)),
+      ahead: 0,
+    };
+    this.stems.set(text, stem);
+    return stem;
   }
 
   private pending(): PendingEvent[] {

@@ -36,7 +36,11 @@ function injectedBy(subject: Subject): Stated[] {
 
 function statedBy(test: Subject): Stated[] {
   const allowed = Object.entries(searchedModelOf(test.scenario) ?? {}).flatMap(([name, nodes]) =>
-    nodes.map((node) => ({ kind: name === 'clock' ? 'clock-step' : name, node, ...(USUAL_FAULTS.some((one) => one === name) && { usual: true }) })),
+    nodes.map((node) => ({
+      kind: name === 'clock' ? 'clock-step' : name,
+      node,
+      ...(USUAL_FAULTS.some((one) => one === name) && { usual: true }),
+    })),
   );
   return [...injectedBy(test), ...allowed];
 }
@@ -62,7 +66,8 @@ export function droppedKind(
 ): string | undefined {
   const [now, isFree] = [statedBy(test), searchedModelOf(test.scenario) === null];
   const remains = ({ kind, node, forUs = Infinity, usual = false }: Stated) =>
- (usual && isFree) ||    now.some(
+    (usual && isFree) ||
+    now.some(
       (one) =>
         one.kind === kind &&
         (one.node ?? node) === (node ?? one.node) &&

@@ -84,11 +84,10 @@ class CrashLoops implements Monitor {
     const isRestarted = (one: NodeView) =>
       typeof programOn(one)?.restartMs === 'number' &&
       (one.incarnation > 0 || this.failures.has(one.index));
-    this.judged =
-      nodes.some(isRestarted) && nodes.every((one) => !failureOf(world, one.index));
+    this.judged = nodes.some(isRestarted) && nodes.every((one) => !failureOf(world, one.index));
     for (const [node, { count, last, lastAt, longestUs }] of this.failures) {
       const isDone = programOn(nodes[node])?.ended?.code === 0 && !failureOf(world, node);
-const isBack = now - lastAt > 2 * longestUs || isDone;
+      const isBack = now - lastAt > 2 * longestUs || isDone;
       if (count < LOOP || lastAt < lastFaultAt || isBack) continue;
       const { id } = nodes[node] as NodeView;
       const when = lastFaultAt > 0 ? ' since the last fault' : '';

@@ -59,7 +59,9 @@ export function causeOf({ end, lines, diskError, isEarly }: LastMoments): Cause 
   const saying = (words = ''): string => (words ? `${how}: ${words.slice(0, LONGEST_TEXT)}` : how);
   if (at < 0 && !isSignal) {
     const [kind, text] =
-      code === 0 && !isEarly ? (['success', how] as const) : (['error', saying(messageIn(last))] as const);
+      code === 0 && !isEarly
+        ? (['success', how] as const)
+        : (['error', saying(messageIn(last))] as const);
     return { kind, text, details: last, isOnDiskError: blamesDisk(last) };
   }
   const printed = at < 0 ? [] : firstThreadOf(lines.slice(at, at + MOST_LINES));
