@@ -24,7 +24,9 @@ export const eventually: Rules = {
     const leader = raft.find(({ role }) => role === 'leader');
     const { after = 0, members } = (leader?.['confirmed'] ?? {}) as Partial<Confirmed>;
     if (members === undefined) return leader === undefined;
-    const late = raft.find(({ id, applied = 0 }) => members.includes(id) && applied < after);
+    const late = raft.find(
+      ({ id, applied = 0 }) => members.includes(id) && Number(applied) < after,
+    );
     return late === undefined || `${late.id} has not applied entry ${after}`;
   },
   'every call of the operator returns': ({ raft = [] }) => {
@@ -36,7 +38,7 @@ export const eventually: Rules = {
 export const sometimes: Rules = {
   'a snapshot is restored': ({ raft = [] }) => raft.some((one) => 'restored' in one),
   'the members change': ({ raft = [] }) =>
-    raft.some(({ did = '' }) => /^(?:Add|Demote|Remove)/.test(did)),
+    raft.some(({ did = '' }) => /^(?:Add|Demote|Remove)/.test(did as string)),
   'leadership is transferred': ({ raft = [] }) =>
-    raft.some(({ did = '' }) => did.startsWith('Leadership')),
+    raft.some(({ did = '' }) => (did as string).startsWith('Leadership')),
 };
