@@ -19,7 +19,7 @@ export const FLAWS = [
   'own',
   'own-key-other-name',
 ] as const;
-export type Flaw = (typeof FLAWS)[number];
+type Flaw = (typeof FLAWS)[number];
 
 export interface Claim {
   /** The new value of a field, or undefined to keep it. `around` is innermost first. */
