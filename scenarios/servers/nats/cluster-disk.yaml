@@ -21,6 +21,7 @@ programs:
       {
         NATS: 'nats-1,nats-2,nats-3',
         LOAD_SECONDS: 16,
+        BAD_DISK: nats-1,
         WITHOUT: 'fewer-replicas,scale,remove-peer',
       }
 always: ./rules.ts

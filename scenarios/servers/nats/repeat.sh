@@ -1,6 +1,6 @@
 #!/usr/bin/env bash
-# Repeats a bug on one real NATS server of 2.10 or later, without Schism. Two of them need strace.
-# Usage: [PORT=24222] bash repeat.sh lost-stream|encrypted|old-value|ack|restore [NATS-SERVER]
+# Repeats a bug on one real NATS server of 2.10 or later, without Schism. Three of them need strace.
+# Usage: [PORT=24222] bash repeat.sh lost-stream|update|encrypted|old-value|ack|restore [NATS-SERVER]
 set -u
 export LC_ALL=C
 server=${2:-nats-server} data=$(mktemp -d) settings=
@@ -39,6 +39,11 @@ case ${1:-} in
 lost-stream)
   start_doomed meta.sum; api STREAM.CREATE.s "{$stream}"
   restart; api STREAM.CREATE.s "{$stream}"; ask a confirmed
+  restart; api STREAM.INFO.s
+  ;;
+update)
+  start; api STREAM.CREATE.s "{$stream}"; ask a confirmed; stop
+  start_doomed meta.sum; api STREAM.UPDATE.s "{$stream,\"max_msgs\":9}"
   restart; api STREAM.INFO.s
   ;;
 encrypted)

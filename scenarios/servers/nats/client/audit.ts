@@ -5,7 +5,7 @@ import { isConfirmed, type Consumer } from '../judge/history.ts';
 import { compared, copied, reached, retained, sequencesIn, type State } from '../judge/reads.ts';
 import { ask, begin, CODE, links, now } from './api.ts';
 import { inspect, pull } from './consume.ts';
-import { TIMEOUT_MS } from './link.ts';
+import { TIMEOUT_MS, type Link } from './link.ts';
 import { peersIn } from './operate.ts';
 import { publish } from './publish.ts';
 import { fromLeader, fromReplica, get, info } from './read.ts';
@@ -38,10 +38,11 @@ export async function audit(stream: Stream): Promise<void> {
     ...sequencesIn(reply.state).map((seq) => ({ seq })),
     ...stream.subjects.map((subject) => ({ last_by_subj: subject })),
   ];
+  const [judged, getter] = [await judgedLinks(), copy ? fromLeader : fromReplica];
   await Promise.all(
-    links.flatMap((link) => queries.map((query) => get(stream, fromReplica, query, link))),
+    judged.flatMap((link) => queries.map((query) => get(stream, getter, query, link))),
   );
-  const peers = peersIn(reply).filter((peer) => links.some(({ host }) => host === peer));
+  const peers = peersIn(reply).filter((peer) => judged.some(({ host }) => host === peer));
   if (peers.length > 1) {
     const states = peers.map(async (host) => [host, await stateOn(host, name)] as const);
     stream.judge(compared(name, new Map(await Promise.all(states))));
@@ -74,14 +75,31 @@ async function readCopy(stream: Stream, name: string): Promise<void> {
   );
 }
 
-/** Only the monitoring port tells a follower's own state. */
-async function stateOn(host: string, stream: string): Promise<State | undefined> {
+/** After a disk error a server may stop its replicas until an operator restarts it, if it says so. */
+async function judgedLinks(): Promise<readonly Link[]> {
+  const suspect = process.env['BAD_DISK'];
+  if (suspect === undefined) return links;
+  const [health, summary] = await Promise.all([
+    monitor(suspect, 'healthz'),
+    monitor(suspect, 'jsz'),
+  ]);
+  const isServing = /^\S+ 200/.test(health) && !/"disabled": *true/.test(summary);
+  return links.filter(({ host }) => isServing || host !== suspect);
+}
+
+async function monitor(host: string, path: string): Promise<string> {
   let text = '';
   const socket = connect({ host, port: 8222, timeout: TIMEOUT_MS });
   socket.on('data', (bytes: Buffer) => (text += bytes.toString()));
   socket.on('error', () => {}).on('timeout', () => socket.destroy());
-  socket.write('GET /jsz?streams=true HTTP/1.0\r\n\r\n');
+  socket.write(`GET /${path} HTTP/1.0\r\n\r\n`);
   await new Promise((resolve) => socket.on('close', resolve));
+  return text;
+}
+
+/** Only the monitoring port tells a follower's own state. */
+async function stateOn(host: string, stream: string): Promise<State | undefined> {
+  const text = await monitor(host, 'jsz?streams=true');
   try {
     const { account_details: accounts = [] } = JSON.parse(
       text.slice(text.indexOf('{')),

@@ -46,6 +46,8 @@ export async function get(
 ): Promise<void> {
   const [found, read] = await getter(stream.name, query, link);
   if (found === undefined || stream.history.deletion) return;
+  // A mirror answers the direct gets of its origin too, from what it holds itself.
+  if (getter === fromReplica && stream.copy) return;
   const own = found && !stream.isOfNamesake(found.subject) ? found : null;
   stream.judge(got(stream.history, query, own, read));
   if (own) observe({ hasRead: true });
