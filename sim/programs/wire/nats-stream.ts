@@ -6,7 +6,7 @@ export const opensNats = (data: string): boolean => data.startsWith('INFO {"serv
 const WITH_BODY = /^(H?)(PUB|MSG)\s+(.*\S)\s+(\d+)$/i;
 /** Fields of JetStream's replies that repeat the request, or differ in every one. */
 const HIDDEN =
-  /^(?:type|config|created|time|ts|hdrs|replicas|raft_group|limits|\w+_(?:ts|active|since|account))$/;
+  /^(?:type|config|created|time|ts|hdrs|replicas|limits|\w+_(?:ts|group|active|since|account))$/;
 
 export class NatsStream {
   private readonly unread = { up: '', down: '' };
@@ -86,7 +86,8 @@ function fieldsText(json: string, hidden?: RegExp): string {
         return [];
       if (name === 'data') return bodyText(Buffer.from(String(value), 'base64').toString('latin1'));
       if (typeof value !== 'object' || value === null) return `${name}=${String(value)}`;
-      return `${name}=${Array.isArray(value) ? JSON.stringify(value) : `{${fieldsOf(value).join(' ')}}`}`;
+      if (Array.isArray(value)) return `${name}=${JSON.stringify(value)}`;
+      return `${name}={${fieldsOf(value).join(' ')}}`;
     });
   try {
     const parsed = JSON.parse(json) as { error?: { description?: unknown } };

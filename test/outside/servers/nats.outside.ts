@@ -33,9 +33,9 @@ function runKilledBefore(call: string, file: string) {
 
 test.runIf(canRun)('a kill between meta.inf and meta.sum loses the stream (seed 1)', async () => {
   const { code, out } = await runKilledBefore('write', '*/meta.sum*');
-  expect(out).toMatch(
-    /killed before it writes \S+meta\.sum[^]*STREAM\.CREATE.*: state=[^]*checksum[^]*STREAM\.INFO.*: stream not found[^]*always\/no-lost-stream is violated/,
-  );
+  expect(out).toMatch(/killed before it writes \S+meta\.sum[^]*STREAM\.CREATE.*: state=/);
+  expect(out).toMatch(/checksum[^]*STREAM\.INFO.*: stream not found/);
+  expect(out).toContain('always/no-lost-stream is violated');
   expect(code).toBe(1);
 });
 

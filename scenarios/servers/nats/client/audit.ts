@@ -75,7 +75,7 @@ async function readCopy(stream: Stream, name: string): Promise<void> {
   );
 }
 
-/** After a disk error a server may stop its replicas until an operator restarts it, if it says so. */
+/** After a disk error a server may stop its replicas until its restart, if it says so. */
 async function judgedLinks(): Promise<readonly Link[]> {
   const suspect = process.env['BAD_DISK'];
   if (suspect === undefined) return links;

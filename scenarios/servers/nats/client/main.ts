@@ -11,7 +11,7 @@ import { create, isReplaceable } from './operate.ts';
 import { drawOperations, type Operation } from './operations.ts';
 import { Stream } from './stream.ts';
 
-/** A stream, and the operations that are under way on it. */
+/** A stream, and the operations that are in progress on it. */
 interface Lane {
   stream?: Stream;
   readonly running: Operation[];

@@ -110,14 +110,14 @@ export async function snapshot(
   return isWhole ? { ...reply, chunks: frames.map(({ body }) => body) } : undefined;
 }
 
-/** Whether no request to the old stream can hit a new one of its name, and no replica can act alone. */
+/** Whether no late request or lone replica can meddle with a new stream of its name. */
 export const isReplaceable = ({ history, copy, isRegrouping }: Stream): boolean =>
   !history.hasOpenCommand &&
   !copy &&
   !isRegrouping &&
   (!isClustered || history.configs.every(({ num_replicas }) => num_replicas === 3));
 
-/** Deletes the stream and restores it from a snapshot, after which its history has to hold again. */
+/** Deletes the stream and restores it from a snapshot. Then its history has to hold again. */
 export async function restore(stream: Stream): Promise<void> {
   const { history, name } = stream;
   if (stream.config.retention !== 'limits' || !isReplaceable(stream)) return;

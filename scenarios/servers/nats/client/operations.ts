@@ -29,7 +29,7 @@ import type { Stream } from './stream.ts';
 export interface Operation {
   readonly run: (stream: Stream) => Promise<unknown>;
   readonly weight: number;
-  /** It is in one of so many runs. Default 2. */
+  /** It is in one of this many runs. Default 2. */
   readonly odds?: number;
   readonly needsCluster?: true;
   /** What may not overlap it on its stream: others that have this field, or everything. */

@@ -32,7 +32,7 @@ export class Stream {
   copy: Span | undefined;
   /** The findings of the current audit that count if they last. */
   readonly doubts = new Map<Rule, string>();
-  /** A change of its peers may be under way. */
+  /** A change of its peers may be in progress. */
   isRegrouping = false;
   private isAbandoned = false;
   private readonly connections = Link.connections;

@@ -68,7 +68,7 @@ export function* inspected(
     if (open)
       yield [
         'ack-floor',
-        `${read.id} shows ${id} done up to ${floor}, but nobody acknowledged ${label(open)}`,
+        `${read.id} shows ${id} done up to ${floor}, but no client acknowledged ${label(open)}`,
       ];
   } else if (ended <= read.began) {
     yield ['no-lost-consumer', `${read.id} does not find the consumer ${id} of ${history.name}`];
@@ -81,7 +81,7 @@ export function* drained(history: History, consumer: Consumer, read: Span): Find
   if (open)
     yield [
       'at-least-once',
-      `${consumer.id} does not deliver ${label(open)}, which nobody acknowledged`,
+      `${consumer.id} does not deliver ${label(open)}, which no client acknowledged`,
     ];
 }
 

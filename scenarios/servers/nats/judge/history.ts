@@ -1,6 +1,6 @@
 /** What the client has asked of one stream, and which messages the stream may have dropped. */
 
-/** In milliseconds. A request without a definite reply never ends: it may take effect at any time. */
+/** In ms. A request without a definite reply never ends: it may take effect at any time. */
 export interface Span {
   readonly id: string;
   readonly began: number;

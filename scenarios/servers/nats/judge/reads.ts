@@ -86,7 +86,8 @@ export function* got(
   const { seq: from = 0, last_by_subj: last, next_by_subj: next } = query;
   const fits = ({ seq, subject }: Message) =>
     (last ?? next) ? subject === (last ?? next) && seq >= from : seq === from;
-  const says = `${read.id} through ${read.host} returns ${found ? `sequence ${found.seq}` : 'nothing'}`;
+  const result = found ? `sequence ${found.seq}` : 'nothing';
+  const says = `${read.id} through ${read.host} returns ${result}`;
   if (found) {
     yield* seen(history, found, read);
     if (!fits(found)) yield ['filters', `${says} on ${found.subject}, which it did not ask for`];
@@ -122,7 +123,7 @@ export function* described(history: History, description: string | null, read: M
   }
 }
 
-/** Expired and consumed messages go in the background, so these findings count only if they last. */
+/** Expired and consumed messages go in the background, so findings count only if they last. */
 export function* retained(history: History, state: State, read: Moment): Findings {
   const { retention } = history.configs[0];
   const ageMs = Math.max(...history.limits('max_age')) / NS_PER_MS;

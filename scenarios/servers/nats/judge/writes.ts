@@ -40,7 +40,7 @@ export function* seen(history: History, { seq, subject, body }: Message, read: M
   const write = history.writes.get(id);
   if (write?.body !== body || write.subject !== subject) {
     const what = `"${id.slice(0, 20)}" on ${subject} at sequence ${seq}`;
-    yield ['only-published-messages', `${read.id} returns ${what}, which nobody published so`];
+    yield ['only-published-messages', `${read.id} returns ${what}, which no client published so`];
     return;
   }
   yield* placed(history, write, seq, read.ended);

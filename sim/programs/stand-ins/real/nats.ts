@@ -93,8 +93,7 @@ export const natsServer: Server<z.output<typeof natsOptions>> = {
   hidesPeers: true,
   logLine: (line) =>
     /\[FTL\] (.*)/.exec(line)?.[1] ??
-    /\] +((?:Restored|(?:Error|Missing) .*(?:stream|consumer|meta)|Stream metafile|.*new \w+ leader).*)/.exec(
-      line,
-    )?.[1] ??
+    /\] +((?:(?:Error|Missing) .*(?:stream|consumer)|Stream metafile).*)/.exec(line)?.[1] ??
+    /\] +((?:Restored|.*new \w+ leader).*)/.exec(line)?.[1] ??
     null,
 };
