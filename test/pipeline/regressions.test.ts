@@ -17,6 +17,8 @@ import { findDistinct, recheck, Regressions, searchVerdict } from '../../sim/pip
 import { changed, subject } from '../../sim/load/run/index.ts';
 import { editsOf, parseRegression, regressionText } from '../../sim/pipeline/recheck/file.ts';
 import { knownIn, maskedKindOf, type Known } from '../../sim/pipeline/recheck/known.ts';
+import { nearSchedule } from '../../sim/pipeline/recheck/near-schedule.ts';
+import { Player } from '../../sim/pipeline/recheck/player.ts';
 import { droppedKind } from '../../sim/pipeline/recheck/stated.ts';
 import { setting } from '../../sim/scenario/index.ts';
 import { maskSecrets, rememberSecrets, UsageError } from '../../sim/support/io/index.ts';
@@ -149,6 +151,22 @@ test('a lease ends on time in a schedule that leaves its timer out', () => {
   expect(violation).toBeNull();
   // The old leader no longer answers the read.
   expect(script?.reason).toContain('"c2<-n1 ok" is not pending');
+});
+
+test('progress is tested after a schedule that has outlasted the duration', () => {
+  const [invariant, schedule] = ['raft/liveness', Array<string>(40).fill('fire n1 election')];
+  const late = subject({
+    ...correct,
+    invariants: [invariant],
+    schedule,
+    after_schedule: 'continue',
+    duration: '4s',
+  });
+  const player = new Player(invariant, () => false);
+  const work = nearSchedule({ subject: late, seed: '1', invariant }, 1, player);
+  let step = work.next();
+  while (step.done !== true) step = work.next();
+  expect([step.value, player.hasTested]).toEqual([null, true]);
 });
 
 const brief = { ...correct, duration: '500ms' };

@@ -36,11 +36,17 @@ export function* nearSchedule(known: Known, attempt: number, player: Player): Wo
   return yield* player.play({ subject, seed }, (prepared) => ({
     ...prepared,
     world: isPunctual ? punctual(prepared.world) : prepared.world,
-    prefix: guided(prepared, attempt),
+    ...guided(prepared, invariant, attempt),
   }));
 }
 
-function guided({ steps, entry, continues, scenario }: Prepared, attempt: number): PrefixStep[] {
+function guided(
+  prepared: Prepared,
+  invariant: string,
+  attempt: number,
+): Pick<Prepared, 'prefix' | 'limits'> {
+  const { steps, entry, continues, scenario } = prepared;
+  const limits = { ...prepared.limits };
   const follow: PrefixStep = (world) => {
     entry.awaitReady?.(world);
     const guide = new Guide(world, steps, attempt);
@@ -53,13 +59,18 @@ function guided({ steps, entry, continues, scenario }: Prepared, attempt: number
       const rest = world.violation === null ? guide.take(step) : null;
       if (rest !== null && world.violation === null)
         scriptSteps([rest], scenario.duration)[0]?.(world);
+      // Bounds on progress count from here, as from a fault.
+      if (i === lastChosen && world.director === director) world.lastFaultAt = world.now;
     }
     world.schedule.releaseHeld(world.now);
     director.isOver = continues;
+    // Added timers may have used up the duration, and progress is judged only after the schedule.
+    if (world.config.invariants.some((one) => one.id === invariant && isEventual(one)))
+      limits.untilUs = world.now + scenario.duration;
     if (!continues && attempt > 1) guide.goOn();
     return null;
   };
-  return [follow];
+  return { prefix: [follow], limits };
 }
 
 const stemIn = (name: string) => name.replace(/#.*/, '').split(/\s+/, 2).join(' ');
