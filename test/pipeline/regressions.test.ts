@@ -155,13 +155,8 @@ test('a lease ends on time in a schedule that leaves its timer out', () => {
 
 test('progress is tested after a schedule that has outlasted the duration', () => {
   const [invariant, schedule] = ['raft/liveness', Array<string>(40).fill('fire n1 election')];
-  const late = subject({
-    ...correct,
-    invariants: [invariant],
-    schedule,
-    after_schedule: 'continue',
-    duration: '4s',
-  });
+  const run = { schedule, after_schedule: 'continue', duration: '4s' } as const;
+  const late = subject({ ...correct, ...run, invariants: [invariant] });
   const player = new Player(invariant, () => false);
   const work = nearSchedule({ subject: late, seed: '1', invariant }, 1, player);
   let step = work.next();
