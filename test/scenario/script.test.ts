@@ -132,3 +132,10 @@ test('the error for an impossible step lists the pending events', () => {
       'pending at n2: n2 election · n2<-n1 RequestVote term=1 last=0/0',
   );
 });
+
+test('only a running timer can expire', () => {
+  expect(perform(['expire n1 electon']).failure).toContain('did you mean "n1 election"?');
+  expect(perform(['expire n1 heartbeat']).failure).toContain('"n1 heartbeat" is not pending');
+  const { world, failure } = perform(['expire n1 election', 'fire n1 election']);
+  expect([failure, world.now]).toEqual([null, 0]);
+});

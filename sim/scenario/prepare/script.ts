@@ -73,7 +73,7 @@ function actOn(
   world: World,
   action: 'perform' | 'hold' | 'drop' | 'duplicate',
   event: PendingEvent,
-): null {
+): string | null {
   switch (action) {
     case 'perform':
       performAfterLeases(world, event);
@@ -103,7 +103,9 @@ function performAfterLeases(world: World, event: PendingEvent): void {
   world.perform(event);
 }
 
-function performNow(world: World, fault: Fault): null {
+function performNow(world: World, fault: Fault): string | null {
+  const timer = fault.kind === 'expire' ? `${fault.node} ${fault.timer}` : null;
+  if (timer !== null && findPending(world, timer) === null) return notPending(world, timer);
   world.perform(world.scheduleFault(world.now, fault));
   if (fault.kind !== 'request' || world.violation !== null) return null;
   // A scheduled request reaches the node immediately. A node that is down never sees it.

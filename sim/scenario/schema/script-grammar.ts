@@ -8,7 +8,7 @@ import {
 } from '../../faults/index.ts';
 import { conditionHelp, parseCondition } from './condition.ts';
 import { durationAdvice, parseDuration } from '../../support/values/index.ts';
-import { actorProblem, linkEndProblem, nodeProblem, type Names } from './nodes.ts';
+import { actorProblem, linkEndProblem, nodeProblem, plainNodeProblem, type Names } from './nodes.ts';
 import { hint } from '../suggest.ts';
 
 /** One step of a script. `event` is a name as `findPending` understands it. */
@@ -128,7 +128,7 @@ function parseExpire([node, timer, ...more]: readonly string[], names: Names): S
     return 'expected a node and a timer, as in "expire n1 election"';
   }
   const fault = { kind: 'expire', node, timer } as Fault as ReleasedFault;
-  return nodeProblem(node, names) ?? { type: 'fault', fault };
+  return plainNodeProblem(node, names) ?? { type: 'fault', fault };
 }
 
 function parseHeal(words: readonly string[]): ScriptStep | string {
