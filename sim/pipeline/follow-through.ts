@@ -1,9 +1,10 @@
 /** After an early warning, searches for the harm that it warns of. */
-import { isEventual, type Violation, type World } from '../engine/index.ts';
+import { isEventual, ModuleError, type Violation, type World } from '../engine/index.ts';
 import { changed, subjectOf, tryChanged, type Subject } from '../load/run/index.ts';
 import { earlyWarningsOf, mayLie, removing, setting } from '../scenario/index.ts';
 import { attack, exploreBatch, isLeaderless, only, worldOf } from '../search/index.ts';
 import type { Found, IsWanted } from '../search/index.ts';
+import { RunError } from '../support/io/index.ts';
 import { followPrepared, followSteps } from '../trace/index.ts';
 import type { Recording } from './record.ts';
 import { search, type SearchOptions } from './search.ts';
@@ -46,7 +47,13 @@ export async function followThrough(
     ...(signal && { signal }),
     ...(isOutOfTime && { isOutOfTime }),
   };
-  const harm = continued(target, first, isWanted) ?? (await search(target, limits)).found;
+  let harm: Found | null = null;
+  try {
+    harm = continued(target, first, isWanted) ?? (await search(target, limits)).found;
+  } catch (error) {
+    // Code that relies on the skipped rule may throw, which must not hide the known failure.
+    if (!(error instanceof RunError || error instanceof ModuleError)) throw error;
+  }
   if (harm === null) return { ...unchanged, runs };
   // The search is repeated by the run that has led here.
   return { target, found: { ...harm, run: first.run, arm: first.arm }, runs };
@@ -81,7 +88,15 @@ function continued(target: Target, first: Found, isWanted: IsWanted): Found | nu
   followSteps(start, first.steps);
   const onward = { ...whole, portfolio: only(attack), makeWorld: (): World => start.fork() };
   const { found } = exploreBatch(onward, 0, CONTINUATIONS, isWanted);
-  return found && { ...found, worldSeed: first.worldSeed, steps: [...first.steps, ...found.steps] };
+  if (found === null) return null;
+  const { worldSeed, steps } = first;
+  const { faultFreeFrom } = found;
+  return {
+    ...found,
+    worldSeed,
+    steps: [...steps, ...found.steps],
+    ...(faultFreeFrom !== undefined && { faultFreeFrom: steps.length + faultFreeFrom }),
+  };
 }
 
 /** The first early warning of `written` that a recorded run breaks. */
