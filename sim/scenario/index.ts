@@ -15,7 +15,7 @@ export { shapeProblems, type Located } from './check/issues.ts';
 export { formatProblems, sortProblems, type Problem } from './check/problems.ts';
 export { LONGEST_TEXT, readSource, type Source } from './check/source.ts';
 export { resolveFaults, statedFaults, type StatedFaults } from './fault-model.ts';
-export { liarsIn, mayLie } from './byzantine.ts';
+export { hasRandomByzantineFaults, liarsIn, mayLie } from './byzantine.ts';
 export {
   checkSource,
   filesNamedIn,

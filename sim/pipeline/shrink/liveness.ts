@@ -2,7 +2,7 @@
 import { timed, World, type FaultAction } from '../../engine/index.ts';
 import { familyOf, PROBE_US, PROBES, PROGRESS, type Fault } from '../../faults/index.ts';
 import { tryChanged, type Subject } from '../../load/run/index.ts';
-import { removing, setting } from '../../scenario/index.ts';
+import { hasRandomByzantineFaults, removing, setting, type Edit } from '../../scenario/index.ts';
 import { UnderSearch } from '../../search/index.ts';
 import { isSameKind, resolvedFault } from '../../search/shrink/index.ts';
 import { followSteps, type Step } from '../../trace/index.ts';
@@ -19,7 +19,7 @@ const FEWEST_EVENTS = 100_000;
  */
 export function asLivenessFailure(found: Failure): Failure | null {
   const { seed, violation, atEnd } = found;
-  const subject = withoutTimeline(found.subject, violation.invariant);
+  const subject = withoutTimeline(found);
   if (subject === null) return null;
   const { steps, world } = replay(found);
   const lastFault = steps.findLastIndex(({ fault }) => fault && fault.kind !== 'request');
@@ -51,15 +51,24 @@ export function asLivenessFailure(found: Failure): Failure | null {
 }
 
 /** Removes the faults, which become steps, and the other invariants, which could fail first. */
-function withoutTimeline(subject: Subject, invariant: string): Subject | null {
+function withoutTimeline({ subject, seed, violation: { invariant } }: Failure): Subject | null {
   const { scenario } = subject;
   const isPartitioned = scenario.network_assumptions.partition_probability > 0;
   return tryChanged(subject, [
     ...withNamedByzantineNodes(scenario),
+    ...withoutRandomLies(subject, seed),
     ...removing('faults', 'random_faults', 'expect'),
     ...(isPartitioned ? setting({ partition_probability: 0 }, 'network_assumptions') : []),
     ...setting({ invariants: [invariant] }),
   ]);
+}
+
+/** `byzantine: true` implies a timeline of random lies. A list of the same nodes does not. */
+function withoutRandomLies(subject: Subject, seed: string): Edit[] {
+  if (!hasRandomByzantineFaults(subject.scenario)) return [];
+  const world = new World(subject.prepare(seed).world, timed);
+  const byzantine = world.nodeIds.filter((_, node) => world.isByzantine(node));
+  return byzantine.length === 0 ? [] : setting({ byzantine }, 'network_assumptions');
 }
 
 /** The run with each fault as it was performed, so that its steps need no timeline. */

@@ -8,7 +8,13 @@ import {
 } from '../../faults/index.ts';
 import { conditionHelp, parseCondition } from './condition.ts';
 import { durationAdvice, parseDuration } from '../../support/values/index.ts';
-import { actorProblem, linkEndProblem, nodeProblem, plainNodeProblem, type Names } from './nodes.ts';
+import {
+  actorProblem,
+  linkEndProblem,
+  nodeProblem,
+  plainNodeProblem,
+  type Names,
+} from './nodes.ts';
 import { hint } from '../suggest.ts';
 
 /** One step of a script. `event` is a name as `findPending` understands it. */

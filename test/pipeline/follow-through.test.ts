@@ -1,0 +1,46 @@
+/** What follows an early warning must neither lose the failure nor leave it unshrinkable. */
+import { expect } from 'vitest';
+import { paperRules, pbft } from '../../protocols/pbft/api.ts';
+import { earlyWarning } from '../../invariants/early-warning.ts';
+import { subject } from '../../sim/load/run/index.ts';
+import { failureOf, find, search } from '../../sim/pipeline/index.ts';
+import { asLivenessFailure } from '../../sim/pipeline/shrink/liveness.ts';
+import * as ledger from '../bench/held-out/ledger.ts';
+import { slow } from '../helpers/slow.ts';
+
+const four = { protocol: './own.ts', cluster_config: { nodes: 4 } };
+
+slow('a warning is reported even if another invariant throws in the states after it', async () => {
+  const facts = { title: 'no request waits', source: 'this test' };
+  const warns = earlyWarning({ ...facts, id: 'ledger/idle' }, ({ queue }: { queue: string[] }) =>
+    queue.length > 0 ? 'has a request' : null,
+  );
+  const relies = earlyWarning(
+    { ...facts, id: 'ledger/relies' },
+    ({ queue }: { queue: string[] }) => {
+      if (queue.length > 0) throw new Error('unreachable');
+      return null;
+    },
+  );
+  const invariants = [warns, { ...relies, isEarlyWarning: false }];
+  const target = { subject: subject(four, { ...ledger, invariants }), seed: '1' };
+  const options = { runs: 64, followsThrough: true, shrink: { budget: 1 } };
+  const { shortest } = await find(target, options);
+  expect(shortest?.failure.violation.invariant).toBe('ledger/idle');
+});
+
+slow('a standstill can be shrunk although the liars are drawn at random', async () => {
+  const stuck = subject(
+    {
+      ...four,
+      network_assumptions: { byzantine: true },
+      workload: { clients: 1 },
+      duration: '2s',
+      invariants: ['pbft/liveness'],
+    },
+    { protocol: pbft({ ...paperRules, mayExecute: () => false }) },
+  );
+  const { found } = await search({ subject: stuck, seed: '1', strategy: 'liveness' }, { runs: 8 });
+  const failure = found && asLivenessFailure(failureOf(stuck, found));
+  expect(failure?.steps).toEqual([]);
+});
