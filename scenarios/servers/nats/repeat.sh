@@ -1,6 +1,6 @@
 #!/usr/bin/env bash
-# Repeats a bug on one real NATS server of 2.10 or later, without Schism. Three of them need strace.
-# Usage: [PORT=24222] bash repeat.sh lost-stream|update|encrypted|old-value|ack|restore [NATS-SERVER]
+# Repeats a bug on one real NATS server of 2.10 or later, without Schism. Some of them need strace.
+# Usage: [PORT=24222] bash repeat.sh lost-stream|lost-consumer|update|encrypted|old-value|ack|restore [NATS-SERVER]
 set -u
 export LC_ALL=C
 server=${2:-nats-server} data=$(mktemp -d) settings=
@@ -34,12 +34,18 @@ show() { receive; echo "$1: $(sed -E 's/"(type|\w*ts)":"[^"]*",//g; s/"config":.
 ask() { printf 'PUB %s r %d\r\n%s\r\n' "$1" ${#2} "$2" >&3; show "$1"; }
 api() { ask "\$JS.API.$1" "${2:-}"; }
 stream='"name":"s","subjects":["a","b"]'
+consumer='{"stream_name":"s","config":{"durable_name":"c","ack_policy":"explicit","ack_wait":500000000}}'
 
 case ${1:-} in
 lost-stream)
   start_doomed meta.sum; api STREAM.CREATE.s "{$stream}"
   restart; api STREAM.CREATE.s "{$stream}"; ask a confirmed
   restart; api STREAM.INFO.s
+  ;;
+lost-consumer)
+  start_doomed obs/c/meta.sum; api STREAM.CREATE.s "{$stream}"; api CONSUMER.DURABLE.CREATE.s.c "$consumer"
+  restart; api CONSUMER.DURABLE.CREATE.s.c "$consumer"
+  restart; api CONSUMER.INFO.s.c
   ;;
 update)
   start; api STREAM.CREATE.s "{$stream}"; ask a confirmed; stop
@@ -60,7 +66,7 @@ old-value)
   ;;
 ack)
   start; api STREAM.CREATE.s "{$stream}"; ask a once
-  api CONSUMER.DURABLE.CREATE.s.c '{"stream_name":"s","config":{"durable_name":"c","ack_policy":"explicit","ack_wait":500000000}}'
+  api CONSUMER.DURABLE.CREATE.s.c "$consumer"
   api CONSUMER.MSG.NEXT.s.c; ask "${words[3]}" +ACK
   restart; api CONSUMER.MSG.NEXT.s.c
   ;;

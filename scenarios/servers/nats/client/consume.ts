@@ -81,7 +81,7 @@ function deliveriesIn(stream: Stream, frames: readonly Frame[]): (Delivery & Fra
 export async function pull(
   stream: Stream,
   consumer: Consumer,
-  batch = pick([1, 3, 10]),
+  batch = pick<number>([1, 3, 10]),
   answers = ['+ACK', '+ACK', '+ACK', '+ACK', '+TERM', '-NAK', '+WPI', ''],
 ): Promise<number> {
   const [link, span] = [anyLink(), begin()];
