@@ -89,7 +89,10 @@ export function quietUntil(world: World, { forUs }: FaultFreePhase): number {
 export function passTime(world: World, phase: FaultFreePhase, id: string): Violation | null {
   // A fault that a step has scheduled, such as the kill after a stop, would never be ended.
   let isFaultPending = false;
-  world.schedule.each(({ kind }) => (isFaultPending ||= kind === EventKind.fault));
+  world.schedule.each(({ kind, payload }) => {
+    // A single lie needs no end.
+    isFaultPending ||= kind === EventKind.fault && (payload as FaultAction).kind !== 'lie';
+  });
   if (isFaultPending) return null;
   const perform = (fault: FaultAction) =>
     world.violation ?? world.perform(world.scheduleFault(world.now, fault));

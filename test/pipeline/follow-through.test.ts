@@ -2,8 +2,15 @@
 import { expect } from 'vitest';
 import { paperRules, pbft } from '../../protocols/pbft/api.ts';
 import { earlyWarning } from '../../invariants/early-warning.ts';
+import type { World } from '../../sim/engine/index.ts';
 import { subject } from '../../sim/load/run/index.ts';
-import { failureOf, find, search } from '../../sim/pipeline/index.ts';
+import {
+  failureOf,
+  find,
+  search,
+  shrinkRequestOf,
+  type Failure,
+} from '../../sim/pipeline/index.ts';
 import { asLivenessFailure } from '../../sim/pipeline/shrink/liveness.ts';
 import * as ledger from '../bench/held-out/ledger.ts';
 import { slow } from '../helpers/slow.ts';
@@ -29,7 +36,7 @@ slow('a warning is reported even if another invariant throws in the states after
   expect(shortest?.failure.violation.invariant).toBe('ledger/idle');
 });
 
-slow('a standstill can be shrunk although the liars are drawn at random', async () => {
+slow('a standstill can be shrunk although Byzantine nodes are drawn at random', async () => {
   const stuck = subject(
     {
       ...four,
@@ -43,4 +50,10 @@ slow('a standstill can be shrunk although the liars are drawn at random', async 
   const { found } = await search({ subject: stuck, seed: '1', strategy: 'liveness' }, { runs: 8 });
   const failure = found && asLivenessFailure(failureOf(stuck, found));
   expect(failure?.steps).toEqual([]);
+
+  // An untimed run ignores active behaviours, so its timed replay leaves their lies pending.
+  const { makeWorld, variant, settle } = shrinkRequestOf(failure as Failure);
+  const world = makeWorld(variant) as World;
+  world.scheduleFault(0, { kind: 'lie', how: 'silent', message: 'n2<-n1 Commit', silence: true });
+  expect(settle?.(world)?.invariant).toBe('pbft/liveness');
 });
