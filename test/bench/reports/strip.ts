@@ -1,8 +1,8 @@
 /** Writes a pair's wrong program as its author would have it: without switch, fix or comment. */
 import { mkdirSync, readFileSync, writeFileSync } from 'node:fs';
 import { dirname, join } from 'node:path';
-import { format, type ParserOptions } from 'prettier';
-import { parsers } from 'prettier/plugins/typescript';
+import { format } from 'oxfmt';
+import { parseSync } from 'vite';
 
 /** A node of an ESTree syntax tree. */
 interface Syntax {
@@ -16,9 +16,9 @@ const isSyntax = (value: unknown): value is Syntax =>
 
 /** Replaces `fixed()` and `mistake(name)` by their values, and drops what then cannot run. */
 export async function withoutSwitch(source: string, mistake: string): Promise<string> {
-  const parse = (text: string): Syntax => parsers.typescript.parse(text, {} as ParserOptions);
-  const text = (parse(source)['comments'] as Syntax[]).reduceRight(
-    (rest, { range }) => rest.slice(0, range[0]) + rest.slice(range[1]).replace(/^\n/, ''),
+  const parse = (text: string) => parseSync('a.ts', text, { range: true, preserveParens: false });
+  const text = parse(source).comments.reduceRight(
+    (rest, { start, end }) => rest.slice(0, start) + rest.slice(end).replace(/^\n/, ''),
     source,
   );
 
@@ -62,11 +62,10 @@ export async function withoutSwitch(source: string, mistake: string): Promise<st
     return left + text.slice(at, node.range[1]);
   }
 
-  return format(String(fold(parse(text))), {
-    parser: 'typescript',
-    singleQuote: true,
-    printWidth: 100,
-  });
+  const left = String(fold(parse(text).program as unknown as Syntax));
+  const { code, errors } = await format('a.ts', left, { singleQuote: true, printWidth: 100 });
+  if (errors.length > 0) throw new Error(errors[0]?.message);
+  return code;
 }
 
 /** Copies `files`, and those that they import by relative paths, from one folder to another. */
