@@ -9,7 +9,10 @@ import type { CheckOptions, CheckResult } from './result.ts';
 
 /** Terry et al., "Session guarantees for weakly consistent replicated data", 1994. */
 export type SessionGuarantee =
-  'read-your-writes' | 'monotonic-reads' | 'monotonic-writes' | 'writes-follow-reads';
+  | 'read-your-writes'
+  | 'monotonic-reads'
+  | 'monotonic-writes'
+  | 'writes-follow-reads';
 
 export const sessionGuarantees: readonly SessionGuarantee[] = [
   'read-your-writes',

@@ -69,7 +69,14 @@ export interface Confirmed extends RequestId {
 }
 
 export type ChainMessage =
-  Forward | Stored | Gap | Alive | Configure | CaughtUp | Confirm | Confirmed;
+  | Forward
+  | Stored
+  | Gap
+  | Alive
+  | Configure
+  | CaughtUp
+  | Confirm
+  | Confirmed;
 
 /** `alive` sends a heartbeat. `suspect` fires when the master has not heard from its key's node. */
 export type ChainTimer = 'alive' | 'suspect';

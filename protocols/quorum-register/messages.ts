@@ -59,7 +59,13 @@ export interface Repair {
 }
 
 export type RegisterMessage =
-  Query | QueryReply | Propagate | PropagateReply | Digest | Difference | Repair;
+  | Query
+  | QueryReply
+  | Propagate
+  | PropagateReply
+  | Digest
+  | Difference
+  | Repair;
 
 export type RegisterTimer = 'resend' | 'anti-entropy';
 

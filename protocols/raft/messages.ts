@@ -133,7 +133,13 @@ export type RaftMessage =
   | ReadIndexReply;
 
 export type RaftTimer =
-  'election' | 'heartbeat' | 'quorum' | 'batch' | 'transfer' | 'read' | 'apply';
+  | 'election'
+  | 'heartbeat'
+  | 'quorum'
+  | 'batch'
+  | 'transfer'
+  | 'read'
+  | 'apply';
 
 export type RaftEffects = Effects<RaftMessage, RaftTimer>;
 

@@ -56,7 +56,13 @@ export interface Promote extends Fenced {
 }
 
 export type ReplicationMessage =
-  Replicate | Acknowledge | Missing | Stale | NewView | PromiseView | Promote;
+  | Replicate
+  | Acknowledge
+  | Missing
+  | Stale
+  | NewView
+  | PromiseView
+  | Promote;
 
 /**
  * `failover` fires when the primary has been silent, and `fallback` when the backups have been.

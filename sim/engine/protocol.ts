@@ -69,7 +69,8 @@ export interface Request extends RequestId {
  * set if the response may still be undone. Its value is the epoch in which the request ran.
  */
 export type Response = { readonly hint?: NodeId; readonly provisional?: number } & (
-  { readonly type: 'ok'; readonly value: Plain } | { readonly type: 'error'; readonly code: string }
+  | { readonly type: 'ok'; readonly value: Plain }
+  | { readonly type: 'error'; readonly code: string }
 );
 
 /**

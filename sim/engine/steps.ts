@@ -3,7 +3,12 @@ import type { AnyProtocol } from './protocol.ts';
 
 /** The codes of sim/load/run/reasons.ts that can end a run. */
 export type StopCode =
-  'not-simulated' | 'limit' | 'storm' | 'not-started' | 'not-supported' | 'not-deterministic';
+  | 'not-simulated'
+  | 'limit'
+  | 'storm'
+  | 'not-started'
+  | 'not-supported'
+  | 'not-deterministic';
 
 /** A limit of Schism ends the run. That is neither a violation nor a pass. */
 export class NotSimulatedError extends Error {

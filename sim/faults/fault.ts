@@ -245,7 +245,12 @@ export type HealFault = {
 type EndFault = {
   readonly kind: 'end';
   readonly what:
-    PartitionFault['kind'] | MessageFault['kind'] | 'dns' | 'disk' | 'clock-step' | 'byzantine';
+    | PartitionFault['kind']
+    | MessageFault['kind']
+    | 'dns'
+    | 'disk'
+    | 'clock-step'
+    | 'byzantine';
   readonly fault: PartitionFault | MessageFault | DnsFault | DiskFault | NodeFault | ByzantineFault;
 };
 

@@ -5,7 +5,13 @@
  * whole number beyond 2^53 is a bigint.
  */
 export type Value =
-  null | boolean | number | bigint | string | readonly Value[] | { readonly [name: string]: Value };
+  | null
+  | boolean
+  | number
+  | bigint
+  | string
+  | readonly Value[]
+  | { readonly [name: string]: Value };
 
 /** A read-write register, or (with keys) a map of them. A missing key names the one register. */
 export type RegisterInput =
@@ -48,7 +54,8 @@ export type SetOutput = boolean | null | readonly Value[];
 
 /** A FIFO or unordered queue. `dequeue` returns null if it is empty. */
 export type QueueInput =
-  { readonly type: 'enqueue'; readonly value: Value } | { readonly type: 'dequeue' };
+  | { readonly type: 'enqueue'; readonly value: Value }
+  | { readonly type: 'dequeue' };
 export type QueueOutput = Value;
 
 /**

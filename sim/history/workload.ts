@@ -10,7 +10,12 @@ import { defaultRegister, Registers } from './workloads/registers.ts';
 import type { MapConfig, RegisterConfig } from './workloads/registers.ts';
 
 export type OperationsConfig =
-  RegisterConfig | MapConfig | AppendConfig | CounterConfig | ListAppendConfig | BankConfig;
+  | RegisterConfig
+  | MapConfig
+  | AppendConfig
+  | CounterConfig
+  | ListAppendConfig
+  | BankConfig;
 
 export type WorkloadConfig = {
   readonly clients: number;

@@ -12,7 +12,8 @@ interface LockState {
 }
 
 type LockMessage =
-  { readonly type: 'Acquire' } | { readonly type: 'Grant' | 'Release'; readonly loan: number };
+  | { readonly type: 'Acquire' }
+  | { readonly type: 'Grant' | 'Release'; readonly loan: number };
 type LockTimer = 'want' | 'done' | 'lease';
 
 /** `lease`: n1 takes the lock back after 500 ms, whether or not the holder knows. */

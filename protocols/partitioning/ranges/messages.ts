@@ -53,7 +53,14 @@ interface Load {
 }
 
 export type RangeMessage =
-  Forward | Forwarded | Misrouted | Transfer | Transferred | Activate | Load | HostMessage;
+  | Forward
+  | Forwarded
+  | Misrouted
+  | Transfer
+  | Transferred
+  | Activate
+  | Load
+  | HostMessage;
 
 export type RangeTimer = 'tick' | 'balance' | HostTimer;
 

@@ -94,7 +94,14 @@ type Need = (typeof needs)[number];
 
 /** The groups of faults in a random plan, besides partitions and Byzantine faults. */
 export type PlanPart =
-  'crashes' | 'pauses' | 'clocks' | 'messages' | 'disks' | 'kills' | 'connections' | 'upgrades';
+  | 'crashes'
+  | 'pauses'
+  | 'clocks'
+  | 'messages'
+  | 'disks'
+  | 'kills'
+  | 'connections'
+  | 'upgrades';
 
 export interface Lasting {
   readonly fault: Fault;

@@ -16,7 +16,9 @@ export interface PoolOptions {
 
 /** The first message to a worker is the manifest; all others are jobs. */
 export type WorkerReply =
-  JobResult | { readonly type: 'alive' } | { readonly type: 'refused'; readonly why: string };
+  | JobResult
+  | { readonly type: 'alive' }
+  | { readonly type: 'refused'; readonly why: string };
 
 /** Extra time for loading a scenario, which may include bundling programs. */
 const LOADING_MS = 120_000;

@@ -89,7 +89,9 @@ export interface SimulateOptions<Name extends string = string> {
    * `{ split_writes: false }` sets a single one.
    */
   readonly machine?:
-    'harsh' | 'mild' | { readonly [Behaviour in MachineBehaviour | 'linux']?: boolean };
+    | 'harsh'
+    | 'mild'
+    | { readonly [Behaviour in MachineBehaviour | 'linux']?: boolean };
   /**
    * A file or a command that runs once, with the variables of the first service: `'npm run
    * migrate'`. Every run starts from the databases and files that it leaves.

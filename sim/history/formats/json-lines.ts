@@ -137,7 +137,8 @@ function asEvent(operation: Operation, index: number): LogEvent {
   const input = operation.input as Record<string, unknown>;
   const isReported = operation.outcome === 'ok';
   const value = (input['type'] === 'txn' && !isReported ? input['ops'] : operation.output) as
-    Value | undefined;
+    | Value
+    | undefined;
   return {
     line: index + 1,
     process: operation.client,

@@ -4,7 +4,12 @@
  * The part of the advice that a reason explains. `alternative` is an option that was not chosen.
  */
 export type Decides =
-  'situation' | 'protocol' | 'quorum_size' | 'timeout_ms' | 'heartbeat_ms' | 'alternative';
+  | 'situation'
+  | 'protocol'
+  | 'quorum_size'
+  | 'timeout_ms'
+  | 'heartbeat_ms'
+  | 'alternative';
 
 /** One entry of the rationale. */
 export interface Reason {

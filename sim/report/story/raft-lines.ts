@@ -8,7 +8,14 @@ export const RAFT_FIELDS = ['role', 'term', 'commitIndex', 'lastApplied', 'log',
 
 interface Change {
   readonly verb:
-    'starts' | 'leads' | 'follows' | 'stands' | 'drops' | 'appends' | 'commits' | 'compacts';
+    | 'starts'
+    | 'leads'
+    | 'follows'
+    | 'stands'
+    | 'drops'
+    | 'appends'
+    | 'commits'
+    | 'compacts';
   readonly text: string;
   /** The first and last index of the entries that it is about. */
   readonly entries?: readonly [number, number];

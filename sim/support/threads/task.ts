@@ -26,4 +26,5 @@ export interface WorkerData {
 
 /** A part that threw has no result. */
 export type Reply<Result> =
-  { readonly index: number; readonly result: Result } | { readonly index: number };
+  | { readonly index: number; readonly result: Result }
+  | { readonly index: number };

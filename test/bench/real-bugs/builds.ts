@@ -6,7 +6,8 @@ import { join } from 'node:path';
 
 /** `file`: the executable within the package. */
 export type Build = { readonly file: string } & (
-  { readonly conda: string } | { readonly debian: string; readonly package: string }
+  | { readonly conda: string }
+  | { readonly debian: string; readonly package: string }
 );
 
 const KEYS = '/usr/share/keyrings/debian-archive-keyring.gpg';

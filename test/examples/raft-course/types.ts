@@ -68,7 +68,11 @@ export interface InstallSnapshot {
 }
 
 export type Message =
-  RequestVote | RequestVoteReply | AppendEntries | AppendEntriesReply | InstallSnapshot;
+  | RequestVote
+  | RequestVoteReply
+  | AppendEntries
+  | AppendEntriesReply
+  | InstallSnapshot;
 
 export interface Saved {
   readonly currentTerm: number;

@@ -34,48 +34,38 @@ describe.each(backends)('on %s', (_name, backend) => {
   });
 
   // These two mostly wait for reports of progress.
-  test.concurrent(
-    'a SIGKILL after each report loses nothing reported, and changes nothing',
-    async () => {
-      const folder = project();
-      let done = 0;
-      for (const args of amount([start, resume], [start, resume, resume])) {
-        const campaign = schism(folder, `${args} --jobs 1`, 'export NAP=50');
-        await until(() => campaign.lines('progress').some(({ runs }) => runs > done));
-        campaign.child.kill('SIGKILL');
-        expect(await campaign.code).toBe(null);
-        const { runs, findings, state } = await schism(folder, 'campaign status --json').result();
-        done = runs;
-        expect(state).toBe('stopped');
-        expect(runs).toBeGreaterThanOrEqual(campaign.lines('progress').at(-1)?.runs ?? 0);
-        for (const { id } of campaign.lines('finding'))
-          expect(findings.map((one) => one.id)).toContain(id);
-      }
-      expect(answerOf(await schism(folder, resume).result())).toEqual(expected);
-    },
-  );
+  test.concurrent('a SIGKILL after each report loses nothing reported, and changes nothing', async () => {
+    const folder = project();
+    let done = 0;
+    for (const args of amount([start, resume], [start, resume, resume])) {
+      const campaign = schism(folder, `${args} --jobs 1`, 'export NAP=50');
+      await until(() => campaign.lines('progress').some(({ runs }) => runs > done));
+      campaign.child.kill('SIGKILL');
+      expect(await campaign.code).toBe(null);
+      const { runs, findings, state } = await schism(folder, 'campaign status --json').result();
+      done = runs;
+      expect(state).toBe('stopped');
+      expect(runs).toBeGreaterThanOrEqual(campaign.lines('progress').at(-1)?.runs ?? 0);
+      for (const { id } of campaign.lines('finding'))
+        expect(findings.map((one) => one.id)).toContain(id);
+    }
+    expect(answerOf(await schism(folder, resume).result())).toEqual(expected);
+  });
 
-  test.concurrent(
-    'it serves metrics and holds its lock; Ctrl-C ends it with a report',
-    async () => {
-      const [folder, port] = [project(), await freePort()];
-      const campaign = schism(
-        folder,
-        `${start} --runs 1000000000 --metrics ${port}`,
-        'export NAP=2',
-      );
-      await until(() => campaign.lines('progress').some((one) => one.runs > 0 && one.workers > 0));
-      const text = await (await fetch(`http://127.0.0.1:${port}/metrics`)).text();
-      expect(parse(text).map(({ name }) => name)).toContain('schism_campaign_lag_seconds');
-      expect(text).toMatch(/runs_total\S+ [1-9].*_workers\S+ 2\n/s);
-      const second = schism(folder, resume);
-      expect([await second.code, second.said.out]).toEqual([2, expect.stringContaining('in use')]);
-      campaign.child.kill('SIGINT');
-      expect(await campaign.code).toBe(130);
-      const { report } = await campaign.result();
-      expect(readFileSync(join(folder, report), 'utf8')).toContain('is not finished');
-    },
-  );
+  test.concurrent('it serves metrics and holds its lock; Ctrl-C ends it with a report', async () => {
+    const [folder, port] = [project(), await freePort()];
+    const campaign = schism(folder, `${start} --runs 1000000000 --metrics ${port}`, 'export NAP=2');
+    await until(() => campaign.lines('progress').some((one) => one.runs > 0 && one.workers > 0));
+    const text = await (await fetch(`http://127.0.0.1:${port}/metrics`)).text();
+    expect(parse(text).map(({ name }) => name)).toContain('schism_campaign_lag_seconds');
+    expect(text).toMatch(/runs_total\S+ [1-9].*_workers\S+ 2\n/s);
+    const second = schism(folder, resume);
+    expect([await second.code, second.said.out]).toEqual([2, expect.stringContaining('in use')]);
+    campaign.child.kill('SIGINT');
+    expect(await campaign.code).toBe(130);
+    const { report } = await campaign.result();
+    expect(readFileSync(join(folder, report), 'utf8')).toContain('is not finished');
+  });
 
   ofStore('a full disk stops the campaign, and it resumes when there is space', async () => {
     const folder = project();

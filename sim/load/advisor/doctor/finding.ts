@@ -19,7 +19,13 @@ export interface Remedy {
 export interface Finding {
   /** `cause` appears only if the original run has a violation. */
   readonly name:
-    'quorum' | 'clocks' | 'partition' | 'fencing' | 'idempotency' | 'recovery' | 'cause';
+    | 'quorum'
+    | 'clocks'
+    | 'partition'
+    | 'fencing'
+    | 'idempotency'
+    | 'recovery'
+    | 'cause';
   /** The check's heading in the output. */
   readonly question: string;
   readonly answer: Answer;

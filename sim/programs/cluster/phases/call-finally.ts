@@ -16,7 +16,15 @@ import { strict, viewOf, type StandInView } from './views.ts';
 
 /** TypeScript cannot know the names in a Compose file. These need no check for `undefined`. */
 type UsualName =
-  'postgres' | 'db' | 'database' | 'redis' | 'cache' | 'maildev' | 'mailhog' | 'mailpit' | 'minio';
+  | 'postgres'
+  | 'db'
+  | 'database'
+  | 'redis'
+  | 'cache'
+  | 'maildev'
+  | 'mailhog'
+  | 'mailpit'
+  | 'minio';
 
 /** Like parsed JSON, a noted value is untyped. */
 type Noted = ReturnType<typeof JSON.parse>;

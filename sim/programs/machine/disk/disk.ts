@@ -36,7 +36,8 @@ export interface Inode {
   readonly reserved?: readonly (readonly [first: number, end: number])[];
   /** Of a file: what the fault `corrupt` has done to it, from byte `at` on. */
   readonly damage?:
-    { readonly at: number; readonly before: Content; readonly after: Content } | undefined;
+    | { readonly at: number; readonly before: Content; readonly after: Content }
+    | undefined;
   /** Set in a file system that is only in memory, such as /dev/shm: the inode of its root. */
   readonly tmpfs?: number | undefined;
   /** Of a file: the last rename by which it replaced another, and its content at that time. */

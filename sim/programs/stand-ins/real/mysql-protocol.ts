@@ -2,7 +2,8 @@
 
 type Row = Record<string, unknown>;
 export type Result =
-  { readonly rows: Row[]; readonly changed?: number } | { readonly error: string };
+  | { readonly rows: Row[]; readonly changed?: number }
+  | { readonly error: string };
 
 const [OK, NULL, EOF, ERROR] = [0, 0xfb, 0xfe, 0xff];
 // prettier-ignore

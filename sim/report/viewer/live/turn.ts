@@ -8,7 +8,9 @@ export interface Turn {
    * has another content; or the step cannot happen.
    */
   readonly differs:
-    'effect' | { readonly message: string; readonly words: readonly string[] } | 'step';
+    | 'effect'
+    | { readonly message: string; readonly words: readonly string[] }
+    | 'step';
 }
 
 /** Null if the runs differ only in what no node has shown yet, such as a disk. */

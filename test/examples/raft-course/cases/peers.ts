@@ -7,7 +7,8 @@ export const [b, c, d, e] = ['b:7001', 'c:7002', 'd:7003', 'e:7004'] as const;
 export const clients = ['client:7005', 'client:7006', 'client:7007'] as const;
 
 type Received =
-  Message | { readonly type: 'Answer'; readonly sequence: number; readonly counter: number };
+  | Message
+  | { readonly type: 'Answer'; readonly sequence: number; readonly counter: number };
 type Of<Type> = Extract<Received, { type: Type }>;
 
 const unread = new Map<string, Received[]>();
