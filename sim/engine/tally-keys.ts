@@ -13,10 +13,11 @@ export type TallyName =
  * Counted by a second word: `fault KIND`, `missed KIND` (it hit no node), `entry INDEX` (of the
  * timeline), `operation OUTCOME`, `open ID` (runs that left an invariant untested), and so on.
  * `coded raft`: runs in which Raft's five invariants were on. `lacks raft term`: a term was lost.
+ * `coded exit CAUSE`: a server's own exits. The list is released, so it gets no further word.
  */
 export type TallyGroup =
   | ('fault' | 'missed' | 'entry' | 'operation' | 'open' | 'engine' | 'inconclusive')
   | ('status' | 'unanswered' | 'silent' | 'late' | 'read' | 'shown' | 'unnoted' | 'lacks')
-  | ('coded' | 'unfit' | 'malformed' | 'unreached' | 'early' | 'exit');
+  | ('coded' | 'unfit' | 'malformed' | 'unreached' | 'early');
 
 export type TallyKey = TallyName | `${TallyGroup} ${string}`;

@@ -245,10 +245,7 @@ export type HealFault = {
 type EndFault = {
   readonly kind: 'end';
   readonly what:
-    | PartitionFault['kind']
-    | MessageFault['kind']
-    | 'dns'
-    | 'disk'
+    | (PartitionFault | MessageFault | DnsFault | DiskFault)['kind']
     | 'clock-step'
     | 'byzantine';
   readonly fault: PartitionFault | MessageFault | DnsFault | DiskFault | NodeFault | ByzantineFault;

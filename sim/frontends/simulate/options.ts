@@ -5,21 +5,18 @@ import { strategiesWithinModel } from '../../pipeline/index.ts';
 import type { Describe, ClientTools, Finally, FinalTools } from '../../programs/cluster/index.ts';
 import type { RuleTime, Shown, TimedRule } from '../../programs/cluster/index.ts';
 import { standIns, type StandIn } from '../../programs/stand-ins/index.ts';
+import { composeConfig, consistencyRequirement, machineConfig } from '../../scenario/index.ts';
 import {
-  consistencyRequirement,
-  machineConfig,
   programConfig,
   programs,
   resolveFaults,
   shapeProblems,
   statedFaults,
 } from '../../scenario/index.ts';
-import { setupCommand } from '../../scenario/index.ts';
 import { clientCount, phaseProblems, USUAL_FAULTS, withClients } from '../../scenario/index.ts';
 import type { Located, ProgramsConfig, ScenarioInput, StatedFaults } from '../../scenario/index.ts';
-import type { MachineBehaviour, MachineConfig } from '../../scenario/index.ts';
-import { serviceChecks, type ServiceCheck } from '../../scenario/index.ts';
-import { composeConfig, type ComposeConfig } from '../../scenario/index.ts';
+import { serviceChecks, setupCommand, type ServiceCheck } from '../../scenario/index.ts';
+import type { ComposeConfig, MachineBehaviour, MachineConfig } from '../../scenario/index.ts';
 import { duration } from '../../support/values/index.ts';
 import { ClientSource } from './client-source.ts';
 import { SimulationError } from './error.ts';

@@ -28,7 +28,7 @@ export interface Covered {
 export function coveredBy(tally: Readonly<Tally>, newStates: boolean | null = null): Covered {
   const engines = Object.keys(countsOf(tally, 'engine'));
   const requests = countsOf(tally, 'status');
-  const serverExits = countsOf(tally, 'exit');
+  const serverExits = countsOf(tally, 'coded exit');
   const untested = untestedIn(tally);
   return {
     runs: tally['runs'] ?? 0,

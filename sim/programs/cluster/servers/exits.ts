@@ -76,7 +76,8 @@ export function excuseOf(logged: Logged): Excuse | null {
 export const exitCounts = (world: World): (readonly [TallyKey, number])[] =>
   exitsIn(world).map((one) => {
     const [{ program, text }, excuse] = [one.exit, excuseOf(one)];
-    return [`exit ${program} ${withoutNumbers(text)}${excuse === null ? '' : ` (${excuse})`}`, 1];
+    const cause = withoutNumbers(text) + (excuse === null ? '' : ` (${excuse})`);
+    return [`coded exit ${program} ${cause}`, 1];
   });
 
 /** The witness keeps a shrink from turning one crash into another. */
