@@ -34,7 +34,7 @@ describe.each(backends)('on %s', (_name, backend) => {
   });
 
   // These two mostly wait for reports of progress.
-  test.concurrent('a SIGKILL after each report loses nothing reported, and changes nothing', async () => {
+  test.concurrent('a SIGKILL after each report loses and changes nothing', async () => {
     const folder = project();
     let done = 0;
     for (const args of amount([start, resume], [start, resume, resume])) {
@@ -52,7 +52,7 @@ describe.each(backends)('on %s', (_name, backend) => {
     expect(answerOf(await schism(folder, resume).result())).toEqual(expected);
   });
 
-  test.concurrent('it serves metrics and holds its lock; Ctrl-C ends it with a report', async () => {
+  test.concurrent('it serves metrics and holds its lock; Ctrl-C gives a report', async () => {
     const [folder, port] = [project(), await freePort()];
     const campaign = schism(folder, `${start} --runs 1000000000 --metrics ${port}`, 'export NAP=2');
     await until(() => campaign.lines('progress').some((one) => one.runs > 0 && one.workers > 0));
