@@ -185,10 +185,7 @@ const waits: Record<(typeof LIVENESS)[number], Case> = {
   'members-serve': (s, wrong) =>
     s.after(2000).call('Range', { key: 'd', serializable: wrong }, at(4)),
   'watches-catch-up': (s, wrong) => s.watched(FROM_2, wrong ? [a] : [a, b, c, leased]),
-  'leases-expire': (s, wrong) =>
-    s
-      .after(7000)
-      .call('Range', { key: 'd' }, { header: { revision: 4, raft_term: wrong ? 0 : 3 } }),
+  'leases-expire': (s, wrong) => s.after(wrong ? 3100 : 2900).call('Range', { key: 'd' }, at(4)),
 };
 
 test.each(LIVENESS)('%s', (rule) => {

@@ -1,6 +1,6 @@
 /** The workload. Schism calls it twice a second, and a shrink removes the calls that are not needed. */
 import { audit, history } from './cluster.ts';
-import { Draw, uses } from './draw.ts';
+import { Draw, refuseUnknownFeatures, uses } from './draw.ts';
 import { OPERATIONS } from './operations.ts';
 
 const [ROUND_MS, AUDIT_MS] = [500, 1000];
@@ -8,6 +8,7 @@ const [ROUND_MS, AUDIT_MS] = [500, 1000];
 const mix = Object.entries(OPERATIONS)
   .filter(([name, { share }]) => uses(name, share))
   .flatMap(([, { weight, run }]) => Array.from({ length: weight }, () => run));
+refuseUnknownFeatures();
 const perRound = new Draw().of([3, 6, 12]);
 
 audit();

@@ -2,11 +2,21 @@
 import { ALL, TARGETS, type Compare, type Op, type Request } from './api.ts';
 import { history, members } from './cluster.ts';
 
-const [only, without] = ['ONLY', 'WITHOUT'].map((name) => process.env[name]?.split(','));
+const [only, without] = ['ONLY', 'WITHOUT'].map((name) => process.env[name]?.match(/[\w-]+/g));
+const features: string[] = [];
 
 /** Whether this run uses a feature. With fewer in a run, each of them goes deeper. */
-export const uses = (name: string, share = 0.5): boolean =>
-  only?.includes(name) ?? (Math.random() < share && !without?.includes(name));
+export function uses(name: string, share = 0.5): boolean {
+  features.push(name);
+  return only?.includes(name) ?? (Math.random() < share && !without?.includes(name));
+}
+
+/** Call it after the last `uses`. */
+export function refuseUnknownFeatures(): void {
+  const unknown = [...(only ?? []), ...(without ?? [])].find((name) => !features.includes(name));
+  if (unknown !== undefined)
+    throw new Error(`ONLY or WITHOUT has ${unknown}; expected some of ${features.join(', ')}`);
+}
 
 const KEYS = 'abcdefgh'.slice(0, uses('many-keys') ? 8 : 3).split('');
 const HAS = {

@@ -1,8 +1,9 @@
 #!/usr/bin/env bash
-# Repeats a bug on one real etcd, without Schism. It needs curl, and the ports PORT and PORT + 1.
-# Usage: bash repeat.sh refused-write|equal-hashes|watch-resumable|watch-bookmarkable|no-crash [ETCD]
+# Repeats a bug on one real etcd, without Schism. It needs curl, strace for the last, and the ports PORT and PORT + 1.
+# Usage: bash repeat.sh refused-write|equal-hashes|watch-resumable|watch-bookmarkable|no-crash|revisions-grow [ETCD]
 set -u
-etcd=${2:-etcd} url=http://127.0.0.1:${PORT:=23790} data=$(mktemp -d)
+if (: <>"/dev/tcp/127.0.0.1/${PORT:=23790}") 2>/dev/null; then echo "port $PORT is in use: set PORT" && exit 2; fi
+etcd=${2:-etcd} url=http://127.0.0.1:$PORT data=$(mktemp -d)
 trap 'stop; rm -r "$data"' EXIT
 
 post() { curl -sN -m 2 "$url/v3/$1" -d "$2" | sed -E 's/"(cluster|member)_id":"[0-9]+",//g' | grep .; }
@@ -27,6 +28,7 @@ refused-write)
   ;;
 equal-hashes)
   start --experimental-compaction-batch-limit 1 && puts 30 && post kv/deleterange "{$a}"
+  post maintenance/hashkv '{}' | grep -q hash || { echo 'This build has no HashKV over HTTP; 3.5.30 has.' && exit 2; }
   puts 1 && post kv/deleterange "{$a}" && post kv/compaction '{"revision":33}'
   echo 'The hashes during and after the compaction should be equal:'
   for _ in 1 2; do post maintenance/hashkv '{"revision":34}' && sleep 1; done
@@ -49,6 +51,16 @@ no-crash)
   prlimit --pid "$pid" --fsize=unlimited: && puts 1
   echo 'The defragmentation has failed, and etcd should still answer:'
   post kv/range "{$a}" || grep -a -A9 '^panic' "$data/log"
+  ;;
+revisions-grow)
+  start --backend-batch-interval 10s
+  # strace delays the write to the log, so that the kill comes first.
+  strace -qq -f -o /dev/null -p "$pid" -P "$data"/etcd/member/wal/*.wal -e inject=write:delay_enter=4s 2>&1 |
+    grep -v "delayed wait" &
+  sleep 1 && post kv/put "{$a}" || echo 'no reply'
+  echo 'If the put was confirmed, the key should exist after a kill:'
+  stop
+  start && post kv/range "{$a}"
   ;;
 *) trap - EXIT && rmdir "$data" && sed -n 3p "$0" && exit 2 ;;
 esac

@@ -3,19 +3,20 @@
 # Usage: [PORT=24222] bash repeat.sh lost-stream|lost-consumer|update|encrypted|old-value|ack|restore [NATS-SERVER]
 set -u
 export LC_ALL=C
+if (: <>"/dev/tcp/127.0.0.1/${PORT:=24222}") 2>/dev/null; then echo "port $PORT is in use: set PORT"; exit 2; fi
 server=${2:-nats-server} data=$(mktemp -d) settings=
 trap 'stop; rm -r "$data"' EXIT
 
 stop() { kill -9 "$(<"$data/pid")"; wait; } 2>/dev/null
 start() {
   echo "jetstream { store_dir: \"$data\", sync_interval: always $settings }" >"$data/conf"
-  { "$@" "$server" -a 127.0.0.1 -p "${PORT:-24222}" -c "$data/conf" -P "$data/pid"; true; } 2>/dev/null &
+  { "$@" "$server" -a 127.0.0.1 -p "$PORT" -c "$data/conf" -P "$data/pid"; true; } 2>/dev/null &
   for _ in {1..50}; do
-    { exec 3<>"/dev/tcp/127.0.0.1/${PORT:-24222}"; } 2>/dev/null &&
+    { exec 3<>"/dev/tcp/127.0.0.1/$PORT"; } 2>/dev/null &&
       printf 'CONNECT {"verbose":false,"headers":true}\r\nSUB r 1\r\n' >&3 && return
     sleep 0.1
   done
-  echo "$server does not start" && exit 1
+  echo "$server does not start: is it 2.10 or later${1:+, and does $1 work here}?" && exit 1
 }
 restart() { stop; echo '-- killed and restarted'; start; }
 # The server is killed when it is about to write this file of the stream.

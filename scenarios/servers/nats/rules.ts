@@ -7,7 +7,7 @@ type Rule = Rules[string];
 const unbroken =
   (name: string): Rule =>
   ({ app = [] }) =>
-    (app[0]?.[name] as string | undefined) ?? true;
+    (app[0]?.['breaches'] as Record<string, string> | undefined)?.[name] ?? true;
 
 const settled =
   (name: string): Rule =>

@@ -36,13 +36,23 @@ export async function realBugsBench({
       const isDone = (findings: readonly Finding[]) => own.every((bug) => findingOf(bug, findings));
       const plan = { scenario, bin: executableOf(build), seconds: parseInt(time), isDone };
       const bySeed: Finding[][] = [];
+      let undecided = 0;
       for (const seed of seeds.split(',')) {
         const out = `out/real-bugs/${title.replaceAll(/\W+/g, '-')}-${seed}`;
         const { findings, ...rest } = await searchOn({ ...plan, seed, out, sought: own });
         const rules = findings.map(({ violation }) => violation.invariant).join(' ');
         searches[`${title}, seed ${seed}`] = { ...rest, rules };
         bySeed.push(findings);
+        if (rest.runs === 0 || rest.inconclusive.length > 0) undecided++;
       }
+      // Otherwise a fixed build that cannot even run would count as silent.
+      if (own.some(({ fixed }) => fixed === name))
+        goals.push({
+          what: `${title}: seeds with an inconclusive search`,
+          measured: undecided,
+          goal: { atMost: 0 },
+          baseline: `${bySeed.length} seeds`,
+        });
       for (const bug of own) {
         const times = bySeed.map((findings) => findingOf(bug, findings)?.seconds);
         const where = bug.fixed === name ? `${name} (fixed)` : name;

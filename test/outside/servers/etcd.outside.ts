@@ -1,4 +1,5 @@
 /** The shipped etcd workload shows etcd's issue 18810, from a stored timeline. */
+import { execFileSync } from 'node:child_process';
 import { readFileSync, writeFileSync } from 'node:fs';
 import { relative } from 'node:path';
 import { expect, test } from 'vitest';
@@ -11,6 +12,15 @@ const canRun =
   process.arch === 'x64' &&
   ['cc', 'etcd'].every((name) => installedCommand(name, '.'));
 if (!canRun) console.warn('the etcd workload is skipped: apt-get install gcc etcd-server');
+
+/** 3.4.35 and 3.5.17 have the fix. */
+function hasBug(): boolean {
+  const printed = execFileSync(installedCommand('etcd', '.') ?? 'etcd', ['--version']).toString();
+  const [, minor, patch] = /3\.(\d+)\.(\d+)/.exec(printed) ?? [];
+  return (minor === '4' && Number(patch) < 35) || (minor === '5' && Number(patch) < 17);
+}
+const canFail = canRun && hasBug();
+if (canRun && !canFail) console.warn("etcd's panic is skipped: the installed build has the fix");
 
 const [HOME, folder] = ['scenarios/servers/etcd', temporaryFolder()];
 
@@ -34,7 +44,7 @@ function run(operations: string, times: number) {
   return cli([`${folder}/etcd.yaml`, '--seed', '1', '--no-trace']);
 }
 
-test.runIf(canRun)('etcd panics after a defragmentation on a full disk (seed 1)', async () => {
+test.runIf(canFail)('etcd panics after a defragmentation on a full disk (seed 1)', async () => {
   const { code, out } = await run('put,defragment', 20);
   expect(out).toMatch(/failed to defragment[^]*Violation of servers\/no-crash: .*nil pointer/);
   expect(out).toMatch(/KV\/Put \{key=\w value=v\d+[^]*etcd runs with ETCD_SNAPSHOT_COUNT=/);

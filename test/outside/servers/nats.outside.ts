@@ -16,7 +16,8 @@ const [HOME, folder] = ['scenarios/servers/nats', temporaryFolder()];
 function runKilledBefore(call: string, file: string) {
   const faults = [
     { at: '0s', for: '10ms', failpoint: { nodes: 'nats', before: call, file, effect: 'kill' } },
-    { at: '1500ms', for: '10ms', kill: 'nats' },
+    // By then the client has audited the stream once, and has to do so again.
+    { at: '5s', for: '10ms', kill: 'nats' },
   ];
   // Old builds have further bugs in what is left out here.
   const text = readFileSync(`${HOME}/single.yaml`, 'utf8')

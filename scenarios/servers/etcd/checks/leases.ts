@@ -5,6 +5,7 @@ import { callText, type Call, type History, type Told, type Witness } from './hi
 
 interface Lease {
   grantedAt?: number;
+  ttl?: number;
   /** Counted from the request, because the server's timer cannot have begun sooner. */
   promise?: Told<number>;
   /** When the client first saw that its keys were deleted. */
@@ -16,13 +17,12 @@ interface Lease {
 }
 
 export const LONGEST_TTL = 4;
-/** A new leader adds an election timeout, and looks for expired leases twice a second. */
-const OVERDUE_MS = 1000 * LONGEST_TTL + 2000;
+/** A leader looks for expired leases twice a second. */
+const LATE_MS = 1000;
 
 export class Leases {
   private readonly history: History;
   private readonly all = new Map<unknown, Lease>();
-  private term = { number: 0, since: 0 };
 
   constructor(history: History) {
     this.history = history;
@@ -37,8 +37,7 @@ export class Leases {
 
   answered(call: Call, { TTL = 0, grantedTTL, header, kvs = [] }: Reply): void {
     const [{ method, request, sentAt }, { now }] = [call, this.history];
-    const { revision = 0, raft_term: term = 0 } = header ?? {};
-    if (term > this.term.number) this.term = { number: term, since: now };
+    const revision = header?.revision ?? 0;
     for (const kv of kvs) {
       const { value = Infinity, by } = this.all.get(kv.lease)?.revoked ?? {};
       if ((request.revision ?? revision) >= value)
@@ -46,7 +45,7 @@ export class Leases {
     }
     const lease = this.all.get(request.ID);
     if (lease === undefined) return;
-    if (method === 'LeaseGrant') lease.grantedAt = now;
+    if (method === 'LeaseGrant') [lease.grantedAt, lease.ttl] = [now, TTL];
     if (method === 'LeaseRevoke') lease.revoked ??= { value: revision, by: () => callText(call) };
     else if (TTL <= 0 && !grantedTTL) this.notFound(call, request.ID);
     else if (method !== 'LeaseTimeToLive' && sentAt + 1000 * TTL > (lease.promise?.value ?? 0)) {
@@ -81,12 +80,13 @@ export class Leases {
       this.history.breach(rule, `${end.by()}, ${early} ms before the end of the ${promise.by()}`);
   }
 
+  /** A new leader renews all leases, so this counts only if it lasts. */
   overdue(): string | null {
     const { now, latest, stateAt } = this.history;
-    const kept = stateAt(latest.value).find(
-      ({ lease }) =>
-        now > Math.max(this.all.get(lease)?.lastUsedAt ?? now, this.term.since) + OVERDUE_MS,
-    );
+    const kept = stateAt(latest.value).find(({ lease }) => {
+      const { lastUsedAt = now, ttl = LONGEST_TTL } = this.all.get(lease) ?? {};
+      return now > lastUsedAt + 1000 * ttl + LATE_MS;
+    });
     return kept ? `${text(kept)} outlives its lease` : null;
   }
 }

@@ -43,6 +43,11 @@ export class Link {
     return this.socket !== null;
   }
 
+  /** Only a connection that sends something learns of a power cut. */
+  ping(): void {
+    this.write('PING');
+  }
+
   publish(subject: string, body: string, headers: Headers = {}, replyTo = ''): void {
     const lines = Object.entries(headers)
       .map(([name, value]) => (value === undefined ? '' : `${name}: ${value}\r\n`))

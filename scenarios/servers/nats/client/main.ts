@@ -19,6 +19,7 @@ interface Lane {
 
 const LOAD_MS = 1000 * Number(process.env['LOAD_SECONDS'] ?? 10);
 const [FIRST_PAUSE_MS, LONGEST_PAUSE_MS] = [500, 8000];
+const [PING_MS, DOUBT_MS] = [250, 30_000];
 const CREATE: Operation = { run: create, weight: 1, excludes: 'all' };
 const SUBSCRIBE: Operation = { run: addConsumer, weight: 1 };
 
@@ -57,6 +58,8 @@ async function act(lane: Lane): Promise<void> {
   running.splice(running.indexOf(next), 1);
 }
 
+observe({ breaches: {}, audit: null });
+
 // The steps do not wait for replies, so one silent server does not stop the load on the others.
 const acts: Promise<void>[] = [];
 for (let step = 1; step <= steps; step++) {
@@ -67,12 +70,30 @@ for (let step = 1; step <= steps; step++) {
 }
 await Promise.all(acts);
 
+const judged = () => [...streams.values()].filter(({ isJudged }) => isJudged);
 let audited = -1;
-for (let pause = FIRST_PAUSE_MS; ; pause = Math.min(2 * pause, LONGEST_PAUSE_MS)) {
-  const judged = () => [...streams.values()].filter(({ isJudged }) => isJudged);
-  const due = judged().filter(({ doubts }) => doubts.size > 0 || audited !== Link.connections);
-  audited = Link.connections;
-  await Promise.all(due.map(audit));
-  observe({ audit: Object.fromEntries(judged().flatMap(({ doubts }) => [...doubts])) });
-  await sleep(pause);
+
+async function auditUntilClean(): Promise<void> {
+  const began = now();
+  for (let pause = FIRST_PAUSE_MS; ; pause = Math.min(2 * pause, LONGEST_PAUSE_MS)) {
+    const due = judged().filter(({ doubts }) => doubts.size > 0 || audited !== Link.connections);
+    audited = Link.connections;
+    await Promise.all(due.map(audit));
+    const found = judged().flatMap(({ doubts }) => [...doubts]);
+    const isClean = found.length === 0 && audited === Link.connections;
+    // One doubt can cut an audit short, and an `eventually` rule that holds for a moment passes.
+    if (isClean || now() - began > DOUBT_MS) observe({ audit: Object.fromEntries(found) });
+    if (isClean) return;
+    await sleep(pause);
+  }
+}
+
+// An audit counts only until a server may have restarted.
+for (;;) {
+  await auditUntilClean();
+  while (audited === Link.connections) {
+    for (const link of links) link.ping();
+    await sleep(PING_MS);
+  }
+  observe({ audit: null });
 }

@@ -16,7 +16,7 @@ const FATAL: ReadonlySet<Rule> = new Set([
   'publish-order',
 ]);
 const [mustLast, needsFreshReply] = [new Set<Rule>(EVENTUALLY), new Set<Rule>(FRESHNESS)];
-const broken = new Set<Rule>();
+const breaches: Partial<Record<Rule, string>> = {};
 let count = 0;
 
 export class Stream {
@@ -86,8 +86,8 @@ export class Stream {
   }
 
   private report([rule, message]: Finding): void {
-    if (!broken.has(rule)) observe({ [rule]: message });
-    broken.add(rule);
+    breaches[rule] ??= message;
+    observe({ breaches });
     if (FATAL.has(rule)) this.abandon();
   }
 }
