@@ -12,6 +12,7 @@ import {
 } from './failure.ts';
 import type { Minimized } from './shrink/minimize.ts';
 import { isWithinModel, withPauses } from './pauses.ts';
+import { randomFaultsEnd } from '../scenario/index.ts';
 import { LONGEST_TEXT, removing, setting, writeEntry, type Edit } from '../scenario/index.ts';
 import {
   faultText,
@@ -67,8 +68,19 @@ function recordTimeline(
   timeline: RunTimeline,
 ): Recording | null {
   const written = withTimeline(subject, seed, timeline);
-  const kept = written && recordWholeRun(written, seed);
-  return kept?.trace.footer?.violation?.invariant === violation.invariant ? kept : null;
+  const record = (one: Subject | null) => {
+    const kept = one && recordWholeRun(one, seed);
+    return kept?.trace.footer?.violation?.invariant === violation.invariant ? kept : null;
+  };
+  return record(written) ?? record(written && tryChanged(written, sameEndOfFaults(subject)));
+}
+
+/** By default, random faults end at a time that moves with the duration. */
+function sameEndOfFaults({ scenario }: Subject): Edit[] {
+  const until = formatDuration(randomFaultsEnd(scenario));
+  return scenario.random_faults === undefined
+    ? setting({ random_faults: { kinds: [], until } })
+    : setting({ until }, 'random_faults');
 }
 
 /** Returns a scenario that runs this timeline with this seed, or null if it would be invalid. */

@@ -12,6 +12,7 @@ import {
   type Failure,
 } from '../../sim/pipeline/index.ts';
 import { asLivenessFailure } from '../../sim/pipeline/shrink/liveness.ts';
+import { recordFailure } from '../../sim/pipeline/record.ts';
 import * as ledger from '../bench/held-out/ledger.ts';
 import { slow } from '../helpers/slow.ts';
 
@@ -56,4 +57,22 @@ slow('a standstill can be shrunk although Byzantine nodes are drawn at random', 
   const world = makeWorld(variant) as World;
   world.scheduleFault(0, { kind: 'lie', how: 'silent', message: 'n2<-n1 Commit', silence: true });
   expect(settle?.(world)?.invariant).toBe('pbft/liveness');
+});
+
+slow.each([
+  { network_assumptions: { byzantine: true } },
+  { network_assumptions: { partition_probability: 0.5 } },
+  { random_faults: { kinds: ['pauses'] } },
+])('a failure after the duration is saved with the random faults of %j', (faults) => {
+  const stuck = subject(
+    { ...four, ...faults, workload: { clients: 1 }, duration: '2s', invariants: ['pbft/liveness'] },
+    { protocol: pbft({ ...paperRules, mayExecute: () => false }) },
+  );
+  const failure = {
+    subject: stuck,
+    seed: '1',
+    violation: { invariant: 'pbft/liveness' },
+    timeline: { faults: [], durationUs: 50_000_000 },
+  } as unknown as Failure;
+  expect(recordFailure({ failure, shrunk: null })?.text).toMatch(/until: 1.?50*m?s/);
 });

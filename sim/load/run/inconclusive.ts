@@ -106,7 +106,7 @@ const faults: Check = ({ faults: entries, random_faults: random, duration }, tal
   const index = entries.findIndex((_, i) => tally[`entry ${i}`] === undefined);
   const [missing, entry] = [entries[index], index + 1];
   if (missing === undefined) {
-    const isMet = random === undefined || Object.keys(faultsIn(tally)).length > 0;
+    const isMet = !random?.kinds.length || Object.keys(faultsIn(tally)).length > 0;
     return isMet ? [] : [reason('no-random-fault', { durationMs })];
   }
   const { when, at = 0 } = missing;

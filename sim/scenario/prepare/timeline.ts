@@ -46,12 +46,17 @@ function timelineEntries(entries: readonly TimelineEntryConfig[]): TimelineEntry
   });
 }
 
+/** In microseconds. */
+export function randomFaultsEnd({ random_faults: random, workload, duration }: Scenario): number {
+  return random?.until ?? Math.floor(((workload?.final_reads?.from ?? duration) * 3) / 4);
+}
+
 /** Builds the director that injects a scenario's timeline and its random faults. */
 export function directorOf(scenario: Scenario): Director | null {
-  const { faults, random_faults: random, workload } = scenario;
+  const { faults, workload } = scenario;
   const planned = plannedFaults(scenario);
   const finalUs = workload?.final_reads?.from;
-  const healAtUs = random?.until ?? Math.floor(((finalUs ?? scenario.duration) * 3) / 4);
+  const healAtUs = randomFaultsEnd(scenario);
   const directors: Director[] = [];
   if (faults.length > 0) directors.push(new Timeline(timelineEntries(faults)));
   if (planned.length > 0) directors.push(new Plan({ faults: planned, healAtUs }));

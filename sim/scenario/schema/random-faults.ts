@@ -25,7 +25,6 @@ export const randomFaults = z
           .describe('A kind of fault.')
           .transform((kind) => (kind === 'byzantine' ? 'liars' : kind)),
       )
-      .min(1)
       .describe(
         'The kinds to inject: random partitions; crashes and pauses of a minority; clocks ' +
           'that jump or drift; lost, duplicated, late, reordered or replayed messages; disks ' +
@@ -42,5 +41,9 @@ export const randomFaults = z
         'At this time random faults stop and everything is healed, so that the run can show ' +
           'that it recovers. Default: three quarters of the duration.',
       ),
+  })
+  .refine(({ kinds, until }) => kinds.length > 0 || until !== undefined, {
+    path: ['kinds'],
+    message: 'name at least one kind, or give until to end the faults of network_assumptions',
   })
   .describe('Random faults, in addition to those of the timeline.');
