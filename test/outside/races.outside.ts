@@ -5,9 +5,12 @@ import { native } from '../bench/races/native.ts';
 import { pairs, type Pair } from '../bench/races/pairs.ts';
 import { simulated } from '../bench/races/simulated.ts';
 
-test('real kills damage only the wrong store', async () => {
+/** Any kill loses its state, so no test has to hit a short window in real time. */
+const seats = { ...(pairs.find(({ file }) => file === 'seats.rs') as Pair), needsKills: true };
+
+test('real kills lose what is in memory, and do not damage the right store', async () => {
   const pair = pairs.find(({ file }) => file === 'blobs.c') as Pair;
-  expect(await native(pair, 'wrong', 30)).toMatchObject({ failure: 'damaged' });
+  expect(await native(seats, 'right', 30)).toMatchObject({ failure: 'duplicate' });
   expect(await native(pair, 'right', 0.3)).toMatchObject({ failure: null });
 }, 120_000);
 
@@ -17,6 +20,5 @@ test('the right store passes a search', async () => {
 }, 120_000);
 
 test('a search names the symptom: a kill loses the seats, which are only in memory', () => {
-  const pair = { ...(pairs.find(({ file }) => file === 'seats.rs') as Pair), needsKills: true };
-  expect(simulated(pair, 'right', { seed: '1', runs: 100 }).failure).toBe('duplicate');
+  expect(simulated(seats, 'right', { seed: '1', runs: 100 }).failure).toBe('duplicate');
 }, 120_000);
