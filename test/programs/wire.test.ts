@@ -5,7 +5,7 @@ import * as fc from 'fast-check';
 import { serialize as postgres } from 'pg-protocol';
 import { expect, test } from 'vitest';
 import { encodeFields } from '../../sim/programs/node/inside/http2/hpack.ts';
-import { PREFACE } from '../../sim/programs/wire/http2-stream.ts';
+import { Http2Stream, PREFACE } from '../../sim/programs/wire/http2-stream.ts';
 import { isWrite, StreamDecoder } from '../../sim/programs/wire/index.ts';
 import { mysqlQuery } from '../../sim/programs/wire/mysql-stream.ts';
 
@@ -25,15 +25,21 @@ function mongodb(body: object): string {
   return bytes.toString('latin1');
 }
 
-function etcd(call: string): string {
+function etcd(call: string, parts = ['\0\0\0\0\x03\n\x01k']): string {
   const frame = (type: number, body: string) => byte(0, 0, body.length, type, 4, 0, 0, 0, 1) + body;
   const fields = encodeFields([
     [':method', 'POST'],
     [':path', `/etcdserverpb.${call}`],
     ['content-type', 'application/grpc'],
   ]);
-  return PREFACE + frame(1, fields) + frame(0, '\0\0\0\0\x03\n\x01k');
+  return PREFACE + frame(1, fields) + parts.map((part) => frame(0, part)).join('');
 }
+
+test('a message of gRPC in several frames is one message', () => {
+  const read = (data: string) => new Http2Stream().read(data, true).map(({ words }) => words);
+  expect(read(etcd('KV/Put'))).toHaveLength(1);
+  expect(read(etcd('KV/Put', ['\0\0', '\0\0\x03\n', '\x01k']))).toEqual(read(etcd('KV/Put')));
+});
 
 test.each(['write', 'readonly'])('the commands that Redis flags as %s', (flag) => {
   const lines = readFileSync('test/golden/redis-flags.txt', 'utf8').split('\n');

@@ -10,7 +10,21 @@ const DEEPEST = 8;
 
 export const opensHttp2 = (data: string): boolean => data.startsWith(PREFACE.slice(0, 10));
 
-const newSide = (skip: number) => ({ skip, rest: '', fields: new FieldReader() });
+const newSide = (skip: number) => ({
+  skip,
+  rest: '',
+  fields: new FieldReader(),
+  begun: new Map<number, string>(),
+});
+
+/** A message of gRPC may span frames. Returns nothing until the length in its prefix has come. */
+function wholeMessage(begun: Map<number, string>, id: number, frame: string): string {
+  const bytes = (begun.get(id) ?? '') + frame;
+  begun.delete(id);
+  if (bytes === '' || bytes.length >= 5 + numberAt(bytes, 1, 4)) return bytes;
+  begun.set(id, bytes);
+  return '';
+}
 
 export class Http2Stream {
   private readonly sides = { up: newSide(PREFACE.length), down: newSide(0) };
@@ -27,7 +41,9 @@ export class Http2Stream {
     const messages: DecodedMessage[] = [];
     for (let end; side.rest.length >= (end = HEAD + numberAt(side.rest, 0, 3));) {
       const [type, id] = [side.rest.charCodeAt(3), numberAt(side.rest, 5, 4)];
-      const body = side.rest.slice(HEAD, end);
+      const frame = side.rest.slice(HEAD, end);
+      const isMessage = type === DATA && this.calls.get(id)?.isGrpc === true;
+      const body = isMessage ? wholeMessage(side.begun, id, frame) : frame;
       side.rest = side.rest.slice(end);
       const what =
         type === HEADERS
