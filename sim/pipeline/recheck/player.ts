@@ -11,6 +11,13 @@ export type Candidate = Pick<Failure, 'subject' | 'seed' | 'timeline'>;
 
 const SLICE = 32;
 
+function isTested({ unjudged, faultsPending, nodes }: World, invariant: string): boolean {
+  if (!unjudged.includes(invariant)) return true;
+  // One fix of a crash loop is to survive the faults, which leaves no restart to judge.
+  const hasSurvived = faultsPending === 0 && nodes.every(({ status }) => status === 'up');
+  return invariant === 'programs/comes-back' && hasSurvived;
+}
+
 export class Player {
   work = 0;
   /** Whether any run has given the invariant something to check. */
@@ -31,7 +38,7 @@ export class Player {
     const prepared = adapt(prepareWith(subject, seed, timeline));
     const world = yield* this.run(prepared, { observers, interrupted: this.isOver });
     const { violation } = world;
-    this.hasTested ||= !world.unjudged.includes(this.invariant);
+    this.hasTested ||= isTested(world, this.invariant);
     return violation && { ...candidate, violation, steps: notes.steps, atEnd: notes.isOver };
   }
 
