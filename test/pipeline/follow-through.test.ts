@@ -62,7 +62,7 @@ slow('a standstill can be shrunk although Byzantine nodes are drawn at random', 
 slow.each([
   { network_assumptions: { byzantine: true } },
   { network_assumptions: { partition_probability: 0.5 } },
-  { random_faults: { kinds: ['pauses'] } },
+  { random_faults: { kinds: ['pauses' as const] } },
 ])('a failure after the duration is saved with the random faults of %j', (faults) => {
   const stuck = subject(
     { ...four, ...faults, workload: { clients: 1 }, duration: '2s', invariants: ['pbft/liveness'] },
