@@ -7,6 +7,7 @@ import { eventually } from '../../scenarios/servers/hashicorp-raft/rules.ts';
 import { missingGo } from '../../scripts/wasm/toolchains.ts';
 import { search } from '../../sim/pipeline/search.ts';
 import { temporaryFolder } from '../cli/harness.ts';
+import { amount } from '../helpers/amount.ts';
 import { opened } from '../linux/servers.ts';
 import { isSkipped, missingC } from './languages/nodes.ts';
 
@@ -22,11 +23,11 @@ const TIMELINE = `faults:
   - { at: 1500ms, disk: { nodes: ${ALL}, problem: slow, by: 50ms }, for: 1400ms }
   - { at: 3s, crash: ${ALL}, for: 10ms }`;
 
-async function searched(bug: string, runs: number) {
+async function searched(bug: string, runs: number, faults = `${TIMELINE}\nallowed_faults: []`) {
   const text = readFileSync(`${SOURCES}.yaml`, 'utf8')
     .replace('./hashicorp-raft/raft', built)
     .replace('args: [', `args: [-bug=${bug}, `)
-    .replace(/^faults: .*/m, `${TIMELINE}\nallowed_faults: []`)
+    .replace(/^faults: .*/m, faults)
     .replace(/^duration: .*/m, 'duration: 5s');
   return search({ subject: await opened('hashicorp-raft', text), seed: '1' }, { runs });
 }
@@ -45,8 +46,13 @@ describe.skipIf(skips)("HashiCorp's Raft (seed 1)", { timeout: 900_000 }, () => 
     expect(Object.keys(tally).filter((key) => /^(?:open|lacks) raft/.test(key))).toEqual([]);
   });
 
+  test('passes a search with partitions, pauses and crashes', async () => {
+    const { found } = await searched('', amount(8, 300), 'faults: [partition, pause, crash]');
+    expect(found?.violation).toBeUndefined();
+  });
+
   test.each([
-    ['no-sync', /^raft\/|a-leader-commits|linearizable/],
+    ['no-sync', /^raft\//],
     ['partial-restore', /one-index-has-one-state/],
     ['late-snapshot', /commands-are-applied-once/],
   ])('with the mistake %s, violates %s', async (bug, invariant) => {

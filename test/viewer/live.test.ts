@@ -184,7 +184,7 @@ slow.each(rules)('"show me" finds a short failure of %s', (mutant, protocol) => 
     const answer = answerLive({ type: 'search', setup, slice }, '');
     if (answer.type !== 'searched') throw new Error(JSON.stringify(answer));
     if (!answer.isOver) continue;
-    expect(answer.shortest?.events).toBeLessThan(90);
+    expect(answer.shortest?.events).toBeLessThan(isSoak ? 90 : 20);
     const [broken, correct] = [answer.shortest, answer.correct].map((done) =>
       runOf(done?.bytes as Uint8Array),
     ) as [Run, Run];
