@@ -8,7 +8,7 @@ import { maelstrom, nodeWith } from '../maelstrom/harness.ts';
 import { slow } from '../helpers/slow.ts';
 
 type Message = AnyMessage & { id?: string; n?: number };
-type Actions = Effects<Message, 'tick'>;
+type Actions = Effects<Message, 'tick' | 'resume'>;
 interface State {
   ticks: number;
   seen: Record<string, true>;
@@ -41,6 +41,8 @@ function runWith(system: System) {
     },
     onMessage: new Proxy({}, { get: () => receive }),
     onTimer: {
+      resume: (_state: State, effects: Actions, key: string) =>
+        effects.send(key.split(' ')[0] as string, { type: 'Nack' }),
       tick(state: State, effects: Actions) {
         effects.setTimer('tick', everyMs, everyMs);
         tick(state, effects, state.ticks++);
@@ -78,6 +80,11 @@ const costly =
     effects.addWork?.(100);
     receive(state, from, message, effects);
   };
+/** Every seventh answer waits, as that of an interrupted thread does. */
+const interrupted: Receive = (state, from, message, effects) => {
+  if (++state.ticks % 7 === 0) effects.setTimer('resume', 1.5, 1.5, `${from} ${state.ticks}`);
+  else answer('Nack')(state, from, message, effects);
+};
 const flood: Receive = (_state, _from, message, effects) => toAll(effects, message);
 
 const storms: Record<string, [System, RegExp, number]> = {
@@ -95,6 +102,11 @@ const storms: Record<string, [System, RegExp, number]> = {
     { everyMs: 100, tick: (_, effects) => greet(effects), receive: costly(answer('Nack')) },
     /ever more exchanges.*\n {2}100 % Nack/,
     30_000,
+  ],
+  'costly exchanges with interruptions': [
+    { everyMs: 100, tick: (_, effects) => greet(effects), receive: costly(interrupted) },
+    /ever more exchanges.*\n {2}\d+ % Nack/,
+    40_000,
   ],
   'a fixed number of exchanges that would exceed max_events': [
     { nodes: 25, tick: once(greet), receive: answer('Nack') },

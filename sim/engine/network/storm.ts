@@ -27,6 +27,8 @@ const LONGEST_GAP = 131_072;
 const LONGEST_WINDOW = 524_288;
 /** A timer of a millisecond or more sets its own pace, so it starts a new chain. */
 const PACED_US = 1000;
+/** A program's timer of up to this length may only end an interruption, so it keeps its chain. */
+const INTERRUPTED_US = 2000;
 /** The mean number of hops from which chains count as endless. */
 const LONG_CHAIN = 50;
 /** How many of the last events of long chains are compared and named. */
@@ -65,6 +67,7 @@ export class StormWatch {
   /** The index of the window's first event, or -1 while no window is open. */
   private first = -1;
   private sampleAt = 0;
+  private hasPrograms = false;
   /** By event of the window. */
   private hops: number[] = [];
   private times: number[] = [];
@@ -96,6 +99,7 @@ export class StormWatch {
       return false;
     }
     this.first = world.eventIndex + 1;
+    this.hasPrograms = world.counters.programWork !== undefined;
     this.sampleAt = Math.max(128, 2 * world.schedule.size);
     this.samples = [this.sample(world)];
     return true;
@@ -120,7 +124,10 @@ export class StormWatch {
     if (kind === EventKind.fault || place < 0) return 0;
     const delayUs = at - (this.times[place] ?? 0);
     // The workload bounds what clients do, as long as time passes.
-    return delayUs <= 0 || (kind === EventKind.timer && delayUs < PACED_US) ? before + 1 : 0;
+    if (delayUs <= 0) return before + 1;
+    if (kind !== EventKind.timer) return 0;
+    if (delayUs < PACED_US) return before + 1;
+    return this.hasPrograms && delayUs <= INTERRUPTED_US ? before : 0;
   }
 
   private sample({ schedule, now }: World): Sample {
