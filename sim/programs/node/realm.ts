@@ -91,7 +91,7 @@ export class Realm {
     vm.runInContext('const __turn = __step; delete globalThis.__step;', context);
     this.script = new vm.Script('__turn()', { filename: 'schism:turn' });
     patchHost(this.inside, context, own);
-    Object.assign(runtime, { watch, asKeeper });
+    Object.assign(runtime, { watch, asKeeper, claimGlobals: this.inside.claimGlobals });
     for (const one of [{ ...this.names }, inspect.defaultOptions]) watch(one);
   }
 
@@ -124,10 +124,10 @@ export class Realm {
     // Unlike a script, this does not run microtasks, which matters in the middle of a tick.
     const how = { filename: file, parsingContext: this.context };
     const outer = vm.compileFunction(text, [...names], how) as Factory;
-    return (...values) => {
-      const inner = outer(...values);
-      return (...all) => (inner(...all) as Program)();
-    };
+    // Each evaluation gets its own parameters, because a file may assign to one: `Promise = …`.
+    return (...values) =>
+      (...all) =>
+        (outer(...values)(...all) as Program)();
   }
 
   /** Compiles a bundle once. Each incarnation of a program may evaluate it again. */

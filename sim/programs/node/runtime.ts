@@ -31,6 +31,7 @@ interface Runtime {
   /** Prototypes, classes and modules on which each program's changes are isolated. */
   sharedObjects: WeakSet<object>;
   watch: (module: unknown) => void;
+  claimGlobals: (it: Running) => void;
   asKeeper: (keeper: Running, work: () => void) => void;
   /** Maps a position in compiled code to the user's source file. */
   sourcePlace: (file: string, line: number, column: number) => string | null;
@@ -58,6 +59,7 @@ export const runtime: Runtime = {
   takeStep: null,
   sharedObjects: new WeakSet(),
   watch: () => {},
+  claimGlobals: () => {},
   asKeeper: (_keeper, work) => work(),
   sourcePlace: () => null,
   onSocketUse: null,

@@ -10,6 +10,7 @@ import { overlay } from './overlay.ts';
 import { performance, performanceClasses } from './performance.ts';
 import { simulatedProcess } from './process.ts';
 import { refusing } from './refusal.ts';
+import type { Running } from './running.ts';
 import { structuredClone } from './structured-clone.ts';
 import { clearImmediate, clearTimeout, setImmediate, setInterval, setTimeout } from './timers.ts';
 import { expectFunction } from './wrong-argument.ts';
@@ -123,7 +124,9 @@ const exposed = new Set<string>();
  * Makes `globalThis.x = 1` visible as bare `x`, through a getter that reads the current program.
  */
 function exposeGlobal(name: PropertyKey): void {
-  if (typeof name !== 'string' || exposed.has(name) || name in runtime.context) return;
+  if (typeof name !== 'string' || exposed.has(name)) return;
+  // A getter would take a built-in, such as `Promise`, away from all other programs.
+  if (name in globalThis) return;
   exposed.add(name);
   Object.defineProperty(runtime.context, name, {
     configurable: true,
@@ -140,6 +143,26 @@ function exposeGlobal(name: PropertyKey): void {
 /** Lets a program replace a lazily loaded global, such as `fetch`. */
 export function exposeLazyGlobals(): void {
   for (const name of lazyGlobals.keys()) exposeGlobal(name);
+  commonNames = Object.keys(runtime.context);
+}
+
+const builtIn = new Set(Object.getOwnPropertyNames(globalThis));
+let commonNames: readonly string[] = [];
+
+/**
+ * An assignment to an undeclared variable bypasses `globalObject`. This moves such variables to the
+ * process that has just run. Those of shared packages stay, because all processes need them.
+ */
+export function claimGlobals(it: Running): void {
+  const names = Object.keys(runtime.context);
+  if (names.length === commonNames.length) return;
+  const isShared = it === it.startOptions.shared?.keeper;
+  for (const name of names.filter((one) => !isShared && !commonNames.includes(one))) {
+    if (name in Object.prototype || builtIn.has(name)) continue;
+    it.own.globals[name] = runtime.context[name];
+    if (Reflect.deleteProperty(globalThis, name)) exposeGlobal(name);
+  }
+  commonNames = Object.keys(runtime.context);
 }
 
 const isProgramGlobal = (key: PropertyKey) =>

@@ -17,7 +17,7 @@ for (const name of ['dispose', 'asyncDispose']) {
 
 export { getStackWriter, recognizeHostValues, setStackWriter } from './errors.ts';
 export { patchChannels } from './modules/diagnostics.ts';
-export { globalObject, globals, exposeLazyGlobals } from './globals.ts';
+export { claimGlobals, globalObject, globals, exposeLazyGlobals } from './globals.ts';
 export { Instance } from './instance.ts';
 export { evaluate, load } from './loader.ts';
 export { find, simulatedNames } from './modules/index.ts';

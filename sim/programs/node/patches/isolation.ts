@@ -6,6 +6,7 @@
 import { EventEmitter } from 'node:events';
 import { getDefaultHighWaterMark, setDefaultHighWaterMark } from 'node:stream';
 import type { Running } from '../inside/running.ts';
+import { runtime } from '../runtime.ts';
 import { acceptChanges, exchange, undoChanges, type Patch } from './watched.ts';
 
 /** The tick that evaluates the program's entry file, or any later one. */
@@ -95,6 +96,7 @@ export function leave(it: Running, isChecked = false): void {
   own.settings = exchangeSettings(own.hostSettings);
   for (const patch of own.patches) exchange(patch);
   if (it.startOptions.isStandIn === true && !isChecked) return;
+  runtime.claimGlobals(it);
   unchecked.add(it);
   if (isChecked || it === it.startOptions.shared?.keeper || checksOf(it)[kind]-- > 0) check(kind);
 }
