@@ -9,11 +9,19 @@ function secondsOf({ project, moduleId }: TestSpecification): number {
   return seconds[`${project.name} ${relative(project.config.root, moduleId)}`] ?? 0;
 }
 
+/**
+ * A worker restarts when its project changes. The longest outside files leave a large heap, which
+ * slows every later fork and collection, so the other projects run between them and the rest.
+ */
+function roundOf(file: TestSpecification): number {
+  const round = ['outside', 'quick', 'slow'].indexOf(file.project.name);
+  return round === 0 && secondsOf(file) < 60 ? 3 : round;
+}
+
 export class LongestFirst extends BaseSequencer {
   override async sort(files: TestSpecification[]): Promise<TestSpecification[]> {
-    // A project's files stay together, because a worker restarts when its project changes.
     return (await super.sort(files)).toSorted(
-      (a, b) => a.project.name.localeCompare(b.project.name) || secondsOf(b) - secondsOf(a),
+      (a, b) => roundOf(a) - roundOf(b) || secondsOf(b) - secondsOf(a),
     );
   }
 }

@@ -14,13 +14,13 @@ export async function briefSearch(
   file: string,
   seed: number,
   folder: string,
-  { budget = BUDGET, ...how }: { budget?: number; strategy?: string } = {},
+  { budget = BUDGET, runs, ...how }: { budget?: number; runs?: number; strategy?: string } = {},
 ): Promise<string> {
   const opened = await openScenario(readFileSync(file, 'utf8'), file, catalogue);
   if (!opened.ok) throw new Error(JSON.stringify(opened.problems));
   const target = { subject: opened.open, seed: String(seed), ...how };
   const shrink = { budget };
-  const { shortest, totals } = await find(target, { ...budgetOf(undefined, false), shrink });
+  const { shortest, totals } = await find(target, { ...budgetOf(runs, false), shrink });
   if (shortest === null) throw new Error(`no violation in ${totals.runs} runs`);
   if (shortest.shrunk === null) throw new Error(`not shrunk: ${shortest.shrinkError}`);
   const place = placeOf(file, target.seed, `${folder}/`);

@@ -8,6 +8,7 @@ import { etcd, nats, redis } from '../../../sim/programs/stand-ins/index.ts';
 import { cli, temporaryFolder } from '../../cli/harness.ts';
 import { amount } from '../../helpers/amount.ts';
 import { opened } from '../../linux/servers.ts';
+import { briefSearch } from '../brief-search.ts';
 
 const canRun =
   process.platform === 'linux' &&
@@ -50,8 +51,8 @@ describe.skipIf(!canRun)('real servers', () => {
   test.each(amount(quick, [...quick, ...slow]))(
     'a search of %s violates %s, and its trace replays',
     async (name, invariant) => {
-      const { code, out } = await search(name, '--runs', '300');
-      expect([code, out]).toEqual([1, expect.stringContaining(`${invariant} is violated`)]);
+      const story = await briefSearch(`scenarios/servers/${name}.yaml`, 1, folder, { runs: 300 });
+      expect(story).toContain(`Violation of ${invariant}`);
       expect((await cli(['replay', `${folder}/${name}-1.msgpack`])).out).toContain('the same run');
     },
   );
