@@ -45,8 +45,6 @@ export const natsServer: Server<z.output<typeof natsOptions>> = {
   tested: ['2.9', '2.10', '2.15'],
   options: natsOptions,
   start({ host, hosts, options, version }) {
-    if (options.sync_interval && minorOf(version) < 10)
-      throw new Error('sync_interval needs NATS 2.10: name a newer build in the option bin');
     const routes = hosts.filter((one) => one !== host).map((one) => `nats://${one}:${ROUTE_PORT}`);
     const sync = options.sync_interval ? `, sync_interval: "${options.sync_interval}"` : '';
     const more = Object.entries(options.jetstream ?? {})
