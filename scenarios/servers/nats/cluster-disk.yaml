@@ -27,6 +27,7 @@ programs:
 always: ./rules.ts
 eventually: ./rules.ts
 sometimes: ./rules.ts
-faults: { disk: [nats-1], corrupt: [nats-1], kill: [nats], pause: [nats] }
+faults: { disk: [nats-1], corrupt: [nats-1], kill: [nats], stop: [nats], pause: [nats] }
 duration: 24s
-recovery_time: 120s
+# Replicas compare what consumers still want only every 120 to 150 s.
+recovery_time: 200s

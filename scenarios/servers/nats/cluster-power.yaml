@@ -22,4 +22,5 @@ eventually: ./rules.ts
 sometimes: ./rules.ts
 faults: { crash: [nats], pause: [nats], partition: true }
 duration: 24s
-recovery_time: 120s
+# Replicas compare what consumers still want only every 120 to 150 s.
+recovery_time: 200s

@@ -23,4 +23,5 @@ eventually: ./rules.ts
 sometimes: ./rules.ts
 faults: { kill: [nats], stop: [nats], pause: [nats], partition: true, break: [nats] }
 duration: 24s
-recovery_time: 120s
+# Replicas compare what consumers still want only every 120 to 150 s.
+recovery_time: 200s

@@ -1,6 +1,6 @@
 #!/usr/bin/env bash
 # Repeats a bug on one real NATS server of 2.10 or later, without Schism. Some of them need strace.
-# Usage: [PORT=24222] bash repeat.sh lost-stream|lost-consumer|update|encrypted|old-value|ack|restore [NATS-SERVER]
+# Usage: [PORT=24222] bash repeat.sh lost-stream|lost-consumer|update|encrypted|old-value|ack|restore|deletion [NATS-SERVER]
 set -u
 export LC_ALL=C
 if (: <>"/dev/tcp/127.0.0.1/${PORT:=24222}") 2>/dev/null; then echo "port $PORT is in use: set PORT"; exit 2; fi
@@ -81,6 +81,12 @@ restore)
   api STREAM.DELETE.s; api STREAM.RESTORE.s "$about"; to=$(grep -o '$JS[^"]*' "$data/in")
   { printf 'PUB %s r %d\r\n' "$to" "$(wc -c <"$data/snapshot")"; cat "$data/snapshot"; printf '\r\n'; } >&3
   receive; ask "$to" ''; with_id
+  ;;
+deletion)
+  start strace -f -o "$data/calls" -e 'trace=/sync|rename|unlink'; api STREAM.CREATE.s "{$stream}"; ask a old
+  api STREAM.DELETE.s; sleep 1
+  sed -n '/unlink.*meta.inf"/,$p' "$data/calls" >"$data/after"
+  echo "the deletion made $(grep -cE 'rename|unlink' "$data/after") calls that change a folder, and $(grep -c sync "$data/after") syncs"
   ;;
 *) sed -n 3p "$0"; exit 2 ;;
 esac

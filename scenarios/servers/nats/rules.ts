@@ -23,5 +23,9 @@ export const eventually: Rules = Object.fromEntries(
 
 /** Without this, servers that confirm nothing would pass. */
 export const sometimes: Rules = {
-  'a message is read back': ({ app = [] }) => app.some(({ hasRead }) => hasRead === true),
+  'a message is read back'({ app = [] }) {
+    const mistake = app[0]?.['mistake'];
+    if (typeof mistake === 'string') throw new Error(mistake);
+    return app[0]?.['hasRead'] === true;
+  },
 };

@@ -42,7 +42,7 @@ export const bugs: readonly Bug[] = [
   {
     name: 'the lost stream',
     scenario: 'nats/single',
-    rule: 'always/no-lost-stream',
+    rule: 'always/atomic-stream-setup',
     shows: /on a retry/,
     build: 'NATS of Debian 12',
   },

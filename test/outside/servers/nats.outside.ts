@@ -1,4 +1,5 @@
 /** The shipped JetStream workload shows the lost stream of the gallery, from a stored timeline. */
+import { execFileSync } from 'node:child_process';
 import { readFileSync, writeFileSync } from 'node:fs';
 import { relative } from 'node:path';
 import { expect, test } from 'vitest';
@@ -13,7 +14,7 @@ if (!canRun) console.warn('the JetStream workload is skipped: apt-get install gc
 
 const [HOME, folder] = ['scenarios/servers/nats', temporaryFolder()];
 
-function runKilledBefore(call: string, file: string) {
+function runKilledBefore(call: string, file: string, without = 'rollup') {
   const faults = [
     { at: '0s', for: '10ms', failpoint: { nodes: 'nats', before: call, file, effect: 'kill' } },
     // By then the client has audited the stream once, and has to do so again.
@@ -24,7 +25,7 @@ function runKilledBefore(call: string, file: string) {
     .replaceAll(' ./', ` ${relative(folder, HOME)}/`)
     .replace(
       'LOAD_SECONDS: 5',
-      "LOAD_SECONDS: 1, WITHOUT: 'memory,delete-stream,restore,delete-message,purge,rollup'",
+      `LOAD_SECONDS: 1, WITHOUT: 'memory,delete-stream,restore,delete-message,purge,${without}'`,
     )
     .replace(', encrypted]', ']')
     .replace(/^faults:.*/m, `faults: ${JSON.stringify(faults)}`);
@@ -36,10 +37,35 @@ test.runIf(canRun)('a kill between meta.inf and meta.sum loses the stream (seed 
   const { code, out } = await runKilledBefore('write', '*/meta.sum*');
   expect(out).toMatch(/killed before it writes \S+meta\.sum[^]*STREAM\.CREATE.*: state=/);
   expect(out).toMatch(/checksum[^]*STREAM\.INFO.*: stream not found/);
-  expect(out).toContain('always/no-lost-stream is violated');
+  expect(out).toContain('always/atomic-stream-setup is violated');
   expect(code).toBe(1);
 });
 
 test.runIf(canRun)('a kill before both files does no harm (seed 1)', async () => {
   expect(await runKilledBefore('create', '*/meta.inf*')).toMatchObject({ code: 0 });
 });
+
+test.runIf(canRun)("a typo in WITHOUT is the user's mistake", async () => {
+  const { code, err } = await runKilledBefore('create', '*/meta.inf*', 'rolup');
+  expect([code, err]).toEqual([2, expect.stringContaining('WITHOUT has rolup')]);
+});
+
+const isOld =
+  canRun && execFileSync(String(installedCommand('nats-server', '.')), ['-v']).includes('v2.9.');
+
+test.runIf(isOld)(
+  'sync_interval on NATS 2.9 is inconclusive, as any refused setting is',
+  async () => {
+    const { code, err } = await cli([
+      'search',
+      `${HOME}/single-power.yaml`,
+      '--seed',
+      '1',
+      '--jobs',
+      '1',
+      '-o',
+      `${folder}/`,
+    ]);
+    expect([code, err]).toEqual([3, expect.stringContaining('unknown field "sync_interval"')]);
+  },
+);

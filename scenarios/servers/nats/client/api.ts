@@ -21,6 +21,7 @@ export interface Reply {
   };
   readonly message?: { readonly seq: number; readonly subject: string; readonly data?: string };
   readonly ack_floor?: { readonly stream_seq: number };
+  readonly num_pending?: number;
   readonly deliver_subject?: string;
 }
 

@@ -43,7 +43,8 @@ export async function configure(stream: Stream, consumer: Consumer): Promise<voi
     stream_name: stream.name,
     config: { durable_name: id, ...consumer.config, ...tuning },
   };
-  await stream.command(consumer, `CONSUMER.DURABLE.CREATE.${stream.name}.${id}`, body);
+  const path = `CONSUMER.DURABLE.CREATE.${stream.name}.${id}`;
+  if ((await stream.command(consumer, path, body)) === 'open') consumer.wasInterrupted = true;
   // It may have come after the deletion, and then has created the consumer anew.
   if (consumer.deletion || stream.history.deletion) stream.history.hasOpenCommand = true;
 }
@@ -107,16 +108,25 @@ export async function pull(
   return (await Promise.all(handled)).length;
 }
 
-/** As an ordered consumer does, or the history of a key. */
+/** As an ordered consumer does, the history of a key, or the watch of a bucket. */
 export async function watch(stream: Stream): Promise<void> {
   if (stream.config.retention !== 'limits') return;
   const [link, span] = [anyLink(), begin('w')];
   const filter = oneIn(2) ? pick(stream.subjects) : undefined;
-  const config = { ack_policy: 'none', filter_subject: filter, num_replicas: 1, mem_storage: true };
+  const policy = pick(['all', 'all', 'last_per_subject']);
+  const config = {
+    ack_policy: 'none',
+    deliver_policy: policy,
+    filter_subject: filter ?? (policy === 'all' ? undefined : `${stream.prefix}.*`),
+    num_replicas: 1,
+    mem_storage: true,
+  };
   const create = (inbox: string) => {
     const body = { stream_name: stream.name, config: { ...config, deliver_subject: inbox } };
     void send(`CONSUMER.CREATE.${stream.name}`, body, span.id, link);
   };
   const frames = await link.collect(create, () => false, WATCH_MS);
-  stream.judge(watched(stream.history, filter, deliveriesIn(stream, frames), answered(span, link)));
+  stream.judge(
+    watched(stream.history, filter, deliveriesIn(stream, frames), answered(span, link), policy),
+  );
 }

@@ -1,6 +1,6 @@
 /** The ways to write a message. */
 import { isConfirmed, matches, type Write } from '../judge/history.ts';
-import { confirmed, duplicate, refused } from '../judge/writes.ts';
+import { confirmed, declined, duplicate, refused } from '../judge/writes.ts';
 import { anyLink, begin, CODE, now, replyIn, since } from './api.ts';
 import { below, oneIn, pick } from './draw.ts';
 import { NO_RESPONDERS, type Headers } from './link.ts';
@@ -35,7 +35,8 @@ async function submit(
   const reply = replyIn(frame);
   const { error, seq = 0 } = reply ?? {};
   const isRefused = error?.err_code === CODE.wrongSequence || FULL.test(error?.description ?? '');
-  if (isRefused || frame?.status === NO_RESPONDERS) stream.judge(refused(write));
+  if (isRefused) stream.judge(declined(stream.history, write));
+  if (frame?.status === NO_RESPONDERS) stream.judge(refused(write));
   if (reply === undefined || error) return isRefused;
   if (stream.history.deletion === undefined)
     stream.judge((reply.duplicate ? duplicate : confirmed)(stream.history, write, seq, now()));

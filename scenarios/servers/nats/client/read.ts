@@ -22,7 +22,7 @@ export const fromLeader: Getter = async (name, query, link) => {
   return [{ ...message, body: Buffer.from(message.data ?? '', 'base64').toString('latin1') }, read];
 };
 
-/** A server that has a replica answers from it. */
+/** Any replica may answer, also that of another server. */
 export const fromReplica: Getter = async (name, query, link = anyLink()) => {
   const span = begin();
   const frame = await send(`DIRECT.GET.${name}`, query, span.id, link);

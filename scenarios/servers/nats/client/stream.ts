@@ -11,7 +11,11 @@ import { drawConfig } from './settings.ts';
 const FATAL: ReadonlySet<Rule> = new Set([
   'no-lost-stream',
   'no-lost-consumer',
+  'atomic-stream-setup',
+  'atomic-consumer-setup',
   'no-lost-message',
+  'last-sequence',
+  'atomic-batch',
   'one-message-per-sequence',
   'publish-order',
 ]);

@@ -18,7 +18,7 @@ export function* pulled(
   yield* seen(history, one, pull);
   const says = `${consumer.id} delivers ${one.body.split(' ', 1)[0]} (sequence ${one.seq})`;
   if (!matches(consumer.config.filter_subject, one.subject))
-    yield ['filters', `${says} on ${one.subject}, which its filter excludes`];
+    yield ['consumer-filter', `${says} on ${one.subject}, which its filter excludes`];
   const ack = acksOf(consumer, one.seq).find(({ ended }) => ended <= pull.began);
   if (ack === undefined || consumer.deletion !== undefined) return;
   // One server keeps an acknowledgement by other means than a group does, so each has its rule.
@@ -28,26 +28,31 @@ export function* pulled(
   yield [rule, `${says} to ${pull.id}, after it confirmed the acknowledgement ${ack.id}`];
 }
 
-/** What a new consumer without acknowledgements has pushed, from the start of the stream. */
+/** What a new consumer without acknowledgements has pushed. */
 export function* watched(
   history: History,
   filter: string | undefined,
   all: readonly Delivery[],
   watch: Moment,
+  policy: 'all' | 'last_per_subject' = 'all',
 ): Findings {
+  const isWanted = (one: Stored) =>
+    matches(filter, one.subject) &&
+    (policy === 'all' || history.after(one).every(({ subject }) => subject !== one.subject));
   let last = 0;
   for (const [i, one] of all.entries()) {
     // The network between the servers may drop a delivery.
     if (one.nth !== i + 1) return;
     yield* seen(history, one, watch);
     const says = `${watch.id} delivers sequence ${one.seq} ${i === 0 ? 'first' : `after ${last}`}`;
-    if (!matches(filter, one.subject)) yield ['filters', `${says}, which its filter excludes`];
+    if (!matches(filter, one.subject))
+      yield ['consumer-filter', `${says}, which its filter excludes`];
     if (one.seq <= last) yield ['delivery-order', says];
     const skipped = history.owed(
       watch,
-      ({ seq, subject }) => seq > last && seq < one.seq && matches(filter, subject),
+      (other) => other.seq > last && other.seq < one.seq && isWanted(other),
     );
-    if (skipped) yield ['delivery-order', `${says}, and skips ${label(skipped)}`];
+    if (skipped) yield ['no-skipped-delivery', `${says}, and skips ${label(skipped)}`];
     last = one.seq;
   }
 }
@@ -62,7 +67,7 @@ export function* inspected(
   const { id, ended, deletion } = consumer;
   if (deletion !== undefined) {
     if (floor !== null && deletion.ended <= read.began && !history.hasOpenCommand)
-      yield ['deleted-stays-deleted', `${read.id} finds ${id}, which ${deletion.id} deleted`];
+      yield ['no-deleted-consumer', `${read.id} finds ${id}, which ${deletion.id} deleted`];
   } else if (floor !== null) {
     const open = history.owed(read, (one) => one.seq <= floor && awaits(consumer, one));
     if (open)
@@ -71,18 +76,21 @@ export function* inspected(
         `${read.id} shows ${id} done up to ${floor}, but no client acknowledged ${label(open)}`,
       ];
   } else if (ended <= read.began) {
-    yield ['no-lost-consumer', `${read.id} does not find the consumer ${id} of ${history.name}`];
+    const rule = consumer.wasInterrupted ? 'atomic-consumer-setup' : 'no-lost-consumer';
+    yield [rule, `${read.id} does not find the consumer ${id} of ${history.name}`];
   }
 }
 
-/** The client has acknowledged all that the consumer would deliver. */
-export function* drained(history: History, consumer: Consumer, read: Span): Findings {
+/** The client has acknowledged all that the consumer would deliver. `pending` is its own count. */
+export function* drained(history: History, consumer: Consumer, read: Span, pending = 0): Findings {
   const open = history.owed(read, (one) => awaits(consumer, one));
   if (open)
     yield [
       'at-least-once',
       `${consumer.id} does not deliver ${label(open)}, which no client acknowledged`,
     ];
+  else if (pending > 0)
+    yield ['pending-count', `${consumer.id} has num_pending ${pending}, but delivers nothing`];
 }
 
 /** With `max_deliver`, a consumer may give up on a message whose deliveries were all lost. */

@@ -3,17 +3,27 @@
 /** One reply proves a breach. */
 const SAFETY = [
   'one-message-per-sequence',
+  'atomic-batch',
   'publish-order',
   'only-published-messages',
+  'no-refused-message',
   'no-lost-message',
-  'no-removed-message',
+  'no-purged-message',
+  'no-deleted-message',
+  'no-evicted-message',
   'rollup',
   'deduplication',
+  'only-duplicates-dropped',
+  'duplicate-sequence',
   'expected-sequence',
+  'expected-subject-sequence',
   'limits',
+  'subject-limit',
   'state-adds-up',
-  'filters',
+  'get-filter',
+  'consumer-filter',
   'delivery-order',
+  'no-skipped-delivery',
   'ack-floor',
   'ack-is-final',
   'ack-survives-restart',
@@ -24,11 +34,26 @@ export const FRESHNESS = [
   'no-lost-stream',
   'no-lost-consumer',
   'no-lost-update',
-  'deleted-stays-deleted',
-  'current-reads',
+  'atomic-stream-setup',
+  'atomic-consumer-setup',
+  'no-deleted-stream',
+  'no-deleted-consumer',
+  'last-sequence',
+  'get-by-sequence',
+  'get-by-subject',
 ] as const;
 
-const PROGRESS = ['available', 'at-least-once', 'retention', 'replicas-agree', 'copies'] as const;
+const PROGRESS = [
+  'stream-available',
+  'consumer-available',
+  'at-least-once',
+  'pending-count',
+  'expiry',
+  'retention',
+  'replicas-agree',
+  'complete-copy',
+  'copy-order',
+] as const;
 
 export const ALWAYS = [...SAFETY, ...FRESHNESS];
 export const EVENTUALLY = [...FRESHNESS, ...PROGRESS];

@@ -45,6 +45,8 @@ export interface Consumer extends Span {
     readonly max_deliver?: number;
   };
   readonly acks: Ack[];
+  /** A request to create or update it has had no definite reply. */
+  wasInterrupted?: boolean;
   deletion?: Span | undefined;
 }
 
@@ -118,22 +120,37 @@ export class History {
     );
   }
 
-  /** Whether anything permits its removal. Writes from the sequence `horizon` on do not count. */
-  mayBeGone(one: Stored, now: number, horizon = Infinity): boolean {
-    const least = (name: Limit) => Math.min(...this.limits(name));
-    if (this.deletion !== undefined || this.mayBeConsumed(one)) return true;
-    if (now - one.began >= Math.min(least('max_age') / NS_PER_MS, one.ttlMs ?? Infinity))
-      return true;
-    const later = [...this.writes.values()].filter(({ seq, isRefused }) =>
-      seq === undefined ? !isRefused : seq > one.seq && seq < horizon,
+  /** The writes that may be stored after it while it is there, and before the sequence `horizon`. */
+  after(one: Stored, horizon = Infinity): Write[] {
+    const isBarred = ({ expects, subject }: Write) =>
+      expects && expects.seq < one.seq && (expects.of === 'stream' || subject === one.subject);
+    return [...this.writes.values()].filter((write) =>
+      write.seq === undefined
+        ? !write.isRefused && !isBarred(write)
+        : write.seq > one.seq && write.seq < horizon,
     );
-    const laterOn = (filter?: string) => later.filter(({ subject }) => matches(filter, subject));
+  }
+
+  /** Whether a limit permits its removal. */
+  mayBeEvicted(one: Stored, now: number, later = this.after(one)): boolean {
+    const least = (name: Limit) => Math.min(...this.limits(name));
     const evicts = this.configs[0].discard !== 'new' || new Set(this.limits('max_msgs')).size > 1;
     const bytes = [one, ...later].reduce((sum, { body }) => sum + body.length + OVERHEAD, 0);
     return (
+      now - one.began >= Math.min(least('max_age') / NS_PER_MS, one.ttlMs ?? Infinity) ||
       (evicts && later.length >= least('max_msgs')) ||
       bytes >= least('max_bytes') ||
-      laterOn(one.subject).length >= least('max_msgs_per_subject') ||
+      later.filter(({ subject }) => subject === one.subject).length >= least('max_msgs_per_subject')
+    );
+  }
+
+  /** Whether anything permits its removal. Writes from the sequence `horizon` on do not count. */
+  mayBeGone(one: Stored, now: number, horizon = Infinity): boolean {
+    if (this.deletion !== undefined || this.mayBeConsumed(one)) return true;
+    const later = this.after(one, horizon);
+    const laterOn = (filter?: string) => later.filter(({ subject }) => matches(filter, subject));
+    return (
+      this.mayBeEvicted(one, now, later) ||
       later.some(
         ({ rollup, subject }) => rollup === 'all' || (rollup && subject === one.subject),
       ) ||
@@ -157,7 +174,12 @@ export class History {
     if (retention === 'workqueue') return this.readersOf(one).some(isDone);
     return this.readersOf(one).every(
       (reader) =>
-        isDone(reader) || reader.ended > one.began || reader.deletion || reader.config.max_deliver,
+        isDone(reader) ||
+        reader.ended > one.began ||
+        reader.deletion ||
+        reader.config.max_deliver ||
+        // Its loss has its own rule, and takes the messages with it.
+        reader.wasInterrupted,
     );
   }
 }

@@ -1,5 +1,5 @@
 /** Judges what a stream says that it holds. */
-import type { Findings } from './findings.ts';
+import type { Findings, Rule } from './findings.ts';
 import { acksOf, covers, isConfirmed, label, matches, NS_PER_MS } from './history.ts';
 import type { Consumer, History, Moment, Span, Stored } from './history.ts';
 import { seen, type Message } from './writes.ts';
@@ -39,27 +39,34 @@ export function* listed(history: History, state: State, read: Moment): Findings 
   const all = [...history.stored.values()];
   const ahead = all.find(({ seq, ended }) => seq > state.last_seq && ended <= read.began);
   if (ahead)
-    yield ['current-reads', `${says} up to sequence ${state.last_seq}, without ${label(ahead)}`];
+    yield ['last-sequence', `${says} up to sequence ${state.last_seq}, without ${label(ahead)}`];
 
   const applied = all.filter(({ seq }) => seq <= state.last_seq).map(({ began }) => began);
   const asOf = history.isClustered ? Math.max(...applied) : read.began;
   const present = all.filter(({ seq }) => held.has(seq));
   for (const one of present) {
     const cause = removerOf(history, one, asOf);
-    if (cause) yield [ruleOf(cause), `${says} with ${label(one)}, which ${cause.id} removed`];
+    if (cause)
+      yield [ruleOf(history, one, cause), `${says} with ${label(one)}, which ${cause.id} removed`];
   }
   const peersOf = (one: Stored) => present.filter(({ subject }) => subject === one.subject).length;
-  for (const [limit, value] of [
-    ['max_msgs', state.messages],
-    ['max_bytes', state.bytes],
-    ['max_msgs_per_subject', Math.max(...present.map(peersOf))],
+  for (const [rule, limit, value] of [
+    ['limits', 'max_msgs', state.messages],
+    ['limits', 'max_bytes', state.bytes],
+    ['subject-limit', 'max_msgs_per_subject', Math.max(...present.map(peersOf))],
   ] as const) {
     const most = Math.max(...history.limits(limit));
-    if (value > most) yield ['limits', `${says} at ${value}, although its ${limit} is ${most}`];
+    if (value > most) yield [rule, `${says} at ${value}, although its ${limit} is ${most}`];
   }
 }
 
-const ruleOf = (remover: Span) => ('rollup' in remover ? 'rollup' : 'no-removed-message');
+/** A confirmed deletion has found its message. The others may have come after a limit took it. */
+function ruleOf(history: History, one: Stored, remover: Span): Rule {
+  if ('only' in remover) return 'no-deleted-message';
+  const earlier = history.after(one).filter(({ began }) => began < remover.ended);
+  if (history.mayBeEvicted(one, remover.ended, earlier)) return 'no-evicted-message';
+  return 'rollup' in remover ? 'rollup' : 'no-purged-message';
+}
 
 /** A request that was confirmed by `asOf`, and must have removed the message. */
 function removerOf(history: History, one: Stored, asOf: number): Span | undefined {
@@ -86,22 +93,23 @@ export function* got(
   const { seq: from = 0, last_by_subj: last, next_by_subj: next } = query;
   const fits = ({ seq, subject }: Message) =>
     (last ?? next) ? subject === (last ?? next) && seq >= from : seq === from;
+  const stale = (last ?? next) ? 'get-by-subject' : 'get-by-sequence';
   const result = found ? `sequence ${found.seq}` : 'nothing';
   const says = `${read.id} through ${read.host} returns ${result}`;
   if (found) {
     yield* seen(history, found, read);
-    if (!fits(found)) yield ['filters', `${says} on ${found.subject}, which it did not ask for`];
+    if (!fits(found)) yield ['get-filter', `${says} on ${found.subject}, which it did not ask for`];
     const stored = history.stored.get(found.seq);
     const cause = stored && removerOf(history, stored, read.began);
     if (cause)
       yield [
-        history.isClustered ? 'current-reads' : ruleOf(cause),
+        history.isClustered ? stale : ruleOf(history, stored, cause),
         `${says}, but ${cause.id} removed ${stored.id}`,
       ];
   }
   const isBetter = ({ seq }: Stored) => !found || (last ? seq > found.seq : seq < found.seq);
   const missed = history.owed(read, (one) => fits(one) && isBetter(one));
-  if (missed) yield ['current-reads', `${says}, and misses ${label(missed)}`];
+  if (missed) yield [stale, `${says}, and misses ${label(missed)}`];
 }
 
 /** `description` is that of the stream's configuration, or null if there is no such stream. */
@@ -112,14 +120,16 @@ export function* described(history: History, description: string | null, read: M
     const owed = history.owed(read, () => true);
     const how = history.creations > 1 ? ' on a retry' : '';
     const past = `${configs[0].id} created${how}${owed ? ` and which confirmed ${owed.id}` : ''}`;
-    yield ['no-lost-stream', `${read.id} does not find the stream ${name}, which ${past}`];
+    const wasInterrupted = history.creations > 1 || !configs.every(isConfirmed);
+    const rule = wasInterrupted ? 'atomic-stream-setup' : 'no-lost-stream';
+    yield [rule, `${read.id} does not find the stream ${name}, which ${past}`];
   } else if (deletion === undefined) {
     const shown = configs.find(({ id }) => id === description)?.ended ?? -Infinity;
     const newer = configs.findLast(({ began, ended }) => began >= shown && ended <= read.began);
     if (newer)
       yield ['no-lost-update', `${read.id} shows ${name} as of ${description}, not ${newer.id}`];
   } else if (deletion.ended <= read.began && !history.hasOpenCommand) {
-    yield ['deleted-stays-deleted', `${read.id} finds ${name}, which ${deletion.id} deleted`];
+    yield ['no-deleted-stream', `${read.id} finds ${name}, which ${deletion.id} deleted`];
   }
 }
 
@@ -130,7 +140,7 @@ export function* retained(history: History, state: State, read: Moment): Finding
   for (const one of sequencesIn(state).flatMap((seq) => history.stored.get(seq) ?? [])) {
     const says = `${history.name} still has ${label(one)}`;
     if (read.began - one.ended > (one.ttlMs ?? ageMs))
-      yield ['retention', `${says}, which has expired`];
+      yield ['expiry', `${says}, which has expired`];
     const readers = history.readersOf(one);
     const isDone = (reader: Consumer) => acksOf(reader, one.seq).some(isConfirmed);
     if (retention !== 'limits' && readers.length > 0 && readers.every(isDone))
@@ -138,8 +148,12 @@ export function* retained(history: History, state: State, read: Moment): Finding
   }
 }
 
-export function* reached(what: string, hasAnswered: boolean): Findings {
-  if (!hasAnswered) yield ['available', `${what} gets no answer, or only an error`];
+export function* reached(
+  what: string,
+  hasAnswered: boolean,
+  kind: 'stream' | 'consumer' = 'stream',
+): Findings {
+  if (!hasAnswered) yield [`${kind}-available`, `${what} gets no answer, or only an error`];
 }
 
 /** The states that the stream's replicas have, by host. */
@@ -160,9 +174,9 @@ export function* copied(history: History, bodies: readonly string[], read: Span)
       (other) => other !== one && one.key && other.key === one.key && !other.isRefused,
     );
   const missing = history.owed(read, (one) => !bodies.includes(one.body) && !hasTwin(one));
-  if (missing) yield ['copies', `${says} lacks ${label(missing)}`];
+  if (missing) yield ['complete-copy', `${says} lacks ${label(missing)}`];
   const all = [...history.stored.values()];
   const known = bodies.flatMap((body) => all.find((one) => one.body === body) ?? []);
   const late = known.find(({ seq }, i) => seq <= (known[i - 1]?.seq ?? 0));
-  if (late) yield ['copies', `${says} has ${label(late)} twice or out of order`];
+  if (late) yield ['copy-order', `${says} has ${label(late)} twice or out of order`];
 }

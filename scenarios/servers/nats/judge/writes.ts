@@ -1,6 +1,13 @@
 /** Judges where messages are stored. Writes are linearizable, so this holds for stale reads too. */
 import type { Findings } from './findings.ts';
-import { label, type History, type Moment, type Stored, type Write } from './history.ts';
+import {
+  isConfirmed,
+  label,
+  type History,
+  type Moment,
+  type Stored,
+  type Write,
+} from './history.ts';
 
 export interface Message {
   readonly seq: number;
@@ -19,18 +26,27 @@ export function* confirmed(history: History, write: Write, seq: number, now: num
 export function* refused(write: Write): Findings {
   write.isRefused = true;
   if (write.seq !== undefined)
-    yield ['only-published-messages', `${label(write)} is stored, although it was refused`];
+    yield ['no-refused-message', `${label(write)} is stored, although it was refused`];
+}
+
+/** A stream has said no. In a cluster that may be a deposed leader, while the new one stores it. */
+export function* declined(history: History, write: Write): Findings {
+  if (!history.isClustered || history.configs.every(({ num_replicas }) => num_replicas === 1))
+    yield* refused(write);
 }
 
 /** The server says that it already has the message's key, at `seq`. */
 export function* duplicate(history: History, write: Write, seq: number, now: number): Findings {
   yield* refused(write);
-  const [first, second] = [...history.writes.values()].filter(
-    (one) => one.key === write.key && !one.isRefused && (one.seq ?? seq) === seq,
+  const twins = [...history.writes.values()].filter(
+    (one) => one.key === write.key && !one.isRefused,
   );
+  const [first, second] = twins.filter((one) => (one.seq ?? seq) === seq);
   if (first === undefined || seq === 0 || (history.stored.get(seq) ?? first).key !== write.key) {
     const claim = `${write.id} is dropped as a duplicate of sequence ${seq}`;
-    yield ['deduplication', `${claim}, but no message with the id ${write.key} is there`];
+    yield twins.length > 0
+      ? ['duplicate-sequence', `${claim}, which does not have its id, ${write.key}`]
+      : ['only-duplicates-dropped', `${claim}, but no stored message has its id, ${write.key}`];
   } else if (second === undefined) yield* confirmed(history, first, seq, now);
 }
 
@@ -57,7 +73,8 @@ function* placed(history: History, write: Write, seq: number, now: number): Find
       const both = other
         ? `both ${other.id} and ${one.id} at sequence ${own}`
         : `${one.id} at both sequence ${one.seq} and ${own}`;
-      yield ['one-message-per-sequence', `${history.name} has ${both}`];
+      const isTorn = [one, other].some((each) => each?.batch && !isConfirmed(each));
+      yield [isTorn ? 'atomic-batch' : 'one-message-per-sequence', `${history.name} has ${both}`];
       return;
     }
     const stored = Object.assign(one, { seq: own });
@@ -88,6 +105,6 @@ function* pair(history: History, low: Stored, high: Stored, now: number): Findin
     wasThere()
   ) {
     const wish = `${label(high)} was to follow sequence ${expects.seq} on ${high.subject}`;
-    yield ['expected-sequence', `${wish}, but ${label(low)} lies between`];
+    yield ['expected-subject-sequence', `${wish}, but ${label(low)} lies between`];
   }
 }
