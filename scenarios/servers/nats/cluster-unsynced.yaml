@@ -1,8 +1,8 @@
 # yaml-language-server: $schema=../../../schema/scenario.schema.json
 name: streams with three replicas survive the power cuts of one machine
 description: >
-  The servers sync as by default. NATS does not promise to survive this, so a violation shows the
-  risk of that setting. cluster-power.yaml has the remedy.
+  The servers sync as by default. NATS does not promise to survive this, so a violation may only
+  show the risk of that setting. cluster-power.yaml has the remedy.
 programs:
   nats: { run: nats, count: 3, under_test: true }
   app:

@@ -1,15 +1,22 @@
 #!/usr/bin/env bash
-# Repeats a bug on one real NATS server of 2.10 or later, without Schism. Some of them need strace.
-# Usage: [PORT=24222] bash repeat.sh lost-stream|lost-consumer|update|encrypted|old-value|ack|restore|deletion [NATS-SERVER]
+# Repeats a bug on real NATS servers of 2.10 or later, without Schism. Some of them need strace.
+# Usage: [PORT=24222] bash repeat.sh lost-stream|lost-consumer|update|encrypted|old-value|ack|restore|deletion|purge|failed-delete|keep|two-leaders|interest [NATS-SERVER]
 set -u
 export LC_ALL=C
-if (: <>"/dev/tcp/127.0.0.1/${PORT:=24222}") 2>/dev/null; then echo "port $PORT is in use: set PORT"; exit 2; fi
-server=${2:-nats-server} data=$(mktemp -d) settings=
-trap 'stop; rm -r "$data"' EXIT
+for port in $(seq "${PORT:=24222}" $((PORT + 3))); do
+  if (: <>"/dev/tcp/127.0.0.1/$port") 2>/dev/null; then echo "port $port is in use: set PORT"; exit 2; fi
+done
+server=${2:-nats-server} data=$(mktemp -d) settings= sync=always peers=
+trap 'kill -9 $peers 2>/dev/null; stop; rm -r "$data"' EXIT
 
 stop() { kill -9 "$(<"$data/pid")"; wait; } 2>/dev/null
+member() {
+  echo "server_name: n$1, cluster { name: c, listen: \"127.0.0.1:$((PORT + $1))\","
+  echo "routes: [$(printf '"nats://127.0.0.1:%d",' $(seq $((PORT + 1)) $((PORT + 3))))] }"
+}
 start() {
-  echo "jetstream { store_dir: \"$data\", sync_interval: always $settings }" >"$data/conf"
+  echo "jetstream { store_dir: \"$data\", sync_interval: \"$sync\" $settings }" >"$data/conf"
+  [[ -z $peers ]] || member 1 >>"$data/conf"
   { "$@" "$server" -a 127.0.0.1 -p "$PORT" -c "$data/conf" -P "$data/pid"; true; } 2>/dev/null &
   for _ in {1..50}; do
     { exec 3<>"/dev/tcp/127.0.0.1/$PORT"; } 2>/dev/null &&
@@ -36,6 +43,19 @@ ask() { printf 'PUB %s r %d\r\n%s\r\n' "$1" ${#2} "$2" >&3; show "$1"; }
 api() { ask "\$JS.API.$1" "${2:-}"; }
 stream='"name":"s","subjects":["a","b"]'
 consumer='{"stream_name":"s","config":{"durable_name":"c","ack_policy":"explicit","ack_wait":500000000}}'
+# The client talks to n1, and only n1 is ever killed.
+start_cluster() {
+  for n in 2 3; do
+    { member $n; echo "jetstream { store_dir: \"$data/$n\", sync_interval: \"$sync\" }"; } >"$data/conf$n"
+    "$server" -a 127.0.0.1 -p -1 -c "$data/conf$n" 2>/dev/null &
+    peers+=" $!"; disown
+  done
+  start; sleep 15; api STREAM.CREATE.s "{$stream,\"num_replicas\":3}"
+}
+read_first_at() {
+  sleep 10; api STREAM.LEADER.STEPDOWN.s "{\"placement\":{\"preferred\":\"$1\"}}" >/dev/null
+  sleep 2; echo "-- $1 leads"; api STREAM.MSG.GET.s '{"seq":1}'
+}
 
 case ${1:-} in
 lost-stream)
@@ -87,6 +107,36 @@ deletion)
   api STREAM.DELETE.s; sleep 1
   sed -n '/unlink.*meta.inf"/,$p' "$data/calls" >"$data/after"
   echo "the deletion made $(grep -cE 'rename|unlink' "$data/after") calls that change a folder, and $(grep -c sync "$data/after") syncs"
+  ;;
+purge)
+  put() { for _ in $(seq "$1"); do ask a old; done; }
+  drop() { api STREAM.MSG.DELETE.s "{\"seq\":$1,\"no_erase\":${2:-true}}"; }
+  sync=2m; start; api STREAM.CREATE.s "{$stream}"; put 4; drop 3 false; put 4; drop 7; drop 8
+  api STREAM.PURGE.s '{"seq":8}'; put 2; drop 10; sleep 2; api STREAM.MSG.GET.s '{"seq":1}'
+  ;;
+failed-delete)
+  sync=2m; start_cluster; api STREAM.MSG.DELETE.s '{"seq":1}'; ask a confirmed; sleep 2
+  restart; read_first_at n2; read_first_at n1
+  ;;
+keep)
+  start_cluster; ask a old; ask a new; api STREAM.PURGE.s '{"keep":1}'; ask a newer; sleep 2
+  restart; read_first_at n2; read_first_at n1
+  ;;
+two-leaders)
+  sync=2m; start_cluster; ask a once; api CONSUMER.DURABLE.CREATE.s.c "$consumer"; sleep 2
+  stop; echo "-- killed, and restarted with I/O errors in the consumer's Raft log"
+  start strace -f -o /dev/null -P "$(echo "$data"/jetstream/*/_js_/C-*/msgs)" -e inject=openat:error=EIO
+  sleep 12; api CONSUMER.MSG.NEXT.s.c; echo "${words[3]:-}"
+  show 'a second reply to the same pull'; echo "${words[3]:-}"
+  ;;
+interest)
+  sync=2m stream+=',"retention":"interest"'; start_cluster; restart; read_first_at n1
+  echo "-- n1 is slow to write the cluster's metadata"
+  timeout 15 strace -fqq -o /dev/null -p "$(<"$data/pid")" -e inject=pwrite64:delay_enter=14s \
+    $(printf -- '-P %s ' "$data"/jetstream/*/_js_/_meta_/msgs/*.blk) &
+  sleep 1; api CONSUMER.DURABLE.CREATE.s.c "$consumer"
+  grep -q created "$data/in" || { echo 'n1 was to lead the consumer too: try again'; exit 1; }
+  ask a confirmed; sleep 20; api STREAM.MSG.GET.s '{"seq":1}'
   ;;
 *) sed -n 3p "$0"; exit 2 ;;
 esac
