@@ -1,6 +1,6 @@
 /** The shipped scenario for HashiCorp's Raft passes, and catches the mistakes planted in it. */
 import { execFileSync } from 'node:child_process';
-import { existsSync, readFileSync } from 'node:fs';
+import { cpSync, existsSync, readFileSync } from 'node:fs';
 import { join, resolve } from 'node:path';
 import { beforeAll, describe, expect, test } from 'vitest';
 import { eventually } from '../../scenarios/servers/hashicorp-raft/rules.ts';
@@ -12,7 +12,8 @@ import { opened } from '../linux/servers.ts';
 import { isSkipped, missingC } from './languages/nodes.ts';
 
 const [GOPATH, SOURCES] = ['/usr/share/gocode', 'scenarios/servers/hashicorp-raft'];
-const built = resolve(temporaryFolder(), 'raft');
+const folder = resolve(temporaryFolder());
+const built = join(folder, 'raft');
 const missingRaft = existsSync(join(GOPATH, 'src/github.com/hashicorp/raft'))
   ? null
   : 'apt-get install golang-github-hashicorp-raft-dev';
@@ -36,7 +37,9 @@ const skips = isSkipped("HashiCorp's Raft", missingC ?? missingGo() ?? missingRa
 describe.skipIf(skips)("HashiCorp's Raft (seed 1)", { timeout: 900_000 }, () => {
   beforeAll(() => {
     const env = { ...process.env, CGO_ENABLED: '0', GO111MODULE: 'off', GOPATH };
-    execFileSync('go', ['build', '-o', built, '.'], { cwd: SOURCES, env });
+    cpSync(SOURCES, folder, { recursive: true });
+    cpSync('test/outside/hashicorp-raft-history.go', join(folder, 'history.go'));
+    execFileSync('go', ['build', '-o', built, '.'], { cwd: folder, env });
   }, 300_000);
 
   test('passes a power cut, and all five invariants are tested', async () => {
@@ -57,6 +60,23 @@ describe.skipIf(skips)("HashiCorp's Raft (seed 1)", { timeout: 900_000 }, () => 
     ['late-snapshot', /commands-are-applied-once/],
   ])('with the mistake %s, violates %s', async (bug, invariant) => {
     expect((await searched(bug, 60)).found?.violation.invariant).toMatch(invariant);
+  });
+
+  test.each([
+    ['discard confirm append', undefined],
+    ['confirm', 'always/a-conflicting-log-is-discarded'],
+    ['compact confirm', 'always/a-conflicting-log-is-discarded'],
+    ['append', 'raft/log-matching'],
+  ])('after a snapshot that contradicts the log, "%s" violates: %s', async (HISTORY, invariant) => {
+    const text = JSON.stringify({
+      programs: { raft: { run: built, env: { HISTORY } } },
+      always: './hashicorp-raft/rules.ts',
+      allowed_faults: [],
+      duration: '1s',
+    });
+    const subject = await opened('hashicorp-raft', text);
+    const { found } = await search({ subject, seed: '1' }, { runs: 1 });
+    expect(found?.violation.invariant).toBe(invariant);
   });
 });
 

@@ -107,7 +107,7 @@ func main() {
 	fmt.Printf("SnapshotThreshold %d, TrailingLogs %d, MaxAppendEntries %d, IsMonotonic %t\n",
 		config.SnapshotThreshold, config.TrailingLogs, config.MaxAppendEntries, store.isMonotonic)
 	address := must(net.ResolveTCPAddr("tcp", self+port))
-	transport := must(raft.NewTCPTransport(port, address, 3, time.Second, os.Stderr))
+	transport := watched(must(raft.NewTCPTransport(port, address, 3, time.Second, os.Stderr)), store)
 	bootstrap(config, store, transport)
 	var fsm raft.FSM = machine
 	if isDrawn("ApplyBatch") {

@@ -8,6 +8,11 @@ export const always: Rules = {
     const member = raft.find((one) => 'disorder' in one);
     return member === undefined || `${member.id} has applied ${member['disorder'] as string}`;
   },
+  // The extended Raft paper, Figure 13, steps 6 and 7.
+  'a conflicting log is discarded': ({ raft = [] }) => {
+    const member = raft.find((one) => 'kept' in one);
+    return member === undefined || `${member.id} keeps ${member['kept'] as string}`;
+  },
   'one index has one state': ({ raft = [] }) => {
     for (const { id, applied, digest } of raft) {
       const other = raft.find((one) => one['applied'] === applied && one['digest'] !== digest);

@@ -2,11 +2,11 @@ package main
 
 import (
 	"bytes"
+	"cmp"
 	"encoding/json"
 	"errors"
 	"fmt"
 	"hash/crc32"
-	"io"
 	"maps"
 	"os"
 	"slices"
@@ -39,6 +39,9 @@ type store struct {
 	entries                map[uint64]*raft.Log
 	base, baseTerm         uint64
 	isMonotonic, isStarted bool
+	// The snapshot contradicts the entries. The library can delete them only after it has saved the
+	// snapshot, so they are not reported as its log unless it appends to them.
+	isContradicted bool
 }
 
 func openStore() *store {
@@ -101,6 +104,7 @@ func (s *store) write(c change) error {
 	s.lock.Lock()
 	defer s.lock.Unlock()
 	s.apply(c)
+	s.isContradicted = s.isContradicted && len(c.Entries) == 0
 	s.report(fields{})
 	return nil
 }
@@ -111,7 +115,7 @@ func (s *store) report(f fields) {
 		return
 	}
 	var log []fields
-	for i := s.base + 1; s.entries[i] != nil; i++ {
+	for i := s.base + 1; s.entries[i] != nil && !s.isContradicted; i++ {
 		entry := s.entries[i]
 		command := string(entry.Data)
 		if entry.Type == raft.LogConfiguration {
@@ -141,7 +145,17 @@ func (s *store) noteSnapshot(index, term uint64) {
 	defer s.lock.Unlock()
 	if index > s.base {
 		s.base, s.baseTerm = index, term
+		s.isContradicted = s.entries[index] != nil && s.entries[index].Term != term
 		s.report(fields{})
+	}
+}
+
+func (s *store) noteInstalled(index uint64) {
+	s.lock.Lock()
+	defer s.lock.Unlock()
+	if kept := cmp.Or(s.entries[index], s.entries[index+1]); kept != nil && s.isContradicted && index == s.base {
+		report(fields{"kept": fmt.Sprintf("entry %d (term %d) after it has installed a snapshot up to entry %d (term %d)",
+			kept.Index, kept.Term, s.base, s.baseTerm)})
 	}
 }
 
@@ -197,37 +211,4 @@ func (s *store) GetLog(index uint64, to *raft.Log) error {
 	}
 	*to = *s.entries[index]
 	return nil
-}
-
-// The library's snapshot files. The store learns of each one that is complete.
-type snapshots struct {
-	raft.SnapshotStore
-	store *store
-}
-
-type sink struct {
-	raft.SnapshotSink
-	done func()
-}
-
-func (s snapshots) Create(version raft.SnapshotVersion, index, term uint64, members raft.Configuration,
-	membersIndex uint64, transport raft.Transport) (raft.SnapshotSink, error) {
-	file, err := s.SnapshotStore.Create(version, index, term, members, membersIndex, transport)
-	return sink{file, func() { s.store.noteSnapshot(index, term) }}, err
-}
-
-func (s snapshots) Open(id string) (*raft.SnapshotMeta, io.ReadCloser, error) {
-	meta, reader, err := s.SnapshotStore.Open(id)
-	if err == nil {
-		s.store.noteSnapshot(meta.Index, meta.Term)
-	}
-	return meta, reader, err
-}
-
-func (s sink) Close() error {
-	err := s.SnapshotSink.Close()
-	if err == nil {
-		s.done()
-	}
-	return err
 }
