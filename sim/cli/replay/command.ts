@@ -69,7 +69,7 @@ function notReplayed(
     io.print(`${JSON.stringify({ ...result, divergence, host })}\n`);
   } else {
     io.print(`${paint.bad(`${paint.no} diverged`)} since the trace was recorded:\n`);
-    io.print(`  ${lines.join('\n  ')}\nAdd --lenient to ask whether its failure is still there.\n`);
+    io.print(`  ${lines.join('\n  ')}\n${lenientHint}`);
   }
   return ExitCode.diverged;
 }
@@ -100,6 +100,7 @@ function strict(
     // A WebAssembly module cannot reach the real clock or real randomness.
     if (moduleNamedIn(trace.header.scenario.text)?.endsWith('.wasm') === false)
       io.print(nondeterminismHint);
+    if (trace.footer?.violation) io.print(lenientHint);
   } else {
     const all = isAll
       ? 'the same run'
@@ -122,6 +123,8 @@ function strict(
   if (!isWhole) return ExitCode.usage;
   return isAll && notAsked === null ? ExitCode.ok : ExitCode.inconclusive;
 }
+
+const lenientHint = 'Add --lenient to ask whether its failure is still there.\n';
 
 /** The likely reasons why a user's protocol diverges from its trace. */
 const nondeterminismHint = `

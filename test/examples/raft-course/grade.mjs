@@ -1,7 +1,7 @@
 // node grade.mjs [STAGE...] [--all] [--seed N] [--runs N]: searches each stage for a failure.
 import { spawnSync } from 'node:child_process';
 import { readdirSync, readFileSync } from 'node:fs';
-import { dirname } from 'node:path';
+import { dirname, relative } from 'node:path';
 import { fileURLToPath } from 'node:url';
 import { parseArgs } from 'node:util';
 import { search } from 'schism';
@@ -11,7 +11,8 @@ const RUNS = 25;
 const RUNS_PER_CASE = 9;
 const USAGE = 'Usage: node grade.mjs [STAGE...] [--all] [--seed N] [--runs N]';
 
-process.chdir(dirname(fileURLToPath(import.meta.url)));
+const wayHere = relative('.', dirname(fileURLToPath(import.meta.url)));
+process.chdir(wayHere || '.');
 const read = (/** @type {string} */ file) => readFileSync(file, 'utf8');
 // The cases of a stage come first: they are short, and name the rule that was broken.
 const scenarios = ['cases', 'stages']
@@ -47,6 +48,7 @@ async function verdictOf(file) {
   } catch (error) {
     const { message, verdict } = /** @type {Error & { verdict?: { outcome: string } }} */ (error);
     console.log(`\n${message}\n`);
+    if (wayHere !== '') console.log(`To use these paths and commands, first run: cd ${wayHere}`);
     // An inconclusive search has shown nothing, so it is no pass.
     return verdict?.outcome.toUpperCase() ?? 'ERROR';
   }

@@ -1,6 +1,13 @@
 /** The Raft course: the skeleton fails, solutions pass, and each mistake fails its stage. */
 import { spawnSync } from 'node:child_process';
-import { mkdirSync, readdirSync, readFileSync, symlinkSync, writeFileSync } from 'node:fs';
+import {
+  mkdirSync,
+  readdirSync,
+  readFileSync,
+  statSync,
+  symlinkSync,
+  writeFileSync,
+} from 'node:fs';
 import { join, resolve } from 'node:path';
 import { beforeAll, describe, expect, test } from 'vitest';
 import { missingGo } from '../../../scripts/wasm/toolchains.ts';
@@ -70,6 +77,9 @@ async function violationInCases(folder: string, stage: string, seed: number, eac
 test('the skeleton fails stage 1, with what it did not do', async () => {
   const { status, stdout } = grade(await assignment('skeleton'));
   expect(stdout).toContain('raft did not ');
+  const [, trace = '', folder = ''] =
+    /schism replay (\S+)[^]*first run: cd (.*)/.exec(stdout) ?? [];
+  expect(statSync(join(folder, trace)).isFile()).toBe(true);
   expect(stdout).toMatch(/FAILED {2}Stage 1: .*\n {2}Hint: /);
   expect(stdout).not.toContain('Stage 2');
   expect(status).toBe(1);
