@@ -8,6 +8,7 @@ import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { reportingTo, schedules } from '../../sim/frontends/property/index.ts';
 import { subject } from '../../sim/load/run/subject.ts';
+import { cli, temporaryFolder } from '../cli/harness.ts';
 import * as lock from '../examples/lock.ts';
 import { slow } from '../helpers/slow.ts';
 
@@ -23,6 +24,18 @@ test('the test of a protocol of your own is quoted as it is, and has about 20 li
   const example = quotable('test/examples/lock.test.ts');
   expect(guide).toContain(`\`\`\`ts\n${example}\`\`\``);
   expect(example.trimEnd().split('\n').length).toBeLessThanOrEqual(20);
+});
+
+const scratch = temporaryFolder();
+
+test('the history of the guide has a stale read', async () => {
+  const [, text = ''] =
+    /```clojure\n([^]*?)```/.exec(readFileSync('docs/histories.md', 'utf8')) ?? [];
+  const file = join(scratch, 'stale.edn');
+  writeFileSync(file, text);
+  const { code, out } = await cli(['check', file]);
+  expect(out).toContain("write 2 completed before 1's read → 1");
+  expect(code).toBe(1);
 });
 
 slow('a failed property prints what the guide shows', () => {

@@ -1,6 +1,4 @@
 /** "Test your own service" is followed step by step, with the packed package. */
-import { cpSync } from 'node:fs';
-import { join } from 'node:path';
 import { expect, test } from 'vitest';
 import { blocks, checkout, Project, tarball } from '../install/project.ts';
 
@@ -22,7 +20,8 @@ function fix(number: number): void {
 }
 
 test('try prints what the guide shows, and writes a test that fails at once', async () => {
-  cpSync(join(import.meta.dirname, 'project'), project.folder, { recursive: true });
+  const [unpack = ''] = /tar xzf [^`]+/.exec(checkout.read(page)) ?? [];
+  await project.run(unpack.replace(/\/path\S+/, `"${tarball}"`));
   project.write('.env', 'DB_PASSWORD=correct-horse-42\n');
   const [install = '', command = ''] = blocks(page, 'sh')[0]?.split('\n') ?? [];
   await project.run(install.replace(/\/path\S+/, `"${tarball}"`));
