@@ -49,6 +49,7 @@ describe('replay', () => {
     writeFileSync(path('tampered.msgpack'), bytes);
     const { code, out } = await cli(['replay', path('tampered.msgpack')]);
     expect(out).toMatch(/diverged.* at event \d+: /);
+    expect(out).toContain('Add --lenient');
     expect(code).toBe(4);
     const json = await cli(['replay', path('tampered.msgpack'), '--json']);
     expect(JSON.parse(json.out)).toMatchObject({ outcome: 'diverged' });
