@@ -105,10 +105,20 @@ function write(folder: string, key: string, entry: Entry<unknown>): void {
     mkdirSync(folder, { recursive: true });
     writeFileSync(unfinished, `${hash(key + json)}\n${json}`);
     renameSync(unfinished, join(folder, key));
-    const newest = statSync(join(folder, key)).mtimeMs;
-    for (const path of readdirSync(folder).map((name) => join(folder, name))) {
-      if (newest - (stat(path)?.mtimeMs ?? newest) > MAX_AGE_MS) rmSync(path, { force: true });
-    }
+    removeOld(folder, key);
   });
   attempt(() => rmSync(unfinished, { force: true }));
+}
+
+const writes = new Map<string, number>();
+
+/** This looks at every entry, so a process does it only at its writes 1, 2, 4, 8 and so on. */
+function removeOld(folder: string, key: string): void {
+  const count = (writes.get(folder) ?? 0) + 1;
+  writes.set(folder, count);
+  if (!Number.isInteger(Math.log2(count))) return;
+  const newest = statSync(join(folder, key)).mtimeMs;
+  for (const path of readdirSync(folder).map((name) => join(folder, name))) {
+    if (newest - (stat(path)?.mtimeMs ?? newest) > MAX_AGE_MS) rmSync(path, { force: true });
+  }
 }
