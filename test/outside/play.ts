@@ -7,6 +7,13 @@ import { readTrace } from '../../sim/trace/index.ts';
 import type { Told } from '../programs/run-programs.ts';
 
 const main = join(import.meta.dirname, '../../dist/sim/cli/main.js');
+/** These processes are short and mostly load code, so Node and esbuild collect garbage late. */
+const HEAP = [
+  '--min-semi-space-size=32',
+  '--max-semi-space-size=32',
+  '--initial-old-space-size=1024',
+];
+const GOGC = '400';
 
 /** The runs of all seeds follow each other in one thread. */
 export async function play(
@@ -20,9 +27,11 @@ export async function play(
     writeFileSync(join(cwd, `run${i}.yaml`), JSON.stringify({ ...scenario, seed }));
     return `run${i}.yaml`;
   });
-  const args = [main, 'run', ...files, '--quiet', '--no-html', '--out', `${out}/`];
+  const args = [...HEAP, main, 'run', ...files, '--quiet', '--no-html', '--out', `${out}/`];
   const printed = await new Promise<string>((done) => {
-    execFile(node, args, { cwd }, (_error, stdout, stderr) => done(stdout + stderr));
+    execFile(node, args, { cwd, env: { ...process.env, GOGC } }, (_error, stdout, stderr) =>
+      done(stdout + stderr),
+    );
   });
   try {
     return seeds.map((seed, i) => toldBy(join(out, `run${i}-${seed}.msgpack`)));

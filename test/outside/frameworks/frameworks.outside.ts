@@ -11,6 +11,9 @@ import { copyLock } from '../locked.ts';
 import { play } from '../play.ts';
 import { offline } from '../services/services.ts';
 import { scenarioOf, services } from './services.ts';
+import { useMemoryForFiles } from '../in-memory.ts';
+
+useMemoryForFiles();
 
 const run = promisify(execFile);
 const beside = (name: string) => fileURLToPath(new URL(name, import.meta.url));

@@ -12,6 +12,9 @@ import { amount } from '../../helpers/amount.ts';
 import { play } from '../play.ts';
 import { copyLock } from '../locked.ts';
 import { clusters, scenarioOf } from './clusters.ts';
+import { useMemoryForFiles } from '../in-memory.ts';
+
+useMemoryForFiles();
 
 type Answer = Readonly<Record<'n' | 'square' | 'born' | 'at', number>>;
 

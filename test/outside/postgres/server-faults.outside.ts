@@ -7,6 +7,9 @@ import { postgres } from '../../../sim/programs/stand-ins/index.ts';
 import { temporaryFolder } from '../../cli/harness.ts';
 import { hasServer, prelude, runClient } from './clients.ts';
 import { firstFailure } from '../first-failure.ts';
+import { useMemoryForFiles } from '../in-memory.ts';
+
+useMemoryForFiles();
 
 const schema = 'CREATE TABLE t (n int); CREATE TABLE once (n int PRIMARY KEY)';
 const folder = temporaryFolder();

@@ -4,6 +4,9 @@ import { Findings } from '../../../sim/programs/compose/findings.ts';
 import { initScriptOf } from '../../../sim/programs/compose/image/init.ts';
 import { closeServers } from '../../../sim/programs/stand-ins/postgres/host/states.ts';
 import { hasServer, runClient } from './clients.ts';
+import { useMemoryForFiles } from '../in-memory.ts';
+
+useMemoryForFiles();
 
 const newer = process.env['SCHISM_NEWER_POSTGRES'];
 if (newer === undefined) {

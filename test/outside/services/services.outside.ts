@@ -1,11 +1,17 @@
 /** The packed package finds the bug in each of three typical services, and passes the fixed one. */
+import { tmpdir } from 'node:os';
+import { join } from 'node:path';
 import { beforeAll, expect, test } from 'vitest';
 import { Project, tarball } from '../install/project.ts';
 import { isSoak } from '../../helpers/amount.ts';
 import { addLogin, build, copyService, fix, install, type Service } from './services.ts';
+import { useMemoryForFiles } from '../in-memory.ts';
+import { temporaryFolder } from '../../cli/harness.ts';
 
-const project = new Project();
-const env = { SCHISM_SEED: '1' };
+useMemoryForFiles();
+
+const project = new Project(join(temporaryFolder(), 'my projéct'));
+const env = { SCHISM_SEED: '1', TMPDIR: tmpdir() };
 
 beforeAll(() => install(project.folder, tarball, ['shop', 'billing', 'notes']));
 

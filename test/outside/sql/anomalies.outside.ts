@@ -10,6 +10,9 @@ import { isInstalled, startRealPostgres } from '../postgres/real-postgres.ts';
 import { amount } from '../../helpers/amount.ts';
 import { anomalies, LEVELS, SCHEMA, Session } from './anomalies.ts';
 import { hasServer } from './server.ts';
+import { useMemoryForFiles } from '../in-memory.ts';
+
+useMemoryForFiles();
 
 /** The strictest level at which each occurs; docs/find-races-in-your-sql.md has this table. */
 const STRICTEST: Readonly<Record<string, string>> = {

@@ -6,6 +6,9 @@ import { stripVTControlCharacters } from 'node:util';
 import { expect, inject, test } from 'vitest';
 import { temporaryFolder } from '../../cli/harness.ts';
 import { hasServer } from './server.ts';
+import { useMemoryForFiles } from '../in-memory.ts';
+
+useMemoryForFiles();
 
 const root = join(import.meta.dirname, '../../..');
 const folder = temporaryFolder();

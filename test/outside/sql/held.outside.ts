@@ -4,6 +4,9 @@ import { describe, expect, test } from 'vitest';
 import { temporaryFolder } from '../../cli/harness.ts';
 import { heldIn } from '../../programs/held-lines.ts';
 import { hasServer } from './server.ts';
+import { useMemoryForFiles } from '../in-memory.ts';
+
+useMemoryForFiles();
 
 const { resolve } = createRequire(import.meta.url);
 const inFolder = heldIn(

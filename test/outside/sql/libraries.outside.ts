@@ -8,9 +8,13 @@ import { cli, temporaryFolder } from '../../cli/harness.ts';
 import { amount } from '../../helpers/amount.ts';
 import { copyLock } from '../locked.ts';
 import { hasServer } from './server.ts';
+import { useMemoryForFiles } from '../in-memory.ts';
+import { briefSearch } from '../brief-search.ts';
 
 const run = promisify(execFile);
+/** On the disk, because the real `node` confirms the crashes of the races. */
 const folder = temporaryFolder();
+useMemoryForFiles();
 const schema =
   'CREATE TABLE counter (id int PRIMARY KEY, n int); INSERT INTO counter VALUES (1, 0)';
 
@@ -30,8 +34,8 @@ async function search(name: string, scenario: string, runs: number) {
   return { code, text: out + err };
 }
 
-function searchProgram(program: string, FIXED: string, runs: number) {
-  const scenario = {
+function scenarioOf(program: string, FIXED: string): string {
+  return JSON.stringify({
     name: program,
     programs: {
       db: { run: 'postgres', options: { engine: 'server', schema } },
@@ -42,9 +46,11 @@ function searchProgram(program: string, FIXED: string, runs: number) {
     allowed_faults: [],
     duration: '10s',
     seed: 1,
-  };
-  return search('scenario.yaml', JSON.stringify(scenario), runs);
+  });
 }
+
+const searchProgram = (program: string, FIXED: string, runs: number) =>
+  search('scenario.yaml', scenarioOf(program, FIXED), runs);
 
 test('the lock of the libraries names no registry', () => {
   const lock = readFileSync(join(import.meta.dirname, 'project/package-lock.json'), 'utf8');
@@ -81,8 +87,10 @@ describe.skipIf(!hasServer)('database libraries', () => {
   test.each(['pg-boss', 'graphile-worker'])(
     '%s: each job runs once, and one at a time only in a serial queue',
     async (name) => {
-      const wrong = await searchProgram(`queues/${name}`, 'no', 5);
-      expect(wrong.text).toContain('✗ failed: always/one-job-runs-at-a-time');
+      const file = join(folder, 'scenario.yaml');
+      writeFileSync(file, scenarioOf(`queues/${name}`, 'no'));
+      const wrong = await briefSearch(file, 1, `${folder}/out`, { runs: 5, budget: 1 });
+      expect(wrong).toContain('Violation of always/one-job-runs-at-a-time');
       const right = await searchProgram(`queues/${name}`, 'yes', 5);
       expect(right.code, right.text).toBe(0);
     },

@@ -13,6 +13,9 @@ import { freePort } from '../free-port.ts';
 import { amount } from '../../helpers/amount.ts';
 import { firstFailure } from '../first-failure.ts';
 import { copyLock } from '../locked.ts';
+import { useMemoryForFiles } from '../in-memory.ts';
+
+useMemoryForFiles();
 
 const run = promisify(execFile);
 const folder = temporaryFolder();
@@ -142,7 +145,7 @@ test('finally reads the mails and the objects', async () => {
       mail: { run: smtp(mailing.mail.options) },
       store: { run: s3({ buckets: [], ...keys }) },
       app: { run: join(folder, 'mails.js') },
-      uploader: { run: join(folder, 's3-calls.js'), env: { ENDPOINT } },
+      uploader: { run: join(folder, 's3-calls.js'), env: { ENDPOINT, LARGE_BYTES: 100_000 } },
     },
     finally({ mail, store }) {
       calls++;

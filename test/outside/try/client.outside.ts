@@ -2,11 +2,12 @@
 import { simulate, type SimulateOptions } from '../../../sim/index.ts';
 import { expect, test } from 'vitest';
 import { failureOf, project } from '../../simulate/phases/project.ts';
+import { firstFailure } from '../first-failure.ts';
 
 const write = project();
 let files = 0;
 
-function outcomeOf(handle: string, client: SimulateOptions['client'] & {}, more = {}) {
+function optionsOf(handle: string, client: SimulateOptions['client'] & {}, more = {}) {
   const run = write(
     `api-${++files}.cjs`,
     `const [rows, sleep] = [new Map(), (ms) => new Promise((go) => setTimeout(go, ms))];
@@ -21,10 +22,13 @@ function outcomeOf(handle: string, client: SimulateOptions['client'] & {}, more 
     }).listen(80);`,
   );
   const options = { faults: [], machine: 'mild', duration: '4s', seed: 1, runs: 2, time: '5m' };
-  return failureOf(
-    simulate({ programs: { api: { run } }, client, ...options, ...more } as SimulateOptions),
-  );
+  return { programs: { api: { run } }, client, ...options, ...more } as SimulateOptions & {
+    runs: number;
+  };
 }
+
+const outcomeOf = (...given: Parameters<typeof optionsOf>) =>
+  failureOf(simulate(optionsOf(...given)));
 
 test('a step runs until it succeeds, and cookies, CSRF tokens and headers are kept', async () => {
   const handle = `if (url === '/login') return ++n === 1 ? send(503) : send(302, {}, {
@@ -111,21 +115,25 @@ const storing = (create: string, isThere = 'rows.has(url)') =>
   const id = ++n; ${create}; send(201, { id });`;
 const store = "rows.set('/a/' + id, Date.now())";
 
-test.each([
-  [true, storing(`if (id !== 4) ${store}`)],
-  [false, storing(store)],
-  [false, storing(store, 'Date.now() - rows.get(url) < 2000')],
-  [false, storing(`${store}; rows.delete('/a/' + (id - 3))`)],
-  [false, storing(`setTimeout(() => ${store}, id === 4 ? 40_000 : 0)`)],
-])('expectStored fails: %s, for %s', async (fails, handle) => {
-  const outcome = await outcomeOf(
-    handle,
-    async ({ http }) => {
-      const api = http('http://api');
-      if (performance.now() < 4000) api.expectStored(`/a/${(await api.post('/a')).body.id}`);
-    },
-    { clients: 1 },
+const writer: SimulateOptions['client'] & {} = async ({ http }) => {
+  const api = http('http://api');
+  if (performance.now() < 4000) api.expectStored(`/a/${(await api.post('/a')).body.id}`);
+};
+
+test('expectStored finds a write that is answered but not stored', async () => {
+  const options = optionsOf(storing(`if (id !== 4) ${store}`), writer, { clients: 1 });
+  expect(await firstFailure(options, import.meta.filename)).toMatch(
+    /^service\/no-lost-write: .*write is lost: .*GET \/a\/4 finds nothing/,
   );
-  expect(/write is lost: .*GET \/a\/4 finds nothing/.test(outcome), outcome).toBe(fails);
-  expect(/Violation|inconclusive/.test(outcome), outcome).toBe(fails);
+});
+
+test.each([
+  storing(store),
+  storing(store, 'Date.now() - rows.get(url) < 2000'),
+  storing(`${store}; rows.delete('/a/' + (id - 3))`),
+  storing(`setTimeout(() => ${store}, id === 4 ? 40_000 : 0)`),
+])('expectStored passes %s', async (handle) => {
+  expect(await outcomeOf(handle, writer, { clients: 1 })).not.toMatch(
+    /write is lost|Violation|inconclusive/,
+  );
 });

@@ -10,8 +10,10 @@ import { startProject } from '../../../sim/frontends/try/start.ts';
 import { cli, temporaryFolder } from '../../cli/harness.ts';
 import { amount, isSoak } from '../../helpers/amount.ts';
 import { copyLock } from '../locked.ts';
+import { useMemoryForFiles } from '../in-memory.ts';
 
 const [root, folder] = [process.cwd(), temporaryFolder()];
+useMemoryForFiles();
 afterAll(() => process.chdir(root));
 beforeAll(() => {
   cpSync(join(import.meta.dirname, 'project'), folder, { recursive: true });

@@ -1,1 +1,5 @@
-module.exports = { output: 'standalone' };
+module.exports = {
+  output: 'standalone',
+  // A faster build. The tests of frameworks run a minified one.
+  experimental: { turbopackMinify: false, turbopackFileSystemCacheForBuild: false },
+};
