@@ -113,6 +113,7 @@ const cases: Record<Rule, Case[]> = {
         .call('Compact', { revision: 3 }, wrong ? {} : 'no reply')
         .call('Range', { key: 'd', revision: 2 }, at(4)),
   ],
+  'watch-starts': [(s, wrong) => s.watched(wrong ? {} : { start_revision: 4 }, [leased])],
   'watch-ordered': [(s, wrong) => s.watched(FROM_2, wrong ? [b, c, a] : [a, b, c])],
   'watch-unique': [(s, wrong) => s.watched(FROM_2, [a], wrong ? [a] : [b, c])],
   'watch-reliable': [

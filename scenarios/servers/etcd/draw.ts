@@ -1,4 +1,5 @@
 /** The random parts of requests. */
+import { observe } from 'schism/observe';
 import { ALL, TARGETS, type Compare, type Op, type Request } from './api.ts';
 import { history, members } from './cluster.ts';
 
@@ -11,11 +12,11 @@ export function uses(name: string, share = 0.5): boolean {
   return only?.includes(name) ?? (Math.random() < share && !without?.includes(name));
 }
 
-/** Call it after the last `uses`. */
+/** Call it after the last `uses`. The rules throw it: an error here would count as a violation. */
 export function refuseUnknownFeatures(): void {
   const unknown = [...(only ?? []), ...(without ?? [])].find((name) => !features.includes(name));
   if (unknown !== undefined)
-    throw new Error(`ONLY or WITHOUT has ${unknown}; expected some of ${features.join(', ')}`);
+    observe({ mistake: `ONLY or WITHOUT has ${unknown}; expected some of ${features.join(', ')}` });
 }
 
 const KEYS = 'abcdefgh'.slice(0, uses('many-keys') ? 8 : 3).split('');

@@ -33,7 +33,10 @@ function watchAWhile(draw: Draw): void {
   setTimeout(() => stream.cancel(), ms);
 }
 
-/** Holds a key as a session does, with three renewals in each TTL, and then lets it expire. */
+/**
+ * Holds a key as a session does, and then lets it expire. Like etcd's own client, it renews three
+ * times in each TTL, and stays with one member until that fails.
+ */
 async function holdLease(draw: Draw): Promise<unknown> {
   if (holders === MOST_HOLDERS)
     return ask(draw.member(), 'LeaseTimeToLive', { ID: draw.lease(), keys: true });
@@ -44,9 +47,10 @@ async function holdLease(draw: Draw): Promise<unknown> {
   if (TTL !== undefined) {
     leases.push(ID);
     void ask(draw.member(), 'Put', { key: `L${ID}`, value: draw.put().value, lease: ID });
+    let member = draw.member();
     for (let left = draw.of([0, 3, 30]); left > 0 && !history.isBroken; left--) {
-      void ask(draw.member(), 'LeaseKeepAlive', { ID }).then(
-        (reply) => reply && !reply.TTL && (left = 0),
+      void ask(member, 'LeaseKeepAlive', { ID }).then((reply) =>
+        reply ? reply.TTL || (left = 0) : (member = draw.member()),
       );
       await sleep((1000 * TTL) / 3);
     }
@@ -99,18 +103,19 @@ export const OPERATIONS: Readonly<Record<string, Operation>> = {
       serializable: draw.oneIn(4, true),
     })),
   },
-  watch: { weight: 3, run: watchAWhile },
+  watch: { weight: 3, share: 0.75, run: watchAWhile },
   progress: {
     weight: 2,
     run: () => watchStreams.forEach((one) => one.send({ progress_request: {} })),
   },
-  lease: { weight: 3, run: holdLease },
+  lease: { weight: 3, share: 0.75, run: holdLease },
   revoke: {
     weight: 1,
     run: (draw) => leases.length > 0 && ask(draw.member(), 'LeaseRevoke', { ID: draw.lease() }),
   },
   compact: {
     weight: 3,
+    share: 0.75,
     run: send('Compact', (draw) => ({ revision: draw.revision(), physical: draw.oneIn(2, true) })),
   },
   hash: { weight: 1, run: hashAll },

@@ -43,6 +43,10 @@ export const partitionKinds = {
     aimed: {
       partition: (aim) => {
         const { node, others, peers, variant } = aim;
+        const bridge = others.filter((other) => !peers.includes(other));
+        // It waits for its peers, while its clients still reach both sides.
+        if (aim.holds && bridge.length > 0)
+          return during(aim, { kind: 'bridge', sides: [[node], peers], bridge });
         const drawn = peers.filter((_, i) => ((variant >> (i % 16)) & 1) === 1);
         const beside = drawn.length === others.length ? [] : drawn;
         const rest = others.filter((other) => !beside.includes(other));

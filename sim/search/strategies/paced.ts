@@ -13,6 +13,7 @@ import {
 } from '../../faults/index.ts';
 import type { Draw, FaultName } from '../../faults/index.ts';
 import { shapeOf, type PaceName } from '../shapes.ts';
+import { Absence, absencesIn } from './absence.ts';
 import { Aimer, type Gap } from './aimer.ts';
 import { Moments, roleOf, type Moment } from './moments.ts';
 import { paceFor, paces, type Pace } from './paces.ts';
@@ -22,7 +23,9 @@ export const paced = timedStrategy(
   'paced',
   'faults between the steps of requests (Schism)',
   (run) => {
-    const { model, isWrite } = run.setting;
+    const { model, isWrite, testsServer, repeats } = run.setting;
+    const mayBeAbsent = testsServer && repeats === undefined && absencesIn(run.setting).length > 0;
+    if (mayBeAbsent && run.draw(2) === 0) return new Absence(run).play();
     // Between programs, a stall is a delay of one connection.
     const withStalls =
       model.delay === undefined || !isWrite ? model : { stall: model.delay, ...model };

@@ -39,7 +39,9 @@ export async function searchOn({ scenario, bin, seed, seconds, out, sought = [],
     runs++;
     return violation !== null && findings.every((one) => keyOf(one.violation) !== keyOf(violation));
   };
-  for (let firstBlock = 0; !isOutOfTime() && !isDone(findings); firstBlock++) {
+  for (let part = 0; !isOutOfTime() && !isDone(findings); part++) {
+    // With the same seed it would repeat the runs that have passed.
+    const own = part === 0 ? seed : `${seed}-${part}`;
     // One check stands for all crashes, so it stays on.
     const skip = findings
       .map((one) => one.violation.invariant)
@@ -47,8 +49,8 @@ export async function searchOn({ scenario, bin, seed, seconds, out, sought = [],
     const subject = await opened(scenario, withOverrides(text, { bin: [bin], skip }));
     try {
       const { found } = await search(
-        { subject, seed },
-        { runs: Infinity, firstBlock, isOutOfTime, isWanted },
+        { subject, seed: own },
+        { runs: Infinity, isOutOfTime, isWanted },
       );
       if (found === null) break;
       const { violation } = found;
@@ -57,7 +59,7 @@ export async function searchOn({ scenario, bin, seed, seconds, out, sought = [],
       console.error(
         `  ${spent()} s, run ${runs}, ${trace}\n    ${violation.invariant}: ${violation.message}`,
       );
-      saveFound(failureOf(subject, found), found.run, placeOf(scenario, seed, trace));
+      saveFound(failureOf(subject, found), found.run, placeOf(scenario, own, trace));
     } catch (error) {
       if (!(error instanceof RunError)) throw error;
       inconclusive.push(error.message);

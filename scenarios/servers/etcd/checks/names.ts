@@ -12,6 +12,7 @@ export const OF_HISTORY = [
 export const SAFETY = [
   ...OF_HISTORY,
   'compaction',
+  'watch-starts',
   'watch-ordered',
   'watch-unique',
   'watch-reliable',

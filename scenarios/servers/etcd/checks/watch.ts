@@ -57,6 +57,8 @@ export class Watch {
     for (const event of events) {
       const [change, revision] = [changeText(event), event.kv.mod_revision];
       if (this.delivered.has(change)) this.breach('watch-unique', `gets ${change} twice`);
+      if (revision < least && this.delivered.size === 0 && !this.request.start_revision)
+        this.breach('watch-starts', `gets ${change}, but was created at revision ${least - 1}`);
       if (revision < least)
         this.breach('watch-ordered', `gets ${change} when it is at revision ${least}`);
       if (revision <= this.bookmark)
