@@ -1,6 +1,6 @@
 #!/usr/bin/env bash
 # Repeats a bug on one real etcd, without Schism. It needs curl, strace for the last, and the ports PORT and PORT + 1.
-# Usage: bash repeat.sh refused-write|equal-hashes|watch-resumable|watch-bookmarkable|no-crash|revisions-grow [ETCD]
+# Usage: bash repeat.sh refused-write|equal-hashes|watch-starts|watch-resumable|watch-bookmarkable|no-crash|revisions-grow [ETCD]
 set -u
 if (: <>"/dev/tcp/127.0.0.1/${PORT:=23790}") 2>/dev/null; then echo "port $PORT is in use: set PORT" && exit 2; fi
 etcd=${2:-etcd} url=http://127.0.0.1:$PORT data=$(mktemp -d)
@@ -32,6 +32,18 @@ equal-hashes)
   puts 1 && post kv/deleterange "{$a}" && post kv/compaction '{"revision":33}'
   echo 'The hashes during and after the compaction should be equal:'
   for _ in 1 2; do post maintenance/hashkv '{"revision":34}' && sleep 1; done
+  ;;
+watch-starts)
+  start
+  for _ in {1..4}; do curl -s --fail-early "$url/v3/kv/put?[1-99999]" -d "{$a}" >/dev/null & done
+  echo 'No watch should get the revision at which it was created (a race, so try again):'
+  for _ in {1..100}; do
+    curl -sN -m 0.1 "$url/v3/watch" -d "$(printf "{\"create_request\":{$a}}%.0s" {1..50})" | awk -F'"' '
+      { split("", f); for (i = NF - 1; i > 0; i--) f[$i] = $(i + 2); id = f["watch_id"] }
+      /"created"/ { at[id] = f["revision"] }
+      /"version"/ && f["mod_revision"] + 0 <= at[id] + 0 { print "created at", at[id], "gets", f["mod_revision"] }' |
+      grep . && break
+  done
   ;;
 watch-resumable)
   start && puts 1 && post kv/deleterange "{$a}" && puts 1
