@@ -6,7 +6,7 @@ import { ALL, type Event, type Reply, type Request } from '../../scenarios/serve
 import { Judge } from '../../scenarios/servers/etcd/checks/judge.ts';
 import { LIVENESS, SAFETY, type Rule } from '../../scenarios/servers/etcd/checks/names.ts';
 import { decode, encode } from '../../scenarios/servers/etcd/codec.ts';
-import { always, describe } from '../../scenarios/servers/etcd/rules.ts';
+import { always, describe, eventually, sometimes } from '../../scenarios/servers/etcd/rules.ts';
 
 const at = (revision: number, rest: Reply = {}): Reply => ({ header: { revision }, ...rest });
 const made = (key: string, revision: number, value: string) => ({
@@ -196,6 +196,21 @@ test.each(LIVENESS)('%s', (rule) => {
     return LIVENESS.filter((one) => story.pending(['etcd'])[one] !== null);
   });
   expect(owed).toEqual([[], [rule]]);
+});
+
+test('a lease is not overdue after the client has moved the leader', () => {
+  const story = new Story().after(2000).call('MoveLeader', {}, {}).after(1100);
+  expect(story.call('Range', { key: 'd' }, at(4)).pending(['etcd'])['leases-expire']).toBe(null);
+});
+
+test('progress counts only once a hang after the last fault would have shown', () => {
+  const serves = (sinceFaultMs: number) => eventually['members-serve']?.({ client: [{}] }, { sinceFaultMs });
+  expect([2000, 3000].map(serves)).toEqual([false, true]);
+});
+
+test('a mistake in the settings is thrown by a rule, and so is no violation', () => {
+  const [rule] = Object.values(sometimes);
+  expect(() => rule?.({ client: [{ mistake: 'txm' }] })).toThrow('txm');
 });
 
 test('the breach of a watch hides no later one', () => {

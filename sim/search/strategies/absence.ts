@@ -22,12 +22,15 @@ export const absencesIn = ({ model }: Setting): FaultName[] =>
 export class Absence extends Aimer {
   /** By node: the messages from its peers. A leader gets the most. */
   private readonly heard = new Map<string, number>();
+  private readonly kind: FaultName;
   private absent: string | null = null;
   private dueUs: number;
 
   constructor(run: TimedRun) {
     super(run);
-    this.left = 1 + run.draw(2);
+    this.kind = pick(run.draw, absencesIn(run.setting));
+    // With a disk that hangs it still gets all messages, so its peers keep nothing for it.
+    this.left = this.kind === 'disk' ? 1 : 1 + run.draw(2);
     this.dueUs = Math.floor(this.windowUs / 8) + this.upTo(this.windowUs / 4);
   }
 
@@ -48,8 +51,7 @@ export class Absence extends Aimer {
   }
 
   private hold(world: World, atUs: number): void {
-    const { draw, heard, setting, windowUs } = this;
-    const kind = pick(draw, absencesIn(setting));
+    const { draw, heard, kind, setting, windowUs } = this;
     const members = membersAmong(setting.model[kind]);
     const busiest = members.reduce((a, b) => ((heard.get(b) ?? 0) > (heard.get(a) ?? 0) ? b : a));
     this.absent = draw(2) === 0 ? busiest : pick(draw, members);

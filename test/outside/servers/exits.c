@@ -18,6 +18,7 @@ int main(int argc, char **argv) {
   printf("this is %s\n", strrchr(argv[0], '/') + 1), fflush(stdout);
   if (is_restart && IS("refuses")) return puts("cannot read the log"), 1;
   if (is_restart && IS("removed")) return puts("this member was removed"), 1;
+  if (is_restart && IS("lingers")) return puts("this member was removed\n8\n7\n6\n5\n4\n3\n2\n1\nstopped"), 1;
   if (is_restart && IS("quits")) return puts("already running"), 0;
   if (is_restart && IS("hangs")) pause();
   if (IS("shutdown")) signal(SIGTERM, follow_null);

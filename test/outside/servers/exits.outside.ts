@@ -60,6 +60,7 @@ describe.skipIf(isSkipped('the exits of servers', missingC))('the exits of a ser
     ['refuses', once('kill'), { under_test: false }, 3, /cannot read the log/],
     ['quits', once('kill'), {}, 1, /crash loop[^]*already running/],
     ['leaves', once('kill'), {}, 0, /Exits .*exited with code 0/],
+    ['lingers', once('kill'), {}, 0, /stopped \(expected\)/],
     ['removed', once('kill'), {}, 0, /was removed \(expected\)/],
     [
       'right',
@@ -82,6 +83,13 @@ describe.skipIf(isSkipped('the exits of servers', missingC))('the exits of a ser
   test('a search waits for a server that hangs in its restart', async () => {
     const outcome = await outcomeOf(['search', '--runs=10', '--jobs=1'], 'hangs', ['kill']);
     expect(outcome).toEqual([1, expect.stringContaining('s hangs in its restart')]);
+  });
+
+  test('a search cuts a member under test off from its peers alone', async () => {
+    const command = ['search', '--runs=12', '--jobs=1', '--strategy=paced'];
+    const outcomeIf = (under_test: boolean) => outcomeOf(command, 'right', ['partition'], { count: 3, under_test });
+    expect(await outcomeIf(true)).toEqual([0, expect.stringMatching(/Faults .*\b[3-9] bridge/)]);
+    expect(await outcomeIf(false)).toEqual([0, expect.not.stringContaining('bridge')]);
   });
 
   test('simulate reports the stack', async () => {

@@ -8,6 +8,7 @@ import type { RunningServer } from './running.ts';
 interface ServerExit extends Cause {
   readonly program: string;
   readonly server: RunningServer;
+  readonly isExpected: boolean;
 }
 type Logged = ExitLog<ServerExit>;
 
@@ -32,7 +33,12 @@ export function noteExit(
     agoMs <= JUST_NOW_MS ? 'just now' : agoMs < Infinity ? 'earlier' : 'never';
   const lines = said.filter((line) => line.trim() !== '');
   const isEarly = server.probes.length > 0 && ticks.every(({ servers }) => servers.size === 0);
-  effects.noteExit?.({ ...causeOf({ end, lines, diskError, isEarly }), program, server });
+  const cause = causeOf({ end, lines, diskError, isEarly });
+  // An orderly shutdown may log many lines after its reason.
+  const reasons = [cause.text, ...(cause.kind === 'abort' ? [] : lines)].join('\n');
+  const { expectedExit } = server.definition;
+  const isExpected = expectedExit !== undefined && reasons.search(expectedExit) >= 0;
+  effects.noteExit?.({ ...cause, program, server, isExpected });
 }
 
 /** The latest first. */
@@ -61,14 +67,11 @@ const withoutNumbers = (text: string): string =>
 type Excuse = 'known' | 'expected' | 'disk error' | 'damaged disk';
 
 export function excuseOf(logged: Logged): Excuse | null {
-  const { kind, text, details, isOnDiskError, server } = logged.exit;
-  const { known, definition } = server;
+  const { kind, text, details, isOnDiskError, isExpected, server } = logged.exit;
   const whole = [text, withoutNumbers(text), ...details].join('\n');
-  if (known.some((part) => whole.includes(part))) return 'known';
+  if (server.known.some((part) => whole.includes(part))) return 'known';
   if (kind === 'fault') return null;
-  const { expectedExit } = definition;
-  if (expectedExit && (kind === 'abort' ? text : whole).search(expectedExit) >= 0)
-    return 'expected';
+  if (isExpected) return 'expected';
   if (isOnDiskError) return 'disk error';
   return isDamaged(logged) ? 'damaged disk' : null;
 }
