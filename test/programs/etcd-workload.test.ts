@@ -204,7 +204,8 @@ test('a lease is not overdue after the client has moved the leader', () => {
 });
 
 test('progress counts only once a hang after the last fault would have shown', () => {
-  const serves = (sinceFaultMs: number) => eventually['members-serve']?.({ client: [{}] }, { sinceFaultMs });
+  const serves = (sinceFaultMs: number) =>
+    eventually['members-serve']?.({ client: [{}] }, { sinceFaultMs });
   expect([2000, 3000].map(serves)).toEqual([false, true]);
 });
 

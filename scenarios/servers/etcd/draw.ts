@@ -15,7 +15,11 @@ export function uses(name: string, share = 0.5): boolean {
 /** Call it after the last `uses`. The rules throw it: an error here would count as a violation. */
 export function refuseUnknownFeatures(): void {
   const unknown = [...(only ?? []), ...(without ?? [])].find((name) => !features.includes(name));
-  observe({ mistake: unknown !== undefined && `ONLY or WITHOUT has ${unknown}; expected some of ${features.join(', ')}` });
+  observe({
+    mistake:
+      unknown !== undefined &&
+      `ONLY or WITHOUT has ${unknown}; expected some of ${features.join(', ')}`,
+  });
 }
 
 const KEYS = 'abcdefgh'.slice(0, uses('many-keys') ? 8 : 3).split('');

@@ -3,7 +3,10 @@ import type { Reply } from './api.ts';
 import { LIVENESS, SAFETY } from './checks/names.ts';
 import { decode, text } from './codec.ts';
 
-type Rule = (programs: { client: readonly Record<string, unknown>[] }, time?: { readonly sinceFaultMs: number }) => unknown;
+type Rule = (
+  programs: { client: readonly Record<string, unknown>[] },
+  time?: { readonly sinceFaultMs: number },
+) => unknown;
 
 /** Until then, what the client shows may date from before a member got stuck. */
 const NOTICE_MS = 3000;
@@ -12,7 +15,9 @@ const rulesOf = (names: readonly string[], field: string, afterMs = 0): Record<s
   Object.fromEntries(
     names.map((name): [string, Rule] => [
       name,
-      ({ client }, time) => (client[0]?.[field] as Record<string, unknown> | undefined)?.[name] ?? (afterMs === 0 || (time?.sinceFaultMs ?? 0) >= afterMs),
+      ({ client }, time) =>
+        (client[0]?.[field] as Record<string, unknown> | undefined)?.[name] ??
+        (afterMs === 0 || (time?.sinceFaultMs ?? 0) >= afterMs),
     ]),
   );
 

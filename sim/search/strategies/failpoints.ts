@@ -45,7 +45,9 @@ export function withFailpoints(usual: Played, setting: Setting, draw: Draw): Run
     const entry = { atUs: Math.max(0, atUs - 1), ...length, fault: fault as ReleasedFault };
     // Unlike one failing call, a full disk also refuses the retries, and spares a preallocated log.
     if (setting.testsServer && before === 'create' && effects.includes('fail') && draw(2) === 0)
-      return [{ atUs: entry.atUs, forUs: 1000 * forMs, fault: { kind: 'disk', nodes, problem: 'full' } }];
+      return [
+        { atUs: entry.atUs, forUs: 1000 * forMs, fault: { kind: 'disk', nodes, problem: 'full' } },
+      ];
     const ends = ENDS.filter((kind) => model[kind]?.includes(node));
     if (ends.length === 0 || draw(2) === 0) return [entry];
     // What a fault has done to the files may show only at a later start.

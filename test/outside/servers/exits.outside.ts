@@ -17,7 +17,7 @@ const programsOf = (mode: string, more: object) => ({
 
 let cases = 0;
 
-async function outcomeOf(command: string[], mode: string, faults: unknown[], more = {}) {
+async function outcomeOf(command: string[], mode: string, faults: object, more = {}) {
   const scenario = { programs: programsOf(mode, more), faults, duration: '5s', machine: 'mild' };
   const file = at(`case-${++cases}.yaml`);
   writeFileSync(file, JSON.stringify(scenario));
@@ -87,7 +87,8 @@ describe.skipIf(isSkipped('the exits of servers', missingC))('the exits of a ser
 
   test('a search cuts a member under test off from its peers alone', async () => {
     const command = ['search', '--runs=12', '--jobs=1', '--strategy=paced'];
-    const outcomeIf = (under_test: boolean) => outcomeOf(command, 'right', ['partition'], { count: 3, under_test });
+    const outcomeIf = (under_test: boolean) =>
+      outcomeOf(command, 'right', { partition: ['s'] }, { count: 3, under_test });
     expect(await outcomeIf(true)).toEqual([0, expect.stringMatching(/Faults .*\b[3-9] bridge/)]);
     expect(await outcomeIf(false)).toEqual([0, expect.not.stringContaining('bridge')]);
   });
