@@ -1,13 +1,15 @@
 #!/usr/bin/env bash
-# Repeats a bug on one real etcd, without Schism. It needs curl, strace for the last, and the ports PORT and PORT + 1.
-# Usage: bash repeat.sh refused-write|equal-hashes|watch-starts|watch-resumable|watch-bookmarkable|no-crash|revisions-grow [ETCD]
+# Repeats a bug on real etcd, without Schism. It needs curl, strace for the last three, and the ports PORT to PORT + 5.
+# Usage: bash repeat.sh refused-write|equal-hashes|watch-starts|watch-resumable|watch-bookmarkable|no-crash|revisions-grow|lease-lasts|lease-is-found [ETCD]
 set -u
-if (: <>"/dev/tcp/127.0.0.1/${PORT:=23790}") 2>/dev/null; then echo "port $PORT is in use: set PORT" && exit 2; fi
+for port in $(seq "${PORT:=23790}" $((PORT + 5))); do
+  if (: <>"/dev/tcp/127.0.0.1/$port") 2>/dev/null; then echo "port $port is in use: set PORT" && exit 2; fi
+done
 etcd=${2:-etcd} url=http://127.0.0.1:$PORT data=$(mktemp -d)
 trap 'stop; rm -r "$data"' EXIT
 
 post() { curl -sN -m 2 "$url/v3/$1" -d "$2" | sed -E 's/"(cluster|member)_id":"[0-9]+",//g' | grep .; }
-stop() { kill -9 "$pid" && wait "$pid"; } 2>/dev/null
+stop() { kill -9 "${pid[@]}" && wait "${pid[@]}"; } 2>/dev/null
 start() {
   "$etcd" --data-dir "$data/etcd" --listen-client-urls "$url" --advertise-client-urls "$url" \
     --listen-peer-urls "http://127.0.0.1:$((PORT + 1))" "$@" 2> >(cat >"$data/log") &
@@ -73,6 +75,30 @@ revisions-grow)
   echo 'If the put was confirmed, the key should exist after a kill:'
   stop
   start && post kv/range "{$a}"
+  ;;
+lease-lasts | lease-is-found)
+  at() { echo "http://127.0.0.1:$((PORT + $1))"; }
+  for i in 0 1 2; do
+    "$etcd" --name $i --data-dir "$data/$i" --listen-client-urls "$(at $i)" --advertise-client-urls "$(at $i)" \
+      --listen-peer-urls "$(at $i+3)" --initial-advertise-peer-urls "$(at $i+3)" \
+      --initial-cluster "0=$(at 3),1=$(at 4),2=$(at 5)" 2>/dev/null &
+    pid[i]=$!
+  done
+  sleep 4
+  for old in 0 1 2; do curl -s "$(at $old)/metrics" | grep -q '^etcd_server_is_leader 1' && break; done
+  url=$(at "(old + 1) % 3") && post lease/grant '{"ID":1,"TTL":5}'
+  # The leader's next sync of its log takes 8 s, and the others elect a new one.
+  timeout 9 strace -qq -f -o /dev/null -p "${pid[old]}" -P "$data"/$old/member/wal/*.wal -e inject=fdatasync:delay_enter=8s &
+  sleep 1 && puts 1 && sleep 3
+  if [ "$1" = lease-is-found ]; then
+    post lease/grant '{"ID":2,"TTL":60}'
+    echo 'The old leader should not say that this lease has expired (TTL -1):'
+    url=$(at $old) post lease/timetolive '{"ID":2}'
+  else
+    echo 'Each renewal should get TTL 5:'
+    for _ in {1..8}; do post lease/keepalive '{"ID":1}' && sleep 1; done
+  fi
+  wait $!
   ;;
 *) trap - EXIT && rmdir "$data" && sed -n 3p "$0" && exit 2 ;;
 esac
