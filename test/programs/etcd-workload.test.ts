@@ -203,6 +203,15 @@ test('a lease is not overdue after the client has moved the leader', () => {
   expect(story.call('Range', { key: 'd' }, at(4)).pending(['etcd'])['leases-expire']).toBe(null);
 });
 
+test('the early end of a lease names an election since its grant', () => {
+  const { history } = new Story()
+    .call('Status', {}, { header: { raft_term: 2 } })
+    .call('LeaseGrant', { ID: 8, TTL: 2 }, { TTL: 2 })
+    .call('Status', {}, { header: { raft_term: 3 } })
+    .call('LeaseKeepAlive', { ID: 8 }, {});
+  expect(history.breaches['lease-is-found']).toContain('raft_term 2, now 3');
+});
+
 test('progress counts only once a hang after the last fault would have shown', () => {
   const serves = (sinceFaultMs: number) =>
     eventually['members-serve']?.({ client: [{}] }, { sinceFaultMs });

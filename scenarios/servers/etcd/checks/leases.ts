@@ -6,6 +6,7 @@ import { callText, type Call, type History, type Told, type Witness } from './hi
 interface Lease {
   grantedAt?: number;
   ttl?: number;
+  term?: number;
   /** Counted from the request, because the server's timer cannot have begun sooner. */
   promise?: Told<number>;
   /** When the client first saw that its keys were deleted. */
@@ -23,6 +24,8 @@ const LATE_MS = 1000;
 export class Leases {
   private readonly history: History;
   private readonly all = new Map<unknown, Lease>();
+  /** The highest of all replies. */
+  private term = 0;
 
   constructor(history: History) {
     this.history = history;
@@ -40,6 +43,7 @@ export class Leases {
   answered(call: Call, { TTL = 0, grantedTTL, header, kvs = [] }: Reply): void {
     const [{ method, request, sentAt }, { now }] = [call, this.history];
     const revision = header?.revision ?? 0;
+    this.term = Math.max(this.term, header?.raft_term ?? 0);
     for (const kv of kvs) {
       const { value = Infinity, by } = this.all.get(kv.lease)?.revoked ?? {};
       if ((request.revision ?? revision) >= value)
@@ -47,7 +51,7 @@ export class Leases {
     }
     const lease = this.all.get(request.ID);
     if (lease === undefined) return;
-    if (method === 'LeaseGrant') [lease.grantedAt, lease.ttl] = [now, TTL];
+    if (method === 'LeaseGrant') [lease.grantedAt, lease.ttl, lease.term] = [now, TTL, this.term];
     if (method === 'LeaseRevoke') lease.revoked ??= { value: revision, by: () => callText(call) };
     else if (TTL <= 0 && !grantedTTL) this.notFound(call, request.ID);
     else if (method !== 'LeaseTimeToLive' && sentAt + 1000 * TTL > (lease.promise?.value ?? 0)) {
@@ -73,13 +77,20 @@ export class Leases {
 
   private check(
     rule: 'lease-lasts' | 'lease-is-found',
-    { promise, mayBeRevoked }: Lease,
+    { promise, mayBeRevoked, term }: Lease,
     end?: Told<number>,
   ): void {
     if (!promise || !end || mayBeRevoked) return;
     const early = Math.floor(promise.value - end.value);
-    if (early > 0)
-      this.history.breach(rule, `${end.by()}, ${early} ms before the end of the ${promise.by()}`);
+    if (early <= 0) return;
+    const since =
+      term && term < this.term
+        ? `; an election followed its grant (raft_term ${term}, now ${this.term})`
+        : '';
+    this.history.breach(
+      rule,
+      `${end.by()}, ${early} ms before the end of the ${promise.by()}${since}`,
+    );
   }
 
   /** A new leader renews all leases, so this counts only if it lasts. */
