@@ -18,7 +18,7 @@ export const members = [...connections.keys()];
 export const leaving = new Set<string>();
 export const watchStreams = new Set<Stream>();
 
-const judge = new Judge();
+export const judge = new Judge();
 export const { history } = judge;
 const DEADLINE_MS = 4000;
 let [hasEvents, shown] = [false, ''];

@@ -1,7 +1,7 @@
 /** What applications and operators do with etcd. */
 import type { Request } from './api.ts';
 import { LONGEST_TTL } from './checks/leases.ts';
-import { ask, history, leaving, members, watch, watchStreams } from './cluster.ts';
+import { ask, history, judge, leaving, members, watch, watchStreams } from './cluster.ts';
 import { leases, type Draw } from './draw.ts';
 
 interface Operation {
@@ -68,6 +68,8 @@ const listed = async (draw: Draw) => (await ask(draw.member(), 'MemberList'))?.m
 async function moveLeader(draw: Draw): Promise<void> {
   const [all, status] = await Promise.all([listed(draw), ask(draw.member(), 'Status')]);
   const leader = all.find(({ ID }) => ID === status?.leader)?.name;
+  // Each new leader renews all leases, so frequent moves would keep one from ever expiring.
+  if (judge.leases.overdue() !== null) return;
   if (leader) await ask(leader, 'MoveLeader', { targetID: draw.of(all).ID });
 }
 

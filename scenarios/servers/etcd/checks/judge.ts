@@ -14,7 +14,7 @@ const SERVES_MS = 1500;
 
 export class Judge {
   readonly history = new History();
-  private readonly leases = new Leases(this.history);
+  readonly leases = new Leases(this.history);
   private readonly operator = new Operator(this.history);
   private readonly deletes: Call[] = [];
   private readonly watches: { readonly member: string; readonly watch: Watch; due: number }[] = [];

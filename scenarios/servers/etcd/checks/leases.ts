@@ -33,8 +33,6 @@ export class Leases {
 
   asked({ method, request: { ID }, sentAt }: Call): void {
     if (method === 'LeaseGrant') this.all.set(ID, { lastUsedAt: sentAt });
-    // The new leader renews them all, and this client may ask for one again and again.
-    if (method === 'MoveLeader') for (const one of this.all.values()) one.lastUsedAt = sentAt;
     const lease = this.all.get(ID);
     if (lease && method === 'LeaseKeepAlive') lease.lastUsedAt = sentAt;
     if (lease && method === 'LeaseRevoke') lease.mayBeRevoked = true;
