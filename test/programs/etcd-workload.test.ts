@@ -200,7 +200,9 @@ test.each(LIVENESS)('%s', (rule) => {
 
 test('a request to move the leader does not excuse a lease that never expires', () => {
   const story = new Story().after(2000).call('MoveLeader', {}, {}).after(1100);
-  expect(story.call('Range', { key: 'd' }, at(4)).pending(['etcd'])['leases-expire']).toContain('outlives');
+  expect(story.call('Range', { key: 'd' }, at(4)).pending(['etcd'])['leases-expire']).toContain(
+    'outlives',
+  );
 });
 
 test('the early end of a lease names an election since its grant', () => {
