@@ -155,12 +155,20 @@ export const readCases: Case[] = [
     (bad) => described(Object.assign(stream(), { creations: 2 }), bad ? null : 'first', next()),
   ],
   [
+    'no-lost-message',
+    'an interrupted setup of its consumer',
+    (bad) => {
+      const [history, consumer] = acking([], stream({ retention: 'interest' }));
+      consumer.wasInterrupted = true;
+      return holds(history, bad ? 4 : 1);
+    },
+  ],
+  [
     'atomic-consumer-setup',
-    'its messages go with it',
+    'an interrupted setup',
     function* (bad) {
       const [history, consumer] = acking([], stream({ retention: 'interest' }));
       consumer.wasInterrupted = true;
-      yield* holds(history, bad ? 4 : 1);
       yield* inspected(history, consumer, bad ? null : 0, next());
     },
   ],

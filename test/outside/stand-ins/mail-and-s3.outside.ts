@@ -145,7 +145,7 @@ test('finally reads the mails and the objects', async () => {
       mail: { run: smtp(mailing.mail.options) },
       store: { run: s3({ buckets: [], ...keys }) },
       app: { run: join(folder, 'mails.js') },
-      uploader: { run: join(folder, 's3-calls.js'), env: { ENDPOINT, LARGE_BYTES: 100_000 } },
+      uploader: { run: join(folder, 's3-calls.js'), env: { ENDPOINT } },
     },
     finally({ mail, store }) {
       calls++;

@@ -174,12 +174,7 @@ export class History {
     if (retention === 'workqueue') return this.readersOf(one).some(isDone);
     return this.readersOf(one).every(
       (reader) =>
-        isDone(reader) ||
-        reader.ended > one.began ||
-        reader.deletion ||
-        reader.config.max_deliver ||
-        // Its loss has its own rule, and takes the messages with it.
-        reader.wasInterrupted,
+        isDone(reader) || reader.ended > one.began || reader.deletion || reader.config.max_deliver,
     );
   }
 }

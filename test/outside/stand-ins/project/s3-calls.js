@@ -182,6 +182,13 @@ const third = await begin('parts');
 await show('abort', s3.abortMultipartUpload(third));
 await show('part after abort', part(third, 1, 'x'));
 await show('no uploads', s3.listMultipartUploads({ Bucket, Prefix: 'parts' }), uploads);
+const params = at('large', { Body: Buffer.alloc(5 * 1024 * 1024 + 9, 'abc') });
+await show('large', new Upload({ client: s3, params }).done(), fields('ETag ChecksumCRC32'));
+await show('read large', s3.getObject(at('large')), async ({ Body }) =>
+  createHash('md5')
+    .update(await Body.transformToByteArray())
+    .digest('hex'),
+);
 
 const putUrl = await getSignedUrl(s3, new PutObjectCommand(at('a b', { Metadata: { a: '1' } })));
 await show('presigned put', fetch(putUrl, { method: 'PUT', body: 'signed' }), answer);
@@ -190,17 +197,7 @@ const getUrl = await getSignedUrl(s3, new GetObjectCommand(at('a b')), { expires
 await show('presigned get', fetch(getUrl), (got) => got.text());
 await show('presigned, other key', fetch(getUrl.replace('a%20b', 'digits')), answer);
 await show('unsigned', fetch(getUrl.replace(/\?.*/, '')), answer);
-// The link expires. Short waits keep the large upload out of the first 500 events, which the
-// search for a package with state repeats many times.
-for (let i = 0; i < 500; i++) await sleep(8);
-const { LARGE_BYTES = 5 * 1024 * 1024 + 9 } = process.env;
-const params = at('large', { Body: Buffer.alloc(Number(LARGE_BYTES), 'abc') });
-await show('large', new Upload({ client: s3, params }).done(), fields('ETag ChecksumCRC32'));
-await show('read large', s3.getObject(at('large')), async ({ Body }) =>
-  createHash('md5')
-    .update(await Body.transformToByteArray())
-    .digest('hex'),
-);
+await sleep(4000);
 await show('presigned, expired', fetch(getUrl), answer);
 const Conditions = [['content-length-range', 1, 5]];
 const post = await createPresignedPost(s3, at('form/${filename}', { Conditions }));
