@@ -1,8 +1,9 @@
 #!/usr/bin/env bash
-# Repeats a bug on real etcd, without Schism. It needs curl, strace for the last three, and the ports PORT to PORT + 5.
-# Usage: bash repeat.sh refused-write|equal-hashes|watch-starts|watch-resumable|watch-bookmarkable|no-crash|revisions-grow|lease-lasts|lease-is-found [ETCD]
+# Repeats a bug on real etcd, without Schism. It needs curl, strace for the last four, and the ports PORT to PORT + 5.
+# Usage: bash repeat.sh refused-write|equal-hashes|watch-starts|watch-resumable|watch-bookmarkable|no-crash|revisions-grow|lease-lasts-single|lease-lasts|lease-is-found [ETCD]
 set -u
-for port in $(seq "${PORT:=23790}" $((PORT + 5))); do
+PORT=${PORT:-23790}
+for port in $(seq "$PORT" $((PORT + 5))); do
   if (: <>"/dev/tcp/127.0.0.1/$port") 2>/dev/null; then echo "port $port is in use: set PORT" && exit 2; fi
 done
 etcd=${2:-etcd} url=http://127.0.0.1:$PORT data=$(mktemp -d)
@@ -75,6 +76,17 @@ revisions-grow)
   echo 'If the put was confirmed, the key should exist after a kill:'
   stop
   start && post kv/range "{$a}"
+  ;;
+lease-lasts-single)
+  start && post lease/grant '{"ID":1,"TTL":2}'
+  # The log hangs until the lease has expired, so its revocation has to wait.
+  timeout 3.5 strace -qq -f -o /dev/null -p "$pid" -P "$data"/etcd/member/wal/*.wal -e inject=fdatasync:delay_enter=8s &
+  sleep 0.3 && puts 1 &
+  sleep 1
+  # Raft turns the second change into an empty entry. etcd takes that for an election, and renews all leases.
+  for i in 2 3; do post cluster/member/add '{"peerURLs":["http://127.0.0.1:'$((PORT + i))'"],"isLearner":true}' >/dev/null & done
+  echo 'If the renewal gets a TTL, the lease should not have expired (TTL -1) a moment later (a race, so try again):'
+  sleep 0.8 && post lease/keepalive '{"ID":1}' && sleep 0.05 && post lease/timetolive '{"ID":1}'
   ;;
 lease-lasts | lease-is-found)
   at() { echo "http://127.0.0.1:$((PORT + $1))"; }

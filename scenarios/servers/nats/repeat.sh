@@ -3,7 +3,8 @@
 # Usage: [PORT=24222] bash repeat.sh lost-stream|lost-consumer|update|encrypted|old-value|ack|restore|deletion|purge|failed-delete|keep|two-leaders|interest [NATS-SERVER]
 set -u
 export LC_ALL=C
-for port in $(seq "${PORT:=24222}" $((PORT + 3))); do
+PORT=${PORT:-24222}
+for port in $(seq "$PORT" $((PORT + 3))); do
   if (: <>"/dev/tcp/127.0.0.1/$port") 2>/dev/null; then echo "port $port is in use: set PORT"; exit 2; fi
 done
 server=${2:-nats-server} data=$(mktemp -d) settings= sync=always peers=

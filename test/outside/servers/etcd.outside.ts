@@ -10,8 +10,8 @@ import { cli, temporaryFolder } from '../../cli/harness.ts';
 const canRun =
   process.platform === 'linux' &&
   process.arch === 'x64' &&
-  ['cc', 'etcd'].every((name) => installedCommand(name, '.'));
-if (!canRun) console.warn('the etcd workload is skipped: apt-get install gcc etcd-server');
+  ['cc', 'curl', 'etcd'].every((name) => installedCommand(name, '.'));
+if (!canRun) console.warn('the etcd workload is skipped: apt-get install gcc curl etcd-server');
 
 /** 3.4.35 and 3.5.17 have the fix. */
 function hasBug(): boolean {
@@ -53,4 +53,9 @@ test.runIf(canFail)('etcd panics after a defragmentation on a full disk (seed 1)
 
 test.runIf(canRun)('without it, a full disk breaks no rule (seed 1)', async () => {
   expect(await run('put,delete,txn,range,watch', 1)).toMatchObject({ code: 0 });
+});
+
+test.runIf(canFail)("the gallery's command repeats the refused write without Schism", () => {
+  const args = [`${HOME}/repeat.sh`, 'refused-write', String(installedCommand('etcd', '.'))];
+  expect(String(execFileSync('bash', args))).toMatch(/b should not exist.*\n.*"key":"Yg=="/);
 });

@@ -69,3 +69,13 @@ test.runIf(isOld)(
     expect([code, err]).toEqual([3, expect.stringContaining('unknown field "sync_interval"')]);
   },
 );
+
+const newer = process.env['SCHISM_NEWER_NATS'];
+
+test.runIf(canRun && newer && installedCommand('strace', '.'))(
+  "the gallery's command repeats the lost stream without Schism",
+  () => {
+    const printed = execFileSync('bash', [`${HOME}/repeat.sh`, 'lost-stream', String(newer)]);
+    expect(String(printed)).toMatch(/"seq":1\}\s+-- killed and restarted\n.*stream not found/);
+  },
+);
