@@ -53,12 +53,14 @@ export async function audit(stream: Stream): Promise<void> {
 async function drain(stream: Stream, consumer: Consumer): Promise<void> {
   const exists = await inspect(stream, consumer);
   if (consumer.deletion || exists === false) return;
-  stream.judge(reached(`a request for the state of ${consumer.id}`, exists === true, 'consumer'));
+  const request = `a request for the state of ${consumer.id}`;
+  stream.judge(reached(request, exists === true, 'consumer'));
   if (!exists) return;
   const span = begin();
   for (let i = 0; i < MOST_PULLS; i++)
     if ((await pull(stream, consumer, 100, ['+ACK'])) === 0) break;
   const { num_pending: pending } = await ask(`CONSUMER.INFO.${stream.name}.${consumer.id}`);
+  stream.judge(reached(request, pending !== undefined, 'consumer'));
   stream.judge(drained(stream.history, consumer, { ...span, ended: now() }, pending));
 }
 
