@@ -44,7 +44,7 @@ const help = helpAfterOptions({
     0: 'the same run; with --lenient, no invariant is violated',
     1: 'with --lenient, an invariant is violated',
     2: 'the trace is damaged, or its scenario is invalid',
-    3: 'inconclusive: a rule could not be checked, because it is a function in a test',
+    3: 'inconclusive: a rule is a function in a test; with --lenient, no run tested the invariant',
     4: 'the run diverged from the trace',
   },
 });

@@ -27,7 +27,7 @@ export function registerTry(program: Command, io: Io): void {
     .option(...machineOption)
     .option('--runs <n>', 'the number of runs', '200')
     .option('--time <duration>', 'limit of real time, without start-up (default: none)')
-    .option('-s, --seed <seed>', 'a number or any word (default: random)')
+    .option('-s, --seed <seed>', 'a number or any word (default: SCHISM_SEED, or else random)')
     .option('--json', 'print the result as JSON')
     .addHelpText('after', help)
     .action(async (urls: string[], _flags: object, command: Command) => {

@@ -37,7 +37,7 @@ const help = helpAfterOptions({
     ['Compare the two runs', 'schism view out/split-brain-42.msgpack out/split-brain-7.msgpack'],
     ['Write a live cluster for a lecture', 'schism view --live pbft --html out/live.html'],
     ['List the lessons', 'schism view --lessons'],
-    ['Open a lesson', 'schism view --lessons raft/figure-8'],
+    ['Open a lesson', 'schism view --lessons lessons/figure-8'],
   ],
   notes: [
     'The server accepts connections only from this machine, and reloads a trace when its ' +
