@@ -16,7 +16,19 @@ declare module 'vitest' {
   }
 }
 
+/**
+ * NODE_EXTRA_CA_CERTS triples the time of Node's start, and the tests start it often. Only the
+ * package managers leave this machine, so they alone get the certificates, if npm has its own file.
+ */
+function keepCertificatesForInstalls(): void {
+  const file = execSync('npm config get cafile', { encoding: 'utf8' }).trim();
+  if (file === 'null') return;
+  delete process.env['NODE_EXTRA_CA_CERTS'];
+  Object.assign(process.env, { npm_config_cafile: file, YARN_HTTPS_CA_FILE_PATH: file });
+}
+
 export function setup(project: TestProject): () => void {
+  keepCertificatesForInstalls();
   const folder = realpathSync(mkdtempSync(join(tmpdir(), 'schism-packed-')));
   const options = { cwd: project.config.root, stdio: 'inherit' } as const;
   execSync('npm run --silent tools', options);
