@@ -16,6 +16,7 @@ import {
 } from '../../sim/search/shrink/index.ts';
 import { referenceWeights, findViolation, type WalkOptions } from '../helpers/random-schedule.ts';
 import { raftWorld, scriptOptions, type RaftWorld } from '../helpers/worlds/raft.ts';
+import { median as medianOfAll } from './bugs/measure.ts';
 import { demiBugs } from './demi.ts';
 
 /** One mutant: medians over its runs, and the shortest of all that this bench has seen of it. */
@@ -211,9 +212,7 @@ function requests(
 
 /** A bug without a failing run has no figure, and NaN would break the order. */
 function median(values: readonly number[]): number {
-  const sorted = values.filter((value) => !Number.isNaN(value)).toSorted((a, b) => a - b);
-  const middle = (sorted.length - 1) / 2;
-  return ((sorted[Math.floor(middle)] ?? NaN) + (sorted[Math.ceil(middle)] ?? NaN)) / 2;
+  return medianOfAll(values.filter((value) => !Number.isNaN(value)));
 }
 
 function round(value: number): number {
