@@ -9,7 +9,9 @@ import { standIns } from '../../programs/stand-ins/index.ts';
 export function missingFiles(options: unknown, folder: string): string[] {
   const shape = z.object({ programs: z.record(z.string(), z.unknown()) }).safeParse(options);
   return Object.entries(shape.data?.programs ?? {}).flatMap(([name, program]) => {
-    const run = z.object({ run: z.string() }).safeParse(program).data?.run;
+    // With `start`, it may be a name on the PATH.
+    const run = z.object({ run: z.string(), start: z.never().optional() }).safeParse(program)
+      .data?.run;
     const why = run === undefined ? null : whyMissing(run, folder);
     return why === null ? [] : [`programs.${name}.run: ${why}`];
   });

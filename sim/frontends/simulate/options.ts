@@ -16,6 +16,7 @@ import {
 import { clientCount, phaseProblems, USUAL_FAULTS, withClients } from '../../scenario/index.ts';
 import type { Located, ProgramsConfig, ScenarioInput, StatedFaults } from '../../scenario/index.ts';
 import { serviceChecks, setupCommand, type ServiceCheck } from '../../scenario/index.ts';
+import { serverProblems, type StartConfig } from '../../scenario/index.ts';
 import type { ComposeConfig, MachineBehaviour } from '../../scenario/index.ts';
 import { duration } from '../../support/values/index.ts';
 import { ClientSource } from './client-source.ts';
@@ -34,6 +35,8 @@ export interface ProgramOptions {
   readonly server?: true;
   /** The options for that module. */
   readonly options?: Readonly<Record<string, unknown>>;
+  /** Makes the executable in `run` a server, with arguments, files and probes for each host. */
+  readonly start?: StartConfig;
   /** A real server's crashes are violations, unless their cause or stack has a `known` text. */
   readonly under_test?: boolean | { readonly known: readonly string[] };
   /** Its working directory, relative to the test. */
@@ -248,10 +251,13 @@ const schema = testOptions.omit({ jobs: true, bin: true, bounds: true }).extend(
 /** Paths are relative to `folder`. Throws one error that lists all problems with their places. */
 export function readOptions(options: unknown, folder: string): CheckedOptions {
   const read = schema.safeParse(options);
+  const parsed = eachProgram(read.data?.programs ?? {}, withStandInName);
   const problems = [
-    ...[...shapeProblems(schema, options), ...faultProblems(options)].map(
-      ({ path, message }) => `${placeOf(path)}${message}`,
-    ),
+    ...[
+      ...shapeProblems(schema, options),
+      ...faultProblems(options),
+      ...serverProblems(parsed),
+    ].map(({ path, message }) => `${placeOf(path)}${message}`),
     ...missingFiles(options, folder),
     ...missingSetup(options, folder),
   ];
@@ -261,7 +267,7 @@ export function readOptions(options: unknown, folder: string): CheckedOptions {
   return {
     ...rest,
     written: eachProgram(asWritten, withStandInName) as CheckedOptions['written'],
-    programs: eachProgram(read.data.programs, withStandInName),
+    programs: parsed,
     hasOwnFaults: faults !== undefined,
     durationUs: durationUs ?? defaultDurationUs(rest.faults),
     hasDefaultDuration: durationUs === undefined,

@@ -35,10 +35,10 @@ export async function withServices(text: string, file: string): Promise<string |
  * The paths in a scenario that are relative to it: Compose files, working directories and schemas.
  */
 export function projectPathsIn({ compose, programs }: ProgramsSection) {
-  const folders = Object.entries(programs).map(([name, { run, cwd }]) => ({
+  const folders = Object.entries(programs).map(([name, { run, cwd, start }]) => ({
     path: ['programs', name, 'cwd'],
     // With Compose, a command without `cwd` runs in its container.
-    value: cwd ?? (isCommand(run) && compose === undefined ? '.' : undefined),
+    value: cwd ?? (start || (isCommand(run) && compose === undefined) ? '.' : undefined),
   }));
   const files =
     typeof compose === 'object'

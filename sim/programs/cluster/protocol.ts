@@ -17,7 +17,7 @@ import { advancePhase, firstPhase, healthUrlOf } from './phases/state.ts';
 import type { PhaseState, Role } from './phases/state.ts';
 import { readReports, type Reporter } from './reports/index.ts';
 import { noteExit } from './servers/exits.ts';
-import { localSegments, receiveLocal } from './servers/local.ts';
+import { addressed, localSegments, receiveLocal } from './servers/local.ts';
 import { failedStart, readLog } from './servers/running.ts';
 import { beforeSync, plainObservation, serverObservation, type BeforeSync } from './checks/raft.ts';
 import { workOfStep } from './work.ts';
@@ -226,14 +226,14 @@ function replace(state: ProgramState, effects: Actions, step?: number, disk?: Di
 function launch(state: ProgramState, { role }: NodeSpec, effects: Actions): void {
   const isLast = stepAfter(state.life, { code: 0 }) === null;
   take(state, { kind: 'start' }, effects);
-  if (isLast && role?.server !== undefined) return probe(state, effects);
+  if (isLast && role?.server?.probes) return probe(state, effects);
   const url = isLast ? healthUrlOf(role) : null;
   if (state.phase === 'starting' && url !== null) take(state, { kind: 'health', url }, effects);
 }
 
 function probe(state: ProgramState, effects: Actions): void {
   for (const part of localSegments(state, serverOf(state.life)?.probes ?? [], effects))
-    take(state, { kind: 'part', from: effects.self, part }, effects);
+    take(state, { kind: 'part', from: effects.self, part: addressed(part, state.life) }, effects);
 }
 
 export function writeToInput(state: ProgramState, text: string, effects: Actions): void {

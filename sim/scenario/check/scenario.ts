@@ -6,6 +6,7 @@ import { shapeProblems, type Located, type Path } from './issues.ts';
 import { resolveFaults } from '../fault-model.ts';
 import { checkByzantineNodes, mayLie } from '../byzantine.ts';
 import { maelstromProblems } from '../maelstrom.ts';
+import { serverProblems } from './servers.ts';
 import { phaseProblems } from '../phases.ts';
 import { checkStateMachine } from './state-machine.ts';
 import { checkInitial, checkLesson } from './parts.ts';
@@ -42,6 +43,7 @@ export function checkMeaning(
     ...checkPrograms(sections),
     ...checkBounds(sections),
     ...phaseProblems(raw, sections.programs ?? {}),
+    ...serverProblems(sections.programs ?? {}),
     ...checkMachine(raw, sections),
     ...maelstromProblems(raw, sections.maelstrom),
     ...checkStateMachine(raw, sections, catalogue),

@@ -1,6 +1,7 @@
 /** The schema of `programs`: what runs on each node, in how many copies and which environment. */
 import { z } from 'zod';
 import { duration, pause } from '../../support/values/index.ts';
+import { startConfig } from './start.ts';
 
 const word = z
   .union([z.string(), z.number(), z.boolean()], { error: 'expected text, a number, true or false' })
@@ -39,6 +40,7 @@ export const programConfig = z
       .literal(true)
       .optional()
       .describe('`run` names a module that says how to run an installed server.'),
+    start: startConfig.optional(),
     under_test: z
       .union(
         [
@@ -52,7 +54,7 @@ export const programConfig = z
         { error: "expected true, or { known: ['a text of a known panic'] }" },
       )
       .optional()
-      .describe('For a real server: it is a violation if it crashes, or never starts again.'),
+      .describe('For a server or an executable: it must not crash, and must start again.'),
     cwd: z.string().min(1).optional().describe('The folder in which it runs.'),
     hosts: z
       .array(z.string().regex(HOST, { error: 'expected a host name, or localhost:5433:5432' }))
@@ -194,8 +196,18 @@ export const isCommand = (run: string): boolean => !isFilePath(run) && /\s/.test
 
 const ALWAYS_REAL = new Set(['etcd', 'mongodb', 'mysql', 'nats']);
 
-/** Whether it is an installed server that runs on the model of Linux. */
-export function isServer({ run = '', server, options }: Partial<ProgramConfig>): boolean {
-  const isChosen = (run === 'redis' || run === 'sentinel') && options?.['engine'] === 'server';
-  return server === true || isChosen || ALWAYS_REAL.has(run);
+/** Whether `run` is itself the executable of a server, and not a module or a ready-made one. */
+export function isWrittenServer(config: Partial<ProgramConfig>): boolean {
+  const { run = '', server, start, under_test: underTest = false } = config;
+  return server !== true && (start !== undefined || (underTest !== false && isFilePath(run)));
 }
+
+/** Whether it is a server that runs on the model of Linux. */
+export function isServer(config: Partial<ProgramConfig>): boolean {
+  const { run = '', server, options } = config;
+  const isChosen = (run === 'redis' || run === 'sentinel') && options?.['engine'] === 'server';
+  return server === true || isChosen || ALWAYS_REAL.has(run) || isWrittenServer(config);
+}
+
+/** By its name alone, whether `run` is a file for the simulated Node.js. */
+export const isJavaScript = (run: string): boolean => /\.[cm]?[jt]sx?$/.test(run);

@@ -50,7 +50,7 @@ function absentIn(world: World): NodeView[] {
   return world.nodes.filter((node) => {
     const state = programOn(node);
     const server = state && serverOf(state.life);
-    if (!server?.isUnderTest || node.status !== 'up' || server.probes.length === 0) return false;
+    if (!server?.isUnderTest || node.status !== 'up' || server.probes?.length === 0) return false;
     if (state?.ended === null && state.life.servers().size > 0) return false;
     const last = lastExitOf(world, node.index);
     if (last === undefined ? node.incarnation === 0 : last.exit.kind === 'success') return false;

@@ -69,6 +69,7 @@ export function begin(
   const hasInit = role?.server !== undefined && before.length > 0;
   const step = place.step ?? (hasInit && isInitialised(disk) ? before.length : 0);
   const program = before[step] ?? last;
+  const isInit = hasInit && program !== last;
   const own = hasInit && program === last ? asInitialised(disk) : disk;
   const { isStandIn, given } = program;
   const seed = effects.choose(0x1_0000_0000);
@@ -77,14 +78,20 @@ export function begin(
   const harsh = role?.server === undefined ? usual : { ...plan, linux: true as const };
   const machine = { id, hosts, seed, harsh, disk: diskAtStart(own, harsh) };
   const { incarnation = 0, runSeed = TRIAL_SEED } = effects;
-  const settings = { env, args, ...given, ...readyPortOf(role), ...(isStandIn && { isStandIn }) };
+  const settings = {
+    env,
+    args,
+    ...given,
+    ...(!isInit && readyPortOf(role)),
+    ...(isStandIn && { isStandIn }),
+  };
   if (vary !== undefined) settings.env = { ...settings.env, ...drawn(vary, runSeed) };
   const options = { ...machine, ...settings, incarnation, isPiped: pipe !== undefined };
   const ids = pid === undefined ? {} : { pid: pid + PIDS_PER_RESTART * (incarnation % 200) };
   const run = program.checksItself && runSeed !== TRIAL_SEED && { runSeed };
   const isLong = role !== undefined;
   // The initialisation of a server is the same in all runs.
-  const startSeed = hasInit && program !== last ? 0 : startSeedOf(runSeed, isLong);
+  const startSeed = isInit ? 0 : startSeedOf(runSeed, isLong);
   const isFirst = incarnation === 0 && (!isLong || effects.isStarting === true);
   const start = program.sharesStarts && isFirst && { start: { seed: startSeed, isLong } };
   const shared = program.callsKernel && { machineSeed: startSeed };

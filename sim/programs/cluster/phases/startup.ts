@@ -157,7 +157,7 @@ function whyNotReady({ id, role }: NodeSpec, state: ProgramState, world: World):
   const never = ready === 'exit' ? 'does not succeed' : 'never becomes ready';
   const when = isFinal ? never : `is not ready after ${waited}`;
   if (server !== undefined) {
-    const cause = probeText(state, server.probes) + logText(state, null);
+    const cause = (server.probes ? probeText(state, server.probes) : why) + logText(state, null);
     return `${id}, ${server.title}, ${when}: ${cause}`;
   }
   return `${id} ${when}: ${why}${lastLine === undefined ? '' : `. It last printed: ${lastLine}`}`;

@@ -10,7 +10,7 @@ export interface Role {
   /** `listens`: the default. A client starts when all others are ready. */
   readonly ready: NonNullable<ProgramConfig['ready']> | 'listens' | 'client';
   after: readonly string[];
-  /** A real server is ready when its probes have passed, whatever `ready` says. */
+  /** A server with probes is ready when they have passed, whatever `ready` says. */
   readonly server?: RunningServer;
   /** Set once, when the setup has run. */
   prepared?: Prepared | undefined;
@@ -59,7 +59,7 @@ export function firstPhase(
 }
 
 export function readyPortOf(role: Role | undefined): Pick<StartOptions, 'readyPort'> {
-  if (role?.server !== undefined) return {};
+  if (role?.server?.probes) return {};
   if (role?.ready === 'listens') return { readyPort: 0 };
   return typeof role?.ready === 'object' && 'port' in role.ready
     ? { readyPort: role.ready.port }

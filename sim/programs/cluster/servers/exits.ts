@@ -32,7 +32,7 @@ export function noteExit(
   const diskError: LastMoments['diskError'] =
     agoMs <= JUST_NOW_MS ? 'just now' : agoMs < Infinity ? 'earlier' : 'never';
   const lines = said.filter((line) => line.trim() !== '');
-  const isEarly = server.probes.length > 0 && ticks.every(({ servers }) => servers.size === 0);
+  const isEarly = server.probes?.length !== 0 && ticks.every(({ servers }) => servers.size === 0);
   const cause = causeOf({ end, lines, diskError, isEarly });
   // An orderly shutdown may log many lines after its reason.
   const reasons = [cause.text, ...(cause.kind === 'abort' ? [] : lines)].join('\n');

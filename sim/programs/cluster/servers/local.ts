@@ -3,7 +3,7 @@
  * does not use the network, so no fault hits it and no story shows it.
  */
 import { ModuleError, type AnyMessage, type Effects } from '../../../engine/index.ts';
-import type { Act, Item, Segment } from '../../machine/index.ts';
+import { tcp, type Act, type Item, type Process, type Segment } from '../../machine/index.ts';
 import type { Probe } from '../../stand-ins/index.ts';
 
 /** Replaced, never changed. */
@@ -54,6 +54,17 @@ export function opened(before: Local | undefined, port: number): Local {
   const syn = segmentOf(next, { port, from: FIRST_PORT + (next.number % PORTS), to: '127.0.0.1' });
   const outbox = [...(before === undefined ? [] : closed(before).outbox), syn];
   return { ...next, status: 'connecting', outbox, reply: '', hasAsked: false, idle: 0 };
+}
+
+/** Directs a new connection to the machine's own address, if the server listens only there. */
+export function addressed(segment: Segment, life: Process): Segment {
+  const [first] = segment.items;
+  if (typeof first !== 'object' || first === null || !('port' in first)) return segment;
+  const { to: _, ...toOwnAddress } = first;
+  const accepted = [first, toOwnAddress].find(
+    (syn) => tcp.findListener(life.servers(), syn) !== undefined,
+  );
+  return { ...segment, items: [accepted ?? first] };
 }
 
 export function asked(local: Local, request: string | Uint8Array): Local {

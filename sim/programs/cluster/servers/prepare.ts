@@ -1,5 +1,6 @@
 /** Finds the executable of a real server, and works out how each of its machines starts. */
-import { resolve } from 'node:path';
+import { realpathSync } from 'node:fs';
+import { dirname, resolve } from 'node:path';
 import { z } from 'zod';
 import {
   installedCommand,
@@ -7,19 +8,23 @@ import {
   projectOf,
   linuxExecutable,
   outputOf,
+  realCommand,
 } from '../../linux/index.ts';
 import { BundleError, type Executable, type Hosts } from '../../machine/index.ts';
 import {
   hostNames,
   isFilePath,
+  isWrittenServer,
   type ProgramConfig,
   type ProgramsConfig,
 } from '../../../scenario/index.ts';
+import { isFolder } from '../../../support/io/index.ts';
 import { servers } from '../../stand-ins/host.ts';
 import type { Launch, Server, ServerNode } from '../../stand-ins/index.ts';
 import type { Role } from '../phases/state.ts';
 import type { NodeSpec } from '../protocol.ts';
 import type { RunningServer } from './running.ts';
+import { writtenServer } from './written.ts';
 
 /** Returns the exports of a user's module, or why it cannot be loaded. */
 export type LoadModule = (
@@ -37,7 +42,6 @@ interface Place {
 const RESTART_US = 1_000_000;
 
 const method = z.custom((value) => typeof value === 'function', { error: 'expected a function' });
-const absolute = z.string().startsWith('/', { error: 'expected an absolute path' });
 const bytes = z.union([z.string(), z.custom(ArrayBuffer.isView)]);
 
 const serverShape = z.strictObject({
@@ -62,7 +66,7 @@ const launchShape = z.strictObject({
       error: 'expected paths below /data, /run or /tmp',
     })
     .optional(),
-  init: z.array(z.tuple([absolute], z.string())).optional(),
+  init: z.array(z.tuple([z.string().min(1)], z.string())).optional(),
   after: z.array(z.string()).optional(),
   ready: z.array(
     z.strictObject({
@@ -79,9 +83,8 @@ export async function serverSpecs(
   config: ProgramConfig,
   place: Place,
 ): Promise<NodeSpec[]> {
-  const [{ run }, { folder, load }] = [config, place];
-  const definition = config.server ? await loaded(run, folder, load) : servers[run];
-  if (definition === undefined) throw new BundleError(`there is no server "${run}"`);
+  const { folder } = place;
+  const definition = await definitionOf(config, place);
   const builds: NodeSpec[][] = [];
   for (const bin of config.next) {
     if (!installedCommand(bin, folder))
@@ -98,6 +101,23 @@ export async function serverSpecs(
   });
 }
 
+async function definitionOf(config: ProgramConfig, place: Place): Promise<Server<unknown>> {
+  const { run, server, start = {} } = config;
+  if (server) return loaded(run, place.folder, place.load);
+  if (isWrittenServer(config)) return writtenServer(run, start);
+  const readyMade = servers[run];
+  if (readyMade === undefined) throw new BundleError(`there is no server "${run}"`);
+  return readyMade;
+}
+
+/** Undefined for the server of a module, which runs in the folder of its executable. */
+function workingFolderOf(config: ProgramConfig, folder: string): string | undefined {
+  if (!isWrittenServer(config)) return undefined;
+  const { run, start, cwd = start ? '.' : dirname(run) } = config;
+  const path = resolve(folder, cwd);
+  return realpathSync(isFolder(path) ? path : folder);
+}
+
 interface Build {
   readonly program: string;
   readonly config: ProgramConfig;
@@ -109,15 +129,25 @@ async function specsOfBuild(
   { program, config, definition, bin }: Build,
   { folder, programs, hosts }: Place,
 ): Promise<NodeSpec[]> {
-  const { run, under_test: underTest = false } = config;
+  const { run, start, under_test: underTest = start !== undefined } = config;
   const known = typeof underTest === 'object' ? underTest.known : [];
   const parse = () => definition.options?.parse(config.options) ?? config.options;
   const options = attempt(`options of ${run}`, parse);
-  const executable = executableOf(program, definition, bin, folder);
+  const found = executableOf(program, definition, bin, folder);
+  const cwd = workingFolderOf(config, folder);
+  const executable = cwd === undefined ? found : realCommand(found, cwd);
+  const hasProbes = !isWrittenServer(config) || start?.ready !== undefined;
   // An installed server stays at its own path.
   const project = projectOf(folder);
-  const place = { project: project && isWithin(executable, project) ? project : undefined };
-  const main = await linuxExecutable(executable, executable, config.env, place);
+  const isInProject = project !== undefined && isWithin(executable, project);
+  const place = cwd === undefined ? { project: isInProject ? project : undefined } : { cwd };
+  // The dynamic linker may need the variables.
+  const main = await linuxExecutable(
+    executable,
+    executable,
+    { ...start?.env, ...config.env },
+    place,
+  );
   const version = definition.tested ? await outputOf(executable, ['--version'], config.env) : '';
   const title = titleOf(executable, version, definition.tested);
   const ids = hostNames({ [program]: config });
@@ -132,7 +162,8 @@ async function specsOfBuild(
     });
     const env = { ...launch.env, ...config.env };
     const before = [];
-    for (const [path = '', ...args] of launch.init ?? []) {
+    for (const [command = '', ...args] of launch.init ?? []) {
+      const path = initCommand(program, command, cwd ?? folder);
       const step = asService(await linuxExecutable(path, path, env, place), path, { env, args });
       before.push({ ...step, onFailure: undefined });
     }
@@ -144,7 +175,7 @@ async function specsOfBuild(
       title,
       definition,
       node,
-      probes: launch.ready,
+      probes: hasProbes ? launch.ready : null,
       isUnderTest: underTest !== false,
       known,
     };
@@ -159,7 +190,11 @@ async function specsOfBuild(
       layout: Object.entries(launch.files ?? {}).map(([path, content]) =>
         path.endsWith('/') ? { path } : { path, bytes: Buffer.from(content) },
       ),
-      role: { ready: 'listens', after: [...(config.after ?? []), ...awaited], server },
+      role: {
+        ready: hasProbes ? 'listens' : (config.ready ?? 'listens'),
+        after: [...(config.after ?? []), ...awaited],
+        server,
+      },
     });
   }
   return specs;
@@ -212,6 +247,15 @@ function executableOf(program: string, server: Server<unknown>, bin: unknown, fo
       : `${server.install}, or name the executable in the option bin`;
   throw new BundleError(
     `${program} needs ${names.join(' or ')}, which is not installed: ${remedy}`,
+  );
+}
+
+function initCommand(program: string, command: string, folder: string): string {
+  const path = installedCommand(command, folder);
+  if (path !== undefined) return realCommand(path, folder);
+  throw new BundleError(
+    `programs.${program}: init needs "${command}", which is not an executable here or on the ` +
+      'PATH: install it, or correct the first word of that command',
   );
 }
 

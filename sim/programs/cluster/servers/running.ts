@@ -8,7 +8,8 @@ export interface RunningServer {
   readonly title: string;
   readonly definition: Server<unknown>;
   readonly node: ServerNode<unknown>;
-  readonly probes: readonly Probe[];
+  /** Null: the `ready` of its program decides, as for any other program. */
+  readonly probes: readonly Probe[] | null;
   readonly isUnderTest: boolean;
   /** Texts by which the exits of its known bugs are recognised. */
   readonly known: readonly string[];

@@ -28,7 +28,7 @@ export interface Launch {
   readonly env?: Readonly<Record<string, string>>;
   /** Its new disk, by paths below /data, /run or /tmp. A final slash makes a folder. */
   readonly files?: Readonly<Record<string, string | Uint8Array>>;
-  /** Commands that run once, before its first start. Each begins with an absolute path. */
+  /** Commands that run once, before its first start. Names are looked up on the `PATH`. */
   readonly init?: readonly (readonly string[])[];
   /** It starts when these hosts are ready. */
   readonly after?: readonly string[];
