@@ -32,9 +32,14 @@ function isPlainObject(value: object, depth: number, mayBeFrozen = true): boolea
       if (typeof part !== 'object' || !isPlainObject(part, depth + 1)) return false;
     }
   } else {
-    if (!isRecord(value)) return isForkable(value);
+    // Reading a prototype is slow, so the loop looks for inherited fields instead.
+    if (value.constructor !== Object) {
+      if (isForkable(value)) return true;
+      if (!isRecord(value)) return false;
+    }
     // The order does not matter here. `Object.values` makes the whole search slower.
     for (const field in value) {
+      if (!Object.prototype.hasOwnProperty.call(value, field)) return isForkable(value);
       const part = (value as Readonly<Record<string, unknown>>)[field];
       if (isScalar(part) || part === null || part === undefined) continue;
       if (isFrozen === undefined && hasPassed(value, depth)) return true;
