@@ -4,6 +4,9 @@ import { mayLie, nodeKindOf } from '../scenario/index.ts';
 import type { Search } from '../search/index.ts';
 import { formatDuration } from '../support/values/index.ts';
 
+/** These strategies, and their variants, have wider bounds of their own. */
+const WIDER = ['phases', 'restarts', 'attack', 'turns'];
+
 export function boundsText(subject: Subject, search: Search): string {
   const stated = Object.entries(subject.scenario.bounds ?? {}).map(([name, n]) => `${name}=${n}`);
   const usual = usualText(subject, search);
@@ -33,13 +36,8 @@ function usualText(subject: Subject, { scope, portfolio }: Search): string {
     showsRoles && bounds.requests === undefined && `${operations} operations`,
     showsRoles && bounds.epochs === undefined && `epochs up to ${maxEpoch}`,
   ].filter((text) => text !== false);
-  const wider = ['phases', 'restarts', 'attack', 'turns', 'seeded-turns'].find((name) =>
-    portfolio.arms.some(({ arm }) => arm.name.startsWith(name)),
-  );
-  const alsoAttacks = wider !== 'attack' && portfolio.arms.some(({ arm }) => arm.name === 'attack');
-  return (
-    `per run, at most ${limits.join(', ')}` +
-    (wider ? `; the strategy ${wider} goes further` : '') +
-    (alsoAttacks ? ', and so does attack' : '')
-  );
+  const names = [...portfolio.arms, ...(portfolio.later ?? [])].map(({ arm }) => arm.name);
+  const wider = WIDER.filter((name) => names.some((one) => one.includes(name)));
+  const further = wider.length === 0 ? '' : `; strategies that go further: ${wider.join(', ')}`;
+  return `per run, at most ${limits.join(', ')}${further}`;
 }

@@ -30,7 +30,10 @@ export class Allotment {
     this.seed = seed;
   }
 
-  /** Each strategy's chance is its weight times its yield. */
+  /**
+   * Each strategy's chance is its weight times its yield. Once runs may depend on earlier ones,
+   * `turns` gets those of `seeded-turns`.
+   */
   strategyOf(number: number, runSeed = number): SearchStrategy {
     const { portfolio, seed } = this;
     const { arms, later } = portfolio;
@@ -46,14 +49,16 @@ export class Allotment {
       const place = entryAt(weights, rng.below(sum));
       // A run that stays with the strategy of its seed can be repeated in a property.
       const arm = isFirst && place < arms.length ? drawn : (all[place]?.arm ?? drawn);
-      if (rng.below(FULL) < Math.max(LEAST, this.yields.get(arm) ?? FULL)) return arm;
+      const hasYield = rng.below(FULL) < Math.max(LEAST, this.yields.get(arm) ?? FULL);
+      // It steers by what an abstract state hides, so it neither gains nor loses runs by yields.
+      const isTurns = arm === turns || arm === seededTurns;
+      if (isTurns && isFirst) return turns;
+      if (!isTurns && hasYield) return arm;
     }
   }
 
   /** Notes the state in which a run of this strategy ended. */
   learn(arm: SearchStrategy, state: number): void {
-    // It steers by what an abstract state hides, so it gains runs where the others see little.
-    if (arm === turns) return;
     const before = this.yields.get(arm) ?? FULL;
     const gain = this.states.has(state) ? 0 : FULL;
     this.states.add(state);
@@ -67,6 +72,8 @@ function allotmentRng(seed: string, runSeed: number): Rng {
 
 /** `crash-points` gets about one block in this many of a default search. */
 const CRASH_POINT_ODDS = 4;
+/** The blocks of `turns` are rarer, but have longer runs. */
+const TURNS_ODDS = 4;
 
 /**
  * The strategies for a caller that has a run's seed but not its number, as a fast-check arbitrary
@@ -88,6 +95,8 @@ export function strategiesOfSeed(
   if (late !== undefined) strategies.push(late.arm);
   const hasCrashPoints = blocks.some(({ arm }) => arm === crashPoints);
   if (hasCrashPoints && rng.below(CRASH_POINT_ODDS) === 0) strategies.push(crashPoints);
+  const hasTurns = blocks.some(({ arm }) => arm === turns);
+  if (hasTurns && rng.below(TURNS_ODDS) === 0) strategies.push(turns);
   return [...new Set(strategies.map((one) => (one === turns ? seededTurns : one)))];
 }
 

@@ -187,24 +187,19 @@ export function portfolioFor(portfolio: Portfolio, about: AboutWorld): Portfolio
   const ordinary = leansOnClocks ? [...always, { arm: staleLeader, weight: 1500 }] : always;
   const owesProgress = promisesProgress && about.toleratesLies === true;
   const fixed = mayLie ? withByzantineStrategies(ordinary, owesProgress, runsPrograms) : ordinary;
-  const blocks = runsPrograms ? portfolio.blocks : [{ arm: turns, first: 3, every: 4 }];
+  const blocks = runsPrograms ? portfolio.blocks : [{ arm: turns, first: 7, every: 8 }];
   return {
     name: portfolio.name,
     arms: fixed,
     ...(about.hasFinalReads === true && { bySeed: wholeRuns }),
-    ...(!runsPrograms && {
-      later: [
-        ...laterStrategies(about, mayLie && owesProgress),
-        { arm: turns, weight: mayLie ? 1200 : 400 },
-      ],
-    }),
+    ...(!runsPrograms && { later: laterStrategies(about, mayLie && owesProgress) }),
     blocks: writesTakeTime ? [...blocks, { arm: crashPoints, first: 5, every: 2 }] : blocks,
   };
 }
 
 /** Each aims at one shape of bug, and is worth its runs once the shallow bugs are ruled out. */
 function laterStrategies(
-  { mayServeStale = false, leansOnClocks, toleratesLies = false, mayLie }: AboutWorld,
+  { mayServeStale = false, leansOnClocks, toleratesLies = false, mayLie, hasClients }: AboutWorld,
   outlivesLiars: boolean,
 ): Portfolio['arms'] {
   return [
@@ -213,17 +208,19 @@ function laterStrategies(
     // Its quorums share several nodes, which chance seldom makes fail together.
     ...(toleratesLies && !mayLie ? [{ arm: attack, weight: 300 }] : []),
     ...(outlivesLiars ? [{ arm: phasesLiveness, weight: 100 }] : []),
+    // Without clients, as in a paper's model, independent runs soon repeat each other.
+    ...(hasClients === true ? [] : [{ arm: turns, weight: mayLie ? 400 : 200 }]),
   ];
 }
 
 /**
  * `quorums` gets the runs of three strategies that were never the first to find a protocol's bug,
- * and `seeded-turns` those of `rounds`.
+ * and `seeded-turns` those of `follow`.
  */
 const forProtocols = defaultPortfolio.arms
   .filter(({ arm }) => ![swarmWalks, pct, pos].includes(arm))
   .map(({ arm, weight }) => ({
-    arm: arm === rounds ? seededTurns : arm,
+    arm: arm === follow ? seededTurns : arm,
     weight: arm === quorums ? 129 : weight,
   }));
 

@@ -6,6 +6,9 @@ import { crashes } from '../strategies/crashes.ts';
 import { timelines } from '../strategies/timelines.ts';
 import { Explorer } from './explorer.ts';
 
+/** Its runs are few and long, so that its store fills while other strategies keep their runs. */
+const HORIZONS_PER_RUN = 3;
+
 /** One run of `seeded-turns` in this many is long enough for its store to fill. */
 const DEEP_ODDS = 128;
 const DEEP_EVENTS = 10_000;
@@ -17,7 +20,7 @@ export const turns: SearchStrategy = {
     const explorer = new Explorer(context);
     return unlessSynchronous(context, (number, watch) => {
       const rng = new Rng(context.seedOf(number));
-      return explorer.run(rng, context.scope.horizon, watch);
+      return explorer.run(rng, HORIZONS_PER_RUN * context.scope.horizon, watch);
     });
   },
 };

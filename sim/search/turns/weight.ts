@@ -1,29 +1,33 @@
 /** An estimate of the memory that a copy of a world holds on to. */
-import { isForkable, type World } from '../../engine/index.ts';
+import { DEEPEST, isForkable, type World } from '../../engine/index.ts';
 
 const CHARACTERS_PER_VALUE = 16;
 
 /** The number of values in states, disks and messages. Infinity if it exceeds `limit`. */
 export function weightOf({ nodes, clients, schedule }: World, limit: number): number {
-  const open: unknown[] = clients.map(({ state }) => state);
-  for (const { state, durable, twin } of nodes) open.push(state, durable, twin?.state);
+  const roots: unknown[] = clients.map(({ state }) => state);
+  for (const { state, durable, twin } of nodes) roots.push(state, durable, twin?.state);
   // The messages of a broadcast share their payload.
   const payloads = new Set<unknown>();
   schedule.each(({ payload }) => payloads.add(payload));
-  open.push([...payloads]);
-  let weight = schedule.size;
-  while (open.length > 0) {
-    const value = open.pop();
-    if (typeof value === 'string') weight += Math.floor(value.length / CHARACTERS_PER_VALUE);
-    const parts = typeof value === 'object' && value !== null ? partsOf(value) : [];
-    weight += parts.length;
-    if (weight > limit) return Infinity;
-    for (const part of parts) open.push(part);
-  }
-  return weight;
+  const left = leftAfter([...roots, ...payloads], limit - schedule.size, 0);
+  return left < 0 ? Infinity : limit - left;
 }
 
-function partsOf(value: object): readonly unknown[] {
-  if (Array.isArray(value)) return value;
-  return isForkable(value) ? [value.toPlain()] : Object.values(value);
+/** What is left of `budget` after the weight of a value. It stops counting below zero. */
+function leftAfter(value: unknown, budget: number, depth: number): number {
+  let left = budget - 1;
+  if (typeof value === 'string') return left - Math.floor(value.length / CHARACTERS_PER_VALUE);
+  if (typeof value !== 'object' || value === null || left < 0) return left;
+  if (depth > DEEPEST) return -1;
+  if (Array.isArray(value)) {
+    for (let i = 0; i < value.length && left >= 0; i++) left = leftAfter(value[i], left, depth + 1);
+    return left;
+  }
+  if (isForkable(value)) return leftAfter(value.toPlain(), left, depth + 1);
+  // The order does not matter here, and `Object.values` is several times slower.
+  for (const field in value) {
+    left = leftAfter((value as Readonly<Record<string, unknown>>)[field], left, depth + 1);
+  }
+  return left;
 }
