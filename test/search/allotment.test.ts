@@ -3,6 +3,8 @@ import { expect, test } from 'vitest';
 import { BLOCK, defaultPortfolio, explore, exploreBatch, merge } from '../../sim/search/index.ts';
 import { FIXED_RUNS, portfolioFor, strategyOf } from '../../sim/search/index.ts';
 import type { Search, SearchStrategy } from '../../sim/search/index.ts';
+import { Allotment } from '../../sim/search/allotment.ts';
+import { seededTurns, turns } from '../../sim/search/turns/index.ts';
 import { raftSearch } from '../helpers/raft-search.ts';
 
 /** Three strategies of equal weight that perform no event. `dull` always ends in one state. */
@@ -39,6 +41,22 @@ test('the first runs follow from their seeds, and then a dull strategy keeps a n
   const shareOf = (name: string) => names.filter((one) => one === name).length / names.length;
   expect(shareOf('dull')).toBeCloseTo(1 / 9, 1);
   expect(shareOf('late')).toBeCloseTo(4 / 9, 1);
+});
+
+test.each(['turns', 'dull'])('turns keeps its share when %s sees no new states', (name) => {
+  const dull = { ...turns, name: 'dull' };
+  const arms = [
+    { arm: seededTurns, weight: 1 },
+    { arm: dull, weight: 3 },
+  ];
+  const allotment = new Allotment({ name: 'fake', arms, later: [], blocks: [] }, '1');
+  let runs = 0;
+  for (let number = BLOCK; number < 2 * BLOCK; number++) {
+    const arm = allotment.strategyOf(number);
+    allotment.learn(arm, arm.name === name ? -1 : number);
+    if (arm === turns) runs++;
+  }
+  expect(runs / BLOCK).toBeCloseTo(1 / 4, 1);
 });
 
 test('a block makes the same runs whatever its worker did before', () => {
