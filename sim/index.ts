@@ -14,4 +14,12 @@ export type {
   Simulated,
   SimulateOptions,
 } from './frontends/simulate/index.ts';
-export { observe } from './programs/node/observe.ts';
+export type {
+  CounterAdapter,
+  ListAppendAdapter,
+  LogAdapter,
+  RegisterAdapter,
+  SetAdapter,
+  TransactionStep,
+} from './programs/maelstrom/index.ts';
+export { NoEffect, observe } from './programs/node/observe.ts';

@@ -56,7 +56,9 @@ export function run(world: World, limits: Limits, choices?: Choices): RunResult 
   const isOver = reason === 'time' || (reason === 'quiet' && strategy.order === 'timed');
   // `max` returns a small integer unboxed. A float would change the V8 shape of every object that
   // holds a time, and V8 would recompile most of the engine.
-  if (isOver && limits.untilUs < Infinity) world.now = Math.max(0, endOf(world, limits.untilUs));
+  if (isOver && limits.untilUs < Infinity) {
+    world.now = Math.max(world.driver ? world.now : 0, endOf(world, limits.untilUs));
+  }
   if (reason === 'time' || reason === 'quiet') world.finish(isOver);
   const { violation } = world;
   const events = world.counters.events - first;
@@ -81,6 +83,8 @@ export function runPrefix(world: World, steps: readonly PrefixStep[]): PrefixFai
 function runTimed(world: World, limits: Limits): EndReason {
   const { maxEvents, interrupted } = limits;
   const untilUs = endOf(world, limits.untilUs);
+  // A caller that plays only a part of the run gets no more than that.
+  const driver = limits.untilUs >= (world.config.lastsUs ?? 0) ? world.driver : undefined;
   if (world.violation !== null) return 'violation';
   let reason: EndReason = 'violation';
   let count = 0;
@@ -93,7 +97,7 @@ function runTimed(world: World, limits: Limits): EndReason {
     if (count++ % POLL === 0 && interrupted?.() === true) return end('interrupted');
     const event = world.next();
     if (event === null) return end('quiet');
-    if (world.schedule.nextTime > untilUs) return end('time');
+    if (world.schedule.nextTime > untilUs && driver?.isBusy(world) !== true) return end('time');
     return world.perform(event) === null;
   });
   return reason;

@@ -34,6 +34,7 @@ export interface World extends WorldView {
   network: Network;
   clientsConfig: ClientsConfig | null;
   director: Director | null;
+  readonly driver?: Driver | undefined;
   /** Null if no node is Byzantine. */
   adversary: Adversary | null;
   lastFaultAt: number;
@@ -138,6 +139,7 @@ export interface WorldConfig {
   readonly startSeed?: (seed: string) => string;
   /** Microseconds that the run continues after its duration, without load or new faults. */
   readonly quietUs?: number;
+  readonly driver?: Driver;
   /** How long programs get to make progress after the last fault, if the user has set it. */
   readonly recoveryUs?: number;
   /**
@@ -205,4 +207,13 @@ export interface ExitLog<Exit = unknown> {
 
 export interface ExitEffects {
   noteExit?(exit: unknown): void;
+}
+
+/** Makes the requests of clients that run on nodes. Unlike a node, it sees the whole world. */
+export interface Driver {
+  /** Called before the monitors. */
+  afterEvent(world: World, event: PendingEvent): void;
+  /** While this is true, a timed run continues after its duration. */
+  isBusy(world: World): boolean;
+  fork(): Driver;
 }

@@ -52,6 +52,7 @@ class Cluster implements World {
   network: Network;
   clientsConfig: ClientsConfig | null;
   director: Director | null;
+  readonly driver: World['driver'];
   adversary: Adversary | null = null;
   lastFaultAt = 0;
   struck: World['struck'] = null;
@@ -86,6 +87,7 @@ class Cluster implements World {
     this.protocol = config.protocol;
     this.options = config.options;
     this.isStarting = parent?.isStarting ?? config.startup !== undefined;
+    this.driver = (parent ?? config).driver?.fork();
     this.keepsOrder = config.network.fifo;
     this.nodeActions = new NodeActions(this);
     this.clientActions = new ClientActions(this);
@@ -212,7 +214,11 @@ class Cluster implements World {
     (this.counters.byKind[event.kind] as number)++;
     this.observer?.beforeEvent?.(event);
     if (event.kind === EventKind.fault) this.strike(event);
-    else checkAfterEvent(this, event, event.actor, this.handle(event));
+    else {
+      const threw = this.handle(event);
+      this.driver?.afterEvent(this, event);
+      checkAfterEvent(this, event, event.actor, threw);
+    }
     if (this.isStarting) advanceStartup(this);
     else if (this.violation === null) this.director?.afterEvent(this, event.actor);
     this.observer?.afterEvent(this, { index: this.eventIndex, at: this.now, event });
@@ -295,6 +301,7 @@ class Cluster implements World {
     const incarnations = statusCodesOf(this.nodes);
     const threw = this.handle(fault);
     if (this.heldParts.length > 0) this.transport.retry();
+    this.driver?.afterEvent(this, fault);
     checkAfterEvent(this, fault, changedNodeSince(incarnations, this.nodes), threw);
   }
 

@@ -108,6 +108,10 @@ export function describe(shortest: ShrunkFailure, expecting: Subject): SavedFail
   const violation = (shrunk ?? failure).violation;
   const { world, expectation } = expecting.prepare(seed);
   const { failsBy, requests } = nodeKindOf(subject);
+  const lasting = (scenario: Subject['scenario'], run: typeof timeline): Subject['scenario'] => ({
+    ...scenario,
+    duration: run?.durationUs ?? scenario.duration,
+  });
   const countFaults = (all: readonly TimedFault[]) =>
     all.filter(({ fault }) => familyOf(fault.kind) !== null).length;
   return {
@@ -130,8 +134,8 @@ export function describe(shortest: ShrunkFailure, expecting: Subject): SavedFail
       subject.scenario.faults.length + subject.scenario.network_assumptions.partition_probability >
         0 || !!subject.scenario.random_faults,
     requests: requests && {
-      before: requests.of(expecting.scenario, seed).length,
-      after: requests.of(subject.scenario, seed).length,
+      before: requests.of(lasting(expecting.scenario, found?.timeline), seed).length,
+      after: requests.of(lasting(subject.scenario, timeline), seed).length,
     },
     nodes: subject.scenario.maelstrom && {
       before: expecting.scenario.maelstrom?.node_count ?? 0,

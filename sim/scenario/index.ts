@@ -98,3 +98,5 @@ export { impliedEdits, SLOWEST_MS, type Advised } from './implied.ts';
 export { hasOnlyOutages, removingOutages, type Outages } from './outages.ts';
 export { EVERY_VISIT } from './schema/machine.ts';
 export { boundNames, largestBound, statedBounds } from './schema/bounds.ts';
+export { databaseOf, withAdapterClients } from './adapter.ts';
+export { adapterWorkload, type AdapterRequest, type AdapterWorkload } from './schema/adapter.ts';

@@ -1,4 +1,5 @@
 /** Parses YAML text into a scenario, or returns all of its problems. */
+import { ADAPTER_WORKLOAD } from './adapter.ts';
 import { coerceSpelling, matchWord } from './check/coerce.ts';
 import type { Catalogue } from './catalogue.ts';
 import { checkMeaning } from './check/scenario.ts';
@@ -56,10 +57,11 @@ export function checkSource(source: Source, { file, catalogue }: LoadOptions): L
   fixSpelling(data as Record<string, unknown>, catalogue);
   const located = [...shapeProblems(scenarioSchema, data), ...meaningProblems(data, catalogue)];
   if (located.length > 0) {
-    const asWritten = (problem: Located): Located =>
-      drawn !== null && problem.path[0] === 'allowed_faults'
-        ? { ...problem, path: problem.path.with(0, 'faults') }
-        : problem;
+    const asWritten = (problem: Located): Located => {
+      const under = (key: string): Located => ({ ...problem, path: problem.path.with(0, key) });
+      if (problem.path[0] === ADAPTER_WORKLOAD) return under('workload');
+      return drawn !== null && problem.path[0] === 'allowed_faults' ? under('faults') : problem;
+    };
     const problems = located.map((problem) => source.locate(asWritten(problem)));
     return { ok: false, problems: sortProblems(problems) };
   }
@@ -103,6 +105,7 @@ export function filesNamedIn(text: string): string[] {
     sometimes,
     describe,
     client,
+    adapter_workload: workload,
     setup = '',
   } = programsIn(text) ?? {};
   const runs = Object.values(programs).flatMap(({ run, next }) => [run, ...next]);
@@ -120,6 +123,7 @@ export function filesNamedIn(text: string): string[] {
     sometimes,
     describe,
     client,
+    workload?.adapter,
     ...files,
   ].flatMap((name) => name ?? []);
 }

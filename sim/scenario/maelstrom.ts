@@ -68,7 +68,8 @@ const replaced = {
 };
 
 /** The sections that a shrink must not write, because they follow from another one. */
-export function impliedSections({ maelstrom }: Scenario): string[] {
+export function impliedSections({ maelstrom, adapter_workload }: Scenario): string[] {
+  if (adapter_workload) return ['workload'];
   return maelstrom ? ['workload', 'network_assumptions'] : [];
 }
 

@@ -1,5 +1,7 @@
 /** Derives the protocol and the number of nodes for a scenario with programs. */
 import { z } from 'zod';
+import { withAdapter } from './adapter.ts';
+import { adapterWorkload } from './schema/adapter.ts';
 import { coerceSpelling } from './check/coerce.ts';
 import { withMaelstrom } from './maelstrom.ts';
 import { maelstromConfig } from './schema/maelstrom.ts';
@@ -26,10 +28,11 @@ export function withPrograms(written: unknown): unknown {
   if (typeof written !== 'object' || written === null || Array.isArray(written)) return written;
   const data = withMaelstrom(written as Data);
   const { program, ...rest } = data;
-  const whole: Data =
+  const long: Data =
     typeof program === 'string' ? { programs: { program: { run: program } }, ...rest } : data;
-  if (whole['programs'] === undefined) return data;
-  coerceSpelling(section, whole);
+  if (long['programs'] === undefined) return data;
+  coerceSpelling(section, long);
+  const whole = withAdapter(long);
   const programs = withClients(whole['programs'], whole);
   const known = schema.safeParse(programs);
   const nodes = known.success ? hostNames(known.data).length : 1;
@@ -48,6 +51,7 @@ const section = z.object({
   programs: schema,
   compose: composeConfig.optional().catch(undefined),
   maelstrom: maelstromConfig.optional().catch(undefined),
+  adapter_workload: adapterWorkload.optional().catch(undefined),
   // A mistake in these is reported at its own line, and must not hide the programs.
   always: rulesModule.optional().catch(undefined),
   eventually: rulesModule.optional().catch(undefined),

@@ -101,7 +101,11 @@ export const layers: readonly Layer[] = [
   },
   {
     folder: 'sim/programs/maelstrom',
-    may: [...sim('cluster scenario faults history values engine'), 'invariants'],
+    may: [
+      ...sim('cluster scenario faults history values engine'),
+      'type sim/programs/node',
+      'invariants',
+    ],
     packages: ['zod'],
   },
   {
@@ -206,7 +210,10 @@ export const layers: readonly Layer[] = [
   },
   // What the package exports under its own name.
   { folder: 'sim/api', may: everything },
-  { folder: 'sim/index.ts', may: [...sim('simulate cluster node stand-ins'), 'invariants'] },
+  {
+    folder: 'sim/index.ts',
+    may: [...sim('simulate cluster maelstrom node stand-ins'), 'invariants'],
+  },
 ];
 
 /** Within a protocol's folder: what ties it to scenarios, which may know other protocols. */

@@ -18,6 +18,7 @@ import type { Located, ProgramsConfig, ScenarioInput, StatedFaults } from '../..
 import { serviceChecks, setupCommand, type ServiceCheck } from '../../scenario/index.ts';
 import { serverProblems, type StartConfig } from '../../scenario/index.ts';
 import type { ComposeConfig, MachineBehaviour } from '../../scenario/index.ts';
+import { adapterWorkload, type AdapterWorkload } from '../../scenario/index.ts';
 import { duration } from '../../support/values/index.ts';
 import { ClientSource } from './client-source.ts';
 import { SimulationError } from './error.ts';
@@ -74,6 +75,29 @@ export type Faults<Name extends string = string> =
   | readonly ReleasedFaultName[]
   | { readonly [Kind in FaultName]?: boolean | readonly (Name | `${Name}-${number}`)[] };
 
+interface WorkloadOptions {
+  readonly kind: 'register' | 'set' | 'counter' | 'log' | 'list-append';
+  /** A module or an executable, relative to the test, that performs operations on one node. */
+  readonly adapter: string;
+  /** The database, if there are several programs. */
+  readonly program?: string;
+  /** The adapter's variables and arguments. */
+  readonly env?: ProgramOptions['env'];
+  readonly args?: ProgramOptions['args'];
+  /** How many clients each node has; default 2. */
+  readonly clients?: number;
+  /** Total requests per second; default 15. */
+  readonly rate?: number;
+  /** After this time the outcome of a request is unknown; default `'2s'`. */
+  readonly timeout?: string;
+  /** False for a register without compare-and-set. */
+  readonly cas?: boolean;
+  /** The isolation level of list-append; default `'strict-serializable'`. */
+  readonly consistency?: string;
+  /** Operators' commands of the adapter. `leave` and `join` change the members. */
+  readonly commands?: readonly string[];
+}
+
 export interface SimulateOptions<Name extends string = string> {
   /** The programs, by host name. */
   readonly programs: Readonly<Record<Name, ProgramOptions>>;
@@ -102,6 +126,8 @@ export interface SimulateOptions<Name extends string = string> {
    * function is passed as source text, so it cannot use variables or imports of the test.
    */
   readonly client?: string | ((tools: ClientTools) => unknown);
+  /** A ready workload for a database, in place of `client`. It makes the test strict. */
+  readonly workload?: WorkloadOptions;
   /** How many clients run, each on a machine that faults do not hit; default 2. */
   readonly clients?: number;
   /**
@@ -180,6 +206,8 @@ export interface CheckedOptions extends TestOptions {
   readonly hasOwnFaults: boolean;
   readonly client?: SimulateOptions['client'] | ClientSource | undefined;
   readonly clients?: number | undefined;
+  readonly workload?: AdapterWorkload | undefined;
+  readonly writtenWorkload?: WorkloadOptions | undefined;
   readonly setup?: string | undefined;
   readonly finally?: Finally | undefined;
   readonly quiet?: number | undefined;
@@ -222,6 +250,7 @@ const schema = testOptions.omit({ jobs: true, bin: true, bounds: true }).extend(
     )
     .optional(),
   clients: clientCount.optional(),
+  workload: adapterWorkload.optional(),
   finally: z
     .custom<Finally>((value) => typeof value === 'function', {
       error: 'expected a function: async finally({ postgres }) { … }',
@@ -263,9 +292,10 @@ export function readOptions(options: unknown, folder: string): CheckedOptions {
   ];
   if (!read.success || problems.length > 0) throw invalidOptionsError(problems);
   const { duration: durationUs, ...rest } = read.data;
-  const { programs: asWritten, faults } = options as SimulateOptions;
+  const { programs: asWritten, faults, workload } = options as SimulateOptions;
   return {
     ...rest,
+    ...(workload && { writtenWorkload: workload, strict: rest.strict ?? true }),
     written: eachProgram(asWritten, withStandInName) as CheckedOptions['written'],
     programs: parsed,
     hasOwnFaults: faults !== undefined,

@@ -26,7 +26,7 @@ import {
   exitRows,
 } from '../../load/run/index.ts';
 import type { Covered, Subject } from '../../load/run/index.ts';
-import { Draft, hasPhases, withClients } from '../../scenario/index.ts';
+import { Draft, hasPhases, withAdapterClients, withClients } from '../../scenario/index.ts';
 import { firstSeedNear } from '../../search/index.ts';
 import { formatDuration } from '../../support/values/index.ts';
 import { pathFrom } from './caller.ts';
@@ -190,15 +190,16 @@ async function scenarioOf(
   const { written, programs, always, eventually, sometimes, consistency, faults, durationUs } =
     options;
   const phases = await phasesOf(options, folder);
+  const { workload } = options;
   const cluster = {
-    programs: withClients(programs, phases),
+    programs: workload ? withAdapterClients(programs, workload) : withClients(programs, phases),
     client: phases.client,
     setup: phases.setup,
     checks: options.checks,
     finally: options.finally,
     describe: options.describe,
     compose: options.compose,
-    hasPhases: hasPhases({ programs, ...phases }),
+    hasPhases: workload !== undefined || hasPhases({ programs, ...phases }),
     folder,
     always,
     eventually,
@@ -213,6 +214,7 @@ async function scenarioOf(
     ...(options.compose !== undefined && { compose: options.compose }),
     programs: written,
     ...phases,
+    ...(workload && { workload: options.writtenWorkload }),
     consistency_requirement: consistency,
     duration: formatDuration(durationUs),
     allowed_faults: faults,
@@ -222,10 +224,13 @@ async function scenarioOf(
     ...(options.earlyWarnings.length > 0 && { early_warnings: options.earlyWarnings.map(idOf) }),
     ...(options.skip.length > 0 && { skip: options.skip }),
     ...(options.strict === true && { strict: true }),
+    ...(workload && options.strict === false && { strict: false }),
   };
   const draft = movedDraft(Draft.of(scenario), folder, '.');
   const open = async () => {
-    const known = await withCluster(cluster, catalogue).catch(refused);
+    const known = await withCluster(cluster, catalogue, undefined, {
+      adapter_workload: workload,
+    }).catch(refused);
     const read = readSubject(draft, 'scenario.yaml', known);
     if (read.ok) return read.open;
     // The user has never seen this scenario, so its lines mean nothing to them.

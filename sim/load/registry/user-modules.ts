@@ -103,7 +103,7 @@ async function withPrograms(
       },
       catalogue,
       modules.join(' and ') || undefined,
-      section.maelstrom,
+      section,
     );
   } catch (error) {
     if (error instanceof Error && error.name === 'BundleError') {
@@ -121,18 +121,30 @@ export async function withCluster(
   cluster: Cluster,
   catalogue: Catalogue,
   rules = 'the rules',
-  maelstrom?: ProgramsSection['maelstrom'],
+  workloads: Workloads = {},
 ): Promise<Catalogue> {
-  const { programsEntry } = await import('../../programs/cluster/index.ts');
-  const entry = await (maelstrom === undefined
-    ? programsEntry(cluster, loadModule)
-    : (await import('../../programs/maelstrom/entry.ts')).maelstromEntry(maelstrom, cluster));
+  const entry = await clusterEntry(cluster, workloads);
   // These invariants report errors against the program themselves, so do not blame the rules.
   const invariants = entry.invariants.flatMap((one) =>
-    /^(?:raft|finally)\//.test(one.id) ? [one] : guardedInvariants(rules, [one]),
+    /^(?:raft|finally|workload)\//.test(one.id) ? [one] : guardedInvariants(rules, [one]),
   );
   const guarded = { ...entry, invariants };
   return { ...catalogue, protocols: new Map([...catalogue.protocols, [PROGRAMS, guarded]]) };
+}
+
+type Workloads = Pick<ProgramsSection, 'maelstrom' | 'adapter_workload'>;
+
+async function clusterEntry(cluster: Cluster, workloads: Workloads): Promise<ProtocolEntry> {
+  if (workloads.maelstrom !== undefined) {
+    const { maelstromEntry } = await import('../../programs/maelstrom/entry.ts');
+    return maelstromEntry(workloads.maelstrom, cluster);
+  }
+  if (workloads.adapter_workload !== undefined) {
+    const { adapterEntry } = await import('../../programs/maelstrom/adapter/entry.ts');
+    return adapterEntry(workloads.adapter_workload, cluster, loadModule);
+  }
+  const { programsEntry } = await import('../../programs/cluster/index.ts');
+  return programsEntry(cluster, loadModule);
 }
 
 async function loadDescribe(module: string, folder: string): Promise<Describe | string> {
@@ -194,7 +206,8 @@ function filesIn(draft: Draft, cluster: ProgramsSection | null) {
   const isRelative = (value: string | string[]) =>
     [value].flat().some((one) => /^\.{1,2}\//.test(one));
   const bin = cluster.maelstrom && [{ path: ['maelstrom', 'bin'], value: cluster.maelstrom.bin }];
-  const files = [...(bin ?? named), ...rules].filter(({ value }) => isRelative(value));
+  const adapter = { path: ['workload', 'adapter'], value: cluster.adapter_workload?.adapter ?? '' };
+  const files = [...(bin ?? named), ...rules, adapter].filter(({ value }) => isRelative(value));
   return [...files, ...(isShort ? [] : projectPathsIn(cluster))];
 }
 

@@ -47,6 +47,8 @@ const operations: Check = (scenario, tally) => {
     consistency_requirement: level = 'linearizable',
   } = scenario;
   if (scenario.expect === 'standstill') return [];
+  const unanswered = adapterReasons(tally);
+  if (unanswered.length > 0) return unanswered;
   // A workload that judges its own runs, as Maelstrom's do, has the last word.
   if ('conclusive' in tally) return [];
   const [why] = Object.keys(countsOf(tally, 'inconclusive'));
@@ -61,6 +63,21 @@ const operations: Check = (scenario, tally) => {
   const latency = String(scenario.network_assumptions.latency_ms);
   return [reason('no-operation-confirmed', { durationMs: duration / 1000, latency })];
 };
+
+/** The adapter may be at fault in these cases, so they are no violation. */
+function adapterReasons(tally: Readonly<Tally>): Reason[] {
+  const messages = new Map<string, string>();
+  for (const mark of Object.keys(countsOf(tally, 'lacks success'))) {
+    const [type = '', ...error] = mark.split(' ');
+    if (`shown success ${type}` in tally || messages.has(type)) continue;
+    const remedy = 'correct the adapter, or raise the timeout or the duration';
+    messages.set(type, `no ${type} request succeeded: ${error.join(' ')}; ${remedy}`);
+  }
+  const unfinished = Object.keys(countsOf(tally, 'lacks answer'))
+    .slice(0, 1)
+    .map((why) => `the final reads did not end: ${why}`);
+  return [...messages.values(), ...unfinished].map((text) => described('workload-undecided', text));
+}
 
 const clients: Check = ({ client }, tally) => {
   if (client === undefined) return [];

@@ -15,14 +15,18 @@ const CONFLICT_MARKER = /^(?:<{7}|={7}|>{7})(?:\s|$)/m;
 
 /** These describe the run. */
 const OF_RUN = `duration faults random_faults schedule after_schedule calls slow_nodes
-  maelstrom.operations`.split(/\s+/);
+  maelstrom.operations workload.requests`.split(/\s+/);
 /** These and the sections describe the test, whose later changes have priority. */
 const OF_TEST = `machine load invariants consistency_requirement beyond_tolerance
   maelstrom.node_count maelstrom.concurrency`.split(/\s+/);
 const SECTIONS = 'cluster_config network_assumptions workload disk options initial'.split(' ');
 
-const isChangeable = (key: string) =>
-  [...OF_RUN, ...OF_TEST].includes(key) || SECTIONS.includes(key.replace(/\.[a-z][\w-]*$/i, ''));
+const OF_CODE = ['workload.adapter', 'workload.env', 'workload.args'];
+
+function isChangeable(key: string): boolean {
+  if ([...OF_RUN, ...OF_TEST].includes(key)) return true;
+  return SECTIONS.includes(key.replace(/\.[a-z][\w-]*$/i, '')) && !OF_CODE.includes(key);
+}
 
 const position = z.int().min(0).max(1e9);
 const schema = z.strictObject({
@@ -32,7 +36,9 @@ const schema = z.strictObject({
   message: z.string(),
   seed: z.string().min(1).max(200),
   /** Null removes a key. */
-  changes: z.record(z.string().refine(isChangeable), z.unknown()),
+  changes: z
+    .record(z.string().refine(isChangeable), z.unknown())
+    .refine(({ workload }) => !isMapping(workload) || !('adapter' in workload)),
   /** The values that the test had in their place. */
   replaced: z.record(z.string(), z.unknown()).default({}),
   /** The faults of the test that those of the run come from. */

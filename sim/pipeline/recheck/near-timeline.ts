@@ -107,7 +107,9 @@ const unpinned = perSubject((subject, hasAllRequests: boolean): Subject => {
   const behaviours = Object.entries(isMapping(machine) ? machine : {})
     .filter(([, occasions]) => isMapping(occasions))
     .map(([name]) => ({ path: ['machine', name], value: true }));
-  const requests = (hasAllRequests ? [['calls'], ['maelstrom', 'operations']] : [])
+  const requests = (
+    hasAllRequests ? [['calls'], ['maelstrom', 'operations'], ['workload', 'requests']] : []
+  )
     .filter((path) => draftOf(subject).at(...path) !== undefined)
     .map((path) => ({ path, value: undefined }));
   return tryChanged(subject, [...behaviours, ...requests]) ?? subject;

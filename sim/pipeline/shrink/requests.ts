@@ -15,7 +15,8 @@ export function* shrinkRequests(failure: Failure, replayer: Replayer): Work<Fail
   const { scenario, catalogue } = subject;
   const { requests } = nodeKindOf(subject);
   if (requests === undefined || timeline === undefined) return failure;
-  const [all, only] = [requests.of(scenario, seed), requests.only.bind(requests)];
+  const all = requests.of({ ...scenario, duration: timeline.durationUs }, seed);
+  const only = requests.only.bind(requests);
   // Without the request that hit the bug, a final read may hit it, at the end of a long run.
   const latestUs = needsTime(failure) || failure.atEnd ? Infinity : violation.at + LATER_US;
   function* fails(some: typeof all): Work<boolean> {

@@ -149,8 +149,12 @@ function onDemandUnless(isExpected: boolean, checks: readonly Invariant[]): read
   return isExpected ? checks : checks.map((one) => ({ ...one, isOnDemand: true }));
 }
 
-/** Compiles every program. Throws a `BundleError` if one of them is invalid. */
-export async function programsEntry(cluster: Cluster, load?: LoadModule): Promise<ProtocolEntry> {
+/** Compiles every program, and lets `adjust` change its nodes. Throws a `BundleError` if one is invalid. */
+export async function programsEntry(
+  cluster: Cluster,
+  load?: LoadModule,
+  adjust?: (spec: NodeSpec) => NodeSpec,
+): Promise<ProtocolEntry> {
   const { folder } = cluster;
   const setup =
     cluster.setup === undefined ? undefined : setupProgram(cluster.programs, cluster.setup);
@@ -210,6 +214,7 @@ export async function programsEntry(cluster: Cluster, load?: LoadModule): Promis
       specs.push(cluster.hasPhases === true ? { ...spec, role: roleOf(config) } : spec);
     }
   }
+  if (adjust !== undefined) specs.push(...specs.splice(0).map(adjust));
   for (const { id, versions } of specs) if (versions[0]?.isOpaque) executables.add(id);
   const obstacles = collectObstacles(specs);
   const cache = resultCache(

@@ -66,7 +66,7 @@ export function clientProtocol(config: MaelstromConfig): ClientProtocol<ClientSt
   };
 }
 
-function completionOf(reply: Body, asked: string, { answers }: Workload): Completion {
+export function completionOf(reply: Body, asked: string, { answers }: Workload): Completion {
   const code = typeof reply['code'] === 'number' ? reply['code'] : NaN;
   if (reply.type !== 'error' || answers?.[asked]?.includes(code)) {
     return { type: 'ok', value: reply };

@@ -28,6 +28,11 @@ export function observe(view: object): void {
   door()?.observe(view);
 }
 
+/** An adapter or an `operation` throws this if its request has had no effect, and never will. */
+export class NoEffect extends Error {
+  override readonly name = 'NoEffect';
+}
+
 type Call<Result> = () => Result | Promise<Result>;
 
 /**
@@ -59,7 +64,8 @@ export async function operation<Result>(...given: readonly unknown[]): Promise<R
     here.end(id, outcome, output);
     return result;
   } catch (error) {
-    here.end(id, 'info', error instanceof Error ? error.message : String(error));
+    const outcome = error instanceof NoEffect ? 'fail' : 'info';
+    here.end(id, outcome, error instanceof Error ? error.message : String(error));
     throw error;
   }
 }

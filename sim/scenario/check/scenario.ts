@@ -5,6 +5,7 @@ import { brokenRules } from './cluster-rules.ts';
 import { shapeProblems, type Located, type Path } from './issues.ts';
 import { resolveFaults } from '../fault-model.ts';
 import { checkByzantineNodes, mayLie } from '../byzantine.ts';
+import { adapterProblems } from '../adapter.ts';
 import { maelstromProblems } from '../maelstrom.ts';
 import { serverProblems } from './servers.ts';
 import { phaseProblems } from '../phases.ts';
@@ -46,6 +47,7 @@ export function checkMeaning(
     ...serverProblems(sections.programs ?? {}),
     ...checkMachine(raw, sections),
     ...maelstromProblems(raw, sections.maelstrom),
+    ...adapterProblems(raw, sections.programs, sections.adapter_workload),
     ...checkStateMachine(raw, sections, catalogue),
     ...checkByzantineNodes({ sections, ...parts }),
     ...checkProtocol(raw, sections, catalogue),
@@ -147,6 +149,9 @@ function checkProtocol(
   if (entry === undefined) {
     const known = [...catalogue.protocols.keys()];
     const why = catalogue.failures?.get(name);
+    // Programs with a mistake are not loaded, and that mistake has its own message.
+    const hasBadPrograms = raw['programs'] !== undefined && sections.programs === undefined;
+    if (name === PROGRAMS && why === undefined && hasBadPrograms) return [];
     const message = why ?? `there is no protocol "${name}"${hint(name, known, 'there are')}`;
     return [at(['protocol'], message)];
   }

@@ -31,6 +31,11 @@ export function jsonSchema(catalogue: Catalogue): Json {
     description: 'A timeline of faults, or a fault model from which runs choose random faults.',
     anyOf: [properties['faults'], properties['allowed_faults']],
   };
+  properties['workload'] = {
+    description: 'The clients of a protocol, or a ready workload for a database with an adapter.',
+    anyOf: [properties['workload'], properties['adapter_workload']],
+  };
+  delete properties['adapter_workload'];
   const required = (schema['required'] as string[]).filter((key) => !ofProtocols.includes(key));
   // The specification's keys hold any of the other fields.
   const wrapper = (description: string) => ({ description, allOf: [{ $ref: '#' }] });

@@ -7,6 +7,7 @@ import {
   networkAssumptions,
   problemType,
 } from './cluster.ts';
+import { adapterWorkload } from './adapter.ts';
 import { workloadConfig } from './clients.ts';
 import { duration, prose } from '../../support/values/index.ts';
 import { statedFaults } from '../fault-model.ts';
@@ -131,6 +132,8 @@ export const scenarioSchema = z
       .optional()
       .describe('The same seed gives the same run. Default: the command line chooses one.'),
     workload: workloadConfig.optional(),
+    // Users write it as `workload`; see `withAdapter`.
+    adapter_workload: adapterWorkload.optional(),
     retry: retryConfig.prefault({}),
     initial: initial.optional(),
     schedule: schedule.default([]),

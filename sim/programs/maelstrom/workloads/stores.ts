@@ -46,7 +46,7 @@ export const linKv: Workload = {
 
 type Step = readonly [kind: string, key: Plain, value: Plain];
 
-const stepsOf = (body: Body) => body['txn'] as readonly Step[];
+export const stepsOf = (body: Body) => body['txn'] as readonly Step[];
 const withTextKeys = (body: Body, initial: Plain = null) =>
   stepsOf(body).map(([kind, key, value]) => [
     kind,
@@ -92,11 +92,15 @@ function transactions(model: TransactionModel, write: string): Workload {
 }
 
 /** The checkers trust a reply to be its request with the reads filled in. */
-function findAltered(history: ClientHistory): Anomaly | null {
+export function isAltered(request: Body, reply: Body): boolean {
   const asked = (body: Body) =>
     JSON.stringify(stepsOf(body).map((step) => (step[0] === 'r' ? step.slice(0, 2) : step)));
+  return asked(request) !== asked(reply);
+}
+
+function findAltered(history: ClientHistory): Anomaly | null {
   const position = history.findIndex(
-    ({ input, output }) => output !== undefined && asked(input) !== asked(output as Body),
+    ({ input, output }) => output !== undefined && isAltered(input, output as Body),
   );
   const message = 'a reply is not its transaction with the reads filled in';
   return position < 0 ? null : { message, positions: [position] };

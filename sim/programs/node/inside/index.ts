@@ -26,6 +26,7 @@ export { webPart } from './modules/web.ts';
 export { receive } from './net/index.ts';
 export * as promises from './promises/index.ts';
 export { afterWork } from './modules/thread-pool.ts';
+export { runAdapter } from './phases/adapter.ts';
 export { runClient } from './phases/client.ts';
 export { pollHealth } from './phases/health.ts';
 export { ask } from './phases/questions.ts';

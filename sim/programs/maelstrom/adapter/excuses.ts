@@ -1,0 +1,30 @@
+/** The nodes from which no answer can be demanded once the faults have ended. */
+import type { World } from '../../../engine/index.ts';
+import type { ClientHistory } from '../../../history/index.ts';
+import { excuseOf, exitsIn, isCalm } from '../../cluster/index.ts';
+
+/** Whether an operator may have removed this node. */
+export function mayHaveLeft(history: ClientHistory, host: string): boolean {
+  let hasLeft = false;
+  let leftAt = 0;
+  for (const { input, outcome, invokedAt, completedAt } of history) {
+    if (input['node'] !== host || outcome === 'fail') continue;
+    if (input.type === 'leave') {
+      hasLeft = true;
+      // With an unknown outcome, it may take effect after any later `join`.
+      leftAt = Math.max(leftAt, completedAt ?? Infinity);
+    } else if (input.type === 'join' && outcome === 'ok' && invokedAt > leftAt) hasLeft = false;
+  }
+  return hasLeft;
+}
+
+/** Whether a fault lasts, or a node needs an operator. A correct cluster may then stay silent. */
+export function isImpaired(world: World): boolean {
+  if (!isCalm(world) || world.nodes.some(({ isDestroyed }) => isDestroyed)) return true;
+  for (let link = world.struck; link !== null; link = link.before) {
+    if (link.done.kind === 'wipe') return true;
+  }
+  return exitsIn(world)
+    .map(excuseOf)
+    .some((excuse) => excuse === 'known' || excuse === 'damaged disk');
+}

@@ -1,0 +1,79 @@
+/** The requests of a run: Maelstrom's operations, and the operators' commands among them. */
+import { mix, mixString, valueOf } from '../../../engine/index.ts';
+import type { AdapterRequest, PlannedRequests, Scenario } from '../../../scenario/index.ts';
+import { formatDuration } from '../../../support/values/index.ts';
+import { plannedOperations } from '../plan.ts';
+import type { Test } from './test.ts';
+
+/** The longest time between two commands. */
+const COMMAND_GAP_MS = 3000;
+const SECOND_US = 1_000_000;
+
+/** In order of time. A longer run begins with the requests of a shorter one. */
+export function requestsOf(test: Test, seed: string, durationUs: number): AdapterRequest[] {
+  const all = test.config.requests ?? [
+    ...operationsOf(test, seed, durationUs),
+    ...commandsOf(test, seed, durationUs),
+  ];
+  return all.filter(({ at }) => at < durationUs).toSorted((a, b) => a.at - b.at);
+}
+
+function operationsOf(test: Test, seed: string, durationUs: number): AdapterRequest[] {
+  // Bursts run ahead of the rate, so later requests may still fall within the duration.
+  const spareUs = Math.ceil((20 * SECOND_US) / test.config.rate);
+  const settings = { ...test.settings, time_limit: durationUs + spareUs };
+  return plannedOperations(settings, seed).map(({ at, client, body }) => ({
+    at,
+    client: Number(client.slice(1)),
+    body: test.needed.includes(body.type) ? body : substituteFor(body),
+  }));
+}
+
+/** An adapter may lack compare-and-set, and none stores the offsets of consumers. */
+function substituteFor(body: AdapterRequest['body']): AdapterRequest['body'] {
+  if (body.type === 'cas') return { type: 'write', key: body['key'], value: body['to'] };
+  return { ...body, type: 'poll' };
+}
+
+function commandsOf(test: Test, seed: string, durationUs: number): AdapterRequest[] {
+  const { hosts, clients, config } = test;
+  const stream = mixString(0x63_6d64, seed);
+  let draws = 0;
+  const draw = (bound: number): number => valueOf(mix(stream, draws++), bound);
+  const gapUs = (): number => 1000 * (1 + draw(COMMAND_GAP_MS));
+  // Only one node ever leaves, so that the others keep their quorum.
+  const leaver = draw(hosts.length);
+  let isMember = true;
+  const commands: AdapterRequest[] = [];
+  for (let at = gapUs(); at < durationUs; at += gapUs()) {
+    const pointless: string = isMember ? 'join' : 'leave';
+    const possible = config.commands.filter((name) => name !== pointless);
+    if (possible.length === 0) break;
+    const type = possible[draw(possible.length)] as string;
+    if (type === 'leave' || type === 'join') {
+      const other = (leaver + 1 + draw(Math.max(1, hosts.length - 1))) % hosts.length;
+      commands.push({ at, client: other + 1, body: { type, node: hosts[leaver] } });
+      isMember = !isMember;
+    } else {
+      const client = draw(clients.length);
+      commands.push({ at, client: client + 1, body: { type, node: hosts[client % hosts.length] } });
+    }
+  }
+  return commands;
+}
+
+/** `testIn`: the test with the settings of a scenario, which a shrink changes. */
+export function plannedRequests(
+  testIn: (scenario: Scenario) => Test,
+): PlannedRequests<AdapterRequest> {
+  return {
+    of: (scenario, seed) => requestsOf(testIn(scenario), seed, scenario.duration),
+    only: (scenario, requests) => ({
+      scenario: { ...scenario, adapter_workload: { ...testIn(scenario).config, requests } },
+      edit: {
+        path: ['workload', 'requests'],
+        value: requests.map((one) => ({ ...one, at: formatDuration(one.at) })),
+      },
+    }),
+  };
+}

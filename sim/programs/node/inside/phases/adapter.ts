@@ -1,0 +1,127 @@
+/** Makes an adapter module answer Maelstrom's requests, as an executable adapter does itself. */
+import { running } from '../../runtime.ts';
+import { evaluate, Loader } from '../loader.ts';
+import type { Source } from '../running.ts';
+
+type Fields = Readonly<Record<string, unknown>>;
+type Request = Fields & { readonly type: string };
+type Method = (...given: unknown[]) => unknown;
+
+/** Maelstrom's error codes. */
+const NOT_SUPPORTED = 10;
+const NO_EFFECT = 11;
+const MISTAKE = 12;
+const UNKNOWN = 13;
+const PRECONDITION_FAILED = 22;
+
+const OPERATIONS: readonly string[] = ['read', 'write', 'cas', 'add', 'send', 'poll', 'txn'];
+
+/** `needed`: the operations and commands that the workload will ask for. */
+export function runAdapter(main: Source, needed: readonly string[]): void {
+  const it = running();
+  const { stdin } = it.own.process as unknown as NodeJS.Process;
+  const readline = new Loader(main.place).require('node:readline') as typeof import('readline');
+  const adapter = new Adapter(main, needed);
+  readline.createInterface({ input: stdin }).on('line', (line) => {
+    const { msg_id: id, ...request } = (JSON.parse(line) as { body: Request }).body;
+    const textOf = (reply: Fields): string => {
+      const body = { type: `${request.type}_ok`, ...reply, in_reply_to: id };
+      return JSON.stringify({ body }, visibly);
+    };
+    void adapter
+      .answer(request)
+      .then(textOf)
+      .catch((error: unknown) => textOf(errorReply(error)))
+      // The mark tells a reply from what the module prints.
+      .then((text) => it.world.pipe?.(`\n\0${text}\n`));
+  });
+}
+
+/** JSON would turn these into null, which means that a key has no value. */
+function visibly(_key: string, value: unknown): unknown {
+  if (typeof value === 'bigint') return Number(value);
+  const isLost = value === undefined || (typeof value === 'number' && !Number.isFinite(value));
+  if (isLost) return `<${String(value)}>`;
+  return value instanceof Promise ? '<a promise>' : value;
+}
+
+class Adapter {
+  private readonly main: Source;
+  private readonly needed: readonly string[];
+  private connection: Fields = {};
+
+  constructor(main: Source, needed: readonly string[]) {
+    this.main = main;
+    this.needed = needed;
+  }
+
+  async answer({ type, ...fields }: Request): Promise<Fields> {
+    if (type === 'init') return this.connect(fields);
+    if (type === 'poll') return this.poll(fields['offsets'] as Fields);
+    if (type === 'send') {
+      return { offset: await this.call(type, { ...fields, key: Number(fields['key']) }) };
+    }
+    const result = await this.call(type, fields);
+    if (type === 'read') return { value: result };
+    if (type === 'txn') return { txn: result };
+    if (type === 'cas') {
+      if (result === true) return {};
+      if (result === false) return { type: 'error', code: PRECONDITION_FAILED };
+      return mistake(`it returned ${JSON.stringify(result, visibly)}; expected true or false`);
+    }
+    // `fetch` does not throw on a status of 500, and such a write must not count as confirmed.
+    const { ok, status } = Object(result) as Fields;
+    if (ok === false) throw new Error(`status ${String(status)}`);
+    return result === false ? mistake('it returned false; to report a failure, throw') : {};
+  }
+
+  private async connect({ node_id: host, node_ids: hosts }: Fields): Promise<Fields> {
+    // A broken connection may fail to close, or never finish closing.
+    void close(this.connection).catch(() => {});
+    this.connection = {};
+    const { files } = running().own;
+    try {
+      if (!files.has(this.main)) await evaluate(this.main, null);
+    } catch (error) {
+      return { ...errorReply(error), code: MISTAKE };
+    }
+    const exported = files.get(this.main)?.exports as Fields | undefined;
+    const open = [exported, exported?.['default']].find((one) => typeof one === 'function');
+    if (open === undefined) {
+      return mistake('expected a function as the default export, and no await at the top level');
+    }
+    this.connection = Object(await (open as Method)(host, hosts)) as Fields;
+    const missing = this.needed.filter((name) => typeof this.ownerOf(name)[name] !== 'function');
+    return missing.length === 0 ? {} : { type: 'error', code: NOT_SUPPORTED, missing };
+  }
+
+  private async poll(offsets: Fields): Promise<Fields> {
+    const msgs: Record<string, unknown> = {};
+    for (const [key, offset] of Object.entries(offsets)) {
+      msgs[key] = await this.call('poll', { key: Number(key), offset });
+    }
+    return { msgs };
+  }
+
+  private ownerOf(name: string): Fields {
+    const { connection } = this;
+    return OPERATIONS.includes(name) ? connection : (Object(connection['commands']) as Fields);
+  }
+
+  private call(name: string, fields: Fields): unknown {
+    return (this.ownerOf(name)[name] as Method)(fields);
+  }
+}
+
+async function close(connection: Fields): Promise<void> {
+  await (connection['close'] as Method | undefined)?.();
+}
+
+const mistake = (text: string): Fields => ({ type: 'error', code: MISTAKE, text });
+
+function errorReply(error: unknown): Fields {
+  const { name, stack = '', cause } = Object(error) as Partial<Error>;
+  const { message: reason } = Object(cause) as Partial<Error>;
+  const text = reason ? `${String(error)} (${reason})` : String(error);
+  return { type: 'error', code: name === 'NoEffect' ? NO_EFFECT : UNKNOWN, text, stack };
+}
