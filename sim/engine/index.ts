@@ -56,6 +56,8 @@ export {
   streamOf,
   takeEarlier,
 } from './network/streams.ts';
+export { cutWrites } from './network/cut.ts';
+export type { CutWrite, WriteInFlight } from './network/kernel.ts';
 export { retransmit, Transport } from './network/transport.ts';
 export { forkClients } from './nodes/clients.ts';
 export type { ClientsConfig, HistorySink, Workload } from './nodes/clients.ts';

@@ -1,4 +1,5 @@
 /** Generates random fault timelines within a fault model. */
+import { inClusterForm, type Topology } from './cluster-forms.ts';
 import { endsProcess, entriesOf, isOnLinks } from './model.ts';
 import type { FaultDraft, FaultModel, FaultName } from './model.ts';
 import type { TimedFault } from './kinds/row.ts';
@@ -48,6 +49,7 @@ export function drawTimeline(
   nodes: readonly string[],
   withinUs: number,
   draw: Draw,
+  topology?: Topology,
 ): TimedFault[] {
   const kinds = Object.keys(model) as FaultName[];
   const drafts = drawDrafts(kinds, 1 + draw(MOST_FAULTS), Math.ceil(withinUs / 1000), draw);
@@ -55,7 +57,7 @@ export function drawTimeline(
     const targets = model[draft.kind] ?? [];
     const node = targets[draft.who % targets.length] as string;
     const hit = hitsOneNode(draft.kind) || draw(2) === 0 ? [node] : replicasOf(node, targets);
-    return entriesAt(draft, hit, targets, nodes);
+    return entriesAt(draft, hit, targets, nodes, topology);
   });
   return withOneLoss(entries.toSorted((a, b) => a.atUs - b.atUs));
 }
@@ -75,17 +77,21 @@ export function hitsOneNode(kind: FaultName): boolean {
   return isOnLinks(kind) || kind === 'pause';
 }
 
-/** The same fault at each of the nodes that are `hit`. */
+/** The same fault at each of the nodes that are `hit`. With a topology, that of one may spread. */
 export function entriesAt(
   draft: FaultDraft,
   hit: readonly string[],
   targets: readonly string[],
   nodes: readonly string[],
+  topology?: Topology,
 ): TimedFault[] {
   const first = draft.who - (draft.who % targets.length);
-  return hit.flatMap((node) =>
+  const entries = hit.flatMap((node) =>
     entriesOf({ ...draft, who: first + targets.indexOf(node) }, targets, nodes),
   );
+  if (topology === undefined || hit.length !== 1) return entries;
+  const victim = { node: hit[0] as string, targets, nodes };
+  return entries.flatMap((entry) => inClusterForm(entry, draft, victim, topology));
 }
 
 /** Those of `nodes` that run the same program as `node`: worker-1 and worker-2. */

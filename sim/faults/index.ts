@@ -9,6 +9,7 @@ export { withForgedFields } from './byzantine/forged.ts';
 export type { OwnLieContext, OwnLies } from './byzantine/state.ts';
 export { leavesOf, valueAt } from './byzantine/structure.ts';
 export { byzantineFaultsEnd } from './byzantine/format.ts';
+export type { Topology } from './cluster-forms.ts';
 export { combine } from './combine.ts';
 export { awaitCondition, holds, type Wait } from './condition.ts';
 export {

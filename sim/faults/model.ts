@@ -17,7 +17,10 @@ export type FaultName = {
 }[FaultKind];
 
 /** Programs read this type, so it cannot gain members. */
-export type ReleasedFaultName = Exclude<FaultName, 'destroy' | 'wipe' | 'stall' | 'corrupt'>;
+export type ReleasedFaultName = Exclude<
+  FaultName,
+  'destroy' | 'wipe' | 'stall' | 'corrupt' | 'clock-bump' | 'clock-strobe'
+>;
 
 /** The nodes that each kind may hit. A kind that is absent is not allowed. */
 export type FaultModel = { readonly [Name in FaultName]?: readonly string[] };

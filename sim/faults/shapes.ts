@@ -111,7 +111,7 @@ function differentSides(
  * majority. If it needs an odd number, it adds the opposite node, or one more on each side if none
  * is opposite. Three nodes have no such ring, so the first and last lose their link.
  */
-function outsideMajority(nodes: number): Severs {
+export function outsideMajority(nodes: number): Severs {
   if (nodes === 3) return (from, to) => from + to === 2 && from !== to;
   const keep = Math.floor(nodes / 2);
   const opposite = keep % 2 === 1 && nodes % 2 === 0;

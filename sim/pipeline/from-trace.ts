@@ -6,14 +6,15 @@ import { catalogue } from '../load/registry/index.ts';
 import { changed, openAsWritten, type Subject } from '../load/run/index.ts';
 import { drawnTimeline, faultOf, formatProblems, nodeKindOf, removing } from '../scenario/index.ts';
 import { stepOf, type Trace } from '../trace/index.ts';
+import { withRecordedDraws } from './earlier-draws.ts';
 import type { Failure } from './failure.ts';
 import { withoutDrawnFaults } from './fault-model.ts';
 
 /** Opens the scenario stored in a trace. Throws if it is no longer valid. */
-export async function openTrace({ header }: Trace): Promise<Subject> {
-  const { file, text } = header.scenario;
+export async function openTrace(trace: Trace): Promise<Subject> {
+  const { file, text } = trace.header.scenario;
   const opened = await openAsWritten(text, file, catalogue);
-  if (opened.ok) return opened.open;
+  if (opened.ok) return withRecordedDraws(opened.open, trace);
   const problems = formatProblems(opened.problems).trimEnd();
   throw new UsageError(`the scenario in the trace cannot be used here:\n${problems}`);
 }

@@ -10,6 +10,7 @@ import {
   mayLie,
   nodeKindOf,
   searchedModelOf,
+  topologyOf,
 } from '../scenario/index.ts';
 import {
   defaultPortfolio,
@@ -92,6 +93,7 @@ export function searchOf(subject: Subject, options: SearchOptions): Search {
   };
   const suited = {
     ...(faults && { faults }),
+    ...((faults !== null || runsPrograms) && { topology: topologyOf(scenario) }),
     timed: { durationUs: scenario.duration, maxEvents: scenario.max_events },
     // An election takes most of a short run, and heartbeats make a long one costly.
     variesShape: variesShape(subject) && !about.runsRaft,

@@ -5,13 +5,15 @@
  * simulator randomizes its knobs for the same reason (Zhou et al., SIGMOD 2021, §4.2).
  */
 import {
+  hasPhases,
   isWritten,
   nodeKindOf,
   removingOutages,
   searchedModelOf,
   setting,
+  type Edit,
 } from '../scenario/index.ts';
-import { shapeOf } from '../search/index.ts';
+import { cutsWrites, shapeOf, startsSynced } from '../search/index.ts';
 import { withoutDrawnFaults } from './fault-model.ts';
 import { changed, draftOf, perSubject, tryChanged, withFields } from '../load/run/index.ts';
 import type { Subject } from '../load/run/index.ts';
@@ -23,11 +25,34 @@ const worlds = [null, plain, ['snapshot', 'pieces'], plain] as const;
 
 /** Returns the subject as tuned for this seed. Options that the scenario sets never change. */
 export function tuned(written: Subject, worldSeed: string): Subject {
-  const subject = withOptions(written, worldSeed);
+  const subject = withMachineChoices(
+    withOptions(written, worldSeed),
+    cutsWrites(worldSeed),
+    startsSynced(worldSeed),
+  );
   const { client, load: stated } = subject.scenario;
   const { load } = shapeOf(worldSeed);
   return !client || stated || !load || !variesShape(written) ? subject : withLoad(subject, load);
 }
+
+/** These are written into the scenario of a run, so a stored run without them stays the same. */
+const withMachineChoices = perSubject((subject, cuts: boolean, isSynced: boolean): Subject => {
+  const { scenario } = subject;
+  const { machine = 'harsh', disk } = scenario;
+  // The times of a hand-written timeline or schedule suit the machine as the scenario states it.
+  const hasOwnTimes = scenario.faults.length + scenario.schedule.length > 0;
+  if (scenario.programs === undefined || scenario.maelstrom || hasOwnTimes) return subject;
+  const model = searchedModelOf(scenario);
+  const mayCrash = model === null || (model.crash ?? model['torn-write']) !== undefined;
+  const maySever = mayCrash || (model.partition ?? model['one-way'] ?? model.destroy) !== undefined;
+  const stated = typeof machine === 'string' ? {} : machine;
+  const edits: Edit[] = [];
+  if (cuts && maySever && machine !== 'mild' && stated.cut_writes === undefined)
+    edits.push({ path: ['machine'], value: { ...stated, cut_writes: true } });
+  if (isSynced && mayCrash && hasPhases(scenario) && disk.synced_start === undefined)
+    edits.push(...setting({ synced_start: true }, 'disk'));
+  return edits.length === 0 ? subject : withFields(subject, changed(subject, edits));
+});
 
 const withLoad = perSubject((subject, load: string) =>
   withFields(subject, changed(subject, setting({ load }))),

@@ -59,6 +59,9 @@ export interface Cluster {
 /** These faults need programs, because protocols do not use DNS. */
 const OF_PROGRAMS: readonly string[] = ['dns', 'new-address'];
 
+/** Faults do not hit clients and jobs. */
+export const isSpared = ({ run, ready }: Target): boolean => run === CLIENT || ready === 'exit';
+
 /** Resolves the model to node names, drops impossible kinds, and returns all mistakes. */
 export function resolveFaults(
   stated: StatedFaults,
@@ -67,9 +70,7 @@ export function resolveFaults(
 ): { readonly model: FaultModel; readonly problems: Located[] } {
   const { programs = {} } = cluster;
   const nodes = nodesOf(cluster);
-  const spared = Object.entries(programs).filter(
-    ([, one]) => one.run === CLIENT || one.ready === 'exit',
-  );
+  const spared = Object.entries(programs).filter(([, one]) => isSpared(one));
   const safe = [...spared.map(([name]) => name), ...hostNames(Object.fromEntries(spared))];
   const exposed = nodes.filter((node) => !safe.includes(node));
   const known = [...new Set([...Object.keys(programs), ...nodes])];

@@ -34,6 +34,7 @@ export type {
   PlannedRequests,
   WithNodes,
 } from './node-kind.ts';
+export { topologyOf } from './prepare/topology.ts';
 export { drawMachine } from './prepare/machine.ts';
 export { factsOf, prepare } from './prepare/prepare.ts';
 export type { Expectation, Prepared, PrepareOptions } from './prepare/prepare.ts';

@@ -1,6 +1,6 @@
 /** The limits of one search run: its fault budgets and its length. */
 import type { AnyMessage } from '../engine/index.ts';
-import type { FaultModel, RequestFault, TimedFault } from '../faults/index.ts';
+import type { FaultModel, RequestFault, TimedFault, Topology } from '../faults/index.ts';
 
 /** Budgets of one run. */
 export interface Scope {
@@ -22,6 +22,8 @@ export interface Scope {
   readonly requests: readonly RequestFault['command'][];
   /** The only faults that strategies may inject. Default: the fully asynchronous model. */
   readonly faults?: FaultModel;
+  /** With it, timed strategies also draw the faults of replicated systems, such as a bridge. */
+  readonly topology?: Topology;
   /** For `timelines`: the faults of a full-length run, if the scenario generates them itself. */
   readonly faultsOf?: (worldSeed: string) => TimedFault[];
   /** For `timelines` and `aimed`. Default: 10 seconds, and at most 100,000 events. */

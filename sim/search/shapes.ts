@@ -51,6 +51,12 @@ const numberOf = (worldSeed: string) => Number(/\d{1,15}$/.exec(worldSeed)?.[0] 
 /** Two seeds in five, unless they have another shape. Five is no factor of the cycle of shapes. */
 export const getsFailpoints = (worldSeed: string): boolean => numberOf(worldSeed) % 5 >= 3;
 
+/** Five seeds in seven, so that one unsynced file of the first start does not hide other bugs. */
+export const startsSynced = (worldSeed: string): boolean => numberOf(worldSeed) % 7 < 5;
+
+/** Eight seeds in eleven. In the others, a large write that is on its way outruns the fault. */
+export const cutsWrites = (worldSeed: string): boolean => numberOf(worldSeed) % 11 < 8;
+
 export function shapeOf(worldSeed: string): Shape {
   return SHAPES[numberOf(worldSeed) % SHAPES.length] as Shape;
 }

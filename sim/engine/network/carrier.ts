@@ -33,16 +33,16 @@ export class Carrier {
   send(part: HeldPart): void {
     const { world } = this;
     const ahead = this.heldAhead(part);
-    if (ahead !== undefined && this.timersOf(part)?.isProbe === true) return;
-    if (ahead !== undefined && this.timersOf(ahead)?.isProbe !== true) return this.hold(part);
+    if (ahead !== undefined && timersOf(world, part)?.isProbe === true) return;
+    if (ahead !== undefined && timersOf(world, ahead)?.isProbe !== true) return this.hold(part);
     // With data to send, a kernel stops probing.
     if (ahead !== undefined) {
       world.heldParts = world.heldParts.filter((other) => other !== ahead);
-      this.watch(ahead, null);
+      watch(world, ahead, null);
     }
     if (this.depart(part, 0)) return;
     this.hold(part);
-    this.watch(part, this.timersOf(part)?.giveUpUs ?? null);
+    watchHeld(world, part);
   }
 
   /** Called after a fault. Sends the held parts that can now get through. */
@@ -54,7 +54,7 @@ export class Carrier {
       const known = isOpen.get(name);
       const waitUs = known === undefined ? this.backoffUs(part) : 0;
       const hasLeft = known !== false && this.depart(part, waitUs);
-      if (hasLeft && known === undefined) this.watch(part, null);
+      if (hasLeft && known === undefined) watch(world, part, null);
       isOpen.set(name, hasLeft);
       return !hasLeft;
     });
@@ -83,7 +83,7 @@ export class Carrier {
     if (protocol.kernel === undefined) return false;
     const peer = nodes[to];
     if (peer?.hasPower === false && peer.incarnation >= 0) return true;
-    if (network.inForce.length === 0 || this.timersOf(part)?.isProbe !== true) return false;
+    if (network.inForce.length === 0 || timersOf(this.world, part)?.isProbe !== true) return false;
     return network.carry(this.aim(to, from, payload), actors) === null;
   }
 
@@ -93,26 +93,11 @@ export class Carrier {
    */
   private backoffUs(part: HeldPart): number {
     const { now } = this.world;
-    let intervalUs = this.timersOf(part)?.firstUs ?? 0;
+    let intervalUs = timersOf(this.world, part)?.firstUs ?? 0;
     if (intervalUs === 0) return 0;
     let nextUs = part.sentAt + intervalUs;
     while (nextUs < now) nextUs += intervalUs = Math.min(2 * intervalUs, LONGEST_INTERVAL_US);
     return Math.min(nextUs - now, Math.max(LEAST_CAP_US, Math.floor(now / 6)));
-  }
-
-  /** Sets the sender's retransmission timeout. Null cancels it. */
-  private watch(part: HeldPart, giveUpUs: number | null): void {
-    const { world } = this;
-    if (world.protocol.kernel === undefined || world.nodes[part.from]?.status === 'down') return;
-    const { timers, index } = world.own(part.from);
-    if (giveUpUs === null) return disarm(timers, RETRANSMIT, nameOf(part));
-    const at = world.now + giveUpUs;
-    world.schedule.arm(EventKind.timer, timers, index, RETRANSMIT, nameOf(part), at, part.cause);
-  }
-
-  private timersOf({ from, payload }: HeldPart): Retransmission | undefined {
-    const { protocol, options, nodeIds } = this.world;
-    return protocol.kernel?.retransmission(payload, options, nodeIds[from] as string);
   }
 
   private heldAhead(part: HeldPart): HeldPart | undefined {
@@ -136,4 +121,23 @@ export class Carrier {
     const name = `${part.from} ${nameOf(part)}`;
     if (!this.oldest.has(name)) this.oldest.set(name, part);
   }
+}
+
+/** Starts the time after which the sender gives up on the oldest held part of a direction. */
+export function watchHeld(world: World, part: HeldPart): void {
+  watch(world, part, timersOf(world, part)?.giveUpUs ?? null);
+}
+
+/** Sets the sender's retransmission timeout. Null cancels it. */
+function watch(world: World, part: HeldPart, giveUpUs: number | null): void {
+  if (world.protocol.kernel === undefined || world.nodes[part.from]?.status === 'down') return;
+  const { timers, index } = world.own(part.from);
+  if (giveUpUs === null) return disarm(timers, RETRANSMIT, nameOf(part));
+  const at = world.now + giveUpUs;
+  world.schedule.arm(EventKind.timer, timers, index, RETRANSMIT, nameOf(part), at, part.cause);
+}
+
+function timersOf(world: World, { from, payload }: HeldPart): Retransmission | undefined {
+  const { protocol, options, nodeIds } = world;
+  return protocol.kernel?.retransmission(payload, options, nodeIds[from] as string);
 }

@@ -64,6 +64,24 @@ export interface Kernel {
     node: string,
     report?: (code: string) => void,
   ): AnyMessage | null;
+  /** Splits a part that is on its way when a fault severs its link. Null: it arrives whole. */
+  cut?(message: AnyMessage, options: unknown, write: WriteInFlight): CutWrite | null;
+  /** All that a node has written so far, as an immutable value for `PowerLoss.syncedAtStart`. */
+  pageCache?(state: object): object;
+}
+
+export interface WriteInFlight {
+  readonly sender: string;
+  readonly receiver: string;
+  readonly receiverState: object;
+  readonly runSeed: string;
+}
+
+export interface CutWrite {
+  readonly head: AnyMessage;
+  readonly tail: AnyMessage;
+  /** What the run logs about it. */
+  readonly report: Readonly<Record<string, string | number>>;
 }
 
 /** The DNS faults that one node sees. */

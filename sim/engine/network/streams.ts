@@ -60,16 +60,19 @@ export function takeEarlier(world: World, part: PendingEvent): AnyMessage[] {
 /** Drops all parts in flight on a stream, in both directions. */
 export function removeParts(world: World, key: string): void {
   const lost = [true, false].flatMap((up) => world.schedule.streams.parts({ key, up }));
-  for (const event of lost) {
-    const node = world.own(event.actor);
-    if (node.held.includes(event.slot)) {
-      node.held = node.held.filter((slot) => slot !== event.slot);
-      world.schedule.removeAside(event);
-    } else {
-      world.schedule.remove(event);
-    }
-  }
+  for (const event of lost) removePart(world, event);
   world.heldParts = world.heldParts.filter(({ payload }) => payload.stream?.key !== key);
+}
+
+/** Removes a pending part, also if it waits for a node that is paused or has no power. */
+export function removePart(world: World, event: PendingEvent): void {
+  const node = world.own(event.actor);
+  if (node.held.includes(event.slot)) {
+    node.held = node.held.filter((slot) => slot !== event.slot);
+    world.schedule.removeAside(event);
+  } else {
+    world.schedule.remove(event);
+  }
 }
 
 /** Lets the kernel reply to a part while the process is down or paused. */

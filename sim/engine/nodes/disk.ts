@@ -10,6 +10,8 @@ import type { AnyMessage, DiskRefusal, Effects } from '../protocol.ts';
 export interface DiskConfig {
   /** How long a sync takes, in microseconds; 0: every write is durable at once. */
   readonly syncUs: number;
+  /** What programs write during the start-up is durable when it ends. */
+  readonly hasSyncedStart?: boolean;
 }
 
 export const defaultDisk: DiskConfig = { syncUs: 500 };
@@ -53,6 +55,8 @@ export interface PowerLoss<Fields> {
   readonly isLying: boolean;
   /** The fault `torn-write` is armed. */
   readonly isTorn: boolean;
+  /** The page cache at the end of the start-up, if that counts as synced. */
+  readonly syncedAtStart?: object | undefined;
 }
 
 /** A protocol that models its own page cache, as that of programs does. */
@@ -80,6 +84,8 @@ export class Disk {
   durable: object | null = null;
   /** What the node believes to be durable during a `lying-fsync` fault. Otherwise null. */
   believed: object | null = null;
+  /** See `PowerLoss`. */
+  syncedAtStart?: object | undefined;
   /** Writes in order; the first `syncing` of them are covered by the sync in progress. */
   writes: Write[] = [];
   syncing = 0;
@@ -191,6 +197,7 @@ export class Disk {
   }
 
   wipe(): void {
+    this.syncedAtStart = undefined;
     this.durable = null;
     this.believed = null;
   }
@@ -203,6 +210,7 @@ export class Disk {
     for (const { token, fields, barrier, outbox } of this.writes) {
       copy.write({ token, fields, barrier, outbox: outbox?.slice() ?? null });
     }
+    copy.syncedAtStart = this.syncedAtStart;
     copy.syncing = this.syncing;
     copy.nextToken = this.nextToken;
     copy.failpoints = this.failpoints;

@@ -86,10 +86,11 @@ export class NodeActions implements Effects<AnyMessage, string> {
     const protocol = this.world.protocol as WithPageCache;
     if (protocol.onPowerLoss === undefined) return;
     const { disk, state } = node;
-    const { durable, believed, faults } = disk;
-    const loss = { durable, isLying: believed !== null, isTorn: faults.tornWrite };
+    const { durable, believed, faults, syncedAtStart } = disk;
+    const loss = { durable, isLying: believed !== null, isTorn: faults.tornWrite, syncedAtStart };
     disk.durable = protocol.onPowerLoss(state as object, loss, this.of(node));
     faults.tornWrite = false;
+    disk.syncedAtStart = undefined;
   }
 
   /** Sends SIGTERM. Returns false if the protocol has no `onStop`. */

@@ -1,5 +1,6 @@
 /** Crashing, killing, pausing and resuming nodes. Faults call these functions. */
 import { EventKind, type PendingEvent } from '../event.ts';
+import { cutWrites } from '../network/cut.ts';
 import type { NodeRuntime } from './node.ts';
 import type { World } from '../world-interface.ts';
 
@@ -9,6 +10,7 @@ export function crash(world: World, index: number): boolean {
   if (node.status === 'down') return false;
   resume(world, index);
   node.hasPower = false;
+  cutWrites(world, (from) => from === index);
   // Its parts that a partition holds back are lost too.
   world.heldParts = world.heldParts.filter(({ from }) => from !== index);
   const stream = world.draws.streams.actor(index);

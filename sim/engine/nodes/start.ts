@@ -45,5 +45,14 @@ export function advanceStartup(world: World): void {
   const { config, draws } = world;
   if (config.startSeed !== undefined)
     world.draws = new Draws(createStreams(config.seed, world.actors), draws.strategy);
+  if (config.disk.hasSyncedStart === true) syncDisks(world);
   world.director?.begin(world);
+}
+
+/** No program can tell before a power cut, so the sync takes effect only then. */
+function syncDisks(world: World): void {
+  for (const { index, state } of world.nodes) {
+    if (state === null) continue;
+    world.own(index).disk.syncedAtStart = world.protocol.kernel?.pageCache?.(state);
+  }
 }

@@ -1,5 +1,5 @@
 /** Partitions. Each is a network rule that is applied when a message is sent. */
-import { drop, mix, pass, type AnyMessage } from '../../engine/index.ts';
+import { cutWrites, drop, mix, pass, type AnyMessage } from '../../engine/index.ts';
 import type { Packet, Rule, Verdict, World } from '../../engine/index.ts';
 import { isolatedNodes } from '../reach.ts';
 import type { PartitionFault } from '../fault.ts';
@@ -71,7 +71,9 @@ export function performPartition(world: World, fault: PartitionFault): Performed
   if (partition === null)
     return { done: { ...fault, skipped: 'it would cut nothing' }, undo: null };
   if (network.has(partitionName(partition))) return { done: partition, undo: null };
-  network.add(new PartitionRule(world, partition));
+  const rule = new PartitionRule(world, partition);
+  network.add(rule);
+  cutWrites(world, rule.severs);
   logPartitions(world, 'partition_detected');
   return { done: partition, undo: { kind: 'end', what: partition.kind, fault: partition } };
 }

@@ -2,8 +2,16 @@
 import { z } from 'zod';
 import { formatDuration, nodeRefs, signedDuration } from '../../support/values/index.ts';
 import { endClockStep, performClockDrift, performClockStep } from '../effects/clocks.ts';
+import type { Fault } from '../fault.ts';
 import { list, ms, percent, verb } from '../format.ts';
-import { anyNode, during, form, lasting, type Rows } from './row.ts';
+import { anyNode, during, form, lasting, type Aim, type Rows, type TimedFault } from './row.ts';
+
+/** Jepsen's ranges: jumps of 4 ms to 262 s, and strobes that switch every 1 ms to 1 s. */
+const SMALLEST_JUMP_US = 4000;
+const JUMP_SIZES = 17;
+const STROBE_PERIODS = 11;
+/** Each jump of a strobe is an entry of the timeline, which the shrinker has to try. */
+const MOST_STROBE_JUMPS = 16;
 
 export const clockKinds = {
   'clock-step': {
@@ -30,6 +38,8 @@ export const clockKinds = {
         const byUs = (aim.variant & 1 ? 250_000 : -250_000) * (1 + ((aim.variant >> 1) % 20));
         return during(aim, { kind: 'clock-step', nodes: [aim.node], byUs });
       },
+      'clock-bump': (aim) => during(aim, wideStep(aim)),
+      'clock-strobe': strobe,
     },
     random: {
       part: 'clocks',
@@ -70,6 +80,20 @@ export const clockKinds = {
     },
   },
 } satisfies Partial<Rows>;
+
+function wideStep({ node, variant }: Aim): Fault {
+  const sizeUs = SMALLEST_JUMP_US << (variant % JUMP_SIZES);
+  return { kind: 'clock-step', nodes: [node], byUs: variant & 1 ? sizeUs : -sizeUs };
+}
+
+/** The clock switches between a wrong time and the correct one. */
+function strobe(aim: Aim): TimedFault[] {
+  const forUs = Math.min(aim.forUs, 1000 << (aim.variant % STROBE_PERIODS));
+  const jumps = Math.min(MOST_STROBE_JUMPS, Math.floor((aim.forUs + forUs) / (2 * forUs)));
+  return Array.from({ length: jumps }, (_, i) =>
+    during({ ...aim, atUs: aim.atUs + 2 * i * forUs, forUs }, wideStep(aim)),
+  ).flat();
+}
 
 function clocks(nodes: readonly string[]): string {
   const which = verb(nodes.length, 'the clock', 'the clocks');

@@ -34,10 +34,12 @@ function injectedBy(subject: Subject): Stated[] {
   ].filter(({ kind }) => !HARMLESS.includes(kind));
 }
 
+const CLOCK_STEPS = new Set(['clock', 'clock-bump', 'clock-strobe']);
+
 function statedBy(test: Subject): Stated[] {
   const allowed = Object.entries(searchedModelOf(test.scenario) ?? {}).flatMap(([name, nodes]) =>
     nodes.map((node) => ({
-      kind: name === 'clock' ? 'clock-step' : name,
+      kind: CLOCK_STEPS.has(name) ? 'clock-step' : name,
       node,
       ...(USUAL_FAULTS.some((one) => one === name) && { usual: true }),
     })),

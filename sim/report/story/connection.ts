@@ -9,7 +9,12 @@ import type { Line, Timeline } from './timeline.ts';
 /**
  * What one end sends in one tick. A reset that comes from the OS, not the program, has no items.
  */
-export type Chunk = AnyMessage & { readonly stream: StreamPart; readonly items?: readonly Item[] };
+export type Chunk = AnyMessage & {
+  readonly stream: StreamPart;
+  readonly items?: readonly Item[];
+  /** A fault has cut off its rest. Both pieces have the `stream` object of the whole chunk. */
+  readonly isCut?: boolean;
+};
 
 interface InFlight {
   readonly chunk: Chunk;
@@ -50,6 +55,15 @@ const step = (
   part,
   isRoutine,
 });
+
+/** Removes what has arrived with a chunk. The rest of a chunk that was cut stays in flight. */
+function takeArrived({ inFlight }: Side, chunk: Chunk): InFlight[] {
+  const place = inFlight.findIndex((one) => one.chunk.stream === chunk.stream);
+  const sent = inFlight[place];
+  if (sent === undefined || chunk.isCut !== true) return inFlight.splice(0, place + 1);
+  for (const exchange of [...sent.messages, ...sent.answered]) exchange.piecesDue++;
+  return [...inFlight.splice(0, place), { ...sent, chunk }];
+}
 
 export class Connection {
   readonly exchanges: Exchange[] = [];
@@ -124,10 +138,7 @@ export class Connection {
    */
   arrive(chunk: Chunk, isRejected: boolean): void {
     const [sender, receiver] = this.sides(chunk.stream.up);
-    const arrived = sender.inFlight.splice(
-      0,
-      sender.inFlight.findIndex((one) => one.chunk === chunk) + 1,
-    );
+    const arrived = takeArrived(sender, chunk);
     // A side that has closed may still be reading; an HTTP client never is.
     const ignoresData = receiver.hasClosed && (isRejected || this.decoder.isHttp);
     const isReceived = !receiver.isGone && !ignoresData;

@@ -20,7 +20,9 @@ export function drawMachine(
   const { machine = 'harsh', allowed_faults: model } = scenario;
   const { linux, ...settings } = typeof machine === 'string' ? {} : machine;
   // A failure that was saved before the kernel had choices states all the other behaviours.
-  const isWhole = behaviourNames.every((one) => one in settings || kernelBehaviours.includes(one));
+  const isWhole = behaviourNames.every(
+    (one) => one in settings || one === 'cut_writes' || kernelBehaviours.includes(one),
+  );
   const decide = (name: MachineBehaviour) => {
     const hasKernel = hasExecutables || (hasServers && name === 'blocking_syncs');
     if (machine === 'mild' || (!hasKernel && kernelBehaviours.includes(name))) return false;

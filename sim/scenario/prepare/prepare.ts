@@ -80,7 +80,10 @@ export function prepare(scenario: Scenario, options: PrepareOptions): Prepared {
       ...(entry.hosts === undefined ? {} : { hosts: entry.hosts }),
       clients: client === null ? null : clientsOf(scenario, client, history),
       network: networkOf(scenario),
-      disk: { syncUs: Math.round(scenario.disk.sync_ms * 1000) },
+      disk: {
+        syncUs: Math.round(scenario.disk.sync_ms * 1000),
+        ...(scenario.disk.synced_start && { hasSyncedStart: true }),
+      },
       invariants: invariantsOf(scenario, entry, catalogue),
       lastsUs: scenario.duration,
       maxEvents: scenario.max_events,

@@ -24,6 +24,7 @@ import { withoutServices } from '../maelstrom.ts';
 import { nodeKindOf, type WithNodes } from '../node-kind.ts';
 import type { Scenario } from '../schema/scenario.ts';
 import type { TimelineEntryConfig } from '../schema/faults.ts';
+import { topologyOf } from './topology.ts';
 
 /** The one fault in an entry or a step that has passed the checks. */
 export function faultOf(entry: object): Fault {
@@ -84,7 +85,11 @@ function clusterOf({ programs, cluster_config: { nodes } }: Scenario): Cluster {
 }
 
 /** The faults of a single run of a scenario whose `faults` is a fault model. */
-export function drawnTimeline(of: WithNodes, seed: string): TimedFault[] {
+export function drawnTimeline(
+  of: WithNodes,
+  seed: string,
+  { hasClusterForms = true } = {},
+): TimedFault[] {
   const { scenario } = of;
   const model = scenario.drawsFaults ? faultModelOf(scenario) : null;
   if (model === null) return [];
@@ -94,7 +99,8 @@ export function drawnTimeline(of: WithNodes, seed: string): TimedFault[] {
   const { drawFaults } = nodeKindOf(of);
   if (drawFaults !== undefined) return drawFaults(model, draw);
   const withinUs = (scenario.workload?.final_reads?.from ?? scenario.duration) * FAULTY_SHARE;
-  return drawTimeline(model, nodesOf(clusterOf(scenario)), withinUs, draw);
+  const topology = hasClusterForms ? topologyOf(scenario) : undefined;
+  return drawTimeline(model, nodesOf(clusterOf(scenario)), withinUs, draw, topology);
 }
 
 /** The default of `random_faults.every`. */

@@ -91,6 +91,13 @@ export const diskConfig = z
       .max(60_000)
       .default(0.5)
       .describe('How long a sync (fsync) takes, in milliseconds; 0: writes are durable at once.'),
+    synced_start: z
+      .boolean()
+      .optional()
+      .describe(
+        'Whether all that programs have written is synced once they are ready. Default: in most ' +
+          'runs of a search, and in no other run.',
+      ),
   })
   .describe('The disks of all nodes.');
 

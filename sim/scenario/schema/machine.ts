@@ -15,6 +15,11 @@ export const machineBehaviours = {
     share: 0.25,
     description: 'The rest of a split write may be late, and a write may wait for the next one.',
   },
+  // A search turns it on in the scenario of a run, so a stored run without the key stays the same.
+  cut_writes: {
+    share: 0,
+    description: 'A crash or a partition may fall between two TCP segments of one write.',
+  },
   retransmit_backoff: {
     share: 1,
     description: 'After a partition or a crash, TCP retransmits only when its timer fires.',

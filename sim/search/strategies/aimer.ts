@@ -3,7 +3,7 @@ import { mixString, payloadType, takeSteps } from '../../engine/index.ts';
 import type { PendingEvent, World } from '../../engine/index.ts';
 import { endsProcess, entriesAt, FAULTY_SHARE, programOf } from '../../faults/index.ts';
 import { scheduleTimed, Timeline, withOneLoss } from '../../faults/index.ts';
-import type { Draw, FaultDraft } from '../../faults/index.ts';
+import type { Draw, FaultDraft, Topology } from '../../faults/index.ts';
 import { UnderSearch, type Played } from '../search-strategy.ts';
 import type { Setting } from './setting.ts';
 import { inOrder, overtime, runUntil, SLICE, type TimedRun } from './timed.ts';
@@ -30,6 +30,8 @@ export abstract class Aimer {
   private lastEndUs = 0;
   /** How often `sometimes` rules have become true. */
   private reached = 0;
+  /** The links on which a message has arrived, by `linkOf`. */
+  private readonly usedLinks = new Set<number>();
 
   constructor(run: TimedRun) {
     [this.run, this.setting, this.draw] = [run, run.setting, run.draw];
@@ -77,8 +79,9 @@ export abstract class Aimer {
   /** Returns the time at which the fault ends. */
   protected inject(world: World, draft: FaultDraft, hit: readonly string[]): number {
     const [{ model, nodes }, { faults }, { kind, atUs, forUs }] = [this.setting, this.run, draft];
+    const drawn = entriesAt(draft, hit, model[kind] ?? [], nodes, this.topologyOf(world));
     // Drops preparatory entries, such as a slow disk, that would start in the past.
-    const all = entriesAt(draft, hit, model[kind] ?? [], nodes).filter((one) => one.atUs >= atUs);
+    const all = drawn.filter((one) => one.atUs >= atUs);
     const entries = withOneLoss(all, faults);
     for (const entry of entries) scheduleTimed(world, entry);
     faults.push(...entries);
@@ -86,6 +89,13 @@ export abstract class Aimer {
     const endUs = atUs + (entries.some((one) => 'forUs' in one) || endsProcess(kind) ? forUs : 0);
     this.lastEndUs = Math.max(this.lastEndUs, endUs);
     return endUs;
+  }
+
+  private topologyOf(world: World): Topology | undefined {
+    const { topology, nodes } = this.setting;
+    const haveTalked = (one: string, other: string) =>
+      this.usedLinks.has(linkOf(world, nodes.indexOf(one), nodes.indexOf(other)));
+    return topology && { ...topology, haveTalked };
   }
 
   /** A random time below this one, in whole milliseconds. */
@@ -109,6 +119,7 @@ export abstract class Aimer {
     const hasRoom = nextUs > nowUs + 1 && nowUs + 1 < this.windowUs;
     if (hasRoom && this.strikesIn(world, { nowUs, nextUs, next })) return true;
     if (next === null || nextUs >= this.windowUs) return false;
+    if (next.from >= 0) this.usedLinks.add(linkOf(world, next.from, next.actor));
     this.perform(world, next);
     return true;
   }
@@ -119,6 +130,11 @@ export abstract class Aimer {
     if (needsEnd || !this.hasStruck || this.draw(4) === 0) return durationUs;
     return Math.min(durationUs, this.lastEndUs + Math.ceil(durationUs / 5));
   }
+}
+
+/** The same number for both directions. */
+function linkOf({ actors }: World, one: number, other: number): number {
+  return Math.min(one, other) * actors + Math.max(one, other);
 }
 
 /** Events of the same type between the same programs are of one kind. */

@@ -5,6 +5,7 @@ import type { Scope } from '../scope.ts';
 export interface Setting {
   readonly model: FaultModel;
   readonly nodes: readonly string[];
+  readonly topology: Scope['topology'];
   readonly durationUs: number;
   readonly maxEvents: number;
   /** Something must come true after the faults, so every run needs its full duration. */

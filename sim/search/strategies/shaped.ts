@@ -33,7 +33,15 @@ const SILENCING: readonly FaultName[] = ['crash', 'kill', 'stop', 'partition', '
 const RESETTING: readonly FaultName[] = ['crash', 'kill', 'stop', 'break'];
 const EXITS = ['programs/no-uncaught-error', 'service/no-exit'];
 /** These can strike only once, or leave nothing for a later one to add to. */
-const UNREPEATED: readonly FaultName[] = ['destroy', 'wipe', 'upgrade', 'clock', 'clock-drift'];
+const UNREPEATED: readonly FaultName[] = [
+  'destroy',
+  'wipe',
+  'upgrade',
+  'clock',
+  'clock-bump',
+  'clock-strobe',
+  'clock-drift',
+];
 /** More than the ten connections of a usual pool. */
 const REPEATS = 40;
 const REPEATS_US = 40 * SECOND;
@@ -170,7 +178,7 @@ function outage(player: Player, setting: Setting, { world: usual, traffic }: Pre
   // The first variant of a partition cuts a node off from all others.
   const who = areServers && kind === 'partition' ? 0 : draw(0x10_0000);
   const draft = { kind, who, atUs, forUs };
-  const faults: TimedFault[] = entriesAt(draft, hit, targets, nodes);
+  const faults: TimedFault[] = entriesAt(draft, hit, targets, nodes, setting.topology);
   return player.fixed({ faults, durationUs: 1000 * Math.ceil(atUs / 1000) + forUs + calmUs });
 }
 

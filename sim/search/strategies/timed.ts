@@ -214,6 +214,7 @@ function settingOf(context: SearchContext): Setting {
   const setting: Setting = {
     model: scope.faults ?? asynchronousModel(world),
     nodes: nodeIds,
+    topology: scope.topology,
     ...lengths,
     wholePhaseUs: wholePhaseUs(config),
     checksProgress: world.watchers.some(({ id }) => isOfService(id) || isOfTest(id)),

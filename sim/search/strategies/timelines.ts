@@ -15,7 +15,7 @@ export const timelines = timedStrategy(
     const share = !own && Object.keys(model).length > 0 && draw(4) > 0 ? QUICK : 1;
     const withinUs = setting.durationUs * FAULTY_SHARE * share;
     drawn.push(
-      ...(own ?? drawTimeline(model, nodes, withinUs, draw)),
+      ...(own ?? drawTimeline(model, nodes, withinUs, draw, setting.topology)),
       ...setting.drawRequests(withinUs, draw),
     );
     const faults = inOrder(drawn);

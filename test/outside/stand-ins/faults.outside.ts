@@ -16,7 +16,8 @@ const { RUNS = '40', SEED = '1' } = process.env;
 function underFaults(options: SimulateOptions, without: readonly FaultName[] = ['upgrade']) {
   const services = Object.keys(options.programs).filter((name) => name !== 'app');
   const kinds = faultNames.filter(
-    (kind) => ![...without, 'wipe', 'destroy', 'corrupt'].includes(kind),
+    (kind) =>
+      ![...without, 'wipe', 'destroy', 'corrupt', 'clock-bump', 'clock-strobe'].includes(kind),
   );
   const faults = Object.fromEntries(kinds.map((kind) => [kind, services]));
   return { faults, duration: '40s', time: '30m', runs: +RUNS, seed: +SEED, ...options };

@@ -2,6 +2,7 @@
 import type { AnyMessage, Kernel, StreamPart } from '../../../engine/index.ts';
 import type { MachinePlan } from '../../../scenario/index.ts';
 import { planFor, tcp, PROBE, type Syn, type Segment, type Process } from '../../machine/index.ts';
+import { cutWrite } from './cut-write.ts';
 
 type Message = AnyMessage & Partial<Pick<Segment, 'items' | 'got' | 'givesUpMs'>>;
 
@@ -41,6 +42,8 @@ export const kernel: Kernel = {
     report?.('proxied-port');
     return { type: 'End', stream: reversed(message), items: [true, null], got: 0 };
   },
+  cut: cutWrite,
+  pageCache: (state) => (state as { readonly life: Process }).life.written(),
 };
 
 /**

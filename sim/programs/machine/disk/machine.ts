@@ -5,7 +5,7 @@ import { silentWorld, type HarshReport } from '../part.ts';
 import type { Disk } from './disk.ts';
 import { afterPowerCut } from './power-cut.ts';
 import { StoredDisk } from './stored.ts';
-import { syncAll } from './sync.ts';
+import { syncAll, withEarlierSync } from './sync.ts';
 
 /**
  * Simulated services are not under test, and their files have no checksums. They get a file system
@@ -34,7 +34,7 @@ interface Cached {
 
 export function losePower(
   { written, waiting, plan }: Cached,
-  { isTorn, isLying, durable }: PowerLoss<{ readonly disk: StoredDisk }>,
+  { isTorn, isLying, durable, syncedAtStart }: PowerLoss<{ readonly disk: StoredDisk }>,
   effects: Effects<AnyMessage, string>,
 ): StoredDisk {
   const seed = effects.choose(0x1_0000_0000);
@@ -47,7 +47,8 @@ export function losePower(
   const draw = (bound: number) => effects.choose(bound);
   // What follows a synchronous sync that is in flight has not happened yet.
   const reached = waiting[harsh.isOn('partial_write_back') ? draw(waiting.length) : 0] ?? written;
-  const before = isLying ? (durable?.disk ?? new StoredDisk()).disk : reached;
+  const cached = isLying ? (durable?.disk ?? new StoredDisk()).disk : reached;
+  const before = syncedAtStart ? withEarlierSync(cached, syncedAtStart as Disk) : cached;
   const { disk, losses, rare } = afterPowerCut(before, {
     now: effects.monotonic?.() ?? effects.now(),
     isTorn,

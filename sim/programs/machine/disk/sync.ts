@@ -2,7 +2,7 @@
 import { inodeOf, record, updateInode, type Disk } from './disk.ts';
 import { commitsJournal } from './ext4.ts';
 import { synced, type Version } from './file-data.ts';
-import { commitNames, pendingChanges, unsyncedIn } from './names.ts';
+import { commitNames, pendingChanges, restoreFreed, unsyncedIn } from './names.ts';
 import { entriesOf, get } from './table.ts';
 
 interface Process {
@@ -87,6 +87,23 @@ export function makeDurable(disk: Disk, { changes, files, journaled }: Covered):
     if (data !== undefined) updateInode(disk, number, { data: synced(data, version) });
   }
   record(disk, 'sync');
+}
+
+/** The disk as it would be if everything had been synced when it was in the state `earlier`. */
+export function withEarlierSync(disk: Disk, earlier: Disk): Disk {
+  const copy = { ...disk };
+  // A file that was replaced since then returns if the power cut undoes that.
+  restoreFreed(copy);
+  const { changes, files } = coveredByAll(earlier);
+  commitNames(copy, changes);
+  for (const [number, version] of files) {
+    const data = get(copy.inodes, number)?.data;
+    // A file that has been clean in between may count its versions anew.
+    const isStillDirty = data?.dirtySince === inodeOf(earlier, number).data.dirtySince;
+    if (isStillDirty && version.number <= data.cached.number)
+      updateInode(copy, number, { data: synced(data, version) });
+  }
+  return copy;
 }
 
 export function syncAll(disk: Disk): void {

@@ -4,7 +4,7 @@ import type { Harsh, Occasion } from '../harsh.ts';
 /** Node reads at most this many bytes at once. */
 const CHUNK = 65_536;
 /** The data in one TCP segment with timestamps, for an MTU of 1,500 and of 65,536 bytes. */
-const SEGMENT = { ethernet: 1448, loopback: 65_483 };
+export const SEGMENT = { ethernet: 1448, loopback: 65_483 };
 /** Nagle's algorithm holds small writes until an acknowledgement, which Linux delays this long. */
 const HOLD_MS = 40;
 

@@ -1,6 +1,7 @@
 /** TCP connections, ports and names. */
 export { CONNECT_MS, Connection, connectionKey, WINDOW } from './connection.ts';
 export { receiverOf, resetFor, synIn } from './connection.ts';
+export { SEGMENT } from './inbox.ts';
 export type { Alarm, Entry, Host, InboxTask } from './inbox.ts';
 export { bindable, isLoopback, lookUp, loopbackFor, ownAddress, ownerOf } from './names.ts';
 export { routeTo, sourceOf, type Site } from './names.ts';
