@@ -3,7 +3,7 @@ import type { Violation } from '../engine/index.ts';
 import type { ReleasedFault, TimedFault } from '../faults/index.ts';
 import { UsageError } from '../support/io/index.ts';
 import { catalogue } from '../load/registry/index.ts';
-import { changed, openAsWritten, type Subject } from '../load/run/index.ts';
+import { changed, openAsWritten, withFields, type Subject } from '../load/run/index.ts';
 import { drawnTimeline, faultOf, formatProblems, nodeKindOf, removing } from '../scenario/index.ts';
 import { stepOf, type Trace } from '../trace/index.ts';
 import { withRecordedDraws } from './earlier-draws.ts';
@@ -14,9 +14,19 @@ import { withoutDrawnFaults } from './fault-model.ts';
 export async function openTrace(trace: Trace): Promise<Subject> {
   const { file, text } = trace.header.scenario;
   const opened = await openAsWritten(text, file, catalogue);
-  if (opened.ok) return withRecordedDraws(opened.open, trace);
+  if (opened.ok) return withRecordedDraws(withServersAsRecorded(opened.open, trace), trace);
   const problems = formatProblems(opened.problems).trimEnd();
   throw new UsageError(`the scenario in the trace cannot be used here:\n${problems}`);
+}
+
+/** If no node of the trace is marked, its servers under test were spared. */
+function withServersAsRecorded(subject: Subject, { header, snapshots }: Trace): Subject {
+  const plan = nodeKindOf(subject).machine?.(subject.scenario, header.seed);
+  if (plan?.spares_servers !== false) return subject;
+  const isMarked = snapshots[0]?.nodes.some(({ state }) => 'isTestedServer' in Object(state));
+  if (isMarked !== false) return subject;
+  const machine = { ...plan, spares_servers: true };
+  return withFields(subject, changed(subject, [{ path: ['machine'], value: machine }]));
 }
 
 /** Returns the violating run of a trace, or null if the trace has no violation. */

@@ -1,7 +1,8 @@
 /** Writes options into a scenario, so that worker threads and saved failures have them too. */
-import { resolve } from 'node:path';
+import { dirname, resolve } from 'node:path';
 import { draftOf, readSubject, withFields, type Subject } from '../load/run/index.ts';
 import { Draft, isServer, nodeKindOf, programsIn, setting, type Edit } from '../scenario/index.ts';
+import { takesBin, type ProgramConfig, type ProgramsConfig } from '../scenario/index.ts';
 import { attempts, UsageError } from '../support/io/index.ts';
 import { withFaultModel } from './fault-model.ts';
 import type { TestOptions } from './options.ts';
@@ -48,20 +49,30 @@ export function withBins(text: string, bin: readonly string[] = [], prefix: Pref
   const isBroken = section === null && draft.at('programs') !== undefined;
   // Opening the scenario reports its own mistakes, with their places.
   if (isBroken || draft.source('').problems.length > 0) return text;
-  const servers = Object.entries(section?.programs ?? {}).flatMap(([name, program]) =>
-    isServer(program) ? [name] : [],
-  );
-  return draft.with(bin.map((given) => binEdit(given, servers, prefix))).text;
+  const programs = draft.at('programs') === undefined ? {} : (section?.programs ?? {});
+  return draft.with(bin.flatMap((given) => binEdits(given, programs, prefix))).text;
 }
 
-function binEdit(given: string, servers: readonly string[], prefix: Prefix): Edit {
-  if (servers.length === 0) throw new UsageError(`${prefix}bin: \`programs\` has no real server`);
-  const only = servers.length === 1 ? servers[0] : undefined;
+function binEdits(given: string, programs: ProgramsConfig, prefix: Prefix): Edit[] {
+  const namesOf = (isWanted: (program: ProgramConfig) => boolean): string[] =>
+    Object.entries(programs).flatMap(([name, program]) => (isWanted(program) ? name : []));
+  const all = namesOf(takesBin);
+  if (all.length === 0)
+    throw new UsageError(`${prefix}bin: \`programs\` has no real server and no executable`);
+  const [only = ''] = [namesOf(isServer), all].find(({ length }) => length === 1) ?? [];
   const [, name = only, path = given] = /^([\w.-]+)=(.*)$/s.exec(given) ?? [];
-  if (name === undefined || !servers.includes(name) || path === '') {
-    const forms = servers.map((one) => `${one}=<path>`).join(' or ');
+  const program = programs[name];
+  if (program === undefined || !all.includes(name) || path === '') {
+    const forms = all.map((one) => `${one}=<path>`).join(' or ');
     throw new UsageError(`${prefix}bin: expected ${forms}, found "${given}"`);
   }
-  const value = path.includes('/') ? resolve(path) : path;
-  return { path: ['programs', name, 'options', 'bin'], value };
+  if (isServer(program)) {
+    const value = path.includes('/') ? resolve(path) : path;
+    return [{ path: ['programs', name, 'options', 'bin'], value }];
+  }
+  // The other build must find the same files.
+  return [
+    { path: ['programs', name, 'run'], value: resolve(path) },
+    { path: ['programs', name, 'cwd'], value: program.cwd ?? dirname(program.run) },
+  ];
 }

@@ -67,7 +67,7 @@ export { hostNames, programConfig, programs } from './schema/programs.ts';
 export type { ComposeConfig, ProgramConfig, ProgramsConfig } from './schema/programs.ts';
 export { scenarioSchema, type Scenario, type ScenarioInput } from './schema/scenario.ts';
 export { parseStep, type ScriptStep } from './schema/script-grammar.ts';
-export { isJavaScript, isWrittenServer } from './schema/programs.ts';
+export { isWrittenServer, takesBin } from './schema/programs.ts';
 export type { StartConfig } from './schema/start.ts';
 export { serverProblems } from './check/servers.ts';
 export { hint, nearest } from './suggest.ts';

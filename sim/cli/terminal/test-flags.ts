@@ -48,7 +48,7 @@ const FLAGS: Record<keyof TestFlags, readonly [syntax: string, help: string]> = 
     'for programs: harsh (default), linux (only what Linux does with ext4 and Ethernet) or mild',
   ],
   skip: ['--skip <invariant>', 'do not check this invariant; may be repeated'],
-  bin: ['--bin <path>', "the real server's executable; with several, program=path"],
+  bin: ['--bin <path>', 'another build of an executable; with several, program=path'],
   strict: ['--strict', 'be inconclusive if a check had no evidence; includes --require-all-runs'],
   requireAllRuns: ['--require-all-runs', 'be inconclusive if --time ends the search early'],
   maxFailures: ['--max-failures <number>', 'look for up to this many distinct failures'],

@@ -1,6 +1,6 @@
 /** The options of a test that a campaign stores, and which of them concern one of its scenarios. */
 import { flagsText } from '../../pipeline/index.ts';
-import { isServer, type Scenario } from '../../scenario/index.ts';
+import { isServer, takesBin, type Scenario } from '../../scenario/index.ts';
 import type { Job, Manifest } from './records.ts';
 import { KEPT, regressionFolder } from './regressions.ts';
 
@@ -17,15 +17,15 @@ export const STORED_OPTIONS = [
 
 export type StoredOptions = Pick<Manifest, (typeof STORED_OPTIONS)[number] | 'strategy'>;
 
-/** The `--bin` flags for the real servers among these programs. */
+/** The `--bin` flags for these programs. One without a name applies only to real servers. */
 export function binsFor(
   { bin = [] }: StoredOptions,
   programs: Scenario['programs'] = {},
 ): string[] {
-  const servers = Object.entries(programs).filter(([, program]) => isServer(program));
+  const candidates = Object.entries(programs).filter(([, program]) => takesBin(program));
   return bin.filter((given) => {
     const named = /^([\w.-]+)=/.exec(given)?.[1];
-    return servers.some(([name]) => named === undefined || named === name);
+    return candidates.some(([name, one]) => (named === undefined ? isServer(one) : named === name));
   });
 }
 

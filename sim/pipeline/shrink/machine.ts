@@ -186,6 +186,7 @@ export function withMachine(subject: Subject, plan: MachinePlan | MachineName): 
   const isMild =
     typeof plan === 'object' &&
     plan.linux === undefined &&
+    plan.spares_servers !== true &&
     behaviourNames.every((name) => plan[name] === false);
   return withFields(subject, changed(subject, setting({ machine: isMild ? 'mild' : plan })));
 }

@@ -72,7 +72,11 @@ export function* shrinkTimed(found: Failure, replayer: Replayer, effort: Effort)
 
 /** A behaviour of the machine that is not limited to some occasions may have any number. */
 function adversityOf({ subject, seed, timeline }: Failure) {
-  const { linux: _, ...plan } = nodeKindOf(subject).machine?.(subject.scenario, seed) ?? {};
+  const {
+    linux: _,
+    spares_servers: __,
+    ...plan
+  } = nodeKindOf(subject).machine?.(subject.scenario, seed) ?? {};
   const counts = Object.values<MachinePlan[MachineBehaviour]>(plan).map((setting) => {
     if (typeof setting === 'boolean') return setting ? Infinity : 0;
     return Object.values(setting).flat().length;

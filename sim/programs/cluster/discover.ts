@@ -3,7 +3,7 @@ import { EventKind, ModuleError, NotSimulatedError, timed, World } from '../../e
 import type { Observer, PendingEvent, WorldConfig, WorldView } from '../../engine/index.ts';
 import type { Segment } from '../machine/index.ts';
 import { drawMachine, type Scenario } from '../../scenario/index.ts';
-import { TRIAL_SEED } from './phases/shared-start.ts';
+import { isService, TRIAL_SEED } from './phases/shared-start.ts';
 import { runWhile, runWhileStarting, Startup, STARTUP_LIMITS } from './phases/startup.ts';
 import { programOn, type NodeSpec, type ProgramState } from './protocol.ts';
 
@@ -79,13 +79,12 @@ export class Listeners implements Observer {
 
 /** A world without faults or harsh behaviours, which is the same for every seed. */
 export function plainWorld(config: WorldConfig, scenario: Scenario): WorldConfig {
-  const options = drawMachine({ ...scenario, machine: 'mild' }, '');
+  const options = { ...drawMachine({ ...scenario, machine: 'mild' }, ''), spares_servers: true };
   const network = { ...config.network, lossPpm: 0, duplicatePpm: 0 };
   return { ...config, seed: TRIAL_SEED, options, network, director: null };
 }
 
-const mayBeSilent = ({ role, versions }: NodeSpec) =>
-  role?.ready === 'listens' && versions[0]?.isStandIn !== true;
+const mayBeSilent = (spec: NodeSpec) => spec.role?.ready === 'listens' && !isService(spec);
 
 export function discover(specs: readonly NodeSpec[], plain: WorldConfig): Discovery {
   const [silent, listeners] = [new Set<string>(), new Listeners()];

@@ -7,7 +7,7 @@ import { compileProgram, layoutOf, resultCache, type CompiledProgram } from '../
 import type { Invariant } from '../../engine/index.ts';
 import { CLIENT, hostNames, isCommand, isFilePath, PROGRAMS } from '../../scenario/index.ts';
 import type { ComposeConfig, ProgramConfig, ProgramsConfig } from '../../scenario/index.ts';
-import { isServer, schemaPathOf, setupProgram } from '../../scenario/index.ts';
+import { isServer, isWrittenServer, schemaPathOf, setupProgram } from '../../scenario/index.ts';
 import type { ProtocolEntry, SetupProgram } from '../../scenario/index.ts';
 import type { Resolved } from '../compose/index.ts';
 import { operationsEnd, stopsInTime } from './checks/hangs.ts';
@@ -168,6 +168,8 @@ export async function programsEntry(
     const ids = hostNames({ [program]: config });
     const visible = program === setup?.name ? all : programs;
     const hosts = { ...hostsFor(program, visible, containers.has(program)), executables };
+    if (isWrittenServer(config) && config.start === undefined && mounts.has(program))
+      throw new BundleError(`${program}: under_test does not use its Compose command; add start`);
     if (isServer(config)) {
       const made = await serverSpecs(program, config, { folder, programs, hosts, load });
       engines.add(made[0]?.role?.server?.title ?? program);
@@ -175,7 +177,10 @@ export async function programsEntry(
       continue;
     }
     if (config.under_test)
-      throw new BundleError(`${program}: under_test applies only to a real server; remove it`);
+      throw new BundleError(
+        `${program}: under_test needs a real server or an executable; remove it, or name the ` +
+          'executable in run and its arguments in start',
+      );
     const { file, args, engine } = runnable(config, { ...cluster, programs }, ids[0] ?? program);
     const command = steps.get(program);
     if (engine !== undefined) engines.add(engine);
@@ -228,7 +233,15 @@ export async function programsEntry(
     const hosts = hostsOf(arranged.map(({ id }) => id));
     specs.push(...arranged.map((spec) => ({ ...spec, hosts })));
   }
-  const protocol = withDescribe(programsProtocol(specs), cluster.describe);
+  const testsServers = specs.some(({ role }) => role?.server?.isUnderTest);
+  // A search gives these long absences and disks that hang. `arrange` comes with its own faults.
+  const testsExecutable =
+    cluster.arrange === undefined &&
+    specs.some((spec) => meetsKernel(spec) && programs[spec.program]?.runtime === undefined);
+  const protocol = {
+    ...withDescribe(programsProtocol(specs), cluster.describe),
+    ...(testsExecutable && { testsExecutable }),
+  };
   const code = specs.flatMap(({ versions }) => versions);
   const expectsOperations = code.some(({ isClient }) => isClient);
   const expectsRaft = code.some(({ mayBeRaft }) => mayBeRaft);
@@ -254,6 +267,7 @@ export async function programsEntry(
     start.lateServers,
     specs.some(meetsKernel),
     specs.some(({ role }) => role?.server !== undefined),
+    testsServers,
   );
   const isCheckedFirst = fingerprint && !allOwnHave(specs, 'checksItself');
   return {
@@ -276,9 +290,7 @@ export async function programsEntry(
       ...dataChecks(clientFilesOf(cluster, specs)),
       noUncaughtError,
       noMisuse,
-      ...(specs.some(({ role }) => role?.server?.isUnderTest)
-        ? [noCrash, serversComeBack]
-        : [comesBack]),
+      ...(testsServers ? [noCrash, serversComeBack] : [comesBack]),
       stopsInTime,
       ...onDemandUnless(expectsOperations, [cluster.histories, operationsEnd]),
       reportsAreRead,

@@ -27,6 +27,7 @@ export function programsKind(
   lateServers: ProtocolEntry['lateServers'],
   hasExecutables: boolean,
   hasServers: boolean,
+  testsServers: boolean,
 ): NodeKind {
   /** Servers that listen only after the run. Runs wait for them, except under a timeline. */
   const missed = ({ config, violation, now }: World, scenario: Scenario) =>
@@ -43,7 +44,8 @@ export function programsKind(
       // Without one of its events, a Linux process is often started again.
       ...(hasExecutables && { byEvents: 15_000_000 }),
     },
-    machine: (scenario, seed) => drawMachine(scenario, seed, hasExecutables, hasServers),
+    machine: (scenario, seed) =>
+      drawMachine(scenario, seed, hasExecutables, hasServers, testsServers),
     sourceLineOf,
     calls: ({ nodes }) =>
       nodes.flatMap((node) =>

@@ -18,7 +18,7 @@ import type { PhaseState, Role } from './phases/state.ts';
 import { readReports, type Reporter } from './reports/index.ts';
 import { noteExit } from './servers/exits.ts';
 import { addressed, localSegments, receiveLocal } from './servers/local.ts';
-import { failedStart, readLog } from './servers/running.ts';
+import { readLog } from './servers/running.ts';
 import { beforeSync, plainObservation, serverObservation, type BeforeSync } from './checks/raft.ts';
 import { workOfStep } from './work.ts';
 
@@ -75,6 +75,8 @@ export interface ProgramState extends PhaseState {
   /** It has received SIGTERM. When it exits, its node is down. */
   isStopping?: true;
   reporter?: Reporter;
+  /** It is a server under test. A trace without this mark is replayed with `spares_servers`. */
+  readonly isTestedServer?: true;
 }
 
 /** The state of a node that runs a program; null while it is down, or if there is no such node. */
@@ -130,6 +132,7 @@ export function programsProtocol(specs: readonly NodeSpec[]): AnyProtocol {
         blocked: [],
         ended: null,
         ...firstPhase(spec.role, effects),
+        ...(spec.role?.server?.isUnderTest && !machine.spares_servers && { isTestedServer: true }),
       };
       if (state.phase !== 'waiting') launch(state, spec, effects);
       return state;
@@ -269,7 +272,7 @@ function take(state: ProgramState, input: Input, effects: Actions): void {
   effects.addWork?.(workOfStep(life, input, outputs));
   const { acts, wakeAt, end, harsh, logs, fileCalls } = outputs;
   const { said: lines, shown, notes } = readReports(state, outputs, effects.self);
-  const server = life.isUserCode ? undefined : serverOf(life);
+  const server = serverOf(life);
   const said = server === undefined ? lines : readLog(state, server, lines);
   if (state.reports !== undefined) advancePhase(state, outputs);
   for (const act of acts) {
@@ -308,7 +311,6 @@ function take(state: ProgramState, input: Input, effects: Actions): void {
       if (end.error !== undefined) effects.log({ event: 'printed', context: { text: end.error } });
       return replace(state, effects, next ?? undefined, repaired);
     }
-    if (server !== undefined && state.phase === 'starting') throw failedStart(state, server, end);
     state.ended = end;
     // A program that has finished its work successfully is not restarted.
     const isOver = input.kind !== 'hang up' && (end.isDone !== true || end.code !== 0);

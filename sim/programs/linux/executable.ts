@@ -40,7 +40,10 @@ export async function linuxExecutable(
   path: string,
   name: string,
   env: Variables,
-  own: Partial<Omit<Program, 'path' | 'empty'>> = {},
+  {
+    isServer = false,
+    ...own
+  }: Partial<Omit<Program, 'path' | 'empty'>> & { isServer?: boolean } = {},
 ): Promise<Executable> {
   const opened = await openProgram(path, name);
   const program = { ...opened, project: projectOf(own.cwd ?? opened.cwd), ...own };
@@ -59,6 +62,8 @@ export async function linuxExecutable(
     isCpp
       ? { ...program, preload: preloadLibrary(), env: { ...program.env, LD_PRELOAD: PRELOAD } }
       : program;
+  // One that runs in the user's folder may read scripts there, which change between tests.
+  const outlivesTest = isServer && own.cwd === undefined;
   return {
     folders: [program.cwd],
     // An executable does not show whether it prints reports. Without any, these checks are idle.
@@ -72,11 +77,11 @@ export async function linuxExecutable(
     mountsItself: true,
     isOpaque: true,
     start(options, { nameOf }) {
-      const [caches, key] = options.isStandIn
+      const [caches, key] = outlivesTest
         ? [servers, JSON.stringify([path, mtimeMs, options.id, options.args])]
         : [nodes, options.id];
       const cache =
-        caches.get(key) ?? new NodeCache(options.isStandIn ? asServer() : program, nameOf);
+        caches.get(key) ?? new NodeCache(isServer ? asServer() : program, nameOf, outlivesTest);
       caches.set(key, cache);
       return new Incarnation({ cache, ...cache.begin(options) });
     },

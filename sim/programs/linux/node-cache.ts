@@ -41,6 +41,7 @@ function dispose(kept: readonly Kept[]): void {
 export class NodeCache {
   private readonly program: Program;
   private readonly nameOf: NameOf;
+  private readonly outlivesTest: boolean;
   /** Restarts and the snapshots of a shrink have their own lists, so that they evict no start. */
   private readonly histories = { starts: [] as History[], restarts: [] as History[] };
   private readonly snapshots = { starts: [] as Kept[], runs: [] as Kept[] };
@@ -48,9 +49,10 @@ export class NodeCache {
   /** The first start and the first run are executed twice. */
   private readonly checked = { start: false, steps: 0, runSeed: '' };
 
-  constructor(program: Program, nameOf: NameOf) {
+  constructor(program: Program, nameOf: NameOf, outlivesTest = false) {
     this.program = program;
     this.nameOf = nameOf;
+    this.outlivesTest = outlivesTest;
   }
 
   /**
@@ -59,9 +61,9 @@ export class NodeCache {
    */
   static emptyAll(): void {
     for (const cache of occupied) {
-      const { parked, snapshots, histories } = cache;
+      const { parked, snapshots, outlivesTest } = cache;
       dispose([...parked.splice(0), ...snapshots.runs.splice(0)]);
-      if (histories.starts[0]?.options.isStandIn !== true) dispose(snapshots.starts.splice(0));
+      if (!outlivesTest) dispose(snapshots.starts.splice(0));
     }
     occupied.clear();
   }

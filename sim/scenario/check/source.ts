@@ -187,7 +187,8 @@ function toData(document: Document.Parsed, at: At, problems: Problem[]): unknown
     Pair(_key, { key }) {
       if (isScalar(key) && typeof key.value !== 'object') return;
       const [from, to] = rangeOf(key) ?? [0, 0];
-      problems.push(at(from, to, 'expected a word as key'));
+      const advice = isMap(key) ? "; a placeholder needs quotes: '{{host}}'" : '';
+      problems.push(at(from, to, `expected a word as key${advice}`));
     },
   });
   if (problems.length > 0) return undefined;

@@ -16,9 +16,14 @@ export function drawMachine(
   seed: string,
   hasExecutables = false,
   hasServers = false,
+  testsServers = false,
 ): MachinePlan {
   const { machine = 'harsh', allowed_faults: model } = scenario;
-  const { linux, ...settings } = typeof machine === 'string' ? {} : machine;
+  const {
+    linux,
+    spares_servers: sparesServers,
+    ...settings
+  } = typeof machine === 'string' ? {} : machine;
   // A failure that was saved before the kernel had choices states all the other behaviours.
   const isWhole = behaviourNames.every(
     (one) => one in settings || one === 'cut_writes' || kernelBehaviours.includes(one),
@@ -33,5 +38,7 @@ export function drawMachine(
     return stated ?? valueOf(key, 1000) < machineBehaviours[name].share * 1000;
   };
   const plan = Object.fromEntries(behaviourNames.map((name) => [name, decide(name)]));
-  return { ...plan, ...(linux !== undefined && { linux }) } as MachinePlan;
+  // A saved failure without this key was found while servers under test were spared.
+  const spared = testsServers && { spares_servers: sparesServers ?? isWhole };
+  return { ...plan, ...(linux !== undefined && { linux }), ...spared } as MachinePlan;
 }

@@ -118,6 +118,13 @@ const mapping = z.strictObject({
       'true: the behaviours have only the forms that Linux shows with ext4 and Ethernet. A ' +
         'shrink writes false if its failure does not occur with true.',
     ),
+  spares_servers: z
+    .boolean()
+    .optional()
+    .describe(
+      'true: servers under test run like other servers, and only their exits are checked. ' +
+        'Default: false, unless this mapping states every behaviour.',
+    ),
 });
 
 export const machineNames = ['harsh', 'linux', 'mild'] as const;
@@ -146,6 +153,7 @@ export type MachineConfig = z.output<typeof machineConfig>;
 /** The behaviours of one run. */
 export type MachinePlan = Readonly<Record<MachineBehaviour, z.output<typeof setting>>> & {
   readonly linux?: boolean;
+  readonly spares_servers?: boolean;
 };
 
 /** What the contracts allow and `machine: linux` leaves out. A run logs each occurrence. */

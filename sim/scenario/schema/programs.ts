@@ -211,3 +211,7 @@ export function isServer(config: Partial<ProgramConfig>): boolean {
 
 /** By its name alone, whether `run` is a file for the simulated Node.js. */
 export const isJavaScript = (run: string): boolean => /\.[cm]?[jt]sx?$/.test(run);
+
+/** Whether `--bin` can name another executable for it. */
+export const takesBin = (config: ProgramConfig): boolean =>
+  isServer(config) || (isFilePath(config.run) && !isJavaScript(config.run));

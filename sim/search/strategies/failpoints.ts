@@ -17,6 +17,8 @@ interface Place extends FileCall {
 }
 
 const MOST_FAILPOINTS = 4;
+const FEW_KINDS_IN_START = 8;
+const START_ODDS = 8;
 /** An earlier fault delays the call, and so may a change of the program. */
 const WITHIN_MS = 2000;
 const [DOWN_MS, STALL_MS] = [
@@ -29,7 +31,8 @@ const ENDS = ['kill', 'crash'] as const;
 export function withFailpoints(usual: Played, setting: Setting, draw: Draw): RunTimeline | null {
   const { model, durationUs } = setting;
   const leftMs = (atUs: number) => Math.floor((durationUs * FAULTY_SHARE - atUs) / 1000);
-  const groups = placesIn(usual.world, model, (atUs) => leftMs(atUs) > 1);
+  const all = placesIn(usual.world, model, (atUs) => leftMs(atUs) > 1);
+  const groups = setting.testsServer ? mostlyAfterStart(all, draw) : all;
   if (groups.every(([first]) => first?.call === 'read')) return null;
   const count = Math.min(groups.length, 1 + draw(MOST_FAILPOINTS));
   const added = Array.from({ length: count }, (): TimedFault[] => {
@@ -60,6 +63,18 @@ export function withFailpoints(usual: Played, setting: Setting, draw: Draw): Run
     ({ atUs, fault }) => atUs <= firstUs + 1 || fault.kind === 'request',
   );
   return { faults: [...kept, ...added].toSorted((a, b) => a.atUs - b.atUs), durationUs };
+}
+
+/**
+ * A database creates many files in its first start. They would take most failpoints, and each such
+ * run repeats the start-up, which other runs take from a snapshot.
+ */
+function mostlyAfterStart(groups: Place[][], draw: Draw): Place[][] {
+  const inStart = groups.filter((group) => group.some(({ atUs }) => atUs === 0));
+  if (inStart.length <= FEW_KINDS_IN_START || draw(START_ODDS) === 0) return groups;
+  return groups
+    .map((group) => group.filter(({ atUs }) => atUs > 0))
+    .filter(({ length }) => length > 0);
 }
 
 /** Grouped by program, call and kind of file. */

@@ -219,7 +219,7 @@ function settingOf(context: SearchContext): Setting {
     wholePhaseUs: wholePhaseUs(config),
     checksProgress: world.watchers.some(({ id }) => isOfService(id) || isOfTest(id)),
     hasFiles: 'onPowerLoss' in protocol,
-    testsServer: config.invariants.some(({ id }) => id.startsWith('servers/')),
+    testsServer: 'testsExecutable' in protocol,
     variesShape: scope.variesShape === true,
     isWrite: scope.isWrite,
     // `programs/comes-back` needs only a second, and every program has it.

@@ -66,7 +66,7 @@ describe.skipIf(isSkipped('the exits of servers', missingC))('the exits of a ser
       'right',
       [
         { at: '1s', upgrade: 's' },
-        { at: '1s', kill: 's', for: '1s' },
+        { at: '1s', kill: 's', for: '3500ms' },
       ],
       { next: ['./newer'] },
       0,

@@ -7,9 +7,10 @@ import { fileURLToPath } from 'node:url';
 import { inspect, stripVTControlCharacters } from 'node:util';
 import { NotSimulatedError, type Fact, type Finding, type World } from '../../../engine/index.ts';
 import { hostNames, type ProgramsConfig } from '../../../scenario/index.ts';
+import { isOnLinux } from '../../linux/index.ts';
 import { assertionText, type Thrown } from '../checks/assertions.ts';
 import { programOn, programStates } from '../protocol.ts';
-import { serverView } from '../servers/view.ts';
+import { executableView } from '../servers/view.ts';
 import { StandInFork, QuestionError } from './ask.ts';
 import { serverOf } from './processes.ts';
 import { strict, viewOf, type StandInView } from './views.ts';
@@ -90,12 +91,14 @@ function viewsIn(world: World, programs: ProgramsConfig): Record<string, object>
       );
       const index = indexes.find((one) => world.nodes[one]?.state) ?? -1;
       const life = programOn(world.nodes[index])?.life;
-      const server = life && serverOf(life);
       const asking = () => {
         const fork = new StandInFork(world, index);
         return fork.ask.bind(fork);
       };
-      const view = server ? serverView(world, server) : viewOf(config.run, asking);
+      const view =
+        life && isOnLinux(life)
+          ? executableView(world, index, serverOf(life))
+          : viewOf(config.run, asking);
       return view === null ? [] : [[host, strict(view, host)] as const];
     }),
   );

@@ -10,6 +10,7 @@ import { isCalm } from '../checks/hangs.ts';
 import { RECOVERY_US, recoveryUs } from '../checks/progress.ts';
 import { programStates, type ProgramState } from '../protocol.ts';
 import { callFinally, type Called, type Finally } from './call-finally.ts';
+import { serverOf } from './processes.ts';
 
 const [MOST_EVENTS, MOST_OUTCOMES] = [200_000, 10_000];
 
@@ -75,7 +76,9 @@ export class FinalCheck {
   }
 
   private areStandInsUp(world: World): boolean {
-    return programStates(world).every(({ life, ended }) => life.isUserCode || ended === null);
+    return programStates(world).every(
+      ({ life, ended }) => (life.isUserCode && !serverOf(life)) || ended === null,
+    );
   }
 }
 

@@ -42,14 +42,14 @@ export const serverOf = (life: Process): RunningServer | undefined =>
 export const settingsOf = (life: Process, runSeed: string): Record<string, string> =>
   drawn(places.get(life.id)?.spec.vary ?? {}, runSeed);
 
-/** Whether it is one of the user's Linux executables. */
+/** Whether it is a Linux executable under test. */
 export const meetsKernel = ({ versions }: NodeSpec): boolean =>
   versions.every(({ callsKernel, isStandIn }) => callsKernel && !isStandIn);
 
 export const noticesPause = ({ life }: { readonly life: Process }): boolean =>
-  life.harsh.interrupted_waits !== undefined && meetsKernel(placeOf(life).spec);
+  life.harsh.interrupted_waits !== undefined && life.isUserCode && meetsKernel(placeOf(life).spec);
 
-/** Whether a failpoint may hit it in the start-up. Servers and jobs only prepare the run. */
+/** Whether a failpoint may hit it in the start-up. Stand-ins and jobs only prepare the run. */
 export const isStartUnderTest = ({ life, phase }: { life: Process; phase?: string }): boolean =>
   life.isUserCode && phase === 'starting' && placeOf(life).spec.role?.ready !== 'exit';
 
@@ -71,7 +71,9 @@ export function begin(
   const program = before[step] ?? last;
   const isInit = hasInit && program !== last;
   const own = hasInit && program === last ? asInitialised(disk) : disk;
-  const { isStandIn, given } = program;
+  const { given } = program;
+  const isSpared = role?.server !== undefined && plan.spares_servers === true;
+  const isStandIn = isSpared || program.isStandIn;
   const seed = effects.choose(0x1_0000_0000);
   // The makers of a real server have tested it on the file systems of Linux.
   const usual = isStandIn === true ? withoutDiskBehaviours(plan) : plan;

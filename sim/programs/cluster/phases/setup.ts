@@ -13,6 +13,7 @@ import { nothingRefused } from '../not-simulated.ts';
 import { programOn, programsProtocol, type NodeSpec } from '../protocol.ts';
 import { afterSteps, repliesTo } from '../../stand-ins/host.ts';
 import { StandInFork } from './ask.ts';
+import { isService } from './shared-start.ts';
 import { runWhile, Startup } from './startup.ts';
 import type { Prepared, Role } from './state.ts';
 
@@ -21,7 +22,6 @@ const LIMITS = { untilUs: 3_600_000_000, events: 1_000_000 };
 const FLUSH_US = 1_200_000;
 
 const roleOf = ({ role }: NodeSpec) => role as Role;
-const isStandIn = ({ versions }: NodeSpec) => versions[0]?.isStandIn === true;
 
 /** A larger result takes longer to read than to compute. */
 const MOST_CACHED_BYTES = 32 << 20;
@@ -61,7 +61,7 @@ export function runSetup(
   const isJob = (program: string) =>
     nodeSpecs(program).length === 1 &&
     nodeSpecs(program).every((one) => roleOf(one).ready === 'exit');
-  const isEarly = (program: string) => isJob(program) || nodeSpecs(program).every(isStandIn);
+  const isEarly = (program: string) => isJob(program) || nodeSpecs(program).every(isService);
   const early = Object.keys(order).filter((name) => [...awaitedBy(order, name)].every(isEarly));
   if (setup === undefined && !early.some(isJob)) return new Map();
   const stored = cached.recall();
@@ -143,7 +143,7 @@ function resultOf(
     if (spec.role?.ready === 'client') return undefined;
     const copy = new StandInFork(world, index);
     const hasEnded = programOn(world.nodes[index])?.ended !== null;
-    const canKeep = isStandIn(spec) && spec.role?.server === undefined && !hasEnded;
+    const canKeep = isService(spec) && spec.role?.server === undefined && !hasEnded;
     const steps = canKeep ? (copy.ask('keep') as string[] | null) : null;
     const disk = { ...copy.life.written() };
     syncAll(disk);
@@ -154,7 +154,7 @@ function resultOf(
     id: spec.id,
     args: spec.args,
     steps: kept[i]?.steps ?? null,
-    disk: kept[i]?.disk ?? (isStandIn(spec) ? undefined : written),
+    disk: kept[i]?.disk ?? (isService(spec) ? undefined : written),
     isDone: started.has(spec.program) && spec.role?.ready === 'exit',
   }));
   return { setupMs: Math.ceil(world.now / 1000), nodes, replies: repliesTo(nodes) };

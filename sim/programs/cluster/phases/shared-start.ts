@@ -27,19 +27,21 @@ export function startSeedOf(runSeed: string, hasPhases: boolean): number {
   return /^\d{1,15}$/.test(group) ? Number(group) : mixString(1, group);
 }
 
+/** Whether it is a stand-in or a server: it starts before the others, and serves the setup. */
+export const isService = ({ versions, role }: NodeSpec): boolean =>
+  versions[0]?.isStandIn === true || role?.server !== undefined;
+
 /** The user's programs differ in every run, so they start when the real servers are ready. */
 export function awaitServers(specs: readonly NodeSpec[]): void {
   const servers = specs.filter(({ role }) => role?.server !== undefined);
   const awaitsOthers = (name: string): boolean =>
     specs.some(
-      (one) =>
-        one.program === name &&
-        (one.versions[0]?.isStandIn !== true || one.role?.after.some(awaitsOthers)),
+      (one) => one.program === name && (!isService(one) || one.role?.after.some(awaitsOthers)),
     );
   const first = servers.map(({ program }) => program).filter((name) => !awaitsOthers(name));
   for (const spec of specs) {
     const role = spec.role as Role;
-    if (spec.versions[0]?.isStandIn === true || role.ready === 'client') continue;
+    if (isService(spec) || role.ready === 'client') continue;
     role.after = [...new Set([...role.after, ...first])];
   }
 }

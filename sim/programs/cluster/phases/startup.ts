@@ -4,7 +4,8 @@ import type { PendingEvent, World } from '../../../engine/index.ts';
 import { formatDuration } from '../../../support/values/index.ts';
 import type { ProgramState, NodeSpec } from '../protocol.ts';
 import { probeText } from '../servers/local.ts';
-import { logText } from '../servers/running.ts';
+import { failedStart, hasHadFault, logText } from '../servers/running.ts';
+import { isService } from './shared-start.ts';
 import type { Role } from './state.ts';
 
 export const STARTUP_LIMITS = { untilUs: 180_000_000, events: 200_000 };
@@ -35,6 +36,7 @@ export class Startup {
    */
   advance(world: World): boolean {
     const unready = this.unready(world);
+    for (const index of unready) this.checkStart(world, index);
     const isReady = unready.length === 0;
     const { lastsUs = 0, quietUs } = world.config;
     for (const { index, timers } of world.nodes) {
@@ -47,6 +49,15 @@ export class Startup {
     }
     if (isReady) finished.set(world, this.exitedLoad(world));
     return isReady;
+  }
+
+  /** Unless a failpoint may have caused a server's exit, a restart would only repeat it. */
+  private checkStart(world: World, index: number): void {
+    const state = stateAt(world, index);
+    const { server } = this.roleAt(index);
+    if (server === undefined || !state?.ended) return;
+    if (!hasHadFault(world) || !state.life.isUserCode)
+      throw failedStart(state, server, state.ended);
   }
 
   /** Beside clients, or if another waits for it, a program that exits only prepares the run. */
@@ -75,7 +86,7 @@ export class Startup {
 
   private begin(world: World, index: number): void {
     arm(world, index, 'begin', 0);
-    if (this.specs[index]?.versions[0]?.isStandIn === true) return;
+    if (isService(this.specs[index] as NodeSpec)) return;
     // From here on the runs differ, so this is where the snapshots of real servers are taken.
     for (const [i, { role }] of this.specs.entries()) {
       if (role?.server !== undefined && stateAt(world, i)?.phase === 'ready')
@@ -97,10 +108,10 @@ export class Startup {
     if (!state) return false;
     const isLate = world.lastFault !== null && world.now > world.lastFaultAt + CRASH_LOOP_US;
     if (isLate && state.ended !== null) return true;
-    const { ready } = this.roleAt(index);
+    const { ready, server } = this.roleAt(index);
     if (ready === 'client' || state.phase === 'ready') return true;
     if (state.phase === 'waiting') return false;
-    if (state.ended !== null) return state.ended.code === 0 && typeof ready === 'string';
+    if (state.ended !== null) return !server && state.ended.code === 0 && typeof ready === 'string';
     return ready === 'listens' && this.excused.has(state.program);
   }
 }

@@ -1,6 +1,7 @@
 /** The objects that `finally` gets for the stand-ins. They call `stand-ins/questions.ts`. */
 import type { Plain } from '../../../engine/index.ts';
 import { redisView, type EtcdView, type MongodbView, type NatsView } from '../../stand-ins/host.ts';
+import type { ExecutableView } from '../servers/view.ts';
 import { QuestionError } from './ask.ts';
 import { s3View, smtpView, type S3View, type SmtpView } from './mail-and-s3-views.ts';
 import { postgresView, type PostgresView } from './postgres-view.ts';
@@ -36,6 +37,7 @@ export type StandInView = PostgresView &
   SmtpView &
   Omit<EtcdView, 'get'> &
   NatsView &
+  ExecutableView &
   MongodbView;
 
 /** By the name of the stand-in. */

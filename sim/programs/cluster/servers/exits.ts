@@ -2,8 +2,9 @@
 import type { ExitEffects, ExitLog } from '../../../engine/index.ts';
 import type { Invariant, Monitor, TallyKey, World } from '../../../engine/index.ts';
 import type { End, Process } from '../../machine/index.ts';
+import type { PhaseState } from '../phases/state.ts';
 import { causeOf, type Cause, type LastMoments } from './cause.ts';
-import type { RunningServer } from './running.ts';
+import { hasHadFault, type RunningServer } from './running.ts';
 
 interface ServerExit extends Cause {
   readonly program: string;
@@ -93,8 +94,11 @@ const isCrash = (one: Logged): boolean =>
   one.exit.server.isUnderTest && ['fault', 'abort'].includes(one.exit.kind) && !excuseOf(one);
 
 const crashes: Monitor = {
-  afterEvent(world: World) {
+  afterEvent(world: World, node: number) {
     if (world.exits?.event !== world.eventIndex) return null;
+    // Servers also panic at a wrong setting, so the start-up reports this as a failed start.
+    const isFirstStart = (world.nodes[node]?.state as PhaseState | null)?.phase === 'starting';
+    if (isFirstStart && !hasHadFault(world)) return null;
     const crash = exitsIn(world).find(isCrash);
     if (crash === undefined) return null;
     const { server, text } = crash.exit;

@@ -40,6 +40,7 @@ interface Place {
 }
 
 const RESTART_US = 1_000_000;
+const NOT_TESTED = { isStandIn: true } as const;
 
 const method = z.custom((value) => typeof value === 'function', { error: 'expected a function' });
 const bytes = z.union([z.string(), z.custom(ArrayBuffer.isView)]);
@@ -140,7 +141,8 @@ async function specsOfBuild(
   // An installed server stays at its own path.
   const project = projectOf(folder);
   const isInProject = project !== undefined && isWithin(executable, project);
-  const place = cwd === undefined ? { project: isInProject ? project : undefined } : { cwd };
+  const home = cwd === undefined ? { project: isInProject ? project : undefined } : { cwd };
+  const place = { ...home, isServer: true };
   // The dynamic linker may need the variables.
   const main = await linuxExecutable(
     executable,
@@ -165,7 +167,7 @@ async function specsOfBuild(
     for (const [command = '', ...args] of launch.init ?? []) {
       const path = initCommand(program, command, cwd ?? folder);
       const step = asService(await linuxExecutable(path, path, env, place), path, { env, args });
-      before.push({ ...step, onFailure: undefined });
+      before.push({ ...step, ...NOT_TESTED, onFailure: undefined });
     }
     const args = [...(launch.args ?? []), ...config.args];
     const awaited = Object.entries(programs)
@@ -182,7 +184,13 @@ async function specsOfBuild(
     specs.push({
       id: host,
       program,
-      versions: [{ ...asService(main, executable, { env, args }), before }],
+      versions: [
+        {
+          ...asService(main, executable, { env, args }),
+          ...(underTest === false && NOT_TESTED),
+          before,
+        },
+      ],
       restartMs: (config.restart ?? RESTART_US) / 1000,
       env,
       args,
@@ -209,7 +217,7 @@ const asService = (
   given,
   // The cache holds what the other programs do beside it, which its libraries hardly affect.
   inputs: { name: JSON.stringify([path, given]), readAt: Date.now(), files: () => [path] },
-  isStandIn: true,
+  // Few servers print reports. Those that do are checked all the same.
   isClient: false,
   mayBeRaft: false,
 });

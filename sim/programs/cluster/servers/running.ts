@@ -1,5 +1,5 @@
 /** A real server in a run: its one-time initialisation, its log and its exits. */
-import { ModuleError, NotSimulatedError } from '../../../engine/index.ts';
+import { ModuleError, NotSimulatedError, type World } from '../../../engine/index.ts';
 import { disks, syncAll, withLayout, type Disk, type End } from '../../machine/index.ts';
 import type { Probe, Server, ServerNode } from '../../stand-ins/index.ts';
 
@@ -58,7 +58,11 @@ export function logText({ lastLines = [] }: ServerLog, end: End | null): string 
   return [lastLines.length === 0 ? how : `${how}. It last printed:`, ...lastLines].join('\n  ');
 }
 
-/** No fault comes before a server is ready, so a restart would only repeat the exit. */
+/** A process sees a failpoint's error before the event of that fault, so both are looked at. */
+export const hasHadFault = ({ lastFault, nodes }: World): boolean =>
+  lastFault !== null ||
+  nodes.some(({ disk }) => disk.failpoints.some(({ point }) => point.left === 0));
+
 export function failedStart(state: ServerLog, { node, title }: RunningServer, end: End): Error {
   const { firstLine, lastLines = [] } = state;
   const first =

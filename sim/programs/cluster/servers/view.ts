@@ -1,4 +1,4 @@
-/** Lets `finally` query a real server. The whole cluster keeps running while it waits. */
+/** Lets `finally` query an executable. The whole cluster keeps running while it waits. */
 import { NotSimulatedError, type World } from '../../../engine/index.ts';
 import type { ViewTools } from '../../stand-ins/index.ts';
 import { QuestionError } from '../phases/ask.ts';
@@ -9,16 +9,31 @@ import { logText, type RunningServer } from './running.ts';
 
 const PATIENCE_US = 30_000_000;
 
-/** `world` must be a fork that no trace records. Null if the server has no view. */
-export function serverView(
-  world: World,
-  { definition, node, title }: RunningServer,
-): object | null {
-  const index = world.nodeIds.indexOf(node.host);
+/** What `finally` gets for an executable that has no view of its own. */
+export interface ExecutableView {
+  /**
+   * Sends text to a port on a new connection. The reply is complete when it matches `until`, or
+   * else when the executable closes the connection.
+   */
+  readonly request: (port: number, text: string, until?: RegExp) => Promise<string>;
+}
+
+const usualView = ({ connect, refuse }: ViewTools): ExecutableView => ({
+  async request(port, text, until) {
+    if (!Number.isInteger(port) || typeof text !== 'string')
+      refuse("request takes a port and a text: request(7000, 'get x\\n', /\\n/)");
+    return String(connect(port)(text, until && ((reply) => String(reply).search(until) >= 0)));
+  },
+});
+
+/** `world` must be a fork that no trace records. */
+export function executableView(world: World, index: number, server?: RunningServer): object {
+  const host = world.nodeIds[index];
+  const name = server === undefined ? host : `${host}, ${server.title},`;
   const state = () => world.own(index).state as ProgramState;
   const local = () => state().local as Local;
   const failure = (what: string) =>
-    new NotSimulatedError(`${node.host}, ${title}, ${what}${logText(state(), state().ended)}`);
+    new NotSimulatedError(`${name} ${what}${logText(state(), state().ended)}`);
   const send = (next: Local, isDone: () => boolean) => {
     state().local = next;
     world.watchers = [];
@@ -41,8 +56,8 @@ export function serverView(
       };
     },
     refuse(why) {
-      throw new QuestionError(`${node.host}: ${why}`);
+      throw new QuestionError(`${host}: ${why}`);
     },
   };
-  return definition.view?.(tools, node) ?? null;
+  return server?.definition.view?.(tools, server.node) ?? usualView(tools);
 }
