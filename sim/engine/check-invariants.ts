@@ -4,6 +4,7 @@ import {
   handlersDoNotThrow,
   isEventual,
   type Finding,
+  type Reviewer,
   type Violation,
   type Watcher,
 } from './monitor.ts';
@@ -73,7 +74,17 @@ function report(world: World, invariant: string, actor: number, finding: Finding
   if (world.isBeyondBounds && ignores(world, finding.invariant ?? invariant)) return;
   const node = world.nodeIds[actor] ?? null;
   // A finding that names its invariant overrides the watcher's.
-  world.violation = { invariant, event: world.eventIndex, at: world.now, node, ...finding };
+  let violation: Violation = {
+    invariant,
+    event: world.eventIndex,
+    at: world.now,
+    node,
+    ...finding,
+  };
+  for (const { monitor } of world.watchers) {
+    violation = (monitor as Partial<Reviewer>).review?.(world, violation) ?? violation;
+  }
+  world.violation = violation;
 }
 
 /**

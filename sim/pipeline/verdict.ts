@@ -8,6 +8,7 @@ import {
   isGap,
   mayViolate,
   reason,
+  refusalWarnings,
   warningsOf,
 } from '../load/run/index.ts';
 import {
@@ -73,7 +74,7 @@ export function verdictOf(evidence: Evidence): Verdict {
   const hasFinished = failures.length === 0 && !isMissing && !isInterrupted;
   const ofRuns = scenario && hasFinished ? warningsOf(scenario, tally) : [];
   const warnings: Reason[] = [];
-  for (const warning of [...ofRuns, ...(evidence.warnings ?? [])]) {
+  for (const warning of [...ofRuns, ...refusalWarnings(tally), ...(evidence.warnings ?? [])]) {
     if (isStrict && isGap(warning)) reasons.push(warning);
     else warnings.push(warning);
   }

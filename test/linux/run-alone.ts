@@ -50,5 +50,6 @@ export async function runAlone(path: string, settings: Settings = {}) {
   }
   machine.dispose();
   const { calls, callsHash: hash } = machine.kernel;
-  return { lines, end: outputs.end, limit: machine.stop?.message ?? null, ms, calls, hash };
+  const { end, refusedCalls } = outputs;
+  return { lines, end, refusedCalls, limit: machine.stop?.message ?? null, ms, calls, hash };
 }

@@ -129,6 +129,9 @@ export const MESSAGES = {
     '{reply}'],
   'exited-before-faults': ['{programs} had exited before the faults began, so none hit that work;',
     "keep such a program running with a timer, or give it ready: 'exit' if it only prepares"],
+  'calls-refused': [
+    'these calls are not simulated, and failed as on a kernel that lacks them: {calls};',
+    'test the code that needs them on Linux'],
   'no-traps': ['threads of {file} changed only at system calls, because it is {why};',
     'to find races at locks and channels, test a build with symbols whose code is read-only'],
   'note-never-made': ["finally reads noted('{name}'), but no client notes it;",
@@ -193,8 +196,9 @@ export const DESCRIBED = {
     'Raise the duration or `max_events`.'],
   'runs-undecided': ['Some runs of `run --runs` ended before their invariants were tested.',
     'Repeat one with `--seed`: its verdict says why.'],
-  'workload-undecided': ['No run of a Maelstrom workload had a history that can be judged.',
-    'Correct the reply that the message names, or raise `--time-limit`.'],
+  'workload-undecided': [
+    'A workload has no history that can be checked, or one of its operations never succeeded.',
+    'Correct the reply or the adapter that the message names, or make the runs longer.'],
   'batch-abandoned': ['A campaign gave up a batch of runs, or a scenario after several batches.',
     'Repeat the batch with the `search` flags in the message.'],
   'campaign-incomplete': ['A campaign was stopped, lacks a shard, or has a damaged journal.',

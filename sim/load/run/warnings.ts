@@ -10,6 +10,7 @@ import { unusedSettings } from './unused-settings.ts';
 
 /** These warnings leave no check untested, or the user has chosen that, or cannot change it. */
 const REMARKS: ReadonlySet<Reason['code']> = new Set([
+  'calls-refused',
   'no-traps',
   'outages-unused',
   'problem-type-unused',
@@ -53,6 +54,12 @@ export function warningsOf(scenario: Scenario, tally: Readonly<Tally>): Reason[]
       ? []
       : [...historyGaps(scenario, tally), ...protocolGaps(scenario, tally)]),
   ];
+}
+
+/** Unlike other warnings, this one also belongs to a result with a violation. */
+export function refusalWarnings(tally: Readonly<Tally>): Reason[] {
+  const calls = Object.keys(countsOf(tally, 'lacks call'));
+  return calls.length === 0 ? [] : [reason('calls-refused', { calls })];
 }
 
 function boundsWarnings({ faults, schedule }: Scenario, tally: Readonly<Tally>): Reason[] {

@@ -1,5 +1,5 @@
 /** Ends a run that has reached a limit of Schism, before any invariant can blame a program. */
-import { ModuleError, NotSimulatedError, type Invariant } from '../../engine/index.ts';
+import { ModuleError, NotSimulatedError } from '../../engine/index.ts';
 import type { Executable, End, Process } from '../machine/index.ts';
 import { withOffer } from '../node/index.ts';
 import { CLIENT } from '../../scenario/index.ts';
@@ -38,7 +38,12 @@ function others({ shared }: Process, refused: string): string {
 }
 
 /** `needsRealNode` names a program that would run with `runtime: 'node'`. */
-function refusalError({ life, program }: Observed, node: string, refused: string, advice = '') {
+export function refusalError(
+  { life, program }: Observed,
+  node: string,
+  refused: string,
+  advice = '',
+) {
   const hasChoice = life.isUserCode && Boolean(life.shared) && program !== CLIENT;
   const offer = hasChoice ? withOffer(refused) : null;
   const rest = advice + others(life, refused);
@@ -69,29 +74,3 @@ export function checkSimulated(state: Observed, end: End | null, node: string): 
     `the stand-in ${node} crashed (${bug}); this is a bug in Schism, please report it`,
   );
 }
-
-const NOTHING_REFUSED = 'programs/nothing-refused';
-
-/**
- * A program that catches a refusal takes a path that it would not take in production, so neither a
- * pass nor a violation means anything. It is an invariant so that `skip` can turn it off.
- */
-export const nothingRefused: Invariant = {
-  id: NOTHING_REFUSED,
-  title: 'no program calls an API that is not simulated and hides the error',
-  source: 'the limits of the simulation',
-  create: () => ({
-    afterEvent({ nodes }, index) {
-      const node = nodes[index];
-      const state = node?.state as Observed | null | undefined;
-      if (state?.life.isUserCode !== true || state.life.refused === null) return null;
-      const advice =
-        `. It caught that error; if it works as well without the call, add '${NOTHING_REFUSED}' ` +
-        `to skip, or pass --skip ${NOTHING_REFUSED} to schism try`;
-      throw refusalError(state, node?.id ?? '', state.life.refused, advice);
-    },
-    fork() {
-      return this;
-    },
-  }),
-};

@@ -1,4 +1,5 @@
 /** The ways in which a call ends early. */
+import { E } from './abi.ts';
 
 /** The call returns this error number to the program. */
 export class CallError extends Error {
@@ -19,7 +20,36 @@ export function fail(result: number): never {
   throw error;
 }
 
-/** The model cannot answer as Linux would, so the run is inconclusive. */
+/** The model lacks what the call asks for. The program gets an error, and the result lists it. */
+export class Refusal extends CallError {
+  readonly what: string;
+
+  constructor(what: string, result: number) {
+    super(result);
+    this.what = what;
+  }
+}
+
+/** `result`: the error of a kernel that lacks `what`. The call must not have had an effect yet. */
+export function refuse(what: string, result: number): never {
+  throw new Refusal(what, result);
+}
+
+/** Refuses the call if `flags` has a bit that is not in `known`. */
+export function refuseFlags(
+  call: string,
+  flags: number,
+  known: number,
+  result: number = E.INVAL,
+): void {
+  if ((flags & ~known) !== 0) refuse(flagsText(call, flags & ~known), result);
+}
+
+function flagsText(call: string, flags: number): string {
+  return `the flags 0x${(flags >>> 0).toString(16)} of ${call}`;
+}
+
+/** The run is inconclusive: no kernel would refuse this, or a refusal could affect durability. */
 export class NotModelled extends Error {}
 
 /** `what` completes "n1 needs what Schism does not simulate: …". */
@@ -29,8 +59,7 @@ export function notModelled(what: string): never {
 
 /** Makes the run inconclusive if `flags` has a bit that is not in `known`. */
 export function expectModelled(call: string, flags: number, known: number): void {
-  const unknown = (flags & ~known) >>> 0;
-  if (unknown !== 0) notModelled(`the flags 0x${unknown.toString(16)} of ${call}`);
+  if ((flags & ~known) !== 0) notModelled(flagsText(call, flags & ~known));
 }
 
 /** The node has passed a limit. The message completes a sentence that begins with its name. */

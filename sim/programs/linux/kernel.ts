@@ -6,6 +6,7 @@ import type { Content, Outputs, ProcessOptions } from '../machine/index.ts';
 import { MICROSECOND, words } from './abi.ts';
 import type { DiskState } from './files/disk-state.ts';
 import type { Pauses } from './interruptions/state.ts';
+import type { Refusals } from './refusals.ts';
 import { REG, type Stepper } from './stepper.ts';
 
 export interface Kernel extends DiskState<Thread> {
@@ -32,6 +33,9 @@ export interface Kernel extends DiskState<Thread> {
   readonly schedule: Random;
   /** What the program gets as random bytes. */
   readonly entropy: Random;
+  /** How many numbers `std::random_device` has drawn. */
+  deviceDraws: number;
+  readonly refusals: Refusals;
   /** A hash of all calls so far, and their number. */
   callsHash: number;
   calls: number;
@@ -94,6 +98,10 @@ export interface Process {
   group: number;
   session: number;
   niceness: number;
+  isDumpable: boolean;
+  hasNoNewPrivileges: boolean;
+  /** The signal that it gets when its parent ends, or 0. */
+  orphanSignal: number;
   /** The soft and the hard limit of each resource; -1 is none. */
   limits: Readonly<Record<number, readonly [number, number]>>;
   signalsRaised: number;
@@ -152,7 +160,8 @@ export interface Mapping {
 }
 
 export interface FileLock {
-  readonly inode: number;
+  /** For a file that is not on the disk: the name of a device, or else the open file. */
+  readonly inode: number | string | OpenFile;
   /** An open file, or the id of a process. */
   readonly owner: OpenFile | number;
   /** The locks of `flock` and of `fcntl` do not see each other. */
@@ -207,8 +216,10 @@ export interface OpenFile {
   /** A set of `POLL` bits. A change must set `kernel.hasChanged`. */
   readiness(): number;
   status(kernel: Kernel): Status;
-  /** One of its descriptors is being closed. */
-  release?(kernel: Kernel, process: Process): void;
+  /** What a lock on it covers. */
+  readonly lockTarget: FileLock['inode'];
+  /** Of a pipe or socket, once `fchmod` has changed them. */
+  permissions: number | undefined;
   /** Its last descriptor has been closed. */
   close(kernel: Kernel): void;
 }

@@ -6,6 +6,7 @@ import { callNumber } from './call-names.ts';
 import { PROGRAM_HEADER_SIZE, type Elf } from './elf.ts';
 import { notModelled } from './errors.ts';
 import { randomBytes, setRegisters, type Process, type Thread } from './kernel.ts';
+import { trapRandomDevice } from './random-device.ts';
 import { REG } from './stepper.ts';
 import { vdsoImage } from './vdso.ts';
 import { encodeText } from './text.ts';
@@ -81,6 +82,7 @@ function mapImage(process: Process, { path, elf }: Image): number {
         const result = map(start - lead, lead + fileSize, protection, flags, offset - lead);
         const why = result === E.PERM ? 'its folder is mounted noexec' : `error ${-result}`;
         if (result < 0) notModelled(`the executable ${path}, which cannot be mapped (${why})`);
+        trapRandomDevice(process, { path, from: start, to: start + fileSize, offset, protection });
         if (size > fileSize)
           memory.write(start + fileSize, Buffer.alloc(fileEnd - start - fileSize));
       }

@@ -19,6 +19,7 @@ import { firstCall, firstDisk, type Located } from './first.ts';
 import { draw, type Kernel, type Process } from './kernel.ts';
 import { HealthCheck } from './net/health.ts';
 import { Network, networkOf } from './net/network.ts';
+import { Refusals } from './refusals.ts';
 import { runThreads } from './scheduler.ts';
 import type { Stepper } from './stepper.ts';
 
@@ -86,6 +87,8 @@ export class Machine {
       lastId: (options.pid ?? firstId) - 1,
       schedule: { state: 0 },
       entropy: { state: 0 },
+      deviceDraws: 0,
+      refusals: new Refusals(),
       callsHash: 0,
       calls: 0,
       callLog: null,
@@ -120,8 +123,10 @@ export class Machine {
         this.run(input, outputs);
         if (!this.isOver) collectStores(kernel);
       } catch (error) {
-        if (error instanceof NotModelled) this.end({ code: 1, refused: error.message });
-        else if (error instanceof LimitReached) {
+        if (error instanceof NotModelled) {
+          const refused = [error.message, ...kernel.refusals.listed].join(', ');
+          this.end({ code: 1, refused });
+        } else if (error instanceof LimitReached) {
           const who = `at ${Math.round(moment.steady)} ms ${kernel.options.id}`;
           const message = `${who} ${error.message}`;
           this.halt({ reason: 'limit', message });
@@ -131,6 +136,7 @@ export class Machine {
     if (this.isOver || !isHeld(kernel, input)) this.heldStepsLeft = 0;
     else if (input.kind === 'wake' || input.kind === 'synced') this.heldStepsLeft--;
     outputs.isStartHeld = this.heldStepsLeft > 0;
+    if (kernel.refusals.listed.length > 0) outputs.refusedCalls = kernel.refusals.listed;
     outputs.diskDigest = kernel.disk.digest;
     networkOf(kernel).endStep();
   }
@@ -252,7 +258,8 @@ export class Machine {
   }
 
   private exit(status: number): void {
-    const { options, fatalStack } = this.kernel;
+    const { options, fatalStack, refusals, calls } = this.kernel;
+    if (status !== 0) refusals.noteFailure(calls, this.stderr.recent);
     const known = status % 128 === 0 && this.program.explainExit?.(status >> 8, this.stderr.recent);
     if (known && 'code' in known) return this.end(known);
     if (known) {

@@ -1,11 +1,11 @@
 /** Runs the threads of one node. Computing takes no virtual time. */
-import { MICROSECOND, MILLISECOND, SIG } from './abi.ts';
+import { E, MICROSECOND, MILLISECOND, SIG } from './abi.ts';
 import { callName, callNumber } from './call-names.ts';
 import { handlers } from './calls/index.ts';
 import { endProcess } from './calls/processes.ts';
 import { deliverSignal, raiseFault, repeatCall } from './calls/signals.ts';
 import { stackOf } from './ending.ts';
-import { CallError, notModelled } from './errors.ts';
+import { CallError, Refusal, refuse } from './errors.ts';
 import { quietEpoll } from './files/epoll.ts';
 import { collectStores } from './files/mappings.ts';
 import { foresee } from './foresight.ts';
@@ -15,6 +15,7 @@ import { pausesAtTrap, prepareTraps, restUntil } from './interruptions/pauses.ts
 import { withoutTraps } from './interruptions/traps.ts';
 import { draw, finish, WAITS, type Kernel, type Result, type Thread } from './kernel.ts';
 import { limitReached } from './limits.ts';
+import { answerRandomDevice } from './random-device.ts';
 import { STOP } from './stepper.ts';
 
 /** Where a thread is when one of these arrives says nothing. */
@@ -29,6 +30,8 @@ const [FIRST_REST, LONGEST_REST] = [10 * MICROSECOND, 10 * MILLISECOND];
 const [TURNS_OF_WORK, REST_PER_TURN] = [500, 2 * MICROSECOND];
 /** This many prints in a row take no time. A loop of nothing else must still let others run. */
 const FREE_PRINTS = 256;
+/** The same for the numbers of `std::random_device`. A Mersenne Twister is seeded with 624. */
+const FREE_DRAWS = 4096;
 const [READ, SCHED_YIELD] = [callNumber('read'), callNumber('sched_yield')];
 /** Larger arguments are not hashed. Addresses change with the length of the program's path. */
 const LARGEST_HASHED = 0x10_0000;
@@ -149,7 +152,8 @@ function handleStop(thread: Thread): void {
       'computing',
       ` (${place}): is there an infinite loop, or one that waits for another thread?`,
     );
-  } else if (what > STOP.GAVE_WAY) raiseFault(thread, -what, code, address);
+  } else if (what > STOP.GAVE_WAY && !answerRandomDevice(thread))
+    raiseFault(thread, -what, code, address);
 }
 
 /**
@@ -158,8 +162,13 @@ function handleStop(thread: Thread): void {
  */
 function passFreeStops(thread: Thread, isInterruptible: boolean, isRepeat: boolean): boolean {
   const { kernel, process, call } = thread;
-  if (kernel.options.isStandIn === true) return false;
+  let draws = 0;
   for (let prints = 0; ; kernel.now = process.memory.continue(call)) {
+    if (draws < FREE_DRAWS && answerRandomDevice(thread)) {
+      draws++;
+      continue;
+    }
+    if (kernel.options.isStandIn === true) return false;
     const mayPause = isInterruptible && (!isRepeat || prints > 0);
     if (call[0] === STOP.CHANGES_CODE) withoutTraps(kernel, process, 'self-modifying');
     else if (call[0] === STOP.TRAPPED) {
@@ -204,12 +213,13 @@ function hashCall({ kernel, id, call }: Thread): void {
 
 function makeCall(thread: Thread): void {
   const call = thread.call as [number, number, number, number, number, number, number];
-  const handler = handlers[call[0]] ?? notModelled(`the system call ${callName(call[0])}`);
   let result: Result;
   try {
+    const handler = handlers[call[0]] ?? refuse(`the system call ${callName(call[0])}`, E.NOSYS);
     result = handler(thread, call[1], call[2], call[3], call[4], call[5], call[6]);
   } catch (error) {
     if (!(error instanceof CallError)) throw error;
+    if (error instanceof Refusal) thread.kernel.refusals.add(error.what);
     result = error.result;
   }
   if (result !== WAITS) finish(thread, result);

@@ -124,6 +124,8 @@ export class Outputs implements World {
   endless: string | null = null;
   /** The first unsupported call that the program made, in this tick or before. */
   refused: string | null = null;
+  /** The system calls that the model of Linux lacks and has failed, in this tick or before. */
+  refusedCalls: readonly string[] | undefined;
 
   private readonly nameOf: NameOf;
 

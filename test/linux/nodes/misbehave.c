@@ -48,7 +48,7 @@ __attribute__((target("rdrnd"))) static void misbehave(const char *how, const ch
     write(2, "\n", 1);
   }
   ON("rdrand") _rdrand32_step(&random), fprintf(stderr, "%u\n", random);
-  ON("ptrace") ptrace(PTRACE_TRACEME, 0, 0, 0);
+  ON("ptrace") exit(ptrace(PTRACE_TRACEME, 0, 0, 0) != 0);
   ON("spin") {
     if (!flag) pthread_create(&thread, NULL, set_flag, NULL);
     while (!flag) continue;

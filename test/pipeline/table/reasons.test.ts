@@ -113,6 +113,7 @@ const exempt = {
   'it is a warning: test/outside/report-lines.outside.ts': 'raft-term-lost',
   'it is a warning: test/maelstrom/fidelity.test.ts': 'malformed-reply',
   'it is a warning: test/outside/languages/threads.outside.ts': 'no-traps',
+  'it is a warning: test/outside/languages/refused.outside.ts': 'calls-refused',
   'it is a warning: test/simulate/outages.test.ts': 'exited-before-faults',
   'it is in test/spec/outages.test.ts': 'region-not-tolerated outages-unused',
   'it is in test/spec/files.test.ts':

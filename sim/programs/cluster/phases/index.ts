@@ -9,7 +9,7 @@ import {
 import type { ResultCache } from '../../node/index.ts';
 import type { ProtocolEntry, Scenario } from '../../../scenario/index.ts';
 import { discover, plainWorld, type Discovery } from '../discover.ts';
-import { nothingRefused } from '../not-simulated.ts';
+import { nothingRefused } from '../refused-calls.ts';
 import { allOwnHave, type NodeSpec } from '../protocol.ts';
 import { runSetup } from './setup.ts';
 import { awaitServers, startSeedOf } from './shared-start.ts';

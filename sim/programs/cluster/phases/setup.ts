@@ -9,7 +9,7 @@ import type { Observer, WorldConfig } from '../../../engine/index.ts';
 import { awaitedBy, type CachedResult } from '../../../scenario/index.ts';
 import { StoredDisk, syncAll, type Disk } from '../../machine/index.ts';
 import { discover } from '../discover.ts';
-import { nothingRefused } from '../not-simulated.ts';
+import { nothingRefused } from '../refused-calls.ts';
 import { programOn, programsProtocol, type NodeSpec } from '../protocol.ts';
 import { afterSteps, repliesTo } from '../../stand-ins/host.ts';
 import { StandInFork } from './ask.ts';

@@ -1,8 +1,9 @@
 /** Starts programs in dependency order, and decides when all of them are ready. */
-import { EventKind, NotSimulatedError, takeSteps } from '../../../engine/index.ts';
+import { EventKind, takeSteps } from '../../../engine/index.ts';
 import type { PendingEvent, World } from '../../../engine/index.ts';
 import { formatDuration } from '../../../support/values/index.ts';
 import type { ProgramState, NodeSpec } from '../protocol.ts';
+import { notStarted } from '../refusal-text.ts';
 import { probeText } from '../servers/local.ts';
 import { failedStart, hasHadFault, logText } from '../servers/running.ts';
 import { isService } from './shared-start.ts';
@@ -81,7 +82,8 @@ export class Startup {
         ? []
         : [whyNotReady(this.specs[i] as NodeSpec, state, world)];
     });
-    throw new NotSimulatedError(causes.join('\n'), 'not-started');
+    const states = world.nodes.flatMap(({ index }) => stateAt(world, index) ?? []);
+    throw notStarted(causes.join('\n'), states);
   }
 
   private begin(world: World, index: number): void {

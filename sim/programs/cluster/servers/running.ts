@@ -1,7 +1,15 @@
 /** A real server in a run: its one-time initialisation, its log and its exits. */
-import { ModuleError, NotSimulatedError, type World } from '../../../engine/index.ts';
-import { disks, syncAll, withLayout, type Disk, type End } from '../../machine/index.ts';
+import { ModuleError, type World } from '../../../engine/index.ts';
+import {
+  disks,
+  syncAll,
+  withLayout,
+  type Disk,
+  type End,
+  type Process,
+} from '../../machine/index.ts';
 import type { Probe, Server, ServerNode } from '../../stand-ins/index.ts';
+import { notStarted } from '../refusal-text.ts';
 
 export interface RunningServer {
   /** Its name and version. */
@@ -63,10 +71,14 @@ export const hasHadFault = ({ lastFault, nodes }: World): boolean =>
   lastFault !== null ||
   nodes.some(({ disk }) => disk.failpoints.some(({ point }) => point.left === 0));
 
-export function failedStart(state: ServerLog, { node, title }: RunningServer, end: End): Error {
+export function failedStart(
+  state: ServerLog & { readonly life: Process },
+  { node, title }: RunningServer,
+  end: End,
+): Error {
   const { firstLine, lastLines = [] } = state;
   const first =
     firstLine && !lastLines.includes(firstLine) ? `\nIt first printed: ${firstLine}` : '';
   const message = `${node.host}, ${title}, does not start${logText(state, end)}${first}`;
-  return new NotSimulatedError(message, 'not-started');
+  return notStarted(message, [state]);
 }

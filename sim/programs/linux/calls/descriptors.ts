@@ -1,7 +1,7 @@
 /** The calls that work on any kind of descriptor. */
 import { E, ints, MICROSECOND, MILLISECOND, O, POLL, SIG, wordAt } from '../abi.ts';
 import { LOWEST } from '../address-space.ts';
-import { expectModelled, fail, notModelled } from '../errors.ts';
+import { fail, notModelled, refuse, refuseFlags } from '../errors.ts';
 import { DiskFile } from '../files/disk-file.ts';
 import { addDescriptor, closeDescriptor, descriptorLimit } from '../files/open-file.ts';
 import { expectFlags, fileOf, fileOrPathOf } from '../files/open-file.ts';
@@ -22,6 +22,11 @@ const IOCTL = {
 };
 /** `FIOASYNC` and `FIOQSIZE` have the numbers of requests for terminals, but are for any file. */
 const NOT_FOR_TERMINALS = [0x5452, 0x5460];
+const FS = { CLONE: 0x4004_9409, CLONE_RANGE: 0x4020_940d, FIEMAP: 0xc020_660b };
+/** `_IOC_WRITE` in the number of a request. */
+const PASSES_DATA = 0x4000_0000;
+/** `BLKFLSBUF`, `EXT4_IOC_ALLOC_DA_BLKS`, `BTRFS_IOC_SYNC`, `F2FS_IOC_COMMIT_ATOMIC_WRITE`. */
+const FLUSHES = [0x1261, 0x660c, 0x9408, 0xf502];
 const CLOSE_RANGE_CLOEXEC = 4;
 /** The second byte of the requests for terminals. */
 const TERMINAL = 0x54;
@@ -124,7 +129,7 @@ function duplicateTo(thread: Thread, descriptor: number, to: number, flags: numb
 
 function pipe(thread: Thread, to: number, flags: number): number {
   // These ask for a pipe of packets, and for one of notifications.
-  expectModelled('pipe2', flags, ~(O.DIRECT | O.EXCL));
+  refuseFlags('pipe2', flags, ~(O.DIRECT | O.EXCL));
   expectFlags(flags, O.NONBLOCK | O.CLOEXEC);
   if (to < LOWEST) return E.FAULT;
   const reader = new PipeReader(flags & O.NONBLOCK);
@@ -151,13 +156,13 @@ function control(thread: Thread, descriptor: number, command: number, value: num
       return file.flags;
     case F.SETFL:
       if ((file.flags & O.PATH) !== 0) return E.BADF;
-      if (!(file instanceof DiskFile)) expectModelled('F_SETFL', value, ~(O.ASYNC | O.DIRECT));
+      if (!(file instanceof DiskFile)) refuseFlags('F_SETFL', value, ~(O.ASYNC | O.DIRECT));
       file.flags = (file.flags & ~CHANGEABLE_FLAGS) | (value & CHANGEABLE_FLAGS);
       return 0;
     case F.GETPIPE_SZ:
       return file instanceof PipeReader || file instanceof PipeWriter ? PIPE_CAPACITY : E.BADF;
     default:
-      return notModelled(`command ${command | 0} of the system call fcntl`);
+      return refuse(`command ${command | 0} of the system call fcntl`, E.INVAL);
   }
 }
 
@@ -165,7 +170,17 @@ function unread({ kernel }: Thread, file: OpenFile): number {
   if (file instanceof PipeReader) return file.size;
   if (file instanceof Socket) return file.unread;
   if (file instanceof DiskFile) return (file.status(kernel).size ?? 0) - file.position;
-  return notModelled('ioctl with FIONREAD on this kind of descriptor');
+  return refuse('ioctl with FIONREAD on this kind of descriptor', E.NOTTY);
+}
+
+/** A request that passes data to the file system may change what is stored, or when. */
+function unknownRequest(file: OpenFile, request: number): number {
+  const what = `request 0x${request.toString(16)} of the system call ioctl`;
+  if (!(file instanceof DiskFile) || request === FS.FIEMAP) return refuse(what, E.NOTTY);
+  // As on ext4, whose files share no blocks.
+  if (request === FS.CLONE || request === FS.CLONE_RANGE) return E.OPNOTSUPP;
+  const mayStore = (request & PASSES_DATA) !== 0 || FLUSHES.includes(request);
+  return mayStore ? notModelled(what) : refuse(what, E.NOTTY);
 }
 
 export const descriptorCalls = {
@@ -178,7 +193,7 @@ export const descriptorCalls = {
   close: ({ kernel, process }, descriptor) => closeDescriptor(kernel, process, descriptor | 0),
   close_range({ kernel, process }, first, last, flags) {
     if (first >>> 0 > last >>> 0) return E.INVAL;
-    expectModelled('close_range', flags, CLOSE_RANGE_CLOEXEC);
+    refuseFlags('close_range', flags, CLOSE_RANGE_CLOEXEC);
     for (const [descriptor, entry] of process.descriptors) {
       if (descriptor < first >>> 0 || descriptor > last >>> 0) continue;
       if ((flags | 0) === 0) closeDescriptor(kernel, process, descriptor);
@@ -211,6 +226,6 @@ export const descriptorCalls = {
     if (answer !== null) return answer;
     if (((request >> 8) & 0xff) === TERMINAL && !NOT_FOR_TERMINALS.includes(request))
       return E.NOTTY;
-    return notModelled(`request 0x${(request >>> 0).toString(16)} of the system call ioctl`);
+    return unknownRequest(file, request >>> 0);
   },
 } satisfies Calls;

@@ -1,7 +1,7 @@
 /** Opening files, and the calls that need a file with a position. */
 import { disks } from '../../machine/index.ts';
 import { allOf, AT, E, O, POLL, S, SIG, words } from '../abi.ts';
-import { expectModelled, fail, notModelled } from '../errors.ts';
+import { expectModelled, fail, notModelled, refuse } from '../errors.ts';
 import { DiskFile, syncDisk, syncFile } from '../files/disk-file.ts';
 import { Device, openMadeUp, TextFile } from '../files/made-up.ts';
 import { addDescriptor, expectFlags, fileOf } from '../files/open-file.ts';
@@ -233,4 +233,6 @@ export const fileCalls = {
   pwritev2: (thread, descriptor, vector, count) =>
     transfer(thread, descriptor, readParts(thread, vector, count | 0), false),
   sendfile: sendFile,
+  /** Go copies between sockets with it, and does without it only after this error. */
+  splice: () => refuse('the system call splice', E.INVAL),
 } satisfies Calls;

@@ -1,10 +1,12 @@
 /** Futexes. */
 import { E, ints } from '../abi.ts';
-import { expectModelled, fail, notModelled } from '../errors.ts';
+import { fail, notModelled, refuse, refuseFlags } from '../errors.ts';
 import { isSameByte } from '../files/mappings.ts';
 import { finish, wait, type Calls, type Process, type Result, type Thread } from '../kernel.ts';
 import { readDuration, timeUntil } from './time.ts';
 
+/** `FUTEX_LOCK_PI`, `FUTEX_TRYLOCK_PI` and `FUTEX_LOCK_PI2`. */
+const PRIORITY_LOCKS = [6, 8, 13];
 const [WAIT, WAKE, REQUEUE, CMP_REQUEUE, WAKE_OP] = [0, 1, 3, 4, 5];
 const [WAIT_BITSET, WAKE_BITSET] = [9, 10];
 const [OPERATION, PRIVATE, CLOCK_REALTIME, ALL_BITS] = [0x7f, 0x80, 0x100, -1];
@@ -77,7 +79,7 @@ export const futexCalls = {
     if (thread.waitsFor !== null) return E.TIMEDOUT;
     // Most operations leave these registers unset, so they must not be hashed.
     const { 4: timeout = 0, 5: other = 0, 6: third = 0 } = thread.call;
-    expectModelled('futex', operation, OPERATION | PRIVATE | CLOCK_REALTIME);
+    refuseFlags('futex', operation, OPERATION | PRIVATE | CLOCK_REALTIME, E.NOSYS);
     const kind = operation & OPERATION;
     if (address % 4 !== 0 || (kind >= WAIT_BITSET && kind <= WAKE_BITSET && (third | 0) === 0))
       return E.INVAL;
@@ -102,7 +104,9 @@ export const futexCalls = {
           return E.AGAIN;
         return requeue(thread, address, other, value | 0, timeout >>> 0);
       default:
-        return notModelled(`operation ${kind} of the system call futex`);
+        // The C library ignores most errors of a lock, and would go on as if it held it.
+        if (PRIORITY_LOCKS.includes(kind)) notModelled('a futex with priorities');
+        return refuse(`operation ${kind} of the system call futex`, E.NOSYS);
     }
   },
 } satisfies Calls;

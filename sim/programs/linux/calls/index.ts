@@ -1,4 +1,4 @@
-/** The handler of each call in `support.ts`. Any other call makes the run inconclusive. */
+/** The handler of each call in `support.ts`. Any other call is refused. */
 import { E } from '../abi.ts';
 import { callNumber } from '../call-names.ts';
 import type { Calls, Handler } from '../kernel.ts';
@@ -23,17 +23,26 @@ import { support } from './support.ts';
 import { systemCalls } from './system.ts';
 import { timeCalls } from './time.ts';
 import { timerCalls } from './timers.ts';
+import { userCalls } from './users.ts';
 
 // prettier-ignore
 export const implemented = Object.assign({},
   childCalls, counterCalls, descriptorCalls, fileCalls, futexCalls, lockCalls, memoryCalls,
   nameCalls, pollCalls, processCalls, signalCalls, socketCalls, statusCalls, systemCalls, timeCalls,
-  timerCalls, messageCalls, socketOptionCalls, aioCalls,
+  timerCalls, messageCalls, socketOptionCalls, aioCalls, userCalls,
 ) as Calls;
+
+function absent(name: string): Handler {
+  // A rest parameter does not count as declared, so nothing of the call is hashed.
+  return (...[{ kernel }]) => {
+    kernel.refusals.noteAbsent(name, kernel.calls);
+    return E.NOSYS;
+  };
+}
 
 /** By the number of the call. */
 export const handlers: (Handler | undefined)[] = Array.from({ length: 512 }, () => undefined);
 for (const { level, names } of support)
   for (const name of names)
     handlers[callNumber(name)] =
-      level === 'absent' ? () => E.NOSYS : withDiskWaits(name, implemented[name]);
+      level === 'absent' ? absent(name) : withDiskWaits(name, implemented[name]);

@@ -1,6 +1,6 @@
 /** Locks on files. They reach as far as the node's disk does: not to other nodes. */
 import { E, ints, O, wordAt, words } from '../abi.ts';
-import { fail, notModelled } from '../errors.ts';
+import { fail } from '../errors.ts';
 import { DiskFile } from '../files/disk-file.ts';
 import { fileOf, releaseLocks } from '../files/open-file.ts';
 import { give, wait } from '../kernel.ts';
@@ -10,9 +10,6 @@ const [LOCK_SH, LOCK_EX, LOCK_NB, LOCK_UN] = [1, 2, 4, 8];
 const [F_RDLCK, F_WRLCK, F_UNLCK, FLOCK_SIZE] = [0, 1, 2, 32];
 /** The first of three commands each: test, set, and set with waiting. */
 export const [F_GETLK, F_OFD_GETLK] = [5, 36];
-
-const onDisk = (file: OpenFile) =>
-  file instanceof DiskFile ? file : notModelled('a lock on a pipe, socket or device');
 
 const overlap = (a: FileLock, b: FileLock) =>
   a.inode === b.inode && a.isFlock === b.isFlock && a.from < b.to && b.from < a.to;
@@ -56,20 +53,18 @@ function wouldDeadlock(kernel: Kernel, wanted: FileLock): boolean {
 }
 
 /** The locks of `fcntl`, which belong to a process or, with `F_OFD_…`, to an open file. */
-export function lockRange(thread: Thread, given: OpenFile, command: number, at: number): Result {
+export function lockRange(thread: Thread, file: OpenFile, command: number, at: number): Result {
   const { kernel, process } = thread;
-  // etcd asks about /dev/null to find out whether the kernel knows the command.
-  if (!(given instanceof DiskFile) && [F_GETLK, F_OFD_GETLK].includes(command))
-    return give(thread, at, Buffer.of(F_UNLCK, 0));
-  const [file, bytes] = [onDisk(given), process.memory.read(at, FLOCK_SIZE)];
+  const bytes = process.memory.read(at, FLOCK_SIZE);
+  const position = file instanceof DiskFile ? file.position : 0;
   const [kind, length, isOfFile] = [bytes.readUInt16LE(), wordAt(bytes, 16), command > F_GETLK + 2];
   const [isTest, mayWait] = [0, 2].map((i) => command === (isOfFile ? F_OFD_GETLK : F_GETLK) + i);
-  const base = [0, file.position, file.status(kernel).size ?? 0][bytes.readUInt16LE(2)];
+  const base = [0, position, file.status(kernel).size ?? 0][bytes.readUInt16LE(2)];
   const from = (base ?? fail(E.INVAL)) + wordAt(bytes, 8) + Math.min(length, 0);
   if (kind > (isTest ? F_WRLCK : F_UNLCK) || from < 0) return E.INVAL;
   if (isOfFile && bytes.readInt32LE(24) !== 0) return E.INVAL;
   const wanted: FileLock = {
-    inode: file.number,
+    inode: file.lockTarget,
     owner: isOfFile ? file : process.pid,
     isFlock: false,
     isExclusive: kind === F_WRLCK,
@@ -98,13 +93,14 @@ const describe = ({ isExclusive, from, to, owner }: FileLock) =>
 
 export const lockCalls = {
   flock(thread, descriptor, operation) {
-    const [{ kernel }, file] = [thread, onDisk(fileOf(thread, descriptor))];
+    const { kernel } = thread;
+    const file = fileOf(thread, descriptor);
     const kind = operation & ~LOCK_NB;
     if (![LOCK_SH, LOCK_EX, LOCK_UN].includes(kind)) fail(E.INVAL);
     // Like Linux, it gives up the old lock before it takes another.
     releaseLocks(kernel, ({ owner, isFlock }) => isFlock && owner === file);
     if (kind === LOCK_UN) return 0;
-    const whole = { inode: file.number, from: 0, to: Infinity };
+    const whole = { inode: file.lockTarget, from: 0, to: Infinity };
     const wanted = { ...whole, owner: file, isFlock: true, isExclusive: kind === LOCK_EX };
     if (conflictsOf(kernel, wanted).length > 0)
       return (operation & LOCK_NB) === 0 ? wait(thread, 'change') : E.AGAIN;

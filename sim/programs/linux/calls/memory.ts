@@ -3,13 +3,14 @@ import { disks } from '../../machine/index.ts';
 import { allOf, E, HIGH, MAP, O, PAGE, PROT, roundUp } from '../abi.ts';
 import { FILE_MAPPINGS, HEAP, HEAP_SIZE, LOWEST, reserve, STEPPER_BASE } from '../address-space.ts';
 import { callNumber } from '../call-names.ts';
-import { expectModelled, fail, notModelled } from '../errors.ts';
+import { expectModelled, fail, notModelled, refuse, refuseFlags } from '../errors.ts';
 import { copiesIn, forgetCopies, restoreCopies } from '../files/copies.ts';
 import { DiskFile, syncFile } from '../files/disk-file.ts';
 import { Device } from '../files/made-up.ts';
 import { collectStores, fill, mappingAt, mappingsIn, replaceMappings } from '../files/mappings.ts';
 import { expectFlags, fileOf } from '../files/open-file.ts';
 import { give, type Calls, type Mapping, type Process, type Thread } from '../kernel.ts';
+import { trapRandomDevice } from '../random-device.ts';
 import type { MapFile } from '../stepper.ts';
 
 const [MMAP, MREMAP, MUNMAP] = [callNumber('mmap'), callNumber('mremap'), callNumber('munmap')];
@@ -17,6 +18,7 @@ const [MADVISE, MPROTECT] = [callNumber('madvise'), callNumber('mprotect')];
 const [MREMAP_MAYMOVE, MREMAP_FIXED] = [1, 2];
 const MADV = { NORMAL: 0, DONTNEED: 4, FREE: 8, REMOVE: 9, WIPEONFORK: 18, LAST_HARMLESS: 21 };
 const [MAP_FLAGS, NO_ADVICE] = [allOf(MAP), [5, 6, 7]];
+const MCL = { CURRENT: 1, FUTURE: 2, ONFAULT: 4 };
 const MS = { ASYNC: 1, INVALIDATE: 2, SYNC: 4 };
 /** More than any runtime reserves at once. */
 const LARGEST_MAPPING = 0x1000_0000_0000;
@@ -42,7 +44,7 @@ function place(
   };
   if ((flags & (MAP.FIXED | MAP.FIXED_NOREPLACE)) !== 0)
     return hint + length > STEPPER_BASE ? E.NOMEM : mapAt(hint, 0);
-  if ((flags & MAP.LOW) !== 0) notModelled('mmap with MAP_32BIT');
+  if ((flags & MAP.LOW) !== 0) refuse('mmap with MAP_32BIT', E.NOMEM);
   const isFree =
     hint >= LOWEST && hint + length < HEAP && mapAt(hint, MAP.FIXED_NOREPLACE) === hint;
   return isFree ? hint : mapAt(reserve(process, length), MAP.FIXED_NOREPLACE);
@@ -106,7 +108,11 @@ function mapFile(thread: Thread, descriptor: number, request: Request): number {
   if (isShared && file.path.includes('/hsperfdata_')) return E.NODEV;
   if (shipped !== null && !mayWrite) {
     kernel.hostFiles.add(shipped);
-    return process.memory.withHostFile(shipped, (map) => place(process, map, request));
+    const from = process.memory.withHostFile(shipped, (map) => place(process, map, request));
+    if (from >= 0 && !isShared) {
+      trapRandomDevice(process, { path: shipped, from, to: from + length, offset, protection });
+    }
+    return from;
   }
   const content = file.content(kernel);
   const wanted = { inode: file.number, path: file.path, offset, protection, mayWrite };
@@ -150,7 +156,8 @@ const lock = (thread: Thread, address: number, length: number) =>
 
 export const memoryCalls = {
   mmap(thread, hint, length, protection, flags, descriptor, offset) {
-    expectModelled('mmap', flags, MAP_FLAGS);
+    if ((flags & MAP.ANONYMOUS) === 0) expectModelled('mmap', flags, MAP_FLAGS);
+    else refuseFlags('mmap', flags, MAP_FLAGS);
     if (length === 0 || offset % PAGE !== 0) return E.INVAL;
     // The machine has set no huge pages aside.
     if ((flags & MAP.HUGETLB) !== 0) return (flags & MAP.ANONYMOUS) === 0 ? E.INVAL : E.NOMEM;
@@ -175,7 +182,7 @@ export const memoryCalls = {
   },
   mremap(thread, old, oldLength, length, flags) {
     const { process, call } = thread;
-    expectModelled('mremap', flags, MREMAP_MAYMOVE | MREMAP_FIXED);
+    refuseFlags('mremap', flags, MREMAP_MAYMOVE | MREMAP_FIXED);
     const [copy] = copiesIn(process, old, oldLength);
     if (copy !== undefined && (length > oldLength || (flags & MREMAP_FIXED) !== 0))
       notModelled(`mremap that extends or moves a private mapping of ${copy.path}`);
@@ -227,4 +234,10 @@ export const memoryCalls = {
   },
   mlock: lock,
   munlock: lock,
+  /** A node has no swap, so all of its memory stays where it is. */
+  mlockall(_thread, flags) {
+    expectFlags(flags, allOf(MCL));
+    return (flags & (MCL.CURRENT | MCL.FUTURE)) === 0 ? E.INVAL : 0;
+  },
+  munlockall: () => 0,
 } satisfies Calls;

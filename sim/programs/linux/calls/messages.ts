@@ -1,10 +1,11 @@
 /** The calls that send and receive on a socket, with addresses, flags and descriptors. */
 import { E, ints, O, roundUp, wordAt, words } from '../abi.ts';
-import { expectModelled, fail, notModelled } from '../errors.ts';
-import { addDescriptor, fileOrPathOf } from '../files/open-file.ts';
-import { give, wait, WAITS, type Calls, type OpenFile } from '../kernel.ts';
+import { refuseFlags } from '../errors.ts';
+import { addDescriptor } from '../files/open-file.ts';
+import { give, wait, WAITS, type Calls } from '../kernel.ts';
 import type { Result, Thread } from '../kernel.ts';
 import { AF, dropRights, NOTHING, OPTION, SOCK, type Message } from '../net/socket.ts';
+import { CONTROL_SIZE, controlOf, rightsIn } from './control-messages.ts';
 import { blocks, lengthOf, pollDelay, readParts, scatter, write } from './descriptors.ts';
 import type { Parts } from './descriptors.ts';
 import { addressAt, giveSized, socketOf } from './sockets.ts';
@@ -21,7 +22,7 @@ const HEADER = {
   nameLength: 8, vector: 16, count: 24, control: 32, controlLength: 40, flags: 48, size: 56,
   inList: 64,
 };
-const [CONTROL_SIZE, SOL_SOCKET, SCM_RIGHTS, MOST_RIGHTS, MOST_MESSAGES] = [16, 1, 1, 253, 1024];
+const MOST_MESSAGES = 1024;
 
 /** What is left of the parts after this many bytes. */
 function after(parts: Parts, done: number): Parts {
@@ -41,7 +42,12 @@ function receive(
   report: (message: Message, isCut: boolean) => void,
 ): Result {
   const socket = socketOf(thread, descriptor);
-  expectModelled('recv', flags, BOTH_WAYS | MSG.PEEK | MSG.TRUNC | MSG.WAITALL | MSG.ERRQUEUE);
+  refuseFlags(
+    'recv',
+    flags,
+    BOTH_WAYS | MSG.PEEK | MSG.TRUNC | MSG.WAITALL | MSG.ERRQUEUE,
+    E.OPNOTSUPP,
+  );
   if ((flags & MSG.ERRQUEUE) !== 0) return E.AGAIN;
   const [isStream, peeks] = [socket.type === SOCK.STREAM, (flags & MSG.PEEK) !== 0];
   const mayWait = blocks(socket) && (flags & MSG.DONTWAIT) === 0;
@@ -78,7 +84,12 @@ function send(
 ): Result {
   const socket = socketOf(thread, descriptor);
   const isStream = socket.type === SOCK.STREAM;
-  expectModelled('send', flags, BOTH_WAYS | MSG.EOR | MSG.CONFIRM | (isStream ? MSG.MORE : 0));
+  refuseFlags(
+    'send',
+    flags,
+    BOTH_WAYS | MSG.EOR | MSG.CONFIRM | (isStream ? MSG.MORE : 0),
+    E.OPNOTSUPP,
+  );
   if (rights !== undefined && socket.family !== AF.UNIX) return E.INVAL;
   const [mayWait, maySignal] = [(flags & MSG.DONTWAIT) === 0, (flags & MSG.NOSIGNAL) === 0];
   return write(thread, descriptor, parts, mayWait, maySignal, (bytes) =>
@@ -92,26 +103,12 @@ const partsOf = (thread: Thread, header: Buffer) =>
 const destination = (thread: Thread, address: number, size: number) =>
   address === 0 || (size | 0) === 0 ? undefined : addressAt(thread, address, size);
 
-function rightsIn(thread: Thread, header: Buffer): OpenFile[] | undefined {
-  const size = wordAt(header, HEADER.controlLength);
-  const control = thread.process.memory.read(wordAt(header, HEADER.control), size);
-  const files: OpenFile[] = [];
-  for (let at = 0; at + CONTROL_SIZE <= size; at += roundUp(wordAt(control, at), 8)) {
-    const end = at + wordAt(control, at);
-    if (end < at + CONTROL_SIZE || end > size) fail(E.INVAL);
-    if (control.readInt32LE(at + 8) !== SOL_SOCKET || control.readInt32LE(at + 12) !== SCM_RIGHTS)
-      notModelled('a control message other than SCM_RIGHTS');
-    for (let i = at + CONTROL_SIZE; i + 4 <= end; i += 4)
-      files.push(fileOrPathOf(thread, control.readInt32LE(i)));
-  }
-  if (files.length > MOST_RIGHTS) fail(E.INVAL);
-  return files.length === 0 ? undefined : files;
-}
-
 function sendMessage(thread: Thread, descriptor: number, at: number, flags: number): Result {
   const header = thread.process.memory.read(at, HEADER.size);
   const address = destination(thread, wordAt(header), header.readInt32LE(HEADER.nameLength));
-  const rights = rightsIn(thread, header);
+  const size = wordAt(header, HEADER.controlLength);
+  const control = thread.process.memory.read(wordAt(header, HEADER.control), size);
+  const rights = rightsIn(thread, control);
   return send(thread, descriptor, partsOf(thread, header), flags, { address, rights });
 }
 
@@ -124,19 +121,19 @@ function receiveMessage(thread: Thread, descriptor: number, at: number, flags: n
     const onExec = (flags & MSG.CLOEXEC) === 0 ? 0 : O.CLOEXEC;
     const numbers = fitting.map((file) => addDescriptor(thread.process, file, onExec));
     dropRights(thread.kernel, rights);
-    const size = numbers.length === 0 ? 0 : CONTROL_SIZE + 4 * numbers.length;
-    if (size > 0)
-      give(
-        thread,
-        wordAt(header, HEADER.control),
-        ints(size, 0, SOL_SOCKET, SCM_RIGHTS, ...numbers),
-      );
+    const control = controlOf(socketOf(thread, descriptor), message, numbers, room);
+    if (control.bytes.length > 0) give(thread, wordAt(header, HEADER.control), control.bytes);
     if (wordAt(header) !== 0) {
       give(thread, wordAt(header), address.subarray(0, header.readInt32LE(HEADER.nameLength)));
       give(thread, at + HEADER.nameLength, ints(address.length));
     }
-    const cuts = (isCut ? MSG.TRUNC : 0) | (fitting.length < rights.length ? MSG.CTRUNC : 0);
-    give(thread, at + HEADER.controlLength, words(Math.min(roundUp(size, 8), room)));
+    const isControlCut = control.isCut || fitting.length < rights.length;
+    const cuts = (isCut ? MSG.TRUNC : 0) | (isControlCut ? MSG.CTRUNC : 0);
+    give(
+      thread,
+      at + HEADER.controlLength,
+      words(Math.min(roundUp(control.bytes.length, 8), room)),
+    );
     give(thread, at + HEADER.flags, ints(cuts | (flags & MSG.CLOEXEC)));
   });
 }

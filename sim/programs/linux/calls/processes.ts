@@ -2,7 +2,7 @@
 import { allOf, E, ints, SIG, words } from '../abi.ts';
 import { STACK_SIZE } from '../address-space.ts';
 import { interpreterLine, readElf } from '../elf.ts';
-import { expectModelled, fail, notModelled } from '../errors.ts';
+import { fail, notModelled, refuse, refuseFlags } from '../errors.ts';
 import { collectStores, unmapFiles } from '../files/mappings.ts';
 import { closeDescriptor, MOST_DESCRIPTORS, RLIMIT_NOFILE } from '../files/open-file.ts';
 import { bytesOf, find } from '../files/tree.ts';
@@ -14,7 +14,7 @@ import { REG, THREAD_SIZE } from '../stepper.ts';
 import { tellParent } from './children.ts';
 import { wakeFutex } from './futex.ts';
 import { absolute } from './paths.ts';
-import { IGNORE, NO_STACK } from './signals.ts';
+import { IGNORE, NO_STACK, raiseInProcess, sentBy } from './signals.ts';
 import { deleteTimers } from './timers.ts';
 
 // prettier-ignore
@@ -43,6 +43,9 @@ export function firstSettings(pid: number) {
     group: pid,
     session: pid,
     niceness: 0,
+    isDumpable: true,
+    hasNoNewPrivileges: false,
+    orphanSignal: 0,
     limits,
     signalsRaised: 0,
     image: undefined,
@@ -124,7 +127,13 @@ export function endProcess(kernel: Kernel, process: Process, status: number): vo
   deleteTimers(kernel, process, true);
   removeThreads(kernel, threadsOf(kernel, process));
   for (const descriptor of process.descriptors.keys()) closeDescriptor(kernel, process, descriptor);
-  for (const other of kernel.processes) if (other.parent === process) other.parent = null;
+  for (const other of kernel.processes) {
+    if (other.parent !== process) continue;
+    other.parent = null;
+    if (other.orphanSignal !== 0 && other.status === null) {
+      raiseInProcess(kernel, other, sentBy(process.pid, other.orphanSignal));
+    }
+  }
   kernel.processes = kernel.processes.filter(
     (one, i) => i === 0 || one.status === null || one.parent !== null,
   );
@@ -175,6 +184,7 @@ export function execute(thread: Thread, call: Invocation, path = call.name, dept
   Object.assign(process, {
     executable: file.path,
     args: call.args,
+    isDumpable: true,
     hasSharedMemory: false,
     shared: [],
     copies: [],
@@ -196,7 +206,7 @@ function forkProcess(thread: Thread, pid: number, borrows: boolean): Process {
   const memory = borrows
     ? { lender: thread, hasSharedMemory: true }
     : { lender: null, memory: process.memory.fork() };
-  const child = { ...process, ...own, ...memory };
+  const child = { ...process, ...own, ...memory, orphanSignal: 0 };
   kernel.processes.push(child);
   return child;
 }
@@ -207,14 +217,15 @@ function clone(thread: Thread, flags: number, stack: number): Result {
   const has = (flag: number) => (flags & flag) !== 0;
   if (has(CLONE.PIDFD)) return E.INVAL;
   if (has(CLONE.VM) && !has(CLONE.THREAD | CLONE.VFORK))
-    notModelled('processes that share their memory');
+    refuse('processes that share their memory', E.INVAL);
   const shared = has(CLONE.THREAD) ? SHARED_BY_THREADS : 0;
-  expectModelled('clone', flags, allOf(CLONE) | EXIT_SIGNAL | shared);
-  if ((flags & shared) !== shared) notModelled('a thread with its own descriptors or directory');
+  refuseFlags('clone', flags, allOf(CLONE) | EXIT_SIGNAL | shared);
+  if ((flags & shared) !== shared)
+    refuse('a thread with its own descriptors or directory', E.INVAL);
   if (!has(CLONE.THREAD) && (flags & EXIT_SIGNAL) !== SIG.CHLD)
-    notModelled('a child that ends without SIGCHLD');
+    refuse('a child that ends without SIGCHLD', E.INVAL);
   const borrows = has(CLONE.VM) && !has(CLONE.THREAD);
-  if (!borrows) expectModelled('clone', flags, ~CLONE.VFORK);
+  if (!borrows) refuseFlags('clone', flags, ~CLONE.VFORK);
   const registers = thread.process.memory.read(thread.registers, THREAD_SIZE);
   const id = ++kernel.lastId;
   const process = has(CLONE.THREAD) ? thread.process : forkProcess(thread, id, borrows);
@@ -274,7 +285,7 @@ export const processCalls = {
         threadPointer,
         words(thread.process.memory.readWord(thread.registers + REG.threadPointer)),
       );
-    if (request === ARCH.SET_GS) notModelled('arch_prctl with ARCH_SET_GS');
+    if (request === ARCH.SET_GS) refuse('arch_prctl with ARCH_SET_GS', E.INVAL);
     // The others ask for features that a processor may lack.
     if (request !== ARCH.SET_FS) return E.INVAL;
     setRegisters(thread, { threadPointer });

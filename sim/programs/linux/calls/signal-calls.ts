@@ -24,6 +24,8 @@ class SignalFile implements OpenFile {
   readonly hasNoData = true;
   flags: number;
   users = 0;
+  permissions = undefined;
+  readonly lockTarget = 'signalfd';
   mask = 0n;
   private readonly maker: Thread;
 

@@ -1,6 +1,6 @@
-/** `setsockopt` and `getsockopt`. An option that is not listed here is not modelled. */
+/** `setsockopt` and `getsockopt`. An option that is not listed here is refused. */
 import { E, ints, USER, wordAt } from '../abi.ts';
-import { fail, notModelled } from '../errors.ts';
+import { fail, refuse } from '../errors.ts';
 import type { Calls } from '../kernel.ts';
 import { AF, BUFFER_SIZE, OPTION, SOCK, type Socket } from '../net/socket.ts';
 import { KEEP_ALIVE, TcpSocket } from '../net/tcp.ts';
@@ -20,7 +20,8 @@ const SO = {
 const SWITCHES = Object.values({
   IP_RECVERR: 11, IP_FREEBIND: 15, IP_BIND_ADDRESS_NO_PORT: 24, REUSEADDR: 1002, BROADCAST: 1006,
   KEEPALIVE: 1009, OOBINLINE: 1010, REUSEPORT: 1015, NODELAY: 6001, CORK: 6003, QUICKACK: 6012,
-  FASTOPEN_CONNECT: 6030, IPV6_RECVERR: 41_025, V6ONLY: 41_026,
+  FASTOPEN_CONNECT: 6030, IPV6_RECVERR: 41_025, V6ONLY: 41_026, IP_PKTINFO: OPTION.PKTINFO,
+  IPV6_RECVPKTINFO: OPTION.RECVPKTINFO,
 });
 /** Each with its default. Apart from those in `OPTION`, they are only stored. */
 // prettier-ignore
@@ -58,13 +59,14 @@ function nameOf(socket: Socket, level: number, option: number, foreign: number):
   if (level !== LEVEL.SOCKET && socket.family === AF.UNIX) fail(E.OPNOTSUPP);
   if (level === LEVEL.TCP && socket.type !== SOCK.STREAM) fail(foreign);
   if (level === LEVEL.IPV6 && socket.family !== AF.INET6) fail(foreign);
+  if (option >>> 0 >= 1000) refuse(`the socket option ${option} of level ${level}`, E.NOPROTOOPT);
   const name = 1000 * level + option;
   return ABSENT.has(name) ? fail(E.NOPROTOOPT) : name;
 }
 
 const defaultOf = (name: number): Buffer =>
   DEFAULTS.get(name) ??
-  notModelled(`the socket option ${name % 1000} of level ${Math.floor(name / 1000)}`);
+  refuse(`the socket option ${name % 1000} of level ${Math.floor(name / 1000)}`, E.NOPROTOOPT);
 
 function stateOf(socket: TcpSocket): number {
   if (socket.backlog !== null) return STATE.LISTEN;

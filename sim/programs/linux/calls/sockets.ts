@@ -1,6 +1,6 @@
 /** The calls that make, name and connect sockets. */
 import { E, ints, O } from '../abi.ts';
-import { fail, notModelled } from '../errors.ts';
+import { fail, refuse } from '../errors.ts';
 import { addDescriptor, expectFlags, fileOf } from '../files/open-file.ts';
 import { give, wait, type Calls, type Result, type Thread } from '../kernel.ts';
 import { Netlink } from '../net/netlink.ts';
@@ -13,6 +13,7 @@ import { blocks, pollDelay } from './descriptors.ts';
 
 const [SHUT_RD, SHUT_WR, SHUT_RDWR] = [0, 1, 2];
 const [NETLINK_ROUTE, IPPROTO_TCP, IPPROTO_UDP, LONGEST_ADDRESS] = [0, 6, 17, 128];
+const IPPROTO_SCTP = 132;
 
 export function socketOf(thread: Thread, descriptor: number): Socket {
   const file = fileOf(thread, descriptor);
@@ -34,18 +35,21 @@ function newSocket(thread: Thread, family: number, flags: number, protocol: numb
   expectFlags(flags, SOCK.TYPE | O.NONBLOCK | O.CLOEXEC);
   const [type, { pid }] = [flags & SOCK.TYPE, thread.process];
   if (family === AF.NETLINK && protocol === NETLINK_ROUTE) return new Netlink(flags, pid);
+  if (family === AF.NETLINK) refuse(`protocol ${protocol} of netlink`, E.PROTONOSUPPORT);
   if (family === AF.UNIX) {
     if (protocol !== 0 && protocol !== AF.UNIX) fail(E.PROTONOSUPPORT);
-    if (type === SOCK.RAW) notModelled('a raw Unix socket');
+    if (type === SOCK.RAW) refuse('a raw Unix socket', E.SOCKTNOSUPPORT);
     const isKnown = type === SOCK.STREAM || type === SOCK.DGRAM || type === SOCK.SEQPACKET;
     return isKnown ? new UnixSocket(flags, pid) : fail(E.SOCKTNOSUPPORT);
   }
-  if (family !== AF.INET && family !== AF.INET6) notModelled(`a socket of family ${family}`);
+  if (family !== AF.INET && family !== AF.INET6)
+    refuse(`a socket of family ${family}`, E.AFNOSUPPORT);
   const network = networkOf(thread.kernel);
   if (type === SOCK.STREAM && [0, IPPROTO_TCP].includes(protocol))
     return new TcpSocket(network, family, flags);
   if (type === SOCK.DGRAM && [0, IPPROTO_UDP].includes(protocol))
     return new UdpSocket(network, family, flags);
+  if (protocol === IPPROTO_SCTP && type !== SOCK.RAW) refuse('an SCTP socket', E.PROTONOSUPPORT);
   // As without privileges, and without MPTCP, which Go tries first.
   return fail(type === SOCK.RAW ? E.PERM : E.PROTONOSUPPORT);
 }

@@ -1,12 +1,13 @@
 /** The attributes of files. Each belongs to the node's user, who may read and write all of them. */
 import { disks, type Inode } from '../../machine/index.ts';
 import { AT, E, HIGH, S, USER, wordAt, words } from '../abi.ts';
-import { fail } from '../errors.ts';
+import { fail, refuse } from '../errors.ts';
 import { openMadeUp } from '../files/made-up.ts';
 import { expectFlags, fileOf, fileOrPathOf } from '../files/open-file.ts';
 import { find, statusOf, wallMs } from '../files/tree.ts';
 import { give, type Calls, type Status, type Thread } from '../kernel.ts';
 import { fileBehind, linkTarget, pathFrom } from './paths.ts';
+import { changeIds } from './users.ts';
 
 const [STAT_SIZE, BLOCK, SECTOR, X_OK, EXT4, TMPFS] = [144, 4096, 512, 1, 0xef53, 0x102_1994];
 const [UTIME_NOW, UTIME_OMIT] = [0x3fff_ffff, 0x3fff_fffe];
@@ -64,8 +65,19 @@ const changeMode = (thread: Thread, status: Status, mode: number) =>
     mode: (mode & 0o7777) | ((status.mode & S.SOCK) === S.SOCK ? S.SOCK : 0),
   });
 
-const changeOwner = (_status: Status, ...ids: number[]) =>
-  ids.every((id) => (id | 0) === -1 || (id | 0) === USER) ? 0 : E.PERM;
+const changeOwner = (_status: Status, ...ids: number[]) => changeIds(...ids);
+
+/** `times`: the address of two `timeval`, or null for the present. */
+function changeTimes(thread: Thread, status: Status, times: number): number {
+  const timeAt = (offset: number): number => {
+    if (times === 0) return wallMs(thread.kernel);
+    const time = thread.process.memory.read(times + offset, 16);
+    const microseconds = wordAt(time, 8);
+    if (microseconds < 0 || microseconds >= 1e6) fail(E.INVAL);
+    return wordAt(time) * 1000 + Math.floor(microseconds / 1000);
+  };
+  return change(thread, status, { accessed: timeAt(0), modified: timeAt(16) });
+}
 
 /** The file system has no extended attributes. */
 const noAttributes = (_status: Status) => E.OPNOTSUPP;
@@ -73,6 +85,7 @@ const attributeOf = (flags: number) => (thread: Thread, name: number) =>
   noAttributes(statusAt(thread, AT.FDCWD, name, flags));
 const attributeOfOpen = (thread: Thread, descriptor: number) =>
   noAttributes(statusOfOpen(thread, descriptor));
+const refuseAttribute = (): never => refuse('setting an extended attribute', E.OPNOTSUPP);
 
 /** 64 GB, of which half is free unless the disk is full. */
 function describeDisk(thread: Thread, { fileSystem }: Status, to: number): number {
@@ -101,7 +114,14 @@ export const statusCalls = {
   fstatfs: (thread, descriptor, to) =>
     describeDisk(thread, statusOfOpen(thread, descriptor, fileOrPathOf), to),
   chmod: (thread, name, mode) => changeMode(thread, statusAt(thread, AT.FDCWD, name), mode),
-  fchmod: (thread, descriptor, mode) => changeMode(thread, statusOfOpen(thread, descriptor), mode),
+  fchmod(thread, descriptor, mode) {
+    const file = fileOf(thread, descriptor);
+    const status = file.status(thread.kernel);
+    const kind = status.mode & ~0o7777;
+    if (kind !== S.SOCK && kind !== S.FIFO) return changeMode(thread, status, mode);
+    file.permissions = mode & 0o7777;
+    return 0;
+  },
   fchmodat: (thread, folder, name, mode) =>
     changeMode(thread, statusAt(thread, folder, name), mode),
   chown: (thread, name, user, group) => changeOwner(statusAt(thread, AT.FDCWD, name), user, group),
@@ -127,6 +147,14 @@ export const statusCalls = {
     }
     return Object.keys(fields).length === 0 ? 0 : change(thread, status, fields);
   },
+  utimes: (thread, name, times) => changeTimes(thread, statusAt(thread, AT.FDCWD, name), times),
+  futimesat(thread, folder, name, times) {
+    const status = name === 0 ? statusOfOpen(thread, folder) : statusAt(thread, folder, name);
+    return changeTimes(thread, status, times);
+  },
+  setxattr: refuseAttribute,
+  lsetxattr: refuseAttribute,
+  fsetxattr: refuseAttribute,
   getxattr: attributeOf(0),
   lgetxattr: attributeOf(AT.NOFOLLOW),
   fgetxattr: attributeOfOpen,

@@ -11,43 +11,52 @@ const MODELLED = `
   rt_sigtimedwait sched_get_priority_max sched_get_priority_min sched_yield select sendfile
   set_tid_address setpgid setsid shutdown signalfd signalfd4 socketpair symlink
   symlinkat time timer_delete timer_getoverrun timer_gettime timerfd_gettime truncate umask uname
-  unlink unlinkat vfork wait4 waitid write writev getdents64`;
+  unlink unlinkat vfork wait4 waitid write writev getdents64 flock sched_setparam setgid setregid
+  setresgid setresuid setreuid setuid`;
 const ABSENT = `
   clone3 copy_file_range get_mempolicy io_uring_setup memfd_create openat2 pidfd_open pkey_alloc
   rseq set_mempolicy statx`;
 
-/** The caveat of `partial` names what is inconclusive, and that of `simplified` what differs. */
+/** The caveat of `partial` names what the model lacks, and that of `simplified` what differs. */
 const CAVEATS = {
   modelled: { [MODELLED]: '' },
   partial: {
-    mmap: '`MAP_32BIT`; a shared file at a fixed address; a store to a page that is mapped twice',
-    'mremap madvise': '`MREMAP_DONTUNMAP`; uncommon changes to the mapping of a file',
-    pipe2: 'a pipe of packets',
-    clone: 'namespaces; processes that share memory, descriptors or signal handlers',
-    execve: 'an executable that the node has written',
-    futex: 'futexes with priorities',
-    'kill tkill tgkill rt_sigqueueinfo': 'a signal that stops a process, or is for process 1',
-    'getitimer setitimer timer_create timerfd_create': 'timers of processor time',
-    'fcntl ioctl prctl arch_prctl': 'uncommon commands',
-    fallocate: 'inserting and collapsing a range',
-    flock: 'a lock on a pipe, socket or device',
-    close_range: '`CLOSE_RANGE_UNSHARE`',
-    renameat2: 'flags other than `RENAME_NOREPLACE`',
-    'preadv2 pwritev2': 'flags other than `RWF_NOWAIT`, `RWF_DSYNC` and `RWF_SYNC`',
-    io_submit: 'polls, priorities, pipes and sockets; `RWF_NOWAIT` for a buffered write',
-    getpriority: 'the priority of a group or a user',
-    'socket bind connect': 'families other than IP, Unix and netlink; the events of netlink',
-    'sendto sendmsg sendmmsg': 'broadcast, multicast, urgent data; control data but `SCM_RIGHTS`',
-    'recvfrom recvmsg': 'urgent data',
+    mmap:
+      'refused: `MAP_32BIT`. Inconclusive: a shared file at a fixed address; a store to a page ' +
+      'that is mapped twice',
+    mremap: 'refused: `MREMAP_DONTUNMAP`. Inconclusive: uncommon changes to the mapping of a file',
+    madvise: 'inconclusive: `MADV_REMOVE` on a file. Hints and `MADV_DONTFORK` have no effect',
+    pipe2: 'refused: a pipe of packets',
+    clone: 'refused: namespaces; processes that share memory, descriptors or signal handlers',
+    execve: 'inconclusive: an executable that the node has written',
+    futex: 'refused: futexes with priorities. Inconclusive: locking one all the same',
+    'kill tkill tgkill rt_sigqueueinfo':
+      'inconclusive: a signal that stops a process, or is for process 1',
+    'getitimer setitimer timer_create timerfd_create': 'refused: timers of processor time',
+    'fcntl arch_prctl': 'refused: uncommon commands',
+    prctl: 'refused: uncommon options. `PR_SET_PDEATHSIG` waits for the whole parent to end',
+    ioctl: 'refused: uncommon requests. Inconclusive: those that may change or flush a file',
+    fallocate: 'inconclusive: inserting and collapsing a range',
+    close_range: 'refused: `CLOSE_RANGE_UNSHARE`',
+    renameat2: 'inconclusive: flags other than `RENAME_NOREPLACE`',
+    'preadv2 pwritev2': 'inconclusive: flags other than `RWF_NOWAIT`, `RWF_DSYNC` and `RWF_SYNC`',
+    io_submit:
+      'inconclusive: polls, priorities, pipes and sockets; `RWF_NOWAIT` for a buffered write',
+    getpriority: 'refused: the priority of a group or a user',
+    'socket bind connect': 'refused: SCTP, and families other than IP, Unix and routing netlink',
+    'sendto sendmsg sendmmsg':
+      'refused: urgent data; control data but `SCM_RIGHTS` and packet information. ' +
+      'Inconclusive: broadcast and multicast',
+    'recvfrom recvmsg': 'refused: urgent data',
   },
   simplified: {
     'open openat creat': 'a node may read and write any file, whatever its mode',
     'access faccessat faccessat2 chmod fchmod fchmodat': 'a mode forbids no read or write',
-    'stat fstat lstat newfstatat utimensat': 'times are whole milliseconds',
+    'stat fstat lstat newfstatat utimensat utimes futimesat': 'times are whole milliseconds',
     'getxattr lgetxattr fgetxattr listxattr llistxattr flistxattr': 'always `EOPNOTSUPP`',
     'fsync fdatasync msync sync syncfs': 'syncs end in the order in which they began',
     'statfs fstatfs sysinfo getrusage times mincore getcpu': 'the figures are made up',
-    'readahead fadvise64 sync_file_range mlock munlock': 'no effect',
+    'readahead fadvise64 sync_file_range mlock munlock mlockall munlockall': 'no effect',
     'setpriority sched_setscheduler sched_setaffinity': 'no effect on the order of threads',
     'sched_getscheduler sched_getparam sched_getaffinity': 'always the default',
     'setrlimit prlimit64': 'only the limit on descriptors is enforced',
@@ -58,8 +67,12 @@ const CAVEATS = {
     'io_setup io_getevents io_destroy':
       'a request completes at once, or when its sync ends; the queue has no limit, and no ring',
     listen: 'the queue has no limit',
-    'getsockopt setsockopt': 'some options have no effect; an unknown one is inconclusive',
+    'getsockopt setsockopt': 'some options have no effect; an unknown one is refused',
     recvmmsg: 'it waits only for its first message',
+  },
+  refused: {
+    splice: '`EINVAL`, as for files that do not support it',
+    'setxattr lsetxattr fsetxattr': '`EOPNOTSUPP`, as on a file system without attributes',
   },
   absent: { [ABSENT]: '`ENOSYS`, as in older kernels; runtimes fall back on other calls' },
 };

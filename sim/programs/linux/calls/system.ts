@@ -1,17 +1,23 @@
 /** What a program can ask about its machine, and the settings of a process. */
 import { basename } from 'node:path';
-import { E, ints, SECOND, USER, wordAt, words } from '../abi.ts';
+import { E, ints, SECOND, SIG, wordAt, words } from '../abi.ts';
 import { uptimeOf } from '../choices.ts';
-import { fail, notModelled } from '../errors.ts';
+import { fail, refuse } from '../errors.ts';
 import { MEMORY_KB } from '../files/made-up.ts';
 import { expectFlags } from '../files/open-file.ts';
 import { give, PROCESSORS, randomBytes, type Calls, type Thread } from '../kernel.ts';
 import { processOf } from './children.ts';
 
 const PR = {
+  SET_PDEATHSIG: 1,
+  GET_PDEATHSIG: 2,
+  GET_DUMPABLE: 3,
+  SET_DUMPABLE: 4,
   SET_NAME: 15,
   GET_NAME: 16,
   CAPBSET_READ: 23,
+  SET_NO_NEW_PRIVS: 38,
+  GET_NO_NEW_PRIVS: 39,
   SET_THP_DISABLE: 41,
   GET_THP_DISABLE: 42,
   SET_VMA: 0x5356_4d41,
@@ -46,21 +52,16 @@ function scheduled(thread: Thread, kind: number, id: number) {
   if (kind >>> 0 > PRIO_USER) fail(E.INVAL);
   return (kind | 0) === PRIO_PROCESS
     ? processOf(thread, id)
-    : notModelled('the priority of a group or a user');
+    : refuse('the priority of a group or a user', E.INVAL);
 }
 
 const isRealTime = (policy: number) =>
   POLICIES.includes(policy | 0)
     ? [SCHED_FIFO, SCHED_RR].includes(policy | 0)
-    : notModelled(`the scheduling policy ${policy | 0}`);
-const giveIds = (thread: Thread, a: number, b: number, c: number) =>
-  give(thread, a, ints(USER)) + give(thread, b, ints(USER)) + give(thread, c, ints(USER));
-const always = (result: number, names: readonly string[]): Calls =>
-  Object.fromEntries(names.map((name) => [name, () => result]));
+    : refuse(`the scheduling policy ${policy | 0}`, E.INVAL);
 
 export const systemCalls = {
-  ...always(USER, ['getuid', 'geteuid', 'getgid', 'getegid']),
-  ...always(0, ['getgroups', 'sched_getscheduler']),
+  sched_getscheduler: () => 0,
   /** A node has no capabilities. The header begins with the version, and the first has one set. */
   capget(thread, header, to) {
     const version = thread.process.memory.readInt(header);
@@ -68,8 +69,6 @@ export const systemCalls = {
       return give(thread, to, Buffer.alloc(version === CAPABILITY_VERSIONS[0] ? 12 : 24));
     return give(thread, header, ints(CAPABILITY_VERSIONS[2] as number), to === 0 ? 0 : E.INVAL);
   },
-  getresuid: giveIds,
-  getresgid: giveIds,
   set_robust_list: (_thread, _list, size) => (size === ROBUST_LIST_SIZE ? 0 : E.INVAL),
   /** One thread runs at a time, so there is nothing to order. */
   membarrier: ({ call }, command) => {
@@ -87,6 +86,7 @@ export const systemCalls = {
   sched_setaffinity: ({ process }, _pid, _size, set) =>
     (process.memory.readInt(set) & ALL_PROCESSORS) === 0 ? E.INVAL : 0,
   sched_getparam: (thread, _pid, to) => give(thread, to, ints(0)),
+  sched_setparam: ({ process }, _pid, from) => (process.memory.readInt(from) === 0 ? 0 : E.INVAL),
   sched_get_priority_min: (_thread, policy) => (isRealTime(policy) ? 1 : 0),
   sched_get_priority_max: (_thread, policy) => (isRealTime(policy) ? 99 : 0),
   /** Priorities do not change the order of threads: Linux promises none. */
@@ -116,24 +116,46 @@ export const systemCalls = {
     );
   },
   prctl(thread, option) {
-    const [{ memory, executable }, address] = [thread.process, thread.call[2] as number];
+    const { process } = thread;
+    const value = thread.call[2] as number;
     switch (option | 0) {
+      case PR.SET_PDEATHSIG:
+        if (value >>> 0 > SIG.LAST) return E.INVAL;
+        process.orphanSignal = value | 0;
+        return 0;
+      case PR.GET_PDEATHSIG:
+        return give(thread, value, ints(process.orphanSignal));
+      case PR.SET_DUMPABLE:
+        if (value !== 0 && value !== 1) return E.INVAL;
+        process.isDumpable = value === 1;
+        return 0;
+      case PR.GET_DUMPABLE:
+        return Number(process.isDumpable);
+      case PR.SET_NO_NEW_PRIVS:
+        if (value !== 1) return E.INVAL;
+        process.hasNoNewPrivileges = true;
+        return 0;
+      case PR.GET_NO_NEW_PRIVS:
+        return Number(process.hasNoNewPrivileges);
       case PR.SET_NAME:
-        thread.name = memory.readString(address);
+        thread.name = process.memory.readString(value);
         return 0;
       case PR.GET_NAME: {
-        const name = Buffer.from(thread.name || basename(executable)).subarray(0, NAME_SIZE - 1);
-        return give(thread, address, Buffer.concat([name], NAME_SIZE));
+        const name = Buffer.from(thread.name || basename(process.executable)).subarray(
+          0,
+          NAME_SIZE - 1,
+        );
+        return give(thread, value, Buffer.concat([name], NAME_SIZE));
       }
       case PR.CAPBSET_READ:
-        return address >>> 0 > LAST_CAPABILITY ? E.INVAL : 1;
+        return value >>> 0 > LAST_CAPABILITY ? E.INVAL : 1;
       // Linux can be built without huge pages and without names for mappings.
       case PR.SET_THP_DISABLE:
       case PR.GET_THP_DISABLE:
       case PR.SET_VMA:
         return E.INVAL;
       default:
-        return notModelled(`option ${option | 0} of the system call prctl`);
+        return refuse(`option ${option | 0} of the system call prctl`, E.INVAL);
     }
   },
 } satisfies Calls;

@@ -1,6 +1,6 @@
 /** Timers: those of `timerfd_create` are read, and the others send a signal. */
 import { E, ints, MICROSECOND, O, POLL, SECOND, SIG, words } from '../abi.ts';
-import { expectModelled, fail, notModelled } from '../errors.ts';
+import { fail, refuse, refuseFlags } from '../errors.ts';
 import { addDescriptor, BaseFile, expectFlags, fileOf } from '../files/open-file.ts';
 import { give, threadsOf } from '../kernel.ts';
 import type { Calls, Kernel, PendingSignal, Process, Thread, Timer } from '../kernel.ts';
@@ -20,7 +20,7 @@ abstract class Countdown implements Timer {
 
   constructor(kernel: Kernel, clock: number) {
     // Computing takes no virtual time.
-    if (isProcessorClock(clock)) notModelled('a timer of processor time');
+    if (isProcessorClock(clock)) refuse('a timer of processor time', E.INVAL);
     this.isWall = isWallClock(clock);
     kernel.timers = [...kernel.timers, this];
   }
@@ -45,7 +45,7 @@ abstract class Countdown implements Timer {
   }
   /** Takes the setting at `from`, and writes the former one to `old`. */
   set(thread: Thread, flags: number, from: number, old: number, unit = 1): number {
-    expectModelled('a timer', flags, TIMER_ABSTIME);
+    refuseFlags('a timer', flags, TIMER_ABSTIME);
     const period = readDuration(thread, from || fail(E.FAULT), unit);
     const value = readDuration(thread, from + 16, unit);
     const delay = (flags & TIMER_ABSTIME) === 0 ? value : timeUntil(thread, from + 16, this.isWall);
@@ -143,7 +143,7 @@ const timerOf = ({ kernel, process }: Thread, id: number) =>
 
 function alarmOf({ kernel, process }: Thread, which: number): SignalTimer {
   if (which >>> 0 > ITIMER_PROF) fail(E.INVAL);
-  if ((which | 0) !== ITIMER_REAL) notModelled('a timer of processor time');
+  if ((which | 0) !== ITIMER_REAL) refuse('a timer of processor time', E.INVAL);
   const known = timersOf(kernel, process).find(({ notice }) => notice.id === ALARM);
   return (
     known ??

@@ -3,10 +3,10 @@ import { disks, type Content, type Covered, type Inode } from '../../machine/ind
 import { E, O } from '../abi.ts';
 import { partThatFits } from '../choices.ts';
 import { fail } from '../errors.ts';
-import { finish, type Kernel, type Process, type Status, type Thread } from '../kernel.ts';
+import { finish, type Kernel, type Status, type Thread } from '../kernel.ts';
 import { checkLimit } from '../limits.ts';
 import { changeFile, collectStores } from './mappings.ts';
-import { BaseFile, releaseLocks } from './open-file.ts';
+import { BaseFile } from './open-file.ts';
 import { bytesOf, dropIfUnused, expectDisk, statusOf, steadyMs, wallMs } from './tree.ts';
 
 /** `O_DIRECT` transfers whole sectors. It bypasses the page cache, but not that of the drive. */
@@ -174,12 +174,11 @@ export class DiskFile extends BaseFile {
     return statusOf(kernel.disk, this.inode(kernel));
   }
   /** POSIX: a process loses its locks on a file when it closes any descriptor of that file. */
-  release(kernel: Kernel, { pid }: Process): void {
-    releaseLocks(kernel, ({ owner, inode }) => owner === pid && inode === this.number);
+  override get lockTarget(): number {
+    return this.number;
   }
   override close(kernel: Kernel): void {
     const { openInodes } = kernel;
-    releaseLocks(kernel, ({ owner }) => owner === this);
     const count = (openInodes.get(this.number) ?? 1) - 1;
     if (count > 0) openInodes.set(this.number, count);
     else openInodes.delete(this.number);

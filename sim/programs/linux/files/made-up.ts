@@ -30,6 +30,9 @@ export class Device extends BaseFile {
     super(flags);
     this.name = name;
   }
+  override get lockTarget(): string {
+    return this.name;
+  }
   override read({ kernel }: Thread, length: number): Uint8Array {
     const count = this.name === 'null' ? 0 : Math.min(length, MOST_DEVICE_BYTES);
     return this.name.endsWith('random') ? randomBytes(kernel, count) : Buffer.alloc(count);

@@ -16,6 +16,7 @@ export class BaseFile implements OpenFile {
   flags: number;
   users = 0;
   edges = 0;
+  permissions: number | undefined = undefined;
   readonly sleepers = new Set<Sleeper>();
 
   constructor(flags: number = O.RDWR) {
@@ -35,6 +36,9 @@ export class BaseFile implements OpenFile {
   }
   close(_kernel: Kernel): void {}
 
+  get lockTarget(): FileLock['inode'] {
+    return this;
+  }
   /** Whether it calls `notify` whenever it becomes ready. */
   get notifies(): boolean {
     return true;
@@ -96,7 +100,14 @@ export function closeDescriptor(kernel: Kernel, process: Process, descriptor: nu
   const file = descriptors.get(descriptor)?.file;
   if (file === undefined) return E.BADF;
   descriptors.delete(descriptor);
-  file.release?.(kernel, process);
-  if (--file.users === 0) file.close(kernel);
+  releaseLocks(kernel, ({ owner, inode }) => owner === process.pid && inode === file.lockTarget);
+  dropUser(kernel, file);
   return 0;
+}
+
+/** A descriptor or a message no longer refers to the file. */
+export function dropUser(kernel: Kernel, file: OpenFile): void {
+  if (--file.users > 0) return;
+  releaseLocks(kernel, ({ owner }) => owner === file);
+  file.close(kernel);
 }

@@ -35,7 +35,7 @@ export class Output extends BaseFile {
     return POLL.OUT;
   }
   override status(): Status {
-    return { mode: S.FIFO | 0o600 };
+    return { mode: S.FIFO | (this.permissions ?? 0o600) };
   }
   override close(kernel: Kernel): void {
     if (this.unfinished.length > 0) this.flush(kernel);

@@ -43,7 +43,7 @@ export class PipeReader extends BaseFile {
     return (this.size > 0 ? POLL.IN : 0) | (this.writer.isClosed ? POLL.HUP : 0);
   }
   override status(): Status {
-    return { mode: S.FIFO | 0o600 };
+    return { mode: S.FIFO | (this.permissions ?? 0o600) };
   }
   override close(kernel: Kernel): void {
     this.isClosed = true;
@@ -59,6 +59,9 @@ export class PipeWriter extends BaseFile {
     super(flags | O.WRONLY);
     this.reader = reader;
   }
+  override get lockTarget(): PipeReader {
+    return this.reader;
+  }
   override write({ kernel }: Thread, bytes: Buffer): number {
     if (this.reader.isClosed) return E.PIPE;
     const room = PIPE_CAPACITY - this.reader.size;
@@ -71,7 +74,7 @@ export class PipeWriter extends BaseFile {
     return (hasRoom ? POLL.OUT : 0) | (this.reader.isClosed ? POLL.ERR : 0);
   }
   override status(): Status {
-    return { mode: S.FIFO | 0o600 };
+    return { mode: S.FIFO | (this.permissions ?? 0o600) };
   }
   override close(kernel: Kernel): void {
     this.isClosed = true;

@@ -1,6 +1,6 @@
 /** A netlink socket, which lists the node's network interfaces, addresses and route. */
-import { ints, roundUp } from '../abi.ts';
-import { notModelled } from '../errors.ts';
+import { E, ints, roundUp } from '../abi.ts';
+import { refuse } from '../errors.ts';
 import type { Thread } from '../kernel.ts';
 import { interfacesOf } from './interfaces.ts';
 import { AF, Socket, type Message } from './socket.ts';
@@ -36,10 +36,9 @@ export class Netlink extends Socket {
   get peerName(): Buffer {
     return ints(AF.NETLINK, 0, 0);
   }
-  bind(_thread: Thread, address: Buffer): number {
-    return address.subarray(8).every((byte) => byte === 0)
-      ? 0
-      : notModelled('the events of netlink');
+  /** It may subscribe to events. None comes, because no interface or route ever changes. */
+  bind(): number {
+    return 0;
   }
   connect(): number {
     return 0;
@@ -51,7 +50,8 @@ export class Netlink extends Socket {
       padded.readUInt16LE(6),
       padded[HEADER_SIZE],
     ];
-    if (!REQUESTS.has(kind) || (flags & DUMP) === 0) notModelled(`request ${kind} of netlink`);
+    if (!REQUESTS.has(kind) || (flags & DUMP) === 0)
+      refuse(`request ${kind} of netlink`, E.OPNOTSUPP);
     const reply = (type: number, ...parts: Buffer[]) => {
       const body = Buffer.concat(parts);
       const header = ints(

@@ -1,6 +1,6 @@
 /** What all sockets share: options, a queue of received messages, and the two ends to shut. */
 import { E, MICROSECOND, O, POLL, S, SECOND, wordAt } from '../abi.ts';
-import { BaseFile } from '../files/open-file.ts';
+import { BaseFile, dropUser } from '../files/open-file.ts';
 import type { Kernel, OpenFile, Status, Thread } from '../kernel.ts';
 
 export const AF = { UNSPEC: 0, UNIX: 1, INET: 2, INET6: 10, NETLINK: 16 } as const;
@@ -14,19 +14,21 @@ export const NOTHING = Buffer.alloc(0);
 export const OPTION = {
   REUSEADDR: 1002, BROADCAST: 1006, KEEPALIVE: 1009, LINGER: 1013, REUSEPORT: 1015, RCVTIMEO: 1020,
   SNDTIMEO: 1021, KEEPIDLE: 6004, KEEPINTVL: 6005, KEEPCNT: 6006, USER_TIMEOUT: 6018,
-  V6ONLY: 41_026, SNDBUF: 1007,
+  V6ONLY: 41_026, SNDBUF: 1007, PKTINFO: 8, RECVPKTINFO: 41_049,
 } as const;
 
 export interface Message {
   readonly bytes: Buffer;
   /** The `sockaddr` of its sender once it is received, and of its receiver while it is sent. */
   readonly address?: Buffer | undefined;
+  /** Of a UDP datagram that is received: the IP address that it was sent to. */
+  readonly sentTo?: string;
   /** The files that it passes. Each counts as one of their `users`. */
   readonly rights?: readonly OpenFile[] | undefined;
 }
 
 export function dropRights(kernel: Kernel, rights: readonly OpenFile[] = []): void {
-  for (const file of rights) if (--file.users === 0) file.close(kernel);
+  for (const file of rights) dropUser(kernel, file);
 }
 
 export abstract class Socket extends BaseFile {
@@ -155,7 +157,7 @@ export abstract class Socket extends BaseFile {
     );
   }
   override status(): Status {
-    return { mode: S.SOCK | 0o777 };
+    return { mode: S.SOCK | (this.permissions ?? 0o777) };
   }
   override close(kernel: Kernel): void {
     for (const { rights } of this.queue.splice(0)) dropRights(kernel, rights);

@@ -2,7 +2,7 @@
 import type { NodeId } from '../../../engine/index.ts';
 import { tcp, type Segment, type Syn } from '../../machine/index.ts';
 import { E, POLL } from '../abi.ts';
-import { notModelled } from '../errors.ts';
+import { refuse } from '../errors.ts';
 import type { Kernel, Thread } from '../kernel.ts';
 import { InetSocket, type Endpoint } from './inet.ts';
 import { dial, Link, type LinkEnd } from './link.ts';
@@ -34,7 +34,7 @@ export class TcpSocket extends InetSocket implements LinkEnd {
     // The model has no acknowledgements but those of flow control.
     return link === null || link.peer === network.id || link.room === tcp.WINDOW
       ? 0
-      : notModelled('ioctl with SIOCOUTQ while bytes may be on their way to another node');
+      : refuse('ioctl with SIOCOUTQ while bytes may be on their way to another node', E.NOTTY);
   }
 
   override listen(): number {

@@ -64,13 +64,17 @@ export class UdpSocket extends InetSocket {
     return bytes.length;
   }
   /** A connected socket receives only from its peer. A full one drops the datagram. */
-  arrive(host: string, { from: port, data }: Datagram): void {
+  arrive(host: string, { from: port, data, to }: Datagram): void {
     const { remote } = this;
     const isPeer =
       host === remote?.host || (host === '127.0.0.1' && remote?.host.startsWith('127.'));
     if (remote !== null && (remote.port !== port || !isPeer)) return;
     if (this.size >= this.option(SO_RCVBUF, BUFFER_SIZE)) return;
-    const message = { bytes: Buffer.from(data, 'latin1'), address: this.encode({ host, port }) };
+    const message = {
+      bytes: Buffer.from(data, 'latin1'),
+      address: this.encode({ host, port }),
+      sentTo: to ?? tcp.ownAddress(this.network),
+    };
     this.push(this.network.kernel, message);
   }
   override shutdown(kernel: Kernel, read: boolean, write: boolean): number {

@@ -68,7 +68,7 @@ export class UnixSocket extends Socket {
       : locate(kernel, pathFrom(thread, AT.FDCWD, name), AT.NOFOLLOW);
     if (place === null ? bound.has(name) : place.inode !== null) return E.ADDRINUSE;
     if (this.key !== null) return E.INVAL;
-    const mode = S.SOCK | (0o777 & ~process.umask);
+    const mode = this.status().mode & ~process.umask;
     this.key = place === null ? name : `inode ${create(kernel, place, 'file', { mode })}`;
     const text = place === null ? Buffer.from(name, 'latin1') : encodeText(`${name}\0`);
     this.name = Buffer.concat([UNNAMED, text]);
