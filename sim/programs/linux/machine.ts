@@ -259,7 +259,8 @@ export class Machine {
 
   private exit(status: number): void {
     const { options, fatalStack, refusals, calls } = this.kernel;
-    if (status !== 0) refusals.noteFailure(calls, this.stderr.recent);
+    const end = endOf(status, this.stderr.recent, fatalStack);
+    if (end.error !== undefined) refusals.noteFailure(calls, end.error);
     const known = status % 128 === 0 && this.program.explainExit?.(status >> 8, this.stderr.recent);
     if (known && 'code' in known) return this.end(known);
     if (known) {
@@ -267,7 +268,7 @@ export class Machine {
       return this.halt({ reason: 'not-started', message });
     }
     const missing = missingPartIn(status, this.stderr.recent);
-    if (missing === undefined) return this.end(endOf(status, this.stderr.recent, fatalStack));
+    if (missing === undefined) return this.end(end);
     const remedy =
       'A node inherits no variable, such as HOME or PYTHONPATH: install what is missing ' +
       'for the interpreter that it names, or set the variable in a script';

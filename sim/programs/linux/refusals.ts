@@ -24,9 +24,9 @@ export class Refusals {
     if (!HIDDEN.has(name)) this.absent.set(name, calls);
   }
 
-  /** Lists the absent calls that may be why the node has failed. `printed`: its last lines. */
-  noteFailure(calls: number, printed: readonly string[]): void {
-    const isNamed = printed.some((line) => NAMES_ENOSYS.test(line));
+  /** Lists the absent calls that may be why the node has failed. `error`: its last lines. */
+  noteFailure(calls: number, error: string): void {
+    const isNamed = NAMES_ENOSYS.test(error);
     for (const [name, madeAt] of this.absent) {
       if (isNamed || calls - madeAt <= CALLS_TO_GIVE_UP) this.add(`the system call ${name}`);
     }

@@ -61,7 +61,7 @@ describe.skipIf(isSkipped('refused calls', missingC))('a node that is refused ca
 
   test('still violates a rule of safety, with a list of them', async () => {
     writeFileSync(join(folder, 'rules.mjs'), 'export const always = { wrong: () => false };\n');
-    const { outcome, warnings, text } = await run('args: [runs]', 'rules: ./rules.mjs');
+    const { outcome, warnings, text } = await run('args: [runs]', 'always: ./rules.mjs');
     expect([outcome, warnings]).toMatchObject(['failed', [{ data: LISTED }]]);
     expect(text).toContain(CALLS[0]);
   });

@@ -1,5 +1,5 @@
 /** Unix sockets: pairs, and those with a path or an abstract name. They can pass descriptors. */
-import { AT, E, POLL, S } from '../abi.ts';
+import { AT, E, POLL } from '../abi.ts';
 import { fail } from '../errors.ts';
 import { pathFrom } from '../calls/paths.ts';
 import { create, find, locate } from '../files/tree.ts';
