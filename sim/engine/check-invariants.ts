@@ -81,8 +81,8 @@ function report(world: World, invariant: string, actor: number, finding: Finding
     node,
     ...finding,
   };
-  for (const { monitor } of world.watchers) {
-    violation = (monitor as Partial<Reviewer>).review?.(world, violation) ?? violation;
+  for (const one of world.config.invariants) {
+    violation = (one as Partial<Reviewer>).review?.(world, violation) ?? violation;
   }
   world.violation = violation;
 }

@@ -38,7 +38,7 @@ export interface Finding {
   readonly witness?: Plain;
 }
 
-/** A monitor that also sees each violation before it is recorded. It throws to withhold one. */
+/** An invariant that sees each violation before it is recorded. It throws to withhold one. */
 export interface Reviewer {
   review(world: WorldView, violation: Violation): Violation;
 }

@@ -11,6 +11,7 @@ import { refusalText } from './refusal-text.ts';
 import { excuseOf, exitsIn, noCrash } from './servers/exits.ts';
 
 const NOTHING_REFUSED = 'programs/nothing-refused';
+const TALLY_PREFIX = 'lacks call ';
 
 /**
  * No real Node.js lacks the API, so a program that catches the error takes a path that it would not
@@ -35,9 +36,16 @@ function failureOf(world: World, index: number, state: ProgramState): string | n
 
 /** A thread that has given up after an error looks like a node that makes no progress. */
 function isAboutProgress({ config }: World, id: string): boolean {
-  if ([comesBack.id, stopsInTime.id, OPERATIONS_END].includes(id)) return true;
+  if ([comesBack.id, stopsInTime.id, OPERATIONS_END, 'workload/nodes-answer'].includes(id))
+    return true;
   if (SERVICE_CHECKS.some((name) => id === `service/${name}`)) return true;
   return config.invariants.some((one) => one.id === id && isEventual(one));
+}
+
+function undecided(failure: string, calls: readonly string[]): NotSimulatedError {
+  const remedy = `If they are not the cause, add '${NOTHING_REFUSED}' to skip`;
+  const message = `${failure}\n${refusalText(calls)}. ${remedy}`;
+  return new NotSimulatedError(message, 'not-simulated', { calls });
 }
 
 class RefusedCalls implements Monitor {
@@ -55,41 +63,38 @@ class RefusedCalls implements Monitor {
       if (!this.calls.includes(call)) this.calls = [...this.calls, call];
     }
     const failure = failureOf(world, index, state);
-    if (failure !== null) throw this.undecided(`${node} ${failure}`);
+    if (failure !== null) throw undecided(`${node} ${failure}`, this.calls);
     return null;
   }
 
-  /** See `Reviewer` in the engine. */
-  review(world: World, violation: Violation): Violation {
-    if (this.calls.length === 0) return violation;
-    const { invariant, node, message, facts } = violation;
-    const state = programOn(world.nodes.find(({ id }) => id === node));
-    const isExit = invariant === noUncaughtError.id || invariant === noCrash.id;
-    const wasRefused = state?.life.lastTick.refusedCalls !== undefined;
-    if ((isExit && wasRefused) || isAboutProgress(world, invariant)) throw this.undecided(message);
-    return { ...violation, facts: [...facts, { text: refusalText(this.calls) }] };
-  }
-
   tallied(): string[] {
-    return this.calls.map((call) => `lacks call ${call}`);
+    return this.calls.map((call) => TALLY_PREFIX + call);
   }
 
   fork(): RefusedCalls {
     return Object.assign(new RefusedCalls(), this);
   }
+}
 
-  private undecided(failure: string): NotSimulatedError {
-    const { calls } = this;
-    const remedy = `If they are not the cause, add '${NOTHING_REFUSED}' to skip`;
-    const message = `${failure}\n${refusalText(calls)}. ${remedy}`;
-    return new NotSimulatedError(message, 'not-simulated', { calls });
-  }
+/** The engine calls it before it records any violation. */
+function review(world: World, violation: Violation): Violation {
+  const watcher = world.watchers.find(({ id }) => id === NOTHING_REFUSED);
+  const calls =
+    watcher?.monitor.tallied?.(world).map((key) => key.slice(TALLY_PREFIX.length)) ?? [];
+  if (calls.length === 0) return violation;
+  const { invariant, node, message, facts } = violation;
+  const state = programOn(world.nodes.find(({ id }) => id === node));
+  const isExit = invariant === noUncaughtError.id || invariant === noCrash.id;
+  const wasRefused = state?.life.lastTick.refusedCalls !== undefined;
+  if ((isExit && wasRefused) || isAboutProgress(world, invariant)) throw undecided(message, calls);
+  return { ...violation, facts: [...facts, { text: refusalText(calls) }] };
 }
 
 /** It is an invariant so that `skip` can turn it off. */
-export const nothingRefused: Invariant = {
+export const nothingRefused: Invariant & { review: typeof review } = {
   id: NOTHING_REFUSED,
   title: 'no program calls an API that is not simulated and hides the error',
   source: 'the limits of the simulation',
   create: () => new RefusedCalls(),
+  review,
 };
