@@ -202,27 +202,22 @@ function laterStrategies(
   { mayServeStale = false, leansOnClocks, toleratesLies = false, mayLie, hasClients }: AboutWorld,
   outlivesLiars: boolean,
 ): Portfolio['arms'] {
+  // Without clients, as in a paper's model, independent runs soon repeat each other.
+  const turnsWithoutClients = mayLie ? 500 : 270;
   return [
     { arm: restarts, weight: 300 },
     ...(mayServeStale ? [{ arm: takeover, weight: leansOnClocks ? 1500 : 80 }] : []),
     // Its quorums share several nodes, which chance seldom makes fail together.
     ...(toleratesLies && !mayLie ? [{ arm: attack, weight: 300 }] : []),
     ...(outlivesLiars ? [{ arm: phasesLiveness, weight: 100 }] : []),
-    // Without clients, as in a paper's model, independent runs soon repeat each other.
-    ...(hasClients === true ? [] : [{ arm: turns, weight: mayLie ? 400 : 200 }]),
+    { arm: turns, weight: hasClients === true ? 50 : turnsWithoutClients },
   ];
 }
 
-/**
- * `quorums` gets the runs of three strategies that were never the first to find a protocol's bug,
- * and `seeded-turns` those of `follow`.
- */
+/** `quorums` gets the runs of three strategies that were never the first to find a bug. */
 const forProtocols = defaultPortfolio.arms
   .filter(({ arm }) => ![swarmWalks, pct, pos].includes(arm))
-  .map(({ arm, weight }) => ({
-    arm: arm === follow ? seededTurns : arm,
-    weight: arm === quorums ? 129 : weight,
-  }));
+  .map(({ arm, weight }) => ({ arm, weight: arm === quorums ? 129 : weight }));
 
 const wholeRuns = { arm: timelines, weight: 230, takes: (seed: number) => seed % 4 === 0 };
 

@@ -32,7 +32,7 @@ test('a Raft that votes twice fails with two leaders, and its trace replays', as
   save(ownRaft);
   save(ownCluster);
   const said = await project.run(runTests, 1);
-  expect(said).toContain('4 failed | 1 passed');
+  expect(said).toContain('2 failed | 3 passed');
   expect(report.match(/becomes leader of term 1/g)).toHaveLength(2);
   for (const part of report.split('…\n')) expect(said).toContain(part);
   expect(said).toContain(replay);
