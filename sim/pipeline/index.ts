@@ -38,6 +38,8 @@ export {
   save,
   stemOf,
   throwWithTrace,
+  artifactsOf,
+  shrunkArtifacts,
   writeArtifacts,
   writeSaved,
   type Place,

@@ -1,4 +1,4 @@
-/** Saves a failed run: its trace, its scenario and its HTML report. */
+/** Saves a failed run: its trace, its scenario, its reports and its logs. */
 import { basename, dirname, join } from 'node:path';
 import { EndlessError, FINAL_CHECK, type Violation } from '../engine/index.ts';
 import { familyOf, type TimedFault } from '../faults/index.ts';
@@ -16,15 +16,19 @@ import { movedText } from '../load/registry/index.ts';
 import {
   rareNeeds,
   replayStory,
+  saveWriteUp,
+  shrinkText,
   writeHtmlReport,
+  writeUp,
+  type WriteUp,
   type ArtifactPaths,
   type Reported,
   type Told,
 } from '../report/index.ts';
 import { mayViolate, type Subject } from '../load/run/index.ts';
-import { nodeKindOf, type Catalogue } from '../scenario/index.ts';
+import { nodeKindOf } from '../scenario/index.ts';
 import { runsOfErrors, type Found } from '../search/index.ts';
-import type { StoryData } from '../report/story/index.ts';
+import { withoutAppendix, type FullStory } from '../report/story/index.ts';
 import { joinParts, runScenario, withStory } from '../trace/index.ts';
 import { withoutDrawnFaults } from './fault-model.ts';
 import { firstWrongStep, warningsIn } from './follow-through.ts';
@@ -35,9 +39,8 @@ import type { Target } from './target.ts';
 import { tunedOptionsIn } from './tuning.ts';
 
 interface Artifacts extends Pick<Recording, 'text' | 'hasSchedule' | 'bytes'> {
-  /** The story for trace and report, or null for none. If absent, a replay computes it. */
-  readonly storyData?: StoryData | null;
-  readonly catalogue?: Catalogue;
+  readonly storyData: FullStory | null;
+  readonly writeUp: WriteUp | null;
 }
 
 export interface Place {
@@ -68,13 +71,13 @@ export function checkPlace(place: Place, input: string): void {
  * If writing fails, prints a note and returns null, so that the failure is still reported.
  */
 export function writeArtifacts(
-  { text, hasSchedule, bytes, storyData, catalogue }: Artifacts,
+  { text, hasSchedule, bytes, storyData, writeUp: texts }: Artifacts,
   place: Place,
   style: Style,
 ): ArtifactPaths | null {
   const { trace, scenario: beside } = artifactPaths(place);
   const scenario = hasSchedule ? beside : null;
-  const story = storyData === undefined ? replayStory(bytes, catalogue) : storyData;
+  const story = storyData && withoutAppendix(storyData);
   try {
     if (scenario !== null) writeWhole(scenario, movedText(text, '.', dirname(scenario)));
     writeWhole(trace, withStory(bytes, maskedValue(story)));
@@ -83,7 +86,30 @@ export function writeArtifacts(
     style.io.note(`${error.message}\n`);
     return null;
   }
-  return { scenario, trace, page: writeHtmlReport(trace, story, style) };
+  const page = writeHtmlReport(trace, story, style);
+  return { scenario, trace, page, ...(texts && saveWriteUp(trace, texts, style)) };
+}
+
+/** What is saved of a run that was not shrunk. It replays the run for its story. */
+export function artifactsOf(kept: Recording, subject: Subject): Artifacts {
+  const storyData = replayStory(kept.bytes, subject.catalogue);
+  const { invariants } = subject.prepare(kept.trace.header.seed).world;
+  return { ...kept, storyData, writeUp: writeUp(kept.trace, storyData, { invariants }) };
+}
+
+/** What is saved of `run`, which is the failure's own run or the one that is told. */
+export function shrunkArtifacts(
+  saved: SavedFailure,
+  run: { readonly kept: Recording; readonly storyData: FullStory | null },
+): Artifacts {
+  const { kept, storyData } = run;
+  const { told: _, ...timed } = saved;
+  const { title, violation } = saved;
+  const remarks = {
+    invariants: title === null ? [] : [{ id: violation.invariant, title }],
+    ...(saved.shrunk && { shrinking: shrinkText(kept === saved.kept ? timed : saved) }),
+  };
+  return { ...kept, storyData, writeUp: writeUp(kept.trace, storyData, remarks) };
 }
 
 /** Where the files of a search go. */
@@ -163,7 +189,7 @@ function toldOf({ anyOrder }: ShrunkFailure): Pick<SavedFailure, 'told'> {
   return kept && storyData && violation ? { told: { violation, shrunk, kept, storyData } } : {};
 }
 
-/** Writes the trace, scenario and HTML report. The `expect` of `expecting` applies. */
+/** Writes the files of a failure. The `expect` of `expecting` applies. */
 export function save(
   shortest: ShrunkFailure,
   expecting: Subject,
@@ -176,16 +202,16 @@ export function save(
 
 /** Writes the files of a failure, and beside them those of the run that is told. */
 export function writeSaved(
-  { kept, storyData, told, shrunk, violation }: SavedFailure,
-  { scenario, catalogue }: Subject,
+  saved: SavedFailure,
+  { scenario }: Subject,
   place: Place,
   style: Style,
 ): ArtifactPaths | null {
-  const paths =
-    kept && writeArtifacts({ ...kept, catalogue, ...(storyData && { storyData }) }, place, style);
+  const { kept, storyData, told, shrunk, violation } = saved;
+  const paths = kept && writeArtifacts(shrunkArtifacts(saved, { kept, storyData }), place, style);
   if (paths === null) return null;
   const beside = { name: '', out: `${stemOf(place)}.told.msgpack` };
-  const short = told && writeArtifacts({ ...told.kept, storyData: told.storyData }, beside, style);
+  const short = told && writeArtifacts(shrunkArtifacts(saved, told), beside, style);
   const unfinished =
     short && !told.shrunk.isMinimal ? short.trace : shrunk?.isMinimal === false && paths.trace;
   // Only the test can evaluate a rule that could not be copied.
@@ -225,7 +251,7 @@ function saveLimit(error: unknown, target: Target, place: Place, style: Style): 
   } catch (again) {
     if (!(again instanceof EndlessError) || !hasBegun) return null;
   }
-  const kept = { text, hasSchedule: true, bytes: joinParts(parts), storyData: null };
+  const kept = { text, hasSchedule: true, bytes: joinParts(parts), storyData: null, writeUp: null };
   return writeArtifacts(kept, place, style)?.trace ?? null;
 }
 

@@ -51,7 +51,7 @@ export function failureText(
     const event = index === undefined ? undefined : events[index];
     if (event !== undefined) marks.set(event.index, `fact ${i + 1}`);
     const when = event === undefined ? '' : `  (event ${event.index}, ${ms(event.at)})`;
-    return `    ${i + 1}  ${foldNames(text)}${when}`;
+    return `    ${i + 1}  ${printable(foldNames(text))}${when}`;
   });
   if (violation.facts.length > SHOWN) facts.push(`    … ${violation.facts.length - SHOWN} more`);
   const shown = isWhole ? chain : abridged.shown;
@@ -59,7 +59,7 @@ export function failureText(
   const room = io.out.isTty ? Math.max(40, io.out.columns - width - 24) : 200;
   const lines = shown.map((index) => {
     const event = events[index] as TraceEvent;
-    const label = shownLabel(event);
+    const label = printable(shownLabel(event));
     const text = label.length > room ? `${label.slice(0, room - 1)}…` : label;
     const mark = marks.get(index);
     const end = mark === undefined ? '' : paint.warn(`   ← ${mark}`);
@@ -103,7 +103,7 @@ function cycleLines(trace: Trace): string[] {
   if (cycle === null) return [];
   const { events, rounds, lastUs } = cycle;
   const head = `  Repeating cycle (${rounds} times; the last one took ${ms(lastUs)})`;
-  const shown = events.slice(0, SHOWN).map((event) => `    ${shownLabel(event)}`);
+  const shown = events.slice(0, SHOWN).map((event) => `    ${printable(shownLabel(event))}`);
   const left = events.length - shown.length;
   return ['', head, ...shown, ...(left > 0 ? [`    … ${left} more`] : [])];
 }

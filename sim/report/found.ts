@@ -3,10 +3,11 @@ import type { Violation } from '../engine/index.ts';
 import { list } from '../faults/index.ts';
 import { number, quoted, table, type Style } from '../support/io/index.ts';
 import type { Shrunk } from '../search/shrink/index.ts';
-import { foldNames, count, type StoryData } from './story/index.ts';
+import { foldNames, count, type FullStory } from './story/index.ts';
 import type { Trace } from '../trace/index.ts';
 import { earlyWarningText, firstWrongStepText, type WrongStep } from './early-warning.ts';
 import { failureText } from './failure.ts';
+import type { WriteUpPaths } from './markdown/files.ts';
 import { rareText, type RareNeed } from './rare.ts';
 import { formatStory, printable, storyJson, storyLines } from './story-text.ts';
 
@@ -46,7 +47,7 @@ export interface Reported {
   readonly rare: readonly RareNeed[];
   /** Null if no scenario reproduces the violation. */
   readonly kept: { readonly trace: Trace; readonly hasSchedule: boolean } | null;
-  readonly storyData: StoryData | null;
+  readonly storyData: FullStory | null;
   /** It also fails with fewer faults or a milder machine, but in more events than were found. */
   readonly hasLongerWithLess?: boolean;
   /** The run that the report tells, if it is not `kept`. */
@@ -58,10 +59,10 @@ export interface Told {
   readonly violation: Violation;
   readonly shrunk: Shrunk;
   readonly kept: { readonly trace: Trace; readonly hasSchedule: boolean };
-  readonly storyData: StoryData;
+  readonly storyData: FullStory;
 }
 
-export interface ArtifactPaths {
+export interface ArtifactPaths extends WriteUpPaths {
   /** Null if only the trace, and no scenario, reproduces the violation. */
   readonly scenario: string | null;
   readonly trace: string;
@@ -154,18 +155,27 @@ export function shrinkProgressText({ before, now, replays }: ShrinkProgress): st
 /** The paths of the saved files, and commands that are ready to copy. */
 export function keptText(paths: ArtifactPaths, { call }: Style): string {
   const { scenario, trace, told, unfinished } = paths;
-  const path = quoted(trace);
+  const shown = told ?? paths;
   const rows = [
     ['Trace', trace],
     ['Scenario', scenario],
-    ['HTML', (told ?? paths).page],
-    ['Replay', `${call} replay ${path}`],
-    ['Explain', `${call} explain ${quoted((told ?? paths).trace)}`],
-    ['Test', scenario && `${call} trace export --format vitest ${path}`],
+    ['HTML', shown.page],
+    ['Markdown', shown.markdown ?? null],
+    ['Logs', shown.log ?? null],
+    ['Replay', `${call} replay ${quoted(shown.trace)}`],
+    ['Explain', `${call} explain ${quoted(shown.trace)}`],
+    ['Test', scenario && `${call} trace export --format vitest ${quoted(trace)}`],
     ['Continue', unfinished === undefined ? null : `${call} shrink ${quoted(unfinished)}`],
   ] as const;
-  return table(rows.flatMap(([name, text]) => (text === null ? [] : [[name, text] as const])));
+  const files = table(
+    rows.flatMap(([name, text]) => (text === null ? [] : [[name, text] as const])),
+  );
+  return told === undefined ? files : `${files}  ${TWO_RUNS}\n`;
 }
+
+const TWO_RUNS =
+  'The story and the .told files are of one run. The other files are of a different run, ' +
+  'in which every event is on time.';
 
 /** Prefixes the rule's title, because a user's message may not name its rule. */
 function headline({ violation: { invariant, message }, title }: Reported): string {

@@ -3,6 +3,7 @@ import type { LogEvent } from '../engine/index.ts';
 import { number } from '../support/io/index.ts';
 import { readSource, type RareBehaviour } from '../scenario/index.ts';
 import type { Trace } from '../trace/index.ts';
+import { printable } from './story-text.ts';
 
 /** The first occurrence of one such behaviour in a failing run. JSON output has this form. */
 export type RareNeed = RareBehaviour & {
@@ -100,6 +101,6 @@ export function rareLines(needs: readonly RareNeed[]): string[] {
 /** `rareLines` for a terminal. */
 export function rareText(needs: readonly RareNeed[]): string {
   return rareLines(needs)
-    .map((line) => `  ${line}\n`)
+    .map((line) => `  ${printable(line)}\n`)
     .join('');
 }

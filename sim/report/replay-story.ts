@@ -11,7 +11,7 @@ import {
 } from '../scenario/index.ts';
 import { followSteps, readTrace, runScenario, stepOf } from '../trace/index.ts';
 import { openStore } from './viewer/index.ts';
-import { ProgramStory, Story, type StoryData, type StoryLine } from './story/index.ts';
+import { ProgramStory, Story, type FullStory, type StoryLine } from './story/index.ts';
 
 /** Replaying more events than this would noticeably delay the viewer. */
 const MOST_EVENTS = 100_000;
@@ -25,7 +25,7 @@ export function storyFor(scenario: Scenario): Story | ProgramStory {
 }
 
 /** Null if the trace is damaged or too long, or if its scenario now produces a different run. */
-export function replayStory(bytes: Uint8Array, catalogue: Catalogue = shipped): StoryData | null {
+export function replayStory(bytes: Uint8Array, catalogue: Catalogue = shipped): FullStory | null {
   const { store } = openStore(bytes);
   if (store === null || store.footer === null || store.count > MOST_EVENTS) return null;
   const { seed, scenario } = store.header;
@@ -49,7 +49,7 @@ export function replayStory(bytes: Uint8Array, catalogue: Catalogue = shipped): 
 }
 
 /** It is part of the first line, so that the page, `explain` and JSON say it too. */
-function withSlowNodes(story: StoryData): StoryData {
+function withSlowNodes(story: FullStory): FullStory {
   const noted = (line: StoryLine) => ({
     ...line,
     text: `${line.text}; in this run, nodes and messages may be slow`,

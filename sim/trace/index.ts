@@ -70,3 +70,4 @@ export {
 export { shivizEvents, traceShiviz } from './text/shiviz.ts';
 export { milliseconds, pathText, dropReasonText, fieldText, valueText } from './text/format.ts';
 export { storyLineSchema } from './format.ts';
+export { briefLog } from './brief-log.ts';

@@ -5,6 +5,7 @@ import { kindNames, type Completion, type EndReason } from '../engine/index.ts';
 import type { EventRecord, FaultAction, LogEvent, Observer } from '../engine/index.ts';
 import type { PendingEvent, SendRecord, Strategy } from '../engine/index.ts';
 import type { World, WorldView } from '../engine/index.ts';
+import { briefLog } from './brief-log.ts';
 import { timerText } from './digest.ts';
 import { watchDraws } from './draws.ts';
 import { formatVersion, textHash } from './format.ts';
@@ -140,7 +141,8 @@ export class Recorder implements Observer {
   }
 
   onLog(node: number, event: LogEvent): void {
-    (this.parts.logs ??= []).push({ node, event: own(event) as never });
+    const brief = briefLog(event);
+    if (brief !== null) (this.parts.logs ??= []).push({ node, event: own(brief) as never });
   }
 
   onFault(done: FaultAction): void {

@@ -53,7 +53,8 @@ test.skipIf(missing !== null)('a failure survives debugging', { timeout: 600_000
   const again = await schism('replay out/raft-1.msgpack --lenient --json');
   const { answer } = JSON.parse(again.out) as { answer: { outcome: string; trace: string } };
   expect([again.code, answer.outcome]).toEqual([1, 'still-fails']);
-  expect((await schism(`replay ${answer.trace} --prints`)).out).toContain('got {');
+  const printed = await schism('replay out/raft-1.msgpack --lenient --prints');
+  expect(printed).toMatchObject({ code: 1, out: saying('got {') });
 
   const dumped = await schism(`replay ${answer.trace} --json --core`);
   const { core } = JSON.parse(dumped.out) as { core: { file: string; executable: string } };

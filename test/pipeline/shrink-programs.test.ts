@@ -142,6 +142,7 @@ describe('a rule that is independent of time', () => {
       `Told in ${told.kept.trace.events.length} events, with slow nodes; each event is needed`,
     );
     expect(keptText(paths, style)).toMatch(/explain \S+told\.told\.msgpack/);
+    expect(keptText(paths, style)).toMatch(/replay \S+told\.told\.msgpack[^]*a different run/);
 
     const programs = { node: { ...pings.programs.node, env: { FIXED: '1' } } };
     const fixed = await open({ ...declared, programs, faults: [], machine: 'mild' });

@@ -1,4 +1,5 @@
 /** The statistics and the logs of a Maelstrom test as text. */
+import { printable } from '../../report/index.ts';
 import { actorName, EventKind, type Observer, type World } from '../../engine/index.ts';
 import { ms } from '../../faults/index.ts';
 import type { Outcomes, Quantiles, Statistics } from '../../programs/maelstrom/index.ts';
@@ -40,7 +41,7 @@ export function printLogs(prepared: Prepared, flags: MaelstromFlags, io: Io): vo
   let world: World | null = null;
   const { hosts = [] } = prepared.world;
   const name = (actor: number) => (world ? actorName(world, actor) : hosts[actor]);
-  const log = (text: string) => io.note(`${ms(world?.now ?? 0)} ${text}\n`);
+  const log = (text: string) => io.note(`${ms(world?.now ?? 0)} ${printable(text)}\n`);
   const logMessage = (verb: string, from: number, to: number, payload: unknown) => {
     const { line, command, response } = payload as Sent;
     const body = line ?? JSON.stringify(command ?? response?.value ?? payload);

@@ -1,6 +1,6 @@
 /** `schism replay`: replays a trace, strictly or leniently. */
 import type { Violation } from '../../engine/index.ts';
-import { rareNeeds, rareText } from '../../report/index.ts';
+import { printable, rareNeeds, rareText } from '../../report/index.ts';
 import { missingRules } from '../../load/run/index.ts';
 import { moduleNamedIn, type Prepared } from '../../scenario/index.ts';
 import { momentOf, whenText } from '../../trace/index.ts';
@@ -94,7 +94,7 @@ function strict(
     const host = divergence === null ? undefined : other?.host;
     io.print(`${JSON.stringify({ ...result, ...open, host, ...seen?.json })}\n`);
   } else if (divergence !== null) {
-    io.print(`${paint.bad(`${paint.no} diverged`)} ${divergedText(divergence)}\n`);
+    io.print(`${paint.bad(`${paint.no} diverged`)} ${printable(divergedText(divergence))}\n`);
     io.print(`seed ${seed} · the first ${count(events, 'event')} are the same\n`);
     if (other !== null) io.print(`since the trace was recorded:\n  ${other.lines.join('\n  ')}\n`);
     // A WebAssembly module cannot reach the real clock or real randomness.
@@ -111,7 +111,9 @@ function strict(
     io.print(`${sign} ${all}: times, messages, faults and ${states}\n`);
     if (violation !== null) io.print(`  ${violationText(violation, momentOf(trace, violation))}\n`);
     if (notAsked !== null) {
-      io.print(`  ${notAsked} was violated: ${trace.footer?.violation?.message}\n`);
+      io.print(
+        `  ${notAsked} was violated: ${printable(trace.footer?.violation?.message ?? '')}\n`,
+      );
       const why = missingRules(prepared.scenario)?.message;
       io.print(`  ${why ?? 'the scenario no longer has that rule'}\n`);
     }
@@ -138,5 +140,5 @@ function divergedText({ index, message }: Divergence): string {
 
 function violationText(violation: Violation, moment: Moment): string {
   const { invariant, message } = violation;
-  return `${invariant} violated ${whenText(violation, moment)}: ${message}`;
+  return `${invariant} violated ${whenText(violation, moment)}: ${printable(message)}`;
 }

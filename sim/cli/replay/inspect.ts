@@ -41,7 +41,9 @@ function placeIn(trace: Trace, { at: asked, lenient }: ReplayFlags) {
     );
   }
   if (lenient === true) {
-    throw new UsageError('--inspect: needs an exact replay; remove --lenient');
+    throw new UsageError(
+      '--inspect: needs an exact replay; run --lenient alone, and inspect the trace that it saves',
+    );
   }
   if (events.length === 0) {
     const remedy = trace.footer?.host === undefined ? '' : '; use --core for a Linux node';

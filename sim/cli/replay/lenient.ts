@@ -2,13 +2,16 @@
 import { basename, dirname } from 'node:path';
 import { missingRules, type Subject } from '../../load/run/index.ts';
 import { answerText, failureIn, knownIn, recheck, recordFailure } from '../../pipeline/index.ts';
-import { writeArtifacts, type Answer, type Regression } from '../../pipeline/index.ts';
-import { keptText, rareNeeds, rareText } from '../../report/index.ts';
+import { artifactsOf, openTrace, recordWholeRun, writeArtifacts } from '../../pipeline/index.ts';
+import type { Answer, Regression } from '../../pipeline/index.ts';
+import { keptText, printable, rareNeeds, rareText } from '../../report/index.ts';
 import { count } from '../../report/story/index.ts';
 import { followPrepared, momentOf, replayPrepared, whenText } from '../../trace/index.ts';
 import type { Trace } from '../../trace/index.ts';
-import { ExitCode, type Session } from '../terminal/index.ts';
+import { ExitCode, Interruption, type Session } from '../terminal/index.ts';
 import type { ReplayFlags } from './flags.ts';
+import type { Seen } from './inside.ts';
+import { asksToWatch, watched } from './watched.ts';
 
 export async function lenient(
   path: string,
@@ -31,12 +34,17 @@ export async function lenient(
   const needs = violation === null ? [] : rareNeeds(shown);
   const performed = followed.performed.length;
   const [inexact, skipped] = [followed.inexact.length, followed.skipped.length];
+  const isWatched = asksToWatch(flags) && asked?.outcome !== 'cut';
+  const failing =
+    asked?.violation && asked.path !== null ? { path: asked.path, trace: shown } : null;
+  const run = isWatched ? (failing ?? runAgain(path, subject, seed, session)) : null;
+  const seen = run && (await watch(run, flags, session));
   if (missing !== null) io.note(`inconclusive: ${missing}\n`);
   if (flags.json === true) {
     const result = { trace: path, outcome: 'followed', seed, events: performed, hash, violation };
     const answer = asked && { outcome: asked.outcome, runs: asked.runs, trace: asked.path };
     const counts = { performed, inexact, skipped };
-    io.print(`${JSON.stringify({ ...result, followed: counts, needs, answer })}\n`);
+    io.print(`${JSON.stringify({ ...result, followed: counts, needs, answer, ...seen?.json })}\n`);
   } else {
     io.print(`followed ${performed} of ${count(trace.events.length, 'event')}: `);
     io.print(`${skipped} skipped, ${inexact} with different content\n`);
@@ -46,13 +54,47 @@ export async function lenient(
       io.print(`${violation ? paint.bad(paint.no) : calm} ${asked?.text ?? plain}\n`);
     if (violation !== null) {
       const when = whenText(violation, asked ? momentOf(shown, violation) : 'event');
-      io.print(`  ${violation.invariant} violated ${when}: ${violation.message}\n`);
+      io.print(`  ${violation.invariant} violated ${when}: ${printable(violation.message)}\n`);
     }
     io.print(rareText(needs));
+    if (seen) io.print(seen.text);
     if (asked?.paths) io.print(`\n${keptText(asked.paths, session)}`);
   }
   if (violation !== null) return ExitCode.violated;
+  if (asked?.outcome === 'cut') return ExitCode.interrupted;
   return isOpen ? ExitCode.inconclusive : ExitCode.ok;
+}
+
+interface Run {
+  /** A core file is written beside it. */
+  readonly path: string;
+  readonly trace: Trace;
+}
+
+/** Without a failing run, the flags show what the changed code does in the saved scenario. */
+function runAgain(path: string, subject: Subject, seed: string, { io }: Session): Run | null {
+  const recording = recordWholeRun(subject, seed);
+  if (recording === null) return null;
+  io.note('no failing run was saved, so this shows a new run of the same scenario and seed\n');
+  return { path, trace: recording.trace };
+}
+
+async function watch(
+  { path, trace }: Run,
+  flags: ReplayFlags,
+  session: Session,
+): Promise<Seen | null> {
+  const prepared = (await openTrace(trace)).prepare(trace.header.seed);
+  return (await watched(path, trace, prepared, flags, session)).seen;
+}
+
+async function searchNear(known: Regression, { io }: Session): Promise<Answer> {
+  const interruption = new Interruption(io, 'finishing the current run');
+  try {
+    return await recheck(known, () => interruption.isOn);
+  } finally {
+    interruption.ignore();
+  }
 }
 
 /** A trace that still replays exactly is its own answer. Any other failure gets new files. */
@@ -62,13 +104,13 @@ async function ask(path: string, trace: Trace, known: Regression, session: Sessi
   const isSame = exact.divergence === null && exact.violation !== null && !trace.footer?.host;
   const answer: Answer = isSame
     ? { outcome: 'still-fails', failure: await failureIn(trace), runs: 1, work: exact.events }
-    : await recheck(known);
+    : await searchNear(known, session);
   const { failure } = answer;
   const kept = failure && !isSame ? recordFailure({ failure, shrunk: null }) : null;
   const name = `${basename(path, '.msgpack')}.again`;
-  const { catalogue } = known.subject;
   const paths =
-    kept && writeArtifacts({ ...kept, catalogue }, { name, out: `${dirname(path)}/` }, session);
+    kept &&
+    writeArtifacts(artifactsOf(kept, known.subject), { name, out: `${dirname(path)}/` }, session);
   return {
     ...answer,
     text: answerText(known, answer),

@@ -14,10 +14,11 @@ export interface Watched {
 
 const looksInside = ({ core, stacks }: ReplayFlags) => core !== undefined || stacks === true;
 
+export const asksToWatch = (flags: ReplayFlags): boolean =>
+  flags.prints === true || looksInside(flags);
+
 export function checkFlags({ header, footer }: Trace, flags: ReplayFlags): void {
-  const given = (['core', 'stacks', 'prints'] as const).find((name) => flags[name] !== undefined);
-  if (given !== undefined && flags.lenient === true)
-    throw new UsageError(`--${given}: needs an exact replay; remove --lenient`);
+  const given = (['core', 'stacks'] as const).find((name) => flags[name] !== undefined);
   if (flags.prints === true && flags.json === true)
     throw new UsageError('--prints: --json prints only the result; remove one of them');
   if (looksInside(flags) && footer?.host === undefined && header.protocol !== PROGRAMS)
@@ -43,7 +44,11 @@ export async function watched(
   const isBrief = hasLinux && flags.json !== true && !looksInside(flags);
   const prints = write !== null || isBrief ? new Prints(trace, write) : null;
   const all = [...observers, inside, prints].filter((one) => one !== null);
-  const report = replayPrepared(trace, prepared, all);
-  if (prints !== null) io.print(prints.ending());
+  let report: ReplayReport;
+  try {
+    report = replayPrepared(trace, prepared, all);
+  } finally {
+    if (prints !== null) io.print(prints.ending());
+  }
   return { report, seen: inside?.look(path, report.events) ?? null };
 }

@@ -17,7 +17,13 @@ import {
   writeWhole,
 } from '../terminal/index.ts';
 import type { Output, Session, UserProblem } from '../terminal/index.ts';
-import { junitText, writeHtmlReport, type TestCase } from '../../report/index.ts';
+import {
+  junitText,
+  saveWriteUp,
+  writeHtmlReport,
+  writeUp,
+  type TestCase,
+} from '../../report/index.ts';
 import { caseNotRun, caseOf } from './test-cases.ts';
 import { MOST_RUNS, runMany } from './many-seeds.ts';
 import {
@@ -76,7 +82,7 @@ export async function runCommand(
       const outcome = asked.conclude(isCut ? outOfTime(report) : report);
       cases.push(caseOf(outcome));
       printResult(outcome, flags, session);
-      if (flags.html && outcome.run.violation !== null) keepPage(outcome, session);
+      if (outcome.run.violation !== null) keepReports(outcome, flags, session);
       outcomes.push(outcome);
     }
   } catch (error) {
@@ -147,14 +153,19 @@ async function many(
   return VERDICT_CODES[verdict.outcome];
 }
 
-/**
- * Writes the HTML report beside the trace, unless the trace went to a pipe and cannot be read back.
- */
-function keepPage(outcome: RunReport, session: Session): void {
+/** Writes the reports beside the trace, unless the trace went to a pipe and cannot be read back. */
+function keepReports(outcome: RunReport, flags: RunFlags, session: Session): void {
   const { trace } = outcome.plan;
   if (trace === null || !isFile(trace.path)) return;
-  const page = writeHtmlReport(trace.path, outcome.storyData, session, needsIn(outcome));
+  const rare = needsIn(outcome);
+  const page = flags.html ? writeHtmlReport(trace.path, outcome.storyData, session, rare) : null;
   if (page !== null) session.io.note(`HTML report: ${page}\n`);
+  if (outcome.trace === null) return;
+  const { invariants } = outcome.prepared.world;
+  const texts = writeUp(outcome.trace, outcome.storyData, { invariants, rare });
+  const { markdown } = saveWriteUp(trace.path, texts, session);
+  // Scripts pass --no-html, and expect no note about reports then.
+  if (markdown !== undefined && flags.html) session.io.note(`Markdown report: ${markdown}\n`);
 }
 
 /** Opens all scenarios. If any is invalid, records that in the JUnit file and throws. */

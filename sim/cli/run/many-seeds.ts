@@ -41,7 +41,7 @@ import {
   recordWholeRun,
   Regressions,
 } from '../../pipeline/index.ts';
-import { checkPlace, placeOf, writeArtifacts } from '../../pipeline/index.ts';
+import { artifactsOf, checkPlace, placeOf, writeArtifacts } from '../../pipeline/index.ts';
 import { verdictOf, violatedBy, warningsText, withWrongStep } from '../../pipeline/index.ts';
 import type {
   SubjectSource,
@@ -183,9 +183,10 @@ export async function runMany(
     if (recording === null) return {};
     const { trace } = recording;
     regressions?.keep(trace, ran);
-    const artifacts = { ...recording, catalogue: ran.catalogue };
     const paths =
-      out === undefined ? null : writeArtifacts(artifacts, placeOf(file, seed, out), session);
+      out === undefined
+        ? null
+        : writeArtifacts(artifactsOf(recording, ran), placeOf(file, seed, out), session);
     const violation = (trace.footer?.violation ?? null) as Violation | null;
     const needs = hasMachine
       ? await confirmedNeeds(ran, violation, trace, () => interruption.isOn)

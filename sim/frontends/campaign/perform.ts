@@ -5,7 +5,8 @@ import { plainStyle } from '../../support/io/index.ts';
 import { describe, find, kindOf, lengthOf, search, shapeOf } from '../../pipeline/index.ts';
 import { violatedIn, type ShrunkFailure } from '../../pipeline/index.ts';
 import { nodeKindOf } from '../../scenario/index.ts';
-import { causeText } from '../../report/index.ts';
+import { shrunkArtifacts } from '../../pipeline/index.ts';
+import { causeText, withoutAppendix } from '../../report/index.ts';
 import { mayViolate, type Subject } from '../../load/run/index.ts';
 import type { Failure, Job, JobResult, BatchResult, Shrunk } from './records.ts';
 import { sampled } from './state-sample.ts';
@@ -38,6 +39,8 @@ export async function perform(job: Job, subject: Subject, onRun: () => void): Pr
   return shrunkRecord(shortest, subject);
 }
 
+const OTHER_RUN = '  The saved files are of a different run, in which every event is on time.\n';
+
 export function shrunkRecord(shortest: ShrunkFailure, subject: Subject): Shrunk {
   const saved = describe(shortest, subject);
   const { firstWrongStep } = violatedIn(saved);
@@ -58,8 +61,10 @@ export function shrunkRecord(shortest: ShrunkFailure, subject: Subject): Shrunk 
       text: kept.text,
       hasSchedule: kept.hasSchedule,
       trace: Buffer.from(kept.bytes).toString('base64'),
-      story: causeText({ ...saved, isExpected: false }, plainStyle()),
-      ...(storyData && { tale: storyData }),
+      story:
+        causeText({ ...saved, isExpected: false }, plainStyle()) + (saved.told ? OTHER_RUN : ''),
+      writeUp: shrunkArtifacts(saved, { kept, storyData }).writeUp,
+      ...(storyData && { tale: withoutAppendix(storyData) }),
     },
   };
 }

@@ -118,6 +118,7 @@ const kept = z.object({
   trace: text,
   /** The story and the causes, as text. */
   story: text,
+  writeUp: z.object({ markdown: text, log: text }).nullable().exactOptional(),
   tale: z
     .object({
       moments: z.array(moment).readonly(),

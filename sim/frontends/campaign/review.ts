@@ -9,7 +9,7 @@ import {
   type Verdict,
   type ViolationSummary,
 } from '../../pipeline/index.ts';
-import type { ArtifactPaths } from '../../report/index.ts';
+import { replayStory, writeUpPaths, type ArtifactPaths } from '../../report/index.ts';
 import { described, type Reason } from '../../load/run/index.ts';
 import { count } from '../../report/story/index.ts';
 import { withStory } from '../../trace/index.ts';
@@ -130,17 +130,14 @@ export class Review {
     return isOurs ? ExitCode.internal : VERDICT_CODES[outcome];
   }
 
-  /** Writes the trace, scenario and HTML report from the journal, replacing existing files. */
+  /** Writes the trace, scenario and reports from the journal, replacing existing files. */
   keep(finding: Finding): Reviewed {
     const { kept = null } = finding.shrunk ?? {};
     if (kept !== null) {
       const place = { name: finding.id, out: `${this.stemOf(finding)}.msgpack` };
       const bytes = Buffer.from(kept.trace, 'base64');
-      writeArtifacts(
-        { ...kept, bytes, ...(kept.tale && { storyData: kept.tale }) },
-        place,
-        this.style,
-      );
+      const { tale: storyData = replayStory(bytes), writeUp = null } = kept;
+      writeArtifacts({ ...kept, bytes, storyData, writeUp }, place, this.style);
     }
     return this.reviewed(finding);
   }
@@ -163,7 +160,13 @@ export class Review {
     // Only the file has the story.
     const journal = withStory(Buffer.from(kept.trace, 'base64'), null);
     if (Buffer.compare(withStory(readFileSync(trace), null), journal) !== 0) return null;
-    return { trace, scenario: kept.hasSchedule ? scenario : null, page };
+    const texts = Object.entries(writeUpPaths(trace)).filter(([, path]) => existsSync(path));
+    return {
+      trace,
+      scenario: kept.hasSchedule ? scenario : null,
+      page,
+      ...Object.fromEntries(texts),
+    };
   }
 
   private stemOf({ job, id }: Finding): string {

@@ -2,10 +2,16 @@
 import { existsSync, readFileSync } from 'node:fs';
 import * as fc from 'fast-check';
 import { maskSecrets, plainStyle, table } from '../../support/io/index.ts';
-import { firstWrongStep, stemOf, writeArtifacts, writeSaved } from '../../pipeline/index.ts';
+import {
+  artifactsOf,
+  firstWrongStep,
+  stemOf,
+  writeArtifacts,
+  writeSaved,
+} from '../../pipeline/index.ts';
 import type { Place, Recording } from '../../pipeline/index.ts';
 import { causeText, formatStory, keptText, rareNeeds, rareText } from '../../report/index.ts';
-import { firstWrongStepText, replayStory, shrinkText } from '../../report/index.ts';
+import { firstWrongStepText, shrinkText } from '../../report/index.ts';
 import { withStory } from '../../trace/index.ts';
 import { GeneratedScenario } from './generated.ts';
 import { InconclusiveError } from './evidence.ts';
@@ -106,8 +112,9 @@ function scenarioText(run: GeneratedScenario, place: (kept: Recording) => Place)
   if (kept === null) return { run: scenario, files: '' };
   const notes: string[] = [];
   const style = plainStyle(notes);
-  const storyData = replayStory(kept.bytes, run.subject.catalogue);
-  const paths = writeArtifacts({ ...kept, storyData }, place(kept), style);
+  const artifacts = artifactsOf(kept, run.subject);
+  const { storyData } = artifacts;
+  const paths = writeArtifacts(artifacts, place(kept), style);
   const story = storyData === null ? '' : `\n${formatStory(storyData, style)}`;
   const files = paths === null ? notes.join('') : keptText(paths, style);
   const step = firstWrongStep(kept.trace, run.subject, inquiryOf(run).written);

@@ -9,6 +9,7 @@ export type { ClientTools, Incarnation } from '../node/index.ts';
 export { coreOf, hostDifferences, isOnLinux, stacksOf } from '../linux/index.ts';
 export { fieldsReadBy } from './checks/rules.ts';
 export { describeOf, type Describe } from './describe.ts';
+export { launchesOf, type HostLaunch } from './launch.ts';
 export { differenceIn } from './difference.ts';
 export { programsEntry, type Cluster } from './entry.ts';
 export { always as alwaysInvariants } from './checks/rules.ts';

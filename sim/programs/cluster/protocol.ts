@@ -273,7 +273,7 @@ function take(state: ProgramState, input: Input, effects: Actions): void {
   const { acts, wakeAt, end, harsh, logs, fileCalls } = outputs;
   const { said: lines, shown, notes } = readReports(state, outputs, effects.self);
   const server = serverOf(life);
-  const said = server === undefined ? lines : readLog(state, server, lines);
+  const briefs = server === undefined ? lines : readLog(state, server, lines);
   if (state.reports !== undefined) advancePhase(state, outputs);
   for (const act of acts) {
     if (receiveLocal(state, act)) continue;
@@ -292,8 +292,11 @@ function take(state: ProgramState, input: Input, effects: Actions): void {
   if (fileCalls && isExposed) effects.madeFileCalls?.(fileCalls.made, fileCalls.failpoints);
   for (const one of harsh)
     effects.log({ event: 'machine', context: { host: effects.self, ...one } });
-  state.said = said;
-  for (const text of said) effects.log({ event: 'printed', context: { text } });
+  state.said = briefs === lines ? lines : briefs.filter((brief) => brief !== null);
+  for (const [i, text] of lines.entries()) {
+    const brief = briefs[i] ?? null;
+    effects.log({ event: 'printed', context: brief === text ? { text } : { text, brief } });
+  }
   for (const one of logs) effects.log(one);
   for (const note of notes) {
     const sync = note.input === null ? state.blocked.at(-1) : undefined;

@@ -8,10 +8,23 @@ import { projectOf } from '../linux/index.ts';
 /** Most of `env` is settings that a story must show, so a secret needs such a name and a length. */
 const SECRET_NAME = /(?:pass(?:word|wd|phrase)?|_pwd|secret|token|key|key_base|credentials?)$/i;
 const SHORTEST = 8;
+/** As a flag, `--key` mostly names an item of a store. */
+const SECRET_FLAG = /^(-[\w.-]*(?:pass(?:word|wd|phrase)?|secret|token))(?:=(.*))?$/is;
+
+/** The names and values in `--password=value` and `--password value`. */
+function secretFlags(args: readonly string[]): [name: string, value: string][] {
+  return args.flatMap((argument, i) => {
+    const [, name, value = args[i + 1] ?? ''] = SECRET_FLAG.exec(argument) ?? [];
+    return name === undefined || value.startsWith('-') ? [] : [[name, value]];
+  });
+}
 
 export async function rememberSecretsOf(programs: ProgramsConfig, folder: string): Promise<void> {
   const [hosts, configs] = [Object.keys(programs), Object.values(programs)];
-  const given = configs.flatMap(({ env }) => Object.entries(env));
+  const given = configs.flatMap(({ env, args, start }) => [
+    ...Object.entries({ ...start?.env, ...env }),
+    ...secretFlags([...(start?.args ?? []), ...args]),
+  ]);
   const named = given.filter(([name, { length }]) => SECRET_NAME.test(name) && length >= SHORTEST);
   rememberSecretsInTest(secretsAmong(named, hosts));
   const files = configs

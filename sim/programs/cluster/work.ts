@@ -13,5 +13,6 @@ const SQL = 20;
 export function workOfStep(life: Process, input: Input, { systemCalls, logs }: Outputs): number {
   const kind = input.kind === 'start' ? 'start' : 'step';
   const own = (life.hostFacts === undefined ? NODE : LINUX)[kind];
-  return own + SYSTEM_CALL[kind] * systemCalls + SQL * logs.length;
+  const sqlLogs = logs.reduce((sum, { event }) => sum + (event === 'machine' ? 0 : 1), 0);
+  return own + SYSTEM_CALL[kind] * systemCalls + SQL * sqlLogs;
 }

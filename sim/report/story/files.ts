@@ -1,4 +1,4 @@
-/** Story lines for a program's file writes and syncs, and for the data that a crash loses. */
+/** Story lines for a program's file writes and syncs. */
 import { bytesOf, filesOf, type Disk, type ProgramState } from '../../programs/cluster/index.ts';
 import { shortText } from '../../programs/wire/index.ts';
 
@@ -19,14 +19,13 @@ export class Files {
   private digest = 0;
 
   /** What has changed since the last call. */
-  changes({ life, losses }: ProgramState, isStart: boolean): string[] {
-    const lost = isStart ? losses : [];
+  changes({ life }: ProgramState, isStart: boolean): string[] {
     // The files that a new process finds on disk are not its own writes.
     if (isStart) this.writes(life.diskAtStart);
     const writes = this.isTooLarge ? [] : this.writes(life.written());
     // A simulated service's writes follow from its requests, which have their own lines.
     const own = life.isUserCode ? writes : [];
-    return [...lost.slice(0, MOST_CHANGES), ...own.slice(0, MOST_CHANGES)];
+    return own.slice(0, MOST_CHANGES);
   }
 
   private writes(disk: Disk): string[] {

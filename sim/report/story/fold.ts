@@ -16,7 +16,7 @@ const LONGEST = 300;
 export function patternsOf(lines: readonly Line[]): Map<Line, string> {
   // Finding lists is slow, and most lines are the same once their numbers are gone.
   const known = new Map<string, string>();
-  const patternOf = ({ nodes, tag = '', text }: Line) => {
+  const patternOf = ({ nodes, tag = '', text, hasWritten = false }: Line) => {
     const whole = text
       .replace(/ \(sent at [^)]*\)$/, '')
       .replaceAll(/[\da-f]{8}-[\da-f-]{27}|-?\b[a-z]*\d[\w.]*/gi, '#');
@@ -25,7 +25,7 @@ export function patternsOf(lines: readonly Line[]): Map<Line, string> {
     known.set(general, pattern);
     // The first byte of a binary message is usually its type.
     const type = / bytes? <(\w\w)/.exec(text)?.[1] ?? '';
-    return `${nodes[0]} ${tag}${type} ${pattern}`;
+    return `${nodes[0]} ${tag}${type} ${hasWritten} ${pattern}`;
   };
   return new Map(lines.map((line) => [line, patternOf(line)]));
 }

@@ -60,3 +60,9 @@ export const LARGE = 10;
 export function byName(a: string, b: string): number {
   return a.length - b.length || (a < b ? -1 : 1);
 }
+
+/** Node's `stripVTControlCharacters` would also remove the text between a colour and a bell. */
+export function withoutColours(text: string): string {
+  // oxlint-disable-next-line no-control-regex -- the escape character is what is looked for
+  return text.replaceAll(/\u001b\[[\d;?]*[a-z]/gi, '');
+}

@@ -2,6 +2,9 @@
 export { ProgramStory } from './program-story.ts';
 export { Story } from './story.ts';
 export type { StoryLine, StoryData } from '../../trace/index.ts';
-export { capital, count, some } from './format.ts';
+export { capital, count, some, withoutColours } from './format.ts';
 export { foldNames } from '../../support/values/index.ts';
 export { describesMessage, readableIn } from './readable.ts';
+export { withoutAppendix, type Appendix, type FullStory, type TranscriptLine } from './appendix.ts';
+export { Ends } from './ends.ts';
+export { groupBy } from './words.ts';

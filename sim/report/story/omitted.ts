@@ -20,18 +20,22 @@ const NAMES = {
 const kindOf = ({ kind, transaction, isUnreceived }: Line): keyof typeof NAMES =>
   isUnreceived === true ? 'unreceived' : transaction === undefined ? kind : 'statement';
 
-/** `… 21 other lines omitted: 12 messages and 9 file writes`. `lines`: all of the run. */
+/**
+ * `… 21 other lines omitted: 12 messages and 9 file writes`. `lines`: all of the run, except the
+ * `flooded` lines from the middle of very long logs.
+ */
 export function omittedText(
   omitted: readonly Line[],
   lines: readonly Line[],
   kept: ReadonlySet<Line>,
+  flooded: number,
 ): string {
   const groups: ReadonlyMap<string, Line[]> = groupBy(omitted, (line) => [kindOf(line)]);
   const parts = Object.entries(NAMES).flatMap(([kind, [one, many]]) => {
-    const { length } = groups.get(kind) ?? [];
+    const length = (groups.get(kind)?.length ?? 0) + (kind === 'log' ? flooded : 0);
     return length === 0 ? [] : [count(length, one, many)];
   });
-  const all = count(omitted.length, 'other line');
+  const all = count(omitted.length + flooded, 'other line');
   return `… ${all} omitted: ${list(parts)}${wholeText(lines, kept)}`;
 }
 

@@ -2,13 +2,14 @@
  * The story of a run of ordinary programs. It records a line for every message, log line, change
  * of state, file write, fault and exit; `select.ts` chooses those that explain a violation.
  */
-import { stripVTControlCharacters } from 'node:util';
 import type { AnyMessage, EventRecord, FaultAction, LogEvent } from '../../engine/index.ts';
 import { EventKind, type SendRecord, type Violation, type World } from '../../engine/index.ts';
 import { faultText, list, ms, verb } from '../../faults/index.ts';
-import { describeOf, programOn, programStates } from '../../programs/cluster/index.ts';
-import type { ProgramState } from '../../programs/cluster/index.ts';
-import type { RunObserver } from '../../trace/index.ts';
+import { describeOf, launchesOf, programOn, programStates } from '../../programs/cluster/index.ts';
+import type { HostLaunch, ProgramState } from '../../programs/cluster/index.ts';
+import type { Scenario } from '../../scenario/index.ts';
+import { briefLog, type RunObserver } from '../../trace/index.ts';
+import { transcriptOf, type Appendix, type FullStory } from './appendix.ts';
 import { Describer, Descriptions } from './describer.ts';
 import type { Connection } from './connection.ts';
 import { Files } from './files.ts';
@@ -16,6 +17,8 @@ import { settingsTexts } from './settings.ts';
 import { finalState, isHang, isRoutineEnd, stalls, startsAtOnce } from './final-state.ts';
 import { fold, joinBroadcasts } from './fold.ts';
 import { Held } from './held/index.ts';
+import { NodeLog } from './logs.ts';
+import { Losses } from './losses.ts';
 import { JsonMessages } from './messages.ts';
 import { omittedText } from './omitted.ts';
 import { endText, waitTexts } from './places.ts';
@@ -28,12 +31,11 @@ import { Sources } from './sources.ts';
 import { shownText, unchangedText, type View } from './state-changes.ts';
 import { Issuers } from './sql/issuers.ts';
 import { SqlLines } from './sql/lines.ts';
-import type { StoryData } from '../../trace/index.ts';
 import { tallyLines, type Tally } from './tally.ts';
 import { Timeline, type Line } from './timeline.ts';
 import { Traffic } from './traffic.ts';
-import { count } from './format.ts';
 import { namedBy } from './words.ts';
+import { markWrites } from './writes.ts';
 import { Teller } from './teller.ts';
 
 type Connections = ReadonlyMap<string, Connection>;
@@ -66,6 +68,10 @@ export class ProgramStory extends Teller implements RunObserver {
   private settings: string[] = [];
   private seen: Seen[] = [];
   private files: Files[] = [];
+  private logs: NodeLog[] = [];
+  /** For each node, those of each restart. */
+  private losses: Losses[][] = [];
+  private launches: HostLaunch[] = [];
   private readonly lastStates = new Map<number, { line: Line; before: View; now: View }>();
   /** By node: `db is Postgres 15.18`. */
   private readonly engines = new Map<number, string>();
@@ -73,15 +79,18 @@ export class ProgramStory extends Teller implements RunObserver {
   /** What the current event has done so far. Programs start before `begin` is called. */
   private fault: FaultAction | null = null;
   private readonly failedCalls: FaultAction[] = [];
-  private printed: { node: number; text: string }[] = [];
+  private printed: { node: number; text: string; brief: unknown }[] = [];
+  private readonly soughtFiles: { node: number; path: string }[] = [];
   private statements: { node: number; log: LogEvent }[] = [];
   private sends: SendRecord[] = [];
   private isStarting = false;
 
   private readonly hasSlowNodes: boolean;
+  private readonly configs: Scenario['programs'];
 
-  constructor({ slow_nodes }: { readonly slow_nodes?: boolean | undefined } = {}) {
+  constructor({ slow_nodes, programs }: Partial<Scenario> = {}) {
     super();
+    this.configs = programs;
     this.hasSlowNodes = slow_nodes === true;
   }
 
@@ -102,6 +111,9 @@ export class ProgramStory extends Teller implements RunObserver {
     this.settings = settingsTexts(world);
     this.seen = nodes.map(() => DOWN);
     this.files = nodes.map(() => new Files());
+    this.logs = nodes.map((_, node) => new NodeLog(this.timeline, node));
+    this.losses = nodes.map(() => []);
+    this.launches = launchesOf(world, this.configs ?? {});
     const first = nodeIds.filter((_, i) => startsAtOnce(programOn(nodes[i])));
     const names = first.length > 9 ? `${first.length} nodes` : list(first);
     this.timeline.add('process', [], `${names} ${verb(first.length, 'starts', 'start')}`);
@@ -113,9 +125,12 @@ export class ProgramStory extends Teller implements RunObserver {
     const { event, context } = log;
     if (/^sql(?:_wait|_result)?$/.test(event)) this.statements.push({ node, log });
     if (context?.['failed']) this.failedCalls.push(context['failed'] as FaultAction);
+    const path = context?.['soughtFile'];
+    if (typeof path === 'string') this.soughtFiles.push({ node, path });
     const text = context?.['text'];
     if (event !== 'printed' || typeof text !== 'string') return;
-    if (!this.descriptions.read(text)) this.printed.push({ node, text });
+    if (this.descriptions.read(text)) return;
+    this.printed.push({ node, text, brief: briefLog(log)?.context?.['text'] });
   }
   onSend(send: SendRecord): void {
     this.sends.push(send);
@@ -150,15 +165,21 @@ export class ProgramStory extends Teller implements RunObserver {
     this.fault = null;
   }
 
-  protected tell(): StoryData {
+  protected tell(): FullStory {
     const { world, timeline } = this;
     const { violation, nodeIds, now } = world;
     timeline.now = now;
     const connections = this.traffic.write(violation !== null && isHang(violation));
     this.sql.write(connections.values());
     if (violation?.invariant.startsWith('always/') === true) this.completeStates();
-    if (violation !== null) this.linkRequests(connections);
-    const lines = joinBroadcasts(timeline);
+    if (violation !== null) {
+      this.linkRequests(connections);
+      markWrites(connections.values(), this.programs);
+    }
+    for (const losses of this.losses.flat()) losses.write();
+    const flooded = this.logs.reduce((sum, log) => sum + log.finish(), 0);
+    // A history is checked later than the reply that violates it.
+    const lines = joinBroadcasts(timeline).filter(({ at }) => at <= (violation?.at ?? now));
     const details = [...this.describer.problems, ...this.engines.values(), ...this.settings];
     if (!this.hasSlowNodes) details.push(...stalls(world));
     const { kept, ending } =
@@ -179,8 +200,18 @@ export class ProgramStory extends Teller implements RunObserver {
       details.push(...ending);
     }
     const left = violation === null ? lines.filter((line) => !kept.has(line)) : omitted;
-    if (left.length > 0) details.push(omittedText(left, lines, kept));
-    return { moments, ending: { at: now, text: finalState(world), details }, nodeIds };
+    if (left.length + flooded > 0) details.push(omittedText(left, lines, kept, flooded));
+    const story = { moments, ending: { at: now, text: finalState(world), details }, nodeIds };
+    return { ...story, appendix: this.appendix() };
+  }
+
+  private appendix(): Appendix {
+    const { timeline, launches } = this;
+    const lines = [
+      ...timeline.sorted().filter(({ kind }) => kind !== 'log'),
+      ...this.logs.flatMap((log) => log.printed()),
+    ];
+    return { launches, transcript: transcriptOf(lines, timeline.names, this.programs) };
   }
 
   /** A rule compares fields, so each node's last state line also gets those that did not change. */
@@ -234,6 +265,7 @@ export class ProgramStory extends Teller implements RunObserver {
     const replaced = stopped.filter((node) => isRunning(this.seen[node]));
     for (const node of replaced) this.traffic.lose(node);
     for (const node of nodes) this.recordChanges(node, before[node] ?? DOWN);
+    for (const { node, path } of this.soughtFiles.splice(0)) this.losses[node]?.at(-1)?.seek(path);
     for (const send of this.sends.splice(0)) {
       if (this.messages.send(send)) continue;
       this.traffic.send(send, stopped.includes(send.from), this.fault?.kind === 'break');
@@ -247,20 +279,13 @@ export class ProgramStory extends Teller implements RunObserver {
     const name = timeline.name(node);
     const state = programOn(this.world.nodes[node]);
     const isStart = state !== null && state.life.id !== before.process;
+    if (isStart && state.losses.length > 0) {
+      this.losses[node]?.push(new Losses(timeline, node, state.losses));
+    }
     for (const change of state === null ? [] : (this.files[node]?.changes(state, isStart) ?? [])) {
       timeline.add('disk', [node], `${name} ${change}`);
     }
-    // An executable prints its own stack trace, which the report shows below the story.
-    const stack = state?.ended?.summary === undefined ? '' : `\n${state.ended.error}\n`;
-    for (const { text } of this.printed.filter((one) => one.node === node)) {
-      if (this.messages.repeats(text) || stack.includes(`\n${text}\n`)) continue;
-      const [first, ...rest] = stripVTControlCharacters(text)
-        .trim()
-        .split(/\s*\n\s*/);
-      const more = rest.length === 0 ? '' : ` (and ${count(rest.length, 'more line')})`;
-      if (first !== '') timeline.add('log', [node], `${name} logs: ${first}${more}`);
-    }
-    this.printed = this.printed.filter((one) => one.node !== node);
+    this.recordPrints(node, state?.ended ?? null);
     if (state === null) return;
     this.issuers.see(node, state, timeline.event);
     this.held.see(node, state);
@@ -278,6 +303,18 @@ export class ProgramStory extends Teller implements RunObserver {
     // State that a process recovers at startup must not be folded into a loop.
     if (isStart) line.tag = 'start';
     this.lastStates.set(node, { line, before: isStart ? {} : before.shown, now: state.shown });
+  }
+
+  private recordPrints(node: number, ended: ProgramState['ended']): void {
+    const log = this.logs[node] as NodeLog;
+    // An executable prints its own stack trace, which the report shows below the story.
+    const stack = ended?.summary === undefined ? '' : `\n${ended.error}\n`;
+    for (const { text, brief } of this.printed.filter((one) => one.node === node)) {
+      log.keep(text);
+      if (typeof brief !== 'string' || this.messages.repeats(brief)) continue;
+      if (!stack.includes(`\n${brief}\n`)) log.tell(brief);
+    }
+    this.printed = this.printed.filter((one) => one.node !== node);
   }
 
   private recordExit(node: number, before: Seen): void {

@@ -42,13 +42,19 @@ const MOST_MENTIONS = 10;
 /** A loop of at most this many rounds is work, not polling: all are shown if there is room. */
 const FEW_ROUNDS = 6;
 
+/** How many of the last losses, and of the last writes, come before reads and retries. */
+const LAST_LOSSES = 6;
+const LAST_WRITES = { hang: 8, other: 3 };
+
 const SCORE = {
   fault: 1000,
+  neededLoss: 195,
   finalState: 95,
   race: 92,
   /** In a shrunk run, inputs and changes of state come before file writes and log lines. */
   step: 91,
   recent: 90,
+  lastWrite: 84,
   trouble: 80,
   aroundFault: 78,
   lastProgress: 70,
@@ -84,6 +90,8 @@ export function selectLines(all: readonly Line[], question: Question, page = PAG
   const isFollowed = !isHang && followValues(lines, question, rate);
   if (lines.length <= PAGE) return new Set(lines);
   question.rateSources(rate);
+  const losses = lines.filter(({ isNeededLoss }) => isNeededLoss === true);
+  for (const loss of losses.slice(-LAST_LOSSES)) rate(loss, SCORE.neededLoss);
   if (knowsEveryChange) {
     for (const line of lines) if (line.kind === 'process') rate(line, SCORE.fault);
     for (const line of newsAmong(lines)) if (isInCausalPast(line)) rate(line, SCORE.news);
@@ -161,6 +169,11 @@ function rateByRules(
     else if (!isHang) rate(last, isTrouble ? SCORE.trouble : SCORE.lastOfLoop);
     else if (hasStopped(loop, lines.at(-1)?.at ?? 0)) rate(last, SCORE.lastProgress);
   }
+
+  // They made the state in which the run fails, however long ago that was.
+  const writes = isFollowed ? [] : lines.filter(({ hasWritten }) => hasWritten === true);
+  const lastWrites = varied(writes.toReversed(), LAST_WRITES[isHang ? 'hang' : 'other']);
+  lastWrites.forEach((line, age) => rate(line, SCORE.lastWrite - age / lastWrites.length));
 
   const states = lines.filter(({ kind }) => kind === 'state');
   for (const own of groupBy(states, ({ nodes }) => nodes).values()) {

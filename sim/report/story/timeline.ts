@@ -27,6 +27,10 @@ export interface Line {
   isSingle?: boolean;
   /** For a message to a database or another stand-in. */
   touch?: Access;
+  /** Its request has changed data, and was not rolled back. */
+  hasWritten?: boolean;
+  /** A crash has damaged or removed a file that the node looks for afterwards. */
+  isNeededLoss?: boolean;
   /** Distinguishes lines that differ only in a significant number, such as an HTTP status. */
   tag?: string;
   /** Something failed, was lost or came late. */
@@ -75,9 +79,14 @@ export class Timeline {
     return this.names[node] ?? `node ${node}`;
   }
 
+  /** A line that has its place in the order, but is not among `lines`. */
+  draft(kind: Line['kind'], nodes: readonly number[], text: string): Line {
+    return { at: this.now, order: ++this.orders, event: this.event, inputs: [], kind, nodes, text };
+  }
+
   add(kind: Line['kind'], nodes: readonly number[], text: string): Line {
-    const { now: at, event } = this;
-    const line: Line = { at, order: ++this.orders, event, inputs: [], kind, nodes, text };
+    const { event } = this;
+    const line = this.draft(kind, nodes, text);
     this.lines.push(line);
     if (nodes[0] !== undefined) this.latest[nodes[0]] = line.order;
     if (kind === 'state' && nodes[0] !== undefined) {

@@ -8,7 +8,7 @@ const ORDINARY = `true false null none localhost development production test pos
 /** The group is the password. */
 const IN_URL = /(?<=:\/\/[^\s/:@"'`]{0,200}:)([^\s/"'`]+)@/g;
 /** The files that a report names must stay usable. */
-const FILE = /(?<=^|\s)([\w./-]+\.(?:msgpack|html|yaml))(?=\s|$)/;
+const FILE = /(?<=^|\s)([\w./-]+\.(?:msgpack|html|yaml|md|log\.txt))(?=\s|$)/;
 /** The bytes of a message, in a program's `describe` line and in a story. */
 const HEX = /(hex\\*": ?\\*"|(?:bytes|[kM]B) <)([\da-f ]+)(…?)/gi;
 

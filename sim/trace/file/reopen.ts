@@ -36,7 +36,9 @@ export function withStory(bytes: Uint8Array, story: StoryData | null): Uint8Arra
   const last = framesOf(bytes).at(-1);
   if (last?.type !== FrameType.footer) return bytes;
   const { story: _, ...rest } = unpack(last.reread()) as TraceFooter;
-  const footer = traceEncoder().encode(story === null ? rest : { ...rest, story });
+  // A reader refuses further fields, such as the appendix of a story of programs.
+  const stored = story && { moments: story.moments, ending: story.ending, nodeIds: story.nodeIds };
+  const footer = traceEncoder().encode(stored === null ? rest : { ...rest, story: stored });
   return joinParts([bytes.subarray(0, last.start), frame(FrameType.footer, footer)]);
 }
 

@@ -106,7 +106,12 @@ test('a failure is told in a comment, and its trace is the artefact', async () =
   expect(body).toMatch(/2 of 3 scenarios did not pass[^]*Violation of raft[^]*missing key/);
   expect(body).toContain('\n    ``` @everyone <b>\n');
   const kept = readdirSync(join(project.folder, artefact), { recursive: true, encoding: 'utf8' });
-  expect(kept.toSorted()).toEqual(['2', join('2', 'a-b-1.html'), join('2', 'a-b-1.msgpack')]);
+  expect(kept.toSorted()).toEqual([
+    '2',
+    join('2', 'a-b-1.html'),
+    join('2', 'a-b-1.md'),
+    join('2', 'a-b-1.msgpack'),
+  ]);
   const [replay = ''] = /npx --no schism replay .*/.exec(body) ?? [];
   expect(await project.run(replay)).toContain('the same run');
 });

@@ -44,8 +44,12 @@ export function asInitialised(given: Disk): Disk {
   return disk;
 }
 
-/** Keeps the last lines, and returns those that reports show. */
-export function readLog(state: ServerLog, server: RunningServer, lines: readonly string[]) {
+/** Keeps the last lines, and returns what stories show of each line, or null. */
+export function readLog(
+  state: ServerLog,
+  server: RunningServer,
+  lines: readonly string[],
+): readonly (string | null)[] {
   if (lines.length === 0) return lines;
   state.firstLine ??= lines.find((line) => line.trim() !== '')?.slice(0, LONGEST_LINE);
   const last = lines.filter((line) => line.trim() !== '').slice(-LAST_LINES);
@@ -54,7 +58,7 @@ export function readLog(state: ServerLog, server: RunningServer, lines: readonly
   const { definition, node } = server;
   if (definition.logLine === undefined) return lines;
   try {
-    return lines.flatMap((line) => definition.logLine?.(line) ?? []);
+    return lines.map((line) => definition.logLine?.(line) ?? null);
   } catch (error) {
     throw new ModuleError(node.host, 'logLine', error);
   }

@@ -41,6 +41,7 @@ function openOnDisk(
   const has = (bits: number) => (flags & bits) === bits;
   const place = locate(kernel, path, has(O.NOFOLLOW) || has(O.CREAT | O.EXCL) ? AT.NOFOLLOW : 0);
   const { inode } = place;
+  if (!has(O.TRUNC)) disks.noteSought(kernel, place.path);
   if (inode === null) {
     if (!has(O.CREAT)) fail(E.NOENT);
     if (path.endsWith('/')) fail(E.ISDIR);

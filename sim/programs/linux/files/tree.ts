@@ -114,6 +114,7 @@ function realFolder(disk: Disk, path: string, folder: Inode): Inode {
 
 export function find(kernel: Kernel, path: string, flags = 0): Place & { readonly inode: Inode } {
   const place = locate(kernel, path, flags);
+  if (place.inode === null) disks.noteSought(kernel, place.path);
   return place.inode === null ? fail(E.NOENT) : (place as Place & { readonly inode: Inode });
 }
 

@@ -91,6 +91,8 @@ export interface Disk {
   freedBytes: number;
   /** When its machine last lost power, on the steady clock. */
   lostPowerAt?: number;
+  /** The paths that lost data or their file at that time. Only reports use them. */
+  lostPaths?: Readonly<Record<string, true>>;
   /** A hash of all operations so far. Reading changes inode numbers, so they are no part of it. */
   digest: number;
 }

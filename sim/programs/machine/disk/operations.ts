@@ -8,3 +8,4 @@ export { withLayout } from './layout.ts';
 export { changeNames } from './names.ts';
 export { bytesOccupied, reserve, roomAt, unreserve } from './space.ts';
 export { coveredBy, coveredByAll, makeDurable } from './sync.ts';
+export { noteSought } from './sought.ts';

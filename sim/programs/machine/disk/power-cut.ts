@@ -50,10 +50,12 @@ export function afterPowerCut(before: Disk, cut: PowerCut): Aftermath {
   const journaled = journaledChanges(disk, cut.now);
   if (cut.isExt4) commitNames(disk, [...journaled.keys()]);
   const rare = cut.isExt4 ? [] : [...journaled.values()];
+  const pathsBefore = pendingChanges(disk).length === 0 ? [] : pathsOf(disk);
   const lostNames = undoNames(disk).map(({ text }) => text);
   const emptied = emptyMemory(disk);
   const paths = pathsOf(disk);
   const losses: string[] = [];
+  const lostPaths = changedPaths(pathsBefore, paths);
   for (const [path, inode] of paths) {
     let outcome = files.get(inode.number);
     if (outcome === undefined) continue;
@@ -69,12 +71,24 @@ export function afterPowerCut(before: Disk, cut: PowerCut): Aftermath {
         : `the unsynced writes to ${path} reached the disk only in part (${loss})`,
     );
     if (loss !== null) losses.push(`has lost or damaged data in ${path} (${loss})${tail(outcome)}`);
+    if (loss !== null) lostPaths[path] = true;
     record(disk, `${path} ${loss}`);
   }
   // A story shows only the first few.
   if (lostNames.length > 0) losses.unshift(lostNamesText(lostNames));
   record(disk, `power cut ${lostNames.join()}`);
-  return { disk: rebuilt(disk, paths), losses: [...losses, ...emptied], rare };
+  return { disk: { ...rebuilt(disk, paths), lostPaths }, losses: [...losses, ...emptied], rare };
+}
+
+type Paths = ReturnType<typeof pathsOf>;
+
+/** The paths on the disk itself that now name another file, or none. */
+function changedPaths(before: Paths, after: Paths): Record<string, true> {
+  const numbers = new Map(after.map(([path, { number }]) => [path, number]));
+  const changed = before.filter(
+    ([path, { number, tmpfs }]) => !tmpfs && numbers.get(path) !== number,
+  );
+  return Object.fromEntries(changed.map(([path]) => [path, true]));
 }
 
 /** Empties each tmpfs. What the container has placed in one is mounted there, and stays. */

@@ -9,6 +9,7 @@ import {
   writtenBack,
 } from '../../../machine/disk/file-data.ts';
 import { roomAt } from '../../../machine/disk/space.ts';
+import { noteSought } from '../../../machine/disk/sought.ts';
 import { running } from '../../runtime.ts';
 import { SYNC_FLAGS, type Transfer } from './arguments.ts';
 import { deviceInode, devices, type Device } from './devices.ts';
@@ -57,6 +58,7 @@ export function open(path: string, flags: number, mode: number): number {
   const fail = (code: string) => fileError(code, 'open', path);
   const place = locate(path, 'open', !has(O_NOFOLLOW) && !has(O_CREAT | O_EXCL));
   const { inode } = place;
+  if (!has(O_TRUNC)) noteSought(running(), place.path);
   if (inode === null) {
     if (!has(O_CREAT)) throw fail('ENOENT');
     if (path.endsWith('/')) throw fail('EISDIR');

@@ -16,6 +16,7 @@ import {
   type Kind,
 } from '../../../machine/disk/disk.ts';
 import { changeNames } from '../../../machine/disk/names.ts';
+import { noteSought } from '../../../machine/disk/sought.ts';
 import { running } from '../../runtime.ts';
 import { fileError } from './errors.ts';
 import { packagedContent, packagedKind, packagedNames } from './packaged.ts';
@@ -85,14 +86,17 @@ export function childOf(directory: number, name: string): Inode | null {
 
 export function find(given: string, syscall: string, follow = true): Place & { inode: Inode } {
   const place = locate(given, syscall, follow);
-  if (place.inode === null) throw fileError('ENOENT', syscall, given);
-  return place as Place & { inode: Inode };
+  if (place.inode !== null) return place as Place & { inode: Inode };
+  noteSought(running(), place.path);
+  throw fileError('ENOENT', syscall, given);
 }
 
 /** Returns null if the path cannot be resolved. */
 export function lookUp(given: string, follow = true): Inode | null {
   try {
-    return locate(given, 'access', follow).inode;
+    const { inode, path } = locate(given, 'access', follow);
+    if (inode === null) noteSought(running(), path);
+    return inode;
   } catch (error) {
     if ('syscall' in Object(error)) return null;
     throw error;

@@ -1,0 +1,62 @@
+/** Writes the Markdown report and the log file of a failing run beside its trace. */
+import { readFileSync } from 'node:fs';
+import { isFile, quoted, UsageError, writeWhole, type Style } from '../../support/io/index.ts';
+import { codeBlock, codeSpan, paragraphs, section } from './text.ts';
+import type { WriteUp } from './write-up.ts';
+
+/** A trace named like one of the user's documents must not replace that. */
+const SIGNATURE = '<!-- A failure report, written by Schism. -->';
+const COMMANDS_ROOM = 4000;
+
+export interface WriteUpPaths {
+  readonly markdown?: string;
+  readonly log?: string;
+}
+
+export function writeUpPaths(trace: string): Required<WriteUpPaths> {
+  const stem = trace.replace(/\.msgpack$/, '');
+  return { markdown: `${stem}.md`, log: `${stem}.log.txt` };
+}
+
+/** Returns the paths of the files that it has written. */
+export function saveWriteUp(trace: string, texts: WriteUp, { io, call }: Style): WriteUpPaths {
+  const { markdown, log } = writeUpPaths(trace);
+  if (isFile(markdown) && !isReport(markdown)) {
+    io.note(`cannot write ${markdown}: it is not a report of Schism; name the trace differently\n`);
+    return {};
+  }
+  const hasLog = texts.log !== '';
+  const repeat = section(
+    'How to repeat it',
+    `This report describes the run in ${codeSpan(trace)}. ` +
+      'You need that file, the files that the scenario names, and the versions above.',
+    codeBlock(commandsText(`${call} replay ${quoted(trace)}`), COMMANDS_ROOM, 'sh'),
+    hasLog ? `${codeSpan(log)} has the log of each node, between the requests and faults.` : '',
+  );
+  try {
+    if (hasLog) writeWhole(log, texts.log);
+    writeWhole(markdown, `${paragraphs([texts.markdown, repeat, SIGNATURE])}\n`);
+  } catch (error) {
+    if (!(error instanceof UsageError)) throw error;
+    io.note(`${error.message}\n`);
+    return {};
+  }
+  return hasLog ? { markdown, log } : { markdown };
+}
+
+function isReport(path: string): boolean {
+  try {
+    return readFileSync(path, 'utf8').includes(SIGNATURE);
+  } catch {
+    return false;
+  }
+}
+
+function commandsText(replay: string): string {
+  return [
+    '# Repeat the run exactly. Add --prints for every event and log line.',
+    replay,
+    '# After a change of the code: is the failure still there?',
+    `${replay} --lenient`,
+  ].join('\n');
+}

@@ -1,0 +1,58 @@
+/** What programs print: whole for the log file, and briefly for the story. Both are bounded. */
+import { stripVTControlCharacters } from 'node:util';
+import { cut } from '../../programs/wire/index.ts';
+import { Ends } from './ends.ts';
+import { count } from './format.ts';
+import type { Line, Timeline } from './timeline.ts';
+
+/** The characters at each end of a node's log. A line also pays for its time and its node. */
+const LOG_ROOM = 2_000_000;
+const LINE_COST = 40;
+const LONGEST_PRINT = 20_000;
+/** The lines at each end of a node's log from which a story chooses. */
+const STORY_ROOM = 1000;
+const LONGEST_IN_STORY = 4000;
+
+/** The log of one node, across its restarts. */
+export class NodeLog {
+  private readonly timeline: Timeline;
+  private readonly node: number;
+  private readonly whole = new Ends<Line>(LOG_ROOM, ({ text }) => text.length + LINE_COST);
+  private readonly brief = new Ends<Line>(STORY_ROOM, () => 1);
+
+  constructor(timeline: Timeline, node: number) {
+    this.timeline = timeline;
+    this.node = node;
+  }
+
+  keep(text: string): void {
+    this.whole.add(this.timeline.draft('log', [this.node], cut(text, LONGEST_PRINT)));
+  }
+
+  tell(text: string): void {
+    const { timeline, node, brief } = this;
+    const [first = '', ...rest] = stripVTControlCharacters(cut(text, LONGEST_PRINT))
+      .split('\n')
+      .map((line) => line.trim())
+      .filter((line) => line !== '');
+    if (first === '') return;
+    const more = rest.length === 0 ? '' : ` (and ${count(rest.length, 'more line')})`;
+    const told = `${timeline.name(node)} logs: ${cut(first, LONGEST_IN_STORY)}${more}`;
+    const isEarly = brief.first.length < STORY_ROOM;
+    brief.add(isEarly ? timeline.add('log', [node], told) : timeline.draft('log', [node], told));
+  }
+
+  /** Adds the last lines of a long log to the timeline. Returns how many lines it leaves out. */
+  finish(): number {
+    this.timeline.lines.push(...this.brief.last);
+    return this.brief.omitted;
+  }
+
+  /** The lines as they were printed. */
+  printed(): Line[] {
+    const { first, last, omitted } = this.whole;
+    if (omitted === 0) return [...first, ...last];
+    const text = `… ${count(omitted, 'line')} omitted; replay --prints shows all`;
+    return [...first, { ...(last[0] as Line), text }, ...last];
+  }
+}
