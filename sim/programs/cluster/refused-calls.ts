@@ -31,6 +31,8 @@ function failureOf(world: World, index: number, state: ProgramState): string | n
   if (ended?.error === undefined || isStopping === true) return null;
   const exit = exitsIn(world).find(({ node }) => node === index);
   if (exit !== undefined && excuseOf(exit) !== null) return null;
+  // The start-up reports this itself, with the server's log.
+  if (exit !== undefined && state.phase === 'starting') return null;
   return ended.summary ?? `exited with code ${ended.code}: ${ended.error.split('\n')[0]}`;
 }
 
