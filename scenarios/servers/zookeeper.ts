@@ -18,7 +18,7 @@ export const server: Server = {
       '/data/myid': String(hosts.indexOf(host) + 1),
       '/data/zoo.cfg': [
         'dataDir=/data\nclientPort=2181\nadmin.enableServer=false\npreAllocSize=64',
-        'tickTime=500\ninitLimit=10\nsyncLimit=5',
+        'tickTime=500\ninitLimit=10\nsyncLimit=5\nsnapCount=50',
         ...hosts.map((one, i) => `server.${i + 1}=${one}:2888:3888`),
       ].join('\n'),
     },
