@@ -10,6 +10,7 @@ interface Listed {
 
 /** The `observe` of the protocol: every node is a server. */
 export const everyNode: RaftSource = {
+  isCurrent: true,
   read({ nodes, protocol }: WorldView, node: number) {
     const state = nodes[node]?.state ?? null;
     return state === null ? null : protocol.observe(state);
@@ -17,14 +18,14 @@ export const everyNode: RaftSource = {
 };
 
 /**
- * The five safety properties are checked by default if the code is known to be a Raft, and
- * otherwise if a scenario names them. Liveness must always be named, because its bound rests on
- * assumptions about timeouts and members.
+ * The five safety properties and their early warnings are checked by default if the code is known
+ * to be a Raft, and otherwise if a scenario names them. Liveness must always be named, because its
+ * bound rests on assumptions about timeouts and members.
  */
 export function anyRaft(isDefault: boolean, source = everyNode): Listed {
-  const five = observedProperties(source);
+  const safety = observedProperties(source);
   const liveness = observedLiveness(source);
   return isDefault
-    ? { invariants: five, unpromised: [liveness] }
-    : { invariants: [], unpromised: [...five, liveness] };
+    ? { invariants: safety, unpromised: [liveness] }
+    : { invariants: [], unpromised: [...safety, liveness] };
 }

@@ -5,7 +5,7 @@ type Fields = Readonly<Record<string, unknown>>;
 
 /** An observation with the extra fields that only Raft's invariants read. */
 export type ServerObservation = Observation &
-  Pick<RaftObservation, 'cluster' | 'electionTimeoutMs'>;
+  Pick<RaftObservation, 'cluster' | 'electionTimeoutMs'> & { readonly votedFor?: string };
 
 const RAFT_EXAMPLE =
   "{ role: 'leader', term: 2, commitIndex: 1, log: [{ term: 1, command: 'x=1' }] }";
@@ -61,6 +61,7 @@ function observationOf(state: RaftObservation): ServerObservation | string {
     at,
   };
   const role = state.role.toLowerCase();
+  const { votedFor, electorates } = state;
   return {
     role,
     epoch: term,
@@ -71,7 +72,20 @@ function observationOf(state: RaftObservation): ServerObservation | string {
     log,
     ...(cluster !== undefined && { cluster }),
     ...(electionTimeoutMs !== undefined && { electionTimeoutMs }),
+    ...(isVote(votedFor) && { votedFor: String(votedFor) }),
+    ...(isElectorates(electorates) && { electorates }),
   };
+}
+
+/** Any other value means no vote. It is no error, because users' rules may read this field too. */
+function isVote(value: unknown): value is string | number {
+  return isCount(value) || (typeof value === 'string' && value !== '');
+}
+
+function isElectorates(value: unknown): value is readonly (readonly string[])[] {
+  const isGroup = (group: unknown): boolean =>
+    Array.isArray(group) && group.every((name) => typeof name === 'string');
+  return Array.isArray(value) && value.every(isGroup);
 }
 
 const isFields = (value: unknown): value is Fields => typeof value === 'object' && value !== null;
@@ -92,6 +106,9 @@ function fieldProblems(shown: Fields): string[] {
   expect('lastApplied', lastApplied, isCount(lastApplied ?? 0), COUNT);
   expect('cluster', cluster, typeof (cluster ?? '') === 'string', 'a name');
   expect('electionTimeoutMs', timeout, typeof timeout === 'number' && timeout > 0, 'a number');
+  const electorates = shown['electorates'] ?? [];
+  const groups = "lists of host names, such as [['raft-1', 'raft-2', 'raft-3']]";
+  expect('electorates', electorates, isElectorates(electorates), groups);
   if (snapshot === undefined || snapshot === null) return problems;
   for (const field of ['lastIncludedIndex', 'lastIncludedTerm']) {
     const value = isFields(snapshot) ? snapshot[field] : undefined;

@@ -1,4 +1,4 @@
-/** The five properties for any implementation, checked on copies of what its servers observe. */
+/** Raft's invariants for any implementation, checked on copies of what its servers observe. */
 import { clone, mix, ModuleError } from '../../sim/engine/index.ts';
 import type {
   Finding,
@@ -6,6 +6,7 @@ import type {
   LogView,
   Monitor,
   TallyKey,
+  World,
   WorldView,
 } from '../../sim/engine/index.ts';
 import { Log } from '../../protocols/common/index.ts';
@@ -15,11 +16,15 @@ import { raftProperties } from './figure3.ts';
 import { commandOf, type ServerObservation } from './observation.ts';
 import { checkChange, hookNames, isSameData, NONE } from './server.ts';
 import type { Before, Checker, Entry, Implementation, Property, Server } from './server.ts';
+import type { StepRule } from './steps/rule.ts';
+import { stepRules, stepRulesAmong, StepWatch } from './steps/watch.ts';
 
 /** Where observations come from. */
 export interface RaftSource {
   /** Null if the node is down or is not a Raft server. */
   read(world: WorldView, node: number): ServerObservation | null;
+  /** `read` looks at the server's state itself, and not at what the server has last reported. */
+  readonly isCurrent?: boolean;
   /** The scenario does not name the invariants, so the code may not be a Raft. */
   readonly guess?: Guess;
 }
@@ -50,14 +55,16 @@ interface Copy extends Server, Readonly<Before> {
 export function observedProperties(source: RaftSource): Invariant[] {
   const together = (_world: WorldView, invariants: readonly Invariant[]): Monitor => {
     const chosen = invariants.flatMap(({ id }) => raftProperties.filter((one) => one.id === id));
-    return new Observed(source, chosen, [], new Map(), []);
+    return new Observed(source, chosen, stepRulesAmong(invariants), [], new Map(), []);
   };
-  return raftProperties.map(({ id, title, source: paper }) => {
+  return [...raftProperties, ...stepRules].map((rule) => {
+    const { id, title, source: paper } = rule;
     const invariant: Invariant = {
       id,
       title,
       source: paper,
       isIndependentOfTime: true,
+      ...('protects' in rule && { isEarlyWarning: true, isOnDemand: true }),
       create: (world) => together(world, [invariant]),
       together,
     };
@@ -68,6 +75,7 @@ export function observedProperties(source: RaftSource): Invariant[] {
 interface Cluster {
   readonly hooks: Hooks<Checker, (typeof hookNames)[number]>;
   readonly checkers: readonly Checker[];
+  readonly steps: StepWatch;
 }
 
 const implementation = (source: RaftSource): Implementation => ({
@@ -77,16 +85,19 @@ const implementation = (source: RaftSource): Implementation => ({
     const log = source.read(world, node)?.log ?? null;
     return log === null ? null : baseOf(log);
   },
-  describe(entry) {
-    const text = JSON.stringify((entry as Copied).command ?? null);
-    if (text === 'null') return `term ${entry.term}`;
-    return `term ${entry.term}, ${text.length > 100 ? `${text.slice(0, 100)}…` : text}`;
-  },
+  describe,
 });
+
+function describe(entry: Entry): string {
+  const text = JSON.stringify((entry as Copied).command ?? null);
+  if (text === 'null') return `term ${entry.term}`;
+  return `term ${entry.term}, ${text.length > 100 ? `${text.slice(0, 100)}…` : text}`;
+}
 
 class Observed implements Monitor {
   private readonly source: RaftSource;
   private readonly properties: readonly Property[];
+  private readonly rules: readonly StepRule[];
   private readonly copies: (Copy | undefined)[];
   private readonly clusters: Map<string, Cluster>;
   /** What has occurred in this run. Replaced, never mutated. */
@@ -96,24 +107,38 @@ class Observed implements Monitor {
   /** By node, its last term, also while it is down. */
   private terms: number[] = [];
   private hasLostTerm = false;
+  private heardAt: number[] = [];
 
   constructor(
     source: RaftSource,
     properties: readonly Property[],
+    rules: readonly StepRule[],
     copies: (Copy | undefined)[],
     clusters: Map<string, Cluster>,
     seen: readonly Property['needs'][],
   ) {
     this.source = source;
     this.properties = properties;
+    this.rules = rules;
     this.copies = copies;
     this.clusters = clusters;
     this.seen = seen;
   }
 
   get unjudged(): readonly string[] {
-    if (this.misfit !== null) return this.properties.map(({ id }) => id);
-    return this.properties.filter(({ needs }) => !this.seen.includes(needs)).map(({ id }) => id);
+    if (this.misfit !== null) return [...this.properties, ...this.rules].map(({ id }) => id);
+    const clusters = [...this.clusters.values()];
+    return [
+      ...this.properties.filter(({ needs }) => !this.seen.includes(needs)),
+      ...this.rules.filter((rule) => !clusters.some(({ steps }) => steps.hasJudged(rule))),
+    ].map(({ id }) => id);
+  }
+
+  /** A search aims faults at the steps that look wrong. */
+  get reached(): number {
+    let sum = 0;
+    for (const { steps } of this.clusters.values()) sum += steps.reached;
+    return sum;
   }
 
   tallied(): readonly TallyKey[] {
@@ -125,16 +150,23 @@ class Observed implements Monitor {
     const group = guess?.hasOtherChecks === true ? 'unreached' : 'lacks';
     const keys: TallyKey[] = open.map(({ id, needs }) => `${group} ${id} ${needs}` as const);
     if (this.properties.length === raftProperties.length) keys.push('coded raft');
+    const suspicions = [...this.clusters.values()].flatMap(({ steps }) =>
+      Object.keys(steps.suspicions),
+    );
+    for (const suspicion of new Set(suspicions)) keys.push(`lacks proof ${suspicion}`);
     return this.hasLostTerm ? [...keys, 'lacks raft term'] : keys;
   }
 
   afterEvent(world: WorldView, node: number): Finding | null {
-    const { guess } = this.source;
+    const { guess, isCurrent = false } = this.source;
     this.misfit ??= guess?.misfit(world, node) ?? null;
     if (this.misfit !== null) return null;
     const observation = this.source.read(world, node);
     // Other replicated logs have the same fields, with roles such as 'primary'.
     if (guess && this.clusters.size === 0 && !ROLES.has(observation?.role ?? '')) return null;
+    const { heardAt } = this;
+    const { sender } = world as World;
+    if (sender >= 0 && sender < world.nodes.length) heardAt[node] = world.eventIndex;
     const last = this.copies[node];
     if (observation === null) {
       this.copies[node] = undefined;
@@ -143,31 +175,41 @@ class Observed implements Monitor {
     const incarnation = world.nodes[node]?.incarnation ?? 0;
     const before = last?.incarnation === incarnation ? last : UNSEEN;
     if (observation === before.observation) return null;
-    const state = copyOf(observation, before, incarnation, nodeIdOf(world, node));
+    const name = nodeIdOf(world, node);
+    const state = copyOf(observation, before, incarnation, name);
     this.copies[node] = state;
     this.hasLostTerm ||= before === UNSEEN && state.currentTerm < (this.terms[node] ?? 0);
     this.terms[node] = state.currentTerm;
     if (state.leads !== NONE) this.note('leader');
     if (state.lastIndex > 0) this.note('entry');
     if (state.commitIndex > 0) this.note('commit');
-    const { hooks, checkers } = this.clusterNamed(observation.cluster ?? '', world);
-    return checkChange(hooks, checkers, { world, node, state, before }, state.leads);
+    const { hooks, checkers, steps } = this.clusterNamed(observation.cluster ?? '', world);
+    const harm = checkChange(hooks, checkers, { world, node, state, before }, state.leads);
+    if (harm !== null || this.rules.length === 0) return harm;
+    const report = { node, name, event: world.eventIndex, state, observation };
+    return steps.onReport(report, before !== UNSEEN, { isCurrent, heardAt, describe });
   }
 
   fork(): Monitor {
     const clusters = new Map<string, Cluster>();
-    for (const [name, { hooks, checkers }] of this.clusters) {
-      clusters.set(name, { hooks, checkers: checkers.map((checker) => checker.fork()) });
+    for (const [name, { hooks, checkers, steps }] of this.clusters) {
+      clusters.set(name, {
+        hooks,
+        checkers: checkers.map((checker) => checker.fork()),
+        steps: steps.fork(),
+      });
     }
     const copy = new Observed(
       this.source,
       this.properties,
+      this.rules,
       this.copies.slice(),
       clusters,
       this.seen,
     );
     copy.misfit = this.misfit;
     copy.terms = this.terms.slice();
+    copy.heardAt = this.heardAt.slice();
     copy.hasLostTerm = this.hasLostTerm;
     return copy;
   }
@@ -191,7 +233,8 @@ class Observed implements Monitor {
       },
     });
     const checkers = this.properties.map((property) => property.check(raft, world));
-    const cluster = { hooks: hooksOf(this.properties, checkers, hookNames), checkers };
+    const hooks = hooksOf(this.properties, checkers, hookNames);
+    const cluster = { hooks, checkers, steps: new StepWatch(this.rules) };
     this.clusters.set(name, cluster);
     return cluster;
   }

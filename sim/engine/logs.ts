@@ -22,6 +22,10 @@ export interface RaftObservation {
     readonly lastIncludedIndex: number;
     readonly lastIncludedTerm: number;
   } | null;
+  /** The name or number of the server that has its vote in `term`. Other values mean no vote. */
+  readonly votedFor?: unknown;
+  /** The voters by which it commits: one list of nodes, or two during joint consensus. */
+  readonly electorates?: readonly (readonly string[])[];
   /** Servers with different names here belong to separate clusters. */
   readonly cluster?: string;
   /** The longest election timeout, for `raft/liveness`. */

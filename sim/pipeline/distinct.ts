@@ -57,7 +57,10 @@ async function findNew(
   if (shortest === null) return { totals, failures: [] };
   const failures = [shortest];
   // An early warning is no further failure.
-  const target = { ...given, subject: pastWarnings(given.subject) ?? given.subject };
+  const target = {
+    ...given,
+    subject: pastWarnings(given.subject, 'coded raft' in totals.tally) ?? given.subject,
+  };
   // The invariants of a protocol imply each other, so further ones seldom show another bug.
   const isProtocol = nodeKindOf(target.subject).failsBy !== 'faults';
   const most = maxFailures ?? (isProtocol ? 1 : FAILURES_OF_PROGRAMS);

@@ -21,10 +21,22 @@ const CONTINUATIONS = 32;
 const FRESH = { runs: 1024, work: 150_000 };
 
 /** The ids of the early warnings: those of the protocol, and those that the scenario declares. */
-export function warningsIn({ catalogue, scenario }: Subject): readonly string[] {
+export function warningsIn(subject: Subject): readonly string[] {
+  const { catalogue, scenario } = subject;
   const entry = catalogue.protocols.get(scenario.protocol);
-  return [...(entry ? earlyWarningsOf(entry) : []), ...(scenario.early_warnings ?? [])];
+  const mayObserveRaft = entry?.unpromised?.some((one) => one.isEarlyWarning) === true;
+  return [
+    ...(entry ? earlyWarningsOf(entry) : []),
+    ...(mayObserveRaft ? onDemandWarningsIn(subject) : []),
+    ...(scenario.early_warnings ?? []),
+  ];
 }
+
+/** The early warnings that turn on when the code reports the state of a Raft. */
+export const onDemandWarningsIn = perSubject((subject): readonly string[] => {
+  const { invariants } = subject.prepare('1').world;
+  return invariants.filter((one) => one.isEarlyWarning && one.isOnDemand).map(({ id }) => id);
+});
 
 function checkedIn({ catalogue, scenario }: Pick<Subject, 'catalogue' | 'scenario'>) {
   const entry = catalogue.protocols.get(scenario.protocol);
@@ -58,7 +70,11 @@ export const goingPast = perSubject((subject, ids: readonly string[]): Subject |
 export function checkingOnly(subject: Subject, id: string): Subject | null {
   const others = checkedIn(subject).filter((other) => other !== id);
   if (!checkedIn(subject).includes(id)) return null;
-  return others.length === 0 ? subject : goingPast(subject, others);
+  if (others.length === 0) return subject;
+  const alone = goingPast(subject, others);
+  if (alone === null || !onDemandWarningsIn(subject).includes(id)) return alone;
+  // Unless it is named, such a warning is off together with the property that it protects.
+  return tryChanged(alone, setting({ invariants: [id] }));
 }
 
 /** A scenario that expects a violation, or names a warning, has said what it is looking for. */
@@ -70,8 +86,9 @@ const passableIn = perSubject((subject): readonly string[] => {
 });
 
 /** A subject whose runs go past its early warnings. Null if there is none to go past. */
-export function pastWarnings(subject: Subject): Subject | null {
-  const ids = passableIn(subject);
+export function pastWarnings(subject: Subject, mayBeRaft = true): Subject | null {
+  const unused = mayBeRaft ? [] : onDemandWarningsIn(subject);
+  const ids = passableIn(subject).filter((id) => !unused.includes(id));
   return ids.length === 0 ? null : goingPast(subject, ids);
 }
 
@@ -203,7 +220,7 @@ function continued(target: Target, first: Found, isWanted: IsWanted): Found | nu
 
 /** The first violation in a trace of an invariant that `written` checks and `ran` skips. */
 export function firstWrongStep(trace: Trace, ran: Subject, written: Subject): WrongStep | null {
-  const passed = checkedIn(written).filter((id) => ran.scenario.skip?.includes(id));
+  const passed = (ran.scenario.skip ?? []).filter((id) => !written.scenario.skip?.includes(id));
   if (passed.length === 0) return null;
   const { seed, scenario } = trace.header;
   // A shrunk schedule skips time, which would look like a lack of progress.
@@ -211,6 +228,7 @@ export function firstWrongStep(trace: Trace, ran: Subject, written: Subject): Wr
     .prepare(seed)
     .world.invariants.filter((one) => passed.includes(one.id) && !isEventual(one))
     .map(({ id }) => id);
+  if (invariants.length === 0) return null;
   const recorded = subjectOf(scenario.text, ran.file, ran.catalogue);
   const watching = tryChanged(recorded, [
     ...removing('expect', 'skip'),

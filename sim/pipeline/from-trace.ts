@@ -6,6 +6,7 @@ import { catalogue } from '../load/registry/index.ts';
 import { changed, openAsWritten, withFields, type Subject } from '../load/run/index.ts';
 import { drawnTimeline, faultOf, formatProblems, nodeKindOf, removing } from '../scenario/index.ts';
 import { stepOf, type Trace } from '../trace/index.ts';
+import { goingPast, onDemandWarningsIn } from './follow-through.ts';
 import { withRecordedDraws } from './earlier-draws.ts';
 import type { Failure } from './failure.ts';
 import { withoutDrawnFaults } from './fault-model.ts';
@@ -34,11 +35,20 @@ export async function failureIn(trace: Trace): Promise<Failure | null> {
   const { header, events } = trace;
   const violation = violationOf(trace);
   if (violation === null) return null;
-  const subject = await openTrace(trace);
+  const subject = pastUnrecorded(await openTrace(trace), trace);
   const atEnd = events.at(-1)?.violation === undefined;
   const steps = events.map(stepOf);
   const { seed } = header;
   return { seed, steps, violation, atEnd, ...withTimelineApart(subject, seed) };
+}
+
+/** The release that recorded a Raft's run may have lacked an early warning that it violates. */
+function pastUnrecorded(subject: Subject, { footer }: Trace): Subject {
+  const checked = footer?.verdicts.map(({ id }) => id) ?? [];
+  if (footer?.violation?.invariant.startsWith('raft/') !== true) return subject;
+  const warnings = onDemandWarningsIn(subject);
+  if (warnings.length === 0 || warnings.some((id) => checked.includes(id))) return subject;
+  return goingPast(subject, warnings) ?? subject;
 }
 
 export function violationOf({ events, footer }: Trace): Violation | null {

@@ -9,6 +9,7 @@ import {
   mayViolate,
   reason,
   refusalWarnings,
+  suspiciousSteps,
   warningsOf,
 } from '../load/run/index.ts';
 import {
@@ -72,7 +73,7 @@ export function verdictOf(evidence: Evidence): Verdict {
   // A violation ends a search, so what had not happened by then is no reason.
   const reasons = [...(evidence.reasons ?? []), ...(failures.length > 0 ? [] : untested(evidence))];
   const hasFinished = failures.length === 0 && !isMissing && !isInterrupted;
-  const ofRuns = scenario && hasFinished ? warningsOf(scenario, tally) : [];
+  const ofRuns = scenario && hasFinished ? warningsOf(scenario, tally) : suspiciousSteps(tally);
   const warnings: Reason[] = [];
   for (const warning of [...ofRuns, ...refusalWarnings(tally), ...(evidence.warnings ?? [])]) {
     if (isStrict && isGap(warning)) reasons.push(warning);

@@ -100,7 +100,11 @@ export function replayPrepared(
   observers: readonly RunObserver[] = [],
 ): ReplayReport {
   return replayTrace(trace, (strategy, observer) => {
-    const world = new World(recorded(prepared), strategy, everyone([observer, ...observers]));
+    const world = new World(
+      recorded(trace, prepared),
+      strategy,
+      everyone([observer, ...observers]),
+    );
     for (const one of observers) one.begin?.(world);
     return world;
   });
@@ -125,16 +129,23 @@ export function followPrepared(trace: Trace, prepared: Prepared): FollowedRun {
   const strategy = new ReplayStrategy(header.order);
   // A draw's key is unique within the run, so all draws can be loaded at once.
   strategy.load([...(start.draws ?? []), ...events.flatMap(({ draws }) => draws ?? [])]);
-  const world = new World(recorded(prepared), strategy, digest);
+  const world = new World(recorded(trace, prepared), strategy, digest);
   const followed = followSteps(world, events.map(stepOf));
   const isOver = world.violation === null;
   endLike(trace, world);
   return { world, followed, hash: digest.value, atEnd: isOver && world.violation !== null };
 }
 
-/** A recorded run has an end, so it is never stopped as a storm. */
-function recorded({ world }: Prepared): Prepared['world'] {
-  return { ...world, maxEvents: undefined };
+/**
+ * A recorded run has an end, so it is never stopped as a storm. Nor is it stopped by an early
+ * warning that turns on by itself, which the release that recorded it may have lacked.
+ */
+function recorded({ footer }: Trace, { world }: Prepared): Prepared['world'] {
+  const invariants = world.invariants.filter(
+    ({ id, isEarlyWarning, isOnDemand }) =>
+      !(isEarlyWarning && isOnDemand) || footer?.verdicts.some((one) => one.id === id),
+  );
+  return { ...world, invariants, maxEvents: undefined };
 }
 
 /** The script, one step at a time. */

@@ -8,6 +8,7 @@ import { catalogue } from '../../sim/load/registry/index.ts';
 import { openScenario } from '../../sim/load/run/index.ts';
 import { temporaryFolder } from '../cli/harness.ts';
 import { amount } from '../helpers/amount.ts';
+import { buildGoRaft } from '../helpers/go-raft.ts';
 
 const folder = temporaryFolder();
 const isLinux = process.platform === 'linux' && process.arch === 'x64';
@@ -15,8 +16,8 @@ const missing = isLinux ? missingGo() : 'use Linux on x64';
 if (missing !== null) console.log(`NOTICE: the Raft in Go is not tested: ${missing}`);
 
 /** The search of `maelstrom test`, without the shrinking. */
-async function searched(args: string[], seed: number, runs: number) {
-  const maelstrom = { bin: './raft', args, node_count: 3, time_limit: '6s', rate: 20 };
+async function searched(args: string[], seed: number, runs: number, bin = './raft') {
+  const maelstrom = { bin, args, node_count: 3, time_limit: '6s', rate: 20 };
   const file = join(folder, 'raft.yaml');
   const text = JSON.stringify({ maelstrom, faults: ['partition'] });
   const opened = await openScenario(text, file, catalogue);
@@ -44,6 +45,21 @@ describe.skipIf(missing !== null)('the Raft in Go', { timeout: 600_000 }, () => 
     for (const first of amount([seed], [1, 101, 201])) {
       expect((await searched([mistake], first, 300)).found?.violation.invariant).toBe(invariant);
     }
+  });
+
+  test('with votedFor and electorates, it stops at the first wrong step', async () => {
+    const more =
+      '"votedFor": r.votedFor, "electorates": [][]string{append([]string{r.id}, r.peers...)}';
+    const edits = [
+      ['report.go', 'Fields{', `Fields{${more}, `],
+      ['report.go', 'status{r.role,', 'status{r.role + r.votedFor,'],
+    ] as const;
+    buildGoRaft(join(folder, 'telling'), { edits });
+    const { found } = await searched(['commits-on-minority'], 1, 300, './telling');
+    expect(found?.violation.invariant).toBe('raft/commit-on-majority');
+    const right = await searched([], 1, 2, './telling');
+    expect(right.found).toBe(null);
+    expect(Object.keys(right.tally).filter((key) => key.startsWith('lacks proof'))).toEqual([]);
   });
 
   test('without a mistake it passes, and all five invariants are tested', async () => {

@@ -18,10 +18,10 @@ export function withRaft(entry: ProtocolEntry, isDefault: boolean): ProtocolEntr
   const raft = anyRaft(isDefault);
   // Such a module may test something else, so a run without a leader is only a warning.
   const guess = { misfit: () => null, hasOtherChecks: true };
-  const five = isDefault ? [] : fresh(anyRaft(true, { ...everyNode, guess }).invariants);
+  const safety = isDefault ? [] : fresh(anyRaft(true, { ...everyNode, guess }).invariants);
   return {
     ...entry,
-    ...(five.length > 0 && { configure: addingIfObserved(entry, five) }),
+    ...(safety.length > 0 && { configure: addingIfObserved(entry, safety) }),
     invariants: [...invariants, ...fresh(raft.invariants)],
     unpromised: [...unpromised, ...fresh(raft.unpromised)],
   };
@@ -29,7 +29,7 @@ export function withRaft(entry: ProtocolEntry, isDefault: boolean): ProtocolEntr
 
 type Configure = NonNullable<ProtocolEntry['configure']>;
 
-function addingIfObserved(entry: ProtocolEntry, five: readonly Invariant[]): Configure {
+function addingIfObserved(entry: ProtocolEntry, safety: readonly Invariant[]): Configure {
   const isRaftByOptions = new Map<string, boolean>();
   return (given, scenario) => {
     const config = entry.configure?.(given, scenario) ?? given;
@@ -38,7 +38,11 @@ function addingIfObserved(entry: ProtocolEntry, five: readonly Invariant[]): Con
     const isRaft = isRaftByOptions.get(key) ?? startsAsRaft(config);
     isRaftByOptions.set(key, isRaft);
     if (!isRaft) return config;
-    const added = five.filter(({ id }) => scenario.skip?.includes(id) !== true);
+    const showsHarm = typeof scenario.expect === 'object' || scenario.mutants.length > 0;
+    const added = safety.filter(
+      ({ id, isEarlyWarning }) =>
+        scenario.skip?.includes(id) !== true && !(isEarlyWarning && showsHarm),
+    );
     return { ...config, invariants: [...config.invariants, ...added] };
   };
 }

@@ -12,6 +12,7 @@ export { perSubject, readSubject, subject, subjectOf } from './subject.ts';
 export { changed, draftOf, tryChanged, withDraft, withFields } from './subject.ts';
 export type { ProtocolModule, Subject, SubjectInput } from './subject.ts';
 export { requestsText } from './covered.ts';
+export { suspiciousSteps } from './suspicious-steps.ts';
 export { isGap, refusalWarnings, warningsOf } from './warnings.ts';
 export { unusedSettings } from './unused-settings.ts';
 export { requirementReasons } from './untested.ts';

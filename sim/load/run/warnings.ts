@@ -5,6 +5,7 @@ import { faultsIn } from './covered.ts';
 import { catalogue } from '../registry/index.ts';
 import { raftReasons } from './raft-inconclusive.ts';
 import { reason, type Reason } from './reasons.ts';
+import { suspiciousSteps } from './suspicious-steps.ts';
 import { countsOf, type Tally } from './tally.ts';
 import { unusedSettings } from './unused-settings.ts';
 
@@ -14,11 +15,15 @@ const REMARKS: ReadonlySet<Reason['code']> = new Set([
   'no-traps',
   'outages-unused',
   'problem-type-unused',
+  'raft-commit-on-minority',
+  'raft-entry-lost',
   'raft-term-lost',
+  'raft-vote-changed',
   'region-not-tolerated',
   'regions-unused',
   'requirement-skipped',
   'spread-unused',
+  'unhandled-exception',
   'violated-beyond-bounds',
 ]);
 
@@ -42,6 +47,7 @@ export function warningsOf(scenario: Scenario, tally: Readonly<Tally>): Reason[]
     ...(names.length === 0 ? [] : [reason('value-only-in-code', { names })]),
     ...(problem === undefined ? [] : [reason('raft-other-shape', { problem })]),
     ...('lacks raft term' in tally ? [reason('raft-term-lost', {})] : []),
+    ...suspiciousSteps(tally),
     ...(reply === undefined ? [] : [reason('malformed-reply', { reply })]),
     ...(['stripped', 'self-modifying'] as const).flatMap((why) =>
       Object.keys(countsOf(tally, `lacks traps ${why}`)).map((file) =>

@@ -34,6 +34,7 @@ import { meetsKernel } from './phases/processes.ts';
 import { allOwnHave, programsProtocol, type NodeSpec } from './protocol.ts';
 import { noCrash } from './servers/exits.ts';
 import { serverSpecs, type LoadModule } from './servers/prepare.ts';
+import { noUnhandledException } from './checks/exceptions.ts';
 import { raftInvariants } from './checks/raft.ts';
 import { reportsAreRead } from './checks/unread-reports.ts';
 import { choosePostgres, missingPeer } from '../stand-ins/host.ts';
@@ -295,6 +296,7 @@ export async function programsEntry(
       stopsInTime,
       ...onDemandUnless(expectsOperations, [cluster.histories, operationsEnd]),
       reportsAreRead,
+      noUnhandledException,
       ...(last ? [last.invariant] : []),
     ],
     unpromised: raft.unpromised,

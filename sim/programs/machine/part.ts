@@ -115,6 +115,8 @@ export interface World {
   report?(report: Report): void;
   /** A lookup has failed, because the cluster has no such host. */
   lacksHost?(hostname: string): void;
+  /** A handler of the process has received an uncaught error, which has this stack. */
+  swallow?(stack: string): void;
   reportHarsh(report: HarshReport): void;
   /** Adds a structured event to the trace. Stand-ins use it, for example for SQL statements. */
   log(event: LogEvent): void;

@@ -103,6 +103,8 @@ export class Outputs implements World {
   calls: readonly PlannedCall[] | undefined;
   /** The names that it has looked up, and that the cluster does not have. */
   unknownHosts: readonly string[] | undefined;
+  /** The stack of the first uncaught error that a handler of the process has received. */
+  swallowed: string | undefined;
   readonly harsh: HarshReport[] = [];
   readonly logs: LogEvent[] = [];
   /** Those of a Linux process, except in a start that runs share. Only budgets read this. */
@@ -170,6 +172,9 @@ export class Outputs implements World {
   }
   lacksHost(hostname: string): void {
     this.unknownHosts = [...(this.unknownHosts ?? []), hostname];
+  }
+  swallow(stack: string): void {
+    this.swallowed ??= stack;
   }
   reportHarsh(report: HarshReport): void {
     this.harsh.push(report);

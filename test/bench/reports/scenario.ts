@@ -1,6 +1,13 @@
 /** A pair whose test is a scenario, searched as `schism search` or `schism maelstrom test` does. */
 import { plainStyle } from '../../../sim/support/io/index.ts';
-import { failureIn, find, minimize, recordWholeRun, save } from '../../../sim/pipeline/index.ts';
+import {
+  failureIn,
+  find,
+  minimize,
+  pastWarnings,
+  recordWholeRun,
+  save,
+} from '../../../sim/pipeline/index.ts';
 import type { Failure, Recording, ShrunkFailure } from '../../../sim/pipeline/index.ts';
 import { catalogue, catalogueFor } from '../../../sim/load/registry/index.ts';
 import { causeText, shrinkText } from '../../../sim/report/index.ts';
@@ -31,7 +38,9 @@ export async function failScenario(
 ): Promise<Failed | null> {
   const opened = await openScenario(writeYaml(scenario), FILE, catalogue);
   if (!opened.ok) throw new Error(opened.problems.map(({ message }) => message).join('\n'));
-  const subject = opened.open;
+  // The search of a user goes on to the harm, so that is the report to measure.
+  const isPrograms = 'programs' in scenario || 'maelstrom' in scenario;
+  const subject = (isPrograms ? pastWarnings(opened.open) : null) ?? opened.open;
   const limit = { until: 0, isOutOfTime: () => performance.now() > limit.until };
   // The search and the shrink get the same time each.
   const restart = () => void (limit.until = performance.now() + 1000 * seconds);

@@ -70,7 +70,7 @@ function settle(): void {
 }
 
 const raft = new Raft(host);
-observe({ electionTimeoutMs: MOST_TIMEOUT_MS });
+observe({ electionTimeoutMs: MOST_TIMEOUT_MS, electorates: [servers] });
 settle();
 host.resetElectionTimer();
 

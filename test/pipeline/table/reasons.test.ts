@@ -111,6 +111,9 @@ const exempt = {
   'it is a warning: test/simulate/right-passes.test.ts': 'value-only-in-code raft-other-shape',
   'it needs a compiler: test/outside/linux.outside.ts': 'not-deterministic',
   'it is a warning: test/outside/report-lines.outside.ts': 'raft-term-lost',
+  'it is a warning: test/invariants/raft/first-step.test.ts':
+    'raft-commit-on-minority raft-entry-lost raft-vote-changed',
+  'it is a warning: test/programs/exceptions.test.ts': 'unhandled-exception',
   'it is a warning: test/maelstrom/fidelity.test.ts': 'malformed-reply',
   'it is a warning: test/outside/languages/threads.outside.ts': 'no-traps',
   'it is a warning: test/outside/languages/refused.outside.ts': 'calls-refused',

@@ -91,9 +91,17 @@ export class Instance extends EventLoop implements Running {
   fail(error: unknown, origin = 'uncaughtException'): void {
     if (this.end !== null) return;
     try {
-      if (!this.catches(error, origin)) this.finish({ code: 1, error: stackOf(error) });
+      if (this.catches(error, origin)) this.noteSwallowed(error);
+      else this.finish({ code: 1, error: stackOf(error) });
     } catch (second) {
       this.hangUp({ code: 7, error: stackOf(second) });
+    }
+  }
+  private noteSwallowed(error: unknown): void {
+    try {
+      this.world.swallow?.(stackOf(error));
+    } catch {
+      // A getter of the error has thrown. Node would not have called it.
     }
   }
   private catches(thrown: unknown, origin: string): boolean {
@@ -106,7 +114,8 @@ export class Instance extends EventLoop implements Running {
   /** Called if a rejected promise has no handler after all nextTick callbacks and microtasks. */
   rejected(reason: unknown, promise: unknown): void {
     this.nextTick(() => {
-      if (!emit('unhandledRejection', reason, promise)) this.fail(reason, 'unhandledRejection');
+      if (emit('unhandledRejection', reason, promise)) this.noteSwallowed(reason);
+      else this.fail(reason, 'unhandledRejection');
     }, []);
   }
   exit(code: number): never {

@@ -78,6 +78,7 @@ func (s *server) settle(raft *Raft) {
 		"role": raft.Role, "term": raft.CurrentTerm, "log": raft.Log, "snapshot": raft.Snapshot,
 		"commitIndex": raft.CommitIndex, "lastApplied": raft.LastApplied,
 		"counter": raft.Machine.Counter, "electionTimeoutMs": mostTimeout.Milliseconds(),
+		"electorates": [][]string{append(s.Peers(), s.id)},
 	}))
 	if !bytes.Equal(report, s.reported) {
 		fmt.Fprintf(os.Stderr, "schism: %s\n", report)

@@ -20,6 +20,8 @@ invariants:
   - raft/log-matching
   - raft/leader-completeness
   - raft/state-machine-safety
+  - raft/committed-entry-stays
+  - raft/commit-on-majority
   - raft/liveness
   - always/equal-logs-give-equal-counters
   - eventually/every-server-catches-up

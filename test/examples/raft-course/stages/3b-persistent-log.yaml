@@ -18,6 +18,8 @@ invariants:
   - raft/log-matching
   - raft/leader-completeness
   - raft/state-machine-safety
+  - raft/committed-entry-stays
+  - raft/commit-on-majority
   - always/equal-logs-give-equal-counters
   - programs/no-uncaught-error
 faults:

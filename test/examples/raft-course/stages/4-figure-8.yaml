@@ -16,6 +16,8 @@ invariants:
   - raft/log-matching
   - raft/leader-completeness
   - raft/state-machine-safety
+  - raft/committed-entry-stays
+  - raft/commit-on-majority
   - programs/no-uncaught-error
 faults:
   partition: true

@@ -20,6 +20,8 @@ invariants:
   - raft/log-matching
   - raft/leader-completeness
   - raft/state-machine-safety
+  - raft/committed-entry-stays
+  - raft/commit-on-majority
   - always/equal-logs-give-equal-counters
   - programs/linearizable
   - programs/no-uncaught-error

@@ -1,0 +1,44 @@
+/** What a rule about single steps of a user's Raft reads and returns. */
+import type { Finding, Invariant } from '../../../sim/engine/index.ts';
+import type { ServerObservation } from '../observation.ts';
+import type { Before, Entry, Server } from '../server.ts';
+
+/** A server as it has reported itself. Never changed: forks share it. */
+export interface Report {
+  readonly node: number;
+  readonly name: string;
+  readonly event: number;
+  readonly state: Server & Readonly<Before>;
+  readonly observation: ServerObservation;
+}
+
+/** A step that looks wrong, but that a correct server could also have reported. */
+export type Suspicion = 'commit-on-minority' | 'entry-lost' | 'vote-changed';
+
+export interface Step {
+  readonly report: Report;
+  /** The same server's previous report, which may be from before a restart. */
+  readonly previous: Report | undefined;
+  readonly isSameProcess: boolean;
+  /** By node, the last report of each server of the cluster, also while it is down. */
+  readonly reports: readonly (Report | undefined)[];
+  /** Schism reads the servers' states itself, so no report is late. */
+  readonly isCurrent: boolean;
+  /** By node, the last event at which a message from another node arrived there. */
+  readonly heardAt: readonly (number | undefined)[];
+  describe(this: void, entry: Entry): string;
+  suspect(suspicion: Suspicion): void;
+}
+
+export interface StepChecker {
+  /** Whether the run has had a step that the rule could have refused. */
+  readonly judged: boolean;
+  onReport(step: Step): Finding | null;
+  fork(): StepChecker;
+}
+
+export interface StepRule extends Pick<Invariant, 'id' | 'title' | 'source'> {
+  /** The id of the property that such a step puts at risk. */
+  readonly protects: string;
+  check(): StepChecker;
+}

@@ -1,0 +1,72 @@
+/** Shows the reports of one cluster to the early warnings, and collects what they only suspect. */
+import type { Finding, Invariant } from '../../../sim/engine/index.ts';
+import { commitOnMajority } from './commit-majority.ts';
+import { committedEntryStays } from './committed-entry.ts';
+import { oneVotePerTerm } from './one-vote.ts';
+import type { Report, Step, StepChecker, StepRule, Suspicion } from './rule.ts';
+
+export const stepRules: readonly StepRule[] = [
+  committedEntryStays,
+  commitOnMajority,
+  oneVotePerTerm,
+];
+
+/** It is listed as untested. */
+const OFF: StepChecker = { judged: false, onReport: () => null, fork: () => OFF };
+
+/** A scenario that skips a property also turns off its early warnings, unless it names them. */
+export function stepRulesAmong(invariants: readonly Invariant[]): StepRule[] {
+  return stepRules.flatMap((rule) => {
+    const own = invariants.find(({ id }) => id === rule.id);
+    if (own === undefined) return [];
+    const isOn = own.isOnDemand !== true || invariants.some(({ id }) => id === rule.protects);
+    return isOn ? rule : { ...rule, check: () => OFF };
+  });
+}
+
+export class StepWatch {
+  /** The term in which each suspicion last arose. Replaced, never changed. */
+  suspicions: Readonly<Partial<Record<Suspicion, number>>> = {};
+  /** Counts each suspicion once in a term, so that late reports do not attract every fault. */
+  reached = 0;
+  private readonly checkers: readonly { readonly id: string; readonly checker: StepChecker }[];
+  private reports: (Report | undefined)[] = [];
+
+  constructor(rules: readonly StepRule[]) {
+    this.checkers = rules.map((rule) => ({ id: rule.id, checker: rule.check() }));
+  }
+
+  hasJudged(rule: StepRule): boolean {
+    return this.checkers.some(({ id, checker }) => id === rule.id && checker.judged);
+  }
+
+  onReport(
+    report: Report,
+    isSameProcess: boolean,
+    reader: Pick<Step, 'isCurrent' | 'heardAt' | 'describe'>,
+  ): Finding | null {
+    const { reports } = this;
+    const previous = reports[report.node];
+    reports[report.node] = report;
+    const suspect = (suspicion: Suspicion): void => this.note(suspicion, report.state.currentTerm);
+    const step = { report, previous, isSameProcess, reports, suspect, ...reader };
+    for (const { id, checker } of this.checkers) {
+      const finding = checker.onReport(step);
+      if (finding !== null) return { ...finding, invariant: id };
+    }
+    return null;
+  }
+
+  fork(): StepWatch {
+    const checkers = this.checkers.map(({ id, checker }) => ({ id, checker: checker.fork() }));
+    const copy = new StepWatch([]);
+    Object.assign(copy, this, { checkers, reports: this.reports.slice() });
+    return copy;
+  }
+
+  private note(suspicion: Suspicion, term: number): void {
+    if (this.suspicions[suspicion] === term) return;
+    this.suspicions = { ...this.suspicions, [suspicion]: term };
+    this.reached++;
+  }
+}

@@ -1,0 +1,115 @@
+/** Notices an exception that ends a thread, a task or a callback, and leaves its process alive. */
+import type { Finding, Invariant, Monitor, TallyKey, WorldView } from '../../../engine/index.ts';
+import { maskSecrets } from '../../../support/io/index.ts';
+import type { ProgramState } from '../protocol.ts';
+import { exceptionIn, exceptionOfStack, isHeading } from './exception-lines.ts';
+import type { PrintedException } from './exception-lines.ts';
+
+/** These bound the cost of a program that floods its log. */
+const MOST_EXCEPTIONS = 8;
+const MOST_HEADINGS = 200;
+const MOST_LINES = 100;
+const LONGEST_LINE = 1000;
+const LONGEST_TEXT = 200;
+
+/** What a node has printed. Replaced, never changed: forks share it. */
+interface Printed {
+  /** The lines of its last tick, which stay in its state until the next one. */
+  readonly said: readonly string[];
+  /** A heading and the lines after it, while they do not name the exception yet. */
+  readonly open: readonly string[];
+}
+
+class Exceptions implements Monitor {
+  /** Whether an exception is a violation. Otherwise it is only tallied, for a warning. */
+  readonly judged: boolean;
+  private printed: (Printed | undefined)[] = [];
+  private keys: readonly TallyKey[] = [];
+  private headings = 0;
+
+  constructor(isNamed: boolean) {
+    this.judged = isNamed;
+  }
+
+  afterEvent({ nodes, nodeIds, eventIndex }: WorldView, node: number): Finding | null {
+    const state = nodes[node]?.state as ProgramState | null | undefined;
+    // Other checks report an exit.
+    if (!state || state.ended !== null) {
+      this.printed[node] = undefined;
+      return null;
+    }
+    const { swallowed } = state.life.lastTick;
+    if (state.said.length === 0 && swallowed === undefined) return null;
+    if (this.keys.length >= MOST_EXCEPTIONS) return null;
+    const found =
+      swallowed === undefined ? this.read(node, state.said) : [exceptionOfStack(swallowed)];
+    for (const exception of found) {
+      if (this.judged) return findingOf(exception, String(nodeIds[node]), eventIndex);
+      // Indexes, ports and times differ from run to run.
+      const error = printable(exception.error).replaceAll(/\b(?:0x[\da-f]+|\d+)\b/g, '#');
+      const key: TallyKey = `lacks handler ${state.program} ${error}${placeText(exception)}`;
+      if (!this.keys.includes(key)) this.keys = [...this.keys, key].slice(0, MOST_EXCEPTIONS);
+    }
+    return null;
+  }
+
+  tallied(): readonly TallyKey[] {
+    return this.keys;
+  }
+
+  fork(): Monitor {
+    const copy = new Exceptions(this.judged);
+    Object.assign(copy, this, { printed: this.printed.slice() });
+    return copy;
+  }
+
+  private read(node: number, said: readonly string[]): PrintedException[] {
+    const before = this.printed[node];
+    if (said === before?.said) return [];
+    const blocks: string[][] = before?.open.length ? [[...before.open]] : [];
+    for (const text of said) {
+      const line = text.slice(0, LONGEST_LINE);
+      const block = blocks.at(-1);
+      if (this.headings < MOST_HEADINGS && isHeading(line)) {
+        this.headings++;
+        blocks.push([line]);
+      } else if (block !== undefined && block.length < MOST_LINES) block.push(line);
+    }
+    if (blocks.length === 0) return [];
+    const found = blocks.map(exceptionIn);
+    const last = blocks.at(-1) ?? [];
+    const isOpen = found.at(-1) === null && last.length < MOST_LINES;
+    this.printed[node] = { said, open: isOpen ? last : [] };
+    return found.filter((one) => one !== null);
+  }
+}
+
+function printable(text: string): string {
+  const plain = maskSecrets(text).replaceAll(/\p{Cc}/gu, ' ');
+  return plain.length > LONGEST_TEXT ? `${plain.slice(0, LONGEST_TEXT)}…` : plain;
+}
+
+function placeText({ place }: PrintedException): string {
+  return place === undefined ? '' : `, at ${printable(place)}`;
+}
+
+function findingOf(exception: PrintedException, node: string, event: number): Finding {
+  const error = printable(exception.error);
+  return {
+    message: `an exception ended a thread or a callback of ${node}: ${error}`,
+    facts: [{ text: error + placeText(exception), node, event }],
+  };
+}
+
+/**
+ * A correct server may let a thread die with its connection. So this fails only a scenario that
+ * names it, which makes it no longer `isOnDemand`.
+ */
+export const noUnhandledException: Invariant = {
+  id: 'programs/no-unhandled-exception',
+  title: 'no exception ends a thread, a task or a callback',
+  source: 'what the runtimes print about such an exception',
+  isOnDemand: true,
+  create: () => new Exceptions(false),
+  together: (_world, [chosen]) => new Exceptions(chosen?.isOnDemand !== true),
+};
