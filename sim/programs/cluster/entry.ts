@@ -151,7 +151,10 @@ function onDemandUnless(isExpected: boolean, checks: readonly Invariant[]): read
   return isExpected ? checks : checks.map((one) => ({ ...one, isOnDemand: true }));
 }
 
-/** Compiles every program, and lets `adjust` change its nodes. Throws a `BundleError` if one is invalid. */
+/**
+ * Compiles every program, and lets `adjust` change its nodes. Throws a `BundleError` if one is
+ * invalid.
+ */
 export async function programsEntry(
   cluster: Cluster,
   load?: LoadModule,

@@ -89,7 +89,8 @@ describe.skipIf(isSkipped('the abilities of nodes', missingC))('an executable', 
     writeFileSync(
       at('server.mjs'),
       `export const server = { executables: ['${at('db')}'], install: 'cc',
-        start: () => ({ init: [['mkdir', '/data/new']], ready: [{ port: 7000, expect: /ok/ }] }) };`,
+        start: () => ({ init: [['mkdir', '/data/new']],
+          ready: [{ port: 7000, expect: /ok/ }] }) };`,
     );
     writeFileSync(
       at('app.mjs'),
