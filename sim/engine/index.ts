@@ -102,7 +102,7 @@ export type {
   Signature,
   WriteToken,
 } from './protocol.ts';
-export { run, runPrefix } from './run.ts';
+export { run, runPrefix, SLICE_WORK } from './run.ts';
 export type { EndReason, Limits, PrefixFailure, PrefixStep, RunResult } from './run.ts';
 export { FINAL_CHECK, LEAST_HANG_US, OPERATIONS_END } from './bounds.ts';
 export { EndlessError, NotSimulatedError, takeSteps, type StopCode } from './steps.ts';

@@ -4,12 +4,15 @@ import { EventKind } from './event.ts';
 import type { Violation } from './monitor.ts';
 import { takeSteps } from './steps.ts';
 import { endOf } from './check-invariants.ts';
+import { programWorkOf } from './work.ts';
 import type { World } from './world-interface.ts';
 
 export interface Limits {
   /** The run ends before the first event later than this, in microseconds; see `endOf`. */
   readonly untilUs: number;
   readonly maxEvents: number;
+  /** A timed run also ends as at `maxEvents` when its programs have done this much work. */
+  readonly maxProgramWork?: number;
   /** Polled regularly. If it returns true, the run ends early (Ctrl-C). */
   readonly interrupted?: () => boolean;
 }
@@ -34,6 +37,9 @@ export interface PrefixFailure {
 
 /** The number of events between two checks for an interrupt. */
 const POLL = 1024;
+
+/** The work of programs after which a run pauses for signals. One event may start a server. */
+export const SLICE_WORK = 30_000;
 
 /**
  * Runs a world to a limit or to its first violation. End-of-run checks are made only if the run was
@@ -81,7 +87,8 @@ export function runPrefix(world: World, steps: readonly PrefixStep[]): PrefixFai
 }
 
 function runTimed(world: World, limits: Limits): EndReason {
-  const { maxEvents, interrupted } = limits;
+  const { maxEvents, maxProgramWork = Infinity, interrupted } = limits;
+  const lastWork = programWorkOf(world) + maxProgramWork;
   const untilUs = endOf(world, limits.untilUs);
   // A caller that plays only a part of the run gets no more than that.
   const driver = limits.untilUs >= (world.config.lastsUs ?? 0) ? world.driver : undefined;
@@ -93,7 +100,7 @@ function runTimed(world: World, limits: Limits): EndReason {
     return false;
   };
   takeSteps(world.protocol, () => {
-    if (count >= maxEvents) return end('events');
+    if (count >= maxEvents || programWorkOf(world) >= lastWork) return end('events');
     if (count++ % POLL === 0 && interrupted?.() === true) return end('interrupted');
     const event = world.next();
     if (event === null) return end('quiet');

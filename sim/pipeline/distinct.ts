@@ -3,10 +3,10 @@ import { FINAL_CHECK, type Violation } from '../engine/index.ts';
 import { RunError } from '../support/io/index.ts';
 import { confirmCrash } from '../load/run/index.ts';
 import { nodeKindOf } from '../scenario/index.ts';
-import { BLOCK, type IsWanted } from '../search/index.ts';
+import { BLOCK } from '../search/index.ts';
 import { find, minimizeFound, type FindOptions } from './find.ts';
 import { pastWarnings } from './follow-through.ts';
-import { kindOf, needsOf, shapeOf } from './grouping.ts';
+import { kindOf, needsOf, shapeOf, type SeenFailure } from './grouping.ts';
 import { search } from './search.ts';
 import { lengthOf, type ShrunkFailure } from './shrink/minimize.ts';
 import { expectsViolation, type Target } from './target.ts';
@@ -40,7 +40,13 @@ export function findDistinct(target: Target, options: DistinctOptions): Promise<
   return regressionsFirst(target, options, () => findNew(target, options));
 }
 
-type DistinctOptions = RegressionOptions & { readonly maxFailures?: number | undefined };
+interface DistinctOptions extends RegressionOptions {
+  readonly maxFailures?: number | undefined;
+  /** Called if there was no time to see whether the real `node` has a crash too. */
+  readonly onUnconfirmed?: () => void;
+  /** Called with the first failure when it is shrunk, if the search then goes on. */
+  readonly onShrunk?: (first: ShrunkFailure) => Promise<void>;
+}
 
 async function findNew(
   given: Target,
@@ -50,7 +56,9 @@ async function findNew(
     ...options,
     followsThrough: true,
     async onFound(failure, run) {
-      await confirmCrash(given.subject, failure.violation);
+      const mustStop = () => options.signal?.aborted === true || options.isOutOfTime?.() === true;
+      const isDone = await confirmCrash(given.subject, failure.violation, mustStop);
+      if (!isDone) options.onUnconfirmed?.();
       await options.onFound?.(failure, run);
     },
   });
@@ -74,18 +82,7 @@ async function findNew(
   const forShrink = Math.min(replays / 8, MOST_RUNS_FOR_SHRINK);
   const usual = Math.max(LEAST_RUNS, Math.ceil(totals.runs / 2 + forShrink));
   /** Kinds that came again in a known shape, as with faults of the scenario's own timeline. */
-  const repeated = new Set<string>();
-  // A run that lacks a fault that a known failure needs has another shape, however it is shrunk.
-  const isWanted: IsWanted = (_run, violation, timeline) =>
-    violation !== null &&
-    !repeated.has(kindOf(violation)) &&
-    !failures.some((known) => {
-      const { failure, shrunk } = known;
-      if (kindOf(failure.violation) !== kindOf(violation)) return false;
-      if (isFarSooner(violation, known)) return false;
-      const had = timeline && needsOf(timeline.faults);
-      return needsOf(shrunk?.steps ?? []).every((need) => had?.includes(need) ?? true);
-    });
+  const repeated: SeenFailure[] = [];
   const until = (options.shrink?.until ?? Infinity) - RESERVE_MS;
   const isOutOfTime = () => performance.now() > until || options.isOutOfTime?.() === true;
   const isOver = () => options.signal?.aborted === true || isOutOfTime();
@@ -93,12 +90,9 @@ async function findNew(
     const runs =
       Math.min(options.runs, totals.runs + usual * (lacksOwn() ? FOR_OWN_RULES : 1)) - done;
     if (runs <= 0 || isOver()) break;
-    const next = await searchAfter(target, runOf(last), {
-      ...options,
-      runs,
-      isWanted,
-      isOutOfTime,
-    });
+    if (done === totals.runs) await options.onShrunk?.(shortest);
+    const seen = [...repeated, ...failures.map(seenOf)];
+    const next = await searchAfter(target, runOf(last), { ...options, runs, seen, isOutOfTime });
     if (next === null) break;
     const { violation } = next.found;
     const mayBeFirst =
@@ -108,7 +102,7 @@ async function findNew(
     const budget = mayBeFirst ? {} : { budget: Math.max(least * workPerEvent, work / 2) };
     const shrink = { ...options.shrink, ...budget };
     last = await minimizeFound(target, next.found, { ...options, shrink });
-    if (!insert(failures, last)) repeated.add(kindOf(violationOf(last)));
+    if (!insert(failures, last)) repeated.push({ ...seenOf(last), needs: [], fromUs: 0 });
     done += next.runs;
   }
   const rank = (one: ShrunkFailure) => Number(!isOwnRule(violationOf(one).invariant));
@@ -118,10 +112,19 @@ async function findNew(
 /** The failure of the first run stays, because the user may have given its seed to repeat it. */
 const mayGiveWay = (one: ShrunkFailure) => runOf(one) > 0 && lengthOf(one) > LONG_EVENTS;
 
-const isFarSooner = (violation: Violation, known: ShrunkFailure) =>
-  mayGiveWay(known) &&
-  kindOf(violation) === kindOf(violationOf(known)) &&
-  2 * violation.at < violationOf(known).at;
+function seenOf(known: ShrunkFailure): SeenFailure {
+  const violation = violationOf(known);
+  return {
+    kind: kindOf(violation),
+    needs: needsOf(known.shrunk?.steps ?? []),
+    fromUs: mayGiveWay(known) ? violation.at / 2 : 0,
+  };
+}
+
+function isFarSooner(violation: Violation, known: ShrunkFailure): boolean {
+  const { kind, fromUs } = seenOf(known);
+  return kindOf(violation) === kind && violation.at < fromUs;
+}
 
 /** A short run replaces a long one of its group, or precedes one of its kind. False if unused. */
 function insert(failures: ShrunkFailure[], one: ShrunkFailure): boolean {
@@ -146,10 +149,12 @@ async function searchAfter(target: Target, after: number, options: FindOptions) 
     ? [after + 1, 0]
     : [0, Math.floor(after / BLOCK) + 1];
   const from = hasConsecutiveSeeds ? { ...target, seed: String(Number(seed) + skipped) } : target;
-  const { onProgress: _, jobs: __, ...rest } = options;
+  const { onProgress: _, isWanted: __, jobs, ...rest } = options;
   try {
     const { found, runs } = await search(from, {
       ...rest,
+      // These few runs may cost less than the start of a worker.
+      ...(jobs && { jobs: { ...jobs, isLazy: true } }),
       firstBlock,
       runs: firstBlock * BLOCK + options.runs,
     });

@@ -3,10 +3,14 @@
 /** Node delivers signals only between ticks of the event loop. */
 const TURN_MS = 100;
 
-/** Calls `next` until the work is done. `between` may return a promise to wait for. */
+/**
+ * Calls `next` until the work is done. `between` may return a promise to wait for. `onTurn` is
+ * called whenever the event loop has had its turn.
+ */
 export async function drive<Value, Result>(
   work: { next(): IteratorResult<Value, Result> },
   between?: (value: Value) => Promise<void> | null | undefined,
+  onTurn?: () => void,
 ): Promise<Result> {
   for (let since = performance.now(); ;) {
     const step = work.next();
@@ -15,6 +19,7 @@ export async function drive<Value, Result>(
     if (pending) await pending;
     if (performance.now() - since < TURN_MS) continue;
     await new Promise((resume) => setImmediate(resume));
+    onTurn?.();
     since = performance.now();
   }
 }

@@ -17,6 +17,8 @@ export interface FindOptions extends SearchOptions {
   readonly followsThrough?: boolean;
   /** Called between the search and the shrink. */
   readonly onSearched?: (totals: SearchTotals) => void;
+  /** Called with an early warning before the search for its harm. */
+  readonly onWarning?: (failure: Failure, run: number) => Promise<void>;
   /** Called with the first failure before it is shrunk; see `saveFound`. */
   readonly onFound?: (failure: Failure, run: number) => void | Promise<void>;
 }
@@ -29,9 +31,15 @@ export async function find(
   options.onSearched?.(totals);
   if (totals.found === null) return { totals, shortest: null };
   const { isOutOfTime = options.shrink?.isOutOfTime } = options;
+  const earliest = totals.found;
+  const onFollow = () => options.onWarning?.(failureOf(given.subject, earliest), earliest.run);
   const { target, found, runs } = options.followsThrough
-    ? await followThrough(given, totals.found, { ...options, ...(isOutOfTime && { isOutOfTime }) })
-    : { target: given, found: totals.found, runs: 0 };
+    ? await followThrough(given, earliest, {
+        ...options,
+        onFollow,
+        ...(isOutOfTime && { isOutOfTime }),
+      })
+    : { target: given, found: earliest, runs: 0 };
   await options.onFound?.(failureOf(target.subject, found), found.run);
   const first = await minimizeFound(target, found, options);
   const next = Math.floor(found.run / BLOCK) + 1;

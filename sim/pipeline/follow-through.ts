@@ -129,13 +129,15 @@ interface Followed {
 interface FollowOptions extends Pick<SearchOptions, 'signal' | 'isOutOfTime'> {
   /** `first` comes from a regression file, so the target's search cannot continue it. */
   readonly isKept?: boolean;
+  /** Called before the runs that look for harm. */
+  readonly onFollow?: () => Promise<void> | undefined;
 }
 
 /** Lets a search go on after `first`: from that run if possible, and then with new runs. */
 export async function followThrough(
   given: Target,
   first: Found,
-  { signal, isOutOfTime, isKept = false }: FollowOptions,
+  { signal, isOutOfTime, isKept = false, onFollow }: FollowOptions,
 ): Promise<Followed> {
   const unchanged = { target: given, found: first, runs: 0 };
   const isHarm = harmIn(given.subject);
@@ -145,7 +147,8 @@ export async function followThrough(
     ? !passableIn(given.subject).includes(invariant)
     : given.subject.scenario.invariants !== undefined;
   const subject = isNamed ? null : pastWarnings(given.subject);
-  if (subject === null) return unchanged;
+  if (subject === null || signal?.aborted === true || isOutOfTime?.() === true) return unchanged;
+  await onFollow?.();
   const target = { ...given, subject };
   let runs = 0;
   const isWanted: IsWanted = (_run, violation) => {

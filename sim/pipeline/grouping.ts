@@ -1,6 +1,7 @@
 /** When two failures count as the same: they have one kind of violation, and one shape. */
 import type { FaultAction, Violation } from '../engine/index.ts';
 import { list, needs, rowOf } from '../faults/index.ts';
+import type { RunTimeline } from '../search/index.ts';
 import type { Shrunk } from '../search/shrink/index.ts';
 
 /** Numbers in the witness are ignored: order-7 and order-8 are the same kind of failure. */
@@ -25,4 +26,23 @@ export function shapeOf(shrunk: Shrunk | null): string {
   if (shrunk === null) return 'could not be shrunk';
   const needed = needsOf(shrunk.steps);
   return needed.length === 0 ? 'needs at most delay or loss' : `needs ${list(needed)}`;
+}
+
+/** A failure that a search need not find again. It is plain data, so that workers can have it. */
+export interface SeenFailure {
+  readonly kind: string;
+  readonly needs: readonly string[];
+  /** A run that violates it before this time is still wanted. */
+  readonly fromUs: number;
+}
+
+/** A run that lacks a fault which the failure needs has another shape, however it is shrunk. */
+export function isRepeatOf(
+  seen: SeenFailure,
+  violation: Violation,
+  timeline?: RunTimeline,
+): boolean {
+  if (seen.kind !== kindOf(violation) || violation.at < seen.fromUs) return false;
+  const had = timeline && needsOf(timeline.faults);
+  return seen.needs.every((need) => had?.includes(need) ?? true);
 }

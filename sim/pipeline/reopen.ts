@@ -10,7 +10,8 @@ export function sourceOf(subject: Subject): SubjectSource {
 }
 
 export async function reopen(source: SubjectSource): Promise<Subject> {
-  const opened = await openAsWritten(source.text, source.file, catalogue);
+  // The main thread has checked these programs.
+  const opened = await openAsWritten(source.text, source.file, catalogue, { skipsCheck: true });
   if (opened.ok) return { ...opened.open, ...source };
   const problems = opened.problems.map(({ message }) => message).join('; ');
   throw new Error(`the worker cannot load the scenario: ${problems}`);

@@ -1,5 +1,8 @@
 /** A whole test: tries the kept failures, searches, shrinks, saves, and decides the verdict. */
+import type { Violation } from '../engine/index.ts';
 import type { Reason, Subject, Tally } from '../load/run/index.ts';
+import type { StoryData } from '../report/story/index.ts';
+import { nodeKindOf } from '../scenario/index.ts';
 import { RunError, type Style } from '../support/io/index.ts';
 import type { Jobs } from '../support/threads/index.ts';
 import { budgetOf, cutOf, type SearchBudget, type TimeLimit } from './budget.ts';
@@ -7,7 +10,7 @@ import { findDistinct } from './distinct.ts';
 import type { Failure } from './failure.ts';
 import type { FindOptions } from './find.ts';
 import type { TestOptions } from './options.ts';
-import { saveFound } from './save-found.ts';
+import { addStory, saveFound } from './save-found.ts';
 import { save, stemOf, throwWithTrace, type Place, type SavedFailure } from './save.ts';
 import type { MinimizeOptions, ShrunkFailure } from './shrink/minimize.ts';
 import type { Target } from './target.ts';
@@ -45,7 +48,12 @@ export interface TestListener
   tell(line: string): void;
   /** Called after each run in this thread. */
   onRun?(run: number): void;
+  /** Gets the first failure as it was found. Its story costs one more run. */
+  readonly onStory?: ((violation: Violation, story: StoryData | null) => void) | undefined;
+  /** Called before the shrink begins. */
   onFound?(): void;
+  /** Gets the first failure when it is shrunk, if a slow search for further ones follows. */
+  onShrunk?(saved: SavedFailure): void;
   /** Called when searching and shrinking have ended, even by an error, before files are written. */
   onEnd?(): void;
 }
@@ -58,6 +66,13 @@ export interface TestResult {
   /** The time limit, if it was reached. */
   readonly reached: TimeLimit | null;
 }
+
+/** A test that has shrunk its first failure within this time will soon have its whole report. */
+const QUICK_MS = 3000;
+
+const UNCONFIRMED =
+  'warning: there was no time to check that the real node has this crash too; ' +
+  "allow more time, or give the program runtime: 'node'";
 
 /** `time` without `runs` asks for as many runs as fit. */
 export function testBudget({
@@ -75,7 +90,22 @@ export async function runTest(test: Test, listener: TestListener): Promise<TestR
   const jobs = threads === undefined ? test.defaultJobs : { threads, isLazy: false };
   const searchMs = limit?.searchMs ?? Infinity;
   const began = clock();
-  const isOutOfTime = (): boolean => clock() - began >= searchMs;
+  /** Saving the report repeats the failing run, so the shrink leaves time for that. */
+  let reserveMs = 0;
+  const isOutOfTime = (): boolean => clock() - began >= searchMs - reserveMs;
+  const announce = async (found: Failure, run: number, next: string): Promise<void> => {
+    const violates = `Run ${run + 1} violates ${found.violation.invariant}`;
+    // The report follows at once.
+    if (signal?.aborted === true || isOutOfTime()) return listener.tell(violates);
+    const place = test.placeOf(run);
+    const failure = await standalone(found, place, test);
+    const since = clock();
+    const trace = saveFound(failure, place);
+    reserveMs = clock() - since;
+    listener.tell(`${violates}; ${next} ${trace?.path ?? 'it'}`);
+    listener.onStory?.(failure.violation, trace && addStory(failure, trace));
+  };
+  const savedEarly = new Map<ShrunkFailure, SavedFailure>();
   const { totals, failures: shrunk } = await findDistinct(target, {
     ...listener,
     ...budget,
@@ -90,10 +120,21 @@ export async function runTest(test: Test, listener: TestListener): Promise<TestR
       listener.onRun?.(run);
       return true;
     },
+    async onWarning(failure, run) {
+      // The runs of a protocol reach the harm within moments.
+      const isSlow = nodeKindOf(target.subject).runsPrograms === true;
+      if (isSlow && listener.onStory) await announce(failure, run, 'looking for the harm after');
+    },
+    onUnconfirmed: () => listener.tell(UNCONFIRMED),
     async onFound(failure, run) {
-      const place = test.placeOf(run);
-      listener.tell(saveFound(await standalone(failure, place, test), run, place));
+      await announce(failure, run, 'shrinking');
       listener.onFound?.();
+    },
+    async onShrunk(first) {
+      if (listener.onShrunk === undefined || clock() - began < QUICK_MS) return;
+      const saved = await saveOne(first, test.placeOf(first.found?.run ?? 0), test);
+      savedEarly.set(first, saved);
+      listener.onShrunk(saved);
     },
   })
     .finally(() => listener.onEnd?.())
@@ -102,7 +143,7 @@ export async function runTest(test: Test, listener: TestListener): Promise<TestR
     );
   const cut = cutOf(totals, budget, limit, clock() - began);
   const reached = isOutOfTime() ? limit : null;
-  const failures = await saveAll(shrunk, test);
+  const failures = await saveAll(shrunk, savedEarly, test);
   const [saved = null, ...others] = failures;
   const reasons = saved === null ? (test.reasonsIn?.(totals.tally) ?? []) : [];
   const isInterrupted = signal?.aborted === true;
@@ -119,7 +160,11 @@ function runOf(error: unknown, { seed, hasConsecutiveSeeds }: Target): number {
   return Number(error.data.seed ?? seed) - Number(seed);
 }
 
-async function saveAll(all: readonly ShrunkFailure[], test: Test): Promise<SavedFailure[]> {
+async function saveAll(
+  all: readonly ShrunkFailure[],
+  savedEarly: ReadonlyMap<ShrunkFailure, SavedFailure>,
+  test: Test,
+): Promise<SavedFailure[]> {
   const failures: SavedFailure[] = [];
   const stems = new Set<string>();
   for (const one of all) {
@@ -128,15 +173,21 @@ async function saveAll(all: readonly ShrunkFailure[], test: Test): Promise<Saved
     const numbered = { name: '', out: `${stem}.${failures.length + 1}.msgpack` };
     const place = stems.has(stem) ? numbered : wanted;
     stems.add(stem);
-    const failure = await standalone(one.failure, place, test);
-    const anyOrder = one.anyOrder && {
-      ...one.anyOrder,
-      failure: await standalone(one.anyOrder.failure, place, test),
-    };
-    const whole = { ...one, failure, ...(anyOrder && { anyOrder }) };
-    failures.push(save(whole, test.target.subject, place, test.style));
+    // A failure that is no longer the first gets other files.
+    const saved = failures.length === 0 ? savedEarly.get(one) : undefined;
+    failures.push(saved ?? (await saveOne(one, place, test)));
   }
   return failures;
+}
+
+async function saveOne(one: ShrunkFailure, place: Place, test: Test): Promise<SavedFailure> {
+  const failure = await standalone(one.failure, place, test);
+  const anyOrder = one.anyOrder && {
+    ...one.anyOrder,
+    failure: await standalone(one.anyOrder.failure, place, test),
+  };
+  const whole = { ...one, failure, ...(anyOrder && { anyOrder }) };
+  return save(whole, test.target.subject, place, test.style);
 }
 
 async function standalone(failure: Failure, place: Place, test: Test): Promise<Failure> {

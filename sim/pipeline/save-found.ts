@@ -1,23 +1,48 @@
 /** Saves a failure before it is shrunk, so that it stays if the process is killed. */
+import { replayStory } from '../report/index.ts';
+import type { StoryData } from '../report/story/index.ts';
 import { recordSteps } from '../search/shrink/index.ts';
-import { writeWhole } from '../support/io/index.ts';
+import { maskedValue, writeWhole } from '../support/io/index.ts';
 import { packageVersion } from '../support/package/index.ts';
+import { withStory } from '../trace/index.ts';
 import type { Failure } from './failure.ts';
 import { recordFailure } from './record.ts';
 import { stemOf, type Place } from './save.ts';
 
-/** Writes the trace, which `save` later replaces. Returns the line that announces the failure. */
-export function saveFound(failure: Failure, run: number, place: Place): string {
-  const found = `Run ${run + 1} violates ${failure.violation.invariant}; shrinking`;
+export interface FoundTrace {
+  readonly path: string;
+  readonly bytes: Uint8Array;
+}
+
+/** Writes the trace, which `save` later replaces. Null if that fails. */
+export function saveFound(failure: Failure, place: Place): FoundTrace | null {
   const path = `${stemOf(place)}.msgpack`;
   try {
     const bytes = traceOf(failure);
-    if (bytes === undefined) return `${found} it`;
+    if (bytes === undefined) return null;
     writeWhole(path, bytes);
-    return `${found} ${path}`;
+    return { path, bytes };
   } catch {
     // If the problem lasts, `save` reports it.
-    return `${found} it`;
+    return null;
+  }
+}
+
+/** Repeats the run for its story, and adds that to the file for `explain`. Null if that fails. */
+export function addStory(failure: Failure, { path, bytes }: FoundTrace): StoryData | null {
+  const tell = (trace: Uint8Array | undefined): StoryData | null => {
+    const story = trace && replayStory(trace, failure.subject.catalogue);
+    if (trace && story) writeWhole(path, withStory(trace, maskedValue(story)));
+    return story ?? null;
+  };
+  try {
+    const story = tell(bytes);
+    if (story !== null || failure.timeline !== undefined) return story;
+    // An untimed run of programs has a story only as a schedule.
+    return tell(recordFailure({ failure, shrunk: null })?.bytes);
+  } catch {
+    // If the problem lasts, `save` reports it.
+    return null;
   }
 }
 

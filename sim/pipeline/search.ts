@@ -1,10 +1,13 @@
-/** Runs the blocks of a search, on several threads if asked, until a run fails. */
+/** Runs the parts of a search, on several threads if asked, until a run fails. */
 import type { World } from '../engine/index.ts';
 import { RunError, UsageError } from '../support/io/index.ts';
-import { BLOCK, runBatch } from '../search/index.ts';
+import { nodeKindOf } from '../scenario/index.ts';
+import { BLOCK, runBatch, SHAPE_CYCLE } from '../search/index.ts';
 import type { Exploration, IsWanted, Probe, Search } from '../search/index.ts';
 import { inOrder, type Jobs, type Perform, type Task } from '../support/threads/index.ts';
 import { drive } from './drive.ts';
+import { isRepeatOf, type SeenFailure } from './grouping.ts';
+import { countParts, partAt, type Division } from './parts.ts';
 import { SearchTotals } from './totals.ts';
 import { reopen, sourceOf, type SubjectSource } from './reopen.ts';
 import { withSharedStarts } from './run-seeds.ts';
@@ -22,7 +25,7 @@ export interface SearchOptions {
   readonly signal?: AbortSignal;
   /** Whether the time for the search is used up. The first run is completed regardless. */
   readonly isOutOfTime?: () => boolean;
-  /** Called after each block. */
+  /** Called after each part: a block, or one run of programs if there are several threads. */
   readonly onProgress?: (totals: SearchTotals) => void;
   /** Called within and after the runs in this thread, with the number of the run. */
   readonly onWorld?: (world: World, run: number) => void;
@@ -30,15 +33,16 @@ export interface SearchOptions {
   readonly onDeath?: (why: string, part: string | null) => void;
   /** Called for each run in this thread. Returns whether its violation ends the search. */
   readonly isWanted?: IsWanted;
+  /** A run that repeats one of these does not end the search, in any thread. */
+  readonly seen?: readonly SeenFailure[];
   /** More probes for the runs in this thread. */
   readonly probes?: readonly Probe[];
 }
 
-interface Input extends Omit<Target, 'subject'> {
+interface Input extends Omit<Target, 'subject'>, Division {
   readonly subject: SubjectSource;
-  readonly firstBlock: number;
-  readonly runs: number;
   readonly work: number;
+  readonly seen: readonly SeenFailure[];
 }
 
 const oneThread: Jobs = { threads: 1, isLazy: true };
@@ -46,89 +50,102 @@ const oneThread: Jobs = { threads: 1, isLazy: true };
 /** The result's `found` is the lowest-numbered failing run, for any number of threads. */
 export async function search(target: Target, options: SearchOptions): Promise<SearchTotals> {
   const { runs, firstBlock = 0, jobs = oneThread, signal, isOutOfTime, probes = [] } = options;
-  const { work = Infinity } = options;
-  const input = { ...target, subject: sourceOf(target.subject), firstBlock, runs, work };
+  const { work = Infinity, seen = [] } = options;
+  const isByRun = jobs.threads > 1 && nodeKindOf(target.subject).runsPrograms === true;
+  const subject = sourceOf(target.subject);
+  const input: Input = { ...target, subject, firstBlock, runs, isByRun, work, seen };
   const own = withSharedStarts(target, searchFor(target));
   const isOver = (hasRun = true) =>
     signal?.aborted === true || (hasRun && isOutOfTime?.() === true);
   const withProbes = { ...own, probes: [...(own.probes ?? []), ...probes] };
-  const blocks = inOrder(task, input, {
-    count: Math.max(0, Math.ceil(runs / BLOCK) - firstBlock),
+  let firstFailing = Infinity;
+  const parts = inOrder(task, input, {
+    count: countParts(input),
     jobs,
-    perform: blockRunner(withProbes, input, {
+    perform: partRunner(withProbes, input, {
       ...options,
-      isOver,
+      mustStop: (run) => run > firstFailing || isOver(run > 0),
       settle: settlerOf(target.subject),
     }),
     isOver,
+    isLast({ found }) {
+      firstFailing = Math.min(firstFailing, found?.run ?? Infinity);
+      return found !== null;
+    },
     onDeath(why, index) {
-      const [from, to] = rangeOf(input, index ?? 0);
-      const part = `runs ${from} to ${to - 1} of seed ${target.seed}`;
-      options.onDeath?.(why, index === null ? null : part);
+      const { from, to } = partAt(index ?? 0, input, own.portfolio);
+      const which = to - from > 1 ? `runs ${from} to ${to - 1}` : `run ${from}`;
+      options.onDeath?.(why, index === null ? null : `${which} of seed ${target.seed}`);
     },
   });
   const totals = new SearchTotals();
-  for await (const block of blocks) {
-    totals.take(block);
+  let workOfBlock = 0;
+  for await (const part of parts) {
+    totals.take(part);
     options.onProgress?.(totals);
-    if (totals.found !== null || totals.work >= work) break;
+    // The work must end the search at the same run as if one thread had made the whole block.
+    const runsOfBlock = totals.runs % BLOCK;
+    workOfBlock = runsOfBlock === 0 ? 0 : workOfBlock + (part.work ?? 0);
+    const hasBlockEnded = runsOfBlock === 0 || (workOfBlock >= work && runsOfBlock >= SHAPE_CYCLE);
+    if (totals.found !== null || (hasBlockEnded && totals.work >= work)) break;
   }
   return totals;
 }
 
-/** @public The worker task. Each part is one block of runs. */
+/** @public The worker task. */
 export const task: Task<Input, Exploration> = {
   module: 'sim/pipeline/search.ts',
   async open(input) {
     const target = { ...input, subject: await reopen(input.subject) };
-    return blockRunner(withSharedStarts(target, searchFor(target)), input);
+    const settle = settlerOf(target.subject);
+    return partRunner(withSharedStarts(target, searchFor(target)), input, { settle });
   },
 };
 
-/** The runs of a part: [from, to). */
-function rangeOf({ firstBlock, runs }: Input, index: number): readonly [number, number] {
-  const from = (firstBlock + index) * BLOCK;
-  return [from, Math.min(from + BLOCK, runs)];
-}
-
 interface Hooks extends Pick<SearchOptions, 'isWanted' | 'onWorld'> {
-  readonly isOver?: (hasRun: boolean) => boolean;
-  readonly settle?: () => Promise<void> | null;
+  /** Whether to abandon the run with this number. */
+  readonly mustStop?: (run: number) => boolean;
+  readonly settle: () => Promise<void> | null;
 }
 
-function blockRunner(
+function partRunner(
   search: Search,
   input: Input,
-  { isOver = () => false, isWanted = () => true, settle, onWorld }: Hooks = {},
+  { mustStop = () => false, isWanted = () => true, settle, onWorld }: Hooks,
 ): Perform<Exploration> {
+  let next = 0;
+  let latest: [world: World, run: number] | undefined;
+  const watched: Search = {
+    ...search,
+    batchWork: input.work,
+    makeWorld(...given) {
+      latest = [search.makeWorld(...given), next];
+      return latest[0];
+    },
+    count(world, tally) {
+      latest = [world, next - 1];
+      search.count?.(world, tally);
+    },
+  };
+  const afterRun: IsWanted = (run, violation, timeline) => {
+    next = run + 1;
+    if (!isWanted(run, violation, timeline) || violation === null) return false;
+    return !input.seen.some((one) => isRepeatOf(one, violation, timeline));
+  };
+  const between = (): Promise<void> | null => {
+    if (latest !== undefined) onWorld?.(...latest);
+    return settle();
+  };
   return async (index, tick) => {
-    const [from, to] = rangeOf(input, index);
-    let next = from;
-    // After an interruption, this thread receives the blocks that workers did not finish.
-    const end = index > 0 && isOver(true) ? from : to;
-    let latest: [world: World, run: number] | undefined;
-    const watched: Search = {
-      ...search,
-      batchWork: input.work,
-      makeWorld(...given) {
-        latest = [search.makeWorld(...given), next];
-        return latest[0];
-      },
-      count(world, tally) {
-        latest = [world, next - 1];
-        search.count?.(world, tally);
-      },
-    };
-    const playing = runBatch(watched, from, end, (run, violation, timeline) => {
-      next = run + 1;
-      return isWanted(run, violation, timeline);
-    });
+    const { from, to } = partAt(index, input, search.portfolio);
+    next = from;
+    // After an interruption, this thread receives the parts that workers did not finish.
+    const end = index > 0 && mustStop(from) ? from : to;
+    const playing = runBatch(watched, from, end, afterRun);
     try {
-      return await drive({ next: () => playing.next(!isOver(next > 0)) }, () => {
-        tick();
-        if (latest !== undefined) onWorld?.(...latest);
-        return settle?.();
-      });
+      const part = await drive({ next: () => playing.next(!mustStop(next)) }, between, tick);
+      await between();
+      return part;
     } catch (error) {
       if (error instanceof UsageError) throw error;
       const { subject, seed, hasConsecutiveSeeds } = input;

@@ -107,15 +107,24 @@ export function exploreBatch(
   to: number,
   isWanted?: IsWanted,
 ): Exploration {
+  assert(from % BLOCK === 0, 'a batch begins where a block begins');
   return new Batches(search).explore(from, to, isWanted);
 }
 
 /** Yields between runs, and receives whether to continue. */
 type Running = Generator<void, Exploration, boolean>;
 
-/** An interruptible `exploreBatch`, for callers that handle signals or have a time limit. */
+/** A batch may be a single run, which must not pay for new initial worlds. */
+const batchesOf = new WeakMap<Search, Batches>();
+
+/**
+ * An interruptible `exploreBatch`, for callers that handle signals or have a time limit. It may
+ * begin within a block whose runs learn nothing from each other.
+ */
 export function runBatch(search: Search, from: number, to: number, isWanted?: IsWanted): Running {
-  return new Batches(search).play(from, to, isWanted);
+  const batches = batchesOf.get(search) ?? new Batches(search);
+  batchesOf.set(search, batches);
+  return batches.play(from, to, isWanted);
 }
 
 /** Runs blocks in order until a run fails or the budget is spent. */
@@ -210,7 +219,6 @@ class Batches {
   }
 
   *play(from: number, to: number, isWanted: IsWanted = () => true): Running {
-    assert(from % BLOCK === 0, 'a batch begins where a block begins');
     const arms = new Map<string, Account>();
     const firstRuns = new Map<number, number>();
     const probes = new Map(this.probes.map(({ id }) => [id, 0]));

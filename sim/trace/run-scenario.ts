@@ -1,5 +1,6 @@
 /** Runs a prepared scenario: first its schedule, then freely, with optional recording. */
 import { EndlessError, FINAL_CHECK, run, runPrefix, timed, World } from '../engine/index.ts';
+import { SLICE_WORK } from '../engine/index.ts';
 import type { EndReason, EventRecord, FaultAction, LogEvent, Observer } from '../engine/index.ts';
 import type { Completion, PendingEvent, PrefixFailure, SendRecord } from '../engine/index.ts';
 import type { Strategy, Violation, WorldView } from '../engine/index.ts';
@@ -55,7 +56,8 @@ export function runScenario(prepared: Prepared, options: RunOptions = {}): Scena
 /**
  * Like `runScenario`, but yields the world after each scripted step and every `sliceEvents` events,
  * so that a caller can serve its event loop or show progress. The strategy's `begin` and `end` are
- * called for each slice, so a strategy that relies on them needs a single slice.
+ * called for each slice, so a strategy that relies on them needs a single slice. With
+ * `interrupted`, costly programs end a slice sooner.
  */
 export function* runInSlices(
   prepared: Prepared,
@@ -78,7 +80,8 @@ export function* runInSlices(
   let reason: EndReason = 'interrupted';
   try {
     script = yield* perform(prepared, world, interrupted);
-    if (script === null) reason = yield* continued(prepared, world, interrupted, sliceEvents);
+    if (script === null)
+      reason = yield* continued(prepared, world, options.interrupted, sliceEvents);
   } catch (error) {
     // The events before a limit show how it was reached.
     if (error instanceof EndlessError) recorder?.finish(reason, settle(world, reason));
@@ -166,23 +169,25 @@ function* perform(
 function* continued(
   { continues, limits }: Prepared,
   world: World,
-  interrupted: () => boolean,
+  interrupted: (() => boolean) | undefined,
   sliceEvents: number,
 ): Generator<World, EndReason, void> {
   if (world.violation !== null) return 'violation';
-  if (interrupted()) return 'interrupted';
+  if (interrupted?.() === true) return 'interrupted';
   if (!continues) return world.finish() === null ? 'quiet' : 'violation';
   const last = world.counters.events + limits.maxEvents;
+  const isSliced = sliceEvents < Infinity;
+  const stops = interrupted && { interrupted, maxProgramWork: isSliced ? SLICE_WORK : Infinity };
   for (;;) {
     const left = last - world.counters.events;
     const maxEvents = Math.min(left, sliceEvents);
-    const { reason } = run(world, { ...limits, maxEvents, interrupted });
+    const { reason } = run(world, { ...limits, maxEvents, ...stops });
     if (reason !== 'events' && world.violation === null && world.unjudged.includes(FINAL_CHECK)) {
       // The caller runs the check during this pause.
       yield world;
       if (reason !== 'interrupted' && world.finish(true) !== null) return 'violation';
     }
-    if (reason !== 'events' || maxEvents === left) return reason;
+    if (reason !== 'events' || world.counters.events >= last) return reason;
     yield world;
   }
 }

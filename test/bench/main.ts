@@ -146,7 +146,7 @@ const benches: Readonly<Record<string, Bench>> = {
   servers: {
     what: 'runs a minute of real servers under the search, beside etcd in real time',
     onRequest: true,
-    run: async () => (await import('./servers.ts')).serversBench(),
+    run: async () => (await import('./servers.ts')).serversBench(values),
   },
   checkers: {
     what: 'CPU milliseconds of the history checkers',

@@ -5,11 +5,13 @@ import { search } from '../../sim/pipeline/index.ts';
 import { runScenario } from '../../sim/trace/index.ts';
 import { processorSeconds, steppers } from '../linux/meter.ts';
 import { opened } from '../linux/servers.ts';
+import { BUILT, costOf } from './process.ts';
 import { etcdInRealTime, mariadbInRealTime } from './servers-in-real-time.ts';
 import { figure, type Row } from './table.ts';
 
 /** The measured runs include one boot, as any 64 do. */
 const [WARM_UP, RUNS] = [4, 64];
+const JOBS_RUNS = 128;
 const LEVEL = { atMost: 1.25 };
 
 const sum = (values: readonly number[]) => values.reduce((all, one) => all + one, 0);
@@ -107,13 +109,41 @@ async function scaled(): Promise<Row[]> {
   ];
 }
 
-export async function serversBench(): Promise<object> {
+/** Whole commands in real time, so it needs a build and two idle cores. */
+function twoJobs(): Row {
+  const command = [BUILT, 'search', 'scenarios/servers/etcd.yaml', '--seed', '1', '--json'];
+  const cost = (runs: number, jobs: number) =>
+    costOf([...command, '--runs', String(runs), '--jobs', String(jobs)], [0, 3]);
+  // This fills the caches on disk, which would otherwise favour the second command.
+  cost(1, 1);
+  const one = cost(JOBS_RUNS, 1);
+  const two = cost(JOBS_RUNS, 2);
+  if (one.out !== two.out) throw new Error(`the results differ:\n${one.out}${two.out}`);
+  const { runs } = JSON.parse(one.out) as { runs?: number };
+  if (runs !== JOBS_RUNS) throw new Error(`the search has ended early:\n${one.out}`);
+  return {
+    what: 'etcd.yaml: runs per real second with two jobs, as a factor',
+    measured: one.wallMs / two.wallMs,
+    goal: { atLeast: 1.6 },
+    baseline: `${JOBS_RUNS} runs in ${figure(one.wallMs / 1000)} s with one job`,
+    limit: 'each thread starts its own servers, and V8 compiles the code again for it',
+  };
+}
+
+/** `--only jobs` compares one and two jobs, and nothing else. */
+export async function serversBench({
+  only,
+}: {
+  readonly only?: string | undefined;
+}): Promise<object> {
+  if (only === 'jobs') return { goals: [twoJobs()] };
   const [etcd, mariadb] = [await etcdInRealTime(), await mariadbInRealTime()];
   return {
     goals: [
       ...(await searched('etcd', 120, etcd)),
       ...(await searched('mariadb-snapshot', 300, mariadb)),
       ...(await scaled()),
+      twoJobs(),
     ],
   };
 }

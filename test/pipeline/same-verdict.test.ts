@@ -177,7 +177,7 @@ slow('the trace that is saved before the shrink can be replayed and shrunk', asy
     {
       runs: 1000,
       shrink: { until: 0 },
-      onFound: (one, run) => void saveFound(one, run, { name: 'early', out }),
+      onFound: (one) => void saveFound(one, { name: 'early', out }),
     },
   );
   expect(await command('replay', trace)).toMatch(/^exit 0/);

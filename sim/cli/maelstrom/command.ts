@@ -1,10 +1,8 @@
 /** `schism maelstrom test`: builds a scenario from the flags, runs it and prints the result. */
 import { basename } from 'node:path';
-import type { World } from '../../engine/index.ts';
 import { statisticsOf } from '../../programs/maelstrom/index.ts';
 import { checkPlace, distinctText, integerSeed, outcomeText } from '../../pipeline/index.ts';
 import { summaryOf, verdictText, withOptions } from '../../pipeline/index.ts';
-import { runScenario } from '../../trace/index.ts';
 import { catalogue } from '../../load/registry/index.ts';
 import { causeText, keptText, shrinkText } from '../../report/index.ts';
 import { openScenario } from '../../load/run/index.ts';
@@ -14,13 +12,11 @@ import { InputError, MOST_RUNS, optionsOf, wholeNumber } from '../input/index.ts
 import { attempts, chooseSeed, type ExitCode, type Session } from '../terminal/index.ts';
 import { exitCodeOf, testInTerminal, withJunit } from '../testing/index.ts';
 import type { MaelstromFlags } from './flags.ts';
+import { LastRun } from './last-run.ts';
 import { printLogs, statisticsText } from './report.ts';
 import { scenarioOf } from './scenario.ts';
 
-const DEFAULTS = {
-  defaultBudget: { runs: 1, work: Infinity },
-  defaultJobs: { threads: 1, isLazy: true },
-};
+const defaultBudget = { runs: 1, work: Infinity };
 
 /** Returns the exit code. */
 export async function maelstromCommand(
@@ -71,19 +67,12 @@ async function testNode(
     io.note(`warning: ${word} goes to the node, as under Maelstrom; the flag is typed ${flag}\n`);
   }
   const target = { file, subject, seed, hasConsecutiveSeeds: true };
-  const ended: World[] = [];
-  const keepLast = (world: World): boolean => {
-    ended[0] = world;
-    return true;
-  };
-  const probes = [{ id: 'ended', title: 'a run ends', holds: keepLast }];
-  const command = { ...DEFAULTS, target, options, place, began, probes };
+  const lastRun = new LastRun(target);
+  const { probes, afterwards } = lastRun;
+  const command = { defaultBudget, target, options, place, began, probes, afterwards };
   const tested = await testInTerminal(command, session);
   const { totals, failures, verdict } = tested;
-  const lastSeed = String(Number(seed) + totals.runs - 1);
-  // Another thread may have made the last run, or further runs may have followed a failure.
-  const isLost = totals.tally.runs !== undefined && ended[0]?.config.seed !== lastSeed;
-  const last = isLost ? runScenario(subject.prepare(lastSeed)).world : ended[0];
+  const last = lastRun.world;
   if (last !== undefined) printLogs(subject.prepare(last.config.seed), flags, io);
   const statistics = last === undefined ? null : statisticsOf(last, config);
   const [saved = null] = failures;

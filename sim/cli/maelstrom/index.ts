@@ -65,7 +65,7 @@ export function registerMaelstrom(program: Command, io: Io): void {
     .option('--test-count <number>', 'number of runs, with consecutive seeds (default: 1)')
     .addOption(testFlag('runs', 'the same as --test-count'))
     .addOption(testFlag('time', 'a limit of real time, such as 60s'))
-    .addOption(testFlag('jobs', 'number of threads; it does not affect the result (default: 1)'))
+    .addOption(testFlag('jobs'))
     .addOption(testFlag('skip'))
     .addOption(testFlag('strict'))
     .addOption(testFlag('requireAllRuns'))

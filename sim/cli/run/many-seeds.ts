@@ -14,9 +14,9 @@ import {
   type Subject,
   type Tally,
 } from '../../load/run/index.ts';
-import { firstWrongStepLine, rareText } from '../../report/index.ts';
-import { nodeKindOf, setting } from '../../scenario/index.ts';
-import { runInSlices } from '../../trace/index.ts';
+import { firstWrongStepLine, rareText, storyFor } from '../../report/index.ts';
+import { nodeKindOf, setting, type Prepared } from '../../scenario/index.ts';
+import { runInSlices, type ScenarioRun } from '../../trace/index.ts';
 import type { Violation } from '../../engine/index.ts';
 import {
   chooseSeed,
@@ -29,6 +29,7 @@ import {
   UsageError,
   type Session,
 } from '../terminal/index.ts';
+import { unshrunkText } from '../testing/index.ts';
 import type { RunFlags } from './flags.ts';
 import { scenarioFlags, scriptText } from './report.ts';
 import { count, some } from '../../report/story/index.ts';
@@ -55,7 +56,7 @@ export const MOST_RUNS = 10_000_000;
 /** The number of failing seeds that are listed for each invariant. */
 const NAMED = 10;
 
-/** After Ctrl-C, the runs that are still missing have this long to finish, all together. */
+/** Missing runs have this long to finish after Ctrl-C, or to begin after --time. */
 const GRACE_MS = 500;
 
 const SLICE_EVENTS = 1024;
@@ -106,7 +107,10 @@ export async function runMany(
   const endings = inOrder(task, input, {
     count: runs,
     jobs,
-    perform: runnerOf(open, input, () => performance.now() > deadline),
+    perform: runnerOf(open, input, {
+      mustStop: () => performance.now() > deadline,
+      isLate: () => until !== null && io.clock() >= until + GRACE_MS,
+    }),
     isOver,
     onDeath: noteDeath(io, (index: number) => `seed ${seedAfter(first, index)}`),
   });
@@ -125,6 +129,7 @@ export async function runMany(
       const { invariant, expected } = failure;
       if (!found.has(invariant)) {
         const ran = (failure.firstWrongStep && pastWarnings(open)) ?? open;
+        if (!expected && flags.quiet !== true) await announce(ran, seed);
         failures.push({ ...failure, ...(await examine(ran, seed)) });
       }
       const violated = found.get(invariant) ?? { invariant, expected, runs: 0, seeds: [] };
@@ -175,6 +180,17 @@ export async function runMany(
   }
   return { verdict };
 
+  /** The counts come only when all seeds have run, so the story is printed before them. */
+  async function announce(ran: Subject, seed: string): Promise<void> {
+    if (isOver()) return;
+    const story = storyFor(ran.scenario);
+    const how = { observers: [story], interrupted: isOver };
+    const { violation } = await drive(runInSlices(ran.prepare(seed), how, SLICE_EVENTS));
+    if (violation === null) return;
+    io.note(`Seed ${seed} violates ${violation.invariant}\n`);
+    io.note(unshrunkText(violation, story.finish()));
+  }
+
   /** Records a failing run: to save it, and to find the rare behaviours that it needs. */
   async function examine(ran: Subject, seed: string): Promise<Partial<ViolationSummary>> {
     const hasMachine = nodeKindOf(ran).failsBy !== 'events';
@@ -188,9 +204,7 @@ export async function runMany(
         ? null
         : writeArtifacts(artifactsOf(recording, ran), placeOf(file, seed, out), session);
     const violation = (trace.footer?.violation ?? null) as Violation | null;
-    const needs = hasMachine
-      ? await confirmedNeeds(ran, violation, trace, () => interruption.isOn)
-      : [];
+    const needs = hasMachine ? await confirmedNeeds(ran, violation, trace, isOver) : [];
     return { trace: paths?.trace ?? null, needs };
   }
 }
@@ -223,26 +237,27 @@ export const task: Task<Input, Ending | null> = {
 function runnerOf(
   open: Subject,
   { file, first }: Input,
-  mustStop = () => false,
+  { mustStop = (): boolean => false, isLate = (): boolean => false } = {},
 ): Perform<Ending | null> {
   return (index, tick) => {
-    const interrupted = () => {
-      tick();
-      return mustStop();
-    };
-    return mustStop() ? null : runSeed(seedAfter(first, index), file, open, interrupted);
+    if (mustStop() || (index > 0 && isLate())) return null;
+    const play: Play = (prepared) =>
+      drive(runInSlices(prepared, { interrupted: mustStop }, SLICE_EVENTS), undefined, tick);
+    return runSeed(seedAfter(first, index), file, open, play);
   };
 }
+
+type Play = (prepared: Prepared) => Promise<ScenarioRun>;
 
 async function runSeed(
   seed: string,
   file: string,
   open: Subject,
-  interrupted: () => boolean,
+  play: Play,
 ): Promise<Ending | null> {
   try {
     const prepared = open.prepare(seed);
-    const run = await drive(runInSlices(prepared, { interrupted }, SLICE_EVENTS));
+    const run = await play(prepared);
     if (run.script !== null)
       throw new UsageError(`${file}, seed ${seed}: ${scriptText(open, run)}`);
     if (run.reason === 'interrupted') return null;
@@ -251,7 +266,7 @@ async function runSeed(
       ? run.reason === 'events'
       : undecidedIn(run, prepared).length > 0;
     const followed = await followRun(open, run.violation, async (subject) => {
-      const onward = await drive(runInSlices(subject.prepare(seed), { interrupted }, SLICE_EVENTS));
+      const onward = await play(subject.prepare(seed));
       return onward.violation;
     });
     const harm =

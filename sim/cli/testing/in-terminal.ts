@@ -1,17 +1,20 @@
 /** Runs a test of the pipeline with a line of progress, and ends it on Ctrl-C. */
 import { runTest, testBudget } from '../../pipeline/index.ts';
-import type { Place, Test, TestListener, TestResult } from '../../pipeline/index.ts';
+import type { Place, SearchTotals, Test, TestListener, TestResult } from '../../pipeline/index.ts';
 import { shrinkProgressText } from '../../report/index.ts';
 import { defaultJobs } from '../../support/threads/index.ts';
 import { ExitCode, Interruption, LiveLine, noteDeath } from '../terminal/index.ts';
 import { runProgressText, VERDICT_CODES, type Session } from '../terminal/index.ts';
+import { shrunkText, unshrunkText } from './early-report.ts';
 import { progressText } from './progress.ts';
 
-interface Command extends Pick<Test, 'target' | 'options' | 'defaultBudget' | 'defaultJobs'> {
+interface Command extends Pick<Test, 'target' | 'options' | 'defaultBudget'> {
   readonly place: Place;
   /** `--time` counts from this value of `io.clock()`. */
   readonly began: number;
   readonly probes?: TestListener['probes'];
+  /** Further work for the report. Ctrl-C during it aborts `signal`, and loses no result. */
+  readonly afterwards?: (result: TestResult, signal: AbortSignal) => Promise<void>;
 }
 
 interface CommandResult extends TestResult {
@@ -36,26 +39,34 @@ export async function testInTerminal(command: Command, session: Session): Promis
     placeOf: () => place,
     style: session,
   };
-  let blocksText = '';
-  const result = await runTest(test, {
+  let totals: SearchTotals | undefined;
+  let passedMs = 0;
+  const totalsText = (): string => (totals ? `${progressText(shown, totals, passedMs)}  ` : '');
+  const listener: TestListener = {
     ...(probes && { probes }),
     tell: (text) => io.note(`${text}\n`),
-    onProgress(totals) {
-      blocksText = `${progressText(shown, totals, io.clock() - since)}  `;
+    onProgress(latest) {
+      totals = latest;
+      passedMs = io.clock() - since;
     },
-    onWorld: (world, run) => line.show(() => blocksText + runProgressText(world, run)),
+    onWorld: (world, run) => line.show(() => totalsText() + runProgressText(world, run)),
+    onStory: (violation, story) => io.note(unshrunkText(violation, story)),
+    onShrunk: (saved) => io.note(shrunkText(saved, session)),
     onFound() {
       line.clear();
       line.show(() => 'shrinking');
     },
     onDeath: noteDeath<string>(io, String),
     onShrink: (progress) => line.show(() => shrinkProgressText(progress)),
-    onEnd() {
-      line.clear();
-      interruption.ignore();
-    },
-  });
-  return { ...result, isInterrupted: interruption.isOn };
+    onEnd: () => line.clear(),
+  };
+  try {
+    const result = await runTest(test, listener);
+    await command.afterwards?.(result, interruption.signal);
+    return { ...result, isInterrupted: interruption.isOn };
+  } finally {
+    interruption.ignore();
+  }
 }
 
 export function exitCodeOf({ verdict, isInterrupted }: CommandResult): ExitCode {

@@ -8,7 +8,7 @@ import { failedTexts, tryService, type Progress, type Report } from '../../front
 import { InputError, MOST_RUNS, optionsOf, wholeNumber } from '../input/index.ts';
 import { chooseSeed, type ExitCode, Interruption, LiveLine, quoted } from '../terminal/index.ts';
 import { attempts, VERDICT_CODES, type Session, type TestFlags } from '../terminal/index.ts';
-import { withJunit } from '../testing/index.ts';
+import { unshrunkText, withJunit } from '../testing/index.ts';
 import type { TryFlags } from './flags.ts';
 
 export async function tryCommand(
@@ -26,6 +26,7 @@ export async function tryCommand(
       line.clear();
       if (flags.json !== true) io.print(`${text}\n`);
     },
+    onStory: (violation, story) => io.note(unshrunkText(violation, story)),
     onStep(step, run) {
       if (run !== undefined) return line.show(() => `${step}: ${count(run, 'run')}`);
       line.clear();

@@ -13,6 +13,7 @@ import {
   stopVerdict,
   whyInconclusive,
   type Test,
+  type TestListener,
   type TestResult,
 } from '../../pipeline/index.ts';
 import { alwaysInvariants } from '../../programs/cluster/index.ts';
@@ -50,7 +51,7 @@ export interface Simulated {
 const DEFAULT_BUDGET = { runs: Infinity, work: 600_000 };
 
 /** For a caller that reports a test in its own way, as `schism try` does. */
-interface Watcher {
+interface Watcher extends Pick<TestListener, 'onStory'> {
   warn(text: string): void;
   onRun?(run: number): void;
   onSearched?(covered: Covered, hasFound: boolean): void;
@@ -158,6 +159,7 @@ export async function testPrograms(
   let cpuMs = 0;
   const result = await runTest(test, {
     tell: (line) => watcher.warn(line),
+    onStory: watcher.onStory,
     onRun: (run) => watcher.onRun?.(run),
     onSearched(totals) {
       watcher.onSearched?.(coveredIn(target, totals), totals.found !== null);

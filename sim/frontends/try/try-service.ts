@@ -4,7 +4,7 @@ import { dirname, join, relative, resolve } from 'node:path';
 import { ComposeError } from '../../programs/compose/index.ts';
 import { codeOf, maskSecrets, UsageError, writingProblem } from '../../support/io/index.ts';
 import { foldersOf, unknownHostText } from '../../programs/cluster/index.ts';
-import { stopVerdict, verdictOf, violatedIn } from '../../pipeline/index.ts';
+import { stopVerdict, verdictOf, violatedIn, type TestListener } from '../../pipeline/index.ts';
 import type { SavedFailure, TestOptions, Verdict, ViolationSummary } from '../../pipeline/index.ts';
 import { described, reason, type Reason } from '../../load/run/index.ts';
 import { SERVICE_CHECKS } from '../../scenario/index.ts';
@@ -33,7 +33,7 @@ export interface TryOptions extends Wishes, Wanted, Omit<TestOptions, 'seed'> {
   readonly signal: AbortSignal;
 }
 
-export interface Progress {
+export interface Progress extends Pick<TestListener, 'onStory'> {
   /** What was read or decided. It is also in the report. */
   onSummary(text: string): void;
   /** `run`: how many runs of this step are done. */
@@ -186,12 +186,13 @@ async function work(
       }),
     };
     const client = new ClientSource(apart?.source ?? source);
-    const seconds = Math.ceil(((timeMs ?? 0) * runs) / options.runs / 1000);
-    const limit = timeMs === null ? { requireAllRuns: true } : { time: `${seconds}s` };
+    const shareMs = Math.ceil(((timeMs ?? 0) * runs) / options.runs);
+    const limit = timeMs === null ? { requireAllRuns: true } : { time: `${shareMs}ms` };
     const flags = { seed: options.seed, signal, strict, maxFailures, out: out && `${out}/` };
     const given = { ...shared, skip, client, ...changed, ...limit, ...flags };
     const tested = signal.aborted ? null : await search(stage, given, file, progress, report);
     if (timeMs !== null && tested?.failures.length === 0 && tested.runs < runs && !signal.aborted) {
+      const seconds = Math.ceil(shareMs / 1000);
       const more = `--time ${Math.ceil((2 * seconds * options.runs) / tested.runs)}s`;
       const done = `there was time for only ${tested.runs} of ${runs} runs`;
       const message = `${title}: ${done}; use ${more}`;
@@ -258,6 +259,7 @@ async function search(
       }
       if (hasFound) progress.onStep('shrinking the failure');
     },
+    onStory: progress.onStory,
     warn() {},
   }).catch((error: unknown) => void report.reasons.push(...reasonsIn(error)));
   const reasons = tested?.verdict.outcome === 'inconclusive' ? tested.verdict.reasons : [];

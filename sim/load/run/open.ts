@@ -39,9 +39,17 @@ export function withReady<Program>(
   return { ...programs, ...(Object.fromEntries(late) as Record<string, Program>) };
 }
 
-/** For a text that must give the same runs as before: that of a trace, or of another thread. */
-export function openAsWritten(text: string, file: string, known: Catalogue): Promise<Opened> {
-  return openText(text, file, known, (same) => same);
+/**
+ * For a text that must give the same runs as before: that of a trace, or of another thread.
+ * `skipsCheck` leaves out the runs that check that the programs are deterministic.
+ */
+export function openAsWritten(
+  text: string,
+  file: string,
+  known: Catalogue,
+  { skipsCheck = false } = {},
+): Promise<Opened> {
+  return openText(text, file, known, (same) => same, skipsCheck);
 }
 
 async function openText(
@@ -49,6 +57,7 @@ async function openText(
   file: string,
   known: Catalogue,
   complete: typeof completeText,
+  skipsCheck = false,
 ): Promise<Opened> {
   const served = await withServices(written, file);
   if (typeof served !== 'string') return { ok: false, problems: served };
@@ -65,7 +74,7 @@ async function openText(
   if (here !== draft && scenario.protocol !== PROGRAMS)
     return openAsWritten(here.text, name, known);
   const open = withFields(read.open, withDraft({ file: name, remarks: [] }, here));
-  if (nodeKindOf(open).fingerprint === undefined) return { ok: true, open };
+  if (skipsCheck || nodeKindOf(open).fingerprint === undefined) return { ok: true, open };
   return openRepeatable(open, async () => {
     const others = { catalogue: await catalogueFor(text, file, known) };
     const prepareRun = (seed: string) => prepare(scenario, { seed, ...others });

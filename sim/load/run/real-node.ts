@@ -1,7 +1,12 @@
 /** Keeps a difference between the simulated Node.js and Node from being reported as a bug. */
-import { NotSimulatedError, type Violation } from '../../engine/index.ts';
+import {
+  NotSimulatedError,
+  type Observer,
+  type Violation,
+  type World,
+} from '../../engine/index.ts';
 import { prepare, removing, setting } from '../../scenario/index.ts';
-import { runScenario } from '../../trace/index.ts';
+import { runInSlices } from '../../trace/index.ts';
 import { catalogue } from '../registry/index.ts';
 import { openAsWritten } from './open.ts';
 import { draftOf, type Subject } from './subject.ts';
@@ -10,29 +15,60 @@ const CRASHES = ['programs/no-uncaught-error', 'programs/comes-back', 'service/n
 /** A seed gives another order of events on each runtime, so one run would excuse many a race. */
 const SEEDS = Array.from({ length: 12 }, (_, i) => String(8 * i));
 
-/** Throws if every run without faults has this crash, and none on the real `node` has it. */
-export async function confirmCrash(subject: Subject, violation: Violation): Promise<void> {
+/** A program that has crashed this often without any fault is in a crash loop. */
+const LOOP_CRASHES = 10;
+/** One event may start the real `node`, which takes as long as hundreds of others. */
+const SLICE_EVENTS = 8;
+
+interface CalmRun {
+  readonly violation: Violation;
+  readonly node: string;
+  readonly seed: string;
+  readonly duration: number;
+  /** The first crash with the violation's own error ends the run. */
+  readonly endsAtSameError: boolean;
+  readonly mustStop: () => boolean;
+}
+
+interface Ending {
+  /** `too-long`: the run has reached its limit of events. */
+  readonly outcome: 'crashed' | 'survived' | 'too-long' | 'stopped';
+  readonly world: World;
+}
+
+/**
+ * Throws if every run without faults has this crash, and none on the real `node` has it. Returns
+ * false if `mustStop` has ended the check before its answer.
+ */
+export async function confirmCrash(
+  subject: Subject,
+  violation: Violation,
+  mustStop = (): boolean => false,
+): Promise<boolean> {
   const { invariant, message, at, facts } = violation;
   const { programs = {}, faults, schedule, random_faults: random, maelstrom } = subject.scenario;
   if (!CRASHES.includes(invariant) || faults.length + schedule.length > 0 || random || maelstrom)
-    return;
+    return true;
   const node = facts[0]?.node ?? violation.node ?? '';
   const program = node in programs ? node : node.replace(/-\d+$/, '');
-  const calmRun = (of: Subject, seed: string, duration: number) => {
-    const { drawsFaults: _, ...scenario } = { ...of.scenario, duration, machine: 'mild' as const };
-    const whole = prepare(scenario, { seed, catalogue: of.catalogue });
-    const invariants = whole.world.invariants.filter(({ id }) => id === invariant);
-    return runScenario({ ...whole, world: { ...whole.world, invariants } });
-  };
+  const sought = { violation, node, mustStop };
   const { programOn } = await import('../../programs/cluster/index.ts');
   try {
     let latest = 0;
     for (const seed of SEEDS) {
-      const { world } = calmRun(subject, seed, Math.max(at + 1e6, subject.scenario.duration));
+      const duration = Math.max(at + 1e6, subject.scenario.duration);
+      const { outcome, world } = await calmRun(subject, {
+        ...sought,
+        seed,
+        duration,
+        endsAtSameError: false,
+      });
       const life = programOn(world.nodes.find(({ id }) => id === node))?.life;
-      if (world.violation === null || !life?.shared) return;
+      if (life && !life.shared) return true;
+      if (outcome !== 'crashed' || !life) return outcome !== 'stopped';
       latest = Math.max(latest, world.now);
     }
+    if (mustStop()) return false;
     const draft = draftOf(subject);
     const { text } = draft.with([
       // The last two may name rules that only the test has.
@@ -43,16 +79,67 @@ export async function confirmCrash(subject: Subject, violation: Violation): Prom
         program,
       ),
     ]);
-    const real = await openAsWritten(text, subject.file, catalogue);
+    // Nothing repeats these runs, and the check of determinism could not be interrupted.
+    const real = await openAsWritten(text, subject.file, catalogue, { skipsCheck: true });
+    if (!real.ok) return true;
     for (const seed of SEEDS.slice(0, 3)) {
-      const run = real.ok ? calmRun(real.open, seed, 2 * latest + 2e6) : null;
-      if (run?.violation !== null || run.reason === 'events') return;
+      const duration = 2 * latest + 2e6;
+      const { outcome } = await calmRun(real.open, {
+        ...sought,
+        seed,
+        duration,
+        endsAtSameError: true,
+      });
+      if (outcome !== 'survived') return outcome !== 'stopped';
     }
   } catch (error) {
     // Where the real `node` cannot run the program, the failure stands.
-    if (error instanceof NotSimulatedError) return;
+    if (error instanceof NotSimulatedError) return true;
     throw error;
   }
   const why = `${message}, but only in the simulated Node.js: give ${program} runtime: 'node'`;
   throw new NotSimulatedError(why, 'not-simulated', { needsRealNode: program });
+}
+
+const firstLine = (text: string): string | undefined => text.split('\n')[0];
+
+/** A run without faults. The invariant would see a crash loop only after all of its restarts. */
+async function calmRun(subject: Subject, run: CalmRun): Promise<Ending> {
+  const { violation, node, seed, duration, endsAtSameError, mustStop } = run;
+  const { programOn } = await import('../../programs/cluster/index.ts');
+  const { drawsFaults: _, ...scenario } = {
+    ...subject.scenario,
+    duration,
+    machine: 'mild' as const,
+  };
+  const whole = prepare(scenario, { seed, catalogue: subject.catalogue });
+  const invariants = whole.world.invariants.filter(({ id }) => id === violation.invariant);
+  const knownError = firstLine(violation.facts[0]?.text ?? '');
+  let crashes = 0;
+  let restartsAt = 0;
+  let hasCrashed = false;
+  const observer: Observer = {
+    afterEvent({ nodes, now }) {
+      const program = programOn(nodes.find(({ id }) => id === node));
+      const end = program?.ended;
+      // Events before the restart see the same crash again.
+      if (!end || end.code === 0 || now < restartsAt) return;
+      crashes++;
+      restartsAt = now + Math.max(1, 1000 * (program.restartMs ?? Infinity));
+      const isSame = end.error !== undefined && firstLine(end.error) === knownError;
+      hasCrashed ||= (endsAtSameError && isSame) || crashes >= LOOP_CRASHES;
+    },
+  };
+  const prepared = { ...whole, world: { ...whole.world, invariants } };
+  const slices = runInSlices(prepared, { observers: [observer] }, SLICE_EVENTS);
+  for (;;) {
+    const { done, value } = slices.next();
+    const world = done === true ? value.world : value;
+    if (hasCrashed || world.violation !== null) return { outcome: 'crashed', world };
+    if (done === true)
+      return { outcome: value.reason === 'events' ? 'too-long' : 'survived', world };
+    // Node delivers signals only between ticks of the event loop.
+    await new Promise((resume) => setImmediate(resume));
+    if (mustStop()) return { outcome: 'stopped', world };
+  }
 }

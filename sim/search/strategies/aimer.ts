@@ -1,12 +1,12 @@
 /** What `aimed` and `paced` share: a timed run that decides on its faults between its events. */
-import { mixString, payloadType, takeSteps } from '../../engine/index.ts';
+import { mixString, payloadType } from '../../engine/index.ts';
 import type { PendingEvent, World } from '../../engine/index.ts';
 import { endsProcess, entriesAt, FAULTY_SHARE, programOf } from '../../faults/index.ts';
 import { scheduleTimed, Timeline, withOneLoss } from '../../faults/index.ts';
 import type { Draw, FaultDraft, Topology } from '../../faults/index.ts';
 import { UnderSearch, type Played } from '../search-strategy.ts';
 import type { Setting } from './setting.ts';
-import { inOrder, overtime, runUntil, SLICE, type TimedRun } from './timed.ts';
+import { inOrder, overtime, runUntil, takeSlice, type TimedRun } from './timed.ts';
 
 /** Without an end-of-run rule, faults may occur until this fraction of the run. */
 const LATE_SHARE = 0.95;
@@ -105,10 +105,7 @@ export abstract class Aimer {
 
   /** Performs some events and injects faults between them. Returns false after the last fault. */
   private aim(world: World): boolean {
-    let count = 0;
-    let goesOn = true;
-    takeSteps(world.protocol, () => (goesOn = this.step(world)) && ++count < SLICE);
-    return goesOn;
+    return takeSlice(world, () => this.step(world));
   }
 
   private step(world: World): boolean {

@@ -4,13 +4,13 @@
  * each is restarted, and so is a voter just before a second candidate asks for its vote. Once a
  * server has come back with a lower term, all are restarted together, so that terms are used twice.
  */
-import { EventKind, takeSteps, type World } from '../../engine/index.ts';
+import { EventKind, type World } from '../../engine/index.ts';
 import { FAULTY_SHARE, pick, scheduleTimed } from '../../faults/index.ts';
 import type { Draw, Fault, TimedFault } from '../../faults/index.ts';
 import { UnderSearch } from '../search-strategy.ts';
 import { observationOf } from './liveness.ts';
 import type { Setting } from './setting.ts';
-import { overtime, runUntil, SLICE, timedStrategy } from './timed.ts';
+import { overtime, runUntil, takeSlice, timedStrategy } from './timed.ts';
 
 /** How many messages a server gets in its term before it is deposed. The first is often a vote. */
 const MESSAGES = [0, 0, 0, 0, 0, 1, 1, 2, 2, 2, 3, 4, 8];
@@ -62,10 +62,7 @@ class Plan {
 
   /** Performs some events. Returns false after the last fault. */
   advance(world: World): boolean {
-    let count = 0;
-    let goesOn = true;
-    takeSteps(world.protocol, () => (goesOn = this.step(world)) && ++count < SLICE);
-    return goesOn;
+    return takeSlice(world, () => this.step(world));
   }
 
   private step(world: World): boolean {

@@ -3,7 +3,9 @@ import {
   endingIn,
   isEventual,
   checkAtStop,
+  programWorkOf,
   run,
+  SLICE_WORK,
   takeSteps,
   timed,
   type World,
@@ -42,7 +44,7 @@ export interface TimedRun {
 }
 
 /** The number of events between two points at which a run can be abandoned. */
-export const SLICE = 512;
+const SLICE = 512;
 
 /** The same for a run that may end early. */
 const SHORT_SLICE = 32;
@@ -142,11 +144,26 @@ export function* runUntil(
   isSettled?: (world: World) => boolean,
 ): Generator<void, void> {
   const slice = isSettled === undefined ? SLICE : SHORT_SLICE;
+  // Where `isSettled` is asked decides where the run ends.
+  const maxProgramWork = isSettled === undefined ? SLICE_WORK : Infinity;
   for (let left; (left = maxEvents - world.counters.events) > 0;) {
-    if (run(world, { untilUs, maxEvents: Math.min(left, slice) }).reason !== 'events') return;
+    const limits = { untilUs, maxEvents: Math.min(left, slice), maxProgramWork };
+    if (run(world, limits).reason !== 'events') return;
     if (isSettled?.(world) === true) return;
     yield;
   }
+}
+
+/** Calls `step` until it returns false or a slice is full. Returns its last result. */
+export function takeSlice(world: World, step: () => boolean): boolean {
+  const lastWork = programWorkOf(world) + SLICE_WORK;
+  let count = 0;
+  let goesOn = true;
+  takeSteps(world.protocol, () => {
+    goesOn = step();
+    return goesOn && ++count < SLICE && programWorkOf(world) < lastWork;
+  });
+  return goesOn;
 }
 
 function* finalCheck(world: World): Generator<void, void> {
@@ -179,10 +196,9 @@ export function* overtime(
   const hasNext = () =>
     isWaiting() && world.nextTime() <= untilUs && world.counters.events < maxEvents;
   while (hasNext()) {
-    const last = world.counters.events + SLICE;
-    takeSteps(world.protocol, () => {
+    takeSlice(world, () => {
       world.perform(world.next() as PendingEvent);
-      return world.counters.events < last && hasNext();
+      return hasNext();
     });
     yield;
   }

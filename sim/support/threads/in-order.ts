@@ -20,6 +20,11 @@ interface Options<Result> {
    * soon with a partial result, also when it repeats a part that a worker left unfinished.
    */
   readonly isOver?: () => boolean;
+  /**
+   * Sees each result as it arrives, in any order. True means that the caller will leave the loop at
+   * this result at the latest, so this thread takes no further part.
+   */
+  readonly isLast?: (result: Result) => boolean;
   /** `index` is the worker's unfinished part, which this thread will repeat. */
   readonly onDeath?: (why: string, index: number | null) => void;
 }
@@ -40,11 +45,13 @@ export async function* inOrder<Input, Result>(
   input: Input,
   options: Options<Result>,
 ): AsyncGenerator<Result, void> {
-  const { count, jobs, isOver, onDeath = () => {} } = options;
+  const { count, jobs, isOver, isLast, onDeath = () => {} } = options;
   const perform = options.perform ?? (await task.open(input));
   const ready = new Map<number, () => Result | Promise<Result>>();
   let wake = () => {};
+  let hasLast = false;
   const onReply = (reply: Reply<Result>) => {
+    if ('result' in reply && isLast?.(reply.result) === true) hasLast = true;
     ready.set(reply.index, () => ('result' in reply ? reply.result : perform(reply.index, tick)));
     wake();
   };
@@ -53,7 +60,7 @@ export async function* inOrder<Input, Result>(
   let ownCount = 0;
   let isStopping = false;
   const tick = () => {
-    if (isStopping) return;
+    if (isStopping || hasLast) return;
     while (pool.size + 1 < jobs.threads && pool.left > 0) {
       if (jobs.isLazy && !needsWorker(pool, performance.now() - since, ownCount)) return;
       pool.start(jobs.isLazy ? null : pool.take());
@@ -61,10 +68,13 @@ export async function* inOrder<Input, Result>(
   };
   const work = async (index: number) => {
     ownCount++;
+    // See `Perform` for why `tick` follows an `await`.
+    await Promise.resolve();
     tick();
     const result = (async () => perform(index, tick))();
     ready.set(index, () => result);
-    await Promise.allSettled([result]);
+    const [settled] = await Promise.allSettled([result]);
+    if (settled.status === 'rejected' || isLast?.(settled.value) === true) hasLast = true;
     // Signals and replies are handled only between ticks of the event loop.
     await new Promise((resume) => setImmediate(resume));
   };
@@ -88,7 +98,7 @@ export async function* inOrder<Input, Result>(
       let result;
       while ((result = ready.get(turn)) === undefined) {
         if (turn > 0 && isOver?.() === true) return yield* remaining(turn);
-        const index = pool.take();
+        const index = hasLast ? null : pool.take();
         await (index === null ? new Promise<void>(wait) : work(index));
       }
       ready.delete(turn);

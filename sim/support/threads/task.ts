@@ -10,7 +10,8 @@ export interface Task<Input, Result> {
 
 /**
  * Does one part, with the same result in any thread. A long part calls `tick` now and then, so that
- * workers can be started before it ends.
+ * workers can be started before it ends. If it runs Linux executables, it calls `tick` only right
+ * after an `await`: in between, this thread is bound to one core, which a worker would inherit.
  */
 export type Perform<Result> = (index: number, tick: () => void) => Result | Promise<Result>;
 

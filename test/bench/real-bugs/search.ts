@@ -59,7 +59,7 @@ export async function searchOn({ scenario, bin, seed, seconds, out, sought = [],
       console.error(
         `  ${spent()} s, run ${runs}, ${trace}\n    ${violation.invariant}: ${violation.message}`,
       );
-      saveFound(failureOf(subject, found), found.run, placeOf(scenario, own, trace));
+      saveFound(failureOf(subject, found), placeOf(scenario, own, trace));
     } catch (error) {
       if (!(error instanceof RunError)) throw error;
       inconclusive.push(error.message);

@@ -1,0 +1,68 @@
+/** What a command says before it has finished, and what Ctrl-C leaves of its work. */
+import { copyFileSync, writeFileSync } from 'node:fs';
+import { join } from 'node:path';
+import { expect } from 'vitest';
+import { runCli } from '../../sim/cli/program.ts';
+import { slow } from '../helpers/slow.ts';
+import { cli, temporaryFolder } from './harness.ts';
+
+const folder = temporaryFolder();
+const trace = join(folder, 'found.msgpack');
+const file = join(folder, 'late.yaml');
+writeFileSync(join(folder, 'late.cjs'), "setTimeout(() => { throw new Error('too late'); }, 50);");
+writeFileSync(
+  file,
+  '{ programs: { app: { run: ./late.cjs } }, faults: [{ at: 900ms, pause: app }], duration: 1s }',
+);
+const STORY = /\d+ ms {2}app exits with an uncaught Error: too late/;
+
+/** Presses Ctrl-C at the first note that matches, and keeps the trace as it is then. */
+async function searchUntil(note: RegExp) {
+  const result = { out: '', err: '', code: 0, copy: join(folder, 'copy.msgpack') };
+  let interrupt: (() => void) | null = null;
+  let now = 0;
+  await runCli(['search', file, '--seed', '1', '--json', '--out', trace], {
+    env: {},
+    out: { isTty: false, columns: 100 },
+    err: { isTty: false },
+    print: (text) => void (result.out += text),
+    note(text) {
+      result.err += text;
+      if (!note.test(text)) return;
+      copyFileSync(trace, result.copy);
+      interrupt?.();
+    },
+    readInput: () => new Uint8Array(),
+    clock: () => (now += 1000),
+    onInterrupt(listener) {
+      interrupt = listener;
+      return () => void (interrupt = null);
+    },
+    exit: (code) => void (result.code = code),
+  });
+  return result;
+}
+
+slow(
+  'the story is printed and saved before the shrink, and Ctrl-C then gives a report',
+  async () => {
+    const { out, err, code, copy } = await searchUntil(STORY);
+    expect(code).toBe(130);
+    expect(err).not.toContain('Shrunk');
+    expect(JSON.parse(out)).toMatchObject({ verdict: { outcome: 'failed' } });
+    expect((await cli(['explain', copy])).out).toMatch(STORY);
+  },
+);
+
+slow('a slow search prints the shrunk failure before it looks for further ones', async () => {
+  const { out, err, code } = await searchUntil(/further failures/);
+  expect(code).toBe(130);
+  expect(err).toMatch(/; shrinking .*too late.*Shrunk .*further failures/s);
+  expect(JSON.parse(out)).toMatchObject({ found: { trace } });
+});
+
+slow('run --runs prints the story of the first failing seed only', async () => {
+  const { err } = await cli([file, '--runs', '3', '--seed', '1']);
+  expect(err.match(/^Seed \d violates/gm)).toEqual(['Seed 1 violates']);
+  expect(err).toMatch(STORY);
+});
