@@ -2,6 +2,7 @@
 import type { Fact, Finding, Invariant, Monitor, WorldView } from '../../sim/engine/index.ts';
 import type { TallyKey, World } from '../../sim/engine/index.ts';
 import {
+  dated,
   recorderOf,
   toModelOperations,
   type Recorder,
@@ -194,10 +195,14 @@ class HistoryMonitor implements Monitor {
         witness: 'answer',
       };
     }
-    const result = this.check(history, kind, { settling: settlingOf(world) });
+    const check = (some: ClientHistory) => this.check(some, kind, { settling: settlingOf(world) });
+    const result = check(history);
     this.isJudged = result.verdict !== 'unknown' && isTelling(world, history, kind);
     this.marks = readMarks(history, this.isJudged, this.lastFault);
-    return result.verdict === 'invalid' ? findingOf(result, history, kind) : null;
+    if (result.verdict !== 'invalid') return null;
+    const finding = findingOf(result, history, kind);
+    if (this.check === eventual) return finding;
+    return dated(finding, history, world, (earlier) => check(earlier).verdict === 'invalid');
   }
 }
 

@@ -9,7 +9,7 @@ import type {
   WorldView,
 } from '../../sim/engine/index.ts';
 import { readJsonLines, writeJsonLines } from '../../sim/history/formats/index.ts';
-import type { History, Operation } from '../../sim/history/index.ts';
+import { dated, type History, type Operation } from '../../sim/history/index.ts';
 import { checkAsRead } from './as-read.ts';
 import { label } from './explain.ts';
 import { BLIND_WRITES, lastFaultIn, NO_FAULT, readMarks } from './read-after-fault.ts';
@@ -115,8 +115,23 @@ class Recorded implements Monitor {
         : { ...before, ...end, outcome: 'fail', error: String(note.output) };
   }
 
-  atStop(): Finding | null {
-    const history = normalized(asWritten(this.operations));
+  atStop(world: WorldView): Finding | null {
+    const finding = this.judge(this.operations);
+    return finding && dated(finding, this.operations, world, (earlier) => this.isInvalid(earlier));
+  }
+
+  private isInvalid(earlier: History): boolean {
+    try {
+      return new Recorded(this.consistency).judge(earlier) !== null;
+    } catch (error) {
+      // The beginning of a history may not reveal its model yet.
+      if (error instanceof ModuleError) return false;
+      throw error;
+    }
+  }
+
+  private judge(operations: History): Finding | null {
+    const history = normalized(asWritten(operations));
     if (isTooEarly(history)) return null;
     const read = readJsonLines(writeJsonLines(history));
     const [problem] = read.problems;

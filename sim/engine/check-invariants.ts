@@ -72,15 +72,13 @@ export function endingIn({ watchers }: Pick<World, 'watchers'>): readonly string
 function report(world: World, invariant: string, actor: number, finding: Finding | null): void {
   if (finding === null || world.violation !== null) return;
   if (world.isBeyondBounds && ignores(world, finding.invariant ?? invariant)) return;
-  const node = world.nodeIds[actor] ?? null;
+  const { happened, ...found } = finding;
+  const isEarlier = happened !== undefined && happened.event < world.eventIndex;
+  const place = isEarlier
+    ? { event: happened.event, at: Math.min(happened.at, world.now), node: null }
+    : { event: world.eventIndex, at: world.now, node: world.nodeIds[actor] ?? null };
   // A finding that names its invariant overrides the watcher's.
-  let violation: Violation = {
-    invariant,
-    event: world.eventIndex,
-    at: world.now,
-    node,
-    ...finding,
-  };
+  let violation: Violation = { invariant, ...place, ...found };
   for (const one of world.config.invariants) {
     violation = (one as Partial<Reviewer>).review?.(world, violation) ?? violation;
   }

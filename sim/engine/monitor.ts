@@ -36,6 +36,8 @@ export interface Finding {
   readonly message: string;
   readonly facts: readonly Fact[];
   readonly witness?: Plain;
+  /** The earlier event that broke the invariant, and its time, if the monitor checks in batches. */
+  readonly happened?: { readonly event: number; readonly at: number };
 }
 
 /** An invariant that sees each violation before it is recorded. It throws to withhold one. */

@@ -1,5 +1,6 @@
 /** Client workloads, and the histories of their operations. */
 export type { ArrivalsConfig } from './arrivals.ts';
+export { dated } from './dated.ts';
 export type { History, Operation } from './operation.ts';
 export { historyOf, Recorder, recorderOf, type Confirmed, type ClientHistory } from './recorder.ts';
 export { toJson } from './to-json.ts';

@@ -66,6 +66,8 @@ export function momentOf(
 ): Moment {
   // Time may run out without a single event.
   if (event < 0) return at > 0 ? 'end' : 'start';
+  // A run goes on after a wrong reply until its history is checked.
+  if (event < events.length - 1) return 'event';
   return events[event]?.violation === undefined ? 'end' : 'event';
 }
 

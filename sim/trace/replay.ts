@@ -254,6 +254,9 @@ function compareEnd(trace: Trace, world: World): Divergence | null {
   endLike(trace, world);
   const actual = own(world.violation);
   if (same(withoutWording(world.violation), withoutWording(footer.violation))) return null;
+  // Earlier releases dated the violation of a history by the event at which they noticed it.
+  const noticed = world.violation && { ...world.violation, event: world.eventIndex, at: world.now };
+  if (same(withoutWording(noticed), withoutWording(footer.violation))) return null;
   if (actual === null && ruleElsewhere(trace, world)) return null;
   const list = describeDifferences(differences(footer.violation, actual), 'trace', 'run');
   return differs(events.length, `the verdict differs: ${list.join('; ')}`);

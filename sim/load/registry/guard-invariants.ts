@@ -121,7 +121,9 @@ function verdictOf(found: Finding | null): Finding | null {
   if (typeof found?.message !== 'string' || !Array.isArray(found.facts)) {
     throw new Error('expected it to return null or { message, facts }');
   }
-  const { invariant, message, witness } = found;
+  const { invariant, message, witness, happened } = found;
+  const isDated =
+    happened && [happened.event, happened.at].every((n) => Number.isInteger(n) && n >= 0);
   const facts = (found.facts as readonly Partial<Fact>[]).map(({ text, node, event }) => {
     if (typeof text !== 'string') throw new Error('it returned a fact without a text');
     return {
@@ -135,5 +137,6 @@ function verdictOf(found: Finding | null): Finding | null {
     message,
     facts,
     ...(witness === undefined ? {} : { witness }),
+    ...(isDated && { happened }),
   };
 }

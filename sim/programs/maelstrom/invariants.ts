@@ -1,7 +1,7 @@
 /** A Maelstrom test checks for well-formed messages, a valid history, and enough successes. */
 import { lastFaultIn, NO_FAULT, readMarks } from '../../../invariants/history/index.ts';
 import type { Finding, Invariant, Monitor, World, WorldView } from '../../engine/index.ts';
-import { historyOf, recorderOf, type ClientHistory } from '../../history/index.ts';
+import { dated, historyOf, recorderOf, type ClientHistory } from '../../history/index.ts';
 import { maelstromServices, RECOVERY_US, type MaelstromConfig } from '../../scenario/index.ts';
 import { finalUs } from './clients.ts';
 import { bodyText } from './format.ts';
@@ -78,9 +78,12 @@ class HistoryMonitor implements Monitor {
         : workload.check(history, config, finalUs(config));
     this.whyUndecided = typeof verdict === 'string' ? verdict : null;
     this.judged = this.whyUndecided === null && whyNoSuccess(history, config) === undefined;
-    return verdict === null || typeof verdict === 'string'
-      ? null
-      : findingOf(verdict, history, config);
+    if (!isAnomaly(verdict)) return null;
+    const finding = findingOf(verdict, history, config);
+    if (workload.isEventual) return finding;
+    return dated(finding, history, world, (earlier) =>
+      isAnomaly(workload.check(earlier, config, finalUs(config))),
+    );
   }
 
   /** The first reason why this run is inconclusive, if it has no violation. */
@@ -103,6 +106,9 @@ class HistoryMonitor implements Monitor {
     return Object.assign(new HistoryMonitor(this.config), this);
   }
 }
+
+const isAnomaly = (verdict: Verdict): verdict is Anomaly =>
+  verdict !== null && typeof verdict !== 'string';
 
 function whyNotReady(world: WorldView): string | undefined {
   for (const { id, index, state } of world.nodes) {

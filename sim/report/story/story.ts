@@ -133,6 +133,9 @@ export class Story extends Teller implements RunObserver {
     const operations = conflictOf(this.world, violation, this.answers);
     this.moments.push(...operations, ...this.steps.factLines(violation));
     this.moments.sort((a, b) => a.at - b.at);
+    // A run goes on after a wrong reply until its history is checked.
+    if (at < this.world.now)
+      this.moments.splice(this.moments.findLastIndex((one) => one.at <= at) + 1);
     const [first = '', ...more] = message.split(/(?<=\.) /);
     if (more.length === 0) this.addLine(at, `violation of ${invariant}: ${message}`);
     else this.addLine(at, `violation of ${invariant}`, [first, ...more]);

@@ -9,7 +9,7 @@ import type {
   Plain,
   WorldView,
 } from '../../../engine/index.ts';
-import { historyOf, recorderOf, type History } from '../../../history/index.ts';
+import { dated, historyOf, recorderOf, type History } from '../../../history/index.ts';
 import { commandText } from './invariants.ts';
 import type { OwnMachine, Transition, Value } from './machine.ts';
 import { appliedBy } from './protocol.ts';
@@ -114,7 +114,9 @@ class HistoryMonitor implements Monitor {
         text: `${operation.client}'s ${describeOperation(operation, this.model)}`,
         event: operation.completeEvent ?? operation.invokeEvent ?? 0,
       }));
-    return { message: because.join(' ') || 'no order explains what the clients saw', facts };
+    const message = because.join(' ') || 'no order explains what the clients saw';
+    const isInvalid = (earlier: History) => this.checkHistory(earlier).verdict === 'invalid';
+    return dated({ message, facts }, history, world, isInvalid);
   }
 
   /** Each step calls the user's `apply`, which is slow, so the number of steps is limited. */

@@ -1,6 +1,6 @@
 /** What a workload over an adapter checks: the history, and that every node answers in the end. */
 import type { Fact, Finding, Invariant, Monitor, TallyKey, World } from '../../../engine/index.ts';
-import type { ClientHistory } from '../../../history/index.ts';
+import { dated, type ClientHistory } from '../../../history/index.ts';
 import { formatDuration } from '../../../support/values/index.ts';
 import { isCalm, recoveryUs } from '../../cluster/index.ts';
 import { bodyText } from '../format.ts';
@@ -57,7 +57,10 @@ class HistoryCheck implements Monitor {
     const history = driver.operations();
     const order = workload.isEventual ? null : workload.check(history, settings, Infinity);
     if (order !== null && typeof order !== 'string') {
-      return findingOf(test, history, order, 'order');
+      return dated(findingOf(test, history, order, 'order'), history, world, (earlier) => {
+        const verdict = workload.check(earlier, settings, Infinity);
+        return verdict !== null && typeof verdict !== 'string';
+      });
     }
     if (final === null || typeof final === 'string') this.whyUndecided = final ?? order;
     else if (!isCalm(world)) this.whyUndecided = 'a fault never ended, so data could not spread';
