@@ -170,7 +170,10 @@ export function describe(shortest: ShrunkFailure, expecting: Subject): SavedFail
     endsFaultFree: failure.faultFree !== undefined,
     lengths,
     tunedOptions: kept === null ? [] : tunedOptionsIn(subject, kept.text),
-    machine: kept === null ? [] : machineNeeds(failure, kept.trace, shrunk?.isMinimal !== false),
+    machine:
+      kept === null
+        ? []
+        : machineNeeds(failure, kept.trace, shrunk?.isMinimal !== false && !shrunk?.isRough),
     rare: kept === null ? [] : rareNeeds(kept.trace),
     kept,
     storyData: kept && replayStory(kept.bytes, subject.catalogue),

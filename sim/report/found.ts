@@ -191,6 +191,8 @@ function factsText({ invariant, facts }: Violation): string {
 
 const STOPPED = 'stopped early, so a shorter run may exist';
 
+const ROUGH = '; a shorter run may exist';
+
 function toldLine({ shrunk: { steps, isMinimal } }: Told): string {
   const result = isMinimal ? 'each event is needed' : STOPPED;
   return `Told in ${count(steps.length, 'event')}, with slow nodes; ${result}`;
@@ -201,10 +203,13 @@ function shrunkLine(reported: Reported): string {
   if (reported.shrinkError !== undefined)
     return `Not shrunk: the shrinker failed with ${printable(reported.shrinkError)}`;
   if (shrunk === null) return 'Not shrunk: the run could not be reproduced from its events';
-  const { before, steps, replays, isMinimal } = shrunk;
+  if (shrunk.isKept === true) return 'Not shrunk again: it comes from a regression file';
+  const { before, steps, replays, isMinimal, isRough = false } = shrunk;
+  // The steps of a hang end at its last fault, but its run goes on.
+  const after = (faults && reported.kept?.trace.events.length) ?? steps.length;
   const events = requests
     ? `${requests.before} → ${count(requests.after, 'request')}`
-    : `${before} → ${count(steps.length, 'event')}`;
+    : `${before} → ${count(after, 'event')}`;
   const injected = faults && `${faults.before} → ${count(faults.after, 'fault')}`;
   // A hang may need no event at all, only time.
   const what = injected
@@ -213,11 +218,13 @@ function shrunkLine(reported: Reported): string {
   const noStep = endsFaultFree ? 'it needs only time' : 'the initial state already violates it';
   const noFault = hasOwnFaults ? "the scenario's own faults suffice" : 'it fails without any fault';
   const none = faults ? noFault : noStep;
-  const eachFault = hasLongerWithLess ? 'a longer run may need fewer' : 'each fault is needed';
+  const eachFault = hasLongerWithLess
+    ? 'a longer run may need fewer'
+    : `each fault is needed${isRough ? ' with this seed and timing' : ''}`;
   const each = faults ? eachFault : 'each event is needed';
   const least = (faults?.after ?? steps.length) === 0 ? none : each;
   const tries = `${number(replays)} ${replays === 1 ? 'try' : 'tries'}`;
-  const result = isMinimal ? least : STOPPED;
+  const result = isMinimal ? `${least}${isRough ? ROUGH : ''}` : STOPPED;
   const { nodes } = reported;
   const cluster =
     nodes && nodes.after < nodes.before ? `, ${nodes.before} → ${count(nodes.after, 'node')}` : '';

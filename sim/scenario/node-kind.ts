@@ -15,6 +15,8 @@ export interface NodeKind {
   readonly budgets: {
     /** The work of shrinking a timeline; see `workOf`. */
     readonly shrink: number;
+    /** A failing run with more work than this is shrunk with fewer tries. Default: none is. */
+    readonly costlyRun?: number;
     /** The work of shrinking by events, if it is less than usual. */
     readonly byEvents?: number;
     /** The events in a batch of a campaign: a few tenths of a second. */
@@ -33,6 +35,8 @@ export interface NodeKind {
   readonly isWrite?: (message: AnyMessage) => boolean;
   /** The calls that the clients of a run have begun, if a scenario's `calls` can select them. */
   readonly calls?: (world: World) => ClientCall[];
+  /** The requests of a run that a scenario's `kept_requests` can select. */
+  readonly removableRequests?: (world: World) => { readonly host: string; readonly id: string }[];
   /** A coarse hash of a run's last state, in place of the abstract state. */
   readonly stateOf?: (world: World) => number;
   /** What a node's state shows to the invariants, if most events leave that as it is. */

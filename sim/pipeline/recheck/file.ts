@@ -15,7 +15,7 @@ const CONFLICT_MARKER = /^(?:<{7}|={7}|>{7})(?:\s|$)/m;
 
 /** These describe the run. */
 const OF_RUN = `duration faults random_faults schedule after_schedule calls slow_nodes
-  maelstrom.operations workload.requests`.split(/\s+/);
+  kept_requests maelstrom.operations workload.requests`.split(/\s+/);
 /** These and the sections describe the test, whose later changes have priority. */
 const OF_TEST = `machine load invariants consistency_requirement beyond_tolerance
   maelstrom.node_count maelstrom.concurrency`.split(/\s+/);

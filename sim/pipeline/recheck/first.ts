@@ -1,11 +1,10 @@
 /** A search that asks the past failures first, and keeps its new ones. */
 import type { Found } from '../../search/index.ts';
-import type { Failure } from '../failure.ts';
 import { minimizeFailure, minimizeFound, type FindOptions } from '../find.ts';
 import { followThrough, warningsIn } from '../follow-through.ts';
 import { kindOf, shapeOf } from '../grouping.ts';
 import { recordFailure } from '../record.ts';
-import type { ShrunkFailure } from '../shrink/minimize.ts';
+import { asKept, lengthOf, type ShrunkFailure } from '../shrink/minimize.ts';
 import { expectsViolation, type Target } from '../target.ts';
 import { SearchTotals } from '../totals.ts';
 import { Regressions } from './folder.ts';
@@ -43,9 +42,16 @@ export async function regressionsFirst(
     // Warnings come last, so the first failure is one only if no file leads to harm.
     const isOnlyWarning =
       found.run === 0 && warningsIn(target.subject).includes(violation.invariant);
-    const shortest = isOnlyWarning
-      ? await harmOrWarning(target, failure, found, options)
-      : await minimizeFailure(failure, found, options);
+    const asItIs = async (): Promise<ShrunkFailure> => {
+      // The report of a schedule says why each step is needed, which only a shrink finds out.
+      if (regressions.has(failure) && failure.timeline !== undefined) {
+        const kept = asKept(failure);
+        return { ...kept, found, lengths: [lengthOf(kept)] };
+      }
+      if (found.run === 0 && !regressions.has(failure)) await options.onFound?.(failure, found.run);
+      return minimizeFailure(failure, found, options);
+    };
+    const shortest = await (isOnlyWarning ? harmOr(asItIs, target, found, options) : asItIs());
     const group = `${kindOf(shortest.failure.violation)} ${shapeOf(shortest.shrunk)}`;
     if (!groups.has(group)) groups.set(group, shortest);
   }
@@ -60,13 +66,13 @@ export async function regressionsFirst(
   return all;
 }
 
-async function harmOrWarning(
+async function harmOr(
+  warning: () => Promise<ShrunkFailure>,
   given: Target,
-  warning: Failure,
   first: Found,
   options: FindOptions,
 ): Promise<ShrunkFailure> {
   const { target, found, runs } = await followThrough(given, first, { ...options, isKept: true });
   if (found !== first) return minimizeFound(target, found, options);
-  return { ...(await minimizeFailure(warning, first, options)), furtherRuns: runs };
+  return { ...(await warning()), furtherRuns: runs };
 }

@@ -95,6 +95,11 @@ export class Regressions {
     }
   }
 
+  /** Whether a file has this failure, and not merely leads to it. */
+  has({ violation }: Failure): boolean {
+    return this.failing.has(kindOf(violation));
+  }
+
   warnOfUnkept(): void {
     this.tell(`warning: no scenario repeats this failure, so it is not in ${this.folder}`);
   }

@@ -9,7 +9,7 @@ import { scriptSteps, type Prepared } from '../../scenario/index.ts';
 import { Rng, UnderSearch } from '../../search/index.ts';
 import type { Failure } from '../failure.ts';
 import { limitsLateness } from '../shrink/punctual.ts';
-import type { Work } from '../shrink/replay.ts';
+import type { Work } from '../shrink/play.ts';
 import { punctual } from '../variants.ts';
 import { hostsOf } from './anchors.ts';
 import type { Regression } from './known.ts';

@@ -7,7 +7,7 @@ import { Rng, type RunTimeline } from '../../search/index.ts';
 import { secretMask } from '../../support/io/index.ts';
 import type { Failure } from '../failure.ts';
 import { withTimelineApart } from '../from-trace.ts';
-import type { Work } from '../shrink/replay.ts';
+import type { Work } from '../shrink/play.ts';
 import { hostsOf, kindOfEvent, type Anchor } from './anchors.ts';
 import type { Regression } from './known.ts';
 import type { Candidate, Player } from './player.ts';
@@ -108,7 +108,9 @@ const unpinned = perSubject((subject, hasAllRequests: boolean): Subject => {
     .filter(([, occasions]) => isMapping(occasions))
     .map(([name]) => ({ path: ['machine', name], value: true }));
   const requests = (
-    hasAllRequests ? [['calls'], ['maelstrom', 'operations'], ['workload', 'requests']] : []
+    hasAllRequests
+      ? [['calls'], ['kept_requests'], ['maelstrom', 'operations'], ['workload', 'requests']]
+      : []
   )
     .filter((path) => draftOf(subject).at(...path) !== undefined)
     .map((path) => ({ path, value: undefined }));

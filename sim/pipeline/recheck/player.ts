@@ -7,7 +7,7 @@ import { runInSlices } from '../../trace/index.ts';
 import type { Failure } from '../failure.ts';
 import { goingPast, isAftermath, warningsIn } from '../follow-through.ts';
 import { prepareWith } from '../notes.ts';
-import type { Work } from '../shrink/replay.ts';
+import type { Work } from '../shrink/play.ts';
 
 export type Candidate = Pick<Failure, 'subject' | 'seed' | 'timeline'>;
 

@@ -3,7 +3,7 @@ import { missingRules } from '../../load/run/index.ts';
 import { count } from '../../report/story/index.ts';
 import { drive } from '../drive.ts';
 import type { Failure } from '../failure.ts';
-import type { Work } from '../shrink/replay.ts';
+import type { Work } from '../shrink/play.ts';
 import { settlerOf } from '../target.ts';
 import { maskedKindOf, type Regression } from './known.ts';
 import { nearSchedule } from './near-schedule.ts';

@@ -7,13 +7,17 @@ import { nodeKindOf } from '../../scenario/index.ts';
 import { needsTime, type Failure } from '../failure.ts';
 import { SHORT_ENOUGH } from './any-order.ts';
 import { onLinux, withMachine } from './machine.ts';
-import type { Replayer, Work } from './replay.ts';
+import { Patience } from './patience.ts';
+import type { Work } from './play.ts';
+import type { Replayer } from './replay.ts';
 
 const SHORTEST_US = 250_000;
 /** Tried with each duration. */
 const SEEDS = 8;
 /** All tries together have at most this many times the events of the run that was found. */
 const RUNS = 8;
+/** This many seeds are tried however costly their runs are. */
+const VAIN_SEEDS = 2;
 
 /** Null if no other run is better. `longest` is the number of events that were found. */
 export function* searchAgain(
@@ -25,7 +29,8 @@ export function* searchAgain(
   const { machine, requests } = nodeKindOf(subject);
   const plan = machine?.(subject.scenario, seed);
   // Planned requests and calls belong to their seed.
-  const isPlanned = requests !== undefined || subject.scenario.calls !== undefined;
+  const { calls, kept_requests: kept } = subject.scenario;
+  const isPlanned = (requests ?? calls ?? kept) !== undefined;
   if (timeline === undefined || plan === undefined || isPlanned) return null;
   if (needsTime(best) && violation.invariant !== FINAL_CHECK) return null;
   const hasFaults = timeline.faults.length > 0;
@@ -33,11 +38,12 @@ export function* searchAgain(
   const most = hasFaults ? longest : steps.length - 1;
   const last = replayer.events + RUNS * longest;
   const pinned = withMachine(subject, plan.linux === false ? plan : onLinux(plan));
+  const patience = new Patience(replayer, VAIN_SEEDS);
   let tries = 0;
   for (let us = SHORTEST_US; us < 4 * timeline.durationUs; us *= 4) {
     const durationUs = Math.min(us, timeline.durationUs);
     for (let i = 0; i < SEEDS; i++) {
-      if (replayer.events >= last || replayer.mustStop()) return null;
+      if (replayer.events >= last || replayer.mustStop() || patience.isOver()) return null;
       const other = { ...best, subject: pinned, seed: `${seed}+${++tries}` };
       const candidate = { ...other, timeline: { faults: [], durationUs } };
       const spent = replayer.events;

@@ -4,7 +4,9 @@ import { changed, withFields, type Subject } from '../../load/run/index.ts';
 import { nodeKindOf, prepare, setting, type ClientCall } from '../../scenario/index.ts';
 import { formatDuration } from '../../support/values/index.ts';
 import type { Failure } from '../failure.ts';
-import type { Replayer, Work } from './replay.ts';
+import type { Candidate } from './lookahead.ts';
+import type { Work } from './play.ts';
+import { mapLazily, type Replayer } from './replay.ts';
 
 /** Clients begin a round of calls at this interval. */
 const SLOT_US = 500_000;
@@ -30,33 +32,42 @@ export function* shrinkCalls(failure: Failure, replayer: Replayer): Work<Failure
     const prepareFewer = () => prepare({ ...scenario, calls }, { seed, catalogue });
     return withFields(subject, { prepare: prepareFewer });
   };
+  const editsFor = (some: readonly ClientCall[]) =>
+    setting({ calls: byHost(some, ({ at, draws }) => ({ at: formatDuration(at), draws })) });
+  const candidateOf = (some: readonly ClientCall[]): Candidate => ({
+    ...failure,
+    subject: only(some),
+    unwritten: () => editsFor(some),
+  });
   const checksTheEnd = failure.atEnd;
 
-  function* fails(some: ClientCall[]): Work<boolean> {
-    const fewer = { ...failure, subject: only(some) };
-    if ((yield* replayer.fails(fewer, { like: violation.message })) === null) return false;
+  function* fails(some: ClientCall[], later: Iterable<ClientCall[]> = []): Work<boolean> {
+    const how = { like: violation.message, next: mapLazily(later, candidateOf) };
+    if ((yield* replayer.fails(candidateOf(some), how)) === null) return false;
     if (!checksTheEnd) return true;
     // A check at the end may count on the removed calls. Then it fails the correct program too,
     // and also fails if the remaining calls meet neither each other nor a fault.
     const apart = only(some.map((call, i) => ({ ...call, at: i * SLOT_US })));
     const durationUs = Math.max(timeline?.durationUs ?? 0, some.length * SLOT_US);
     const calm = { ...failure, subject: apart, timeline: { faults: [], durationUs } };
-    return (yield* replayer.run(calm))?.violation === null;
+    return yield* replayer.passes(calm);
   }
 
   let start = all;
-  for (const some of likelyCalls(all, checksTheEnd)) {
-    if (!(yield* fails(some))) continue;
+  const likely = [...likelyCalls(all, checksTheEnd)];
+  for (const [i, some] of likely.entries()) {
+    if (!(yield* fails(some, likely.slice(i + 1)))) continue;
     start = some;
     break;
   }
   const of = (some: readonly string[]) => start.filter(({ host }) => some.includes(host));
   const active = hosts.filter((host) => of([host]).length > 0);
-  const needed = yield* replayer.fewest(active, (some) => fails(of(some)));
+  const needed = yield* replayer.fewest(active, (some, later) =>
+    fails(of(some), mapLazily(later, of)),
+  );
   const kept = yield* replayer.fewest(of(needed), fails);
   if (kept.length === all.length) return failure;
-  const value = byHost(kept, ({ at, draws }) => ({ at: formatDuration(at), draws }));
-  return { ...failure, subject: changed(subject, setting({ calls: value })) };
+  return { ...failure, subject: changed(subject, editsFor(kept)) };
 }
 
 /**

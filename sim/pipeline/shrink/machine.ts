@@ -7,8 +7,10 @@ import { behaviourNames, machineBehaviours, nodeKindOf, setting } from '../../sc
 import type { MachineBehaviour, MachineName, MachinePlan } from '../../scenario/index.ts';
 import { shownLabel, type Trace, type TraceEvent } from '../../trace/index.ts';
 import type { Failure } from '../failure.ts';
+import { Patience } from './patience.ts';
 import { realign } from './realign.ts';
-import type { Replayer, Work } from './replay.ts';
+import type { Work } from './play.ts';
+import { mapLazily, type Replayer } from './replay.ts';
 import type { Moment } from './simpler-timelines.ts';
 import { shrinkSites } from './sites.ts';
 
@@ -35,6 +37,8 @@ interface Run {
 const NAMED = 3;
 /** Moving faults costs one run per fault, so it is tried only up to this many faults. */
 const MOST_MOVED = 4;
+/** Each try with other occurrences starts the programs again, so few may be in vain. */
+const VAIN_TRIES = 4;
 
 /**
  * Returns the failure on a milder machine, or the same object if no milder one fails. It prefers
@@ -56,10 +60,11 @@ export function* shrinkMachine(
     return { failure: candidate, plan, occasions: [], moments: [], hasRare: false };
   }
   /** Keeps the run if the violation still happens in it. */
-  function* accepts(run: Run, isRequired = false): Work<boolean> {
+  function* accepts(run: Run, isRequired = false, later?: Iterable<MachinePlan>): Work<boolean> {
     // A run that Linux shows comes before a shorter one.
     const isAnyLength = run.plan.linux === true && best.plan.linux !== true;
-    const how = { observer: observerOf(run), isRequired, isAnyLength };
+    const next = later && mapLazily(later, (plan) => runWith(plan).failure);
+    const how = { observer: observerOf(run), isRequired, isAnyLength, next };
     const world = yield* replayer.fails(run.failure, how);
     if (world !== null) best = run;
     return world !== null;
@@ -79,8 +84,14 @@ export function* shrinkMachine(
     ...best.plan,
     ...Object.fromEntries(names.map((name) => [name, false])),
   });
-  const only = (name: MachineBehaviour) => (some: readonly Occasion[]) =>
-    accepts(runWith({ ...best.plan, [name]: some.length > 0 && byHost(some) }));
+  function only(name: MachineBehaviour) {
+    const planOf = (some: readonly Occasion[]): MachinePlan => ({
+      ...best.plan,
+      [name]: some.length > 0 && byHost(some),
+    });
+    return (some: readonly Occasion[], later: Iterable<Occasion[]> = []) =>
+      accepts(runWith(planOf(some)), false, mapLazily(later, planOf));
+  }
   function* isObserved(): Work<boolean> {
     return best.hasRare !== undefined || (yield* accepts(runWith(best.plan)));
   }
@@ -91,6 +102,7 @@ export function* shrinkMachine(
     if (plan.linux === true || hasRare === false) return;
     if (yield* accepts(runWith(onLinux(plan)), plan.linux === undefined)) return;
     if (yield* acceptsWithMovedFaults(onLinux(plan))) return;
+    if (replayer.isOutOfTime()) return;
     const marked = { ...plan, linux: false };
     const subject = withMachine(before.subject, marked);
     best = { ...best, plan: marked, failure: { ...before, subject } };
@@ -101,18 +113,35 @@ export function* shrinkMachine(
   // Even the mild disk may lose what ext4 keeps, where the original run lost something else.
   if (isMild && best.plan.linux !== found.linux && best.hasRare)
     yield* accepts(runWith(onLinux(found)));
+  // Switching a behaviour off misses the cache of steps, even if it never occurred.
+  if (replayer.isCostly && remaining().length > 2 && (yield* isObserved())) {
+    const seen = new Set(best.occasions.map(({ behaviour }) => behaviour));
+    const unseen = remaining().filter((name) => !seen.has(name));
+    if (unseen.length > 1) yield* accepts(runWith(without(unseen)));
+  }
   const active = remaining();
-  if (active.length > 1) for (const name of active) yield* accepts(runWith(without([name])));
+  for (const [i, name] of active.entries()) {
+    // The run without any behaviour has been tried.
+    if (remaining().length === 1 && (i === 0 || replayer.isCostly)) break;
+    const later = active.slice(i + 1).map((other) => without([other]));
+    yield* accepts(runWith(without([name])), false, later);
+  }
   if (best.plan.interruptions === true && (yield* isObserved())) {
     const sites = best.occasions.filter(({ behaviour }) => behaviour === 'interruptions');
     yield* shrinkSites(distinct(sites.toReversed()), only('interruptions'), replayer);
   }
   if (byOccasion && (yield* isObserved())) {
-    for (const name of remaining()) yield* acceptsWithMovedFaults(without([name]));
+    const patience = new Patience(replayer, VAIN_TRIES);
+    for (const name of remaining()) {
+      if (patience.isOver()) break;
+      if (yield* acceptsWithMovedFaults(without([name]))) patience.renew();
+    }
     for (const name of remaining()) {
       const all = distinct(best.occasions).filter(({ behaviour }) => behaviour === name);
       const acceptsOnly = only(name);
-      if (all.length > 0 && (yield* acceptsOnly(all))) yield* replayer.fewest(all, acceptsOnly);
+      if (all.length === 0 || patience.isOver() || !(yield* acceptsOnly(all))) continue;
+      const kept = yield* replayer.fewest(all, acceptsOnly, { vainTries: VAIN_TRIES });
+      if (kept.length <= NAMED) patience.renew();
     }
     yield* preferLinux();
   }
@@ -129,7 +158,7 @@ export function onLinux(plan: MachinePlan): MachinePlan {
 
 /**
  * Lines for a report: what the machine did in a shrunk run, by behaviour. After a shrink that
- * stopped early, the behaviours of which the run shows nothing share one line.
+ * stopped early, those with no occurrence or with many share one line.
  */
 export function machineNeeds(
   { subject, seed }: Failure,
@@ -140,13 +169,17 @@ export function machineNeeds(
   const plan = nodeKindOf(subject).machine?.(scenario, seed);
   if (plan === undefined) return [];
   const all = events.flatMap(({ logs = [] }) => logs.flatMap(({ event }) => occasionsIn(event)));
-  const unseen: string[] = [];
+  const unlisted: string[] = [];
   const lines = behaviourNames.flatMap((name) => {
     // A shrink that has tested a behaviour writes it into the scenario.
     const isTested = typeof scenario.machine === 'object' && scenario.machine[name] !== undefined;
     if (plan[name] === false || !isTested) return [];
     const hasSites = name === 'interruptions';
     const own = (hasSites ? distinct(all) : all).filter(({ behaviour }) => behaviour === name);
+    if (!isFinished && (own.length === 0 || own.length > NAMED)) {
+      unlisted.push(name);
+      return [];
+    }
     const texts = own.slice(0, NAMED).map(({ host, text, nth }) => {
       const line = hasSites && nodeKindOf(subject).sourceLineOf?.(host, nth);
       const input = hasSites ? lastInputDuring(events, host, nth) : undefined;
@@ -155,13 +188,12 @@ export function machineNeeds(
       return `${host}: ${text}${line ? ` (${line})` : ''}${meanwhile}`;
     });
     if (own.length > NAMED) texts.push(`and ${own.length - NAMED} more`);
-    if (own.length === 0 && isFinished) texts.push(machineBehaviours[name].description);
-    else if (own.length === 0) unseen.push(name);
+    if (own.length === 0) texts.push(machineBehaviours[name].description);
     return texts.map((text) => `${name}: ${text}`);
   });
-  return unseen.length === 0
+  return unlisted.length === 0
     ? lines
-    : [...lines, `harsh behaviours of the machine: ${unseen.join(', ')}`];
+    : [...lines, `harsh behaviours of the machine: ${unlisted.join(', ')}`];
 }
 
 /** The last message that a host received while one of its threads was interrupted at a site. */

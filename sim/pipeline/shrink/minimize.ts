@@ -9,11 +9,13 @@ import type { Outage } from '../outage.ts';
 import { settlerOf } from '../target.ts';
 import { inAnyOrder, isIndependentOfTime, SHORT_ENOUGH } from './any-order.ts';
 import { asLivenessFailure } from './liveness.ts';
+import { Lookahead } from './lookahead.ts';
 import { shrinkNodes } from './nodes.ts';
 import { withinAssumptions } from './punctual.ts';
 import { Replayer } from './replay.ts';
 import { shrinkInThreads, shrinkUntil, type EventShrink, type InThreads } from './threads.ts';
 import { shrinkTimed, type Effort } from './timed.ts';
+import { asShrunk, NO_TRIES, withSteps } from './timeline.ts';
 
 /** A failure with the result of shrinking it. */
 export interface ShrunkFailure {
@@ -52,18 +54,35 @@ export interface MinimizeOptions extends Omit<InThreads, 'jobs'> {
   readonly until?: number | undefined;
 }
 
+interface Options extends MinimizeOptions {
+  readonly lookahead?: Lookahead | undefined;
+}
+
 export async function minimize(found: Failure, options: MinimizeOptions): Promise<ShrunkFailure> {
   const { jobs } = options;
   const failure = await shrinkNodes(found, () => isOver(options));
-  const work = minimizing(failure, found.steps.length, options);
+  if (failure.timeline !== undefined && options.signal?.aborted === true)
+    return { failure, shrunk: { ...asShrunk(failure, NO_TRIES), before: found.steps.length } };
+  const lookahead = jobs !== undefined && jobs.threads > 1 ? new Lookahead(jobs) : undefined;
+  const work = minimizing(failure, found.steps.length, { ...options, lookahead });
   const settle = settlerOf(failure.subject);
   let answer: ReturnType<typeof shrinkHere> | undefined;
   return drive({ next: () => work.next(answer) }, async (asked) => {
     await settle();
+    lookahead?.startWorkers();
     if (asked === undefined) answer = undefined;
     else if (jobs === undefined) answer = shrinkHere(asked);
-    else answer = await shrinkInThreads(asked, { ...options, jobs });
-  });
+    else {
+      await lookahead?.close();
+      answer = await shrinkInThreads(asked, { ...options, jobs });
+    }
+  }).finally(() => lookahead?.close());
+}
+
+/** The result for a timeline that was shrunk before it was kept in a regression file. */
+export function asKept(kept: Failure): ShrunkFailure {
+  const { failure, shrunk } = withSteps(kept, NO_TRIES);
+  return { failure, shrunk: { ...shrunk, isKept: true } };
 }
 
 /** Like `minimize`, but synchronous and in this thread, as fast-check requires. */
@@ -86,13 +105,9 @@ type Work<Result> = Generator<EventShrink | void, Result, Shrunk | null | void>;
 const SECOND_WORK = 1_000_000;
 
 /** `before`: the number of events that were found. */
-function* minimizing(
-  found: Failure,
-  before: number,
-  options: MinimizeOptions,
-): Work<ShrunkFailure> {
+function* minimizing(found: Failure, before: number, options: Options): Work<ShrunkFailure> {
   const given = withinAssumptions(found);
-  const whole = { before, onlyRemoves: false };
+  const whole = { before, onlyRemoves: false, signal: options.signal };
   if (!keepsTime(given) || !isIndependentOfTime(given))
     return yield* shrinkOnce(given, whole, options);
   const { budget = Infinity } = options;
@@ -122,13 +137,13 @@ function keepsTime({ subject: { scenario }, isPunctual, violation }: Failure): b
   return isPunctual === true || (searchedModelOf(scenario) !== null && !scenario.slow_nodes);
 }
 
-function* shrinkOnce(
-  given: Failure,
-  effort: Effort,
-  options: MinimizeOptions,
-): Work<ShrunkFailure> {
+function* shrinkOnce(given: Failure, effort: Effort, options: Options): Work<ShrunkFailure> {
   const { budgets } = nodeKindOf(given.subject);
-  const replayer = new Replayer(options.budget ?? budgets.shrink, () => isOver(options));
+  const replayer = new Replayer(
+    options.budget ?? budgets.shrink,
+    () => isOver(options),
+    options.lookahead,
+  );
   const timed = yield* shrinkTimed(given, replayer, effort);
   // Removing an event delays its node, which amounts to a pause. Under a fault model the report
   // would list such pauses as if the bug needed them.

@@ -1,13 +1,14 @@
 /** Tries a failure on fewer nodes, if its scenario allows that. */
-import { ModuleError, NotSimulatedError } from '../../engine/index.ts';
 import type { TimedFault } from '../../faults/index.ts';
 import { draftOf, openAsWritten } from '../../load/run/index.ts';
 import { smallerClusters } from '../../scenario/index.ts';
 import { catalogue } from '../../load/registry/index.ts';
-import { runScenario } from '../../trace/index.ts';
-import type { Failure } from '../failure.ts';
-import { Notes, prepareWith } from '../notes.ts';
-import { isSameFailure } from './replay.ts';
+import { StepNotes } from '../../search/index.ts';
+import { drive } from '../drive.ts';
+import { needsTime, type Failure } from '../failure.ts';
+import { until } from './cut.ts';
+import { play } from './play.ts';
+import { isSameFailure, SLACK_US } from './replay.ts';
 
 /** Each try loads the nodes again. */
 const MOST_TRIES = 3;
@@ -22,29 +23,35 @@ export async function shrinkNodes(failure: Failure, isOver: () => boolean): Prom
     if (!opened.ok) continue;
     const faults = timeline.faults.flatMap((one) => without(one, gone));
     const smaller = { ...failure, subject: opened.open, timeline: { ...timeline, faults } };
-    const run = play(smaller);
+    const run = await failing(smaller, isOver, steps.length);
     if (run === null || run.steps.length > steps.length) continue;
     if (!isSameFailure(run.violation, violation, violation.message)) continue;
     // A node that counts on a certain number of peers fails a small cluster without any fault.
-    const calm = { timeline: { ...timeline, faults: [] } };
-    const isNew = play({ ...smaller, ...calm }) !== null && play({ ...failure, ...calm }) === null;
-    if (!isNew) return run;
+    const endUs = needsTime(failure)
+      ? Infinity
+      : Math.max(violation.at, run.violation.at) + SLACK_US;
+    const calm = { timeline: until({ ...timeline, faults: [] }, endUs) };
+    // The whole cluster gets all its time, because it may reach the same bug later.
+    const whole = { ...failure, timeline: { ...timeline, faults: [] } };
+    const isNew =
+      (await failing({ ...smaller, ...calm }, isOver)) !== null &&
+      (await failing(whole, isOver)) === null;
+    if (!isNew && !isOver()) return run;
   }
   return failure;
 }
 
-/** Null if nothing is violated. */
-function play(failure: Failure): Failure | null {
-  const notes = new Notes();
+/** Null if nothing is violated, or not within `afterEvents` events. */
+async function failing(
+  failure: Failure,
+  isOver: () => boolean,
+  afterEvents = Infinity,
+): Promise<Failure | null> {
+  const notes = new StepNotes();
   const watch = Object.assign(notes, { begin: notes.follow.bind(notes) });
-  try {
-    const prepared = prepareWith(failure.subject, failure.seed, failure.timeline);
-    const { violation } = runScenario(prepared, { observers: [watch] });
-    return violation && { ...failure, violation, steps: notes.steps, atEnd: notes.isOver };
-  } catch (error) {
-    if (error instanceof ModuleError || error instanceof NotSimulatedError) return null;
-    throw error;
-  }
+  const played = await drive(play(failure, { afterEvents }, isOver, watch));
+  const violation = played?.world.violation ?? null;
+  return violation && { ...failure, violation, steps: notes.steps, atEnd: notes.isOver };
 }
 
 /** The fault for the remaining nodes. There is none if it, or one of its sides, hits no node. */

@@ -1,35 +1,31 @@
 /** Runs the candidates of a timed shrink. Its shrinkers share this loop and its budget. */
-import { FINAL_CHECK, ModuleError, NotSimulatedError, timed, World } from '../../engine/index.ts';
-import { workOf, type Observer, type Violation } from '../../engine/index.ts';
+import { FINAL_CHECK, type Observer, type Violation, type World } from '../../engine/index.ts';
 import { isSameKind, rangesToRemove } from '../../search/shrink/index.ts';
-import { followSteps, runInSlices } from '../../trace/index.ts';
 import type { Failure } from '../failure.ts';
-import { prepareWith } from '../notes.ts';
+import type { Candidate, Lookahead } from './lookahead.ts';
+import { Patience } from './patience.ts';
+import { costOf, play, type Cost, type Played, type Shortcuts, type Work } from './play.ts';
 
-/** Yields between slices of runs, so that the caller can let the event loop turn. */
-export type Work<Result> = Generator<void, Result, unknown>;
-
-interface Attempt {
+export interface Attempt {
   readonly observer?: Observer;
-  /** It runs to its end although the budget is spent. */
+  /** It runs to its end although the budget is spent, unless the time is over. */
   readonly isRequired?: boolean;
   /** It may be longer than `longest`. */
   readonly isAnyLength?: boolean;
   /** Its message must read like this one, apart from its values. */
   readonly like?: string;
-  /** Asked now and then. True ends the run. */
-  readonly isHopeless?: (world: World) => boolean;
+  /** The candidates that follow if it passes. With them, `observer` may miss a run that passes. */
+  readonly next?: Iterable<Candidate> | undefined;
 }
 
-/** By this time after the last fault, most hangs have begun. */
-const SHOWS_US = 15_000_000;
+/** A simpler run may reach the same violation up to this much later. */
+export const SLACK_US = 500_000;
 
-/** Whether a monitor that waits long for its verdict, as for a hang, has nothing to wait for. */
-function hasRecovered(world: World, invariant: string): boolean {
-  const calmUs = world.now - Math.max(world.lastFaultAt, world.readyAt);
-  if (world.isStarting || world.faultsPending > 0 || calmUs < SHOWS_US) return false;
-  return world.watchers.find(({ id }) => id === invariant)?.monitor.overtimeUntil?.(world) === 0;
-}
+/** The tries in a row that may remove nothing from a list, however costly they are. */
+const VAIN_REMOVALS = 12;
+
+/** Tests a part of a list. `next` has the parts that follow if the run with this one passes. */
+export type ListTest<Item> = (some: Item[], next: Iterable<Item[]>) => Work<unknown>;
 
 export class Replayer {
   replays = 0;
@@ -37,17 +33,31 @@ export class Replayer {
   work = 0;
   /** True once a candidate was skipped or interrupted. Then minimality has not been shown. */
   wasCutShort = false;
+  /** The work that a pass may spend without a gain; see `Patience`. */
+  vainWork = Infinity;
+  /** True once a pass has ended for that reason. */
+  hasGivenUp = false;
+  /** A program has called `isRemoved` in the failing run. */
+  hasRemovableRequests = false;
+  /** If set, candidates play the quiet time after their duration only up to this time. */
+  horizonUs: number | undefined;
   /** A failing candidate with more events than this is rejected. */
   longest = Infinity;
+  readonly isOutOfTime: () => boolean;
   /** The failure never looked recovered, so a candidate that does is not played to its end. */
   private showsEarly = false;
   /** The work that all candidates together may do. */
   private readonly budget: number;
-  private readonly isOutOfTime: () => boolean;
+  private readonly lookahead: Lookahead | undefined;
 
-  constructor(budget: number, isOutOfTime: () => boolean) {
+  constructor(budget: number, isOutOfTime: () => boolean, lookahead?: Lookahead) {
     this.budget = budget;
     this.isOutOfTime = isOutOfTime;
+    this.lookahead = lookahead;
+  }
+
+  get isCostly(): boolean {
+    return this.vainWork < Infinity;
   }
 
   /** Ask only with work left to do. A shrinker with a `share` leaves the rest to later ones. */
@@ -58,49 +68,91 @@ export class Replayer {
   }
 
   /** The candidate's last world if it has the same kind of violation, and otherwise null. */
-  *fails(candidate: Failure, how: Attempt = {}): Work<World | null> {
-    let lookedRecovered = false;
-    const isHopeless = (one: World) => {
-      lookedRecovered ||= hasRecovered(one, candidate.violation.invariant);
-      return lookedRecovered && this.showsEarly && how.isRequired !== true;
-    };
-    const world = yield* this.run(candidate, { ...how, isHopeless });
-    const violation = world?.violation ?? null;
-    if (world === null || violation === null) return null;
-    if (!isSameFailure(violation, candidate.violation, how.like)) return null;
+  *fails(candidate: Candidate, how: Attempt = {}): Work<World | null> {
+    const shortcuts = { whenRecovered: this.showsEarly, afterUs: this.horizonUs };
+    const played = yield* this.run(candidate, how, how.isRequired === true ? {} : shortcuts);
+    const violation = played?.world.violation;
+    if (!violation || !isSameFailure(violation, candidate.violation, how.like)) return null;
+    const { world, lookedRecovered } = played;
     this.showsEarly = !lookedRecovered;
+    if (this.horizonUs !== undefined) this.horizonUs = world.now - world.readyAt + SLACK_US;
     return world.counters.events <= this.longest || how.isAnyLength === true ? world : null;
   }
 
-  /** The candidate's last world. Null if it did not reach its end. */
-  *run(candidate: Failure, how: Attempt = {}): Work<World | null> {
-    const { isRequired = false } = how;
-    let isStopped = false;
-    const interrupted = () => (isStopped ||= !isRequired && this.mustStop());
-    if (interrupted()) return null;
-    this.replays++;
-    try {
-      const world = yield* perform(candidate, interrupted, how);
-      this.events += world.counters.events;
-      this.work += workOf(world);
-      return isStopped && world.violation === null ? null : world;
-    } catch (error) {
-      // A rule may throw on a candidate even though it did not in the original run.
-      if (error instanceof ModuleError || error instanceof NotSimulatedError) return null;
-      throw error;
-    }
+  /** Whether the candidate reaches its end without any violation. */
+  *passes(candidate: Failure): Work<boolean> {
+    return (yield* this.run(candidate, {}, {}))?.world.violation === null;
   }
 
   /** Removes items while `fails` holds, until none can be removed or the `share` is spent. */
-  *fewest<Item>(items: Item[], fails: (some: Item[]) => Work<unknown>, share = 1): Work<Item[]> {
+  *fewest<Item>(
+    items: Item[],
+    fails: ListTest<Item>,
+    { share = 1, vainTries = VAIN_REMOVALS } = {},
+  ): Work<Item[]> {
     let kept = items;
-    const list = { length: () => kept.length, isOver: () => this.mustStop(share) };
-    for (const { end, size } of rangesToRemove({ ...list, untilMinimal: true })) {
-      const fewer = kept.toSpliced(Math.max(0, end - size), Math.min(size, end));
-      if (yield* fails(fewer)) kept = fewer;
+    const patience = new Patience(this, vainTries);
+    const isOver = () => this.mustStop(share) || patience.isOver();
+    const list = { length: () => kept.length, isOver, untilMinimal: true };
+    /** The ranges of `kept` that are needed. The last round would try some of them again. */
+    const needed = new Set<string>();
+    for (const { end, size } of rangesToRemove(list)) {
+      const range = `${Math.max(0, end - size)} ${end}`;
+      if (needed.has(range)) continue;
+      needed.add(range);
+      const fewer = withoutRange(kept, end, size);
+      if (!(yield* fails(fewer, laterRemovals(kept, end, size)))) continue;
+      kept = fewer;
+      needed.clear();
+      patience.renew();
     }
     return kept;
   }
+
+  /** Null if the run did not reach its end, or if another thread has seen it pass. */
+  private *run(candidate: Candidate, how: Attempt, shortcuts: Shortcuts): Work<Played | null> {
+    const { isRequired = false, next, observer } = how;
+    let isStopped = false;
+    const interrupted = () => (isStopped ||= this.mustStop(isRequired ? Infinity : 1));
+    if (interrupted()) return null;
+    this.replays++;
+    if (this.lookahead !== undefined && next !== undefined) {
+      const cost = yield* this.lookahead.costIfPassed(candidate, next, shortcuts, interrupted);
+      if (cost !== null) {
+        this.spend(cost);
+        return null;
+      }
+    }
+    const played = yield* play(candidate, shortcuts, interrupted, observer);
+    if (played === null) return null;
+    this.spend(costOf(played.world));
+    return isStopped && played.world.violation === null ? null : played;
+  }
+
+  private spend({ events, work }: Cost): void {
+    this.events += events;
+    this.work += work;
+  }
+}
+
+function withoutRange<Item>(items: readonly Item[], end: number, size: number): Item[] {
+  return items.toSpliced(Math.max(0, end - size), Math.min(size, end));
+}
+
+/** What `fewest` tries after this range, in this round and the next, if it removes nothing. */
+function* laterRemovals<Item>(items: Item[], end: number, size: number): Generator<Item[]> {
+  for (let at = end - size; at > 0; at -= size) yield withoutRange(items, at, size);
+  if (size === 1) return;
+  const half = Math.ceil(Math.min(size, items.length) / 2);
+  for (let at = items.length; at > 0; at -= half) yield withoutRange(items, at, half);
+}
+
+/** Like `map`, but it converts only the items that are read. */
+export function* mapLazily<From, To>(
+  all: Iterable<From>,
+  convert: (one: From) => To,
+): Iterable<To> {
+  for (const one of all) yield convert(one);
 }
 
 /** Quoted text, a word that is a value in JSON, and the end of a list. */
@@ -123,28 +175,4 @@ function readsLike({ invariant, message }: Violation, other: string): boolean {
     return [...new Set(words)].join(' ');
   };
   return wordsOf(message) === wordsOf(other);
-}
-
-/** Runs the failure's timeline, or replays its steps. */
-function* perform(
-  failure: Failure,
-  interrupted: () => boolean,
-  { observer, isHopeless }: Attempt,
-): Work<World> {
-  const { subject, seed, timeline, steps, atEnd } = failure;
-  const prepared = prepareWith(subject, seed, timeline);
-  if (timeline === undefined) {
-    const world = new World(prepared.world, timed, observer);
-    followSteps(world, steps);
-    if (atEnd && world.violation === null) world.finish();
-    yield;
-    return world;
-  }
-  const slices = runInSlices(prepared, { observers: observer ? [observer] : [], interrupted }, 128);
-  for (;;) {
-    const { done, value } = slices.next();
-    yield;
-    if (done === true) return value.world;
-    if (isHopeless?.(value) === true) return value;
-  }
 }

@@ -9,7 +9,7 @@ export interface Moment {
   readonly what: string;
 }
 
-type Faults = readonly TimedFault[];
+export type Faults = readonly TimedFault[];
 
 /** The effect of a fault depends on the messages in flight, so several early times are tried. */
 const EARLY_US = [0, 50, 100, 200, 400, 800, 1600].map((ms) => ms * 1000);

@@ -1,6 +1,7 @@
 /** Reduces the sites at which threads are interrupted. */
 import { EVERY_VISIT } from '../../scenario/index.ts';
-import type { Replayer, Work } from './replay.ts';
+import type { Work } from './play.ts';
+import type { Replayer } from './replay.ts';
 
 /** How many sites are tried alone at a time, and the share of the budget that this may take. */
 const [TRIED_ALONE, SHARE] = [12, 0.5];
@@ -21,7 +22,7 @@ export function* shrinkSites<Site extends { readonly nth: number }>(
     return false;
   }
   if (sites.length === 0 || (yield* acceptsOne(sites))) return;
-  const kept = yield* replayer.fewest(sites, acceptsOnly, SHARE);
+  const kept = yield* replayer.fewest(sites, acceptsOnly, { share: SHARE });
   if (yield* acceptsOne(kept.filter((site) => sites.indexOf(site) >= TRIED_ALONE))) return;
   if (kept.length > 1) yield* acceptsOnly(always(kept));
 }

@@ -3,8 +3,11 @@ import { nodeKindOf, type MachineBehaviour, type MachinePlan } from '../../scena
 import { needsTime, type Failure } from '../failure.ts';
 import { searchAgain } from './again.ts';
 import { shrinkCalls } from './calls.ts';
+import { cutAtViolation } from './cut.ts';
 import { shrinkMachine } from './machine.ts';
-import type { Replayer, Work } from './replay.ts';
+import type { Work } from './play.ts';
+import { Replayer } from './replay.ts';
+import { shrinkRemovable } from './removable.ts';
 import { shrinkRequests } from './requests.ts';
 import { shrinkTimeline, type Timed } from './timeline.ts';
 
@@ -17,6 +20,7 @@ export interface Effort {
   readonly before: number;
   /** Another run will be told, so no time is spent on moving faults or on other seeds. */
   readonly onlyRemoves: boolean;
+  readonly signal: AbortSignal | undefined;
 }
 
 /** `shrunk` is null if the failure has no timeline that reproduces it. */
@@ -31,15 +35,31 @@ export function* shrinkTimed(found: Failure, replayer: Replayer, effort: Effort)
 
   /** Alternates: fewer faults may allow less of everything else, and that fewer faults. */
   function* settle(first: Timed): Work<Timed> {
-    const fewer = yield* shrinkCalls(first.failure, replayer);
+    const { failure } = first;
+    // The calls of a costly run were shrunk at the start, and only fewer faults can free more.
+    const isDone =
+      replayer.isCostly &&
+      failure.seed === calm.seed &&
+      failure.timeline?.faults.length === calm.timeline?.faults.length;
+    const called = isDone ? failure : yield* shrinkCalls(failure, replayer);
+    const fewer = yield* shrinkRemovable(called, replayer);
     const milder = yield* shrinkMachine(fewer, replayer, true);
     return (milder === first.failure ? null : yield* timeline(milder)) ?? first;
   }
 
-  const calm = yield* withoutFaults(found, replayer);
-  const mild = yield* shrinkMachine(calm, replayer, found.timeline === undefined);
+  const cut = yield* cutAtViolation(found, replayer);
+  const patient = new Replayer(Infinity, () => effort.signal?.aborted === true);
+  const calm = yield* withoutFaults(cut, replayer.isOutOfTime() ? patient : replayer);
+  let mild = yield* shrinkMachine(calm, replayer, found.timeline === undefined);
+  if (mild.hasRare === true && cut !== found) {
+    // On Linux the run may fail later, and whether it fails there is a part of the verdict.
+    const whole = yield* shrinkMachine(found, replayer, false);
+    if (whole !== found && whole.hasRare !== true) mild = whole;
+  }
   // Requests go before faults, because requests are what makes a run long.
-  const start = yield* shrinkRequests(mild, replayer);
+  const planned = yield* shrinkRequests(mild, replayer);
+  // A cheap run keeps its calls for now, since a fault can move only to where there is one.
+  const start = replayer.isCostly ? yield* shrinkCalls(planned, replayer) : planned;
   const first = yield* timeline(start);
   if (first === null) return { failure: start, shrunk: null };
   let best = yield* settle(first);
@@ -49,21 +69,31 @@ export function* shrinkTimed(found: Failure, replayer: Replayer, effort: Effort)
   const again = other && (yield* timeline(other));
   if (again !== null) best = yield* settle(again);
   // A client whose planned requests were all removed has one event, in which it does nothing.
-  const idle = start === mild ? 0 : (start.subject.scenario.workload?.clients ?? 0);
+  const idle = planned === mild ? 0 : (start.subject.scenario.workload?.clients ?? 0);
   // Most faults suppress events, so the way to a short run often leads through longer ones. Only
   // if it also ends in one is length made a condition.
   const unlimited = best;
-  if (best.shrunk.steps.length > before + idle) {
+  if (best.shrunk.steps.length > before + idle && !replayer.isOutOfTime()) {
     replayer.longest = before;
     const milder = yield* shrinkMachine(fallback, replayer, false);
     const capped = yield* timeline(yield* shrinkRequests(milder, replayer));
     if (capped !== null) best = yield* settle(capped);
   }
   const { replays, work, wasCutShort } = replayer;
+  const isRough =
+    replayer.hasGivenUp ||
+    (replayer.horizonUs !== undefined && found.subject.scenario.quiet !== undefined);
   const [least, kept] = [adversityOf(unlimited.failure), adversityOf(best.failure)];
   return {
     failure: best.failure,
-    shrunk: { ...best.shrunk, before, replays, events: work, isMinimal: !wasCutShort },
+    shrunk: {
+      ...best.shrunk,
+      before,
+      replays,
+      events: work,
+      isMinimal: !wasCutShort,
+      ...(isRough && { isRough }),
+    },
     ...((least.faults < kept.faults || least.occasions < kept.occasions) && {
       hasLongerWithLess: true,
     }),
@@ -84,7 +114,7 @@ function adversityOf({ subject, seed, timeline }: Failure) {
   return { faults: timeline?.faults.length ?? 0, occasions: counts.reduce((a, b) => a + b, 0) };
 }
 
-/** An idle fault misleads more than anything else, so this try does not depend on the budget. */
+/** An idle fault misleads more than anything else, so this is tried even without time or budget. */
 function* withoutFaults(found: Failure, replayer: Replayer): Work<Failure> {
   const { timeline, violation } = found;
   if (timeline === undefined || timeline.faults.length === 0) return found;

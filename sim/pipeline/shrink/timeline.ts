@@ -7,8 +7,11 @@ import { variantOf, type Shrunk } from '../../search/shrink/index.ts';
 import { runScenario } from '../../trace/index.ts';
 import { needsTime, type Failure } from '../failure.ts';
 import { Notes, prepareWith } from '../notes.ts';
-import type { Replayer, Work } from './replay.ts';
-import { earlyTails, simpler, type Moment } from './simpler-timelines.ts';
+import { until } from './cut.ts';
+import { Patience } from './patience.ts';
+import type { Work } from './play.ts';
+import { mapLazily, SLACK_US, type Attempt, type Replayer } from './replay.ts';
+import { earlyTails, simpler, type Faults, type Moment } from './simpler-timelines.ts';
 
 interface Run {
   readonly timeline: RunTimeline;
@@ -19,8 +22,10 @@ interface Run {
   readonly moments: readonly Moment[];
 }
 
-/** With a fault removed, a run may reach the same violation up to this much later. */
-const SLACK_US = 500_000;
+/** The tries in a row that may move or shorten a fault without a gain, however costly they are. */
+const VAIN_MOVES = 4;
+/** A move counts as a gain if it leaves at most this share of the events. */
+const GAIN = 0.85;
 /** A shorter run is cheap to shrink as it is. */
 const LONG_EVENTS = 100;
 
@@ -37,7 +42,7 @@ export function* shrinkTimeline(
   onFailing: (failure: Failure, events: number) => void,
   onlyRemoves: boolean,
 ): Work<Timed | null> {
-  const { subject, seed, timeline: found } = failure;
+  const { timeline: found } = failure;
   if (found === undefined) return null;
   const keepsDuration = needsTime(failure);
   // A `finally` that returns its complaint has no line to tell its checks apart. With less load it
@@ -45,29 +50,39 @@ export function* shrinkTimeline(
   const { invariant, witness, message } = failure.violation;
   const sameText = witness === undefined ? { like: message } : {};
 
-  function* attempt(timeline: RunTimeline, moments: Moment[] = [], more = {}): Work<Run | null> {
+  function* attempt(
+    timeline: RunTimeline,
+    moments: Moment[] = [],
+    more: Attempt = {},
+  ): Work<Run | null> {
     const isRequired = timeline === found;
     const how = { observer: momentsInto(moments), isRequired, isAnyLength: isRequired };
     const world = yield* replayer.fails({ ...failure, timeline }, { ...how, ...more });
     if (!world?.violation) return null;
     const { violation, readyAt } = world;
-    const endUs = Math.ceil((violation.at - readyAt + SLACK_US) / 1000) * 1000;
-    const ended = keepsDuration ? timeline : until(timeline, endUs);
+    const ended = keepsDuration ? timeline : until(timeline, violation.at - readyAt + SLACK_US);
+    // A history's violation may be noticed long after its time. Only a run shows that it stays.
+    if (ended.durationUs < Math.min(timeline.durationUs, world.now - readyAt)) {
+      const shorter = yield* attempt(ended, [], { isRequired, isAnyLength: isRequired });
+      return shorter ?? { timeline, violation, isAtStop: true, moments };
+    }
     onFailing({ ...failure, timeline: ended }, world.counters.events);
-    const isAtStop = !keepsDuration && violation.at - readyAt >= timeline.durationUs;
+    const isAtStop = !keepsDuration && world.now - readyAt >= timeline.durationUs;
     return { timeline: ended, violation, isAtStop, moments };
   }
 
   let best = yield* attempt(found);
-  if (best === null) return null;
+  if (best === null) return replayer.isOutOfTime() ? withSteps(failure, replayer) : null;
   const calm: Moment[] = [];
   const faultFree = { ...best.timeline, faults: [] };
   if (found.faults.length > 0) best = (yield* attempt(faultFree, calm)) ?? best;
+  const patience = new Patience(replayer, VAIN_MOVES);
   // A late failure mostly needs only its last faults. At the start of a run, each try is cheap.
   const isLate = !keepsDuration && !onlyRemoves && best.moments.length > LONG_EVENTS;
   for (const tail of isLate ? earlyTails(best.timeline.faults, best.moments, calm, 2) : []) {
     const durationUs: number = best.timeline.durationUs - 1000 * Math.floor(tail.savedUs / 1000);
     if (durationUs > best.timeline.durationUs / 2) continue;
+    if (patience.isOver()) break;
     const run: Run | null = yield* attempt({ faults: tail.faults, durationUs });
     if (run === null) continue;
     best = run;
@@ -88,18 +103,34 @@ export function* shrinkTimeline(
   if (best.timeline.faults.length > 0) best = yield* withLessLoad(best);
   /** Rejected candidates, which are generated again after each success. */
   const tried = new Set([JSON.stringify([])]);
+  patience.renew();
   for (let isBetter = true; isBetter;) {
     isBetter = false;
-    for (const faults of simpler(best.timeline.faults, best.moments, calm, onlyRemoves)) {
-      const key = JSON.stringify(faults);
-      if (tried.has(key)) continue;
+    const current: RunTimeline = best.timeline;
+    const { moments }: Run = best;
+    const untried = function* (): Generator<Faults> {
+      for (const faults of simpler(current.faults, moments, calm, onlyRemoves))
+        if (!tried.has(JSON.stringify(faults))) yield faults;
+    };
+    const own = new Set(current.faults);
+    for (const faults of untried()) {
       if (replayer.mustStop()) break;
-      tried.add(key);
-      const run: Run | null = yield* attempt({ ...best.timeline, faults });
+      // Every removal is tried, because the report says that each fault is needed.
+      const isRemoval = faults.every((one) => own.has(one));
+      if (!isRemoval && patience.isOver()) continue;
+      tried.add(JSON.stringify(faults));
+      const next = mapLazily(untried(), (some) => ({
+        ...failure,
+        timeline: { ...current, faults: some },
+      }));
+      const trying = attempt({ ...current, faults }, [], { next });
+      const run: Run | null = yield* isRemoval ? patience.apartFrom(trying) : trying;
       const isFewer: boolean = faults.length < best.timeline.faults.length;
       if (run === null) continue;
       if (!isFewer && !keepsDuration && run.moments.length > best.moments.length) continue;
-      [best, isBetter] = [run, true];
+      if (isFewer || run.moments.length < GAIN * best.moments.length) patience.renew();
+      best = run;
+      isBetter = true;
       break;
     }
     if (isBetter) continue;
@@ -108,27 +139,41 @@ export function* shrinkTimeline(
     [best, isBetter] = [lighter, lighter !== best];
     tried.clear();
   }
-  const { timeline, violation } = best;
+  return withSteps({ ...failure, timeline: best.timeline, violation: best.violation }, replayer);
+}
+
+/** Plays the failure's timeline once more, to name its events. */
+export function withSteps(failure: Failure, tries: Tries): Timed {
+  const { subject, seed, timeline } = failure;
   const notes = new Notes();
   const watch = Object.assign(notes, { begin: (world: World) => notes.follow(world) });
   const { world } = runScenario(prepareWith(subject, seed, timeline), { observers: [watch] });
+  const violation = world.violation ?? failure.violation;
+  const played = { ...failure, violation, steps: notes.steps, atEnd: notes.isOver };
+  const shrunk = asShrunk(played, tries, notes.labels);
   // After the last fault of a liveness failure, time just passes.
-  const last = keepsDuration ? notes.steps.findLastIndex(({ fault }) => fault) + 1 : Infinity;
-  const steps = notes.steps.slice(0, last);
+  const last = needsTime(failure) ? notes.steps.findLastIndex(({ fault }) => fault) + 1 : Infinity;
+  return { failure: played, shrunk: { ...shrunk, steps: shrunk.steps.slice(0, last) } };
+}
+
+type Tries = Pick<Replayer, 'replays' | 'work' | 'wasCutShort'>;
+
+export const NO_TRIES: Tries = { replays: 0, work: 0, wasCutShort: true };
+
+/** The failure's run as it is, in the form of a result. */
+export function asShrunk(failure: Failure, tries: Tries, labels: readonly string[] = []): Shrunk {
+  const { subject, seed, steps, violation } = failure;
   const variant = variantOf(subject.prepare(seed).world);
   return {
-    failure: { ...failure, timeline, violation, steps: notes.steps, atEnd: notes.isOver },
-    shrunk: {
-      steps: steps.map((step, i) => ({ ...step, label: notes.labels[i] ?? '', need: null })),
-      violation: world.violation ?? violation,
-      variant,
-      foundIn: variant,
-      isMinimal: !replayer.wasCutShort,
-      before: failure.steps.length,
-      replays: replayer.replays,
-      events: replayer.work,
-      passes: [],
-    },
+    steps: steps.map((step, i) => ({ ...step, label: labels[i] ?? step.identity, need: null })),
+    violation,
+    variant,
+    foundIn: variant,
+    isMinimal: !tries.wasCutShort,
+    before: steps.length,
+    replays: tries.replays,
+    events: tries.work,
+    passes: [],
   };
 }
 
@@ -141,9 +186,4 @@ function momentsInto(moments: Moment[]): Observer {
       moments.push({ atUs: at - readyAt, what });
     },
   };
-}
-
-function until({ faults, durationUs }: RunTimeline, endUs: number): RunTimeline {
-  const shorter = Math.min(durationUs, endUs);
-  return { faults: faults.filter(({ atUs }) => atUs < shorter), durationUs: shorter };
 }

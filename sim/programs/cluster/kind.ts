@@ -39,6 +39,7 @@ export function programsKind(
     // Most steps of a candidate come from a cache, so a shrink may do more work.
     budgets: {
       shrink: 15_000_000,
+      costlyRun: hasExecutables || hasServers ? 5000 : 200_000,
       batch: 4000,
       anyOrder: 4_000_000,
       // Without one of its events, a Linux process is often started again.
@@ -51,6 +52,7 @@ export function programsKind(
       nodes.flatMap((node) =>
         (programOn(node)?.life.lastTick.calls ?? []).map((call) => ({ ...call, host: node.id })),
       ),
+    removableRequests: ({ nodes }) => nodes.flatMap(removableOn),
     isWrite,
     stateOf: shownState,
     shownBy(state) {
@@ -75,6 +77,12 @@ export function programsKind(
       return [life?.hash(0), said, shown];
     },
   };
+}
+
+function removableOn(node: World['nodes'][number]): { host: string; id: string }[] {
+  const ids: string[] = [];
+  for (let one = programOn(node)?.life.lastTick.removable; one; one = one.earlier) ids.push(one.id);
+  return [...new Set(ids.toReversed())].map((id) => ({ host: node.id, id }));
 }
 
 type Count = readonly [TallyKey, number];

@@ -24,6 +24,10 @@ const STEPS_BEFORE_A_RUN = 2;
 /** A snapshot costs about as much as this many calls. */
 const WORTH_A_SNAPSHOT = 2000;
 
+/** A shrink works backwards, so its next run tends to part from the last a little earlier. */
+const EARLIER_SHARE = 0.7;
+const MOST_RUN_SNAPSHOTS = 6;
+
 /** The caches that hold real processes. */
 const occupied = new Set<NodeCache>();
 
@@ -155,7 +159,11 @@ export class NodeCache {
     const machine = this.unpark(from) ?? this.restore(from) ?? this.boot(start);
     if (missed.length === 0) return machine;
     const { calls } = machine.kernel;
+    const earlier = missed[Math.floor(EARLIER_SHARE * missed.length)];
     for (const { before, data } of missed) {
+      const isWorthIt = machine.kernel.calls - calls > WORTH_A_SNAPSHOT / 4;
+      if (before === earlier && isWorthIt && before.data.options === start.options)
+        this.takeSnapshot(start, machine, before);
       if (before && before.data.options !== data.options && start.options.start !== undefined)
         this.takeSnapshot(start, machine, before);
       this.run(machine, data);
@@ -177,7 +185,7 @@ export class NodeCache {
     for (const list of [this.snapshots.starts, this.snapshots.runs]) {
       const found = list.find(({ at }) => at === step);
       if (found === undefined) continue;
-      use(list, found, MOST_SNAPSHOTS);
+      use(list, found, Infinity);
       return copyOf(found.machine);
     }
     return undefined;
@@ -188,7 +196,9 @@ export class NodeCache {
     const list = isStart ? this.snapshots.starts : this.snapshots.runs;
     if (list.some((one) => one.at === at) || !canCopy(machine)) return;
     const original = machine instanceof CheckedMachine ? machine.twin : machine;
-    dispose(use(list, { machine: copyOf(original), at }, MOST_SNAPSHOTS));
+    dispose(
+      use(list, { machine: copyOf(original), at }, isStart ? MOST_SNAPSHOTS : MOST_RUN_SNAPSHOTS),
+    );
   }
 
   private boot({ history }: Start): Machine {

@@ -15,6 +15,8 @@ import type { World } from './part.ts';
 export type HostPlan = Readonly<Partial<Record<keyof MachinePlan, true | readonly number[]>>> & {
   /** The only calls that a test's client on this host makes. */
   readonly calls?: readonly PlannedCall[];
+  /** The only ids for which `isRemoved` is false on this host. */
+  readonly keptRequests?: readonly string[];
   readonly load?: LoadPlan;
 };
 
@@ -31,6 +33,12 @@ export interface LoadPlan {
 export interface PlannedCall {
   readonly at: number;
   readonly draws: number;
+}
+
+/** The ids for which `isRemoved` has returned false, the latest first. */
+export interface RemovableIds {
+  readonly id: string;
+  readonly earlier: RemovableIds | undefined;
 }
 
 export function planFor(machine: MachinePlan, host: string): HostPlan {

@@ -4,7 +4,7 @@ import type { Failpoint, FileEffects } from '../../engine/index.ts';
 import type { FileCalls } from './disk/file-calls.ts';
 import type { Disk } from './disk/disk.ts';
 import { StoredDisk } from './disk/stored.ts';
-import type { PlannedCall } from './harsh.ts';
+import type { PlannedCall, RemovableIds } from './harsh.ts';
 import type { Note, Report } from './operations.ts';
 import type { Datagram, End, HarshReport, Item, Segment, World } from './part.ts';
 
@@ -101,6 +101,7 @@ export class Outputs implements World {
   openFetches: readonly number[] | undefined;
   /** The calls that a test's client has begun. */
   calls: readonly PlannedCall[] | undefined;
+  removable: RemovableIds | undefined;
   /** The names that it has looked up, and that the cluster does not have. */
   unknownHosts: readonly string[] | undefined;
   /** The stack of the first uncaught error that a handler of the process has received. */

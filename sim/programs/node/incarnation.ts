@@ -214,6 +214,7 @@ function runTick({ realm, cache }: Origin, it: Instance, input: Input, moment: M
   outputs.requests = reviewRequests(it);
   outputs.openFetches = it.own.openFetches;
   outputs.calls = it.own.calls;
+  outputs.removable = it.own.removable;
   endFileCalls?.();
   it.world = silentWorld;
   outputs.refused = it.own.refusedInUse;

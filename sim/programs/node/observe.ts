@@ -9,6 +9,7 @@ export interface Door {
   /** Starts an operation and returns its id. */
   begin(input: Input): number;
   end(id: number, outcome: 'ok' | 'fail' | 'info', output: unknown): void;
+  isRemoved?(id: string): boolean;
 }
 
 /** A client's request: `{ type: 'write', key: 'x', value: 1 }`. */
@@ -31,6 +32,14 @@ export function observe(view: object): void {
 /** An adapter or an `operation` throws this if its request has had no effect, and never will. */
 export class NoEffect extends Error {
   override readonly name = 'NoEffect';
+}
+
+/**
+ * Lets a shrink remove a request of a load: `if (!isRemoved(id)) send()`. The id must stay the same
+ * when other requests are removed, and the rules must hold without any of them.
+ */
+export function isRemoved(id: string | number): boolean {
+  return door()?.isRemoved?.(String(id)) ?? false;
 }
 
 type Call<Result> = () => Result | Promise<Result>;

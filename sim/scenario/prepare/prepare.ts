@@ -69,13 +69,15 @@ export function prepare(scenario: Scenario, options: PrepareOptions): Prepared {
   const director = withTimeline(directorOf(scenario), drawnTimeline({ scenario, entry }, seed));
   const steps = stepsOf(scenario, entry);
   const { programs, allowed_faults: stated } = scenario;
+  const machine = entry.nodeKind?.machine?.(scenario, seed);
+  const { kept_requests: keptRequests } = scenario;
   const prepared: Prepared = {
     scenario,
     entry,
     world: {
       seed,
       protocol,
-      options: entry.nodeKind?.machine?.(scenario, seed) ?? protocolOptions,
+      options: keptRequests ? { ...machine, keptRequests } : (machine ?? protocolOptions),
       nodes: scenario.cluster_config.nodes,
       ...(entry.hosts === undefined ? {} : { hosts: entry.hosts }),
       clients: client === null ? null : clientsOf(scenario, client, history),

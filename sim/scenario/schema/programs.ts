@@ -165,6 +165,10 @@ export const clientCalls = z
   )
   .describe('Written by a shrink: the only calls that these clients make.');
 
+export const keptRequests = z
+  .record(z.string().describe('The host of a program.'), z.array(z.string()))
+  .describe('Written by a shrink: the only ids for which `isRemoved` is false on these hosts.');
+
 export const SERVICE_CHECKS = ['no-exit', 'recovery', 'no-hang', 'graceful-shutdown'] as const;
 export type ServiceCheck = (typeof SERVICE_CHECKS)[number];
 

@@ -17,7 +17,7 @@ import { machineConfig } from './machine.ts';
 import { maelstromConfig } from './maelstrom.ts';
 import { randomFaults } from './random-faults.ts';
 import { retryConfig } from './retry.ts';
-import { clientCalls, serviceChecks } from './programs.ts';
+import { clientCalls, keptRequests, serviceChecks } from './programs.ts';
 import { setupCommand } from './programs.ts';
 import {
   clientCount,
@@ -112,6 +112,7 @@ export const scenarioSchema = z
     clients: clientCount.optional(),
     load: clientLoad.optional(),
     calls: clientCalls.optional(),
+    kept_requests: keptRequests.optional(),
     checks: serviceChecks.optional(),
     quiet: duration
       .optional()

@@ -63,6 +63,10 @@ export interface Shrunk {
   readonly foundIn: Variant;
   /** True: without any single one of the steps the violation does not happen. */
   readonly isMinimal: boolean;
+  /** Runs were costly, so passes ended early. Only the removal of each fault was surely tried. */
+  readonly isRough?: boolean;
+  /** The run comes from a regression file, and was not shrunk again. */
+  readonly isKept?: boolean;
   /** The number of events before shrinking. */
   readonly before: number;
   /** The cost: candidates tried, and their work in events of a protocol. */

@@ -3,9 +3,9 @@
 const seed = Math.floor(Math.random() * 0x7fff_ffff);
 let state = seed;
 
-/** Each step has numbers of its own, so a run without one of its faults makes the same choices. */
-export function drawFor(step: number): void {
-  state = seed ^ Math.imul(step + 1, 0x2c1b_3c6d);
+/** Each operation of a step has its own numbers, so it stays the same when a shrink removes others. */
+export function drawFor(step: number, operation = 0): void {
+  state = seed ^ Math.imul(step + 1, 0x2c1b_3c6d) ^ Math.imul(operation, 0x297a_2d39);
 }
 
 export function below(limit: number): number {

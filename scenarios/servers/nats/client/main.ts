@@ -1,6 +1,6 @@
 /** Puts a random load on one or two streams at a time, and then audits all that it has created. */
 import { setTimeout as sleep } from 'node:timers/promises';
-import { observe } from 'schism/observe';
+import { isRemoved, observe } from 'schism/observe';
 import { isConfirmed } from '../judge/history.ts';
 import { links, now } from './api.ts';
 import { audit } from './audit.ts';
@@ -66,7 +66,12 @@ for (let step = 1; step <= steps; step++) {
   await sleep(Math.max(0, (step * LOAD_MS) / steps - now()));
   if (!links.some(({ isUp }) => isUp)) continue;
   drawFor(step);
-  for (let left = below(mostAtOnce); left >= 0; left--) acts.push(act(pick(lanes)));
+  const count = 1 + below(mostAtOnce);
+  for (let nth = 1; nth <= count; nth++) {
+    if (isRemoved(`${step}/${nth}`)) continue;
+    drawFor(step, nth);
+    acts.push(act(pick(lanes)));
+  }
 }
 await Promise.all(acts);
 

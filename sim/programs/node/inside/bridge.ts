@@ -9,6 +9,12 @@ const door: Door = {
   observe(view) {
     running().observe(plain(view, 'observed') as Readonly<Record<string, Plain>>);
   },
+  isRemoved(id) {
+    const { own, startOptions } = running();
+    if (startOptions.harsh?.keptRequests?.includes(id) === false) return true;
+    own.removable = { id, earlier: own.removable };
+    return false;
+  },
   begin(input) {
     const it = running();
     const id = ++it.operations;

@@ -8,7 +8,7 @@ import type { Syncs } from '../../machine/disk/sync.ts';
 import type { Handlers } from '../bridge.ts';
 import type { EventEmitter } from 'node:events';
 import type { ServerResponse } from 'node:http';
-import type { Harsh, PlannedCall } from '../../machine/harsh.ts';
+import type { Harsh, PlannedCall, RemovableIds } from '../../machine/harsh.ts';
 import type { FileCalls } from '../../machine/disk/file-calls.ts';
 import type { Limit } from './limits.ts';
 import type { Machine } from '../../machine/clocks.ts';
@@ -180,6 +180,7 @@ export interface Builtins {
   openFetches?: readonly number[];
   /** The calls that a test's client has begun. */
   calls?: readonly PlannedCall[];
+  removable?: RemovableIds;
   /** Callbacks that remove its hooks from Node's real modules when it ends. */
   readonly releases: (() => void)[];
   /** The HTTP requests that it has not answered yet, and how many it has received in all. */

@@ -1,0 +1,41 @@
+/** A candidate that passes plays to its end, so a shrink first cuts the run at its violation. */
+import { workOf } from '../../engine/index.ts';
+import { nodeKindOf } from '../../scenario/index.ts';
+import type { RunTimeline } from '../../search/index.ts';
+import { needsTime, type Failure } from '../failure.ts';
+import type { Work } from './play.ts';
+import { SLACK_US, type Replayer } from './replay.ts';
+
+/** A cheap run keeps the time that fits into this work, since a simpler one may fail later. */
+const AFFORDABLE_WORK = 20_000;
+/** A pass over a costly run may spend this many times `budgets.costlyRun` without a gain. */
+const VAIN_FACTOR = 8;
+
+/** Also tells the replayer what the run costs, and what it consists of. */
+export function* cutAtViolation(found: Failure, replayer: Replayer): Work<Failure> {
+  const { timeline, subject, atEnd } = found;
+  const { budgets, removableRequests } = nodeKindOf(subject);
+  if (timeline === undefined || budgets.costlyRun === undefined) return found;
+  const world = yield* replayer.fails(found, { isRequired: true });
+  if (!world?.violation) return found;
+  const work = workOf(world);
+  if (work > budgets.costlyRun) replayer.vainWork = VAIN_FACTOR * budgets.costlyRun;
+  replayer.hasRemovableRequests = (removableRequests?.(world).length ?? 0) > 0;
+  if (needsTime(found)) return found;
+  const elapsedUs = Math.max(0, world.violation.at - world.readyAt);
+  const stretch = replayer.isCostly ? 1 : Math.max(1, AFFORDABLE_WORK / work);
+  const endUs = stretch * (elapsedUs + SLACK_US);
+  const cut = { ...found, timeline: until(timeline, endUs) };
+  const isSeenAtOnce = !atEnd && world.violation.at === world.now;
+  if (replayer.isCostly && isSeenAtOnce && elapsedUs < timeline.durationUs)
+    replayer.horizonUs = endUs;
+  if (cut.timeline.durationUs === timeline.durationUs) return found;
+  // Final reads and random faults move with the end of the run.
+  return (yield* replayer.fails(cut, { isRequired: true })) === null ? found : cut;
+}
+
+/** The timeline up to a time, which is rounded up to a millisecond. */
+export function until({ faults, durationUs }: RunTimeline, endUs: number): RunTimeline {
+  const shorter = Math.min(durationUs, 1000 * Math.ceil(endUs / 1000));
+  return { faults: faults.filter(({ atUs }) => atUs < shorter), durationUs: shorter };
+}

@@ -1,0 +1,141 @@
+/** A timed shrink plays little, says how far it got, and has one result for any number of jobs. */
+import { writeFileSync } from 'node:fs';
+import { join } from 'node:path';
+import { assert, expect, test } from 'vitest';
+import { catalogue } from '../../sim/load/registry/index.ts';
+import { openScenario } from '../../sim/load/run/index.ts';
+import { describe, failureIn, minimize, recordWholeRun } from '../../sim/pipeline/index.ts';
+import { drive } from '../../sim/pipeline/drive.ts';
+import { Lookahead } from '../../sim/pipeline/shrink/lookahead.ts';
+import { Replayer } from '../../sim/pipeline/shrink/replay.ts';
+import { shrinkText } from '../../sim/report/index.ts';
+import { replayPrepared } from '../../sim/trace/index.ts';
+import { cli, temporaryFolder } from '../cli/harness.ts';
+import { slow } from '../helpers/slow.ts';
+
+const folder = temporaryFolder();
+
+const files = {
+  'package.json': '{}',
+  'load.cjs': `const { isRemoved } = require('schism/observe');
+    const sent = new Set();
+    let id = 0;
+    setInterval(() => {
+      if (!isRemoved(++id)) sent.add(id);
+      if (sent.has(3) && sent.has(17)) throw new Error('3 meets 17');
+    }, 10);`,
+  'stale.mjs': `import { operation } from 'schism/observe';
+    let count = 0;
+    setInterval(async () => {
+      await operation('write', 'x', ++count, () => {});
+      await operation('read', 'x', () => (count === 5 ? 4 : count));
+    }, 100);`,
+};
+for (const [name, text] of Object.entries(files)) writeFileSync(join(folder, name), text);
+
+const scenarioOf = (run: string, duration: string): string =>
+  JSON.stringify({
+    programs: { app: { run } },
+    allowed_faults: ['pause'],
+    machine: 'mild',
+    duration,
+  });
+
+async function failing(run: string, duration = '1s') {
+  const opened = await openScenario(scenarioOf(run, duration), join(folder, 'a.yaml'), catalogue);
+  assert(opened.ok);
+  const trace = recordWholeRun(opened.open, '1')?.trace;
+  const failure = trace && (await failureIn(trace));
+  assert(trace && failure);
+  return { failure, trace };
+}
+
+slow('a load keeps only the requests that matter, with one job or two (seed 1)', async () => {
+  const { failure } = await failing('./load.cjs');
+  const alone = await minimize(failure, {});
+  expect(alone.failure.subject.scenario.kept_requests).toEqual({ app: ['3', '17'] });
+  const shared = await minimize(failure, { jobs: { threads: 2, isLazy: false } });
+  expect(shared.shrunk).toEqual(alone.shrunk);
+  expect(describe(shared, failure.subject).kept?.text).toContain('kept_requests');
+});
+
+slow('a worker reports the same cost of a candidate as this thread (seed 1)', async () => {
+  const { failure } = await failing('./load.cjs');
+  const lasting = (durationUs: number) => ({ ...failure, timeline: { faults: [], durationUs } });
+  const lookahead = new Lookahead({ threads: 2, isLazy: false });
+  const ask = (us: number) =>
+    drive(lookahead.costIfPassed(lasting(us), [lasting(us + 1)], {}, () => true));
+  let us = 100_000;
+  let cost = await ask(us);
+  lookahead.startWorkers();
+  while (cost === null) {
+    await new Promise((resume) => setTimeout(resume, 200));
+    cost = await ask(++us);
+  }
+  await lookahead.close();
+  const replayer = new Replayer(Infinity, () => false);
+  expect(await drive(replayer.passes(lasting(us)))).toBe(true);
+  expect(cost).toEqual({ events: replayer.events, work: replayer.work });
+});
+
+slow('an interrupted shrink tries nothing, and claims nothing (seed 1)', async () => {
+  const { failure } = await failing('./load.cjs');
+  const result = await minimize(failure, { signal: AbortSignal.abort() });
+  expect(shrinkText(describe(result, failure.subject))).toContain('(0 tries); stopped early');
+});
+
+slow(
+  'a stale read is dated by its reply, and a trace with a later date replays (seed 1)',
+  async () => {
+    const { failure, trace } = await failing('./stale.mjs', '20s');
+    const { violation, subject } = failure;
+    expect(violation.event).toBe(violation.facts.at(-1)?.event);
+    expect(violation.at).toBeLessThan(600_000);
+    const { footer, events } = trace;
+    assert(footer?.violation);
+    const divergenceWith = (event: number) => {
+      const late = { ...footer.violation, event, at: footer.counters.virtualUs };
+      const stored = { ...trace, footer: { ...footer, violation: late } } as typeof trace;
+      return replayPrepared(stored, subject.prepare('1')).divergence;
+    };
+    expect(divergenceWith(events.length - 1)).toBeNull();
+    expect(divergenceWith(events.length - 2)?.message).toContain('the verdict differs');
+  },
+);
+
+slow('a kept failure that still fails is not shrunk again (seed 1)', async () => {
+  const file = join(folder, 'kept.yaml');
+  writeFileSync(file, scenarioOf('./load.cjs', '1s'));
+  const args = [
+    'search',
+    file,
+    '--seed=1',
+    '--runs=1',
+    '--regressions',
+    `${folder}/kept`,
+    '-o',
+    `${folder}/`,
+  ];
+  expect((await cli(args)).out).toContain('Shrunk ');
+  const { code, out } = await cli(args);
+  expect(out).toMatch(/3 meets 17[^]*Not shrunk again/);
+  expect(code).toBe(1);
+});
+
+test.each([
+  [Infinity, 126],
+  [1000, 12],
+])(
+  'with %d work to spend in vain, a pass that gains nothing makes %d tries',
+  async (vainWork, tries) => {
+    const replayer = Object.assign(new Replayer(Infinity, () => false), { vainWork });
+    const items = Array.from({ length: 64 }, (_, i) => i);
+    function* passes() {
+      replayer.replays++;
+      replayer.work += 1000;
+      yield;
+    }
+    expect(await drive(replayer.fewest(items, passes))).toEqual(items);
+    expect(replayer).toMatchObject({ replays: tries, hasGivenUp: vainWork < Infinity });
+  },
+);
