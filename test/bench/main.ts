@@ -112,6 +112,11 @@ const benches: Readonly<Record<string, Bench>> = {
     what: 'how short violating runs become, and what it takes',
     run: async () => (await import('./shrink.ts')).shrinkBench(),
   },
+  'shrink-cost': {
+    what: 'processor time from a find to its report, for executables and servers',
+    onRequest: true,
+    run: async () => (await import('./shrink-cost/index.ts')).shrinkCostBench(values),
+  },
   exhaustive: {
     what: 'generated states per CPU second of exhaustive search',
     run: async () => (await import('./exhaustive.ts')).exhaustiveBench(),
