@@ -1,5 +1,5 @@
 /** The placeholders of a program's `start`. */
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { fillArguments, fillText, templateProblem } from '../../sim/scenario/template.ts';
 
