@@ -1,5 +1,6 @@
 /** The lines of a report about a failure's outage and load, and about further failures. */
 import { list } from '../faults/index.ts';
+import { printable } from '../report/index.ts';
 import { formatDuration } from '../support/values/index.ts';
 import { needsOf, shapeOf } from './grouping.ts';
 import type { SavedFailure } from './save.ts';
@@ -36,7 +37,8 @@ export function distinctText(all: readonly SavedFailure[], firstSeed?: number): 
   if (all.length < 2) return '';
   const lines = all.flatMap((saved, i) => {
     const { violation, found, shrunk, paths } = saved;
-    const { invariant, message } = violation;
+    const { invariant } = violation;
+    const message = printable(violation.message);
     const run = found?.run ?? 0;
     const details = [
       `found in run ${run + 1}`,

@@ -42,7 +42,7 @@ const commands = {
   run: ['run', '--out'],
   runs: ['run', '--runs', '1', '--jobs', '1', '--out'],
   search: ['search', '--runs', '2', '--jobs', '1', '--out'],
-  campaign: ['campaign', 'start', '--runs', '2', '--jobs', '1', '--store'],
+  campaign: ['campaign', 'start', '--seed', '1', '--runs', '2', '--jobs', '1', '--store'],
 };
 
 for (const [name, command] of Object.entries(commands)) {

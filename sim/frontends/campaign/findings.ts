@@ -1,4 +1,5 @@
 /** Groups failing runs into findings, and compares them with earlier campaigns. */
+import { printable } from '../../report/index.ts';
 import { digest, idOf, shrinkJob, type Failure, type Job, type Shrunk } from './records.ts';
 
 /** Failing runs with the same scenario, the same violation, and the same shape after shrinking. */
@@ -65,7 +66,8 @@ export class Findings {
   }
 
   private offer(job: Job, run: Failure | Shrunk, shrunk: Shrunk | null): string {
-    const { invariant, isExpected, message } = run;
+    const { invariant, isExpected } = run;
+    const message = printable(run.message);
     const first = job.shrink?.kind ?? invariant;
     const kind = shrunk?.kind ?? first;
     const violation = `${job.file}\n${kind}`;
