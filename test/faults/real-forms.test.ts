@@ -1,7 +1,7 @@
 /** Partitions that clients cross, writes that a fault cuts, and disks that start synced. */
 import { writeFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { describe, expect, test } from 'vitest';
+import { assert, describe, expect, test } from 'vitest';
 import { drawTimeline, permits, type Topology } from '../../sim/faults/index.ts';
 import { catalogue } from '../../sim/load/registry/index.ts';
 import { openAsWritten, subject } from '../../sim/load/run/index.ts';
@@ -62,11 +62,13 @@ slow('the trace of a single run keeps its faults, with or without cluster forms'
         faults: drawnTimeline(stated, seed, { hasClusterForms }),
         durationUs: 1e6,
       };
-      const run = withTimeline(withoutDrawnFaults(stated), seed, timeline)!;
-      const { trace } = recordWholeRun({ ...run, text: stated.text }, seed)!;
-      const again = recordWholeRun(await openTrace(trace), seed)!;
-      expect(again.trace.footer!.hash).toBe(trace.footer!.hash);
-      hashes.add(trace.footer!.hash);
+      const run = withTimeline(withoutDrawnFaults(stated), seed, timeline);
+      assert(run);
+      const trace = recordWholeRun({ ...run, text: stated.text }, seed)?.trace;
+      assert(trace?.footer);
+      const again = recordWholeRun(await openTrace(trace), seed);
+      expect(again?.trace.footer?.hash).toBe(trace.footer.hash);
+      hashes.add(trace.footer.hash);
     }
   }
   expect(hashes.size).toBeGreaterThan(seeds.length);

@@ -1,6 +1,11 @@
 /** The member as a protocol. */
 import { agreement } from 'schism/engine';
-import { mixString, type Forkable, type Protocol } from '../../../sim/engine/index.ts';
+import {
+  mixString,
+  type Effects,
+  type Forkable,
+  type Protocol,
+} from '../../../sim/engine/index.ts';
 import { brokenAmong, type Assumption } from './assumptions.ts';
 import { hear, newMember, TEXT, tick, TICK_MS, type Beat, type Member } from './member.ts';
 
@@ -26,6 +31,8 @@ class StoredText implements Forkable {
 
 type State = { member: Member; stored: StoredText; hasUnsynced: boolean };
 
+const steadyMs = (effects: Effects<Beat, 'tick'>) => effects.monotonic?.() ?? effects.now();
+
 export function protocolModule(assumed: readonly Assumption[]) {
   const protocol: Protocol<State, Beat, 'tick', object> = {
     name: 'heartbeats',
@@ -38,17 +45,17 @@ export function protocolModule(assumed: readonly Assumption[]) {
       const { nodes, self } = effects;
       effects.persist();
       effects.setTimer('tick', TICK_MS, TICK_MS);
-      const member = newMember(nodes.indexOf(self), nodes.length, found, effects.monotonic!());
+      const member = newMember(nodes.indexOf(self), nodes.length, found, steadyMs(effects));
       return { member, stored, hasUnsynced };
     },
     onMessage: {
       Beat: ({ member }, from, beat, effects) =>
-        hear(member, effects.nodes.indexOf(from), beat, effects.monotonic!()),
+        hear(member, effects.nodes.indexOf(from), beat, steadyMs(effects)),
     },
     onTimer: {
       tick(state, effects) {
-        for (const [to, beat] of tick(state.member, effects.monotonic!(), effects.now()))
-          effects.send(effects.nodes[to]!, beat);
+        for (const [to, beat] of tick(state.member, steadyMs(effects), effects.now()))
+          effects.send(`n${to + 1}`, beat);
         // Two writes in a row, of which only a power cut can lose the second.
         for (const hasUnsynced of [false, true]) {
           state.hasUnsynced = hasUnsynced;
