@@ -38,6 +38,6 @@ function usualText(subject: Subject, { scope, portfolio }: Search): string {
   ].filter((text) => text !== false);
   const names = [...portfolio.arms, ...(portfolio.later ?? [])].map(({ arm }) => arm.name);
   const wider = WIDER.filter((name) => names.some((one) => one.includes(name)));
-  const further = wider.length === 0 ? '' : `; strategies that go further: ${wider.join(', ')}`;
+  const further = wider.length === 0 ? '' : `; strategies with wider bounds: ${wider.join(', ')}`;
   return `per run, at most ${limits.join(', ')}${further}`;
 }

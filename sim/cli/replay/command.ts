@@ -108,7 +108,7 @@ function strict(
     const sign = isAll && notAsked === null ? paint.good(paint.yes) : paint.warn(paint.open);
     const ends = trace.footer?.stateHashes ? 'final states' : 'initial states';
     const states = trace.header.states === false ? ends : 'states';
-    io.print(`${sign} ${all}: times, messages, faults and ${states}\n`);
+    io.print(`${sign} ${all}: times, messages, faults and ${states} match the trace\n`);
     if (violation !== null) io.print(`  ${violationText(violation, momentOf(trace, violation))}\n`);
     if (notAsked !== null) {
       io.print(

@@ -13,7 +13,7 @@ export const conditionForms = [
   'event 120',
 ] as const;
 
-export const conditionHelp = `write one of: ${conditionForms.join(' · ')}`;
+export const conditionHelp = `write it like one of these: ${conditionForms.join(' · ')}`;
 
 /** Returns the condition, or an error message. */
 export function parseCondition(text: string): Condition | string {
