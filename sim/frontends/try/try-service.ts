@@ -186,13 +186,12 @@ async function work(
       }),
     };
     const client = new ClientSource(apart?.source ?? source);
-    const shareMs = Math.ceil(((timeMs ?? 0) * runs) / options.runs);
-    const limit = timeMs === null ? { requireAllRuns: true } : { time: `${shareMs}ms` };
+    const seconds = Math.ceil(((timeMs ?? 0) * runs) / options.runs / 1000);
+    const limit = timeMs === null ? { requireAllRuns: true } : { time: `${seconds}s` };
     const flags = { seed: options.seed, signal, strict, maxFailures, out: out && `${out}/` };
     const given = { ...shared, skip, client, ...changed, ...limit, ...flags };
     const tested = signal.aborted ? null : await search(stage, given, file, progress, report);
     if (timeMs !== null && tested?.failures.length === 0 && tested.runs < runs && !signal.aborted) {
-      const seconds = Math.ceil(shareMs / 1000);
       const more = `--time ${Math.ceil((2 * seconds * options.runs) / tested.runs)}s`;
       const done = `there was time for only ${tested.runs} of ${runs} runs`;
       const message = `${title}: ${done}; use ${more}`;
