@@ -8,6 +8,7 @@ import { detectRunner, isInstalled, runnerNamed } from '../../support/test-runne
 import { importPath, testCommand, testPath, TIMEOUT } from '../../support/test-runner/index.ts';
 import { quoted, UsageError, writeWhole, type Session } from '../terminal/index.ts';
 import { nightlyWorkflow } from './campaign-workflow.ts';
+import { DATABASE_SCENARIO, databaseExample } from './database.ts';
 import type { InitFlags } from './flags.ts';
 import { programsExample, shopTest } from './programs.ts';
 import { courseFiles, languages } from './raft-course.ts';
@@ -31,7 +32,9 @@ const others = [
 ];
 
 export function initCommand(folder: string, flags: InitFlags, { io }: Session): void {
-  const given = (['raft', 'programs', 'protocol', 'campaign'] as const).filter((one) => flags[one]);
+  const given = (['raft', 'programs', 'database', 'protocol', 'campaign'] as const).filter(
+    (one) => flags[one],
+  );
   if (given.length > 1 && given[0] !== 'protocol') {
     throw new UsageError(
       `--${given[0]}: cannot be combined with other flags; run init again for those`,
@@ -60,6 +63,7 @@ export function initCommand(folder: string, flags: InitFlags, { io }: Session): 
 
 function starterFor(folder: string, flags: InitFlags, install: string): Starter {
   if (flags.programs === true) return withPrograms(folder);
+  if (flags.database === true) return withDatabase();
   if (flags.raft !== true) return withScenario(folder, flags, install);
   const name = flags.language?.toLowerCase() ?? 'typescript';
   const language = Object.hasOwn(languages, name) ? languages[name] : undefined;
@@ -75,6 +79,17 @@ function starterFor(folder: string, flags: InitFlags, install: string): Starter 
     packages: ['@types/node'],
     commands: ['node raft/grade.mjs'],
     nextSteps: `Stage 1 fails until ${edited} elects a leader. Start with raft/README.md.`,
+  };
+}
+
+function withDatabase(): Starter {
+  return {
+    files: databaseExample,
+    packages: [],
+    commands: [`npx --no schism ${DATABASE_SCENARIO} --seed 1`],
+    nextSteps:
+      `It passes. Then name your own server in ${DATABASE_SCENARIO}, and change the adapter.\n` +
+      'The guide is node_modules/schism/docs/test-your-database.md.',
   };
 }
 

@@ -4,6 +4,7 @@ import type { GlobalOptions } from '../terminal/index.ts';
 export interface InitFlags extends GlobalOptions {
   readonly protocol?: boolean;
   readonly programs?: boolean;
+  readonly database?: boolean;
   readonly raft?: boolean;
   readonly language?: string;
   readonly campaign?: boolean;

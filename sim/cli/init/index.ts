@@ -13,6 +13,7 @@ export function registerInit(program: Command, io: Io): void {
     .argument('[folder]', 'the folder of the project', '.')
     .option('--protocol', 'also write an example protocol with its invariant, scenario and test')
     .option('--programs', 'only write two programs and a test that runs them under faults')
+    .option('--database', 'only write a scenario and an adapter to test your own database')
     .option('--raft', 'only write a course: a skeleton of Raft and six graded stages')
     .option('--language <name>', 'the language of that course: typescript (default) or go')
     .option('--campaign', 'also write a workflow that searches the scenarios every night')

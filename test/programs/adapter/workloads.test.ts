@@ -1,0 +1,102 @@
+/** Each kind of workload finds a wrong database, and passes a right one. All seeds are 1. */
+import { readFileSync } from 'node:fs';
+import { expect } from 'vitest';
+import { simulate } from '../../../sim/index.ts';
+import { cli } from '../../cli/harness.ts';
+import { slow } from '../../helpers/slow.ts';
+import { Project } from './project.ts';
+
+const project = new Project();
+const passed = [0, expect.stringContaining('passed')];
+const violates = (id: string): unknown[] => [1, expect.stringContaining(`Violation of ${id}`)];
+
+const pause = [{ at: '500ms', pause: 'db-1', for: '1s' }];
+const partition = [{ at: '300ms', partition: [['db-1'], ['db-2']], for: '1500ms' }];
+// Only the final reads can see what this has done.
+const lateKill = [{ at: '1990ms', kill: 'db-1', for: '3s' }];
+const request = (at: string, body: object): object => ({ at, client: 1, body });
+
+slow.each([
+  ['register', 'stale', partition],
+  ['register', 'forgets', lateKill],
+  ['set', 'forgets', lateKill],
+  ['counter', 'retries', pause],
+  ['log', 'forgets', lateKill],
+  ['list-append', 'interleaves', pause],
+])('%s fails with the bug "%s", and passes without it', async (kind, BUG, faults) => {
+  expect(await project.run({ kind, faults, env: { BUG } })).toEqual(violates(`workload/${kind}`));
+  expect(await project.run({ kind, faults })).toEqual(passed);
+});
+
+slow('a level that allows stale reads does not allow a lost append', async () => {
+  const workload = { consistency: 'read-committed' };
+  const given = { kind: 'list-append', workload, faults: lateKill, env: { BUG: 'forgets' } };
+  expect(await project.run(given)).toEqual([1, expect.stringContaining('the final read of key')]);
+});
+
+slow('a write may take effect after its timeout', async () => {
+  const requests = [request('600ms', { type: 'write', key: 0, value: 1 })];
+  requests.unshift(request('0ms', { type: 'write', key: 1, value: 1 }));
+  const result = await project.run({ faults: pause, workload: { timeout: '200ms', requests } });
+  expect(result).toEqual([0, expect.stringContaining('1 unknown')]);
+});
+
+slow('a set may converge late, but within the recovery time', async () => {
+  expect(await project.run({ kind: 'set', env: { LAG_MS: 5000 } })).toEqual(passed);
+  const late = await project.run({ kind: 'set', env: { LAG_MS: 9000 } });
+  expect(late).toEqual(violates('workload/set'));
+});
+
+slow('the load waits for a database that listens long before it answers', async () => {
+  expect(await project.run({ env: { START_MS: 20_000 } })).toEqual(passed);
+});
+
+slow('a node must answer again, unless its fault lasts', async () => {
+  const stuck = await project.run({ env: { BUG: 'stuck' }, faults: lateKill });
+  expect(stuck).toEqual(violates('workload/nodes-answer'));
+  expect(await project.run({ faults: [{ at: '1s', kill: 'db-2' }] })).toEqual(passed);
+});
+
+slow("operators' commands are run", async () => {
+  const workload = { commands: ['compact'], rate: 6, cas: false };
+  const wrong = await project.run({ workload, duration: '5s', env: { BUG: 'compacts-too-much' } });
+  expect(wrong).toEqual(violates('workload/register'));
+  const changing = { ...workload, commands: ['leave', 'join'] };
+  const [code, text] = await project.run({ workload: changing, duration: '7s' });
+  expect(code, text).toBe(0);
+});
+
+slow('a node that has left need not answer, but one that has joined again must', async () => {
+  const requests = [
+    request('0ms', { type: 'write', key: 0, value: 1 }),
+    request('500ms', { type: 'leave', node: 'db-2' }),
+  ];
+  const workload = { commands: ['leave', 'join'], requests };
+  const given = { env: { BUG: 'never-rejoins' }, workload };
+  expect(await project.run(given)).toEqual(passed);
+  requests.push(request('1s', { type: 'join', node: 'db-2' }));
+  expect(await project.run(given)).toEqual(violates('workload/nodes-answer'));
+});
+
+slow('a search removes requests, and saves a scenario and a trace that fail again', async () => {
+  const file = project.scenario({ kind: 'set', env: { BUG: 'forgets' }, faults: ['kill'] });
+  const saved = `${project.folder}/out/case-1`;
+  const flags = ['--seed', '1', '--runs', '20', '--jobs', '1', '-o', `${project.folder}/out/`];
+  const { out } = await cli(['search', file, ...flags]);
+  expect(out).toMatch(/→ 1 request\b/);
+  expect(readFileSync(`${saved}.yaml`, 'utf8')).toContain('../set.ts');
+  expect((await cli([`${saved}.yaml`, '--no-trace'])).out).toContain('Violation of workload/set');
+  expect((await cli(['replay', `${saved}.msgpack`])).out).toContain('the same run');
+});
+
+slow('simulate takes a workload', async () => {
+  const { covered } = await simulate({
+    programs: { db: { run: './fixtures/db.ts' } },
+    workload: { kind: 'counter', adapter: './fixtures/counter.ts', timeout: '1s' },
+    faults: ['kill'],
+    duration: '2s',
+    runs: 4,
+    seed: 1,
+  });
+  expect(covered.operations?.ok).toBeGreaterThan(20);
+});
