@@ -221,6 +221,8 @@ class Cluster implements World {
     }
     if (this.isStarting) advanceStartup(this);
     else if (this.violation === null) this.director?.afterEvent(this, event.actor);
+    // Only now has the director counted this fault.
+    if (event.kind === EventKind.fault) this.driver?.afterEvent(this, event);
     this.observer?.afterEvent(this, { index: this.eventIndex, at: this.now, event });
     return this.violation;
   }
@@ -301,7 +303,6 @@ class Cluster implements World {
     const incarnations = statusCodesOf(this.nodes);
     const threw = this.handle(fault);
     if (this.heldParts.length > 0) this.transport.retry();
-    this.driver?.afterEvent(this, fault);
     checkAfterEvent(this, fault, changedNodeSince(incarnations, this.nodes), threw);
   }
 
