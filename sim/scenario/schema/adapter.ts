@@ -12,6 +12,10 @@ const request = z
     body: z
       .looseObject({ type: z.string().describe('The operation or command.') })
       .describe('The request.'),
+    read_back: z
+      .boolean()
+      .optional()
+      .describe('Once it is confirmed, its key is read through the other nodes.'),
   })
   .describe('One request of a client.');
 

@@ -11,7 +11,7 @@ const passed = [0, expect.stringContaining('passed')];
 const violates = (id: string): unknown[] => [1, expect.stringContaining(`Violation of ${id}`)];
 
 const pause = [{ at: '500ms', pause: 'db-1', for: '1s' }];
-const partition = [{ at: '1s', partition: [['db-1'], ['db-2']], for: '2s' }];
+const partition = [{ at: '300ms', partition: [['db-1'], ['db-2']], for: '2s' }];
 // Only the final reads can see what this has done.
 const lateKill = [{ at: '1990ms', kill: 'db-1', for: '3s' }];
 const request = (at: string, body: object): object => ({ at, client: 1, body });

@@ -19,6 +19,7 @@ export interface Task {
   readonly body: Body;
   /** The key that a final read asks for. */
   readonly key?: number;
+  readonly readsBack?: boolean | undefined;
 }
 
 /** What an event has done to a request. If a request was not sent, its connection has failed. */
@@ -40,9 +41,9 @@ export class Client {
   failures = 0;
   failingSince = 0;
   lastError = '';
+  isAwaiting = false;
   private readonly test: Test;
   private isConnected = false;
-  private isAwaiting = false;
   private messageId = 0;
   private timeoutUs = 0;
 

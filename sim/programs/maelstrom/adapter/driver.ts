@@ -72,7 +72,11 @@ export class WorkloadDriver implements Driver {
     for (const client of this.clients) {
       client.tasks = requests
         .filter((one) => one.client === client.index + 1)
-        .map(({ at, body }) => ({ at: world.now + at, body: body as Body }));
+        .map((one) => ({
+          at: world.now + one.at,
+          body: one.body as Body,
+          readsBack: one.read_back,
+        }));
       this.proceed(world, client, 0);
     }
     arm(world, world.nodeIds.indexOf(this.test.clients[0] as string), 'quiet', lastsUs);
@@ -152,6 +156,7 @@ export class WorkloadDriver implements Driver {
 
   private afterRequest(world: World, client: Client, outcome: Completion): void {
     const { workload, config } = this.test;
+    if (client.tasks[0]?.readsBack && outcome.type === 'ok') this.readBack(world, client);
     client.memory = workload.session?.learn(client.memory, client.request, outcome) ?? {};
     client.tasks = client.tasks
       .slice(1)
@@ -159,6 +164,17 @@ export class WorkloadDriver implements Driver {
         ({ at, body }) => at >= world.now - OVERDUE_US || config.commands.includes(body.type),
       );
     this.proceed(world, client, outcome.type === 'info' ? AFTER_ERROR_US : 0);
+  }
+
+  private readBack(world: World, writer: Client): void {
+    const { kind } = this.test;
+    const [key] = kind.writtenBy(writer.request)[0] ?? [];
+    if (key === undefined) return;
+    for (const reader of this.readers()) {
+      if (reader.host === writer.host || reader.isAwaiting) continue;
+      reader.tasks = [{ at: world.now, body: kind.readOf(key) }, ...reader.tasks];
+      this.proceed(world, reader, 0);
+    }
   }
 
   private beginReads(world: World, keys: readonly number[], at: number): void {

@@ -80,9 +80,13 @@ function asAdapter(spec: NodeSpec, { source, needed }: Test): NodeSpec {
     const { main } = (module.shared as Shared).sources;
     return { ...module, program: () => module.realm.inside.runAdapter(main, needed) };
   };
+  const versions = source.isModule
+    ? (spec.versions as CompiledProgram[]).map(answering)
+    : spec.versions;
   return {
     ...spec,
-    versions: source.isModule ? (spec.versions as CompiledProgram[]).map(answering) : spec.versions,
+    // No reports are expected of an adapter, so results do not list their checks as untested.
+    versions: versions.map((one) => ({ ...one, isClient: false, mayBeRaft: false })),
     role: { ready: 'client', after: [] },
     pipe: outputReader(source.isModule),
   };

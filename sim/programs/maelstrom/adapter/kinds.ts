@@ -25,6 +25,8 @@ export interface Kind {
   /** What a read returns while there is no data. */
   readonly empty: string;
   readonly hasKeys: boolean;
+  /** Whether a stale read can be a violation. */
+  readonly checksFreshness?: true;
   /** What the final reads must eventually show, beyond what the checker demands at any time. */
   readonly converges: 'elements' | 'sum' | null;
   readOf(key: number): Body;
@@ -51,6 +53,7 @@ const register: Kind = {
   },
   empty: 'null',
   hasKeys: true,
+  checksFreshness: true,
   converges: null,
   readOf: (key) => ({ type: 'read', key }),
   writtenBy: (request) =>
@@ -129,6 +132,7 @@ const listAppend: Kind = {
     },
   },
   empty: 'an empty list',
+  checksFreshness: true,
   hasKeys: true,
   converges: 'elements',
   readOf: (key) => ({ type: 'txn', txn: [['r', key, null]] }),

@@ -3,10 +3,13 @@ import { mix, mixString, valueOf } from '../../../engine/index.ts';
 import type { AdapterRequest, PlannedRequests, Scenario } from '../../../scenario/index.ts';
 import { formatDuration } from '../../../support/values/index.ts';
 import { plannedOperations } from '../plan.ts';
+import type { Body } from '../workloads/workload.ts';
 import type { Test } from './test.ts';
 
 /** The longest time between two commands. */
 const COMMAND_GAP_MS = 3000;
+/** A replica lags for milliseconds, which a read at a random time would hardly ever hit. */
+const ONE_READ_BACK_IN = 2;
 const SECOND_US = 1_000_000;
 
 /** In order of time. A longer run begins with the requests of a shorter one. */
@@ -22,11 +25,26 @@ function operationsOf(test: Test, seed: string, durationUs: number): AdapterRequ
   // Bursts run ahead of the rate, so later requests may still fall within the duration.
   const spareUs = Math.ceil((20 * SECOND_US) / test.config.rate);
   const settings = { ...test.settings, time_limit: durationUs + spareUs };
-  return plannedOperations(settings, seed).map(({ at, client, body }) => ({
-    at,
-    client: Number(client.slice(1)),
-    body: test.needed.includes(body.type) ? body : substituteFor(body),
-  }));
+  return plannedOperations(settings, seed).map(({ at, client, body }, i) => {
+    const isWrite = test.kind.writtenBy(body as Body).length > 0;
+    const readsBack = isWrite && test.kind.checksFreshness && i % ONE_READ_BACK_IN === 0;
+    return {
+      at,
+      client: clientFor(test, Number(client.slice(1)), isWrite),
+      body: test.needed.includes(body.type) ? body : substituteFor(body),
+      ...(readsBack && { read_back: true }),
+    };
+  });
+}
+
+/** Writes hang at a node that is cut off. So its first client only reads, and sees stale data. */
+function clientFor({ kind, hosts, clients }: Test, drawn: number, isWrite: boolean): number {
+  // A single node needs its clients for writes that race.
+  if (!kind.checksFreshness || hosts.length === 1) return drawn;
+  const reader = 1 + ((drawn - 1) % hosts.length);
+  if (!isWrite) return reader;
+  const writer = drawn === reader ? drawn + hosts.length : drawn;
+  return writer <= clients.length ? writer : drawn;
 }
 
 /** An adapter may lack compare-and-set, and none stores the offsets of consumers. */

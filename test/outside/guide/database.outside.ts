@@ -1,0 +1,46 @@
+/** "Test your own database" is followed step by step, with the packed package and PySyncObj. */
+import { spawnSync } from 'node:child_process';
+import { describe, expect, test } from 'vitest';
+import { copyInstalled } from '../install/installed.ts';
+import { blocks, Project } from '../install/project.ts';
+
+const canRun =
+  process.platform === 'linux' &&
+  process.arch === 'x64' &&
+  spawnSync('/usr/bin/python3', ['-c', 'import pysyncobj']).status === 0;
+if (!canRun) console.warn('the guide to databases is skipped: apt-get install python3-pysyncobj');
+
+const page = 'docs/test-your-database.md';
+const [begin = '', search = '', replay = ''] = blocks(page, 'sh');
+const [init = '', run = ''] = begin.split('\n');
+const [server = '', executable = ''] = blocks(page, 'python');
+const [scenario = ''] = blocks(page, 'yaml');
+
+describe.skipIf(!canRun)('the guide to databases', () => {
+  const project = new Project();
+
+  test('init writes the adapter that the guide shows, and a test that passes', async () => {
+    copyInstalled(project.folder);
+    expect(await project.run(init)).toContain(run);
+    expect(project.read('database/adapter.ts')).toBe(blocks(page, 'ts')[0]);
+    expect(await project.run(run)).toMatch(/holds +workload\/register/);
+  });
+
+  test('the search shrinks a stale read, and its trace replays', async () => {
+    project.write('database/server.py', server);
+    project.write('database/cluster.yaml', scenario);
+    const report = await project.run(search, 1);
+    expect(report).toMatch(/Violation of workload\/register[^]*→ \d requests?/);
+    expect(await project.run(replay)).toContain('the same run');
+  });
+
+  test('the search passes after the fix, here with the executable adapter', async () => {
+    const [added = '', kept = ''] =
+      blocks(page, 'diff')[0]?.replaceAll(/^./gm, '').split('\n') ?? [];
+    project.write('database/server.py', server.replace(kept, [added, kept].join('\n')));
+    project.write('database/adapter.py', executable);
+    project.write('database/cluster.yaml', scenario.replace('adapter.ts', 'adapter.py'));
+    await project.run('chmod +x database/adapter.py');
+    expect(await project.run(search)).toContain('no violation');
+  });
+});
