@@ -210,7 +210,7 @@ export interface ExitEffects {
 }
 
 /** Makes the requests of clients that run on nodes. Unlike a node, it sees the whole world. */
-export interface Driver {
+interface Driver {
   /** After an event at a node, it is called before the monitors. */
   afterEvent(world: World, event: PendingEvent): void;
   /** While this is true, a timed run continues after its duration. */

@@ -42,7 +42,7 @@ const connect: RegisterAdapter = (host) => {
 export default connect;
 `;
 
-const server = `// A placeholder for your database: one host has the data, and the others forward to it.
+const server = `// A placeholder: one host has the data, and the others forward to it.
 import * as fs from 'node:fs';
 import { createServer, request as forward } from 'node:http';
 

@@ -11,7 +11,7 @@ import { hostOf, type Test } from './test.ts';
 
 const source = 'the workload';
 
-/** The history is checked whenever it has grown by this factor, so that a run stops near its bug. */
+/** The history is checked when it has grown by this factor, so that a run stops near its bug. */
 const GROWTH = 1.1;
 const MOST_FACTS = 12;
 /** A run that is cut short after this much time in its final reads may hide a violation. */
@@ -160,7 +160,7 @@ class AnswerCheck implements Monitor {
   }
 }
 
-/** An adapter may fail as soon as there is data. So the same read must have worked before a fault. */
+/** An adapter may fail once there is data. So the same read must have worked before a fault. */
 function isDatabaseAtFault(world: World, driver: WorkloadDriver): boolean {
   const { silence, test } = driver;
   const operations = driver.operations();

@@ -27,11 +27,13 @@ function operationsOf(test: Test, seed: string, durationUs: number): AdapterRequ
   const settings = { ...test.settings, time_limit: durationUs + spareUs };
   return plannedOperations(settings, seed).map(({ at, client, body }, i) => {
     const isWrite = test.kind.writtenBy(body as Body).length > 0;
+    // No key ever holds 0, so such a compare-and-set would fail, and the next ones with it.
+    const isUseful = test.needed.includes(body.type) && body['from'] !== 0;
     const readsBack = isWrite && test.kind.checksFreshness && i % ONE_READ_BACK_IN === 0;
     return {
       at,
       client: clientFor(test, Number(client.slice(1)), isWrite),
-      body: test.needed.includes(body.type) ? body : substituteFor(body),
+      body: isUseful ? body : substituteFor(body),
       ...(readsBack && { read_back: true }),
     };
   });

@@ -18,7 +18,7 @@ export class AdapterSource {
     this.isModule = /\.[cm]?[jt]s$/.test(path) && this.lines[0]?.startsWith('#!') !== true;
   }
 
-  /** `adapter.ts:12`: where the stack leaves the adapter, or else where it defines the operation. */
+  /** `adapter.ts:12`: where the stack leaves the adapter, or where it defines the operation. */
   placeOf(type: string, stack = ''): string {
     const line = this.lineIn(stack) ?? this.definitionOf(type);
     return line === undefined ? this.name : `${this.name}:${line}`;

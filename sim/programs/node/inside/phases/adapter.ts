@@ -1,4 +1,5 @@
 /** Makes an adapter module answer Maelstrom's requests, as an executable adapter does itself. */
+import type * as Readline from 'node:readline';
 import { running } from '../../runtime.ts';
 import { evaluate, Loader } from '../loader.ts';
 import type { Source } from '../running.ts';
@@ -20,7 +21,7 @@ const OPERATIONS: readonly string[] = ['read', 'write', 'cas', 'add', 'send', 'p
 export function runAdapter(main: Source, needed: readonly string[]): void {
   const it = running();
   const { stdin } = it.own.process as unknown as NodeJS.Process;
-  const readline = new Loader(main.place).require('node:readline') as typeof import('readline');
+  const readline = new Loader(main.place).require('node:readline') as typeof Readline;
   const adapter = new Adapter(main, needed);
   readline.createInterface({ input: stdin }).on('line', (line) => {
     const { msg_id: id, ...request } = (JSON.parse(line) as { body: Request }).body;
@@ -86,7 +87,9 @@ class Adapter {
       return { ...errorReply(error), code: MISTAKE };
     }
     const exported = files.get(this.main)?.exports as Fields | undefined;
-    const open = [exported, exported?.['default']].find((one) => typeof one === 'function');
+    const open = [exported, exported?.['default'], exported?.['connect']].find(
+      (one) => typeof one === 'function',
+    );
     if (open === undefined) {
       return mistake('expected a function as the default export, and no await at the top level');
     }
