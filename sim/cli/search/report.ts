@@ -76,7 +76,7 @@ function explored({ totals, plan, saved }: SearchResult): string {
       'Explored',
       `${count(totals.runs, 'run')}, ${number(totals.events)} events` +
         (nodeKindOf(plan.subject).showsRoles
-          ? `, ${number(totals.states.size)} distinct abstract end states`
+          ? `, ${number(totals.states.size)} distinct final states (by roles, epochs and logs)`
           : ''),
     ],
     ...(saved === null ? coveredRows : exitRows)(coveredIn(plan, totals)),
@@ -88,8 +88,8 @@ function explored({ totals, plan, saved }: SearchResult): string {
         : isInTime
           ? 'longer runs, more faults; late or lost messages, which the protocol assumes never ' +
             'occur'
-          : 'longer runs, more faults; pauses, clock faults, disk faults and timing' +
-            (timed === 0 ? '' : ` (these were tried in only ${count(timed, 'run')})`),
+          : 'longer runs, more faults; pauses, clock faults, disk faults and realistic timing' +
+            (timed === 0 ? '' : ` (the last four were tried in only ${count(timed, 'run')})`),
     ],
   ];
   const ending = endingIn(begin(plan.subject, plan.seed).world);
