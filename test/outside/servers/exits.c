@@ -22,6 +22,7 @@ int main(int argc, char **argv) {
   if (is_restart && IS("quits")) return puts("already running"), 0;
   if (is_restart && IS("hangs")) pause();
   if (IS("shutdown")) signal(SIGTERM, follow_null);
+  if (IS("drains")) signal(SIGTERM, SIG_IGN);
   int server = socket(AF_INET, SOCK_STREAM, 0), yes = 1;
   struct sockaddr_in address = {AF_INET, htons(7000)};
   setsockopt(server, SOL_SOCKET, SO_REUSEADDR, &yes, sizeof yes);

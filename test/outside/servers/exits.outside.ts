@@ -53,6 +53,13 @@ describe.skipIf(isSkipped('the exits of servers', missingC))('the exits of a ser
     ['asserts', [], known, 0, /Exits .*\(known\)/],
     ['asserts null', [], known, 1, /SIGSEGV in follow_null/],
     ['shutdown', once('stop'), {}, 1, /SIGSEGV in follow_null/],
+    [
+      'drains',
+      [{ at: '1s', stop: { nodes: 's', grace_ms: 500, restart_after: '1s' } }],
+      {},
+      0,
+      /passed/,
+    ],
     ['right', failing, {}, 0, /SIGABRT.*\(disk error\)/],
     ['careless', failing, {}, 1, /SIGSEGV/],
     ['needs-log', once('wipe'), {}, 0, /\(damaged disk\)/],
@@ -78,6 +85,17 @@ describe.skipIf(isSkipped('the exits of servers', missingC))('the exits of a ser
   ])('%s, with %j and %j', async (mode, faults, more, code, text) => {
     const outcome = await outcomeOf(['run'], mode, faults, more);
     expect(outcome).toEqual([code, expect.stringMatching(text)]);
+  });
+
+  test('the checks of services do not report its known exit', async () => {
+    const scenario = {
+      programs: programsOf('asserts', known),
+      checks: ['no-exit'],
+      duration: '5s',
+    };
+    writeFileSync(at('checks.yaml'), JSON.stringify(scenario));
+    const { code, out } = await cli([at('checks.yaml'), '--seed', '1', '-o', at('/')]);
+    expect([code, out]).toEqual([0, expect.stringMatching(/Exits .*\(known\)/)]);
   });
 
   test('a search waits for a server that hangs in its restart', async () => {

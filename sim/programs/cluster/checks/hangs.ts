@@ -1,7 +1,7 @@
 /** Built-in checks for programs that hang: in a call, or in their shutdown. */
 import type { Finding, Invariant, Monitor, NodeView, World } from '../../../engine/index.ts';
 import { LEAST_HANG_US, OPERATIONS_END, type Plain, type TallyKey } from '../../../engine/index.ts';
-import { stopSignalOf } from '../phases/processes.ts';
+import { isApplication, stopSignalOf } from '../phases/processes.ts';
 import type { ProgramState } from '../protocol.ts';
 import { RECOVERY_US, SLOW_US } from './progress.ts';
 
@@ -173,11 +173,11 @@ class Shutdowns implements Monitor {
     const state = stateOf(world.nodes[node]);
     const stop = this.stops[node] ?? null;
     if (stop === null) {
-      if (state?.life.isUserCode === true) this.ownNodes.add(node);
+      if (state !== null && isApplication(state.life)) this.ownNodes.add(node);
       // A program that exits at once is down before any monitor sees it stopping.
       else if (state === null && this.ownNodes.has(node))
         this.hasExited ||= isLastStopped(world, node);
-      if (state?.isStopping !== true || !state.life.isUserCode) return null;
+      if (state?.isStopping !== true || !isApplication(state.life)) return null;
       const { now: at, eventIndex: event } = world;
       const signal = stopSignalOf(state.life);
       this.set(node, { process: state.life.id, signal, at, event, graceUs: grantedUs(world) });

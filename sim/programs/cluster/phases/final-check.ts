@@ -10,7 +10,7 @@ import { isCalm } from '../checks/hangs.ts';
 import { RECOVERY_US, recoveryUs } from '../checks/progress.ts';
 import { programStates, type ProgramState } from '../protocol.ts';
 import { callFinally, type Called, type Finally } from './call-finally.ts';
-import { serverOf } from './processes.ts';
+import { isApplication } from './processes.ts';
 
 const [MOST_EVENTS, MOST_OUTCOMES] = [200_000, 10_000];
 
@@ -76,9 +76,7 @@ export class FinalCheck {
   }
 
   private areStandInsUp(world: World): boolean {
-    return programStates(world).every(
-      ({ life, ended }) => (life.isUserCode && !serverOf(life)) || ended === null,
-    );
+    return programStates(world).every(({ life, ended }) => isApplication(life) || ended === null);
   }
 }
 

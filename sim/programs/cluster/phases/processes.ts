@@ -42,6 +42,13 @@ export const serverOf = (life: Process): RunningServer | undefined =>
 export const settingsOf = (life: Process, runSeed: string): Record<string, string> =>
   drawn(places.get(life.id)?.spec.vary ?? {}, runSeed);
 
+/**
+ * Whether it is the user's program, and no server. A server has its own rules for exits, and may
+ * delay a stop or a reply on purpose, as when it hands over its leadership.
+ */
+export const isApplication = (life: Process): boolean =>
+  life.isUserCode && serverOf(life) === undefined;
+
 /** Whether it is a Linux executable under test. */
 export const meetsKernel = ({ versions }: NodeSpec): boolean =>
   versions.every(({ callsKernel, isStandIn }) => callsKernel && !isStandIn);

@@ -1,6 +1,7 @@
 /** The base class of the service checks. It tracks each user process and its open requests. */
 import type { Request } from '../../../machine/index.ts';
 import type { Finding, Monitor, NodeView, TallyKey, World } from '../../../../engine/index.ts';
+import { isApplication } from '../../phases/processes.ts';
 import type { ProgramState } from '../../protocol.ts';
 import { replierOf } from './wire.ts';
 
@@ -63,7 +64,7 @@ export abstract class ServiceMonitor implements Monitor {
     // The engine takes a node down within the event in which its stopped process exits.
     const tick = life === undefined ? before?.life.finalTick : life.lastTick;
     const current = life ?? before?.life;
-    if (current?.isUserCode !== true) return null;
+    if (current === undefined || !isApplication(current)) return null;
     const same = before?.life.id === current.id ? before : undefined;
     const version = life?.version ?? Infinity;
     if (same?.version === version) return null;
