@@ -25,7 +25,7 @@ export const SLACK_US = 500_000;
 const VAIN_REMOVALS = 12;
 
 /** Tests a part of a list. `next` has the parts that follow if the run with this one passes. */
-export type ListTest<Item> = (some: Item[], next: Iterable<Item[]>) => Work<unknown>;
+type ListTest<Item> = (some: Item[], next: Iterable<Item[]>) => Work<unknown>;
 
 export class Replayer {
   replays = 0;
