@@ -9,6 +9,8 @@ programs:
     count: 3
     start:
       args: [server.py, /data, '{{host}}', '{{#peers}}{{host}}{{/peers}}']
+      # Without this, a search keeps finding the empty journal; see docs/gallery.md.
+      env: { REMOVE_EMPTY_JOURNAL: 'yes' }
       ready: [{ port: 21380 }]
       hides_peers: true
 workload: { kind: register, adapter: ./adapter.ts }

@@ -1,5 +1,6 @@
 """server.py FOLDER HOST PEER...: registers on PySyncObj, which is a library, behind HTTP."""
 import json
+import os
 import sys
 from http.server import BaseHTTPRequestHandler, ThreadingHTTPServer
 
@@ -46,9 +47,12 @@ class Handler(BaseHTTPRequestHandler):
 
 
 folder, host, *peers = sys.argv[1:]
+journal = f"{folder}/journal"
+if "REMOVE_EMPTY_JOURNAL" in os.environ and os.path.exists(journal) and os.path.getsize(journal) == 0:
+    os.remove(journal)
 settings = SyncObjConf(
     bindAddress=f"{host}:{RAFT_PORT}",
-    journalFile=f"{folder}/journal",
+    journalFile=journal,
     fullDumpFile=f"{folder}/dump",
     # These are low, so that a short run has snapshots and reconnects.
     logCompactionMinEntries=50,
