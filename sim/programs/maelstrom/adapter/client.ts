@@ -11,8 +11,6 @@ import { hostOf, type Test } from './test.ts';
 /** A session or an operator's command may take longer than an operation. */
 const SLOW_TIMEOUT_US = 5_000_000;
 
-const WRITES: readonly string[] = ['write', 'cas', 'add', 'send', 'txn'];
-
 export interface Task {
   /** The time of the world at which it is due. */
   readonly at: number;
@@ -91,10 +89,6 @@ export class Client {
     if (outcome === null) {
       if (!isRunning && wasSent) this.reconnectLater(world);
       return progress;
-    }
-    if (progress.isBegun && outcome.type === 'ok' && WRITES.includes(this.request.type)) {
-      const why = 'it returned before the database could answer; wait for the reply';
-      throw mistakeIn(this.test, this.request, why);
     }
     this.isAwaiting = false;
     disarm(world.own(event.actor).timers, 'timeout', '');

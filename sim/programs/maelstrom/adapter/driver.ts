@@ -28,6 +28,8 @@ const MOST_PAUSES = 16;
 const MOST_TIMEOUTS = 4;
 const LEAST_ROUND_GAP_US = 500_000;
 
+const WRITES: readonly string[] = ['write', 'cas', 'add', 'send', 'txn'];
+
 type Driver = NonNullable<World['driver']>;
 type Phase = 'start' | 'first reads' | 'load' | 'final reads' | 'done';
 
@@ -132,6 +134,10 @@ export class WorkloadDriver implements Driver {
   private follow(world: World, client: Client, event: PendingEvent): void {
     const { now, eventIndex } = world;
     const { isBegun, outcome, wasSent } = client.follow(world, event);
+    if (isBegun && outcome?.type === 'ok' && this.needsDatabase(client.request)) {
+      const why = 'it returned before the database could answer; wait for the reply';
+      throw mistakeIn(this.test, client.request, why);
+    }
     const isRecorded = wasSent && this.phase !== 'first reads';
     if (isRecorded && isBegun) {
       this.recorder.invoked(client.index, 0, client.request, now, eventIndex);
@@ -142,6 +148,11 @@ export class WorkloadDriver implements Driver {
     if (this.phase === 'load') this.afterRequest(world, client, outcome);
     else if (outcome.type === 'ok') this.afterRead(world, client, outcome.value as Body);
     else this.afterFailedRead(world, client);
+  }
+
+  /** A driver may answer later reads from its cache, and any poll from its buffer. */
+  private needsDatabase({ type }: Body): boolean {
+    return WRITES.includes(type) || (type === 'read' && this.phase === 'first reads');
   }
 
   /** Makes the client's next request, no sooner than after the pause. */

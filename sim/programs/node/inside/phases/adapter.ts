@@ -43,7 +43,9 @@ function visibly(_key: string, value: unknown): unknown {
   if (typeof value === 'bigint') return Number(value);
   const isLost = value === undefined || (typeof value === 'number' && !Number.isFinite(value));
   if (isLost) return `<${String(value)}>`;
-  return value instanceof Promise ? '<a promise>' : value;
+  // A promise, a set or a response would look like an empty object.
+  const tag = (Object(value) as { [Symbol.toStringTag]?: string })[Symbol.toStringTag];
+  return tag === undefined ? value : `<a ${tag}>`;
 }
 
 class Adapter {
@@ -111,8 +113,11 @@ class Adapter {
     return OPERATIONS.includes(name) ? connection : (Object(connection['commands']) as Fields);
   }
 
-  private call(name: string, fields: Fields): unknown {
-    return (this.ownerOf(name)[name] as Method)(fields);
+  private async call(name: string, fields: Fields): Promise<unknown> {
+    const result = await (this.ownerOf(name)[name] as Method)(fields);
+    // An error that the adapter has caught and returned confirms nothing.
+    if (result instanceof Error) throw result;
+    return result;
   }
 }
 
