@@ -3,6 +3,7 @@ import { readdirSync, readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect, test } from 'vitest';
 import { codeBlock, codeSpan } from '../../sim/report/markdown/text.ts';
+import { maskSecrets } from '../../sim/support/io/index.ts';
 import { cli, cliProcess, temporaryFolder } from '../cli/harness.ts';
 import { slow } from '../helpers/slow.ts';
 
@@ -36,6 +37,19 @@ test('backticks do not end a code block or a code span', () => {
 test('a long block keeps both ends, and counts the rest', () => {
   const lines = Array.from({ length: 90 }, (_, i) => `${i + 10}`);
   expect(codeBlock(lines.join('\n'), 12)).toBe('```text\n10\n11\n… 86 more\n98\n99\n```');
+});
+
+test('a secret is masked in the single quotes of YAML and of Python', () => {
+  const written = String.raw`'it''s "my\own"', 'it\'s "my\\own"'`;
+  expect(maskSecrets(written, [String.raw`it's "my\own"`])).toBe("'***', '***'");
+});
+
+slow('the command line of a Maelstrom node has its file and its arguments', async () => {
+  writeFileSync(at('echo.mjs'), 'throw 1');
+  const maelstrom = { bin: './echo.mjs', args: ['--fast'], workload: 'echo', node_count: 2 };
+  writeFileSync(at('echo.yaml'), JSON.stringify({ maelstrom, seed: 1 }));
+  await cli(['run', at('echo.yaml'), '--out', at('echo.msgpack'), '--no-html']);
+  expect(read('echo.md')).toMatch(/```sh\n# n0, n1\n\S*echo\.mjs --fast\n```/);
 });
 
 const commands = {

@@ -1,7 +1,7 @@
 /** How each host of a run is started, for a reader who wants to start it without Schism. */
 import { isUtf8 } from 'node:buffer';
 import type { World } from '../../engine/index.ts';
-import type { ProgramsConfig } from '../../scenario/index.ts';
+import { serversOf, type Scenario } from '../../scenario/index.ts';
 import { placeOf, serverOf, settingsOf } from './phases/processes.ts';
 import { programStates } from './protocol.ts';
 
@@ -15,11 +15,25 @@ export interface HostLaunch {
   readonly files: Readonly<Record<string, string>>;
 }
 
-export function launchesOf(world: World, configs: ProgramsConfig): HostLaunch[] {
+export function launchesOf(
+  world: World,
+  { programs = {}, maelstrom }: Partial<Scenario>,
+): HostLaunch[] {
+  // Maelstrom starts its services itself.
+  if (maelstrom !== undefined) {
+    const command = [maelstrom.bin, ...maelstrom.args];
+    return serversOf(maelstrom).map((host) => ({
+      host,
+      version: undefined,
+      command,
+      env: {},
+      files: {},
+    }));
+  }
   return programStates(world).map(({ program, life }) => {
     const { id, args, env, layout = [] } = placeOf(life).spec;
     const server = serverOf(life);
-    const config = configs[program];
+    const config = programs[program];
     const drawn = settingsOf(life, world.config.seed);
     if (server === undefined) {
       // Its spec also has what Schism passes to its own stand-ins and clients.

@@ -86,12 +86,12 @@ export class ProgramStory extends Teller implements RunObserver {
   private isStarting = false;
 
   private readonly hasSlowNodes: boolean;
-  private readonly configs: Scenario['programs'];
+  private readonly scenario: Partial<Scenario>;
 
-  constructor({ slow_nodes, programs }: Partial<Scenario> = {}) {
+  constructor(scenario: Partial<Scenario> = {}) {
     super();
-    this.configs = programs;
-    this.hasSlowNodes = slow_nodes === true;
+    this.scenario = scenario;
+    this.hasSlowNodes = scenario.slow_nodes === true;
   }
 
   begin(world: World): void {
@@ -113,7 +113,7 @@ export class ProgramStory extends Teller implements RunObserver {
     this.files = nodes.map(() => new Files());
     this.logs = nodes.map((_, node) => new NodeLog(this.timeline, node));
     this.losses = nodes.map(() => []);
-    this.launches = launchesOf(world, this.configs ?? {});
+    this.launches = launchesOf(world, this.scenario);
     const first = nodeIds.filter((_, i) => startsAtOnce(programOn(nodes[i])));
     const names = first.length > 9 ? `${first.length} nodes` : list(first);
     this.timeline.add('process', [], `${names} ${verb(first.length, 'starts', 'start')}`);

@@ -70,6 +70,9 @@ export function formsOf(secret: string) {
   return {
     plain: secret,
     json: escaped(secret),
+    // In single quotes, as YAML and SQL write it, and as Python prints it.
+    doubledQuotes: secret.replaceAll("'", "''"),
+    escapedQuotes: secret.replaceAll(/['\\]/g, '\\$&'),
     component: encodeURIComponent(bytes.toString()),
     form: new URLSearchParams({ p: secret }).toString().slice(2),
     query: Object.assign(new URL('http://_'), { search: `_${secret}` }).search.slice(2),
