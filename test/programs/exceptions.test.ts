@@ -52,6 +52,13 @@ slow('a traceback may span ticks, and its text is masked and stays text', async 
   expect(exception).not.toMatch(/hunter22|\p{Cc}/u);
 });
 
+slow("a traceback that another thread's lines interrupt is shown by its heading", async () => {
+  const code = `console.error('Exception in thread serve:');
+    for (let i = 0; i < 200; i++) console.error('busy');`;
+  const exception = (await verdictFor(code)).warnings?.[0]?.data['exception'];
+  expect(exception).toBe('Exception in thread serve');
+});
+
 slow('a flood of exceptions gives few warnings', async () => {
   const code = `for (let i = 0; i < 2000; i++) console.error('Exception in thread "t" E' + i);`;
   expect((await verdictFor(code)).warnings).toHaveLength(8);

@@ -91,6 +91,12 @@ export function exceptionIn(lines: readonly string[]): PrintedException | null {
   return error === undefined ? null : { error, place: format?.place.exec(text)?.[1] };
 }
 
+/** Python prints a traceback line by line, so other threads can print much before its end. */
+export function buriedExceptionIn([heading = '']: readonly string[]): PrintedException | null {
+  if (!FORMATS.python.heading.test(heading)) return null;
+  return { error: heading.replace(/:$/, ''), place: undefined };
+}
+
 /** For the stack of a JavaScript error. */
 export function exceptionOfStack(stack: string): PrintedException {
   const [error = ''] = stack.split('\n', 1);

@@ -2,7 +2,7 @@
 import type { Finding, Invariant, Monitor, TallyKey, WorldView } from '../../../engine/index.ts';
 import { maskSecrets } from '../../../support/io/index.ts';
 import type { ProgramState } from '../protocol.ts';
-import { exceptionIn, exceptionOfStack, isHeading } from './exception-lines.ts';
+import { buriedExceptionIn, exceptionIn, exceptionOfStack, isHeading } from './exception-lines.ts';
 import type { PrintedException } from './exception-lines.ts';
 
 /** These bound the cost of a program that floods its log. */
@@ -76,7 +76,10 @@ class Exceptions implements Monitor {
       } else if (block !== undefined && block.length < MOST_LINES) block.push(line);
     }
     if (blocks.length === 0) return [];
-    const found = blocks.map(exceptionIn);
+    const found = blocks.map(
+      (block) =>
+        exceptionIn(block) ?? (block.length < MOST_LINES ? null : buriedExceptionIn(block)),
+    );
     const last = blocks.at(-1) ?? [];
     const isOpen = found.at(-1) === null && last.length < MOST_LINES;
     this.printed[node] = { said, open: isOpen ? last : [] };
