@@ -30,16 +30,10 @@ export function saveFound(failure: Failure, place: Place): FoundTrace | null {
 
 /** Repeats the run for its story, and adds that to the file for `explain`. Null if that fails. */
 export function addStory(failure: Failure, { path, bytes }: FoundTrace): StoryData | null {
-  const tell = (trace: Uint8Array | undefined): StoryData | null => {
-    const story = trace && replayStory(trace, failure.subject.catalogue);
-    if (trace && story) writeWhole(path, withStory(trace, maskedValue(story)));
-    return story ?? null;
-  };
   try {
-    const story = tell(bytes);
-    if (story !== null || failure.timeline !== undefined) return story;
-    // An untimed run of programs has a story only as a schedule.
-    return tell(recordFailure({ failure, shrunk: null })?.bytes);
+    const story = replayStory(bytes, failure.subject.catalogue);
+    if (story !== null) writeWhole(path, withStory(bytes, maskedValue(story)));
+    return story;
   } catch {
     // If the problem lasts, `save` reports it.
     return null;

@@ -45,7 +45,13 @@ export function replayStory(bytes: Uint8Array, catalogue: Catalogue = shipped): 
   const maxEvents = Math.min(prepared.limits.maxEvents, store.count + 1);
   const bounded = { ...prepared, limits: { ...prepared.limits, maxEvents } };
   const { hash } = runScenario(bounded, { observers: [story] });
-  return hash === store.footer.hash ? told() : null;
+  if (hash === store.footer.hash) return told();
+  if (!hasNoSchedule) return null;
+  // Only the trace has the events of this run, as before a shrink.
+  const ofSteps = storyFor(loaded.scenario);
+  const violation = follow(bytes, prepare(loaded.scenario, { seed, catalogue }), ofSteps);
+  const isSame = violation !== null && violation.message === store.footer.violation?.message;
+  return isSame ? ofSteps.finish() : null;
 }
 
 /** It is part of the first line, so that the page, `explain` and JSON say it too. */

@@ -1,8 +1,14 @@
 /** What a command says before it has finished, and what Ctrl-C leaves of its work. */
 import { copyFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { expect } from 'vitest';
+import { assert, expect } from 'vitest';
 import { runCli } from '../../sim/cli/program.ts';
+import { catalogue } from '../../sim/load/registry/index.ts';
+import { openScenario } from '../../sim/load/run/index.ts';
+import { failureOf } from '../../sim/pipeline/failure.ts';
+import { search } from '../../sim/pipeline/index.ts';
+import { saveFound } from '../../sim/pipeline/save-found.ts';
+import { replayStory } from '../../sim/report/index.ts';
 import { slow } from '../helpers/slow.ts';
 import { cli, temporaryFolder } from './harness.ts';
 
@@ -59,6 +65,23 @@ slow('a slow search prints the shrunk failure before it looks for further ones',
   expect(code).toBe(130);
   expect(err).toMatch(/; shrinking .*too late.*Shrunk .*further failures/s);
   expect(JSON.parse(out)).toMatchObject({ found: { trace } });
+});
+
+slow('a run of programs has a story without a timeline or a schedule (seed 1)', async () => {
+  writeFileSync(
+    join(folder, 'once.cjs'),
+    "require('fs').mkdirSync('/data/lock'); setInterval(() => {}, 50);",
+  );
+  const text = '{ programs: { app: { run: ./once.cjs } }, duration: 1s }';
+  const opened = await openScenario(text, join(folder, 'once.yaml'), catalogue);
+  assert(opened.ok);
+  const { found } = await search({ subject: opened.open, seed: '1' }, { runs: 20 });
+  assert(found);
+  const failure = failureOf(opened.open, found);
+  const saved = saveFound(failure, { name: 'once', out: trace });
+  assert(saved && failure.timeline === undefined);
+  const story = replayStory(saved.bytes, opened.open.catalogue);
+  expect(story?.moments.map((line) => line.text).join()).toMatch(/restarts.*EEXIST/);
 });
 
 slow('run --runs prints the story of the first failing seed only', async () => {
