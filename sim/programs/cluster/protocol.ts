@@ -18,7 +18,7 @@ import type { PhaseState, Role } from './phases/state.ts';
 import { readReports, type Reporter } from './reports/index.ts';
 import { noteExit } from './servers/exits.ts';
 import { addressed, localSegments, receiveLocal } from './servers/local.ts';
-import { readLog } from './servers/running.ts';
+import { probesOf, readLog } from './servers/running.ts';
 import { beforeSync, plainObservation, serverObservation, type BeforeSync } from './checks/raft.ts';
 import { workOfStep } from './work.ts';
 
@@ -229,7 +229,7 @@ function replace(state: ProgramState, effects: Actions, step?: number, disk?: Di
 function launch(state: ProgramState, { role }: NodeSpec, effects: Actions): void {
   const isLast = stepAfter(state.life, { code: 0 }) === null;
   take(state, { kind: 'start' }, effects);
-  if (isLast && role?.server?.probes) return probe(state, effects);
+  if (isLast && probesOf(role?.server)) return probe(state, effects);
   const url = isLast ? healthUrlOf(role) : null;
   if (state.phase === 'starting' && url !== null) take(state, { kind: 'health', url }, effects);
 }

@@ -57,7 +57,7 @@ export interface Executable extends Pick<ProcessOptions, 'isStandIn'> {
   /** The variables and arguments from its command, which replace those of its spec. */
   readonly given?: Pick<ProcessOptions, 'env' | 'args'>;
   /** The processes that its command runs before it, as in `migrate && start`. */
-  readonly before?: readonly (Executable & { readonly onFailure: number | undefined })[];
+  readonly before?: readonly EarlierStep[];
   /** Whether it is likely to record operations. This tunes the search, and turns no check on. */
   readonly isClient: boolean;
   /** Likewise, whether it is likely to observe the state of a Raft server. */
@@ -86,6 +86,9 @@ export interface Executable extends Pick<ProcessOptions, 'isStandIn'> {
     files(): readonly string[];
   };
 }
+
+/** Written inside `Executable`, this type would expand without end in the check of the API. */
+type EarlierStep = Executable & { readonly onFailure: number | undefined };
 
 /** One process, which is a function of its options and inputs. `version` counts the inputs. */
 export interface Process extends Forkable {

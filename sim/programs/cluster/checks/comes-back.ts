@@ -5,7 +5,7 @@ import type { End } from '../../machine/index.ts';
 import { serverOf } from '../phases/processes.ts';
 import { programOn } from '../protocol.ts';
 import { evidenceOf, excuseOf, exitsIn } from '../servers/exits.ts';
-import { logText } from '../servers/running.ts';
+import { probesOf, logText } from '../servers/running.ts';
 
 /** The minimum time that a program gets to recover after the last fault. */
 const PATIENCE_US = 1_000_000;
@@ -50,7 +50,8 @@ function absentIn(world: World): NodeView[] {
   return world.nodes.filter((node) => {
     const state = programOn(node);
     const server = state && serverOf(state.life);
-    if (!server?.isUnderTest || node.status !== 'up' || server.probes?.length === 0) return false;
+    if (!server?.isUnderTest || node.status !== 'up' || probesOf(server)?.length === 0)
+      return false;
     if (state?.ended === null && state.life.servers().size > 0) return false;
     const last = lastExitOf(world, node.index);
     if (last === undefined ? node.incarnation === 0 : last.exit.kind === 'success') return false;

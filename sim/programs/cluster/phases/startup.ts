@@ -5,7 +5,7 @@ import { formatDuration } from '../../../support/values/index.ts';
 import type { ProgramState, NodeSpec } from '../protocol.ts';
 import { notStarted } from '../refusal-text.ts';
 import { probeText } from '../servers/local.ts';
-import { failedStart, hasHadFault, logText } from '../servers/running.ts';
+import { probesOf, failedStart, hasHadFault, logText } from '../servers/running.ts';
 import { isService } from './shared-start.ts';
 import type { Role } from './state.ts';
 
@@ -170,7 +170,7 @@ function whyNotReady({ id, role }: NodeSpec, state: ProgramState, world: World):
   const never = ready === 'exit' ? 'does not succeed' : 'never becomes ready';
   const when = isFinal ? never : `is not ready after ${waited}`;
   if (server !== undefined) {
-    const cause = (server.probes ? probeText(state, server.probes) : why) + logText(state, null);
+    const cause = (probesOf(server) ? probeText(state, server.probes) : why) + logText(state, null);
     return `${id}, ${server.title}, ${when}: ${cause}`;
   }
   return `${id} ${when}: ${why}${lastLine === undefined ? '' : `. It last printed: ${lastLine}`}`;

@@ -4,7 +4,7 @@ import { Operations, type StoredDisk, type Outputs, type End } from '../../machi
 import type { Report } from '../../machine/index.ts';
 import type { StartOptions } from '../../node/index.ts';
 import type { LocalState } from '../servers/local.ts';
-import type { RunningServer, ServerLog } from '../servers/running.ts';
+import { probesOf, type RunningServer, type ServerLog } from '../servers/running.ts';
 
 export interface Role {
   /** `listens`: the default. A client starts when all others are ready. */
@@ -59,7 +59,7 @@ export function firstPhase(
 }
 
 export function readyPortOf(role: Role | undefined): Pick<StartOptions, 'readyPort'> {
-  if (role?.server?.probes) return {};
+  if (probesOf(role?.server)) return {};
   if (role?.ready === 'listens') return { readyPort: 0 };
   return typeof role?.ready === 'object' && 'port' in role.ready
     ? { readyPort: role.ready.port }

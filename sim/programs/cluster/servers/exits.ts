@@ -4,7 +4,7 @@ import type { Invariant, Monitor, TallyKey, World } from '../../../engine/index.
 import type { End, Process } from '../../machine/index.ts';
 import type { PhaseState } from '../phases/state.ts';
 import { causeOf, type Cause, type LastMoments } from './cause.ts';
-import { hasHadFault, type RunningServer } from './running.ts';
+import { probesOf, hasHadFault, type RunningServer } from './running.ts';
 
 interface ServerExit extends Cause {
   readonly program: string;
@@ -33,7 +33,8 @@ export function noteExit(
   const diskError: LastMoments['diskError'] =
     agoMs <= JUST_NOW_MS ? 'just now' : agoMs < Infinity ? 'earlier' : 'never';
   const lines = said.filter((line) => line.trim() !== '');
-  const isEarly = server.probes?.length !== 0 && ticks.every(({ servers }) => servers.size === 0);
+  const isEarly =
+    probesOf(server)?.length !== 0 && ticks.every(({ servers }) => servers.size === 0);
   const cause = causeOf({ end, lines, diskError, isEarly });
   // An orderly shutdown may log many lines after its reason.
   const reasons = [cause.text, ...(cause.kind === 'abort' ? [] : lines)].join('\n');

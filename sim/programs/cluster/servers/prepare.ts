@@ -177,7 +177,8 @@ async function specsOfBuild(
       title,
       definition,
       node,
-      probes: hasProbes ? launch.ready : null,
+      probes: hasProbes ? launch.ready : [],
+      isReadyAsProgram: !hasProbes,
       isUnderTest: underTest !== false,
       known,
     };

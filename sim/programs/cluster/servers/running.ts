@@ -16,8 +16,9 @@ export interface RunningServer {
   readonly title: string;
   readonly definition: Server<unknown>;
   readonly node: ServerNode<unknown>;
-  /** Null: the `ready` of its program decides, as for any other program. */
-  readonly probes: readonly Probe[] | null;
+  readonly probes: readonly Probe[];
+  /** The `ready` of its program decides in place of `probes`, as for any other program. */
+  readonly isReadyAsProgram?: boolean;
   readonly isUnderTest: boolean;
   /** Texts by which the exits of its known bugs are recognised. */
   readonly known: readonly string[];
@@ -42,6 +43,11 @@ export function asInitialised(given: Disk): Disk {
   const disk = withLayout(given, [{ path: `/${MARK}` }]);
   syncAll(disk);
   return disk;
+}
+
+/** The probes that decide when a server is ready, or null if its program's `ready` does. */
+export function probesOf(server: RunningServer | undefined): readonly Probe[] | null {
+  return server === undefined || server.isReadyAsProgram === true ? null : server.probes;
 }
 
 /** Keeps the last lines, and returns what stories show of each line, or null. */
