@@ -17,8 +17,8 @@ test('the installed package runs, searches, replays and teaches as the README sa
   expect(await runRow(2, 1)).toContain('raft/leader-completeness');
   expect(await runRow(3)).toContain('the same run');
   expect(await runRow(4)).toContain('stages');
-  // The examples of the help run these two, with a service and a Raft.
-  expect(rows.slice(5).map((row) => row.split(' ')[3])).toEqual(['try', 'maelstrom']);
+  // The examples of the help and the guide to databases run the other rows.
+  expect(rows.slice(5).map((row) => row.split(' ')[3])).toEqual(['try', 'init', 'maelstrom']);
 });
 
 test('the manual names the tarball of this version', async () => {
