@@ -23,7 +23,7 @@ export function variantEdits(
   const { scenario } = subject;
   const foundIn = { ...variant, nodes: scenario.cluster_config.nodes };
   const known = subject.prepare(seed).world.invariants.some(({ id }) => id === invariant);
-  return [
+  const edits = [
     ...withoutNodes(scenario, variant.nodes),
     ...withNamedByzantineNodes(scenario),
     ...shrunkEdits({ variant, foundIn, violation: { invariant } }, schedule, seed),
@@ -31,6 +31,8 @@ export function variantEdits(
     // A handler that throws violates an invariant that a scenario cannot name.
     ...(known ? [] : setting({ expect: expected === null ? 'holds' : 'violates' })),
   ];
+  // The clients of an adapter's workload are nodes, so every variant has them.
+  return scenario.adapter_workload ? edits.filter(({ path }) => path[0] !== 'workload') : edits;
 }
 
 /** Removes the initial disk contents of the removed nodes. */

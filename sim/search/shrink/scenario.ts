@@ -34,13 +34,11 @@ export function shrunkEdits(
   const tolerance = nodes < run.foundIn.nodes && { failure_tolerance: undefined };
   const network = { loss: 0, duplicate: links === 'doubled' ? 1 : 0, partition_probability: 0 };
   const calm = [...removing('faults', 'random_faults'), ...setting(network, 'network_assumptions')];
-  // The clients of an adapter's workload are nodes, and stay.
-  const unused = run.foundIn.clients > 0 ? ['workload'] : [];
   const expect = expectation(run.violation.invariant);
   return [
     ...setting({ nodes, ...tolerance }, 'cluster_config'),
     ...(clients === 0
-      ? removing(...unused, 'consistency_requirement')
+      ? removing('workload', 'consistency_requirement')
       : setting({ clients }, 'workload')),
     ...(links === 'as configured' ? [] : calm),
     ...(instantDisk ? setting({ sync_ms: 0 }, 'disk') : []),
