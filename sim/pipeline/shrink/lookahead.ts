@@ -157,8 +157,8 @@ interface Input {
 export const task: Task<Input, void> = {
   module: 'sim/pipeline/shrink/lookahead.ts',
   async open(input) {
-    const { on } = process.getBuiltinModule('node:events');
-    const messages = on(new BroadcastChannel(input.channel), 'message');
+    const events = process.getBuiltinModule('node:events');
+    const messages = events.on(new BroadcastChannel(input.channel), 'message');
     const opened = await reopen(input.subject);
     const settle = settlerOf(opened);
     return async () => {

@@ -41,7 +41,7 @@ const otherCommands = {
 };
 
 const otherExports = {
-  'it runs no code under test': ['check', 'register', 'observe', 'historyMatchers'],
+  'it runs no code under test': ['check', 'register', 'observe', 'historyMatchers', 'NoEffect'],
   'it is an input of a property': [
     'subject',
     'clientOperations',
