@@ -3,7 +3,7 @@ import type { Violation } from '../../engine/index.ts';
 import type { SavedFailure } from '../../pipeline/index.ts';
 import { causeText, formatLines, printable, shrinkText, storyLines } from '../../report/index.ts';
 import { count, type StoryData } from '../../report/story/index.ts';
-import { plainStyle, type Style } from '../../support/io/index.ts';
+import { maskSecrets, plainStyle, type Style } from '../../support/io/index.ts';
 
 /** A run that is not shrunk is long, and the whole report follows. */
 const STORY_LINES = 20;
@@ -15,13 +15,14 @@ export function unshrunkText(violation: Violation, story: StoryData | null): str
   const omitted = lines.length - STORY_LINES;
   const cut = omitted > 0 ? `, without its first ${count(omitted, 'line')}` : '';
   const facts = violation.facts.flatMap(({ text }) => printable(text).split('\n'));
-  return [
+  const parts = [
     `${printable(violation.message)}\n`,
     story === null ? '' : `The run as it was found, not shrunk${cut}:\n`,
     formatLines(lines.slice(-STORY_LINES), plainStyle()),
     ...facts.slice(0, FACT_LINES).map((fact) => `  ${fact}\n`),
     '\n',
-  ].join('');
+  ];
+  return maskSecrets(parts.join(''));
 }
 
 export function shrunkText(saved: SavedFailure, style: Style): string {
