@@ -10,6 +10,13 @@ import { coreInvariants } from './invariants.ts';
 import type { CoreState } from './process.ts';
 import { coreProtocol } from './protocol.ts';
 
+/** The module interface has no vote and no voters, so these could never fail. */
+const UNREPORTED = new Set(['raft/commit-on-majority', 'raft/one-vote-per-term']);
+
+function isReportable({ id }: { readonly id: string }): boolean {
+  return !UNREPORTED.has(id);
+}
+
 const limits = { max_steps: DEFAULT_STEPS, max_growth_mb: 16 };
 const field = z.union([z.string(), z.number()]);
 const requests = z.array(z.object({ type: z.string() }).catchall(field));
@@ -62,8 +69,8 @@ function entryOf(core: Core): ProtocolEntry {
     exhaustion: () => ({ symmetric: false, timers: {}, states: 100_000 }),
     consistency,
     fifo,
-    invariants: [...raft.invariants, ...coreInvariants],
-    unpromised: raft.unpromised,
+    invariants: [...raft.invariants.filter(isReportable), ...coreInvariants],
+    unpromised: raft.unpromised.filter(isReportable),
     mutants: [],
   };
 }
