@@ -5,7 +5,7 @@ import { UsageError } from '../support/io/index.ts';
 import { catalogue } from '../load/registry/index.ts';
 import { changed, openAsWritten, withFields, type Subject } from '../load/run/index.ts';
 import { drawnTimeline, faultOf, formatProblems, nodeKindOf, removing } from '../scenario/index.ts';
-import { stepOf, type Trace } from '../trace/index.ts';
+import { stepOf, stepsWithFaultTimes, type Trace } from '../trace/index.ts';
 import { goingPast, onDemandWarningsIn } from './follow-through.ts';
 import { withRecordedDraws } from './earlier-draws.ts';
 import type { Failure } from './failure.ts';
@@ -37,7 +37,9 @@ export async function failureIn(trace: Trace): Promise<Failure | null> {
   if (violation === null) return null;
   const subject = pastUnrecorded(await openTrace(trace), trace);
   const atEnd = events.at(-1)?.violation === undefined;
-  const steps = events.map(stepOf);
+  // Before a shrink, only the trace says when the search has injected its faults.
+  const hasNoSchedule = header.order === 'untimed' && subject.scenario.schedule.length === 0;
+  const steps = hasNoSchedule ? stepsWithFaultTimes(events) : events.map(stepOf);
   const { seed } = header;
   return { seed, steps, violation, atEnd, ...withTimelineApart(subject, seed) };
 }

@@ -9,7 +9,7 @@ import {
   type Prepared,
   type Scenario,
 } from '../scenario/index.ts';
-import { followSteps, readTrace, runScenario, stepOf } from '../trace/index.ts';
+import { followSteps, readTrace, runScenario, stepsWithFaultTimes } from '../trace/index.ts';
 import { openStore } from './viewer/index.ts';
 import { ProgramStory, Story, type FullStory, type StoryLine } from './story/index.ts';
 
@@ -71,7 +71,7 @@ function follow(
 ): Violation | null {
   const world = new World(prepared.world, timed, story);
   story.begin(world);
-  followSteps(world, readTrace(bytes).trace?.events.map(stepOf) ?? []);
+  followSteps(world, stepsWithFaultTimes(readTrace(bytes).trace?.events ?? []));
   return world.violation ?? world.finish();
 }
 

@@ -32,6 +32,14 @@ export function stepOf(event: TraceEvent): Step {
   };
 }
 
+/** Like `stepOf`, but a fault that came later than the event before it keeps its time. */
+export function stepsWithFaultTimes(events: readonly TraceEvent[]): Step[] {
+  return events.map((event, i) => {
+    const isLater = event.kind === 'fault' && event.at > (events[i - 1]?.at ?? 0);
+    return isLater ? { ...stepOf(event), at: event.at } : stepOf(event);
+  });
+}
+
 /**
  * For each step, performs the pending event with that identity, or else the oldest with the same
  * receiver, sender and type. Skips a step without a match, and stops at the first violation.

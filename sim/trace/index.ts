@@ -17,7 +17,7 @@ export { readFrame, readPaged, readTrace, type ReadResult } from './file/read.ts
 export type { Sink } from './file/frames.ts';
 export { joinParts, TraceWriter, writeTrace } from './file/write.ts';
 export { countOlderTwins, findExact, findOldest, wantedOf } from './find.ts';
-export { followSteps, stepOf, type Followed, type Step } from './follow.ts';
+export { followSteps, stepOf, stepsWithFaultTimes, type Followed, type Step } from './follow.ts';
 export {
   eventSchema,
   footerSchema,

@@ -6,9 +6,10 @@ import { runCli } from '../../sim/cli/program.ts';
 import { catalogue } from '../../sim/load/registry/index.ts';
 import { openScenario } from '../../sim/load/run/index.ts';
 import { failureOf } from '../../sim/pipeline/failure.ts';
-import { search } from '../../sim/pipeline/index.ts';
+import { failureIn, search } from '../../sim/pipeline/index.ts';
 import { saveFound } from '../../sim/pipeline/save-found.ts';
 import { replayStory } from '../../sim/report/index.ts';
+import { readTrace } from '../../sim/trace/index.ts';
 import { slow } from '../helpers/slow.ts';
 import { cli, temporaryFolder } from './harness.ts';
 
@@ -70,18 +71,28 @@ slow('a slow search prints the shrunk failure before it looks for further ones',
 slow('a run of programs has a story without a timeline or a schedule (seed 1)', async () => {
   writeFileSync(
     join(folder, 'once.cjs'),
-    "require('fs').mkdirSync('/data/lock'); setInterval(() => {}, 50);",
+    `const fs = require('fs');
+    fs.mkdirSync('/data/lock');
+    fs.fsyncSync(fs.openSync('/data', 'r'));
+    setInterval(() => {}, 50);`,
   );
-  const text = '{ programs: { app: { run: ./once.cjs } }, duration: 1s }';
+  const text = '{ programs: { app: { run: ./once.cjs } }, machine: mild, disk: { sync_ms: 0 } }';
   const opened = await openScenario(text, join(folder, 'once.yaml'), catalogue);
   assert(opened.ok);
   const { found } = await search({ subject: opened.open, seed: '1' }, { runs: 20 });
   assert(found);
   const failure = failureOf(opened.open, found);
-  const saved = saveFound(failure, { name: 'once', out: trace });
+  const faultUs = 777_000;
+  const steps = failure.steps.map((step) => ({ ...step, at: faultUs }));
+  const saved = saveFound({ ...failure, steps }, { name: 'once', out: trace });
   assert(saved && failure.timeline === undefined);
   const story = replayStory(saved.bytes, opened.open.catalogue);
   expect(story?.moments.map((line) => line.text).join()).toMatch(/restarts.*EEXIST/);
+  expect(story?.moments.at(-1)?.at).toBe(faultUs);
+  const stored = readTrace(saved.bytes).trace;
+  assert(stored);
+  // The command `shrink` begins with these steps.
+  expect((await failureIn(stored))?.steps.find(({ fault }) => fault)?.at).toBe(faultUs);
 });
 
 slow('run --runs prints the story of the first failing seed only', async () => {
