@@ -12,11 +12,16 @@ import sys
 import tempfile
 import time
 import traceback
+from concurrent.futures import ThreadPoolExecutor
 from pathlib import Path
+
+from pysyncobj.utility import TcpUtility
 
 HOSTS = ["127.0.0.1", "127.0.0.2", "127.0.0.3"]
 A, B, C = HOSTS
 SERVER = Path(__file__).with_name("server.py")
+# After a pause of this many seconds, a server drops its connections without reading them.
+CONNECTION_TIMEOUT = 4
 data = tempfile.TemporaryDirectory()
 running = {}
 
@@ -29,21 +34,32 @@ def start(host, wrapper=()):
     folder_of(host).mkdir(exist_ok=True)
     peers = [peer for peer in HOSTS if peer != host]
     command = [*wrapper, sys.executable, SERVER, folder_of(host), host, *peers]
-    running[host] = subprocess.Popen(command, start_new_session=True)
+    with open(folder_of(host) / "log", "w") as log:
+        running[host] = subprocess.Popen(command, start_new_session=True, stderr=log)
     return running[host]
+
+
+def has_logged(host, text):
+    log = (folder_of(host) / "log").read_text()
+    print(*log.splitlines()[-4:], sep="\n")
+    return text in log
 
 
 def strace(path, injection):
     return ["strace", "-f", "-o", os.devnull, "-P", path, "-e", f"inject={injection}"]
 
 
-def kill_all():
-    for process in running.values():
+def kill(hosts):
+    processes = [running.pop(host) for host in hosts]
+    for process in processes:
         if process.poll() is None:
             os.killpg(process.pid, signal.SIGKILL)
-    for process in running.values():
+    for process in processes:
         process.wait()
-    running.clear()
+
+
+def kill_all():
+    kill(list(running))
 
 
 def call(host, path):
@@ -61,10 +77,72 @@ def call(host, path):
     raise TimeoutError(f"{host} does not confirm {path}")
 
 
-def has_lost_write(host):
+def reads_wrongly(host):
     value = call(host, "/read/1")
     print(f"The last confirmed write was 2, and {host} reads {value}.")
     return value != 2
+
+
+def start_and_pause_leader(wrapper=()):
+    """Returns the leader and the followers."""
+    for host in HOSTS:
+        start(host, wrapper)
+    for host in HOSTS:
+        call(host, "/write/1/1")
+    leader = TcpUtility().executeCommand(f"{A}:21381", ["status"])["leader"].host
+    os.killpg(running[leader].pid, signal.SIGSTOP)
+    return leader, [host for host in HOSTS if host != leader]
+
+
+def resume(host):
+    os.killpg(running[host].pid, signal.SIGCONT)
+
+
+def write_until_snapshot(host):
+    with ThreadPoolExecutor() as pool:
+        list(pool.map(lambda _: call(host, "/write/1/2"), range(80)))
+
+
+def reads_wrongly_on_resuming(host):
+    with ThreadPoolExecutor() as pool:
+        is_wrong = pool.submit(reads_wrongly, host)
+        time.sleep(0.2)
+        resume(host)
+        return is_wrong.result()
+
+
+def early_commit():
+    # Sends are slow, so that the parts of a snapshot arrive one by one.
+    slow_sends = ["strace", "-f", "-o", os.devnull, "-e", "inject=sendto:delay_enter=10ms"]
+    leader, followers = start_and_pause_leader(slow_sends)
+    time.sleep(CONNECTION_TIMEOUT)
+    write_until_snapshot(followers[0])
+    return reads_wrongly_on_resuming(leader)
+
+
+def two_leaders():
+    leader, followers = start_and_pause_leader()
+    kill(followers)
+    time.sleep(CONNECTION_TIMEOUT)
+    for host in followers:
+        start(host)
+    call(followers[0], "/write/1/2")
+    return reads_wrongly_on_resuming(leader)
+
+
+def dead_thread():
+    leader, followers = start_and_pause_leader()
+    victim, other = followers
+    time.sleep(CONNECTION_TIMEOUT)
+    write_until_snapshot(victim)
+    kill(followers)
+    start(victim)
+    resume(leader)
+    with ThreadPoolExecutor() as pool:
+        read = pool.submit(call, victim, "/read/1")
+        time.sleep(3)
+        start(other)
+        return isinstance(read.exception(), TimeoutError) and has_logged(victim, "AssertionError")
 
 
 def forgotten_term():
@@ -85,7 +163,7 @@ def forgotten_term():
     kill_all()
     start(B)
     start(C)
-    return has_lost_write(C)
+    return reads_wrongly(C)
 
 
 def dropped_journal():
@@ -98,7 +176,7 @@ def dropped_journal():
     kill_all()
     start(A)
     start(B)
-    return has_lost_write(A)
+    return reads_wrongly(A)
 
 
 def empty_journal():
@@ -106,12 +184,15 @@ def empty_journal():
     if (folder_of(A) / "journal").stat().st_size > 0:
         return False
     try:
-        return start(A).wait(5) != 0
+        return start(A).wait(5) != 0 and has_logged(A, "cannot mmap an empty file")
     except subprocess.TimeoutExpired:
         return False
 
 
 BUGS = {
+    "early-commit": early_commit,
+    "two-leaders": two_leaders,
+    "dead-thread": dead_thread,
     "forgotten-term": forgotten_term,
     "dropped-journal": dropped_journal,
     "empty-journal": empty_journal,
