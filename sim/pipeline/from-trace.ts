@@ -2,6 +2,8 @@
 import type { Violation } from '../engine/index.ts';
 import type { ReleasedFault, TimedFault } from '../faults/index.ts';
 import { UsageError } from '../support/io/index.ts';
+import { packageVersion } from '../support/package/index.ts';
+import { newerRelease } from '../support/values/index.ts';
 import { catalogue } from '../load/registry/index.ts';
 import { changed, openAsWritten, withFields, type Subject } from '../load/run/index.ts';
 import { drawnTimeline, faultOf, formatProblems, nodeKindOf, removing } from '../scenario/index.ts';
@@ -17,7 +19,9 @@ export async function openTrace(trace: Trace): Promise<Subject> {
   const opened = await openAsWritten(text, file, catalogue);
   if (opened.ok) return withRecordedDraws(withServersAsRecorded(opened.open, trace), trace);
   const problems = formatProblems(opened.problems).trimEnd();
-  throw new UsageError(`the scenario in the trace cannot be used here:\n${problems}`);
+  const newer = newerRelease(trace.header.engine, packageVersion());
+  const why = newer === null ? '' : ` (${newer})`;
+  throw new UsageError(`the scenario in the trace cannot be used here${why}:\n${problems}`);
 }
 
 /** If no node of the trace is marked, its servers under test were spared. */

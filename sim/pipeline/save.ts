@@ -33,6 +33,7 @@ import { joinParts, runScenario, withStory } from '../trace/index.ts';
 import { withoutDrawnFaults } from './fault-model.ts';
 import { firstWrongStep, warningsIn } from './follow-through.ts';
 import type { ShrunkFailure } from './shrink/minimize.ts';
+import { originOf, withOrigin, type Origin, type TracedFailure } from './recheck/origin.ts';
 import { recordFailure, recordRun, withTimeline, type Recording } from './record.ts';
 import { machineNeeds } from './shrink/machine.ts';
 import type { Target } from './target.ts';
@@ -127,10 +128,11 @@ export interface SavedFailure extends Reported, Pick<ShrunkFailure, 'failure' | 
 }
 
 /** Records a failure and builds its story without writing any file. */
-export function describe(shortest: ShrunkFailure, expecting: Subject): SavedFailure {
+export function describe(shortest: TracedFailure, expecting: Subject): SavedFailure {
   const { failure, shrunk, found = null, lengths = [], furtherRuns = 0 } = shortest;
   const { subject, seed, timeline } = failure;
-  const kept = recordFailure(shortest);
+  const origin = originOf(shortest, expecting);
+  const kept = withOrigin(recordFailure(shortest), origin, subject);
   const violation = (shrunk ?? failure).violation;
   const { world, expectation } = expecting.prepare(seed);
   const { failsBy, requests } = nodeKindOf(subject);
@@ -178,15 +180,19 @@ export function describe(shortest: ShrunkFailure, expecting: Subject): SavedFail
     kept,
     storyData: kept && replayStory(kept.bytes, subject.catalogue),
     ...(shortest.hasLongerWithLess && { hasLongerWithLess: true }),
-    ...(kept && toldOf(shortest)),
+    ...(kept && toldOf(shortest, origin)),
     paths: null,
   };
 }
 
-function toldOf({ anyOrder }: ShrunkFailure): Pick<SavedFailure, 'told'> {
+function toldOf({ anyOrder }: ShrunkFailure, origin: Origin | null): Pick<SavedFailure, 'told'> {
   if (anyOrder === undefined) return {};
   const { failure, shrunk } = anyOrder;
-  const kept = recordRun(failure.subject, shrunk, failure.seed);
+  const kept = withOrigin(
+    recordRun(failure.subject, shrunk, failure.seed),
+    origin,
+    failure.subject,
+  );
   const storyData = kept && replayStory(kept.bytes, failure.subject.catalogue);
   const violation = kept?.trace.footer?.violation as Violation | undefined;
   return kept && storyData && violation ? { told: { violation, shrunk, kept, storyData } } : {};
@@ -194,7 +200,7 @@ function toldOf({ anyOrder }: ShrunkFailure): Pick<SavedFailure, 'told'> {
 
 /** Writes the files of a failure. The `expect` of `expecting` applies. */
 export function save(
-  shortest: ShrunkFailure,
+  shortest: TracedFailure,
   expecting: Subject,
   place: Place,
   style: Style,

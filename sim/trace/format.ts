@@ -2,7 +2,10 @@
 import { z } from 'zod';
 import { finish, hex32, kindNames, mixString } from '../engine/index.ts';
 
-/** Increases when a stored file would need another reader. Additions do not increase it. */
+/**
+ * Increases when a stored file would need another reader. Readers skip keys that they do not know,
+ * so an addition that changes the run belongs in the scenario, or increases this number.
+ */
 export const formatVersion = 2;
 
 /** The events in a frame. A snapshot of all nodes may follow each full frame. */
@@ -18,7 +21,7 @@ const plain = z.unknown();
 const anyNumber = z.union([z.number(), z.nan(), z.literal([Infinity, -Infinity])]);
 
 /** A scenario as it was when the run was made. */
-const scenarioSchema = z.strictObject({
+const scenarioSchema = z.object({
   /** The file name without folders, so that a trace reveals nothing about the machine. */
   file: z.string(),
   text: z.string(),
@@ -26,7 +29,7 @@ const scenarioSchema = z.strictObject({
   hash: hash64,
 });
 
-export const headerSchema = z.strictObject({
+export const headerSchema = z.object({
   format: z.literal(formatVersion),
   /** The version of the simulator that made the run. */
   engine: z.string(),
@@ -44,13 +47,13 @@ export const headerSchema = z.strictObject({
 });
 
 /** A node at one moment; `state` is null while it is down. */
-const nodeSchema = z.strictObject({
+const nodeSchema = z.object({
   status: z.enum(['up', 'paused', 'down']),
   incarnation: index,
   state: plain,
 });
 
-export const snapshotSchema = z.strictObject({
+export const snapshotSchema = z.object({
   /** The last event that it includes; -1: the beginning of the run. */
   index,
   nodes: z.array(nodeSchema),
@@ -58,7 +61,7 @@ export const snapshotSchema = z.strictObject({
   shared: z.array(z.string()).optional(),
 });
 
-const sendSchema = z.strictObject({
+const sendSchema = z.object({
   from: index,
   to: count,
   /** The type of the message or command, or the status of a response (`ok` or a code). */
@@ -68,10 +71,10 @@ const sendSchema = z.strictObject({
   dropped: z.string().optional(),
 });
 
-const logSchema = z.strictObject({
+const logSchema = z.object({
   /** -1: the network. */
   node: index,
-  event: z.strictObject({
+  event: z.object({
     level: z.enum(['INFO', 'WARN']).optional(),
     event: z.string(),
     term: z.number().optional(),
@@ -82,14 +85,14 @@ const logSchema = z.strictObject({
 /** A draw that a strategy overrode: `[key, value]`. */
 const drawSchema = z.tuple([z.int(), count]);
 
-export const startSchema = z.strictObject({
+export const startSchema = z.object({
   sends: z.array(sendSchema).optional(),
   logs: z.array(logSchema).optional(),
   draws: z.array(drawSchema).optional(),
 });
 
 /** A patch in immer's format, on one node's `{ status, incarnation, state }`. */
-const patchSchema = z.strictObject({
+const patchSchema = z.object({
   op: z.enum(['add', 'remove', 'replace']),
   path: z.array(z.union([z.string(), count])).min(1),
   value: plain.optional(),
@@ -97,24 +100,24 @@ const patchSchema = z.strictObject({
   before: z.union([z.string(), anyNumber, z.boolean(), z.null()]).optional(),
 });
 
-const changeSchema = z.strictObject({
+const changeSchema = z.object({
   node: count,
   patches: z.array(patchSchema),
 });
 
 const completionSchema = z.union([
-  z.strictObject({ type: z.literal('ok'), value: plain }),
-  z.strictObject({ type: z.enum(['fail', 'info']), error: z.string() }),
+  z.object({ type: z.literal('ok'), value: plain }),
+  z.object({ type: z.enum(['fail', 'info']), error: z.string() }),
 ]);
 
-export const violationSchema = z.strictObject({
+export const violationSchema = z.object({
   invariant: z.string(),
   message: z.string(),
   event: index,
   at: count,
   node: z.string().nullable(),
   facts: z.array(
-    z.strictObject({
+    z.object({
       text: z.string(),
       node: z.string().optional(),
       event: z.int().optional(),
@@ -124,7 +127,7 @@ export const violationSchema = z.strictObject({
 });
 
 /** One event. Fields without content are left out. */
-export const eventSchema = z.strictObject({
+export const eventSchema = z.object({
   index: count,
   /** Microseconds of virtual time. */
   at: count,
@@ -153,17 +156,15 @@ export const eventSchema = z.strictObject({
   changes: z.array(changeSchema).optional(),
   logs: z.array(logSchema).optional(),
   /** The operation that a client began. */
-  invoked: z
-    .strictObject({ sequence: count, command: z.looseObject({ type: z.string() }) })
-    .optional(),
+  invoked: z.object({ sequence: count, command: z.looseObject({ type: z.string() }) }).optional(),
   outcomes: z
-    .array(z.strictObject({ client: count, sequence: count, completion: completionSchema }))
+    .array(z.object({ client: count, sequence: count, completion: completionSchema }))
     .optional(),
   draws: z.array(drawSchema).optional(),
   violation: violationSchema.optional(),
 });
 
-const verdictSchema = z.strictObject({
+const verdictSchema = z.object({
   id: z.string(),
   outcome: z.enum(['holds', 'violated', 'unknown']),
 });
@@ -181,7 +182,7 @@ export const storyLineSchema = z.object({
   statement: z.string().exactOptional(),
 });
 
-const storySchema = z.strictObject({
+const storySchema = z.object({
   moments: z.array(storyLineSchema).readonly(),
   /** The final state. */
   ending: storyLineSchema,
@@ -189,11 +190,11 @@ const storySchema = z.strictObject({
   nodeIds: z.array(z.string()).readonly(),
 });
 
-export const footerSchema = z.strictObject({
+export const footerSchema = z.object({
   reason: z.enum(['violation', 'time', 'events', 'quiet', 'interrupted']),
   violation: violationSchema.nullable(),
   verdicts: z.array(verdictSchema),
-  counters: z.strictObject({
+  counters: z.object({
     events: count,
     virtualUs: count,
     sent: count,
@@ -207,7 +208,15 @@ export const footerSchema = z.strictObject({
   /** In a trace without states: the hash of each node after the last event. */
   stateHashes: z.array(hash32).optional(),
   /** The rest of a run whose trace reached the size limit. The other fields end at that limit. */
-  omitted: z.strictObject({ events: count, violated: z.string().nullable() }).optional(),
+  omitted: z.object({ events: count, violated: z.string().nullable() }).optional(),
+  /** The search that found the violation. `changes` turn the scenario into the searched one. */
+  search: z
+    .object({
+      runs: count,
+      strategy: z.string().optional(),
+      changes: z.record(z.string(), plain),
+    })
+    .optional(),
   story: storySchema.optional(),
 });
 

@@ -211,11 +211,17 @@ function compareStates(
   to: number,
 ): Divergence | null {
   for (const { id, index, status, incarnation, state } of world.nodes) {
+    const traced = expected[index];
+    const before = traced && {
+      status: traced.status,
+      incarnation: traced.incarnation,
+      state: traced.state,
+    };
     // Only a state that seems to differ is worth a plain copy.
-    if (same(expected[index], { status, incarnation, state })) continue;
+    if (same(before, { status, incarnation, state })) continue;
     const actual = { status, incarnation, state: own(state) };
-    if (same(expected[index], actual)) continue;
-    const list = describeDifferences(differences(expected[index], actual), 'trace', 'run');
+    if (same(before, actual)) continue;
+    const list = describeDifferences(differences(before, actual), 'trace', 'run');
     const when = to < from ? 'at the beginning' : `after events ${from} to ${to}`;
     return differs(Math.min(from, to), `the state of ${id} differs ${when}: ${list.join('; ')}`);
   }
@@ -266,7 +272,9 @@ function compareEnd(trace: Trace, world: World): Divergence | null {
 function withoutWording(violation: Violation | TracedViolation | null): unknown {
   if (violation === null) return null;
   const facts = violation.facts.map(({ node, event }) => ({ node, event }));
-  return own({ ...violation, message: '', facts });
+  // A newer version may store further keys.
+  const { invariant, event, at, node, witness = null } = violation;
+  return own({ invariant, event, at, node, witness, facts });
 }
 
 function differs(

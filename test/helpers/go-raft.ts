@@ -3,7 +3,7 @@ import { execFileSync } from 'node:child_process';
 import { cpSync, readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 
-interface Change {
+export interface Change {
   readonly edits?: readonly (readonly [file: string, before: string, after: string])[];
   readonly flags?: readonly string[];
 }
@@ -26,6 +26,35 @@ export const goChanges = {
   },
   debug: { flags: ['-gcflags=-N -l'] },
 } as const satisfies Record<string, Change>;
+
+const ASK =
+  'r.send(peer, RequestVote{"request_vote", r.term, r.lastIndex(), r.log[r.lastIndex()].Term})';
+
+/** After these, a saved run differs from its first election on. */
+export const goTimerChanges: Record<string, Change> = {
+  heartbeat: {
+    edits: [
+      ['raft.go', '= 100 *', '= 90 *'],
+      ['raft.go', '= 25 *', '= 10 *'],
+    ],
+  },
+  election: { edits: [['raft.go', '= 300 *', '= 260 *']] },
+  retries: {
+    edits: [
+      [
+        'raft.go',
+        ASK,
+        `${ASK}
+        peer, term := peer, r.term
+        time.AfterFunc(40*time.Millisecond, func() {
+          r.mu.Lock()
+          defer r.mu.Unlock()
+          if r.role == "candidate" && r.term == term { ${ASK} }
+        })`,
+      ],
+    ],
+  },
+};
 
 export function buildGoRaft(executable: string, { edits = [], flags = [] }: Change): void {
   const cwd = `${executable}-source`;

@@ -16,7 +16,7 @@ import {
 import { findDistinct, recheck, Regressions, searchVerdict } from '../../sim/pipeline/index.ts';
 import { changed, draftOf, subject } from '../../sim/load/run/index.ts';
 import { editsOf, parseRegression, regressionText } from '../../sim/pipeline/recheck/file.ts';
-import { knownIn, maskedKindOf, type Regression } from '../../sim/pipeline/recheck/known.ts';
+import { knownIn, storedKindOf, type Regression } from '../../sim/pipeline/recheck/known.ts';
 import { nearSchedule } from '../../sim/pipeline/recheck/near-schedule.ts';
 import { Player } from '../../sim/pipeline/recheck/player.ts';
 import { droppedKind } from '../../sim/pipeline/recheck/stated.ts';
@@ -277,7 +277,7 @@ test.each<[string, object, object, object, string?]>([
 
 test('secrets are masked in kinds and in hex', () => {
   rememberSecrets(['b4ttery-staple']);
-  expect(maskedKindOf({ ...violation, witness: 'b4ttery-staple 7' })).toContain('(*** #)');
+  expect(storedKindOf({ ...violation, witness: 'b4ttery-staple 7' }, [])).toContain('(*** #)');
   const line = (text: string) => `{"describe":"Hi","hex":"${Buffer.from(text).toString('hex')}"}`;
   for (const wrap of [String, (text: string) => JSON.stringify(text)]) {
     expect(maskSecrets(wrap(line('\x01b4ttery-staple')))).toBe(

@@ -2,6 +2,7 @@
 import { encode } from '@msgpack/msgpack';
 import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
+import { isMapping } from '../../sim/scenario/index.ts';
 import { frame, frameHead, FrameType, magic } from '../../sim/trace/file/container.ts';
 import type { Trace, TraceEvent } from '../../sim/trace/format.ts';
 import { readPaged, readTrace } from '../../sim/trace/file/read.ts';
@@ -105,7 +106,6 @@ const damaged: readonly (readonly [name: string, bytes: Uint8Array])[] = [
     ),
   ],
   ['events that are no list', events({})],
-  ['an event with an unknown field', events([whole.events[0], { ...second, colour: 'red' }])],
   ['an event without time', events([whole.events[0], { ...second, at: undefined }])],
   ['an event left out', retold((list) => list.splice(3, 1))],
   ['two events exchanged in time', retold((list) => void ((list[2] as TraceEvent).at = 0))],
@@ -197,8 +197,8 @@ test('plain values of any kind in a frame of any kind never throw (seed 22)', ()
     .filter((v) => !JSON.stringify(v).includes('__proto'));
   fc.assert(
     fc.property(types, values, (type, value) => {
-      // An empty start is a start.
-      fc.pre(type !== FrameType.start || JSON.stringify(value) !== '{}');
+      // A start needs no key, and unknown keys are skipped.
+      fc.pre(type !== FrameType.start || !isMapping(value));
       expect(readTrace(forged(type, encode(value))).problem).not.toBeNull();
     }),
     { seed: 22, numRuns: 1000 },

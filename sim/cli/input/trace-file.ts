@@ -4,6 +4,7 @@ import { dirname, relative, resolve } from 'node:path';
 import { codeNamedIn, foreignFiles } from '../../load/registry/index.ts';
 import { filesNamedIn, isWritten } from '../../scenario/index.ts';
 import { foreignFile, omittedText, readPaged, type Trace } from '../../trace/index.ts';
+import { packageVersion } from '../../support/package/index.ts';
 import { printable } from '../../support/values/index.ts';
 import { peek, readBytes, UsageError, type Session, type TrustOptions } from '../terminal/index.ts';
 import { onDisk } from './on-disk.ts';
@@ -18,7 +19,7 @@ export interface TraceFile {
 /** Throws if no part of the file is usable. */
 export function readTraceFile(path: string, session: Session): TraceFile {
   const source = onDisk(path) ?? readTraceBytes(path, session);
-  const { trace, problem } = readPaged(source);
+  const { trace, problem } = readPaged(source, undefined, packageVersion());
   if (trace === null) throw unusableTrace(path, problem, session);
   if (problem !== null) session.io.note(`${path}: ${problem}\n`);
   const omitted = omittedText(trace.footer);

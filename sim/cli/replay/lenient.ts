@@ -3,6 +3,7 @@ import { basename, dirname } from 'node:path';
 import { missingRules, type Subject } from '../../load/run/index.ts';
 import { answerText, failureIn, knownIn, recheck, recordFailure } from '../../pipeline/index.ts';
 import { artifactsOf, openTrace, recordWholeRun, writeArtifacts } from '../../pipeline/index.ts';
+import { isRepeated, openOrigin, withOrigin } from '../../pipeline/index.ts';
 import type { Answer, Regression } from '../../pipeline/index.ts';
 import { keptText, printable, rareNeeds, rareText } from '../../report/index.ts';
 import { count } from '../../report/story/index.ts';
@@ -42,13 +43,20 @@ export async function lenient(
   if (missing !== null) io.note(`inconclusive: ${missing}\n`);
   if (flags.json === true) {
     const result = { trace: path, outcome: 'followed', seed, events: performed, hash, violation };
-    const answer = asked && { outcome: asked.outcome, runs: asked.runs, trace: asked.path };
+    const answer = asked && {
+      outcome: asked.outcome,
+      runs: asked.runs,
+      trace: asked.path,
+      searched: asked.searched ?? 0,
+      repeated: asked.repeated ?? null,
+    };
     const counts = { performed, inexact, skipped };
     io.print(`${JSON.stringify({ ...result, followed: counts, needs, answer, ...seen?.json })}\n`);
   } else {
     io.print(`followed ${performed} of ${count(trace.events.length, 'event')}: `);
     io.print(`${skipped} skipped, ${inexact} with different content\n`);
-    const calm = isOpen ? paint.warn(paint.open) : paint.good(paint.yes);
+    const isGuess = asked ? !isRepeated(known, asked) : skipped > 0;
+    const calm = isOpen || isGuess ? paint.warn(paint.open) : paint.good(paint.yes);
     const plain = violation ? 'the run fails now' : 'no invariant is violated';
     if (missing === null)
       io.print(`${violation ? paint.bad(paint.no) : calm} ${asked?.text ?? plain}\n`);
@@ -106,11 +114,13 @@ async function ask(path: string, trace: Trace, known: Regression, session: Sessi
     ? { outcome: 'still-fails', failure: await failureIn(trace), runs: 1, work: exact.events }
     : await searchNear(known, session);
   const { failure } = answer;
-  const kept = failure && !isSame ? recordFailure({ failure, shrunk: null }) : null;
+  const recording = failure && !isSame ? recordFailure({ failure, shrunk: null }) : null;
+  const origin = recording && (await openOrigin(known.search, known.subject));
+  const kept = failure && withOrigin(recording, origin, failure.subject);
   const name = `${basename(path, '.msgpack')}.again`;
   const paths =
     kept &&
-    writeArtifacts(artifactsOf(kept, known.subject), { name, out: `${dirname(path)}/` }, session);
+    writeArtifacts(artifactsOf(kept, failure.subject), { name, out: `${dirname(path)}/` }, session);
   return {
     ...answer,
     text: answerText(known, answer),

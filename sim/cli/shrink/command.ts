@@ -1,6 +1,14 @@
 /** `schism shrink`: shrinks the failing run of a trace and prints the result. */
 import { basename } from 'node:path';
-import { checkPlace, failureIn, improve, lengthOf, minimize, save } from '../../pipeline/index.ts';
+import {
+  checkPlace,
+  failureIn,
+  improve,
+  lengthOf,
+  minimize,
+  openOrigin,
+  save,
+} from '../../pipeline/index.ts';
 import type { Failure, SavedFailure, Target } from '../../pipeline/index.ts';
 import {
   causeText,
@@ -79,7 +87,8 @@ export async function shrinkCommand(
       { attempts: wanted, jobs, signal, shrink: { onShrink } },
     );
     line.clear();
-    const saved = save({ ...shortest, found: null }, failure.subject, place, session);
+    const origin = await openOrigin(given.footer?.search, failure.subject);
+    const saved = save({ ...shortest, found: null, origin }, failure.subject, place, session);
     report(path, saved, shortest.shrunk ?? first.shrunk, flags, session);
     return interruption.isOn ? ExitCode.interrupted : ExitCode.ok;
   } finally {

@@ -16,6 +16,8 @@ export interface Io {
   readonly out: { readonly isTty: boolean; readonly columns: number };
   readonly err: { readonly isTty: boolean };
   print(text: string): void;
+  /** Prints code, which a mask would break. Absent if `print` masks no secrets. */
+  readonly printUnmasked?: (text: string) => void;
   /** Writes progress, warnings and errors to standard error. */
   note(text: string): void;
   /** Absent if progress is not shown. */

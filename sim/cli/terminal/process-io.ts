@@ -25,13 +25,16 @@ export function processIo(): Io {
   const isLive = stderr.isTTY && (env['CI'] ?? '') === '' && env['TERM'] !== 'dumb';
   const display = new ProgressDisplay(isLive ? stderr.columns || 80 : 0);
   // Progress must not land in the middle of a line.
-  const writeTo = (stream: NodeJS.WriteStream) => (text: string) =>
-    display.interrupt(() => stream.write(maskSecrets(text)), /[^\n]$/.test(text.slice(-1)));
+  const writeTo =
+    (stream: NodeJS.WriteStream, shown: (text: string) => string = maskSecrets) =>
+    (text: string) =>
+      display.interrupt(() => stream.write(shown(text)), /[^\n]$/.test(text.slice(-1)));
   return {
     env,
     out: { isTty: stdout.isTTY, columns: Math.max(stdout.columns ?? 0, 60) },
     err: { isTty: stderr.isTTY },
     print: writeTo(stdout),
+    printUnmasked: writeTo(stdout, (text) => text),
     note: writeTo(stderr),
     progress: {
       begin(fallback, { isBlocking, isJson }) {

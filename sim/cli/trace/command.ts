@@ -45,7 +45,9 @@ export async function exportCommand(
     session.io.note(`${path}: this trace has no states; to record them, run its seed with -v\n`);
   }
   const text = await writers[flags.format](trace, flags.out ?? null);
-  if (flags.out === undefined) session.exact.print(text);
-  else writeWhole(flags.out, text, [path]);
+  const { exact } = session;
+  if (flags.out !== undefined) writeWhole(flags.out, text, [path]);
+  else if (flags.format === 'vitest' && exact.printUnmasked) exact.printUnmasked(text);
+  else exact.print(text);
   return isWhole ? ExitCode.ok : ExitCode.usage;
 }

@@ -1,6 +1,8 @@
 /** `schism trace refresh`: updates stored traces after a protocol has changed. */
 import {
   answerText,
+  openOrigin,
+  withOrigin,
   knownIn,
   recheck,
   recordFailure,
@@ -77,7 +79,8 @@ async function refreshed(trace: Trace, signal: AbortSignal): Promise<Refreshed> 
     return { outcome: 'lost', text: answerText(known, answer), bytes: null };
   const minimized = await minimize(answer.failure, { jobs: defaultJobs(), signal });
   const { invariant } = known;
-  const kept = recordFailure(minimized);
+  const origin = await openOrigin(trace.footer?.search, subject);
+  const kept = withOrigin(recordFailure(minimized), origin, minimized.failure.subject);
   if (kept === null)
     return {
       outcome: 'lost',

@@ -3,11 +3,12 @@ import { dirname, relative } from 'node:path';
 import { isCore } from '../../compiled/index.ts';
 import { draftOf } from '../../load/run/index.ts';
 import { moduleNamedIn, setting, stateMachineIn } from '../../scenario/index.ts';
-import { maskSecrets } from '../../support/io/index.ts';
+import { knownSecrets, maskSecrets, secretReferrer } from '../../support/io/index.ts';
 import { TIMEOUT } from '../../support/test-runner/index.ts';
 import type { Trace } from '../../trace/index.ts';
 import { UsageError } from '../terminal/index.ts';
-import { knownIn, openTrace, recheck } from '../../pipeline/index.ts';
+import { knownIn, openTrace, publicNames, recheck } from '../../pipeline/index.ts';
+import { replacedInChanges, replacedInDraft } from '../../pipeline/index.ts';
 
 /**
  * The test embeds the scenario. Throws if the trace has no violation that a test could check. `out`
@@ -21,9 +22,12 @@ export async function traceVitest(trace: Trace, out: string | null): Promise<str
       "the trace's scenario alone violates no invariant, so it cannot be exported as a test";
     throw new UsageError(`${why}; use schism replay to reproduce the recorded events`);
   }
-  const { subject, isLost: _, ...past } = known;
+  const { subject, isLost: _, search, ...rest } = known;
+  const refer = secretReferrer(publicNames(subject, known.invariant), isFromEnvironment);
+  const changes = replacedInChanges(search?.changes ?? {}, refer);
+  const past = { ...rest, search: search && { ...search, changes } };
   const { violation } = answer.failure;
-  const { text } = draftOf(subject).with(setting({ expect: 'holds' }));
+  const { text } = replacedInDraft(draftOf(subject), refer).with(setting({ expect: 'holds' }));
   const named = moduleNamedIn(text) ?? stateMachineIn(text);
   const module = named !== null && isCore(named) ? null : named;
   const given = ['scenario', 'failure', ...(module === null ? [] : ['protocol'])];
@@ -43,6 +47,11 @@ export async function traceVitest(trace: Trace, out: string | null): Promise<str
     `}, ${TIMEOUT});`,
     '',
   ].join('\n');
+}
+
+/** A credential that only the scenario states must stay, because the test could not look it up. */
+function isFromEnvironment(variable: string, secret: string): boolean {
+  return knownSecrets().values.includes(secret) || process.env[variable]?.includes(secret) === true;
 }
 
 /**

@@ -1,11 +1,17 @@
 /** A campaign's append-only journal: one JSON entry per line, each with a checksum. */
 import { appendFileSync, closeSync, existsSync, fdatasyncSync, fstatSync } from 'node:fs';
 import { ftruncateSync, openSync, readSync } from 'node:fs';
+import { z } from 'zod';
+import { packageVersion } from '../../support/package/index.ts';
+import { newerRelease } from '../../support/values/index.ts';
 import { digest, entrySchema, parsed, type Entry } from './records.ts';
 
 const NEWLINE = 10;
 const CHUNK = 65_536;
 const LINE = /^\{"sum":"(\w{16})","entry":(.*)\}\r?$/s;
+
+/** The manifest names the version of Schism that wrote the journal, whatever its format. */
+const writerSchema = z.object({ release: z.string() });
 
 export class Journal {
   private readonly descriptor: number;
@@ -20,7 +26,9 @@ export class Journal {
 
   /** After this call, the entry survives a process crash. */
   append(entry: Entry): void {
-    const json = JSON.stringify(entry);
+    const json = JSON.stringify(
+      entry.type === 'campaign' ? { ...entry, release: packageVersion() } : entry,
+    );
     appendFileSync(this.descriptor, `{"sum":"${digest(json)}","entry":${json}}\n`);
   }
 
@@ -41,12 +49,22 @@ export function* readJournal(
 ): Generator<Entry, void> {
   if (!existsSync(path)) return onDamage(`${path} is missing`);
   let number = 0;
+  let writer: string | undefined;
   for (const line of linesOf(path)) {
     number++;
     const [, sum, json = ''] = LINE.exec(line ?? '') ?? [];
-    const entry = sum === digest(json) ? parsed(entrySchema, json) : null;
+    if (sum !== digest(json)) {
+      onDamage(`${path}:${number} is ${line === null ? 'truncated' : 'damaged'}`);
+      continue;
+    }
+    if (number === 1) writer = parsed(writerSchema, json)?.release;
+    const entry = parsed(entrySchema, json);
     if (entry !== null) yield entry;
-    else onDamage(`${path}:${number} is ${line === null ? 'truncated' : 'damaged'}`);
+    else {
+      // The checksum is right, so the entry is as its writer meant it.
+      const why = newerRelease(writer, packageVersion()) ?? 'another version of Schism wrote it';
+      onDamage(`${path}:${number} cannot be read: ${why}`);
+    }
   }
 }
 

@@ -124,7 +124,6 @@ const kept = z.object({
       moments: z.array(moment).readonly(),
       ending: moment,
       nodeIds: z.array(text).readonly(),
-      head: whole.exactOptional(),
     })
     .exactOptional(),
 });

@@ -1,23 +1,34 @@
 /** What a test from `schism trace export` calls. */
-import { subject as subjectFrom, type ProtocolModule } from '../../load/run/index.ts';
-import { answerText, recheck, save, type PastFailure } from '../../pipeline/index.ts';
+import { subject as subjectFrom, type ProtocolModule, type Subject } from '../../load/run/index.ts';
+import {
+  answerText,
+  recheck,
+  replacedInDraft,
+  save,
+  type PastFailure,
+} from '../../pipeline/index.ts';
 import { causeText, keptText } from '../../report/index.ts';
-import { maskSecrets, plainStyle } from '../../support/io/index.ts';
+import { Draft } from '../../scenario/index.ts';
+import { maskedValue, maskSecrets, plainStyle, resolveSecrets } from '../../support/io/index.ts';
 import { GeneratedScenario } from './generated.ts';
 
 /**
- * Rejects if a run of this scenario, or one near it, violates an invariant, and saves that run in
- * the folder `out`. It also rejects if the invariant of the past failure could not be tested.
+ * Rejects if a run of this scenario, one near it, or one of a new search violates an invariant, and
+ * saves that run in the folder `out`. It also rejects if the invariant of the past failure could
+ * not be tested.
  */
 export async function assertFixed(
   scenario: string,
   past: PastFailure,
   module?: ProtocolModule,
 ): Promise<void> {
-  const subject = module
-    ? subjectFrom(scenario, module)
-    : (await GeneratedScenario.open(scenario, past.seed)).subject;
-  const known = { ...past, subject };
+  const open = async (text: string): Promise<Subject> =>
+    module ? subjectFrom(text, module) : (await GeneratedScenario.open(text, past.seed)).subject;
+  // Opening the scenario reads the env files that its references need.
+  const written = await open(scenario);
+  const { text } = replacedInDraft(Draft.of(scenario), resolveSecrets);
+  const subject = text === scenario ? written : await open(text);
+  const known = { ...past, search: maskedValue(past.search, resolveSecrets), subject };
   const answer = await recheck(known);
   const { outcome, failure } = answer;
   if (outcome === 'not-found') return;

@@ -1,5 +1,6 @@
 /** A search that asks the past failures first, and keeps its new ones. */
 import type { Found } from '../../search/index.ts';
+import type { Failure } from '../failure.ts';
 import { minimizeFailure, minimizeFound, type FindOptions } from '../find.ts';
 import { followThrough, warningsIn } from '../follow-through.ts';
 import { kindOf, shapeOf } from '../grouping.ts';
@@ -8,10 +9,11 @@ import { asKept, lengthOf, type ShrunkFailure } from '../shrink/minimize.ts';
 import { expectsViolation, type Target } from '../target.ts';
 import { SearchTotals } from '../totals.ts';
 import { Regressions } from './folder.ts';
+import { originOf, withOrigin, type TracedFailure } from './origin.ts';
 
 export interface Findings {
   readonly totals: SearchTotals;
-  readonly failures: readonly ShrunkFailure[];
+  readonly failures: readonly TracedFailure[];
 }
 
 export interface RegressionOptions extends FindOptions {
@@ -28,12 +30,44 @@ export async function regressionsFirst(
   options: RegressionOptions,
   searchAnew: () => Promise<Findings>,
 ): Promise<Findings> {
-  const { regressions: asked, signal, isOutOfTime } = options;
+  const { regressions: asked, signal, isOutOfTime, jobs } = options;
   if (asked?.folder === undefined || expectsViolation(target)) return searchAnew();
   const regressions = new Regressions(asked.folder, target.subject, asked.tell);
-  const failing = await regressions.ask(() => signal?.aborted === true || !!isOutOfTime?.());
+  const isOver = (): boolean => signal?.aborted === true || isOutOfTime?.() === true;
+  const near = regressions.failuresIn(await regressions.nearAnswers(isOver));
+  let all = await (near.length > 0 ? findingsOf(near, regressions, target, options) : searchAnew());
+  // A caller that asks for no runs, such as a campaign, does its search later.
+  if (all.failures.length > 0 || options.runs === 0) regressions.skipSearch();
+  else {
+    const more = {
+      isOver,
+      runsDone: all.totals.runs,
+      strategy: target.strategy,
+      ...(jobs && { jobs }),
+    };
+    const found = regressions.failuresIn(await regressions.search(more));
+    if (found.length > 0) all = await findingsOf(found, regressions, target, options);
+  }
+  all.totals.undecided = regressions.undecided;
+  all.totals.warnings = regressions.warnings;
+  for (const shortest of all.failures) {
+    const { subject } = shortest.failure;
+    const kept = withOrigin(recordFailure(shortest), originOf(shortest, target.subject), subject);
+    if (kept !== null) regressions.keep(kept.trace, subject);
+    else regressions.warnOfUnkept();
+  }
+  return all;
+}
+
+/** Shrinks and groups the failures that the files have led to. */
+async function findingsOf(
+  failing: readonly Failure[],
+  regressions: Regressions,
+  target: Target,
+  options: FindOptions,
+): Promise<Findings> {
   const totals = new SearchTotals();
-  const groups = new Map<string, ShrunkFailure>();
+  const groups = new Map<string, TracedFailure>();
   for (const failure of failing) {
     const { seed: worldSeed, violation, steps, atEnd } = failure;
     const found = { run: totals.runs++, arm: 'regressions', worldSeed, violation, steps, atEnd };
@@ -53,17 +87,10 @@ export async function regressionsFirst(
     };
     const shortest = await (isOnlyWarning ? harmOr(asItIs, target, found, options) : asItIs());
     const group = `${kindOf(shortest.failure.violation)} ${shapeOf(shortest.shrunk)}`;
-    if (!groups.has(group)) groups.set(group, shortest);
+    if (!groups.has(group))
+      groups.set(group, { ...shortest, origin: regressions.originOf(failure) });
   }
-  const all = groups.size > 0 ? { totals, failures: [...groups.values()] } : await searchAnew();
-  all.totals.undecided = regressions.undecided;
-  all.totals.warnings = regressions.warnings;
-  for (const shortest of all.failures) {
-    const kept = recordFailure(shortest);
-    if (kept !== null) regressions.keep(kept.trace, shortest.failure.subject);
-    else regressions.warnOfUnkept();
-  }
-  return all;
+  return { totals, failures: [...groups.values()] };
 }
 
 async function harmOr(

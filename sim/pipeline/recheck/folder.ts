@@ -2,28 +2,38 @@
 import { createHash } from 'node:crypto';
 import { existsSync, readdirSync } from 'node:fs';
 import { join } from 'node:path';
-import { catalogue } from '../../load/registry/index.ts';
 import {
   described,
   draftOf,
-  openAsWritten,
   readSubject,
   subjectOf,
   type Reason,
   type Subject,
 } from '../../load/run/index.ts';
 import { decodeText, isFile, isFolder, maskSecrets, readBytes } from '../../support/io/index.ts';
-import { UsageError, writeWhole } from '../../support/io/index.ts';
-import { printable } from '../../support/values/index.ts';
+import { matchesHidden, UsageError, writeWhole } from '../../support/io/index.ts';
+import { packageVersion } from '../../support/package/index.ts';
+import { newerRelease, printable } from '../../support/values/index.ts';
 import type { Trace } from '../../trace/index.ts';
 import type { Failure } from '../failure.ts';
 import { withoutDrawnFaults } from '../fault-model.ts';
 import { warningsIn } from '../follow-through.ts';
 import { violationOf } from '../from-trace.ts';
 import { kindOf } from '../grouping.ts';
+import { runsFor, searchAnew, type AnewOptions } from './anew.ts';
+import { withNodes } from './changes.ts';
 import { editsOf, parseRegression, regressionText } from './file.ts';
 import { knownIn, type Regression } from './known.ts';
-import { answerText, recheck, recheckNow, whyOpen, type Answer } from './recheck.ts';
+import type { Origin } from './origin.ts';
+import {
+  afterSearch,
+  answerText,
+  needsSearch,
+  recheckNear,
+  recheckNow,
+  whyOpen,
+  type Answer,
+} from './recheck.ts';
 import { droppedKind } from './stated.ts';
 
 /** Not `.yaml`, which commands and editors take for a scenario. */
@@ -31,16 +41,25 @@ const ENDING = '.regression';
 
 const shown = (line: string): string => printable(maskSecrets(line));
 
+interface Asked {
+  readonly path: string;
+  readonly known: Regression;
+  readonly answer: Answer;
+}
+
 export class Regressions {
   /** A reason for each file that was not tried, or gave no answer. The test must not pass then. */
   undecided: Reason[] = [];
-  /** One for each file that needs a fault which the test has dropped. */
+  /** One for each file that needs a fault which the test has dropped, or lacked time for its search. */
   warnings: Reason[] = [];
   private readonly folder: string;
   private readonly test: Subject;
   private readonly tell: (line: string) => void;
   /** The kinds of violations that a file already leads to. */
   private readonly failing = new Set<string>();
+  /** The files that wait for a new search. */
+  private waiting: Asked[] = [];
+  private readonly leadingTo = new WeakMap<Failure, Regression>();
 
   constructor(folder: string, test: Subject, tell: (line: string) => void) {
     if (folder === '' || (existsSync(folder) && !isFolder(folder)))
@@ -56,14 +75,52 @@ export class Regressions {
   }
 
   async answers(isOver?: () => boolean): Promise<Answer[]> {
+    const near = await this.nearAnswers(isOver);
+    const hasFailed = near.some(({ failure }) => failure !== null);
+    return [...near, ...(hasFailed ? this.skipSearch() : await this.search({ isOver }))];
+  }
+
+  /** The first half of `answers`. Call `search` or `skipSearch` for the remaining files. */
+  async nearAnswers(isOver?: () => boolean): Promise<Answer[]> {
     const answers: Answer[] = [];
     for (const [path, read] of this.read()) {
-      const subject = await this.withNodes(read.subject);
-      const known = subject && { ...read, subject };
-      if (known === null) this.noteUnread(path, 'its nodes cannot be loaded');
-      else answers.push(this.take(path, known, await recheck(known, isOver)));
+      const subject = await withNodes(read.subject, this.test);
+      if (subject === null) {
+        this.noteUnread(path, 'its nodes cannot be loaded');
+        continue;
+      }
+      const known = { ...read, subject };
+      const answer = await recheckNear(known, isOver);
+      if (needsSearch(known, answer)) this.waiting.push({ path, known, answer });
+      else answers.push(this.take(path, known, answer));
     }
     return answers;
+  }
+
+  /** One search answers all the files whose runs the code no longer repeats. */
+  async search(options: AnewOptions): Promise<Answer[]> {
+    const waiting = this.waiting.splice(0);
+    if (waiting.length === 0) return [];
+    const sought = waiting.map(({ known }) => known);
+    const searched = await searchAnew(this.test, sought, options);
+    return waiting.map(({ path, known, answer }) => {
+      if (searched?.failure === null && searched.runs < runsFor(known)) {
+        const { runs } = searched;
+        const message = `${path}: the new search stopped after ${runs} of ${runsFor(known)} runs; allow more time`;
+        this.warnings.push(described('search-cut', shown(message), { runs }));
+      }
+      return this.take(path, known, afterSearch(known, answer, searched));
+    });
+  }
+
+  skipSearch(): Answer[] {
+    return this.waiting.splice(0).map(({ path, known, answer }) => this.take(path, known, answer));
+  }
+
+  /** The search that found the file which has led to this failure. */
+  originOf(failure: Failure): Origin | null {
+    const search = this.leadingTo.get(failure)?.search;
+    return search === undefined ? null : { ...search, test: this.test };
   }
 
   askNow(): Failure[] {
@@ -83,7 +140,7 @@ export class Regressions {
     const text = regressionText(known, violation.message, this.test);
     // Processes that write one name at once write the same text.
     const hash = createHash('sha256').update(text).digest('hex').slice(0, 8);
-    const name = maskSecrets(violation.invariant).replaceAll(/\W+/g, '-').slice(0, 60);
+    const name = violation.invariant.replaceAll(/\W+/g, '-').slice(0, 60);
     const path = join(this.folder, `${name}-${hash}${ENDING}`);
     if (existsSync(path)) return;
     try {
@@ -104,10 +161,12 @@ export class Regressions {
     this.tell(`warning: no scenario repeats this failure, so it is not in ${this.folder}`);
   }
 
-  private failuresIn(answers: readonly Answer[]): Failure[] {
+  /** Each failure once, with early warnings last. */
+  failuresIn(answers: readonly Answer[]): Failure[] {
     const warnings = warningsIn(this.test);
     const rank = ({ violation }: Failure): number => Number(warnings.includes(violation.invariant));
-    return answers.flatMap(({ failure }) => failure ?? []).toSorted((a, b) => rank(a) - rank(b));
+    const failures = new Set(answers.flatMap(({ failure }) => failure ?? []));
+    return [...failures].toSorted((a, b) => rank(a) - rank(b));
   }
 
   private take(path: string, known: Regression, answer: Answer): Answer {
@@ -116,7 +175,11 @@ export class Regressions {
       const message = shown(`${path}: ${whyOpen(known, answer)}, or delete the file`);
       this.undecided.push(described('regression-undecided', message, { file: path, outcome }));
     } else this.tell(`${path}: ${answerText(known, answer)}`);
-    if (failure && outcome === 'still-fails') this.failing.add(kindOf(failure.violation));
+    if (failure === null) return answer;
+    this.leadingTo.set(failure, known);
+    // What only a new search finds is shrunk, and gets a file of its own.
+    if (outcome === 'still-fails' && answer.searched === undefined)
+      this.failing.add(kindOf(failure.violation));
     return answer;
   }
 
@@ -156,20 +219,22 @@ export class Regressions {
     const bytes = readBytes(path, { readInput: () => new Uint8Array() }, ENDING);
     const file = parseRegression(decodeText(bytes));
     const read = readSubject(draftOf(test).with(editsOf(file, test)), test.file, test.catalogue);
-    if (!read.ok) throw new UsageError(`it does not fit this test: ${read.problems[0]?.message}`);
+    if (!read.ok) {
+      const why = newerRelease(file.release, packageVersion()) ?? 'it does not fit this test';
+      throw new UsageError(`${why}: ${read.problems[0]?.message}`);
+    }
     const dropped = droppedKind(read.open, file.stated, test);
-    if (dropped === undefined) return { ...file, subject: read.open };
+    if (dropped === undefined) return withRuleUnmasked({ ...file, subject: read.open });
     const why = `its ${dropped} is no longer among the test's faults`;
     const message = `${path} was not tried: ${why}; allow that fault, or delete the file`;
     this.warnings.push(described('regression-outdated', shown(message), { file: path }));
     return null;
   }
+}
 
-  /** The nodes of a Maelstrom test are loaded for one size of the cluster. */
-  private async withNodes(subject: Subject): Promise<Subject | null> {
-    const [before, now] = [this.test, subject].map((one) => one.scenario.maelstrom?.node_count);
-    if (before === now) return subject;
-    const opened = await openAsWritten(subject.text, subject.file, catalogue);
-    return opened.ok ? opened.open : null;
-  }
+/** A file of 0.5.0 may have a mask in the name of its rule. */
+function withRuleUnmasked(known: Regression): Regression {
+  const { invariants } = known.subject.prepare(known.seed).world;
+  const [rule, ...others] = invariants.filter(({ id }) => matchesHidden(known.invariant, id));
+  return rule === undefined || others.length > 0 ? known : { ...known, invariant: rule.id };
 }

@@ -3,7 +3,7 @@ import { isEventual, type Violation } from '../../engine/index.ts';
 import { rowOf, writeFault, type Fault, type WrittenStep } from '../../faults/index.ts';
 import { tryChanged, type Subject } from '../../load/run/index.ts';
 import { removing, setting } from '../../scenario/index.ts';
-import { maskedValue } from '../../support/io/index.ts';
+import { hideSecrets, matchesHidden } from '../../support/io/index.ts';
 import { formatDuration } from '../../support/values/index.ts';
 import { stepOf, type Trace, type TraceEvent } from '../../trace/index.ts';
 import { violationOf, withTimelineApart } from '../from-trace.ts';
@@ -11,6 +11,8 @@ import { kindOf } from '../grouping.ts';
 import { withTimeline } from '../record.ts';
 import { withNamedByzantineNodes } from '../variants.ts';
 import { anchorsIn, type Anchor } from './anchors.ts';
+import { courseOf, type Course } from './course.ts';
+import { searchIn, type PastSearch } from './origin.ts';
 
 /** What identifies a failure, apart from its scenario. */
 export interface PastFailure extends Pick<Violation, 'invariant'> {
@@ -18,6 +20,10 @@ export interface PastFailure extends Pick<Violation, 'invariant'> {
   /** Tells the failures of one invariant apart. Default: any violation of it is the same. */
   readonly kind?: string | undefined;
   readonly anchors?: readonly Anchor[] | undefined;
+  /** Shows whether the code still repeats the saved run. */
+  readonly course?: Course | undefined;
+  /** The search that found it. Without one, only runs near the saved run are tried. */
+  readonly search?: PastSearch | undefined;
 }
 
 /** A scenario that has failed before, and is tried again. */
@@ -28,15 +34,36 @@ export interface Regression extends PastFailure {
   readonly isLost?: true;
 }
 
-/** A kind has no digits, so a secret must be masked before it loses them. */
-export const maskedKindOf = (violation: Violation): string => kindOf(maskedValue(violation));
+/** The names that a stored failure has in any case, even if an env file has the same words. */
+export function publicNames({ scenario }: Subject, invariant: string): string[] {
+  return [invariant, ...Object.keys(scenario.programs ?? {})];
+}
+
+/** A kind has no digits, so a secret must be hidden before it loses them. */
+export function storedKindOf(violation: Violation, names: readonly string[]): string {
+  const { witness } = violation;
+  if (typeof witness !== 'string') return kindOf(violation);
+  return kindOf({ ...violation, witness: hideSecrets(witness, names) });
+}
+
+export function isSameFailure({ invariant, kind }: PastFailure, violation: Violation): boolean {
+  if (violation.invariant !== invariant) return false;
+  return kind === undefined || matchesHidden(kind, kindOf(violation));
+}
 
 /** `written` is the scenario of the trace. Null if the trace has no violation. */
 export function knownIn(trace: Trace, written: Subject): Regression | null {
   const violation = violationOf(trace);
   if (violation === null) return null;
   const { seed, order } = trace.header;
-  const past = { invariant: violation.invariant, kind: maskedKindOf(violation), seed };
+  const names = publicNames(written, violation.invariant);
+  const past = {
+    invariant: violation.invariant,
+    kind: storedKindOf(violation, names),
+    seed,
+    course: courseOf(trace.events),
+    search: searchIn(trace, written),
+  };
   const { schedule, after_schedule: after } = written.scenario;
   if (order === 'untimed' && (schedule.length === 0 || after === 'continue')) {
     const scheduled = tryChanged(written, [
@@ -50,7 +77,10 @@ export function knownIn(trace: Trace, written: Subject): Regression | null {
   }
   const { subject, timeline } = withTimelineApart(written, seed);
   if (timeline === undefined) return { ...past, subject: written };
-  const anchors = maskedValue(anchorsIn(trace, timeline.faults));
+  const anchors = anchorsIn(trace, timeline.faults).map((anchor) => ({
+    ...anchor,
+    event: hideSecrets(anchor.event, names),
+  }));
   return { ...past, anchors, subject: withTimeline(subject, seed, timeline) ?? written };
 }
 

@@ -4,7 +4,7 @@ import { permits, type TimedFault } from '../../faults/index.ts';
 import { draftOf, perSubject, tryChanged, type Subject } from '../../load/run/index.ts';
 import { isMapping, searchedModelOf } from '../../scenario/index.ts';
 import { Rng, type RunTimeline } from '../../search/index.ts';
-import { secretMask } from '../../support/io/index.ts';
+import { matchesHidden } from '../../support/io/index.ts';
 import type { Failure } from '../failure.ts';
 import { withTimelineApart } from '../from-trace.ts';
 import type { Work } from '../shrink/play.ts';
@@ -76,14 +76,13 @@ function endOf(faults: readonly TimedFault[]): number {
 /** The anchor's event in this run, or the last of its kind, and the time for its fault. */
 function* locate(anchor: Anchor, run: Candidate & { timeline: RunTimeline }, player: Player) {
   const [kind, fromUs] = [kindOfEvent(anchor.event), run.timeline.faults.at(-1)?.atUs ?? 0];
-  const mask = secretMask();
   const alike: { event: string; atUs: number }[] = [];
   yield* player.look(run, () => alike.length > anchor.nth, {
     afterEvent(view, { at, event: pending }) {
       const world = view as World;
       if (world.isStarting || at - world.readyAt <= fromUs) return;
-      const event = mask(eventStem(world, pending));
-      if (kindOfEvent(event) === kind)
+      const event = eventStem(world, pending);
+      if (matchesHidden(kind, kindOfEvent(event)))
         alike.push({ event, atUs: at - world.readyAt + anchor.offsetUs });
     },
   });

@@ -5,28 +5,65 @@ import { drive } from '../drive.ts';
 import type { Failure } from '../failure.ts';
 import type { Work } from '../shrink/play.ts';
 import { settlerOf } from '../target.ts';
-import { maskedKindOf, type Regression } from './known.ts';
+import { searchAnew, type Searched } from './anew.ts';
+import { repeatedEvents } from './course.ts';
+import { isSameFailure, type Regression } from './known.ts';
 import { nearSchedule } from './near-schedule.ts';
 import { nearTimeline } from './near-timeline.ts';
+import { openOrigin } from './origin.ts';
 import { Player } from './player.ts';
 
 export interface Answer {
   /** The last three leave the question open. */
   readonly outcome: 'still-fails' | 'different' | 'not-found' | 'no-rule' | 'untested' | 'cut';
   readonly failure: Failure | null;
+  /** The runs near the saved one. */
   readonly runs: number;
   readonly work: number;
+  /** How many of the saved events the code still repeats, if that was measured. */
+  readonly repeated?: number;
+  /** The runs of the new search, if there was one. */
+  readonly searched?: number;
 }
 
 /** Between these numbers of runs, the work decides. */
 const [LEAST_RUNS, MOST_RUNS] = [40, 400];
 const WORK = 200_000;
 
-export function recheck(known: Regression, isOver = () => false): Promise<Answer> {
+/** Tries runs near the saved one. If the code no longer repeats that run, it also searches anew. */
+export async function recheck(known: Regression, isOver = () => false): Promise<Answer> {
+  const near = await recheckNear(known, isOver);
+  const origin = needsSearch(known, near) ? await openOrigin(known.search, known.subject) : null;
+  const searched = origin && (await searchAnew(origin.test, [known], { isOver }));
+  const answer = afterSearch(known, near, searched);
+  return searched?.isCut && answer.failure === null ? { ...answer, outcome: 'cut' } : answer;
+}
+
+/** Whether the very run that failed has happened again, so that "not found" is no guess. */
+export function isRepeated({ course }: Regression, { repeated }: Answer): boolean {
+  return course !== undefined && repeated === course.events;
+}
+
+export function needsSearch(known: Regression, near: Answer): boolean {
+  return near.outcome === 'not-found' && known.search !== undefined && !isRepeated(known, near);
+}
+
+export function afterSearch(known: Regression, near: Answer, searched: Searched | null): Answer {
+  if (searched === null) return near;
+  const { failure, runs, work } = searched;
+  const answer = { ...near, failure, searched: runs, work: near.work + work };
+  if (failure === null) return answer;
+  return {
+    ...answer,
+    outcome: isSameFailure(known, failure.violation) ? 'still-fails' : 'different',
+  };
+}
+
+export function recheckNear(known: Regression, isOver = () => false): Promise<Answer> {
   return drive(asking(known, isOver), settlerOf(known.subject));
 }
 
-/** Like `recheck`, but synchronous, as fast-check requires. */
+/** Like `recheckNear`, but synchronous, as fast-check requires. */
 export function recheckNow(known: Regression): Answer {
   for (const work = asking(known, () => false); ;) {
     const { done, value } = work.next();
@@ -35,7 +72,7 @@ export function recheckNow(known: Regression): Answer {
 }
 
 function* asking(known: Regression, isOver: () => boolean): Work<Answer> {
-  const { subject, seed, invariant, kind } = known;
+  const { subject, seed, invariant, course } = known;
   const near = subject.scenario.schedule.length > 0 ? nearSchedule : nearTimeline;
   const player = new Player(invariant, isOver);
   let runs = 0;
@@ -48,26 +85,44 @@ function* asking(known: Regression, isOver: () => boolean): Work<Answer> {
   while (!isOver() && runs < (player.work < WORK ? MOST_RUNS : LEAST_RUNS)) {
     const failure = yield* near(known, runs++, player);
     if (failure === null) continue;
-    const { violation } = failure;
-    if (
-      violation.invariant === invariant &&
-      (kind === undefined || kind === maskedKindOf(violation))
-    )
-      return answer('still-fails', failure);
+    if (isSameFailure(known, failure.violation)) return answer('still-fails', failure);
     other ??= failure;
     // The rule may have a new name.
     if (!hasRule) break;
   }
   if (other !== null) return answer('different', other);
   if (!hasRule) return answer('no-rule');
-  return answer(isOver() ? 'cut' : player.hasTested && !known.isLost ? 'not-found' : 'untested');
+  if (isOver()) return answer('cut');
+  if (!player.hasTested || known.isLost) return answer('untested');
+  if (course === undefined) return answer('not-found');
+  const repeated = repeatedEvents(course, subject, seed);
+  // The `finally` check of that run may be pending.
+  yield;
+  return { ...answer('not-found'), repeated };
+}
+
+function runsText({ runs, searched }: Answer): string {
+  const near = `${count(runs, 'run')} near it`;
+  return searched === undefined ? near : `${near} and ${count(searched, 'run')} of a new search`;
+}
+
+/** What "not found" is worth. */
+function evidenceText(known: Regression, answer: Answer): string {
+  const { course } = known;
+  if (course === undefined) return 'the code may no longer repeat the saved run';
+  const saved = count(course.events, 'saved event');
+  if (isRepeated(known, answer)) return `the code repeats the ${saved} without the violation`;
+  const percent = Math.round((10 * (answer.repeated ?? 0)) / course.events) * 10;
+  const where = percent === 0 ? 'near the start' : `after about ${percent} %`;
+  return `the run differs ${where} of the ${saved}, so this does not prove a fix`;
 }
 
 export function answerText(known: Regression, answer: Answer): string {
   const [{ invariant }, { outcome, failure }] = [known, answer];
-  const missed = `not found in ${count(answer.runs, 'run')} near it`;
-  if (outcome === 'still-fails') return `still fails: ${invariant} is violated`;
-  if (outcome === 'not-found') return `${invariant}: ${missed}`;
+  const missed = `not found in ${runsText(answer)}`;
+  const where = answer.searched === undefined ? '' : ` in run ${answer.searched} of a new search`;
+  if (outcome === 'still-fails') return `still fails: ${invariant} is violated${where}`;
+  if (outcome === 'not-found') return `${invariant}: ${missed}; ${evidenceText(known, answer)}`;
   if (failure === null) return `inconclusive: ${whyOpen(known, answer)}`;
   const now = failure.violation.invariant;
   return `fails differently: ${now} is violated; the saved violation of ${invariant} was ${missed}`;
@@ -75,7 +130,7 @@ export function answerText(known: Regression, answer: Answer): string {
 
 export function whyOpen({ invariant, subject, isLost }: Regression, answer: Answer): string {
   const runs = count(answer.runs, 'run');
-  if (answer.outcome === 'cut') return `stopped after ${runs} near it; allow more time`;
+  if (answer.outcome === 'cut') return `stopped after ${runsText(answer)}; allow more time`;
   if (isLost) return 'no schedule can express the saved run; search again';
   if (answer.outcome === 'untested')
     return `none of ${runs} near it tested ${invariant}; check that the code still gets that far`;

@@ -5,7 +5,7 @@ import type { Subject } from '../../load/run/index.ts';
 import { faultOf, searchedModelOf, USUAL_FAULTS } from '../../scenario/index.ts';
 
 /** A fault that a test names: in its timeline, schedule, random faults or fault model. */
-export const statedFault = z.strictObject({
+export const statedFault = z.object({
   kind: z.string(),
   node: z.string().optional(),
   forUs: z.int().optional(),

@@ -30,3 +30,4 @@ export {
 export { formsOf, knownSecrets, patternOf, rememberSecretFile } from './secrets.ts';
 export { secretMask, secretsAmong } from './secrets.ts';
 export { MOST_BYTES } from './files.ts';
+export { hideSecrets, matchesHidden, resolveSecrets, secretReferrer } from './secret-references.ts';

@@ -7,8 +7,9 @@ const ORDINARY = `true false null none localhost development production test pos
   redis password root admin user`.split(/\s+/);
 /** The group is the password. */
 const IN_URL = /(?<=:\/\/[^\s/:@"'`]{0,200}:)([^\s/"'`]+)@/g;
-/** The files that a report names must stay usable. */
-const FILE = /(?<=^|\s)([\w./-]+\.(?:msgpack|html|yaml|md|log\.txt))(?=\s|$)/;
+/** The files and rules that a report names must stay usable in commands and scenarios. */
+const NAME =
+  /((?<=^|[\s"])[\w./-]+\.(?:msgpack|html|yaml|md|log\.txt|regression)(?=[\s":]|$)|(?<![\w/])(?:always|eventually|sometimes)\/[\w-]+)/;
 /** The bytes of a message, in a program's `describe` line and in a story. */
 const HEX = /(hex\\*": ?\\*"|(?:bytes|[kM]B) <)([\da-f ]+)(…?)/gi;
 
@@ -20,6 +21,28 @@ const files = new Set<string>();
 /** A text may be cut anywhere, so this much of the beginning of a secret is masked too. */
 const BEGINNING = 12;
 
+const sources = new Map<string, { readonly name: string; readonly part: string }>();
+
+/** What `secretsAmong` has seen, so that a stored file can refer to a variable. */
+export const secretVariables = {
+  /** The latest value of each variable. */
+  values: new Map<string, string>(),
+  /** For each secret: its variable, and its key in `partsOf`. */
+  sources,
+  /** Also those that no variable has. */
+  all: (): string[] => [...known, ...inTests],
+};
+
+/** The pieces of a value that may be secrets. The whole value has the empty key. */
+export function partsOf(value: string): Map<string, string> {
+  const lines = value.includes('\n') ? value.split('\n') : [];
+  return new Map([
+    ['', value],
+    ...lines.map((line, i) => [`line${i + 1}`, line] as const),
+    ...passwordsIn(value).map((password, i) => [`password${i + 1}`, password] as const),
+  ]);
+}
+
 /** The values that are masked. `hosts` are the names of the programs, which stay readable. */
 export function secretsAmong(
   variables: Iterable<readonly [name: string, value: string]>,
@@ -28,12 +51,24 @@ export function secretsAmong(
   const isPublic = (value: string) =>
     [...ORDINARY, ...hosts, '127.0.0.1'].includes(value.replaceAll(/^\w+:\/\/|(?::\d+)?\/?$/g, ''));
   const secrets = [...variables].flatMap(([name, value]) => {
-    if (name === 'COMPOSE_FILE') return [];
+    if (name === 'COMPOSE_FILE' || value.includes('${secret:')) return [];
     const isAmount = /^\d+[a-z]{0,2}$/.test(value) && !/(?:pass\w*|secret|key)$/i.test(name);
     const least = SENSITIVE.test(name) && !isAmount ? 4 : 8;
-    return [...value.split('\n').filter((line) => line.length >= least), ...passwordsIn(value)];
+    const lines = value.split('\n').filter((line) => line.length >= least);
+    const own = [...lines, ...passwordsIn(value)].filter((one) => !isPublic(one));
+    rememberVariable(name, value, own);
+    return own;
   });
-  return [...new Set(secrets)].filter((one) => !isPublic(one));
+  return [...new Set(secrets)];
+}
+
+function rememberVariable(name: string, value: string, secrets: readonly string[]): void {
+  if (!/^[\w.-]+$/.test(name)) return;
+  secretVariables.values.set(name, value);
+  // Of equal parts, the first has the plainest key.
+  for (const [part, text] of [...partsOf(value)].toReversed()) {
+    if (secrets.includes(text)) sources.set(text, { name, part });
+  }
 }
 
 /**
@@ -125,7 +160,7 @@ export function secretMask(
     return maskKnown(bytes) === bytes ? whole : start + MASK;
   };
   return (text) => {
-    const parts = forms.length === 0 ? [] : text.replaceAll(HEX, maskHex).split(FILE);
+    const parts = forms.length === 0 ? [] : text.replaceAll(HEX, maskHex).split(NAME);
     const masked = parts.map((part, index) => (index % 2 === 0 ? maskKnown(part) : part)).join('');
     return text.includes('://') ? (masked || text).replaceAll(IN_URL, `${MASK}@`) : masked || text;
   };

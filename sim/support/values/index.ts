@@ -31,3 +31,4 @@ export { loneKey, printable, show } from './show.ts';
 export { longIntegersIn, parseJson } from './json.ts';
 export { epochText, withBallots } from './ballots.ts';
 export { foldNames } from './names.ts';
+export { newerRelease } from './release.ts';

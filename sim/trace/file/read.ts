@@ -1,5 +1,6 @@
 /** Reads a trace. For any bytes, it returns the usable part and a description of the problem. */
 import type { z } from 'zod';
+import { newerRelease } from '../../support/values/index.ts';
 import { checksum, frameHead, frameNames, FrameType, magic } from './container.ts';
 import { Assembly } from './assembly.ts';
 import { foreignFile } from './foreign.ts';
@@ -33,9 +34,14 @@ export function readTrace(bytes: Uint8Array): ReadResult {
 
 /**
  * Like `readTrace`. From `fromBytes` on, events and snapshots are decoded on demand. They are then
- * not ordinary arrays, and `bytes` must not change.
+ * not ordinary arrays, and `bytes` must not change. With `release`, the version of this reader, a
+ * frame of a newer release is not called damaged.
  */
-export function readPaged(bytes: ByteSource, fromBytes = PAGED_FROM_BYTES): ReadResult {
+export function readPaged(
+  bytes: ByteSource,
+  fromBytes = PAGED_FROM_BYTES,
+  release = '',
+): ReadResult {
   const foreign = foreignFile(bytes.subarray(0, 65_536));
   if (foreign !== null) return { trace: null, problem: foreign };
   const assembly = new Assembly(bytes.length >= fromBytes);
@@ -43,7 +49,7 @@ export function readPaged(bytes: ByteSource, fromBytes = PAGED_FROM_BYTES): Read
   let problem: string | null = null;
   while (problem === null && !assembly.complete) {
     const found = readFrame(bytes, at);
-    problem = typeof found === 'string' ? found : accept(assembly, found);
+    problem = typeof found === 'string' ? found : accept(assembly, found, bytes, release);
     if (problem !== null) problem = `${problem}; ${assembly.usable}`;
     else if (typeof found !== 'string') at = found.end;
   }
@@ -92,10 +98,21 @@ export function readFrame(bytes: ByteSource, start: number): Frame | string {
   return { type, start, end: after, payload: whole.subarray(frameHead), reread };
 }
 
-function accept(assembly: Assembly, frame: Frame): string | null {
-  const { start } = frame;
+function accept(
+  assembly: Assembly,
+  frame: Frame,
+  bytes: ByteSource,
+  release: string,
+): string | null {
   const problem = acceptPayload(assembly, frame);
-  return problem === null ? null : `damaged at byte ${start}: ${problem}`;
+  if (problem === null) return null;
+  // The checksum is right, so the frame is as its writer meant it.
+  const first = readFrame(bytes, magic.length);
+  const header: unknown = typeof first === 'string' ? null : decode(first.payload).value;
+  const newer = newerRelease((Object(header) as { engine?: unknown }).engine, release);
+  if (newer !== null) return `${newer}: ${problem}`;
+  const isNewerFormat = (versionOf(header) ?? 0) > formatVersion;
+  return `${isNewerFormat ? 'needs a newer Schism' : 'damaged'} at byte ${frame.start}: ${problem}`;
 }
 
 function acceptPayload(assembly: Assembly, { type, payload, reread }: Frame): string | null {

@@ -33,12 +33,23 @@ export function reopen(bytes: ByteSource, fromBytes = PAGED_FROM_BYTES): Trace |
 
 /** The same trace with this story in its footer, or with none. */
 export function withStory(bytes: Uint8Array, story: StoryData | null): Uint8Array {
+  // A story may have further fields, such as the appendix of a story of programs.
+  const stored = story && { moments: story.moments, ending: story.ending, nodeIds: story.nodeIds };
+  return withFooter(bytes, ({ story: _, ...rest }) => (stored ? { ...rest, story: stored } : rest));
+}
+
+/** The same trace with the search that found its violation. */
+export function withSearch(
+  bytes: Uint8Array,
+  search: NonNullable<TraceFooter['search']>,
+): Uint8Array {
+  return withFooter(bytes, (footer) => ({ ...footer, search }));
+}
+
+function withFooter(bytes: Uint8Array, change: (footer: TraceFooter) => TraceFooter): Uint8Array {
   const last = framesOf(bytes).at(-1);
   if (last?.type !== FrameType.footer) return bytes;
-  const { story: _, ...rest } = unpack(last.reread()) as TraceFooter;
-  // A reader refuses further fields, such as the appendix of a story of programs.
-  const stored = story && { moments: story.moments, ending: story.ending, nodeIds: story.nodeIds };
-  const footer = traceEncoder().encode(stored === null ? rest : { ...rest, story: stored });
+  const footer = traceEncoder().encode(change(unpack(last.reread()) as TraceFooter));
   return joinParts([bytes.subarray(0, last.start), frame(FrameType.footer, footer)]);
 }
 

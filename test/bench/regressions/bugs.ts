@@ -7,7 +7,7 @@ import { changed, openScenario, tryChanged, type Subject } from '../../../sim/lo
 import { openTrace } from '../../../sim/pipeline/index.ts';
 import { removing, setting } from '../../../sim/scenario/index.ts';
 import { readTrace, type Trace } from '../../../sim/trace/index.ts';
-import { buildGoRaft, goChanges } from '../../helpers/go-raft.ts';
+import { buildGoRaft, type Change } from '../../helpers/go-raft.ts';
 import { errors, subjectWith } from '../../helpers/mutant-trial.ts';
 import { testOf } from '../bugs/pair.ts';
 import { pairs } from '../bugs/pairs.ts';
@@ -53,7 +53,7 @@ export const mutantBugs = (): Bugs =>
     ]);
 
 /** Appended to a module that every program imports. */
-const programChanges = {
+export const programChanges = {
   logging:
     "console.log('instance', Math.random());\nsetInterval(() => console.log('up'), 170).unref();",
   timeouts: `for (const name of ['setTimeout', 'setInterval']) {
@@ -62,9 +62,24 @@ const programChanges = {
   }`,
 };
 
-export function pairBugs(folder: string): Bugs {
+export const programTimerChanges = {
+  timers: programChanges.timeouts.replace('1.13', '0.9'),
+  // A refused connection has delivered nothing, so any request may be repeated after it.
+  retries: `const usualFetch = globalThis.fetch;
+  globalThis.fetch = (...request) => usualFetch(...request).catch(async (error) => {
+    if (error.cause?.code !== 'ECONNREFUSED') throw error;
+    await new Promise((resume) => setTimeout(resume, 30));
+    return usualFetch(...request);
+  });
+  // The programs wait 200 ms before they retry. That wait gets a jitter.
+  const usualTimeout = globalThis.setTimeout;
+  globalThis.setTimeout = (call, ms, ...rest) =>
+    usualTimeout(call, ms === 200 ? 150 + 150 * Math.random() : ms, ...rest);`,
+};
+
+export function pairBugs(folder: string, appended: Readonly<Record<string, string>>): Bugs {
   const copyOf = (name: string) => join(folder, name, 'test/bench/bugs');
-  for (const [name, text] of Object.entries(programChanges)) {
+  for (const [name, text] of Object.entries(appended)) {
     cpSync('test/bench/bugs', copyOf(name), { recursive: true });
     appendFileSync(join(copyOf(name), 'switch.ts'), text);
     for (const shared of ['sim', 'node_modules', 'package.json'])
@@ -76,14 +91,13 @@ export function pairBugs(folder: string): Bugs {
       const open = (version: 'buggy' | 'fixed', from = 'test/bench/bugs') =>
         openPrograms(testOf(pair, version), resolve(from, 'pair.ts'));
       const changes: Record<string, Subject> = {};
-      for (const name of Object.keys(programChanges))
-        changes[name] = await open('buggy', copyOf(name));
+      for (const name of Object.keys(appended)) changes[name] = await open('buggy', copyOf(name));
       return { buggy: await open('buggy'), fixed: await open('fixed'), changes };
     },
   ]);
 }
 
-export function goBugs(folder: string): Bugs {
+export function goBugs(folder: string, goChanges: Readonly<Record<string, Change>>): Bugs {
   for (const [name, change] of Object.entries({ plain: {}, ...goChanges }))
     buildGoRaft(join(folder, `raft-${name}`), change);
   const open = async (name: string, args: string[]) => {

@@ -4,15 +4,36 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { workOf } from '../../../sim/engine/index.ts';
 import type { Subject } from '../../../sim/load/run/index.ts';
-import { find, recordFailure, Regressions, search } from '../../../sim/pipeline/index.ts';
+import {
+  find,
+  recordFailure,
+  Regressions,
+  search,
+  withOrigin,
+} from '../../../sim/pipeline/index.ts';
+import { originOf } from '../../../sim/pipeline/recheck/origin.ts';
+import { goChanges, goTimerChanges } from '../../helpers/go-raft.ts';
 import type { Row } from '../table.ts';
-import { goBugs, mutantBugs, pairBugs, type Bugs, type Versions } from './bugs.ts';
+import {
+  goBugs,
+  mutantBugs,
+  pairBugs,
+  programChanges,
+  programTimerChanges,
+  type Bugs,
+  type Versions,
+} from './bugs.ts';
 
 const sets: Record<string, (folder: string) => Bugs> = {
   mutants: mutantBugs,
-  pairs: pairBugs,
-  go: goBugs,
+  pairs: (folder) => pairBugs(folder, programChanges),
+  go: (folder) => goBugs(folder, goChanges),
+  'pairs-timers': (folder) => pairBugs(folder, programTimerChanges),
+  'go-timers': (folder) => goBugs(folder, goTimerChanges),
 };
+
+/** These have the bugs of another set, which already checks their fixes. */
+const WITHOUT_FIXES = ['pairs-timers', 'go-timers'];
 
 /** `only`: a set, or `pairs/4` for every fourth of its bugs, or `pairs/4/1` from the second on. */
 export async function regressionsBench(only?: string): Promise<{ goals: Row[] }> {
@@ -40,7 +61,7 @@ async function measure(set: string, bugs: Bugs, folder: string): Promise<Row[]> 
       console.error(`${name}: no failure to keep`);
       continue;
     }
-    const of = (test: Subject) => new Regressions(join(folder, 'kept', name), test, warn);
+    const of = (test: Subject) => new Regressions(join(folder, 'kept', set, name), test, warn);
     of(versions.buggy).keep(failure.trace, failure.subject);
     const results: string[] = [];
     for (const [change, subject] of Object.entries(versions.changes)) {
@@ -51,15 +72,19 @@ async function measure(set: string, bugs: Bugs, folder: string): Promise<Row[]> 
       const isFound = await isFoundAnew(subject, answer?.work ?? 0, sum.changes);
       sum.anew += Number(isFound);
       results.push(
-        `${change} ${answer?.outcome} (${answer?.runs}${isFound ? '; also found anew' : ''})`,
+        `${change} ${answer?.outcome} (${answer?.runs} near, ${answer?.searched ?? 0} new${isFound ? '; also found anew' : ''})`,
       );
+    }
+    if (WITHOUT_FIXES.includes(set)) {
+      console.error(`${name}: ${results.join(', ')}`);
+      continue;
     }
     const [fixed] = await of(versions.fixed).answers();
     sum.kept++;
     sum.green += Number(fixed?.outcome === 'not-found');
     console.error(`${name}: ${results.join(', ')}; fixed ${fixed?.outcome} (${fixed?.runs})`);
   }
-  return [
+  const rows: Row[] = [
     {
       what: `${set}: still red after ${sum.changes} harmless changes`,
       measured: sum.red,
@@ -75,6 +100,7 @@ async function measure(set: string, bugs: Bugs, folder: string): Promise<Row[]> 
       limit: 'the lines above name the misses',
     },
   ];
+  return WITHOUT_FIXES.includes(set) ? rows.slice(0, 1) : rows;
 }
 
 function warn(line: string): void {
@@ -88,7 +114,9 @@ async function failureOf(subject: Subject): Promise<Versions['stored']> {
     work: 600_000,
     shrink: { budget: 200_000 },
   });
-  const kept = shortest && recordFailure(shortest);
+  const kept =
+    shortest &&
+    withOrigin(recordFailure(shortest), originOf(shortest, subject), shortest.failure.subject);
   return shortest && kept ? { trace: kept.trace, subject: shortest.failure.subject } : undefined;
 }
 

@@ -1,0 +1,80 @@
+/** A new search, for code that no longer repeats a saved run. Runs near that run prove little. */
+import type { Violation } from '../../engine/index.ts';
+import type { Subject } from '../../load/run/index.ts';
+import { defaultPortfolio } from '../../search/index.ts';
+import { failureOf, type Failure } from '../failure.ts';
+import { goingPast, warningsIn } from '../follow-through.ts';
+import { search, type SearchOptions } from '../search.ts';
+import { randomStrategies, strategiesWithinModel } from '../strategies.ts';
+import { unsearchable } from '../target.ts';
+import { isSameFailure, type PastFailure } from './known.ts';
+
+/** An equal search with k times the runs of the first misses the failure once in k + 1 cases. */
+const TIMES = 6;
+/** A failure in the first few runs may have been luck. */
+const LEAST_RUNS = 100;
+
+export interface AnewOptions extends Pick<SearchOptions, 'jobs'> {
+  readonly isOver?: (() => boolean) | undefined;
+  /** The runs that the test's own search has just made. They count as part of the new search. */
+  readonly runsDone?: number;
+  /** The strategy to which the test limits its search. */
+  readonly strategy?: string | undefined;
+}
+
+export interface Searched {
+  /** One of the past failures, or else the first other one. */
+  readonly failure: Failure | null;
+  readonly runs: number;
+  readonly work: number;
+  readonly isCut: boolean;
+}
+
+export const runsFor = (past: PastFailure): number =>
+  Math.max(LEAST_RUNS, TIMES * (past.search?.runs ?? 0));
+
+/** One search for all these failures of a test. Null if the test cannot be searched. */
+export async function searchAnew(
+  test: Subject,
+  sought: readonly PastFailure[],
+  options: AnewOptions,
+): Promise<Searched | null> {
+  const { isOver = (): boolean => false, runsDone = 0, jobs } = options;
+  const seed = `anew/${sought[0]?.seed}`;
+  if (unsearchable(test, seed).length > 0) return null;
+  const warnings = warningsIn(test).filter((id) => sought.every((one) => one.invariant !== id));
+  const subject = warnings.length === 0 ? test : (goingPast(test, warnings) ?? test);
+  const isSought = (violation: Violation | null): boolean =>
+    violation !== null && sought.some((one) => isSameFailure(one, violation));
+  const strategies = options.strategy ? [options.strategy] : strategiesFor(test, sought);
+  const wanted = Math.max(...sought.map(runsFor));
+  let runs = runsDone;
+  let work = 0;
+  let other: Failure | null = null;
+  for (const [i, strategy] of strategies.entries()) {
+    if (runs >= wanted || isOver()) break;
+    const target = { subject, seed: `${seed}/${i}`, strategy };
+    const limits = {
+      runs: Math.ceil((wanted - runs) / (strategies.length - i)),
+      isOutOfTime: isOver,
+    };
+    let totals = await search(target, { ...limits, ...(jobs && { jobs }) });
+    if (totals.found !== null && !isSought(totals.found.violation)) {
+      other ??= failureOf(subject, totals.found);
+      // Only this thread can tell the failures apart.
+      totals = await search(target, { ...limits, isWanted: (_, found) => isSought(found) });
+    }
+    runs += totals.runs;
+    work += totals.work;
+    if (totals.found !== null)
+      return { failure: failureOf(subject, totals.found), runs, work, isCut: false };
+  }
+  return { failure: other, runs, work, isCut: runs < wanted };
+}
+
+/** A strategy that has found a failure is likely to find it again, unless it was lucky. */
+function strategiesFor({ scenario }: Subject, sought: readonly PastFailure[]): string[] {
+  const usable = scenario.allowed_faults === undefined ? randomStrategies : strategiesWithinModel;
+  const finders = usable.filter((name) => sought.some((one) => one.search?.strategy === name));
+  return [...new Set([...finders, defaultPortfolio.name])];
+}
