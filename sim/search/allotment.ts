@@ -41,6 +41,8 @@ export class Allotment {
     if (owner !== undefined) return owner;
     const drawn = randomStrategyOf(portfolio, seed, runSeed);
     if (later === undefined || number < FIXED_RUNS) return drawn;
+    const due = later.find(({ every }) => every !== undefined && (number + 1) % every === 0);
+    if (due !== undefined) return due.arm;
     const rng = allotmentRng(seed, runSeed);
     const all = [...arms, ...later];
     const weights = all.map(({ weight }) => weight);

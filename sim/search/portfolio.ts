@@ -40,9 +40,10 @@ export interface Portfolio {
   readonly arms: readonly { readonly arm: SearchStrategy; readonly weight: number }[];
   /**
    * If set, these strategies join `arms` after the first 256 runs, and from then on a strategy that
-   * reaches few new states in a block loses runs of that block to the others.
+   * reaches few new states in a block loses runs of that block to the others. An entry with
+   * `every` gets one run in that many without a draw, and so leaves all other runs as they are.
    */
-  readonly later?: Portfolio['arms'];
+  readonly later?: readonly (Portfolio['arms'][number] & { readonly every?: number })[];
   /** A strategy that gets the runs with certain seeds. Its weight says about how many they are. */
   readonly bySeed?: Portfolio['arms'][number] & { readonly takes: (runSeed: number) => boolean };
   /** Strategies that get every `every`th block from block `first` on. The first match wins. */
@@ -201,16 +202,18 @@ export function portfolioFor(portfolio: Portfolio, about: AboutWorld): Portfolio
 function laterStrategies(
   { mayServeStale = false, leansOnClocks, toleratesLies = false, mayLie, hasClients }: AboutWorld,
   outlivesLiars: boolean,
-): Portfolio['arms'] {
+): NonNullable<Portfolio['later']> {
   // Without clients, as in a paper's model, independent runs soon repeat each other.
-  const turnsWithoutClients = mayLie ? 500 : 270;
+  const turnsWithoutClients = { arm: turns, weight: mayLie ? 500 : 270 };
+  // With clients they do not, and a run of `turns` costs as much as several others.
+  const turnsWithClients = { arm: turns, weight: 0, every: 96 };
   return [
     { arm: restarts, weight: 300 },
     ...(mayServeStale ? [{ arm: takeover, weight: leansOnClocks ? 1500 : 80 }] : []),
     // Its quorums share several nodes, which chance seldom makes fail together.
     ...(toleratesLies && !mayLie ? [{ arm: attack, weight: 300 }] : []),
     ...(outlivesLiars ? [{ arm: phasesLiveness, weight: 100 }] : []),
-    { arm: turns, weight: hasClients === true ? 50 : turnsWithoutClients },
+    hasClients === true ? turnsWithClients : turnsWithoutClients,
   ];
 }
 

@@ -59,6 +59,16 @@ test.each(['turns', 'dull'])('turns keeps its share when %s sees no new states',
   expect(runs / BLOCK).toBeCloseTo(1 / 4, 1);
 });
 
+test('a strategy with `every` gets its runs, and changes no other run', () => {
+  const namesWith = (later: NonNullable<Search['portfolio']['later']>) => {
+    const allotment = new Allotment({ ...defaultPortfolio, later }, '1');
+    return Array.from({ length: BLOCK }, (_, number) => allotment.strategyOf(number).name);
+  };
+  const expected = namesWith([]);
+  for (const number of [399, 599, 799, 999]) expected[number] = 'turns';
+  expect(namesWith([{ arm: turns, weight: 0, every: 200 }])).toEqual(expected);
+});
+
 test('a block makes the same runs whatever its worker did before', () => {
   const [one, two] = [fakeSearch(), fakeSearch()];
   const whole = exploreBatch(one.search, 0, 2 * BLOCK);
